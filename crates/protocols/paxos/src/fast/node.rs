@@ -2,7 +2,7 @@
 
 use quorate_proto::{
     Cluster, Command, Cx, Delivery, DiskNotation, Meta, NodeId, Parameters, Phrase, Property,
-    Protocol, Tick,
+    Protocol, Tick, Unhashed,
 };
 
 use super::acceptor::{Acceptor, Open};
@@ -24,6 +24,8 @@ use crate::basic::message::short;
 pub struct FastPaxos {
     pub(super) me: NodeId,
     pub(super) quorums: Quorums,
+    /// The quorums by which it counted last, for the view: a bug may make them smaller.
+    pub(super) counted: Unhashed<Quorums>,
     pub(super) acceptor: Acceptor,
     pub(super) coordinator: Coordinator,
     pub(super) learner: Learner,
@@ -59,6 +61,7 @@ impl Protocol for FastPaxos {
         let mut node = Self {
             me: cx.me,
             quorums: Quorums::read(cx),
+            counted: Unhashed(Quorums::read(cx).counted(cx)),
             acceptor: Acceptor::default(),
             coordinator: Coordinator::default(),
             learner: Learner::default(),
@@ -158,6 +161,7 @@ impl FastPaxos {
     /// from a collision.
     fn on_vote(&mut self, from: NodeId, vote: Proposal, cx: &mut Cx<'_, Self>) {
         let quorums = self.quorums.counted(cx);
+        self.counted.0 = quorums;
         if let Some(chosen) = self.learner.on_vote(from, vote, quorums) {
             let Proposal { round, value } = chosen;
             let rule = if round.is_fast { &rules::CHOSEN_FAST } else { &rules::CHOSEN };

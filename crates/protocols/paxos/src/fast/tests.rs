@@ -466,3 +466,14 @@ fn telling_some_learners_does_not_count_for_the_others() {
         assert_eq!(bare.findings.contains(&("EveryoneIsTold", Finding::Reached)), is_reached);
     }
 }
+
+#[test]
+fn the_view_shows_the_quorum_by_which_a_broken_node_counts() {
+    let mut cluster = Bare::new(entry::<FastPaxos>(), 5);
+    cluster.bugs = cluster.bugs.with(meta::MAJORITY_IS_FAST_QUORUM, true);
+    cluster.start_all();
+    let facts = cluster.processes()[0].node.view(&cluster.parameters).facts;
+    let fast =
+        facts.iter().find(|fact| *fact.label == super::texts::FAST_QUORUM).expect("it is shown");
+    assert!(matches!(fast.value, Value::Quorum { needed: 3, .. }));
+}

@@ -109,7 +109,7 @@ fn quorums(node: &FastPaxos) -> [Fact; 2] {
         let latest = rounds.find(|(round, _)| round.is_fast == is_fast);
         let leading = latest.and_then(|(_, votes)| votes.leading());
         let members = leading.map(|(_, voters)| voters.iter().collect()).unwrap_or_default();
-        let needed = node.quorums.of_round(Round { number: 0, is_fast });
+        let needed = node.counted.0.of_round(Round { number: 0, is_fast });
         Fact::volatile(label, Value::Quorum { members, needed })
     };
     [quorum(&texts::FAST_QUORUM, true), quorum(&texts::CLASSIC_QUORUM, false)]
@@ -120,7 +120,7 @@ fn meter(node: &FastPaxos) -> Option<Meter> {
     if let Phase::Preparing { round, promises } = node.coordinator.phase() {
         let label = texts::PROMISES_FOR.with([round.argument()]);
         let counted = promises.keys().copied().collect();
-        return Some(Meter::new(label, counted, node.quorums.of_round(*round)));
+        return Some(Meter::new(label, counted, node.counted.0.of_round(*round)));
     }
     let rounds = node.learner.rounds();
     let learned = node.learner.learned();
@@ -134,7 +134,7 @@ fn meter(node: &FastPaxos) -> Option<Meter> {
     };
     let phrase = if round.is_fast { &texts::VOTES_FOR_FAST } else { &texts::VOTES_FOR_CLASSIC };
     let label = phrase.with([short(&value.operation)]);
-    let (voters, needed) = (voters.iter().collect::<Vec<_>>(), node.quorums.of_round(round));
+    let (voters, needed) = (voters.iter().collect::<Vec<_>>(), node.counted.0.of_round(round));
     // Whoever has learned needed no more votes than it had: with a bug, fewer are enough.
     let needed = if learned.is_some() { needed.min(voters.len()) } else { needed };
     Some(Meter::new(label, voters, needed))
@@ -198,7 +198,7 @@ fn vote(disk: &Disk, learned: Option<Proposal>) -> Strip {
 /// All votes that the node has heard of.
 fn votes_table(node: &FastPaxos) -> Table {
     let rows = node.learner.rounds().iter().flat_map(|(round, votes)| {
-        let needed = node.quorums.of_round(*round);
+        let needed = node.counted.0.of_round(*round);
         votes.iter().map(move |(value, voters)| {
             let members: Vec<NodeId> = voters.iter().collect();
             let settled = members.len() >= needed;
