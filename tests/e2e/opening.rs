@@ -4,7 +4,7 @@ use quorate_catalog::{PROTOCOLS, comparisons};
 use serde_json::json;
 
 use crate::lab::{FIVE, lab};
-use crate::page::{Key, Visit};
+use crate::page::Visit;
 
 #[test]
 fn five_named_servers_are_at_work() {
