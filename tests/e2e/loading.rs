@@ -3,9 +3,12 @@
 use std::collections::BTreeSet;
 
 use quorate_catalog::PROTOCOLS;
+use quorate_proto::{Language, Preset};
+use quorate_scenario::decode;
+use quorate_scenario::limits::NODES_MAX;
 use serde_json::json;
 
-use crate::page::Visit;
+use crate::page::{Page, Visit};
 
 /// Holds back the files whose names end so until the test calls `release()`, and lists all
 /// requested parts in `requested`.
@@ -26,8 +29,8 @@ fn holding(ending: &str) -> String {
 fn the_protocol_of_an_address_is_requested_before_the_program_has_come() {
     for (address, part) in [("", "raft"), ("#/lab?preset=multi-paxos/steady", "multi_paxos")] {
         let page = Visit::to(address).with_script(&holding("_bg.wasm")).open();
-        page.wait_until("two requests", "return requested.length > 1");
-        assert_eq!(page.evaluate("return requested.sort()"), json!(["bg", part]));
+        page.wait_until("two requests", "return requested.filter(Boolean).length > 1");
+        assert_eq!(page.evaluate("return requested.filter(Boolean).sort()"), json!(["bg", part]));
     }
 }
 
@@ -41,7 +44,8 @@ fn every_protocol_tells_its_story_without_the_others() {
         // Another query makes it another visit.
         page.go(&format!("{base}?{0}#/lab?preset={0}/{1}&stop=1", meta.id, preset.id));
         page.select("#story-title");
-        let parts = "return requested.filter((part) => !['bg', 'lab', 'tools'].includes(part))";
+        let parts = "return requested.filter((part) => part &&
+            !['bg', 'stop', 'lab', 'details', 'tools'].includes(part))";
         assert_eq!(page.evaluate(parts), json!([meta.id.replace('-', "_")]));
     }
 }
@@ -74,31 +78,98 @@ fn the_lab_goes_on_where_the_first_picture_has_stopped() {
     assert!((302.0..=335.0).contains(&time), "not at the violation: {time}");
 }
 
-/// Notes the milliseconds until the stage is drawn and until the side panel has content.
+#[test]
+fn the_first_picture_needs_no_sentences() {
+    let labels = "return [...document.querySelectorAll('.stage text')].map((it) => it.textContent)";
+    let page = Visit::to("blank").beside("/any/path/quorate/blank", BLANK);
+    let page = page.with_script(&holding(".json")).open();
+    let base = page.url().replace("blank", "");
+    for meta in PROTOCOLS.iter().map(|protocol| protocol.meta()) {
+        // Thousands of nodes have no first picture.
+        let is_small = |preset: &&Preset| {
+            decode(preset.script, PROTOCOLS).is_ok_and(|it| it.scenario.setup.nodes <= NODES_MAX)
+        };
+        let preset = meta.presets.iter().find(is_small).expect("an example with few nodes");
+        page.go(&format!("{base}?{0}#/lab?preset={0}/{1}&stop=2", meta.id, preset.id));
+        page.wait_until(meta.id, "return !!document.querySelector('.first-picture .node')");
+        let first = page.evaluate(labels);
+        page.evaluate("release()");
+        page.select("#stage .node");
+        assert_eq!(page.evaluate(labels), first, "{}", meta.id);
+    }
+}
+
+#[test]
+fn the_lab_opens_with_one_language_and_the_other_follows() {
+    let summary = |language| PROTOCOLS[0].meta().summary.words(language);
+    let visit = Visit::to("?lang=zh#/lab?s=1.raft~500.end");
+    let page = visit.with_script(&holding(".en.json")).open();
+    page.find("button", "English").click();
+    assert_eq!(page.select(".inspector > p").text(), summary(Language::Chinese));
+    page.evaluate("release()");
+    page.find("button", "中文");
+    assert_eq!(page.select(".inspector > p").text(), summary(Language::English));
+}
+
+#[test]
+fn a_first_frame_is_seen_before_the_program_and_replaced_without_a_jump() {
+    let watch = "const look = () => [...document.querySelectorAll('.stage .node')].map((node) => {
+            node.getAnimations().forEach((glide) => glide.currentTime = 0);
+            const { e: x, f: y } = node.getScreenCTM();
+            return { name: node.querySelector('.letter').textContent, x, y };
+        });
+        const before = look();
+        release();
+        return new Promise((done) => new MutationObserver(() => done(look().map((it, index) => [
+            it.name === before[index].name,
+            Math.hypot(it.x - before[index].x, it.y - before[index].y) < 1.5,
+        ]))).observe(document.body, { childList: true }));";
+    for (address, width, word) in
+        [("", 1111, "follower"), ("?lang=zh#/lab?preset=raft/election", 360, "跟随者")]
+    {
+        // The page preloads the program, which no script can hold back.
+        let visit = Visit::to(address).with_script("performance.getEntriesByName = () => [];");
+        let page = visit.size(width, 777).with_script(&holding("_bg.wasm")).open();
+        page.wait_until("a frame", "return !!document.querySelector('.first-frame .node')");
+        assert!(page.evaluate("return document.body.textContent").to_string().contains(word));
+        let nodes = page.evaluate(watch);
+        let nodes = nodes.as_array().expect("a list");
+        assert!(nodes.len() > 2 && nodes.iter().all(|it| *it == json!([true, true])), "{nodes:?}");
+    }
+}
+
+/// Opens a blank page, from which a visit over slow 4G can begin.
+fn on_slow_line(visit: Visit) -> Page {
+    let page = visit.beside("/any/path/quorate/blank", BLANK).compressed().open();
+    page.devtools("Network.enable", json!({}));
+    page.devtools(
+        "Network.emulateNetworkConditions",
+        json!({ "offline": false, "latency": 150, "downloadThroughput": 1_600_000 / 8,
+            "uploadThroughput": 750_000 / 8 }),
+    );
+    page
+}
+
+/// Notes the milliseconds until the live stage is drawn, until the side panel has content, and
+/// until any stage is seen.
 const STOPWATCH: &str = "globalThis.times = [];
-    new MutationObserver(() => ['.stage .node', '#panel > * > *'].forEach((css, index) => {
+    const wanted = ['.page:not(.first-frame) .stage .node', '#panel > * > *', '.stage .node'];
+    new MutationObserver(() => wanted.forEach((css, index) => {
         if (document.querySelector(css)) {
             requestAnimationFrame(() => times[index] ??= performance.now());
         }
     })).observe(document, { subtree: true, childList: true });";
 
-/// The median seconds of five first visits over slow 4G: until the picture, and until the panels.
-fn seconds_to_load(address: &str, slowdown: u32) -> [f64; 2] {
+/// The medians of the [`STOPWATCH`] in five first visits over slow 4G, in seconds.
+fn seconds_to_load(address: &str, slowdown: u32) -> [f64; 3] {
     let visits = [(); 5].map(|()| {
-        let page = Visit::to("blank").beside("/any/path/quorate/blank", BLANK);
-        let page = page.compressed().with_script(STOPWATCH).open();
-        page.devtools("Network.enable", json!({}));
-        page.devtools(
-            "Network.emulateNetworkConditions",
-            json!({ "offline": false, "latency": 150, "downloadThroughput": 1_600_000 / 8,
-                "uploadThroughput": 750_000 / 8 }),
-        );
+        let page = on_slow_line(Visit::to("blank").with_script(STOPWATCH));
         page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": slowdown }));
         page.go(&page.url().replace("blank", address));
         page.wait_until("picture and panels", "return times[0] > 0 && times[1] > 0");
         page.evaluate("return times")
     });
-    [0, 1].map(|index| {
+    [0, 1, 2].map(|index| {
         let mut times = visits.each_ref().map(|times| times[index].as_f64().expect("a time"));
         times.sort_by(f64::total_cmp);
         times[times.len() / 2] / 1000.0
@@ -116,10 +187,10 @@ fn first_visits_over_a_slow_connection() {
     let links = protocols
         .filter(|meta| families.insert(meta.family))
         .map(|meta| format!("#/lab?s=1.{}~500.end", meta.id));
-    println!("seconds over slow 4G (with a processor four times as slow): picture, panels");
+    println!("seconds over slow 4G (processor four times as slow): picture, panels, frame");
     for address in ["#/".to_owned()].into_iter().chain(links) {
-        let [picture, panels] = seconds_to_load(&address, 1);
-        let [slow_picture, slow_panels] = seconds_to_load(&address, 4);
-        println!("{address:<40} {picture:.1} ({slow_picture:.1})  {panels:.1} ({slow_panels:.1})");
+        let [usual, slow] = [1, 4].map(|slowdown| seconds_to_load(&address, slowdown));
+        let cells = [0, 1, 2].map(|index| format!("{:.2} ({:.2})", usual[index], slow[index]));
+        println!("{address:<40} {}", cells.join("  "));
     }
 }

@@ -36,6 +36,8 @@ const CATALOG_LOADED: &str = "quorate-catalog-loaded";
 pub(crate) enum Tier {
     /// yew, and the controls and panels that are in sight when a run opens.
     Lab,
+    /// The menus and panels that a click on the stage opens, and the other language.
+    Details,
     /// The other panels and stages.
     Tools,
     /// All protocols, and the components that list them.
@@ -44,7 +46,7 @@ pub(crate) enum Tier {
     Rest,
 }
 
-const TIERS: [Tier; 4] = [Tier::Lab, Tier::Tools, Tier::Catalog, Tier::Rest];
+const TIERS: [Tier; 5] = [Tier::Lab, Tier::Details, Tier::Tools, Tier::Catalog, Tier::Rest];
 
 /// The contents of a tier.
 #[derive(Clone, Copy)]
@@ -74,6 +76,23 @@ pub(crate) struct OpenedLesson {
     pub(crate) task_start: Option<Tick>,
     pub(crate) note: Option<Note>,
 }
+
+/// The result of a split point.
+#[cfg(feature = "split")]
+pub(crate) type Loaded<T = Chunk> = Result<T, wasm_split_helpers::SplitLoaderError>;
+#[cfg(not(feature = "split"))]
+pub(crate) type Loaded<T = Chunk> = Result<T, std::convert::Infallible>;
+
+/// Calls a split point, which is asynchronous only where the page is split.
+macro_rules! enter {
+    ($point:ident) => {{
+        let loaded = $point();
+        #[cfg(feature = "split")]
+        let loaded = loaded.await;
+        loaded.ok()
+    }};
+}
+pub(crate) use enter;
 
 /// Loads a tier. A function pointer, since `tiers` uses the components that use this module.
 pub(crate) type Loader = fn(Tier) -> Pin<Box<dyn Future<Output = Option<Chunk>>>>;
@@ -220,8 +239,16 @@ pub(crate) enum DeferredPart {
     Toolbar,
     /// The open menu on the stage.
     ActionMenu,
-    /// The content of the side panel.
-    PanelContent,
+    /// The details of the selection.
+    Details,
+    /// The panel of messages under way.
+    MessagesPanel,
+    /// The numbers of thousands of nodes in each state.
+    AllSites,
+    /// Their shares over time.
+    OverTime,
+    /// The actions on two protocols that are compared, from one tick to another.
+    FaultTrack((Tick, Tick)),
     /// The panel of properties, bugs and searches.
     PropertiesPanel,
     /// The panel of the clients' history.

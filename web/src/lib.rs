@@ -56,6 +56,8 @@ mod timeline;
 mod toolbar;
 mod widgets;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub use first_picture::frame::first_frame;
 use yew::platform::spawn_local;
 
 /// Renders the page into the document; in a worker, waits for a job instead.

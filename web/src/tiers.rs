@@ -10,18 +10,18 @@ use quorate_catalog::{PROTOCOLS, example};
 use yew::{Html, html};
 
 use crate::app::App;
-use crate::comparison::Comparison;
-use crate::deferred::{Catalog, Chunk, Deferred, DeferredPart, Tier};
+use crate::comparison::{Comparison, FaultTrack};
+use crate::deferred::{Catalog, Chunk, Deferred, DeferredPart, Loaded, Tier, enter};
 use crate::exercise::{ExercisePanel, Writer, WrittenStopCard, open_lesson};
 use crate::experiments::Experiments;
-use crate::field::FieldStage;
+use crate::field::{AllSites, FieldStage, OverTime};
 use crate::gallery::Gallery;
 use crate::header::{Help, PageTitle, ProtocolMenu, RunTitle};
 use crate::jobs;
 use crate::lab::AddressOfRun;
 use crate::panels::{
-    CalculatorSection, EventsPanel, HistoryPanel, NewRunForm, PanelContent, PropertiesPanel,
-    SettingsPanel,
+    CalculatorSection, Details, EventsPanel, HistoryPanel, MessagesPanel, NewRunForm,
+    PropertiesPanel, SettingsPanel,
 };
 use crate::script_api::ScriptApi;
 use crate::sharing::{FileDrop, OpenForm, ShareButton};
@@ -30,26 +30,12 @@ use crate::story::{NextStory, SlideButton, StoryBar, StoryCard};
 use crate::timeline::{Announcer, SpeedReached};
 use crate::toolbar::Toolbar;
 
-#[cfg(feature = "split")]
-type Loaded = Result<Chunk, wasm_split_helpers::SplitLoaderError>;
-#[cfg(not(feature = "split"))]
-type Loaded = Result<Chunk, std::convert::Infallible>;
-
-/// Calls a split point, which is asynchronous only where the page is split.
-macro_rules! enter {
-    ($point:ident) => {{
-        let loaded = $point();
-        #[cfg(feature = "split")]
-        let loaded = loaded.await;
-        loaded.ok()
-    }};
-}
-
 /// Loads one tier.
 pub(crate) fn load(tier: Tier) -> Pin<Box<dyn Future<Output = Option<Chunk>>>> {
     Box::pin(async move {
         match tier {
             Tier::Lab => enter!(lab),
+            Tier::Details => enter!(details),
             Tier::Tools => enter!(tools),
             Tier::Catalog => enter!(catalog),
             Tier::Rest => enter!(rest),
@@ -61,6 +47,11 @@ pub(crate) fn load(tier: Tier) -> Pin<Box<dyn Future<Output = Option<Chunk>>>> {
 fn lab() -> Loaded {
     let mount = || _ = yew::Renderer::<App>::new().render();
     Ok(Chunk { render: render_lab, catalog: None, mount: Some(mount) })
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(details, fallible))]
+fn details() -> Loaded {
+    Ok(Chunk { render: render_details, catalog: None, mount: None })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(tools, fallible))]
@@ -89,16 +80,23 @@ fn render_lab(part: DeferredPart) -> Option<Html> {
         DeferredPart::LabTools => html! {
             <><ProtocolMenu /><SlideButton /><Deferred part={DeferredPart::Share} /></>
         },
+        DeferredPart::StoryCard => html! { <StoryCard /> },
+        DeferredPart::StoryBar => html! { <StoryBar /> },
+        DeferredPart::Toolbar => html! { <Toolbar /> },
+        _ => return None,
+    })
+}
+
+fn render_details(part: DeferredPart) -> Option<Html> {
+    Some(match part {
         DeferredPart::LabInterfaces => html! {
             <>
                 <AddressOfRun /><RunTitle /><Deferred part={DeferredPart::ScriptApi} /><Announcer />
             </>
         },
-        DeferredPart::StoryCard => html! { <StoryCard /> },
-        DeferredPart::StoryBar => html! { <StoryBar /> },
-        DeferredPart::Toolbar => html! { <Toolbar /> },
         DeferredPart::ActionMenu => html! { <ActionMenu /> },
-        DeferredPart::PanelContent => html! { <PanelContent /> },
+        DeferredPart::Details => html! { <Details /> },
+        DeferredPart::MessagesPanel => html! { <MessagesPanel /> },
         DeferredPart::SpeedReached => html! { <SpeedReached /> },
         _ => return None,
     })
@@ -108,6 +106,9 @@ fn render_tools(part: DeferredPart) -> Option<Html> {
     Some(match part {
         DeferredPart::Comparison => html! { <Comparison /> },
         DeferredPart::FieldStage => html! { <FieldStage /> },
+        DeferredPart::AllSites => html! { <AllSites /> },
+        DeferredPart::OverTime => html! { <OverTime /> },
+        DeferredPart::FaultTrack(window) => html! { <FaultTrack {window} /> },
         DeferredPart::PropertiesPanel => html! { <PropertiesPanel /> },
         DeferredPart::HistoryPanel => html! { <HistoryPanel /> },
         DeferredPart::EventsPanel => html! { <EventsPanel /> },

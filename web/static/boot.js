@@ -5,7 +5,6 @@
 // own files, can load no modules, and it is this script that says so.
 (async () => {
   document.querySelector(".no-start")?.remove();
-  for (const sheet of document.querySelectorAll("link[media=print]")) sheet.media = "all";
 
   const source = new URL(document.currentScript.src);
   const script = source.searchParams.get("js");
@@ -128,9 +127,19 @@
     } catch {}
   };
 
+  const reportProgress = async ({ body }) => {
+    const reader = body.getReader();
+    for (let chunk, detail = 0; (chunk = (await reader.read()).value); ) {
+      detail += chunk.length;
+      dispatchEvent(new CustomEvent("quorate-first-file-progress", { detail }));
+    }
+  };
+
   try {
     const program = await import(address(script));
-    await program.default({ module_or_path: address(source.searchParams.get("wasm")) });
+    const response = await fetch(address(source.searchParams.get("wasm")));
+    reportProgress(response.clone()).catch(() => {}); // the next line meets the same error
+    await program.default({ module_or_path: response });
   } catch (error) {
     const cause = await findCause();
     tell(cause === "unreachable" && origin === "null" ? "frame" : cause);

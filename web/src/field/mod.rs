@@ -31,7 +31,7 @@ pub(crate) use over_time::OverTime;
 use overlay::overlay;
 use picture::FieldPicture;
 pub(crate) use poster::poster;
-pub(crate) use site::{all_sites, site};
+pub(crate) use site::{AllSites, site};
 
 /// A picture of the field, shared by components and the frame loop.
 type SharedPicture = Rc<RefCell<FieldPicture>>;

@@ -2,10 +2,10 @@
 
 use quorate_proto::{Argument, NodeId, Phrase};
 use quorate_scene::{FieldCell, NewsOfNode};
-use yew::{Html, html};
+use yew::{Html, component, html};
 
 use super::{cells, named, share};
-use crate::lab_context::LabContext;
+use crate::lab_context::{LabContext, use_lab};
 use crate::state::Selection;
 use crate::text::field as words;
 
@@ -13,7 +13,9 @@ use crate::text::field as words;
 const WAY_MAX: usize = 40;
 
 /// The number of nodes in each state.
-pub(crate) fn all_sites(lab: &LabContext) -> Html {
+#[component]
+pub(crate) fn AllSites() -> Html {
+    let lab = &use_lab();
     let Some(cells) = lab.session.read(cells) else { return Html::default() };
     let shown = cells.into_iter().filter(|(cell, _, count)| *cell != FieldCell::Down || *count > 0);
     let rows = shown.map(|(cell, name, count)| {

@@ -18,7 +18,7 @@ const SHOWN_MAX: usize = 120;
 
 /// All messages, the next to arrive first.
 #[component]
-pub(super) fn MessagesPanel() -> Html {
+pub(crate) fn MessagesPanel() -> Html {
     let lab = &use_lab();
     let (meta, mut flights) = lab.session.read(|session| {
         (session.meta(), session.world().flights().cloned().collect::<Vec<Flight>>())

@@ -17,16 +17,15 @@ use crate::browser;
 use crate::deferred::{Deferred, DeferredPart};
 use crate::lab_context::{LabContext, use_lab};
 use crate::session::Session;
-use crate::state::{AppAction, Panel, Side};
+use crate::state::{AppAction, Panel, Selection, Side};
 use crate::text::{comparison, shell};
 use crate::widgets::{Icon, icon};
 pub(crate) use calculator::CalculatorSection;
 pub(crate) use events::EventsPanel;
 pub(crate) use history::HistoryPanel;
-use inspector::InspectorPanel;
-pub(crate) use inspector::table;
+pub(crate) use inspector::{Details, table};
 use logs::LogsPanel;
-use messages::MessagesPanel;
+pub(crate) use messages::MessagesPanel;
 pub(crate) use properties::PropertiesPanel;
 pub(crate) use settings::{NewRunForm, SettingsPanel};
 
@@ -58,7 +57,7 @@ pub(crate) fn SidePanel() -> Html {
             </div>
             <div class="side-body" role="tabpanel" id="panel" tabindex="0"
                 aria-labelledby={tab_id(lab.app.panel)}>
-                { deferred(DeferredPart::PanelContent) }
+                { content(&lab) }
             </div>
         </aside>
     }
@@ -70,19 +69,18 @@ fn deferred(part: DeferredPart) -> Html {
 
 /// The content of the selected tab. Of two protocols that are compared it shows one, and says
 /// which.
-#[component]
-pub(crate) fn PanelContent() -> Html {
-    let lab = use_lab();
+fn content(lab: &LabContext) -> Html {
     let content = match lab.app.panel {
-        Panel::Inspector => html! { <InspectorPanel /> },
+        Panel::Inspector if lab.app.selection == Selection::Nothing => inspector::overview(lab),
+        Panel::Inspector => deferred(DeferredPart::Details),
         Panel::Logs => html! { <LogsPanel /> },
-        Panel::Messages => html! { <MessagesPanel /> },
+        Panel::Messages => deferred(DeferredPart::MessagesPanel),
         Panel::Properties => deferred(DeferredPart::PropertiesPanel),
         Panel::History => deferred(DeferredPart::HistoryPanel),
         Panel::Events => deferred(DeferredPart::EventsPanel),
         Panel::Settings => deferred(DeferredPart::SettingsPanel),
     };
-    html! { <>{ side_switch(&lab) }{ content }</> }
+    html! { <>{ side_switch(lab) }{ content }</> }
 }
 
 /// A button for each of two protocols that are compared.

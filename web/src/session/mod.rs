@@ -24,15 +24,17 @@ use quorate_story::Protocol;
 
 use crate::browser;
 use budget::Purpose;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+pub(crate) use budget::tests::MUCH_MEMORY;
 pub(crate) use budget::{Hold, Journey};
 pub(crate) use field_sentence::field_sentence;
 pub(crate) use handle::SessionHandle;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use open::open_with;
 pub(crate) use open::{Opened, open, open_without_catalog};
 use telling::Telling;
 pub(crate) use telling::{Obstacle, ShownStop};
 use undo::{Kept, UndoHistory};
-#[cfg(all(test, not(target_arch = "wasm32")))]
-pub(crate) use {budget::tests::MUCH_MEMORY, open::open_with};
 
 /// Most events that a new run is simulated ahead to find its first marked event.
 const EVENTS_MAX: u64 = 60_000;

@@ -8,7 +8,7 @@ use quorate_story::Story;
 
 use super::{Session, SessionHandle};
 use crate::browser;
-use crate::deferred::{self, Catalog, OpenedLesson};
+use crate::deferred::{self, Catalog, Loaded, OpenedLesson, enter};
 use crate::state::{AppAction, Notice, Source, Speed};
 use crate::text::shell;
 
@@ -63,8 +63,19 @@ pub(crate) async fn open(source: &Source) -> Opened {
 /// Opens what needs only the protocols that the address names, as most visits do.
 pub(crate) async fn open_without_catalog(source: &Source) -> Option<Opened> {
     let text = if *source == Source::NewRun(None) { FIRST_STORY.0 } else { source.text() };
-    let opened = open_with(source, &deferred::load_protocols(text).await, |_| None).ok();
-    opened.filter(|opened| !opened.session.read(|session| session.opened().has_lesson()))
+    let opened = open_at_start(source, &deferred::load_protocols(text).await, |_| None).ok();
+    let opened = opened.filter(|it| !it.session.read(|session| session.opened().has_lesson()))?;
+    if source.stop().is_some() {
+        enter!(stop)?(&opened.session, source);
+    }
+    Some(opened)
+}
+
+/// The way to a stop has a file of its own: it acts as a visitor does, which no other first picture
+/// needs. `parts.js` finds its name in the address.
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(stop, fallible))]
+fn stop() -> Loaded<fn(&SessionHandle, &Source)> {
+    Ok(go_to_stop)
 }
 
 /// Opens what an address asks for, if it is known to these protocols, and a story at its stop.

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use quorate_proto::time::SECOND;
-use quorate_proto::{NodeId, Table, Text, Tick};
+use quorate_proto::{NodeId, Table, Tick};
+use quorate_scenario::Remark;
 use quorate_scenario::limits::NODES_MAX;
-use quorate_scenario::{Remark, sentence};
 use quorate_sim::{Action, Event, EventKind, Timeline};
 use quorate_story::{Coming, Protocol, Reader, Story};
 
@@ -432,10 +432,10 @@ fn latest_event(timeline: &Timeline) -> Option<&Event> {
 }
 
 /// The latest action, and its subjects.
-fn latest_deed(session: &Session) -> Option<(Text, Vec<NodeId>)> {
+fn latest_deed(session: &Session) -> Option<(Action, Vec<NodeId>)> {
     let event = latest_event(&session.timeline)?;
     let EventKind::Acted(action) = &event.kind else { return None };
-    Some((sentence(action, session.meta()), event.place.into_iter().collect()))
+    Some((action.clone(), event.place.into_iter().collect()))
 }
 
 impl Session {

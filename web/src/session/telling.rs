@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Ask, NodeId, Text, Tick};
+use quorate_proto::{Ask, NodeId, Tick};
 use quorate_sim::{Action, Stamp, Timeline};
 use quorate_story::{Coming, Protocol, Stop, Story, Words};
 
@@ -58,7 +58,7 @@ enum Phase {
 #[derive(Clone, Debug)]
 pub(crate) struct Obstacle {
     /// The description of the action; nothing if nobody knows which of several things it was.
-    pub(crate) deed: Option<Text>,
+    pub(crate) deed: Option<Action>,
     /// To whom.
     pub(crate) about: Vec<NodeId>,
     /// The first stop that does not come any more.

@@ -2,6 +2,7 @@
 
 use quorate_catalog::Example;
 use quorate_proto::NodeId;
+use quorate_scenario::sentence;
 use quorate_scene::{At, Point};
 use quorate_story::{Protocol, Words};
 use web_sys::HtmlElement;
@@ -14,7 +15,7 @@ use crate::browser::use_element_size;
 use crate::deferred::{Deferred, DeferredPart};
 use crate::lab_context::{LabContext, use_lab};
 use crate::panels::table;
-use crate::session::{Obstacle, ShownStop};
+use crate::session::{Obstacle, Session, ShownStop};
 use crate::stage::callout;
 use crate::state::AppAction;
 use crate::text::{gallery, incident, story as words};
@@ -169,6 +170,7 @@ fn content(lab: &LabContext, stop: &ShownStop) -> Html {
 
 /// The visitor's action, and the stop that cannot come after it. The button takes it back.
 fn blocked(lab: &LabContext, obstacle: &Obstacle, next: &Words) -> Html {
+    let meta = lab.session.read(Session::meta);
     let next = match next {
         Words::Step(step) => words::NEVER_COMES.with([step.title.into()]),
         Words::Remark(_) | Words::Written(_) | Words::Acted(_) => words::NEVER_ENDS.text(),
@@ -176,7 +178,7 @@ fn blocked(lab: &LabContext, obstacle: &Obstacle, next: &Words) -> Html {
     html! {
         <>
             <h2 id="story-title" aria-live="assertive">{ lab.say(&words::BLOCKED) }</h2>
-            if let Some(deed) = &obstacle.deed {
+            if let Some(deed) = obstacle.deed.as_ref().map(|deed| sentence(deed, meta)) {
                 <p class="story-deed">{ icon(Icon::Warning) }{ deed.say(lab.language()) }</p>
             }
             <p>{ next.say(lab.language()) }</p>

@@ -60,7 +60,7 @@ pub(super) fn use_undo_keys(lab: &LabContext) {
                 if !with_command || event.default_prevented() || is_typing(event) {
                     return;
                 }
-                let change = match (event.key().to_lowercase().as_str(), event.shift_key()) {
+                let change = match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
                     ("z", false) => SessionHandle::undo,
                     ("z", true) | ("y", false) => SessionHandle::redo,
                     _ => return,

@@ -206,6 +206,9 @@ macro_rules! group {
                     when: $when,
                     title: quorate_proto::phrase!($stop, $stop_zh),
                     text: quorate_proto::phrase!($text, $text_zh),
+                    names_command: quorate_proto::Step::has_command(
+                        concat!(" ", $stop, " ", $text, " ")
+                    ),
                     ask: quorate_proto::ask!(
                         $([$question, $question_zh] $right $([$answer, $answer_zh])+)?
                     ),

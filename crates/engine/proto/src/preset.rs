@@ -32,6 +32,25 @@ pub struct Step {
     pub text: &'static Phrase<0>,
     /// The question or task before it.
     pub ask: Option<Ask>,
+    /// True if the heading or the explanation names a command.
+    pub names_command: bool,
+}
+
+impl Step {
+    /// True if a text has the name of a writing command between two spaces. For the macros: a page
+    /// draws the stage before it has the sentences.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn has_command(text: &str) -> bool {
+        let mut rest = text.as_bytes();
+        while let Some(word) = rest.first_chunk() {
+            if matches!(word, b" SET " | b" ADD " | b" CAS ") {
+                return true;
+            }
+            rest = rest.split_at(1).1;
+        }
+        false
+    }
 }
 
 /// A question or task before a stop. Time stands still meanwhile.
@@ -119,6 +138,7 @@ macro_rules! presets {
                 when: $when,
                 title: $crate::phrase!($heading, $chinese_heading),
                 text: $crate::phrase!($text, $chinese_text),
+                names_command: $crate::Step::has_command(concat!(" ", $heading, " ", $text, " ")),
                 ask: $crate::ask!(
                     $([$question, $chinese_question] $right $([$answer, $chinese_answer])+)?
                     $($act, $chinese_act)?

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Ask, Language, NodeId, Preset, Step, Table};
+use quorate_proto::{Ask, NodeId, Preset, Step, Table};
 use quorate_scenario::{Remark, Scenario};
 use quorate_sim::{Action, Event, Stamp, World};
 
@@ -166,7 +166,7 @@ impl Story {
     pub fn names_commands(&self) -> bool {
         self.stops.iter().any(|stop| {
             matches!(&stop.trigger, Trigger::Event(_, condition) if condition.names_command())
-                || matches!(stop.words, Words::Step(step) if names_command(step))
+                || matches!(stop.words, Words::Step(step) if step.names_command)
         })
     }
 
@@ -241,9 +241,4 @@ impl Story {
             Trigger::Event(..) | Trigger::Time(..) => None,
         }
     }
-}
-
-fn names_command(step: &Step) -> bool {
-    let texts = [step.title, step.text].map(|phrase| phrase.words(Language::English));
-    texts.iter().any(|text| text.split(' ').any(|word| ["SET", "ADD", "CAS"].contains(&word)))
 }

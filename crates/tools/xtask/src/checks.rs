@@ -53,7 +53,7 @@ pub(crate) fn fast(repository: &Repository) -> Result<(), Failure> {
 pub(crate) fn build(repository: &Repository) -> Result<(), Failure> {
     install::wasm_target(repository)?;
     install::page_tools(repository)?;
-    step("build the page (about two minutes the first time)", || page(repository))
+    step("build the page (about five minutes the first time)", || page(repository))
 }
 
 /// Draws the picture of the README from the page itself.
@@ -105,7 +105,7 @@ pub(crate) fn models(repository: &Repository) -> Result<(), Failure> {
 
 fn lint(repository: &Repository) -> Result<(), Failure> {
     repository
-        .cargo(["clippy", "--lib", "--bins", "--tests", "--test", "*"])
+        .cargo(["clippy", "--lib", "--bins", "--examples", "--tests", "--test", "*"])
         .args(EVERYTHING)
         .args(["--", "-D", "warnings"])
         .run()
@@ -134,7 +134,16 @@ fn page(repository: &Repository) -> Result<(), Failure> {
         .run()?;
     styles::merge(repository)?;
     split::split(repository)?;
-    offline::name_files(repository)
+    offline::name_files(repository)?;
+    // Not among the kept files: who has the program needs none.
+    draw_first_frames(repository)
+}
+
+fn draw_first_frames(repository: &Repository) -> Result<(), Failure> {
+    let name = split::page_name(&repository.path("dist"))?;
+    repository.cargo(["build", "--example", "first_frames"]).args(EVERYTHING).run()?;
+    let program = repository.path("target/debug/examples/first_frames");
+    repository.program(program).arg(format!("dist/{name}_frames")).run()
 }
 
 fn end_to_end(repository: &Repository, arguments: &[&str]) -> Result<(), Failure> {

@@ -2,10 +2,12 @@
 
 mod checks;
 mod fuzz;
+mod glue;
 mod install;
 mod offline;
 mod parts;
 mod portable;
+mod sentences;
 mod shell;
 mod size;
 mod split;

@@ -5,11 +5,17 @@
 //! custom sections hold these modules, so that hosts compress it and browsers notice damage.
 //! `web/static/parts.js` reads it.
 
+use crate::sentences::LANGUAGES;
+
 /// The tiers of the page in the order of loading, as in `web/src/tiers.rs`. Every other split point
-/// is a protocol.
-pub(crate) const TIERS: [&str; 4] = ["lab", "tools", CATALOG, "rest"];
+/// but [`STOP`] is a protocol.
+pub(crate) const TIERS: [&str; 5] = [LAB, "details", "tools", CATALOG, "rest"];
+/// The tier with which the panels are ready.
+pub(crate) const LAB: &str = "lab";
 /// The first tier that needs all protocols.
 pub(crate) const CATALOG: &str = "catalog";
+/// The part that leads to the stop of a story, if an address names one.
+const STOP: &str = "stop";
 /// The protocol of the front page.
 const FIRST: &str = "raft"; // tidy: the build cannot ask the catalog; a browser test compares
 
@@ -30,11 +36,15 @@ impl Module<'_> {
     }
 }
 
+pub(crate) fn is_protocol(part: &str) -> bool {
+    !TIERS.contains(&part) && part != STOP
+}
+
 fn precedes(earlier: &str, part: &str) -> bool {
     let tier = |name: &str| TIERS.iter().position(|tier| *tier == name);
     match tier(earlier) {
         Some(_) => tier(earlier) < tier(part),
-        None => tier(CATALOG) <= tier(part),
+        None => is_protocol(earlier) && tier(CATALOG) <= tier(part),
     }
 }
 
@@ -76,12 +86,15 @@ pub(crate) fn append(file: &mut Vec<u8>, number: u32, module: &[u8]) {
 
 /// Our loader, with the shared imports and the exports of the generated one. `None` if that has
 /// another form than expected.
-pub(crate) fn script(loader: &str, program: &str) -> Option<String> {
+pub(crate) fn script(loader: &str, program: &str, first_file_bytes: usize) -> Option<String> {
     let (imports, _) = loader.split_once("function makeLoad(")?;
-    let mut protocols: Vec<&str> = parts(loader).filter(|part| !TIERS.contains(part)).collect();
+    let mut protocols: Vec<&str> = parts(loader).filter(|part| is_protocol(part)).collect();
     protocols.sort_by_key(|protocol| *protocol != FIRST);
     let script = SCRIPT
         .replace("PROTOCOLS = []", &format!("PROTOCOLS = {protocols:?}"))
+        .replace("TIERS = []", &format!("TIERS = {TIERS:?}"))
+        .replace("LANGUAGES = []", &format!("LANGUAGES = {LANGUAGES:?}"))
+        .replace("BYTES = 0", &format!("BYTES = {first_file_bytes}"))
         .replace("PROGRAM = \"\"", &format!("PROGRAM = {program:?}"));
     let exports = parts(loader).map(|part| {
         let more = if part == CATALOG { ", ...PROTOCOLS" } else { "" };

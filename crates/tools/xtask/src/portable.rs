@@ -37,7 +37,7 @@ fn document(dist: &Path, name: &str) -> io::Result<String> {
     }
     for entry in fs::read_dir(dist)? {
         let file = entry?.file_name().to_string_lossy().into_owned();
-        if file.starts_with(name) {
+        if file.starts_with(name) && dist.join(&file).is_file() {
             let content = base64(&fs::read(dist.join(&file))?);
             let _ = writeln!(
                 html,

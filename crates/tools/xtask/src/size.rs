@@ -2,18 +2,20 @@
 
 use std::fs;
 use std::io;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::{Command, Stdio};
 
-use crate::parts::{CATALOG, TIERS};
+use crate::parts::{CATALOG, LAB, TIERS, is_protocol};
 use crate::shell::{Failure, Repository};
 
 /// Most kilobytes, compressed by gzip, that every visitor waits for. No protocol is among them, so
 /// a new one cannot make the others slower.
-const FIRST_KILOBYTES_MAX: f64 = 245.0;
+const FIRST_KILOBYTES_MAX: f64 = 215.0;
 /// Most kilobytes that the protocol of a link adds until the picture moves.
-const PROTOCOL_KILOBYTES_MAX: f64 = 100.0;
-/// Most kilobytes of each tier that comes before the catalog. One that names all protocols by
+const PROTOCOL_KILOBYTES_MAX: f64 = 70.0;
+/// Most kilobytes of the tier with which the panels are ready.
+const LAB_KILOBYTES_MAX: f64 = 205.0;
+/// Most kilobytes of each later tier that comes before the catalog. One that names all protocols by
 /// mistake is far above this.
 const TIER_KILOBYTES_MAX: f64 = 300.0;
 
@@ -45,9 +47,11 @@ pub(crate) fn check(repository: &Repository) -> Result<(), Failure> {
     for file in files.iter().filter(|file| !file.is_first) {
         let name = file.name.strip_suffix(".wasm").and_then(|name| name.split_once('_'));
         let Some((_, part)) = name else { continue };
-        if early_tiers.contains(&part) {
+        if part == LAB {
+            within("the lab", file.gzip, LAB_KILOBYTES_MAX)?;
+        } else if early_tiers.contains(&part) {
             within(&format!("tier {part}"), file.gzip, TIER_KILOBYTES_MAX)?;
-        } else if !TIERS.contains(&part) {
+        } else if is_protocol(part) {
             within(&format!("protocol {part}"), file.gzip, PROTOCOL_KILOBYTES_MAX)?;
         }
     }
@@ -62,30 +66,22 @@ fn within(name: &str, kilobytes: f64, most: f64) -> Result<(), Failure> {
 fn measure(dist: &Path) -> io::Result<Vec<File>> {
     let index = fs::read_to_string(dist.join("index.html"))?;
     let mut measured = Vec::new();
-    for path in files(dist)? {
+    for entry in fs::read_dir(dist)? {
+        let path = entry?.path();
+        // The first frames, of which a visitor loads one at most.
+        if path.is_dir() {
+            continue;
+        }
         let name = path.strip_prefix(dist).unwrap_or(&path).to_string_lossy().into_owned();
-        // Nothing waits for sheets that begin as sheets for print.
+        // Nothing waits for the sheets of a tier.
         let tag = index.split('<').find(|tag| tag.contains(&name));
-        let is_named = tag.is_some_and(|tag| !tag.contains(r#"media="print""#));
+        let is_named = tag.is_some_and(|tag| !tag.contains("data-tier"));
         let is_first = name == "index.html" || is_named;
         let raw = kilobytes(fs::metadata(&path)?.len());
         measured.push(File { raw, gzip: gzip_kilobytes(&path)?, is_first, name });
     }
     measured.sort_by(|left, right| right.gzip.total_cmp(&left.gzip));
     Ok(measured)
-}
-
-/// All files below a folder.
-fn files(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path();
-        match path.is_dir() {
-            true => files.extend(self::files(&path)?),
-            false => files.push(path),
-        }
-    }
-    Ok(files)
 }
 
 fn gzip_kilobytes(file: &Path) -> io::Result<f64> {

@@ -4,10 +4,13 @@
 //! an old part from its cache for a new first file.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use crate::parts;
+use walrus::{Module, ModuleConfig};
+
+use crate::sentences::Sentences;
 use crate::shell::{Failure, Repository};
+use crate::{glue, parts};
 
 const COMPILED: &str = "target/wasm32-unknown-unknown/page/web.wasm";
 
@@ -42,20 +45,74 @@ pub(crate) fn split(repository: &Repository) -> Result<(), Failure> {
     let preload = format!(r#"<link rel="modulepreload" href="./{loader}"></head>"#);
     replace_in(&dist.join("index.html"), "</head>", &preload)?;
 
-    let generated = String::from_utf8_lossy(&read(&folder.join(LOADER))?).into_owned();
-    let modules = parts::modules(&generated);
-    for part in parts::parts(&generated) {
-        let mut file = WASM_HEADER.to_vec();
-        for (module, number) in modules.iter().zip(0..).filter(|(it, _)| it.belongs_to(part)) {
-            let wasm = without_custom_sections(&read(&folder.join(module.file))?)
-                .ok_or_else(|| Failure::new(format!("{} is not a wasm file", module.file)))?;
-            parts::append(&mut file, number, &wasm);
-        }
-        write(&dist.join(format!("{name}_{part}.wasm")), &file)?;
-    }
-    let script = parts::script(&generated, &name)
+    let generated = read_text(&folder.join(LOADER))?;
+    let (bytes, sentences) = pack_first_file(&dist, &name)?;
+    pack_parts(&folder, &generated, sentences, |file| dist.join(format!("{name}_{file}")))?;
+    let script = parts::script(&generated, &name, bytes)
         .ok_or_else(|| Failure::new(format!("{LOADER} has an unknown form")))?;
-    write(&dist.join(&loader), script.as_bytes())
+    write(&dist.join(&loader), script.as_bytes())?;
+    for script in [&loader, &format!("{name}.js"), "boot.js", "first-frame.js"] {
+        let file = dist.join(script);
+        write(&file, glue::shortened(&read_text(&file)?).as_bytes())?;
+    }
+    Ok(())
+}
+
+/// Shortens the first file, and returns its length and its sentences.
+fn pack_first_file(dist: &Path, name: &str) -> Result<(usize, Sentences), Failure> {
+    let [file, script] = ["_bg.wasm", ".js"].map(|ending| dist.join(format!("{name}{ending}")));
+    let (mut program, mut sentences) = (read_module(&file)?, Sentences::default());
+    sentences.take_from(&mut program);
+    write(&script, glue::number_imports(&mut program, read_text(&script)?).as_bytes())?;
+    let program = program.emit_wasm();
+    write(&file, &program)?;
+    Ok((program.len(), sentences))
+}
+
+/// Writes the files of all parts. The sentences of the first file join those of the lab.
+fn pack_parts(
+    folder: &Path,
+    loader: &str,
+    mut of_first_file: Sentences,
+    path: impl Fn(String) -> PathBuf,
+) -> Result<(), Failure> {
+    let modules = parts::modules(loader);
+    for part in parts::parts(loader) {
+        let mut file = WASM_HEADER.to_vec();
+        // Later tiers come when both languages are needed.
+        let mut sentences = match part {
+            parts::LAB => Some(std::mem::take(&mut of_first_file)),
+            _ => (!parts::TIERS.contains(&part)).then(Sentences::default),
+        };
+        let mut own = Vec::new();
+        for (module, number) in modules.iter().zip(0..).filter(|(it, _)| it.belongs_to(part)) {
+            own.push((number, read_module(&folder.join(module.file))?));
+        }
+        // Data beside data and code beside code: gzip looks back only 32 kB.
+        own.sort_by_key(|(_, module)| module.funcs.iter().count());
+        for (number, mut module) in own {
+            if let Some(sentences) = &mut sentences {
+                sentences.take_from(&mut module);
+            }
+            parts::append(&mut file, number, &module.emit_wasm());
+        }
+        write(&path(format!("{part}.wasm")), &file)?;
+        for (language, json) in sentences.iter().flat_map(Sentences::files) {
+            write(&path(format!("{part}.{language}.json")), json.as_bytes())?;
+        }
+    }
+    Ok(())
+}
+
+/// Reads a module without what only debuggers and linkers need: custom sections, the types of other
+/// modules, and the padding of numbers.
+fn read_module(file: &Path) -> Result<Module, Failure> {
+    let mut config = ModuleConfig::new();
+    config.generate_name_section(false).generate_producers_section(false);
+    let mut module = config.parse_file(file).map_err(|error| failure(file, &error))?;
+    module.customs = Default::default();
+    walrus::passes::gc::run(&mut module);
+    Ok(module)
 }
 
 /// The name of the page's script without its ending, such as `web-0123456789abcdef`.
@@ -65,41 +122,8 @@ pub(crate) fn page_name(dist: &Path) -> Result<String, Failure> {
     name.map(str::to_owned).ok_or_else(|| Failure::new("dist/index.html names no script"))
 }
 
-/// Removes the sections that only debuggers and linkers need. `None` if it is not a wasm file.
-///
-/// A wasm file is a header of 8 bytes, then sections: an identifier, a length, and that many bytes.
-/// Custom sections have the identifier 0.
-fn without_custom_sections(wasm: &[u8]) -> Option<Vec<u8>> {
-    let (header, mut rest) = wasm.split_at_checked(8)?;
-    let mut kept = header.to_vec();
-    while let Some((identifier, after)) = rest.split_first() {
-        let (length, content) = read_length(after)?;
-        let start = rest.len() - content.len();
-        let (section, next) = rest.split_at_checked(start + length)?;
-        if *identifier != 0 {
-            kept.extend(section);
-        }
-        rest = next;
-    }
-    Some(kept)
-}
-
-/// Reads a number in LEB128, and returns what follows it.
-fn read_length(mut bytes: &[u8]) -> Option<(usize, &[u8])> {
-    let mut length = 0;
-    for shift in (0..usize::BITS).step_by(7) {
-        let (byte, rest) = bytes.split_first()?;
-        length |= usize::from(byte & 0x7F) << shift;
-        bytes = rest;
-        if byte & 0x80 == 0 {
-            return Some((length, bytes));
-        }
-    }
-    None
-}
-
 fn replace_in(file: &Path, from: &str, to: &str) -> Result<(), Failure> {
-    let text = String::from_utf8_lossy(&read(file)?).into_owned();
+    let text = read_text(file)?;
     if !text.contains(from) {
         return Err(Failure::new(format!("{} does not contain {from}", file.display())));
     }
@@ -110,34 +134,14 @@ fn create_dir(folder: &Path) -> Result<(), Failure> {
     fs::create_dir_all(folder).map_err(|error| failure(folder, &error))
 }
 
-fn read(file: &Path) -> Result<Vec<u8>, Failure> {
-    fs::read(file).map_err(|error| failure(file, &error))
+fn read_text(file: &Path) -> Result<String, Failure> {
+    fs::read_to_string(file).map_err(|error| failure(file, &error))
 }
 
 fn write(file: &Path, content: &[u8]) -> Result<(), Failure> {
     fs::write(file, content).map_err(|error| failure(file, &error))
 }
 
-fn failure(path: &Path, error: &std::io::Error) -> Failure {
+fn failure(path: &Path, error: &impl std::fmt::Display) -> Failure {
     Failure::new(format!("{}: {error}", path.display()))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_custom_sections_are_removed() {
-        let header = b"\0asm\x01\0\0\0";
-        let (types, names) = (b"\x01\x02ab", b"\x00\x06\x04namex");
-        let with_names = [&header[..], types, names, types].concat();
-        let without = [&header[..], types, types].concat();
-        assert_eq!(without_custom_sections(&with_names), Some(without));
-    }
-
-    #[test]
-    fn a_broken_file_is_recognized() {
-        assert_eq!(without_custom_sections(b"\0asm"), None);
-        assert_eq!(without_custom_sections(b"\0asm\x01\0\0\0\x01\x09ab"), None);
-    }
 }

@@ -21,7 +21,7 @@ fn merge_in(dist: &Path) -> io::Result<()> {
         .collect();
     let mut merged = index.clone();
     // Only neighbours are merged: the order of rules decides between them.
-    for group in links.chunk_by(|one, next| one.contains("media=") == next.contains("media=")) {
+    for group in links.chunk_by(|one, next| tier(one) == tier(next)) {
         let mut rules = String::new();
         for file in group.iter().map(|link| dist.join(address(link))) {
             rules.push_str(&shortened(&fs::read_to_string(&file)?));
@@ -31,10 +31,17 @@ fn merge_in(dist: &Path) -> io::Result<()> {
         rules.hash(&mut hasher);
         let name = format!("styles-{:016x}.css", hasher.finish());
         fs::write(dist.join(&name), rules)?;
-        merged = merged.replace(address(group[0]), &name);
+        // `parts.js` loads the sheets of a tier.
+        let key = if tier(group[0]).is_some() { "data-href=" } else { "href=" };
+        let link = group[0].replace(address(group[0]), &name).replace("href=", key);
+        merged = merged.replace(group[0], &link);
         merged = group[1..].iter().fold(merged, |page, link| page.replace(link, ""));
     }
     fs::write(dist.join("index.html"), merged)
+}
+
+fn tier(link: &str) -> Option<&str> {
+    link.split_once("data-tier=\"")?.1.split('"').next()
 }
 
 fn address(link: &str) -> &str {

@@ -22,15 +22,16 @@ use crate::state::{AppAction, Selection};
 use crate::text::panels as words;
 pub(super) use event::seek_on_click;
 pub(crate) use facts::table;
+pub(super) use overview::overview;
 pub(super) use timers::rounded;
 pub(super) use value::participant;
 
-/// The details.
+/// The details of the selection.
 #[component]
-pub(super) fn InspectorPanel() -> Html {
+pub(crate) fn Details() -> Html {
     let lab = &use_lab();
     let shown = match lab.app.selection {
-        Selection::Nothing => return overview::overview(lab),
+        Selection::Nothing => return Html::default(),
         Selection::Node(id) if id.is_client() => client::client(lab, id),
         Selection::Node(id) => node::node(lab, id),
         Selection::Message(id) => message::message(lab, id),

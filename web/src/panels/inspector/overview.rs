@@ -7,7 +7,7 @@ use super::figures::figures;
 use super::node::role_chip;
 use super::timers::rounded;
 use super::value::participant;
-use crate::field::all_sites;
+use crate::deferred::{Deferred, DeferredPart};
 use crate::lab_context::LabContext;
 use crate::panels::calculator::calculator;
 use crate::session::Session;
@@ -23,13 +23,13 @@ struct Row {
 }
 
 /// The table, with the protocol's figures above it.
-pub(super) fn overview(lab: &LabContext) -> Html {
+pub(crate) fn overview(lab: &LabContext) -> Html {
     if lab.session.read(Session::shows_field) {
         let meta = lab.session.read(Session::meta);
         return html! {
             <div class="inspector">
                 <header class="inspector-head"><h2>{ lab.say(meta.title) }</h2></header>
-                { all_sites(lab) }
+                <Deferred part={DeferredPart::AllSites} />
                 { figures(lab) }
             </div>
         };

@@ -15,8 +15,7 @@ use yew::{
 
 use crate::browser::svg::ShapeElement;
 use crate::browser::use_element_size;
-use crate::comparison::FaultTrack;
-use crate::field::OverTime;
+use crate::deferred::{Deferred, DeferredPart};
 use crate::lab_context::{LabContext, use_lab};
 use crate::session::Session;
 use crate::state::{Selection, Side};
@@ -75,13 +74,13 @@ pub(crate) fn Diagram() -> Html {
     let length = if lab.beside.is_some() { LENGTH_OF_TWO } else { LENGTH_INITIAL };
     let window = use_state_eq(|| Window { length, start: None });
     if lab.session.read(Session::shows_field) {
-        return html! { <OverTime /> };
+        return html! { <Deferred part={DeferredPart::OverTime} /> };
     }
     let Some(beside) = lab.beside.as_deref() else { return html! { <Lanes {window} /> } };
     html! {
         <>
             <Lanes window={window.clone()} />
-            <FaultTrack window={window.bounds(lab.now.clock)} />
+            <Deferred part={DeferredPart::FaultTrack(window.bounds(lab.now.clock))} />
             <ContextProvider<LabContext> context={beside.clone()}>
                 <Lanes {window} />
             </ContextProvider<LabContext>>

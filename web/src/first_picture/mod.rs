@@ -3,6 +3,9 @@
 //! It stands in an empty copy of the lab's layout, and the lab takes its session over, so that
 //! neither the picture nor the time jumps.
 
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod frame;
+
 use std::cell::{Cell, RefCell};
 
 use gloo::utils::body;
@@ -46,7 +49,7 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
             session.travel();
         }
     }
-    if session.beside().is_some() || session.read(Session::shows_field) || session.is_travelling() {
+    if needs_lab(&session) {
         return None;
     }
 
@@ -66,6 +69,10 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
         }
     };
     app.playing.then(|| AnimationFrames::start(Callback::from(on_frame)))
+}
+
+fn needs_lab(session: &SessionHandle) -> bool {
+    session.beside().is_some() || session.read(Session::shows_field) || session.is_travelling()
 }
 
 /// The CSS classes by which a story arranges the lab.
