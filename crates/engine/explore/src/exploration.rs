@@ -88,7 +88,7 @@ impl Exploration {
         let node_states: Vec<u32> =
             node_states.into_iter().map(|it| cache.node_state_number(&rules, it)).collect();
         let mut messages: Vec<u32> =
-            messages.into_iter().map(|it| cache.message_number(&rules, it)).collect();
+            messages.into_iter().map(|it| cache.message_number(it)).collect();
         if rules.network != Network::Queues {
             order::sort(&mut messages);
         }
@@ -270,8 +270,7 @@ impl Exploration {
     fn next(&mut self, state: &mut State) -> Option<(u32, u32)> {
         let Next { number, depth, turn, last } = self.frontier.pop(state, self.rules.network)?;
         let Some(Turn { step, node, outcome, .. }) = turn else { return Some((number, depth)) };
-        let mut candidate =
-            Candidate { step, outcome, node, fingerprint: 0, history: None, reached: 0 };
+        let mut candidate = Candidate::new(step, node, outcome);
         // A state at the bound is left alone, and its history is asked for nothing.
         let from = state.history;
         let history = from.filter(|_| !self.is_at_bound(depth));
@@ -324,7 +323,9 @@ impl Exploration {
                 {
                     break;
                 }
-                self.add_edge(state, candidate, number, step as u16);
+                if self.graph.is_some() {
+                    self.add_edge(state, candidate, number, step as u16);
+                }
             }
         } else {
             // The state in which a property is violated is the end of its path.

@@ -71,6 +71,13 @@ pub(crate) struct Candidate {
     pub(crate) reached: u64,
 }
 
+impl Candidate {
+    /// A step whose fingerprint and history are not worked out yet.
+    pub(crate) const fn new(step: Step, node: u16, outcome: Option<u32>) -> Self {
+        Self { step, outcome, node, fingerprint: 0, history: None, reached: 0 }
+    }
+}
+
 /// The command of a client: each request sets a value of its own, of one of two keys.
 fn command_of(client: u16, sequence: u32) -> Command {
     let value = i64::from(sequence) * 100 + i64::from(client) + 1;
@@ -162,15 +169,10 @@ fn deliveries(
         if !is_distinct(rules, cache, state, position) {
             continue;
         }
-        let Some(cached) = cache.messages.get(*number as usize).filter(|cached| cached.open) else {
-            continue;
-        };
-        let to = cached.to;
+        let Some(to) = cache.messages.get(*number as usize).map(|it| it.to) else { continue };
         let Some(node_state) = state.node_states.get(to).copied() else { continue };
-        if cache.node_states.get(node_state as usize).is_some_and(|node_state| node_state.up) {
-            let step = Step::Deliver(position as u32);
-            consider(rules, cache, to as u16, node_state, InputKey::Message(*number), step, found);
-        }
+        let step = Step::Deliver(position as u32);
+        consider(rules, cache, to as u16, node_state, InputKey::Message(*number), step, found);
     }
 }
 
@@ -238,16 +240,7 @@ fn faults_of_messages(rules: &Rules, limits: &Limits, state: &State, found: &mut
     if rules.network == Network::Set || rules.streams {
         return;
     }
-    let mut add = |step| {
-        found.push(Candidate {
-            step,
-            outcome: None,
-            node: 0,
-            fingerprint: 0,
-            history: None,
-            reached: 0,
-        });
-    };
+    let mut add = |step| found.push(Candidate::new(step, 0, None));
     for (position, number) in state.messages.iter().enumerate() {
         let repeated = rules.network == Network::Bag
             && position > 0
@@ -276,20 +269,7 @@ fn consider(
     found: &mut Vec<Candidate>,
 ) {
     for number in cache.consult(rules, node_state, input) {
-        let idle = cache.outcomes.get(number as usize).is_some_and(|outcome| outcome.idle);
-        let in_vain = matches!(step, Step::AskAgain(..) | Step::Order(..))
-            || (rules.prune && matches!(step, Step::Deliver(_)));
-        if !(idle && in_vain) {
-            let outcome = Some(number);
-            found.push(Candidate {
-                step,
-                outcome,
-                node,
-                fingerprint: 0,
-                history: None,
-                reached: 0,
-            });
-        }
+        found.push(Candidate::new(step, node, Some(number)));
     }
 }
 

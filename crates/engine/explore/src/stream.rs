@@ -28,15 +28,15 @@ pub(crate) fn send_on_stream(
     };
     let (from, to) = (message.from, message.to);
     if matches!(message.content, Content::Disconnected) {
-        hang_up(rules, cache, from, to, state);
+        hang_up(cache, from, to, state);
         return;
     }
-    if state.messages.contains(&word_of_break(rules, cache, from, to)) {
+    if state.messages.contains(&word_of_break(cache, from, to)) {
         return;
     }
     if let Err(place) = state.streams.binary_search(&pair(from, to)) {
         if is_down(cache, state, to) || rules.is_cut(from, to) || rules.is_cut(to, from) {
-            tell_of_break(rules, cache, from, to, state);
+            tell_of_break(cache, from, to, state);
             return;
         }
         state.streams.insert(place, pair(from, to));
@@ -52,20 +52,14 @@ pub(crate) fn break_streams_of(
     state: &mut State,
 ) {
     for peer in (0..rules.nodes).map(NodeId::new).filter(|peer| *peer != node) {
-        hang_up(rules, cache, node, peer, state);
-        let untold = word_of_break(rules, cache, node, peer);
+        hang_up(cache, node, peer, state);
+        let untold = word_of_break(cache, node, peer);
         state.messages.retain(|message| *message != untold);
     }
 }
 
 /// A node closes its stream to a peer, if there is one: what is under way is lost.
-fn hang_up(
-    rules: &Rules,
-    cache: &mut TransitionCache,
-    node: NodeId,
-    peer: NodeId,
-    state: &mut State,
-) {
+fn hang_up(cache: &mut TransitionCache, node: NodeId, peer: NodeId, state: &mut State) {
     let Ok(place) = state.streams.binary_search(&pair(node, peer)) else { return };
     state.streams.remove(place);
     state.messages.retain(|number| {
@@ -74,25 +68,19 @@ fn hang_up(
             pair(*from, *to) != pair(node, peer) || matches!(content, Content::Disconnected)
         })
     });
-    tell_of_break(rules, cache, peer, node, state);
+    tell_of_break(cache, peer, node, state);
 }
 
 /// A node will be told that its stream to a peer broke: once, however often it did.
-fn tell_of_break(
-    rules: &Rules,
-    cache: &mut TransitionCache,
-    node: NodeId,
-    peer: NodeId,
-    state: &mut State,
-) {
-    let word = word_of_break(rules, cache, node, peer);
+fn tell_of_break(cache: &mut TransitionCache, node: NodeId, peer: NodeId, state: &mut State) {
+    let word = word_of_break(cache, node, peer);
     state.messages.retain(|message| *message != word);
     state.messages.push(word);
 }
 
 /// The number of what tells a node that its stream to a peer broke.
-fn word_of_break(rules: &Rules, cache: &mut TransitionCache, node: NodeId, peer: NodeId) -> u32 {
-    cache.message_number(rules, Message { from: peer, to: node, content: Content::Disconnected })
+fn word_of_break(cache: &mut TransitionCache, node: NodeId, peer: NodeId) -> u32 {
+    cache.message_number(Message { from: peer, to: node, content: Content::Disconnected })
 }
 
 const fn pair(one: NodeId, other: NodeId) -> (u16, u16) {

@@ -37,6 +37,15 @@ pub(crate) enum InputKey {
 }
 
 impl InputKey {
+    /// True if the input is no step where it changes nothing and nothing leaves.
+    const fn is_pruned_if_idle(self, rules: &Rules) -> bool {
+        match self {
+            Self::Message(_) => rules.prune,
+            Self::AskAgain(_) | Self::Order(_) => true,
+            Self::Timer(_) | Self::Written | Self::Crash | Self::Start | Self::Ask(_) => false,
+        }
+    }
+
     const fn code(self) -> u64 {
         let (kind, number) = match self {
             Self::Message(message) => (0, message),
@@ -66,8 +75,6 @@ pub(crate) struct Outcome {
     pub(crate) observed: Box<[Observed]>,
     /// Requests that are over.
     pub(crate) answered: Box<[RequestId]>,
-    /// True if nothing changed and nothing left.
-    pub(crate) idle: bool,
     /// The node's choices, in order.
     pub(crate) chosen: Box<[u32]>,
 }
@@ -89,8 +96,6 @@ pub(crate) struct CachedMessage {
     pub(crate) digest: u64,
     /// The node that it goes to.
     pub(crate) to: usize,
-    /// True if it can arrive at all.
-    pub(crate) open: bool,
     /// The directed link that it is on.
     pub(crate) link: u32,
 }
@@ -159,17 +164,15 @@ impl TransitionCache {
     }
 
     /// The number of a message.
-    pub(crate) fn message_number(&mut self, rules: &Rules, message: Message) -> u32 {
+    pub(crate) fn message_number(&mut self, message: Message) -> u32 {
         let digest = message.digest();
         if let Some(number) = self.message_numbers.get(digest) {
             return number;
         }
-        let told = matches!(message.content, Content::Disconnected);
-        let open = told || !rules.is_cut(message.from, message.to);
         let link = u32::from(message.from.code()) << 16 | u32::from(message.to.code());
         let number = self.messages.len() as u32;
         self.bytes += (size_of::<CachedMessage>() + 96) as u64;
-        self.messages.push(CachedMessage { to: message.to.index(), message, digest, open, link });
+        self.messages.push(CachedMessage { to: message.to.index(), message, digest, link });
         self.message_numbers.insert(digest, number);
         number
     }
@@ -209,7 +212,7 @@ impl TransitionCache {
     ) -> Range<u32> {
         let start = self.outcomes.len() as u32;
         let found = self.node_states.get(node_state as usize).and_then(|known| {
-            let input = self.input(rules, input)?;
+            let input = self.input(rules, known, input)?;
             Some((known.digest, consequences(rules, &known.state, input)))
         });
         if let Some((before, (found, all))) = found {
@@ -220,7 +223,7 @@ impl TransitionCache {
                 let from = consequence.node_state.node;
                 let to_number = |(to, message): (NodeId, Option<AnyMessage>)| {
                     let content = message.map_or(Content::Disconnected, Content::Message);
-                    self.message_number(rules, Message { from, to, content })
+                    self.message_number(Message { from, to, content })
                 };
                 let mut messages: Vec<u32> = consequence
                     .sent
@@ -248,6 +251,9 @@ impl TransitionCache {
                     && messages.is_empty()
                     && consequence.answered.is_empty()
                     && silent;
+                if idle && input.is_pruned_if_idle(rules) {
+                    continue;
+                }
                 self.bytes += (size_of::<Outcome>()
                     + OUTCOME_BYTES
                     + messages.len() * 4
@@ -260,7 +266,6 @@ impl TransitionCache {
                     messages: messages.into(),
                     observed: observed.into(),
                     answered: consequence.answered.into(),
-                    idle,
                     chosen: consequence.chosen.into(),
                 });
             }
@@ -270,14 +275,22 @@ impl TransitionCache {
         start..end
     }
 
-    fn input<'a>(&'a self, rules: &Rules, input: InputKey) -> Option<NodeInput<'a>> {
+    /// The input behind a key. `None` for a message that cannot reach the node.
+    fn input<'a>(
+        &'a self,
+        rules: &Rules,
+        receiver: &CachedNodeState,
+        input: InputKey,
+    ) -> Option<NodeInput<'a>> {
         Some(match input {
             InputKey::Message(message) => {
-                let Message { from, content, .. } = &self.messages.get(message as usize)?.message;
+                let Message { from, to, content } = &self.messages.get(message as usize)?.message;
                 match content {
+                    _ if !receiver.up => return None,
+                    Content::Disconnected => NodeInput::Disconnected(*from),
+                    _ if rules.is_cut(*from, *to) => return None,
                     Content::Message(message) => NodeInput::Message(*from, message),
                     Content::Request(command) => NodeInput::Request(command, false),
-                    Content::Disconnected => NodeInput::Disconnected(*from),
                 }
             }
             InputKey::Timer(position) => NodeInput::Timer(position as usize),

@@ -25,10 +25,7 @@ impl Exploration {
         };
         let mut booted = Vec::new();
         for number in self.cache.consult(&self.rules, node_state, InputKey::Start) {
-            let outcome = Some(number);
-            let step = Step::Start(node);
-            let candidate =
-                Candidate { step, outcome, node, fingerprint: 0, history: None, reached: 0 };
+            let candidate = Candidate::new(Step::Start(node), node, Some(number));
             let mut child = state.clone();
             apply(&self.rules, &self.limits, &mut self.cache, &state, &candidate, &mut child);
             self.watch.look_at(&self.cache, &state.node_states);

@@ -80,7 +80,7 @@ impl Exploration {
 
     /// Adds a step between two states to the graph.
     pub(super) fn add_edge(&mut self, state: &State, candidate: &Candidate, from: u32, step: u16) {
-        if self.graph.is_none() || !candidate.step.is_owed() {
+        if !candidate.step.is_owed() {
             return;
         }
         let Some(to) = self.numbers.get(candidate.fingerprint) else { return };
