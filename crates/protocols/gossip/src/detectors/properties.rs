@@ -282,18 +282,19 @@ impl History {
         }
         self.reports = reports;
         if cluster.now > 0 && settings.random_width() >= SPREAD_LEAST {
-            silences.iter().for_each(|silence| self.note_silence(**silence, report));
+            silences.iter().for_each(|silence| self.note_silence(**silence, settings, report));
         }
         self.quality.note(node, state, cluster);
         self.weigh(node, settings, cluster, report);
     }
 
-    /// Three random timeouts in a row that are equal to the microsecond were not drawn.
-    fn note_silence(&mut self, silence: Tick, report: &mut Report) {
+    /// Three random timeouts in a row that are equal to the microsecond were not drawn, if they
+    /// are the least one. Others may have been held up by a pause, and expire together at its end.
+    fn note_silence(&mut self, silence: Tick, settings: Settings, report: &mut Report) {
         let (last, count) = *self.silence;
         let count = if last == silence { count + 1 } else { 1 };
         *self.silence = (silence, count);
-        if count >= 3 {
+        if count >= 3 && silence.abs_diff(settings.least) < MILLISECOND {
             let silence = Argument::Span(silence);
             report.violated(SPREAD_TIMEOUTS, texts::BROKEN_SPREAD.with([silence]));
         }

@@ -53,3 +53,14 @@ fn no_fault_breaks_a_property_whichever_detector_decides() {
     ];
     HEARTBEATS.no_fault_breaks_a_property(160, 4..8, &settings);
 }
+
+/// The pause is too short for B to notice it, and three of its timers expire at its end.
+#[test]
+fn timeouts_that_a_pause_held_up_were_drawn_all_the_same() {
+    let script = "detectors n5 c0 x11 l90 Pgossip-1000 Ppartners-5
+        2000 cut B-E
+        3700 pause ABCDE
+        5350 resume B
+        5351 end";
+    assert_eq!(broken(&HEARTBEATS.play(script)), [""; 0]);
+}
