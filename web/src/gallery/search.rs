@@ -71,10 +71,13 @@ fn report_of(example: &Example) -> Option<&'static Incident> {
 
 /// The words of a query in small letters, without those that only make it a question.
 fn keywords(query: &str) -> Vec<String> {
-    const FILLERS: [&str; 11] =
-        ["by", "not", "why", "what", "how", "does", "happens", "if", "a", "an", "the"];
-    let query = query.to_lowercase().replace(['?', '？'], " ").replace("synchronis", "synchroniz");
-    query.split_whitespace().filter(|word| !FILLERS.contains(word)).map(str::to_owned).collect()
+    const FILLERS: &str = "a an are by do does happens how if is not the what why";
+    // Of two that begin alike, the longer one stands first.
+    const CHINESE_FILLERS: &str = "为什么要 为什么 什么是 是什么 会怎样 怎么办 怎样 如何 吗 ？ ?";
+    let query = query.to_lowercase().replace("synchronis", "synchroniz");
+    let query = CHINESE_FILLERS.split(' ').fold(query, |query, word| query.replace(word, " "));
+    let is_keyword = |word: &&str| FILLERS.split(' ').all(|filler| filler != *word);
+    query.split_whitespace().filter(is_keyword).map(str::to_owned).collect()
 }
 
 fn row(found: &Found, shows_stops: bool, language: Language) -> Html {
@@ -122,15 +125,18 @@ fn find(query: &str) -> Vec<Found> {
     found
 }
 
-/// Judges by the words that title and summary lack: a whole question seldom stands anywhere.
+/// Judges by the words that title, summary and topics lack: a whole question seldom stands anywhere.
 fn judge_loosely(example: Example, wanted: &[String]) -> Option<Found> {
     // Chinese has no spaces, so each of its characters counts as a word.
     let words = wanted.iter().flat_map(|word| word.split_inclusive(|it: char| !it.is_ascii()));
     let missing = |text: &str| words.clone().filter(|word| !text.contains(word)).count();
-    let title = both(example.preset.title);
-    let (in_title, in_both) = (missing(&title), missing(&(title + &both(example.preset.summary))));
-    let found = Found { example, rank: in_title + in_both, stop: None, also: None };
-    (2 * in_both < words.count()).then_some(found)
+    let mut text = both(example.preset.title);
+    let in_title = missing(&text);
+    text.extend([example.preset.summary].into_iter().chain(protocol_of(&example)).map(both));
+    text.extend(topics_of(example).map(names_of));
+    let in_all = missing(&text);
+    let found = Found { example, rank: in_title + in_all, stop: None, also: None };
+    (2 * in_all < words.count()).then_some(found)
 }
 
 fn judge(example: Example, wanted: &[String]) -> Option<Found> {
@@ -143,12 +149,8 @@ fn judge(example: Example, wanted: &[String]) -> Option<Found> {
     let report = report_of(&example)
         .map(|it| format!("{} {} {}", it.report.system, it.report.number, both(it.rule)));
     let title = title + &report.unwrap_or_default().to_lowercase();
-    let name = example.name();
-    let mut topics = TOPICS.iter().filter(|topic| topic.examples.contains(&name.as_str()));
-    let is_called_so = |topic: &&Topic| {
-        has_all(&(both(topic.title) + &topic.also.to_lowercase() + &title), wanted)
-    };
-    if let Some(topic) = topics.find(is_called_so) {
+    let is_called_so = |topic: &&Topic| has_all(&(names_of(topic) + &title), wanted);
+    if let Some(topic) = topics_of(example).find(is_called_so) {
         return found(1, None, Some(topic));
     }
     if has_all(&(title + &both(preset.summary)), wanted) {
@@ -157,6 +159,16 @@ fn judge(example: Example, wanted: &[String]) -> Option<Found> {
     let mut steps = (1..).zip(preset.steps);
     let stop = steps.find(|(_, step)| has_all(&(both(step.title) + &both(step.text)), wanted))?;
     found(3, Some(stop), None)
+}
+
+fn topics_of(example: Example) -> impl Iterator<Item = &'static Topic> {
+    let name = example.name();
+    TOPICS.iter().filter(move |topic| topic.examples.contains(&name.as_str()))
+}
+
+/// The title of a topic and its other names, in small letters.
+fn names_of(topic: &Topic) -> String {
+    both(topic.title) + &topic.also.to_lowercase()
 }
 
 /// A phrase in both languages, in small letters.
@@ -186,6 +198,12 @@ mod tests {
             ("What happens if an acceptor forgets its promise?", "forgotten-promise"),
             ("why ZooKeeper synchronises before it broadcasts", "synchronize-first"),
             ("stale read", "stale-read"),
+            ("What is split brain?", "partition"),
+            ("什么是脑裂", "partition"),
+            ("what is a livelock", "duel"),
+            ("活锁是什么？", "duel"),
+            ("ZooKeeper 为什么先同步再广播", "synchronize-first"),
+            ("ZAB 为什么要先同步再广播", "synchronize-first"),
         ] {
             let found = find(query);
             assert!(found.iter().take(3).any(|it| it.example.preset.id == id), "{query}");
