@@ -7,7 +7,7 @@ use std::fmt;
 use quorate_proto::{
     Answer, Language, Meta, NodeId, NodeView, Operation, Outcome, Status, Table, Text, Tick, Value,
 };
-use quorate_scenario::{parse_action, parse_span};
+use quorate_scenario::{parse_action, parse_span, verbs};
 use quorate_sim::{Action, Event, EventKind, Group, Setup, Standing, World};
 
 pub use count::Count;
@@ -199,6 +199,7 @@ impl Clause {
                 (Who::Node(_), _) => fails(OF_NODE.text()),
                 (Who::Count(_), _) => fails(OF_NODES.text()),
             },
+            (None, _) if verbs().all(|verb| verb != *first) => fails(CLAUSE.text()),
             _ => parse_action(text, setup).map(Self::Acted).map_err(|error| fail(error.expected)),
         }
     }
@@ -357,8 +358,8 @@ quorate_proto::phrases! {
     FOUND = "; found: ", "；实际是：";
     NOTHING = "nothing", "空";
     CLAUSE =
-        "a rule, a role, a command, an answer, an action or a time",
-        "规则、角色、命令、答复、操作或时刻";
+        "a condition such as “2 leader”, “3 have committed SET x 3” or “ElectionSafety violated”",
+        "条件，例如“2 leader”“3 have committed SET x 3”或“ElectionSafety violated”";
     SOMEBODY(nodes, clients) =
         "somebody who takes part in this run: {nodes} nodes, {clients} clients",
         "本次运行中的参与者：{nodes} 个节点，{clients} 个客户端";
