@@ -134,8 +134,8 @@ const PARTS_OF_THE_PAGE: &[&str] = &[
     "exercise",
     "experiments",
     "timeline",
-    "comparison",
     "sharing",
+    "comparison",
     "toolbar",
     "story",
     "panels",
@@ -170,15 +170,30 @@ fn every_part_of_the_page_uses_only_what_is_below_it() {
             continue;
         };
         for (number, line) in file.lines() {
-            for used in without_comment(line).split("crate::").skip(1) {
-                let used = used.split(|it: char| !it.is_alphanumeric() && it != '_').next();
-                if let Some(used) = used.filter(|used| level(used).is_some_and(|it| it < own)) {
+            for used in parts_named(without_comment(line)) {
+                if level(used).is_some_and(|it| it < own) {
                     wrong.push(format!("{}:{number}: {part} may not use {used}", file.path));
                 }
             }
         }
     }
     assert_none(wrong);
+}
+
+/// The first segment of each path from `crate::`, also within braces.
+fn parts_named(line: &str) -> impl Iterator<Item = &str> {
+    let paths = line.split("crate::").skip(1).flat_map(|path| match path.strip_prefix('{') {
+        Some(list) => list.split(", ").collect(),
+        None => vec![path],
+    });
+    paths.filter_map(|path| path.split(|it: char| !it.is_alphanumeric() && it != '_').next())
+}
+
+#[test]
+fn parts_are_found_in_lists_of_imports() {
+    let named = |line| parts_named(line).collect::<Vec<_>>();
+    assert_eq!(named("use crate::{lab, story::Card};"), ["lab", "story"]);
+    assert_eq!(named("use crate::text::{gallery, story};"), ["text"]);
 }
 
 #[test]

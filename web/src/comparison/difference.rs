@@ -10,7 +10,7 @@ use crate::state::Side;
 use crate::text::{comparison as words, incident};
 
 /// Bugs and parameters that the other side does not have so; empty if the protocols differ.
-pub(super) fn difference(lab: &LabContext) -> String {
+pub(crate) fn difference(lab: &LabContext) -> String {
     let Some(beside) = lab.session.beside() else { return String::new() };
     let [own, other] =
         [&lab.session, &beside].map(|session| session.read(|session| *session.world().setup()));

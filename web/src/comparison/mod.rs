@@ -17,7 +17,7 @@ use crate::stage::{Narration, Stage};
 use crate::state::{AppAction, Side};
 use crate::text::{comparison as words, exercise};
 use answers::Answers;
-use difference::difference;
+pub(crate) use difference::difference;
 pub(crate) use fault_track::FaultTrack;
 
 /// Both stages, and below them the questions that both protocols answer.

@@ -7,6 +7,7 @@ use super::hand_in::quiz_result;
 use super::question::asked_question;
 use super::{open_attempt, use_assignment};
 use crate::lab_context::use_lab;
+use crate::panels::table;
 use crate::text::exercise as words;
 
 /// Heading, text and question. At the stop with the goal, the exercise begins.
@@ -41,6 +42,7 @@ pub(crate) fn WrittenStopCard() -> Html {
                 <p>{ explanation }</p>
             } else {
                 { stop_text(stop) }
+                { lab.session.decision().map(|decision| table(&lab, &decision)) }
             }
             if asks(&stop) {
                 { asked_question(&lab, &assignment, questions_before) }

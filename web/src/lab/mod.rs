@@ -23,10 +23,10 @@ use crate::deferred::{Deferred, DeferredPart};
 use crate::first_picture;
 use crate::jobs::use_job;
 use crate::lab_context::LabContext;
-use crate::panels::SidePanel;
+use crate::panels::{LogsPanel, SidePanel};
 use crate::picture::{StageRenderer, run_frame};
 use crate::session::{Now, Opened, Session, SessionHandle, open};
-use crate::stage::{Narration, NoticeBar, Stage};
+use crate::stage::{Narration, NoticeBar, Stage, has_logs_below};
 use crate::state::{AppAction, Notice, Side, Source, use_app};
 use crate::text::shell;
 use crate::timeline::Timeline;
@@ -111,6 +111,7 @@ fn LabOfSession(props: &LabOfSessionProps) -> Html {
     let embedded = app.presentation.is_embedded();
     let is_comparison = lab.beside.is_some();
     let is_story = lab.session.tells_story();
+    let has_logs_below = has_logs_below(&app, &lab.session);
     let stage = stage(&lab);
     let active = lab.sides().find(|lab| lab.is_active()).unwrap_or(&lab).clone();
     let story_bar = html! { if is_story { <div class="story-bar" /> } };
@@ -129,6 +130,9 @@ fn LabOfSession(props: &LabOfSessionProps) -> Html {
                     <div class="lab-stage">
                         { stage }
                         <NoticeBar />
+                        if has_logs_below {
+                            <div class="side-body slide-logs"><LogsPanel /></div>
+                        }
                         if is_story {
                             <Deferred part={DeferredPart::StoryCard} />
                         } else {

@@ -2,6 +2,7 @@
 
 use quorate_proto::{NodeId, NodeView, Status};
 use quorate_scene::{AlignedCell, AlignedColumn, AlignedRow, AlignedStrips, CellPicture, class};
+use quorate_sim::World;
 use yew::{Html, classes, component, html};
 
 use super::calculator::calculator;
@@ -14,40 +15,47 @@ const COLUMNS_MAX: usize = 40;
 /// The number of nodes shown.
 const ROWS_MAX: usize = 24;
 
-/// A comparison for each kind of strip.
+/// The logs of the run, as it is now.
 #[component]
-pub(super) fn LogsPanel() -> Html {
+pub(crate) fn LogsPanel() -> Html {
     let lab = &use_lab();
-    let (views, nodes) = lab.session.read(|session| {
-        let nodes = session.world().processes().len();
-        let shown = (0..nodes.min(ROWS_MAX) as u16).map(NodeId::new);
-        let views = shown.filter_map(|id| Some((id, session.view(id)?)));
-        (views.collect::<Vec<_>>(), nodes)
-    });
+    let logs = lab.session.read(|session| logs(lab, session.world()));
+    html! { <div class="panel-body logs">{ calculator(lab) }{ logs }</div> }
+}
+
+/// A comparison for each kind of strip, and the legend.
+pub(crate) fn logs(lab: &LabContext, world: &World) -> Html {
+    let shown = (0..).map(NodeId::new).zip(world.processes()).take(ROWS_MAX);
+    let views: Vec<_> =
+        shown.map(|(id, process)| (id, process.node.view(&world.setup().parameters))).collect();
     let mut aligned = AlignedStrips::of(&views, COLUMNS_MAX, lab.language());
     // In a story about logs, a table of votes would push them out of sight.
     if lab.session.story_shows_logs() && aligned.iter().any(|strips| strips.says_epoch) {
         aligned.retain(|strips| strips.says_epoch);
     }
-    let more = nodes.saturating_sub(ROWS_MAX);
+    let more = world.processes().len().saturating_sub(ROWS_MAX);
     html! {
-        <div class="panel-body logs">
-            { calculator(lab) }
+        <>
             if aligned.is_empty() {
                 <p class="empty">{ lab.say(&words::LOGS_EMPTY) }</p>
             }
-            { for aligned.iter().map(|strips| comparison(lab, &views, strips)) }
+            { for aligned.iter().map(|strips| comparison(lab, world, &views, strips)) }
             if more > 0 {
                 <p class="faint">{ words::LOGS_MORE.with([more.into()]).say(lab.language()) }</p>
             }
             if !aligned.is_empty() {
                 { legend(lab, &aligned) }
             }
-        </div>
+        </>
     }
 }
 
-fn comparison(lab: &LabContext, views: &[(NodeId, NodeView)], strips: &AlignedStrips) -> Html {
+fn comparison(
+    lab: &LabContext,
+    world: &World,
+    views: &[(NodeId, NodeView)],
+    strips: &AlignedStrips,
+) -> Html {
     let head = |column: &AlignedColumn| {
         let class = classes!(column.is_settled.then_some("is-settled"));
         let title = column.is_settled.then(|| lab.say(&words::LOG_COMMITTED));
@@ -55,7 +63,8 @@ fn comparison(lab: &LabContext, views: &[(NodeId, NodeView)], strips: &AlignedSt
     };
     let row = |row: &AlignedRow| {
         let view = views.iter().find(|(node, _)| *node == row.node).map(|(_, view)| view);
-        self::row(lab, strips, row, view)
+        let status = world.processes().get(row.node.index()).map(|process| process.status);
+        self::row(lab, strips, row, view, status.unwrap_or(Status::Crashed))
     };
     // Without their commands, whole logs fit a phone.
     let is_about_epochs = lab.session.story_shows_logs() && !lab.session.story_names_commands();
@@ -86,8 +95,8 @@ fn row(
     strips: &AlignedStrips,
     row: &AlignedRow,
     view: Option<&NodeView>,
+    status: Status,
 ) -> Html {
-    let status = lab.session.read(|session| session.status(row.node));
     let is_down = matches!(status, Status::Crashed | Status::Halted);
     let tone = view.filter(|_| !is_down).map(|view| class::tone(view.role.tone));
     let says = |cell| self::cell(lab, strips, cell);

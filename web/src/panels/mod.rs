@@ -24,7 +24,7 @@ pub(crate) use calculator::CalculatorSection;
 pub(crate) use events::EventsPanel;
 pub(crate) use history::HistoryPanel;
 pub(crate) use inspector::{Details, table};
-use logs::LogsPanel;
+pub(crate) use logs::{LogsPanel, logs};
 pub(crate) use messages::MessagesPanel;
 pub(crate) use properties::PropertiesPanel;
 pub(crate) use settings::{NewRunForm, SettingsPanel};

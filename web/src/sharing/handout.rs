@@ -11,8 +11,10 @@ use yew::{Html, MouseEvent, component, create_portal, html, use_effect_with, use
 
 use super::qr_code::QrCodeImage;
 use crate::browser;
+use crate::comparison::difference;
 use crate::field::poster;
 use crate::lab_context::{LabContext, use_lab};
+use crate::panels::logs;
 use crate::picture::still_picture;
 use crate::state::{Route, Source};
 use crate::story::open_preset;
@@ -60,7 +62,9 @@ fn sheet(lab: &LabContext, story: &Story) -> Html {
     let mut stops = Vec::new();
     while let Some(coming) = reader.next() {
         let position = coming.stop.position;
-        let pictures = reader.worlds().map(|world| picture(lab, story, world, coming.tick));
+        let worlds = reader.worlds();
+        let sides = lab.sides().zip(&worlds);
+        let pictures = sides.map(|(lab, world)| picture(lab, story, world, coming.tick));
         stops.push(html! {
             <li>
                 { for pictures }
@@ -96,7 +100,17 @@ fn picture(lab: &LabContext, story: &Story, world: &World, tick: Tick) -> Html {
     };
     let is_field = world.setup().nodes > NODES_MAX;
     let svg = if is_field { poster(world, PICTURE) } else { still_picture(world, tick, &options) };
-    html! { <span class="poster">{ Html::from_html_unchecked(svg.into()) }</span> }
+    html! {
+        <>
+            if lab.session.beside().is_some() {
+                <b>{ lab.say(world.setup().protocol.meta().title) }</b>{ " " }{ difference(lab) }
+            }
+            <span class="poster">{ Html::from_html_unchecked(svg.into()) }</span>
+            if story.shows_logs() {
+                <div class="side-body">{ logs(lab, world) }</div>
+            }
+        </>
+    }
 }
 
 fn stop_words(lab: &LabContext, words: &Words, lesson: &Lesson) -> Html {

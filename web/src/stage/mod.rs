@@ -31,8 +31,8 @@ pub(crate) use menu::ActionMenu;
 pub(crate) use narration::Narration;
 pub(crate) use notice::NoticeBar;
 use pointer::StageInput;
-use room::is_projected;
-pub(crate) use room::{callout, covered};
+pub(crate) use room::{callout, covered, has_logs_below};
+use room::{has_log_table, is_projected};
 
 /// Where a menu opens that is about nothing on the stage, in pixels.
 pub(crate) const MENU_CORNER: [i32; 2] = [24, 64];
@@ -135,10 +135,7 @@ pub(crate) fn stage_view(
             partition: app.partition.clone(),
             violations: session.read(nodes_with_violations),
             is_still: session.stop().is_some(),
-            has_log_table: session.story_shows_logs()
-                && app.sheet_open
-                && app.panel == Panel::Logs
-                && !app.presentation.is_embedded(),
+            has_log_table: has_log_table(app, session, size.0),
             left_out: session.stop().map(|_| session.read(heartbeats)).unwrap_or_default(),
             is_aside,
             spoken_of: Group::new(stop.into_iter().flat_map(|stop| stop.stop.about)),

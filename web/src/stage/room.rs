@@ -6,7 +6,7 @@ use quorate_scene::{Callout, Layout, Point, Size};
 use crate::lab_context::LabContext;
 use crate::picture::{Covered, StageView};
 use crate::session::SessionHandle;
-use crate::state::{AppState, Surface};
+use crate::state::{AppState, Panel, Surface};
 
 /// Height of the toolbar over the picture, in pixels.
 const TOOLBAR_HEIGHT: u32 = 52;
@@ -25,6 +25,8 @@ const WIDTH_FOR_COLUMN: u32 = 780;
 const WIDTH_FOR_COLUMNS: u32 = 1_160;
 /// On a projector the column has so many hundredths of the width.
 const COLUMN_OF_SLIDE: u32 = 37;
+/// The logs of a slide have so many hundredths of the height, as in `logs.css`.
+const LOGS_OF_SLIDE: u32 = 42;
 /// Height of the words of a story where they stand below everybody, in pixels: on a narrow stage
 /// they need more lines.
 const WORDS_HEIGHT: u32 = 150;
@@ -70,7 +72,9 @@ fn beside_words(
     top: u32,
 ) -> Covered {
     if is_projected(app, session, width) {
-        return Covered { top, right: width * COLUMN_OF_SLIDE / 100, bottom: MARGIN, left: 0 };
+        let logs = has_logs_below(app, session).then_some(height * LOGS_OF_SLIDE / 100);
+        let (right, bottom) = (width * COLUMN_OF_SLIDE / 100, logs.unwrap_or(MARGIN));
+        return Covered { top, right, bottom, left: 0 };
     }
     // A long card takes its room from the stage, and so covers no label.
     let below =
@@ -97,6 +101,21 @@ fn toolbar_height(session: &SessionHandle, stage_width: u32) -> u32 {
 pub(super) fn is_projected(app: &AppState, session: &SessionHandle, width: u32) -> bool {
     let stages = session.both().count() as u32;
     app.presentation.surface == Surface::Slide && width * stages >= WIDTH_FOR_COLUMN
+}
+
+/// True if a slide has the logs below its stage, since it has no panel for them.
+pub(crate) fn has_logs_below(app: &AppState, session: &SessionHandle) -> bool {
+    app.presentation.surface == Surface::Slide && session.story_shows_logs()
+}
+
+/// True if the logs stand beside or below a stage of this width, which then leaves them out.
+pub(super) fn has_log_table(app: &AppState, session: &SessionHandle, width: u32) -> bool {
+    let is_in_sight = match app.presentation.surface {
+        Surface::Full => app.sheet_open && app.panel == Panel::Logs,
+        Surface::Slide => is_projected(app, session, width) && session.beside().is_none(),
+        Surface::Embed => false,
+    };
+    session.story_shows_logs() && is_in_sight
 }
 
 /// Where words of a size stand on a stage of another one, and the line that ties them to whom they

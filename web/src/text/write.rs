@@ -9,6 +9,7 @@ quorate_proto::phrases! {
     TEXT = "Text", "正文";
     POINTS_TO = "Points to", "指向";
     NOBODY = "nobody", "不指向";
+    SHOWS_LOGS = "Show the logs side by side", "并排显示日志";
     THEN = "The reader's part", "读者的任务";
     READ_ON = "Read on", "继续阅读";
     QUESTION = "Question", "问题";

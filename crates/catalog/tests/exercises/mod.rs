@@ -163,14 +163,18 @@ fn a_broken_edited_or_foreign_link_gets_its_reason() {
 fn written_stops_wait_for_times_conditions_and_acts() {
     let scenario = read(
         "raft n3 c0~100 fire B election~400 crash B~50 say One~50 say Two~60 when 1 leader\
-         ~300 about B~300 do crash B~900 end",
+         ~300 about B~300 show logs~300 do crash B~900 end",
     );
     let story = Story::of_lesson(&Lesson::read(&scenario).expect("stops"), &scenario);
     let story = story.expect("conditions").expect("stops");
     let times: Vec<_> =
         Reader::of_scenario(&story, &scenario, true).map(|it| it.tick / 1_000).collect();
     assert!(matches!(times[..], [50, 50, 101..200, 300, 300]), "{times:?}");
+    assert!(story.shows_logs());
+    assert_eq!(Lesson::read(&scenario).expect("stops").remarks().len(), scenario.remarks.len());
     for (entries, expected) in [
+        ("5 show votes", "the view “logs”"),
+        ("5 goal foo", "a condition such as"),
         ("5 right Yes", "first the question"),
         ("5 question Why?~5 wrong A~5 wrong B", "at least one of them right"),
         ("5 goal 2 leader~6 say Later", "the last stop"),

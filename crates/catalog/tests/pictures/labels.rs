@@ -44,7 +44,7 @@ const SCREENS: [Screen; 4] = [
     Screen {
         name: "a slide of 1024 × 768",
         alone: Size::new(430.0, 502.0),
-        beside_logs: Size::new(430.0, 502.0),
+        beside_logs: Size::new(430.0, 292.0),
         one_of_two: Size::new(341.0, 330.0),
     },
 ];
@@ -94,7 +94,7 @@ fn collect<'a>(shape: &'a Shape, origin: Point, owner: &'a str, boxes: &mut Vec<
 
 /// The faults of the texts of one stage.
 fn faults(stop: &AtStop<'_>, side: usize, size: Size, language: Language) -> Vec<String> {
-    let stage = stop.stage(stop.worlds[side], size, language);
+    let stage = stop.stage(&stop.worlds[side], size, language);
     let highlights = stop.highlights(side);
     let shape = stop.shape(&stage, &highlights);
     let (mut boxes, mut faults) = (Vec::new(), Vec::new());

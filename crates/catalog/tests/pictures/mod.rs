@@ -21,7 +21,7 @@ struct AtStop<'a> {
     step: &'a Step,
     coming: Coming,
     /// One world, or two that are compared.
-    worlds: Vec<&'a World>,
+    worlds: Vec<World>,
 }
 
 impl AtStop<'_> {
@@ -64,7 +64,7 @@ fn check_stops(
         for (step, number) in preset.steps.iter().zip(1..) {
             let Some(coming) = reader.next() else { break };
             let name = format!("{group}/{}, stop {number}", preset.id);
-            let worlds = reader.worlds().collect();
+            let worlds = reader.worlds();
             check(&AtStop { name, story: &story, step, coming, worlds }, &mut failures);
         }
     }

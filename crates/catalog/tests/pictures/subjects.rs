@@ -16,7 +16,7 @@ fn picture(example: &str, number: usize, adjust: fn(&Stage, &mut Highlights)) ->
     check_stops(named, |stop, _| {
         if stop.coming.stop.position + 1 == number {
             let side = stop.coming.stop.protocol as usize;
-            let stage = stop.stage(stop.worlds[side], PHONE, Language::English);
+            let stage = stop.stage(&stop.worlds[side], PHONE, Language::English);
             let mut highlights = stop.highlights(side);
             adjust(&stage, &mut highlights);
             shape = Some(stop.shape(&stage, &highlights));

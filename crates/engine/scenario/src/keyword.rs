@@ -32,6 +32,8 @@ keywords! {
     About = "about",
     /// The condition that a stop waits for, in place of its time.
     When = "when",
+    /// The view that a story opens: `logs`.
+    Show = "show",
     /// An action of the script that the reader performs.
     Do = "do",
     /// A question.

@@ -9,6 +9,8 @@ use crate::exercise::Limits;
 
 /// Most answers to a question: each has a digit key.
 pub const CHOICES_MAX: usize = 9;
+/// The view of the logs, after [`Keyword::Show`].
+const LOGS: &str = "logs";
 
 /// The written stops of a scenario, in the order of time.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -30,6 +32,8 @@ pub struct WrittenStop {
     pub about: Option<NodeId>,
     /// The condition that it waits for in place of its moment.
     pub when: String,
+    /// True if the story shows the logs side by side.
+    pub shows_logs: bool,
     /// The reader's part.
     pub task: Task,
 }
@@ -180,6 +184,8 @@ impl WrittenStop {
             (Keyword::Heading, _) => self.heading = text,
             (Keyword::Say, _) => self.text = text,
             (Keyword::When, _) => self.when = text,
+            (Keyword::Show, _) if text == LOGS => self.shows_logs = true,
+            (Keyword::Show, _) => return Err(error(&VIEW)),
             (Keyword::About, _) => {
                 self.about = Some(participant(&text, setup).ok_or_else(|| error(&PARTICIPANT))?);
             }
@@ -213,6 +219,9 @@ impl WrittenStop {
         put(Keyword::Say, &self.text);
         put(Keyword::When, &self.when);
         self.about.iter().for_each(|node| put(Keyword::About, &node.to_string()));
+        if self.shows_logs {
+            put(Keyword::Show, LOGS);
+        }
         match &self.task {
             Task::Question(question) if !question.text.trim().is_empty() => {
                 put(Keyword::Question, &question.text);
@@ -256,5 +265,6 @@ quorate_proto::phrases! {
     OWNER =
         "first the question, answer or goal that this belongs to, at the same time",
         "它所属的问题、选项或目标（时刻相同，写在前面）";
+    VIEW = "the view “logs”", "视图“logs”";
     NUMBER = "a number of actions", "操作的次数";
 }

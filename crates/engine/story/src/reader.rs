@@ -118,9 +118,18 @@ impl<'a> Reader<'a> {
         self.events_left == 0
     }
 
-    /// The worlds as they are at the latest stop: the first one, and the one beside it.
-    pub fn worlds(&self) -> impl Iterator<Item = &World> {
-        self.runs.iter().map(Run::world)
+    /// The worlds as they are shown at the latest stop: the first one, and the one beside it. Two
+    /// stand after all events of that tick, since those of one have no order among the other's.
+    #[must_use]
+    pub fn worlds(&self) -> Vec<World> {
+        let world = |mut run: Run| {
+            if self.runs.len() > 1 {
+                let end = Stamp { tick: self.clock, index: u32::MAX };
+                run.run_until(end, EVENTS_MAX, &mut Record::default());
+            }
+            run.world().clone()
+        };
+        self.runs.iter().cloned().map(world).collect()
     }
 
     fn run(&mut self, protocol: Protocol) -> Option<&mut Run> {

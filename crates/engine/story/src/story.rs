@@ -140,7 +140,8 @@ impl Story {
                 stops.push(Planned { trigger, words: Words::Acted(position) });
             }
         }
-        Ok((!stops.is_empty()).then_some(Self { stops, shows_logs: false }))
+        let shows_logs = lesson.stops.iter().any(|stop| stop.shows_logs);
+        Ok((!stops.is_empty()).then_some(Self { stops, shows_logs }))
     }
 
     /// The number of stops.

@@ -45,6 +45,11 @@ pub(super) fn stop_form(
                 oninput={edit(stop, onchange, |stop, text| stop.text = text)} />
             <SelectField label={lab.say(&words::POINTS_TO)} {options} onchange={point}
                 value={stop.about.map(|node| node.to_string()).unwrap_or_default()} />
+            // At a goal the story is over, and the student chooses the panel.
+            if !matches!(stop.task, Task::Goal(_)) {
+                <Switch label={lab.say(&words::SHOWS_LOGS)} on={stop.shows_logs}
+                    onchange={edit(stop, onchange, |stop, on| stop.shows_logs = on)} />
+            }
             { task_buttons(lab, stop, &set_task) }
             { details }
         </>
