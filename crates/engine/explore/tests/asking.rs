@@ -7,9 +7,9 @@ use std::convert::Infallible;
 
 use quorate_explore::{Counterexample, Exploration, Limits, Move, Replay, Space, Status};
 use quorate_proto::{
-    Answer, AnyProtocol, Cluster, Command, Cx, Environment, History, Inspect, Key, Kind, Language,
-    MessageView, Meta, NodeId, NodeView, Observation, Operation, Outcome, Parameters, Property,
-    Protocol, Report, RequestId, Service, Summary, Tick, Tone, entry,
+    Answer, AnyProtocol, Cluster, Command, Cx, Environment, History, Inspect, Key, KindCode,
+    Language, MessageView, Meta, NodeId, NodeView, Observation, Operation, Outcome, Parameters,
+    Property, Protocol, Report, RequestId, Service, Summary, Tick, entry,
 };
 use quorate_scenario::{Scenario, decode, link, script};
 use quorate_sim::{Action, Detail, EventKind, Record, Run, Scheduled, Setup, Stamp, Standing};
@@ -47,7 +47,7 @@ static META: Meta = Meta {
     service: Service::Answers,
     environment: Environment { clients: 1, ..BARE.environment },
     parameters: &[manner(&MANNER, FORGETFUL)],
-    kinds: &[Kind { id: "errand", label: &ERRAND, tone: Tone::Ask }],
+    kinds: KINDS,
     ..BARE
 };
 
@@ -63,9 +63,13 @@ enum Message {
     Grants(RequestId),
 }
 
+quorate_proto::kinds! {
+    ERRAND = "errand" Ask &ERRAND;
+}
+
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
-        0
+    fn kind(&self) -> KindCode {
+        kind::ERRAND
     }
 
     fn view(&self) -> MessageView {

@@ -4,9 +4,9 @@ mod common;
 
 use quorate_explore::{Exploration, Limits, Move, Network, Replay, Search, Space, Status};
 use quorate_proto::{
-    AnyProtocol, Cluster, Command, Cx, Durable, Environment, History, Inspect, Kind, MessageView,
-    Meta, NodeId, NodeView, Observation, Parameters, Property, Protocol, Report, Summary, Tick,
-    TimerCode, TimerInfo, TimerKind, Tone, entry,
+    AnyProtocol, Cluster, Command, Cx, Durable, Environment, History, Inspect, KindCode,
+    MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property, Protocol, Report,
+    Summary, Tick, TimerCode, TimerInfo, TimerKind, entry,
 };
 use quorate_sim::{Action, Record, Run, Scheduled, Setup, Stamp, Standing};
 
@@ -45,7 +45,7 @@ static META: Meta = Meta {
     title: &TITLE,
     environment: Environment { disk: (500, 500), ..BARE.environment },
     parameters: &[manner(&MANNER, CARELESS)],
-    kinds: &[Kind { id: "knock", label: &KNOCK, tone: Tone::Ask }],
+    kinds: KINDS,
     timers: &[TimerInfo { id: "knock", label: &KNOCK, per_node: false }],
     ..BARE
 };
@@ -61,9 +61,13 @@ enum Message {
     Busy,
 }
 
+quorate_proto::kinds! {
+    KNOCK = "knock" Ask &KNOCK;
+}
+
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
-        0
+    fn kind(&self) -> KindCode {
+        kind::KNOCK
     }
 
     fn view(&self) -> MessageView {

@@ -7,8 +7,8 @@ use std::convert::Infallible;
 
 use quorate_explore::{Content, Counterexample, Exploration, Limits, Move, Space, Status};
 use quorate_proto::{
-    AnyProtocol, Cluster, Command, Cx, History, Inspect, Kind, MessageView, Meta, NodeId, NodeView,
-    Observation, Order, OrderInfo, Parameters, Property, Protocol, Report, Summary, Tick, Tone,
+    AnyProtocol, Cluster, Command, Cx, History, Inspect, KindCode, MessageView, Meta, NodeId,
+    NodeView, Observation, Order, OrderInfo, Parameters, Property, Protocol, Report, Summary, Tick,
     Transport, entry,
 };
 use quorate_scenario::{Scenario, decode, link};
@@ -45,7 +45,7 @@ static META: Meta = Meta {
     title: &TITLE,
     transport: Transport::Stream,
     parameters: &[manner(&MANNER, SILENT)],
-    kinds: &[Kind { id: "greeting", label: &GREETING, tone: Tone::Ask }],
+    kinds: KINDS,
     orders: &[OrderInfo { id: "greet", label: &GREET, names_node: true }],
     ..BARE
 };
@@ -59,9 +59,13 @@ enum Message {
     Welcome,
 }
 
+quorate_proto::kinds! {
+    GREETING = "greeting" Ask &GREETING;
+}
+
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
-        0
+    fn kind(&self) -> KindCode {
+        kind::GREETING
     }
 
     fn view(&self) -> MessageView {

@@ -6,8 +6,8 @@
 //! lost from the start.
 
 use quorate_proto::{
-    Cluster, Command, Cx, History, Inspect, Kind, Message, MessageView, Meta, NodeId, NodeView,
-    Observation, Parameters, Property, Protocol, Report, Summary, Tone,
+    Cluster, Command, Cx, History, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
+    Observation, Parameters, Property, Protocol, Report, Summary,
 };
 
 use crate::board::Next;
@@ -29,9 +29,13 @@ quorate_proto::properties! {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Identity(u16);
 
+quorate_proto::kinds! {
+    IDENTITY = "identity" Ask &IDENTITY;
+}
+
 impl Message for Identity {
-    fn kind(&self) -> usize {
-        0
+    fn kind(&self) -> KindCode {
+        kind::IDENTITY
     }
 
     fn view(&self) -> MessageView {
@@ -59,7 +63,7 @@ static META: Meta = describe(
     "chang-roberts",
     &TITLE,
     &[size("n", &SITES, 2..=10, 3)],
-    &[Kind { id: "identity", label: &IDENTITY, tone: Tone::Ask }],
+    KINDS,
     TIMERS,
     &["Chang, Roberts: An improved algorithm for decentralized extrema-finding, CACM 1979"],
 );

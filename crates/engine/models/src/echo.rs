@@ -9,8 +9,8 @@
 use std::collections::BTreeSet;
 
 use quorate_proto::{
-    Cluster, Command, Cx, History, Inspect, Kind, MessageView, Meta, NodeId, NodeView, Observation,
-    Parameters, Property, Protocol, Report, Summary, Tone,
+    Cluster, Command, Cx, History, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
+    Observation, Parameters, Property, Protocol, Report, Summary,
 };
 
 use crate::board::Next;
@@ -38,13 +38,21 @@ pub enum Message {
     Child,
 }
 
+quorate_proto::kinds! {
+    WAVE = "wave" Lead &WAVE;
+    CHILD = "child" Agree &CHILD;
+}
+
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
-        *self as usize
+    fn kind(&self) -> KindCode {
+        match self {
+            Self::Wave => kind::WAVE,
+            Self::Child => kind::CHILD,
+        }
     }
 
     fn view(&self) -> MessageView {
-        let label = [&WAVE, &CHILD][*self as usize].text();
+        let label = KINDS[self.kind().position()].label.text();
         MessageView { label, fields: Vec::new() }
     }
 }
@@ -73,10 +81,7 @@ static META: Meta = describe(
     "echo",
     &TITLE,
     &[size("n", &SITES, 2..=6, 3)],
-    &[
-        Kind { id: "wave", label: &WAVE, tone: Tone::Lead },
-        Kind { id: "child", label: &CHILD, tone: Tone::Agree },
-    ],
+    KINDS,
     TIMERS,
     &["TLA+ examples: echo/Echo"],
 );

@@ -17,8 +17,8 @@ use std::hash::Hash;
 
 use quorate_explore::Network;
 use quorate_proto::{
-    Cluster, Command, Cx, Delivery, Inspect, Kind, MessageView, Meta, NodeId, NodeView,
-    Observation, Parameters, Property, Protocol, Report, Summary, Tone,
+    Cluster, Command, Cx, Delivery, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
+    Observation, Parameters, Property, Protocol, Report, Summary,
 };
 
 use crate::board::Next;
@@ -64,17 +64,23 @@ pub enum Message<W> {
     Between(W),
 }
 
+quorate_proto::kinds! {
+    REQUEST = "request" Ask &REQUEST;
+    ANSWER = "answer" Agree &ANSWER;
+}
+
 impl<W: Internal> quorate_proto::Message for Message<W> {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
-            Self::Put(..) | Self::Get(_) => 0,
-            Self::PutOk(_) | Self::GetOk(..) => 1,
-            Self::Between(internal) => usize::from(internal.is_answer()),
+            Self::Put(..) | Self::Get(_) => kind::REQUEST,
+            Self::PutOk(_) | Self::GetOk(..) => kind::ANSWER,
+            Self::Between(internal) if internal.is_answer() => kind::ANSWER,
+            Self::Between(_) => kind::REQUEST,
         }
     }
 
     fn view(&self) -> MessageView {
-        let label = [&REQUEST, &ANSWER][quorate_proto::Message::kind(self)].text();
+        let label = KINDS[self.kind().position()].label.text();
         MessageView { label, fields: Vec::new() }
     }
 }
@@ -125,11 +131,6 @@ enum Role<S> {
 const CLIENT_COUNT: usize = 0;
 const SERVER_COUNT: usize = 1;
 const ORDERED: usize = 2;
-
-static KINDS: &[Kind] = &[
-    Kind { id: "request", label: &REQUEST, tone: Tone::Ask },
-    Kind { id: "answer", label: &ANSWER, tone: Tone::Agree },
-];
 
 /// Servers and clients.
 #[must_use]

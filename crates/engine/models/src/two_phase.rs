@@ -7,9 +7,9 @@
 //! until it has decided; participants take the decision, again and again.
 
 use quorate_proto::{
-    Cluster, Command, Cx, History, Inspect, Kind, MessageView, Meta, NodeId, NodeView, Observation,
-    Parameters, Property, Protocol, Report, Summary, Symmetry, TimerCode, TimerInfo, TimerKind,
-    Tone,
+    Cluster, Command, Cx, History, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
+    Observation, Parameters, Property, Protocol, Report, Summary, Symmetry, TimerCode, TimerInfo,
+    TimerKind,
 };
 
 use crate::meta::{SUMMARY, describe, require, size, view};
@@ -43,13 +43,23 @@ pub enum Message {
     Abort,
 }
 
+quorate_proto::kinds! {
+    PREPARED = "prepared" Agree &PREPARED;
+    COMMIT = "commit" Lead &COMMIT;
+    ABORT = "abort" Refuse &ABORT;
+}
+
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
-        *self as usize
+    fn kind(&self) -> KindCode {
+        match self {
+            Self::Prepared => kind::PREPARED,
+            Self::Commit => kind::COMMIT,
+            Self::Abort => kind::ABORT,
+        }
     }
 
     fn view(&self) -> MessageView {
-        let label = [&PREPARED, &COMMIT, &ABORT][*self as usize].text();
+        let label = KINDS[self.kind().position()].label.text();
         MessageView { label, fields: Vec::new() }
     }
 }
@@ -111,11 +121,7 @@ static META: Meta = describe(
     "two-phase",
     &TITLE,
     &[size("rms", &RMS, 1..=24, 3)],
-    &[
-        Kind { id: "prepared", label: &PREPARED, tone: Tone::Agree },
-        Kind { id: "commit", label: &COMMIT, tone: Tone::Lead },
-        Kind { id: "abort", label: &ABORT, tone: Tone::Refuse },
-    ],
+    KINDS,
     &[
         TimerInfo { id: "prepare", label: &PREPARE, per_node: false },
         TimerInfo { id: "give-up", label: &GIVE_UP, per_node: false },

@@ -46,7 +46,7 @@ impl<M: Message> Payload for M {
     }
 
     fn kind(&self) -> usize {
-        Message::kind(self)
+        Message::kind(self).position()
     }
 
     fn view(&self) -> MessageView {

@@ -79,8 +79,8 @@ pub use id::{NodeId, NodeSet, majority};
 pub use machine::{NOBODY, Remembered, StateMachine};
 pub use meta::{
     Addressees, Bug, Bugs, Choice, Correction, Environment, Figure, FigureUnit, Heartbeat, Kind,
-    Mark, Meta, NoticeInfo, OrderInfo, Parameter, Parameters, Role, Rule, RuleInfo, Service, Shape,
-    TimerCode, TimerInfo, Tone, Transport, Unit,
+    KindCode, Mark, Meta, NoticeInfo, OrderInfo, Parameter, Parameters, Role, Rule, RuleInfo,
+    Service, Shape, TimerCode, TimerInfo, Tone, Transport, Unit,
 };
 pub use preset::{Ask, Preset, Step};
 pub use process::{Process, Status, make_mut};

@@ -306,8 +306,26 @@ pub struct Kind {
     pub tone: Tone,
 }
 
+/// A kind of message. Only [`kinds!`](crate::kinds!) makes one, together with its [`Kind`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct KindCode(usize);
+
+impl KindCode {
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn declared_at(position: usize) -> Self {
+        Self(position)
+    }
+
+    /// The position in [`Meta::kinds`].
+    #[must_use]
+    pub const fn position(self) -> usize {
+        self.0
+    }
+}
+
 /// Declares the kinds of a protocol's messages, for [`Message::kind`](crate::Message::kind): for
-/// each the name of its position, its identifier, what it means, and its name. `KINDS` lists them
+/// each the name of its code, its identifier, what it means, and its name. `KINDS` lists them
 /// all, once in a module.
 ///
 /// ```
@@ -318,12 +336,13 @@ pub struct Kind {
 ///     VOTE = "vote" Agree &VOTE;
 ///     NEWS = "news" Lead &NEWS;
 /// }
-/// assert_eq!((KINDS[kind::NEWS].id, KINDS[kind::VOTE].tone), ("news", Tone::Agree));
+/// let news = &KINDS[kind::NEWS.position()];
+/// assert_eq!((news.id, news.tone), ("news", Tone::Lead));
 /// ```
 #[macro_export]
 macro_rules! kinds {
     ($($name:ident = $id:literal $tone:ident $label:expr;)*) => {
-        /// Positions in [`KINDS`].
+        /// The codes of [`KINDS`].
         #[allow(dead_code, unreachable_pub, reason = "the module around the macro decides")]
         pub mod kind {
             #[allow(
@@ -335,7 +354,8 @@ macro_rules! kinds {
             enum Position { $($name),* }
             $(
                 #[doc = concat!("Messages of kind `", $id, "`.")]
-                pub const $name: usize = Position::$name as usize;
+                pub const $name: $crate::KindCode =
+                    $crate::KindCode::declared_at(Position::$name as usize);
             )*
         }
 

@@ -8,7 +8,7 @@ use std::ops::RangeInclusive;
 use crate::effect::{Effect, RuleFired};
 use crate::epidemic::Epidemic;
 use crate::erase::{AnyMessage, Choices, Tell};
-use crate::meta::{Bugs, Meta, Parameters, Rule, RuleInfo, TimerCode};
+use crate::meta::{Bugs, KindCode, Meta, Parameters, Rule, RuleInfo, TimerCode};
 use crate::property::{Cluster, History, Property};
 use crate::text::{Argument, Phrase, Text};
 use crate::time::Tick;
@@ -144,8 +144,8 @@ pub type Rename<V> = fn(&V, map: &dyn Fn(NodeId) -> NodeId) -> V;
 
 /// A message between nodes.
 pub trait Message: Clone + Hash + Debug + 'static {
-    /// Position of its kind in [`Meta::kinds`].
-    fn kind(&self) -> usize;
+    /// Its kind.
+    fn kind(&self) -> KindCode;
 
     /// The message for readers.
     fn view(&self) -> MessageView;
@@ -153,7 +153,7 @@ pub trait Message: Clone + Hash + Debug + 'static {
 
 /// The messages of a protocol whose nodes say nothing.
 impl Message for Infallible {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match *self {}
     }
 

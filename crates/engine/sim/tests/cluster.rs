@@ -7,7 +7,7 @@ use std::convert::Infallible;
 use common::ring;
 use quorate_proto::erase::Node;
 use quorate_proto::{
-    Addressees, Answer, Cluster, Command, Cx, Delivered, Delivery, Inspect, Key, Message,
+    Addressees, Answer, Cluster, Command, Cx, Delivered, Delivery, Inspect, Key, KindCode, Message,
     MessageView, Meta, NodeId, NodeSet, NodeView, NoticeInfo, Operation, Order, OrderInfo, Outcome,
     Parameters, Property, Protocol, Subject, Summary, Tick, entry, majority,
 };
@@ -44,8 +44,8 @@ const fn patience(_: &Parameters, _: usize) -> Tick {
 struct Removed(NodeSet);
 
 impl Message for Removed {
-    fn kind(&self) -> usize {
-        0
+    fn kind(&self) -> KindCode {
+        common::kind::BEAT
     }
 
     fn view(&self) -> MessageView {

@@ -6,7 +6,7 @@ use std::convert::Infallible;
 
 use common::ring;
 use quorate_proto::{
-    Cluster, Command, Cx, History, Inspect, Message, MessageView, Meta, NodeId, NodeView,
+    Cluster, Command, Cx, History, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
     Observation, Operation, Parameters, Property, Protocol, Report, Summary, Tick, entry,
 };
 use quorate_sim::{Action, Debt, Record, Run, Scheduled, Setup, Stamp, Standing, Verdict};
@@ -43,8 +43,8 @@ const STEPS: u32 = 40;
 struct Step(u32);
 
 impl Message for Step {
-    fn kind(&self) -> usize {
-        0
+    fn kind(&self) -> KindCode {
+        common::kind::BEAT
     }
 
     fn view(&self) -> MessageView {

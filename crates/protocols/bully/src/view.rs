@@ -1,9 +1,9 @@
 //! The views of nodes and messages.
 
 use quorate_proto::{
-    Cell, ENTRIES_SHOWN_MAX, Fact, Inspect, MessageView, Meter, NodeId, NodeSet, NodeView,
-    Parameters, Phrase, Position, Relation, Role, Sameness, Shape, Strip, Summary, Text, Tone,
-    Value,
+    Cell, ENTRIES_SHOWN_MAX, Fact, Inspect, KindCode, MessageView, Meter, NodeId, NodeSet,
+    NodeView, Parameters, Phrase, Position, Relation, Role, Sameness, Shape, Strip, Summary, Text,
+    Tone, Value,
 };
 
 use crate::message::{Message, kind};
@@ -123,7 +123,7 @@ fn followed(node: &Bully) -> Strip {
 
 /// All that a message says is in its kind.
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Election => kind::ELECTION,
             Self::Answer => kind::ANSWER,

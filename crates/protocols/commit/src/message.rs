@@ -1,6 +1,6 @@
 //! The messages that all three protocols share.
 
-use quorate_proto::{Command, Fact, MessageView, Value};
+use quorate_proto::{Command, Fact, KindCode, MessageView, Value};
 
 use crate::disk::{Decision, Transaction, Transfer};
 use crate::texts;
@@ -59,7 +59,7 @@ impl<M> Message<M> {
 }
 
 impl<M: quorate_proto::Message> quorate_proto::Message for Message<M> {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match &self.body {
             Body::Prepare(_) => kind::PREPARE,
             Body::Yes => kind::YES,
@@ -87,7 +87,10 @@ impl<M: quorate_proto::Message> quorate_proto::Message for Message<M> {
                     Fact::volatile(&texts::CHANGE, Value::Number(transfer.change)),
                 ],
             },
-            _ => MessageView { label: KINDS[self.kind()].label.text(), fields: Vec::new() },
+            _ => MessageView {
+                label: KINDS[self.kind().position()].label.text(),
+                fields: Vec::new(),
+            },
         };
         let number = Value::Number(self.transaction.into());
         view.fields.insert(0, Fact::volatile(&texts::TRANSACTION, number));

@@ -160,7 +160,7 @@ impl History {
     ) {
         let Some(observed) = item_mut(&mut self.transactions, message.transaction) else { return };
         // The papers count until everybody knows, without the final acknowledgements.
-        let is_counted = from != to && V::META.kinds[message.kind()].id != "ack";
+        let is_counted = from != to && V::META.kinds[message.kind().position()].id != "ack";
         *observed.messages += u64::from(is_counted);
         match message.body {
             Body::Yes => observed.yes = observed.yes.with(from),

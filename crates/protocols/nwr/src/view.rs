@@ -1,9 +1,9 @@
 //! The views of a node and of a message.
 
 use quorate_proto::{
-    Argument, Cell, ENTRIES_SHOWN_MAX, Fact, Ground, Inspect, Key, MessageView, Meter, NodeSet,
-    NodeView, Parameters, Phrase, Position, Relation, Role, Row, Sameness, Shape, SortedSet, Strip,
-    Summary, Table, Text, Tone, Value,
+    Argument, Cell, ENTRIES_SHOWN_MAX, Fact, Ground, Inspect, Key, KindCode, MessageView, Meter,
+    NodeSet, NodeView, Parameters, Phrase, Position, Relation, Role, Row, Sameness, Shape,
+    SortedSet, Strip, Summary, Table, Text, Tone, Value,
 };
 
 use crate::coordinator::Request;
@@ -184,7 +184,7 @@ fn fields(update: &Update) -> impl Iterator<Item = Fact> {
 }
 
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Write(Call { instead_of: None, .. }, _) => kind::WRITE,
             Self::Write(..) => kind::HINT,

@@ -1,6 +1,6 @@
 //! The messages between servers: the remote procedure calls of Raft, requests and answers.
 
-use quorate_proto::{Command, MessageView, NodeId, Tick, Unhashed};
+use quorate_proto::{Command, KindCode, MessageView, NodeId, Tick, Unhashed};
 
 use crate::entry::Entries;
 use crate::reads::IndexedRead;
@@ -180,7 +180,7 @@ impl quorate_proto::Message for Message {
         message_view::of(self)
     }
 
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::RequestVote(_) | Self::RequestVoteInTransfer(_) => kind::REQUEST_VOTE,
             Self::Vote(VoteReply { granted: true, .. }) => kind::VOTE,

@@ -1,6 +1,6 @@
 //! The messages.
 
-use quorate_proto::{Command, MessageView, NodeId, NodeSet, SortedMap};
+use quorate_proto::{Command, KindCode, MessageView, NodeId, NodeSet, SortedMap};
 
 use crate::texts;
 use crate::view;
@@ -170,7 +170,7 @@ impl quorate_proto::Message for Message {
         view::message(self)
     }
 
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Regular(_) => kind::REGULAR,
             Self::Recovered { .. } => kind::RECOVERED,

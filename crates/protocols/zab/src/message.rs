@@ -1,6 +1,6 @@
 //! The messages, under the names of ZooKeeper's packets.
 
-use quorate_proto::{Command, MessageView, NodeId, RequestId};
+use quorate_proto::{Command, KindCode, MessageView, NodeId, RequestId};
 
 use crate::disk::{Log, Transaction};
 use crate::sync::Synchronization;
@@ -150,7 +150,7 @@ impl quorate_proto::Message for Message {
         view::message(self)
     }
 
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Notification(_) => kind::NOTIFICATION,
             Self::LearnerInfo { .. } => kind::LEARNER_INFO,

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::SharedVec;
+use quorate_proto::{KindCode, SharedVec};
 
 use crate::disk::{Log, Snapshot, Transaction};
 use crate::message::kind;
@@ -33,7 +33,7 @@ pub enum Repair {
 
 impl Repair {
     /// The kind of message that brings it.
-    pub(crate) const fn kind(&self) -> usize {
+    pub(crate) const fn kind(&self) -> KindCode {
         match self {
             Self::Keep => kind::DIFF,
             Self::Truncate(_) => kind::TRUNC,

@@ -4,7 +4,7 @@
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
     Addressees, Answer, AnyProtocol, Cell, Command, Cx, Delivery, Durable, Environment, Fact,
-    Ground, Heartbeat, Inspect, Kind, MessageView, Meta, Meter, NodeId, NodeView, Outcome,
+    Ground, Heartbeat, Inspect, KindCode, MessageView, Meta, Meter, NodeId, NodeView, Outcome,
     Parameters, Position, Property, Protocol, Relation, Role, Sameness, Service, Shape, Strip,
     Summary, TimerCode, TimerInfo, TimerKind, Tone, Transport, Value, entry,
 };
@@ -57,10 +57,7 @@ static META: Meta = Meta {
         workload: 90 * MILLISECOND,
     },
     parameters: &[],
-    kinds: &[
-        Kind { id: "ping", label: &PING, tone: Tone::Lead },
-        Kind { id: "pong", label: &PONG, tone: Tone::Agree },
-    ],
+    kinds: KINDS,
     heartbeats: &[Heartbeat { kind: "ping", answer: "pong" }],
     timers: &[
         TimerInfo { id: "beat", label: &BEAT, per_node: false },
@@ -105,11 +102,16 @@ enum Message {
     Pong(u64),
 }
 
+quorate_proto::kinds! {
+    PING = "ping" Lead &PING;
+    PONG = "pong" Agree &PONG;
+}
+
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
-            Self::Ping(_) => 0,
-            Self::Pong(_) => 1,
+            Self::Ping(_) => kind::PING,
+            Self::Pong(_) => kind::PONG,
         }
     }
 

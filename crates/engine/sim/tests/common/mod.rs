@@ -4,7 +4,7 @@
 
 use quorate_proto::{
     Addressees, Answer, AnyProtocol, Cluster, Command, Cx, Durable, Environment, History, Inspect,
-    Kind, Message, MessageView, Meta, NodeId, NodeView, Observation, Operation, Outcome,
+    KindCode, Message, MessageView, Meta, NodeId, NodeView, Observation, Operation, Outcome,
     Parameters, Property, Protocol, Report, Role, Service, Shape, Summary, TimerCode, TimerInfo,
     TimerKind, Tone, Transport, entry,
 };
@@ -39,7 +39,7 @@ pub(crate) const META: Meta = Meta {
     addressees: Addressees::One,
     environment: Environment { delay: (1_000, 5_000), disk: (500, 2_000), clients: 2, workload: 0 },
     parameters: &[],
-    kinds: &[Kind { id: "beat", label: &BEAT, tone: Tone::Beat }],
+    kinds: KINDS,
     heartbeats: &[],
     timers: &[TimerInfo { id: "beat", label: &BEAT, per_node: false }],
     notices: &[],
@@ -83,9 +83,13 @@ impl Durable for Count {
 #[derive(Clone, Hash, Debug)]
 pub(crate) struct Beat(pub(crate) u32);
 
+quorate_proto::kinds! {
+    BEAT = "beat" Beat &BEAT;
+}
+
 impl Message for Beat {
-    fn kind(&self) -> usize {
-        0
+    fn kind(&self) -> KindCode {
+        kind::BEAT
     }
 
     fn view(&self) -> MessageView {

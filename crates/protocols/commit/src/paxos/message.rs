@@ -1,6 +1,6 @@
 //! The messages that Paxos Commit adds. Each is for the instances of all participants.
 
-use quorate_proto::{Fact, MessageView, NodeSet, Value};
+use quorate_proto::{Fact, KindCode, MessageView, NodeSet, Value};
 
 use super::texts;
 use crate::ballot::Ballot;
@@ -56,7 +56,7 @@ pub enum PaxosMessage {
 }
 
 impl quorate_proto::Message for PaxosMessage {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Phase1a(_) => kind::PHASE_1A,
             Self::Phase1b(..) => kind::PHASE_1B,
@@ -74,6 +74,6 @@ impl quorate_proto::Message for PaxosMessage {
         if let Self::Phase1b(_, votes) | Self::Phase2a(votes) | Self::Phase2b(votes) = self {
             fields.extend(votes.facts(false));
         }
-        MessageView { label: KINDS[self.kind()].label.text(), fields }
+        MessageView { label: KINDS[self.kind().position()].label.text(), fields }
     }
 }

@@ -1,6 +1,6 @@
 //! The messages that three-phase commit adds.
 
-use quorate_proto::{Fact, MessageView, Value};
+use quorate_proto::{Fact, KindCode, MessageView, Value};
 
 use super::texts;
 use crate::ballot::Ballot;
@@ -53,7 +53,7 @@ pub(super) enum Step {
 }
 
 impl quorate_proto::Message for BallotMessage {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self.step {
             Step::StateRequest => kind::STATE_REQUEST,
             Step::State(_) => kind::STATE,
@@ -70,6 +70,6 @@ impl quorate_proto::Message for BallotMessage {
         if let Step::State(attempt) = self.step {
             fields.push(Fact::volatile(&texts::LAST_ATTEMPT, Attempt::value(attempt)));
         }
-        MessageView { label: KINDS[self.kind()].label.text(), fields }
+        MessageView { label: KINDS[self.kind().position()].label.text(), fields }
     }
 }

@@ -1,7 +1,8 @@
 //! The decision of the coordinator, its acknowledgements, and recovery.
 
 use quorate_proto::{
-    Cluster, Fact, MessageView, Meta, NodeId, NodeSet, NodeView, Property, SortedMap, Value,
+    Cluster, Fact, KindCode, MessageView, Meta, NodeId, NodeSet, NodeView, Property, SortedMap,
+    Value,
 };
 
 use super::meta::{self, Settings};
@@ -25,7 +26,7 @@ const RESENT_MAX: usize = 4;
 pub struct Ack;
 
 impl quorate_proto::Message for Ack {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         kind::ACK
     }
 

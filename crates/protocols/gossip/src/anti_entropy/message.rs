@@ -1,6 +1,6 @@
 //! The messages.
 
-use quorate_proto::{Fact, MessageView, RequestId, Text, Tick, Value};
+use quorate_proto::{Fact, KindCode, MessageView, RequestId, Text, Tick, Value};
 
 use super::tree::Hashed;
 use super::{Item, Timestamp, texts};
@@ -73,7 +73,7 @@ pub enum Message {
 }
 
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Mail(_) => kind::MAIL,
             Self::Received(_) => kind::RECEIVED,

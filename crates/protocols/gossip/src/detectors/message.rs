@@ -1,6 +1,6 @@
 //! The messages.
 
-use quorate_proto::{Fact, MessageView, NodeId, Value};
+use quorate_proto::{Fact, KindCode, MessageView, NodeId, Value};
 
 use super::{Counter, texts};
 
@@ -40,7 +40,7 @@ pub enum Message {
 }
 
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Gossip(_) => kind::GOSSIP,
             Self::Report { .. } => kind::REPORT,

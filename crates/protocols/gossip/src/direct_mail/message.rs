@@ -1,6 +1,6 @@
 //! The messages.
 
-use quorate_proto::MessageView;
+use quorate_proto::{KindCode, MessageView};
 
 use super::texts;
 use super::{Timestamp, Update};
@@ -21,7 +21,7 @@ pub enum Message {
 }
 
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Letter(_) => kind::LETTER,
             Self::Received(_) => kind::RECEIVED,

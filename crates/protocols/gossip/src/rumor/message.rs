@@ -1,6 +1,6 @@
 //! The messages.
 
-use quorate_proto::{Fact, Key, MessageView, Operation, RequestId, Tick, Value};
+use quorate_proto::{Fact, Key, KindCode, MessageView, Operation, RequestId, Tick, Value};
 
 use super::places::RENAMED;
 use super::texts;
@@ -75,7 +75,7 @@ pub enum Message {
 }
 
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Rumor(_) => kind::RUMOR,
             Self::Feedback { .. } => kind::FEEDBACK,

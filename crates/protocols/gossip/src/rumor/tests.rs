@@ -180,7 +180,10 @@ impl Cycles {
         for effect in effects {
             match effect {
                 Effect::Send { to, message, .. } => {
-                    self.updates += u64::from(message.kind() == 0);
+                    self.updates += u64::from(matches!(
+                        message.typed::<RumorMongering>(),
+                        Some(Message::Rumor(_))
+                    ));
                     self.observe(AnyObservation::Sent(me, to, &message));
                     self.under_way.push_back((me, to, message));
                 }

@@ -1,6 +1,6 @@
 //! The messages: three messages make an exchange, and a fourth one is a farewell.
 
-use quorate_proto::{ENTRIES_SHOWN_MAX, Fact, MessageView, NodeId, Text, Value};
+use quorate_proto::{ENTRIES_SHOWN_MAX, Fact, KindCode, MessageView, NodeId, Text, Value};
 
 use super::{Delta, Digest, texts};
 
@@ -56,7 +56,7 @@ pub enum Message {
 }
 
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Syn { .. } => kind::SYN,
             Self::SynAck { .. } => kind::SYNACK,

@@ -4,7 +4,7 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::rc::Rc;
 
-use quorate_proto::{Argument, Fact, MessageView, NodeId, Value};
+use quorate_proto::{Argument, Fact, KindCode, MessageView, NodeId, Value};
 
 use super::{Claim, Claims, Incarnation, Update, texts};
 
@@ -94,7 +94,7 @@ pub enum Body {
 }
 
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self.body {
             Body::Ping { .. } => kind::PING,
             Body::Ack { .. } => kind::ACK,

@@ -1,6 +1,6 @@
 //! The messages.
 
-use quorate_proto::{Argument, Command, Fact, MessageView, Operation, Text, Value};
+use quorate_proto::{Argument, Command, Fact, KindCode, MessageView, Operation, Text, Value};
 
 use super::number::ProposalId;
 use super::texts;
@@ -62,7 +62,7 @@ pub enum Message {
 }
 
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Prepare { .. } => kind::PREPARE,
             Self::Promise { .. } => kind::PROMISE,

@@ -1,6 +1,6 @@
 //! The messages. Clients' proposals are requests.
 
-use quorate_proto::{Fact, MessageView, NodeSet, Phrase, Text, Value};
+use quorate_proto::{Fact, KindCode, MessageView, NodeSet, Phrase, Text, Value};
 
 use super::round::Round;
 use super::texts;
@@ -71,7 +71,7 @@ pub enum Message {
 }
 
 impl quorate_proto::Message for Message {
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Prepare { .. } => kind::PREPARE,
             Self::Promise { .. } => kind::PROMISE,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{MessageView, Tick};
+use quorate_proto::{KindCode, MessageView, Tick};
 
 use super::ballot::Ballot;
 use super::disk::{Decree, Proposal, Snapshot};
@@ -130,7 +130,7 @@ impl quorate_proto::Message for Message {
         view::message(self)
     }
 
-    fn kind(&self) -> usize {
+    fn kind(&self) -> KindCode {
         match self {
             Self::Prepare { .. } => kind::PREPARE,
             Self::Promise { .. } => kind::PROMISE,
