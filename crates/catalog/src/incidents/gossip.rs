@@ -99,10 +99,10 @@ group! {
         "A FAILS": "A holds the running B failed", "A 把运行中的 B 判为失效" =>
             "B's heartbeats are lower than the one that A knows, so they do not count.",
             "B 的心跳计数低于 A 已知的值，所以不算数。"
-            asks
-                "Without the rule B sends heartbeats, too. Does that keep it alive for A?",
-                "去掉规则时 B 同样在发心跳。A 会因此认为它存活吗？": 2 of
-                "Yes", "会" | "No", "不会";
+            asks "Without the rule B's heartbeats arrive, and yet A suspects it. Why?",
+                "没有这条规则时，B 的心跳照常到达，A 却怀疑它。为什么？": 2 of
+                "They come too rarely", "心跳太稀疏" | "They look old", "心跳看起来是旧的"
+                | "A was told of the crash", "A 得知了那次崩溃";
     }
 
     "chitchat-155" = "Dead nodes never went away", "失效节点总也清不掉" {

@@ -157,12 +157,12 @@ group! {
             "B reaches everybody.",
             "B 联系得到所有服务器。";
         "Progress violated": "X is never answered", "X 始终没有答复" =>
-            "B, C and D are a connected majority, but A still leads.",
-            "B、C、D 是互通的多数派，但领导者仍是 A。"
-            asks
-                "Without the rule, does it help X to ask other servers?",
-                "去掉规则时，X 改问其他服务器有用吗？": 2 of
-                "Yes", "有用" | "No", "没用";
+            "B, C and D are a connected majority, but A still leads. Even its crash would help.",
+            "B、C、D 是互通的多数派，但领导者仍是 A。哪怕 A 崩溃也比这样好。"
+            asks "Without the rule, what would get X its answer?",
+                "没有这条规则时，怎样才能让 X 得到答复？": 3 of
+                "Asking B", "改问 B" | "More attempts by C and D", "C 和 D 多试几次"
+                | "A crash of A", "A 崩溃";
     }
 
     "nebula-685" = "Two notions of term", "两套任期" {
@@ -291,9 +291,9 @@ group! {
             "The confirmed SET 5 is lost", "已确认的 SET 5 丢失" =>
             "A and D are a majority of A, C and D, and neither has the write.",
             "A 和 D 是 A、C、D 中的多数派，而两者都没有那次写入。"
-            asks
-                "A will reach D again. Is D's vote enough for it?",
-                "A 即将重新联系上 D。有 D 的一票就够了吗？": 1 of
-                "Yes", "够了" | "No", "不够";
+            asks "Without the rule A will reach D again. What becomes of SET 5?",
+                "没有这条规则时，A 将再次连通 D。SET 5 会怎样？": 3 of
+                "It stays: it is committed", "保留，它已提交"
+                | "A fetches it from B", "A 从 B 取回它" | "It is lost", "丢失";
     }
 }

@@ -189,12 +189,10 @@ group! {
         "second C REFUSES_STALE_LOG": "C keeps SET 5", "C 保住了 SET 5" =>
             "It ignored the old snapshot, and refuses to vote for B, which lacks the entry.",
             "它忽略了旧快照，并拒绝投给缺少该条目的 B。"
-            asks
-                "A will crash. In which run can B be elected?",
-                "A 即将崩溃。B 在哪一边能当选？": 1 of
-                "Without the rule", "去掉规则的一边" |
-                "In both", "两边都能" |
-                "In neither", "两边都不能";
+            asks "A will crash, and B will campaign. What does C do with the rule?",
+                "A 将崩溃，B 将参选。有这条规则时，C 会怎么做？": 2 of
+                "It votes for B and sends it SET 5", "投给 B，并发去 SET 5"
+                | "It refuses B", "拒绝 B";
         "X told nothing and B at 0": "X reads that x is empty", "X 读到 x 为空" =>
             "B was elected, and X's own write is gone.",
             "B 当选了，X 自己的写入不见了。";

@@ -152,9 +152,10 @@ quorate_proto::presets! {
             "Everybody has told E that it has stopped. Had a node been silent for too long, E \
              would have taken it for down.",
             "每个节点都已告诉 E 自己停止了。若有节点沉默太久，E 就会认为它已停机。"
-            asks "Will there be two coordinators at once again?", "这次还会同时有两个协调者吗？": 2 of
-                "Yes, until all have heard of E", "会，直到所有节点都得知 E" |
-                "No, the old one has stopped", "不会，旧的已经停止";
+            asks "Suppose that D's answer were lost. What would E do?",
+                "假如 D 的答复丢失了，E 会怎么做？": 2 of
+                "Wait until D answers", "一直等 D 答复" | "Lead without it", "不再等它，开始领导"
+                | "Leave the lead to D", "让 D 继续领导";
         "E ALL_ACCEPTED": "Back to normal", "恢复正常" =>
             "All have accepted E, and it lets them go on. The paper calls the three states \
              election, reorganization and normal.",

@@ -144,9 +144,10 @@ quorate_proto::presets! {
             "It has found 2 on one home. It completes the write itself, up to W = 2 homes: every \
              later read will meet one of them.",
             "它只在一个归属节点上读到了 2，于是亲自把这次写入补足到 W = 2 个节点：之后的每次读取都会遇到其中之一。"
-            asks "How many homes must have 2 before D may safely return it?",
-                "至少要有几个归属节点持有 2，D 才能放心地返回它？": 2 of
-                "One", "一个" | "Two", "两个" | "All three", "全部三个";
+            asks "D will find 2 at A alone. Why not return it at once?",
+                "D 只会在 A 上读到 2。为什么不能立即返回？": 3 of
+                "X has no answer yet", "X 还没得到答复" | "Most homes say 1", "多数归属节点是 1"
+                | "A later read might give 1", "之后可能又读到 1";
         "D RETURNS": "Y reads 2", "Y 读到 2" =>
             "A and B have it now. The read has cost a second round trip.",
             "现在 A 和 B 都持有 2。这次读取多花了一次往返。";

@@ -435,19 +435,18 @@ quorate_proto::presets! {
             "B has everything that was committed: C would not have voted for a log less \
              up-to-date than its own.",
             "B 拥有所有已提交的内容：若它的日志不如 C 的新，C 不会投给它。"
-            asks "B and C are left. Can they elect a leader without A?",
-                "只剩 B 与 C。没有 A，它们能选出领导者吗？": 1 of
-                "Yes, two of three are enough", "能，三台中的两台就够" |
-                "No, A has to vote, too", "不能，A 也必须投票";
+            asks "When would C refuse to vote for B?", "什么情况下 C 会拒绝投给 B？": 2 of
+                "If A might return", "A 可能回来" | "If its own log were ahead", "自己的日志更新";
         "start A": "A comes back", "A 回来了" =>
             "It still knows its term and its log, but not that it led.",
             "它仍记得自己的任期和日志，却不记得自己领导过。"
             lets "Start A again.", "重新启动 A。";
         "A TAKES_ENTRIES": "A follows", "A 成为跟随者" =>
-            "It sees a higher term and takes what it lacks from B.",
-            "它看到更高的任期，从 B 那里补上缺少的内容。"
-            asks "Will A lead again?", "A 会重新领导吗？": 2 of
-                "Yes, it was the leader", "会，它原来就是领导者" | "No, it follows B", "不会，它将跟随 B";
+            "It sees a higher term and takes what it lacks from B. To lead, it must win a new one.",
+            "它看到更高的任期，从 B 那里补上缺少的内容。要再领导，就得赢得新的任期。"
+            asks "When will A lead again?", "A 何时会再次领导？": 2 of
+                "When it has caught up", "追上进度之后"
+                | "If it wins a later term", "赢得更晚的任期之后";
     };
     "split-vote" = "A split vote", "选票瓜分":
         "Four servers, two candidates at the same moment: two votes each, three needed. Nobody \
@@ -521,10 +520,10 @@ quorate_proto::presets! {
             "A tries an earlier entry, until the two agree.",
             "A 改用更早的日志条目再试，直到双方一致。";
         "B CUTS_LOG": "Cut at the conflict", "从冲突处截断" =>
-            "B deletes its entry 7 and takes A's. What agreed before stays.",
-            "B 删除自己的日志条目 7，换成 A 的。之前一致的部分保留。"
-            asks "What will B delete?", "B 会删除什么？": 2 of
-                "Its whole log", "整份日志" | "Only what differs from A's log", "只删与 A 不同的部分";
+            "B replaces its entry 7 and keeps the rest. Had it been committed, A would have it.",
+            "B 换掉自己的日志条目 7，其余保留。假如它提交过，A 就一定有它。"
+            asks "Can B's entry 7 have been committed?", "B 的日志条目 7 可能提交过吗？": 2 of
+                "Yes, in term 3", "可能，在任期 3" | "No", "不可能";
     };
     "figure-7" = "Figure 7: six ways to differ", "图 7：日志不一致的六种情形" with logs:
         "The logs of the paper's Figure 7. A is elected for term 8 and brings all six followers \

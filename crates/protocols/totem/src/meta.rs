@@ -213,11 +213,13 @@ quorate_proto::presets! {
              is left.",
             "还能看到的令牌都是重发的。现在有节点不再等待，开始询问还有谁在。";
         "E INSTALLS": "Four go on", "四个节点继续" =>
-            "C did not answer and counts as failed. A, B, D and E form the next ring.",
-            "C 没有回应，视为故障。A、B、D、E 组成下一个环。"
-            asks "The token was lost with C. Will the others go on?", "令牌随 C 丢失了。其他节点还能继续吗？": 1 of
-                "Yes, in a new ring", "能，它们会组成新的环" |
-                "No, without a token nobody sends", "不能，没有令牌谁也不能发送";
+            "C did not answer and counts as failed. A, B, D and E form the next ring, and the \
+             lowest of them starts its token.",
+            "C 没有回应，视为故障。A、B、D、E 组成下一个环，由编号最小者发出令牌。"
+            asks "The token was lost with C. Who will make the next one?",
+                "令牌随 C 丢失了。下一个令牌由谁生成？": 1 of
+                "A", "A" | "B, which had it last", "B，它最后持有令牌"
+                | "D, which missed it first", "D，它最先发觉";
     };
     "repeat" = "A lost message that somebody else repeats", "丢失的消息由别人重发":
         "D misses B's message and writes its number on the token. A is the next to hold the token \

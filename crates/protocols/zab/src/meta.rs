@@ -201,9 +201,10 @@ quorate_proto::presets! {
         "D PREPARES_TO_LEAD": "D is elected", "D 当选" =>
             "C and D have equal histories. Then the greater name decides.",
             "C 与 D 的历史相同，由更大的编号决定。"
-            asks "Who will lead?", "谁会当选？": 2 of
-                "C, it has a quorum of votes", "C，它已有多数派的选票" |
-                "D, its vote is greater", "D，它的选票更大";
+            asks "C has the same history as D, and yet it votes for D. Why?",
+                "C 的历史与 D 相同，却投给了 D。为什么？": 3 of
+                "D asked first", "D 先来请求" | "D had more votes", "D 的票更多"
+                | "D is the greater name", "D 的编号更大";
         "D PROPOSES_EPOCH": "A new epoch", "新的纪元" =>
             "Epoch 3 is later than all that a quorum has accepted. Once a quorum accepts it, too, \
              nobody who leads an older one finds a quorum any more.",
@@ -305,9 +306,10 @@ quorate_proto::presets! {
              it rests on. So it turns X away.",
             "还没有谁确认 1.2。在 C 看来，新的 2.1 可能留存，它所依据的 1.2 却丢失。\
              所以它拒绝了 X。"
-            asks "X wants to write. Does C propose it at once?", "X 想写入。C 会立即发出提案吗？": 2 of
-                "Yes, it is elected", "会，它已当选" |
-                "No, a quorum must have 1.2 first", "不会，多数派须先有 1.2";
+            asks "X's write will come before anybody confirms 1.2. What does C do?",
+                "X 的写入到达时，还没有谁确认 1.2。C 会怎么做？": 3 of
+                "It proposes it behind 1.2", "排在 1.2 之后提出"
+                | "It keeps it for later", "留到以后处理" | "It turns X away", "拒绝 X";
         "C LEADS": "A quorum has the history", "多数派已有这份历史" =>
             "With that 1.2 is committed, whatever it was before.",
             "这样一来，无论之前如何，1.2 都已提交。";

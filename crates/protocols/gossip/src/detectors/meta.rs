@@ -308,11 +308,10 @@ quorate_proto::presets! {
             "Everybody heard the same heartbeats at the same time, and so comes to the same \
              conclusion.",
             "所有节点都在同一时刻收到同样的心跳，也就得出同样的结论。"
-            asks "One node has noticed. When will the others?",
-                "已有一个节点察觉。其他节点何时察觉？": 1 of
-                "At about the same time", "几乎同时"
-                | "One each second", "每秒一个"
-                | "Only when they are told", "得到通知之后";
+            asks "A is convinced. How long until all five are?",
+                "A 已经确信。再过多久五个节点都会确信？": 1 of
+                "A few milliseconds", "几毫秒" | "One round of heartbeats", "一轮心跳"
+                | "Four rounds, one for each", "四轮，每轮一个";
     };
     "cassandra" = "With Cassandra's own settings", "使用 Cassandra 自己的默认设置" at 5/1:
         "phi_convict_threshold 8 and gossip each second, as in Cassandra unless told otherwise. \

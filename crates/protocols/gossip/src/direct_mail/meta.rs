@@ -105,9 +105,10 @@ quorate_proto::presets! {
         "E has SET y 2 and E has SET z 3": "E lacks x", "E 缺少 x" =>
             "It has y = 2 and z = 3, and nothing tells it that there is more.",
             "它有了 y = 2 和 z = 3，但没有任何迹象表明还缺别的。"
-            asks "Will E learn of x later on?", "E 以后会得知 x 吗？": 2 of
-                "Yes, A sends it again", "会，A 会重发" | "No, A has dropped that letter for good",
-                "不会，A 已丢弃那封邮件，不会再寄";
+            asks "E will get y and z. Will it notice that x is missing?",
+                "E 将收到 y 和 z。它会发现缺了 x 吗？": 3 of
+                "Yes, by the gap", "会，序号有缺口" | "Yes, when it meets B", "会，遇到 B 的时候"
+                | "No", "不会";
     };
     "unlisted" = "A list that lacks a site", "名单缺了一个节点":
         "Each site's list of addressees lacks another one. Which copy is out of date depends on \

@@ -204,9 +204,11 @@ quorate_proto::presets! {
             "Nobody tells it any more. How many are left out hardly depends on luck: among so many \
              sites chance evens out.",
             "再没有谁转告。遗漏多少几乎与运气无关：节点如此之多，偶然性相互抵消。"
-            asks "Half have heard. Will the other half hear it, too?", "一半已听到。另一半也会听到吗？":
-                3 of "All of them", "全部都会" | "Hardly any", "几乎都不会" | "Most, but not all",
-                "多数会，但不是全部";
+            asks "Partners are random. By how much does the share that never hears vary between \
+                 runs?",
+                "联系对象是随机的。从未得知者的比例，各次运行相差多少？": 1 of
+                "A point or two", "一两个百分点" | "About ten points", "约十个百分点"
+                | "Thirty or more", "三十个以上";
     };
     "two-halves" = "Healed too late", "恢复得太晚" at 1/2:
         "The network of ten thousand sites is cut in two. When it heals, nobody is left who would \
@@ -229,8 +231,10 @@ quorate_proto::presets! {
             "Who knows it has lost interest, and nobody asks. That is why anti-entropy runs behind \
              rumors: it compares stores, however old the news is.",
             "知情者都已失去兴趣，也没有谁来询问。所以谣言传播需要反熵作后盾：无论消息多旧，它都会比对数据。"
-            asks "Will the left half hear it now?", "左半边现在会听到吗？": 2 of
-                "Yes", "会" | "No", "不会";
+            asks "What could still bring the news to the left half?",
+                "还有什么能把消息带到左半边？": 3 of
+                "Waiting long enough", "等得足够久" | "Shorter cycles", "缩短周期"
+                | "Comparing data", "比对数据";
     };
 }
 

@@ -116,10 +116,11 @@ quorate_proto::presets! {
              0. A has version 1, so it sends what lies above 0.",
             "节点旁的那行数字就是它的摘要。对方的摘要里，A 还是版本 0；A 已到版本 1，\
              于是发送 0 之后的内容。"
-            asks "How does A find out what another node lacks?", "A 如何得知别的节点缺少什么？": 2 of
-                "It asks for every key", "逐个询问每个键" |
-                "It compares version numbers", "比较版本号" |
-                "It sends everything", "发送全部内容";
+            asks "Suppose that A had written a thousand keys. What must a partner send to get \
+                 those it lacks?",
+                "假如 A 写了一千个键，对方要发送什么才能补齐？": 3 of
+                "A list of its keys", "已有键的列表" | "A version for each key", "每个键的版本"
+                | "One number", "一个数字";
         "3 have SET x 5": "Everybody has it", "所有节点都有了" =>
             "From now on all digests say: A, version 1. An exchange that finds nothing costs a few \
              numbers.",

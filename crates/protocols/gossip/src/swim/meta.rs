@@ -267,14 +267,14 @@ quorate_proto::presets! {
             "It tells a few others and falls silent.",
             "它告诉几个节点，然后沉默。";
         "HEARS_OF_LEAVE": "Left, not dead", "是离开，不是死亡" =>
-            "The word travels like any other. If all of it had been lost, silence would have said \
-             the same, only later.",
-            "这句话像其他消息一样传播。即使全部丢失，沉默也会说明同样的事，只是晚一些。"
-            asks "C told only a few. What will the rest take it for?",
-                "C 只通知了少数成员。其余成员会认为它怎样了？": 2 of
-                "Dead", "已死亡"
-                | "Gone on purpose", "已主动离开"
-                | "Still there", "仍然在线";
+            "The word rides on probes and their answers. If all of it had been lost, silence would \
+             have said the same, only later.",
+            "这句话由探测及其应答捎带传播。即使全部丢失，沉默也会说明同样的事，只是晚一些。"
+            asks "C does not tell B and F. How will they find out?",
+                "C 没有告诉 B 和 F。它们会怎样得知？": 2 of
+                "By probing C in vain", "探测 C 而无应答"
+                | "From the probes of others", "由别人的探测捎来"
+                | "By asking a seed", "询问种子节点";
     };
     "memberlist" = "With memberlist's settings for a LAN", "使用 memberlist 的局域网默认设置" at 1/1:
         "ProbeInterval 1 s, ProbeTimeout 500 ms and SuspicionMult 4, as in DefaultLANConfig. \

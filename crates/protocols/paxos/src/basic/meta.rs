@@ -114,14 +114,15 @@ quorate_proto::presets! {
              may propose its own value, 7.",
             "多数派已承诺，而且谁都没有接受过任何值。A 可以提出自己的值 7。";
         "A CHOSEN": "7 is chosen", "选定了 7" =>
-            "A quorum has accepted 7 under the same number. From now on no other value can be \
-             chosen, not even by the retry 2.0 that A began while it waited.",
-            "多数派以同一编号接受了 7。此后不可能再选定别的值，A 在等待时发起的重试 2.0 也不例外。"
-            asks "From which moment on can no value but 7 be chosen?",
-                "从哪一刻起，除 7 以外的值都不可能被选定？": 3 of
-                "From now on", "从现在起"
-                | "When one has accepted it", "一个接受者接受它时"
-                | "When two have accepted it", "两个接受者接受它时";
+            "A quorum has accepted 7 under the same number: that counts, even if nobody knows. No \
+             other value can be chosen now, not even by the retry 2.0 that A began while it \
+             waited.",
+            "多数派以同一编号接受了 7，即使无人知晓也算选定。此后不可能再选定别的值，\
+             A 在等待时发起的重试 2.0 也不例外。"
+            asks "Suppose that B and C accept 7, and A crashes before it hears so. Is 7 chosen?",
+                "假如 B 和 C 接受了 7，而 A 还没得知就崩溃了。7 算选定了吗？": 1 of
+                "Yes", "算" | "No, A has to count the votes", "不算，要由 A 计票"
+                | "No, somebody has to learn it", "不算，要有节点得知";
     };
     "course" = "[1, 3] against [5, 7]", "[1, 3] 对 [5, 7]":
         "D prepares 1 for the value 3, E prepares 5 for the value 7, and their requests cross. The \
@@ -133,12 +134,13 @@ quorate_proto::presets! {
              has prepared 5.4 in the meantime.",
             "D 可以用编号 1.3（第 1 轮、3 号节点，A 为 0 号）提出 3。但 E 在此期间准备了 5.4。";
         "REFUSES_ACCEPT and compares": "The promise counts", "承诺生效" =>
-            "The acceptors have promised 5.4 since, so they refuse 1.3. Too late by a moment.",
-            "接受者后来承诺了 5.4，所以拒绝 1.3。只晚了一步。"
-            asks "D now asks them to accept 3. What will the acceptors do?",
-                "D 现在请求接受 3。接受者会怎么做？": 2 of
-                "Accept it: D had their promises", "接受：它们向 D 承诺过" |
-                "Refuse it: 5.4 came in between", "拒绝：其间来了 5.4";
+            "The acceptors have promised 5.4 since, so they refuse 1.3. A moment earlier, and E \
+             would have had to propose 3, too.",
+            "接受者后来承诺了 5.4，所以拒绝 1.3。若早到一步，E 也只能提出 3。"
+            asks "Suppose that A and B had accepted 3 before 5.4 came. What would be chosen?",
+                "假如 A 和 B 在 5.4 到达之前就接受了 3，会选定什么？": 3 of
+                "7, as 5.4 is higher", "7，因为 5.4 更高" | "First 3, then 7", "先是 3，后是 7"
+                | "Only 3", "只有 3";
         "E CHOSEN": "7 is chosen", "选定了 7" =>
             "All three acceptors accepted 7 under number 5.4.",
             "三个接受者都以编号 5.4 接受了 7。";

@@ -114,11 +114,11 @@ quorate_proto::presets! {
             "The votes tell it all that promises would. So it proposes 1 in the next round at \
              once.",
             "这些投票已经说明了承诺所能说明的一切，所以它立即在下一轮提出 1。"
-            asks "What does the coordinator need before it proposes again?",
-                "协调者再次提议之前，还需要什么？": 3 of
-                "New promises", "新的承诺"
-                | "New requests", "新的请求"
-                | "Nothing more", "什么也不需要";
+            asks "A proposes 1 in a new round, and has asked for no promises. Why may it?",
+                "A 没有请求承诺，就在新的一轮提出 1。为什么可以这样？": 3 of
+                "Three votes have chosen 1", "三票已经选定了 1"
+                | "A coordinator never needs any", "协调者从不需要承诺"
+                | "The votes serve as promises", "投票可以充当承诺";
         "B CHOSEN": "1 is chosen", "选定了 1" =>
             "In a classic round, where only the coordinator proposes, three votes are enough. The \
              collision has cost two message delays.",

@@ -395,9 +395,9 @@ quorate_proto::presets! {
             "It accepted under ballot 1, so it cannot know, and lets itself be told. Switch on bug \
              m3: then D would execute SET 1. With three servers this can never be seen.",
             "它是在轮次 1 中接受的，所以无法确定，要由别人告知。去掉规则 m3，D 就会执行 SET 1。只有三台服务器时永远看不到这种情况。"
-            asks "D will hear that slot 1 is chosen. May it execute what it has there?",
-                "D 将得知槽位 1 已选定。它可以执行自己存在那里的命令吗？": 2 of
-                "Yes", "可以" | "No", "不可以";
+            asks "Suppose that ballot 5 had chosen SET 1. Could D execute its copy without asking?",
+                "假如轮次 5 选定的是 SET 1，D 能不询问就执行自己那份吗？": 2 of
+                "Yes, it is the same command", "能，是同一条命令" | "No", "不能";
     };
     "removed" = "A removed server comes back", "被移除的服务器回来了":
         "D is cut off, and an operator removes it. It has heard nothing of that, and has tried to \
