@@ -160,8 +160,9 @@ quorate_proto::presets! {
         "E WINS_ELECTION": "E wins on both sides", "两边都由 E 当选" =>
             "E lacks A's entry 2, but its own is of a later term, 3. So others may vote for it.",
             "E 没有 A 的日志条目 2，但它自己的那条属于更晚的任期 3，所以其他服务器可以投给它。"
-            asks "A is down. Can E be elected without entry 2?", "A 宕机了。没有日志条目 2 的 E 能当选吗？": 1 of
-                "Yes", "能" | "No, a majority has it", "不能，多数拥有它";
+            asks "A will crash. Can E be elected without entry 2?",
+                "A 将崩溃。没有日志条目 2 的 E 能当选吗？": 1 of
+                "Yes", "能" | "No, a majority has it", "不能，多数已经拥有它";
         "second B CUTS_LOG": "The same entry goes", "同一条日志条目被删除" =>
             "With the rule it was not committed, so nothing is lost. Without it, B and C are told \
              to delete a committed entry, and halt.",
@@ -263,8 +264,9 @@ quorate_proto::presets! {
             "Whoever hears of a later term goes there. Until the next election nobody answers \
              clients.",
             "谁得知更高的任期，谁就进入该任期。在下次选举之前，没有谁答复客户端。"
-            asks "E is in a later term than A. What becomes of A?", "E 的任期比 A 的更高。A 会怎样？": 1 of
-                "It has to step down", "必须下台" | "It leads on", "继续领导";
+            asks "Without pre-vote, E is in a later term than A. What becomes of A?",
+                "没有预投票时，E 的任期比 A 的晚。A 会怎样？": 1 of
+                "It has to step down", "必须退位" | "It leads on", "继续领导";
         "second X answered 1 and A leader": "With pre-vote: A leads on", "有预投票：A 继续领导" =>
             "E follows A in term 1, and X has its answer.",
             "E 在任期 1 中跟随 A，X 得到了答复。";
@@ -286,7 +288,8 @@ quorate_proto::presets! {
         "B HEARS_LEADER": "Without CheckQuorum: B stays with A", "没有 CheckQuorum：B 仍跟随 A" =>
             "C or D would win with B's vote. But B hears A, and helps nobody else to lead.",
             "有了 B 的票，C 或 D 就能当选。但 B 听得到 A，不会帮别人当领导者。"
-            asks "How long will this go on?", "这会持续多久？": 2 of
+            asks "How long will this go on without CheckQuorum?",
+                "没有 CheckQuorum 时，这会持续多久？": 2 of
                 "Until the next timeout", "到下一次超时" | "Until the network heals", "到网络恢复";
         "second A LACKS_ANSWERS": "With CheckQuorum: A gives up", "有 CheckQuorum：A 放弃领导" =>
             "No majority has answered it for an election timeout. It sends no more heartbeats, and \

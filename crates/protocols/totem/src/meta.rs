@@ -298,10 +298,11 @@ quorate_proto::presets! {
             "A passes the token on and writes: all received up to 1. Whoever lacks the message \
              will lower that.",
             "A 把令牌传下去，并写明：全部收到至 1。缺少这条消息的节点会把它调低。"
-            asks "Which member will deliver it first?", "哪个成员会最先交付？": 1 of
-                "A, when the token is back", "A，在令牌转回来时" |
-                "B, as soon as it has the message", "B，收到消息就交付" |
-                "All at the same moment", "所有成员同时交付";
+            asks "A will send a safe message. Who delivers it first?",
+                "A 将发送一条安全消息。谁最先交付？": 1 of
+                "A, when the token is back", "A，在令牌回来时"
+                | "B, as soon as it has it", "B，一收到就交付"
+                | "All at the same moment", "所有成员同时";
         "A DELIVERS_SAFE": "Nobody lowered it", "没有人调低它" =>
             "The token has been at every member, and still says 1. So all have the message, and A \
              knows it.",
