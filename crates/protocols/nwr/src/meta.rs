@@ -249,7 +249,7 @@ quorate_proto::presets! {
             "A 和 B 已用墓碑 † 取代了 5。C 已停机，磁盘上仍是 5。";
         "A KEEPS_TOMBSTONE": "The tombstone stays", "墓碑仍须保留" =>
             "Without it, the 5 of C would look like a write that A and B have missed, and be \
-             copied back. The bug q6 shows that.",
+             copied back. Remove rule q6 to see that.",
             "没有墓碑，C 的 5 看起来就像 A 和 B 错过的一次写入，会被复制回来。去掉规则 q6 就能看到这一幕。"
             asks "Suppose A and B purged their tombstones, and C returned. What would become of x?",
                 "假如 A 和 B 清除了墓碑，之后 C 恢复运行，x 会怎样？": 2 of

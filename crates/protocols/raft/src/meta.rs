@@ -572,7 +572,7 @@ quorate_proto::presets! {
                 "Yes", "会" | "No, a majority has it", "不会，多数已经拥有它";
         "B CUTS_LOG": "The majority was no protection", "多数并未保护它" =>
             "B has overwritten entry 2, and C is next. Had A committed it, a promise to a client \
-             would be broken now. Switch on bug r1 to see that.",
+             would be broken now. Remove rule r1 to see that.",
             "B 已覆盖日志条目 2，接着是 C。假如 A 当时提交了它，对客户端的答复就被违背了。\
              去掉规则 r1 即可看到。";
     };

@@ -380,7 +380,7 @@ quorate_proto::presets! {
     };
     "accepted-epoch" = "Why an accepted epoch is written down", "为什么要把已接受的纪元写入磁盘":
         "C leads epoch 1, writes SET 1 to its own disk alone, and crashes. A and B remember that \
-         they accepted epoch 1, so the next one is 2, and C gives up what it had. Switch on bug z1 \
+         they accepted epoch 1, so the next one is 2, and C gives up what it had. Remove rule z1 \
          and see how two transactions get one name.",
         "C 领导纪元 1，只把 SET 1 写入自己的磁盘就崩溃了。A 与 B 记得自己接受过纪元 1，所以下一个是 \
          2，C 回来后放弃自己多出的内容。去掉规则 z1，看两个事务如何得到同一个编号。" {
@@ -395,14 +395,14 @@ quorate_proto::presets! {
                 "A 和 B 都没有纪元 1 的事务。它们可以再用这个纪元吗？": 2 of
                 "Yes", "可以" | "No", "不可以";
         "B SENDS_SNAP": "C gives way", "C 让步" =>
-            "C comes back with 1.1, which was never committed, and takes over B's history. Switch \
-             on bug z1, and two transactions are called 1.1.",
+            "C comes back with 1.1, which was never committed, and takes over B's history. Remove \
+             rule z1, and two transactions are called 1.1.",
             "C 带着从未提交的 1.1 回来，改用 B 的历史。去掉规则 z1，就会有两个事务都叫 1.1。";
     };
     "history-first" = "Why the history is written before the epoch", "为什么先写历史再写纪元" with logs:
         "A crashes while it takes over the history of epoch 3. It has not written the epoch yet, \
          so its old history counts for little, and B, which has all that is committed, leads. \
-         Switch on bug z4 and see a committed transaction go.",
+         Remove rule z4 and see a committed transaction go.",
         "A 在接收纪元 3 的历史时崩溃。它还没有写入纪元，所以它的旧历史分量不高，由拥有全部已提交内容的 B \
          领导。去掉规则 z4，看已提交的事务如何丢失。" {
         "C SENDS_DIFF": "A is to get 1.2", "A 将得到 1.2" =>
@@ -412,8 +412,8 @@ quorate_proto::presets! {
             "Its disk has 1.2, and still the old epoch. C crashes, too.",
             "它的磁盘上已有 1.2，纪元却还是旧的。C 也崩溃了。";
         "B PREPARES_TO_LEAD": "B wins", "B 当选" =>
-            "A still belongs to an old epoch, so its vote counts for less. Switch on bug z4: then \
-             A would win, and B would delete 1.2.",
+            "A still belongs to an old epoch, so its vote counts for less. Remove rule z4: then A \
+             would win, and B would delete 1.2.",
             "A 仍属于旧纪元，所以它的选票分量较轻。去掉规则 z4：那样 A 会当选，B 就会删除 1.2。"
             asks "A will start again and meet B. Who wins?",
                 "A 将重启并遇到 B。谁会当选？": 2 of

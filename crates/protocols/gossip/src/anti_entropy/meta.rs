@@ -161,7 +161,7 @@ quorate_proto::presets! {
             "A client is going to ask A to delete it.",
             "接下来客户端会请求 A 把它删除。";
         "A empty": "Deleting by forgetting", "以遗忘来删除" =>
-            "A has deleted x by merely forgetting it. That is bug g1.",
+            "A has deleted x by merely forgetting it. Rule g1 is removed here.",
             "A 删除 x 时只是把它忘掉。这就是去掉规则 g1 的情形。";
         "A LEARNS": "It is back", "它又回来了" =>
             "To the next site that compares, A lacks something. So A is given its old copy.",

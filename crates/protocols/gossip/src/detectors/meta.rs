@@ -239,7 +239,7 @@ quorate_proto::presets! {
          later, and is remembered until T_cleanup.",
         "D 崩溃后立即被遗忘，结果一再归来。后来 E 崩溃，则会被记住一段时间。" {
         "crash D": "D is gone", "D 消失了" =>
-            "For now failed members are forgotten at once. That is bug g15.",
+            "For now failed members are forgotten at once. Rule g15 is removed here.",
             "目前，失效的成员会立即被遗忘。这就是去掉规则 g15 的情形。";
         "C FORGETS": "Forgotten", "已遗忘" =>
             "C was the first to notice, and its cell for D is empty. The others still pass on the \

@@ -177,8 +177,8 @@ quorate_proto::presets! {
          good.",
         "先发送最新的内容似乎更好。这里 A 就这样做，结果 B 永远失去了三个值。" {
         "cut A-B": "The rule is taken out", "去掉这条规则" =>
-            "Where not all entries fit, the newest go first: bug g9 is on. A will write five keys \
-             while nobody hears it.",
+            "Where not all entries fit, the newest go first: rule g9 is removed. A will write five \
+             keys while nobody hears it.",
             "装不下时先发送最新的条目：规则 g9 已去掉。A 将在失去联系期间写入五个键。";
         "A LEAVES_OUT": "Five keys, room for two", "五个键，只装得下两个" =>
             "A sends versions 4 and 5, and means to send the others next time.",
@@ -193,7 +193,7 @@ quorate_proto::presets! {
             "Exchange after exchange, A sees nothing that B lacks. So an entry may only be left \
              out together with all newer ones.",
             "一次又一次交换，A 都看不出 B 缺少什么。因此，要略去一个条目，就必须把更新的条目一并略去。"
-            lets "Switch bug g9 off.", "恢复规则 g9。";
+            lets "Restore rule g9.", "恢复规则 g9。";
         "B RETURNS": "Only forgetting helps", "只有遗忘才有用" =>
             "B crashes and starts again with nothing. Now its digest is true.",
             "B 崩溃后空手重启。现在它的摘要才是真实的。";
@@ -226,7 +226,7 @@ quorate_proto::presets! {
             "In generation 1 this would have been old: everybody had version 3.",
             "若仍是世代 1，这就成了过时的内容：大家都已有版本 3。";
         "4 have SET x 7": "Everybody listens", "所有节点都接受了" =>
-            "Switch on bug g10 to see B come back without a new generation.",
+            "Remove rule g10 to see B come back without a new generation.",
             "去掉规则 g10，看看 B 不换世代就回来会怎样。";
     };
     "join-and-leave" = "Seeds, a newcomer and a farewell", "种子节点、新成员与告别":

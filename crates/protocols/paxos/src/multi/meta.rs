@@ -289,7 +289,7 @@ quorate_proto::presets! {
             "A 对此一无所知。";
         "A PROPOSES": "A does not answer from memory", "A 不凭记忆作答" =>
             "Its lease is over, so the read has to go through the log, and there A finds no \
-             quorum. Switch on bug m5 and it says 1.",
+             quorum. Remove rule m5 and it says 1.",
             "它的租约已结束，读请求必须经过日志，而 A 在那里得不到多数派。去掉规则 m5，它就会答 1。"
             asks "A is asked for x again. What will it answer?",
                 "又有客户端向 A 读取 x。它会答复什么？": 3 of
@@ -358,7 +358,7 @@ quorate_proto::presets! {
     };
     "why-phase-1" = "Why a new leader asks first", "新领导者为什么要先询问":
         "A has SET 1 chosen in slot 1 and crashes. C has never heard of it and takes over. Because \
-         it asks, it proposes SET 1 again. Switch on bug m2 and see slot 1 chosen twice.",
+         it asks, it proposes SET 1 again. Remove rule m2 and see slot 1 chosen twice.",
         "A 在槽位 1 选定 SET 1 后崩溃。C 从未听说过，却要接手。因为先询问，它会再次提议 SET 1。去掉规则 m2，看槽位 1 如何被选定两次。" {
         "X answered 1 and 2 have SET x 1": "x is 1, a client was told", "x 是 1，客户端已得知" =>
             "A and B have it. C was cut off.",
@@ -374,7 +374,7 @@ quorate_proto::presets! {
                 | "The command that B reports", "B 报告的命令"
                 | "A no-op", "空操作";
         "C has committed SET x 2": "Its own command comes after", "自己的命令排在后面" =>
-            "SET 2 stands in slot 2. Switch on bug m2: then it would stand in slot 1.",
+            "SET 2 stands in slot 2. Remove rule m2: then it would stand in slot 1.",
             "SET 2 在槽位 2。去掉规则 m2，它就会占据槽位 1。";
     };
     "why-ballot" = "Why a notice names its ballot", "通知为什么要注明轮次":
@@ -392,7 +392,7 @@ quorate_proto::presets! {
             "The next heartbeat says: under ballot 5, slot 1 is chosen. It does not say what.",
             "下一次心跳会说：在轮次 5 中，槽位 1 已选定。它不说明内容。";
         "D LEARNS": "D asks, and gets SET 2", "D 询问后得到 SET 2" =>
-            "It accepted under ballot 1, so it cannot know, and lets itself be told. Switch on bug \
+            "It accepted under ballot 1, so it cannot know, and lets itself be told. Remove rule \
              m3: then D would execute SET 1. With three servers this can never be seen.",
             "它是在轮次 1 中接受的，所以无法确定，要由别人告知。去掉规则 m3，D 就会执行 SET 1。只有三台服务器时永远看不到这种情况。"
             asks "Suppose that ballot 5 had chosen SET 1. Could D execute its copy without asking?",
@@ -428,7 +428,7 @@ quorate_proto::presets! {
             "Its own removal is among the slots that it is told. From now on it only listens.",
             "在收到的槽位中，就有移除它自己的那一条。从此它只是旁听。";
         "X answered 2 and 1 leader": "Nothing has happened", "什么也没有发生" =>
-            "Switch on bug m15: then D takes the lead from A.",
+            "Remove rule m15: then D takes the lead from A.",
             "去掉规则 m15，D 就会从 A 手中夺走领导权。";
     };
     "returning" = "A member comes back and deposes the leader", "成员归来，领导者下台":
