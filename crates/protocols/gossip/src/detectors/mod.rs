@@ -59,6 +59,8 @@
 //!   network meet again.
 //! * φ only grows during a silence. So it need not be watched: each heartbeat sets a timer for the
 //!   moment at which φ will reach the threshold.
+//! * Until it knows eight intervals, the accrual detector waits for `T_fail` (the setting `fail`),
+//!   whatever pause is acceptable.
 //! * `T_cleanup` counts from the last heartbeat if the fixed timeout decides. Where another
 //!   detector does, a failed member is remembered for as long after its verdict.
 //! * A node that finds that its own clock went on while it did nothing suspects nobody for that
