@@ -285,9 +285,11 @@ quorate_proto::presets! {
             "Five others probe one member per second each.",
             "其余五个节点每秒各探测一个成员。";
         "SUSPECTS": "Suspected after 1.5 seconds", "1.5 秒后受到怀疑" =>
-            "With five members that probe, somebody has asked D within a second or two. The answer \
-             may take until the end of the period.",
-            "有五个节点在探测，一两秒之内就会有谁问到 D。应答最晚可以等到周期结束。"
+            "Somebody has probed D, and waited until the period ended. Its helpers wait a full \
+             timeout, too, so their nacks come just too late: it doubts itself and probes more \
+             slowly for a while. So does memberlist with these values.",
+            "有节点探测了 D，一直等到周期结束。协助者也要等满一次超时，否定应答因此刚好迟到：\
+             探测者转而怀疑自己，暂时放慢探测。memberlist 在这组取值下也是如此。"
             asks "How long after the crash will D be declared dead?", "崩溃后多久，D 会被判定死亡？": 2 of
                 "After 1.5 s", "1.5 秒" | "After 5.5 s", "5.5 秒" | "After 30 s", "30 秒";
         "DECLARES_DEAD": "Dead after 5.5 seconds", "5.5 秒后判定死亡" =>
@@ -307,9 +309,11 @@ quorate_proto::presets! {
             "Each of the others probes one member in 5 seconds.",
             "其余节点每 5 秒各探测一个成员。";
         "SUSPECTS": "Suspected after 15 seconds", "15 秒后受到怀疑" =>
-            "It took almost 10 seconds until it was D's turn anywhere, and then a period went by \
-             without an answer.",
-            "将近 10 秒后才有节点轮到探测 D，又过了一个周期仍无应答。";
+            "D's turn came after almost 10 seconds, and a period went by. The helpers wait 3 \
+             seconds, too, so their nacks come late: F doubts itself and slows down for a while, \
+             as in memberlist.",
+            "将近 10 秒后才轮到探测 D，又过了一个周期。协助者也要等 3 秒，否定应答因此迟到：\
+             F 怀疑自己，暂时放慢探测，memberlist 也是如此。";
         "DECLARES_DEAD": "Dead after 66 seconds", "66 秒后判定死亡" =>
             "At least 30 seconds, and up to 180 until four others have confirmed the suspicion. \
              Each has to probe D by itself for that.",

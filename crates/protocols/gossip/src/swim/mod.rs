@@ -65,6 +65,8 @@
 //! * Every message counts as a sign of life of its sender, as in foca.
 //! * The logarithms of memberlist are decimal, and so are these: λ and the time of a suspect count
 //!   for each decimal order of magnitude.
+//! * A member's doubts about itself stretch its timeout as well as its period. memberlist scales
+//!   only the period.
 //! * The partners of push-pull are not drawn, but have their turns, so that a healed partition is
 //!   over within a known time.
 //! * A member that finds that its own clock went on while it did nothing judges nobody for that
