@@ -52,6 +52,9 @@
 //! election timeout ≪ time between failures (§5.6), and some luck, which random timeouts provide.
 //! While members change, it is bounded only with PreVote and CheckQuorum: without them, servers
 //! with an older configuration can spoil elections, and a deposed leader can mislead clients.
+//! The property `Progress` gives a connected majority this long to answer a waiting client: 12
+//! times the longest election timeout, 700 ms for each server, and two leases if reads go by lease.
+//! With five servers and the default settings that is 7.1 s.
 //!
 //! A leader may not answer reads from its own state alone, since it may have been replaced without
 //! knowing; by default a read goes through the log like a write. A client that gets no answer asks
