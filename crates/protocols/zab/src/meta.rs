@@ -291,8 +291,10 @@ quorate_proto::presets! {
             "学习者拥有的，总是领导者所提内容的开头部分，绝不会只有第二项而没有第一项。\
              Paxos 对每个槽位单独作出决定：在那里，后面的改变可能留存，而它所依据的前一项却丢失。";
         "B WORKS_OUT_CHANGE": "Worked out anew", "重新计算" =>
-            "Z asks again. B adds 4 to what x is now, and numbers the change in its own epoch.",
-            "Z 再次请求。B 在 x 的当前值上加 4，并在自己的纪元中为这项改变编号。";
+            "Z asks again. B adds 4 to what x is now, and numbers the change in its own epoch. \
+             Compare “Why Multi-Paxos keeps no primary order”.",
+            "Z 再次请求。B 在 x 的当前值上加 4，并在自己的纪元中为这项改变编号。\
+             可对照“Multi-Paxos 为何不保持主序”。";
     };
     "synchronize-first" = "Why histories are made equal first", "为什么先使历史一致" with logs:
         "C is elected, and it alone has transaction 1.2. A client wants to write at once.",

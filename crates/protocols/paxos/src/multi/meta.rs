@@ -546,10 +546,11 @@ quorate_proto::presets! {
                 | "Neither", "都不保留"
                 | "Only the second", "只有第二条";
         "2 have committed ADD x 2": "SET 10, then ADD 2", "先 SET 10，后 ADD 2" =>
-            "Each slot is decided rightly by itself. For commands that is fine. But if A had sent \
-             the results of its commands, the second one would rest on a first one that never \
-             was. That is why ZAB gives up everything that a new primary does not know.",
+            "Each slot is decided rightly by itself. For commands that is fine. But had A sent \
+             their results, the second would rest on a first that never was. ZAB prevents that: \
+             see “Three changes under way when the leader fails”.",
             "每个槽位各自都作出了正确的决定。对命令来说这没有问题。但如果 A 发送的是命令的结果，\
-             第二条就会建立在从未存在的第一条之上。所以 ZAB 舍弃新的主节点不知道的一切。";
+             第二条就会建立在从未存在的第一条之上。ZAB 避免了这一点，见“领导者失效时，\
+             三项改变正在途中”。";
     };
 }
