@@ -436,7 +436,8 @@ quorate_proto::presets! {
              up-to-date than its own.",
             "B 拥有所有已提交的内容：若它的日志不如 C 的新，C 不会投给它。"
             asks "When would C refuse to vote for B?", "什么情况下 C 会拒绝投给 B？": 2 of
-                "If A might return", "A 可能回来" | "If its own log were ahead", "自己的日志更新";
+                "If A might return", "A 可能回来"
+                | "If its own log were ahead", "自己的日志比 B 的新";
         "start A": "A comes back", "A 回来了" =>
             "It still knows its term and its log, but not that it led.",
             "它仍记得自己的任期和日志，却不记得自己领导过。"

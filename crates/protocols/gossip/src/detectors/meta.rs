@@ -309,7 +309,7 @@ quorate_proto::presets! {
              conclusion.",
             "所有节点都在同一时刻收到同样的心跳，也就得出同样的结论。"
             asks "A is convinced. How long until all five are?",
-                "A 已经确信。再过多久五个节点都会确信？": 1 of
+                "A 已作出判定。再过多久五个节点都会判定？": 1 of
                 "A few milliseconds", "几毫秒" | "One round of heartbeats", "一轮心跳"
                 | "Four rounds, one for each", "四轮，每轮一个";
     };

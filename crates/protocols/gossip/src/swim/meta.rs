@@ -288,8 +288,9 @@ quorate_proto::presets! {
             "Somebody has probed D, and waited until the period ended. Its helpers wait a full \
              timeout, too, so their nacks come just too late: it doubts itself and probes more \
              slowly for a while. So does memberlist with these values.",
-            "有节点探测了 D，一直等到周期结束。协助者也要等满一次超时，否定应答因此刚好迟到：\
-             探测者转而怀疑自己，暂时放慢探测。memberlist 在这组取值下也是如此。"
+            "有节点探测了 D，一直等到周期结束。代为探测的节点也要等满一次超时，\
+             否定应答因此刚好迟到：探测者转而怀疑自己，暂时放慢探测。\
+             memberlist 在这组取值下也是如此。"
             asks "How long after the crash will D be declared dead?", "崩溃后多久，D 会被判定死亡？": 2 of
                 "After 1.5 s", "1.5 秒" | "After 5.5 s", "5.5 秒" | "After 30 s", "30 秒";
         "DECLARES_DEAD": "Dead after 5.5 seconds", "5.5 秒后判定死亡" =>
@@ -312,8 +313,8 @@ quorate_proto::presets! {
             "D's turn came after almost 10 seconds, and a period went by. The helpers wait 3 \
              seconds, too, so their nacks come late: F doubts itself and slows down for a while, \
              as in memberlist.",
-            "将近 10 秒后才轮到探测 D，又过了一个周期。协助者也要等 3 秒，否定应答因此迟到：\
-             F 怀疑自己，暂时放慢探测，memberlist 也是如此。";
+            "将近 10 秒后才轮到探测 D，又过了一个周期。代为探测的节点也要等 3 秒，\
+             否定应答因此迟到：F 怀疑自己，暂时放慢探测，memberlist 也是如此。";
         "DECLARES_DEAD": "Dead after 66 seconds", "66 秒后判定死亡" =>
             "At least 30 seconds, and up to 180 until four others have confirmed the suspicion. \
              Each has to probe D by itself for that.",
