@@ -178,7 +178,7 @@ fn proofs_are_chinese_and_fit_a_phone() {
     ] {
         let page = visit.open();
         page.find_beginning("tab", "历史").click();
-        page.wait_for_words("可线性化");
+        page.wait_for_words("线性一致");
         page.assert_no_barriers();
         page.find_beginning("tab", "性质").click();
         page.find("heading", "从此刻起的所有调度");

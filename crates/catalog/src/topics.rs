@@ -78,16 +78,16 @@ topics! {
         "Several changes rest on each other when the leader fails. Which may survive?",
         "领导者失效时，几项改变环环相依。哪些可以留存？";
         also "prefix, state changes, ZooKeeper synchronizes before it broadcasts, 先同步再广播, \
-              主序, 增量" =>
+              主序, 主节点顺序, 增量" =>
         "zab/primary-order", "multi-paxos/no-primary-order", "zab/synchronize-first";
     "Reads", "读取":
         "Is the answer of any server the latest?", "任意一台服务器的回答都是最新的吗？";
         also "linearizable, stale read, read index, lease, sync, 线性一致, 过期读, 租约" =>
         "raft/deposed-read", "raft/lease", "zab/stale-read", "zab/sync-read", "multi-paxos/lease";
     "Atomic commit", "原子提交":
-        "Who waits when the coordinator dies?", "协调者宕机时，谁在等待？";
+        "Who waits when the coordinator dies?", "协调者停机时，谁在等待？";
         also "2PC, two-phase commit, distributed transaction, XA, in doubt, blocking, \
-              presumed abort, 两阶段提交, 二阶段提交, 分布式事务, 阻塞, 推定中止" =>
+              presumed abort, 两阶段提交, 二阶段提交, 分布式事务, 阻塞, 推定中止, 协调者宕机" =>
         "two-phase-commit/transfer", "two-phase-commit/veto", "two-phase-commit/blocked",
         "two-phase-commit/logged", "two-phase-commit/cooperative", "vs/two-phases";
     "Commit without blocking", "非阻塞提交":
@@ -129,9 +129,9 @@ topics! {
         "Why does a deleted entry come back?", "删掉的条目为什么会回来？";
         also "tombstone, death certificate, 墓碑, 死亡证书" =>
         "anti-entropy/resurrection", "scuttlebutt/tombstone", "nwr/tombstone";
-    "Failure detection", "失效检测":
+    "Failure detection", "故障检测":
         "It does not answer. Is it down?", "它没有应答，就是停机了吗？";
-        also "heartbeat, phi accrual, SWIM, suspicion, timeout, 心跳, 怀疑, 超时" =>
+        also "heartbeat, phi accrual, SWIM, suspicion, timeout, 心跳, 怀疑, 超时, 失效检测, 宕机" =>
         "detectors/crash", "detectors/slow-link", "swim/saved-by-a-helper";
     "Settings of real systems", "真实系统的设置":
         "How long until a crash is noticed?", "崩溃多久才会被发现？";

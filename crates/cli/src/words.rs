@@ -92,8 +92,8 @@ quorate_proto::phrases! {
 
     A_FILE = "a file that can be read", "可读的文件";
     AT_MOST_BYTES(count) = "at most {count} bytes", "至多 {count} 字节";
-    LINEARIZABLE = "linearizable", "可线性化";
-    NOT_LINEARIZABLE = "not linearizable", "不可线性化";
+    LINEARIZABLE = "linearizable", "线性一致";
+    NOT_LINEARIZABLE = "not linearizable", "不满足线性一致";
     NOTHING_TO_CHECK =
         "unknown: the history holds no operation", "未知：历史中没有任何操作";
     LINEARIZABLE_UNKNOWN = "unknown: a bound was reached first", "未知：先触及上限";

@@ -32,7 +32,7 @@ quorate_proto::phrases! {
     CUT_BOTH(one, other) = "Cut {one}–{other} both ways", "双向切断 {one}–{other}";
     CUT_ONE_WAY(from, to) = "Cut {from} to {to} only", "仅切断 {from} 到 {to}";
     HEAL_LINK(one, other) = "Heal {one}–{other}", "恢复 {one}–{other}";
-    HEAL_ALL = "Heal all links", "恢复所有连接";
+    HEAL_ALL = "Heal all links", "恢复所有链路";
     CRASH_ALL = "Crash all nodes", "使所有节点崩溃";
     START_ALL = "Start all nodes that are down", "启动所有停止的节点";
     SLOW_NETWORK = "Slow network: 100–300 ms", "慢网络：100–300 ms";
@@ -47,7 +47,7 @@ quorate_proto::phrases! {
     SLOW_LINK_BACK = "Usual speed again", "与其他链路一样快";
     GROUP_CLOCK = "Clock", "时钟";
     GROUP_DISK = "Disk", "磁盘";
-    GROUP_LINKS = "Links", "连接";
+    GROUP_LINKS = "Links", "链路";
     GROUP_TIMERS = "Timers", "定时器";
     GROUP_ORDERS = "Operator", "运维指令";
     ORDER_OF(order, node) = "{order} {node}", "{order} {node}";

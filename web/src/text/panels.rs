@@ -68,7 +68,7 @@ quorate_proto::phrases! {
     COLUMN_TIMER = "next timer", "下个定时器";
     FIGURES = "Live figures", "实时指标";
     FIGURE_RANGE(from, to) = "{from} to {to}", "{from} 到 {to}";
-    LINK_TITLE(one, other) = "Link {one}–{other}", "连接 {one}–{other}";
+    LINK_TITLE(one, other) = "Link {one}–{other}", "链路 {one}–{other}";
     LINK_OPEN = "open", "畅通";
     LINK_CUT = "cut", "已切断";
     LINK_DIRECTION(from, to) = "{from} to {to}", "{from} 到 {to}";

@@ -26,8 +26,8 @@ quorate_proto::phrases! {
     FACTS = "different situations seen", "见到的不同情形";
     ACTIONS = "actions in the shortest run", "最短运行中的操作";
     SHOW = "Watch it break", "演示出错过程";
-    HISTORY_YES = "Linearizable", "可线性化";
-    HISTORY_NO = "Not linearizable", "不可线性化";
+    HISTORY_YES = "Linearizable", "线性一致";
+    HISTORY_NO = "Not linearizable", "不满足线性一致";
     HISTORY_UNKNOWN = "Not decided within the bound", "在限定内未能判定";
     HISTORY_YES_ABOUT = "There is an order that explains every answer. The numbers show it.",
         "存在一个能解释所有应答的顺序，数字即为次序。";

@@ -8,15 +8,15 @@ quorate_proto::phrases! {
     TOOLS = "Tools", "工具";
     SELECT = "Select", "选择";
     CUT = "Cut", "切断网络";
-    CUT_HELP = "Draw a line: every link that it crosses is cut.", "画一条线，被它穿过的连接都会断开。";
+    CUT_HELP = "Draw a line: every link that it crosses is cut.", "画一条线，被它穿过的链路都会断开。";
     REQUEST = "Request", "请求";
     FAULTS = "Faults", "故障";
-    HEAL = "Heal all links", "恢复所有连接";
+    HEAL = "Heal all links", "恢复所有链路";
     MARKED(count) = "{count} selected", "已选 {count} 个";
     PARTITION = "Partition: selected | others", "分区：所选 | 其余";
     UNMARK = "Clear", "清除";
     MENU_OF_MESSAGE(from, to) = "Message {from} to {to}", "{from} 发给 {to} 的消息";
-    MENU_OF_LINK(one, other) = "Link {one}–{other}", "连接 {one}–{other}";
+    MENU_OF_LINK(one, other) = "Link {one}–{other}", "链路 {one}–{other}";
     MENU_CLUSTER = "The whole cluster", "整个集群";
     MARK = "Select for a partition", "选入分区";
 }

@@ -75,7 +75,7 @@ quorate_proto::presets! {
     "raft-zab" = "Raft beside ZAB", "Raft 与 ZAB":
         "The same crashes on the same clock. A is down while others write, then the leader \
          crashes: who leads next, and who brings A up to date?",
-        "同一时钟，同样的故障。A 宕机期间仍有写入，随后领导者崩溃：接下来谁当领导者？谁让 A 跟上？" {
+        "同一时钟，同样的故障。A 停机期间仍有写入，随后领导者崩溃：接下来谁当领导者？谁让 A 跟上？" {
         "E leader and at 850": "E leads both", "两边都由 E 领导" =>
             "In Raft, E was the first to ask. In ZAB, everybody changed their votes until they \
              agreed on the greatest server.",
@@ -240,7 +240,7 @@ quorate_proto::presets! {
     "raft-prevote" = "A server comes back, without and with a pre-vote", "服务器归来：没有与有预投票":
         "E was cut off for a second. On one side its return deposes a leader that is well; on the \
          other it asks before it begins a term, and nothing happens.",
-        "E 被隔离了一秒。一边，它的归来使健康的领导者下台；另一边，它在开始新任期前先询问，于是什么也没有发生。" {
+        "E 被隔离了一秒。一边，它的归来使健康的领导者退位；另一边，它在开始新任期前先询问，于是什么也没有发生。" {
         "at 390": "A leads both", "两边都由 A 领导" =>
             "The same servers and the same faults. Only on one side do servers ask for pre-votes.",
             "服务器相同，故障也相同。只有一边的服务器会先请求预投票。";
@@ -260,7 +260,7 @@ quorate_proto::presets! {
         "second A HEARS_LEADER": "With pre-vote: E is refused", "有预投票：E 被拒绝" =>
             "E asks once more. The others hear A lead, and would not vote for anybody else.",
             "E 再次询问。其他服务器都听得到领导者 A，不愿投给别人。";
-        "A STEPS_DOWN": "Without pre-vote: A steps down", "没有预投票：A 下台" =>
+        "A STEPS_DOWN": "Without pre-vote: A steps down", "没有预投票：A 退位" =>
             "Whoever hears of a later term goes there. Until the next election nobody answers \
              clients.",
             "谁得知更高的任期，谁就进入该任期。在下次选举之前，没有谁答复客户端。"

@@ -284,7 +284,7 @@ quorate_proto::phrases! {
     PAXOS_HISTORY =
         "That of whoever accepted under the highest number: a new proposer must go on with that \
          value.",
-        "在最大编号下接受过提案者的：新的提议者必须沿用那个值。";
+        "以在最大编号下接受过提案的节点为准：新的提议者必须沿用那个值。";
     FAST_HISTORY =
         "A new round must carry the value that may have been chosen. Votes of one fast round can \
          be for several, so the coordinator has to count.",

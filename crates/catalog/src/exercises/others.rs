@@ -36,11 +36,11 @@ exercises! {
         heading "Two rings, then one again", "一环变两环，再合为一环";
         say "Have two processors deliver SET 1 and three deliver SET 2, and keep it so for 300 ms. \
              Then have all five deliver SET 3.",
-            "让两个处理器交付 SET 1、三个处理器交付 SET 2，并保持 300 ms；然后让五个都交付 SET 3。";
+            "让两个节点交付 SET 1、三个节点交付 SET 2，并保持 300 ms；然后让五个都交付 SET 3。";
         label "SET 1 delivered by", "已交付 SET 1";
         label "SET 2 delivered by", "已交付 SET 2";
-        label "Nobody else has SET 1", "其余处理器没有 SET 1";
-        label "Nobody else has SET 2", "其余处理器没有 SET 2";
+        label "Nobody else has SET 1", "其余节点没有 SET 1";
+        label "Nobody else has SET 2", "其余节点没有 SET 2";
         label "Then SET 3 delivered by", "随后已交付 SET 3";
         hint "Totem needs no majority. Wait for the new ring after each change of the network.",
             "Totem 不需要多数派。每次网络变化之后，请等新的环建立起来。";
@@ -55,18 +55,18 @@ exercises! {
         heading "Kill a rumor, then save the update", "扼杀谣言，再挽救更新";
         say "A has an update. Let the rumor die with at most five sites informed. After 500 ms, \
              bring the update to all twenty in time, without a new request.",
-            "A 有一条更新。请让谣言在至多五个站点得知时停止传播；500 ms 之后，\
-             不发新请求，在时限内让二十个站点都得到更新。";
-        label "Nobody spreads it", "没有站点在传播";
-        label "At most five have it", "至多五个站点存有更新";
+            "A 有一条更新。请让谣言在至多五个节点得知时停止传播；500 ms 之后，\
+             不发新请求，在时限内让二十个节点都得到更新。";
+        label "Nobody spreads it", "没有节点在传播";
+        label "At most five have it", "至多五个节点存有更新";
         label "It is not lost", "更新没有丢失";
-        label "Then sites that have it", "随后存有更新的站点";
+        label "Then sites that have it", "随后存有更新的节点";
         hint "The update is on disk; the urge to tell it is not. Sites compare their stores only \
               every tenth cycle: see the settings.",
-            "更新存在磁盘上，“还要传播”这件事却没有。站点每十个周期才比较一次，请看设置。";
+            "更新存在磁盘上，“还要传播”这件事却没有。节点每十个周期才比较一次，请看设置。";
         because "A rumor that has died never comes back. Anti-entropy compares what sites hold, so \
                  one copy is enough.",
-            "停止传播的谣言不会自行恢复。反熵比较的是各站点存有的内容，所以只要还剩一个副本就够了。";
+            "停止传播的谣言不会自行恢复。反熵比较的是各节点存有的内容，所以只要还剩一个副本就够了。";
     }
     "false-suspicion" in "detectors n3 Pfail-500 Pquorum-0 Ppartners-2" at 500
     ["goal FIXED_EXPIRES then TRUSTS_AGAIN", "limit no crash fire", "limit 3 actions", "fewest 2"] {

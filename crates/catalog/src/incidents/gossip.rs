@@ -3,7 +3,7 @@
 use super::{Focus, Replay, group};
 
 group! {
-    "Gossip and failure detection", "流言与失效检测";
+    "Gossip and failure detection", "Gossip 与故障检测";
 
     "cassandra-21247" = "Deleted data can come back", "已删除的数据可能复活" {
         report "Cassandra" "CASSANDRA-21247", 2026, Reasoned,

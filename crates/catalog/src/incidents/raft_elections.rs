@@ -11,7 +11,7 @@ group! {
             "A node erased its vote when it stepped down, even if the term stayed the same. In a \
              test with three nodes it then voted for a second candidate, and both were elected.",
             "节点退为跟随者时会清除投票记录，即使任期并未改变。在三节点测试中，\
-             它随后又投给第二位候选者，结果两位都当选了。";
+             它随后又投给第二位候选人，结果两位都当选了。";
         rule "A vote stays given until the term ends.", "票一旦投出，整个任期都不变。";
         differences
             "In CCF it took a pre-vote and an AppendEntries that did not match. Here any message \
@@ -100,7 +100,7 @@ group! {
                 "No", "不能" | "Yes", "能";
     }
 
-    "consul-5614" = "A returning server cost the leader", "服务器归来，领导者下台" {
+    "consul-5614" = "A returning server cost the leader", "服务器归来，领导者退位" {
         report "Consul" "#5614", 2019, Suspected,
             "https://github.com/hashicorp/consul/issues/5614":
             "In resilience tests a server was disconnected for ten minutes. Sometimes, when it \
@@ -113,19 +113,19 @@ group! {
             "The report shows vote requests of the returning server; that its high term deposed \
              the leader is an inference. There it was a former leader among three servers, here \
              it is a follower among five.",
-            "报告中能看到归来的服务器请求投票；是它的高任期使领导者下台，则属于推断。\
+            "报告中能看到归来的服务器请求投票；是它的高任期使领导者退位，则属于推断。\
              报告中它是三台中的前任领导者，这里是五台中的一个跟随者。";
         replay "raft", Focus::Role, Replay::Comparison("raft-prevote");
         "E STARTS_ELECTION": "E campaigns alone", "E 独自参选" =>
             "It is cut off, and raises its term at every timeout.",
             "它被隔离，每次超时都提升任期。";
-        "A STEPS_DOWN and E candidate": "A healthy leader steps down", "健康的领导者下台" =>
+        "A STEPS_DOWN and E candidate": "A healthy leader steps down", "健康的领导者退位" =>
             "E is back with term 5, and A has to adopt that term. Clients have to wait for an \
              election.",
             "E 带着任期 5 回来，A 只得进入该任期。客户端只能等待重新选举。"
             asks
                 "Four servers are content with A. Can E alone depose it?",
-                "四台服务器都认可 A。单凭 E 能让它下台吗？": 2 of
+                "四台服务器都认可 A。单凭 E 能让它退位吗？": 2 of
                 "No", "不能" | "Yes", "能";
         "second X told 5 and A leader": "A leads on, X is answered", "A 继续领导，X 得到答复" =>
             "Nobody answered E's pre-votes, so its term never rose.",
@@ -171,14 +171,14 @@ group! {
             "Elections compared one term and replication another. In a test, a candidate of term \
              195 followed a leader of term 185, and crashed while it rolled back its log.",
             "选举比较一个任期，复制却比较另一个。在测试中，\
-             任期 195 的候选者跟随了任期 185 的领导者，并在回滚日志时崩溃。";
+             任期 195 的候选人跟随了任期 185 的领导者，并在回滚日志时崩溃。";
         rule
             "A server has one term, and it never goes back.",
             "每台服务器只有一个任期，且从不倒退。";
         differences
             "Here a voter goes back, not a candidate, as in the later report #2405. The harm is a \
              lost write instead of a crash.",
-            "这里倒退的是投票者而非候选者，与后来的报告 #2405 相同。后果是写入丢失，而不是崩溃。";
+            "这里倒退的是投票者而非候选人，与后来的报告 #2405 相同。后果是写入丢失，而不是崩溃。";
         replay "raft", Focus::Role, Replay::Bug("r48");
         "B GRANTS_VOTE and at 100": "B votes in term 2", "B 在任期 2 投票" =>
             "Its vote for C will be late. A still leads term 1.",
@@ -203,13 +203,13 @@ group! {
             "https://github.com/ktoso/akka-raft/issues/29":
             "A follower granted its vote only once in a term, even to the same candidate. If that \
              answer was lost, the candidate could not get it again.",
-            "跟随者在一个任期内只同意一次，即使来问的是同一位候选者。这次应答一旦丢失，\
-             候选者就再也得不到它。";
-        rule "The same candidate gets the same answer again.", "同一位候选者再问，就给同样的答复。";
+            "跟随者在一个任期内只同意一次，即使来问的是同一位候选人。这次应答一旦丢失，\
+             候选人就再也得不到它。";
+        rule "The same candidate gets the same answer again.", "同一位候选人再问，就给同样的答复。";
         differences
             "The network repeats the request here, not the candidate. The mistake costs an \
              election timeout and no data.",
-            "这里重复请求的是网络，而不是候选者。这个错误的代价是一次选举超时，不会丢失数据。";
+            "这里重复请求的是网络，而不是候选人。这个错误的代价是一次选举超时，不会丢失数据。";
         replay "raft", Focus::Role, Replay::Bug("r49");
         "B GRANTS_VOTE": "B votes for A", "B 投给 A" =>
             "The vote will be lost, but a copy of the request is on its way.",
@@ -235,7 +235,7 @@ group! {
             "In version 1.7.0 a follower refused every pre-vote while it had a leader, even that \
              of the leader itself. The variable for the candidate's address was never set.",
             "在 1.7.0 版中，跟随者只要有领导者就拒绝一切预投票，连这位领导者自己的也不例外。\
-             原因是保存候选者地址的变量从未赋值。";
+             原因是保存候选人地址的变量从未赋值。";
         rule
             "Do not refuse a pre-vote for the sake of the server that asks.",
             "不要为了维护领导者而拒绝它本人的预投票。";

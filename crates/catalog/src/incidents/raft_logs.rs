@@ -205,7 +205,7 @@ group! {
              that it had truncated. Its log then seemed to end in an old term, and it could vote \
              for a candidate that lacks committed entries.",
             "重启后读取预写日志时，成员可能找回早已截掉的条目。它的日志于是看似止于旧任期，\
-             可能因此投票给缺少已提交条目的候选者。";
+             可能因此投票给缺少已提交条目的候选人。";
         rule
             "What was cut off the log stays cut off after a restart.",
             "从日志截掉的内容，重启后也不能回来。";

@@ -59,7 +59,7 @@ group! {
         differences
             "A partition deposes the leader here, and a key stands for the node. The link leads \
              to the test that reproduces the failure; the fix is pull request 453.",
-            "这里由网络分区使领导者下台，并用一个键代替数据节点。链接指向复现问题的测试；\
+            "这里由网络分区使领导者退位，并用一个键代替数据节点。链接指向复现问题的测试；\
              修复见拉取请求 453。";
         replay "zab", Focus::Entry("1.1"), Replay::BugContinued {
             bug: "z5",

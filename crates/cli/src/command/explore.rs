@@ -98,7 +98,7 @@ struct Budget {
     ))]
     timers: Option<u16>,
     #[arg(long, value_name = "K", value_parser = number(0..=u16::MAX), default_value = "1",
-        help = text("operators' orders on one path", "一条路径上的操作员指令数上限"))]
+        help = text("operators' orders on one path", "一条路径上的运维指令数上限"))]
     orders: u16,
     #[arg(long, value_name = "K", value_parser = number(0..=u16::MAX), default_value = "1",
         help = text("clients' requests on one path", "一条路径上的客户端请求数上限"))]

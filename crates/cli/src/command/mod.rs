@@ -89,7 +89,7 @@ enum Command {
          退出状态为 3",
     ))]
     Zoo(zoo::Options),
-    #[command(about = text("Whether a history is linearizable", "判断历史是否可线性化"))]
+    #[command(about = text("Whether a history is linearizable", "判断历史是否线性一致"))]
     Check(check::Options),
     #[command(about = text("A measurement from the literature", "重做文献中的测量"))]
     Experiment(experiment::Options),

@@ -15,14 +15,14 @@ use crate::meta::{SUMMARY, TIMERS, describe, require, size, view};
 
 quorate_proto::phrases! {
     TITLE = "election on a ring", "环上选举";
-    SITES = "sites", "站点";
+    SITES = "sites", "节点";
     IDENTITY = "identity", "标识";
 }
 
 quorate_proto::properties! {
     CORRECTNESS = always "Correctness" from "ChangRoberts":
         "who wins has the least identity of those who began, and all others know that they lost",
-        "获胜者是参选者中标识最小的，且其余站点都知道自己已落选";
+        "获胜者是参选者中标识最小的，且其余节点都知道自己已落选";
 }
 
 /// The identity of a site that began.

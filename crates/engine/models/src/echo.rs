@@ -18,7 +18,7 @@ use crate::meta::{SUMMARY, TIMERS, describe, require, size, view};
 
 quorate_proto::phrases! {
     TITLE = "echo algorithm", "回声算法";
-    SITES = "sites", "站点";
+    SITES = "sites", "节点";
     WAVE = "wave", "波";
     CHILD = "child", "子节点";
 }

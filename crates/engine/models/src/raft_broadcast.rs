@@ -34,7 +34,7 @@ use server::{Message, Name, Outbox, Role, Server, Timer};
 quorate_proto::phrases! {
     TITLE = "Raft as total order broadcast", "Raft 全序广播";
     SERVERS = "servers", "服务器";
-    DOWN = "servers down at one time", "同时宕机的服务器";
+    DOWN = "servers down at one time", "同时停机的服务器";
     EXACT = "states are told apart by all they hold", "按全部内容区分状态";
 }
 

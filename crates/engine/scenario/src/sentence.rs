@@ -187,7 +187,7 @@ quorate_proto::phrases! {
     HEALED(left, right) = "{left} and {right} are connected again",
         "{left} 与 {right} 恢复连接";
     HEALED_AMONG(nodes) = "{nodes} are all connected again", "{nodes} 全部恢复连接";
-    HEALED_ALL = "All links work again", "所有连接恢复";
+    HEALED_ALL = "All links work again", "所有链路恢复";
     LINK_DELAY(left, right, least, most) =
         "Messages between {left} and {right} now take {least} to {most}",
         "{left} 与 {right} 之间的消息现在需要 {least} 至 {most}";

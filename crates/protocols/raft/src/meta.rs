@@ -285,7 +285,7 @@ quorate_proto::presets! {
             "A, B and C keep copies of the same data. One of them has to lead, and nobody does \
              yet.",
             "A、B、C 保存同样的数据。其中一台要当领导者，现在还没有。";
-        "A at 120": "The ring is a timer", "圆环是计时器" =>
+        "A at 120": "The ring is a timer", "圆环是定时器" =>
             "A server that hears nothing until its ring has run out tries to become the leader.",
             "圆环走完之前若没有收到任何消息，这台服务器就会尝试成为领导者。";
         "A at 184": "What moves is a message", "移动的是消息" =>
@@ -297,7 +297,7 @@ quorate_proto::presets! {
             "自己的一票加上另一票，就是多数。双圈表示领导者。"
             asks "B and C have no leader either. What will they do?",
                 "B 和 C 也还没有领导者。它们会怎么做？": 2 of
-                "Campaign against A", "与 A 竞选"
+                "Campaign against A", "参选，与 A 竞争"
                 | "Vote for A", "投票给 A"
                 | "Wait for their own timers", "等自己的定时器到期";
         "A APPENDS_FOR_CLIENT": "A client, and the log", "客户端与日志" =>
@@ -312,7 +312,7 @@ quorate_proto::presets! {
             "A 得知三台中已有两台把它写入磁盘。任何一台崩溃，它都不会丢失。";
         "X answered 1": "X has its answer", "X 得到了答复" =>
             "That is all there is to read. Now try to break it: crash a server, or cut a link.",
-            "画面就是这些。现在试着弄坏它：让一台服务器崩溃，或者切断一条连接。";
+            "画面就是这些。现在试着弄坏它：让一台服务器崩溃，或者切断一条链路。";
     };
     "single" = "One server", "一台服务器":
         "With one server, agreement is easy: it elects itself, writes SET 8 to its log and \
@@ -584,7 +584,7 @@ quorate_proto::presets! {
         "start C": "C was away", "C 刚回来" =>
             "It missed SET 5.",
             "它错过了 SET 5。";
-        "order A transfer C": "An operator wants C to lead", "操作员要 C 来领导" =>
+        "order A transfer C": "An operator wants C to lead", "运维人员要 C 来领导" =>
             "A takes no more requests. But C must not campaign yet: nobody would vote for it.",
             "A 不再接受请求。但 C 还不能参选：没有谁会投给它。"
             lets "Let A hand over to C.", "让 A 把领导权移交给 C。";
@@ -638,7 +638,7 @@ quorate_proto::presets! {
         "C CATCHES_UP": "First the log, then the vote", "先复制日志，再给投票权" =>
             "An operator wants D and E in the cluster. They first copy the log, so that no commit \
              has to wait for that later.",
-            "操作员要让 D 和 E 加入集群。它们先复制日志，免得以后的提交因此等待。";
+            "运维人员要让 D 和 E 加入集群。它们先复制日志，免得以后的提交因此等待。";
         "C APPENDS_JOINT": "Old and new together", "新旧配置并存" =>
             "Entry 2, marked ±, names both sets of voters: ABC and ABCDE. C goes by it at once, \
              and needs a majority of each.",
@@ -770,7 +770,7 @@ quorate_proto::presets! {
     "lease" = "Reading by lease", "凭租约读取":
         "With every heartbeat the voters promise to elect nobody else for 600 ms. That saves a \
          round trip for each read, and delays the next election.",
-        "每次心跳，投票成员都保证 600 毫秒内不另选领导者。每次读取因此省去一个来回，代价是推迟下一次选举。" {
+        "每次心跳，投票成员都保证 600 毫秒内不另选领导者。每次读取因此省去一次往返，代价是推迟下一次选举。" {
         "cut A-BC": "A is cut off", "A 被断开" =>
             "A leads, and x is 5. B and C have just renewed its lease: for 600 ms they will elect \
              nobody else.",

@@ -159,7 +159,7 @@ quorate_proto::corrections! {
         "Votes come first and are compared by history. Logs are made equal afterwards.",
         "先投票，并按历史比较选票；之后才使日志一致。";
     "The first candidate with a majority wins.",
-    "先得到多数票的候选者当选。" =>
+    "先得到多数票的候选人当选。" =>
         "That is Raft. Here a server changes its vote whenever it hears of a greater one, until a \
          quorum has the greatest.",
         "那是 Raft。在这里，服务器听到更大的选票就改投，直到多数派都持有最大的选票。";

@@ -19,7 +19,7 @@ quorate_proto::rules! {
         "{node} 得知已到第 {round} 轮，于是加入该轮，并清空旧轮的选票";
     TAKES_FIRST_VOTE(node, leader) from "FastLeaderElection.java, lookForLeader" =
         "{node} hears of its first candidate, {leader}",
-        "{node} 得知第一位候选者 {leader}";
+        "{node} 得知第一位候选人 {leader}";
     CHANGES_VOTE_BY_EPOCH(node, leader, new, own)
         from "FastLeaderElection.java, totalOrderPredicate" =
         "{node} now votes for {leader}, whose epoch {new} is later than {own}",

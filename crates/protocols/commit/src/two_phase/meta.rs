@@ -77,7 +77,7 @@ quorate_proto::presets! {
             asks "How many acknowledgements does an abort need?", "中止需要几条确认？": 1 of
                 "None", "不需要" | "Two", "两条" | "Three", "三条";
     };
-    "blocked" = "Who waits when the coordinator dies?", "协调者宕机时，谁在等待？":
+    "blocked" = "Who waits when the coordinator dies?", "协调者停机时，谁在等待？":
         "All have voted yes, and the coordinator crashes before it answers.",
         "大家都投了赞成票，协调者却在答复之前崩溃了。" {
         "crash A": "The votes are on their way", "投票还在途中" =>

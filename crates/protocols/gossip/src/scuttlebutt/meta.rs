@@ -251,7 +251,7 @@ quorate_proto::presets! {
             "从现在起它可以与任何节点联系，种子节点对它不再特殊。";
         "C LEAVES": "C says goodbye", "C 告别" =>
             "An operator has told it to. So nobody has to wonder why it is silent.",
-            "这是管理员的命令。这样谁也不必猜测它为何沉默。";
+            "这是运维人员的指令。这样谁也不必猜测它为何沉默。";
         "HEARS_OF_LEAVE": "Left, not dead", "是离开，不是死亡" =>
             "Whoever does not hear it from C sees it in the next digest.",
             "没有听到 C 告别的节点，也会在下一份摘要中看到。";

@@ -158,7 +158,7 @@ quorate_proto::presets! {
     "recovery" = "A half-finished proposal", "半途而废的提案":
         "Of five acceptors only A and B accept A's value, then A is down. C finds it in B's \
          promise and must finish it, in place of its own.",
-        "五个接受者中只有 A、B 接受了 A 的值，A 随即宕机。C 从 B 的承诺中发现该值，\
+        "五个接受者中只有 A、B 接受了 A 的值，A 随即停机。C 从 B 的承诺中发现该值，\
          只能放弃自己的值，替 A 完成提案。" {
         "crash A": "A is gone in the middle", "A 中途崩溃" =>
             "A has accepted 1, and its proposal is still on its way to B. Whether 1 will be \

@@ -29,7 +29,7 @@ quorate_proto::phrases! {
         "重试间隔下限不高于上限";
     NUMBERS_WERE_TRIED =
         "a proposer that tried every number that was promised or accepted",
-        "每个已承诺或已接受的编号都由其提案者使用过";
+        "每个已承诺或已接受的编号都由其提议者使用过";
     ONLY_ACCEPTORS =
         "promises and accepted values of acceptors alone",
         "只有接受者作出过承诺或接受过值";
@@ -61,7 +61,7 @@ quorate_proto::phrases! {
     ACCEPTOR = "acceptor", "接受者";
     PROPOSER = "proposer", "提议者";
     LEARNER = "learner", "学习者";
-    DOWN = "down", "宕机";
+    DOWN = "down", "停机";
 
     SAYS_PREPARE(number) = "prepare {number}", "准备 {number}";
     SAYS_PROMISE = "promise", "承诺";

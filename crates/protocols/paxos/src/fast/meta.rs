@@ -156,7 +156,7 @@ quorate_proto::presets! {
             "它开始自己的下一轮（第 11 轮），询问所有接受者投了什么票，而这些它其实已经知道。";
         "A CHOSEN": "Four message delays more", "多花四次消息延迟" =>
             "There and back twice. If collisions are rare, this may do.",
-            "来回两趟。如果冲突很少发生，这样也行。"
+            "两次往返。如果冲突很少发生，这样也行。"
             asks "How many message delays does this new round take?",
                 "这新的一轮需要几次消息延迟？": 3 of
                 "One", "一次" | "Two", "两次" | "Four", "四次";
@@ -184,8 +184,8 @@ quorate_proto::presets! {
     };
     "failures" = "Too few for a fast round", "快速轮人数不足":
         "A fast round survives one failure of five, a classic one survives two. D and E are down.",
-        "五个节点中，快速轮能容忍一个故障，经典轮能容忍两个。D 和 E 宕机了。" {
-        "crash DE": "Two are down", "两个节点宕机" =>
+        "五个节点中，快速轮能容忍一个故障，经典轮能容忍两个。D 和 E 停机了。" {
+        "crash DE": "Two are down", "两个节点停机" =>
             "The round is open, and three acceptors are left to vote in it.",
             "这一轮已经开放，还剩三个接受者可以投票。";
         "A counts 3": "Three votes, and never a fourth", "三票，不会有第四票" =>
@@ -196,7 +196,7 @@ quorate_proto::presets! {
              must be.",
             "它等得够久了，于是重新询问。D 和 E 也可能投过 7，所以必须是 7。"
             asks "Can anything be chosen while D and E are down?",
-                "D 和 E 宕机期间，还能选定值吗？": 2 of
+                "D 和 E 停机期间，还能选定值吗？": 2 of
                 "No", "不能"
                 | "Yes, in another round", "能，在另一轮中"
                 | "Yes, in this round", "能，就在本轮";
@@ -212,7 +212,7 @@ quorate_proto::presets! {
         "E VOTES_FOR_FIRST": "Two votes against three", "两票对三票" =>
             "A and B vote for 1, the others for 2. The link between the two sides is cut, only C \
              reaches everybody.",
-            "A 和 B 投给 1，其余投给 2。两边之间的连接已断，只有 C 与所有节点相通。";
+            "A 和 B 投给 1，其余投给 2。两边之间的链路已断，只有 C 与所有节点相通。";
         "A MUST_PICK and compares": "A cannot tell", "A 无从分辨" =>
             "A sees 1, 1 and 2. With D and E, either value could have three votes, which here pass \
              for the four needed. It has to take one, and takes 1.",

@@ -94,7 +94,7 @@ quorate_proto::bugs! {
         "服务器在提案落盘之前就应答已接受。";
     REUSES_BALLOT = "m11" breaks ["R1", "A4", "C1"] from "phxpaxos #145":
         "A server that wants to lead again comes with the ballot that it led before.",
-        "服务器再次竞选时沿用自己以前领导过的轮次。";
+        "服务器再次参选时沿用自己以前领导过的轮次。";
     TAKES_OLD_SNAPSHOT = "m12" breaks ["R1", "R4", "A5", "GCsafe"] from "PML §5.5":
         "A server takes over any snapshot that it is sent, even one older than its own state.",
         "服务器收到快照就采用，即使它比自己的状态更旧。";
@@ -106,7 +106,7 @@ quorate_proto::bugs! {
         "新领导者让无人接受过提案的槽位一直空着。";
     HEEDS_ANYBODY = "m15" breaks ["LedByMember"] from "PMS §3; Ongaro, Consensus, 2014, §4.2.3":
         "A server that was removed tries to lead as before, and the others heed it.",
-        "已被移除的服务器仍照常竞选，其他服务器也照样理会它。";
+        "已被移除的服务器仍照常参选，其他服务器也照样理会它。";
 }
 
 // ---- what is often told differently
@@ -402,7 +402,7 @@ quorate_proto::presets! {
     "removed" = "A removed server comes back", "被移除的服务器回来了":
         "D is cut off, and an operator removes it. It has heard nothing of that, and has tried to \
          lead all the time. What will it do to a leader who is well?",
-        "D 被隔离，随后被运维人员移除。它对此一无所知，一直在尝试竞选。它会对健康的领导者做什么？" {
+        "D 被隔离，随后被运维人员移除。它对此一无所知，一直在尝试参选。它会对健康的领导者做什么？" {
         "cut D-ABCE": "D is cut off", "D 被隔离" =>
             "The other four go on without it.",
             "其余四台照常工作。";
@@ -431,19 +431,19 @@ quorate_proto::presets! {
             "Remove rule m15: then D takes the lead from A.",
             "去掉规则 m15，D 就会从 A 手中夺走领导权。";
     };
-    "returning" = "A member comes back and deposes the leader", "成员归来，领导者下台":
+    "returning" = "A member comes back and deposes the leader", "成员归来，领导者退位":
         "C was cut off for a while and is a member still. All three are well when it comes back, \
          and yet the leader has to go.",
-        "C 被隔离了一段时间，但仍是成员。它回来时三台服务器都很健康，领导者却不得不下台。" {
+        "C 被隔离了一段时间，但仍是成员。它回来时三台服务器都很健康，领导者却不得不退位。" {
         "cut C-AB": "C is cut off", "C 被隔离" =>
             "A leads on with B.",
             "A 与 B 一起继续工作。";
-        "C candidate and C counts 1": "C tries to lead", "C 尝试竞选" =>
+        "C candidate and C counts 1": "C tries to lead", "C 尝试参选" =>
             "In vain, but each time with a greater ballot.",
             "徒劳无功，但每次的轮次都更大。";
         "heal": "C is back", "C 恢复连接" =>
             "All links work again. But C's ballot is now far greater than A's.",
-            "连接都已恢复，但 C 的轮次已远大于 A 的轮次。";
+            "链路都已恢复，但 C 的轮次已远大于 A 的轮次。";
         "A STEPS_DOWN": "A gives up", "A 放弃领导" =>
             "C's ballot is greater. Nothing wrong comes of it, but for a moment nobody \
              answers clients.",
@@ -524,7 +524,7 @@ quorate_proto::presets! {
                 "That the slot is taken", "槽位已被占用"
                 | "That its write is done", "写入已完成";
     };
-    "no-primary-order" = "Why Multi-Paxos keeps no primary order", "Multi-Paxos 为何不保持主节点顺序"
+    "no-primary-order" = "Why Multi-Paxos keeps no primary order", "Multi-Paxos 为何不保持主序"
         with logs:
         "A proposes SET 1, and ADD 2 right behind it. Only the second one survives, behind \
          something that A never knew of.",

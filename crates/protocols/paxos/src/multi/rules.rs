@@ -18,7 +18,7 @@ quorate_proto::rules! {
         "{node} 不应答 {candidate}：它的领导者仍持有租约";
     AWAITS_LEASE(node) from "PML §5.2" =
         "{node} does not try to lead yet: its leader's lease has not run out",
-        "{node} 暂不竞选：它授予领导者的租约尚未到期";
+        "{node} 暂不参选：它授予领导者的租约尚未到期";
     LEADS(node, ballot, count) from "PMS §3" marks Election =
         "{node} leads ballot {ballot}: its scout has the promises of a quorum ({count})",
         "{node} 领导轮次 {ballot}：向 scout 作出承诺者达到法定人数（{count}）";
@@ -60,7 +60,7 @@ quorate_proto::rules! {
     TELLS_MEMBERS(node) from "PMS §3" =
         "{node} hears no leader and is no member: it leads nobody, and tells the others what is \
          chosen",
-        "{node} 听不到领导者，但自己不是成员：它不竞选，只把已选定的内容告诉其他服务器";
+        "{node} 听不到领导者，但自己不是成员：它不参选，只把已选定的内容告诉其他服务器";
     ASKS_FOR_PRE_VOTES(node) from "Ongaro, Consensus, 2014, §9.6" =
         "{node} hears no leader, and asks who else hears none",
         "{node} 听不到领导者，先询问还有谁也听不到";
