@@ -74,7 +74,7 @@ fn menus_and_dialogs_have_no_barriers() {
 }
 
 #[test]
-fn a_broken_promise_has_no_barriers() {
+fn a_violation_has_no_barriers() {
     let file = repository().join("crates/protocols/raft/src/scripts/r1.script");
     let script = fs::read_to_string(file).expect("the script of a bug");
     for visit in [Visit::to(&lab(&script)), Visit::to(&lab(&script)).dark()] {

@@ -1,4 +1,4 @@
-//! Looking inside: nodes, messages, events, and what the protocol promises.
+//! Looking inside: nodes, messages, events, and the protocol's properties.
 
 use std::fs;
 
@@ -99,7 +99,7 @@ fn the_sentence_under_the_stage_leads_to_its_event() {
 }
 
 #[test]
-fn every_promise_says_how_it_stands_and_where_it_comes_from() {
+fn every_property_says_how_it_stands_and_where_it_comes_from() {
     let page = open(FIVE);
     let is_chip = |name: &String| name.ends_with(" properties hold");
     let chip = page.wait(|| page.names("button").into_iter().find(is_chip));
@@ -135,7 +135,7 @@ fn broken(page: &str) -> Page {
 }
 
 #[test]
-fn a_broken_promise_is_named_marked_and_explained() {
+fn a_violation_is_named_marked_and_explained() {
     let page = broken("r1");
     let state = page.state();
     let properties = state["properties"].as_array().cloned().unwrap_or_default();

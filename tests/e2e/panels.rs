@@ -42,7 +42,7 @@ fn a_message_can_be_dropped_without_a_mouse() {
 }
 
 #[test]
-fn a_rule_taken_out_breaks_the_promise_it_names() {
+fn a_removed_rule_violates_the_property_it_names() {
     let page = Visit::to("#/lab?p=raft").reduced_motion().open();
     page.wait_until("the page's own interface", "return 'quorate' in window");
     page.select("#tab-properties");

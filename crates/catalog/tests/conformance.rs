@@ -182,7 +182,7 @@ fn changed(world: &World, record: &Record) -> Vec<usize> {
 }
 
 #[test]
-fn a_crash_at_any_moment_breaks_no_promise() {
+fn a_crash_at_any_moment_violates_no_property() {
     let mut failures = Failures::default();
     for protocol in PROTOCOLS {
         let setup = Setup::new(*protocol, 3);
@@ -216,7 +216,7 @@ fn a_crash_at_any_moment_breaks_no_promise() {
 }
 
 #[test]
-fn random_faults_break_no_promise() {
+fn random_faults_violate_no_property() {
     let mut failures = Failures::default();
     for protocol in PROTOCOLS {
         for seed in 0..40 {

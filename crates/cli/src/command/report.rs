@@ -147,7 +147,7 @@ pub(super) fn merge(parts: &[Report]) -> Result<Option<Report>, MergeError> {
             whole.add(part.clone());
         } else if !seeds.is_subset(&seen) {
             return Err(MergeError::Overlap(*position));
-        } else if quarrel(seeds, part, &taken, &whole) {
+        } else if contradicts(seeds, part, &taken, &whole) {
             return Err(MergeError::Conflict(*position));
         }
     }
@@ -179,7 +179,7 @@ fn ranges(parts: &[Report]) -> Vec<Progression> {
 }
 
 /// True if a report on seeds that are known already says something else about them.
-fn quarrel(seeds: &Seeds, part: &Report, taken: &[(&Seeds, &Report)], whole: &Report) -> bool {
+fn contradicts(seeds: &Seeds, part: &Report, taken: &[(&Seeds, &Report)], whole: &Report) -> bool {
     let known = whole.violations.iter().filter(|violation| seeds.contains(violation.seed));
     let mut found = part.violations.clone();
     found.sort();

@@ -367,7 +367,7 @@ fn tiny_histories_are_judged_as_defined() {
 
 /// A judgement without words, for those who only want the verdict.
 #[test]
-fn an_empty_history_keeps_every_promise() {
+fn an_empty_history_has_every_property() {
     let empty = ClientHistory::default();
     assert_eq!(causal::consistent(&empty), Judged { verdict: Verdict::Yes, why: None });
     assert_eq!(causal::convergent(&empty).verdict, Verdict::Yes);

@@ -192,7 +192,7 @@ fn first_broken(model: &str, sizes: &[(&str, u32)]) -> Option<&'static str> {
 }
 
 #[test]
-fn quorums_that_need_not_meet_break_promises() {
+fn quorums_that_need_not_meet_violate_properties() {
     assert_eq!(first_broken("paxos", &[("quorum", 1)]), Some("Agreement"));
     assert_eq!(first_broken("simplified-paxos", &[("quorum", 1)]), Some("Consistency"));
     assert_eq!(first_broken("simplified-fast-paxos", &[("fast", 2)]), Some("Consistency"));

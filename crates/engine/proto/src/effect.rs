@@ -31,7 +31,7 @@ pub enum Effect {
     },
     /// A timer is set for a span between `least` and `most` on the node's own clock.
     SetTimer {
-        /// Which.
+        /// The timer.
         timer: TimerCode,
         /// Shortest span.
         least: Tick,
@@ -40,7 +40,7 @@ pub enum Effect {
     },
     /// A timer is stopped.
     CancelTimer {
-        /// Which.
+        /// The timer.
         timer: TimerCode,
     },
     /// A client is answered.

@@ -238,12 +238,12 @@ impl<P: Protocol> History<P> for () {
 pub enum Observation<'a, P: Protocol> {
     /// A node starts, for the first time or again, from what its disk holds.
     Started {
-        /// Which.
+        /// The node.
         node: NodeId,
     },
     /// A handler of a node has run to its end.
     Stepped {
-        /// Which.
+        /// The node.
         node: NodeId,
     },
     /// A message leaves a node, after the writes it had to wait for.
@@ -257,12 +257,12 @@ pub enum Observation<'a, P: Protocol> {
     },
     /// A write of a node became durable.
     Durable {
-        /// Which.
+        /// The node.
         node: NodeId,
     },
     /// A node delivered something.
     Delivered {
-        /// Which.
+        /// The node.
         node: NodeId,
         /// The delivery.
         delivery: &'a Delivery,
@@ -276,7 +276,7 @@ pub enum Observation<'a, P: Protocol> {
     },
     /// A node answers a client.
     Replied {
-        /// Which.
+        /// The node.
         node: NodeId,
         /// To what.
         request: RequestId,
@@ -287,7 +287,7 @@ pub enum Observation<'a, P: Protocol> {
     },
     /// A node crashed.
     Crashed {
-        /// Which.
+        /// The node.
         node: NodeId,
     },
 }

@@ -266,9 +266,9 @@ pub enum Action {
     },
     /// A timer of a node expires now.
     Fire {
-        /// Whose.
+        /// The node that has set it.
         node: NodeId,
-        /// Which.
+        /// The timer.
         timer: TimerCode,
     },
     /// An operator tells a node to do something. One that does not run does not hear it.

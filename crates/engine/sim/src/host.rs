@@ -36,7 +36,7 @@ pub struct Host {
 /// A timer of a node. A stopped one is kept for its count of uses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Timer {
-    /// Which.
+    /// The code by which the protocol names it.
     pub code: TimerCode,
     /// When it was set.
     pub started: Tick,

@@ -52,7 +52,7 @@ pub enum EventKind {
     Booted,
     /// A message arrived.
     Received {
-        /// Which.
+        /// The identifier of the message.
         message: MessageId,
         /// The payload.
         packet: Packet,
@@ -78,7 +78,7 @@ pub enum EventKind {
 /// A message that did not arrive.
 #[derive(Clone, Debug)]
 pub struct Lost {
-    /// Which.
+    /// The identifier of the message.
     pub message: MessageId,
     /// The payload.
     pub packet: Packet,

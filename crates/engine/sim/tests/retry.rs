@@ -139,7 +139,7 @@ fn what_names_nobody_does_nothing() {
 }
 
 /// When messages between others leave and arrive.
-fn fares(record: &Record) -> Vec<(MessageId, Tick, Tick)> {
+fn transits(record: &Record) -> Vec<(MessageId, Tick, Tick)> {
     let sent = |event: &Event| {
         let tick = event.stamp.tick;
         let sent = event.sent.iter();
@@ -159,8 +159,8 @@ fn asking_again_leaves_all_other_delays_as_they_were() {
     let (_, once) = run(std::slice::from_ref(&ask), 300_000);
     let (_, twice) = run(&[ask, again, drop], 300_000);
     assert_eq!((asked(&once).len(), asked(&twice).len()), (1, 2));
-    assert!(fares(&once).len() > 50);
-    assert_eq!(fares(&once), fares(&twice));
+    assert!(transits(&once).len() > 50);
+    assert_eq!(transits(&once), transits(&twice));
 }
 
 #[test]

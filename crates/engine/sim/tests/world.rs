@@ -45,8 +45,8 @@ fn heard(world: &World, node: NodeId) -> &[(NodeId, u32)] {
     beats(world, node).volatile().map_or(&[], |node| &node.heard)
 }
 
-/// All flights of a run: when each message left and would arrive.
-fn fares(record: &Record) -> Vec<(MessageId, Tick, Tick)> {
+/// When each message of a run left and would arrive.
+fn transits(record: &Record) -> Vec<(MessageId, Tick, Tick)> {
     let sent = |event: &quorate_sim::Event| {
         let tick = event.stamp.tick;
         event.sent.iter().map(move |sent| (sent.message, tick, sent.arrives)).collect::<Vec<_>>()
@@ -76,10 +76,10 @@ fn a_record_does_not_change_what_it_records() {
 #[test]
 fn dropping_a_message_leaves_all_other_delays_as_they_were() {
     let (_, record) = run(&setup(), &[], 300_000);
-    let all = fares(&record);
+    let all = transits(&record);
     let (victim, left, _) = all[4];
     let (_, record) = run(&setup(), &[at(left + 1, Action::Drop(victim))], 300_000);
-    assert_eq!(all, fares(&record));
+    assert_eq!(all, transits(&record));
     let lost = record.events.iter().filter_map(|event| event.lost.as_ref());
     assert_eq!(lost.map(|lost| lost.message).collect::<Vec<_>>(), [victim]);
 }
@@ -101,7 +101,7 @@ fn a_crash_between_write_issued_and_write_durable_takes_write_and_words() {
     let crash = at(fired.stamp.tick + 2_500, Action::Crash(Group::one(node)));
     let (run, record) = run_with(&setup, &[crash], fired.stamp.tick + 20_000);
     assert_eq!(count(run.world(), node), 0);
-    assert!(fares(&record).iter().all(|(message, ..)| message.from != node));
+    assert!(transits(&record).iter().all(|(message, ..)| message.from != node));
 }
 
 fn run_with(setup: &Setup, actions: &[Scheduled], end: Tick) -> (Run, Record) {
@@ -120,7 +120,7 @@ fn disks_lie_stall_tear_and_are_wiped() {
     assert!(lying < honest, "{lying} of {honest} beats");
     let (stalled, record) = run(&setup(), &[disk(DiskMode::Stalled)], end);
     assert!(stalled.world().hosts()[0].writes_pending() > 5);
-    assert!(fares(&record).iter().all(|(message, ..)| message.from != A));
+    assert!(transits(&record).iter().all(|(message, ..)| message.from != A));
     let healed =
         [disk(DiskMode::Stalled), at(100_000, Action::Disk { node: A, mode: DiskMode::Honest })];
     assert!(run(&setup(), &healed, end).0.world().hosts()[0].writes_pending() < 3);
@@ -247,7 +247,7 @@ fn one_link_is_slower_than_the_others_and_a_few_messages_are_very_late() {
     let slow = Action::Delay { left: Group::one(A), right: Group::one(B), delay };
     let spans = |setup: &Setup, actions: &[Scheduled]| {
         let (_, record) = run(setup, actions, 2_000_000);
-        let spans = fares(&record).into_iter().map(|(id, sent, arrives)| (id, arrives - sent));
+        let spans = transits(&record).into_iter().map(|(id, sent, arrives)| (id, arrives - sent));
         spans.collect::<Vec<_>>()
     };
     for (id, span) in spans(&setup(), &[at(0, slow)]) {
@@ -271,7 +271,7 @@ fn a_fast_clock_fires_sooner() {
     assert!(a > b * 9 / 5 && a < b * 11 / 5, "{a} beats to {b}");
 }
 
-/// When each timer of a node ran down, from one to the next.
+/// When each timer of a node expired, from one to the next.
 fn waits(record: &Record, node: NodeId) -> Vec<Tick> {
     let fired = record
         .events
@@ -313,7 +313,7 @@ fn timers_keep_time_as_exactly_as_they_are_told_to() {
 #[test]
 fn one_message_can_be_delivered_held_and_copied() {
     let (_, record) = run(&setup(), &[], 100_000);
-    let (message, left, arrives) = fares(&record)[0];
+    let (message, left, arrives) = transits(&record)[0];
     let received = |record: &Record| -> Vec<(u16, Tick)> {
         let arrivals = record.events.iter().filter_map(|event| match &event.kind {
             EventKind::Received { message: seen, .. }

@@ -1,11 +1,11 @@
-//! Storms: trouble where something is going on.
+//! Fault bursts: many faults at one busy moment.
 //!
 //! Faults that come at any time mostly come at a bad time: nobody asks, nothing is under way that
 //! could be late. And a network that is slow for everybody only makes everybody wait. What breaks
 //! protocols is one message that stays behind while all others go on. So a fault burst looks first:
-//! it plays the run up to a moment soon after somebody asked, and of the letters under way then it
+//! it plays the run up to a moment soon after somebody asked, and of the messages under way then it
 //! holds up some, doubles some and loses some. Nodes go down and are back before what was held up
-//! arrives, and are asked again. So they meet letters to those that they were before.
+//! arrives, and are asked again. So they receive messages sent before their restart.
 
 use quorate_proto::time::{MILLISECOND, SECOND};
 use quorate_proto::{Key, NodeId, Operation, Tick, Transport, order};
@@ -73,7 +73,7 @@ fn eventful(trial: &Trial, draws: &mut Draws) -> Tick {
     times.get(draws.place(times.len())).copied().unwrap_or(any)
 }
 
-/// Of the letters under way at a moment, some arrive much later, or once more much later, or never.
+/// Of the messages in flight at a moment, some arrive much later, or again much later, or never.
 /// Says to whom these are.
 fn ambush(trial: &mut Trial, at: Tick, scale: Tick, draws: &mut Draws) -> Vec<NodeId> {
     let span = scale / 2 + draws.between(0, scale / 2);
@@ -93,7 +93,7 @@ fn ambush(trial: &mut Trial, at: Tick, scale: Tick, draws: &mut Draws) -> Vec<No
     addressed
 }
 
-/// The letters between nodes that are under way at a moment, in order.
+/// The messages between nodes that are under way at a moment, in order.
 fn under_way(trial: &Trial, at: Tick) -> Vec<MessageId> {
     let mut run = Run::new(&trial.setup, &trial.actions);
     run.run_until(Stamp::at(at), EVENTS_MAX, &mut Record::default());

@@ -51,7 +51,7 @@ pub(super) struct Kept {
 /// The result of one seed.
 #[derive(Clone, Debug)]
 pub struct Look {
-    /// Which.
+    /// The seed.
     pub seed: u64,
     /// Events of its run, and of the one it was compared with.
     pub events: u64,
