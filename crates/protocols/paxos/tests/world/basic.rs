@@ -79,7 +79,7 @@ fn a_value_is_chosen_once_the_bug_is_gone() {
 }
 
 #[test]
-fn every_preset_keeps_every_promise() {
+fn no_preset_violates_a_property() {
     for preset in BASIC_PAXOS.0.meta().presets {
         let story = Story::of(preset.script);
         for verdict in story.run.world().verdicts() {
