@@ -79,7 +79,7 @@ topics! {
         "领导者失效时，几项改变环环相依。哪些可以留存？";
         also "prefix, state changes, ZooKeeper synchronizes before it broadcasts, 先同步再广播, \
               主序, 主节点顺序, 增量" =>
-        "zab/primary-order", "multi-paxos/no-primary-order", "zab/synchronize-first";
+        "zab/primary-order", "zab/synchronize-first", "multi-paxos/no-primary-order";
     "Reads", "读取":
         "Is the answer of any server the latest?", "任意一台服务器的回答都是最新的吗？";
         also "linearizable, stale read, read index, lease, sync, 线性一致, 过期读, 租约" =>

@@ -121,7 +121,9 @@ fn find(query: &str) -> Vec<Found> {
     if found.is_empty() {
         found.extend(examples().filter_map(|example| judge_loosely(example, &wanted)));
     }
-    found.sort_by_key(|found| found.rank);
+    // The examples of a topic keep its order.
+    let place = |it: &Found| it.also?.examples.iter().position(|name| *name == it.example.name());
+    found.sort_by_key(|found| (found.rank, place(found)));
     found
 }
 
