@@ -111,10 +111,10 @@ phrases! {
         "{node} applied another entry at index {index} than a server before it",
         "{node} 在索引 {index} 处应用的日志条目与先前服务器的不同";
     NO_QUORUM(node, index, count, needed) =
-        "{node} committed entry {index}, but only {count} disks hold it, not {needed}",
+        "{node} committed entry {index}, but it is on only {count} of the disks, not {needed}",
         "{node} 提交了日志条目 {index}，但只有 {count} 个磁盘上有它，而需要 {needed} 个";
     QUORUM_LOST(index, count) =
-        "the committed entry {index} is left on {count} disks: a majority can forget it",
+        "the committed entry {index} is left on {count} of the disks: a majority can forget it",
         "已提交的日志条目 {index} 只剩在 {count} 个磁盘上：某个多数派可能把它忘掉";
     OUT_OF_ORDER(node, applied, commit, last) =
         "{node} has applied {applied}, committed {commit}, last index {last}",
