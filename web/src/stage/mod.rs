@@ -23,7 +23,7 @@ use crate::deferred::{Deferred, DeferredPart};
 use crate::lab_context::{LabContext, use_lab};
 use crate::picture::{StagePicture, StageView, id_prefix};
 use crate::session::{Session, SessionHandle};
-use crate::state::{AppState, Panel, Selection, Side, Tool};
+use crate::state::{AppState, Selection, Side, Tool};
 use crate::text::stage as words;
 pub(crate) use cut::partition;
 pub(crate) use keyboard::use_shortcuts;
