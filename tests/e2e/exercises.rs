@@ -119,7 +119,9 @@ fn a_slide_can_be_read_in_the_last_row() {
         }
         return found";
     for stop in [
+        "raft/figure-7&stop=1",
         "raft/figure-8&stop=2",
+        "nwr/overlap&stop=2",
         "zab/election&stop=2&lang=zh-CN",
         "vs/raft-zab&stop=2&theme=dark",
         "rumor/ten-thousand&stop=2",
@@ -131,4 +133,26 @@ fn a_slide_can_be_read_in_the_last_row() {
         assert_eq!(page.evaluate(too_small), json!([]), "{stop}");
         page.assert_no_barriers();
     }
+}
+
+#[test]
+fn a_slide_about_logs_shows_them_whole_with_their_differences() {
+    let page = Visit::to("?ui=slide#/lab?preset=raft/figure-7&stop=1").size(1024, 768).open();
+    page.select(".slide-logs table .is-different");
+    let is_cut = "const logs = document.querySelector('.slide-logs');
+        return logs.scrollHeight > logs.clientHeight";
+    assert_eq!(page.evaluate(is_cut), json!(false));
+}
+
+#[test]
+fn a_handout_of_two_runs_names_each_and_shows_both_at_the_stop() {
+    let visit = Visit::to("#/lab?preset=vs/raft-rule&stop=1");
+    let page = visit.with_script("window.print = () => {};").open();
+    page.find("button", "Share").click();
+    page.find("button", "Print a handout").click();
+    page.select(".handout");
+    let stop = "return document.querySelector('.handout > ol > :nth-child(2)').textContent";
+    let stop = page.evaluate(stop).to_string();
+    assert!(stop.contains("E wins on both sides") && !stop.contains("candidate"), "{stop}");
+    assert_eq!(stop.matches("without a rule (r1)").count(), 1, "{stop}");
 }
