@@ -7,6 +7,7 @@ use quorate_proto::{Language, Preset};
 use quorate_scenario::decode;
 use quorate_scenario::limits::NODES_MAX;
 use serde_json::json;
+use static_server::Fault;
 
 use crate::page::{Page, Visit};
 
@@ -135,6 +136,20 @@ fn a_first_frame_is_seen_before_the_program_and_replaced_without_a_jump() {
         let nodes = page.evaluate(watch);
         let nodes = nodes.as_array().expect("a list");
         assert!(nodes.len() > 2 && nodes.iter().all(|it| *it == json!([true, true])), "{nodes:?}");
+    }
+}
+
+#[test]
+fn the_first_styles_come_as_files_only_where_a_host_forbids_them_in_the_document() {
+    let files = "return document.querySelectorAll('style + link[href]').length";
+    let is_styled = "return getComputedStyle(document.querySelector('.lab')).display === 'grid'";
+    let visit = Visit::to("#/lab?s=1.raft~500.end");
+    for (visit, count) in [(visit.clone(), 0), (visit.with_fault(Fault::NoInlineStyles), 2)] {
+        let page = visit.open();
+        page.select("#stage .node");
+        page.wait_until("styles", is_styled);
+        assert_eq!(page.evaluate(files), json!(count));
+        assert_eq!(page.take_console().len(), count, "one refusal for each");
     }
 }
 

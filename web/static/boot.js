@@ -63,6 +63,11 @@
     document.body.append(notice);
   };
 
+  // The policy of a host may forbid the styles that stand in the document.
+  for (const link of document.querySelectorAll("style + link:not([data-tier])")) {
+    if (!link.previousElementSibling.sheet) link.href = link.dataset.href;
+  }
+
   if (location.protocol === "file:") return tell("folder");
 
   // The page loads nothing from elsewhere. The policy in its head cannot say so: 'self' means

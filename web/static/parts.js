@@ -107,5 +107,5 @@ if (words.includes("stop")) download("stop");
 // The lab is requested shortly before the first file ends. Sooner, it would delay the picture; later,
 // the line would idle for a round trip.
 addEventListener("quorate-first-file-progress", ({ detail: bytes }) => {
-  if (bytes > 0.88 * FIRST_FILE_BYTES) download("lab");
+  if (bytes > 0.84 * FIRST_FILE_BYTES) download("lab");
 });

@@ -11,7 +11,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use axum::Router;
 use axum::extract::Request;
-use axum::http::header::{CACHE_CONTROL, CONTENT_TYPE};
+use axum::http::header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE};
 use axum::http::{HeaderValue, StatusCode};
 use axum::middleware::{Next, from_fn};
 use axum::response::{Html, IntoResponse, Response};
@@ -44,6 +44,8 @@ pub struct Site {
 pub enum Fault {
     /// It does not know the type of wasm files.
     UnknownType,
+    /// Its content security policy forbids styles in a document.
+    NoInlineStyles,
     /// It has no file whose name ends so.
     Missing(&'static str),
     /// The first answer for a path is this page, as from a cache that is older than the files.
@@ -118,6 +120,10 @@ async fn answer_badly(
         }
     }
     let mut response = next.run(request).await;
+    if faults.iter().any(|fault| matches!(fault, Fault::NoInlineStyles)) {
+        let policy = HeaderValue::from_static("style-src 'self'");
+        response.headers_mut().insert(CONTENT_SECURITY_POLICY, policy);
+    }
     if path.ends_with(".wasm") && faults.iter().any(|fault| matches!(fault, Fault::UnknownType)) {
         let bytes = HeaderValue::from_static("application/octet-stream");
         response.headers_mut().insert(CONTENT_TYPE, bytes);

@@ -132,8 +132,8 @@ fn page(repository: &Repository) -> Result<(), Failure> {
         .program("trunk")
         .args(["build", "--release", "--locked", "--features", "split"])
         .run()?;
-    styles::merge(repository)?;
     split::split(repository)?;
+    styles::merge(repository)?;
     offline::name_files(repository)?;
     // Not among the kept files: who has the program needs none.
     draw_first_frames(repository)

@@ -4,6 +4,8 @@ use std::fmt::Write;
 use std::path::Path;
 use std::{fs, io};
 
+use base64::prelude::{BASE64_STANDARD, Engine};
+
 use crate::shell::{Failure, Repository};
 use crate::split::page_name;
 
@@ -38,7 +40,7 @@ fn document(dist: &Path, name: &str) -> io::Result<String> {
     for entry in fs::read_dir(dist)? {
         let file = entry?.file_name().to_string_lossy().into_owned();
         if file.starts_with(name) && dist.join(&file).is_file() {
-            let content = base64(&fs::read(dist.join(&file))?);
+            let content = BASE64_STANDARD.encode(fs::read(dist.join(&file))?);
             let _ = writeln!(
                 html,
                 r#"<script type="text/plain" data-file="{file}">{content}</script>"#
@@ -47,30 +49,4 @@ fn document(dist: &Path, name: &str) -> io::Result<String> {
     }
     let _ = writeln!(html, r#"<body><script data-script="{name}">{LOADER}</script>"#);
     Ok(html)
-}
-
-fn base64(bytes: &[u8]) -> String {
-    const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    let mut text = String::with_capacity(bytes.len().div_ceil(3) * 4);
-    for chunk in bytes.chunks(3) {
-        let bits = (0..3).fold(0, |bits, at| bits << 8 | usize::from(*chunk.get(at).unwrap_or(&0)));
-        for at in 0..4 {
-            let digit = DIGITS[bits >> (18 - 6 * at) & 63];
-            text.push(if at <= chunk.len() { char::from(digit) } else { '=' });
-        }
-    }
-    text
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn base64_pads_the_last_group() {
-        assert_eq!(
-            [&b"foob"[..], b"fooba", b"\xFF\xEF\xFE"].map(base64),
-            ["Zm9vYg==", "Zm9vYmE=", "/+/+"]
-        );
-    }
 }

@@ -73,9 +73,9 @@ fn measure(dist: &Path) -> io::Result<Vec<File>> {
             continue;
         }
         let name = path.strip_prefix(dist).unwrap_or(&path).to_string_lossy().into_owned();
-        // Nothing waits for the sheets of a tier.
+        // Nothing waits for a sheet that a script loads.
         let tag = index.split('<').find(|tag| tag.contains(&name));
-        let is_named = tag.is_some_and(|tag| !tag.contains("data-tier"));
+        let is_named = tag.is_some_and(|tag| !tag.contains("data-href"));
         let is_first = name == "index.html" || is_named;
         let raw = kilobytes(fs::metadata(&path)?.len());
         measured.push(File { raw, gzip: gzip_kilobytes(&path)?, is_first, name });

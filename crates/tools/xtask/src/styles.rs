@@ -1,11 +1,18 @@
 //! Merges and shortens the style sheets: visitors wait for each byte and each request.
+//!
+//! Those of the first picture also stand in the document, behind its requests: they come while the
+//! line would idle for a round trip.
 
 use std::fs;
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io;
 use std::path::Path;
 
+use base64::prelude::{BASE64_STANDARD, Engine};
+use sha2::{Digest, Sha256};
+
 use crate::shell::{Failure, Repository};
+
+const STYLE_POLICY: &str = "style-src";
 
 /// Replaces the style sheets in `dist/` by fewer and shorter ones.
 pub(crate) fn merge(repository: &Repository) -> Result<(), Failure> {
@@ -19,7 +26,7 @@ fn merge_in(dist: &Path) -> io::Result<()> {
         .match_indices(r#"<link rel="stylesheet""#)
         .filter_map(|(start, _)| index[start..].split_inclusive('>').next())
         .collect();
-    let mut merged = index.clone();
+    let (mut tags, mut policy) = (String::new(), STYLE_POLICY.to_owned());
     // Only neighbours are merged: the order of rules decides between them.
     for group in links.chunk_by(|one, next| tier(one) == tier(next)) {
         let mut rules = String::new();
@@ -27,17 +34,19 @@ fn merge_in(dist: &Path) -> io::Result<()> {
             rules.push_str(&shortened(&fs::read_to_string(&file)?));
             fs::remove_file(file)?;
         }
-        let mut hasher = DefaultHasher::new();
-        rules.hash(&mut hasher);
-        let name = format!("styles-{:016x}.css", hasher.finish());
-        fs::write(dist.join(&name), rules)?;
-        // `parts.js` loads the sheets of a tier.
-        let key = if tier(group[0]).is_some() { "data-href=" } else { "href=" };
-        let link = group[0].replace(address(group[0]), &name).replace("href=", key);
-        merged = merged.replace(group[0], &link);
-        merged = group[1..].iter().fold(merged, |page, link| page.replace(link, ""));
+        let hash = Sha256::digest(&rules);
+        let name = format!("styles-{}.css", &format!("{hash:x}")[..16]);
+        fs::write(dist.join(&name), &rules)?;
+        if tier(group[0]).is_none() {
+            tags += &format!("<style>{rules}</style>");
+            policy += &format!(" 'sha256-{}'", BASE64_STANDARD.encode(hash));
+        }
+        // `parts.js` loads the sheets of a tier, `boot.js` the others where a host forbids them.
+        tags += &group[0].replace(address(group[0]), &name).replace("href=", "data-href=");
     }
-    fs::write(dist.join("index.html"), merged)
+    let page = links.iter().fold(index.clone(), |page, link| page.replace(link, ""));
+    let page = page.replacen(STYLE_POLICY, &policy, 1).replacen("</head>", &(tags + "</head>"), 1);
+    fs::write(dist.join("index.html"), page)
 }
 
 fn tier(link: &str) -> Option<&str> {
