@@ -65,7 +65,8 @@ fn a_condition_that_cannot_be_read_says_what_was_expected() {
         assert_eq!(Condition::parse(fine, &setup).map(|_| ()), Ok(()), "{fine}");
     }
     for (wrong, expected) in [
-        ("", "a rule, a role"),
+        ("", "a condition such as"),
+        ("foo", "a condition such as"),
         ("2 king", "a role of this protocol"),
         ("X answered two", "a number of answers"),
         ("X told much", "a number"),

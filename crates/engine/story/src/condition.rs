@@ -199,7 +199,7 @@ impl Clause {
                 (Who::Node(_), _) => fails(OF_NODE.text()),
                 (Who::Count(_), _) => fails(OF_NODES.text()),
             },
-            (None, _) if verbs().all(|verb| verb != *first) => fails(CLAUSE.text()),
+            (None, []) if verbs().all(|verb| verb != *first) => fails(CLAUSE.text()),
             _ => parse_action(text, setup).map(Self::Acted).map_err(|error| fail(error.expected)),
         }
     }
