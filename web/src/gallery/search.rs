@@ -127,7 +127,7 @@ fn find(query: &str) -> Vec<Found> {
     found
 }
 
-/// Judges by the words that title, summary and topics lack: a whole question seldom stands anywhere.
+/// Judges by the words that title, summary and topics lack: whole questions seldom stand anywhere.
 fn judge_loosely(example: Example, wanted: &[String]) -> Option<Found> {
     // Chinese has no spaces, so each of its characters counts as a word.
     let words = wanted.iter().flat_map(|word| word.split_inclusive(|it: char| !it.is_ascii()));
@@ -205,7 +205,7 @@ mod tests {
             ("what is a livelock", "duel"),
             ("活锁是什么？", "duel"),
             ("ZooKeeper 为什么先同步再广播", "synchronize-first"),
-            ("ZAB 为什么要先同步再广播", "synchronize-first"),
+            ("为什么要先同步再广播？", "synchronize-first"),
         ] {
             let found = find(query);
             assert!(found.iter().take(3).any(|it| it.example.preset.id == id), "{query}");

@@ -111,7 +111,6 @@ fn LabOfSession(props: &LabOfSessionProps) -> Html {
     let embedded = app.presentation.is_embedded();
     let is_comparison = lab.beside.is_some();
     let is_story = lab.session.tells_story();
-    let has_logs_below = has_logs_below(&app, &lab.session);
     let stage = stage(&lab);
     let active = lab.sides().find(|lab| lab.is_active()).unwrap_or(&lab).clone();
     let story_bar = html! { if is_story { <div class="story-bar" /> } };
@@ -127,18 +126,7 @@ fn LabOfSession(props: &LabOfSessionProps) -> Html {
                     }
                     <NoticeBar />
                 } else {
-                    <div class="lab-stage">
-                        { stage }
-                        <NoticeBar />
-                        if has_logs_below {
-                            <div class="side-body slide-logs"><LogsPanel /></div>
-                        }
-                        if is_story {
-                            <Deferred part={DeferredPart::StoryCard} />
-                        } else {
-                            <Narration />
-                        }
-                    </div>
+                    { stage }
                 }
                 if !embedded {
                     <ContextProvider<LabContext> context={active}>
@@ -190,12 +178,25 @@ fn use_now(session: &SessionHandle) -> Now {
     *now
 }
 
-/// The nodes one by one, or thousands of them as a field.
+/// The nodes one by one or thousands of them as a field, with the words over them.
 fn stage(lab: &LabContext) -> Html {
-    if lab.session.read(Session::shows_field) {
-        html! { <Deferred part={DeferredPart::FieldStage} /> }
-    } else {
-        html! { <Stage /> }
+    html! {
+        <div class="lab-stage">
+            if lab.session.read(Session::shows_field) {
+                <Deferred part={DeferredPart::FieldStage} />
+            } else {
+                <Stage />
+            }
+            <NoticeBar />
+            if has_logs_below(&lab.app, &lab.session) {
+                <div class="side-body slide-logs"><LogsPanel /></div>
+            }
+            if lab.session.tells_story() {
+                <Deferred part={DeferredPart::StoryCard} />
+            } else {
+                <Narration />
+            }
+        </div>
     }
 }
 

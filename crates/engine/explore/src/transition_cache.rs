@@ -14,7 +14,7 @@ use quorate_proto::order;
 use quorate_proto::{AnyMessage, Command, NodeId, RequestId};
 
 use crate::message::{Content, Message};
-use crate::node_state::{NodeInput, NodeState, Observed, consequences};
+use crate::node_state::{Consequence, NodeInput, NodeState, Observed, consequences};
 use crate::rules::{Network, Rules};
 use crate::table::Index;
 
@@ -218,61 +218,69 @@ impl TransitionCache {
         if let Some((before, (found, all))) = found {
             self.truncated |= !all;
             for consequence in found.into_iter().filter(|it| !it.declined) {
-                let mut observed = consequence.observed;
-                let own = Rc::clone(&consequence.node_state.process.node);
-                let from = consequence.node_state.node;
-                let to_number = |(to, message): (NodeId, Option<AnyMessage>)| {
-                    let content = message.map_or(Content::Disconnected, Content::Message);
-                    self.message_number(Message { from, to, content })
-                };
-                let mut messages: Vec<u32> = consequence
-                    .sent
-                    .into_iter()
-                    .filter(|(to, _)| rules.streams || !rules.is_cut(from, *to))
-                    .map(to_number)
-                    .collect();
-                if rules.network != Network::Queues {
-                    order::sort(&mut messages);
-                }
-                let node_state = self.node_state_number(rules, consequence.node_state);
-                let known = self.node_states.get(node_state as usize);
-                let after = known.map_or(0, |node_state| node_state.digest);
-                // A node like one that is known is kept once, however many ways lead to it.
-                for note in &mut observed {
-                    if let (Observed::Is(process), Some(node_state)) = (note, known)
-                        && Rc::ptr_eq(&process.node, &own)
-                    {
-                        process.clone_from(&node_state.state.process);
-                    }
-                }
-                let silent =
-                    observed.iter().all(|it| matches!(it, Observed::Is(_) | Observed::Stepped));
-                let idle = before == after
-                    && messages.is_empty()
-                    && consequence.answered.is_empty()
-                    && silent;
-                if idle && input.is_pruned_if_idle(rules) {
-                    continue;
-                }
-                self.bytes += (size_of::<Outcome>()
-                    + OUTCOME_BYTES
-                    + messages.len() * 4
-                    + consequence.chosen.len() * 4
-                    + observed.len() * size_of::<Observed>()) as u64;
-                self.outcomes.push(Outcome {
-                    node: from,
-                    node_state,
-                    gain: after.wrapping_sub(before),
-                    messages: messages.into(),
-                    observed: observed.into(),
-                    answered: consequence.answered.into(),
-                    chosen: consequence.chosen.into(),
-                });
+                self.add_outcome(rules, input, before, consequence);
             }
         }
         let end = self.outcomes.len() as u32;
         self.known.insert(key, (start, end));
         start..end
+    }
+
+    /// Keeps what came of an input at the node state with the fingerprint `before`.
+    fn add_outcome(
+        &mut self,
+        rules: &Rules,
+        input: InputKey,
+        before: u64,
+        consequence: Consequence,
+    ) {
+        let mut observed = consequence.observed;
+        let own = Rc::clone(&consequence.node_state.process.node);
+        let from = consequence.node_state.node;
+        let to_number = |(to, message): (NodeId, Option<AnyMessage>)| {
+            let content = message.map_or(Content::Disconnected, Content::Message);
+            self.message_number(Message { from, to, content })
+        };
+        let mut messages: Vec<u32> = consequence
+            .sent
+            .into_iter()
+            .filter(|(to, _)| rules.streams || !rules.is_cut(from, *to))
+            .map(to_number)
+            .collect();
+        if rules.network != Network::Queues {
+            order::sort(&mut messages);
+        }
+        let node_state = self.node_state_number(rules, consequence.node_state);
+        let known = self.node_states.get(node_state as usize);
+        let after = known.map_or(0, |node_state| node_state.digest);
+        // A node like one that is known is kept once, however many ways lead to it.
+        for note in &mut observed {
+            if let (Observed::Is(process), Some(node_state)) = (note, known)
+                && Rc::ptr_eq(&process.node, &own)
+            {
+                process.clone_from(&node_state.state.process);
+            }
+        }
+        let silent = observed.iter().all(|it| matches!(it, Observed::Is(_) | Observed::Stepped));
+        let idle =
+            before == after && messages.is_empty() && consequence.answered.is_empty() && silent;
+        if idle && input.is_pruned_if_idle(rules) {
+            return;
+        }
+        self.bytes += (size_of::<Outcome>()
+            + OUTCOME_BYTES
+            + messages.len() * 4
+            + consequence.chosen.len() * 4
+            + observed.len() * size_of::<Observed>()) as u64;
+        self.outcomes.push(Outcome {
+            node: from,
+            node_state,
+            gain: after.wrapping_sub(before),
+            messages: messages.into(),
+            observed: observed.into(),
+            answered: consequence.answered.into(),
+            chosen: consequence.chosen.into(),
+        });
     }
 
     /// The input behind a key. `None` for a message that cannot reach the node.
