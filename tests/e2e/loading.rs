@@ -121,13 +121,19 @@ fn a_first_frame_is_seen_before_the_program_and_replaced_without_a_jump() {
         });
         const before = look();
         release();
-        return new Promise((done) => new MutationObserver(() => done(look().map((it, index) => [
+        const compare = (it, index) => [
             it.name === before[index].name,
             Math.hypot(it.x - before[index].x, it.y - before[index].y) < 1.5,
-        ]))).observe(document.body, { childList: true }));";
-    for (address, width, word) in
-        [("", 1111, "follower"), ("?lang=zh#/lab?preset=raft/election", 360, "跟随者")]
-    {
+        ];
+        const isLive = () => document.querySelector('.page:not(.first-frame) .stage .node');
+        return new Promise((done) => new MutationObserver(() => {
+            if (isLive()) done(look().map(compare));
+        }).observe(document.body, { childList: true, subtree: true }));";
+    for (address, width, word) in [
+        ("", 1111, "follower"),
+        ("?lang=zh#/lab?preset=raft/election", 360, "跟随者"),
+        ("#/lab?preset=vs/raft-zab", 1280, "looking"),
+    ] {
         // The page preloads the program, which no script can hold back.
         let visit = Visit::to(address).with_script("performance.getEntriesByName = () => [];");
         let page = visit.size(width, 777).with_script(&holding("_bg.wasm")).open();

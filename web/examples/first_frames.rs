@@ -12,8 +12,8 @@ fn main() -> io::Result<()> {
     for language in Language::ALL {
         let folder = PathBuf::from(&folder).join(language.tag());
         for example in examples() {
-            // Empty rather than missing: the page asks without knowing which examples have one.
-            let frame = first_frame(example, language).unwrap_or_default();
+            let frame = first_frame(example, language);
+            let frame = frame.ok_or_else(|| io::Error::other(example.name() + " does not open"))?;
             fs::create_dir_all(folder.join(example.group))?;
             fs::write(folder.join(example.name() + ".html"), &frame)?;
             if (example.group, example.preset.id) == FIRST_STORY {

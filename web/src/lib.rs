@@ -66,7 +66,7 @@ pub fn start() {
     match jobs::worker::scope() {
         None => spawn_local(async {
             let frames = first_picture::show().await;
-            deferred::load(deferred::Tier::Lab).await;
+            deferred::load(first_picture::tier_to_replace_it()).await;
             drop(frames);
             deferred::mount();
         }),

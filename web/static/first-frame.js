@@ -26,6 +26,14 @@
   const file = document.createElement("template");
   file.innerHTML = await fetch(address).then((it) => it.text()).catch(() => "");
   const page = file.content.querySelector(`[data-ui="${CSS.escape(surface)}"] > .page`);
+  // Two stages and the field are laid out by sheets that come later.
+  const sheets = document.querySelectorAll(`link[data-tier=${page?.parentNode.dataset.sheets}]`);
+  const load = (link) =>
+    new Promise((done) => {
+      const href = link.dataset.href;
+      link.before(Object.assign(link.cloneNode(), { onload: done, onerror: done, href }));
+    });
+  await Promise.all([...sheets].map(load));
   if (!page || isTooLate()) return;
   document.documentElement.lang = language;
   document.documentElement.dataset.theme = theme ?? "auto";
@@ -33,16 +41,19 @@
   page.classList.toggle("is-front", isFront);
   document.body.replaceChildren(page);
 
-  const stage = page.querySelector(".stage");
-  const misfit = ({ viewBox: { baseVal: size } }) =>
-    Math.abs(size.width - stage.clientWidth) + Math.abs(size.height - stage.clientHeight);
-  stage.append([...file.content.querySelectorAll("svg")].sort((a, b) => misfit(a) - misfit(b))[0]);
+  for (const [index, stage] of page.querySelectorAll(".stage").entries()) {
+    const misfit = ({ viewBox: { baseVal: size } }) =>
+      Math.abs(size.width - stage.clientWidth) + Math.abs(size.height - stage.clientHeight);
+    const pictures = [...file.content.querySelectorAll(".sizes")[index].children];
+    stage.append(pictures.sort((a, b) => misfit(a) - misfit(b))[0]);
+  }
 
   // The live stage is laid out for this very window: everybody glides there from the frame.
   if (motion === "off" || matchMedia("(prefers-reduced-motion)").matches) return;
   const participants = () => [...document.querySelectorAll(".stage [data-node]")];
   const places = () => participants().map((it) => it.getScreenCTM());
   let [shown] = participants();
+  if (!shown) return;
   let [from, to, startTime] = [null, places(), -Infinity];
   const glide = () => {
     if (shown.isConnected || participants().length === 0) return;
@@ -54,9 +65,9 @@
     const stays = ({ e, f }, index) => Math.hypot(e - to[index].e, f - to[index].f) < 1;
     if (from.length !== to.length || from.every(stays)) return;
     const animate = (element, steps) => (element.animate(steps, GLIDE).startTime = startTime);
-    const toStage = shown.parentNode.getScreenCTM().inverse();
-    const css = (place) => String(DOMMatrix.fromMatrix(toStage.multiply(place)));
     for (const [index, participant] of participants().entries()) {
+      const toStage = participant.parentNode.getScreenCTM().inverse();
+      const css = (place) => String(DOMMatrix.fromMatrix(toStage.multiply(place)));
       animate(participant, { transform: [from[index], to[index]].map(css) });
     }
     for (const layer of document.querySelectorAll("svg.stage > :not(.nodes)")) {

@@ -37,15 +37,9 @@ pub(super) struct FieldPicture {
 
 impl FieldPicture {
     pub(super) fn new(nodes: usize, size: (u32, u32), covered: &Covered, canvas: NodeRef) -> Self {
-        let insets = Insets {
-            top: f64::from(covered.top),
-            right: f64::from(covered.right),
-            bottom: f64::from(covered.bottom) + LEGEND_HEIGHT,
-            left: f64::from(covered.left),
-        };
         let area = Size::new(f64::from(size.0), f64::from(size.1));
         Self {
-            field: Field::new(nodes, area, &insets),
+            field: Field::new(nodes, area, &insets(covered)),
             canvas,
             size,
             context: None,
@@ -184,4 +178,14 @@ fn touched(session: &Session, since: u64) -> Option<Vec<NodeId>> {
         }
     }
     Some(touched)
+}
+
+/// The margins of a field: what covers it, and its legend.
+pub(super) fn insets(covered: &Covered) -> Insets {
+    Insets {
+        top: f64::from(covered.top),
+        right: f64::from(covered.right),
+        bottom: f64::from(covered.bottom) + LEGEND_HEIGHT,
+        left: f64::from(covered.left),
+    }
 }

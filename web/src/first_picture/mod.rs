@@ -12,6 +12,7 @@ use gloo::utils::body;
 use yew::Callback;
 
 use crate::browser::{self, AnimationFrames};
+use crate::deferred::Tier;
 use crate::navigation::initial_state;
 use crate::panels::tab_label;
 use crate::picture::{StageRenderer, run_frame};
@@ -84,16 +85,34 @@ pub(crate) fn story_classes(app: &AppState, session: &SessionHandle) -> &'static
     }
 }
 
-/// The boxes of the page. No text in them comes from the visitor.
-fn layout(app: &AppState, session: &SessionHandle) -> String {
-    let (surface, language) = (app.presentation.surface, app.language());
-    let div = |class: &str, content: &str| format!("<div class='{class}'>{content}</div>");
-    let name = div("logo", shell::NAME.words(language));
-    let header = match surface {
+/// The tier that the lab needs before it replaces what is shown. A first frame that no first
+/// picture has replaced stays until the lab can draw its run.
+pub(crate) fn tier_to_replace_it() -> Tier {
+    match body().query_selector(".first-frame") {
+        Ok(Some(_)) if SHOWN.with_borrow(Option::is_some) => Tier::Tools,
+        Ok(Some(_)) => Tier::Catalog,
+        _ => Tier::Lab,
+    }
+}
+
+fn div(class: &str, content: &str) -> String {
+    format!("<div class='{class}'>{content}</div>")
+}
+
+/// The page around the boxes of a lab. No text in them comes from the visitor.
+fn page(app: &AppState, lab: &str) -> String {
+    let name = div("logo", shell::NAME.words(app.language()));
+    let header = match app.presentation.surface {
         Surface::Full => div("topbar", &name),
         Surface::Embed => div("topbar is-bare", &name),
         Surface::Slide => String::new(),
     };
+    format!("<div class='{} first-picture' inert>{header}{lab}</div>", app.page_classes())
+}
+
+/// The boxes of a page with one stage.
+fn layout(app: &AppState, session: &SessionHandle) -> String {
+    let (surface, language) = (app.presentation.surface, app.language());
     let mut lab = div("lab-stage", &div("stage", ""));
     let mut transport = div("transport-row", shell::OPENING.words(language));
     if surface == Surface::Full {
@@ -106,6 +125,5 @@ fn layout(app: &AppState, session: &SessionHandle) -> String {
     if session.tells_story() {
         lab += &div("story-bar", shell::OPENING.words(language));
     }
-    let lab = div(&format!("lab {}", story_classes(app, session)), &lab);
-    format!("<div class='{} first-picture' inert>{header}{lab}</div>", app.page_classes())
+    page(app, &div(&format!("lab {}", story_classes(app, session)), &lab))
 }
