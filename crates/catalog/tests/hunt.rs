@@ -121,6 +121,12 @@ fn bugs_are_found_and_shrunk_to_what_a_person_would_write() {
     failures.report();
 }
 
+/// The row of a bug in the zoo. A new bug has none until the nightly job has looked for it.
+fn row_in_zoo(protocol: &dyn AnyProtocol, bug: &Bug) -> Option<&'static str> {
+    let start = format!("| {} | [{}]", protocol.meta().id, bug.id);
+    include_str!("../ZOO.md").lines().find(|line| line.starts_with(&start))
+}
+
 /// The same for the rare bugs, too: each that the zoo has found is still found, and what is left of
 /// the run has at most half as many actions again as what is left of the script.
 #[test]
@@ -132,9 +138,7 @@ fn every_bug_is_found_and_shrunk_to_what_is_left_of_its_script() {
             let name = format!("{}, bug {}", protocol.meta().id, bug.id);
             let search = Search::new(&buggy(*protocol, position), Strength::Heavy, 0..20_000);
             let Some(find) = follow(search.with_any_settings().blind(), u64::MAX) else {
-                let row = format!("| {} | [{}]", protocol.meta().id, bug.id);
-                let mut zoo = include_str!("../ZOO.md").lines();
-                let is_known = zoo.any(|line| line.starts_with(&row) && line.contains("none of"));
+                let is_known = row_in_zoo(*protocol, bug).is_none_or(|row| row.contains("none of"));
                 failures.check(is_known, || format!("{name}: no seed finds it any more"));
                 continue;
             };
