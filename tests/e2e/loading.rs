@@ -52,6 +52,17 @@ fn every_protocol_tells_its_story_without_the_others() {
 }
 
 #[test]
+fn an_incident_tells_its_story_with_its_protocol_alone() {
+    let visit = Visit::to("#/lab?preset=incident/zookeeper-3911&stop=1");
+    let page = visit.with_script(&holding("_catalog.wasm")).open();
+    assert!(page.select("#story-title").text().starts_with("Without the rule"));
+    let parts = page.evaluate("return requested.slice(0, requested.indexOf('tools'))");
+    let parts = parts.as_array().expect("a list").iter().filter_map(|part| part.as_str());
+    let expected = ["bg", "comparisons", "details", "lab", "stop", "zab"];
+    assert_eq!(parts.collect::<BTreeSet<_>>(), expected.into());
+}
+
+#[test]
 fn the_lab_replaces_the_first_picture_without_a_jump() {
     let places = "return [...document.querySelectorAll('.stage .node')]
         .map((node) => node.getScreenCTM()).map(({ e, f }) => [Math.round(e), Math.round(f)])";

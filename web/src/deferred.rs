@@ -8,6 +8,7 @@ use std::pin::Pin;
 use std::time::Duration;
 
 use js_sys::Promise;
+use quorate_catalog::{example_of_two_runs, protocols_of_two_runs};
 use quorate_proto::{AnyProtocol, Preset, Tick};
 use quorate_scenario::{Note, Scenario};
 use quorate_story::Story;
@@ -62,10 +63,20 @@ pub(crate) struct Chunk {
 #[derive(Clone, Copy)]
 pub(crate) struct Catalog {
     pub(crate) protocols: &'static [&'static dyn AnyProtocol],
-    /// Finds any example by its full name.
-    pub(crate) example: fn(&str) -> Option<&'static Preset>,
+    pub(crate) comparison: FindComparison,
     /// Reads an exercise, or a link whose stops are more than sentences.
     pub(crate) lesson: fn(&Source) -> Option<OpenedLesson>,
+}
+
+/// Finds a comparison, or an incident of one of these protocols, by its full name.
+pub(crate) type FindComparison = fn(&str, &[&dyn AnyProtocol]) -> Option<&'static Preset>;
+
+/// The comparisons and incidents, without any protocol.
+#[derive(Clone, Copy)]
+pub(crate) struct Comparisons {
+    /// Gives a text that names the protocols of one, by its group and its identifier.
+    pub(crate) protocols: fn(&str, &str) -> Option<&'static str>,
+    find: FindComparison,
 }
 
 /// A lesson, ready to become a session.
@@ -100,6 +111,7 @@ pub(crate) type Loader = fn(Tier) -> Pin<Box<dyn Future<Output = Option<Chunk>>>
 thread_local! {
     static LOADER: Cell<Option<Loader>> = const { Cell::new(None) };
     static PROTOCOL_IS_LOADING: Cell<bool> = const { Cell::new(false) };
+    static COMPARISONS: Cell<Option<Comparisons>> = const { Cell::new(None) };
     static LOADED: RefCell<Vec<Chunk>> = const { RefCell::new(Vec::new()) };
     /// Settles when the next tier is loaded. All who need it wait for the same attempts.
     static LOADING: RefCell<Option<Promise>> = const { RefCell::new(None) };
@@ -169,6 +181,25 @@ pub(crate) async fn load_protocols(text: &str) -> Vec<&'static dyn AnyProtocol> 
     }
     PROTOCOL_IS_LOADING.set(false);
     protocols
+}
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(comparisons, fallible))]
+fn comparisons() -> Loaded<Comparisons> {
+    Ok(Comparisons { protocols: protocols_of_two_runs, find: example_of_two_runs })
+}
+
+/// Loads the comparisons and incidents. `None` if that fails, or if the catalog has them already.
+pub(crate) async fn load_comparisons() -> Option<Comparisons> {
+    if catalog().is_none() {
+        COMPARISONS.set(enter!(comparisons));
+    }
+    COMPARISONS.get()
+}
+
+/// Finds a comparison or an incident, if they or the catalog are loaded.
+pub(crate) fn comparison(name: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'static Preset> {
+    let find = COMPARISONS.get().map(|it| it.find).or_else(|| Some(catalog()?.comparison))?;
+    find(name, protocols)
 }
 
 /// Replaces the content of the document by the page, if the first tier is loaded.

@@ -6,7 +6,7 @@
 
 use std::pin::Pin;
 
-use quorate_catalog::{PROTOCOLS, example};
+use quorate_catalog::{PROTOCOLS, example_of_two_runs};
 use yew::{Html, html};
 
 use crate::app::App;
@@ -61,11 +61,8 @@ fn tools() -> Loaded {
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(catalog, fallible))]
 fn catalog() -> Loaded {
-    let catalog = Catalog {
-        protocols: PROTOCOLS,
-        example: |name| Some(example(name)?.preset),
-        lesson: open_lesson,
-    };
+    let catalog =
+        Catalog { protocols: PROTOCOLS, comparison: example_of_two_runs, lesson: open_lesson };
     Ok(Chunk { render: render_catalog, catalog: Some(catalog), mount: None })
 }
 

@@ -101,7 +101,9 @@ const loader = (...parts) => wrapAsyncCb(() => Promise.all(parts.map(load)));
 // The address is known before the program is there: its protocol comes at the same time. A wrong
 // guess only costs time, since the program asks for what it needs.
 const words = `${location.hash} ${location.search}`.replaceAll("-", "_").split(/%..|\W/);
-download(words.find((word) => PROTOCOLS.includes(word)) ?? PROTOCOLS[0]);
+const isComparison = ["vs", "incident"].includes(words[words.indexOf("preset") + 1]);
+const protocol = words.find((word) => PROTOCOLS.includes(word)) ?? PROTOCOLS[0];
+download(isComparison ? "comparisons" : protocol);
 if (words.includes("stop")) download("stop");
 
 // The lab is requested shortly before the first file ends. Sooner, it would delay the picture; later,

@@ -1,6 +1,6 @@
 //! All examples by name: those of the protocols, the comparisons and the incidents.
 
-use quorate_proto::{Meta, Preset};
+use quorate_proto::{AnyProtocol, Meta, Preset};
 
 use crate::{PROTOCOLS, comparisons, incidents};
 
@@ -46,7 +46,8 @@ pub fn examples() -> impl Iterator<Item = Example> {
     let own = PROTOCOLS.iter().flat_map(|protocol| Example::of_protocol(protocol.meta()));
     let compared =
         comparisons().map(|it| Example { group: Example::COMPARISON, preset: it.preset });
-    let reported = incidents::presets().map(|preset| Example { group: Example::INCIDENT, preset });
+    let reported = incidents().filter_map(|it| incidents::preset(it.id, PROTOCOLS));
+    let reported = reported.map(|preset| Example { group: Example::INCIDENT, preset });
     own.chain(compared).chain(reported)
 }
 
@@ -55,6 +56,27 @@ pub fn examples() -> impl Iterator<Item = Example> {
 pub fn example(name: &str) -> Option<Example> {
     let (group, id) = name.trim().split_once('/')?;
     examples().find(|example| example.is_named(group, id))
+}
+
+/// The comparison with this name, or the incident if its protocol is among these. Unlike
+/// [`example`] it refers to no protocol, so a page can load it without all of them.
+#[must_use]
+pub fn example_of_two_runs(name: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'static Preset> {
+    match name.trim().split_once('/')? {
+        (Example::COMPARISON, id) => comparisons::preset(id),
+        (Example::INCIDENT, id) => incidents::preset(id, protocols),
+        _ => None,
+    }
+}
+
+/// A text that names the protocols of a comparison or an incident.
+#[must_use]
+pub fn protocols_of_two_runs(group: &str, id: &str) -> Option<&'static str> {
+    match group {
+        Example::COMPARISON => Some(comparisons::preset(id)?.script),
+        Example::INCIDENT => Some(incidents::incident(id)?.protocol),
+        _ => None,
+    }
 }
 
 #[cfg(test)]

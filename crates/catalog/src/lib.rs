@@ -14,7 +14,7 @@ mod topics;
 use quorate_proto::AnyProtocol;
 
 pub use comparisons::{Answer, Comparison, QUESTIONS, Question, comparisons};
-pub use examples::{Example, example, examples};
+pub use examples::{Example, example, example_of_two_runs, examples, protocols_of_two_runs};
 pub use exercises::{ReadyExercise, exercise_script, exercises};
 pub use incidents::{
     Evidence, Focus, INCIDENT_GROUPS, Incident, IncidentGroup, Report, incident, incidents,

@@ -1,7 +1,7 @@
 //! The first frame of a ready scenario, drawn when the page is built. `web/static/first-frame.js`
 //! shows it until the program has come.
 
-use quorate_catalog::{Example, PROTOCOLS};
+use quorate_catalog::{Example, PROTOCOLS, example_of_two_runs};
 use quorate_proto::Language;
 use quorate_scene::svg::{self, Setting};
 use quorate_scene::{Frame, Stage, StageDrawing};
@@ -24,8 +24,7 @@ const SIZES_OF_TWO: [(u32, u32); 3] = [(390, 270), (510, 470), (640, 510)];
 #[must_use]
 pub fn first_frame(example: Example, language: Language) -> Option<String> {
     let source = Source::Preset(example.group.to_owned(), example.preset.id.to_owned());
-    let opened = open_with(&source, PROTOCOLS, |name| Some(quorate_catalog::example(name)?.preset));
-    let opened = opened.ok()?;
+    let opened = open_with(&source, PROTOCOLS, example_of_two_runs).ok()?;
     let preferences = Preferences { language, ..Preferences::default() };
     let mut app = AppState::new(Route::Lab(source), Presentation::default(), preferences, false);
     app.apply(opened.action());
@@ -34,7 +33,8 @@ pub fn first_frame(example: Example, language: Language) -> Option<String> {
     let is_comparison = session.beside().is_some();
     let sizes = if is_comparison { SIZES_OF_TWO } else { SIZES };
     let stages = session.both().map(|side| {
-        let views = sizes.map(|size| stage_view(&app, &side, size, false));
+        // A phone has no sentences below two stages.
+        let views = sizes.map(|size| stage_view(&app, &side, size, size == SIZES_OF_TWO[0]));
         div("sizes", &views.map(|view| side.read(|session| draw(session, &view))).concat())
     });
     let stages: String = stages.collect();

@@ -88,11 +88,8 @@ pub(crate) fn story_classes(app: &AppState, session: &SessionHandle) -> &'static
 /// The tier that the lab needs before it replaces what is shown. A first frame that no first
 /// picture has replaced stays until the lab can draw its run.
 pub(crate) fn tier_to_replace_it() -> Tier {
-    match body().query_selector(".first-frame") {
-        Ok(Some(_)) if SHOWN.with_borrow(Option::is_some) => Tier::Tools,
-        Ok(Some(_)) => Tier::Catalog,
-        _ => Tier::Lab,
-    }
+    let shows_frame = matches!(body().query_selector(".first-frame"), Ok(Some(_)));
+    if shows_frame { Tier::Tools } else { Tier::Lab }
 }
 
 fn div(class: &str, content: &str) -> String {

@@ -1,6 +1,6 @@
 //! From an address to a running session.
 
-use quorate_catalog::FIRST_STORY;
+use quorate_catalog::{Example, FIRST_STORY};
 use quorate_proto::time::SECOND;
 use quorate_proto::{AnyProtocol, Preset, Tick};
 use quorate_scenario::{Decoded, Scenario, decode, preset};
@@ -8,7 +8,7 @@ use quorate_story::Story;
 
 use super::{Session, SessionHandle};
 use crate::browser;
-use crate::deferred::{self, Catalog, Loaded, OpenedLesson, enter};
+use crate::deferred::{self, Catalog, FindComparison, Loaded, OpenedLesson, enter};
 use crate::state::{AppAction, Notice, Source, Speed};
 use crate::text::shell;
 
@@ -38,23 +38,20 @@ impl Opened {
 /// The length of a story whose scenario has no end.
 const LENGTH_USUAL: Tick = 10 * SECOND;
 
-/// Finds a comparison or an incident, by its full name.
-type FindComparison = fn(&str) -> Option<&'static Preset>;
-
 /// Opens what an address asks for. If that is not possible, opens a new run of the first protocol
 /// and tells why.
 pub(crate) async fn open(source: &Source) -> Opened {
     if let Some(opened) = open_without_catalog(source).await {
         return opened;
     }
-    let Catalog { protocols, example, lesson } = deferred::load_catalog().await;
+    let Catalog { protocols, comparison, lesson } = deferred::load_catalog().await;
     if let Some(OpenedLesson { scenario, story, task_start, note }) = lesson(source) {
         let session = start(scenario, Session::open, story);
         session.set_task_start(task_start);
         go_to_stop(&session, source);
         return Opened::new(session, note.map(Notice::Ignored));
     }
-    open_with(source, protocols, example).unwrap_or_else(|notice| {
+    open_with(source, protocols, comparison).unwrap_or_else(|notice| {
         let session = Session::new_run(protocols[0], browser::random_seed());
         Opened::new(SessionHandle::new(session, None), Some(*notice))
     })
@@ -62,8 +59,15 @@ pub(crate) async fn open(source: &Source) -> Opened {
 
 /// Opens what needs only the protocols that the address names, as most visits do.
 pub(crate) async fn open_without_catalog(source: &Source) -> Option<Opened> {
-    let text = if *source == Source::NewRun(None) { FIRST_STORY.0 } else { source.text() };
-    let opened = open_at_start(source, &deferred::load_protocols(text).await, |_| None).ok();
+    let text = match (source, source.preset()) {
+        (Source::NewRun(None), _) => FIRST_STORY.0,
+        (_, Some((group @ (Example::COMPARISON | Example::INCIDENT), id))) => {
+            (deferred::load_comparisons().await?.protocols)(group, id)?
+        }
+        _ => source.text(),
+    };
+    let protocols = deferred::load_protocols(text).await;
+    let opened = open_at_start(source, &protocols, deferred::comparison).ok();
     let opened = opened.filter(|it| !it.session.read(|session| session.opened().has_lesson()))?;
     if source.stop().is_some() {
         enter!(stop)?(&opened.session, source);
@@ -145,7 +149,7 @@ fn find(
     comparison: FindComparison,
 ) -> Result<&'static Preset, Box<Notice>> {
     let name = format!("{protocol}/{name}");
-    let preset = preset(&name, protocols).or_else(|| comparison(&name));
+    let preset = preset(&name, protocols).or_else(|| comparison(&name, protocols));
     preset.ok_or_else(|| Box::new(Notice::Text(shell::UNKNOWN_PRESET.text())))
 }
 
@@ -187,15 +191,15 @@ mod tests {
     fn what_only_other_protocols_know_is_left_to_them() {
         let last = PROTOCOLS.last().expect("the catalog is not empty").meta();
         let source = Source::NewRun(Some(last.id.to_owned()));
-        assert!(open_with(&source, &[FIRST], |_| None).is_err());
-        let opened = open_with(&source, PROTOCOLS, |_| None);
+        assert!(open_with(&source, &[FIRST], |_, _| None).is_err());
+        let opened = open_with(&source, PROTOCOLS, |_, _| None);
         assert!(opened.is_ok_and(|opened| opened.session.read(Session::meta).id == last.id));
     }
 
     #[test]
     fn an_unreadable_link_gives_a_notice() {
         let source = Source::Link("1.nothing".to_owned());
-        let notice = open_with(&source, PROTOCOLS, |_| None).err();
+        let notice = open_with(&source, PROTOCOLS, |_, _| None).err();
         assert!(notice.is_some_and(|notice| matches!(*notice, Notice::Unreadable(_))));
     }
 }

@@ -356,7 +356,7 @@ mod tests {
         let meta = PROTOCOLS[0].meta();
         let preset = meta.presets.iter().find(|it| it.id == preset).expect("a preset");
         let source = Source::Preset(meta.id.to_owned(), preset.id.to_owned());
-        let opened = crate::session::open::open_with(&source, PROTOCOLS, |_| None);
+        let opened = crate::session::open::open_with(&source, PROTOCOLS, |_, _| None);
         let Ok(Opened { session, .. }) = opened else { panic!("a preset opens") };
         (preset, session)
     }

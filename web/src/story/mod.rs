@@ -34,7 +34,7 @@ pub(crate) use ways::NextStory;
 pub(crate) fn open_preset(lab: &LabContext) -> Option<&'static Preset> {
     let name = example_name(lab)?;
     let protocol = lab.session.read(|session| session.world().setup().protocol);
-    preset(&name, &[protocol]).or_else(|| (deferred::catalog()?.example)(&name))
+    preset(&name, &[protocol]).or_else(|| deferred::comparison(&name, &[protocol]))
 }
 
 fn example_name(lab: &LabContext) -> Option<String> {

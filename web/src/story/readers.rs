@@ -3,7 +3,7 @@
 
 use std::fmt::Debug;
 
-use quorate_catalog::{PROTOCOLS, example, examples};
+use quorate_catalog::{PROTOCOLS, example_of_two_runs, examples};
 use quorate_proto::random::{Purpose, Random, below};
 use quorate_proto::{Ask, NodeId, Tick};
 use quorate_sim::Action;
@@ -27,8 +27,7 @@ fn stories() -> impl Iterator<Item = (String, Source)> {
 }
 
 fn open(source: &Source) -> SessionHandle {
-    let comparison = |name: &str| example(name).map(|example| example.preset);
-    let opened = open_with(source, PROTOCOLS, comparison);
+    let opened = open_with(source, PROTOCOLS, example_of_two_runs);
     let Ok(Opened { session, .. }) = opened else { panic!("a ready scenario opens") };
     session
 }

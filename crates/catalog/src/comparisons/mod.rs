@@ -55,6 +55,11 @@ pub fn comparisons() -> impl Iterator<Item = Comparison> {
     all.filter(|it| it.protocols.iter().all(|protocol| find(protocol).is_some()))
 }
 
+/// The scenario of the comparison with this identifier.
+pub(crate) fn preset(id: &str) -> Option<&'static Preset> {
+    PRESETS.iter().find(|preset| preset.id == id)
+}
+
 /// Which protocols each scenario compares.
 const PROTOCOLS_COMPARED: &[[&str; 2]] = &[
     ["raft", "zab"],

@@ -12,9 +12,9 @@ mod replay;
 mod totem;
 mod zab;
 
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
-use quorate_proto::{Phrase, Preset, Step, phrase};
+use quorate_proto::{AnyProtocol, Phrase, Preset, Step, phrase};
 
 use crate::Example;
 use replay::Replay;
@@ -151,23 +151,22 @@ pub fn incident(id: &str) -> Option<&'static Incident> {
     incidents().find(|incident| incident.id == id)
 }
 
-/// The incidents as ready scenarios. They are made on first use, since most of their scripts are
-/// derived from those of bugs.
-pub(crate) fn presets() -> impl Iterator<Item = &'static Preset> {
-    static PRESETS: LazyLock<Vec<Preset>> = LazyLock::new(|| incidents().map(preset).collect());
-    PRESETS.iter()
-}
-
-fn preset(incident: &Incident) -> Preset {
-    Preset {
+/// An incident as a ready scenario, if its protocol is among these. It is made on first use, since
+/// most scripts are derived from those of bugs.
+pub(crate) fn preset(id: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'static Preset> {
+    static PRESETS: LazyLock<Vec<OnceLock<Preset>>> =
+        LazyLock::new(|| incidents().map(|_| OnceLock::new()).collect());
+    let (incident, preset) = incidents().zip(PRESETS.iter()).find(|(it, _)| it.id == id)?;
+    let protocol = protocols.iter().map(|it| it.meta()).find(|it| it.id == incident.protocol)?;
+    Some(preset.get_or_init(|| Preset {
         id: incident.id,
         title: incident.title,
         summary: incident.summary,
-        script: incident.replay.script(incident.protocol).unwrap_or_default().leak(),
+        script: incident.replay.script(protocol).unwrap_or_default().leak(),
         speed: None,
         shows_logs: false,
         steps: incident.steps,
-    }
+    }))
 }
 
 /// Declares `GROUP`: a heading and incidents. Stops are written as in [`quorate_proto::presets`].

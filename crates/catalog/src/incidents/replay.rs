@@ -1,6 +1,8 @@
 //! The script of an incident: two runs of one protocol, the first of them without a rule.
 
-use crate::{comparisons, find};
+use quorate_proto::Meta;
+
+use crate::comparisons;
 
 /// The source of the script.
 #[derive(Clone, Copy, Debug)]
@@ -23,23 +25,21 @@ pub(super) enum Replay {
 
 impl Replay {
     /// The script; `None` if the bug or the comparison does not exist.
-    pub(super) fn script(self, protocol: &str) -> Option<String> {
+    pub(super) fn script(self, protocol: &Meta) -> Option<String> {
         match self {
             Self::Bug(bug) => {
                 Self::BugContinued { bug, options: "", actions: &[] }.script(protocol)
             }
             Self::BugContinued { bug, options, actions } => {
-                let bug = find(protocol)?.meta().bugs.iter().find(|it| it.id == bug)?;
+                let bug = protocol.bugs.iter().find(|it| it.id == bug)?;
                 let mut lines = bug.script.lines();
-                let head = format!("{} {options} vs {protocol}", lines.next()?);
+                let head = format!("{} {options} vs {}", lines.next()?, protocol.id);
                 let mut script = vec![head.as_str()];
                 script.extend(lines.filter(|line| actions.is_empty() || !line.ends_with(" end")));
                 script.extend(actions);
                 Some(script.join("\n"))
             }
-            Self::Comparison(id) => {
-                comparisons().find(|it| it.preset.id == id).map(|it| it.preset.script.to_owned())
-            }
+            Self::Comparison(id) => comparisons::preset(id).map(|preset| preset.script.to_owned()),
             Self::Script(script) => Some(script.to_owned()),
         }
     }

@@ -8,14 +8,14 @@
 use crate::sentences::LANGUAGES;
 
 /// The tiers of the page in the order of loading, as in `web/src/tiers.rs`. Every other split point
-/// but [`STOP`] is a protocol.
+/// but those [`ON_DEMAND`] is a protocol.
 pub(crate) const TIERS: [&str; 5] = [LAB, "details", "tools", CATALOG, "rest"];
 /// The tier with which the panels are ready.
 pub(crate) const LAB: &str = "lab";
 /// The first tier that needs all protocols.
 pub(crate) const CATALOG: &str = "catalog";
-/// The part that leads to the stop of a story, if an address names one.
-const STOP: &str = "stop";
+/// The parts that only some addresses need: the way to a stop, and the examples with two runs.
+const ON_DEMAND: [&str; 2] = ["stop", "comparisons"];
 /// The protocol of the front page.
 const FIRST: &str = "raft"; // tidy: the build cannot ask the catalog; a browser test compares
 
@@ -36,8 +36,8 @@ impl Module<'_> {
     }
 }
 
-pub(crate) fn is_protocol(part: &str) -> bool {
-    !TIERS.contains(&part) && part != STOP
+fn is_protocol(part: &str) -> bool {
+    !TIERS.contains(&part) && !ON_DEMAND.contains(&part)
 }
 
 fn precedes(earlier: &str, part: &str) -> bool {

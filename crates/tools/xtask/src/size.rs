@@ -5,13 +5,13 @@ use std::io;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use crate::parts::{CATALOG, LAB, TIERS, is_protocol};
+use crate::parts::{CATALOG, LAB, TIERS};
 use crate::shell::{Failure, Repository};
 
 /// Most kilobytes, compressed by gzip, that every visitor waits for. No protocol is among them, so
 /// a new one cannot make the others slower.
 const FIRST_KILOBYTES_MAX: f64 = 215.0;
-/// Most kilobytes that the protocol of a link adds until the picture moves.
+/// Most kilobytes that the protocol of a link, or another part that it names, adds to them.
 const PROTOCOL_KILOBYTES_MAX: f64 = 70.0;
 /// Most kilobytes of the tier with which the panels are ready.
 const LAB_KILOBYTES_MAX: f64 = 205.0;
@@ -51,8 +51,8 @@ pub(crate) fn check(repository: &Repository) -> Result<(), Failure> {
             within("the lab", file.gzip, LAB_KILOBYTES_MAX)?;
         } else if early_tiers.contains(&part) {
             within(&format!("tier {part}"), file.gzip, TIER_KILOBYTES_MAX)?;
-        } else if is_protocol(part) {
-            within(&format!("protocol {part}"), file.gzip, PROTOCOL_KILOBYTES_MAX)?;
+        } else if !TIERS.contains(&part) {
+            within(&format!("part {part}"), file.gzip, PROTOCOL_KILOBYTES_MAX)?;
         }
     }
     Ok(())
