@@ -121,8 +121,5 @@ fn what_is_no_address_of_ours_leads_to_the_front_page() {
         if target == "#/nowhere" {
             assert!(told(&page).contains("no such page"));
         }
-        // The first frame is asked for before anybody knows that there is no such example.
-        let console = page.take_console();
-        assert!(console.iter().all(|line| line.contains("/raft/nosuch.html")), "{console:?}");
     }
 }

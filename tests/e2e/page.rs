@@ -488,7 +488,9 @@ impl Page {
 impl Drop for Page {
     fn drop(&mut self) {
         let failed = std::thread::panicking();
-        let console = if failed { Vec::new() } else { self.take_console() };
+        let mut console = if failed { Vec::new() } else { self.take_console() };
+        // A first frame is asked for before anybody knows whether there is such an example.
+        console.retain(|line| !line.contains("_frames/"));
         // Before the driver ends: it would leave its browser behind.
         let _ = self.runtime.block_on(self.client.clone().close());
         assert!(console.is_empty(), "in the console:\n{}", console.join("\n"));

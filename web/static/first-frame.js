@@ -17,7 +17,8 @@
   const { preset, s, p, stop, known, lang, theme, motion, ...others } = Object.fromEntries(pairs);
   const surface = others.ui ?? (others.embed === "1" ? "stage" : "full");
   const isFront = !preset && /^#?\/?$/.test(path) && known !== "1" && surface === "full";
-  if (s || p || stop || !(isFront || /^[\w-]+\/[\w-]+$/.test(preset))) return;
+  const isExample = /^(?!exercise\/)[\w-]+\/[\w-]+$/.test(preset);
+  if (s || p || stop || !(isFront || isExample)) return;
   if (isTooLate() || location.protocol === "file:") return;
   const tag = [lang, ...navigator.languages].find((it) => /^(en|zh)/i.test(it));
   const language = /^zh/i.test(tag) ? "zh-CN" : "en";
