@@ -136,7 +136,8 @@ fn a_first_frame_is_seen_before_the_program_and_replaced_without_a_jump() {
             it.name === before[index].name,
             Math.hypot(it.x - before[index].x, it.y - before[index].y) < 1.5,
         ];
-        const isLive = () => document.querySelector('.page:not(.first-frame) .stage .node');
+        const isLive = () => !document.querySelector('.first-frame') &&
+            document.querySelectorAll('.stage .node').length === before.length;
         return new Promise((done) => new MutationObserver(() => {
             if (isLive()) done(look().map(compare));
         }).observe(document.body, { childList: true, subtree: true }));";
@@ -152,7 +153,8 @@ fn a_first_frame_is_seen_before_the_program_and_replaced_without_a_jump() {
         assert!(page.evaluate("return document.body.textContent").to_string().contains(word));
         let nodes = page.evaluate(watch);
         let nodes = nodes.as_array().expect("a list");
-        assert!(nodes.len() > 2 && nodes.iter().all(|it| *it == json!([true, true])), "{nodes:?}");
+        let stay = nodes.iter().all(|it| *it == json!([true, true]));
+        assert!(nodes.len() > 2 && stay, "{address}: {nodes:?}");
     }
 }
 

@@ -58,6 +58,8 @@
   let [from, to, startTime] = [null, places(), -Infinity];
   const glide = () => {
     if (shown.isConnected || participants().length === 0) return;
+    // Of two stages, the second may come a moment later.
+    if (participants().length < to.length) return setTimeout(() => observer.disconnect(), 1_000);
     [shown] = participants();
     if (!shown.closest(".first-picture")) observer.disconnect();
     // The lab may take the stage over in the middle of a glide, or later, with less room for it.
