@@ -376,10 +376,7 @@ impl History {
 
     /// True if the watched processor was served, false if another one is watched now.
     pub(crate) fn note_served(&mut self, cluster: &View<'_>) -> Option<bool> {
-        let waits = |node: NodeId| {
-            let own = self.nodes.get(node.index()).is_some_and(|record| !record.own.is_empty());
-            works(node, cluster).is_some_and(|state| own || !state.waiting.is_empty())
-        };
+        let waits = |node: NodeId| self.waits(node, cluster);
         let delivered =
             |node: NodeId| self.nodes.get(node.index()).map_or(0, |record| record.own_delivered);
         match self.watched {
@@ -397,6 +394,12 @@ impl History {
                 Some(false)
             }
         }
+    }
+
+    /// True if a processor works and has a message that is not delivered yet.
+    pub(crate) fn waits(&self, node: NodeId, cluster: &View<'_>) -> bool {
+        let own = self.nodes.get(node.index()).is_some_and(|record| !record.own.is_empty());
+        works(node, cluster).is_some_and(|state| own || !state.waiting.is_empty())
     }
 }
 

@@ -144,7 +144,9 @@ impl quorate_proto::History<Totem> for History {
     }
 
     fn has_come(&self, property: usize, cluster: &View<'_>) -> bool {
-        property == TERMINATION && is_settled(cluster)
+        // Who waited may have been paused, with no step of anybody since.
+        let is_served = || !cluster.nodes().any(|node| self.waits(node, cluster));
+        (property == TERMINATION && is_settled(cluster)) || (property == PROGRESS && is_served())
     }
 }
 

@@ -295,3 +295,17 @@ fn somebody_else_repeats_a_lost_message() {
         assert_eq!(repeated.count(), if lacks { 0 } else { 3 });
     }
 }
+
+/// C is paused while it has something to say. The others are alone in their rings, and silent.
+#[test]
+fn nothing_is_owed_to_a_paused_processor() {
+    let script = "totem n3 c2 x13860 w0 K3 Ptoken-3000 Ptokennode-650 Pfailrecv-2500
+        342990u cut BC-A
+        1088415u order A leave
+        2874297u Y L S1 y
+        4670444u Y L D z
+        5070389u order B leave
+        5719480u pause C
+        93810 end";
+    assert_eq!(broken(&TOTEM.play(script)), [""; 0]);
+}
