@@ -172,6 +172,28 @@ fn the_first_styles_come_as_files_only_where_a_host_forbids_them_in_the_document
     }
 }
 
+/// Gives the selectors of the sheets of tier `details` that match anything on the screen.
+const LATE_RULES: &str = "
+    const selectors = (rules) => [...rules]
+        .filter((rule) => rule.conditionText !== 'print')
+        .flatMap((rule) => rule.selectorText ?? selectors(rule.cssRules ?? []));
+    const matches = (css) => document.querySelector(css.replace(/::[\\w-]+/g, ''));
+    return [...document.querySelectorAll('link[data-tier=details][href]')]
+        .flatMap((link) => selectors(link.sheet.cssRules)).filter(matches)";
+
+#[test]
+fn the_lab_needs_no_styles_of_a_later_tier() {
+    let have_come = "const sheets = [...document.querySelectorAll('link[data-tier=details]')];
+        return 2 * sheets.filter((link) => link.sheet).length === sheets.length";
+    let run = "#/lab?s=1.raft.n5~500.end";
+    for address in ["", run, &format!("?embed=1{run}"), "#/lab?preset=raft/figure-8&stop=2"] {
+        let page = Visit::to(address).with_script(&holding("_details.wasm")).open();
+        page.find_beginning("image", "Node A");
+        page.wait_until("the later sheets", have_come);
+        assert_eq!(page.evaluate(LATE_RULES), json!([]), "{address}");
+    }
+}
+
 /// Opens a blank page, from which a visit over slow 4G can begin.
 fn on_slow_line(visit: Visit) -> Page {
     let page = visit.beside("/any/path/quorate/blank", BLANK).compressed().open();
