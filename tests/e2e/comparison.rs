@@ -121,6 +121,7 @@ fn a_story_of_two_fits_the_screen_and_leaves_nothing_behind() {
         assert!(top >= 0.0 && top + button_height <= f64::from(height), "{width}: {top}");
         page.find("button", "Explore freely").click();
         page.find("button", "Back to the story");
+        page.select(".stages");
         let share =
             "return document.querySelector('.stages').offsetWidth / document.body.clientWidth";
         assert_eq!(page.evaluate(share).as_f64(), Some(1.0), "both stages from side to side");

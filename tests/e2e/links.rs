@@ -91,7 +91,7 @@ fn a_title_with_a_script_is_only_text() {
         "return document.body.innerText.includes('<img src=x onerror=')",
     );
     assert_eq!(page.evaluate("return document.images.length"), json!(0));
-    assert!(page.title().contains("<img src=x"), "text there, too: {}", page.title());
+    page.wait_until("the same text on the tab", "return document.title.includes('<img src=x')");
     page.find("button", "Share").click();
     let code = page.find("textbox", "Embed").property("value").unwrap_or_default();
     assert!(!code.contains("<img"), "{code}");

@@ -27,21 +27,15 @@ fn five_named_servers_are_at_work() {
 
 #[test]
 fn nobody_presses_anything_and_a_leader_is_elected() {
-    let page = Visit::to("").again().open();
-    page.select("#stage");
-    // Each of these is on the stage for a moment: whatever was there once is kept.
-    page.evaluate(
-        "window.seen = new Set();
-         const stage = document.querySelector('#stage');
-         const look = () => stage.querySelectorAll('[aria-label]')
-             .forEach((image) => window.seen.add(image.getAttribute('aria-label')));
-         new MutationObserver(look)
-             .observe(stage, { subtree: true, childList: true, attributes: true });
-         look();",
-    );
-    for what in [", candidate", "vote? t", ", leader, term "] {
-        let seen = format!("return [...window.seen].some((name) => name.includes('{what}'))");
-        page.wait_until(what, &seen);
+    // Each of these is on the stage for a moment, perhaps before the lab has come.
+    let watch = "window.seen = new Set();
+        const look = () => document.querySelectorAll('.stage text')
+            .forEach((label) => seen.add(label.textContent));
+        new MutationObserver(look)
+            .observe(document, { subtree: true, childList: true, characterData: true });";
+    let page = Visit::to("").again().with_script(watch).open();
+    for what in ["candidate", "vote? t", "leader"] {
+        page.wait_until(what, &format!("return [...seen].some((it) => it.includes('{what}'))"));
     }
     page.wait_for("a leader", |state| {
         let nodes = state["nodes"].as_array();
