@@ -88,7 +88,9 @@ impl Inspect<Disk> for Raft {
         let may_differ = self.configurations.index > 0 || Settings::of(parameters).spares > 0;
         if may_differ && self.suffrage == Suffrage::Voter {
             let halves = latest.voters.iter().chain(latest.old_voters.iter());
-            let id = halves.fold(0, |id, voter| id * 11 + voter.index() as u64 + 1);
+            // The voters as digits, in a base above the number of servers.
+            let digits = halves.map(|voter| voter.index() as u64 + 1);
+            let id = digits.fold(0, |id: u64, digit| id.wrapping_mul(131).wrapping_add(digit));
             view.ground = Some(Ground { id, label: voters(latest) });
         }
         let arriving =
