@@ -60,15 +60,16 @@ fn end_of(scenario: &Scenario) -> Stamp {
 
 /// With no bug on, with disks that keep what they were given and the transport that the protocol
 /// asks for, no run breaks what must always hold: whatever its settings and its starting disks, and
-/// whatever somebody does and changes.
+/// whatever somebody does and changes. Leases also need sound clocks.
 fn check_safety(text: &str, scenario: &Scenario, world: &World) {
+    let setup = &scenario.setup;
     let is_bearable = |action: &Action| match action {
+        Action::Jump { .. } | Action::Skew { .. } => !has_leases(setup),
         Action::SetBug(..) | Action::Wipe(_) => false,
         Action::Disk { mode, .. } => *mode != DiskMode::Lying,
         Action::SetNetwork(change) => !matches!(change, NetworkChange::Transport(_)),
         _ => true,
     };
-    let setup = &scenario.setup;
     let usual = Setup::new(setup.protocol, setup.seed).network.transport;
     let is_sound = setup.bugs.is_empty() && setup.network.transport == usual;
     if is_sound && scenario.actions.iter().all(|scheduled| is_bearable(&scheduled.action)) {
@@ -78,6 +79,13 @@ fn check_safety(text: &str, scenario: &Scenario, world: &World) {
             assert!(!broken, "{} breaks without a bug: {text:?}", verdict.property.id);
         }
     }
+}
+
+fn has_leases(setup: &Setup) -> bool {
+    setup.protocol.meta().parameters.iter().enumerate().any(|(position, parameter)| {
+        let choice = parameter.choices.get(setup.parameters.get(position) as usize);
+        choice.is_some_and(|choice| choice.id == "lease")
+    })
 }
 
 /// Checks that a run is the same with and without a record.
@@ -95,8 +103,8 @@ fn check_time_travel(text: &str, scenario: &Scenario, world: &World) {
     assert_eq!(digest, world.digest(), "{text:?}");
     timeline.step_back();
     timeline.seek_event(world.events() / 2);
-    timeline.seek(world.now() / 3, EVENTS);
-    let middle = timeline.world().digest();
+    // Where the budget ends a seek depends on where it began.
+    let middle = timeline.seek(world.now() / 3, EVENTS).then(|| timeline.world().digest());
     let again = scenario.actions.last().map(|scheduled| scheduled.action.clone());
     let branched = again.is_some_and(|action| timeline.act(action, |_| false));
     timeline.advance(stamp.tick, EVENTS);
@@ -106,8 +114,9 @@ fn check_time_travel(text: &str, scenario: &Scenario, world: &World) {
     }
     assert_eq!(branched, timeline.branches().len() > 1, "{text:?}");
     timeline.switch(0);
-    timeline.seek(world.now() / 3, EVENTS);
-    assert_eq!(timeline.world().digest(), middle, "{text:?}");
+    if let (true, Some(middle)) = (timeline.seek(world.now() / 3, EVENTS), middle) {
+        assert_eq!(timeline.world().digest(), middle, "{text:?}");
+    }
     timeline.seek_event(world.events());
     assert_eq!(timeline.world().digest(), digest, "{text:?}");
 }
