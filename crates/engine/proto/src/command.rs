@@ -299,7 +299,10 @@ impl KeyValue {
                 found => return Answer::Mismatch(found),
             },
         };
-        self.values.insert(key, value);
+        match self.values.get_mut(&key) {
+            Some(present) => *present = value,
+            None => _ = self.values.insert(key, value),
+        }
         Answer::Value(Some(value))
     }
 

@@ -41,19 +41,22 @@ pub enum Remembered {
 }
 
 impl Session {
-    /// Where the answer to a request stands, or would.
+    /// True if a request is later than all that were answered: the usual case.
     #[inline]
+    fn is_latest(&self, sequence: u32) -> bool {
+        self.answers.back().is_none_or(|(latest, _)| *latest < sequence)
+    }
+
+    /// Where the answer to a request stands, or would.
     fn find(&self, sequence: u32) -> Result<usize, usize> {
-        match self.answers.back() {
-            Some((latest, _)) if *latest >= sequence => {
-                self.answers.binary_search_by_key(&sequence, |(kept, _)| *kept)
-            }
-            _ => Err(self.answers.len()), // the usual case: it is the client's newest
-        }
+        self.answers.binary_search_by_key(&sequence, |(kept, _)| *kept)
     }
 
     #[inline]
     fn remembers(&self, sequence: u32) -> Remembered {
+        if self.is_latest(sequence) {
+            return Remembered::New;
+        }
         match self.find(sequence) {
             Ok(position) => Remembered::Answered(self.answers[position].1),
             Err(0) if self.answers.len() == ANSWERS_KEPT => Remembered::Forgotten,
@@ -61,11 +64,9 @@ impl Session {
         }
     }
 
-    #[inline]
     fn keep(&mut self, sequence: u32, answer: Answer) {
         match self.find(sequence) {
             Ok(position) => self.answers[position].1 = answer,
-            Err(end) if end == self.answers.len() => self.answers.push_back((sequence, answer)),
             Err(position) => self.answers.insert(position, (sequence, answer)),
         }
         if self.answers.len() > ANSWERS_KEPT {
@@ -78,12 +79,11 @@ impl StateMachine {
     /// The state machine's record of a request.
     #[must_use]
     pub fn remembers(&self, request: RequestId) -> Remembered {
-        let session = self.sessions.get(&request.client);
+        let session = self.sessions.of_client(request.client);
         session.map_or(Remembered::New, |session| session.remembers(request.sequence))
     }
 
     /// Performs a command and keeps its answer.
-    #[inline]
     pub fn perform(&mut self, command: &Command) -> Answer {
         let answer = self.store.apply(&command.operation);
         if command.id.client != NOBODY {
@@ -97,17 +97,27 @@ impl StateMachine {
     ///
     /// # Errors
     /// If it was performed before: the answer of then, unless the session has forgotten it.
-    #[inline]
+    #[inline(always)] // The result is slow to hand over in memory.
     pub fn perform_once(&mut self, command: &Command) -> Result<Answer, Option<Answer>> {
-        let Some(session) = self.sessions.get_mut(&command.id.client) else {
-            return Ok(self.perform(command));
-        };
-        match session.remembers(command.id.sequence) {
-            Remembered::New => {
+        let RequestId { client, sequence } = command.id;
+        match self.sessions.of_client_mut(client) {
+            Some(session) if session.is_latest(sequence) => {
+                if session.answers.len() == ANSWERS_KEPT {
+                    session.answers.pop_front();
+                }
                 let answer = self.store.apply(&command.operation);
-                session.keep(command.id.sequence, answer);
+                session.answers.push_back((sequence, answer));
                 Ok(answer)
             }
+            _ => self.perform_out_of_order(command),
+        }
+    }
+
+    /// The same for a client's first command, and for one that is not its latest.
+    #[cold]
+    fn perform_out_of_order(&mut self, command: &Command) -> Result<Answer, Option<Answer>> {
+        match self.remembers(command.id) {
+            Remembered::New => Ok(self.perform(command)),
             Remembered::Answered(answer) => Err(Some(answer)),
             Remembered::Forgotten => Err(None),
         }
@@ -151,5 +161,20 @@ mod tests {
         let once = [1, 2, 10].map(|sequence| machine.perform_once(&command(sequence)));
         assert_eq!(once, [Err(None), Err(Some(answer)), Ok(Answer::Value(Some(10)))]);
         assert_eq!(machine.sessions().count(), 1);
+        assert_eq!(machine.remembers(command(2).id), Remembered::Forgotten);
+        assert_ne!(machine.remembers(command(3).id), Remembered::Forgotten);
+    }
+
+    #[test]
+    fn each_client_has_its_own_session_whoever_else_has_one() {
+        let mut machine = StateMachine::default();
+        let command = |client| Command {
+            id: RequestId { client: NodeId::client(client), sequence: 1 },
+            operation: Operation::Add { key: Key::X, value: 1 },
+        };
+        let count = |count| Answer::Value(Some(count));
+        let answers = [1, 3, 0, 1, 3, 0].map(|client| machine.perform_once(&command(client)));
+        assert_eq!(answers[..3], [1, 2, 3].map(|number| Ok(count(number))));
+        assert_eq!(answers[3..], [1, 2, 3].map(|number| Err(Some(count(number)))));
     }
 }

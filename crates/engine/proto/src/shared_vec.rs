@@ -12,6 +12,7 @@
 use std::cell::OnceCell;
 use std::fmt;
 use std::hash::{Hash, Hasher};
+use std::ops::Range;
 use std::rc::Rc;
 
 use crate::spine::Spine;
@@ -125,8 +126,7 @@ impl<T: Clone + 'static> SharedVec<T> {
 
     /// The items from `start` up to but not including `end`; both are clamped.
     pub fn range(&self, start: usize, end: usize) -> impl DoubleEndedIterator<Item = &T> + '_ {
-        let end = end.min(self.length);
-        (start.min(end)..end).filter_map(|index| self.get(index))
+        Items { sequence: self, indexes: start..end.min(self.length), places: &[] }
     }
 
     /// True if both share all they have, so that they are certainly equal.
@@ -135,6 +135,15 @@ impl<T: Clone + 'static> SharedVec<T> {
         self.length == other.length
             && Rc::ptr_eq(&self.tail, &other.tail)
             && self.chunks.shares_with(&other.chunks)
+    }
+
+    /// The places from an index to the end of its chunk.
+    #[inline(never)]
+    fn places_from(&self, index: usize) -> Option<&[OnceCell<T>]> {
+        match index.checked_sub(self.tail_start()) {
+            Some(offset) => self.tail.get(offset..),
+            None => self.chunk(index)?.get(index & MASK..),
+        }
     }
 
     /// The chunk before the tail that holds an index.
@@ -163,11 +172,41 @@ impl<T: Clone + 'static> SharedVec<T> {
     }
 }
 
+/// An iterator that looks each chunk up once.
+struct Items<'a, T> {
+    sequence: &'a SharedVec<T>,
+    indexes: Range<usize>,
+    /// The rest of the chunk that is being read.
+    places: &'a [OnceCell<T>],
+}
+
+impl<'a, T: Clone + 'static> Iterator for Items<'a, T> {
+    type Item = &'a T;
+
+    #[inline]
+    fn next(&mut self) -> Option<&'a T> {
+        let index = self.indexes.next()?;
+        if self.places.is_empty() {
+            self.places = self.sequence.places_from(index)?;
+        }
+        self.places.split_off_first()?.get()
+    }
+}
+
+impl<T: Clone + 'static> DoubleEndedIterator for Items<'_, T> {
+    fn next_back(&mut self) -> Option<Self::Item> {
+        self.sequence.get(self.indexes.next_back()?)
+    }
+}
+
 /// So many places, the first of which hold copies.
 #[inline(never)]
 fn copied<T: Clone>(items: &[OnceCell<T>], kept: usize, places: usize) -> Rc<[OnceCell<T>]> {
-    let place = |index: usize| if index < kept { items[index].clone() } else { OnceCell::new() };
-    (0..places).map(place).collect()
+    let mut copy: Rc<[OnceCell<T>]> = (0..places).map(|_| OnceCell::new()).collect();
+    if let Some(places) = Rc::get_mut(&mut copy) {
+        places[..kept].clone_from_slice(&items[..kept]);
+    }
+    copy
 }
 
 impl<T: Clone + 'static> Default for SharedVec<T> {
@@ -267,6 +306,10 @@ mod tests {
         let sequence: SharedVec<usize> = (0..100_000).collect();
         assert!(sequence.iter().copied().eq(0..100_000));
         assert!(sequence.range(31, 34).copied().eq(31..34));
+        let mut range = sequence.range(30, 70).copied();
+        assert_eq!((range.next(), range.next_back()), (Some(30), Some(69)));
+        assert!(range.eq(31..69));
+        assert_eq!(sequence.range(100_001, usize::MAX).count(), 0);
         assert!(sequence.clone().shares_with(&sequence));
     }
 }

@@ -338,16 +338,20 @@ impl Raft {
         } else {
             self.machine.perform_once(&command)
         };
-        // A repeated command changes nothing: to the state machine it is a no-op.
-        cx.deliver(delivery(performed.is_ok().then_some(command)));
-        let (Ok(answer) | Err(Some(answer))) = performed else { return };
-        if performed.is_err() {
+        if performed.is_ok() {
+            cx.deliver(delivery(Some(command)));
+        } else {
+            // A repeated command changes nothing: to the state machine it is a no-op.
+            cx.deliver(delivery(None));
+        }
+        if let Err(Some(_)) = performed {
             cx.rule(&rules::IGNORES_REPEATED, [cx.me.into(), command.operation.into()]);
         }
         // Only entries of the leader's own term can have a client that waits for it here.
         let own = entry.term == cx.durable().current_term && command.id.client != NOBODY;
         if let Role::Leader(leadership) = &mut self.role
             && own
+            && let Ok(answer) | Err(Some(answer)) = performed
         {
             leadership.note_applied(command.id);
             cx.reply(command.id, Outcome::Done(answer));

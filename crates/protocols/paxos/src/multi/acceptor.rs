@@ -3,7 +3,7 @@
 use quorate_proto::{Cx, NodeId, Tick};
 
 use super::ballot::Ballot;
-use super::disk::{Decree, Proposal};
+use super::disk::Decree;
 use super::message::Message;
 use super::node::{MultiPaxos, Role};
 use super::{meta, rules};
@@ -59,9 +59,8 @@ impl MultiPaxos {
         }
         let disk = cx.durable();
         let chosen = self.chosen_from(first, disk);
-        let open = first.max(self.executed + 1)..=disk.log.last();
-        let report = |slot| disk.log.at(slot).map(|proposal| (slot, *proposal));
-        let accepted: Vec<(u64, Proposal)> = open.filter_map(report).collect();
+        let open = disk.log.after(first.saturating_sub(1).max(self.executed));
+        let accepted: Vec<_> = open.map(|(slot, proposal)| (slot, *proposal)).collect();
         cx.rule(&rules::PROMISES, [me.into(), ballot.into(), first.into(), accepted.len().into()]);
         cx.send(from, Message::Promise { ballot, chosen, accepted });
     }
@@ -95,10 +94,8 @@ impl MultiPaxos {
         if !unwritten {
             self.compact(cx);
         }
-        for (slot, decree) in (first..).zip(decrees) {
-            let disk = if unwritten { cx.durable_unsynced() } else { cx.durable_mut() };
-            disk.log.accept(slot, Proposal { ballot, decree: *decree });
-        }
+        let disk = if unwritten { cx.durable_unsynced() } else { cx.durable_mut() };
+        disk.log.accept_all(first, ballot, decrees);
         let last = (first + decrees.len() as u64).saturating_sub(1);
         if first == last {
             cx.rule(&rules::ACCEPTS, [cx.me.into(), first.into(), ballot.into()]);
@@ -141,9 +138,9 @@ impl MultiPaxos {
     /// is enough where this server accepted under *that very ballot*: then it has what the leader
     /// means. What it accepted under another one may have come to nothing.
     fn hear_chosen(&mut self, ballot: Ballot, last: u64, cx: &mut Cx<'_, Self>) {
-        for slot in self.executed + 1..=last.min(cx.durable().log.last()) {
-            let own = cx.durable().log.at(slot).map(|proposal| proposal.ballot);
-            if own == Some(ballot) || own.is_some() && cx.bug(meta::TRUSTS_ANY_BALLOT) {
+        let accepted = cx.durable().log.after(self.executed);
+        for (slot, own) in accepted.take_while(|(slot, _)| *slot <= last) {
+            if own.ballot == ballot || cx.bug(meta::TRUSTS_ANY_BALLOT) {
                 self.chosen.insert(slot);
             }
         }

@@ -64,6 +64,13 @@ impl Log {
         self.slots.get(usize::try_from(position).ok()?)?.as_ref()
     }
 
+    /// The accepted proposals of the slots after one, each with its slot.
+    pub(super) fn after(&self, slot: u64) -> impl Iterator<Item = (u64, &Proposal)> {
+        let skipped = usize::try_from(slot.saturating_sub(self.dropped)).unwrap_or(usize::MAX);
+        let slots = (slot.max(self.dropped) + 1..).zip(self.slots.range(skipped, usize::MAX));
+        slots.filter_map(|(slot, proposal)| Some((slot, proposal.as_ref()?)))
+    }
+
     /// Accepts a proposal in a slot. Nothing is kept for a slot that is gone: it is in the
     /// snapshot.
     pub fn accept(&mut self, slot: u64, proposal: Proposal) {
@@ -74,6 +81,16 @@ impl Log {
         match self.slots.get_mut(position as usize) {
             Some(place) => *place = Some(proposal),
             None => self.slots.push(Some(proposal)),
+        }
+    }
+
+    /// Accepts decrees in consecutive slots, which usually follow the last one.
+    pub(super) fn accept_all(&mut self, first: u64, ballot: Ballot, decrees: &[Decree]) {
+        let proposals = decrees.iter().map(|decree| Proposal { ballot, decree: *decree });
+        if first == self.last() + 1 {
+            self.slots.extend(proposals.map(Some));
+        } else {
+            (first..).zip(proposals).for_each(|(slot, proposal)| self.accept(slot, proposal));
         }
     }
 

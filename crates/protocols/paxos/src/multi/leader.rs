@@ -65,7 +65,10 @@ pub(super) struct Leadership {
 impl Leadership {
     /// Takes a request; false if it has taken it before.
     pub(super) fn take(&mut self, request: RequestId) -> bool {
-        self.taken.insert(request.client, request.sequence) != Some(request.sequence)
+        match self.taken.of_client_mut(request.client) {
+            Some(latest) => std::mem::replace(latest, request.sequence) != request.sequence,
+            None => self.taken.insert(request.client, request.sequence).is_none(),
+        }
     }
 
     /// Takes what belongs in a slot from what was reported or from what waits; nothing if the slot
@@ -303,11 +306,8 @@ impl MultiPaxos {
         self.compact(cx);
         let disk = cx.durable_mut();
         let ballot = disk.promised;
-        let mut next = first;
-        for decree in &decrees {
-            disk.log.accept(next, Proposal { ballot, decree: *decree });
-            next += 1;
-        }
+        disk.log.accept_all(first, ballot, &decrees);
+        let next = first + decrees.len() as u64;
         if let Role::Leader(leadership) = &mut self.role {
             leadership.slot_in = next;
         }
@@ -330,7 +330,7 @@ impl MultiPaxos {
         if ballot != cx.durable().promised {
             return;
         }
-        for slot in first.max(self.executed + 1)..=last.min(leadership.slot_in - 1) {
+        for slot in first.max(self.executed + 1)..leadership.slot_in.min(last.saturating_add(1)) {
             let votes = leadership.commanders.add(slot, from);
             if self.electorate.has_votes(slot, votes) && self.chosen.insert(slot) {
                 let count = votes.len();

@@ -52,6 +52,8 @@ impl MultiPaxos {
     pub(super) fn execute(&mut self, cx: &mut Cx<'_, Self>) {
         let before = self.executed;
         let (mut chosen, mut passed) = (std::mem::take(&mut self.chosen), 0);
+        let log = cx.durable().log.clone();
+        let mut accepted = log.after(before);
         for &slot in chosen.iter() {
             if slot > self.executed + 1 && !cx.bug(meta::SKIPS_GAPS) {
                 break;
@@ -60,9 +62,10 @@ impl MultiPaxos {
             if slot <= self.executed {
                 continue;
             }
-            let Some(proposal) = cx.durable().log.at(slot).copied() else { break };
+            let next = accepted.find(|(at, _)| *at >= slot);
+            let Some((_, proposal)) = next.filter(|(at, _)| *at == slot) else { break };
             self.executed = slot;
-            self.perform(slot, &proposal, cx);
+            self.perform(slot, proposal, cx);
         }
         chosen.retain(|slot| *slot > passed);
         self.chosen = chosen;
@@ -77,15 +80,21 @@ impl MultiPaxos {
         let command = match proposal.decree {
             Decree::NoOp => return cx.deliver(Delivery::new(slot, ballot, None)),
             Decree::Member(node, joins) => return self.change_members(node, joins, slot, cx),
-            Decree::Command(command) => command,
+            Decree::Command(ref command) => command,
         };
-        let performed = self.machine.perform_once(&command);
-        // If a client asked again and was given a second slot, nothing happens there.
-        cx.deliver(Delivery::new(slot, ballot, performed.is_ok().then_some(command)));
-        let (Ok(answer) | Err(Some(answer))) = performed else { return };
-        if performed.is_err() {
-            cx.rule(&rules::IGNORES_REPEATED, [cx.me.into(), command.operation.into()]);
-        }
+        let answer = match self.machine.perform_once(command) {
+            Ok(answer) => {
+                cx.deliver(Delivery::new(slot, ballot, Some(*command)));
+                answer
+            }
+            // If a client asked again and was given a second slot, nothing happens there.
+            Err(earlier) => {
+                cx.deliver(Delivery::new(slot, ballot, None));
+                let Some(answer) = earlier else { return };
+                cx.rule(&rules::IGNORES_REPEATED, [cx.me.into(), command.operation.into()]);
+                answer
+            }
+        };
         if matches!(self.role, Role::Leader(_)) && command.id.client != NOBODY {
             cx.reply(command.id, Outcome::Done(answer));
         }
