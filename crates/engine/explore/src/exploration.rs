@@ -310,15 +310,19 @@ impl Exploration {
         let mut found = std::mem::take(&mut self.found);
         self.list_candidates(state, &mut found);
         self.progress.generated += found.len() as u64;
-        if self.evaluate(state, &mut found, Some(number)) {
-            // Ask for all node states in memory before the first one is needed.
-            let touched = found
-                .iter()
-                .fold(0, |sum: u64, candidate| sum.wrapping_add(seen.touch(candidate.fingerprint)));
+        let digest = self.digest_of_named(state);
+        if self.evaluate(state, digest, &mut found, Some(number)) {
+            // Many steps lead back to the state itself, which was seen.
+            let own = self.renaming.is_none().then_some(digest);
+            let leads_on = |candidate: &Candidate| Some(candidate.fingerprint) != own;
+            // Ask for all places in memory before the first one is needed.
+            let others = found.iter().filter(|candidate| leads_on(candidate));
+            let touched = others.fold(0, |all, candidate| all ^ seen.touch(candidate.fingerprint));
             std::hint::black_box(touched);
             self.label_state(state, number);
             for (step, candidate) in found.iter().enumerate() {
-                if seen.insert(candidate.fingerprint)
+                if leads_on(candidate)
+                    && seen.insert(candidate.fingerprint)
                     && !self.add_state(state, candidate, number, step as u16, depth + 1)
                 {
                     break;
@@ -344,8 +348,13 @@ impl Exploration {
     }
 
     /// Works out histories and fingerprints of candidates. False if a property was violated.
-    fn evaluate(&mut self, state: &State, found: &mut [Candidate], from: Option<u32>) -> bool {
-        let digest = self.digest_of_named(state);
+    fn evaluate(
+        &mut self,
+        state: &State,
+        digest: u64,
+        found: &mut [Candidate],
+        from: Option<u32>,
+    ) -> bool {
         let history = state.history.and_then(|history| self.histories.get(history)).cloned();
         for (step, candidate) in found.iter_mut().enumerate() {
             if let Some(history) = &history {

@@ -101,49 +101,44 @@ pub(crate) fn candidates(
 ) {
     found.clear();
     deliveries(rules, cache, state, found);
-    for (node, node_state) in state.node_states.iter().enumerate() {
-        let node = node as u16;
-        let Some(known) = cache.node_states.get(*node_state as usize) else { continue };
+    let may_fire = left(limits.timers, state.spent.timers);
+    let may_ask = !state.client_states.is_empty() && left(limits.requests, state.spent.requests);
+    let may_ask_again = !state.client_states.is_empty() && limits.looks_for_cycles();
+    let may_order = !rules.orders.is_empty() && left(limits.orders, state.spent.orders);
+    let may_crash = left(limits.crashes, state.spent.crashes) && may_go_down(limits, cache, state);
+    let may_act = may_ask || may_ask_again || may_order || may_crash;
+    for (node, &node_state) in (0..).zip(&state.node_states) {
+        let Some(known) = cache.node_states.get(node_state as usize) else { continue };
         let (up, down, writes) = (known.up, known.down, known.writes);
-        if left(limits.timers, state.spent.timers) {
-            for position in 0..known.timers.len() {
-                let timer = cache
-                    .node_states
-                    .get(*node_state as usize)
-                    .and_then(|it| it.timers.get(position));
-                let Some(timer) = timer.copied() else { continue };
-                let input = InputKey::Timer(u32::from(timer));
-                consider(rules, cache, node, *node_state, input, Step::Fire(node, timer), found);
-            }
+        let timers = if may_fire { known.timers.len() } else { 0 };
+        if timers == 0 && !writes && !down && !may_act {
+            continue;
+        }
+        for position in 0..timers {
+            let timer = cache.node_states[node_state as usize].timers[position];
+            let input = InputKey::Timer(u32::from(timer));
+            consider(rules, cache, node, node_state, input, Step::Fire(node, timer), found);
         }
         if writes {
-            consider(
-                rules,
-                cache,
-                node,
-                *node_state,
-                InputKey::Written,
-                Step::Written(node),
-                found,
-            );
+            consider(rules, cache, node, node_state, InputKey::Written, Step::Written(node), found);
         }
-        if up && left(limits.requests, state.spent.requests) {
-            asks(rules, cache, state, node, *node_state, found);
+        if up && may_ask {
+            asks(rules, cache, state, node, node_state, found);
         }
-        if up && limits.looks_for_cycles() {
-            asks_again(rules, cache, state, node, *node_state, found);
+        if up && may_ask_again {
+            asks_again(rules, cache, state, node, node_state, found);
         }
-        if up && left(limits.orders, state.spent.orders) {
+        if up && may_order {
             for order in 0..rules.orders.len() {
-                let input = InputKey::Order(order as u32);
-                let step = Step::Order(node, order as u16);
-                consider(rules, cache, node, *node_state, input, step, found);
+                let (input, step) =
+                    (InputKey::Order(order as u32), Step::Order(node, order as u16));
+                consider(rules, cache, node, node_state, input, step, found);
             }
         }
         if down {
-            consider(rules, cache, node, *node_state, InputKey::Start, Step::Start(node), found);
-        } else if left(limits.crashes, state.spent.crashes) && may_go_down(limits, cache, state) {
-            consider(rules, cache, node, *node_state, InputKey::Crash, Step::Crash(node), found);
+            consider(rules, cache, node, node_state, InputKey::Start, Step::Start(node), found);
+        } else if may_crash {
+            consider(rules, cache, node, node_state, InputKey::Crash, Step::Crash(node), found);
         }
     }
     faults_of_messages(rules, limits, state, found);
@@ -166,13 +161,13 @@ fn deliveries(
     found: &mut Vec<Candidate>,
 ) {
     for (position, number) in state.messages.iter().enumerate() {
-        if !is_distinct(rules, cache, state, position) {
+        if rules.network != Network::Set && !is_distinct(rules, cache, state, position) {
             continue;
         }
-        let Some(to) = cache.messages.get(*number as usize).map(|it| it.to) else { continue };
-        let Some(node_state) = state.node_states.get(to).copied() else { continue };
-        let step = Step::Deliver(position as u32);
-        consider(rules, cache, to as u16, node_state, InputKey::Message(*number), step, found);
+        let (to, outcomes) = cache.consult_delivery(rules, *number, &state.node_states);
+        for outcome in outcomes {
+            found.push(Candidate::new(Step::Deliver(position as u32), to, Some(outcome)));
+        }
     }
 }
 

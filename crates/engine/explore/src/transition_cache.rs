@@ -98,6 +98,9 @@ pub(crate) struct CachedMessage {
     pub(crate) to: usize,
     /// The directed link that it is on.
     pub(crate) link: u32,
+    /// The node state that it was last delivered to, and the outcomes. States that are expanded one
+    /// after the other differ in few nodes.
+    latest: Option<(u32, Range<u32>)>,
 }
 
 /// The heap bytes of a node and of an outcome, as measured in long walks through a replicated log.
@@ -172,7 +175,8 @@ impl TransitionCache {
         let link = u32::from(message.from.code()) << 16 | u32::from(message.to.code());
         let number = self.messages.len() as u32;
         self.bytes += (size_of::<CachedMessage>() + 96) as u64;
-        self.messages.push(CachedMessage { to: message.to.index(), message, digest, link });
+        let to = message.to.index();
+        self.messages.push(CachedMessage { to, message, digest, link, latest: None });
         self.message_numbers.insert(digest, number);
         number
     }
@@ -200,6 +204,24 @@ impl TransitionCache {
             Some((start, end)) => start..end,
             None => self.work_out(rules, node_state, input, key),
         }
+    }
+
+    /// The receiver of a message, and the possible outcomes of its delivery among these nodes.
+    #[inline(always)]
+    pub(crate) fn consult_delivery(
+        &mut self,
+        rules: &Rules,
+        message: u32,
+        node_states: &[u32],
+    ) -> (u16, Range<u32>) {
+        let CachedMessage { to, ref latest, .. } = self.messages[message as usize];
+        let Some(&node_state) = node_states.get(to) else { return (0, 0..0) };
+        if let Some((_, outcomes)) = latest.as_ref().filter(|(known, _)| *known == node_state) {
+            return (to as u16, outcomes.clone());
+        }
+        let outcomes = self.consult(rules, node_state, InputKey::Message(message));
+        self.messages[message as usize].latest = Some((node_state, outcomes.clone()));
+        (to as u16, outcomes)
     }
 
     #[inline(never)] // so that the look-up before it is inlined

@@ -240,15 +240,19 @@ pub struct Judge;
 impl History<TwoPhase> for Judge {
     fn observe(
         &mut self,
-        _: &Observation<'_, TwoPhase>,
+        observation: &Observation<'_, TwoPhase>,
         cluster: &Cluster<'_, TwoPhase>,
         report: &mut Report,
     ) {
-        let any = |stage| {
-            let mut nodes = cluster.nodes().filter_map(|node| cluster.volatile(node));
-            nodes.any(|node| *node == TwoPhase::Participant(stage))
+        // Only the node that has stepped can be newly at odds with another one.
+        let Observation::Stepped { node } = *observation else { return };
+        let opposite = match cluster.volatile(node) {
+            Some(TwoPhase::Participant(Stage::Committed)) => Stage::Aborted,
+            Some(TwoPhase::Participant(Stage::Aborted)) => Stage::Committed,
+            _ => return,
         };
-        let is_consistent = !(any(Stage::Committed) && any(Stage::Aborted));
+        let mut nodes = cluster.nodes().filter_map(|node| cluster.volatile(node));
+        let is_consistent = nodes.all(|node| *node != TwoPhase::Participant(opposite));
         require(TCCONSISTENT, is_consistent, report);
     }
 }

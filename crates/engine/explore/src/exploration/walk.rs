@@ -64,7 +64,7 @@ impl Exploration {
             let only = found.get_mut(chosen..=chosen).unwrap_or_default();
             self.walk.trail.push(chosen as u16);
             self.progress.generated += 1;
-            if self.evaluate(&state, only, None)
+            if self.evaluate(&state, self.digest_of_named(&state), only, None)
                 && let Some(candidate) = only.first()
             {
                 self.walk_on(&mut state, candidate, depth + 1);
