@@ -3,7 +3,7 @@
 use crate::install;
 use crate::offline;
 use crate::portable;
-use crate::shell::{Failure, Program, Repository, step};
+use crate::shell::{Failure, Program, Repository, side_by_side, step};
 use crate::size;
 use crate::split;
 use crate::styles;
@@ -16,12 +16,18 @@ const EVERYTHING: [&str; 3] = ["--workspace", "--features", "quorate-tests/e2e"]
 
 /// All checks.
 pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
-    fast(repository)?;
-    install::page_tools(repository)?;
-    install::browser(repository)?;
-    install::axe(repository)?;
+    sources(repository)?;
+    // Linking the page and running the tests each leave a processor idle for minutes.
+    side_by_side(
+        || tests(repository),
+        || {
+            install::page_tools(repository)?;
+            install::browser(repository)?;
+            install::axe(repository)?;
+            step("build the page", || page(repository))
+        },
+    )?;
     step("wasm tests", || wasm_tests(repository))?;
-    step("build the page", || page(repository))?;
     step("size", || size::check(repository))?;
     step("pack the portable page", || portable::pack(repository))?;
     step("browser tests", || end_to_end(repository, &[]))
@@ -29,6 +35,12 @@ pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
 
 /// The checks that need neither a browser nor our tools.
 pub(crate) fn fast(repository: &Repository) -> Result<(), Failure> {
+    sources(repository)?;
+    tests(repository)
+}
+
+/// The checks that run nothing.
+fn sources(repository: &Repository) -> Result<(), Failure> {
     install::wasm_target(repository)?;
     step("format", || {
         // `cargo fmt` knows no lock file.
@@ -37,11 +49,17 @@ pub(crate) fn fast(repository: &Repository) -> Result<(), Failure> {
     step("lint", || lint(repository))?;
     step("lint for wasm", || lint_for_wasm(repository))?;
     step("documentation", || {
+        // With examples, the dependencies are those that the lint has checked already.
         repository
-            .cargo(["doc", "--workspace", "--no-deps", "--document-private-items"])
+            .cargo(["doc", "--no-deps", "--document-private-items", "--lib", "--examples"])
+            .args(["--bin", "quorate", "--bin", "web", "--bin", "xtask"])
+            .args(EVERYTHING)
             .env("RUSTDOCFLAGS", "-D warnings")
             .run()
-    })?;
+    })
+}
+
+fn tests(repository: &Repository) -> Result<(), Failure> {
     // A change is not to fail for what it did not touch: proptest draws as it did last time, and
     // the nightly job draws anew. bolero has no such setting.
     step("tests", || {
@@ -130,7 +148,7 @@ fn wasm_tests(repository: &Repository) -> Result<(), Failure> {
 fn page(repository: &Repository) -> Result<(), Failure> {
     repository
         .program("trunk")
-        .args(["build", "--release", "--locked", "--features", "split"])
+        .args(["build", "--release", "--locked", "--skip-version-check", "--features", "split"])
         .run()?;
     split::split(repository)?;
     styles::merge(repository)?;

@@ -1,7 +1,8 @@
 //! Installs what a command needs and does not find.
 //!
 //! Tools that are on this machine in the right version are used as they are. Others go into
-//! `target/tools/`: by `cargo binstall` where that is installed, else built from source.
+//! `target/tools/`: by `cargo binstall` or `micromamba` where one is installed, else built from
+//! source.
 
 use std::env;
 use std::fs;
@@ -18,7 +19,7 @@ struct Tool {
     version: &'static str,
     /// Features of the package, as options of `cargo install`.
     features: &'static [&'static str],
-    /// True if the package offers compiled programs, and so is worth asking `cargo binstall` for.
+    /// True if compiled programs are offered, to `cargo binstall` and by conda-forge.
     has_binaries: bool,
     /// The time to build it on two processors.
     minutes: &'static str,
@@ -99,7 +100,9 @@ fn install(repository: &Repository, tool: &Tool) -> Result<(), Failure> {
     {
         return Ok(());
     }
-    if tool.has_binaries && binstall(repository, package, version) {
+    if tool.has_binaries
+        && (binstall(repository, package, version) || micromamba(repository, package, version))
+    {
         return Ok(());
     }
     step(&format!("install {program} (from source, once; {minutes})"), || {
@@ -139,6 +142,23 @@ fn binstall(repository: &Repository, package: &str, version: &str) -> bool {
                 .run()
         })
         .is_ok()
+}
+
+/// Installs conda-forge's build of a program, where `micromamba` is installed. Returns whether it
+/// is there.
+fn micromamba(repository: &Repository, package: &str, version: &str) -> bool {
+    let has_micromamba = repository.program("micromamba").arg("--version").output().is_some();
+    has_micromamba
+        && step(&format!("install {package} by micromamba"), || {
+            repository
+                .program("micromamba")
+                .args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"])
+                .arg(repository.path("target/tools/conda"))
+                .arg(format!("{package}={version}"))
+                .run()
+        })
+        .is_ok()
+        && has_version(repository, package, version)
 }
 
 /// Chromium with its driver, and the fonts that Chinese pictures need.

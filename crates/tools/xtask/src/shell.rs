@@ -42,7 +42,7 @@ impl Repository {
 
     /// A program, run at the top of the repository, that finds our tools before all others.
     pub(crate) fn program(&self, name: impl AsRef<OsStr>) -> Program {
-        let ours = [self.path("target/tools"), self.path("target/tools/bin")];
+        let ours = ["", "bin", "conda/bin"].map(|folder| self.path("target/tools").join(folder));
         let theirs = env::var_os("PATH").unwrap_or_default();
         let path = env::join_paths(ours.into_iter().chain(env::split_paths(&theirs)))
             .unwrap_or_else(|_| theirs.clone());
@@ -124,4 +124,16 @@ pub(crate) fn step(name: &str, work: impl FnOnce() -> Result<(), Failure>) -> Re
     let word = if outcome.is_ok() { "done" } else { "FAILED" };
     println!("── {name}: {word} in {seconds:.1} s\n");
     outcome
+}
+
+/// Does two pieces of work at the same time, both to their end.
+pub(crate) fn side_by_side(
+    one: impl FnOnce() -> Result<(), Failure>,
+    other: impl FnOnce() -> Result<(), Failure> + Send,
+) -> Result<(), Failure> {
+    #[allow(clippy::disallowed_methods, reason = "both only wait for other programs")]
+    std::thread::scope(|scope| {
+        let other = scope.spawn(other);
+        one().and(other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+    })
 }
