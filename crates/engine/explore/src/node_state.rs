@@ -9,8 +9,8 @@ use std::rc::Rc;
 
 use quorate_proto::order::take_first;
 use quorate_proto::{
-    AnyMessage, Choices, Command, Context, Delivery, Digest, Effect, Env, Executor, Input, NodeId,
-    Order, Outcome, Phrase, Process, RequestId, Status, Tell, Tick, TimerCode,
+    AnyMessage, Choices, Command, Context, Delivery, Digest, Effect, Env, Executor, Input,
+    MessagePool, NodeId, Order, Outcome, Phrase, Process, RequestId, Status, Tell, Tick, TimerCode,
 };
 use quorate_sim::DiskMode;
 
@@ -307,6 +307,7 @@ impl<'a> Running<'a> {
             tell: Tell::Nothing,
             choices: self.combinations,
             effects: &mut effects,
+            pool: &mut MessagePool::default(),
         };
         let dirty = node_state.process.step(input, &mut env);
         if effects.iter().any(|effect| matches!(effect, Effect::Declined)) {
@@ -352,7 +353,7 @@ impl<'a> Running<'a> {
     fn written(&mut self) {
         let Some(write) = take_first(&mut self.done.node_state.writes) else { return };
         self.durable(write.image);
-        for effect in write.held {
+        for effect in &write.held {
             self.perform(effect);
         }
     }
@@ -432,8 +433,8 @@ impl Executor for Running<'_> {
         }
     }
 
-    fn deliver(&mut self, delivery: Delivery) {
-        self.observe(Observed::Delivered(delivery));
+    fn deliver(&mut self, delivery: &Delivery) {
+        self.observe(Observed::Delivered(*delivery));
     }
 
     fn halt(&mut self, _: &'static Phrase<0>) {

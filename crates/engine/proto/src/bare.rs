@@ -14,9 +14,10 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use crate::any_message::{AnyMessage, MessagePool};
 use crate::digest::Digest;
 use crate::effect::{Effect, Executor, RuleFired};
-use crate::erase::{AnyMessage, AnyProtocol, Choices, Env, Input, Node, Tell};
+use crate::erase::{AnyProtocol, Choices, Env, Input, Node, Tell};
 use crate::meta::{Bugs, Parameters, TimerCode};
 use crate::process::{Process, Status};
 use crate::property::{AnyCluster, AnyHistory, AnyObservation, Finding, Report};
@@ -45,8 +46,8 @@ pub struct Bare {
     pub mail: VecDeque<Mail>,
     /// Answers to clients: who gave them, to what, and what.
     pub replies: Vec<(NodeId, RequestId, Outcome)>,
-    /// The deliveries, with their nodes.
-    pub deliveries: Vec<(NodeId, Delivery)>,
+    /// The deliveries of each node.
+    pub deliveries: Vec<Vec<Delivery>>,
     /// Rules that fired, in order, of those that [`Bare::tell`] names.
     pub rules: Vec<(NodeId, Text)>,
     /// Which of the rules that fire are recorded; none unless a caller wants them.
@@ -63,6 +64,7 @@ pub struct Bare {
     timers: Vec<Vec<TimerCode>>,
     choices: Draws,
     effects: Vec<Effect>,
+    pool: MessagePool,
     own: VecDeque<AnyMessage>,
     watch: Option<Watch>,
 }
@@ -94,7 +96,7 @@ impl Bare {
             bugs: Bugs::default(),
             mail: VecDeque::new(),
             replies: Vec::new(),
-            deliveries: Vec::new(),
+            deliveries: vec![Vec::new(); usize::from(nodes)],
             rules: Vec::new(),
             tell: Tell::Nothing,
             handed: 0,
@@ -105,6 +107,7 @@ impl Bare {
             timers: vec![Vec::new(); usize::from(nodes)],
             choices: Draws { random: Random::new(0), used: 0 },
             effects: Vec::new(),
+            pool: MessagePool::default(),
             own: VecDeque::new(),
             watch: None,
         }
@@ -200,6 +203,7 @@ impl Bare {
         }
         let Some(Mail { from, to, message }) = self.mail.pop_front() else { return false };
         self.hand(from, to, &message);
+        self.pool.recycle(message);
         true
     }
 
@@ -260,6 +264,7 @@ impl Bare {
         self.step_once(node, input);
         while let Some(message) = self.own.pop_front() {
             self.step_once(node, Input::Message(node, &message));
+            self.pool.recycle(message);
         }
     }
 
@@ -278,6 +283,7 @@ impl Bare {
             tell: self.tell,
             choices: &mut self.choices,
             effects: &mut self.effects,
+            pool: &mut self.pool,
         };
         let dirty = process.step(input, &mut env);
         if self.watch.is_some() {
@@ -360,9 +366,9 @@ impl Executor for NodeExecutor<'_> {
         self.cluster.replies.push((self.node, request, outcome));
     }
 
-    fn deliver(&mut self, delivery: Delivery) {
-        self.cluster.observe(AnyObservation::Delivered(self.node, &delivery));
-        self.cluster.deliveries.push((self.node, delivery));
+    fn deliver(&mut self, delivery: &Delivery) {
+        self.cluster.observe(AnyObservation::Delivered(self.node, delivery));
+        self.cluster.deliveries[self.node.index()].push(*delivery);
     }
 
     fn halt(&mut self, rule: &'static Phrase<0>) {

@@ -77,6 +77,12 @@ impl Effect {
         }
     }
 
+    /// Removes all that would leave a node which halts in the same step.
+    #[cold]
+    pub(crate) fn discard_outgoing(effects: &mut Vec<Self>) {
+        effects.retain(|effect| !effect.waits_for_disk());
+    }
+
     /// Removes from the held effects of `node` all that would reach `peer`, whose stream is gone.
     pub fn discard_for(held: &mut Vec<Self>, node: NodeId, peer: NodeId, nodes: usize) {
         for effect in std::mem::take(held) {
@@ -108,7 +114,7 @@ pub struct RuleFired {
 /// A host's network, timers and disk, as one node uses them.
 ///
 /// A host provides the single operations. The provided methods decide which effects wait for the
-/// disk and which a halt discards, so that world, explorer and tests cannot disagree on that.
+/// disk, so that world, explorer and tests cannot disagree on that.
 pub trait Executor {
     /// The node that caused the effects.
     fn node(&self) -> NodeId;
@@ -125,7 +131,7 @@ pub trait Executor {
     /// Answers a client.
     fn reply(&mut self, request: RequestId, outcome: Outcome, context: Context);
     /// Records a delivery.
-    fn deliver(&mut self, delivery: Delivery);
+    fn deliver(&mut self, delivery: &Delivery);
     /// Stops the node, which found one of its own rules broken.
     fn halt(&mut self, rule: &'static Phrase<0>);
 
@@ -147,36 +153,36 @@ pub trait Executor {
     /// Carries out the effects of one step, in order, or holds them behind an unfinished write.
     #[inline]
     fn carry_out(&mut self, effects: &mut Vec<Effect>) {
-        if effects.iter().any(|effect| matches!(effect, Effect::Halt(_))) {
-            effects.retain(|effect| !effect.waits_for_disk());
-        }
         let is_writing = self.held().is_some();
-        for effect in effects.drain(..) {
+        for effect in effects.iter() {
             if is_writing
                 && effect.waits_for_disk()
                 && let Some(held) = self.held()
             {
-                held.push(effect);
+                held.push(effect.clone());
             } else {
                 self.perform(effect);
             }
         }
+        effects.clear();
     }
 
-    /// Carries out one effect now.
+    /// Carries out one effect now. By reference: an effect is large, and slow to move in parts.
     #[inline]
-    fn perform(&mut self, effect: Effect) {
-        match effect {
+    fn perform(&mut self, effect: &Effect) {
+        match *effect {
             // An initial disk or an operator may name a node that the cluster does not have.
             Effect::Send { to, .. } if to.is_client() || to.index() >= self.nodes() => {}
-            Effect::Send { to, message, .. } => self.send(to, message),
-            Effect::Broadcast { message, .. } => self.broadcast(&message),
+            Effect::Send { to, ref message, .. } => self.send(to, message.clone()),
+            Effect::Broadcast { ref message, .. } => self.broadcast(message),
             Effect::Disconnect { peer } => self.disconnect(peer),
             Effect::SetTimer { timer, least, most } => self.set_timer(timer, least, most),
             Effect::CancelTimer { timer } => self.cancel_timer(timer),
-            Effect::Reply { request, outcome, context } => self.reply(request, outcome, context),
-            Effect::Deliver(delivery) => self.deliver(delivery),
-            Effect::Rule(fired) => self.rule_fired(&fired),
+            Effect::Reply { request, outcome, ref context } => {
+                self.reply(request, outcome, context.clone());
+            }
+            Effect::Deliver(ref delivery) => self.deliver(delivery),
+            Effect::Rule(ref fired) => self.rule_fired(fired),
             Effect::Declined => {}
             Effect::Halt(rule) => self.halt(rule),
         }

@@ -4,8 +4,6 @@
 //! Both are cheap to share: a fork copies pointers, and a node is copied only before it changes.
 
 use std::any::Any;
-use std::cell::OnceCell;
-use std::fmt;
 use std::hash::Hash;
 use std::marker::PhantomData;
 use std::rc::Rc;
@@ -17,82 +15,11 @@ use crate::meta::{Bugs, Meta, Parameters, TimerCode};
 use crate::property::{
     AnyCluster, AnyHistory, AnyObservation, Cluster, History, Observation, Property, Report,
 };
-use crate::protocol::{Cx, DiskNotation, Durable, Message, Protocol, TimerKind};
+use crate::protocol::{Cx, DiskNotation, Durable, Protocol, TimerKind};
 use crate::text::Phrase;
 use crate::time::Tick;
-use crate::view::{MessageView, NodeView, Summary};
-use crate::{Command, Effect, NodeId, Order, Ratio};
-
-/// An immutable message of any protocol.
-#[derive(Clone)]
-pub struct AnyMessage(Rc<Envelope<dyn Payload>>);
-
-struct Envelope<M: ?Sized> {
-    /// Computed on first use: not every host needs it.
-    digest: OnceCell<u64>,
-    message: M,
-}
-
-/// [`Message`] as far as hosts need it.
-trait Payload: Any {
-    fn digest(&self) -> u64;
-    fn kind(&self) -> usize;
-    fn view(&self) -> MessageView;
-}
-
-impl<M: Message> Payload for M {
-    fn digest(&self) -> u64 {
-        Digest::of(self)
-    }
-
-    fn kind(&self) -> usize {
-        Message::kind(self).position()
-    }
-
-    fn view(&self) -> MessageView {
-        Message::view(self)
-    }
-}
-
-impl AnyMessage {
-    /// Wraps a message.
-    #[must_use]
-    pub fn new(message: impl Message) -> Self {
-        Self(Rc::new(Envelope { digest: OnceCell::new(), message }))
-    }
-
-    /// The message as protocol `P` knows it, if it is one of `P`'s.
-    #[must_use]
-    pub fn typed<P: Protocol>(&self) -> Option<&P::Message> {
-        let message: &dyn Any = &self.0.message;
-        message.downcast_ref()
-    }
-
-    /// Position of its kind in [`Meta::kinds`].
-    #[must_use]
-    pub fn kind(&self) -> usize {
-        self.0.message.kind()
-    }
-
-    /// The fingerprint of its contents.
-    #[must_use]
-    #[inline]
-    pub fn digest(&self) -> u64 {
-        *self.0.digest.get_or_init(|| self.0.message.digest())
-    }
-
-    /// The message for readers.
-    #[must_use]
-    pub fn view(&self) -> MessageView {
-        self.0.message.view()
-    }
-}
-
-impl fmt::Debug for AnyMessage {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        fmt::Debug::fmt(&self.view(), out)
-    }
-}
+use crate::view::{NodeView, Summary};
+use crate::{AnyMessage, Command, Effect, MessagePool, NodeId, Order, Ratio};
 
 /// The input of a step.
 #[derive(Clone, Copy, Debug)]
@@ -146,12 +73,14 @@ pub struct Env<'a> {
     pub choices: &'a mut dyn Choices,
     /// Where effects go, in the order in which they were caused.
     pub effects: &'a mut Vec<Effect>,
+    /// The memory for messages that are sent.
+    pub pool: &'a mut MessagePool,
 }
 
 /// A node of any protocol.
 pub trait AnyNode: Any {
     /// Runs one handler. True if it touched durable state.
-    fn step(&mut self, input: Input<'_>, env: &mut Env<'_>) -> bool;
+    fn step<'a>(&'a mut self, input: Input<'a>, env: &'a mut Env<'a>) -> bool;
     /// Drops volatile state and takes `image` for its disk.
     fn crash(&mut self, image: &dyn Any);
     /// The durable state as it is now, to be written.
@@ -192,20 +121,16 @@ impl<P: Protocol> Node<P> {
 }
 
 impl<P: Protocol> AnyNode for Node<P> {
-    fn step(&mut self, input: Input<'_>, env: &mut Env<'_>) -> bool {
-        let mut dirty = false;
+    fn step<'a>(&'a mut self, input: Input<'a>, env: &'a mut Env<'a>) -> bool {
         let mut cx = Cx::<P> {
             me: env.me,
             nodes: env.nodes,
             clock: env.clock,
             context: if let Input::Request(_, context) = input { context } else { &[] },
-            parameters: env.parameters,
-            bugs: env.bugs,
             durable: &mut self.durable,
-            dirty: &mut dirty,
-            effects: &mut *env.effects,
-            choices: &mut *env.choices,
-            tell: env.tell,
+            dirty: false,
+            halts: false,
+            env,
         };
         match (input, &mut self.volatile) {
             (Input::Boot, volatile) => *volatile = Some(P::boot(&mut cx)),
@@ -224,7 +149,10 @@ impl<P: Protocol> AnyNode for Node<P> {
             (Input::Request(command, _), Some(node)) => node.on_request(command, &mut cx),
             (Input::Disconnected(peer), Some(node)) => node.on_disconnect(peer, &mut cx),
         }
-        dirty
+        if cx.halts {
+            Effect::discard_outgoing(cx.env.effects);
+        }
+        cx.dirty
     }
 
     fn crash(&mut self, image: &dyn Any) {

@@ -35,6 +35,7 @@
 //! messages, so that everything above is compiled once, whatever the number of protocols. Adding a
 //! protocol takes a crate that implements this contract and an entry in the catalog.
 
+mod any_message;
 pub mod bare;
 mod calculator;
 pub mod chart;
@@ -65,6 +66,7 @@ pub mod time;
 mod unhashed;
 pub mod view;
 
+pub use any_message::{AnyMessage, MessagePool};
 pub use calculator::{Calculator, Matrix, MatrixCell, MatrixRow};
 pub use chart::{Axis, Chart, Origin, Scale, Series, Stroke};
 pub use command::{
@@ -74,7 +76,7 @@ pub use command::{
 pub use digest::Digest;
 pub use effect::{Effect, Executor, RuleFired};
 pub use epidemic::{Arrival, Compartment, Course, Epidemic, News, Shares, Telling};
-pub use erase::{AnyMessage, AnyNode, AnyProtocol, Choices, Env, Input, Tell, entry};
+pub use erase::{AnyNode, AnyProtocol, Choices, Env, Input, Tell, entry};
 pub use id::{NodeId, NodeSet, majority};
 pub use machine::{NOBODY, Remembered, StateMachine};
 pub use meta::{

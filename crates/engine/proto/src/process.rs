@@ -52,7 +52,7 @@ impl Process {
 
     /// Runs one handler. Returns true if it changed durable state.
     #[inline]
-    pub fn step(&mut self, input: Input<'_>, env: &mut Env<'_>) -> bool {
+    pub fn step<'a>(&'a mut self, input: Input<'a>, env: &'a mut Env<'a>) -> bool {
         make_mut(&mut self.node, AnyNode::fork).is_some_and(|node| node.step(input, env))
     }
 

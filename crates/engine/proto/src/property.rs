@@ -7,9 +7,10 @@ use std::any::Any;
 use std::hash::Hash;
 use std::rc::Rc;
 
+use crate::any_message::AnyMessage;
 use crate::calculator::Calculator;
 use crate::epidemic::News;
-use crate::erase::{AnyMessage, Node};
+use crate::erase::Node;
 use crate::meta::{Bugs, Parameters};
 use crate::process::{Process, Status};
 use crate::text::{Phrase, Text};

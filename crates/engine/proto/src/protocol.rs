@@ -7,8 +7,8 @@ use std::ops::RangeInclusive;
 
 use crate::effect::{Effect, RuleFired};
 use crate::epidemic::Epidemic;
-use crate::erase::{AnyMessage, Choices, Tell};
-use crate::meta::{Bugs, KindCode, Meta, Parameters, Rule, RuleInfo, TimerCode};
+use crate::erase::{Env, Tell};
+use crate::meta::{KindCode, Meta, Parameters, Rule, RuleInfo, TimerCode};
 use crate::property::{Cluster, History, Property};
 use crate::text::{Argument, Phrase, Text};
 use crate::time::Tick;
@@ -211,18 +211,15 @@ pub struct Cx<'a, P: Protocol> {
     /// The context that the asking client last got from [`Cx::reply_with_context`]; empty in other
     /// handlers.
     pub context: &'a [u64],
-    pub(crate) parameters: &'a Parameters,
-    pub(crate) bugs: Bugs,
     pub(crate) durable: &'a mut P::Durable,
-    pub(crate) dirty: &'a mut bool,
-    pub(crate) effects: &'a mut Vec<Effect>,
-    pub(crate) choices: &'a mut dyn Choices,
-    pub(crate) tell: Tell,
+    pub(crate) dirty: bool,
+    pub(crate) halts: bool,
+    pub(crate) env: &'a mut Env<'a>,
 }
 
 impl<P: Protocol> AsRef<Parameters> for Cx<'_, P> {
     fn as_ref(&self) -> &Parameters {
-        self.parameters
+        self.env.parameters
     }
 }
 
@@ -230,19 +227,19 @@ impl<P: Protocol> Cx<'_, P> {
     /// The values of all parameters.
     #[must_use]
     pub const fn parameters(&self) -> &Parameters {
-        self.parameters
+        self.env.parameters
     }
 
     /// The value of parameter `index` of [`Meta::parameters`].
     #[must_use]
     pub fn parameter(&self, index: usize) -> u32 {
-        self.parameters.get(index)
+        self.env.parameters.get(index)
     }
 
     /// True if bug `index` of [`Meta::bugs`] is on. Ask at one place per bug.
     #[must_use]
     pub const fn bug(&self, index: usize) -> bool {
-        self.bugs.contains(index)
+        self.env.bugs.contains(index)
     }
 
     /// All other nodes, in order.
@@ -259,7 +256,7 @@ impl<P: Protocol> Cx<'_, P> {
     /// The durable state, to be changed. What this step sends, replies and delivers then waits
     /// until the write is durable.
     pub const fn durable_mut(&mut self) -> &mut P::Durable {
-        *self.dirty = true;
+        self.dirty = true;
         self.durable
     }
 
@@ -282,79 +279,85 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     fn push_send(&mut self, to: NodeId, message: P::Message, synced: bool) {
-        self.effects.push(Effect::Send { to, message: AnyMessage::new(message), synced });
+        let message = self.env.pool.wrap(message);
+        self.env.effects.push(Effect::Send { to, message, synced });
     }
 
     /// Sends one message to every other node.
     pub fn broadcast(&mut self, message: P::Message) {
-        self.effects.push(Effect::Broadcast { message: AnyMessage::new(message), synced: true });
+        let message = self.env.pool.wrap(message);
+        self.env.effects.push(Effect::Broadcast { message, synced: true });
     }
 
     /// Sends one message to every other node without waiting for this node's writes: see
     /// [`Cx::send_unsynced`].
     pub fn broadcast_unsynced(&mut self, message: P::Message) {
-        self.effects.push(Effect::Broadcast { message: AnyMessage::new(message), synced: false });
+        let message = self.env.pool.wrap(message);
+        self.env.effects.push(Effect::Broadcast { message, synced: false });
     }
 
     /// Closes the stream to a node: what is under way between the two is lost, and the other end is
     /// told. The next message opens a new one.
     pub fn disconnect(&mut self, peer: NodeId) {
-        self.effects.push(Effect::Disconnect { peer });
+        self.env.effects.push(Effect::Disconnect { peer });
     }
 
     /// Sets a timer, replacing an earlier setting of the same one. The host picks the span.
     pub fn set_timer(&mut self, timer: P::Timer, span: RangeInclusive<Tick>) {
         let (least, most) = span.into_inner();
-        self.effects.push(Effect::SetTimer { timer: timer.code(), least, most });
+        self.env.effects.push(Effect::SetTimer { timer: timer.code(), least, most });
     }
 
     /// Stops a timer, if it runs.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
-        self.effects.push(Effect::CancelTimer { timer: timer.code() });
+        self.env.effects.push(Effect::CancelTimer { timer: timer.code() });
     }
 
     /// Answers a client.
     pub fn reply(&mut self, request: RequestId, outcome: Outcome) {
-        self.effects.push(Effect::Reply { request, outcome, context: Context::default() });
+        self.env.effects.push(Effect::Reply { request, outcome, context: Context::default() });
     }
 
     /// Answers a client, and gives it something to bring along with its next request, be it here or
     /// elsewhere: the last transaction that it saw, a version vector.
     pub fn reply_with_context(&mut self, request: RequestId, outcome: Outcome, context: &[u64]) {
         let context = Context::new(context);
-        self.effects.push(Effect::Reply { request, outcome, context });
+        self.env.effects.push(Effect::Reply { request, outcome, context });
     }
 
     /// Decides, applies or delivers something: the one upcall that all checkers read.
     pub fn deliver(&mut self, delivery: Delivery) {
-        self.effects.push(Effect::Deliver(delivery));
+        self.env.effects.push(Effect::Deliver(delivery));
     }
 
     /// One of `count` possibilities, counted from 0: the only entropy there is.
     pub fn choose(&mut self, count: u32) -> u32 {
-        if count <= 1 { 0 } else { self.choices.choose(count).min(count - 1) }
+        if count <= 1 { 0 } else { self.env.choices.choose(count).min(count - 1) }
     }
 
     /// Says which rule makes the node do what it does.
     #[inline]
     pub fn rule<const N: usize>(&mut self, rule: &'static Rule<N>, arguments: [Argument; N]) {
-        if self.tell == Tell::Everything || (self.tell == Tell::Marks && rule.info().mark.is_some())
+        if self.env.tell == Tell::Everything
+            || (self.env.tell == Tell::Marks && rule.info().mark.is_some())
         {
-            tell(rule.info(), &arguments, self.effects);
+            // Moved, so that the arguments are stored only if they are told.
+            tell(rule.info(), &{ arguments }, self.env.effects);
         }
     }
 
     /// Says that the node does not take this input now, and changes nothing. A world has delivered
     /// it in vain; to an explorer the step does not exist, as with an action whose guard is false.
     pub fn decline(&mut self) {
-        self.effects.push(Effect::Declined);
+        self.env.effects.push(Effect::Declined);
     }
 
     /// States what must hold here. If it does not, the node halts when this handler returns, and
     /// the page shows the sentence. Gives `holds` back, so that a handler can return early.
     pub fn ensure(&mut self, holds: bool, rule: &'static Phrase<0>) -> bool {
         if !holds {
-            self.effects.push(Effect::Halt(rule));
+            self.halts = true;
+            self.env.effects.push(Effect::Halt(rule));
         }
         holds
     }

@@ -54,7 +54,7 @@ impl World {
         record.begin(self.events, stamp, Some(id), write.cause, || EventKind::Written);
         host.disk.mode.store(self.setup.protocol, process, write.image);
         self.observe(AnyObservation::Durable(id), record);
-        for effect in write.held {
+        for effect in &write.held {
             self.executor(id, record).perform(effect);
         }
     }
@@ -215,10 +215,10 @@ impl Executor for NodeExecutor<'_> {
         self.world.dispatch(self.node, request.client, packet, None, self.record);
     }
 
-    fn deliver(&mut self, delivery: Delivery) {
-        self.world.digest.word(Digest::of(&delivery));
-        self.record.note(|event| event.delivered.push(delivery));
-        self.world.observe(AnyObservation::Delivered(self.node, &delivery), self.record);
+    fn deliver(&mut self, delivery: &Delivery) {
+        self.world.digest.word(Digest::of(delivery));
+        self.record.note(|event| event.delivered.push(*delivery));
+        self.world.observe(AnyObservation::Delivered(self.node, delivery), self.record);
     }
 
     fn rule_fired(&mut self, fired: &RuleFired) {

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use quorate_proto::order::take_first;
 use quorate_proto::random::{Purpose, Random, below};
 use quorate_proto::{
-    AnyHistory, AnyObservation, Bugs, Choices, Digest, Effect, Env, Executor, Input, NodeId,
-    Process, Status, Tick, TimerCode,
+    AnyHistory, AnyObservation, Bugs, Choices, Digest, Effect, Env, Executor, Input, MessagePool,
+    NodeId, Process, Status, Tick, TimerCode,
 };
 
 use crate::action::Stamp;
@@ -49,6 +49,7 @@ pub struct World {
     pub(crate) goes_round: Option<Loop>,
     /// Effects of the step that is going on; kept for its memory.
     pub(crate) effects: Vec<Effect>,
+    pool: MessagePool,
 }
 
 impl World {
@@ -82,6 +83,7 @@ impl World {
             watch: None,
             goes_round: None,
             effects: Vec::new(),
+            pool: MessagePool::default(),
         };
         for index in 0..nodes {
             world.queue.push(0, Due::Boot(index as u16));
@@ -387,15 +389,16 @@ impl World {
         }
         let received = || EventKind::Received { message: id, packet: packet.clone(), sent };
         record.begin(self.events, stamp, Some(id.to), cause, received);
-        match &packet {
+        match packet {
             Packet::Message(message) => {
-                self.step_node(id.to, Input::Message(id.from, message), record);
+                self.step_node(id.to, Input::Message(id.from, &message), record);
+                self.pool.recycle(message);
             }
             Packet::Request(command, context) => {
-                self.step_node(id.to, Input::Request(command, context.numbers()), record);
+                self.step_node(id.to, Input::Request(&command, context.numbers()), record);
             }
             Packet::Reply(request, outcome, context) => {
-                self.answered(*request, *outcome, context, record);
+                self.answered(request, outcome, &context, record);
             }
         }
     }
@@ -471,6 +474,7 @@ impl World {
             tell: record.detail.tell(),
             choices: &mut choices,
             effects: &mut effects,
+            pool: &mut self.pool,
         };
         let dirty = process.step(input, &mut env);
         self.observe(AnyObservation::Stepped(node), record);

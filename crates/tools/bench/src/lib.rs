@@ -100,7 +100,7 @@ fn replicate(mut cluster: Bare, window: u16, rounds: u32) -> u64 {
     let before = cluster.handed;
     for round in 0..rounds {
         cluster.replies.clear();
-        cluster.deliveries.clear();
+        cluster.deliveries.iter_mut().for_each(Vec::clear);
         for client in 0..window {
             cluster.request(leader, &command(round, client));
         }

@@ -297,7 +297,8 @@ fn everyone_learns_and_every_client_is_told_the_same() {
     assert_eq!(told, [(A, client(0)), (A, client(1)), (C, client(2))], "a repeated request is one");
     let three = Outcome::Done(Answer::Value(Some(3)));
     assert!(bare.replies.iter().all(|(.., outcome)| *outcome == three));
-    let learned: Vec<NodeId> = bare.deliveries.iter().map(|(node, _)| *node).collect();
+    let learned: Vec<NodeId> =
+        bare.nodes().flat_map(|node| vec![node; bare.deliveries[node.index()].len()]).collect();
     assert_eq!(learned, [A, B, C]);
 }
 
@@ -306,9 +307,9 @@ fn votes_under_different_numbers_do_not_count_together() {
     let mut bare = cluster(3);
     tell(&mut bare, B, A, Message::Accepted { proposal: proposal(1, B, 5) });
     tell(&mut bare, C, A, Message::Accepted { proposal: proposal(2, B, 5) });
-    assert!(bare.deliveries.is_empty());
+    assert!(bare.deliveries.concat().is_empty());
     tell(&mut bare, B, A, Message::Accepted { proposal: proposal(2, B, 5) });
-    assert_eq!(bare.deliveries.len(), 1);
+    assert_eq!(bare.deliveries.concat().len(), 1);
 }
 
 /// Votes come in any order: the last one that an older proposal needs may come behind a newer vote.
@@ -318,7 +319,7 @@ fn a_quorum_of_votes_for_an_older_number_is_learned_however_late_they_come() {
     for (from, time) in [(A, 1), (A, 2), (B, 1)] {
         tell(&mut bare, from, C, Message::Accepted { proposal: proposal(time, B, 5) });
     }
-    assert_eq!(bare.deliveries.len(), 1);
+    assert_eq!(bare.deliveries.concat().len(), 1);
 }
 
 #[test]

@@ -232,7 +232,7 @@ fn votes_that_agree_are_no_collision() {
         bare.request(A, &command(1, 1));
     }
     assert_eq!(hear(&mut bare, A, &[(B, 1), (C, 1), (D, 1), (E, 1)]), []);
-    assert_eq!(bare.deliveries.len(), 1);
+    assert_eq!(bare.deliveries.concat().len(), 1);
     assert_eq!(bare.replies.len(), 1, "a repeated request is one");
     assert!(!bare.waits_for(A, Timer::Retry.code()), "no other round is needed");
 }
@@ -348,9 +348,9 @@ fn votes_count_for_their_round_and_value_alone() {
         }
     }
     tell(&mut bare, C, E, Message::Accepted { vote: vote(fast(1), 1) });
-    assert!(bare.deliveries.is_empty(), "three votes are too few in a fast round");
+    assert!(bare.deliveries.concat().is_empty(), "three votes are too few in a fast round");
     tell(&mut bare, C, E, Message::Accepted { vote: vote(classic(2), 1) });
-    assert_eq!(bare.deliveries.len(), 1);
+    assert_eq!(bare.deliveries.concat().len(), 1);
 }
 
 #[test]
