@@ -24,10 +24,10 @@ pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
             install::page_tools(repository)?;
             install::browser(repository)?;
             install::axe(repository)?;
-            step("build the page", || page(repository))
+            step("build the page", || page(repository))?;
+            step("wasm tests", || wasm_tests(repository))
         },
     )?;
-    step("wasm tests", || wasm_tests(repository))?;
     step("size", || size::check(repository))?;
     step("pack the portable page", || portable::pack(repository))?;
     step("browser tests", || end_to_end(repository, &[]))
