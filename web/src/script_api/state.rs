@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Language, NodeId, Process};
 use quorate_sim::Flight;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 use crate::session::{Session, SessionHandle};
 
@@ -31,7 +31,9 @@ pub(super) struct State {
 #[derive(Serialize)]
 struct Node {
     id: String,
+    #[serde(serialize_with = "interned")]
     status: &'static str,
+    #[serde(serialize_with = "interned")]
     role: &'static str,
     headline: String,
     epoch: f64,
@@ -85,15 +87,12 @@ impl State {
     fn of_session(session: &Session, told: &mut Option<Told>) -> Self {
         let (world, timeline) = (session.world(), session.timeline());
         let (branch, events, processes) = (timeline.current(), world.events(), world.processes());
-        let before = told
-            .replace(Told { branch, events, processes: processes.to_vec() })
-            .filter(|before| before.branch == branch && before.events <= events);
-        let nodes = (0..processes.len() as u16).map(NodeId::new).filter(|node| {
-            let now = &processes[node.index()];
-            let then = before.as_ref().and_then(|before| before.processes.get(node.index()));
-            then.is_none_or(|then| then.status != now.status || !Rc::ptr_eq(&then.node, &now.node))
-        });
-        let is_new = |flight: &&Flight| before.as_ref().is_none_or(|it| flight.cause > it.events);
+        let before = told.take().filter(|it| it.branch == branch && it.events <= events);
+        let events_before = before.as_ref().map(|before| before.events);
+        let mut held = before.map(|before| before.processes).unwrap_or_default();
+        let nodes = catch_up(&mut held, processes);
+        *told = Some(Told { branch, events, processes: held });
+        let is_new = |flight: &&Flight| events_before.is_none_or(|before| flight.cause > before);
         let messages = world.flights().filter(is_new).map(|flight| Message {
             id: flight.id.to_string(),
             from: flight.id.from.to_string(),
@@ -120,12 +119,33 @@ impl State {
             digest: format!("{:x}", world.digest()),
             branch,
             branches: timeline.branches().len(),
-            nodes: nodes.filter_map(|id| Node::of(session, id)).collect(),
+            nodes: nodes.into_iter().filter_map(|id| Node::of(session, id)).collect(),
             messages: messages.collect(),
             properties: properties.collect(),
             beside: None,
         }
     }
+}
+
+/// Replaces the held processes that differ from the present ones, and returns their nodes.
+fn catch_up(held: &mut Vec<Process>, present: &[Process]) -> Vec<NodeId> {
+    let mut changed = Vec::new();
+    for (index, now) in present.iter().enumerate() {
+        match held.get_mut(index) {
+            Some(then) if then.status == now.status && Rc::ptr_eq(&then.node, &now.node) => {
+                continue;
+            }
+            Some(then) => then.clone_from(now),
+            None => held.push(now.clone()),
+        }
+        changed.push(NodeId::new(index as u16));
+    }
+    changed
+}
+
+/// Serializes a word that many nodes share. The name of a variant becomes a script's string once.
+fn interned<S: Serializer>(word: &&'static str, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_unit_variant("", 0, word)
 }
 
 impl Node {
