@@ -98,7 +98,6 @@ impl MessagePool {
     }
 
     /// Wraps a message.
-    #[inline]
     pub(crate) fn wrap<M: Message>(&mut self, message: M) -> AnyMessage {
         if let Some(mut used) = self.0.pop()
             && let Some(envelope) = Rc::get_mut(&mut used.0)

@@ -341,8 +341,7 @@ impl<P: Protocol> Cx<'_, P> {
         if self.env.tell == Tell::Everything
             || (self.env.tell == Tell::Marks && rule.info().mark.is_some())
         {
-            // Moved, so that the arguments are stored only if they are told.
-            tell(rule.info(), &{ arguments }, self.env.effects);
+            tell(rule.info(), &arguments, self.env.effects);
         }
     }
 
