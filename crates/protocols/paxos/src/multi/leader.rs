@@ -276,7 +276,8 @@ impl MultiPaxos {
                 first += 1;
             }
             leadership.slot_in = first;
-            let mut decrees = Vec::new();
+            let expected = leadership.waiting.len().min(Settings::of(cx).window as usize);
+            let mut decrees = Vec::with_capacity(expected);
             while let Some(decree) = self.take_next_decree(first + decrees.len() as u64, cx) {
                 decrees.push(decree);
             }
