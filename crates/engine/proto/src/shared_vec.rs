@@ -63,10 +63,7 @@ impl<T: Clone + 'static> SharedVec<T> {
         if index >= self.length {
             return None;
         }
-        match index.checked_sub(self.tail_start()) {
-            Some(offset) => self.tail.get(offset)?.get(),
-            None => self.chunk(index)?.get(index & MASK)?.get(),
-        }
+        self.places_from(index)?.first()?.get()
     }
 
     /// The item at `index`, to be changed; a chunk that others share is copied first.
