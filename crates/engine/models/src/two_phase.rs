@@ -256,3 +256,24 @@ impl History<TwoPhase> for Judge {
         require(TCCONSISTENT, is_consistent, report);
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use quorate_proto::bare::Bare;
+    use quorate_proto::{AnyMessage, entry};
+
+    use super::*;
+
+    #[test]
+    fn participants_that_are_told_different_decisions_are_inconsistent() {
+        use Message::{Abort, Commit};
+        for decisions in [[Commit, Commit], [Commit, Abort], [Abort, Commit], [Abort, Abort]] {
+            let mut bare = Bare::watched(entry::<TwoPhase>(), 3);
+            bare.start_all();
+            for (participant, decision) in (1..).zip(decisions) {
+                bare.hand(MANAGER, NodeId::new(participant), &AnyMessage::new(decision));
+            }
+            assert_eq!(bare.findings.is_empty(), decisions[0] == decisions[1], "{decisions:?}");
+        }
+    }
+}
