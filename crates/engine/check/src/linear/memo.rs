@@ -72,11 +72,38 @@ impl Happened {
 /// ones used up: whatever is possible after the one is possible after the other.
 ///
 /// Equal fingerprints are compared bit by bit, so it never takes one triple for another.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Memo {
-    /// Entries one after the other: fingerprint; state and where the words begin and how many they
-    /// are; the words about operations that came back, without full ones in front and empty ones
-    /// at the end; the words about open ones.
+    /// A table for each number of full words in front. A search stays among a few of them for
+    /// long, so what it looks up is in the processor's cache, however long the history is.
+    tables: Vec<Table>,
+    memory: usize,
+}
+
+impl Memo {
+    /// Takes a triple in; says whether it is worth something.
+    pub(crate) fn insert(&mut self, happened: &Happened, state: u32) -> bool {
+        if self.tables.len() <= happened.full {
+            self.tables.resize(happened.full + 1, Table::default());
+        }
+        let table = &mut self.tables[happened.full];
+        let before = table.memory();
+        let is_new = table.insert(happened, state);
+        self.memory += table.memory() - before;
+        is_new
+    }
+
+    /// About how many bytes all this takes.
+    pub(crate) const fn memory(&self) -> usize {
+        self.memory
+    }
+}
+
+#[derive(Clone, Default)]
+struct Table {
+    /// Entries one after the other: fingerprint; state and the number of words; the words about
+    /// operations that came back, without full ones in front and empty ones at the end; the words
+    /// about open ones.
     entries: Vec<u64>,
     /// Open addressing: where an entry begins, at a power of two of places.
     places: Vec<u32>,
@@ -85,20 +112,14 @@ pub(crate) struct Memo {
 
 /// Words before the set in an entry.
 const HEADER: usize = 2;
+const PLACES_LEAST: usize = 64;
 
-impl Default for Memo {
-    fn default() -> Self {
-        Self { entries: Vec::new(), places: vec![NOTHING; 64], count: 0 }
-    }
-}
-
-impl Memo {
-    /// Takes a triple in; says whether it is worth something.
-    pub(crate) fn insert(&mut self, happened: &Happened, state: u32) -> bool {
+impl Table {
+    fn insert(&mut self, happened: &Happened, state: u32) -> bool {
         let Happened { full, end, fingerprint, .. } = *happened;
         let words = &happened.words[full..end];
         let open = &happened.words[happened.closed.div_ceil(64)..];
-        let about = u64::from(state) << 32 | (full as u64) << 16 | words.len() as u64;
+        let about = u64::from(state) << 32 | words.len() as u64;
         let mut digest = Digest::default();
         digest.word(fingerprint);
         digest.word(u64::from(state));
@@ -129,7 +150,7 @@ impl Memo {
     }
 
     fn grow(&mut self) {
-        let mask = 2 * self.places.len() - 1;
+        let mask = (2 * self.places.len()).max(PLACES_LEAST) - 1;
         let mut places = vec![NOTHING; mask + 1];
         for at in self.places.iter().copied().filter(|at| *at != NOTHING) {
             let mut place = self.entries[at as usize] as usize & mask;
@@ -141,8 +162,7 @@ impl Memo {
         self.places = places;
     }
 
-    /// About how many bytes all this takes.
-    pub(crate) fn memory(&self) -> usize {
+    const fn memory(&self) -> usize {
         8 * self.entries.len() + 4 * self.places.len()
     }
 }
