@@ -16,8 +16,7 @@ use quorate_sim::{Record, Run, Setup, Strength, draw_trial};
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const GOLDEN: &str = include_str!("goldens/verdicts.txt");
-/// From anishathalye/porcupine, see `crates/engine/check/tests/histories/LICENSE-porcupine.md`.
-const PUBLISHED: [(&str, &str); 3] = [
+const STORES: [(&str, &str); 3] = [
     ("one client", include_str!("../crates/engine/check/tests/histories/kv-1-client-ok.txt")),
     (
         "one client, wrong",
@@ -40,7 +39,7 @@ fn verdicts_are_those_of_record() {
 
 fn verdicts() -> String {
     let mut lines = String::new();
-    for (name, text) in PUBLISHED {
+    for (name, text) in STORES {
         let reading = read(text, Format::PorcupineKv, Kind::KeyValue).expect("a fine history");
         let AnyHistory::Text(model, history) = &reading.history else { panic!("texts are read") };
         line(&mut lines, name, model, history, "");

@@ -1,10 +1,8 @@
 //! Both algorithms agree with brute force, and their witnesses can be verified.
 
-mod common;
-
 use std::cell::Cell;
 
-use common::{brute_force, queues, registers, sets, stores, texts};
+use crate::common::{brute_force, queues, registers, sets, stores, texts};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
 use quorate_check::{

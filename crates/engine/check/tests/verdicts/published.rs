@@ -1,13 +1,13 @@
-//! Histories that others published, with the verdicts that they gave; and the formats they use.
+//! Histories in the formats that others have published, and in our own.
 
 use quorate_check::read::{AnyHistory, Format, Judge, Kind, Reading, read};
 use quorate_check::{Bounds, HistoryOf, Live, Model, Report, TextStore, Verdict, check};
 use quorate_proto::Language;
 
-/// From anishathalye/porcupine, see `histories/LICENSE-porcupine.md`.
-const ONE_OK: &str = include_str!("histories/kv-1-client-ok.txt");
-const ONE_BAD: &str = include_str!("histories/kv-1-client-bad.txt");
-const TEN_OK: &str = include_str!("histories/kv-10-clients-ok.txt");
+/// Random calls, each of which took effect at one moment before it returned; but for one read.
+const ONE_OK: &str = include_str!("../histories/kv-1-client-ok.txt");
+const ONE_BAD: &str = include_str!("../histories/kv-1-client-bad.txt");
+const TEN_OK: &str = include_str!("../histories/kv-10-clients-ok.txt");
 
 /// Both algorithms, which have to agree.
 fn both<M: Model>(model: &M, history: &HistoryOf<M>) -> Report<M::Key> {
@@ -40,9 +40,9 @@ fn verdict(text: &str, format: Format, kind: Kind) -> Verdict {
 }
 
 #[test]
-fn published_stores() {
+fn stores_of_texts() {
     for (text, operations, expected) in
-        [(ONE_OK, 58, Verdict::Yes), (ONE_BAD, 38, Verdict::No), (TEN_OK, 337, Verdict::Yes)]
+        [(ONE_OK, 40, Verdict::Yes), (ONE_BAD, 19, Verdict::No), (TEN_OK, 200, Verdict::Yes)]
     {
         let reading = read(text, Format::PorcupineKv, Kind::KeyValue).expect("a fine history");
         assert_eq!(reading.operations, operations);
@@ -52,16 +52,16 @@ fn published_stores() {
 
 /// The one client's last read misses what it appended before.
 #[test]
-fn a_published_violation_is_shown_where_it_is() {
+fn a_violation_is_shown_where_it_is() {
     let reading = read(ONE_BAD, Format::PorcupineKv, Kind::KeyValue).expect("a fine history");
     let history = text_history(&reading);
     let report = both(&TextStore::default(), history);
     let why = report.contradiction.expect("a no is explained");
-    assert_eq!(why.key, "7");
+    assert_eq!(why.key, "c");
     let line = |call: usize| history.calls()[call].invoked;
-    assert_eq!(why.impossible.map(line), Some(59));
-    assert_eq!(why.smallest.iter().copied().map(line).collect::<Vec<_>>(), [55, 59]);
-    assert_eq!(why.stuck.iter().copied().map(line).collect::<Vec<_>>(), [59]);
+    assert_eq!(why.impossible.map(line), Some(37));
+    assert_eq!(why.smallest.iter().copied().map(line).collect::<Vec<_>>(), [33, 37]);
+    assert_eq!(why.stuck.iter().copied().map(line).collect::<Vec<_>>(), [37]);
     assert!(why.minimal);
 }
 

@@ -1,10 +1,8 @@
 //! Sequential consistency, against every order there is.
 
-mod common;
-
 use std::cell::Cell;
 
-use common::{explains, stores};
+use crate::common::{explains, stores};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
 use quorate_check::{

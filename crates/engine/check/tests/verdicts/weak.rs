@@ -1,11 +1,9 @@
 //! Causal consistency and sessions: by examples, against their definitions on tiny histories, and
 //! against the stronger guarantees.
 
-mod common;
-
 use std::cell::Cell;
 
-use common::{perform, plans};
+use crate::common::{perform, plans};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
 use quorate_check::{

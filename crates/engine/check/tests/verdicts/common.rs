@@ -1,5 +1,4 @@
 //! Random histories: a real run of a model, then spoilt a little.
-#![allow(dead_code, reason = "every test takes what it needs")]
 
 use proptest::prelude::*;
 use quorate_check::{
