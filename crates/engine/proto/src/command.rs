@@ -142,6 +142,7 @@ impl fmt::Display for Operation {
 
 /// Names one request for ever: a retry carries the same identifier as the first try.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[repr(align(8))] // In a whole word, like a key.
 pub struct RequestId {
     /// The client.
     pub client: NodeId,
@@ -283,7 +284,7 @@ pub struct KeyValue {
 
 impl KeyValue {
     /// Performs one operation.
-    #[inline]
+    #[inline(always)] // The answer is slow to hand over in memory.
     pub fn apply(&mut self, operation: &Operation) -> Answer {
         let present = |key| self.get(key);
         let (key, value) = match *operation {

@@ -26,7 +26,8 @@ pub struct StateMachine {
 /// The latest answers to one client, by the sequence number of the request, oldest number first.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 struct Session {
-    answers: VecDeque<(u32, Answer)>,
+    /// The numbers are whole words: beside a gap, an answer is slow to copy.
+    answers: VecDeque<(u64, Answer)>,
 }
 
 /// A session's record of a request.
@@ -44,12 +45,12 @@ impl Session {
     /// True if a request is later than all that were answered: the usual case.
     #[inline]
     fn is_latest(&self, sequence: u32) -> bool {
-        self.answers.back().is_none_or(|(latest, _)| *latest < sequence)
+        self.answers.back().is_none_or(|(latest, _)| *latest < sequence.into())
     }
 
     /// Where the answer to a request stands, or would.
     fn find(&self, sequence: u32) -> Result<usize, usize> {
-        self.answers.binary_search_by_key(&sequence, |(kept, _)| *kept)
+        self.answers.binary_search_by_key(&sequence.into(), |(kept, _)| *kept)
     }
 
     #[inline]
@@ -67,7 +68,7 @@ impl Session {
     fn keep(&mut self, sequence: u32, answer: Answer) {
         match self.find(sequence) {
             Ok(position) => self.answers[position].1 = answer,
-            Err(position) => self.answers.insert(position, (sequence, answer)),
+            Err(position) => self.answers.insert(position, (sequence.into(), answer)),
         }
         if self.answers.len() > ANSWERS_KEPT {
             self.answers.pop_front();
@@ -106,7 +107,7 @@ impl StateMachine {
                     session.answers.pop_front();
                 }
                 let answer = self.store.apply(&command.operation);
-                session.answers.push_back((sequence, answer));
+                session.answers.push_back((sequence.into(), answer));
                 Ok(answer)
             }
             _ => self.perform_out_of_order(command),
@@ -132,7 +133,7 @@ impl StateMachine {
     /// Each client with its latest request and the answer to it.
     pub fn sessions(&self) -> impl Iterator<Item = (NodeId, u32, Answer)> + '_ {
         self.sessions.iter().filter_map(|(client, session)| {
-            session.answers.back().map(|(sequence, answer)| (*client, *sequence, *answer))
+            session.answers.back().map(|(sequence, answer)| (*client, *sequence as u32, *answer))
         })
     }
 }
