@@ -25,7 +25,7 @@ impl Clock {
     /// The real duration of a span measured on this clock.
     #[must_use]
     pub fn real_span(&self, span: Tick) -> Tick {
-        Ratio::new(MILLION, self.pace()).of(span)
+        if self.rate_ppm == 0 { span } else { Ratio::new(MILLION, self.pace()).of(span) }
     }
 
     /// The length of a real span on this clock.

@@ -64,8 +64,10 @@ impl Ord for Entry {
 /// does.
 const SOON_MAX: usize = 32;
 
-/// Ticks in a span, as a power of two: about 16 milliseconds.
-const SPAN_BITS: u32 = 14;
+/// Ticks in a span, as a power of two: about 8 milliseconds.
+const SPAN_BITS: u32 = 13;
+/// The bits in a digit of a span's number.
+const DIGIT_BITS: u32 = 4;
 
 /// All entries, the earliest first. Entries that no longer count stay until they come up; whoever
 /// takes one out decides by its sequence number whether it still stands for something.
@@ -76,9 +78,9 @@ pub(crate) struct Queue {
     /// The others up to the end of a certain span, none of them earlier than any in `soon`.
     later: BinaryHeap<Entry>,
     span: Tick,
-    /// The later entries, in no order: thousands of timers wait here until their time comes. Each
-    /// list is for the spans that differ from the present one in this bit and in none above it, as
-    /// in a radix heap (Ahuja, Mehlhorn, Orlin and Tarjan, 1990).
+    /// The later entries, in no order: thousands of timers wait here until their time comes. There
+    /// is a list for each value of the highest digit in which a span differs from the present one,
+    /// as in a hierarchical timing wheel (Varghese and Lauck, 1987).
     distant: Vec<Vec<Entry>>,
     /// The number of entries beside those in `soon`.
     others: usize,
@@ -102,36 +104,58 @@ impl Queue {
     /// Schedules something under a sequence number that was taken before.
     pub(crate) fn push_as(&mut self, tick: Tick, sequence: u64, due: Due) {
         let entry = Entry { tick, sequence, due };
-        if self.others > 0 && self.soon.first().is_some_and(|latest| entry < *latest) {
-            self.put_off(entry);
+        let is_after_soon = || self.soon.first().is_some_and(|latest| entry < *latest);
+        if self.others > 0 && self.may_follow_others(tick) && is_after_soon() {
+            self.put_off(tick, sequence, due);
             return;
         }
-        // Whatever comes sooner moves up by one place.
-        let mut place = self.soon.len();
-        self.soon.push(entry);
-        while let Some(sooner) = place.checked_sub(1).map(|before| self.soon[before])
-            && entry < sooner
-        {
-            self.soon[place] = sooner;
-            place -= 1;
+        // Whatever comes sooner moves up by one place. To push the entry itself would take it
+        // through memory first.
+        self.soon.push(Entry { tick: 0, sequence: 0, due: Due::Flight(0) });
+        let mut places = self.soon.as_mut_slice();
+        while let [before @ .., free] = places {
+            match before.last().filter(|it| (it.tick, it.sequence) < (tick, sequence)) {
+                Some(sooner) => (*free, places) = (*sooner, before),
+                None => {
+                    *free = entry;
+                    break;
+                }
+            }
         }
-        self.soon[place] = entry;
         if self.soon.len() > SOON_MAX {
-            let rest = self.soon.split_off(SOON_MAX / 2);
-            std::mem::replace(&mut self.soon, rest).into_iter().for_each(|it| self.put_off(it));
+            self.spill();
         }
     }
 
-    fn put_off(&mut self, entry: Entry) {
-        self.others += 1;
-        let span = entry.tick >> SPAN_BITS;
-        if span <= self.span {
-            self.later.push(entry);
-        } else {
-            let bit = (span ^ self.span).ilog2() as usize;
-            self.distant.resize(self.distant.len().max(bit + 1), Vec::new());
-            self.distant[bit].push(entry);
+    /// False if all entries beside those in `soon` are later than this tick.
+    fn may_follow_others(&self, tick: Tick) -> bool {
+        tick >> SPAN_BITS > self.span || !self.later.is_empty()
+    }
+
+    #[cold]
+    fn spill(&mut self) {
+        let rest = self.soon.split_off(SOON_MAX / 2);
+        for Entry { tick, sequence, due } in std::mem::replace(&mut self.soon, rest) {
+            self.put_off(tick, sequence, due);
         }
+    }
+
+    /// Takes an entry in parts, which stay in registers.
+    #[inline(never)]
+    fn put_off(&mut self, tick: Tick, sequence: u64, due: Due) {
+        self.others += 1;
+        let span = tick >> SPAN_BITS;
+        if span <= self.span {
+            self.later.push(Entry { tick, sequence, due });
+            return;
+        }
+        let level = (span ^ self.span).ilog2() / DIGIT_BITS;
+        let digit = (span >> (level * DIGIT_BITS)) % (1 << DIGIT_BITS);
+        let list = (level << DIGIT_BITS) as usize + digit as usize;
+        if self.distant.len() <= list {
+            self.distant.resize(list + 1, Vec::new());
+        }
+        self.distant[list].push(Entry { tick, sequence, due });
     }
 
     /// The size of a copy in bytes.
@@ -155,7 +179,7 @@ impl Queue {
     #[inline(never)]
     fn refill(&mut self) {
         if self.later.is_empty() {
-            self.begin_span();
+            return self.begin_span();
         }
         let next = std::iter::from_fn(|| self.later.pop()).take(SOON_MAX / 2);
         self.soon.extend(next);
@@ -165,13 +189,21 @@ impl Queue {
 
     /// Goes on to the next span in which anything is due.
     fn begin_span(&mut self) {
-        let Some(bit) = self.distant.iter().position(|entries| !entries.is_empty()) else { return };
-        let mut entries = std::mem::take(&mut self.distant[bit]);
+        let Some(list) = self.distant.iter().position(|entries| !entries.is_empty()) else {
+            return;
+        };
+        let mut entries = std::mem::take(&mut self.distant[list]);
         let first = entries.iter().map(|entry| entry.tick >> SPAN_BITS).min();
         self.span = first.unwrap_or(self.span);
         self.others -= entries.len();
-        entries.drain(..).for_each(|entry| self.put_off(entry));
-        self.distant[bit] = entries; // for its memory
+        for Entry { tick, sequence, due } in entries.drain(..) {
+            if tick >> SPAN_BITS == self.span {
+                self.push_as(tick, sequence, due);
+            } else {
+                self.put_off(tick, sequence, due);
+            }
+        }
+        self.distant[list] = entries; // for its memory
     }
 }
 

@@ -370,8 +370,8 @@ impl World {
 
     /// A message reaches its end.
     fn arrive(&mut self, place: u32, stamp: Stamp, record: &mut Record) {
-        let Some(flight) = self.flights.take(place) else { return };
-        let Flight { id, packet, sent, cause, .. } = flight;
+        let Some(flight) = self.flights.at(place) else { return };
+        let Flight { id, ref packet, sent, cause, .. } = *flight;
         self.digest.word(u64::from(id.from.code()) << 16 | u64::from(id.to.code()));
         self.digest.word(packet.digest());
         let reason = if flight.loss.is_some() {
@@ -382,14 +382,16 @@ impl World {
             (!id.to.is_client() && !self.is_up(id.to)).then_some(LossReason::Down)
         };
         self.digest.word(reason.map_or(0, |reason| reason as u64 + 1));
-        if let Some(reason) = reason {
-            let lost = || EventKind::Lost(Lost { message: id, packet, sent, reason });
-            record.begin(self.events, stamp, Some(id.to), cause, lost);
-            return;
-        }
-        let received = || EventKind::Received { message: id, packet: packet.clone(), sent };
-        record.begin(self.events, stamp, Some(id.to), cause, received);
+        record.begin(self.events, stamp, Some(id.to), cause, || {
+            let (message, packet) = (id, packet.clone());
+            match reason {
+                Some(reason) => EventKind::Lost(Lost { message, packet, sent, reason }),
+                None => EventKind::Received { message, packet, sent },
+            }
+        });
+        let Some(Flight { packet, .. }) = self.flights.take(place) else { return };
         match packet {
+            _ if reason.is_some() => {}
             Packet::Message(message) => {
                 self.step_node(id.to, Input::Message(id.from, &message), record);
                 self.pool.recycle(message);
