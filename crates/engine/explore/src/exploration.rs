@@ -3,27 +3,31 @@
 mod boot;
 mod cycles;
 mod parallel;
+mod successors;
 mod walk;
+
+use std::mem::take;
 
 use quorate_proto::order;
 use quorate_sim::Standing;
 
 use crate::counterexample::Counterexample;
-use crate::fingerprints::{FingerprintSet, Fingerprints};
+use crate::fingerprints::{FingerprintSet, Fingerprints, RecentFingerprints};
 use crate::frontier::{Frontier, Next, Turn};
 use crate::limits::{Bound, Limits, Progress, Search, Status};
 use crate::liveness::Graph;
-use crate::moves::{Candidate, apply, candidates, quick_digest, to_move};
+use crate::moves::{Candidate, apply, apply_in_place, to_move};
 use crate::rename::Renaming;
 use crate::replay::Way;
 use crate::rules::{Network, Rules};
 use crate::space::{Origin, Space};
-use crate::state::{Histories, History, Spent, State};
+use crate::state::{Histories, Spent, State, Visit};
 use crate::table::{Index, Log};
 use crate::transition_cache::TransitionCache;
 use crate::watch::{Break, Verdict, Watch};
 
 use boot::Start;
+use successors::Sequel;
 use walk::Walk;
 
 /// A state that came from nowhere.
@@ -46,6 +50,7 @@ pub struct Exploration {
     watch: Watch,
     renaming: Option<Renaming>,
     seen: Fingerprints,
+    recent: RecentFingerprints,
     log: Log,
     frontier: Frontier,
     /// The first states, one per choice that nodes had when they booted.
@@ -65,6 +70,10 @@ pub struct Exploration {
     state: State,
     child: State,
     found: Vec<Candidate>,
+    onward: Vec<(u16, Candidate)>,
+    unknown: Vec<usize>,
+    /// One for each candidate that was evaluated last; none if states have no history.
+    sequels: Vec<Sequel>,
 }
 
 impl Exploration {
@@ -110,6 +119,7 @@ impl Exploration {
             watch,
             renaming,
             seen: Fingerprints::default(),
+            recent: RecentFingerprints::new(),
             log: Log::new(),
             frontier,
             starts: Vec::new(),
@@ -122,6 +132,9 @@ impl Exploration {
             classes: Index::new(),
             walk: Walk::default(),
             found: Vec::new(),
+            onward: Vec::new(),
+            unknown: Vec::new(),
+            sequels: Vec::new(),
         };
         exploration.begin((first, history), boots);
         exploration.note_broken_before(&broken);
@@ -136,9 +149,9 @@ impl Exploration {
         if let Search::Random { seed } = self.limits.search {
             self.repeat(states, |exploration| exploration.walk_one_step(seed));
         } else {
-            let mut seen = std::mem::take(&mut self.seen);
-            self.repeat(states, |exploration| exploration.expand(&mut seen));
-            self.seen = seen;
+            let (mut state, mut seen) = (take(&mut self.state), take(&mut self.seen));
+            self.repeat(states, |exploration| exploration.expand(&mut state, &mut seen));
+            (self.state, self.seen) = (state, seen);
         }
         self.progress.frontier = self.frontier.len();
         self.progress.bytes = self.bytes() + self.seen.bytes();
@@ -206,7 +219,7 @@ impl Exploration {
                 self.numbers.insert(digest, number);
             }
             if !matches!(self.limits.search, Search::Random { .. }) {
-                self.frontier.push(&state, number, 1, self.rules.network);
+                self.frontier.push(&state, Visit { number, depth: 1, fingerprint: digest });
             }
             self.starts.push(state);
         }
@@ -231,19 +244,18 @@ impl Exploration {
         self.watch.verdicts.get(position).map_or("", |verdict| verdict.property.id)
     }
 
-    /// Visits the next state that waits.
-    fn expand(&mut self, seen: &mut impl FingerprintSet) {
+    /// Visits the next state that waits, in the memory of another one.
+    fn expand(&mut self, state: &mut State, seen: &mut impl FingerprintSet) {
         if let Some(bound) = self.bound_reached(self.progress.distinct, seen) {
             self.status = Status::Bounded(bound);
             return;
         }
-        let mut state = std::mem::take(&mut self.state);
-        match self.next(&mut state) {
-            Some((number, depth)) => {
-                if self.is_at_bound(depth) {
+        match self.next(state) {
+            Some(visit) => {
+                if self.is_at_bound(visit.depth) {
                     self.cut_short = true;
                 } else {
-                    self.visit(&state, number, depth, seen);
+                    self.visit(state, visit, seen);
                 }
                 if let Some(history) = state.history {
                     self.histories.release(history);
@@ -251,7 +263,6 @@ impl Exploration {
             }
             None => self.finish(),
         }
-        self.state = state;
     }
 
     /// Ends a search in which no state waits any more.
@@ -266,25 +277,22 @@ impl Exploration {
         }
     }
 
-    /// The next state that waits, with its number and depth.
-    fn next(&mut self, state: &mut State) -> Option<(u32, u32)> {
-        let Next { number, depth, turn, last } = self.frontier.pop(state, self.rules.network)?;
-        let Some(Turn { step, node, outcome, .. }) = turn else { return Some((number, depth)) };
-        let mut candidate = Candidate::new(step, node, outcome);
+    /// The next state that waits.
+    #[inline(always)] // What it gives is slow to hand over in memory.
+    fn next(&mut self, state: &mut State) -> Option<Visit> {
+        let Next { visit, turn, last } = self.frontier.pop(state)?;
+        let Some(candidate) = turn else { return Some(visit) };
         // A state at the bound is left alone, and its history is asked for nothing.
         let from = state.history;
-        let history = from.filter(|_| !self.is_at_bound(depth));
-        if let Some(history) = history.and_then(|history| self.histories.get(history)).cloned() {
-            self.advance_history(state, &mut candidate, &history);
-        }
-        apply(&self.rules, &self.limits, &mut self.cache, &*state, &candidate, &mut self.child);
-        std::mem::swap(state, &mut self.child);
-        let history = candidate.history.as_ref();
-        state.history = history.map(|(digest, history)| self.histories.hold(*digest, history));
+        let history = from.filter(|_| !self.is_at_bound(visit.depth));
+        let history = history.and_then(|history| self.histories.get(history)).cloned();
+        let sequel = history.and_then(|history| self.sequel(state, &candidate, &history).ok());
+        apply_in_place(&self.rules, &self.limits, &mut self.cache, &candidate, state);
+        state.history = sequel.map(|sequel| sequel.hold_in(&mut self.histories));
         if let (true, Some(history)) = (last, from) {
             self.histories.release(history);
         }
-        Some((number, depth))
+        Some(visit)
     }
 
     fn is_at_bound(&self, depth: u32) -> bool {
@@ -306,141 +314,50 @@ impl Exploration {
             + self.graph.as_ref().map_or(0, |graph| graph.bytes() + self.numbers.bytes())
     }
 
-    fn visit(&mut self, state: &State, number: u32, depth: u32, seen: &mut impl FingerprintSet) {
-        let mut found = std::mem::take(&mut self.found);
-        self.list_candidates(state, &mut found);
-        self.progress.generated += found.len() as u64;
-        let digest = self.digest_of_named(state);
-        if self.evaluate(state, digest, &mut found, Some(number)) {
-            // Many steps lead back to the state itself, which was seen.
-            let own = self.renaming.is_none().then_some(digest);
-            let leads_on = |candidate: &Candidate| Some(candidate.fingerprint) != own;
-            // Ask for all places in memory before the first one is needed.
-            let others = found.iter().filter(|candidate| leads_on(candidate));
-            let touched = others.fold(0, |all, candidate| all ^ seen.touch(candidate.fingerprint));
-            std::hint::black_box(touched);
-            self.label_state(state, number);
-            for (step, candidate) in found.iter().enumerate() {
-                if leads_on(candidate)
-                    && seen.insert(candidate.fingerprint)
-                    && !self.add_state(state, candidate, number, step as u16, depth + 1)
+    fn visit(&mut self, state: &State, visit: Visit, seen: &mut impl FingerprintSet) {
+        let mut onward = take(&mut self.onward);
+        if self.list_onward(state, visit, seen, &mut onward) {
+            for (step, candidate) in &onward {
+                if seen.insert(candidate.fingerprint)
+                    && !self.add_state(state, visit, candidate, *step)
                 {
                     break;
                 }
-                if self.graph.is_some() {
-                    self.add_edge(state, candidate, number, step as u16);
+            }
+            if self.graph.is_some() && self.status == Status::Running {
+                self.label_state(state, visit.number);
+                for (step, candidate) in &onward {
+                    self.add_edge(state, candidate, visit.number, *step);
                 }
             }
         } else {
             // The state in which a property is violated is the end of its path.
-            self.progress.depth = self.progress.depth.max(depth + 1);
+            self.progress.depth = self.progress.depth.max(visit.depth + 1);
         }
-        self.found = found;
-    }
-
-    /// Everything that may happen in a state.
-    fn list_candidates(&mut self, state: &State, found: &mut Vec<Candidate>) {
-        candidates(&self.rules, &self.limits, &mut self.cache, state, found);
-        if found.len() > STEPS_MAX {
-            found.truncate(STEPS_MAX);
-            self.cache.truncated = true;
-        }
-    }
-
-    /// Works out histories and fingerprints of candidates. False if a property was violated.
-    fn evaluate(
-        &mut self,
-        state: &State,
-        digest: u64,
-        found: &mut [Candidate],
-        from: Option<u32>,
-    ) -> bool {
-        let history = state.history.and_then(|history| self.histories.get(history)).cloned();
-        for (step, candidate) in found.iter_mut().enumerate() {
-            if let Some(history) = &history {
-                if let Some(broken) = self.advance_history(state, candidate, history) {
-                    let path = self.trail(from, step as u16);
-                    self.note_break(broken, path.0, path.1);
-                    return false;
-                }
-            } else if self.renaming.is_none() {
-                let quick = quick_digest(
-                    &self.rules,
-                    &self.limits,
-                    &self.cache,
-                    state,
-                    digest,
-                    &*candidate,
-                );
-                if let Some(fingerprint) = quick {
-                    candidate.fingerprint = fingerprint;
-                    continue;
-                }
-            }
-            let mut child = std::mem::take(&mut self.child);
-            apply(&self.rules, &self.limits, &mut self.cache, state, &*candidate, &mut child);
-            child.history = None;
-            let sum = self.digest_of(&child);
-            let history = candidate.history.as_ref().map_or(0, |(digest, _)| *digest);
-            candidate.fingerprint = sum.wrapping_add(history);
-            self.child = child;
-        }
-        true
-    }
-
-    fn advance_history(
-        &mut self,
-        state: &State,
-        candidate: &mut Candidate,
-        history: &History,
-    ) -> Option<Break> {
-        let outcome = candidate.outcome.and_then(|it| self.cache.outcomes.get(it as usize));
-        let Some(outcome) = outcome.filter(|outcome| !outcome.observed.is_empty()) else {
-            candidate.history = Some((history.digest(), history.clone()));
-            return None;
-        };
-        self.watch.look_at(&self.cache, &state.node_states);
-        let (history, findings) = self.watch.observe(&self.rules, outcome, history)?;
-        candidate.history = Some((history.digest(), history));
-        candidate.reached = findings.reached;
-        findings.broken
+        self.onward = onward;
     }
 
     /// A state that was never seen before. False if the search ends here.
-    fn add_state(
-        &mut self,
-        state: &State,
-        candidate: &Candidate,
-        parent: u32,
-        step: u16,
-        depth: u32,
-    ) -> bool {
+    #[inline(never)] // Most candidates lead to states that were seen.
+    fn add_state(&mut self, state: &State, from: Visit, candidate: &Candidate, step: u16) -> bool {
         if self.progress.distinct >= self.limits.states {
             self.status = Status::Bounded(Bound::States);
             return false;
         }
         self.progress.distinct += 1;
-        self.progress.depth = self.progress.depth.max(depth);
-        if !self.watch.remembers
-            && self.rules.watched
-            && let Some(outcome) =
-                candidate.outcome.and_then(|number| self.cache.outcomes.get(number as usize))
-        {
-            self.watch.look_at(&self.cache, &state.node_states);
-            if let Some(broken) = self.watch.judge(&self.rules, outcome).broken {
-                let path = self.trail(Some(parent), step);
-                self.note_break(broken, path.0, path.1);
-                return false;
-            }
+        self.progress.depth = self.progress.depth.max(from.depth + 1);
+        let findings = self.watch.judge(&self.rules, &self.cache, state, candidate.outcome);
+        if let Some(broken) = findings.broken {
+            let path = self.trail(Some(from.number), step);
+            self.note_break(broken, path.0, path.1);
+            return false;
         }
-        let number = self.log.push(parent, step);
+        let number = self.log.push(from.number, step);
         if self.graph.is_some() {
             self.numbers.insert(candidate.fingerprint, number);
         }
         if let Frontier::Stack(stack) = &mut self.frontier {
-            let Candidate { step, node, outcome, .. } = *candidate;
-            let turn = Turn { number, step, node, outcome };
-            let first = stack.push(state, parent, depth - 1, turn, self.rules.network);
+            let first = stack.push(state, from, Turn { number, candidate: *candidate });
             if let (true, Some(history)) = (first, state.history) {
                 self.histories.hold_again(history);
             }
@@ -448,9 +365,9 @@ impl Exploration {
         }
         let child = &mut self.child;
         apply(&self.rules, &self.limits, &mut self.cache, state, candidate, child);
-        let history = candidate.history.as_ref();
-        child.history = history.map(|(digest, history)| self.histories.hold(*digest, history));
-        self.frontier.push(child, number, depth, self.rules.network);
+        let sequel = self.sequels.get(usize::from(step));
+        child.history = sequel.map(|sequel| sequel.hold_in(&mut self.histories));
+        self.frontier.push(child, from.after(candidate, number));
         true
     }
 
@@ -464,10 +381,6 @@ impl Exploration {
             }
             None => state.digest(&self.cache, self.rules.network, &self.histories),
         }
-    }
-
-    fn digest_of_named(&self, state: &State) -> u64 {
-        state.digest(&self.cache, self.rules.network, &self.histories)
     }
 
     /// The way to a state and one step further: the first state, and the step taken from each. Of a
@@ -508,9 +421,7 @@ impl Exploration {
             let outcome = candidate.outcome.and_then(|it| self.cache.outcomes.get(it as usize));
             way.chosen.push(outcome.map_or_else(Vec::new, |it| it.chosen.to_vec()));
             way.moves.extend(to_move(&self.rules, &self.cache, &state, candidate.step));
-            let mut child = state.clone();
-            apply(&self.rules, &self.limits, &mut self.cache, &state, candidate, &mut child);
-            state = child;
+            apply_in_place(&self.rules, &self.limits, &mut self.cache, candidate, &mut state);
         }
         way
     }

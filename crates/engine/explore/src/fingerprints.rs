@@ -1,16 +1,21 @@
 //! Sets of fingerprints, by open addressing: what a state costs in memory is decided here.
+//!
+//! A set grows shard by shard, and by half, so that a fingerprint costs 11 to 16 bytes at every
+//! moment; one table that doubles needs 32 while it is copied.
 
 use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
+use std::sync::{PoisonError, RwLock, RwLockReadGuard};
+
+use prefetch_index::prefetch_index;
 
 /// A set of fingerprints. Unlike `hashbrown`, it can fetch the places of several at once.
 pub(crate) trait FingerprintSet {
     /// Adds a fingerprint; true if it is new.
     fn insert(&mut self, fingerprint: u64) -> bool;
 
-    /// Reads the place where a fingerprint would be looked for first: asked for several in a row,
-    /// the processor fetches them at the same time.
-    fn touch(&self, fingerprint: u64) -> u64;
+    /// Lets the processor fetch the place where a fingerprint will be looked for.
+    fn prefetch(&self, fingerprint: u64);
 
     /// The memory in use.
     fn bytes(&self) -> u64;
@@ -19,148 +24,193 @@ pub(crate) trait FingerprintSet {
 /// The mark of an empty place.
 const EMPTY: u64 = 0;
 const SHARDS: usize = 32;
+const RECENT: usize = 4_096;
 
-/// The set of one thread. It grows shard by shard and by half, so that a fingerprint costs 11 to 16
-/// bytes at every moment; one table that doubles needs 32 while it is copied.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Fingerprints {
-    shards: [Shard; SHARDS],
-}
+/// A part of a set, with linear probing. It must never be full.
+#[derive(Debug, Default)]
+struct Shard(Vec<AtomicU64>);
 
-#[derive(Clone, Debug, Default)]
-struct Shard {
-    places: Vec<u64>,
-    count: usize,
+impl Clone for Shard {
+    fn clone(&self) -> Self {
+        Self(self.0.iter().map(|place| place.load(Relaxed).into()).collect())
+    }
 }
 
 impl Shard {
-    #[inline]
-    fn insert(&mut self, key: u64) -> bool {
-        let mut at = start(key, self.places.len());
-        while self.places[at] != key {
-            if self.places[at] == EMPTY {
-                self.places[at] = key;
-                self.count += 1;
-                return true;
+    #[inline(always)]
+    fn insert(&self, fingerprint: u64) -> bool {
+        let key = fingerprint.max(EMPTY + 1);
+        let mut at = self.home(key);
+        loop {
+            let Some(place) = self.0.get(at) else {
+                at = 0;
+                continue;
+            };
+            match place.fetch_update(Relaxed, Relaxed, |known| (known == EMPTY).then_some(key)) {
+                Ok(_) => return true,
+                Err(known) if known == key => return false,
+                Err(_) => at += 1,
             }
-            at = next(at, self.places.len());
         }
-        false
     }
 
+    #[inline]
+    fn prefetch(&self, fingerprint: u64) {
+        // A search of a few places may reach the next cache line.
+        let at = self.home(fingerprint);
+        prefetch_index(&self.0, at);
+        prefetch_index(&self.0, at + 4);
+    }
+
+    /// The first place of a fingerprint, by the bits after those that chose the shard.
+    #[inline]
+    const fn home(&self, fingerprint: u64) -> usize {
+        let fraction = spread(fingerprint) << SHARDS.ilog2() >> 32;
+        ((fraction * self.0.len() as u64) >> 32) as usize
+    }
+
+    const fn has_room_for(&self, count: usize) -> bool {
+        4 * count <= 3 * self.0.len()
+    }
+
+    /// Makes room for so many fingerprints in all.
     #[cold]
-    fn grow(&mut self) {
-        let larger = Self { places: vec![EMPTY; (2 * self.count).max(16)], count: 0 };
-        for key in std::mem::replace(self, larger).places.into_iter().filter(|it| *it != EMPTY) {
-            self.insert(key);
+    fn grow(&mut self, count: usize) {
+        let places = std::iter::repeat_with(AtomicU64::default).take((2 * count).max(16));
+        for key in std::mem::replace(self, Self(places.collect())).iter() {
+            // Nobody else is here, so that a plain store will do.
+            let mut at = self.home(key);
+            while *self.0[at].get_mut() != EMPTY {
+                at = if at + 1 < self.0.len() { at + 1 } else { 0 };
+            }
+            *self.0[at].get_mut() = key;
         }
+    }
+
+    fn iter(&self) -> impl Iterator<Item = u64> {
+        self.0.iter().map(|place| place.load(Relaxed)).filter(|key| *key != EMPTY)
+    }
+
+    const fn bytes(&self) -> u64 {
+        (self.0.len() * size_of::<u64>()) as u64
     }
 }
 
+/// Fingerprints are sums, so their bits are spread once more.
+#[inline]
+const fn spread(fingerprint: u64) -> u64 {
+    fingerprint.wrapping_mul(0x9e37_79b9_7f4a_7c15)
+}
+
+#[inline]
+const fn shard_of(fingerprint: u64) -> usize {
+    (spread(fingerprint) >> (u64::BITS - SHARDS.ilog2())) as usize
+}
+
+/// The set of one thread.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Fingerprints {
+    /// Each with the number of its fingerprints.
+    shards: [(Shard, usize); SHARDS],
+}
+
 impl FingerprintSet for Fingerprints {
-    #[inline]
+    #[inline(always)]
     fn insert(&mut self, fingerprint: u64) -> bool {
-        let key = key(fingerprint);
-        let shard = &mut self.shards[key as usize % SHARDS];
-        if !has_room(shard.places.len(), shard.count + 1) {
-            shard.grow();
+        let (shard, count) = &mut self.shards[shard_of(fingerprint)];
+        if !shard.has_room_for(*count + 1) {
+            shard.grow(*count + 1);
         }
-        shard.insert(key)
+        let is_new = shard.insert(fingerprint);
+        *count += usize::from(is_new);
+        is_new
     }
 
     #[inline]
-    fn touch(&self, fingerprint: u64) -> u64 {
-        let places = &self.shards[fingerprint as usize % SHARDS].places;
-        places.get(start(fingerprint, places.len())).copied().unwrap_or(EMPTY)
+    fn prefetch(&self, fingerprint: u64) {
+        self.shards[shard_of(fingerprint)].0.prefetch(fingerprint);
     }
 
     fn bytes(&self) -> u64 {
-        self.shards.iter().map(|shard| shard.places.len() as u64 * 8).sum()
+        self.shards.iter().map(|(shard, _)| shard.bytes()).sum()
     }
 }
 
 impl Fingerprints {
     pub(crate) fn len(&self) -> usize {
-        self.shards.iter().map(|shard| shard.count).sum()
+        self.shards.iter().map(|(_, count)| count).sum()
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = u64> {
-        self.shards.iter().flat_map(|shard| &shard.places).copied().filter(|key| *key != EMPTY)
+        self.shards.iter().flat_map(|(shard, _)| shard.iter())
     }
 }
 
-/// The set of several threads. It grows only by [`Self::reserve`].
-pub(crate) struct SharedFingerprints(Vec<AtomicU64>);
+/// A direct-mapped cache of fingerprints. Steps of different nodes commute, so that most states are
+/// reached several times in short order.
+pub(crate) struct RecentFingerprints(Box<[u64; RECENT]>);
+
+impl RecentFingerprints {
+    pub(crate) fn new() -> Self {
+        Self(Box::new([EMPTY; RECENT]))
+    }
+
+    /// Takes a fingerprint in; false if it was still there.
+    #[inline]
+    pub(crate) fn insert(&mut self, fingerprint: u64) -> bool {
+        std::mem::replace(&mut self.0[fingerprint as usize % RECENT], fingerprint) != fingerprint
+    }
+}
+
+/// The set of several threads.
+#[derive(Default)]
+pub(crate) struct SharedFingerprints([RwLock<Shard>; SHARDS]);
+
+/// The shared set while a thread uses it. It cannot grow meanwhile.
+pub(crate) struct SharedGuard<'a>([RwLockReadGuard<'a, Shard>; SHARDS]);
 
 impl SharedFingerprints {
+    /// The shards fill evenly but for chance, against which each has this much more room.
+    const SLACK: usize = 1_024;
+
     pub(crate) fn of(known: &Fingerprints) -> Self {
-        Self::filled(known.len() + 1, known.iter())
+        let shared = Self::default();
+        let mut guard = shared.lock(known.len(), (0, 1));
+        known.iter().for_each(|fingerprint| _ = guard.insert(fingerprint));
+        drop(guard);
+        shared
     }
 
-    /// The other threads wait while this is done, so it takes four places for each fingerprint.
-    fn filled(count: usize, keys: impl Iterator<Item = u64>) -> Self {
-        let mut table = Shard { places: vec![EMPTY; 4 * count], count: 0 };
-        for key in keys {
-            table.insert(key);
+    /// The set with room for so many fingerprints in all, for one thread of so many. Each thread
+    /// begins with another shard, so that they share the work of growing.
+    pub(crate) fn lock(&self, count: usize, (thread, threads): (u64, u64)) -> SharedGuard<'_> {
+        let read = |shard| RwLock::<Shard>::read(shard).unwrap_or_else(PoisonError::into_inner);
+        let count = count / SHARDS + Self::SLACK;
+        let (before, after) = self.0.split_at((thread * SHARDS as u64 / threads) as usize);
+        for shard in after.iter().chain(before).filter(|it| !read(it).has_room_for(count)) {
+            let mut shard = shard.write().unwrap_or_else(PoisonError::into_inner);
+            if !shard.has_room_for(count) {
+                shard.grow(count);
+            }
         }
-        Self(table.places.into_iter().map(AtomicU64::new).collect())
-    }
-
-    pub(crate) const fn has_room_for(&self, count: usize) -> bool {
-        has_room(self.0.len(), count)
-    }
-
-    /// Makes room for so many fingerprints in all.
-    pub(crate) fn reserve(&mut self, count: usize) {
-        if !self.has_room_for(count) {
-            let keys = self.0.iter().map(|place| place.load(Relaxed));
-            *self = Self::filled(count, keys.filter(|key| *key != EMPTY));
-        }
+        SharedGuard(self.0.each_ref().map(read))
     }
 }
 
-impl FingerprintSet for &SharedFingerprints {
-    #[inline]
+impl FingerprintSet for SharedGuard<'_> {
+    #[inline(always)]
     fn insert(&mut self, fingerprint: u64) -> bool {
-        let key = key(fingerprint);
-        let mut at = start(key, self.0.len());
-        loop {
-            match self.0[at].fetch_update(Relaxed, Relaxed, |it| (it == EMPTY).then_some(key)) {
-                Ok(_) => return true,
-                Err(found) if found == key => return false,
-                Err(_) => at = next(at, self.0.len()),
-            }
-        }
+        self.0[shard_of(fingerprint)].insert(fingerprint)
     }
 
     #[inline]
-    fn touch(&self, fingerprint: u64) -> u64 {
-        self.0[start(fingerprint, self.0.len())].load(Relaxed)
+    fn prefetch(&self, fingerprint: u64) {
+        self.0[shard_of(fingerprint)].prefetch(fingerprint);
     }
 
     fn bytes(&self) -> u64 {
-        self.0.len() as u64 * 8
+        self.0.iter().map(|shard| shard.bytes()).sum()
     }
-}
-
-const fn has_room(places: usize, count: usize) -> bool {
-    count <= places / 4 * 3
-}
-
-const fn key(fingerprint: u64) -> u64 {
-    if fingerprint == EMPTY { 1 } else { fingerprint }
-}
-
-/// The first place of a key. Fingerprints are sums, so their bits are spread once more.
-#[inline]
-const fn start(key: u64, places: usize) -> usize {
-    let spread = key.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32;
-    (spread.wrapping_mul(places as u64) >> 32) as usize
-}
-
-#[inline]
-const fn next(at: usize, places: usize) -> usize {
-    if at + 1 == places { 0 } else { at + 1 }
 }
 
 #[cfg(test)]
@@ -174,14 +224,23 @@ mod tests {
     #[test]
     fn both_sets_agree_with_a_tree() {
         let (mut own, mut tree) = (Fingerprints::default(), BTreeSet::new());
-        let mut shared = SharedFingerprints::of(&own);
-        for number in 0..60_000_u64 {
-            let key = Random::new(5).draw(Purpose::Choice, 0, 0, number % 40_000) >> (number % 50);
-            let is_new = tree.insert(key.max(1));
-            shared.reserve(tree.len());
-            assert_eq!([own.insert(key), (&shared).insert(key)], [is_new; 2]);
+        let shared = SharedFingerprints::of(&own);
+        for number in 0..120_000_u64 {
+            let key = Random::new(5).draw(Purpose::Choice, 0, 0, number % 80_000) >> (number % 50);
+            let is_new = tree.insert(key);
+            let mut guard = shared.lock(tree.len(), (number % 3, 3));
+            assert_eq!([own.insert(key), guard.insert(key)], [is_new; 2]);
         }
-        assert_eq!(own.len(), tree.len());
+        assert_eq!([own.len(), own.iter().count()], [tree.len(); 2]);
         assert!(own.bytes() <= 16 * tree.len() as u64);
+    }
+
+    /// No fingerprint can stand for an empty place.
+    #[test]
+    fn zero_is_kept_when_the_set_grows() {
+        let mut set = Fingerprints::default();
+        assert!(set.insert(0));
+        (2..10_000).for_each(|key| assert!(set.insert(key)));
+        assert!(!set.insert(0));
     }
 }

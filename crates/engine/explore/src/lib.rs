@@ -56,6 +56,7 @@ mod liveness;
 mod message;
 mod moves;
 mod node_state;
+mod packing;
 mod rename;
 mod replay;
 mod rules;

@@ -5,7 +5,7 @@ use quorate_proto::{Command, Key, NodeId, Operation, Order, RequestId, TimerCode
 use crate::limits::Limits;
 use crate::message::Message;
 use crate::rules::{Network, Rules};
-use crate::state::{History, State};
+use crate::state::State;
 use crate::stream::{break_streams_of, is_down, send_on_stream};
 use crate::transition_cache::{InputKey, TransitionCache};
 
@@ -58,6 +58,7 @@ impl Step {
 }
 
 /// A step with what comes of it.
+#[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Candidate {
     pub(crate) step: Step,
     /// Position of the outcome in the cache, if a node has a part in it.
@@ -65,16 +66,23 @@ pub(crate) struct Candidate {
     /// The node whose state changes.
     pub(crate) node: u16,
     pub(crate) fingerprint: u64,
-    /// The history after it, with its fingerprint.
-    pub(crate) history: Option<(u64, History)>,
-    /// The properties that it keeps, a bit each.
-    pub(crate) reached: u64,
 }
 
 impl Candidate {
-    /// A step whose fingerprint and history are not worked out yet.
+    /// A step whose fingerprint is not worked out yet.
     pub(crate) const fn new(step: Step, node: u16, outcome: Option<u32>) -> Self {
-        Self { step, outcome, node, fingerprint: 0, history: None, reached: 0 }
+        Self { step, outcome, node, fingerprint: 0 }
+    }
+}
+
+/// Whoever is told the candidates of a state, one by one.
+pub(crate) trait Listing {
+    fn add(&mut self, cache: &TransitionCache, candidate: Candidate);
+}
+
+impl Listing for Vec<Candidate> {
+    fn add(&mut self, _: &TransitionCache, candidate: Candidate) {
+        self.push(candidate);
     }
 }
 
@@ -90,16 +98,14 @@ fn left(budget: Option<u16>, spent: u16) -> bool {
     budget.is_none_or(|budget| spent < budget)
 }
 
-/// All that may happen in a state, in an order that depends on the state alone. Fingerprints and
-/// histories are still those of the state itself.
+/// All that may happen in a state, in an order that depends on the state alone.
 pub(crate) fn candidates(
     rules: &Rules,
     limits: &Limits,
     cache: &mut TransitionCache,
     state: &State,
-    found: &mut Vec<Candidate>,
+    found: &mut impl Listing,
 ) {
-    found.clear();
     deliveries(rules, cache, state, found);
     let may_fire = left(limits.timers, state.spent.timers);
     let may_ask = !state.client_states.is_empty() && left(limits.requests, state.spent.requests);
@@ -109,15 +115,16 @@ pub(crate) fn candidates(
     let may_act = may_ask || may_ask_again || may_order || may_crash;
     for (node, &node_state) in (0..).zip(&state.node_states) {
         let Some(known) = cache.node_states.get(node_state as usize) else { continue };
-        let (up, down, writes) = (known.up, known.down, known.writes);
-        let timers = if may_fire { known.timers.len() } else { 0 };
-        if timers == 0 && !writes && !down && !may_act {
+        if known.is_passive && !may_act {
             continue;
         }
-        for position in 0..timers {
-            let timer = cache.node_states[node_state as usize].timers[position];
-            let input = InputKey::Timer(u32::from(timer));
-            consider(rules, cache, node, node_state, input, Step::Fire(node, timer), found);
+        let (up, down, writes) = (known.up, known.down, known.writes);
+        let timers = if may_fire { known.timers.len() } else { 0 };
+        for index in 0..timers {
+            let (timer, outcomes) = cache.consult_timer(rules, node_state, index);
+            for outcome in outcomes {
+                found.add(cache, Candidate::new(Step::Fire(node, timer), node, Some(outcome)));
+            }
         }
         if writes {
             consider(rules, cache, node, node_state, InputKey::Written, Step::Written(node), found);
@@ -141,7 +148,7 @@ pub(crate) fn candidates(
             consider(rules, cache, node, node_state, InputKey::Crash, Step::Crash(node), found);
         }
     }
-    faults_of_messages(rules, limits, state, found);
+    faults_of_messages(rules, limits, cache, state, found);
 }
 
 fn may_go_down(limits: &Limits, cache: &TransitionCache, state: &State) -> bool {
@@ -154,19 +161,15 @@ fn may_go_down(limits: &Limits, cache: &TransitionCache, state: &State) -> bool 
     })
 }
 
-fn deliveries(
-    rules: &Rules,
-    cache: &mut TransitionCache,
-    state: &State,
-    found: &mut Vec<Candidate>,
-) {
+#[inline(never)] // By itself, the loop has all that it needs in registers.
+fn deliveries(rules: &Rules, cache: &mut TransitionCache, state: &State, found: &mut impl Listing) {
+    let (is_set, node_states) = (rules.network == Network::Set, state.node_states.as_slice());
     for (position, number) in state.messages.iter().enumerate() {
-        if rules.network != Network::Set && !is_distinct(rules, cache, state, position) {
-            continue;
-        }
-        let (to, outcomes) = cache.consult_delivery(rules, *number, &state.node_states);
-        for outcome in outcomes {
-            found.push(Candidate::new(Step::Deliver(position as u32), to, Some(outcome)));
+        if is_set || is_distinct(rules, cache, state, position) {
+            let (to, outcomes) = cache.consult_delivery(rules, *number, node_states);
+            for outcome in outcomes {
+                found.add(cache, Candidate::new(Step::Deliver(position as u32), to, Some(outcome)));
+            }
         }
     }
 }
@@ -189,7 +192,7 @@ fn asks(
     state: &State,
     node: u16,
     node_state: u32,
-    found: &mut Vec<Candidate>,
+    found: &mut impl Listing,
 ) {
     for (client, client_state) in
         state.client_states.iter().enumerate().filter(|(_, it)| it.waiting == 0)
@@ -210,7 +213,7 @@ fn asks_again(
     state: &State,
     node: u16,
     node_state: u32,
-    found: &mut Vec<Candidate>,
+    found: &mut impl Listing,
 ) {
     for (client, client_state) in
         state.client_states.iter().enumerate().filter(|(_, it)| it.waiting > 0)
@@ -231,11 +234,17 @@ fn waiting_command(rules: &Rules, client: u16, sequence: u32) -> Command {
     before.unwrap_or_else(|| command_of(client, sequence))
 }
 
-fn faults_of_messages(rules: &Rules, limits: &Limits, state: &State, found: &mut Vec<Candidate>) {
+fn faults_of_messages(
+    rules: &Rules,
+    limits: &Limits,
+    cache: &TransitionCache,
+    state: &State,
+    found: &mut impl Listing,
+) {
     if rules.network == Network::Set || rules.streams {
         return;
     }
-    let mut add = |step| found.push(Candidate::new(step, 0, None));
+    let mut add = |step| found.add(cache, Candidate::new(step, 0, None));
     for (position, number) in state.messages.iter().enumerate() {
         let repeated = rules.network == Network::Bag
             && position > 0
@@ -261,16 +270,16 @@ fn consider(
     node_state: u32,
     input: InputKey,
     step: Step,
-    found: &mut Vec<Candidate>,
+    found: &mut impl Listing,
 ) {
     for number in cache.consult(rules, node_state, input) {
-        found.push(Candidate::new(step, node, Some(number)));
+        found.add(cache, Candidate::new(step, node, Some(number)));
     }
 }
 
-/// The fingerprint of the state after a candidate, from that of the state itself: for steps that
-/// change no order of messages and no history. `None` if it has to be worked out from the state.
-#[inline]
+/// The fingerprint of the state after a candidate, from that of the state itself: where messages
+/// have no order and states no history. `None` if it has to be worked out from the state.
+#[inline(always)] // Each caller has its own kind of step, which then costs no branch.
 pub(crate) fn quick_digest(
     rules: &Rules,
     limits: &Limits,
@@ -280,7 +289,7 @@ pub(crate) fn quick_digest(
     candidate: &Candidate,
 ) -> Option<u64> {
     let outcome = cache.outcomes.get(candidate.outcome? as usize)?;
-    if rules.network == Network::Queues || !outcome.answered.is_empty() {
+    if !outcome.answered.is_empty() {
         return None;
     }
     let mut digest = digest.wrapping_add(outcome.gain);
@@ -317,14 +326,27 @@ pub(crate) fn apply(
     child: &mut State,
 ) {
     child.clone_from_state(state);
-    take_step(rules, limits, candidate.step, child);
+    apply_in_place(rules, limits, cache, candidate, child);
+}
+
+/// Makes a state the one after a candidate.
+pub(crate) fn apply_in_place(
+    rules: &Rules,
+    limits: &Limits,
+    cache: &mut TransitionCache,
+    candidate: &Candidate,
+    state: &mut State,
+) {
+    let node = NodeId::new(candidate.node);
+    let had_streams = rules.streams && !is_down(cache, state, node);
+    take_step(rules, limits, candidate.step, state);
     let outcome = candidate.outcome.and_then(|number| cache.outcomes.get(number as usize));
     let Some(outcome) = outcome else { return };
-    if let Some(node_state) = child.node_states.get_mut(usize::from(candidate.node)) {
+    if let Some(node_state) = state.node_states.get_mut(usize::from(candidate.node)) {
         *node_state = outcome.node_state;
     }
     for request in &outcome.answered {
-        if let Some(client_state) = child.client_states.get_mut(request.client.index())
+        if let Some(client_state) = state.client_states.get_mut(request.client.index())
             && client_state.waiting == request.sequence
         {
             client_state.waiting = 0;
@@ -333,20 +355,19 @@ pub(crate) fn apply(
     if rules.streams {
         let sent = outcome.messages.clone();
         for number in sent {
-            send_on_stream(rules, cache, number, child);
+            send_on_stream(rules, cache, number, state);
         }
-        let node = NodeId::new(candidate.node);
-        if is_down(cache, child, node) && !is_down(cache, state, node) {
-            break_streams_of(rules, cache, node, child);
+        if had_streams && is_down(cache, state, node) {
+            break_streams_of(rules, cache, node, state);
         }
         return;
     }
     for number in &outcome.messages {
-        match (rules.network, child.messages.binary_search(number)) {
-            (Network::Queues, _) => child.messages.push(*number),
+        match (rules.network, state.messages.binary_search(number)) {
+            (Network::Queues, _) => state.messages.push(*number),
             (Network::Set, Ok(_)) => {}
             (Network::Bag | Network::Set, Ok(place) | Err(place)) => {
-                child.messages.insert(place, *number);
+                state.messages.insert(place, *number);
             }
         }
     }

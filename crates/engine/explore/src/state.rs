@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use quorate_proto::{AnyHistory, Digest, NodeId};
 
+use crate::moves::Candidate;
 use crate::rules::{ClientState, Network};
 use crate::table::Index;
 use crate::transition_cache::TransitionCache;
@@ -54,6 +55,24 @@ pub(crate) struct State {
     pub(crate) spent: Spent,
     /// The number of its history, if histories remember anything.
     pub(crate) history: Option<u32>,
+}
+
+/// What a search knows of a state beside its contents.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(crate) struct Visit {
+    /// Its position in the log.
+    pub(crate) number: u32,
+    /// The states on the way to it, itself included.
+    pub(crate) depth: u32,
+    /// The fingerprint under which it is kept.
+    pub(crate) fingerprint: u64,
+}
+
+impl Visit {
+    /// The same for the state after a step, which has this number.
+    pub(crate) const fn after(self, candidate: &Candidate, number: u32) -> Self {
+        Self { number, depth: self.depth + 1, fingerprint: candidate.fingerprint }
+    }
 }
 
 impl State {

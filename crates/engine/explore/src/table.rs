@@ -30,6 +30,7 @@ impl<V: Copy> Index<V> {
     }
 
     /// Adds a key that is not in yet.
+    #[inline(never)]
     pub(crate) fn insert(&mut self, key: u64, value: V) {
         self.0.insert_unique(hash(key), (key, value), |entry| hash(entry.0));
     }

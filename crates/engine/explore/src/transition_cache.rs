@@ -83,11 +83,13 @@ pub(crate) struct Outcome {
 pub(crate) struct CachedNodeState {
     pub(crate) state: NodeState,
     pub(crate) digest: u64,
-    /// Positions of timers that may expire.
-    pub(crate) timers: Box<[u8]>,
+    /// Positions of timers that may expire, each with its outcomes once they are worked out.
+    pub(crate) timers: Box<[(u8, Option<Range<u32>>)]>,
     pub(crate) up: bool,
     pub(crate) down: bool,
     pub(crate) writes: bool,
+    /// True if it does nothing by itself.
+    pub(crate) is_passive: bool,
 }
 
 /// A message, with what is asked of it for every state that it is part of.
@@ -100,8 +102,11 @@ pub(crate) struct CachedMessage {
     pub(crate) link: u32,
     /// The node state that it was last delivered to, and the outcomes. States that are expanded one
     /// after the other differ in few nodes.
-    latest: Option<(u32, Range<u32>)>,
+    latest: (u32, Range<u32>),
 }
+
+/// A number that no node state has.
+pub(crate) const NO_NODE_STATE: u32 = u32::MAX;
 
 /// The heap bytes of a node and of an outcome, as measured in long walks through a replicated log.
 const NODE_BYTES: usize = 2_048;
@@ -147,14 +152,16 @@ impl TransitionCache {
         let up = status == quorate_proto::Status::Up;
         let positions = 0..node_state.timers.len().min(usize::from(u8::MAX));
         let may = |position: &usize| up && (!rules.timer_order || node_state.may_fire(*position));
-        let timers = positions.filter(may).map(|position| position as u8).collect();
+        let timers: Box<[_]> =
+            positions.filter(may).map(|position| (position as u8, None)).collect();
         let stalled = node_state.disk == quorate_sim::DiskMode::Stalled;
         let down = matches!(status, quorate_proto::Status::Crashed | quorate_proto::Status::Halted);
         let writes = !node_state.writes.is_empty() && !stalled && !down;
         let number = self.node_states.len() as u32;
         self.bytes +=
-            (size_of::<CachedNodeState>() + NODE_BYTES + node_state.timers.len() * 24) as u64;
+            (size_of::<CachedNodeState>() + NODE_BYTES + node_state.timers.len() * 40) as u64;
         self.node_states.push(CachedNodeState {
+            is_passive: timers.is_empty() && !writes && !down,
             state: node_state,
             digest,
             timers,
@@ -176,7 +183,13 @@ impl TransitionCache {
         let number = self.messages.len() as u32;
         self.bytes += (size_of::<CachedMessage>() + 96) as u64;
         let to = message.to.index();
-        self.messages.push(CachedMessage { to, message, digest, link, latest: None });
+        self.messages.push(CachedMessage {
+            to,
+            message,
+            digest,
+            link,
+            latest: (NO_NODE_STATE, 0..0),
+        });
         self.message_numbers.insert(digest, number);
         number
     }
@@ -200,10 +213,12 @@ impl TransitionCache {
         input: InputKey,
     ) -> Range<u32> {
         let key = u64::from(node_state) << 32 | input.code();
-        match self.known.get(key) {
-            Some((start, end)) => start..end,
-            None => self.work_out(rules, node_state, input, key),
+        if let Some((start, end)) = self.known.get(key) {
+            return start..end;
         }
+        let outcomes = self.work_out(rules, node_state, input);
+        self.known.insert(key, (outcomes.start, outcomes.end));
+        outcomes
     }
 
     /// The receiver of a message, and the possible outcomes of its delivery among these nodes.
@@ -216,22 +231,32 @@ impl TransitionCache {
     ) -> (u16, Range<u32>) {
         let CachedMessage { to, ref latest, .. } = self.messages[message as usize];
         let Some(&node_state) = node_states.get(to) else { return (0, 0..0) };
-        if let Some((_, outcomes)) = latest.as_ref().filter(|(known, _)| *known == node_state) {
-            return (to as u16, outcomes.clone());
+        if latest.0 == node_state {
+            return (to as u16, latest.1.clone());
         }
         let outcomes = self.consult(rules, node_state, InputKey::Message(message));
-        self.messages[message as usize].latest = Some((node_state, outcomes.clone()));
+        self.messages[message as usize].latest = (node_state, outcomes.clone());
         (to as u16, outcomes)
     }
 
-    #[inline(never)] // so that the look-up before it is inlined
-    fn work_out(
+    /// The position of a timer that may expire at a node state, and the possible outcomes.
+    #[inline(always)]
+    pub(crate) fn consult_timer(
         &mut self,
         rules: &Rules,
         node_state: u32,
-        input: InputKey,
-        key: u64,
-    ) -> Range<u32> {
+        index: usize,
+    ) -> (u8, Range<u32>) {
+        let (timer, outcomes) = self.node_states[node_state as usize].timers[index].clone();
+        let outcomes = outcomes.unwrap_or_else(|| {
+            let outcomes = self.work_out(rules, node_state, InputKey::Timer(timer.into()));
+            self.node_states[node_state as usize].timers[index].1.insert(outcomes).clone()
+        });
+        (timer, outcomes)
+    }
+
+    #[inline(never)] // so that the look-up before it is inlined
+    fn work_out(&mut self, rules: &Rules, node_state: u32, input: InputKey) -> Range<u32> {
         let start = self.outcomes.len() as u32;
         let found = self.node_states.get(node_state as usize).and_then(|known| {
             let input = self.input(rules, known, input)?;
@@ -243,9 +268,7 @@ impl TransitionCache {
                 self.add_outcome(rules, input, before, consequence);
             }
         }
-        let end = self.outcomes.len() as u32;
-        self.known.insert(key, (start, end));
-        start..end
+        start..self.outcomes.len() as u32
     }
 
     /// Keeps what came of an input at the node state with the fingerprint `before`.

@@ -11,8 +11,8 @@ use quorate_sim::Standing;
 use crate::limits::Limits;
 use crate::node_state::Observed;
 use crate::rules::Rules;
-use crate::state::History;
-use crate::transition_cache::{Outcome, TransitionCache};
+use crate::state::{History, State};
+use crate::transition_cache::{NO_NODE_STATE, Outcome, TransitionCache};
 
 /// The verdict on a property.
 #[derive(Clone, Copy, Debug)]
@@ -55,7 +55,7 @@ pub(crate) struct Watch {
     blank: Option<Rc<dyn AnyHistory>>,
     /// The nodes of the state that is looked at, and which places they are.
     processes: Vec<Process>,
-    node_states: Vec<Option<u32>>,
+    node_states: Vec<u32>,
     report: Report,
 }
 
@@ -85,7 +85,7 @@ impl Watch {
             keeps_owed,
             past: limits.past,
             blank: history.filter(|_| !remembers).map(|history| history.observer.fork()),
-            node_states: vec![None; processes.len()],
+            node_states: vec![NO_NODE_STATE; processes.len()],
             processes,
             report: Report::default(),
         }
@@ -96,11 +96,11 @@ impl Watch {
         for ((process, known), node_state) in
             self.processes.iter_mut().zip(&mut self.node_states).zip(node_states)
         {
-            if *known != Some(*node_state)
+            if known != node_state
                 && let Some(found) = cache.node_states.get(*node_state as usize)
             {
                 process.clone_from(&found.state.process);
-                *known = Some(*node_state);
+                *known = *node_state;
             }
         }
     }
@@ -120,14 +120,23 @@ impl Watch {
         Some((History { observer: history, owed }, findings))
     }
 
-    /// Shows an outcome to the history that remembers nothing. The nodes must be those before it.
-    pub(crate) fn judge(&mut self, rules: &Rules, outcome: &Outcome) -> Findings {
+    /// Shows an outcome in a state to the history that remembers nothing, if there is one.
+    pub(crate) fn judge(
+        &mut self,
+        rules: &Rules,
+        cache: &TransitionCache,
+        state: &State,
+        outcome: Option<u32>,
+    ) -> Findings {
+        let outcome = outcome.and_then(|number| cache.outcomes.get(number as usize));
+        let Some(outcome) = outcome else { return Findings::default() };
         let Some(mut blank) = self.blank.take() else { return Findings::default() };
+        self.look_at(cache, &state.node_states);
         if let Some(history) = Rc::get_mut(&mut blank) {
             self.show(rules, outcome, history);
         }
         self.blank = Some(blank);
-        self.settle(0)
+        if self.report.is_empty() { Findings::default() } else { self.settle(0) }
     }
 
     fn show(&mut self, rules: &Rules, outcome: &Outcome, history: &mut dyn AnyHistory) {
@@ -146,7 +155,7 @@ impl Watch {
                     (self.processes.get_mut(node.index()), self.node_states.get_mut(node.index()))
                 {
                     place.clone_from(process);
-                    *node_state = None;
+                    *node_state = NO_NODE_STATE;
                 }
                 return None;
             }

@@ -35,7 +35,7 @@ impl Exploration {
                     Some((history, findings)) => (Some(history), findings),
                     None => (None, Findings::default()),
                 },
-                None => (None, self.watch.judge(&self.rules, outcome)),
+                None => (None, self.watch.judge(&self.rules, &self.cache, &state, Some(number))),
             };
             if let Some(broken) = findings.broken {
                 self.note_break(broken, 0, Vec::new());

@@ -85,12 +85,10 @@ impl Exploration {
         }
         let Some(to) = self.numbers.get(candidate.fingerprint) else { return };
         let class = self.class_of(state, candidate.step);
-        let mut reached = candidate.reached;
-        let outcome = candidate.outcome.and_then(|it| self.cache.outcomes.get(it as usize));
-        if let (false, Some(outcome)) = (self.watch.remembers, outcome) {
-            self.watch.look_at(&self.cache, &state.node_states);
-            reached |= self.watch.judge(&self.rules, outcome).reached;
-        }
+        let reached = match self.sequels.get(usize::from(step)) {
+            Some(sequel) => sequel.reached,
+            None => self.watch.judge(&self.rules, &self.cache, state, candidate.outcome).reached,
+        };
         if let Some(graph) = &mut self.graph {
             graph.edges.push(Edge { from, to, step, class, reached });
         }

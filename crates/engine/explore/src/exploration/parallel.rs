@@ -8,9 +8,9 @@
 //! The counts of whole levels do not depend on who came first. A counterexample and the counts at
 //! a bound within a level do, so these are left to one thread.
 
+use std::sync::Barrier;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicBool, AtomicU64};
-use std::sync::{Barrier, PoisonError, RwLock};
 
 use quorate_sim::Standing;
 
@@ -21,11 +21,11 @@ use crate::limits::{Progress, Search, Status};
 /// The least states for each thread in the level that is divided.
 const SHARE_MIN: u64 = 64;
 /// The states that a thread generates between two looks at the size of the shared set.
-const SLICE: u64 = 4_096;
+const SLICE: u64 = 16_384;
 
 struct Shared {
     threads: u64,
-    seen: RwLock<SharedFingerprints>,
+    seen: SharedFingerprints,
     distinct: AtomicU64,
     is_abandoned: AtomicBool,
     level_end: Barrier,
@@ -59,7 +59,7 @@ impl Exploration {
         }
         let shared = &Shared {
             threads,
-            seen: RwLock::new(SharedFingerprints::of(&whole.seen)),
+            seen: SharedFingerprints::of(&whole.seen),
             distinct: AtomicU64::new(whole.progress.distinct),
             is_abandoned: AtomicBool::new(false),
             level_end: Barrier::new(threads as usize),
@@ -97,16 +97,16 @@ impl Exploration {
         let mut known = self.progress.distinct;
         self.progress = Progress::default();
         for position in 0..self.frontier.len() {
-            if let Some(next) = self.frontier.pop(&mut self.state, self.rules.network)
+            if let Some(next) = self.frontier.pop(&mut self.state)
                 && position % shared.threads == thread
             {
-                self.frontier.push(&self.state, next.number, next.depth, self.rules.network);
+                self.frontier.push(&self.state, next.visit);
             }
         }
         loop {
             let mut left = self.frontier.len();
             while left > 0 && !shared.is_abandoned.load(Relaxed) {
-                if !self.expand_slice(&mut left, shared) || is_interrupted() {
+                if !self.expand_slice(&mut left, thread, shared) || is_interrupted() {
                     shared.is_abandoned.store(true, Relaxed);
                 }
             }
@@ -130,20 +130,16 @@ impl Exploration {
     }
 
     /// Expands some of the states that are `left` in this level. False at a violation or a bound.
-    fn expand_slice(&mut self, left: &mut u64, shared: &Shared) -> bool {
-        let read = || shared.seen.read().unwrap_or_else(PoisonError::into_inner);
+    fn expand_slice(&mut self, left: &mut u64, thread: u64, shared: &Shared) -> bool {
         // The set cannot grow during a slice, and every thread may be in one.
         let most = shared.distinct.load(Relaxed) + shared.threads * (SLICE + STEPS_MAX as u64);
-        if !read().has_room_for(most as usize) {
-            shared.seen.write().unwrap_or_else(PoisonError::into_inner).reserve(most as usize);
-        }
-        let (guard, before) = (read(), self.progress);
-        let mut seen = &*guard;
+        let mut seen = shared.seen.lock(most as usize, (thread, shared.threads));
+        let (before, mut state) = (self.progress, self.state.clone());
         while *left > 0
             && self.status == Status::Running
             && self.progress.generated < before.generated + SLICE
         {
-            self.expand(&mut seen);
+            self.expand(&mut state, &mut seen);
             *left -= 1;
         }
         let new = self.progress.distinct - before.distinct;

@@ -5,7 +5,7 @@ use quorate_proto::random::{Purpose, Random, below};
 use super::Exploration;
 use crate::fingerprints::{FingerprintSet, Fingerprints};
 use crate::limits::{Bound, Status};
-use crate::moves::{Candidate, apply};
+use crate::moves::{Candidate, apply_in_place};
 use crate::state::State;
 
 /// A random walk: where it began, the step taken from each state, and the states it came through.
@@ -64,7 +64,7 @@ impl Exploration {
             let only = found.get_mut(chosen..=chosen).unwrap_or_default();
             self.walk.trail.push(chosen as u16);
             self.progress.generated += 1;
-            if self.evaluate(&state, self.digest_of_named(&state), only, None)
+            if self.evaluate(&state, only, None)
                 && let Some(candidate) = only.first()
             {
                 self.walk_on(&mut state, candidate, depth + 1);
@@ -84,27 +84,16 @@ impl Exploration {
             return;
         }
         self.progress.depth = self.progress.depth.max(depth);
-        let outcome = candidate.outcome.and_then(|it| self.cache.outcomes.get(it as usize));
-        if !self.watch.remembers
-            && self.rules.watched
-            && let Some(outcome) = outcome
-        {
-            self.watch.look_at(&self.cache, &state.node_states);
-            if let Some(broken) = self.watch.judge(&self.rules, outcome).broken {
-                let path = self.trail(None, 0);
-                self.note_break(broken, path.0, path.1);
-                return;
-            }
+        let findings = self.watch.judge(&self.rules, &self.cache, state, candidate.outcome);
+        if let Some(broken) = findings.broken {
+            let path = self.trail(None, 0);
+            self.note_break(broken, path.0, path.1);
+            return;
         }
-        let mut child = std::mem::take(&mut self.child);
-        apply(&self.rules, &self.limits, &mut self.cache, &*state, candidate, &mut child);
-        child.history = candidate
-            .history
-            .as_ref()
-            .map(|(digest, history)| self.histories.hold(*digest, history));
-        if let Some(history) = state.history {
-            self.histories.release(history);
+        apply_in_place(&self.rules, &self.limits, &mut self.cache, candidate, state);
+        let after = self.sequels.first().map(|sequel| sequel.hold_in(&mut self.histories));
+        if let Some(before) = std::mem::replace(&mut state.history, after) {
+            self.histories.release(before);
         }
-        self.child = std::mem::replace(state, child);
     }
 }
