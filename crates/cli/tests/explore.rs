@@ -128,3 +128,14 @@ fn threads_change_no_result() {
         assert_eq!(one, three, "{line}");
     }
 }
+
+/// Several threads would need other amounts of memory.
+#[test]
+fn a_model_whose_counts_depend_on_the_order_of_the_search_takes_one_thread() {
+    let bytes = |exact, jobs| {
+        let arguments = ["model:raft-broadcast", "--depth", "5", "--set", exact, "--jobs", jobs];
+        explore(&arguments).0["bytes"].take()
+    };
+    assert_eq!(bytes("exact=0", "1"), bytes("exact=0", "2"));
+    assert_ne!(bytes("exact=1", "1"), bytes("exact=1", "2"));
+}

@@ -144,6 +144,7 @@ struct Plan {
     /// Makes the space: each thread needs its own.
     space: Box<dyn Fn() -> Space + Sync>,
     limits: Limits,
+    threads: u16,
     meta: &'static Meta,
     /// The scenario that it began from, if it began from one.
     scenario: Option<Scenario>,
@@ -173,9 +174,9 @@ pub(super) fn explore(
     };
     interrupt::watch();
     let started = Stopwatch::start();
-    let Plan { space, limits, meta, scenario } = plan;
+    let Plan { space, limits, threads, meta, scenario } = plan;
     let start = || Exploration::new(space(), limits);
-    let mut exploration = Exploration::in_parallel(options.jobs, &start, &interrupt::happened);
+    let mut exploration = Exploration::in_parallel(threads, &start, &interrupt::happened);
     let mut progress = Progress::default();
     while exploration.advance(SLICE) == Standing::Running && !interrupt::happened() {
         progress.show(|| progress_line(&exploration, common.language));
@@ -249,7 +250,9 @@ fn plan_of_model(name: &str, options: &Options, common: &Common) -> Result<Plan,
     let past = options.past(model.protocol.properties(), common)?;
     let limits = options.limits(states, end.filter(|_| options.max_states.is_none()), past);
     let space = Box::new(move || model.space(parameters).with_bugs(bugs));
-    Ok(Plan { space, limits, meta, scenario: None })
+    // Threads meet states in no fixed order.
+    let threads = if (model.is_exact)(&parameters) { options.jobs } else { 1 };
+    Ok(Plan { space, limits, threads, meta, scenario: None })
 }
 
 fn plan_of_scenario(options: &Options, common: &Common) -> Result<Plan, Problem> {
@@ -271,7 +274,7 @@ fn plan_of_scenario(options: &Options, common: &Common) -> Result<Plan, Problem>
     let space = Box::new(move || at_moment().expect("the same run has reached this moment"));
     let past = options.past(scenario.setup.protocol.properties(), common)?;
     let limits = options.limits(STATES_OF_SCENARIO, options.search.depth_usual(), past);
-    Ok(Plan { space, limits, meta, scenario: Some(scenario) })
+    Ok(Plan { space, limits, threads: options.jobs, meta, scenario: Some(scenario) })
 }
 
 fn status(exploration: &Exploration, common: &Common) -> Status {

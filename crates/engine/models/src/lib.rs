@@ -62,6 +62,8 @@ pub struct Model {
     pub pruned: bool,
     /// The default depth limit, for infinite models.
     pub depth: Option<u32>,
+    /// False if states that go on differently may count as one. Then it matters which is met first.
+    pub is_exact: fn(&Parameters) -> bool,
 }
 
 /// All models.
@@ -85,11 +87,21 @@ pub const MODELS: &[Model] = &[
     model::<Register<register::single::Holder>>(register::nodes).register(),
     model::<Register<register::shared::Replica>>(register::nodes).register(),
     model::<Register<register::paxos::Acceptor>>(register::nodes).register(),
-    board::<raft_broadcast::RaftBroadcast>().endless(6),
+    Model {
+        is_exact: raft_broadcast::is_exact,
+        ..board::<raft_broadcast::RaftBroadcast>().endless(6)
+    },
 ];
 
 const fn model<P: Protocol>(nodes: fn(&Parameters) -> u16) -> Model {
-    Model { protocol: entry::<P>(), nodes, network: |_| Network::Bag, pruned: false, depth: None }
+    Model {
+        protocol: entry::<P>(),
+        nodes,
+        network: |_| Network::Bag,
+        pruned: false,
+        depth: None,
+        is_exact: |_| true,
+    }
 }
 
 const fn board<S: Spec>() -> Model {

@@ -16,13 +16,13 @@
 //! follow from the others are never seen: at a depth of six, 4,461 of 5,332. To come to the same
 //! numbers, this model does the same, unless `exact` is set, and offers its steps in the same
 //! order: letters, timers, crashes and recoveries, each by their contents. The numbers are those of
-//! a search breadth first.
+//! a search breadth first, on one thread.
 
 use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use quorate_proto::{Meta, Property, Report};
+use quorate_proto::{Meta, Parameters, Property, Report};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, describe, require, size};
@@ -93,13 +93,21 @@ static META: Meta = describe(
     ],
 );
 
+const EXACT_POSITION: usize = 2;
+
+/// True if states are told apart by all that they hold.
+#[must_use]
+pub fn is_exact(parameters: &Parameters) -> bool {
+    parameters.get(EXACT_POSITION) == 1
+}
+
 impl Spec for RaftBroadcast {
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
 
     fn first(_: u32, size: &dyn Fn(usize) -> u32) -> Self {
         let servers = size(0) as usize;
-        let exact = size(2) == 1;
+        let exact = size(EXACT_POSITION) == 1;
         let mut first = Self { exact, servers: Vec::new(), messages: Vec::new() };
         for name in 0..servers {
             let (server, message) = Server::start(name as Name, servers);
