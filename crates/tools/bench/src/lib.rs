@@ -15,6 +15,7 @@
 //! - [`rumor`]: a rumor among a thousand sites and among ten thousand, until nobody tells it.
 //! - [`explore_two_phase`]: every state of two-phase commit; the peer is crate `stateright`
 //!   ([`two_phase`]). Its unit is different states per second, and bytes per state.
+//! - [`histories`]: the check of linearizability; the peer is crate `porcupine-rs`.
 //! - [`long_timeline`]: how long it takes to go anywhere in a run of a million events.
 //!
 //! Run `cargo run --release -p quorate-bench` for the native half. `cargo xtask bench` measures the
@@ -27,12 +28,14 @@ pub mod histories;
 pub mod membership;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod peer;
+#[cfg(all(feature = "porcupine", not(target_arch = "wasm32")))]
+pub mod porcupine;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod replicated_log;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod two_phase;
 
-use quorate_explore::{Exploration, Limits, Progress, Status};
+use quorate_explore::{Exploration, Limits, Progress, Search, Status};
 use quorate_models::Model;
 use quorate_proto::bare::Bare;
 use quorate_proto::time::{MILLISECOND, SECOND};
@@ -197,17 +200,17 @@ pub fn long_timeline(events: u64) -> Timeline {
     timeline
 }
 
-/// Explores two-phase commit with so many participants, breadth first, to its last state.
+/// Explores two-phase commit with so many participants to its last state.
 ///
 /// # Panics
 /// If there is no such model, or its property is violated.
 #[must_use]
-pub fn explore_two_phase(managers: u32, threads: u16) -> Progress {
+pub fn explore_two_phase(managers: u32, search: Search, threads: u16) -> Progress {
     let model = Model::find("two-phase").expect("a model");
     let meta = model.protocol.meta();
     let mut parameters = Parameters::defaults(meta);
     parameters.set(meta, 0, managers);
-    let limits = Limits { states: u64::MAX, bytes: u64::MAX, ..Limits::default() };
+    let limits = Limits { search, states: u64::MAX, bytes: u64::MAX, ..Limits::default() };
     let start = || Exploration::new(model.space(parameters), limits);
     let mut exploration = Exploration::in_parallel(threads, &start, &|| false);
     while exploration.advance(4_096) == Status::Running {}

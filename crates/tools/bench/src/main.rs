@@ -21,6 +21,7 @@ mod native {
         ring_deliveries, rumor, visualizer_workload, world_commits,
     };
     use quorate_check::{Bounds, Store, Verdict, check};
+    use quorate_explore::Search::{self, BreadthFirst, DepthFirst};
     use quorate_proto::Ratio;
     use quorate_proto::random::{Purpose, Random, below};
     use quorate_proto::time::SECOND;
@@ -46,18 +47,18 @@ mod native {
     /// that whatever else runs on the machine slows both sides, now more, now less.
     const MEMBERS_ROUNDS: usize = 12;
 
-    /// With one of these as its argument, the process explores on one side only and prints the
-    /// most memory that it ever had.
-    const SIDES: [&str; 2] = ["explore-ours", "explore-theirs"];
+    /// The same for explorations, for the same reason.
+    const EXPLORE_ROUNDS: usize = 8;
 
     pub(crate) fn main() {
-        match std::env::args().nth(1).as_deref() {
-            Some("explore-ours") => {
-                std::hint::black_box(explore_two_phase(MANAGERS, 1));
-                println!("{}", peak_kilobytes());
-            }
-            Some("explore-theirs") => {
-                std::hint::black_box(theirs(MANAGERS as usize, true));
+        let arguments: Vec<String> = std::env::args().skip(1).collect();
+        match arguments.first().map(String::as_str) {
+            // The process explores on one side only, and prints the most memory that it ever had.
+            Some("memory") => {
+                let search = SEARCHES.into_iter().find(|(name, _)| arguments[2] == *name);
+                let (_, search) = search.expect("a search");
+                let side = if arguments[1] == "ours" { our_states } else { their_states };
+                std::hint::black_box(side(search));
                 println!("{}", peak_kilobytes());
             }
             Some("explore") => explore(),
@@ -89,10 +90,16 @@ mod native {
     /// Participants of the two-phase commit that is explored.
     const MANAGERS: u32 = 8;
 
-    /// States that the peer reaches with one thread.
-    fn theirs(managers: usize, breadth_first: bool) -> u64 {
-        let checker = TwoPhase { managers }.checker().threads(1);
-        let count = if breadth_first {
+    const SEARCHES: [(&str, Search); 2] =
+        [("breadth first", BreadthFirst), ("depth first", DepthFirst)];
+
+    fn our_states(search: Search) -> u64 {
+        explore_two_phase(MANAGERS, search, 1).distinct
+    }
+
+    fn their_states(search: Search) -> u64 {
+        let checker = TwoPhase { managers: MANAGERS as usize }.checker().threads(1);
+        let count = if search == BreadthFirst {
             checker.spawn_bfs().join().unique_state_count()
         } else {
             checker.spawn_dfs().join().unique_state_count()
@@ -101,38 +108,39 @@ mod native {
     }
 
     fn explore() {
-        println!("two-phase commit with {MANAGERS} participants, every state, one thread");
-        let (mut ours, mut wide, mut deep) = (f64::MAX, f64::MAX, f64::MAX);
-        let mut states = 0;
-        for _ in 0..ROUNDS {
-            let start = Stopwatch::start();
-            states = explore_two_phase(MANAGERS, 1).distinct;
-            ours = ours.min(start.seconds());
-            for (breadth_first, best) in [(true, &mut wide), (false, &mut deep)] {
-                let start = Stopwatch::start();
-                assert_eq!(theirs(MANAGERS as usize, breadth_first), states);
-                *best = best.min(start.seconds());
+        println!(
+            "two-phase commit with {MANAGERS} participants, one thread: states/s (bytes each)"
+        );
+        println!("  {:13} {:>15} {:>15}  ratio", "", "ours", "stateright 0.31");
+        for (name, search) in SEARCHES {
+            let (mut best, mut states) = ([f64::MAX; 2], None);
+            for _ in 0..EXPLORE_ROUNDS {
+                for (best, side) in best.iter_mut().zip([our_states, their_states]) {
+                    let start = Stopwatch::start();
+                    let reached = side(search);
+                    *best = best.min(start.seconds());
+                    assert_eq!(*states.get_or_insert(reached), reached);
+                }
             }
-        }
-        let rate = |seconds: f64| states as f64 / seconds;
-        println!("  ours, breadth first   {:>10.0} states/s", rate(ours));
-        println!("  stateright 0.31, BFS  {:>10.0} states/s", rate(wide));
-        println!("  stateright 0.31, DFS  {:>10.0} states/s", rate(deep));
-        println!("  ratios: {:.1} of BFS, {:.1} of DFS", wide / ours, deep / ours);
-        if let [Some(ours), Some(theirs)] = SIDES.map(peak_kilobytes_of) {
-            let per = |peak: f64| peak * 1_024.0 / states as f64;
-            let (ours, theirs) = (per(ours), per(theirs));
-            println!("  bytes per state: ours {ours:.0}, theirs (BFS) {theirs:.0}");
+            let states = states.unwrap_or(0) as f64;
+            let [ours, theirs] = best.map(|seconds| states / seconds);
+            let [our_bytes, their_bytes] = ["ours", "theirs"]
+                .map(|side| peak_kilobytes_of(side, name).unwrap_or(0.0) * 1_024.0 / states);
+            println!(
+                "  {name:13} {ours:>9.0} ({our_bytes:>3.0}) {theirs:>9.0} ({their_bytes:>3.0})  \
+                 {:.1}",
+                ours / theirs
+            );
         }
     }
 
     #[allow(clippy::disallowed_methods, reason = "threads save time on the wall clock only")]
     fn threads() {
         let mut best = [f64::MAX; 2];
-        for _ in 0..ROUNDS {
+        for _ in 0..EXPLORE_ROUNDS {
             for (best, threads) in best.iter_mut().zip(1..) {
                 let start = std::time::Instant::now();
-                std::hint::black_box(explore_two_phase(MANAGERS, threads));
+                std::hint::black_box(explore_two_phase(MANAGERS, BreadthFirst, threads));
                 *best = best.min(start.elapsed().as_secs_f64());
             }
         }
@@ -142,9 +150,10 @@ mod native {
     }
 
     /// The most memory that another process of this program ever had.
-    fn peak_kilobytes_of(side: &str) -> Option<f64> {
+    fn peak_kilobytes_of(side: &str, search: &str) -> Option<f64> {
         let program = std::env::current_exe().ok()?;
-        let output = std::process::Command::new(program).arg(side).output().ok()?;
+        let output =
+            std::process::Command::new(program).args(["memory", side, search]).output().ok()?;
         String::from_utf8(output.stdout).ok()?.trim().parse().ok()
     }
 
@@ -313,15 +322,30 @@ mod native {
     }
 
     fn checks() {
-        println!("linearizability of one register, 20 clients at once");
-        for operations in [2_000, 20_000, 200_000] {
-            let history = concurrent(20, operations);
+        println!("linearizability of one register");
+        let sizes = [(5, 2_000), (5, 20_000), (20, 200), (20, 2_000), (20, 20_000), (20, 200_000)];
+        for (clients, operations) in sizes {
+            let history = concurrent(clients, operations);
             let bounds = Bounds { steps: u64::MAX, memory: usize::MAX, ..Bounds::default() };
-            let start = Stopwatch::start();
-            let report = check(Store::default(), &history, bounds);
-            let (spent, steps) = (start.seconds() * 1e3, report.steps);
-            assert_eq!(report.verdict, Verdict::Yes);
-            println!("  {operations:>7} operations {spent:>8.1} ms {steps:>11} steps");
+            let (mut best, mut steps) = (f64::MAX, 0);
+            for _ in 0..ROUNDS {
+                let start = Stopwatch::start();
+                let report = check(Store::default(), &history, bounds);
+                (best, steps) = (best.min(start.seconds() * 1e3), report.steps);
+                assert_eq!(report.verdict, Verdict::Yes);
+            }
+            println!(
+                "  {clients:>2} clients, {operations:>6} operations {best:>7.1} ms, {steps} steps"
+            );
+            #[cfg(feature = "porcupine")]
+            {
+                let patience = Duration::from_secs(5);
+                let start = Stopwatch::start();
+                let verdict = quorate_bench::porcupine::check(&history, patience);
+                assert_ne!(verdict, Some(false));
+                let end = if verdict.is_some() { "" } else { ", and no verdict yet" };
+                println!("  {:>29} {:>7.1} ms{end}", "porcupine-rs 0.3", start.seconds() * 1e3);
+            }
         }
     }
 

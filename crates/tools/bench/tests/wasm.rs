@@ -3,6 +3,7 @@
 
 use js_sys::{Function, Reflect};
 use quorate_bench::{carry_on, explore_two_phase, long_timeline, visualizer_workload};
+use quorate_explore::Search;
 use quorate_proto::random::{Purpose, Random, below};
 use quorate_proto::time::SECOND;
 use wasm_bindgen::JsCast;
@@ -47,7 +48,7 @@ fn explore() {
     let mut states = 0;
     for _ in 0..ROUNDS {
         let start = now();
-        states = explore_two_phase(8, 1).distinct;
+        states = explore_two_phase(8, Search::BreadthFirst, 1).distinct;
         seconds = seconds.min((now() - start) / 1e3);
     }
     let rate = states as f64 / seconds;

@@ -1,0 +1,54 @@
+//! The peer for linearizability: crate `porcupine-rs`, after Wing, Gong and Lowe.
+
+use std::time::Duration;
+
+use porcupine_rs::{CheckResult, Model, check_operations_timeout};
+use quorate_check::ClientHistory;
+use quorate_proto::{Answer, Operation};
+
+#[derive(Clone)]
+struct Register;
+
+#[derive(Clone, Debug)]
+enum Access {
+    Read(Option<i64>),
+    Write(i64),
+}
+
+impl Model for Register {
+    type State = Option<i64>;
+    type Op = Access;
+    type Metadata = ();
+
+    fn init() -> Option<i64> {
+        None
+    }
+
+    fn step(state: &Option<i64>, access: &Access) -> (bool, Option<i64>) {
+        match *access {
+            Access::Read(seen) => (seen == *state, *state),
+            Access::Write(value) => (true, Some(value)),
+        }
+    }
+}
+
+/// Whether the peer finds a history of one register linearizable; nothing if it takes too long.
+///
+/// # Panics
+/// If a call is neither a read nor a write, or was not answered.
+#[must_use]
+pub fn check(history: &ClientHistory, patience: Duration) -> Option<bool> {
+    let operations = history.calls().iter().map(|call| porcupine_rs::Operation::<Register> {
+        client_id: Some(call.process),
+        call_time: call.invoked as i64,
+        return_time: call.returned.expect("an answer") as i64,
+        op: match (call.input, call.output) {
+            (Operation::Set { value, .. }, _) => Access::Write(value),
+            (Operation::Get { .. }, Some(Answer::Value(seen))) => Access::Read(seen),
+            other => panic!("{other:?}"),
+        },
+        metadata: None,
+    });
+    let result = check_operations_timeout(&operations.collect::<Vec<_>>(), patience);
+    (result != CheckResult::Unknown).then_some(result == CheckResult::Ok)
+}
