@@ -30,7 +30,9 @@ pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
     )?;
     step("size", || size::check(repository))?;
     step("pack the portable page", || portable::pack(repository))?;
-    step("browser tests", || end_to_end(repository, &[]))
+    // A test waits for its browser a good part of the time.
+    let threads = std::thread::available_parallelism().map_or(1, usize::from) + 1;
+    step("browser tests", || end_to_end(repository, &["--test-threads", &threads.to_string()]))
 }
 
 /// The checks that need neither a browser nor our tools.
@@ -97,7 +99,9 @@ pub(crate) fn bench(repository: &Repository) -> Result<(), Failure> {
     install::wasm_target(repository)?;
     install::bindgen(repository)?;
     let package = ["--package", "quorate-bench"];
-    step("native benches", || repository.cargo(["run", "--release"]).args(package).run())?;
+    step("native benches", || {
+        repository.cargo(["run", "--release", "--features", "porcupine"]).args(package).run()
+    })?;
     // Compiled as the page is: smaller, thus slower, than it could be.
     step("wasm benches", || {
         let test = repository.cargo(["test", "--profile", "page", "--target", WASM]);
