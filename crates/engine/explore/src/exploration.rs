@@ -27,7 +27,7 @@ use crate::transition_cache::TransitionCache;
 use crate::watch::{Break, Verdict, Watch};
 
 use boot::Start;
-use successors::Sequel;
+use successors::NextHistory;
 use walk::Walk;
 
 /// A state that came from nowhere.
@@ -73,7 +73,7 @@ pub struct Exploration {
     onward: Vec<(u16, Candidate)>,
     unknown: Vec<usize>,
     /// One for each candidate that was evaluated last; none if states have no history.
-    sequels: Vec<Sequel>,
+    next_histories: Vec<NextHistory>,
 }
 
 impl Exploration {
@@ -134,7 +134,7 @@ impl Exploration {
             found: Vec::new(),
             onward: Vec::new(),
             unknown: Vec::new(),
-            sequels: Vec::new(),
+            next_histories: Vec::new(),
         };
         exploration.begin((first, history), boots);
         exploration.note_broken_before(&broken);
@@ -286,9 +286,9 @@ impl Exploration {
         let from = state.history;
         let history = from.filter(|_| !self.is_at_bound(visit.depth));
         let history = history.and_then(|history| self.histories.get(history)).cloned();
-        let sequel = history.and_then(|history| self.sequel(state, &candidate, &history).ok());
+        let next = history.and_then(|history| self.history_after(state, &candidate, &history).ok());
         apply_in_place(&self.rules, &self.limits, &mut self.cache, &candidate, state);
-        state.history = sequel.map(|sequel| sequel.hold_in(&mut self.histories));
+        state.history = next.map(|next| next.hold_in(&mut self.histories));
         if let (true, Some(history)) = (last, from) {
             self.histories.release(history);
         }
@@ -365,8 +365,8 @@ impl Exploration {
         }
         let child = &mut self.child;
         apply(&self.rules, &self.limits, &mut self.cache, state, candidate, child);
-        let sequel = self.sequels.get(usize::from(step));
-        child.history = sequel.map(|sequel| sequel.hold_in(&mut self.histories));
+        let next = self.next_histories.get(usize::from(step));
+        child.history = next.map(|next| next.hold_in(&mut self.histories));
         self.frontier.push(child, from.after(candidate, number));
         true
     }

@@ -24,6 +24,7 @@ pub(crate) trait FingerprintSet {
 /// The mark of an empty place.
 const EMPTY: u64 = 0;
 const SHARDS: usize = 32;
+/// The places of [`RecentFingerprints`]: 32 kB, which stay near the processor.
 const RECENT: usize = 4_096;
 
 /// A part of a set, with linear probing. It must never be full.

@@ -85,8 +85,8 @@ impl Exploration {
         }
         let Some(to) = self.numbers.get(candidate.fingerprint) else { return };
         let class = self.class_of(state, candidate.step);
-        let reached = match self.sequels.get(usize::from(step)) {
-            Some(sequel) => sequel.reached,
+        let reached = match self.next_histories.get(usize::from(step)) {
+            Some(next) => next.reached,
             None => self.watch.judge(&self.rules, &self.cache, state, candidate.outcome).reached,
         };
         if let Some(graph) = &mut self.graph {

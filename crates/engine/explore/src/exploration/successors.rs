@@ -10,14 +10,14 @@ use crate::transition_cache::TransitionCache;
 use crate::watch::{Break, Findings};
 
 /// The history after a step.
-pub(super) struct Sequel {
+pub(super) struct NextHistory {
     history: History,
     digest: u64,
     /// The properties that the step keeps, a bit each.
     pub(super) reached: u64,
 }
 
-impl Sequel {
+impl NextHistory {
     pub(super) fn hold_in(&self, histories: &mut Histories) -> u32 {
         histories.hold(self.digest, &self.history)
     }
@@ -129,14 +129,14 @@ impl Exploration {
         found: &mut [Candidate],
         from: Option<u32>,
     ) -> bool {
-        self.sequels.clear();
+        self.next_histories.clear();
         let history = state.history.and_then(|history| self.histories.get(history)).cloned();
         for (step, candidate) in (0..u16::MAX).zip(found) {
             candidate.fingerprint = self.digest_after(state, candidate);
-            match history.as_ref().map(|history| self.sequel(state, candidate, history)) {
-                Some(Ok(sequel)) => {
-                    candidate.fingerprint = candidate.fingerprint.wrapping_add(sequel.digest);
-                    self.sequels.push(sequel);
+            match history.as_ref().map(|history| self.history_after(state, candidate, history)) {
+                Some(Ok(next)) => {
+                    candidate.fingerprint = candidate.fingerprint.wrapping_add(next.digest);
+                    self.next_histories.push(next);
                 }
                 Some(Err(broken)) => {
                     let path = self.trail(from, step);
@@ -160,12 +160,12 @@ impl Exploration {
     }
 
     /// The history after a candidate, unless that violates a property.
-    pub(super) fn sequel(
+    pub(super) fn history_after(
         &mut self,
         state: &State,
         candidate: &Candidate,
         history: &History,
-    ) -> Result<Sequel, Box<Break>> {
+    ) -> Result<NextHistory, Box<Break>> {
         let outcome = candidate.outcome.and_then(|it| self.cache.outcomes.get(it as usize));
         let observed = outcome.filter(|it| !it.observed.is_empty()).and_then(|outcome| {
             self.watch.look_at(&self.cache, &state.node_states);
@@ -173,7 +173,7 @@ impl Exploration {
         });
         let (history, findings) =
             observed.unwrap_or_else(|| (history.clone(), Findings::default()));
-        let sequel = Sequel { digest: history.digest(), history, reached: findings.reached };
-        findings.broken.map(Box::new).map_or(Ok(sequel), Err)
+        let next = NextHistory { digest: history.digest(), history, reached: findings.reached };
+        findings.broken.map(Box::new).map_or(Ok(next), Err)
     }
 }

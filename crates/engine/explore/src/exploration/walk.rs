@@ -91,7 +91,7 @@ impl Exploration {
             return;
         }
         apply_in_place(&self.rules, &self.limits, &mut self.cache, candidate, state);
-        let after = self.sequels.first().map(|sequel| sequel.hold_in(&mut self.histories));
+        let after = self.next_histories.first().map(|next| next.hold_in(&mut self.histories));
         if let Some(before) = std::mem::replace(&mut state.history, after) {
             self.histories.release(before);
         }
