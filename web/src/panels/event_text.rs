@@ -67,8 +67,8 @@ pub(super) fn describe(event: &Event, meta: &'static Meta, language: Language) -
 pub(super) fn packet_label(packet: &Packet, language: Language) -> String {
     match packet {
         Packet::Message(message) => message.view().label.say(language),
-        Packet::Request(command, _) => command.operation.to_string(),
-        Packet::Reply(_, outcome, _) => outcome_words(*outcome, language),
+        Packet::Request(request) => request.command.operation.to_string(),
+        Packet::Reply(reply) => outcome_words(reply.outcome, language),
     }
 }
 
@@ -82,7 +82,7 @@ pub(super) fn packet_kind(
         Packet::Message(message) => {
             meta.kinds.get(message.kind()).map_or("", |kind| kind.label.words(language))
         }
-        Packet::Request(_, _) => words::REQUEST_KIND.words(language),
+        Packet::Request(..) => words::REQUEST_KIND.words(language),
         Packet::Reply(..) => words::REPLY_KIND.words(language),
     }
 }
@@ -93,8 +93,8 @@ pub(super) fn packet_tone(packet: &Packet, meta: &'static Meta) -> Tone {
         Packet::Message(message) => {
             meta.kinds.get(message.kind()).map_or(Tone::Neutral, |kind| kind.tone)
         }
-        Packet::Request(_, _) => Tone::Neutral,
-        Packet::Reply(_, Outcome::Done(_), _) => Tone::Agree,
+        Packet::Request(..) => Tone::Neutral,
+        Packet::Reply(reply) if matches!(reply.outcome, Outcome::Done(_)) => Tone::Agree,
         Packet::Reply(..) => Tone::Refuse,
     }
 }

@@ -313,7 +313,7 @@ impl RequestTrace {
                 Packet::Message(message) => {
                     kinds.get(message.kind()).is_some_and(|kind| kind.tone != Tone::Beat)
                 }
-                Packet::Request(_, _) | Packet::Reply(..) => false,
+                Packet::Request(..) | Packet::Reply(..) => false,
             };
             trace.messages += between.filter(|sent| counts(&sent.packet)).count() as u64;
         }
@@ -322,7 +322,7 @@ impl RequestTrace {
 }
 
 fn is_request(packet: &Packet, request: RequestId) -> bool {
-    matches!(packet, Packet::Request(command, _) if command.id == request)
+    matches!(packet, Packet::Request(it) if it.command.id == request)
 }
 
 fn delivers(event: &Event, request: RequestId, or_any: bool) -> bool {

@@ -191,9 +191,9 @@ const fn is_talk(kind: &EventKind) -> bool {
     match kind {
         EventKind::Asked | EventKind::AskedAgain => true,
         EventKind::Received { packet, .. } => {
-            matches!(packet, Packet::Request(_, _) | Packet::Reply(..))
+            matches!(packet, Packet::Request(..) | Packet::Reply(..))
         }
-        EventKind::Lost(lost) => matches!(lost.packet, Packet::Request(_, _) | Packet::Reply(..)),
+        EventKind::Lost(lost) => matches!(lost.packet, Packet::Request(..) | Packet::Reply(..)),
         EventKind::Booted
         | EventKind::Fired(_)
         | EventKind::Written
@@ -221,7 +221,7 @@ fn digest_of(event: &Event) -> u64 {
 fn kind_of(packet: &Packet) -> u64 {
     match packet {
         Packet::Message(message) => message.kind() as u64,
-        Packet::Request(_, _) => 1 << 16,
+        Packet::Request(..) => 1 << 16,
         Packet::Reply(..) => 2 << 16,
     }
 }

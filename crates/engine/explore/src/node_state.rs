@@ -353,9 +353,7 @@ impl<'a> Running<'a> {
     fn written(&mut self) {
         let Some(write) = take_first(&mut self.done.node_state.writes) else { return };
         self.durable(write.image);
-        for effect in &write.held {
-            self.perform(effect);
-        }
+        self.perform(&write.held);
     }
 
     fn lose_surroundings(&mut self) {

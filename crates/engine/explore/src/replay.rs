@@ -346,7 +346,7 @@ impl Stage {
             (Packet::Message(message), Content::Message(wanted)) => {
                 message.digest() == wanted.digest()
             }
-            (Packet::Request(command, _), Content::Request(wanted)) => command == wanted,
+            (Packet::Request(request), Content::Request(wanted)) => request.command == *wanted,
             _ => false,
         };
         let alike = |flight: &&&Flight| match (&flight.packet, &message.content) {

@@ -247,7 +247,7 @@ fn messages_of(world: &World, rules: &Rules) -> Vec<Message> {
     let message = |flight: &&quorate_sim::Flight| {
         let content = match &flight.packet {
             Packet::Message(message) => Content::Message(message.clone()),
-            Packet::Request(command, _) => Content::Request(*command),
+            Packet::Request(request) => Content::Request(request.command),
             Packet::Reply(..) => return None,
         };
         let (from, to) = (flight.id.from, flight.id.to);
@@ -263,10 +263,11 @@ fn messages_of(world: &World, rules: &Rules) -> Vec<Message> {
 fn client_states_of(world: &World) -> Vec<ClientState> {
     let is_coming = |id: RequestId| {
         world.flights().any(|flight| match &flight.packet {
-            Packet::Reply(request, outcome, _) => {
-                *request == id && !matches!(outcome, Outcome::Redirect(_)) && flight.loss.is_none()
+            Packet::Reply(reply) => {
+                let is_final = !matches!(reply.outcome, Outcome::Redirect(_));
+                reply.request == id && is_final && flight.loss.is_none()
             }
-            Packet::Message(_) | Packet::Request(_, _) => false,
+            Packet::Message(_) | Packet::Request(..) => false,
         })
     };
     let client_state = |client: &quorate_sim::Client| {

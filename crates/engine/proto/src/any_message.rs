@@ -1,7 +1,7 @@
 //! Messages without their types, as hosts hold them.
 
 use std::any::Any;
-use std::cell::OnceCell;
+use std::cell::Cell;
 use std::fmt;
 use std::rc::Rc;
 
@@ -11,12 +11,18 @@ use crate::view::MessageView;
 
 /// An immutable message of any protocol.
 #[derive(Clone)]
-pub struct AnyMessage(Rc<Envelope<dyn Payload>>);
+pub struct AnyMessage(Rc<dyn Payload>);
 
-struct Envelope<M: ?Sized> {
-    /// Computed on first use: not every host needs it.
-    digest: OnceCell<u64>,
+struct Envelope<M> {
+    /// Computed on first use, since not every host needs it; 0 until then.
+    digest: Cell<u64>,
     message: M,
+}
+
+impl<M> Envelope<M> {
+    const fn new(message: M) -> Self {
+        Self { digest: Cell::new(0), message }
+    }
 }
 
 /// [`Message`] as far as hosts need it.
@@ -26,17 +32,20 @@ trait Payload: Any {
     fn view(&self) -> MessageView;
 }
 
-impl<M: Message> Payload for M {
+impl<M: Message> Payload for Envelope<M> {
     fn digest(&self) -> u64 {
-        Digest::of(self)
+        if self.digest.get() == 0 {
+            self.digest.set(Digest::of(&self.message));
+        }
+        self.digest.get()
     }
 
     fn kind(&self) -> usize {
-        Message::kind(self).position()
+        self.message.kind().position()
     }
 
     fn view(&self) -> MessageView {
-        Message::view(self)
+        self.message.view()
     }
 }
 
@@ -44,33 +53,33 @@ impl AnyMessage {
     /// Wraps a message.
     #[must_use]
     pub fn new(message: impl Message) -> Self {
-        Self(Rc::new(Envelope { digest: OnceCell::new(), message }))
+        Self(Rc::new(Envelope::new(message)))
     }
 
     /// The message as protocol `P` knows it, if it is one of `P`'s.
     #[must_use]
     pub fn typed<P: Protocol>(&self) -> Option<&P::Message> {
-        let message: &dyn Any = &self.0.message;
-        message.downcast_ref()
+        let envelope: &dyn Any = &*self.0;
+        envelope.downcast_ref().map(|envelope: &Envelope<_>| &envelope.message)
     }
 
     /// Position of its kind in [`Meta::kinds`](crate::Meta::kinds).
     #[must_use]
     pub fn kind(&self) -> usize {
-        self.0.message.kind()
+        self.0.kind()
     }
 
     /// The fingerprint of its contents.
     #[must_use]
     #[inline]
     pub fn digest(&self) -> u64 {
-        *self.0.digest.get_or_init(|| self.0.message.digest())
+        self.0.digest()
     }
 
     /// The message for readers.
     #[must_use]
     pub fn view(&self) -> MessageView {
-        self.0.message.view()
+        self.0.view()
     }
 }
 
@@ -101,10 +110,9 @@ impl MessagePool {
     pub(crate) fn wrap<M: Message>(&mut self, message: M) -> AnyMessage {
         if let Some(mut used) = self.0.pop()
             && let Some(envelope) = Rc::get_mut(&mut used.0)
-            && let Some(place) = (&mut envelope.message as &mut dyn Any).downcast_mut()
+            && let Some(place) = (envelope as &mut dyn Any).downcast_mut()
         {
-            *place = message;
-            envelope.digest.take();
+            *place = Envelope::new(message);
             return used;
         }
         AnyMessage::new(message)

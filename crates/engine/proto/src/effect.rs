@@ -7,6 +7,7 @@ use crate::{AnyMessage, Context, Delivery, NodeId, Outcome, RequestId};
 
 /// Something that a handler caused.
 #[derive(Clone, Debug)]
+#[repr(u8)] // A tag of its own is read more quickly than one hidden in a field.
 pub enum Effect {
     /// A message to one node.
     Send {
@@ -153,38 +154,44 @@ pub trait Executor {
     /// Carries out the effects of one step, in order, or holds them behind an unfinished write.
     #[inline]
     fn carry_out(&mut self, effects: &mut Vec<Effect>) {
-        let is_writing = self.held().is_some();
-        for effect in effects.iter() {
-            if is_writing
-                && effect.waits_for_disk()
-                && let Some(held) = self.held()
-            {
-                held.push(effect.clone());
-            } else {
-                self.perform(effect);
-            }
+        if self.held().is_none() {
+            self.perform(effects);
+        } else {
+            self.perform_or_hold(effects);
         }
         effects.clear();
     }
 
-    /// Carries out one effect now. By reference: an effect is large, and slow to move in parts.
-    #[inline]
-    fn perform(&mut self, effect: &Effect) {
-        match *effect {
-            // An initial disk or an operator may name a node that the cluster does not have.
-            Effect::Send { to, .. } if to.is_client() || to.index() >= self.nodes() => {}
-            Effect::Send { to, ref message, .. } => self.send(to, message.clone()),
-            Effect::Broadcast { ref message, .. } => self.broadcast(message),
-            Effect::Disconnect { peer } => self.disconnect(peer),
-            Effect::SetTimer { timer, least, most } => self.set_timer(timer, least, most),
-            Effect::CancelTimer { timer } => self.cancel_timer(timer),
-            Effect::Reply { request, outcome, ref context } => {
-                self.reply(request, outcome, context.clone());
+    /// Carries out those effects that need not wait for the unfinished write, and holds the others.
+    #[inline(never)]
+    fn perform_or_hold(&mut self, effects: &[Effect]) {
+        for effect in effects {
+            match self.held().filter(|_| effect.waits_for_disk()) {
+                Some(held) => held.push(effect.clone()),
+                None => self.perform(std::slice::from_ref(effect)),
             }
-            Effect::Deliver(ref delivery) => self.deliver(delivery),
-            Effect::Rule(ref fired) => self.rule_fired(fired),
-            Effect::Declined => {}
-            Effect::Halt(rule) => self.halt(rule),
+        }
+    }
+
+    /// Carries out effects now. By reference: an effect is large, and slow to move in parts.
+    fn perform(&mut self, effects: &[Effect]) {
+        for effect in effects {
+            match *effect {
+                // An initial disk or an operator may name a node that the cluster does not have.
+                Effect::Send { to, .. } if to.is_client() || to.index() >= self.nodes() => {}
+                Effect::Send { to, ref message, .. } => self.send(to, message.clone()),
+                Effect::Broadcast { ref message, .. } => self.broadcast(message),
+                Effect::Disconnect { peer } => self.disconnect(peer),
+                Effect::SetTimer { timer, least, most } => self.set_timer(timer, least, most),
+                Effect::CancelTimer { timer } => self.cancel_timer(timer),
+                Effect::Reply { request, outcome, ref context } => {
+                    self.reply(request, outcome, context.clone());
+                }
+                Effect::Deliver(ref delivery) => self.deliver(delivery),
+                Effect::Rule(ref fired) => self.rule_fired(fired),
+                Effect::Declined => {}
+                Effect::Halt(rule) => self.halt(rule),
+            }
         }
     }
 }

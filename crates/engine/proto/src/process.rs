@@ -69,7 +69,16 @@ impl Process {
 #[inline]
 pub fn make_mut<T: ?Sized>(shared: &mut Rc<T>, fork: impl FnOnce(&T) -> Rc<T>) -> Option<&mut T> {
     if Rc::get_mut(shared).is_none() {
-        *shared = fork(shared);
+        return replace_by_fork(shared, fork);
     }
+    Rc::get_mut(shared)
+}
+
+#[cold]
+fn replace_by_fork<T: ?Sized>(
+    shared: &mut Rc<T>,
+    fork: impl FnOnce(&T) -> Rc<T>,
+) -> Option<&mut T> {
+    *shared = fork(shared);
     Rc::get_mut(shared)
 }

@@ -64,14 +64,32 @@ impl Random {
     /// uniform over `u64`.
     #[must_use]
     pub const fn draw(&self, purpose: Purpose, first: u32, second: u32, use_index: u64) -> u64 {
+        self.series(purpose, first, second).draw(use_index)
+    }
+
+    /// All draws for `purpose` about the pair (`first`, `second`).
+    #[must_use]
+    pub const fn series(&self, purpose: Purpose, first: u32, second: u32) -> Series {
         let subject = ((first as u64) << 32) | second as u64;
-        mix(mix(self.keys[purpose as usize] ^ subject) ^ use_index)
+        Series(mix(self.keys[purpose as usize] ^ subject))
     }
 
     /// A draw about the directed link between two participants.
     #[must_use]
     pub const fn on_link(&self, purpose: Purpose, from: NodeId, to: NodeId, use_index: u64) -> u64 {
         self.draw(purpose, from.code() as u32, to.code() as u32, use_index)
+    }
+}
+
+/// The draws for one purpose and subject. Whoever keeps it saves half of the work of each.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Series(u64);
+
+impl Series {
+    /// The `use_index`-th draw.
+    #[must_use]
+    pub const fn draw(self, use_index: u64) -> u64 {
+        mix(self.0 ^ use_index)
     }
 }
 

@@ -137,7 +137,7 @@ fn unsent(world: &World) -> Vec<(MessageId, Packet)> {
                     }
                 }
                 Effect::Reply { request, outcome, context } => {
-                    add(request.client, Packet::Reply(*request, *outcome, context.clone()));
+                    add(request.client, Packet::reply(*request, *outcome, context.clone()));
                 }
                 _ => {}
             }
@@ -300,13 +300,13 @@ pub(crate) fn describe(packet: &Packet, meta: &Meta) -> Described {
             let (tone, kind) = kind.map_or((Tone::Neutral, ""), |kind| (kind.tone, kind.id));
             Described { tone, kind, label: Label::Text(message.view().label) }
         }
-        Packet::Request(command, _) => Described {
+        Packet::Request(request) => Described {
             tone: Tone::Neutral,
             kind: "request",
-            label: Label::Plain(command.operation.to_string()),
+            label: Label::Plain(request.command.operation.to_string()),
         },
-        Packet::Reply(_, outcome, _) => {
-            let (tone, text) = describe_outcome(*outcome);
+        Packet::Reply(reply) => {
+            let (tone, text) = describe_outcome(reply.outcome);
             Described { tone, kind: "reply", label: Label::Text(text) }
         }
     }
@@ -318,8 +318,8 @@ pub(crate) fn tone_of(packet: &Packet, meta: &Meta) -> Tone {
         Packet::Message(message) => {
             meta.kinds.get(message.kind()).map_or(Tone::Neutral, |kind| kind.tone)
         }
-        Packet::Request(_, _) => Tone::Neutral,
-        Packet::Reply(_, outcome, _) => describe_outcome(*outcome).0,
+        Packet::Request(..) => Tone::Neutral,
+        Packet::Reply(reply) => describe_outcome(reply.outcome).0,
     }
 }
 

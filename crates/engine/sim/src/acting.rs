@@ -40,10 +40,12 @@ impl World {
         record.begin_action(self.events, stamp, place, action);
         if self.has_subject_of(action) {
             record.note(|event| event.refused = self.why_without_effect(action));
+            self.has_plain_network = false; // until it is known what the action has done
             self.apply(action, record);
         }
         self.any_paused =
             self.nodes.processes().iter().any(|process| process.status == Status::Paused);
+        self.has_plain_network = self.links.is_plain(&self.setup.network);
         // What clients ask disturbs nobody, and a turn is only told.
         let disturbs_nobody = matches!(
             action,
@@ -120,7 +122,7 @@ impl World {
             }
             Action::Choose { node, choice } => {
                 if let Some(host) = self.nodes.host_mut(*node) {
-                    host.settled.push(*choice);
+                    host.choices.settled.push(*choice);
                 }
             }
             Action::Turn => self.turn(record),
@@ -423,7 +425,7 @@ impl World {
         let span = flight.arrives.saturating_sub(flight.sent);
         let arrives = flight.arrives.saturating_add(span);
         let packet = flight.packet.clone();
-        self.launch(MessageId { copy, ..message }, packet, arrives, None, record);
+        self.launch_copy(MessageId { copy, ..message }, &packet, arrives, record);
     }
 }
 

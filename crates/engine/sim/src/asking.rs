@@ -59,6 +59,7 @@ impl World {
     }
 
     /// The client's own rhythm.
+    #[inline(never)]
     pub(crate) fn ask_on_its_own(&mut self, client: u16, stamp: Stamp, record: &mut Record) {
         let id = NodeId::client(client);
         record.begin(self.events, stamp, Some(id), 0, || EventKind::Asked);
@@ -162,13 +163,14 @@ impl World {
         let all = self.setup.protocol.meta().addressees == Addressees::All && !to_one;
         let nodes = (0..self.nodes.len()).map(|index| NodeId::new(index as u16));
         for node in nodes.filter(|node| all || *node == to) {
-            let packet = Packet::Request(command, context.clone());
+            let packet = Packet::request(command, context.clone());
             self.dispatch(client, node, packet, None, record);
         }
     }
 
     /// No answer came in time: ask the next node, or give a pinned request up.
     #[cold]
+    #[inline(never)]
     pub(crate) fn lose_patience(&mut self, client: u16, stamp: Stamp, record: &mut Record) {
         let id = NodeId::client(client);
         record.begin(self.events, stamp, Some(id), 0, || EventKind::AskedAgain);
@@ -218,6 +220,7 @@ impl World {
     }
 
     /// An answer arrived at its client.
+    #[inline(never)]
     pub(crate) fn answered(
         &mut self,
         request: RequestId,

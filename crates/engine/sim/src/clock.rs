@@ -18,7 +18,13 @@ pub struct Clock {
 impl Clock {
     /// The reading of the clock; never below 0.
     #[must_use]
+    #[inline]
     pub fn read(&self, now: Tick) -> Tick {
+        if *self == Self::default() { now } else { self.read_skewed(now) }
+    }
+
+    #[cold]
+    fn read_skewed(&self, now: Tick) -> Tick {
         Tick::try_from(self.exact(now).max(0)).unwrap_or(Tick::MAX)
     }
 
@@ -60,9 +66,6 @@ impl Clock {
 
     fn exact(&self, now: Tick) -> i128 {
         let passed = now.saturating_sub(self.since);
-        if self.rate_ppm == 0 {
-            return self.reading + i128::from(passed); // the usual case, without a division
-        }
         let off = i128::from(Ratio::new(self.rate_ppm.unsigned_abs().into(), MILLION).of(passed));
         let off = if self.rate_ppm < 0 { -off } else { off };
         self.reading + i128::from(passed) + off

@@ -10,12 +10,14 @@ use quorate_proto::{
 use crate::action::{DiskMode, MessageId, Stamp};
 use crate::flight::{Flight, Packet};
 use crate::host::Write;
+use crate::link::Transmission;
 use crate::queue::Due;
 use crate::record::{EventKind, LossReason, Record, Sent};
 use crate::world::World;
 
 impl World {
     /// A step touched durable state: the image goes to the disk.
+    #[inline(never)]
     pub(crate) fn issue_write(&mut self, node: NodeId, record: &mut Record) {
         let Some((process, host)) = self.nodes.get_mut(node) else {
             return;
@@ -45,18 +47,16 @@ impl World {
     }
 
     /// The oldest write of a node is durable: what waited for it leaves.
+    #[inline(never)]
     pub(crate) fn write_done(&mut self, node: u16, stamp: Stamp, record: &mut Record) {
         let id = NodeId::new(node);
         let Some((process, host)) = self.nodes.get_mut(id) else { return };
-        host.latest_event = self.events;
         let Some(write) = take_first(&mut host.disk.writes) else { return };
         self.digest.word(u64::from(node) << 1 | 1);
         record.begin(self.events, stamp, Some(id), write.cause, || EventKind::Written);
         host.disk.mode.store(self.setup.protocol, process, write.image);
         self.observe(AnyObservation::Durable(id), record);
-        for effect in &write.held {
-            self.executor(id, record).perform(effect);
-        }
+        self.executor(id, record).perform(&write.held);
     }
 
     pub(crate) const fn executor<'a>(
@@ -109,27 +109,51 @@ impl World {
         shared: Option<u32>,
         record: &mut Record,
     ) {
-        let network = &self.setup.network;
-        let transmission = self.links.send(&self.random, network, self.now, from, to, shared);
-        let Some(mut transmission) = transmission else { return };
-        if from == to {
-            transmission.arrives = self.now;
-            transmission.loss = None;
-            transmission.copy_arrives = None;
-        }
-        if self.has_stream(from, to) && self.is_sent_in_vain(from, to) {
-            transmission.loss = Some(LossReason::Broken);
-        }
-        let id = MessageId { from, to, number: transmission.number, copy: 0 };
-        if let Some(arrives) = transmission.copy_arrives {
-            let copy = MessageId { copy: 1, ..id };
-            self.launch(copy, packet.clone(), arrives, None, record);
-        }
-        self.launch(id, packet, transmission.arrives, transmission.loss, record);
+        let Some(id) = self.links.count(from, to) else { return };
+        let (arrives, loss) = if from == to {
+            (self.now, None)
+        } else if self.has_plain_network {
+            let (least, most) = self.setup.network.delay;
+            let draw = self.random.on_link(Purpose::Delay, from, to, u64::from(id.number));
+            (self.now.saturating_add(between(draw, least, most)), None)
+        } else {
+            self.route(id, &packet, shared, record)
+        };
+        self.launch(id, packet, arrives, loss, record);
     }
 
-    #[inline]
-    pub(crate) fn launch(
+    /// The arrival and the loss of a packet on any network. Launches its duplicate, if any.
+    #[inline(never)]
+    fn route(
+        &mut self,
+        id: MessageId,
+        packet: &Packet,
+        shared: Option<u32>,
+        record: &mut Record,
+    ) -> (Tick, Option<LossReason>) {
+        let Transmission { arrives, loss, copy_arrives } =
+            self.links.send(&self.random, &self.setup.network, self.now, id, shared);
+        let is_broken = self.has_stream(id.from, id.to) && self.is_sent_in_vain(id.from, id.to);
+        if let Some(arrives) = copy_arrives {
+            self.launch_copy(MessageId { copy: 1, ..id }, packet, arrives, record);
+        }
+        (arrives, if is_broken { Some(LossReason::Broken) } else { loss })
+    }
+
+    /// Puts a duplicate on its way.
+    #[cold]
+    pub(crate) fn launch_copy(
+        &mut self,
+        id: MessageId,
+        packet: &Packet,
+        arrives: Tick,
+        record: &mut Record,
+    ) {
+        self.launch(id, packet.clone(), arrives, None, record);
+    }
+
+    #[inline(always)] // A flight is large: it is to be put together in its place.
+    fn launch(
         &mut self,
         id: MessageId,
         packet: Packet,
@@ -137,14 +161,22 @@ impl World {
         loss: Option<LossReason>,
         record: &mut Record,
     ) {
-        record.note(|event| {
-            let lost = loss.is_some();
-            event.sent.push(Sent { message: id, packet: packet.clone(), arrives, lost });
-        });
         let (sent, cause, sequence) = (self.now, self.events, self.queue.next_sequence());
         let flight = Flight { id, packet, sent, arrives, loss, cause, sequence };
         let place = self.flights.put(flight);
-        self.queue.push_as(arrives, sequence, Due::Flight(place));
+        self.queue.push_as_latest(arrives, Due::Flight(place));
+        if record.is_open() {
+            self.record_departure(place, record);
+        }
+    }
+
+    #[cold]
+    fn record_departure(&self, place: u32, record: &mut Record) {
+        let Some(&Flight { id, ref packet, arrives, loss, .. }) = self.flights.at(place) else {
+            return;
+        };
+        let sent = Sent { message: id, packet: packet.clone(), arrives, lost: loss.is_some() };
+        record.note(|event| event.sent.push(sent));
     }
 }
 
@@ -157,6 +189,7 @@ pub(crate) struct NodeExecutor<'a> {
 
 impl NodeExecutor<'_> {
     /// `broadcast` numbers a message that all receivers get from one wire.
+    #[inline]
     fn transmit(&mut self, to: NodeId, message: AnyMessage, broadcast: Option<u32>) {
         self.world.observe(AnyObservation::Sent(self.node, to, &message), self.record);
         self.world.dispatch(self.node, to, Packet::Message(message), broadcast, self.record);
@@ -190,6 +223,7 @@ impl Executor for NodeExecutor<'_> {
         }
     }
 
+    #[cold]
     fn disconnect(&mut self, peer: NodeId) {
         self.world.hang_up(self.node, peer);
     }
@@ -204,6 +238,7 @@ impl Executor for NodeExecutor<'_> {
         }
     }
 
+    #[inline(never)]
     fn reply(&mut self, request: RequestId, outcome: Outcome, context: Context) {
         // Commands on an initial disk have no client.
         if self.world.client(request.client).is_none() {
@@ -211,20 +246,23 @@ impl Executor for NodeExecutor<'_> {
         }
         let replied = AnyObservation::Replied(self.node, request, outcome, context.numbers());
         self.world.observe(replied, self.record);
-        let packet = Packet::Reply(request, outcome, context);
+        let packet = Packet::reply(request, outcome, context);
         self.world.dispatch(self.node, request.client, packet, None, self.record);
     }
 
+    #[inline(never)]
     fn deliver(&mut self, delivery: &Delivery) {
         self.world.digest.word(Digest::of(delivery));
         self.record.note(|event| event.delivered.push(*delivery));
         self.world.observe(AnyObservation::Delivered(self.node, delivery), self.record);
     }
 
+    #[cold]
     fn rule_fired(&mut self, fired: &RuleFired) {
         self.record.note(|event| event.rules.push(fired.clone()));
     }
 
+    #[cold]
     fn halt(&mut self, rule: &'static Phrase<0>) {
         let Some((process, host)) = self.world.nodes.get_mut(self.node) else { return };
         process.status = Status::Halted;

@@ -1,7 +1,9 @@
 //! Messages under way. Send and arrival are both known from the start, so that where a message is
 //! at any time is a function of that time: pictures need no state of their own.
 
-use quorate_proto::{AnyMessage, Command, Context, Outcome, RequestId, Tick};
+use std::rc::Rc;
+
+use quorate_proto::{AnyMessage, Command, Context, Digest, Outcome, RequestId, Tick};
 
 use crate::action::MessageId;
 use crate::record::LossReason;
@@ -11,13 +13,45 @@ use crate::record::LossReason;
 pub enum Packet {
     /// Something that one node says to another.
     Message(AnyMessage),
-    /// A client asks, and brings something along.
-    Request(Command, Context),
-    /// A client is answered, and given something to bring along next time.
-    Reply(RequestId, Outcome, Context),
+    /// A client asks.
+    Request(Rc<Request>),
+    /// A client is answered.
+    Reply(Rc<Reply>),
+}
+
+/// What a client sends. Like a reply it is kept apart, so that packets are quick to move.
+#[derive(Hash, Debug)]
+pub struct Request {
+    /// What it asks for.
+    pub command: Command,
+    /// What it brings along.
+    pub context: Context,
+}
+
+/// What a client is sent.
+#[derive(Hash, Debug)]
+pub struct Reply {
+    /// The request that is answered.
+    pub request: RequestId,
+    /// The outcome.
+    pub outcome: Outcome,
+    /// What the client is to bring along next time.
+    pub context: Context,
 }
 
 impl Packet {
+    /// The packet of a request.
+    #[must_use]
+    pub fn request(command: Command, context: Context) -> Self {
+        Self::Request(Rc::new(Request { command, context }))
+    }
+
+    /// The packet of a reply.
+    #[must_use]
+    pub fn reply(request: RequestId, outcome: Outcome, context: Context) -> Self {
+        Self::Reply(Rc::new(Reply { request, outcome, context }))
+    }
+
     /// True if it is a message between nodes whose kind is one of these: a bit for each position in
     /// [`Meta::kinds`](quorate_proto::Meta::kinds).
     #[must_use]
@@ -32,13 +66,12 @@ impl Packet {
 
     /// The fingerprint of its contents.
     #[must_use]
+    #[inline]
     pub fn digest(&self) -> u64 {
         match self {
             Self::Message(message) => message.digest(),
-            Self::Request(command, context) => quorate_proto::Digest::of(&(command, context)),
-            Self::Reply(request, outcome, context) => {
-                quorate_proto::Digest::of(&(request, outcome, context))
-            }
+            Self::Request(request) => Digest::of(request),
+            Self::Reply(reply) => Digest::of(reply),
         }
     }
 }
@@ -71,6 +104,7 @@ pub(crate) struct Flights {
 
 impl Flights {
     /// Takes in a flight; gives its place.
+    #[inline(always)] // A flight is to be put together in its place.
     pub(crate) fn put(&mut self, flight: Flight) -> u32 {
         let place = self.free.pop().unwrap_or(self.places.len() as u32);
         match self.places.get_mut(place as usize) {

@@ -4,7 +4,9 @@ use std::any::Any;
 use std::num::NonZeroU8;
 use std::rc::Rc;
 
-use quorate_proto::{Effect, NodeId, Phrase, SortedMap, Tick, TimerCode};
+use quorate_proto::order::take_first;
+use quorate_proto::random::{Series, below};
+use quorate_proto::{Choices, Effect, NodeId, Phrase, SortedMap, Tick, TimerCode};
 
 use crate::action::DiskMode;
 use crate::clock::Clock;
@@ -17,14 +19,9 @@ pub struct Host {
     pub(crate) timers: Vec<Timer>,
     places: Places,
     pub(crate) disk: Disk,
-    /// Choices made so far.
-    pub(crate) choices: u64,
-    /// Its next choices, as actions have fixed them.
-    pub(crate) settled: Vec<u32>,
+    pub(crate) choices: KeyedChoices,
     /// Broadcasts made so far.
     pub(crate) broadcasts: u32,
-    /// Number of the node's latest event: the local cause of its next.
-    pub(crate) latest_event: u64,
     /// The events that fell due while the node was paused.
     pub(crate) waiting: Vec<(Due, u64)>,
     /// True if the node has ever started.
@@ -64,11 +61,13 @@ struct Places {
 
 impl Places {
     #[inline]
+    fn get_first(&self, code: TimerCode) -> Option<usize> {
+        let place = self.first.get(usize::from(code.kind)).filter(|_| code.subject == 0)?;
+        place.map(|place| usize::from(place.get()) - 1)
+    }
+
     fn get(&self, code: TimerCode) -> Option<usize> {
-        match self.first.get(usize::from(code.kind)) {
-            Some(Some(place)) if code.subject == 0 => Some(usize::from(place.get()) - 1),
-            _ => self.others.get(&code).copied(),
-        }
+        self.get_first(code).or_else(|| self.others.get(&code).copied())
     }
 
     fn insert(&mut self, code: TimerCode, place: usize) {
@@ -77,6 +76,25 @@ impl Places {
             Some(first) if code.subject == 0 && short.is_some() => *first = short,
             _ => _ = self.others.insert(code, place),
         }
+    }
+}
+
+/// A node's choices, each under its own key.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct KeyedChoices {
+    /// The draws, from the node's first start on.
+    pub(crate) series: Series,
+    /// The number made so far.
+    uses: u64,
+    /// The next ones, as actions have fixed them.
+    pub(crate) settled: Vec<u32>,
+}
+
+impl Choices for KeyedChoices {
+    fn choose(&mut self, count: u32) -> u32 {
+        self.uses += 1;
+        let settled = take_first(&mut self.settled).filter(|choice| *choice < count);
+        settled.unwrap_or_else(|| below(self.series.draw(self.uses), u64::from(count)) as u32)
     }
 }
 
@@ -160,17 +178,22 @@ impl Host {
             && writes.take(if paused { usize::MAX } else { 1 }).any(|it| it.sequence == sequence)
     }
 
+    #[inline]
     pub(crate) fn timer_mut(&mut self, code: TimerCode) -> &mut Timer {
         self.timer_and_clock(code).0
     }
 
+    #[inline]
     pub(crate) fn timer_and_clock(&mut self, code: TimerCode) -> (&mut Timer, &Clock) {
-        let place = self.places.get(code).unwrap_or_else(|| self.add_timer(code));
+        let place = self.places.get_first(code).unwrap_or_else(|| self.find_or_add_timer(code));
         (&mut self.timers[place], &self.clock)
     }
 
-    #[cold]
-    fn add_timer(&mut self, code: TimerCode) -> usize {
+    #[inline(never)]
+    fn find_or_add_timer(&mut self, code: TimerCode) -> usize {
+        if let Some(place) = self.places.get(code) {
+            return place;
+        }
         let place = self.timers.len();
         self.places.insert(code, place);
         self.timers.push(Timer {

@@ -80,7 +80,7 @@ pub use client::{Client, ClientOperation};
 pub use clock::Clock;
 pub use draws::{Draws, Lane};
 pub use faults::{SAFETY_SPAN, Strength, Trial, draw_trial};
-pub use flight::{Flight, Packet};
+pub use flight::{Flight, Packet, Reply, Request};
 pub use hidden::HiddenMessages;
 pub use host::{Host, Timer};
 pub use record::{After, Detail, Event, EventKind, LossReason, Lost, Record, Sent};

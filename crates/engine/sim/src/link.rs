@@ -3,7 +3,7 @@
 use quorate_proto::random::{Purpose, Random, between};
 use quorate_proto::{NodeId, Ratio, SortedMap, SortedSet, Tick, Transport};
 
-use crate::action::Group;
+use crate::action::{Group, MessageId};
 use crate::partition::Partitions;
 use crate::record::LossReason;
 use crate::setup::Network;
@@ -46,7 +46,6 @@ pub(crate) struct Links {
 /// The arrival, loss and duplication of one message, decided when it is sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Transmission {
-    pub(crate) number: u32,
     pub(crate) arrives: Tick,
     /// Why it vanishes on the way, if it does.
     pub(crate) loss: Option<LossReason>,
@@ -160,15 +159,37 @@ impl Links {
         self.rows.get(self.row(from)).map_or(0, count)
     }
 
-    /// Sets the earliest arrival of all that is sent on a link from now on.
-    pub(crate) fn keep_behind(&mut self, from: NodeId, to: NodeId, tick: Tick) {
-        if let Some(row) = self.rows.get_mut(self.row(from)) {
-            let last = row.arrives_last.get_or_insert_with(to, Tick::default);
-            *last = tick.max(*last);
-        }
+    /// Lets nothing that is sent on a link from now on arrive before `tick`. Gives the earliest
+    /// arrival, which may have been later already.
+    pub(crate) fn keep_behind(&mut self, from: NodeId, to: NodeId, tick: Tick) -> Tick {
+        let Some(row) = self.rows.get_mut(self.row(from)) else { return tick };
+        let last = row.arrives_last.get_or_insert_with(to, Tick::default);
+        *last = tick.max(*last);
+        *last
     }
 
-    /// Takes a message on board.
+    /// Counts a message on a link; gives its name.
+    #[inline]
+    pub(crate) fn count(&mut self, from: NodeId, to: NodeId) -> Option<MessageId> {
+        let receiver = self.row(to);
+        let row = self.rows.get_mut(self.row(from))?;
+        let count = row.sent_to.get_mut(receiver).unwrap_or(&mut row.sent);
+        *count += 1;
+        Some(MessageId { from, to, number: *count, copy: 0 })
+    }
+
+    /// True if every message arrives once, in any order, after a delay of its own from the
+    /// network's span.
+    pub(crate) fn is_plain(&self, network: &Network) -> bool {
+        let shares = [network.tail, network.loss, network.duplication];
+        shares.iter().all(|share| share.numerator == 0)
+            && network.transport == Transport::Datagram
+            && !network.fifo
+            && self.delays.is_empty()
+            && !self.any_cut()
+    }
+
+    /// Decides the way of a message.
     ///
     /// With `shared` the travelling time is that of the sender's broadcast with this number, the
     /// same for everyone who hears it.
@@ -177,47 +198,36 @@ impl Links {
         random: &Random,
         network: &Network,
         now: Tick,
-        from: NodeId,
-        to: NodeId,
+        MessageId { from, to, number, .. }: MessageId,
         shared: Option<u32>,
-    ) -> Option<Transmission> {
-        let is_cut = self.is_cut(from, to);
-        let own_delay = if self.delays.is_empty() { None } else { self.delay(from, to) };
-        let (mut least, mut most) = own_delay.unwrap_or(network.delay);
-        let receiver = self.row(to);
-        let row = self.rows.get_mut(self.row(from))?;
-        let count = row.sent_to.get_mut(receiver).unwrap_or(&mut row.sent);
-        *count += 1;
-        let number = *count;
+    ) -> Transmission {
         let key = u64::from(number);
-        let tail = network.tail;
-        if tail.numerator > 0 && tail.holds_for(random.on_link(Purpose::Tail, from, to, key)) {
+        let happens = |share: Ratio, purpose, key| {
+            share.numerator > 0 && share.holds_for(random.on_link(purpose, from, to, key))
+        };
+        let (mut least, mut most) = self.delay(from, to).unwrap_or(network.delay);
+        if happens(network.tail, Purpose::Tail, key) {
             (least, most) = (most, most.saturating_mul(TAIL_FACTOR));
         }
-        let delay_draw = match shared {
-            Some(broadcast) => random.on_link(Purpose::Delay, from, from, u64::from(broadcast)),
-            None => random.on_link(Purpose::Delay, from, to, key),
-        };
-        let mut arrives = now.saturating_add(between(delay_draw, least, most));
+        let (subject, turn) = shared.map_or((to, number), |broadcast| (from, broadcast));
+        let draw = random.on_link(Purpose::Delay, from, subject, u64::from(turn));
+        let mut arrives = now.saturating_add(between(draw, least, most));
         let reliable = network.transport == Transport::Stream;
         if network.fifo || reliable {
-            let last = row.arrives_last.get_or_insert_with(to, Tick::default);
-            arrives = arrives.max(*last);
-            *last = arrives;
+            arrives = self.keep_behind(from, to, arrives);
         }
-        let happens = |share: Ratio, purpose, key| {
-            !reliable && share.numerator > 0 && {
-                share.holds_for(random.on_link(purpose, from, to, key))
-            }
+        let loss = if self.is_cut(from, to) {
+            Some(LossReason::Cut)
+        } else {
+            (!reliable && happens(network.loss, Purpose::Loss, key)).then_some(LossReason::Network)
         };
-        let lost = happens(network.loss, Purpose::Loss, key).then_some(LossReason::Network);
-        let loss = if is_cut { Some(LossReason::Cut) } else { lost };
-        let copied = loss.is_none() && happens(network.duplication, Purpose::Duplicate, 2 * key);
+        let may_copy = loss.is_none() && !reliable;
+        let copied = may_copy && happens(network.duplication, Purpose::Duplicate, 2 * key);
         let copy_arrives = copied.then(|| {
             let draw = random.on_link(Purpose::Duplicate, from, to, 2 * key + 1);
             now.saturating_add(between(draw, least, most)).max(arrives)
         });
-        Some(Transmission { number, arrives, loss, copy_arrives })
+        Transmission { arrives, loss, copy_arrives }
     }
 
     /// Where a participant's row is: nodes first, then clients.

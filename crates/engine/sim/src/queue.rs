@@ -1,5 +1,6 @@
 //! The order of things to come: by tick, then by the sequence in which they were scheduled.
 
+use std::cell::Cell;
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
@@ -101,10 +102,21 @@ impl Queue {
         sequence
     }
 
+    /// Schedules something under the latest sequence number, so that ticks alone decide its place.
+    #[inline(always)]
+    pub(crate) fn push_as_latest(&mut self, tick: Tick, due: Due) {
+        self.insert(tick, self.sequence, due, |other| other.tick <= tick);
+    }
+
     /// Schedules something under a sequence number that was taken before.
     pub(crate) fn push_as(&mut self, tick: Tick, sequence: u64, due: Due) {
         let entry = Entry { tick, sequence, due };
-        let is_after_soon = || self.soon.first().is_some_and(|latest| entry < *latest);
+        self.insert(tick, sequence, due, |other| other.key() < entry.key());
+    }
+
+    #[inline(always)] // Once for each kind of comparison.
+    fn insert(&mut self, tick: Tick, sequence: u64, due: Due, is_sooner: impl Fn(&Entry) -> bool) {
+        let is_after_soon = || self.soon.first().is_some_and(&is_sooner);
         if self.others > 0 && self.may_follow_others(tick) && is_after_soon() {
             self.put_off(tick, sequence, due);
             return;
@@ -112,16 +124,14 @@ impl Queue {
         // Whatever comes sooner moves up by one place. To push the entry itself would take it
         // through memory first.
         self.soon.push(Entry { tick: 0, sequence: 0, due: Due::Flight(0) });
-        let mut places = self.soon.as_mut_slice();
-        while let [before @ .., free] = places {
-            match before.last().filter(|it| (it.tick, it.sequence) < (tick, sequence)) {
-                Some(sooner) => (*free, places) = (*sooner, before),
-                None => {
-                    *free = entry;
-                    break;
-                }
-            }
+        let places = Cell::from_mut(self.soon.as_mut_slice()).as_slice_of_cells();
+        let mut places = places.iter().rev();
+        let Some(mut free) = places.next() else { return };
+        for sooner in places.take_while(|place| is_sooner(&place.get())) {
+            free.set(sooner.get());
+            free = sooner;
         }
+        free.set(Entry { tick, sequence, due });
         if self.soon.len() > SOON_MAX {
             self.spill();
         }

@@ -167,6 +167,11 @@ impl Record {
         self.events.get(index)
     }
 
+    /// True if somebody listens to the world's own events.
+    pub(crate) fn follows_events(&self) -> bool {
+        self.detail > Detail::Actions
+    }
+
     /// An event begins. `kind` is only called for if somebody listens.
     pub(crate) fn begin(
         &mut self,
@@ -176,7 +181,7 @@ impl Record {
         cause: u64,
         kind: impl FnOnce() -> EventKind,
     ) {
-        if self.detail > Detail::Actions {
+        if self.follows_events() {
             self.current = Some(Event::new(number, stamp, place, cause, kind()));
         }
     }

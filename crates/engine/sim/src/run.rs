@@ -124,8 +124,10 @@ impl Run {
     /// Lets the next event or action happen. False if nothing is ever going to happen.
     pub fn step(&mut self, record: &mut Record) -> bool {
         let next = self.next();
-        if let Some(next) = next {
-            self.let_happen(next, record);
+        match next {
+            Some(Next::Event(_)) => _ = self.world.step(record),
+            Some(Next::Action(_)) => self.perform_next(record),
+            None => {}
         }
         next.is_some()
     }
@@ -145,10 +147,17 @@ impl Run {
     pub fn run_until(&mut self, end: Stamp, events_max: u64, record: &mut Record) -> bool {
         let limit = self.world.events().saturating_add(events_max);
         while let Some(next) = self.next().filter(|next| next.is_before(end)) {
-            if self.world.events() >= limit {
+            let left = limit.saturating_sub(self.world.events());
+            if left == 0 {
                 return false;
             }
-            self.let_happen(next, record);
+            match next {
+                Next::Event(_) => {
+                    let action = self.actions.get(self.performed);
+                    self.world.run_before(action.map_or(end, |it| it.at.min(end)), left, record);
+                }
+                Next::Action(_) => self.perform_next(record),
+            }
         }
         self.world.wait_until(end.tick);
         true
@@ -160,10 +169,7 @@ impl Run {
     }
 
     fn next(&mut self) -> Option<Next> {
-        let event = self.world.next_tick().map(|tick| {
-            let index = if tick == self.world.now() { self.world.stamp().index } else { 0 };
-            Stamp { tick, index }
-        });
+        let event = self.world.next_stamp();
         let action = self.actions.get(self.performed).map(|next| next.at);
         match (event, action) {
             (Some(event), Some(at)) if event < at => Some(Next::Event(event)),
@@ -173,11 +179,7 @@ impl Run {
         }
     }
 
-    fn let_happen(&mut self, next: Next, record: &mut Record) {
-        if matches!(next, Next::Event(_)) {
-            self.world.happen(record);
-            return;
-        }
+    fn perform_next(&mut self, record: &mut Record) {
         let actions = Rc::clone(&self.actions);
         let Some(next) = actions.get(self.performed) else { return };
         self.performed += 1;

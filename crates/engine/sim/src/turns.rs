@@ -110,6 +110,6 @@ fn kind_of(flight: &Flight) -> Option<u64> {
             let kind = message.kind() as u64;
             Some(Digest::of(&(flight.id.from, flight.id.to, kind, flight.loss)))
         }
-        Packet::Request(_, _) | Packet::Reply(..) => None,
+        Packet::Request(..) | Packet::Reply(..) => None,
     }
 }

@@ -2,20 +2,19 @@
 
 use std::rc::Rc;
 
-use quorate_proto::order::take_first;
-use quorate_proto::random::{Purpose, Random, below};
+use quorate_proto::random::{Purpose, Random};
 use quorate_proto::{
-    AnyHistory, AnyObservation, Bugs, Choices, Digest, Effect, Env, Executor, Input, MessagePool,
-    NodeId, Process, Status, Tick, TimerCode,
+    AnyHistory, AnyObservation, Bugs, Digest, Effect, Env, Executor, Input, MessagePool, NodeId,
+    Process, Status, Tick, TimerCode,
 };
 
-use crate::action::Stamp;
+use crate::action::{MessageId, Stamp};
 use crate::client::Client;
 use crate::flight::{Flight, Flights, Packet};
 use crate::host::Host;
 use crate::link::Links;
 use crate::nodes::Nodes;
-use crate::queue::{Due, Queue};
+use crate::queue::{Due, Entry, Queue};
 use crate::record::{After, Detail, EventKind, LossReason, Lost, Record};
 use crate::setup::Setup;
 use crate::shared_items::SharedItems;
@@ -41,6 +40,8 @@ pub struct World {
     /// True if any of the nodes stands still.
     pub(crate) any_paused: bool,
     pub(crate) links: Links,
+    /// [`Links::is_plain`], which only actions change.
+    pub(crate) has_plain_network: bool,
     pub(crate) streams: Streams,
     pub(crate) flights: Flights,
     pub(crate) clients: Vec<Client>,
@@ -66,6 +67,7 @@ impl World {
     pub fn unwatched(setup: &Setup) -> Self {
         let nodes = usize::from(setup.nodes.min(crate::setup::NODES_MAX));
         let clients = usize::from(setup.clients.min(crate::setup::CLIENTS_MAX));
+        let links = Links::new(nodes, clients);
         let mut world = Self {
             setup: *setup,
             random: Random::new(setup.seed),
@@ -76,7 +78,8 @@ impl World {
             queue: Queue::default(),
             nodes: Nodes::new(setup.protocol, nodes),
             any_paused: false,
-            links: Links::new(nodes, clients),
+            has_plain_network: links.is_plain(&setup.network),
+            links,
             streams: Streams::default(),
             flights: Flights::default(),
             clients: vec![Client::default(); clients],
@@ -227,10 +230,30 @@ impl World {
 
     /// The tick of the next event, if anything is ever going to happen.
     pub fn next_tick(&mut self) -> Option<Tick> {
+        self.next_entry().map(|entry| entry.tick)
+    }
+
+    /// The moment of the next event, if anything is ever going to happen.
+    pub(crate) fn next_stamp(&mut self) -> Option<Stamp> {
+        self.next_tick().map(|tick| self.stamp_at(tick))
+    }
+
+    /// The moment of the next event if it comes at this tick.
+    const fn stamp_at(&self, tick: Tick) -> Stamp {
+        Stamp { tick, index: if tick == self.now { self.index } else { 0 } }
+    }
+
+    /// The first entry of the queue that stands for something. Those before it are taken out.
+    #[inline(always)] // The entry is to stay in registers.
+    fn next_entry(&mut self) -> Option<Entry> {
         loop {
             let entry = *self.queue.peek()?;
-            if self.still_due(entry.due, entry.sequence, entry.tick) {
-                return Some(entry.tick);
+            let is_due = match entry.due {
+                Due::Flight(place) => self.flights.get(place, entry.sequence).is_some(),
+                due => self.still_due(due, entry.sequence, entry.tick),
+            };
+            if is_due {
+                return Some(entry);
             }
             self.queue.pop();
         }
@@ -238,28 +261,47 @@ impl World {
 
     /// Lets the next event happen. False if nothing is ever going to happen.
     pub fn step(&mut self, record: &mut Record) -> bool {
-        let happens = self.next_tick().is_some();
-        if happens {
-            self.happen(record);
-        }
-        happens
+        self.run_before(Stamp { tick: Tick::MAX, index: u32::MAX }, 1, record) > 0
     }
 
-    /// Lets the event happen that [`Self::next_tick`] has found.
-    pub(crate) fn happen(&mut self, record: &mut Record) {
-        let Some(entry) = self.queue.pop() else { return };
+    /// Takes up to `steps_max` steps before a moment; gives their number. A step is an event,
+    /// unless its node stands still.
+    pub(crate) fn run_before(&mut self, end: Stamp, steps_max: u64, record: &mut Record) -> u64 {
+        for steps in 0..steps_max {
+            let Some(entry) = self.next_entry() else { return steps };
+            if entry.tick >= end.tick && self.stamp_at(entry.tick) >= end {
+                return steps;
+            }
+            self.queue.pop();
+            self.happen(entry, record);
+        }
+        steps_max
+    }
+
+    fn happen(&mut self, entry: Entry, record: &mut Record) {
         if entry.tick > self.now {
             self.now = entry.tick;
             self.index = 0;
         }
-        let stamp = self.stamp();
         if self.any_paused && self.defer(entry.due, entry.sequence) {
             return;
         }
         self.events += 1;
         self.digest.word(self.now);
         match entry.due {
-            Due::Flight(place) => self.arrive(place, stamp, record),
+            Due::Flight(place) => self.arrive(place, record),
+            due => self.fall_due(due, record),
+        }
+        self.judge(record);
+        self.index += 1;
+        self.finish(record);
+    }
+
+    #[inline(never)]
+    fn fall_due(&mut self, due: Due, record: &mut Record) {
+        let stamp = self.stamp();
+        match due {
+            Due::Flight(_) => {}
             Due::Timer(node, code) => self.expire(node, code, stamp, record),
             Due::Write(node) => self.write_done(node, stamp, record),
             Due::Boot(node) => self.boot(node, stamp, record),
@@ -267,9 +309,6 @@ impl World {
             Due::Workload(client) => self.ask_on_its_own(client, stamp, record),
             Due::Disconnect(node, peer) => self.disconnect(node, peer, stamp, record),
         }
-        self.judge(record);
-        self.index += 1;
-        self.finish(record);
     }
 
     /// An event is over: the record gets the last word on it.
@@ -298,6 +337,7 @@ impl World {
 
     /// True if an entry of the queue still stands for something. A timer that was set again since
     /// comes up at its old time and is put back for its new one.
+    #[inline(never)]
     fn still_due(&mut self, due: Due, sequence: u64, tick: Tick) -> bool {
         match due {
             Due::Flight(place) => self.flights.get(place, sequence).is_some(),
@@ -369,11 +409,39 @@ impl World {
     }
 
     /// A message reaches its end.
-    fn arrive(&mut self, place: u32, stamp: Stamp, record: &mut Record) {
+    fn arrive(&mut self, place: u32, record: &mut Record) {
         let Some(flight) = self.flights.at(place) else { return };
+        let contents = flight.packet.digest();
+        let MessageId { from, to, .. } = flight.id;
+        self.digest.word(u64::from(from.code()) << 16 | u64::from(to.code()));
+        self.digest.word(contents);
+        let is_sure = self.has_plain_network && flight.loss.is_none() && !to.is_client();
+        if is_sure && self.is_up(to) && !record.follows_events() {
+            self.digest.word(0);
+        } else if !self.judge_arrival(place, record) {
+            return;
+        }
+        match self.flights.take(place).map(|flight| flight.packet) {
+            Some(Packet::Message(message)) => {
+                self.step_node(to, Input::Message(from, &message), record);
+                self.pool.recycle(message);
+            }
+            Some(Packet::Request(request)) => {
+                let input = Input::Request(&request.command, request.context.numbers());
+                self.step_node(to, input, record);
+            }
+            Some(Packet::Reply(reply)) => {
+                self.answered(reply.request, reply.outcome, &reply.context, record);
+            }
+            None => {}
+        }
+    }
+
+    /// Decides and records whether a flight is received. If not, it is gone.
+    #[inline(never)]
+    fn judge_arrival(&mut self, place: u32, record: &mut Record) -> bool {
+        let Some(flight) = self.flights.at(place) else { return false };
         let Flight { id, ref packet, sent, cause, .. } = *flight;
-        self.digest.word(u64::from(id.from.code()) << 16 | u64::from(id.to.code()));
-        self.digest.word(packet.digest());
         let reason = if flight.loss.is_some() {
             flight.loss
         } else if id.from != id.to && self.links.is_cut(id.from, id.to) {
@@ -382,27 +450,17 @@ impl World {
             (!id.to.is_client() && !self.is_up(id.to)).then_some(LossReason::Down)
         };
         self.digest.word(reason.map_or(0, |reason| reason as u64 + 1));
-        record.begin(self.events, stamp, Some(id.to), cause, || {
+        record.begin(self.events, self.stamp(), Some(id.to), cause, || {
             let (message, packet) = (id, packet.clone());
             match reason {
                 Some(reason) => EventKind::Lost(Lost { message, packet, sent, reason }),
                 None => EventKind::Received { message, packet, sent },
             }
         });
-        let Some(Flight { packet, .. }) = self.flights.take(place) else { return };
-        match packet {
-            _ if reason.is_some() => {}
-            Packet::Message(message) => {
-                self.step_node(id.to, Input::Message(id.from, &message), record);
-                self.pool.recycle(message);
-            }
-            Packet::Request(command, context) => {
-                self.step_node(id.to, Input::Request(&command, context.numbers()), record);
-            }
-            Packet::Reply(request, outcome, context) => {
-                self.answered(request, outcome, &context, record);
-            }
+        if reason.is_some() {
+            self.flights.take(place);
         }
+        reason.is_none()
     }
 
     fn expire(&mut self, node: u16, code: TimerCode, stamp: Stamp, record: &mut Record) {
@@ -440,6 +498,7 @@ impl World {
             return;
         };
         host.booted = true;
+        host.choices.series = self.random.series(Purpose::Choice, u32::from(node.code()), 0);
         process.status = Status::Up;
         self.observe(AnyObservation::Started(node), record);
         self.step_node(node, Input::Boot, record);
@@ -459,14 +518,6 @@ impl World {
         if process.status != Status::Up {
             return;
         }
-        host.latest_event = self.events;
-        let mut effects = std::mem::take(&mut self.effects);
-        let mut choices = KeyedChoices {
-            random: &self.random,
-            node: node.code(),
-            uses: &mut host.choices,
-            settled: &mut host.settled,
-        };
         let mut env = Env {
             me: node,
             nodes,
@@ -474,8 +525,8 @@ impl World {
             parameters: &self.setup.parameters,
             bugs: self.setup.bugs,
             tell: record.detail.tell(),
-            choices: &mut choices,
-            effects: &mut effects,
+            choices: &mut host.choices,
+            effects: &mut self.effects,
             pool: &mut self.pool,
         };
         let dirty = process.step(input, &mut env);
@@ -483,32 +534,16 @@ impl World {
         if dirty {
             self.issue_write(node, record);
         }
-        self.executor(node, record).carry_out(&mut effects);
-        self.effects = effects;
+        if !self.effects.is_empty() {
+            let mut effects = std::mem::take(&mut self.effects);
+            self.executor(node, record).carry_out(&mut effects);
+            std::mem::swap(&mut self.effects, &mut effects);
+        }
     }
 
     /// Bugs that are on.
     #[must_use]
     pub const fn bugs(&self) -> Bugs {
         self.setup.bugs
-    }
-}
-
-/// A node's choices, each under its own key.
-struct KeyedChoices<'a> {
-    random: &'a Random,
-    node: u16,
-    uses: &'a mut u64,
-    settled: &'a mut Vec<u32>,
-}
-
-impl Choices for KeyedChoices<'_> {
-    fn choose(&mut self, count: u32) -> u32 {
-        *self.uses += 1;
-        if let Some(choice) = take_first(self.settled).filter(|choice| *choice < count) {
-            return choice;
-        }
-        let draw = self.random.draw(Purpose::Choice, u32::from(self.node), 0, *self.uses);
-        below(draw, u64::from(count)) as u32
     }
 }

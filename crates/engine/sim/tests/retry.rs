@@ -40,8 +40,8 @@ fn run(actions: &[Scheduled], end: Tick) -> (Run, Record) {
 fn asked(record: &Record) -> Vec<(Tick, NodeId, u32)> {
     let each = |event: &Event| {
         let tick = event.stamp.tick;
-        let sent = event.sent.iter().filter_map(move |sent| match sent.packet {
-            Packet::Request(command, _) => Some((tick, sent.message.to, command.id.sequence)),
+        let sent = event.sent.iter().filter_map(move |sent| match &sent.packet {
+            Packet::Request(request) => Some((tick, sent.message.to, request.command.id.sequence)),
             Packet::Message(_) | Packet::Reply(..) => None,
         });
         sent.collect::<Vec<_>>()

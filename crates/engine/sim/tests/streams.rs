@@ -63,7 +63,7 @@ fn assert_no_gap(events: &[Event]) {
                     event.stamp.tick
                 );
             }
-            EventKind::Received { packet: Packet::Request(_, _), .. } => {
+            EventKind::Received { packet: Packet::Request(..), .. } => {
                 heard.remove(&(node, B)); // it hangs up
             }
             EventKind::Acted(Action::Crash(_)) => heard.retain(|(hearer, _), _| *hearer != node),

@@ -351,7 +351,7 @@ fn clients_ask_until_they_are_answered() {
     assert_eq!(operations.len(), 4);
     assert!(operations.iter().all(|operation| operation.returned.is_some()));
     let asked = record.events.iter().flat_map(|event| &event.sent);
-    let asked = asked.filter(|sent| matches!(sent.packet, Packet::Request(_, _))).count();
+    let asked = asked.filter(|sent| matches!(sent.packet, Packet::Request(..))).count();
     assert!(asked > 4, "with 60 % loss one try each was enough");
 }
 

@@ -42,7 +42,7 @@ pub(super) fn message(lab: &LabContext, id: MessageId) -> Html {
     let tone = class::tone(packet_tone(&details.packet, details.meta));
     let fields = match &details.packet {
         Packet::Message(message) => message.view().fields,
-        Packet::Request(_, _) | Packet::Reply(..) => Vec::new(),
+        Packet::Request(..) | Packet::Reply(..) => Vec::new(),
     };
     html! {
         <div class="inspector">

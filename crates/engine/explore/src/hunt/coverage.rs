@@ -133,7 +133,7 @@ fn input(kind: &EventKind) -> u64 {
 fn packet_kind(packet: &Packet) -> u64 {
     match packet {
         Packet::Message(message) => message.kind() as u64,
-        Packet::Request(_, _) => 0x80,
+        Packet::Request(..) => 0x80,
         Packet::Reply(..) => 0x81,
     }
 }

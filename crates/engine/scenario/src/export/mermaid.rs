@@ -114,7 +114,7 @@ impl Diagram<'_> {
         let arrow = match (arrived, packet) {
             (false, _) => "-x",
             (true, Packet::Reply(..)) => "-->>",
-            (true, Packet::Message(_) | Packet::Request(_, _)) => "->>",
+            (true, Packet::Message(_) | Packet::Request(..)) => "->>",
         };
         let label = escaped(&packet_text(packet, self.language));
         let line = format!("{}{arrow}{}: {label}", id.from, id.to);

@@ -16,7 +16,7 @@ fn packet_kind(packet: &Packet, meta: &'static Meta) -> &'static str {
         Packet::Message(message) => {
             meta.kinds.get(message.kind()).map_or("unknown", |kind| kind.id)
         }
-        Packet::Request(_, _) => "request",
+        Packet::Request(..) => "request",
         Packet::Reply(..) => "reply",
     }
 }
@@ -26,8 +26,8 @@ fn packet_kind(packet: &Packet, meta: &'static Meta) -> &'static str {
 pub fn packet_text(packet: &Packet, language: Language) -> String {
     match packet {
         Packet::Message(message) => message.view().label.say(language),
-        Packet::Request(command, _) => command.operation.to_string(),
-        Packet::Reply(_, outcome, _) => outcome_text(outcome),
+        Packet::Request(request) => request.command.operation.to_string(),
+        Packet::Reply(reply) => outcome_text(&reply.outcome),
     }
 }
 

@@ -101,8 +101,8 @@ fn name(line: Object, id: MessageId, packet: &Packet, meta: &'static Meta) -> Ob
         .string("type", packet_kind(packet, meta))
         .string("text", &packet_text(packet, Language::English))
         .with(|line| match packet {
-            Packet::Request(command, _) => line.plain("request", command.id.sequence),
-            Packet::Reply(request, _, _) => line.plain("request", request.sequence),
+            Packet::Request(request) => line.plain("request", request.command.id.sequence),
+            Packet::Reply(reply) => line.plain("request", reply.request.sequence),
             Packet::Message(_) => line,
         })
 }
