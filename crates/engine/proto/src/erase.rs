@@ -365,8 +365,35 @@ impl<P: Protocol> AnyHistory for ErasedHistory<P> {
         cluster: AnyCluster<'_>,
         report: &mut Report,
     ) {
-        if let Some(observation) = typed_observation::<P>(observation) {
-            self.0.observe(&observation, &Cluster::new(cluster), report);
+        // A call for each kind: a history that is inlined here need not tell them apart again.
+        let (history, cluster) = (&mut self.0, &Cluster::new(cluster));
+        match observation {
+            AnyObservation::Started(node) => {
+                history.observe(&Observation::Started { node }, cluster, report)
+            }
+            AnyObservation::Stepped(node) => {
+                history.observe(&Observation::Stepped { node }, cluster, report)
+            }
+            AnyObservation::Sent(from, to, message) => {
+                let Some(message) = message.typed::<P>() else { return };
+                history.observe(&Observation::Sent { from, to, message }, cluster, report);
+            }
+            AnyObservation::Durable(node) => {
+                history.observe(&Observation::Durable { node }, cluster, report)
+            }
+            AnyObservation::Delivered(node, delivery) => {
+                history.observe(&Observation::Delivered { node, delivery }, cluster, report)
+            }
+            AnyObservation::Requested(command, context) => {
+                history.observe(&Observation::Requested { command, context }, cluster, report)
+            }
+            AnyObservation::Replied(node, request, outcome, context) => {
+                let replied = Observation::Replied { node, request, outcome, context };
+                history.observe(&replied, cluster, report);
+            }
+            AnyObservation::Crashed(node) => {
+                history.observe(&Observation::Crashed { node }, cluster, report)
+            }
         }
     }
 
@@ -397,21 +424,4 @@ impl<P: Protocol> AnyHistory for ErasedHistory<P> {
     fn remembers(&self) -> bool {
         size_of::<P::History>() > 0
     }
-}
-
-fn typed_observation<P: Protocol>(observation: AnyObservation<'_>) -> Option<Observation<'_, P>> {
-    Some(match observation {
-        AnyObservation::Started(node) => Observation::Started { node },
-        AnyObservation::Stepped(node) => Observation::Stepped { node },
-        AnyObservation::Sent(from, to, message) => {
-            Observation::Sent { from, to, message: message.typed::<P>()? }
-        }
-        AnyObservation::Durable(node) => Observation::Durable { node },
-        AnyObservation::Delivered(node, delivery) => Observation::Delivered { node, delivery },
-        AnyObservation::Requested(command, context) => Observation::Requested { command, context },
-        AnyObservation::Replied(node, request, outcome, context) => {
-            Observation::Replied { node, request, outcome, context }
-        }
-        AnyObservation::Crashed(node) => Observation::Crashed { node },
-    })
 }

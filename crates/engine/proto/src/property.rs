@@ -382,6 +382,7 @@ impl<'a, P: Protocol> Cluster<'a, P> {
 
 /// A [`Observation`] before its types are known again.
 #[derive(Clone, Copy)]
+#[repr(u8)] // As for effects.
 pub enum AnyObservation<'a> {
     /// See [`Observation::Started`].
     Started(NodeId),

@@ -135,7 +135,7 @@ impl<T: Clone + 'static> SharedVec<T> {
     }
 
     /// The places from an index to the end of its chunk.
-    #[inline(never)]
+    #[inline]
     fn places_from(&self, index: usize) -> Option<&[OnceCell<T>]> {
         match index.checked_sub(self.tail_start()) {
             Some(offset) => self.tail.get(offset..),
@@ -144,6 +144,7 @@ impl<T: Clone + 'static> SharedVec<T> {
     }
 
     /// The chunk before the tail that holds an index.
+    #[inline(never)]
     fn chunk(&self, index: usize) -> Option<&Chunk<T>> {
         self.chunks.get(index >> BITS)?.downcast_ref()
     }

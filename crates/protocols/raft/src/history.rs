@@ -79,7 +79,8 @@ impl Seen {
     }
 
     /// Takes note of the log and the snapshot as they are now.
-    fn note_log(&mut self, disk: &Disk, change: &mut Change, cluster: &Cluster<'_, Raft>) {
+    fn note_log(&mut self, change: &mut Change<'_>, cluster: &Cluster<'_, Raft>) {
+        let disk = change.disk;
         let (last, grew) = (disk.last_id(), disk.holds(self.last));
         change.has_new_snapshot = disk.compacted.index != self.compacted;
         if last == self.last && !change.has_new_snapshot {
@@ -110,9 +111,13 @@ impl Seen {
 
 /// The changes that a step or a start made.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Change {
+pub(crate) struct Change<'a> {
     /// The server.
     pub(crate) node: NodeId,
+    /// Its volatile state; nothing while it starts.
+    pub(crate) server: Option<&'a Raft>,
+    /// Its durable state, unsynced writes included.
+    pub(crate) disk: &'a Disk,
     /// The first index whose entry may be new.
     pub(crate) new_from: Option<u64>,
     /// The index at which a leader's own log changed other than by growing.
@@ -135,10 +140,12 @@ pub(crate) struct Change {
     pub(crate) not_wanted: Option<u64>,
 }
 
-impl Change {
-    const fn none(node: NodeId) -> Self {
+impl<'a> Change<'a> {
+    pub(crate) const fn none(node: NodeId, server: Option<&'a Raft>, disk: &'a Disk) -> Self {
         Self {
             node,
+            server,
+            disk,
             new_from: None,
             leader_cut: None,
             elected: false,
@@ -202,6 +209,7 @@ pub(crate) struct Read {
 
 impl History {
     /// A server may vote for another one, or a leader told it to campaign.
+    #[inline]
     pub(crate) fn note_sent(&mut self, from: NodeId, to: NodeId, message: &Message) {
         if let Message::PreVote(VoteReply { term, granted: true, .. }) = message {
             let (latest, voters) = &mut self.seen_mut(to).pre_votes;
@@ -225,6 +233,7 @@ impl History {
 
     /// True if a message says anything that properties judge: a vote, or something that may not be
     /// on the sender's disk.
+    #[inline]
     pub(crate) fn is_a_claim(
         &self,
         from: NodeId,
@@ -261,14 +270,8 @@ impl History {
     }
 
     /// A new incarnation: its log may be shorter, and it knows nothing of commits.
-    pub(crate) fn note_start(
-        &mut self,
-        node: NodeId,
-        cluster: &Cluster<'_, Raft>,
-    ) -> Option<Change> {
-        let disk = cluster.durable(node)?;
-        let seen = self.seen_mut(node);
-        let mut change = Change::none(node);
+    pub(crate) fn note_start(&mut self, change: &mut Change<'_>, cluster: &Cluster<'_, Raft>) {
+        let (seen, disk) = (self.seen_mut(change.node), change.disk);
         if disk.current_term < seen.durable_term {
             change.went_back = Some((seen.durable_term, disk.current_term));
         }
@@ -276,29 +279,31 @@ impl History {
         seen.term = disk.current_term;
         (seen.last, seen.compacted) = (EntryId::default(), 0);
         seen.configurations = Configurations::only(initial_configuration(cluster));
-        seen.note_log(disk, &mut change, cluster);
+        seen.note_log(change, cluster);
         seen.commit = 0;
         self.last_term = self.last_term.max(disk.current_term);
-        Some(change)
     }
 
-    /// Most steps change nothing that a property looks at.
+    /// True if a step changed anything that a property looks at. Most steps do not.
+    pub(crate) fn is_changed(&self, node: NodeId, server: &Raft, disk: &Disk) -> bool {
+        let leads = matches!(server.role, Role::Leader(_));
+        let now = (leads, disk.current_term, disk.last_id(), disk.compacted.index, server.commit);
+        let seen = self.seen.get(node.index());
+        seen.is_none_or(|it| (it.leads, it.term, it.last, it.compacted, it.commit) != now)
+    }
+
+    /// Takes note of what a step changed.
     pub(crate) fn note_step(
         &mut self,
-        node: NodeId,
+        change: &mut Change<'_>,
+        server: &Raft,
         cluster: &Cluster<'_, Raft>,
-    ) -> Option<Change> {
-        let (server, disk) = cluster.both(node)?;
+    ) {
+        let (node, term) = (change.node, change.disk.current_term);
         let leads = matches!(server.role, Role::Leader(_));
-        let term = disk.current_term;
         let last_term_begun = self.last_term;
         self.last_term = last_term_begun.max(term);
         let seen = self.seen_mut(node);
-        let known = (seen.leads, seen.term, seen.last, seen.compacted, seen.commit);
-        if known == (leads, term, disk.last_id(), disk.compacted.index, server.commit) {
-            return None;
-        }
-        let mut change = Change::none(node);
         if term < seen.term {
             change.went_back = Some((seen.term, term));
         }
@@ -310,7 +315,7 @@ impl History {
         change.not_wanted = (asks_first && term > seen.term && !wanted).then_some(term);
         change.led = seen.leads && seen.term == term;
         change.elected = leads && !change.led;
-        seen.note_log(disk, &mut change, cluster);
+        seen.note_log(change, cluster);
         change.is_misconfigured = server.configurations.latest != seen.configurations.latest;
         if server.commit > seen.commit {
             change.committed = Some(server.commit);
@@ -319,7 +324,6 @@ impl History {
         }
         (seen.leads, seen.term) = (leads, term);
         seen.commit = server.commit;
-        Some(change)
     }
 
     /// The witness of an entry, recorded if it is the first of its index and term.

@@ -15,6 +15,7 @@ use quorate_proto::{
 };
 
 use crate::configuration::{Configuration, Configurations, intersection};
+use crate::disk::Disk;
 use crate::history::{Applied, Change, History, Read, Seen, Witness, holds, initial_configuration};
 use crate::message::{Message, VoteReply};
 use crate::node::{Raft, Role};
@@ -153,6 +154,7 @@ fn may_trap_clients(cluster: &Servers<'_>, together: NodeSet) -> bool {
 }
 
 impl quorate_proto::History<Raft> for History {
+    #[inline(always)] // Then each kind of observation is told apart once, not twice.
     fn observe(
         &mut self,
         observation: &Observation<'_, Raft>,
@@ -161,16 +163,16 @@ impl quorate_proto::History<Raft> for History {
     ) {
         match *observation {
             Observation::Started { node } => {
-                if let Some(change) = self.note_start(node, cluster) {
-                    self.judge_change(&change, cluster, report);
-                }
+                let Some(disk) = cluster.durable(node) else { return };
+                let mut change = Change::none(node, cluster.volatile(node), disk);
+                self.note_start(&mut change, cluster);
+                self.judge_change(&change, cluster, report);
             }
             Observation::Stepped { node } => {
-                if let Some(change) = self.note_step(node, cluster) {
-                    self.judge_change(&change, cluster, report);
-                    if self.covered != self.committed.len() as u64 {
-                        report.check(QUORUM_LOG, self.quorum_log(None, cluster));
-                    }
+                if let Some((server, disk)) = cluster.both(node)
+                    && self.is_changed(node, server, disk)
+                {
+                    self.judge_step(node, server, disk, cluster, report);
                 }
             }
             Observation::Durable { node } => {
@@ -212,18 +214,35 @@ impl quorate_proto::History<Raft> for History {
 }
 
 impl History {
+    #[inline(never)] // Most steps do not come here.
+    fn judge_step(
+        &mut self,
+        node: NodeId,
+        server: &Raft,
+        disk: &Disk,
+        cluster: &Servers<'_>,
+        report: &mut Report,
+    ) {
+        let mut change = Change::none(node, Some(server), disk);
+        self.note_step(&mut change, server, cluster);
+        self.judge_change(&change, cluster, report);
+        if self.covered != self.committed.len() as u64 {
+            report.check(QUORUM_LOG, self.quorum_log(None, cluster));
+        }
+    }
+
     /// Checks the properties that a server's own handlers may violate. Most steps only append or
     /// commit, so each check runs only after the kind of change that concerns it.
-    fn judge_change(&mut self, change: &Change, cluster: &Servers<'_>, report: &mut Report) {
+    fn judge_change(&mut self, change: &Change<'_>, cluster: &Servers<'_>, report: &mut Report) {
         if change.elected {
-            report.check(ELECTION_SAFETY, self.election_safety(change, cluster));
+            report.check(ELECTION_SAFETY, self.election_safety(change));
             report.reached(LEADER_ELECTED);
         }
         if change.new_from.is_some() {
-            report.check(LOG_MATCHING, self.log_matching(change, cluster));
+            report.check(LOG_MATCHING, self.log_matching(change));
             if change.led {
-                report.check(LEADER_APPEND_ONLY, append_only(change, cluster));
-                report.check(TRANSFER_READY, no_append_in_transfer(change, cluster));
+                report.check(LEADER_APPEND_ONLY, append_only(change));
+                report.check(TRANSFER_READY, no_append_in_transfer(change));
             }
         }
         if change.elected || change.new_from.is_some() {
@@ -234,7 +253,7 @@ impl History {
             report.check(COMMIT_QUORUM, self.commit_quorum(change, cluster));
         }
         if change.is_misconfigured || change.replaced_configuration.is_some() {
-            report.check(CONFIG_CHAIN, self.config_chain(change, cluster));
+            report.check(CONFIG_CHAIN, self.config_chain(change));
         }
         if change.has_new_snapshot {
             report.check(SNAPSHOT_HASH, self.snapshot_hash(change.node, cluster));
@@ -242,13 +261,13 @@ impl History {
         if change.not_wanted.is_some() {
             report.check(PRE_VOTE_QUORUM, pre_vote_quorum(change));
         }
-        report.check(ORDER, order(change, cluster));
+        report.check(ORDER, order(change));
     }
 
     /// A term has at most one leader.
-    fn election_safety(&mut self, change: &Change, cluster: &Servers<'_>) -> Option<Text> {
+    fn election_safety(&mut self, change: &Change<'_>) -> Option<Text> {
         let node = change.node;
-        let term = cluster.durable(node)?.current_term;
+        let term = change.disk.current_term;
         let former = self.leaders.iter().rev().find(|(known, _)| *known == term);
         let Some((_, first)) = former.copied() else {
             self.leaders.push((term, node));
@@ -272,8 +291,8 @@ impl History {
 
     /// (index, term) determines the entry and the term of the entry before it, in all logs that
     /// ever were; by induction it determines everything before it too.
-    fn log_matching(&mut self, change: &Change, cluster: &Servers<'_>) -> Option<Text> {
-        let disk = cluster.durable(change.node)?;
+    fn log_matching(&mut self, change: &Change<'_>) -> Option<Text> {
+        let disk = change.disk;
         for index in change.new_from?..=disk.last_index() {
             let entry = *disk.entry(index)?;
             let found = Witness { entry, previous_term: disk.term_at(index - 1)? };
@@ -288,8 +307,8 @@ impl History {
     /// An entry committed in a term is in the logs of the leaders of all later terms: of those who
     /// win one after the commit, and of those who had won theirs when an older leader came to
     /// commit. One comparison suffices each time: an entry determines all before it.
-    fn leader_completeness(&self, change: &Change, cluster: &Servers<'_>) -> Option<Text> {
-        let disk = cluster.durable(change.node)?;
+    fn leader_completeness(&self, change: &Change<'_>, cluster: &Servers<'_>) -> Option<Text> {
+        let disk = change.disk;
         let lacks = |leader: NodeId, term: u64, index: u64| {
             Some(texts::LEADER_LACKS.with([leader.into(), term.into(), index.into()]))
         };
@@ -332,9 +351,9 @@ impl History {
 
     /// When a leader's commit index moves, a majority of disks holds the entry. Keeps the list of
     /// what is committed, for the others.
-    fn commit_quorum(&mut self, change: &Change, cluster: &Servers<'_>) -> Option<Text> {
+    fn commit_quorum(&mut self, change: &Change<'_>, cluster: &Servers<'_>) -> Option<Text> {
         let index = change.committed.filter(|_| change.led)?;
-        let disk = cluster.durable(change.node)?;
+        let disk = change.disk;
         let Configurations { latest, previous, .. } = self.seen_mut(change.node).configurations;
         // Within a step, a leader commits before it appends the next configuration.
         let configuration = if change.replaced_configuration.is_some() { previous } else { latest };
@@ -394,10 +413,10 @@ impl History {
 
     /// A server uses the last configuration of its log, and a leader's new configuration may follow
     /// the one before it.
-    fn config_chain(&self, change: &Change, cluster: &Servers<'_>) -> Option<Text> {
+    fn config_chain(&self, change: &Change<'_>) -> Option<Text> {
         let (node, seen) = (change.node, self.seen.get(change.node.index())?);
         let Configurations { latest, index, previous } = seen.configurations;
-        let in_use = cluster.volatile(node)?.configurations.latest;
+        let in_use = change.server?.configurations.latest;
         if in_use != latest {
             let arguments = [node.into(), in_use.all_voters().into(), latest.all_voters().into()];
             return Some(texts::STALE_CONFIGURATION.with(arguments));
@@ -502,15 +521,15 @@ fn successor_skips_pre_vote(node: NodeId, cluster: &Servers<'_>) -> Option<Text>
 }
 
 /// A leader's log only grows.
-fn append_only(change: &Change, cluster: &Servers<'_>) -> Option<Text> {
+fn append_only(change: &Change<'_>) -> Option<Text> {
     let index = change.leader_cut?;
-    let term = cluster.durable(change.node).map_or(0, |disk| disk.current_term);
+    let term = change.disk.current_term;
     Some(texts::LEADER_CUT.with([change.node.into(), term.into(), index.into()]))
 }
 
 /// Applied, committed, last index are in order; terms do not decrease, neither along a log nor over
 /// time; a restart does not take back a term that was on disk.
-fn order(change: &Change, cluster: &Servers<'_>) -> Option<Text> {
+fn order(change: &Change<'_>) -> Option<Text> {
     let node = change.node;
     let went_back = |before: u64, after: u64| {
         Some(texts::WENT_BACK.with([node.into(), before.into(), after.into()]))
@@ -521,7 +540,7 @@ fn order(change: &Change, cluster: &Servers<'_>) -> Option<Text> {
     if change.new_from.is_none() && change.committed.is_none() {
         return None;
     }
-    let disk = cluster.durable(node)?;
+    let disk = change.disk;
     if let Some(from) = change.new_from {
         let mut before = disk.term_at(from - 1).unwrap_or(0);
         for index in from..=disk.last_index() + 1 {
@@ -532,7 +551,7 @@ fn order(change: &Change, cluster: &Servers<'_>) -> Option<Text> {
             before = term;
         }
     }
-    let server = cluster.volatile(node)?;
+    let server = change.server?;
     let (applied, commit, last) = (server.applied, server.commit, disk.last_index());
     if disk.compacted.index > applied {
         let arguments = [node.into(), disk.compacted.index.into(), applied.into()];
@@ -550,7 +569,7 @@ fn persist_before_send(
     message: &Message,
     cluster: &Servers<'_>,
 ) -> Option<Text> {
-    let is_kept = |keeps: &dyn Fn(&crate::Disk) -> bool| cluster.image(from).is_some_and(keeps);
+    let is_kept = |keeps: &dyn Fn(&Disk) -> bool| cluster.image(from).is_some_and(keeps);
     if let Some((term, candidate)) = vote(from, to, message) {
         let kept = is_kept(&|disk| {
             disk.current_term > term
@@ -582,7 +601,7 @@ fn persist_before_send(
 
 /// With pre-votes, whoever begins a term was told by a majority that it would vote for it, and
 /// others are only in terms that somebody began.
-fn pre_vote_quorum(change: &Change) -> Option<Text> {
+fn pre_vote_quorum(change: &Change<'_>) -> Option<Text> {
     Some(texts::NOT_WANTED.with([change.node.into(), change.not_wanted?.into()]))
 }
 
@@ -602,7 +621,7 @@ fn successor_is_ready(
 }
 
 /// A leader that hands over appends no entries.
-fn no_append_in_transfer(change: &Change, cluster: &Servers<'_>) -> Option<Text> {
-    let Role::Leader(leadership) = &cluster.volatile(change.node)?.role else { return None };
+fn no_append_in_transfer(change: &Change<'_>) -> Option<Text> {
+    let Role::Leader(leadership) = &change.server?.role else { return None };
     Some(texts::NOT_READY.with([change.node.into(), leadership.transfer?.into()]))
 }
