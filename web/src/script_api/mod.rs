@@ -16,6 +16,7 @@ mod events;
 mod fuzz;
 mod inbox;
 mod state;
+mod strings;
 
 use std::cell::RefCell;
 use std::rc::Rc;

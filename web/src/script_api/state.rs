@@ -3,15 +3,18 @@
 use std::rc::Rc;
 
 use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Language, NodeId, Process};
+use quorate_proto::{NodeId, Process};
 use quorate_sim::Flight;
 use serde::{Serialize, Serializer};
 
+use super::strings::{ScriptString, Strings};
 use crate::session::{Session, SessionHandle};
 
 /// The result of `state()` and `changes()`. Times are milliseconds of virtual time.
+///
+/// `S` is the type of the strings that repeat: tests have no scripts to hold them.
 #[derive(Serialize)]
-pub(super) struct State {
+pub(super) struct State<S = ScriptString> {
     protocol: &'static str,
     time: f64,
     events: f64,
@@ -20,31 +23,31 @@ pub(super) struct State {
     /// The number of the branch that is shown, and how many there are.
     branch: usize,
     branches: usize,
-    nodes: Vec<Node>,
-    messages: Vec<Message>,
+    nodes: Vec<Node<S>>,
+    messages: Vec<Message<S>>,
     properties: Vec<Property>,
     /// The state of the second protocol, if two are compared.
     #[serde(skip_serializing_if = "Option::is_none")]
-    beside: Option<Box<State>>,
+    beside: Option<Box<Self>>,
 }
 
 #[derive(Serialize)]
-struct Node {
-    id: String,
+struct Node<S> {
+    id: S,
     #[serde(serialize_with = "interned")]
     status: &'static str,
     #[serde(serialize_with = "interned")]
     role: &'static str,
-    headline: String,
+    headline: S,
     epoch: f64,
 }
 
 /// A message in flight.
 #[derive(Serialize)]
-struct Message {
+struct Message<S> {
     id: String,
-    from: String,
-    to: String,
+    from: S,
+    to: S,
     sent: f64,
     arrives: f64,
     lost: bool,
@@ -75,6 +78,7 @@ pub(super) struct Told {
     events: u64,
     /// A node that is held here is copied before it changes, so its address tells whether it has.
     processes: Vec<Process>,
+    strings: Strings,
 }
 
 impl State {
@@ -89,18 +93,21 @@ impl State {
         let (branch, events, processes) = (timeline.current(), world.events(), world.processes());
         let before = told.take().filter(|it| it.branch == branch && it.events <= events);
         let events_before = before.as_ref().map(|before| before.events);
-        let mut held = before.map(|before| before.processes).unwrap_or_default();
-        let nodes = catch_up(&mut held, processes);
-        *told = Some(Told { branch, events, processes: held });
+        let (mut held, mut strings) =
+            before.map(|it| (it.processes, it.strings)).unwrap_or_default();
+        let nodes = catch_up(&mut held, processes).into_iter();
+        let nodes = nodes.filter_map(|id| Node::of(session, id, &mut strings)).collect();
         let is_new = |flight: &&Flight| events_before.is_none_or(|before| flight.cause > before);
         let messages = world.flights().filter(is_new).map(|flight| Message {
             id: flight.id.to_string(),
-            from: flight.id.from.to_string(),
-            to: flight.id.to.to_string(),
+            from: strings.name(flight.id.from),
+            to: strings.name(flight.id.to),
             sent: milliseconds(flight.sent),
             arrives: milliseconds(flight.arrives),
             lost: flight.loss.is_some(),
         });
+        let messages = messages.collect();
+        *told = Some(Told { branch, events, processes: held, strings });
         let owed = |position: usize| {
             let debt = world.debt(position)?;
             Some(Owed { since: milliseconds(debt.since), due: debt.due.map(milliseconds) })
@@ -119,8 +126,8 @@ impl State {
             digest: format!("{:x}", world.digest()),
             branch,
             branches: timeline.branches().len(),
-            nodes: nodes.into_iter().filter_map(|id| Node::of(session, id)).collect(),
-            messages: messages.collect(),
+            nodes,
+            messages,
             properties: properties.collect(),
             beside: None,
         }
@@ -148,14 +155,14 @@ fn interned<S: Serializer>(word: &&'static str, serializer: S) -> Result<S::Ok, 
     serializer.serialize_unit_variant("", 0, word)
 }
 
-impl Node {
-    fn of(session: &Session, id: NodeId) -> Option<Self> {
+impl Node<ScriptString> {
+    fn of(session: &Session, id: NodeId, strings: &mut Strings) -> Option<Self> {
         let view = session.view(id)?;
         Some(Self {
-            id: id.to_string(),
+            id: strings.name(id),
             status: session.status(id).id(),
             role: view.role.id,
-            headline: view.headline.say(Language::English),
+            headline: strings.text(&view.headline),
             epoch: view.epoch as f64,
         })
     }
@@ -171,7 +178,7 @@ mod tests {
 
     use super::{Message, Node, Owed, Property, State};
 
-    fn state(beside: Option<Box<State>>) -> State {
+    fn state(beside: Option<Box<State<String>>>) -> State<String> {
         let text = String::new;
         let node = Node { id: text(), status: "", role: "", headline: text(), epoch: 0.0 };
         let (id, from, to) = (text(), text(), text());
