@@ -3,6 +3,7 @@
 mod boot;
 mod cycles;
 mod parallel;
+mod sharing;
 mod successors;
 mod walk;
 

@@ -187,11 +187,17 @@ impl SharedFingerprints {
     pub(crate) fn lock(&self, count: usize, (thread, threads): (u64, u64)) -> SharedGuard<'_> {
         let read = |shard| RwLock::<Shard>::read(shard).unwrap_or_else(PoisonError::into_inner);
         let count = count / SHARDS + Self::SLACK;
+        // Whoever grows a shard picks the same size. Otherwise the shards would fill at different
+        // times, and one thread would wait while the other grows some.
+        let mut size = Self::SLACK;
+        while size + size / 2 < count {
+            size *= 2;
+        }
         let (before, after) = self.0.split_at((thread * SHARDS as u64 / threads) as usize);
         for shard in after.iter().chain(before).filter(|it| !read(it).has_room_for(count)) {
             let mut shard = shard.write().unwrap_or_else(PoisonError::into_inner);
             if !shard.has_room_for(count) {
-                shard.grow(count);
+                shard.grow(size);
             }
         }
         SharedGuard(self.0.each_ref().map(read))

@@ -107,6 +107,17 @@ impl Frontier {
         }
     }
 
+    /// Puts the states of another queue, of which none was taken out, before those of this queue.
+    pub(crate) fn prepend(&mut self, first: Self) {
+        let Self::Queue { chunks, read, count } = self else { return };
+        let Self::Queue { chunks: first_chunks, count: first_count, .. } = first else { return };
+        if let Some(begun) = chunks.pop_front().filter(|chunk| *read < chunk.len()) {
+            chunks.push_front(begun[*read..].to_vec());
+        }
+        first_chunks.into_iter().rev().for_each(|chunk| chunks.push_front(chunk));
+        (*read, *count) = (0, *count + first_count);
+    }
+
     /// Takes out what comes next, and fills in the state.
     #[inline(always)] // What it gives is slow to hand over in memory.
     pub(crate) fn pop(&mut self, state: &mut State) -> Option<Next> {
@@ -187,6 +198,25 @@ mod tests {
 
     fn visit(number: u32, depth: u32) -> Visit {
         Visit { number, depth, fingerprint: !u64::from(number) }
+    }
+
+    #[test]
+    fn prepended_states_come_first() {
+        let queue = |numbers: std::ops::Range<u32>| {
+            let mut queue = Frontier::queue();
+            numbers.for_each(|number| queue.push(&state(number), visit(number, 1)));
+            queue
+        };
+        for taken in [0, 7, 10_000] {
+            let (mut frontier, mut out) = (queue(0..10_000), state(0));
+            (0..taken).for_each(|_| _ = frontier.pop(&mut out));
+            frontier.prepend(queue(20_000..30_000));
+            frontier.prepend(queue(0..0));
+            frontier.push(&state(10_000), visit(10_000, 1));
+            assert_eq!(frontier.len(), 20_001 - u64::from(taken));
+            let numbers = std::iter::from_fn(|| Some(frontier.pop(&mut out)?.visit.number));
+            assert!(numbers.eq((20_000..30_000).chain(taken..=10_000)), "{taken}");
+        }
     }
 
     #[test]

@@ -112,14 +112,20 @@ pub(crate) const NO_NODE_STATE: u32 = u32::MAX;
 const NODE_BYTES: usize = 2_048;
 const OUTCOME_BYTES: usize = 96;
 
+/// The numbers of node states and messages, by their fingerprints. Each cache has its own.
+#[derive(Default)]
+pub(crate) struct Numbering {
+    pub(crate) node_states: Index,
+    pub(crate) messages: Index,
+}
+
 /// All node states, messages and outcomes met so far.
 pub(crate) struct TransitionCache {
     pub(crate) node_states: Vec<CachedNodeState>,
     pub(crate) messages: Vec<CachedMessage>,
     pub(crate) commands: Vec<Command>,
     pub(crate) outcomes: Vec<Outcome>,
-    node_state_numbers: Index,
-    message_numbers: Index,
+    pub(crate) numbering: Numbering,
     /// The range in `outcomes` of each pair of a node state and an input.
     known: Index<(u32, u32)>,
     /// True if some choice had more possibilities than were tried.
@@ -134,8 +140,7 @@ impl TransitionCache {
             messages: Vec::new(),
             commands: Vec::new(),
             outcomes: Vec::new(),
-            node_state_numbers: Index::new(),
-            message_numbers: Index::new(),
+            numbering: Numbering::default(),
             known: Index::new(),
             truncated: false,
             bytes: 0,
@@ -145,7 +150,7 @@ impl TransitionCache {
     /// The number of a node state.
     pub(crate) fn node_state_number(&mut self, rules: &Rules, node_state: NodeState) -> u32 {
         let digest = node_state.digest(rules);
-        if let Some(number) = self.node_state_numbers.get(digest) {
+        if let Some(number) = self.numbering.node_states.get(digest) {
             return number;
         }
         let status = node_state.process.status;
@@ -169,14 +174,14 @@ impl TransitionCache {
             down,
             writes,
         });
-        self.node_state_numbers.insert(digest, number);
+        self.numbering.node_states.insert(digest, number);
         number
     }
 
     /// The number of a message.
     pub(crate) fn message_number(&mut self, message: Message) -> u32 {
         let digest = message.digest();
-        if let Some(number) = self.message_numbers.get(digest) {
+        if let Some(number) = self.numbering.messages.get(digest) {
             return number;
         }
         let link = u32::from(message.from.code()) << 16 | u32::from(message.to.code());
@@ -190,7 +195,7 @@ impl TransitionCache {
             link,
             latest: (NO_NODE_STATE, 0..0),
         });
-        self.message_numbers.insert(digest, number);
+        self.numbering.messages.insert(digest, number);
         number
     }
 
@@ -363,8 +368,8 @@ impl TransitionCache {
     /// Bytes in use, roughly.
     pub(crate) fn bytes(&self) -> u64 {
         self.bytes
-            + self.node_state_numbers.bytes()
-            + self.message_numbers.bytes()
+            + self.numbering.node_states.bytes()
+            + self.numbering.messages.bytes()
             + self.known.bytes()
     }
 }

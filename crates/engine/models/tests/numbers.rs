@@ -23,6 +23,12 @@ fn explored(model: &str, sizes: &[(&str, u32)], limits: Limits) -> (Progress, St
 }
 
 fn advanced_to_its_end(model: &str, sizes: &[(&str, u32)], limits: Limits) -> Exploration {
+    let mut exploration = begin(model, sizes, limits);
+    while exploration.advance(10_000) == Status::Running {}
+    exploration
+}
+
+fn begin(model: &str, sizes: &[(&str, u32)], limits: Limits) -> Exploration {
     let model = Model::find(model).expect("a model");
     let meta = model.protocol.meta();
     let mut parameters = Parameters::defaults(meta);
@@ -30,9 +36,7 @@ fn advanced_to_its_end(model: &str, sizes: &[(&str, u32)], limits: Limits) -> Ex
         let position = meta.parameters.iter().position(|parameter| parameter.id == *id);
         parameters.set(meta, position.expect("a parameter"), *value);
     }
-    let mut exploration = Exploration::new(model.space(parameters), limits);
-    while exploration.advance(10_000) == Status::Running {}
-    exploration
+    Exploration::new(model.space(parameters), limits)
 }
 
 /// Distinct, generated, depth, in whatever memory it takes.
@@ -297,4 +301,28 @@ fn simplified_fast_paxos() {
     let limits = Limits { symmetry: true, ..Limits::default() };
     let found = explore("simplified-fast-paxos", &sizes, limits);
     assert_eq!((found.distinct, found.generated, found.depth), (25_617, 320_053, 22));
+}
+
+/// One thread is slow, so that the others are given its states, in numberings of their own.
+#[cfg(not(target_arch = "wasm32"))]
+#[test]
+fn threads_of_unequal_speed_count_as_one_does() {
+    use std::sync::OnceLock;
+    use std::thread;
+
+    let sizes = [("rms", 7)];
+    let start = || begin("two-phase", &sizes, Limits::default());
+    let (first, slow) = (thread::current().id(), OnceLock::new());
+    #[allow(clippy::disallowed_methods, reason = "the schedule is what is tested")]
+    let is_interrupted = || {
+        let me = thread::current().id();
+        if me != first && *slow.get_or_init(|| me) == me {
+            thread::sleep(std::time::Duration::from_millis(5));
+        }
+        false
+    };
+    let together = Exploration::in_parallel(3, &start, &is_interrupted);
+    let Progress { distinct, generated, depth, .. } = together.progress();
+    assert_eq!(together.status(), Status::Complete);
+    assert_eq!((distinct, generated, depth), numbers("two-phase", &sizes));
 }

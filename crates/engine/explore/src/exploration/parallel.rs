@@ -2,33 +2,43 @@
 //!
 //! Nodes cannot be sent between threads, so each thread has an exploration of its own, and they
 //! share only the set of fingerprints. All expand the first levels alike and divide the last of
-//! those. From there a state belongs to the thread that inserts it first. That evens out the work:
-//! a thread with fewer states gets to their common successors sooner.
+//! those. From there a state belongs to the thread that inserts it first, unless that gives it to
+//! an idle one ([`sharing`](super::sharing)).
 //!
 //! The counts of whole levels do not depend on who came first. A counterexample and the counts at
 //! a bound within a level do, so these are left to one thread.
 
-use std::sync::Barrier;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::atomic::{AtomicBool, AtomicU64};
 
 use quorate_sim::Standing;
 
+use super::sharing::{IdleThreads, Work};
 use super::{Exploration, STEPS_MAX};
 use crate::fingerprints::{FingerprintSet, SharedFingerprints};
 use crate::limits::{Progress, Search, Status};
 
 /// The least states for each thread in the level that is divided.
 const SHARE_MIN: u64 = 64;
-/// The states that a thread generates between two looks at the size of the shared set.
-const SLICE: u64 = 16_384;
+/// The states that a thread generates before it looks after the shared set and idle threads.
+const SLICE: u64 = 8_192;
 
 struct Shared {
     threads: u64,
     seen: SharedFingerprints,
     distinct: AtomicU64,
+    /// The distinct states when the level began.
+    distinct_before: AtomicU64,
     is_abandoned: AtomicBool,
-    level_end: Barrier,
+    idle: IdleThreads,
+}
+
+impl Shared {
+    /// Ends a level while all threads wait. True if there is another one.
+    fn end_level(&self) -> bool {
+        let distinct = self.distinct.load(Relaxed);
+        self.distinct_before.swap(distinct, Relaxed) != distinct && !self.is_abandoned.load(Relaxed)
+    }
 }
 
 /// The result of one thread.
@@ -61,8 +71,9 @@ impl Exploration {
             threads,
             seen: SharedFingerprints::of(&whole.seen),
             distinct: AtomicU64::new(whole.progress.distinct),
+            distinct_before: AtomicU64::new(whole.progress.distinct),
             is_abandoned: AtomicBool::new(false),
-            level_end: Barrier::new(threads as usize),
+            idle: IdleThreads::default(),
         };
         #[allow(clippy::disallowed_methods, reason = "the result does not depend on the schedule")]
         let parts: Option<Vec<Part>> = std::thread::scope(|scope| {
@@ -94,7 +105,6 @@ impl Exploration {
         is_interrupted: &impl Fn() -> bool,
     ) -> Option<Part> {
         self.expand_first_levels(shared.threads, &|| false);
-        let mut known = self.progress.distinct;
         self.progress = Progress::default();
         for position in 0..self.frontier.len() {
             if let Some(next) = self.frontier.pop(&mut self.state)
@@ -103,30 +113,29 @@ impl Exploration {
                 self.frontier.push(&self.state, next.visit);
             }
         }
+        let mut left = self.frontier.len();
         loop {
-            let mut left = self.frontier.len();
             while left > 0 && !shared.is_abandoned.load(Relaxed) {
                 if !self.expand_slice(&mut left, thread, shared) || is_interrupted() {
                     shared.is_abandoned.store(true, Relaxed);
                 }
+                left -= self.share_work(&shared.idle, left);
             }
-            // Nothing changes between the two barriers, so all threads decide alike.
-            shared.level_end.wait();
-            let distinct = shared.distinct.load(Relaxed);
-            let is_abandoned = shared.is_abandoned.load(Relaxed);
-            shared.level_end.wait();
-            if is_abandoned {
-                return None;
-            }
-            if std::mem::replace(&mut known, distinct) == distinct {
-                return Some(Part {
-                    progress: self.progress,
-                    standings: self.verdicts().iter().map(|verdict| verdict.standing).collect(),
-                    cut_short: self.cut_short,
-                    truncated: self.cache.truncated,
-                });
+            match self.wait_for_work(&shared.idle, shared.threads, || shared.end_level()) {
+                Work::States(states) => {
+                    left = states.len();
+                    self.frontier.prepend(states);
+                }
+                Work::NextLevel => left = self.frontier.len(),
+                Work::Stop => break,
             }
         }
+        (!shared.is_abandoned.load(Relaxed)).then(|| Part {
+            progress: self.progress,
+            standings: self.verdicts().iter().map(|verdict| verdict.standing).collect(),
+            cut_short: self.cut_short,
+            truncated: self.cache.truncated,
+        })
     }
 
     /// Expands some of the states that are `left` in this level. False at a violation or a bound.
