@@ -68,7 +68,7 @@ fn a_page_that_was_opened_from_a_folder_says_what_to_do() {
 
 #[test]
 fn a_page_that_was_visited_before_opens_without_a_connection() {
-    let page = Visit::to("#/lab?s=1~zab~n3~s7").open();
+    let page = Visit::to("#/lab?s=1~zab~n3~s7").keeping_files().open();
     let is_kept = "return navigator.serviceWorker.ready.then(({ active }) => active !== null)";
     page.wait_until("the files in the browser", is_kept);
     page.disconnect();

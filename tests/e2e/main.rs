@@ -21,11 +21,12 @@
 //! }
 //! ```
 //!
-//! Every test has a server and a browser of its own, so tests neither see nor slow each other. The
-//! page lies under a long path, never at the root, because that is how people will host it. A test
-//! also fails, at its end, when anything stood in the browser's console: see [`page::Page`].
+//! Every test has a tab and a server of its own, at a new origin, so tests do not see each other.
+//! The page lies under a long path, never at the root, because that is how people will host it. A
+//! test also fails, at its end, when anything stood in the browser's console: see [`page::Page`].
 
 mod barriers;
+mod browser;
 mod comparison;
 mod driver;
 mod exercises;

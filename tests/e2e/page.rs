@@ -4,25 +4,26 @@
 //! what it says fails the test, with the reason.
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::future::Future;
 use std::net::{Ipv4Addr, TcpListener};
 use std::path::PathBuf;
+use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
-use fantoccini::ClientBuilder;
+use fantoccini::Client;
+use fantoccini::actions::{InputSource, KeyAction, KeyActions};
 use fantoccini::elements::ElementRef;
 use fantoccini::error::CmdError;
 use fantoccini::wd::WebDriverCompatibleCommand;
-use hyper_util::client::legacy::connect::HttpConnector;
 use quorate_tests::repository;
 use serde_json::{Value, json};
 use static_server::{Fault, Site};
 use tokio::runtime::{self, Runtime};
 use tokio::sync::oneshot;
 
-use crate::driver::{Driver, capabilities};
+use crate::browser::Tab;
 
 /// Special keys for [`Page::press`]: `Key::PageDown`, `Key::Escape`, …
 #[allow(unused_imports, reason = "the tests choose from these")]
@@ -33,6 +34,7 @@ const PATH: &str = "/any/path/quorate";
 /// The longest wait. It allows for a machine that is busy with other tests.
 const PATIENCE: Duration = Duration::from_secs(40);
 const GLANCE: Duration = Duration::from_millis(40);
+const NO_SERVICE_WORKER: &str = "try { navigator.serviceWorker.register = () => {}; } catch {}";
 
 /// A visitor's browser and the server; [`Visit::open`] begins.
 #[derive(Clone, Debug)]
@@ -45,6 +47,7 @@ pub(crate) struct Visit {
     pages: BTreeMap<String, String>,
     is_open: bool,
     compresses: bool,
+    keeps_files: bool,
     faults: Vec<Fault>,
     first: String,
 }
@@ -65,6 +68,7 @@ impl Visit {
             pages: BTreeMap::new(),
             is_open: true,
             compresses: false,
+            keeps_files: false,
             faults: Vec::new(),
             first: String::new(),
         }
@@ -111,6 +115,12 @@ impl Visit {
         Visit { compresses: true, ..self }
     }
 
+    /// The page may keep its files for visits without a connection. Fetching them all is a good
+    /// part of the work of a short test.
+    pub(crate) fn keeping_files(self) -> Visit {
+        Visit { keeps_files: true, ..self }
+    }
+
     /// The server has a fault.
     pub(crate) fn with_fault(mut self, fault: Fault) -> Visit {
         self.faults.push(fault);
@@ -136,7 +146,7 @@ impl Visit {
         self.with_script("try { localStorage.quorate ??= 'known=1'; } catch {}")
     }
 
-    /// Opens the page in a browser of its own and returns when the document is loaded; what the
+    /// Opens the page in a tab of its own and returns when the document is loaded; what the
     /// page does then is for [`Page::find`] and its like to wait for.
     pub(crate) fn open(self) -> Page {
         let (path, pages, faults) = (PATH.to_owned(), self.pages.clone(), self.faults.clone());
@@ -150,9 +160,11 @@ impl Visit {
         };
         let (origin, server) = serve(site);
 
-        let page = Page::new(&self, server);
+        let page = Page { tab: Tab::open(self.languages), server: RefCell::new(Some(server)) };
         page.emulate(&self);
-        page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": self.first }));
+        let refusal = if self.keeps_files { "" } else { NO_SERVICE_WORKER };
+        let source = format!("{refusal}\n{}", self.first);
+        page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));
         match self.target.starts_with('/') {
             true => page.go(&format!("{origin}{}", self.target)),
             false => page.go(&format!("{origin}{PATH}/{}", self.target)),
@@ -174,7 +186,7 @@ type Server = oneshot::Sender<()>;
 /// Serves a site on a free port, and returns its origin.
 fn serve(site: Site) -> (String, Server) {
     let (server, dropped) = oneshot::channel();
-    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
+    let listener = listen_on_new_port();
     listener.set_nonblocking(true).expect("as tokio needs it");
     let origin = format!("http://{}", listener.local_addr().expect("it is bound"));
     #[allow(
@@ -194,31 +206,36 @@ fn serve(site: Site) -> (String, Server) {
     (origin, server)
 }
 
-/// An open page. When it is dropped, the browser closes; and unless the test has failed already,
+/// Listens on a port that no test has had: a browser may hold what an earlier page stored there.
+fn listen_on_new_port() -> TcpListener {
+    static PORTS: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
+    loop {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
+        let port = listener.local_addr().expect("it is bound").port();
+        if PORTS.lock().expect("nobody panics with it").insert(port) {
+            return listener;
+        }
+    }
+}
+
+/// An open page. When it is dropped, its tab closes; and unless the test has failed already,
 /// it fails then if the browser's console holds anything: an error, a warning, a refusal of the
 /// content security policy, a file that was not found. A test that provokes one takes it out first,
 /// by [`Page::take_console`].
 #[derive(Debug)]
 pub(crate) struct Page {
-    runtime: Runtime,
-    client: fantoccini::Client,
+    tab: Tab,
     server: RefCell<Option<Server>>,
-    _driver: Driver,
 }
 
 #[allow(dead_code, reason = "the tests choose from these")]
 impl Page {
-    fn new(visit: &Visit, server: Server) -> Page {
-        let driver = Driver::start();
-        let runtime = runtime::Builder::new_current_thread().enable_all().build();
-        let runtime = runtime.expect("a runtime of one thread");
-        let client = runtime.block_on(
-            ClientBuilder::new(HttpConnector::new())
-                .capabilities(capabilities(visit.languages))
-                .connect(&driver.url),
-        );
-        let client = client.unwrap_or_else(|error| panic!("no browser session: {error}"));
-        Page { runtime, client, server: RefCell::new(Some(server)), _driver: driver }
+    fn client(&self) -> &Client {
+        &self.tab.browser().client
+    }
+
+    fn runtime(&self) -> &Runtime {
+        &self.tab.browser().runtime
     }
 
     fn emulate(&self, visit: &Visit) {
@@ -245,12 +262,12 @@ impl Page {
 
     /// Goes to a whole address.
     pub(crate) fn go(&self, url: &str) {
-        self.done(self.client.goto(url));
+        self.done(self.client().goto(url));
     }
 
     /// Loads the page again.
     pub(crate) fn reload(&self) {
-        self.done(self.client.refresh());
+        self.done(self.client().refresh());
     }
 
     /// Loses the connection to the server for good.
@@ -260,18 +277,18 @@ impl Page {
 
     /// The whole address, as the address bar shows it.
     pub(crate) fn url(&self) -> String {
-        self.done(self.client.current_url()).into()
+        self.done(self.client().current_url()).into()
     }
 
     /// The title of the document.
     pub(crate) fn title(&self) -> String {
-        self.done(self.client.title())
+        self.done(self.client().title())
     }
 
     /// Goes into the frame with this number in the page: [`Page::evaluate`], [`Page::select`] and
     /// the waits then speak of it. [`Page::find`] always speaks of the whole page.
     pub(crate) fn enter_frame(&self, index: u16) {
-        self.done(self.client.enter_frame(index));
+        self.done(self.client().enter_frame(index));
     }
 
     // ---- finding
@@ -336,7 +353,7 @@ impl Page {
 
     fn element(&self, value: &Value) -> Option<Element<'_>> {
         let id = value.as_object()?.values().next()?.as_str()?.to_owned();
-        let client = self.client.clone();
+        let client = self.client().clone();
         let element = fantoccini::elements::Element::from_element_id(client, ElementRef::from(id));
         Some(Element { page: self, element })
     }
@@ -362,9 +379,14 @@ impl Page {
 
     // ---- acting and asking
 
-    /// Types text or a special key ([`Key`]) where the focus is.
+    /// Types text or special keys ([`Key`]) where the focus is. Shift stays down to the end.
     pub(crate) fn press(&self, keys: &str) {
-        self.done(async { self.client.active_element().await?.send_keys(keys).await });
+        let (down, up) = (|value| KeyAction::Down { value }, |value| KeyAction::Up { value });
+        let is_shift = |key: &char| *key == char::from(Key::Shift);
+        let strokes = keys.chars().map(|key| [Some(down(key)), (!is_shift(&key)).then(|| up(key))]);
+        let all = strokes.flatten().flatten().chain(keys.chars().filter(is_shift).map(up));
+        let actions = all.fold(KeyActions::new("keyboard".to_owned()), KeyActions::then);
+        self.done(self.client().perform_actions(actions));
     }
 
     /// Presses the mouse at the first place, moves it by the others and lets it go at the last.
@@ -397,12 +419,12 @@ impl Page {
         if script.contains("window.quorate.") || script.contains(" quorate.") {
             self.wait(|| (self.evaluate("return 'quorate' in window") == true).then_some(()));
         }
-        self.done(self.client.execute(script, arguments))
+        self.done(self.client().execute(script, arguments))
     }
 
     /// Runs a function body that answers by calling its last argument.
     pub(crate) fn evaluate_slowly(&self, script: &str) -> Value {
-        self.done(self.client.execute_async(script, Vec::new()))
+        self.done(self.client().execute_async(script, Vec::new()))
     }
 
     /// Waits until a function body returns true; `what` says for people what it is waiting for.
@@ -427,7 +449,7 @@ impl Page {
     /// Lets real time pass. Only for what takes real time; to wait for an outcome, wait for it.
     pub(crate) fn pause(&self, duration: Duration) {
         // The timer may only be made where the runtime is.
-        self.runtime.block_on(async { tokio::time::sleep(duration).await });
+        self.runtime().block_on(async { tokio::time::sleep(duration).await });
     }
 
     /// A command of the Chrome DevTools Protocol.
@@ -438,7 +460,7 @@ impl Page {
     fn try_devtools(&self, command: &str, parameters: Value) -> Result<Value, CmdError> {
         let body = json!({ "cmd": command, "params": parameters });
         let command = Vendor { path: "goog/cdp/execute", body };
-        self.runtime.block_on(self.client.issue_cmd(command))
+        self.runtime().block_on(self.client().issue_cmd(command))
     }
 
     // ---- judging
@@ -447,7 +469,7 @@ impl Page {
     pub(crate) fn screenshot(&self, name: &str) -> PathBuf {
         let folder = repository().join("target/e2e");
         let file = folder.join(format!("{name}.png"));
-        let picture = self.done(self.client.screenshot());
+        let picture = self.done(self.client().screenshot());
         let saved = fs::create_dir_all(folder).and_then(|()| fs::write(&file, picture));
         saved.unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         file
@@ -457,7 +479,9 @@ impl Page {
     pub(crate) fn assert_no_barriers(&self) {
         let file = repository().join("target/tools/axe.min.js");
         let axe = fs::read_to_string(&file).expect("axe-core, which `cargo xtask test` installs");
-        self.evaluate(&axe);
+        if self.evaluate("return 'axe' in window") == false {
+            self.evaluate(&axe);
+        }
         let script = "
             const done = arguments[arguments.length - 1];
             const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
@@ -465,7 +489,7 @@ impl Page {
                 ({ violations }) => done(violations.map(({ id, help, nodes }) =>
                     `${id}: ${help}\\n` + nodes.map(({ html }) => `    ${html}`).join('\\n'))),
                 (error) => done([String(error)]));";
-        let barriers = self.done(self.client.execute_async(script, Vec::new()));
+        let barriers = self.done(self.client().execute_async(script, Vec::new()));
         let barriers: Vec<&str> =
             barriers.as_array().into_iter().flatten().filter_map(Value::as_str).collect();
         assert!(barriers.is_empty(), "barriers:\n{}", barriers.join("\n"));
@@ -474,14 +498,14 @@ impl Page {
     /// Takes all that stands in the browser's console, one line each.
     pub(crate) fn take_console(&self) -> Vec<String> {
         let command = Vendor { path: "se/log", body: json!({ "type": "browser" }) };
-        let entries = self.done(self.client.issue_cmd(command));
+        let entries = self.done(self.client().issue_cmd(command));
         let line = |entry: &Value| format!("{} {}", entry["level"], entry["message"]);
         entries.as_array().into_iter().flatten().map(line).collect()
     }
 
     /// Waits for the driver's answer, which must be a good one.
     fn done<T>(&self, answer: impl Future<Output = Result<T, CmdError>>) -> T {
-        self.runtime.block_on(answer).unwrap_or_else(|error| panic!("the browser says: {error}"))
+        self.runtime().block_on(answer).unwrap_or_else(|error| panic!("the browser says: {error}"))
     }
 }
 
@@ -491,11 +515,26 @@ impl Drop for Page {
         let mut console = if failed { Vec::new() } else { self.take_console() };
         // A first frame is asked for before anybody knows whether there is such an example.
         console.retain(|line| !line.contains("_frames/"));
-        // Before the driver ends: it would leave its browser behind.
-        let _ = self.runtime.block_on(self.client.clone().close());
         assert!(console.is_empty(), "in the console:\n{}", console.join("\n"));
     }
 }
+
+/// Gives the middle of an element, if that is in plain view. While the page loads, the element may
+/// move before the click: then that is swallowed, and `endAim` returns true.
+const AIM: &str = "
+    const [element] = arguments, box = element.getClientRects()[0];
+    if (!box || window !== top || element.closest('select')) return null;
+    const middle = [box.x + box.width / 2, box.y + box.height / 2];
+    if (!element.contains(document.elementFromPoint(...middle))) return null;
+    let missed = false;
+    const guard = (event) => {
+        // The stage captures the pointer, and so gets the clicks on what it shows.
+        missed = element instanceof HTMLElement && !element.contains(event.target);
+        if (missed) { event.preventDefault(); event.stopImmediatePropagation(); }
+    };
+    addEventListener('click', guard, { capture: true, once: true });
+    window.endAim = () => (removeEventListener('click', guard, true), missed);
+    return middle";
 
 /// An element of a page.
 #[derive(Debug)]
@@ -508,7 +547,19 @@ pub(crate) struct Element<'page> {
 impl Element<'_> {
     /// Scrolls there and clicks in the middle, which must not be covered by anything else.
     pub(crate) fn click(&self) {
-        self.page.done(self.element.click());
+        let hit = self.page.wait(|| {
+            let middle = self.page.evaluate_with(AIM, vec![json!(self.element)]);
+            // The driver's own click takes four times as long, so it is left with the hard cases.
+            let Some((x, y)) = middle[0].as_f64().zip(middle[1].as_f64()) else {
+                self.page.done(self.element.click());
+                return Some(());
+            };
+            let moved = json!({ "type": "mouseMoved", "x": x, "y": y });
+            self.page.devtools("Input.dispatchMouseEvent", moved);
+            self.page.drag(&[(x, y)], 0);
+            (self.page.evaluate("return window.endAim?.()") != true).then_some(())
+        });
+        assert!(hit.is_some(), "the element does not stand still");
     }
 
     /// Types text or special keys ([`Key`]) into the element.

@@ -70,7 +70,8 @@ fn ten_thousand_nodes_move_with_every_frame() {
 fn play_ten_thousand_nodes(each_frame: &str) {
     // From the first node that hears to the last one that tells.
     let run = "rumor n10000 c1 x5 Pk-1 Ptiming-events\n0 X A S5";
-    let page = Visit::to(&format!("{}&speed=1", lab(run))).with_script(TIME_FRAMES).open();
+    let visit = Visit::to(&format!("{}&speed=1", lab(run))).keeping_files();
+    let page = visit.with_script(TIME_FRAMES).open();
     page.find("application", "The field");
     page.state();
     page.evaluate(&format!("(function ask() {{ {each_frame}; requestAnimationFrame(ask) }})()"));

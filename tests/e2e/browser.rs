@@ -1,0 +1,108 @@
+//! Browsers, which tests use one after the other: to start one takes as long as a short test.
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use fantoccini::error::CmdError;
+use fantoccini::wd::WindowHandle;
+use fantoccini::{Client, ClientBuilder};
+use hyper_util::client::legacy::connect::HttpConnector;
+use tokio::runtime::{self, Runtime};
+
+use crate::driver::{Driver, capabilities};
+
+/// The browsers of all tests.
+static POOL: Mutex<Pool> = Mutex::new(Pool { idle: Vec::new(), lent: 0 });
+
+struct Pool {
+    idle: Vec<Browser>,
+    lent: usize,
+}
+
+/// A browser with its driver, closed when dropped.
+#[derive(Debug)]
+pub(crate) struct Browser {
+    pub(crate) runtime: Runtime,
+    pub(crate) client: Client,
+    languages: &'static str,
+    /// An empty tab, which keeps the browser open.
+    home: WindowHandle,
+    _driver: Driver,
+}
+
+/// A new tab in a browser that no other test uses meanwhile.
+#[derive(Debug)]
+pub(crate) struct Tab(Option<Browser>);
+
+impl Browser {
+    fn start(languages: &'static str) -> Browser {
+        let driver = Driver::start();
+        let runtime = runtime::Builder::new_current_thread().enable_all().build();
+        let runtime = runtime.expect("a runtime of one thread");
+        let client = runtime.block_on(
+            ClientBuilder::new(HttpConnector::new())
+                .capabilities(capabilities(languages))
+                .connect(&driver.url),
+        );
+        let client = client.unwrap_or_else(|error| panic!("no browser session: {error}"));
+        let home = runtime.block_on(client.window()).expect("a browser begins with a tab");
+        Browser { runtime, client, languages, home, _driver: driver }
+    }
+
+    async fn open_tab(&self) -> Result<(), CmdError> {
+        let tab = self.client.new_window(true).await?;
+        self.client.switch_to_window(tab.handle).await
+    }
+
+    async fn close_tabs(&self) -> Result<(), CmdError> {
+        for tab in self.client.windows().await?.into_iter().filter(|tab| *tab != self.home) {
+            self.client.switch_to_window(tab).await?;
+            self.client.close_window().await?;
+        }
+        self.client.switch_to_window(self.home.clone()).await
+    }
+}
+
+impl Drop for Browser {
+    fn drop(&mut self) {
+        // Before the driver ends: it would leave its browser behind.
+        let _ = self.runtime.block_on(self.client.clone().close());
+    }
+}
+
+impl Tab {
+    /// Opens a tab for a visitor who reads these languages.
+    pub(crate) fn open(languages: &'static str) -> Tab {
+        let mut pool = pool();
+        pool.lent += 1;
+        let fitting = pool.idle.iter().position(|browser| browser.languages == languages);
+        let mut tab = Tab(fitting.map(|position| pool.idle.swap_remove(position)));
+        drop(pool);
+        let browser = tab.0.get_or_insert_with(|| Browser::start(languages));
+        browser.runtime.block_on(browser.open_tab()).expect("a new tab");
+        tab
+    }
+
+    /// The browser, whose commands go to this tab.
+    pub(crate) fn browser(&self) -> &Browser {
+        self.0.as_ref().expect("it is only taken when the tab is dropped")
+    }
+}
+
+impl Drop for Tab {
+    fn drop(&mut self) {
+        // After a failure nobody knows in what state the browser is.
+        let browser = self.0.take().filter(|_| !std::thread::panicking());
+        let browser = browser.filter(|it| it.runtime.block_on(it.close_tabs()).is_ok());
+        let mut pool = pool();
+        pool.lent -= 1;
+        pool.idle.extend(browser);
+        // This may have been the last test, and statics are never dropped.
+        if pool.lent == 0 {
+            pool.idle.clear();
+        }
+    }
+}
+
+fn pool() -> MutexGuard<'static, Pool> {
+    POOL.lock().unwrap_or_else(PoisonError::into_inner)
+}
