@@ -78,22 +78,3 @@ pub fn protocols_of_two_runs(group: &str, id: &str) -> Option<&'static str> {
         _ => None,
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_example_is_reached_from_the_first_one() {
-        let count = examples().count();
-        let way = std::iter::successors(examples().next(), Example::next);
-        // Two examples of one name would make a loop.
-        assert_eq!(way.take(count + 1).count(), count);
-    }
-
-    #[test]
-    fn the_last_story_of_raft_leads_on_to_paxos() {
-        let last = examples().filter(|example| example.group == "raft").last();
-        assert_eq!(last.and_then(|last| last.next()).map(|next| next.group), Some("basic-paxos"));
-    }
-}

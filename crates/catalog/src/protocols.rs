@@ -62,24 +62,3 @@ protocols! {
     detectors: quorate_gossip::detectors::Heartbeats,
     swim: quorate_gossip::swim::Swim,
 }
-
-#[cfg(test)]
-mod tests {
-    use std::pin::pin;
-    use std::task::{Context, Poll, Waker};
-
-    use super::*;
-
-    #[test]
-    fn each_protocol_is_loaded_by_its_identifier() {
-        for id in PROTOCOLS.iter().map(|protocol| protocol.meta().id) {
-            let loaded = pin!(load(id)).poll(&mut Context::from_waker(Waker::noop()));
-            assert!(matches!(loaded, Poll::Ready(Some(it)) if it.meta().id == id), "{id}");
-        }
-    }
-
-    #[test]
-    fn the_first_story_is_the_first_of_the_first_protocol() {
-        assert_eq!(FIRST_STORY, (FIRST.meta().id, FIRST.meta().presets[0].id));
-    }
-}

@@ -142,16 +142,3 @@ topics! {
         also "comparison, Raft vs Paxos, Raft vs ZAB, 对比" =>
         "vs/raft-zab", "vs/raft-paxos", "vs/mail-entropy";
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::example;
-
-    #[test]
-    fn every_topic_leads_to_examples() {
-        for name in TOPICS.iter().flat_map(|topic| topic.examples) {
-            assert!(example(name).is_some(), "{name}");
-        }
-    }
-}

@@ -101,6 +101,9 @@ fn bugs_are_found_and_shrunk_to_what_a_person_would_write() {
         for (position, bug) in protocol.meta().bugs.iter().enumerate() {
             bugs += 1;
             let name = format!("{}, bug {}", protocol.meta().id, bug.id);
+            if is_rare(*protocol, bug) {
+                continue;
+            }
             let Some(find) = hunt(&buggy(*protocol, position), 50_000) else { continue };
             found += 1;
             let property = protocol.properties().get(find.broken.property).map(|it| it.id);
@@ -125,6 +128,12 @@ fn bugs_are_found_and_shrunk_to_what_a_person_would_write() {
 fn row_in_zoo(protocol: &dyn AnyProtocol, bug: &Bug) -> Option<&'static str> {
     let start = format!("| {} | [{}]", protocol.meta().id, bug.id);
     include_str!("../ZOO.md").lines().find(|line| line.starts_with(&start))
+}
+
+/// True if the zoo took more than [`SEEDS`] to find a bug: to try them all would be in vain.
+fn is_rare(protocol: &dyn AnyProtocol, bug: &Bug) -> bool {
+    let seeds = row_in_zoo(protocol, bug).and_then(|row| row.split('|').nth(4));
+    seeds.is_some_and(|seeds| !seeds.trim().parse().is_ok_and(|seeds: u64| seeds <= SEEDS.end))
 }
 
 /// The same for the rare bugs, too: each that the zoo has found is still found, and what is left of
@@ -214,7 +223,8 @@ fn shrunk(trial: &Trial, slice: u64) -> Option<(Trial, Break, bool)> {
 #[test]
 fn slices_do_not_matter() {
     for protocol in PROTOCOLS {
-        let found = (0..protocol.meta().bugs.len()).find_map(|bug| {
+        let bugs = protocol.meta().bugs.iter().enumerate();
+        let found = bugs.filter(|(_, bug)| !is_rare(*protocol, bug)).find_map(|(bug, _)| {
             let setup = buggy(*protocol, bug);
             Some((setup, hunt(&setup, u64::MAX)?))
         });

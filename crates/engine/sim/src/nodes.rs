@@ -1,8 +1,8 @@
 //! The nodes of a world: each a process on a host.
 //!
 //! Names from outside are checked once, by [`Nodes::contains`]. After that a missing node is a bug
-//! of the world: a look-up then fails a debug assertion, and returns `None` in a page, which must
-//! not panic.
+//! of the world: a look-up then fails an assertion in tests, and returns `None` in builds that a
+//! panic would abort.
 
 use quorate_proto::{AnyProtocol, NodeId, Process, Status};
 
@@ -43,7 +43,7 @@ impl Nodes {
 
     #[inline(always)] // Every event looks up several nodes.
     fn index(&self, node: NodeId) -> usize {
-        debug_assert!(self.contains(node), "the world has no node {node}");
+        assert!(cfg!(panic = "abort") || self.contains(node), "the world has no node {node}");
         node.index()
     }
 
