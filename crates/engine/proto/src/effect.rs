@@ -7,7 +7,6 @@ use crate::{AnyMessage, Context, Delivery, NodeId, Outcome, RequestId};
 
 /// Something that a handler caused.
 #[derive(Clone, Debug)]
-#[repr(u8)] // A tag of its own is read more quickly than one hidden in a field.
 pub enum Effect {
     /// A message to one node.
     Send {

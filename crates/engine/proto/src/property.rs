@@ -382,7 +382,7 @@ impl<'a, P: Protocol> Cluster<'a, P> {
 
 /// A [`Observation`] before its types are known again.
 #[derive(Clone, Copy)]
-#[repr(u8)] // As for effects.
+#[repr(u8)] // A tag of its own is read more quickly than one hidden in a field.
 pub enum AnyObservation<'a> {
     /// See [`Observation::Started`].
     Started(NodeId),

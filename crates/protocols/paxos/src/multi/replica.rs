@@ -82,20 +82,20 @@ impl MultiPaxos {
             Decree::Member(node, joins) => return self.change_members(node, joins, slot, cx),
             Decree::Command(ref command) => command,
         };
-        let answer = match self.machine.perform_once(command) {
-            Ok(answer) => {
-                cx.deliver(Delivery::new(slot, ballot, Some(*command)));
-                answer
-            }
+        let performed = self.machine.perform_once(command);
+        if performed.is_ok() {
+            cx.deliver(Delivery::new(slot, ballot, Some(*command)));
+        } else {
             // If a client asked again and was given a second slot, nothing happens there.
-            Err(earlier) => {
-                cx.deliver(Delivery::new(slot, ballot, None));
-                let Some(answer) = earlier else { return };
-                cx.rule(&rules::IGNORES_REPEATED, [cx.me.into(), command.operation.into()]);
-                answer
-            }
-        };
-        if matches!(self.role, Role::Leader(_)) && command.id.client != NOBODY {
+            cx.deliver(Delivery::new(slot, ballot, None));
+        }
+        if let Err(Some(_)) = performed {
+            cx.rule(&rules::IGNORES_REPEATED, [cx.me.into(), command.operation.into()]);
+        }
+        if matches!(self.role, Role::Leader(_))
+            && command.id.client != NOBODY
+            && let Ok(answer) | Err(Some(answer)) = performed
+        {
             cx.reply(command.id, Outcome::Done(answer));
         }
     }
