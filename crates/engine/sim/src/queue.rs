@@ -68,7 +68,7 @@ const SOON_MAX: usize = 32;
 /// Ticks in a span, as a power of two: about 8 milliseconds.
 const SPAN_BITS: u32 = 13;
 /// The bits in a digit of a span's number.
-const DIGIT_BITS: u32 = 4;
+const DIGIT_BITS: u32 = 8;
 
 /// All entries, the earliest first. Entries that no longer count stay until they come up; whoever
 /// takes one out decides by its sequence number whether it still stands for something.
@@ -170,7 +170,7 @@ impl Queue {
 
     /// The size of a copy in bytes.
     pub(crate) fn own_bytes(&self) -> usize {
-        (self.soon.len() + self.others) * size_of::<Entry>()
+        (self.soon.len() + self.others) * size_of::<Entry>() + size_of_val(self.distant.as_slice())
     }
 
     pub(crate) fn peek(&self) -> Option<&Entry> {
@@ -199,9 +199,9 @@ impl Queue {
 
     /// Goes on to the next span in which anything is due.
     fn begin_span(&mut self) {
-        let Some(list) = self.distant.iter().position(|entries| !entries.is_empty()) else {
-            return;
-        };
+        // The lists for lower digits than the present one are empty.
+        let mut lists = self.span as usize % (1 << DIGIT_BITS)..self.distant.len();
+        let Some(list) = lists.find(|list| !self.distant[*list].is_empty()) else { return };
         let mut entries = std::mem::take(&mut self.distant[list]);
         let first = entries.iter().map(|entry| entry.tick >> SPAN_BITS).min();
         self.span = first.unwrap_or(self.span);

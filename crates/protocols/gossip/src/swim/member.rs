@@ -1,6 +1,6 @@
 //! Claims about members, and their precedence.
 
-use quorate_proto::{NodeId, SortedMap};
+use quorate_proto::{NodeId, SortedMap, Unhashed};
 
 /// The state of a member. Of two claims about one incarnation the later in this order counts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -92,6 +92,9 @@ pub struct Claims {
     /// The members that are alive in their first incarnation: one word for every 64 nodes.
     unchanged: Vec<u64>,
     others: SortedMap<NodeId, Claim>,
+    /// The number of nodes before the first that is not unchanged. Mostly that is all of them, and
+    /// no word need be fetched.
+    unchanged_first: Unhashed<u16>,
 }
 
 impl Claims {
@@ -101,14 +104,23 @@ impl Claims {
     /// Nothing is held of any of so many nodes.
     #[must_use]
     pub fn new(nodes: usize) -> Self {
-        Self { unchanged: vec![0; nodes.div_ceil(64)], others: SortedMap::new() }
+        Self {
+            unchanged: vec![0; nodes.div_ceil(64)],
+            others: SortedMap::new(),
+            unchanged_first: Unhashed(0),
+        }
     }
 
     /// The claim about a node; nothing if nobody ever spoke of it.
     #[must_use]
     pub fn get(&self, node: NodeId) -> Option<Claim> {
-        let is_unchanged = self.unchanged.get(node.index() / 64)? >> (node.index() % 64) & 1 == 1;
+        let is_unchanged =
+            node.code() < *self.unchanged_first || self.is_unchanged(node.index())?;
         if is_unchanged { Some(Self::UNCHANGED) } else { self.others.get(&node).copied() }
+    }
+
+    fn is_unchanged(&self, index: usize) -> Option<bool> {
+        Some(self.unchanged.get(index / 64)? >> (index % 64) & 1 == 1)
     }
 
     /// All nodes of which anything is held, in order.
@@ -152,9 +164,13 @@ impl Claims {
         if claim == Self::UNCHANGED {
             *word |= bit;
             self.others.remove(&node);
+            while self.is_unchanged(usize::from(*self.unchanged_first)) == Some(true) {
+                self.unchanged_first.0 += 1;
+            }
         } else {
             *word &= !bit;
             self.others.insert(node, claim);
+            self.unchanged_first.0 = self.unchanged_first.0.min(node.index() as u16);
         }
         known
     }
