@@ -50,6 +50,9 @@ mod native {
     /// The same for explorations, for the same reason.
     const EXPLORE_ROUNDS: usize = 8;
 
+    /// The repetitions of which a median is taken.
+    const THREADS_ROUNDS: usize = 15;
+
     pub(crate) fn main() {
         let arguments: Vec<String> = std::env::args().skip(1).collect();
         match arguments.first().map(String::as_str) {
@@ -134,19 +137,36 @@ mod native {
         }
     }
 
+    /// One exploration on two threads; beside it two that share nothing, which is the most that the
+    /// machine gives. Each round is compared in itself, and the median counts: the best time of one
+    /// thread needs one processor to be undisturbed, but that of two threads needs both.
     #[allow(clippy::disallowed_methods, reason = "threads save time on the wall clock only")]
     fn threads() {
-        let mut best = [f64::MAX; 2];
-        for _ in 0..EXPLORE_ROUNDS {
-            for (best, threads) in best.iter_mut().zip(1..) {
-                let start = std::time::Instant::now();
-                std::hint::black_box(explore_two_phase(MANAGERS, BreadthFirst, threads));
-                *best = best.min(start.elapsed().as_secs_f64());
-            }
+        let explore = |threads| _ = explore_two_phase(MANAGERS, BreadthFirst, threads);
+        let seconds = |work: &dyn Fn()| {
+            let start = std::time::Instant::now();
+            work();
+            start.elapsed().as_secs_f64()
+        };
+        let mut ratios = [Vec::new(), Vec::new()];
+        for _ in 0..THREADS_ROUNDS {
+            let together = seconds(&|| explore(2));
+            let one = seconds(&|| explore(1));
+            let apart = seconds(&|| {
+                std::thread::scope(|scope| {
+                    scope.spawn(|| explore(1));
+                    explore(1);
+                });
+            });
+            ratios[0].push(one / together);
+            ratios[1].push(2.0 * one / apart);
         }
-        let [one, two] = best;
-        println!("two-phase commit with {MANAGERS} participants, by the wall clock");
-        println!("  one thread {one:.2} s, two threads {two:.2} s, ratio {:.2}", one / two);
+        let [together, apart] = ratios.map(|mut ratios| {
+            ratios.sort_by(f64::total_cmp);
+            ratios[ratios.len() / 2]
+        });
+        println!("two-phase commit with {MANAGERS} participants, two threads beside one");
+        println!("  ratios: one exploration {together:.2}, two that share nothing {apart:.2}");
     }
 
     /// The most memory that another process of this program ever had.
