@@ -16,14 +16,20 @@ const EVERYTHING: [&str; 3] = ["--workspace", "--features", "quorate-tests/e2e"]
 
 /// All checks.
 pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
-    sources(repository)?;
-    // Linking the page and running the tests each leave a processor idle for minutes.
+    // Before both lanes: rustup cannot change a toolchain that is in use.
+    install::wasm_target(repository)?;
+    // Each of these leaves a processor idle at times, linking the page even for minutes.
     side_by_side(
-        || tests(repository),
+        || sources(repository),
         || {
             install::page_tools(repository)?;
             install::browser(repository)?;
-            install::axe(repository)?;
+            install::axe(repository)
+        },
+    )?;
+    side_by_side(
+        || tests(repository),
+        || {
             step("build the page", || page(repository))?;
             step("wasm tests", || wasm_tests(repository))
         },
