@@ -1,4 +1,5 @@
 //! The examples by a visitor's aim, the page of each protocol, and the page of each incident.
+#![allow(clippy::disallowed_macros, reason = "`html!` has one for tags chosen at run time")]
 
 mod card;
 mod compare;

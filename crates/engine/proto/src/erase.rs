@@ -369,30 +369,30 @@ impl<P: Protocol> AnyHistory for ErasedHistory<P> {
         let (history, cluster) = (&mut self.0, &Cluster::new(cluster));
         match observation {
             AnyObservation::Started(node) => {
-                history.observe(&Observation::Started { node }, cluster, report)
+                history.observe(&Observation::Started { node }, cluster, report);
             }
             AnyObservation::Stepped(node) => {
-                history.observe(&Observation::Stepped { node }, cluster, report)
+                history.observe(&Observation::Stepped { node }, cluster, report);
             }
             AnyObservation::Sent(from, to, message) => {
                 let Some(message) = message.typed::<P>() else { return };
                 history.observe(&Observation::Sent { from, to, message }, cluster, report);
             }
             AnyObservation::Durable(node) => {
-                history.observe(&Observation::Durable { node }, cluster, report)
+                history.observe(&Observation::Durable { node }, cluster, report);
             }
             AnyObservation::Delivered(node, delivery) => {
-                history.observe(&Observation::Delivered { node, delivery }, cluster, report)
+                history.observe(&Observation::Delivered { node, delivery }, cluster, report);
             }
             AnyObservation::Requested(command, context) => {
-                history.observe(&Observation::Requested { command, context }, cluster, report)
+                history.observe(&Observation::Requested { command, context }, cluster, report);
             }
             AnyObservation::Replied(node, request, outcome, context) => {
                 let replied = Observation::Replied { node, request, outcome, context };
                 history.observe(&replied, cluster, report);
             }
             AnyObservation::Crashed(node) => {
-                history.observe(&Observation::Crashed { node }, cluster, report)
+                history.observe(&Observation::Crashed { node }, cluster, report);
             }
         }
     }

@@ -231,7 +231,7 @@ mod tests {
             for turn in 0..5_000 {
                 let draw = |subject| Random::new(7).draw(Purpose::Delay, 0, subject, turn);
                 if waiting.len() < most && below(draw(0), 3) > 0 {
-                    let tick = below(draw(1), 100) << (7 * below(draw(2), 3));
+                    let tick = below(draw(1), 100) << (7 * below(draw(2), 5));
                     let sequence = queue.push(tick, Due::Boot(0));
                     waiting.push(Entry { tick, sequence, due: Due::Boot(0) });
                 } else {

@@ -1,4 +1,7 @@
 //! The world: what is due next, and what happens then.
+//!
+//! Most events are messages that arrive. What they seldom need is kept out of their way by
+//! `#[cold]` and `#[inline(never)]`, here and in the execution of effects.
 
 use std::rc::Rc;
 
@@ -297,6 +300,7 @@ impl World {
         self.finish(record);
     }
 
+    /// Lets anything but an arrival happen.
     #[inline(never)]
     fn fall_due(&mut self, due: Due, record: &mut Record) {
         let stamp = self.stamp();
@@ -415,9 +419,9 @@ impl World {
         let MessageId { from, to, .. } = flight.id;
         self.digest.word(u64::from(from.code()) << 16 | u64::from(to.code()));
         self.digest.word(contents);
-        let is_sure = self.has_plain_network && flight.loss.is_none() && !to.is_client();
-        if is_sure && self.is_up(to) && !record.follows_events() {
-            self.digest.word(0);
+        let may_be_lost = !self.has_plain_network || flight.loss.is_some();
+        if !may_be_lost && !to.is_client() && self.is_up(to) && !record.follows_events() {
+            self.digest.word(0); // no reason of loss: all that `judge_arrival` would do
         } else if !self.judge_arrival(place, record) {
             return;
         }
