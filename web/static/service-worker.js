@@ -4,6 +4,7 @@
 // asked for once. The others come from the server whenever it can be reached: a new link may need a
 // new page.
 const FILES = [];
+const PAUSE_MS = 80;
 const NEVER_CHANGES = /-[0-9a-f]{8,}[._]/;
 
 // Each build has a cache of its own, so an update that is under way or has failed changes nothing
@@ -25,7 +26,11 @@ const keepAll = async () => {
     }
     await cache.put(name, response);
   };
-  await Promise.all(FILES.map(keep));
+  // One at a time, with pauses: all at once would take frames from a run that plays meanwhile.
+  for (const name of FILES) {
+    await keep(name);
+    await new Promise((resume) => setTimeout(resume, PAUSE_MS));
+  }
 };
 
 // Runs when no tab shows the page of before any more.
