@@ -113,6 +113,7 @@ impl World {
         let (arrives, loss) = if from == to {
             (self.now, None)
         } else if self.has_plain_network {
+            // What `route` would find, without asking for each fault.
             let (least, most) = self.setup.network.delay;
             let draw = self.random.on_link(Purpose::Delay, from, to, u64::from(id.number));
             (self.now.saturating_add(between(draw, least, most)), None)

@@ -121,8 +121,8 @@ impl Queue {
             self.put_off(tick, sequence, due);
             return;
         }
-        // Whatever comes sooner moves up by one place. To push the entry itself would take it
-        // through memory first.
+        // Whatever comes sooner moves up by one place, by cells so that no index is checked. To
+        // push the entry itself would take it through memory first.
         self.soon.push(Entry { tick: 0, sequence: 0, due: Due::Flight(0) });
         let places = Cell::from_mut(self.soon.as_mut_slice()).as_slice_of_cells();
         let mut places = places.iter().rev();

@@ -137,9 +137,9 @@ mod native {
         }
     }
 
-    /// One exploration on two threads; beside it two that share nothing, which is the most that the
-    /// machine gives. Each round is compared in itself, and the median counts: the best time of one
-    /// thread needs one processor to be undisturbed, but that of two threads needs both.
+    /// One exploration on two threads; beside it two that share nothing, to show how much the
+    /// machine itself loses. Each round is compared in itself, and the median counts: the best time
+    /// of one thread needs one processor to be undisturbed, but that of two threads needs both.
     #[allow(clippy::disallowed_methods, reason = "threads save time on the wall clock only")]
     fn threads() {
         let explore = |threads| _ = explore_two_phase(MANAGERS, BreadthFirst, threads);
