@@ -59,6 +59,7 @@ mod ratio;
 pub mod script;
 mod settings;
 mod shared_vec;
+pub mod sort;
 mod sorted;
 mod spine;
 mod state_machine;

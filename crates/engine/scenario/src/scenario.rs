@@ -1,6 +1,6 @@
 //! The [`Scenario`] type and its decoder.
 
-use quorate_proto::{AnyProtocol, Example, Text};
+use quorate_proto::{AnyProtocol, Example, Text, sort};
 use quorate_sim::{Scheduled, Setup, Timestamp};
 
 use crate::custom::Sections;
@@ -116,7 +116,7 @@ impl Scenario {
     /// Stably sorts the actions and annotations by time.
     pub fn sort(&mut self) {
         Scheduled::sort(&mut self.actions);
-        self.annotations.sort_by_key(|annotation| annotation.at);
+        sort::by_key(&mut self.annotations, |annotation| annotation.at);
         if let Some(second_run) = &mut self.second_run {
             Scheduled::sort(&mut second_run.actions);
         }

@@ -4,7 +4,7 @@
 //! This makes gaps, lagging replicas and divergent suffixes visible at a glance.
 
 use quorate_proto::{
-    Cell, CellEquality, Language, NodeId, NodeView, Phrase, Position, Strip, Tone,
+    Cell, CellEquality, Language, NodeId, NodeView, Phrase, Position, Strip, Tone, sort,
 };
 
 use crate::cluster::EntryText;
@@ -103,7 +103,7 @@ impl AlignedStrips {
         let Strip { title, position, epoch, equality, .. } = members.first()?.strip;
         let cells = members.iter().flat_map(|member| &member.strip.cells);
         let mut positions: Vec<Position> = cells.map(|cell| cell.position).collect();
-        positions.sort_unstable();
+        sort::by(&mut positions, Ord::cmp);
         positions.dedup();
         let hidden = positions.len().saturating_sub(columns_max);
         positions.drain(..hidden);

@@ -2,6 +2,7 @@
 
 use quorate_proto::{
     Effect, Language, Meta, NodeId, OperationResult, Outcome, SortedSet, Status, Text, Tick, Tone,
+    sort,
 };
 use quorate_sim::{DiskMode, InFlightMessage, MessageId, Packet, World};
 
@@ -186,7 +187,7 @@ impl MessageBuilder<'_> {
         let mut sources: Vec<_> =
             visible_messages(self.world).map(|it| (it.id, &it.packet, Some(it))).collect();
         sources.extend(unsent.iter().map(|(id, packet)| (*id, packet, None)));
-        sources.sort_by_key(|(id, ..)| *id);
+        sort::by_key(&mut sources, |(id, ..)| *id);
         let mut visuals: Vec<MessageVisual> = Vec::with_capacity(sources.len());
         for source @ (id, ..) in sources {
             let cached = before.binary_search_by_key(&id, |cached| cached.id).ok();

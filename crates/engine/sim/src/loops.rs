@@ -7,7 +7,7 @@
 //! If terms, ballots or counters keep growing, the behavior repeats but no state repeats exactly.
 //! States are therefore also compared by an abstract digest that ignores those numbers.
 
-use quorate_proto::{Digest, Tick};
+use quorate_proto::{Digest, Tick, sort};
 
 use crate::network::flight::{InFlightMessage, Packet};
 use crate::record::Record;
@@ -77,7 +77,7 @@ impl World {
             digest.word(process.status as u64);
             digest.word(Digest::of(&process.node.summary().map(|summary| summary.role.id)));
             let mut timers: Vec<_> = host.timers().map(|it| (it.code, it.deadline)).collect();
-            timers.sort();
+            sort::by(&mut timers, Ord::cmp);
             for (code, deadline) in &timers {
                 digest.word(u64::from(code.kind) << 16 | u64::from(code.subject));
                 digest.word(deadline.saturating_sub(since));
@@ -87,7 +87,7 @@ impl World {
         }
         let mut flights: Vec<_> =
             self.in_flight().filter_map(|it| Some((it.arrives_at, message_hash(it)?))).collect();
-        flights.sort();
+        sort::by(&mut flights, Ord::cmp);
         for (arrives, kind) in &flights {
             digest.word(arrives.saturating_sub(since));
             digest.word(*kind);

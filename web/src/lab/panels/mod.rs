@@ -16,7 +16,7 @@ mod settings;
 mod tabs;
 mod verify;
 
-use quorate_proto::Phrase;
+use quorate_proto::{Phrase, sort};
 use yew::{Html, classes, component, html};
 
 use crate::lab::context::{LabContext, use_lab};
@@ -107,7 +107,7 @@ fn content(lab: &LabContext) -> Html {
 fn side_switch(lab: &LabContext) -> Html {
     let Some(other) = lab.session.other_session() else { return Html::default() };
     let mut sides = [lab.session.clone(), other];
-    sides.sort_by_key(|session| session.side() == Side::Second);
+    sort::by_key(&mut sides, |session| session.side() == Side::Second);
     let buttons = sides.map(|session| {
         let side = session.side();
         let onclick = lab.dispatch_on_click(AppAction::SetSide(side));

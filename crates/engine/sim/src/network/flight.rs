@@ -4,7 +4,7 @@
 use std::ops::{Index, IndexMut};
 use std::rc::Rc;
 
-use quorate_proto::{AnyMessage, Command, Context, Digest, Meta, Outcome, RequestId, Tick};
+use quorate_proto::{AnyMessage, Command, Context, Digest, Meta, Outcome, RequestId, Tick, sort};
 
 use crate::action::MessageId;
 use crate::record::LossReason;
@@ -176,18 +176,8 @@ impl InFlightMessages {
     pub(crate) fn oldest_first(&self, predicate: &dyn Fn(&InFlightMessage) -> bool) -> Vec<u32> {
         let mut slots: Vec<u32> = self.slots_where(|_| true).collect();
         slots.retain(|slot| predicate(&self[*slot]));
-        self.sort(&mut slots, &|flight| (flight.cause, flight.id));
+        sort::by_key(&mut slots, |slot| (self[*slot].cause, self[*slot].id));
         slots
-    }
-
-    /// Stably sorts slots by a key. The key function is a trait object so that the large sorting
-    /// code is compiled only once.
-    pub(crate) fn sort(
-        &self,
-        slots: &mut [u32],
-        key: &dyn Fn(&InFlightMessage) -> (u64, MessageId),
-    ) {
-        slots.sort_by_key(|slot| key(&self[*slot]));
     }
 
     /// Returns the slots of the messages whose IDs match `predicate`.

@@ -8,7 +8,7 @@ pub(crate) mod stream;
 
 use std::collections::VecDeque;
 
-use quorate_proto::{NodeId, Tick};
+use quorate_proto::{NodeId, Tick, sort};
 
 use self::flight::{InFlightMessage, InFlightMessages, NEVER, Packet};
 use self::link::Links;
@@ -251,7 +251,7 @@ impl NetworkState {
             (other.from, other.to) == (id.from, id.to) && predicate(other.number)
         };
         let mut slots: Vec<u32> = self.in_flight.slots_where(matches).collect();
-        self.in_flight.sort(&mut slots, &|flight| (flight.id.number.into(), id));
+        sort::by_key(&mut slots, |slot| self.in_flight[*slot].id.number);
         slots
     }
 }
