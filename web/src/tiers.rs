@@ -3,6 +3,10 @@
 //! Code is placed in the first chunk from which it is reachable; `cargo xtask size` shows the chunk
 //! sizes. Without the `split` feature, as in tests and a plain `trunk serve`, there is a single
 //! wasm module and the split points are ordinary functions.
+//!
+//! Each tier refers to the contents of the previous tier. The splitter creates a module for every
+//! set of split points that share code, so independent tiers would scatter the `lab` chunk over
+//! many modules. Each module needs a stub for every function that it calls in another module.
 
 use std::pin::Pin;
 
@@ -54,39 +58,49 @@ pub(crate) fn load(tier: Tier) -> Pin<Box<dyn Future<Output = Option<Chunk>>>> {
     })
 }
 
+const LAB: Chunk =
+    Chunk { render: render_lab, catalog: None, mount: || _ = yew::Renderer::<App>::new().render() };
+
+const CATALOG: Chunk = Chunk {
+    render: render_catalog,
+    catalog: Some(Catalog {
+        protocols: PROTOCOLS,
+        comparison: side_by_side_example,
+        lesson: open_lesson,
+    }),
+    ..LAB
+};
+
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(lab, fallible))]
 fn lab() -> Loaded {
-    let mount = || _ = yew::Renderer::<App>::new().render();
-    Ok(Chunk { render: render_lab, catalog: None, mount: Some(mount) })
+    Ok(LAB)
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(details, fallible))]
 fn details() -> Loaded {
-    Ok(Chunk { render: render_details, catalog: None, mount: None })
+    Ok(Chunk { render: render_details, ..LAB })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(tools, fallible))]
 fn tools() -> Loaded {
-    Ok(Chunk { render: render_tools, catalog: None, mount: None })
+    Ok(Chunk { render: render_tools, ..LAB })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(catalog, fallible))]
 fn catalog() -> Loaded {
-    let catalog =
-        Catalog { protocols: PROTOCOLS, comparison: side_by_side_example, lesson: open_lesson };
-    Ok(Chunk { render: render_catalog, catalog: Some(catalog), mount: None })
+    Ok(CATALOG)
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(rest, fallible))]
 fn rest() -> Loaded {
     jobs::install();
-    Ok(Chunk { render: render_rest, catalog: None, mount: None })
+    Ok(Chunk { render: render_rest, ..CATALOG })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(editor, fallible))]
 fn editor() -> Loaded {
     jobs::install_lab_tests();
-    Ok(Chunk { render: render_editor, catalog: None, mount: None })
+    Ok(Chunk { render: render_editor, ..CATALOG })
 }
 
 fn render_lab(part: DeferredPart) -> Option<Html> {
@@ -113,7 +127,7 @@ fn render_details(part: DeferredPart) -> Option<Html> {
         DeferredPart::MessagesPanel => html! { <MessagesPanel /> },
         DeferredPart::CustomCodeLabel => html! { <CustomCodeLabel /> },
         DeferredPart::SpeedReached => html! { <ActualSpeed /> },
-        _ => return None,
+        _ => return render_lab(part),
     })
 }
 
@@ -134,7 +148,7 @@ fn render_tools(part: DeferredPart) -> Option<Html> {
         DeferredPart::InitialState => html! { <InitialStateButton /> },
         DeferredPart::Calculator => html! { <CalculatorSection /> },
         DeferredPart::Share => html! { <ShareButton /> },
-        _ => return None,
+        _ => return render_details(part),
     })
 }
 
@@ -153,7 +167,7 @@ fn render_catalog(part: DeferredPart) -> Option<Html> {
         DeferredPart::Handout => html! { <HandoutButtons /> },
         DeferredPart::Assignment(part) => html! { <AssignmentChunk {part} /> },
         DeferredPart::ScriptApi => html! { <ScriptApi /> },
-        _ => return None,
+        _ => return render_tools(part),
     })
 }
 
@@ -164,7 +178,7 @@ fn render_rest(part: DeferredPart) -> Option<Html> {
         DeferredPart::ReferenceResults => html! { <ReferenceResults /> },
         DeferredPart::HistoryFile => html! { <HistoryDialog /> },
         DeferredPart::Help => html! { <Help /> },
-        _ => return None,
+        _ => return render_catalog(part),
     })
 }
 
@@ -172,6 +186,6 @@ fn render_editor(part: DeferredPart) -> Option<Html> {
     Some(match part {
         DeferredPart::Editor => html! { <Editor /> },
         DeferredPart::SourcePanel => html! { <SourcePanel /> },
-        _ => return None,
+        _ => return render_rest(part),
     })
 }

@@ -53,14 +53,14 @@ pub(crate) enum Tier {
 const TIERS: [Tier; 6] =
     [Tier::Lab, Tier::Details, Tier::Tools, Tier::Catalog, Tier::Rest, Tier::Editor];
 
-/// The contents of a tier.
+/// The contents of a tier and all earlier tiers.
 #[derive(Clone, Copy)]
 pub(crate) struct Chunk {
-    /// Renders a component, or returns `None` if it belongs to another tier.
+    /// Renders a component, or returns `None` if it belongs to a later tier.
     pub(crate) render: fn(DeferredPart) -> Option<Html>,
     pub(crate) catalog: Option<Catalog>,
-    /// Mounts the app. Only the first tier sets this.
-    pub(crate) mount: Option<fn()>,
+    /// Mounts the app.
+    pub(crate) mount: fn(),
 }
 
 /// Indirect access to the catalog. A direct reference from an earlier chunk would pull in all
@@ -118,7 +118,8 @@ thread_local! {
     static PROTOCOL_IS_LOADING: Cell<bool> = const { Cell::new(false) };
     static HAS_INTERPRETER: Cell<bool> = const { Cell::new(false) };
     static COMPARISONS: Cell<Option<Comparisons>> = const { Cell::new(None) };
-    static LOADED: RefCell<Vec<Chunk>> = const { RefCell::new(Vec::new()) };
+    /// The most recently loaded tier.
+    static LOADED: Cell<Option<(Tier, Chunk)>> = const { Cell::new(None) };
     /// Resolves when the next tier has loaded. All callers share the same attempt.
     static LOADING: RefCell<Option<Promise>> = const { RefCell::new(None) };
 }
@@ -129,13 +130,14 @@ pub(crate) fn set_loader(loader: Loader) {
 }
 
 fn next_tier() -> Option<Tier> {
-    TIERS.get(LOADED.with_borrow(Vec::len)).copied()
+    let loaded = LOADED.get().map(|(tier, _)| tier);
+    TIERS.into_iter().find(|tier| Some(*tier) > loaded)
 }
 
 async fn try_load_next() -> Option<Tier> {
     let tier = next_tier()?;
     let chunk = LOADER.get()?(tier).await?;
-    LOADED.with_borrow_mut(|loaded| loaded.push(chunk));
+    LOADED.set(Some((tier, chunk)));
     Some(tier)
 }
 
@@ -271,14 +273,14 @@ pub(crate) fn comparison(name: &str, protocols: &[&dyn AnyProtocol]) -> Option<&
 
 /// Replaces the document's content with the app, if the first tier is loaded.
 pub(crate) fn mount() {
-    if let Some(mount) = LOADED.with_borrow(|loaded| loaded.first()?.mount) {
-        mount();
+    if let Some((_, chunk)) = LOADED.get() {
+        (chunk.mount)();
     }
 }
 
 /// The catalog, if it is loaded.
 pub(crate) fn catalog() -> Option<Catalog> {
-    LOADED.with_borrow(|loaded| loaded.iter().find_map(|chunk| chunk.catalog))
+    LOADED.get()?.1.catalog
 }
 
 /// All protocols, or an empty slice until the catalog is loaded.
@@ -437,8 +439,7 @@ pub(crate) struct DeferredProps {
 /// component is in the document. A menu could then neither measure itself nor take the focus.
 #[component]
 pub(crate) fn Deferred(props: &DeferredProps) -> Html {
-    let rendered =
-        LOADED.with_borrow(|loaded| loaded.iter().find_map(|chunk| (chunk.render)(props.part)));
+    let rendered = LOADED.get().and_then(|(_, chunk)| (chunk.render)(props.part));
     use_next_tier(rendered.is_none());
     rendered.unwrap_or_else(|| props.fallback.clone())
 }
