@@ -1,8 +1,13 @@
-//! Removes comments, indentation and blank lines from the files that must load before the first
-//! frame.
+//! Removes comments, indentation, blank lines and long generated names from the files that must
+//! load before the first frame.
 //!
-//! The minifier does not parse its input. It assumes that string literals contain no line breaks,
+//! The minifier does not parse text files. It assumes that string literals contain no line breaks,
 //! and that strings in style sheets contain no comment markers.
+
+use eyre::Result;
+use walrus::Module;
+
+use crate::site::replace;
 
 pub(crate) fn style_sheet(rules: &str) -> String {
     let mut chunks = rules.split("/*");
@@ -15,6 +20,18 @@ pub(crate) fn style_sheet(rules: &str) -> String {
 /// Removes whole-line comments. Trailing comments are kept.
 pub(crate) fn script(code: &str) -> String {
     keep_lines(code, |line| !line.starts_with("//"))
+}
+
+/// Numbers the functions that `module` imports from its `bindings`, and returns the updated
+/// bindings. The names that wasm-bindgen generates end in a hash, which does not compress.
+pub(crate) fn imports(module: &mut Module, mut bindings: String) -> Result<String> {
+    let generated = module.imports.iter_mut().filter(|import| import.name.starts_with("__wbg_"));
+    for (number, import) in generated.enumerate() {
+        let name = format!("_{number}");
+        bindings = replace(&bindings, &format!(" {}:", import.name), &format!(" {name}:"))?;
+        import.name = name;
+    }
+    Ok(bindings)
 }
 
 fn keep_lines(text: &str, keep: fn(&str) -> bool) -> String {
@@ -30,6 +47,20 @@ mod tests {
     fn style_sheet_keeps_empty_values() {
         let rules = "/* One\n * two. */\n\n:root {\n  --dark: ; /* unset */\n}\n";
         assert_eq!(style_sheet(rules), ":root {\n--dark: ;\n}");
+    }
+
+    #[test]
+    fn imports_are_renamed_in_module_and_bindings() -> Result<()> {
+        let mut module = Module::default();
+        let signature = module.types.add(&[], &[]);
+        for name in ["__wbg_log_1f", "__wasm_split_load_lab", "__wbg_now_2e"] {
+            module.add_import_func("bindings", name, signature);
+        }
+        let bindings = imports(&mut module, "{ __wbg_now_2e: now, __wbg_log_1f: log }".into())?;
+        assert_eq!(bindings, "{ _1: now, _0: log }");
+        let names: Vec<&str> = module.imports.iter().map(|import| import.name.as_str()).collect();
+        assert_eq!(names, ["_0", "__wasm_split_load_lab", "_1"]);
+        Ok(())
     }
 
     #[test]

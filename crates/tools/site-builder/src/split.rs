@@ -6,11 +6,11 @@ use std::path::Path;
 use std::process::Command;
 
 use eyre::{Result, WrapErr, ensure};
-use walrus::ModuleConfig;
+use walrus::{ConstExpr, Element, ElementItems, Module, ModuleConfig};
 use wasm_split_cli_support::{Options, transform};
 
-use crate::parts;
 use crate::site::create_empty_directory;
+use crate::{minify, parts};
 
 /// The module from which the wasm file imports the functions that load its parts.
 pub(crate) const LOADER_MODULE: &str = "./__wasm_split.js";
@@ -46,20 +46,37 @@ pub(crate) fn split(wasm: &Path, work_dir: &Path) -> Result<Program> {
     ensure!(status.success(), "wasm-bindgen failed: {status}");
 
     let read_module = |stem: &str| read_stripped(&work_dir.join(format!("{stem}.wasm")));
+    let mut main = read_module("web_bg")?;
+    remove_null_segments(&mut main);
+    let bindings = fs::read_to_string(work_dir.join("web.js"))?;
+    let bindings = minify::imports(&mut main, bindings)?;
     Ok(Program {
-        main: read_module("web_bg")?,
-        bindings: fs::read_to_string(work_dir.join("web.js"))?,
-        parts: parts::pack(&dependencies, read_module)?,
+        main: main.emit_wasm(),
+        bindings,
+        parts: parts::pack(&dependencies, |stem| Ok(read_module(stem)?.emit_wasm()))?,
     })
 }
 
+/// Removes the element segments that reserve table slots for the parts. A new table is already
+/// filled with null references.
+fn remove_null_segments(module: &mut Module) {
+    let is_null = |segment: &&Element| {
+        matches!(&segment.items, ElementItems::Expressions(_, items)
+            if items.iter().all(|item| matches!(item, ConstExpr::RefNull(_))))
+    };
+    let segments: Vec<_> = module.elements.iter().filter(is_null).map(Element::id).collect();
+    for segment in segments {
+        module.elements.delete(segment);
+    }
+}
+
 /// Reads a module and strips custom sections, unused types and relocation padding.
-fn read_stripped(file: &Path) -> Result<Vec<u8>> {
+fn read_stripped(file: &Path) -> Result<Module> {
     let mut config = ModuleConfig::new();
     config.generate_name_section(false).generate_producers_section(false);
     let module = config.parse_file(file);
     let mut module = module.map_err(|error| eyre::eyre!("{}: {error}", file.display()))?;
     module.customs = Default::default();
     walrus::passes::gc::run(&mut module);
-    Ok(module.emit_wasm())
+    Ok(module)
 }
