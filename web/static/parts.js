@@ -34,20 +34,19 @@ function createLoaders(manifest, getExports) {
 
   const load = async (part) => Promise.all((await download(part)).map((it) => instantiate(it)));
 
-  // Loads the styles that the first frame does not need. This is skipped in workers and in the
-  // single-file build, which have no linked style sheet.
+  // Loads a part's styles, after those that are already linked. This is skipped in workers and in
+  // the single-file build, which have no linked style sheet.
   const loadStyles = memoize(
     (href) =>
       new Promise((resolve, reject) => {
-        const initial = globalThis.document?.querySelector("link[rel=stylesheet]");
-        if (!initial) return resolve();
+        if (!globalThis.document?.querySelector("link[rel=stylesheet]")) return resolve();
         const link = Object.assign(document.createElement("link"), { rel: "stylesheet", href });
         link.onload = resolve;
         link.onerror = () => {
           link.remove();
           reject(new Error(`${href} failed to load`));
         };
-        initial.after(link);
+        document.head.append(link);
       }),
   );
 
@@ -55,9 +54,10 @@ function createLoaders(manifest, getExports) {
   // to a callback in the function table.
   const loader = (part) => async (callback, data) => {
     const parts = part === manifest.needsAllProtocols ? [part, ...manifest.protocols] : [part];
+    const styles = manifest.styles[part];
     let succeeded = true;
     try {
-      await Promise.all([...parts.map(load), part === "lab" && loadStyles(manifest.styles)]);
+      await Promise.all([...parts.map(load), styles && loadStyles(styles)]);
     } catch (error) {
       console.error(error);
       succeeded = false;
@@ -77,7 +77,7 @@ function createLoaders(manifest, getExports) {
   // Request the panels shortly before the main module finishes downloading. An earlier request
   // would delay the animation, and a later one would leave the connection idle for a round trip.
   addEventListener("quorate-first-file-progress", ({ detail: bytes }) => {
-    if (bytes > 0.84 * manifest.main.bytes) download("lab");
+    if (bytes > 0.88 * manifest.main.bytes) download("lab");
   });
 
   const parts = Object.keys(manifest.files);

@@ -9,7 +9,7 @@ use eyre::{OptionExt, Result, ensure};
 use serde_json::json;
 
 use crate::minify;
-use crate::parts::{CATALOG, is_protocol};
+use crate::parts::{CATALOG, DETAILS, LAB, is_protocol};
 use crate::site::{INDEX, LICENSES, Site, hash, integrity, replace};
 use crate::split::{LOADER_MODULE, Program};
 
@@ -19,9 +19,13 @@ const WORKER: &str = "worker.js";
 const SERVICE_WORKER: &str = "service-worker.js";
 /// The home page's protocol, which the loader requests if the URL does not specify one.
 const DEFAULT_PROTOCOL: &str = "raft"; // tidy: a browser test compares it with the catalog
-/// The last style sheet that the home page or the lab's preview needs. The style sheets that follow
-/// it in `index.html` are deferred until the first tier of panels loads.
+/// The last style sheet in `index.html` that the home page or the lab's preview needs.
 const LAST_INITIAL_SHEET: &str = "story.css";
+/// The last style sheet that loads with the [`LAB`] tier. The rest load with [`DETAILS`].
+const LAST_LAB_SHEET: &str = "comparison.css";
+
+/// The name of the style sheet that loads with a part, by the name of the part.
+type DeferredStyles = BTreeMap<&'static str, String>;
 
 /// Assembles the site. `site` is the output of `trunk build --filehash false`.
 pub(crate) fn assemble(mut site: Site, program: Program, notices: String) -> Result<Site> {
@@ -50,14 +54,17 @@ pub(crate) fn assemble(mut site: Site, program: Program, notices: String) -> Res
     Ok(site)
 }
 
-/// Concatenates the style sheets into two files, to save round trips. Returns the updated
-/// `index.html`, which links to the initial file, and the name of the deferred file.
-fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, String)> {
+/// Concatenates the style sheets into three files, to save round trips. Returns the updated
+/// `index.html`, which links to the initial file, and the names of the deferred files.
+fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, DeferredStyles)> {
     let links = index.match_indices(r#"<link rel="stylesheet""#);
     let links = links.filter_map(|(start, _)| index[start..].split_inclusive('>').next());
     let links: Vec<&str> = links.collect();
-    let last = links.iter().position(|link| link.contains(&format!("/{LAST_INITIAL_SHEET}")));
-    let last = last.ok_or_eyre(format!("{INDEX} does not link to {LAST_INITIAL_SHEET}"))?;
+    let end_of = |sheet: &str| {
+        let position = links.iter().position(|link| link.contains(&format!("/{sheet}")));
+        position.map(|it| it + 1).ok_or_eyre(format!("{INDEX} does not link to {sheet}"))
+    };
+    let (initial_end, lab_end) = (end_of(LAST_INITIAL_SHEET)?, end_of(LAST_LAB_SHEET)?);
     let mut merge = |stem: &str, links: &[&str]| -> Result<String> {
         let mut rules = String::new();
         for link in links {
@@ -67,9 +74,12 @@ fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, String)> 
         }
         Ok(site.add_hashed(stem, ".css", minify::style_sheet(&rules).into_bytes()))
     };
-    // The single-file build inlines the two files in the order of their names.
-    let initial = merge("styles", &links[..=last])?;
-    let deferred = merge("styles_deferred", &links[last + 1..])?;
+    // The single-file build inlines the files in the order of their names.
+    let initial = merge("styles", &links[..initial_end])?;
+    let deferred = DeferredStyles::from([
+        (LAB, merge("styles_lab", &links[initial_end..lab_end])?),
+        (DETAILS, merge("styles_rest", &links[lab_end..])?),
+    ]);
     let link = format!(r#"<link rel="stylesheet" href="./{initial}">"#);
     let index = replace(index, links[0], &link)?;
     let index = links[1..].iter().try_fold(index, |index, link| replace(&index, link, ""))?;
@@ -77,7 +87,12 @@ fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, String)> 
 }
 
 /// Replaces Trunk's single wasm file with the split parts.
-fn replace_program(site: &mut Site, index: &str, program: Program, styles: &str) -> Result<String> {
+fn replace_program(
+    site: &mut Site,
+    index: &str,
+    program: Program,
+    styles: &DeferredStyles,
+) -> Result<String> {
     site.take("web.js")?;
     site.take("web_bg.wasm")?;
     ensure!(program.parts.contains_key(DEFAULT_PROTOCOL), "no protocol `{DEFAULT_PROTOCOL}`");
@@ -132,7 +147,7 @@ mod tests {
 
     const PAGE: &str = r#"<head><link rel="icon" href="./icon.svg">
         <link rel="stylesheet" href="./b.css"/><link rel="stylesheet" href="./story.css"/>
-        <link rel="stylesheet" href="./a.css"/>
+        <link rel="stylesheet" href="./comparison.css"/><link rel="stylesheet" href="./a.css"/>
         <script src="./boot.js?js=web.js&amp;wasm=web_bg.wasm"></script></head>"#;
     const BINDINGS: &str = "import * as import1 from \"./__wasm_split.js\"\nfunction initSync() {}";
 
@@ -141,7 +156,7 @@ mod tests {
         let input =
             |name, default: &str| if name == changed { contents } else { default }.to_owned();
         let mut site = Site::default();
-        let sheets = ["a.css", "b.css", "story.css"];
+        let sheets = ["a.css", "b.css", "comparison.css", "story.css"];
         for name in sheets.into_iter().chain(["icon.svg", BOOT, WORKER, "web.js", "web_bg.wasm"]) {
             site.add(name, input(name, name));
         }
@@ -165,7 +180,7 @@ mod tests {
         assert_eq!(unhashed, ["boot.js", INDEX, LICENSES, SERVICE_WORKER, "worker.js"].into());
         let sheets = site.files().filter(|(name, _)| name.ends_with(".css"));
         let sheets: Vec<&[u8]> = sheets.map(|(_, rules)| rules).collect();
-        assert_eq!(sheets, [&b"b.cssstory.css"[..], b"a.css"]);
+        assert_eq!(sheets, [&b"b.cssstory.css"[..], b"comparison.css", b"a.css"]);
         Ok(())
     }
 

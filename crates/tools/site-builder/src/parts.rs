@@ -15,9 +15,11 @@ use wasm_encoder::{CustomSection, Module};
 
 /// The tiers of the web app in loading order, as in `web/src/tiers.rs`. A split point is a protocol
 /// unless it is listed here, in [`ON_DEMAND`] or in [`AFTER_CATALOG`].
-pub(crate) const TIERS: [&str; 6] = [LAB, "details", "tools", CATALOG, "rest", EDITOR];
+pub(crate) const TIERS: [&str; 6] = [LAB, DETAILS, "tools", CATALOG, "rest", EDITOR];
 /// The tier that makes the panels usable.
 pub(crate) const LAB: &str = "lab";
+/// The tier with the menus and panels that open on a click.
+pub(crate) const DETAILS: &str = "details";
 /// The first tier that needs all protocols.
 pub(crate) const CATALOG: &str = "catalog";
 /// The protocols' Rust source, for the Algorithm tab.
