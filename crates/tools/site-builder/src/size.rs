@@ -1,7 +1,8 @@
 //! Size budgets for the site, in gzipped kilobytes.
 //!
-//! Each budget was set 5% to 10% above the measured size, to catch code that accidentally moves
-//! into an early download. `cargo xtask bench` measures the actual load time.
+//! The budgets catch code that accidentally moves into an early download. Those that affect the
+//! load time are at most 5% above the measured size, and the others up to 10%. On slow 4G, every
+//! 10 kB adds 50 ms. `cargo xtask bench` measures the actual load time.
 
 use std::io::Write;
 
@@ -13,7 +14,7 @@ use crate::parts::{ASSIGNMENTS, CATALOG, EDITOR, INTERPRETER, LAB, SOURCES, TIER
 use crate::site::{INDEX, Site};
 
 /// The initial download, which includes no protocols.
-const INITIAL_DOWNLOAD_BUDGET: f64 = 320.0;
+const INITIAL_DOWNLOAD_BUDGET: f64 = 278.0;
 /// Each protocol or other on-demand part.
 const PROTOCOL_BUDGET: f64 = 98.0;
 /// The protocols' Rust source.
@@ -23,14 +24,14 @@ const INTERPRETER_BUDGET: f64 = 410.0;
 /// The protocol editor, with the templates and guided labs.
 const EDITOR_BUDGET: f64 = 185.0;
 /// The tier that makes the panels usable.
-const LAB_BUDGET: f64 = 280.0;
+const LAB_BUDGET: f64 = 243.0;
 /// The pages for assignments, with the TOML parser and compression.
 const ASSIGNMENTS_BUDGET: f64 = 430.0;
 /// The .xlsx reader.
 const WORKBOOK_BUDGET: f64 = 160.0;
 /// Each tier between the lab and the catalog. A tier that accidentally references all protocols
 /// would far exceed this budget.
-const TIER_BUDGET: f64 = 335.0;
+const TIER_BUDGET: f64 = 320.0;
 
 /// Prints the size of every file, and fails if a budget is exceeded.
 pub(crate) fn check(site: &Site) -> Result<()> {
