@@ -5,8 +5,8 @@ mod common;
 
 use common::{Failures, scenario};
 use quorate_catalog::PROTOCOLS;
-use quorate_explore::{Exploration, Limits, Search, Space, Status};
-use quorate_sim::{Record, Run, Timestamp};
+use quorate_explore::{Exploration, Limits, Progress, Search, Space, Status};
+use quorate_sim::{Record, Run, Setup, Timestamp};
 use quorate_testing::violations;
 
 /// Explores from the end of a script, until the search ends or `is_done` returns true.
@@ -43,6 +43,28 @@ fn random_walk_limits() -> Limits {
         timers: Some(12),
         admin_commands: Some(0),
         ..Limits::default()
+    }
+}
+
+/// Threads and cache evictions rebuild states in different ways. They reach the same states only if
+/// each protocol's digests cover everything that its handlers and its monitor depend on.
+#[test]
+fn visited_states_do_not_depend_on_threads_or_cache_size() {
+    for protocol in PROTOCOLS {
+        let [expected, actual] = [(1, u64::MAX), (3, 0)].map(|(threads, cache_bytes)| {
+            let setup = Setup { nodes: 3, clients: 1, workload: 0, ..Setup::new(*protocol, 1) };
+            let space = || {
+                let space = Space::at_time(&setup, &[], Timestamp::at(1));
+                space.expect("the start state should be reachable").with_cache_bytes(cache_bytes)
+            };
+            let limits = Limits { states: 5_000, crashes: Some(1), ..Limits::default() };
+            let mut exploration = Exploration::new(space(), limits);
+            let status = exploration.run(threads, &space, |_| true);
+            let conclusions: Vec<_> = exploration.conclusions().map(|(_, it)| it).collect();
+            let progress = Progress { bytes: 0, ..exploration.progress() };
+            (status, progress, exploration.digest(), conclusions, has_succeeded(&exploration))
+        });
+        assert_eq!(actual, expected, "{}", protocol.meta().id);
     }
 }
 

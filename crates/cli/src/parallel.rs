@@ -21,7 +21,8 @@ pub(crate) struct Jobs {
     pub(crate) jobs: usize,
 }
 
-fn default_jobs() -> usize {
+/// The number of available cores.
+pub(crate) fn default_jobs() -> usize {
     thread::available_parallelism().map_or(1, NonZero::get).min(JOBS_MAX)
 }
 

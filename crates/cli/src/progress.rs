@@ -48,18 +48,6 @@ impl Progress {
         Self { bar: style.ok().map(|style| bar.with_style(style)), updated: Duration::ZERO }
     }
 
-    /// Creates a spinner for work that cannot report its progress.
-    pub(crate) fn waiting(common: &GlobalOptions, activity: &Phrase<0>) -> Self {
-        let progress = Self::new(common, activity, None);
-        if let Some(bar) = &progress.bar {
-            let template =
-                format!("{{spinner}} {} · {{elapsed}}", activity.as_str(common.language));
-            bar.set_style(bar.style().template(&template).unwrap_or_else(|_| bar.style()));
-        }
-        progress.show();
-        progress
-    }
-
     /// Records the amount of work done. `message` is called only when it is about to be shown.
     pub(crate) fn update(&mut self, done: u64, message: impl FnOnce() -> String) {
         let Some(bar) = &self.bar else { return };

@@ -115,6 +115,7 @@ fn results_are_independent_of_thread_count() {
     for (line, status) in [
         ("model:two-phase --set rms=6", 0),
         ("model:two-phase --set rms=6 --max-states 9000", 3),
+        ("model:raft-broadcast --depth 5", 3),
         ("1.raft.n3.c1 --depth 8 --crashes 1", 3),
         ("1.raft.n2.c0.Br2 --crashes 1 --timers 2", 1),
     ] {
@@ -128,18 +129,6 @@ fn results_are_independent_of_thread_count() {
         });
         assert_eq!(one, three, "{line}");
     }
-}
-
-/// Sequential and parallel searches use different amounts of memory, so the reported size shows
-/// which search ran.
-#[test]
-fn order_dependent_model_uses_one_thread() {
-    let bytes = |exact, jobs| {
-        let arguments = ["model:raft-broadcast", "--depth", "5", "--set", exact, "--jobs", jobs];
-        explore(&arguments).0["bytes"].take()
-    };
-    assert_eq!(bytes("exact=0", "1"), bytes("exact=0", "2"));
-    assert_ne!(bytes("exact=1", "1"), bytes("exact=1", "2"));
 }
 
 /// The standard output and standard error of `explore` with these space-separated arguments.

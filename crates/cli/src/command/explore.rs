@@ -21,6 +21,7 @@ use crate::arguments::{number, one_of, parse_time, text};
 use crate::drive::replay;
 use crate::messages::fill;
 use crate::out::{note, warning};
+use crate::parallel::default_jobs;
 use crate::progress::Progress;
 use crate::stopwatch::Stopwatch;
 use crate::style::{self, Line};
@@ -76,8 +77,8 @@ pub(super) struct Options {
     past: Option<String>,
     #[arg(long, value_name = "J", value_parser = number(1..=256_u16), default_value = "1",
         help = text(
-        "Number of threads (bfs only; does not apply with --symmetry or --liveness)",
-        "线程数（仅用于 bfs；指定 --symmetry 或 --liveness 时不适用）",
+        "Number of threads (bfs only; does not apply with --liveness)",
+        "线程数（仅用于 bfs；指定 --liveness 时不适用）",
     ))]
     jobs: u16,
 }
@@ -159,7 +160,6 @@ struct Plan {
     /// Creates the state space. Each thread needs its own instance.
     space: Box<dyn Fn() -> Space + Sync>,
     limits: Limits,
-    threads: u16,
     meta: &'static Meta,
     parameters: Parameters,
     bugs: Bugs,
@@ -176,9 +176,6 @@ const DEFAULT_MODEL_STATES: u64 = 200_000_000;
 const DEFAULT_WALK_STEPS: u64 = 1_000_000;
 /// The memory limit for stored states, in bytes.
 const MEMORY_LIMIT: u64 = 6 << 30;
-/// The number of states between progress updates and checks for Ctrl+C. It is small because the
-/// states of a large cluster are slow to expand.
-const BATCH_SIZE: u64 = 64;
 
 pub(super) fn explore(
     options: &Options,
@@ -191,22 +188,18 @@ pub(super) fn explore(
     };
     interrupt::install_handler();
     let started = Stopwatch::start();
-    let (space, limits) = (&plan.space, plan.limits);
-    let start = || Exploration::new(space(), limits);
+    let mut exploration = Exploration::new((plan.space)(), plan.limits);
     // The size of the state space is unknown, so the progress bar uses the state limit as its
     // total.
-    let total = options.max_states.or(plan.scenario.as_ref().map(|_| limits.states));
-    let mut exploration = {
-        // A parallel search reports no counts until it ends.
-        let _spinner = (plan.threads > 1).then(|| Progress::waiting(common, &SEARCHING));
-        Exploration::in_parallel(plan.threads, &start, &interrupt::is_requested)
-    };
+    let total = options.max_states.or(plan.scenario.as_ref().map(|_| plan.limits.states));
     let mut progress = Progress::new(common, &UNIT_STATES, total);
-    while exploration.advance(BATCH_SIZE) == SearchStatus::Running && !interrupt::is_requested() {
-        let counts = exploration.progress();
+    // More threads than cores would only repeat work, because each thread has its own cache.
+    let threads = options.jobs.min(default_jobs() as u16);
+    exploration.run(threads, &plan.space, |counts| {
         progress
             .update(counts.distinct, || common.render(messages::DEPTH.with([counts.depth.into()])));
-    }
+        !interrupt::is_requested()
+    });
     drop(progress);
     let report = report(&exploration, plan.scenario.as_ref(), started.elapsed().as_secs_f64());
     let status = status(&exploration);
@@ -287,10 +280,7 @@ fn model_plan(name: &str, options: &Options) -> Result<Plan, CliError> {
     let past = options.past(model.protocol.properties())?;
     let limits = options.limits(states, end.filter(|_| options.max_states.is_none()), past);
     let space = Box::new(move || model.space(parameters).with_bugs(bugs));
-    // A parallel search visits states in a nondeterministic order. The state counts of an inexact
-    // model depend on that order, so such a model uses one thread.
-    let threads = if (model.is_exact)(&parameters) { options.jobs } else { 1 };
-    Ok(Plan { space, limits, threads, meta, parameters, bugs, scenario: None })
+    Ok(Plan { space, limits, meta, parameters, bugs, scenario: None })
 }
 
 fn scenario_plan(options: &Options, common: &GlobalOptions) -> Result<Plan, CliError> {
@@ -310,7 +300,6 @@ fn scenario_plan(options: &Options, common: &GlobalOptions) -> Result<Plan, CliE
     Ok(Plan {
         space,
         limits,
-        threads: options.jobs,
         meta,
         parameters: setup.parameters,
         bugs: setup.bugs,
@@ -582,7 +571,6 @@ quorate_proto::phrases! {
         "remove it; a model always starts from its initial state",
         "请去掉该选项；模型总是从初始状态开始";
     UNIT_STATES = "states", "个状态";
-    SEARCHING = "searching in parallel", "正在并行搜索";
     COVERAGE = "coverage", "覆盖";
     VIOLATED_AFTER(property, steps) =
         "{property} was violated after {steps}", "执行 {steps}后违反了 {property}";

@@ -1,17 +1,15 @@
 //! Property checking during a search.
 
-use std::rc::Rc;
-
 use quorate_proto::{
     AnyCluster, AnyHistory, AnyObservation, Expectation, Finding, NodeId, PendingTrigger, Process,
-    Property, PropertyReport, Text,
+    Property, PropertyReport, Text, make_mut,
 };
 use quorate_sim::PropertyStatus;
 
 use crate::config::SearchConfig;
 use crate::limits::Limits;
 use crate::node_state::Observed;
-use crate::state::{History, State};
+use crate::state::History;
 use crate::transition_cache::{NO_NODE_STATE, Outcome, TransitionCache};
 
 /// The verdict on a property.
@@ -24,18 +22,34 @@ pub struct Verdict {
     pub status: PropertyStatus,
 }
 
-/// A violated property's index and the description of the violation.
-pub(crate) type Violation = (usize, Text);
+impl Verdict {
+    /// Returns the verdict before any state has been visited.
+    pub(crate) const fn new(property: &Property) -> Self {
+        let status = match property.expectation {
+            Expectation::Always => PropertyStatus::Holds,
+            Expectation::Sometimes | Expectation::Eventually { .. } => PropertyStatus::Unreached,
+        };
+        Self { property: *property, status }
+    }
+}
 
-/// The property results for one outcome.
-#[derive(Clone, Copy, Default)]
-pub(crate) struct CheckResult {
-    /// The first newly violated property.
-    pub(crate) violation: Option<Violation>,
-    /// A bitmask of the properties that the outcome satisfies.
+/// The results of checking the properties after a transition.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct Findings {
+    /// A bitmask of the violated properties.
+    pub(crate) violated: u64,
+    /// A bitmask of the properties whose goal was reached.
     pub(crate) reached: u64,
-    /// A bitmask of the properties with an unmet obligation.
-    pub(crate) pending: u64,
+    /// True if the protocol's success case occurred. Only the first occurrence is reported.
+    pub(crate) is_success: bool,
+}
+
+impl Findings {
+    pub(crate) const fn merge(&mut self, other: Self) {
+        self.violated |= other.violated;
+        self.reached |= other.reached;
+        self.is_success |= other.is_success;
+    }
 }
 
 /// Returns the bitmask for a property index.
@@ -43,19 +57,14 @@ pub(crate) fn property_bit(index: usize) -> u64 {
     1_u64.checked_shl(index as u32).unwrap_or(0)
 }
 
-/// Checks properties and accumulates their verdicts.
+/// Feeds transitions to the protocol's monitor.
 pub(crate) struct PropertyChecker {
-    pub(crate) verdicts: Vec<Verdict>,
+    /// A bitmask of the properties whose pending obligations are part of the state.
+    pub(crate) tracked_obligations: u64,
+    /// Each violated property's most recent description.
+    pub(crate) descriptions: Vec<(usize, Text)>,
     /// True if the search tracks the protocol's success case and has not reached it yet.
-    pub(crate) awaits_success: bool,
-    /// True if each state has its own history, because the history holds data or pending
-    /// obligations. Otherwise all states share one history.
-    pub(crate) has_history: bool,
-    /// True if histories track pending obligations.
-    tracks_pending: bool,
-    /// See [`Limits::ignored_property`].
-    ignored_property: Option<usize>,
-    stateless_history: Option<Rc<dyn AnyHistory>>,
+    awaits_success: bool,
     /// The nodes of the state being checked. `node_states` holds the interned ID of each.
     processes: Vec<Process>,
     node_states: Vec<u32>,
@@ -63,44 +72,28 @@ pub(crate) struct PropertyChecker {
 }
 
 impl PropertyChecker {
-    pub(crate) fn new(
-        config: &SearchConfig,
-        limits: &Limits,
-        history: Option<&History>,
-        processes: Vec<Process>,
-    ) -> Self {
-        let properties = if config.checks_properties { config.protocol.properties() } else { &[] };
-        let verdict = |property: &Property| Verdict {
-            status: match property.expectation {
-                Expectation::Always => PropertyStatus::Holds,
-                Expectation::Sometimes | Expectation::Eventually { .. } => {
-                    PropertyStatus::Unreached
-                }
-            },
-            property: *property,
+    pub(crate) fn new(config: &SearchConfig, limits: &Limits, processes: Vec<Process>) -> Self {
+        let has_obligations = |property: &Property| {
+            matches!(
+                property.expectation,
+                Expectation::Eventually { pending: PendingTrigger::AsReported, .. }
+            )
         };
-        let tracks_pending = limits.checks_liveness()
-            && properties.iter().any(|property| {
-                matches!(
-                    property.expectation,
-                    Expectation::Eventually { pending: PendingTrigger::AsReported, .. }
-                )
-            });
-        let has_history =
-            history.is_some_and(|history| tracks_pending || history.observer.is_stateful());
+        let tracks_obligations =
+            limits.checks_liveness() && config.protocol.properties().iter().any(has_obligations);
         Self {
-            verdicts: properties.iter().map(verdict).collect(),
+            tracked_obligations: if tracks_obligations { u64::MAX } else { 0 },
+            descriptions: Vec::new(),
             awaits_success: config.tracks_success,
-            has_history,
-            tracks_pending,
-            ignored_property: limits.ignored_property,
-            stateless_history: history
-                .filter(|_| !has_history)
-                .map(|history| history.observer.fork()),
             node_states: vec![NO_NODE_STATE; processes.len()],
             processes,
             report: PropertyReport::default(),
         }
+    }
+
+    /// Forgets the IDs of the loaded nodes, after the cache was cleared.
+    pub(crate) fn unload_state(&mut self) {
+        self.node_states.fill(NO_NODE_STATE);
     }
 
     /// Loads the nodes of a state.
@@ -117,57 +110,42 @@ impl PropertyChecker {
         }
     }
 
-    /// Applies an outcome to a history and returns the new history. The caller must first pass the
-    /// preceding state to `load_state`.
+    /// Applies an outcome to a history. The caller must first pass the preceding state to
+    /// `load_state`.
     pub(crate) fn observe(
         &mut self,
         config: &SearchConfig,
         outcome: &Outcome,
-        previous: &History,
-    ) -> Option<(History, CheckResult)> {
-        let mut history = previous.observer.fork();
-        self.feed_history(config, outcome, Rc::get_mut(&mut history)?);
-        let result = self.update_verdicts(previous.pending);
-        let pending = if self.tracks_pending { result.pending } else { 0 };
-        Some((History { observer: history, pending }, result))
-    }
-
-    /// Checks an outcome against the shared stateless history, if there is one.
-    pub(crate) fn check_stateless(
-        &mut self,
-        config: &SearchConfig,
-        cache: &TransitionCache,
-        state: &State,
-        outcome: Option<u32>,
-    ) -> CheckResult {
-        let outcome = outcome.and_then(|number| cache.outcomes.get(number as usize));
-        let Some(outcome) = outcome else { return CheckResult::default() };
-        let Some(mut stateless_history) = self.stateless_history.take() else {
-            return CheckResult::default();
-        };
-        self.load_state(cache, &state.node_states);
-        if let Some(history) = Rc::get_mut(&mut stateless_history) {
-            self.feed_history(config, outcome, history);
-        }
-        self.stateless_history = Some(stateless_history);
-        if self.report.is_empty() { CheckResult::default() } else { self.update_verdicts(0) }
-    }
-
-    fn feed_history(
-        &mut self,
-        config: &SearchConfig,
-        outcome: &Outcome,
-        history: &mut dyn AnyHistory,
-    ) {
+        history: &mut History,
+    ) -> Findings {
+        let monitor = make_mut(&mut history.observer, AnyHistory::fork);
+        let mut findings = Findings::default();
         for observed in &outcome.observed {
             let Some(observation) = self.observation(observed, outcome.node) else { continue };
             let (parameters, bugs) = (&config.parameters, config.bugs);
             let cluster = AnyCluster { processes: &self.processes, parameters, bugs, now: 0 };
-            history.observe(observation, cluster, &mut self.report);
+            monitor.observe(observation, cluster, &mut self.report);
             if self.awaits_success && config.protocol.is_success(observation, cluster) {
-                self.awaits_success = false;
+                (self.awaits_success, findings.is_success) = (false, true);
             }
         }
+        for (index, finding) in self.report.drain() {
+            let bit = property_bit(index);
+            match finding {
+                Finding::Pending => history.pending |= bit & self.tracked_obligations,
+                Finding::Reached => {
+                    findings.reached |= bit;
+                    history.pending &= !bit;
+                }
+                Finding::Violated(_) if findings.violated & bit != 0 => {}
+                Finding::Violated(text) => {
+                    findings.violated |= bit;
+                    self.descriptions.retain(|(property, _)| *property != index);
+                    self.descriptions.push((index, text));
+                }
+            }
+        }
+        findings
     }
 
     fn observation<'a>(
@@ -196,38 +174,5 @@ impl PropertyChecker {
                 AnyObservation::Replied(node, *request, *outcome, context.numbers())
             }
         })
-    }
-
-    /// Updates the verdicts from the report. `pending` is the bitmask of the properties that were
-    /// pending before the step.
-    fn update_verdicts(&mut self, pending: u64) -> CheckResult {
-        let mut result = CheckResult { pending, ..CheckResult::default() };
-        for (index, finding) in self.report.drain() {
-            let Some(verdict) = self.verdicts.get_mut(index) else { continue };
-            match finding {
-                Finding::Pending => result.pending |= property_bit(index),
-                Finding::Reached => {
-                    result.reached |= property_bit(index);
-                    result.pending &= !property_bit(index);
-                    // Reaching the goal once does not prove a liveness property. Liveness is
-                    // decided later, by cycle detection.
-                    let is_reachability =
-                        matches!(verdict.property.expectation, Expectation::Sometimes);
-                    if is_reachability && verdict.status == PropertyStatus::Unreached {
-                        verdict.status = PropertyStatus::Holds;
-                    }
-                }
-                Finding::Violated(_) if self.ignored_property == Some(index) => {
-                    verdict.status = PropertyStatus::Violated;
-                }
-                Finding::Violated(text) => {
-                    if verdict.status != PropertyStatus::Violated && result.violation.is_none() {
-                        verdict.status = PropertyStatus::Violated;
-                        result.violation = Some((index, text));
-                    }
-                }
-            }
-        }
-        result
     }
 }

@@ -29,6 +29,10 @@ pub(crate) struct SearchConfig {
     pub(crate) network: Network,
     /// True if properties are checked.
     pub(crate) checks_properties: bool,
+    /// False if states with different successors can share a fingerprint.
+    pub(crate) has_exact_fingerprints: bool,
+    /// The approximate size at which the transition cache is cleared, in bytes.
+    pub(crate) cache_bytes: u64,
     /// True if writes have latency, so a node can crash before a write is durable.
     pub(crate) slow_disks: bool,
     /// True if a timer must wait for earlier timers that are guaranteed to expire first.

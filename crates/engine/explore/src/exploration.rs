@@ -1,62 +1,51 @@
 //! The main search loop.
 
-mod boot;
 mod cycles;
 mod parallel;
-mod sharing;
-mod successors;
 mod walk;
 
-use std::mem::take;
+use std::collections::VecDeque;
+use std::mem::{swap, take};
 
-use quorate_proto::Property;
+use quorate_proto::{Expectation, Property};
 use quorate_sim::PropertyStatus;
 
-use crate::checker::{PropertyChecker, Verdict, Violation};
+use crate::checker::{Findings, Verdict, property_bit};
 use crate::conclusion::{Conclusion, SuccessCase};
-use crate::config::{Network, SearchConfig};
 use crate::counterexample::Counterexample;
-use crate::fingerprints::{FingerprintSet, Fingerprints, RecentFingerprints};
-use crate::frontier::{Branch, Frontier, FrontierEntry};
+use crate::expander::{Expander, Successor};
 use crate::limits::{Bound, Limits, Progress, Search, Status};
 use crate::liveness::Graph;
-use crate::moves::{Candidate, apply, apply_in_place, to_move};
+use crate::moves::to_move;
+use crate::predecessors::{Path, Predecessor, Predecessors};
 use crate::replay::Trace;
 use crate::space::{Origin, Space};
-use crate::state::{BudgetUsage, Histories, State, Visit};
-use crate::symmetry::SymmetryReducer;
-use crate::table::{Index, PredecessorLog};
-use crate::transition_cache::TransitionCache;
+use crate::state::State;
+use crate::table::{FingerprintSet, Index};
 
-use boot::InitialState;
-use successors::NextHistory;
 use walk::Walk;
 
-/// The parent index of an initial state.
-const NO_PARENT: u32 = u32::MAX;
-/// The maximum number of transitions explored per state.
-const STEPS_MAX: usize = u16::MAX as usize;
-/// The number of states between memory usage checks.
-const MEMORY_CHECK_INTERVAL: u64 = 512;
+/// A state that is waiting to be expanded.
+#[derive(Clone, Copy)]
+struct FrontierEntry {
+    number: u32,
+    /// The number of states on the path, including this one.
+    depth: u32,
+}
 
 /// An incremental search of a [`Space`].
 ///
 /// Call [`Exploration::advance`] repeatedly and inspect the progress between calls. Drop the value
 /// to cancel the search.
 pub struct Exploration {
-    config: SearchConfig,
     limits: Limits,
     origin: Option<Origin>,
-    pub(crate) cache: TransitionCache,
-    histories: Histories,
-    checker: PropertyChecker,
-    symmetry: Option<SymmetryReducer>,
-    visited: Fingerprints,
-    recent: RecentFingerprints,
-    predecessors: PredecessorLog,
-    frontier: Frontier,
-    /// The initial states, one per combination of choices made at boot.
-    initial_states: Vec<State>,
+    expander: Expander,
+    visited: FingerprintSet,
+    predecessors: Predecessors,
+    frontier: VecDeque<FrontierEntry>,
+    verdicts: Vec<Verdict>,
+    has_reached_success: bool,
     progress: Progress,
     status: Status,
     /// True if the depth bound left any state unexpanded.
@@ -69,65 +58,26 @@ pub struct Exploration {
     state_ids: Index,
     fairness_classes: Index,
     walk: Walk,
-    /// Scratch buffers, reused to avoid allocation.
-    state: State,
-    child: State,
-    candidates: Vec<Candidate>,
-    successors: Vec<(u16, Candidate)>,
-    unhashed_successors: Vec<usize>,
-    /// The history after each of the most recently evaluated candidates. Empty if histories are not
-    /// tracked.
-    next_histories: Vec<NextHistory>,
+    /// A scratch buffer, reused to avoid allocation.
+    successors: Vec<Successor>,
 }
 
 impl Exploration {
     /// Starts a search.
     #[must_use]
-    pub fn new(space: Space, limits: Limits) -> Self {
-        let Space {
-            config,
-            node_states,
-            messages,
-            streams,
-            client_states,
-            history,
-            needs_boot,
-            violated,
-            origin,
-        } = space;
-        let processes = node_states.iter().map(|node_state| node_state.process.clone()).collect();
-        let checker = PropertyChecker::new(&config, &limits, history.as_ref(), processes);
-        let mut cache = TransitionCache::new();
-        let node_states: Vec<u32> =
-            node_states.into_iter().map(|it| cache.intern_node_state(&config, it)).collect();
-        let mut messages: Vec<u32> =
-            messages.into_iter().map(|it| cache.intern_message(it)).collect();
-        if config.network != Network::Queues {
-            messages.sort();
-        }
-        let budget_usage = BudgetUsage::default();
-        let first =
-            State { node_states, messages, streams, client_states, budget_usage, history: None };
-        let frontier = match limits.search {
-            Search::BreadthFirst | Search::Random { .. } => Frontier::queue(),
-            Search::DepthFirst => Frontier::stack(),
-        };
-        let symmetry = SymmetryReducer::if_enabled(&limits, &config);
+    pub fn new(mut space: Space, limits: Limits) -> Self {
+        let (origin, violated) = (space.origin.take(), take(&mut space.violated));
+        let config = &space.config;
+        let properties = if config.checks_properties { config.protocol.properties() } else { &[] };
         let mut exploration = Self {
-            state: first.clone(),
-            child: first.clone(),
-            config,
             limits,
             origin,
-            cache,
-            histories: Histories::default(),
-            checker,
-            symmetry,
-            visited: Fingerprints::default(),
-            recent: RecentFingerprints::new(),
-            predecessors: PredecessorLog::new(),
-            frontier,
-            initial_states: Vec::new(),
+            expander: Expander::new(space, limits),
+            visited: FingerprintSet::new(),
+            predecessors: Predecessors::default(),
+            frontier: VecDeque::new(),
+            verdicts: properties.iter().map(Verdict::new).collect(),
+            has_reached_success: false,
             progress: Progress::default(),
             status: Status::Running,
             hit_depth_bound: false,
@@ -136,40 +86,30 @@ impl Exploration {
             state_ids: Index::new(),
             fairness_classes: Index::new(),
             walk: Walk::default(),
-            candidates: Vec::new(),
             successors: Vec::new(),
-            unhashed_successors: Vec::new(),
-            next_histories: Vec::new(),
         };
-        exploration.add_initial_states((first, history), needs_boot);
+        exploration.add_initial_states();
         exploration.record_initial_violations(&violated);
         exploration
     }
 
     /// Expands up to `states` states.
     pub fn advance(&mut self, states: u64) -> Status {
-        if self.status != Status::Running {
-            return self.status;
-        }
-        if let Search::Random { seed } = self.limits.search {
-            self.repeat(states, |exploration| exploration.walk_one_step(seed));
-        } else {
-            let (mut state, mut visited) = (take(&mut self.state), take(&mut self.visited));
-            self.repeat(states, |exploration| exploration.expand(&mut state, &mut visited));
-            (self.state, self.visited) = (state, visited);
-        }
-        self.progress.frontier = self.frontier.len();
-        self.progress.bytes = self.bytes() + self.visited.bytes();
-        self.status
-    }
-
-    fn repeat(&mut self, times: u64, mut step: impl FnMut(&mut Self)) {
-        for _ in 0..times {
+        for _ in 0..states {
             if self.status != Status::Running {
                 break;
             }
-            step(self);
+            match self.limits.search {
+                _ if self.bytes() > self.limits.bytes => {
+                    self.status = Status::Bounded(Bound::Bytes)
+                }
+                Search::Random { seed } => self.walk_one_step(seed),
+                Search::BreadthFirst | Search::DepthFirst => self.expand_next(),
+            }
         }
+        self.progress.frontier = self.frontier.len() as u64;
+        self.progress.bytes = self.bytes();
+        self.status
     }
 
     /// The current status.
@@ -184,16 +124,16 @@ impl Exploration {
         self.progress
     }
 
-    /// A platform-independent checksum: the sum of all fingerprints that this thread has visited.
+    /// A platform-independent checksum: the sum of all visited fingerprints.
     #[must_use]
     pub fn digest(&self) -> u64 {
-        self.visited.iter().fold(0, u64::wrapping_add)
+        self.visited.keys().fold(0, u64::wrapping_add)
     }
 
     /// The verdicts, in the order of the protocol's properties.
     #[must_use]
     pub fn verdicts(&self) -> &[Verdict] {
-        &self.checker.verdicts
+        &self.verdicts
     }
 
     /// Returns the current conclusion for each of the protocol's properties.
@@ -210,9 +150,10 @@ impl Exploration {
     /// for a specification-style model.
     #[must_use]
     pub fn success_case(&self) -> Option<SuccessCase> {
-        self.config.tracks_success.then(|| SuccessCase {
-            description: self.config.protocol.success(),
-            is_reached: !self.checker.awaits_success,
+        let config = &self.expander.system.config;
+        config.tracks_success.then(|| SuccessCase {
+            description: config.protocol.success(),
+            is_reached: self.has_reached_success,
         })
     }
 
@@ -222,39 +163,22 @@ impl Exploration {
         self.first_violation.as_ref()
     }
 
-    /// Adds the initial states. If `needs_boot` is set, first boots every node with every possible
-    /// choice.
-    fn add_initial_states(&mut self, (first, history): InitialState, needs_boot: bool) {
-        let first = (first, history.filter(|_| self.checker.has_history));
-        let states = if needs_boot { self.boot_all(first) } else { vec![first] };
-        for (mut state, history) in states {
+    fn add_initial_states(&mut self) {
+        for (index, state) in (0..).zip(self.expander.system.initial_states.clone()) {
             self.progress.generated += 1;
-            state.history =
-                history.map(|history| self.histories.intern(history.digest(), &history));
-            let digest = self.digest_of(&state);
-            let start = self.initial_states.len();
-            if start >= STEPS_MAX || !self.visited.insert(digest) {
-                if let Some(history) = state.history {
-                    self.histories.release(history);
-                }
-                continue;
+            let fingerprint = self.expander.system.fingerprint(&state);
+            if self.visited.insert(fingerprint, ()) {
+                self.add_state(fingerprint, Predecessor::new(None, index), 1);
             }
-            self.progress.distinct += 1;
-            self.progress.depth = 1;
-            let number = self.predecessors.push(NO_PARENT, start as u16);
-            if self.graph.is_some() {
-                self.state_ids.insert(digest, number);
-            }
-            if !matches!(self.limits.search, Search::Random { .. }) {
-                self.frontier.push(&state, Visit { number, depth: 1, fingerprint: digest });
-            }
-            self.initial_states.push(state);
+        }
+        if let Some(property) = self.update_verdicts(self.expander.system.initial_findings) {
+            self.record_violation(property, &Path::default());
         }
     }
 
     fn record_initial_violations(&mut self, violated: &[usize]) {
         for index in violated {
-            if let Some(verdict) = self.checker.verdicts.get_mut(*index) {
+            if let Some(verdict) = self.verdicts.get_mut(*index) {
                 verdict.status = PropertyStatus::Violated;
             }
         }
@@ -268,33 +192,29 @@ impl Exploration {
     }
 
     fn property_id(&self, index: usize) -> &'static str {
-        self.checker.verdicts.get(index).map_or("", |verdict| verdict.property.id)
+        self.verdicts.get(index).map_or("", |verdict| verdict.property.id)
     }
 
-    /// Expands the next frontier state, using `state` as a scratch buffer.
-    fn expand(&mut self, state: &mut State, visited: &mut impl FingerprintSet) {
-        if let Some(bound) = self.exceeded_bound(self.progress.distinct, visited) {
-            self.status = Status::Bounded(bound);
-            return;
+    /// Expands the next frontier state, or ends the search if there is none.
+    fn expand_next(&mut self) {
+        let next = match self.limits.search {
+            Search::DepthFirst => self.frontier.pop_back(),
+            Search::BreadthFirst | Search::Random { .. } => self.frontier.pop_front(),
+        };
+        let Some(next) = next else { return self.finish() };
+        let mut successors = take(&mut self.successors);
+        successors.clear();
+        self.expander.expand(&self.predecessors, next.number, &mut successors);
+        self.record_successors(next, &successors);
+        if self.status == Status::Running {
+            self.add_to_graph(next.number, &successors);
         }
-        match self.next(state) {
-            Some(visit) => {
-                if self.is_at_bound(visit.depth) {
-                    self.hit_depth_bound = true;
-                } else {
-                    self.visit(state, visit, visited);
-                }
-                if let Some(history) = state.history {
-                    self.histories.release(history);
-                }
-            }
-            None => self.finish(),
-        }
+        self.successors = successors;
     }
 
     /// Ends the search once the frontier is empty.
     fn finish(&mut self) {
-        if self.cache.truncated {
+        if self.expander.system.cache.truncated {
             self.status = Status::Bounded(Bound::Choices);
         } else if self.hit_depth_bound {
             self.status = Status::Bounded(Bound::Depth);
@@ -304,155 +224,113 @@ impl Exploration {
         }
     }
 
-    /// Pops the next state from the frontier.
-    #[inline(always)] // Avoids returning a large value through memory.
-    fn next(&mut self, state: &mut State) -> Option<Visit> {
-        let FrontierEntry { visit, branch, is_last_branch } = self.frontier.pop(state)?;
-        let Some(candidate) = branch else { return Some(visit) };
-        // States at the depth bound are not expanded, so they need no history.
-        let from = state.history;
-        let history = from.filter(|_| !self.is_at_bound(visit.depth));
-        let history = history.and_then(|history| self.histories.get(history)).cloned();
-        let next = history.and_then(|history| self.history_after(state, &candidate, &history).ok());
-        apply_in_place(&self.config, &self.limits, &mut self.cache, &candidate, state);
-        state.history = next.map(|next| next.intern_in(&mut self.histories));
-        if let (true, Some(history)) = (is_last_branch, from) {
-            self.histories.release(history);
-        }
-        Some(visit)
-    }
-
-    fn is_at_bound(&self, depth: u32) -> bool {
-        self.limits.depth.is_some_and(|max| depth >= max)
-    }
-
-    /// Returns [`Bound::Bytes`] if the memory limit is exceeded. The check runs only when `count`
-    /// is a multiple of [`MEMORY_CHECK_INTERVAL`].
-    fn exceeded_bound(&self, count: u64, visited: &impl FingerprintSet) -> Option<Bound> {
-        let is_check_due = count.is_multiple_of(MEMORY_CHECK_INTERVAL);
-        (is_check_due && self.bytes() + visited.bytes() > self.limits.bytes).then_some(Bound::Bytes)
-    }
-
-    /// The memory usage in bytes, excluding the visited set.
+    /// The approximate memory usage in bytes.
     fn bytes(&self) -> u64 {
-        self.predecessors.bytes()
-            + self.frontier.bytes()
-            + self.cache.bytes()
-            + self.histories.bytes()
+        self.visited.bytes()
+            + self.predecessors.bytes()
+            + (self.frontier.capacity() * size_of::<FrontierEntry>()) as u64
+            + self.expander.bytes()
             + self.graph.as_ref().map_or(0, |graph| graph.bytes() + self.state_ids.bytes())
     }
 
-    fn visit(&mut self, state: &State, visit: Visit, visited: &mut impl FingerprintSet) {
-        let mut successors = take(&mut self.successors);
-        if self.list_successors(state, visit, visited, &mut successors) {
-            for (step, candidate) in &successors {
-                if visited.insert(candidate.fingerprint)
-                    && !self.add_state(state, visit, candidate, *step)
-                {
-                    break;
-                }
+    /// Updates the verdicts with the results of an expansion, and adds the new states.
+    fn record_successors(&mut self, from: FrontierEntry, successors: &[Successor]) {
+        self.progress.generated += successors.len() as u64;
+        for (step, successor) in (0..).zip(successors) {
+            if let Some(property) = self.update_verdicts(successor.findings) {
+                // Include the violating state, which ends the path, in the depth.
+                self.progress.depth = self.progress.depth.max(from.depth + 1);
+                let mut path = self.predecessors.path_to(from.number);
+                path.steps.push(step);
+                return self.record_violation(property, &path);
             }
-            if self.graph.is_some() && self.status == Status::Running {
-                self.label_state(state, visit.number);
-                for (step, candidate) in &successors {
-                    self.add_edge(state, candidate, visit.number, *step);
-                }
-            }
-        } else {
-            // Include the violating state, which ends the path, in the depth.
-            self.progress.depth = self.progress.depth.max(visit.depth + 1);
         }
-        self.successors = successors;
+        for (step, Successor { fingerprint, .. }) in (0..).zip(successors) {
+            if !self.visited.insert(*fingerprint, ()) {
+                continue;
+            }
+            // State numbers have 32 bits.
+            if self.progress.distinct >= self.limits.states.min(u32::MAX.into()) {
+                self.status = Status::Bounded(Bound::States);
+                return;
+            }
+            self.add_state(*fingerprint, Predecessor::new(Some(from.number), step), from.depth + 1);
+        }
     }
 
-    /// Records a newly discovered state. Returns false if the search must stop.
-    #[inline(never)] // Cold path: most candidates lead to visited states.
-    fn add_state(&mut self, state: &State, from: Visit, candidate: &Candidate, step: u16) -> bool {
-        if self.progress.distinct >= self.limits.states {
-            self.status = Status::Bounded(Bound::States);
-            return false;
-        }
+    /// Records a newly discovered state.
+    fn add_state(&mut self, fingerprint: u64, predecessor: Predecessor, depth: u32) {
         self.progress.distinct += 1;
-        self.progress.depth = self.progress.depth.max(from.depth + 1);
-        let findings =
-            self.checker.check_stateless(&self.config, &self.cache, state, candidate.outcome);
-        if let Some(violation) = findings.violation {
-            let path = self.path_to(Some(from.number), step);
-            self.record_violation(violation, path.0, path.1);
-            return false;
-        }
-        let number = self.predecessors.push(from.number, step);
+        self.progress.depth = self.progress.depth.max(depth);
+        let number = self.predecessors.push(predecessor);
         if self.graph.is_some() {
-            self.state_ids.insert(candidate.fingerprint, number);
+            self.state_ids.insert(fingerprint, number);
         }
-        if let Frontier::Stack(stack) = &mut self.frontier {
-            let first = stack.push(state, from, Branch { number, candidate: *candidate });
-            if let (true, Some(history)) = (first, state.history) {
-                self.histories.retain(history);
+        if self.is_at_depth_bound(depth) {
+            self.hit_depth_bound = true;
+        } else if !matches!(self.limits.search, Search::Random { .. }) {
+            self.frontier.push_back(FrontierEntry { number, depth });
+        }
+    }
+
+    fn is_at_depth_bound(&self, depth: u32) -> bool {
+        self.limits.depth.is_some_and(|max| depth >= max)
+    }
+
+    /// Applies a transition's findings. Returns the first violated property that stops the search.
+    fn update_verdicts(&mut self, findings: Findings) -> Option<usize> {
+        if findings == Findings::default() {
+            return None;
+        }
+        self.has_reached_success |= findings.is_success;
+        let mut first_violated = None;
+        for (index, verdict) in self.verdicts.iter_mut().enumerate() {
+            let bit = property_bit(index);
+            // Reaching the goal once does not prove a liveness property. Liveness is decided later,
+            // by cycle detection.
+            if findings.reached & bit != 0
+                && matches!(verdict.property.expectation, Expectation::Sometimes)
+                && verdict.status == PropertyStatus::Unreached
+            {
+                verdict.status = PropertyStatus::Holds;
             }
-            return true;
-        }
-        let child = &mut self.child;
-        apply(&self.config, &self.limits, &mut self.cache, state, candidate, child);
-        let next_history = self.next_histories.get(usize::from(step));
-        child.history =
-            next_history.map(|next_history| next_history.intern_in(&mut self.histories));
-        self.frontier.push(child, from.successor(candidate, number));
-        true
-    }
-
-    /// Returns the state's fingerprint, canonicalized if symmetry reduction is enabled.
-    fn digest_of(&mut self, state: &State) -> u64 {
-        let history = state.history.map_or(0, |history| self.histories.digest(history));
-        match &mut self.symmetry {
-            Some(symmetry) => symmetry
-                .canonical_fingerprint(&self.config, &self.cache, state)
-                .wrapping_add(history),
-            None => state.digest(&self.cache, self.config.network, &self.histories),
-        }
-    }
-
-    /// Returns the index of the initial state and the transitions that lead from it to state
-    /// `from`, with `last` appended. If `from` is `None`, returns the path of the current random
-    /// walk.
-    fn path_to(&self, from: Option<u32>, last: u16) -> (usize, Vec<u16>) {
-        let Some(mut number) = from else { return (self.walk.start, self.walk.path.clone()) };
-        let mut steps = vec![last];
-        while let Some((parent, step)) = self.predecessors.get(number) {
-            if parent == NO_PARENT {
-                steps.reverse();
-                return (usize::from(step), steps);
+            if findings.violated & bit != 0
+                && (self.limits.ignored_property == Some(index)
+                    || *first_violated.get_or_insert(index) == index)
+            {
+                verdict.status = PropertyStatus::Violated;
             }
-            steps.push(step);
-            number = parent;
         }
-        (0, Vec::new())
+        first_violated
     }
 
-    fn record_violation(&mut self, (index, text): Violation, start: usize, steps: Vec<u16>) {
+    /// Stops the search because the last step of `path` violates a property.
+    fn record_violation(&mut self, property: usize, path: &Path) {
         self.status = Status::Violated;
-        if self.first_violation.is_none() {
-            let trace = self.reconstruct_trace(start, &steps);
-            let property = self.property_id(index);
-            let text = Some(text);
-            self.first_violation =
-                Some(Counterexample::new(property, text, trace, self.origin.as_ref()));
-        }
+        let trace = self.reconstruct_trace(path);
+        let mut descriptions = self.expander.system.checker.descriptions.iter();
+        let text = descriptions.find(|(index, _)| *index == property).map(|(_, text)| *text);
+        self.first_violation = Some(Counterexample::new(
+            self.property_id(property),
+            text,
+            trace,
+            self.origin.as_ref(),
+        ));
     }
 
     /// Re-executes a path to reconstruct its moves.
-    fn reconstruct_trace(&mut self, start: usize, steps: &[u16]) -> Trace {
-        let mut trace = Trace::default();
-        let Some(mut state) = self.initial_states.get(start).cloned() else { return trace };
-        state.history = None;
-        let mut candidates = Vec::new();
-        for step in steps {
-            self.list_candidates(&state, &mut candidates);
-            let Some(candidate) = candidates.get(usize::from(*step)) else { break };
-            let outcome = candidate.outcome.and_then(|it| self.cache.outcomes.get(it as usize));
-            trace.choices.push(outcome.map_or_else(Vec::new, |it| it.choices.to_vec()));
-            trace.moves.extend(to_move(&self.config, &self.cache, &state, candidate.step));
-            apply_in_place(&self.config, &self.limits, &mut self.cache, candidate, &mut state);
+    fn reconstruct_trace(&mut self, path: &Path) -> Trace {
+        let (system, mut trace) = (&mut self.expander.system, Trace::default());
+        let Some(mut state) = system.initial_states.get(path.start).cloned() else { return trace };
+        let (mut transitions, mut next) = (Vec::new(), State::default());
+        for step in &path.steps {
+            system.list_transitions(&state, &mut transitions);
+            let Some(transition) = transitions.get(*step as usize) else { break };
+            let outcome = transition.outcome.and_then(|it| system.cache.outcomes.get(it as usize));
+            trace.choices.push(outcome.map_or_else(Vec::new, |it| it.choices.clone()));
+            trace.moves.extend(to_move(&system.config, &system.cache, &state, transition.step));
+            system.step(&state, transition, &mut next);
+            swap(&mut state, &mut next);
         }
         trace
     }

@@ -18,13 +18,13 @@
 //! cannot fire before an earlier one whose duration is always shorter.
 //!
 //! **Representation.** Node states and messages are interned, and handler results are memoized
-//! ([`transition_cache`]). A visited state takes about 20 bytes: a 64-bit fingerprint, its parent's
-//! index and the transition between them. Frontier states are packed arrays of small integers. A
+//! ([`transition_cache`]). The search stores only a 64-bit fingerprint per state, the number of its
+//! parent and the transition between them. It rebuilds a state when it needs one ([`expander`]). A
 //! fingerprint collision would merge two states; [`Progress::collision_probability`] estimates the
 //! probability. Fingerprints are identical in all browsers and in native builds.
 //!
-//! **Search order.** BFS finds the shortest counterexamples, DFS uses less memory, and random walks
-//! reach the greatest depths ([`Search`]). The caller advances the search incrementally, so it
+//! **Search order.** BFS finds the shortest counterexamples, while DFS and random walks
+//! reach greater depths ([`Search`]). The caller advances the search incrementally, so it
 //! never blocks. If it stops at one of its [`Limits`], it reports which ([`Bound`]).
 //!
 //! **Vacuous passes.** A search proves nothing about code that it never executes. Each protocol
@@ -48,16 +48,15 @@ mod checker;
 mod conclusion;
 mod config;
 mod counterexample;
+mod expander;
 mod exploration;
-mod fingerprints;
-mod frontier;
 mod limits;
 mod livelock;
 mod liveness;
 mod message;
 mod moves;
 mod node_state;
-mod packing;
+mod predecessors;
 mod replay;
 mod space;
 mod state;
@@ -65,6 +64,7 @@ mod stream;
 mod symmetry;
 mod table;
 mod transition_cache;
+mod transition_system;
 mod unsupported;
 
 pub use checker::Verdict;

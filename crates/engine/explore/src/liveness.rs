@@ -28,7 +28,7 @@ pub(crate) struct Edge {
     pub(crate) from: u32,
     pub(crate) to: u32,
     /// The index among the source state's transitions.
-    pub(crate) step: u16,
+    pub(crate) step: u32,
     /// The fairness class.
     pub(crate) class: u32,
     /// A bitmask of the properties that the transition satisfies.
@@ -60,7 +60,7 @@ pub(crate) struct Graph {
 /// A non-progress cycle: its first state and its transitions.
 pub(crate) struct NonProgressCycle {
     pub(crate) start: u32,
-    pub(crate) steps: Vec<u16>,
+    pub(crate) steps: Vec<u32>,
 }
 
 impl Graph {
@@ -225,10 +225,10 @@ impl Graph {
         to: u32,
         bit: u64,
         is_in_component: &dyn Fn(&u32) -> bool,
-    ) -> Option<Vec<u16>> {
+    ) -> Option<Vec<u32>> {
         // The BFS queue holds (state, parent position, step). `positions` maps states to queue
         // positions.
-        let mut queue: Vec<(u32, u32, u16)> = vec![(from, 0, 0)];
+        let mut queue: Vec<(u32, u32, u32)> = vec![(from, 0, 0)];
         let mut positions = Index::new();
         positions.insert(u64::from(from), 0);
         let mut next = 0;
@@ -266,7 +266,7 @@ mod tests {
         let edges = edges.iter().enumerate().map(|(step, (from, to, class, satisfied))| Edge {
             from: *from,
             to: *to,
-            step: step as u16,
+            step: step as u32,
             class: *class,
             reached: u64::from(*satisfied),
         });
@@ -298,7 +298,7 @@ mod tests {
     fn cycle_takes_every_continuously_enabled_action() {
         let edges = [(0, 1, 5, false), (1, 0, 6, false), (0, 0, 6, false), (1, 1, 5, false)];
         let cycle = graph(2, &edges).find_non_progress_cycle(0).expect("expected a cycle");
-        let taken: SortedSet<u16> = cycle.steps.iter().copied().collect();
+        let taken: SortedSet<u32> = cycle.steps.iter().copied().collect();
         assert!([0, 3].iter().any(|step| taken.contains(step)), "{taken:?}");
         assert!([1, 2].iter().any(|step| taken.contains(step)), "{taken:?}");
     }

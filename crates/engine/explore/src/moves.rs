@@ -69,24 +69,11 @@ pub(crate) struct Candidate {
     pub(crate) outcome: Option<u32>,
     /// The node whose state changes.
     pub(crate) node: u16,
-    pub(crate) fingerprint: u64,
 }
 
 impl Candidate {
-    /// Creates a candidate whose fingerprint has not been computed yet.
     pub(crate) const fn new(step: Transition, node: u16, outcome: Option<u32>) -> Self {
-        Self { step, outcome, node, fingerprint: 0 }
-    }
-}
-
-/// A sink for the candidates of a state.
-pub(crate) trait CandidateSink {
-    fn add(&mut self, cache: &TransitionCache, candidate: Candidate);
-}
-
-impl CandidateSink for Vec<Candidate> {
-    fn add(&mut self, _: &TransitionCache, candidate: Candidate) {
-        self.push(candidate);
+        Self { step, outcome, node }
     }
 }
 
@@ -110,15 +97,15 @@ fn has_budget(budget: Option<u16>, used: u16) -> bool {
     budget.is_none_or(|budget| used < budget)
 }
 
-/// Generates all enabled transitions in a deterministic order.
+/// Generates all enabled transitions in an order that does not depend on the cache.
 pub(crate) fn generate_candidates(
     config: &SearchConfig,
     limits: &Limits,
     cache: &mut TransitionCache,
     state: &State,
-    sink: &mut impl CandidateSink,
+    enabled: &mut Vec<Candidate>,
 ) {
-    add_deliveries(config, cache, state, sink);
+    add_deliveries(config, cache, state, enabled);
     let may_fire = has_budget(limits.timers, state.budget_usage.timers);
     let may_request =
         !state.client_states.is_empty() && has_budget(limits.requests, state.budget_usage.requests);
@@ -127,29 +114,25 @@ pub(crate) fn generate_candidates(
         && has_budget(limits.admin_commands, state.budget_usage.admin_commands);
     let may_crash = has_budget(limits.crashes, state.budget_usage.crashes)
         && is_below_down_limit(limits, cache, state);
-    let may_act = may_request || may_retry || may_send_admin_command || may_crash;
     for (node, &node_state) in (0..).zip(&state.node_states) {
         let Some(cached) = cache.node_states.get(node_state as usize) else { continue };
-        if cached.is_passive && !may_act {
-            continue;
-        }
         let (up, down, writes) = (cached.is_up, cached.is_down, cached.can_complete_write);
         let timers = if may_fire { cached.timers.len() } else { 0 };
         for index in 0..timers {
-            let (timer, outcomes) = cache.lookup_timer(config, node_state, index);
-            for outcome in outcomes {
-                sink.add(cache, Candidate::new(Transition::Fire(node, timer), node, Some(outcome)));
-            }
+            let timer = cache.node_states[node_state as usize].timers[index];
+            let (input, transition) =
+                (InputKey::Timer(timer.into()), Transition::Fire(node, timer));
+            add_outcomes(config, cache, node, node_state, input, transition, enabled);
         }
         if writes {
             let (input, transition) = (InputKey::CompleteWrite, Transition::CompleteWrite(node));
-            add_outcomes(config, cache, node, node_state, input, transition, sink);
+            add_outcomes(config, cache, node, node_state, input, transition, enabled);
         }
         if up && may_request {
-            add_client_requests(config, cache, state, node, node_state, sink);
+            add_client_requests(config, cache, state, node, node_state, enabled);
         }
         if up && may_retry {
-            add_client_retries(config, cache, state, node, node_state, sink);
+            add_client_retries(config, cache, state, node, node_state, enabled);
         }
         if up && may_send_admin_command {
             for command_index in 0..config.admin_commands.len() {
@@ -157,18 +140,18 @@ pub(crate) fn generate_candidates(
                     InputKey::AdminCommand(command_index as u32),
                     Transition::AdminCommand(node, command_index as u16),
                 );
-                add_outcomes(config, cache, node, node_state, input, step, sink);
+                add_outcomes(config, cache, node, node_state, input, step, enabled);
             }
         }
         if down {
             let (input, transition) = (InputKey::Start, Transition::Start(node));
-            add_outcomes(config, cache, node, node_state, input, transition, sink);
+            add_outcomes(config, cache, node, node_state, input, transition, enabled);
         } else if may_crash {
             let (input, transition) = (InputKey::Crash, Transition::Crash(node));
-            add_outcomes(config, cache, node, node_state, input, transition, sink);
+            add_outcomes(config, cache, node, node_state, input, transition, enabled);
         }
     }
-    add_message_faults(config, limits, cache, state, sink);
+    add_message_faults(config, limits, state, enabled);
 }
 
 fn is_below_down_limit(limits: &Limits, cache: &TransitionCache, state: &State) -> bool {
@@ -181,23 +164,20 @@ fn is_below_down_limit(limits: &Limits, cache: &TransitionCache, state: &State) 
     })
 }
 
-#[inline(never)] // As a separate function, the loop keeps its variables in registers.
 fn add_deliveries(
     config: &SearchConfig,
     cache: &mut TransitionCache,
     state: &State,
-    sink: &mut impl CandidateSink,
+    enabled: &mut Vec<Candidate>,
 ) {
-    let (is_set, node_states) = (config.network == Network::Set, state.node_states.as_slice());
     for (index, number) in state.messages.iter().enumerate() {
-        if is_set || is_deliverable(config, cache, state, index) {
-            let (to, outcomes) = cache.lookup_delivery(config, *number, node_states);
-            for outcome in outcomes {
-                sink.add(
-                    cache,
-                    Candidate::new(Transition::Deliver(index as u32), to, Some(outcome)),
-                );
-            }
+        let to = cache.messages[*number as usize].to;
+        if let Some(&node_state) = state.node_states.get(to)
+            && is_deliverable(config, cache, state, index)
+        {
+            let (input, transition) =
+                (InputKey::Message(*number), Transition::Deliver(index as u32));
+            add_outcomes(config, cache, to as u16, node_state, input, transition, enabled);
         }
     }
 }
@@ -225,7 +205,7 @@ fn add_client_requests(
     state: &State,
     node: u16,
     node_state: u32,
-    sink: &mut impl CandidateSink,
+    enabled: &mut Vec<Candidate>,
 ) {
     let is_first = state.client_states.iter().all(|it| it.sequence == 0);
     for (client, client_state) in
@@ -249,7 +229,7 @@ fn add_client_requests(
                 node_state,
                 input,
                 Transition::Request(node, client, choice),
-                sink,
+                enabled,
             );
         }
     }
@@ -261,7 +241,7 @@ fn add_client_retries(
     state: &State,
     node: u16,
     node_state: u32,
-    sink: &mut impl CandidateSink,
+    enabled: &mut Vec<Candidate>,
 ) {
     for (client, client_state) in
         state.client_states.iter().enumerate().filter(|(_, it)| it.pending_sequence > 0)
@@ -270,7 +250,7 @@ fn add_client_retries(
         if !config.is_cut(NodeId::client(client), NodeId::new(node)) {
             let command = cache.command(pending_command(config, client, *client_state));
             let step = Transition::Retry(node, client);
-            add_outcomes(config, cache, node, node_state, InputKey::Retry(command), step, sink);
+            add_outcomes(config, cache, node, node_state, InputKey::Retry(command), step, enabled);
         }
     }
 }
@@ -286,14 +266,13 @@ fn pending_command(config: &SearchConfig, client: u16, client_state: ClientState
 fn add_message_faults(
     config: &SearchConfig,
     limits: &Limits,
-    cache: &TransitionCache,
     state: &State,
-    sink: &mut impl CandidateSink,
+    enabled: &mut Vec<Candidate>,
 ) {
     if config.network == Network::Set || config.streams {
         return;
     }
-    let mut add = |step| sink.add(cache, Candidate::new(step, 0, None));
+    let mut add = |step| enabled.push(Candidate::new(step, 0, None));
     for (index, number) in state.messages.iter().enumerate() {
         let is_duplicate = config.network == Network::Bag
             && index > 0
@@ -311,7 +290,6 @@ fn add_message_faults(
 }
 
 /// Adds a candidate for each possible outcome of an input.
-#[inline(always)] // Inlining specializes this for each caller's input kind.
 fn add_outcomes(
     config: &SearchConfig,
     cache: &mut TransitionCache,
@@ -319,70 +297,15 @@ fn add_outcomes(
     node_state: u32,
     input: InputKey,
     step: Transition,
-    sink: &mut impl CandidateSink,
+    enabled: &mut Vec<Candidate>,
 ) {
     for number in cache.lookup(config, node_state, input) {
-        sink.add(cache, Candidate::new(step, node, Some(number)));
+        enabled.push(Candidate::new(step, node, Some(number)));
     }
-}
-
-/// Incrementally computes the successor's fingerprint. Requires an unordered network and no
-/// history. Returns `None` if a full computation is needed.
-#[inline(always)] // Inlining specializes this for each caller's step kind.
-pub(crate) fn incremental_digest(
-    config: &SearchConfig,
-    limits: &Limits,
-    cache: &TransitionCache,
-    state: &State,
-    digest: u64,
-    candidate: &Candidate,
-) -> Option<u64> {
-    let outcome = cache.outcomes.get(candidate.outcome? as usize)?;
-    if !outcome.completed_requests.is_empty() {
-        return None;
-    }
-    let mut digest = digest.wrapping_add(outcome.fingerprint_delta);
-    let cached =
-        |number: &u32| cache.messages.get(*number as usize).map_or(0, |cached| cached.digest);
-    match candidate.step {
-        Transition::Deliver(index) if config.network == Network::Bag => {
-            digest = digest.wrapping_sub(cached(state.messages.get(index as usize)?));
-        }
-        Transition::Deliver(_)
-        | Transition::CompleteWrite(_)
-        | Transition::Start(_)
-        | Transition::Retry(..) => {}
-        Transition::Fire(..) if limits.timers.is_none() => {}
-        Transition::Fire(..)
-        | Transition::Crash(_)
-        | Transition::Request(..)
-        | Transition::AdminCommand(..)
-        | Transition::Lose(_)
-        | Transition::Duplicate(_) => return None,
-    }
-    for number in &outcome.messages {
-        if config.network == Network::Bag || state.messages.binary_search(number).is_err() {
-            digest = digest.wrapping_add(cached(number));
-        }
-    }
-    Some(digest)
-}
-
-/// Writes the successor state to `child`.
-pub(crate) fn apply(
-    config: &SearchConfig,
-    limits: &Limits,
-    cache: &mut TransitionCache,
-    state: &State,
-    candidate: &Candidate,
-    child: &mut State,
-) {
-    child.clone_from_state(state);
-    apply_in_place(config, limits, cache, candidate, child);
 }
 
 /// Applies a candidate to `state`.
-pub(crate) fn apply_in_place(
+pub(crate) fn apply(
     config: &SearchConfig,
     limits: &Limits,
     cache: &mut TransitionCache,
@@ -415,13 +338,26 @@ pub(crate) fn apply_in_place(
         return;
     }
     for number in &outcome.messages {
-        match (config.network, state.messages.binary_search(number)) {
-            (Network::Queues, _) => state.messages.push(*number),
-            (Network::Set, Ok(_)) => {}
-            (Network::Bag | Network::Set, Ok(index) | Err(index)) => {
-                state.messages.insert(index, *number);
-            }
-        }
+        insert_message(config, cache, *number, &mut state.messages);
+    }
+}
+
+/// Adds a message to those in flight. An unordered network sorts them by digest rather than by ID,
+/// so that the order of transitions does not depend on the cache.
+pub(crate) fn insert_message(
+    config: &SearchConfig,
+    cache: &TransitionCache,
+    number: u32,
+    messages: &mut Vec<u32>,
+) {
+    if config.network == Network::Queues {
+        messages.push(number);
+        return;
+    }
+    let digest = |number: &u32| cache.messages[*number as usize].digest;
+    match messages.binary_search_by_key(&digest(&number), digest) {
+        Ok(_) if config.network == Network::Set => {}
+        Ok(index) | Err(index) => messages.insert(index, number),
     }
 }
 
@@ -468,17 +404,6 @@ fn take_step(config: &SearchConfig, limits: &Limits, step: Transition, child: &m
 const fn charge_budget(used: &mut u16, budget: Option<u16>) {
     if budget.is_some() {
         *used = used.saturating_add(1);
-    }
-}
-
-impl State {
-    fn clone_from_state(&mut self, other: &Self) {
-        self.node_states.clone_from(&other.node_states);
-        self.messages.clone_from(&other.messages);
-        self.streams.clone_from(&other.streams);
-        self.client_states.clone_from(&other.client_states);
-        self.budget_usage = other.budget_usage;
-        self.history = other.history;
     }
 }
 

@@ -37,7 +37,8 @@ pub(crate) struct NodeState {
     /// The running timers. They are in creation order if timer order is modeled, and sorted by code
     /// otherwise.
     pub(crate) timers: Vec<Timer>,
-    pub(crate) writes: Vec<Write>,
+    /// The pending writes, which are shared with the preceding node states.
+    pub(crate) writes: Vec<Rc<Write>>,
     pub(crate) disk: DiskMode,
     /// The node's clock value, which is fixed during the search.
     pub(crate) clock: Tick,
@@ -183,7 +184,7 @@ pub(crate) fn enumerate_results(
     node_state: &NodeState,
     input: NodeInput<'_>,
 ) -> (Vec<InputResult>, bool) {
-    let mut results = Vec::new();
+    let mut results = Vec::with_capacity(1);
     let mut combinations = Combinations::default();
     loop {
         results.push(NodeExecutor::new(config, node_state, &mut combinations).apply(input));
@@ -251,7 +252,7 @@ impl<'a> NodeExecutor<'a> {
         let result = InputResult {
             node_state: node_state.clone(),
             sent: Vec::new(),
-            observed: Vec::new(),
+            observed: Vec::with_capacity(8),
             completed_requests: Vec::new(),
             declined: false,
             choices: Vec::new(),
@@ -338,7 +339,7 @@ impl<'a> NodeExecutor<'a> {
     fn discard_held_for(&mut self, peer: NodeId) {
         let (me, nodes) = (self.node(), self.nodes());
         for write in &mut self.result.node_state.writes {
-            Effect::discard_for(&mut write.held, me, peer, nodes);
+            Effect::discard_for(&mut Rc::make_mut(write).held, me, peer, nodes);
         }
     }
 
@@ -349,7 +350,7 @@ impl<'a> NodeExecutor<'a> {
             || node_state.disk == DiskMode::Stalled
             || !node_state.writes.is_empty()
         {
-            node_state.writes.push(Write { image, held: Vec::new() });
+            node_state.writes.push(Rc::new(Write { image, held: Vec::new() }));
             return;
         }
         self.persist(image);
@@ -364,7 +365,7 @@ impl<'a> NodeExecutor<'a> {
 
     fn complete_oldest_write(&mut self) {
         let Some(write) = take_first(&mut self.result.node_state.writes) else { return };
-        self.persist(write.image);
+        self.persist(Rc::clone(&write.image));
         self.execute_now(&write.held);
     }
 
@@ -401,7 +402,7 @@ impl Executor for NodeExecutor<'_> {
     }
 
     fn held(&mut self) -> Option<&mut Vec<Effect>> {
-        Some(&mut self.result.node_state.writes.last_mut()?.held)
+        Some(&mut Rc::make_mut(self.result.node_state.writes.last_mut()?).held)
     }
 
     fn send(&mut self, to: NodeId, message: AnyMessage) {

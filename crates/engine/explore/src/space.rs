@@ -30,6 +30,14 @@ pub(crate) struct Origin {
 /// A state space.
 pub struct Space {
     pub(crate) config: SearchConfig,
+    pub(crate) cluster: InitialCluster,
+    /// Indexes of the properties that are already violated.
+    pub(crate) violated: Vec<usize>,
+    pub(crate) origin: Option<Origin>,
+}
+
+/// The cluster at the start of a search.
+pub(crate) struct InitialCluster {
     pub(crate) node_states: Vec<NodeState>,
     pub(crate) messages: Vec<Message>,
     pub(crate) client_states: Vec<ClientState>,
@@ -38,13 +46,16 @@ pub struct Space {
     pub(crate) history: Option<History>,
     /// True if the nodes must first boot, in order.
     pub(crate) needs_boot: bool,
-    /// Indexes of the properties that are already violated.
-    pub(crate) violated: Vec<usize>,
-    pub(crate) origin: Option<Origin>,
 }
 
 /// The maximum number of events simulated to reach the starting point.
 const EVENTS_MAX: u64 = 20_000_000;
+
+/// Returns the size limit of the transition cache. Compiled handlers are so fast that a small cache,
+/// which stays in the CPU cache, works best. Interpreted handlers are worth much more memory.
+fn cache_bytes(protocol: &dyn AnyProtocol) -> u64 {
+    if protocol.source().is_some() { 128 << 20 } else { 4 << 20 }
+}
 
 impl Space {
     /// Creates a specification-style model with no time, disk latency or clients. The nodes boot in
@@ -76,6 +87,8 @@ impl Space {
             bugs: Bugs::default(),
             network,
             checks_properties: true,
+            has_exact_fingerprints: true,
+            cache_bytes: cache_bytes(protocol),
             slow_disks: false,
             timer_order: false,
             timekeeping: TimerAccuracy::default(),
@@ -88,24 +101,39 @@ impl Space {
             cut_links: Vec::new(),
             initial_requests: Vec::new(),
         };
-        Self {
-            config,
+        let cluster = InitialCluster {
             node_states: (0..nodes).map(node_state).collect(),
             messages: Vec::new(),
             client_states: Vec::new(),
             streams: Vec::new(),
             history: Some(History { observer: protocol.history(), pending: 0 }),
             needs_boot: true,
-            violated: Vec::new(),
-            origin: None,
-        }
+        };
+        Self { config, cluster, violated: Vec::new(), origin: None }
     }
 
     /// Disables property checking, which removes the history from the state.
     #[must_use]
     pub fn without_properties(mut self) -> Self {
         self.config.checks_properties = false;
-        self.history = None;
+        self.cluster.history = None;
+        self
+    }
+
+    /// Declares whether states with equal fingerprints always have the same successors, which is
+    /// the default. If not, the result depends on which of those states is seen first, so the
+    /// search uses one thread and never clears its transition cache.
+    #[must_use]
+    pub const fn with_exact_fingerprints(mut self, are_exact: bool) -> Self {
+        self.config.has_exact_fingerprints = are_exact;
+        self
+    }
+
+    /// Sets the size at which the transition cache is cleared. This affects only speed and memory
+    /// usage.
+    #[must_use]
+    pub const fn with_cache_bytes(mut self, bytes: u64) -> Self {
+        self.config.cache_bytes = bytes;
         self
     }
 
@@ -125,7 +153,7 @@ impl Space {
     /// Adds a message that is initially in flight.
     #[must_use]
     pub fn with_message(mut self, message: Message) -> Self {
-        self.messages.push(message);
+        self.cluster.messages.push(message);
         self
     }
 
@@ -181,6 +209,8 @@ impl Space {
             bugs: setup.bugs,
             network: if is_fifo { Network::Queues } else { Network::Bag },
             checks_properties: world.history().is_some(),
+            has_exact_fingerprints: true,
+            cache_bytes: cache_bytes(setup.protocol),
             slow_disks: setup.disk.1 > 0,
             timer_order: true,
             timekeeping: setup.timer_accuracy,
@@ -204,7 +234,7 @@ impl Space {
             .filter(|(_, verdict)| verdict.status == quorate_sim::PropertyStatus::Violated)
             .map(|(position, _)| position)
             .collect();
-        Self {
+        let cluster = InitialCluster {
             node_states: (0..nodes).filter_map(|index| node_state_of(world, index)).collect(),
             messages: messages_of(world, &config),
             client_states: client_states_of(world),
@@ -216,6 +246,9 @@ impl Space {
                     .fold(0, |mask, index| mask | property_bit(index)),
             }),
             needs_boot: false,
+        };
+        Self {
+            cluster,
             violated,
             origin: Some(Origin {
                 setup: None,
@@ -253,7 +286,7 @@ fn node_state_of(world: &World, index: u16) -> Option<NodeState> {
         node: NodeId::new(index),
         process: process.clone(),
         timers: timers.collect(),
-        writes: host.writes().map(write).collect(),
+        writes: host.writes().map(write).map(Rc::new).collect(),
         disk: host.disk_mode(),
         clock: host.clock().read(world.now()),
     })

@@ -5,8 +5,6 @@ use std::rc::Rc;
 use quorate_proto::{AnyHistory, Digest, NodeId};
 
 use crate::config::{ClientState, Network};
-use crate::moves::Candidate;
-use crate::table::Index;
 use crate::transition_cache::TransitionCache;
 
 /// Budget usage along the current path.
@@ -37,7 +35,7 @@ impl BudgetUsage {
         })
     }
 
-    pub(crate) const fn counters(self) -> [u16; 6] {
+    const fn counters(self) -> [u16; 6] {
         [
             self.crashes,
             self.losses,
@@ -50,46 +48,33 @@ impl BudgetUsage {
 }
 
 /// A state of the cluster.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub(crate) struct State {
     /// The state of each node, by its number in the cache.
     pub(crate) node_states: Vec<u32>,
-    /// Messages in flight: in send order for a FIFO network, otherwise sorted.
+    /// Messages in flight: in send order for a FIFO network, otherwise sorted by digest.
     pub(crate) messages: Vec<u32>,
     /// The node pairs with an open stream, lower index first.
     pub(crate) streams: Vec<(u16, u16)>,
     pub(crate) client_states: Vec<ClientState>,
     pub(crate) budget_usage: BudgetUsage,
-    /// The history ID, if histories are tracked.
-    pub(crate) history: Option<u32>,
-}
-
-/// Search metadata for a state.
-#[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct Visit {
-    /// The state's index in the predecessor log.
-    pub(crate) number: u32,
-    /// The number of states on the path, including this one.
-    pub(crate) depth: u32,
-    /// The state's key in the visited set.
-    pub(crate) fingerprint: u64,
-}
-
-impl Visit {
-    /// Returns the metadata for a successor with the given number.
-    pub(crate) const fn successor(self, candidate: &Candidate, number: u32) -> Self {
-        Self { number, depth: self.depth + 1, fingerprint: candidate.fingerprint }
-    }
+    /// `None` if properties are not checked.
+    pub(crate) history: Option<History>,
 }
 
 impl State {
-    /// Returns the sum of the components' fingerprints. Using a sum allows incremental updates.
-    pub(crate) fn digest(
-        &self,
-        cache: &TransitionCache,
-        network: Network,
-        histories: &Histories,
-    ) -> u64 {
+    /// Overwrites this state, reusing its allocations.
+    pub(crate) fn copy_from(&mut self, other: &Self) {
+        self.node_states.clone_from(&other.node_states);
+        self.messages.clone_from(&other.messages);
+        self.streams.clone_from(&other.streams);
+        self.client_states.clone_from(&other.client_states);
+        self.budget_usage = other.budget_usage;
+        self.history.clone_from(&other.history);
+    }
+
+    /// Returns the sum of the digests of all components except the history.
+    pub(crate) fn cluster_digest(&self, cache: &TransitionCache, network: Network) -> u64 {
         let node_states = self
             .node_states
             .iter()
@@ -101,13 +86,12 @@ impl State {
         for (index, client_state) in self.client_states.iter().enumerate() {
             sum = sum.wrapping_add(client_digest(index, *client_state));
         }
-        sum = sum.wrapping_add(self.budget_usage.digest());
-        sum.wrapping_add(self.history.map_or(0, |history| histories.digest(history)))
+        sum.wrapping_add(self.budget_usage.digest())
     }
 }
 
 /// Returns the messages' contribution to the state fingerprint.
-pub(crate) fn messages_digest(messages: &[u32], cache: &TransitionCache, network: Network) -> u64 {
+fn messages_digest(messages: &[u32], cache: &TransitionCache, network: Network) -> u64 {
     if network == Network::Queues {
         return queues_digest(messages, cache);
     }
@@ -162,73 +146,3 @@ impl History {
 
 /// An odd hash multiplier.
 const PENDING_WEIGHT: u64 = 0x9e37_79b9_7f4a_7c15;
-
-/// Interned, reference-counted histories of the frontier states.
-#[derive(Default)]
-pub(crate) struct Histories {
-    entries: Vec<Option<HistoryEntry>>,
-    free: Vec<u32>,
-    numbers: Index,
-}
-
-struct HistoryEntry {
-    history: History,
-    digest: u64,
-    ref_count: u32,
-}
-
-impl Histories {
-    /// Interns a history, increments its reference count and returns its ID.
-    pub(crate) fn intern(&mut self, digest: u64, history: &History) -> u32 {
-        if let Some(number) = self.numbers.get(digest) {
-            self.retain(number);
-            return number;
-        }
-        let entry = Some(HistoryEntry { history: history.clone(), digest, ref_count: 1 });
-        let number = match self.free.pop() {
-            Some(number) => {
-                if let Some(slot) = self.entries.get_mut(number as usize) {
-                    *slot = entry;
-                }
-                number
-            }
-            None => {
-                self.entries.push(entry);
-                (self.entries.len() - 1) as u32
-            }
-        };
-        self.numbers.insert(digest, number);
-        number
-    }
-
-    pub(crate) fn retain(&mut self, number: u32) {
-        if let Some(Some(entry)) = self.entries.get_mut(number as usize) {
-            entry.ref_count += 1;
-        }
-    }
-
-    pub(crate) fn release(&mut self, number: u32) {
-        let Some(slot) = self.entries.get_mut(number as usize) else { return };
-        let Some(entry) = slot else { return };
-        entry.ref_count = entry.ref_count.saturating_sub(1);
-        if entry.ref_count == 0 {
-            self.numbers.remove(entry.digest);
-            *slot = None;
-            self.free.push(number);
-        }
-    }
-
-    pub(crate) fn get(&self, number: u32) -> Option<&History> {
-        Some(&self.entries.get(number as usize)?.as_ref()?.history)
-    }
-
-    pub(crate) fn digest(&self, number: u32) -> u64 {
-        let entry = self.entries.get(number as usize).and_then(Option::as_ref);
-        entry.map_or(0, |entry| entry.digest)
-    }
-
-    /// The approximate memory usage. Histories share most of their data.
-    pub(crate) const fn bytes(&self) -> u64 {
-        self.entries.len() as u64 * 512
-    }
-}

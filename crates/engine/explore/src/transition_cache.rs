@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use quorate_proto::{AnyMessage, Command, NodeId, RequestId};
 
-use crate::config::{Network, SearchConfig};
+use crate::config::SearchConfig;
 use crate::message::{Content, Message};
 use crate::node_state::{InputResult, NodeInput, NodeState, Observed, enumerate_results};
 use crate::table::Index;
@@ -66,29 +66,25 @@ pub(crate) struct Outcome {
     pub(crate) node: NodeId,
     /// The resulting node state.
     pub(crate) node_state: u32,
-    /// The change in the state fingerprint due to the new node state.
-    pub(crate) fingerprint_delta: u64,
-    /// The sent messages: in send order for a FIFO network, otherwise sorted.
-    pub(crate) messages: Box<[u32]>,
+    /// The sent messages, in order.
+    pub(crate) messages: Vec<u32>,
     /// The observations for the history.
-    pub(crate) observed: Box<[Observed]>,
+    pub(crate) observed: Vec<Observed>,
     /// The completed requests.
-    pub(crate) completed_requests: Box<[RequestId]>,
+    pub(crate) completed_requests: Vec<RequestId>,
     /// The node's choices, in order.
-    pub(crate) choices: Box<[u32]>,
+    pub(crate) choices: Vec<u32>,
 }
 
 /// An interned node state with precomputed attributes.
 pub(crate) struct CachedNodeState {
     pub(crate) state: NodeState,
     pub(crate) digest: u64,
-    /// The indexes of enabled timers, each with its lazily computed outcomes.
-    pub(crate) timers: Box<[(u8, Option<Range<u32>>)]>,
+    /// The indexes of the timers that can fire.
+    pub(crate) timers: Vec<u8>,
     pub(crate) is_up: bool,
     pub(crate) is_down: bool,
     pub(crate) can_complete_write: bool,
-    /// True if the node has no enabled timer, write completion or restart.
-    pub(crate) is_passive: bool,
 }
 
 /// An interned message with precomputed attributes.
@@ -99,9 +95,6 @@ pub(crate) struct CachedMessage {
     pub(crate) to: usize,
     /// The directed link.
     pub(crate) link: u32,
-    /// The recipient's state at the last lookup, and the resulting outcomes. The hit rate is high,
-    /// because consecutive cluster states differ in only a few nodes.
-    last_lookup: (u32, Range<u32>),
 }
 
 /// A sentinel that is never a valid node state ID.
@@ -112,20 +105,16 @@ pub(crate) const NO_NODE_STATE: u32 = u32::MAX;
 const NODE_BYTES: usize = 2_048;
 const OUTCOME_BYTES: usize = 96;
 
-/// Maps fingerprints to node state and message IDs. IDs are local to one cache.
+/// The node states, messages and outcomes discovered since the cache was last cleared.
 #[derive(Default)]
-pub(crate) struct Numbering {
-    pub(crate) node_states: Index,
-    pub(crate) messages: Index,
-}
-
-/// All node states, messages and outcomes discovered so far.
 pub(crate) struct TransitionCache {
     pub(crate) node_states: Vec<CachedNodeState>,
     pub(crate) messages: Vec<CachedMessage>,
     pub(crate) commands: Vec<Command>,
     pub(crate) outcomes: Vec<Outcome>,
-    pub(crate) numbering: Numbering,
+    /// Map digests to IDs.
+    node_state_ids: Index,
+    message_ids: Index,
     /// Maps each (node state, input) pair to its range in `outcomes`.
     outcome_ranges: Index<(u32, u32)>,
     /// True if an input had more outcomes than were enumerated.
@@ -134,17 +123,15 @@ pub(crate) struct TransitionCache {
 }
 
 impl TransitionCache {
-    pub(crate) fn new() -> Self {
-        Self {
-            node_states: Vec::new(),
-            messages: Vec::new(),
-            commands: Vec::new(),
-            outcomes: Vec::new(),
-            numbering: Numbering::default(),
-            outcome_ranges: Index::new(),
-            truncated: false,
-            bytes: 0,
-        }
+    /// Frees all entries, which invalidates all IDs.
+    pub(crate) fn clear(&mut self) {
+        self.node_states.clear();
+        self.messages.clear();
+        self.outcomes.clear();
+        self.node_state_ids.clear();
+        self.message_ids.clear();
+        self.outcome_ranges.clear();
+        self.bytes = 0;
     }
 
     /// Interns a node state and returns its ID.
@@ -154,7 +141,7 @@ impl TransitionCache {
         node_state: NodeState,
     ) -> u32 {
         let digest = node_state.digest(config);
-        if let Some(number) = self.numbering.node_states.get(digest) {
+        if let Some(number) = self.node_state_ids.get(digest) {
             return number;
         }
         let status = node_state.process.status;
@@ -162,8 +149,7 @@ impl TransitionCache {
         let positions = 0..node_state.timers.len().min(usize::from(u8::MAX));
         let is_enabled =
             |index: &usize| is_up && (!config.timer_order || node_state.may_fire(*index));
-        let timers: Box<[_]> =
-            positions.filter(is_enabled).map(|index| (index as u8, None)).collect();
+        let timers: Vec<_> = positions.filter(is_enabled).map(|index| index as u8).collect();
         let stalled = node_state.disk == quorate_sim::DiskMode::Stalled;
         let is_down =
             matches!(status, quorate_proto::Status::Crashed | quorate_proto::Status::Halted);
@@ -172,7 +158,6 @@ impl TransitionCache {
         self.bytes +=
             (size_of::<CachedNodeState>() + NODE_BYTES + node_state.timers.len() * 40) as u64;
         self.node_states.push(CachedNodeState {
-            is_passive: timers.is_empty() && !can_complete_write && !is_down,
             state: node_state,
             digest,
             timers,
@@ -180,28 +165,22 @@ impl TransitionCache {
             is_down,
             can_complete_write,
         });
-        self.numbering.node_states.insert(digest, number);
+        self.node_state_ids.insert(digest, number);
         number
     }
 
     /// Interns a message and returns its ID.
     pub(crate) fn intern_message(&mut self, message: Message) -> u32 {
         let digest = message.digest();
-        if let Some(number) = self.numbering.messages.get(digest) {
+        if let Some(number) = self.message_ids.get(digest) {
             return number;
         }
         let link = u32::from(message.from.code()) << 16 | u32::from(message.to.code());
         let number = self.messages.len() as u32;
         self.bytes += (size_of::<CachedMessage>() + 96) as u64;
         let to = message.to.index();
-        self.messages.push(CachedMessage {
-            to,
-            message,
-            digest,
-            link,
-            last_lookup: (NO_NODE_STATE, 0..0),
-        });
-        self.numbering.messages.insert(digest, number);
+        self.messages.push(CachedMessage { message, digest, to, link });
+        self.message_ids.insert(digest, number);
         number
     }
 
@@ -216,7 +195,6 @@ impl TransitionCache {
 
     /// Returns the possible outcomes of an input at a node state, as a range of
     /// [`TransitionCache::outcomes`].
-    #[inline(always)]
     pub(crate) fn lookup(
         &mut self,
         config: &SearchConfig,
@@ -232,41 +210,6 @@ impl TransitionCache {
         outcomes
     }
 
-    /// Returns a message's recipient and the possible outcomes of delivering it.
-    #[inline(always)]
-    pub(crate) fn lookup_delivery(
-        &mut self,
-        config: &SearchConfig,
-        message: u32,
-        node_states: &[u32],
-    ) -> (u16, Range<u32>) {
-        let CachedMessage { to, ref last_lookup, .. } = self.messages[message as usize];
-        let Some(&node_state) = node_states.get(to) else { return (0, 0..0) };
-        if last_lookup.0 == node_state {
-            return (to as u16, last_lookup.1.clone());
-        }
-        let outcomes = self.lookup(config, node_state, InputKey::Message(message));
-        self.messages[message as usize].last_lookup = (node_state, outcomes.clone());
-        (to as u16, outcomes)
-    }
-
-    /// Returns an enabled timer's index and the possible outcomes of firing it.
-    #[inline(always)]
-    pub(crate) fn lookup_timer(
-        &mut self,
-        config: &SearchConfig,
-        node_state: u32,
-        index: usize,
-    ) -> (u8, Range<u32>) {
-        let (timer, outcomes) = self.node_states[node_state as usize].timers[index].clone();
-        let outcomes = outcomes.unwrap_or_else(|| {
-            let outcomes = self.compute_outcomes(config, node_state, InputKey::Timer(timer.into()));
-            self.node_states[node_state as usize].timers[index].1.insert(outcomes).clone()
-        });
-        (timer, outcomes)
-    }
-
-    #[inline(never)] // Keeps the calling lookup small enough to inline.
     fn compute_outcomes(
         &mut self,
         config: &SearchConfig,
@@ -302,15 +245,12 @@ impl TransitionCache {
             let content = message.map_or(Content::Disconnected, Content::Message);
             self.intern_message(Message { from, to, content })
         };
-        let mut messages: Vec<u32> = result
+        let messages: Vec<u32> = result
             .sent
             .into_iter()
             .filter(|(to, _)| config.streams || !config.is_cut(from, *to))
             .map(to_number)
             .collect();
-        if config.network != Network::Queues {
-            messages.sort();
-        }
         let node_state = self.intern_node_state(config, result.node_state);
         let cached = self.node_states.get(node_state as usize);
         let after = cached.map_or(0, |node_state| node_state.digest);
@@ -335,15 +275,14 @@ impl TransitionCache {
             + OUTCOME_BYTES
             + messages.len() * 4
             + result.choices.len() * 4
-            + observed.len() * size_of::<Observed>()) as u64;
+            + observed.capacity() * size_of::<Observed>()) as u64;
         self.outcomes.push(Outcome {
             node: from,
             node_state,
-            fingerprint_delta: after.wrapping_sub(before),
-            messages: messages.into(),
-            observed: observed.into(),
-            completed_requests: result.completed_requests.into(),
-            choices: result.choices.into(),
+            messages,
+            observed,
+            completed_requests: result.completed_requests,
+            choices: result.choices,
         });
     }
 
@@ -384,8 +323,8 @@ impl TransitionCache {
     /// The approximate memory usage in bytes.
     pub(crate) fn bytes(&self) -> u64 {
         self.bytes
-            + self.numbering.node_states.bytes()
-            + self.numbering.messages.bytes()
+            + self.node_state_ids.bytes()
+            + self.message_ids.bytes()
             + self.outcome_ranges.bytes()
     }
 }

@@ -24,6 +24,8 @@ quorate_proto::properties! {
         "the door opens infinitely often", "门会无限次打开";
     RECORDED = always "Recorded" from "test":
         "every admission is recorded durably", "每次放行都有持久化记录";
+    KNOCKED_AGAIN = sometimes "KnockedAgain" from "test":
+        "the door handles a knock after an admission", "门在放行之后又处理了一次敲门";
 }
 
 const fn deadline(_: &Parameters, _: usize) -> Tick {
@@ -184,7 +186,11 @@ impl History<Knocking> for Checker {
         if inside && matches!(observation, Observation::Stepped { node: GUEST }) {
             report.reached(OPENED);
         }
-        if inside && !cluster.image(DOOR).is_some_and(|record| record.0) {
+        let is_recorded = cluster.image(DOOR).is_some_and(|record| record.0);
+        if is_recorded && matches!(observation, Observation::Stepped { node: DOOR }) {
+            report.reached(KNOCKED_AGAIN);
+        }
+        if inside && !is_recorded {
             report.violated(RECORDED, NOT_DURABLE.text());
         }
     }
@@ -221,6 +227,13 @@ fn liveness_holds_if_every_fair_path_progresses() {
         assert_eq!(exploration.status(), Status::Complete, "{mode}");
         assert_eq!(exploration.verdicts()[0].status, PropertyStatus::Holds);
     }
+}
+
+/// The second knock leads to the same state as the first.
+#[test]
+fn transitions_to_visited_states_are_checked() {
+    let exploration = explore(ALWAYS_OPENS, Limits { liveness: false, ..LIVENESS });
+    assert_eq!(exploration.verdicts()[KNOCKED_AGAIN].status, PropertyStatus::Holds);
 }
 
 #[test]

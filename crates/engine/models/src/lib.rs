@@ -60,7 +60,7 @@ pub struct Model {
     pub depth: Option<u32>,
     /// False if states with different successors can share a fingerprint, which makes the counts
     /// depend on search order.
-    pub is_exact: fn(&Parameters) -> bool,
+    is_exact: fn(&Parameters) -> bool,
 }
 
 /// All models.
@@ -135,6 +135,8 @@ impl Model {
     pub fn space(&self, parameters: Parameters) -> Space {
         let (nodes, network) = ((self.nodes)(&parameters), (self.network)(&parameters));
         let pruned = self.pruned && network == Network::Bag;
-        Space::untimed(self.protocol, nodes, parameters, network).with_pruning(pruned)
+        Space::untimed(self.protocol, nodes, parameters, network)
+            .with_pruning(pruned)
+            .with_exact_fingerprints((self.is_exact)(&parameters))
     }
 }

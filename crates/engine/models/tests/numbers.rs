@@ -3,7 +3,7 @@
 //! `cargo test` covers the small sizes. The nightly `cargo xtask models` covers all sizes, both
 //! natively and under Node.js.
 
-use quorate_explore::{Bound, Exploration, Limits, Progress, Search, Status};
+use quorate_explore::{Bound, Exploration, Limits, Progress, Search, Space, Status};
 use quorate_models::Model;
 use quorate_proto::Parameters;
 
@@ -23,12 +23,12 @@ fn explore_with_status(model: &str, sizes: &[(&str, u32)], limits: Limits) -> (P
 }
 
 fn run_to_completion(model: &str, sizes: &[(&str, u32)], limits: Limits) -> Exploration {
-    let mut exploration = start_exploration(model, sizes, limits);
+    let mut exploration = Exploration::new(space(model, sizes), limits);
     while exploration.advance(10_000) == Status::Running {}
     exploration
 }
 
-fn start_exploration(model: &str, sizes: &[(&str, u32)], limits: Limits) -> Exploration {
+fn space(model: &str, sizes: &[(&str, u32)]) -> Space {
     let model = Model::find(model).expect("the model should exist");
     let meta = model.protocol.meta();
     let mut parameters = Parameters::defaults(meta);
@@ -36,7 +36,7 @@ fn start_exploration(model: &str, sizes: &[(&str, u32)], limits: Limits) -> Expl
         let index = meta.parameters.iter().position(|parameter| parameter.id == *id);
         parameters.set(meta, index.expect("the parameter should exist"), *value);
     }
-    Exploration::new(model.space(parameters), limits)
+    model.space(parameters)
 }
 
 /// Returns the numbers of distinct and generated states and the depth, with no memory limit.
@@ -305,27 +305,19 @@ fn simplified_fast_paxos() {
     assert_eq!((found.distinct, found.generated, found.depth), (25_617, 320_053, 22));
 }
 
-/// Slows one thread down, so that its pending states are renumbered and transferred to the other
-/// threads.
+/// The Paxos register has pruned deliveries, two-phase commit uses symmetry reduction, and the counts
+/// of the Raft model depend on which of two states with the same fingerprint is seen first.
 #[cfg(not(target_arch = "wasm32"))]
 #[test]
-fn unbalanced_parallel_search_matches_sequential() {
-    use std::sync::OnceLock;
-    use std::thread;
-
-    let sizes = [("rms", 7)];
-    let start = || start_exploration("two-phase", &sizes, Limits::default());
-    let (first, slow) = (thread::current().id(), OnceLock::new());
-    #[allow(clippy::disallowed_methods, reason = "this test controls thread scheduling")]
-    let is_interrupted = || {
-        let me = thread::current().id();
-        if me != first && *slow.get_or_init(|| me) == me {
-            thread::sleep(std::time::Duration::from_millis(5));
-        }
-        false
+fn counts_do_not_depend_on_threads_or_cache_size() {
+    let counts = |model, sizes: &[(&str, u32)], limits| {
+        let space = || space(model, sizes).with_cache_bytes(0);
+        let mut exploration = Exploration::new(space(), limits);
+        exploration.run(3, &space, |_| true);
+        exploration.progress().distinct
     };
-    let parallel = Exploration::in_parallel(3, &start, &is_interrupted);
-    let Progress { distinct, generated, depth, .. } = parallel.progress();
-    assert_eq!(parallel.status(), Status::Complete);
-    assert_eq!((distinct, generated, depth), state_counts("two-phase", &sizes));
+    let limits = Limits::default();
+    assert_eq!(counts("paxos-register", &[], limits), 16_668);
+    assert_eq!(counts("two-phase", &[("rms", 7)], Limits { symmetry: true, ..limits }), 920);
+    assert_eq!(counts("raft-broadcast", &[], Limits { depth: Some(6), ..limits }), 4_461);
 }

@@ -446,8 +446,4 @@ impl<P: Protocol> AnyHistory for ErasedHistory<P> {
     fn digest(&self) -> u64 {
         Digest::of(&self.0)
     }
-
-    fn is_stateful(&self) -> bool {
-        size_of::<P::History>() > 0
-    }
 }

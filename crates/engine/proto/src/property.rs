@@ -204,8 +204,7 @@ impl PropertyReport {
 ///
 /// The history is cloned for every snapshot, so cloning must be cheap. The model checker uses the
 /// history's digest to distinguish states, so `Hash` must cover everything that later findings
-/// depend on. Wrap other fields in [`Unhashed`](crate::Unhashed). Use a unit struct if the
-/// properties depend only on the current state.
+/// depend on. Wrap other fields in [`Unhashed`](crate::Unhashed).
 pub trait History<P: Protocol>: Clone + Default + Hash + 'static {
     /// Processes an observation and adds any findings to `report`.
     fn observe(
@@ -440,8 +439,4 @@ pub trait AnyHistory {
 
     /// The digest of the history's state.
     fn digest(&self) -> u64;
-
-    /// True if the history has state. Otherwise, the protocol's properties depend only on the
-    /// cluster's current state.
-    fn is_stateful(&self) -> bool;
 }

@@ -13,6 +13,7 @@
 //! - [`membership`]: failure detection among 1,000 members, with and without packet loss. The
 //!   baseline is `foca`.
 //! - [`rumor`]: rumor spreading among 1,000 and 10,000 nodes, until it stops.
+//! - [`explore_protocol`]: model checking of Basic Paxos and Raft, on one and two threads.
 //! - [`explore_two_phase`]: exhaustive model checking of two-phase commit. The baseline is
 //!   `stateright` ([`two_phase`]). Measured in distinct states per second and bytes per state.
 //! - [`histories`]: linearizability checking. The baseline is `porcupine-rs`.
@@ -35,7 +36,7 @@ pub mod replicated_log;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod two_phase;
 
-use quorate_explore::{Exploration, Limits, Progress, Search, Status};
+use quorate_explore::{Bound, Exploration, Limits, Progress, Space, Status};
 use quorate_models::Model;
 use quorate_proto::manual_cluster::ManualCluster;
 use quorate_proto::time::{MILLISECOND, SECOND};
@@ -213,15 +214,32 @@ pub fn long_timeline(events: u64) -> Timeline {
 ///
 /// If the model is missing or its property is violated.
 #[must_use]
-pub fn explore_two_phase(managers: u32, search: Search, threads: u16) -> Progress {
+pub fn explore_two_phase(managers: u32) -> Progress {
     let model = Model::find("two-phase").expect("the two-phase model should exist");
     let meta = model.protocol.meta();
     let mut parameters = Parameters::defaults(meta);
     parameters.set(meta, 0, managers);
-    let limits = Limits { search, states: u64::MAX, bytes: u64::MAX, ..Limits::default() };
-    let start = || Exploration::new(model.space(parameters), limits);
-    let mut exploration = Exploration::in_parallel(threads, &start, &|| false);
-    while exploration.advance(4_096) == Status::Running {}
-    assert_eq!(exploration.status(), Status::Complete);
+    let limits = Limits { states: u64::MAX, bytes: u64::MAX, ..Limits::default() };
+    let mut exploration = Exploration::new(model.space(parameters), limits);
+    assert_eq!(exploration.advance(u64::MAX), Status::Complete);
+    exploration.progress()
+}
+
+/// The number of states in the Paxos example of `stateright`, with three servers and three clients.
+pub const EXPLORED_STATES: u64 = 1_194_428;
+
+/// Model checks a three-node cluster of a built-in protocol up to [`EXPLORED_STATES`] states, as
+/// `quorate explore` does.
+///
+/// # Panics
+///
+/// If the search ends early.
+#[must_use]
+pub fn explore_protocol(id: &str, clients: u16, threads: u16) -> Progress {
+    let setup = Setup { nodes: 3, clients, workload: 0, ..Setup::new(protocol(id), 1) };
+    let space = || Space::at_time(&setup, &[], Timestamp::at(0)).expect("the run should start");
+    let limits = Limits { states: EXPLORED_STATES, ..Limits::default() };
+    let mut exploration = Exploration::new(space(), limits);
+    assert_eq!(exploration.run(threads, &space, |_| true), Status::Bounded(Bound::States));
     exploration.progress()
 }

@@ -1,6 +1,14 @@
 //! Runs the native benchmarks and prints the results.
 
 #[cfg(not(target_arch = "wasm32"))]
+mod model_checking;
+
+/// The CLI's allocator. The baselines use it too.
+#[cfg(not(target_arch = "wasm32"))]
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+#[cfg(not(target_arch = "wasm32"))]
 fn main() {
     native::main();
 }
@@ -15,28 +23,27 @@ mod native {
     use cpu_time::ProcessTime;
     use quorate_bench::histories::concurrent_history;
     use quorate_bench::membership::{FocaCluster, ours};
-    use quorate_bench::two_phase::TwoPhase;
     use quorate_bench::{
-        explore_two_phase, in_memory_commits, long_timeline, peer, raftscope_workload,
-        replicated_log, ring_deliveries, rumor, run_for, simulator_commits,
+        in_memory_commits, long_timeline, peer, raftscope_workload, replicated_log,
+        ring_deliveries, rumor, run_for, simulator_commits,
     };
     use quorate_check::{Bounds, Store, Verdict, check};
-    use quorate_explore::Search::{self, BreadthFirst, DepthFirst};
     use quorate_proto::Ratio;
     use quorate_proto::random::{Purpose, Random, below};
     use quorate_proto::time::SECOND;
     use quorate_sim::{FaultIntensity, Run, Setup, generate_trial};
-    use stateright::{Checker, Model};
+
+    use crate::model_checking::{explore, print_peak_memory, threads};
 
     /// Measures this process's CPU time, to reduce noise from other processes.
-    struct Stopwatch(Duration);
+    pub(crate) struct Stopwatch(Duration);
 
     impl Stopwatch {
-        fn start() -> Self {
+        pub(crate) fn start() -> Self {
             Self(ProcessTime::now().as_duration())
         }
 
-        fn seconds(&self) -> f64 {
+        pub(crate) fn seconds(&self) -> f64 {
             (ProcessTime::now().as_duration() - self.0).as_secs_f64()
         }
     }
@@ -48,24 +55,10 @@ mod native {
     /// it is noisier.
     const MEMBERS_ROUNDS: usize = 12;
 
-    /// Repetitions for the model checking benchmark. Its working set also exceeds the private CPU
-    /// caches.
-    const EXPLORE_ROUNDS: usize = 8;
-
-    /// Repetitions for the parallel benchmark. The median is reported.
-    const THREADS_ROUNDS: usize = 15;
-
     pub(crate) fn main() {
         let arguments: Vec<String> = std::env::args().skip(1).collect();
         match arguments.first().map(String::as_str) {
-            // Runs one model checker in this process and prints its peak memory usage.
-            Some("memory") => {
-                let search = SEARCHES.into_iter().find(|(name, _)| arguments[2] == *name);
-                let (_, search) = search.expect("the search name should be valid");
-                let implementation = if arguments[1] == "ours" { our_states } else { their_states };
-                std::hint::black_box(implementation(search));
-                println!("{}", peak_kilobytes());
-            }
+            Some("memory") => print_peak_memory(&arguments[1]),
             Some("explore") => explore(),
             Some("threads") => threads(),
             Some("check") => checks(),
@@ -92,105 +85,6 @@ mod native {
                 seeks();
             }
         }
-    }
-
-    /// The number of participants in the two-phase commit model.
-    const MANAGERS: u32 = 8;
-
-    const SEARCHES: [(&str, Search); 2] =
-        [("breadth first", BreadthFirst), ("depth first", DepthFirst)];
-
-    fn our_states(search: Search) -> u64 {
-        explore_two_phase(MANAGERS, search, 1).distinct
-    }
-
-    fn their_states(search: Search) -> u64 {
-        let checker = TwoPhase { managers: MANAGERS as usize }.checker().threads(1);
-        let count = if search == BreadthFirst {
-            checker.spawn_bfs().join().unique_state_count()
-        } else {
-            checker.spawn_dfs().join().unique_state_count()
-        };
-        count as u64
-    }
-
-    fn explore() {
-        println!(
-            "two-phase commit with {MANAGERS} participants, one thread: states/s (bytes each)"
-        );
-        println!("  {:13} {:>15} {:>15}  ratio", "", "ours", "stateright 0.31");
-        for (name, search) in SEARCHES {
-            let (mut best, mut states) = ([f64::MAX; 2], None);
-            for _ in 0..EXPLORE_ROUNDS {
-                for (best, implementation) in best.iter_mut().zip([our_states, their_states]) {
-                    let start = Stopwatch::start();
-                    let reached = implementation(search);
-                    *best = best.min(start.seconds());
-                    assert_eq!(*states.get_or_insert(reached), reached);
-                }
-            }
-            let states = states.unwrap_or(0) as f64;
-            let [ours, theirs] = best.map(|seconds| states / seconds);
-            let [our_bytes, their_bytes] = ["ours", "theirs"].map(|implementation| {
-                peak_kilobytes_of(implementation, name).unwrap_or(0.0) * 1_024.0 / states
-            });
-            println!(
-                "  {name:13} {ours:>9.0} ({our_bytes:>3.0}) {theirs:>9.0} ({their_bytes:>3.0})  \
-                 {:.1}",
-                ours / theirs
-            );
-        }
-    }
-
-    /// Measures the speedup of a parallel search on two threads. Two independent searches serve as
-    /// a baseline for what the hardware allows. Reports the median of the per-round ratios.
-    /// Comparing best times would be biased against the two-thread run, which needs both cores to
-    /// be idle.
-    #[allow(clippy::disallowed_methods, reason = "parallel speedup is measured in wall-clock time")]
-    fn threads() {
-        let explore = |threads| _ = explore_two_phase(MANAGERS, BreadthFirst, threads);
-        let seconds = |work: &dyn Fn()| {
-            let start = std::time::Instant::now();
-            work();
-            start.elapsed().as_secs_f64()
-        };
-        let mut ratios = [Vec::new(), Vec::new()];
-        for _ in 0..THREADS_ROUNDS {
-            let parallel = seconds(&|| explore(2));
-            let one = seconds(&|| explore(1));
-            let independent = seconds(&|| {
-                std::thread::scope(|scope| {
-                    scope.spawn(|| explore(1));
-                    explore(1);
-                });
-            });
-            ratios[0].push(one / parallel);
-            ratios[1].push(2.0 * one / independent);
-        }
-        let [parallel, independent] = ratios.map(|mut ratios| {
-            ratios.sort_by(f64::total_cmp);
-            ratios[ratios.len() / 2]
-        });
-        println!("two-phase commit with {MANAGERS} participants, two threads vs. one");
-        println!("  speedup: parallel search {parallel:.2}, independent searches {independent:.2}");
-    }
-
-    /// Runs one model checker in a child process and returns its peak memory usage.
-    fn peak_kilobytes_of(implementation: &str, search: &str) -> Option<f64> {
-        let program = std::env::current_exe().ok()?;
-        let output = std::process::Command::new(program)
-            .args(["memory", implementation, search])
-            .output()
-            .ok()?;
-        String::from_utf8(output.stdout).ok()?.trim().parse().ok()
-    }
-
-    /// This process's peak memory usage in kilobytes, or 0 if unavailable.
-    fn peak_kilobytes() -> u64 {
-        let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-        let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
-        let number = line.and_then(|line| line.split_whitespace().next()?.parse().ok());
-        number.unwrap_or(0)
     }
 
     fn workload() {

@@ -3,7 +3,6 @@
 
 use js_sys::{Function, Reflect};
 use quorate_bench::{explore_two_phase, long_timeline, raftscope_workload, run_for};
-use quorate_explore::Search;
 use quorate_proto::random::{Purpose, Random, below};
 use quorate_proto::time::SECOND;
 use wasm_bindgen::JsCast;
@@ -49,7 +48,7 @@ fn explore() {
     let mut states = 0;
     for _ in 0..ROUNDS {
         let start = now();
-        states = explore_two_phase(8, Search::BreadthFirst, 1).distinct;
+        states = explore_two_phase(8).distinct;
         seconds = seconds.min((now() - start) / 1e3);
     }
     let rate = states as f64 / seconds;

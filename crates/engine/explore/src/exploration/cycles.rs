@@ -3,41 +3,48 @@
 use quorate_proto::{AnyCluster, Expectation, NodeId, PendingTrigger, Process};
 use quorate_sim::{DiskMode, PropertyStatus};
 
-use super::{Exploration, NO_PARENT};
+use super::Exploration;
 use crate::checker::property_bit;
 use crate::config::SearchConfig;
 use crate::counterexample::Counterexample;
+use crate::expander::{CachedState, Successor};
 use crate::limits::Status;
 use crate::liveness::{Edge, StateLabel};
-use crate::moves::{Candidate, Transition};
+use crate::moves::Transition;
 use crate::state::State;
 use crate::transition_cache::CachedNodeState;
 
 impl Exploration {
-    /// Records which liveness properties are pending in a state, and whether the timer budget
-    /// blocks a timeout.
-    pub(super) fn label_state(&mut self, state: &State, number: u32) {
-        let label = self.graph.is_some().then(|| StateLabel {
+    /// Adds the state that was expanded last to the graph, with its fault-free transitions.
+    pub(super) fn add_to_graph(&mut self, from: u32, successors: &[Successor]) {
+        let Some(mut graph) = self.graph.take() else { return };
+        let CachedState { state, transitions, .. } = self.expander.last_expanded(from);
+        if graph.labels.len() <= from as usize {
+            graph.labels.resize(from as usize + 1, StateLabel::default());
+        }
+        graph.labels[from as usize] = StateLabel {
             pending: self.pending_properties(state),
             blocked: self.limits.timers.is_some_and(|max| state.budget_usage.timers >= max)
                 && self.node_states(state).any(|node_state| !node_state.timers.is_empty()),
-        });
-        if let (Some(graph), Some(label)) = (&mut self.graph, label) {
-            let number = number as usize;
-            if graph.labels.len() <= number {
-                graph.labels.resize(number + 1, StateLabel::default());
-            }
-            if let Some(slot) = graph.labels.get_mut(number) {
-                *slot = label;
+        };
+        for ((step, transition), successor) in (0..).zip(transitions).zip(successors) {
+            if transition.step.is_subject_to_fairness()
+                && let Some(to) = self.state_ids.get(successor.fingerprint)
+            {
+                let key = self.fairness_key(state, transition.step);
+                self.fairness_classes.insert(key, self.fairness_classes.len());
+                let class = self.fairness_classes.get(key).unwrap_or_default();
+                let reached = successor.findings.reached;
+                graph.edges.push(Edge { from, to, step, class, reached });
             }
         }
+        self.graph = Some(graph);
     }
 
     fn node_states(&self, state: &State) -> impl Iterator<Item = &CachedNodeState> {
-        state
-            .node_states
-            .iter()
-            .filter_map(|node_state| self.cache.node_states.get(*node_state as usize))
+        state.node_states.iter().filter_map(|node_state| {
+            self.expander.system.cache.node_states.get(*node_state as usize)
+        })
     }
 
     /// Returns a bitmask of the pending liveness properties.
@@ -49,9 +56,8 @@ impl Exploration {
         let is_waiting =
             state.client_states.iter().any(|client_state| client_state.pending_sequence > 0);
         let is_waiting = is_waiting || state.client_states.is_empty();
-        let history = state.history.and_then(|history| self.histories.get(history));
-        let reported_pending = history.map_or(0, |history| history.pending);
-        let properties = self.checker.verdicts.iter().enumerate();
+        let reported_pending = state.history.as_ref().map_or(0, |history| history.pending);
+        let properties = self.verdicts.iter().enumerate();
         let pending_properties = properties.fold(0, |pending_properties, (index, verdict)| {
             match verdict.property.expectation {
                 Expectation::Eventually { pending: PendingTrigger::ClientRequest, .. }
@@ -78,45 +84,25 @@ impl Exploration {
         let live_nodes: Vec<NodeId> = live_nodes.map(|node_state| node_state.state.node).collect();
         let processes: Vec<Process> =
             self.node_states(state).map(|it| it.state.process.clone()).collect();
-        let SearchConfig { protocol, ref parameters, bugs, .. } = self.config;
+        let SearchConfig { protocol, ref parameters, bugs, .. } = self.expander.system.config;
         let cluster = AnyCluster { processes: &processes, parameters, bugs, now: 0 };
         live_nodes.iter().any(|center| {
-            let group = self.config.connected_around(*center, &live_nodes);
+            let group = self.expander.system.config.connected_around(*center, &live_nodes);
             protocol.can_progress(cluster, &group)
         })
     }
 
-    /// Adds a transition to the graph.
-    pub(super) fn add_edge(&mut self, state: &State, candidate: &Candidate, from: u32, step: u16) {
-        if !candidate.step.is_subject_to_fairness() {
-            return;
-        }
-        let Some(to) = self.state_ids.get(candidate.fingerprint) else { return };
-        let class = self.fairness_class(state, candidate.step);
-        let reached = match self.next_histories.get(usize::from(step)) {
-            Some(next) => next.reached,
-            None => {
-                self.checker
-                    .check_stateless(&self.config, &self.cache, state, candidate.outcome)
-                    .reached
-            }
-        };
-        if let Some(graph) = &mut self.graph {
-            graph.edges.push(Edge { from, to, step, class, reached });
-        }
-    }
-
-    /// Returns the fairness class of a step, which identifies the same action across states.
-    fn fairness_class(&mut self, state: &State, step: Transition) -> u32 {
-        let key = match step {
+    /// Returns a key that identifies the same action across states.
+    fn fairness_key(&self, state: &State, step: Transition) -> u64 {
+        match step {
             Transition::Deliver(index) => {
-                let cached = state.messages.get(index as usize);
-                u64::from(cached.copied().unwrap_or(0))
+                self.expander.system.cache.messages[state.messages[index as usize] as usize].digest
             }
             Transition::Fire(node, timer) => {
                 let node_state = state.node_states.get(usize::from(node));
-                let node_state = node_state
-                    .and_then(|node_state| self.cache.node_states.get(*node_state as usize));
+                let node_state = node_state.and_then(|node_state| {
+                    self.expander.system.cache.node_states.get(*node_state as usize)
+                });
                 let timer = node_state
                     .and_then(|node_state| node_state.state.timers.get(usize::from(timer)));
                 let code = timer
@@ -131,20 +117,14 @@ impl Exploration {
             | Transition::Start(_)
             | Transition::Request(..)
             | Transition::AdminCommand(..) => 4 << 60,
-        };
-        if let Some(class) = self.fairness_classes.get(key) {
-            return class;
         }
-        let class = self.fairness_classes.len();
-        self.fairness_classes.insert(key, class);
-        class
     }
 
     /// Searches the complete state graph for non-progress cycles.
     pub(super) fn check_liveness(&mut self) {
         let Some(mut graph) = self.graph.take() else { return };
-        for index in 0..self.checker.verdicts.len() {
-            let Some(verdict) = self.checker.verdicts.get_mut(index) else { continue };
+        for index in 0..self.verdicts.len() {
+            let Some(verdict) = self.verdicts.get_mut(index) else { continue };
             let Expectation::Eventually { .. } = verdict.property.expectation else { continue };
             let Some(non_progress_cycle) = graph.find_non_progress_cycle(index) else {
                 verdict.status = PropertyStatus::Holds;
@@ -153,10 +133,10 @@ impl Exploration {
             verdict.status = PropertyStatus::Violated;
             self.status = Status::Violated;
             if self.first_violation.is_none() {
-                let (start, mut steps) = self.path_to_state(non_progress_cycle.start);
-                let loop_from = steps.len() as u32;
-                steps.extend(non_progress_cycle.steps);
-                let trace = self.reconstruct_trace(start, &steps);
+                let mut path = self.predecessors.path_to(non_progress_cycle.start);
+                let loop_from = path.steps.len() as u32;
+                path.steps.extend(non_progress_cycle.steps);
+                let trace = self.reconstruct_trace(&path);
                 let property = self.property_id(index);
                 let origin = self.origin.as_ref();
                 self.first_violation =
@@ -164,14 +144,5 @@ impl Exploration {
             }
         }
         self.graph = Some(graph);
-    }
-
-    /// Returns the initial state index and the transitions that lead to state `number`.
-    fn path_to_state(&self, number: u32) -> (usize, Vec<u16>) {
-        match self.predecessors.get(number) {
-            Some((NO_PARENT, start)) => (usize::from(start), Vec::new()),
-            Some((parent, step)) => self.path_to(Some(parent), step),
-            None => (0, Vec::new()),
-        }
     }
 }

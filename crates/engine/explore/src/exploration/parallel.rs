@@ -1,191 +1,172 @@
-//! Level-synchronous parallel breadth-first search.
+//! Parallel breadth-first search.
 //!
-//! Nodes are not `Send`, so each thread runs its own exploration and only the fingerprint set is
-//! shared. Every thread expands the first few levels, then takes a partition of the frontier. After
-//! that, a state belongs to the first thread that inserts it, unless that thread transfers it to an
-//! idle thread (see [`sharing`](super::sharing)).
-//!
-//! The state counts of complete levels do not depend on thread scheduling. Counterexamples do, as
-//! do the counts of a search that reaches a bound in the middle of a level. In those two cases, the
-//! search falls back to a single thread.
+//! Worker threads expand batches of frontier states, and the calling thread records the results in
+//! frontier order. The counts, verdicts and counterexample are therefore the same as with one
+//! thread. Nodes are not `Send`, so each worker rebuilds the states with its own [`Expander`].
 
+use std::collections::VecDeque;
+use std::ops::Range;
+use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::Relaxed;
-use std::sync::atomic::{AtomicBool, AtomicU64};
+use std::sync::mpsc::{Receiver, Sender, channel};
 
-use quorate_sim::PropertyStatus;
+use super::Exploration;
+use crate::expander::{Expander, Successor};
+use crate::limits::{Bound, Limits, Progress, Search, Status};
+use crate::predecessors::Predecessors;
+use crate::space::Space;
 
-use super::sharing::{IdleThreads, Work};
-use super::{Exploration, STEPS_MAX};
-use crate::fingerprints::{FingerprintSet, SharedFingerprints};
-use crate::limits::{Progress, Search, Status};
+/// The approximate range of the number of transitions per batch. A smaller batch is not worth
+/// sending to another thread. Large batches keep the workers from computing the same transitions,
+/// because consecutive states share many node states.
+const BATCH_TRANSITIONS: [usize; 2] = [1_024, 16_384];
+/// The number of batches that are queued for each worker, so that it never waits for work.
+const BATCHES_PER_WORKER: usize = 3;
+/// The number of states that the calling thread expands at a time while the frontier is smaller
+/// than a batch.
+const SEQUENTIAL_STATES: u64 = 64;
 
-/// The minimum number of states per thread before the frontier is partitioned.
-const MIN_STATES_PER_THREAD: u64 = 64;
-/// The number of states that a thread generates before it checks whether the fingerprint set must
-/// grow and whether another thread is idle.
-const BATCH_SIZE: u64 = 8_192;
-
-struct Shared {
-    threads: u64,
-    seen: SharedFingerprints,
-    distinct: AtomicU64,
-    /// The distinct state count at the start of the level.
-    distinct_before: AtomicU64,
-    is_abandoned: AtomicBool,
-    idle: IdleThreads,
+/// States to expand. In a breadth-first search, the frontier states have consecutive numbers.
+struct Batch {
+    numbers: Range<u32>,
+    predecessors: Predecessors,
 }
 
-impl Shared {
-    /// Ends a level while all threads are idle. Returns true if another level follows.
-    fn end_level(&self) -> bool {
-        let distinct = self.distinct.load(Relaxed);
-        self.distinct_before.swap(distinct, Relaxed) != distinct && !self.is_abandoned.load(Relaxed)
-    }
-}
-
-/// The result of one thread.
-struct ThreadResult {
-    progress: Progress,
-    statuses: Vec<PropertyStatus>,
-    awaits_success: bool,
-    hit_depth_bound: bool,
+#[derive(Default)]
+struct BatchResult {
+    successors: Vec<Successor>,
+    /// The range of `successors` for each state in the batch.
+    ranges: Vec<Range<usize>>,
+    /// True if a state had more transitions than were explored.
     truncated: bool,
+    /// The worker's memory usage.
+    bytes: u64,
+}
+
+/// The calling thread's handle to a worker.
+struct Worker {
+    batches: Sender<Batch>,
+    results: Receiver<BatchResult>,
+    bytes: u64,
 }
 
 impl Exploration {
-    /// Creates an exploration with `start` and tries to complete it on `threads` threads.
+    /// Searches on `threads` threads until the search ends or `should_continue` returns false.
+    /// `space` must create the same space that this exploration started from.
     ///
-    /// The parallel search is abandoned if the threads find a violation, reach the state or memory
-    /// limit, or are interrupted, and it is skipped unless the search is plain BFS. The returned
-    /// exploration has then expanded at most a few levels, and the caller continues it on one
-    /// thread.
-    #[must_use]
-    pub fn in_parallel(
+    /// Only a breadth-first search without liveness checking uses more than one thread, and only
+    /// while the frontier is large enough to share.
+    pub fn run(
+        &mut self,
         threads: u16,
-        start: &(impl Fn() -> Self + Sync),
-        is_interrupted: &(impl Fn() -> bool + Sync),
-    ) -> Self {
-        let (mut exploration, threads) = (start(), u64::from(threads));
-        let is_plain_bfs = exploration.limits.search == Search::BreadthFirst
-            && exploration.graph.is_none()
-            && exploration.symmetry.is_none();
-        if threads < 2 || !is_plain_bfs || !exploration.expand_first_levels(threads, is_interrupted)
-        {
-            return exploration;
+        space: &(dyn Fn() -> Space + Sync),
+        mut should_continue: impl FnMut(Progress) -> bool,
+    ) -> Status {
+        let is_parallel = threads > 1
+            && self.limits.search == Search::BreadthFirst
+            && self.graph.is_none()
+            && self.expander.system.config.has_exact_fingerprints;
+        if !is_parallel {
+            self.coordinate(&mut [], &mut should_continue);
+            return self.status;
         }
-        let shared = &Shared {
-            threads,
-            seen: SharedFingerprints::from_set(&exploration.visited),
-            distinct: AtomicU64::new(exploration.progress.distinct),
-            distinct_before: AtomicU64::new(exploration.progress.distinct),
-            is_abandoned: AtomicBool::new(false),
-            idle: IdleThreads::default(),
-        };
+        let (limits, is_done) = (self.limits, &AtomicBool::new(false));
         #[allow(clippy::disallowed_methods, reason = "the result does not depend on the schedule")]
-        let results: Option<Vec<ThreadResult>> = std::thread::scope(|scope| {
-            let spawn =
-                |thread| scope.spawn(move || start().run_worker(thread, shared, is_interrupted));
-            let handles: Vec<_> = (0..threads).map(spawn).collect();
-            handles.into_iter().map(|thread| thread.join().ok().flatten()).collect()
+        std::thread::scope(|scope| {
+            let spawn = |_| {
+                let ((batches, inbox), (outbox, results)) = (channel(), channel());
+                scope.spawn(move || work(space, limits, &inbox, &outbox, is_done));
+                Worker { batches, results, bytes: 0 }
+            };
+            let mut workers: Vec<Worker> = (0..threads).map(spawn).collect();
+            self.coordinate(&mut workers, &mut should_continue);
+            is_done.store(true, Relaxed);
         });
-        if let Some(results) = results {
-            exploration.merge(&results);
-        }
-        exploration
+        self.status
     }
 
-    /// Expands levels until the frontier is large enough to partition. Returns false if the search
-    /// ends first.
-    fn expand_first_levels(&mut self, threads: u64, is_interrupted: &impl Fn() -> bool) -> bool {
-        while self.frontier.len() < MIN_STATES_PER_THREAD * threads {
-            if self.advance(self.frontier.len().max(1)) != Status::Running || is_interrupted() {
-                return false;
-            }
-        }
-        self.status == Status::Running
-    }
-
-    /// Searches one thread's partition. Returns `None` if the search was abandoned.
-    fn run_worker(
-        mut self,
-        thread: u64,
-        shared: &Shared,
-        is_interrupted: &impl Fn() -> bool,
-    ) -> Option<ThreadResult> {
-        self.expand_first_levels(shared.threads, &|| false);
-        self.progress = Progress::default();
-        for index in 0..self.frontier.len() {
-            if let Some(next) = self.frontier.pop(&mut self.state)
-                && index % shared.threads == thread
+    /// Assigns batches to the workers in turn, and records the results in the same order.
+    fn coordinate(
+        &mut self,
+        workers: &mut [Worker],
+        should_continue: &mut impl FnMut(Progress) -> bool,
+    ) {
+        // The worker for each outstanding batch, and the total number of states in those batches.
+        let (mut outstanding, mut assigned) = (VecDeque::new(), 0);
+        let batches = BATCHES_PER_WORKER * workers.len();
+        let mut rotation = (0..workers.len()).cycle();
+        while self.status == Status::Running && should_continue(self.progress) {
+            let batch_len = self.batch_len(batches);
+            while outstanding.len() < batches
+                && assigned + batch_len <= self.frontier.len()
+                && let Some(worker) = rotation.next()
             {
-                self.frontier.push(&self.state, next.visit);
+                let first = self.frontier[assigned].number;
+                let numbers = first..first + batch_len as u32;
+                let batch = Batch { numbers, predecessors: self.predecessors.clone() };
+                workers[worker].batches.send(batch).expect("the worker should be running");
+                outstanding.push_back(worker);
+                assigned += batch_len;
+            }
+            let mut sequential_states = SEQUENTIAL_STATES;
+            if let Some(worker) = outstanding.pop_front() {
+                let result = workers[worker].results.recv().expect("the worker should be running");
+                assigned -= result.ranges.len();
+                workers[worker].bytes = result.bytes;
+                self.record_batch(&result);
+                sequential_states = 0;
+            }
+            self.advance(sequential_states);
+            self.progress.bytes += workers.iter().map(|worker| worker.bytes).sum::<u64>();
+            if self.status == Status::Running && self.progress.bytes > self.limits.bytes {
+                self.status = Status::Bounded(Bound::Bytes);
             }
         }
-        let mut remaining = self.frontier.len();
-        loop {
-            while remaining > 0 && !shared.is_abandoned.load(Relaxed) {
-                if !self.expand_batch(&mut remaining, thread, shared) || is_interrupted() {
-                    shared.is_abandoned.store(true, Relaxed);
-                }
-                remaining -= self.share_work(&shared.idle, remaining);
-            }
-            match self.wait_for_work(&shared.idle, shared.threads, || shared.end_level()) {
-                Work::States(states) => {
-                    remaining = states.len();
-                    self.frontier.prepend(states);
-                }
-                Work::NextLevel => remaining = self.frontier.len(),
-                Work::Stop => break,
-            }
-        }
-        (!shared.is_abandoned.load(Relaxed)).then(|| ThreadResult {
-            progress: self.progress,
-            statuses: self.verdicts().iter().map(|verdict| verdict.status).collect(),
-            awaits_success: self.checker.awaits_success,
-            hit_depth_bound: self.hit_depth_bound,
-            truncated: self.cache.truncated,
-        })
     }
 
-    /// Expands a batch of this level's remaining states. Returns false on a violation or a bound.
-    fn expand_batch(&mut self, remaining: &mut u64, thread: u64, shared: &Shared) -> bool {
-        // The set cannot grow during a batch, so reserve capacity for one batch per thread.
-        let capacity =
-            shared.distinct.load(Relaxed) + shared.threads * (BATCH_SIZE + STEPS_MAX as u64);
-        let mut seen = shared.seen.lock(capacity as usize, (thread, shared.threads));
-        let (before, mut state) = (self.progress, self.state.clone());
-        while *remaining > 0
-            && self.status == Status::Running
-            && self.progress.generated < before.generated + BATCH_SIZE
-        {
-            self.expand(&mut state, &mut seen);
-            *remaining -= 1;
-        }
-        let new_states = self.progress.distinct - before.distinct;
-        self.progress.bytes = self.bytes() + seen.bytes() / shared.threads;
-        shared.distinct.fetch_add(new_states, Relaxed) + new_states <= self.limits.states
-            && self.progress.bytes <= self.limits.bytes / shared.threads
-            && self.status == Status::Running
+    /// Returns the number of states per batch, aiming to split the frontier into `batches` batches.
+    fn batch_len(&self, batches: usize) -> usize {
+        let expanded = self.progress.distinct - self.frontier.len() as u64;
+        let transitions_per_state = (self.progress.generated / expanded.max(1)).max(1) as usize;
+        let [min, max] = BATCH_TRANSITIONS.map(|it| it.div_ceil(transitions_per_state));
+        (self.frontier.len() / batches.max(1)).clamp(min, max)
     }
 
-    fn merge(&mut self, results: &[ThreadResult]) {
-        for result in results {
-            self.progress.generated += result.progress.generated;
-            self.progress.distinct += result.progress.distinct;
-            self.progress.bytes += result.progress.bytes;
-            self.progress.depth = self.progress.depth.max(result.progress.depth);
-            self.checker.awaits_success &= result.awaits_success;
-            self.hit_depth_bound |= result.hit_depth_bound;
-            self.cache.truncated |= result.truncated;
-            for (verdict, status) in self.checker.verdicts.iter_mut().zip(&result.statuses) {
-                if verdict.status == PropertyStatus::Unreached
-                    || *status == PropertyStatus::Violated
-                {
-                    verdict.status = *status;
-                }
+    fn record_batch(&mut self, result: &BatchResult) {
+        self.expander.system.cache.truncated |= result.truncated;
+        for range in &result.ranges {
+            if self.status == Status::Running
+                && let Some(from) = self.frontier.pop_front()
+            {
+                self.record_successors(from, &result.successors[range.clone()]);
             }
         }
-        self.progress.frontier = 0;
-        self.finish();
+    }
+}
+
+/// Expands batches until the search ends.
+fn work(
+    space: &dyn Fn() -> Space,
+    limits: Limits,
+    batches: &Receiver<Batch>,
+    results: &Sender<BatchResult>,
+    is_done: &AtomicBool,
+) {
+    let mut expander = None;
+    for batch in batches {
+        let expander = expander.get_or_insert_with(|| Expander::new(space(), limits));
+        let mut result = BatchResult::default();
+        for number in batch.numbers {
+            if is_done.load(Relaxed) {
+                return;
+            }
+            let start = result.successors.len();
+            expander.expand(&batch.predecessors, number, &mut result.successors);
+            result.ranges.push(start..result.successors.len());
+        }
+        (result.truncated, result.bytes) = (expander.system.cache.truncated, expander.bytes());
+        if results.send(result).is_err() {
+            return;
+        }
     }
 }

@@ -3,19 +3,31 @@
 use quorate_proto::random::{Purpose, Random, below};
 
 use super::Exploration;
-use crate::fingerprints::{FingerprintSet, Fingerprints};
 use crate::limits::{Bound, Status};
-use crate::moves::{Candidate, apply_in_place};
+use crate::moves::Candidate;
+use crate::predecessors::Path;
 use crate::state::State;
+use crate::table::FingerprintSet;
 
-/// A random walk: its initial state, its transitions and the states it has visited.
+/// The current random walk.
 #[derive(Default)]
 pub(super) struct Walk {
-    pub(super) start: usize,
-    pub(super) path: Vec<u16>,
-    visited: Fingerprints,
+    /// The current state, or `None` between walks.
+    state: Option<State>,
+    path: Path,
+    visited: FingerprintSet,
+    /// The number of random draws in all walks.
     draws: u64,
-    is_active: bool,
+    /// A scratch buffer, reused to avoid allocation.
+    transitions: Vec<Candidate>,
+}
+
+impl Walk {
+    /// Returns a random index below `count`.
+    fn draw(&mut self, seed: u64, count: usize) -> usize {
+        self.draws += 1;
+        below(Random::new(seed).draw(Purpose::Choice, 0, 1, self.draws), count as u64) as usize
+    }
 }
 
 impl Exploration {
@@ -25,75 +37,40 @@ impl Exploration {
             self.status = Status::Bounded(Bound::Walks);
             return;
         }
-        if let Some(bound) = self.exceeded_bound(self.progress.generated, &self.visited) {
-            self.status = Status::Bounded(bound);
-            return;
-        }
-        let random = Random::new(seed);
-        let mut state = std::mem::take(&mut self.state);
-        let draw = |walk: &mut Walk, count: usize| {
-            walk.draws += 1;
-            below(random.draw(Purpose::Choice, 0, 1, walk.draws), count as u64) as usize
-        };
-        if !self.walk.is_active {
-            if let Some(history) = state.history.take() {
-                self.histories.release(history);
-            }
-            self.walk.start = draw(&mut self.walk, self.initial_states.len());
-            self.walk.path.clear();
-            self.walk.visited = Fingerprints::default();
-            self.walk.is_active = true;
-            if let Some(start) = self.initial_states.get(self.walk.start) {
-                state = start.clone();
-            }
-            // The walk holds its own reference to the current state's history.
-            if let Some(history) = state.history {
-                self.histories.retain(history);
-            }
-        }
-        let mut candidates = std::mem::take(&mut self.candidates);
-        self.list_candidates(&state, &mut candidates);
-        let depth = self.walk.path.len() as u32 + 1;
-        if candidates.is_empty() || self.limits.depth.is_some_and(|max| depth >= max) {
-            self.walk.is_active = false;
+        let state = self.walk.state.take().unwrap_or_else(|| self.start_walk(seed));
+        let depth = self.walk.path.steps.len() as u32 + 1;
+        self.expander.system.list_transitions(&state, &mut self.walk.transitions);
+        if self.walk.transitions.is_empty() || self.is_at_depth_bound(depth) {
             // Count empty walks so that the search terminates.
             self.progress.generated += u64::from(depth == 1);
-        } else {
-            let chosen = draw(&mut self.walk, candidates.len());
-            let selected = candidates.get_mut(chosen..=chosen).unwrap_or_default();
-            self.walk.path.push(chosen as u16);
-            self.progress.generated += 1;
-            if self.evaluate(&state, selected, None)
-                && let Some(candidate) = selected.first()
-            {
-                self.apply_walk_step(&mut state, candidate, depth + 1);
-            }
+            return;
         }
-        self.candidates = candidates;
-        self.state = state;
+        let step = self.walk.draw(seed, self.walk.transitions.len());
+        self.walk.path.steps.push(step as u32);
+        self.progress.generated += 1;
+        let mut next = State::default();
+        let findings = self.expander.system.step(&state, &self.walk.transitions[step], &mut next);
+        if let Some(property) = self.update_verdicts(findings) {
+            return self.record_violation(property, &self.walk.path.clone());
+        }
+        let fingerprint = self.expander.system.fingerprint(&next);
+        self.progress.distinct += u64::from(self.visited.insert(fingerprint, ()));
+        // If the walk has entered a cycle, end it. A new walk is more likely to find new states.
+        if self.walk.visited.insert(fingerprint, ()) {
+            self.progress.depth = self.progress.depth.max(depth + 1);
+            self.walk.state = Some(next);
+        }
     }
 
-    fn apply_walk_step(&mut self, state: &mut State, candidate: &Candidate, depth: u32) {
-        if self.visited.insert(candidate.fingerprint) {
-            self.progress.distinct += 1;
+    /// Starts a new walk and returns its initial state.
+    fn start_walk(&mut self, seed: u64) -> State {
+        let system = &mut self.expander.system;
+        if system.is_cache_full() {
+            system.clear_cache();
         }
-        // If the walk has entered a cycle, end it. A new walk is more likely to find new states.
-        if !self.walk.visited.insert(candidate.fingerprint) {
-            self.walk.is_active = false;
-            return;
-        }
-        self.progress.depth = self.progress.depth.max(depth);
-        let findings =
-            self.checker.check_stateless(&self.config, &self.cache, state, candidate.outcome);
-        if let Some(violation) = findings.violation {
-            let path = self.path_to(None, 0);
-            self.record_violation(violation, path.0, path.1);
-            return;
-        }
-        apply_in_place(&self.config, &self.limits, &mut self.cache, candidate, state);
-        let after = self.next_histories.first().map(|next| next.intern_in(&mut self.histories));
-        if let Some(before) = std::mem::replace(&mut state.history, after) {
-            self.histories.release(before);
-        }
+        let start = self.walk.draw(seed, system.initial_states.len());
+        self.walk.path = Path { start, steps: Vec::new() };
+        self.walk.visited = FingerprintSet::new();
+        system.initial_states.get(start).cloned().unwrap_or_default()
     }
 }

@@ -222,13 +222,6 @@ impl AnyHistory for Observer {
         Digest::of(&(&self.deliveries, &self.clients, &self.functions))
     }
 
-    fn is_stateful(&self) -> bool {
-        let plan = &self.definition.plan;
-        plan.needs_deliveries()
-            || plan.needs_requests()
-            || plan.functions.iter().any(|function| function.reads.this)
-    }
-
     fn measure(&self, _: AnyCluster<'_>) -> Vec<Ratio> {
         Vec::new()
     }

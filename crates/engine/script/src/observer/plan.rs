@@ -76,7 +76,6 @@ pub(super) struct Reads {
     pub(super) delivered: bool,
     /// True if the function calls `requests` or `replies`.
     pub(super) client_history: bool,
-    pub(super) this: bool,
 }
 
 /// A property that a script defines as a function.
@@ -277,7 +276,6 @@ impl Reads {
             nodes: uses(nodes_parameter),
             delivered: names.contains("delivered"),
             client_history: calls("requests") || calls("replies"),
-            this: uses("this"),
             names: names.into_iter().collect(),
         }
     }

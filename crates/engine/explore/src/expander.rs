@@ -1,0 +1,147 @@
+//! Computes the successors of a state that is identified only by its number.
+//!
+//! The search does not store states. To expand a state, the expander rebuilds it by replaying the
+//! transitions from its nearest cached ancestor. Consecutive states in the search order share most
+//! of their ancestors, so this usually takes one or two steps.
+//!
+//! Because nothing else refers to interned node states, the transition cache can be cleared when it
+//! grows too large, and any thread can expand any state.
+
+use std::mem::{swap, take};
+
+use crate::checker::Findings;
+use crate::limits::Limits;
+use crate::moves::Candidate;
+use crate::predecessors::Predecessors;
+use crate::space::Space;
+use crate::state::State;
+use crate::transition_system::TransitionSystem;
+
+/// The initial number of cached states.
+const INITIAL_SLOTS: usize = 128;
+/// The estimated size of a cached state with its history and transitions, in bytes.
+const SLOT_BYTES: u64 = 2_048;
+/// The number of cached states doubles if rebuilding a state takes more steps than this on average.
+/// That happens in deep state spaces, where the paths to consecutive states diverge early.
+const REPLAY_STEPS_MAX: usize = 4;
+
+/// The result of one transition.
+#[derive(Clone, Copy)]
+pub(crate) struct Successor {
+    pub(crate) fingerprint: u64,
+    pub(crate) findings: Findings,
+}
+
+/// A state with its enabled transitions.
+#[derive(Default)]
+pub(crate) struct CachedState {
+    number: Option<u32>,
+    pub(crate) state: State,
+    pub(crate) transitions: Vec<Candidate>,
+}
+
+pub(crate) struct Expander {
+    pub(crate) system: TransitionSystem,
+    /// A direct-mapped cache of recently rebuilt states, indexed by state number.
+    slots: Vec<CachedState>,
+    /// The numbers of expanded states and replayed steps since the caches were last resized.
+    expanded: usize,
+    replayed: usize,
+    /// Scratch buffers, reused to avoid allocation.
+    missing_ancestors: Vec<u32>,
+    next: State,
+}
+
+impl Expander {
+    pub(crate) fn new(space: Space, limits: Limits) -> Self {
+        Self {
+            system: TransitionSystem::new(space, limits),
+            slots: empty_slots(INITIAL_SLOTS),
+            expanded: 0,
+            replayed: 0,
+            missing_ancestors: Vec::new(),
+            next: State::default(),
+        }
+    }
+
+    /// Appends the result of each transition from a state to `successors`.
+    pub(crate) fn expand(
+        &mut self,
+        predecessors: &Predecessors,
+        number: u32,
+        successors: &mut Vec<Successor>,
+    ) {
+        if self.expanded == self.slots.len() {
+            self.resize_caches();
+        }
+        self.expanded += 1;
+        self.rebuild(predecessors, number);
+        let CachedState { state, transitions, .. } = &self.slots[self.slot(number)];
+        for transition in transitions {
+            let findings = self.system.step(state, transition, &mut self.next);
+            let fingerprint = self.system.fingerprint(&self.next);
+            successors.push(Successor { fingerprint, findings });
+        }
+    }
+
+    /// Returns the state that was expanded last, which must have the given number.
+    pub(crate) fn last_expanded(&self, number: u32) -> &CachedState {
+        let cached = &self.slots[self.slot(number)];
+        debug_assert_eq!(cached.number, Some(number));
+        cached
+    }
+
+    /// The approximate memory usage in bytes.
+    pub(crate) fn bytes(&self) -> u64 {
+        self.system.cache.bytes() + (self.slots.len() - INITIAL_SLOTS) as u64 * SLOT_BYTES
+    }
+
+    const fn slot(&self, number: u32) -> usize {
+        // The length is a power of two.
+        number as usize & (self.slots.len() - 1)
+    }
+
+    /// Ensures that a state is in its slot.
+    fn rebuild(&mut self, predecessors: &Predecessors, number: u32) {
+        let mut missing = take(&mut self.missing_ancestors);
+        let ancestors = std::iter::successors(Some(number), |it| predecessors.get(*it).parent());
+        missing.extend(ancestors.take_while(|it| self.slots[self.slot(*it)].number != Some(*it)));
+        self.replayed += missing.len();
+        while let Some(number) = missing.pop() {
+            let predecessor = predecessors.get(number);
+            let step = predecessor.step as usize;
+            if let Some(parent) = predecessor.parent() {
+                let CachedState { state, transitions, .. } = &self.slots[self.slot(parent)];
+                // The step is missing only if two different states had the same fingerprint.
+                match transitions.get(step) {
+                    Some(transition) => _ = self.system.step(state, transition, &mut self.next),
+                    None => self.next.copy_from(state),
+                }
+            } else {
+                self.next.copy_from(&self.system.initial_states[step]);
+            }
+            let slot = self.slot(number);
+            let cached = &mut self.slots[slot];
+            cached.number = Some(number);
+            swap(&mut cached.state, &mut self.next);
+            self.system.list_transitions(&cached.state, &mut cached.transitions);
+        }
+        self.missing_ancestors = missing;
+    }
+
+    /// Grows the state cache if replays take too long. Otherwise, clears the transition cache if it
+    /// is full.
+    fn resize_caches(&mut self) {
+        if self.replayed > REPLAY_STEPS_MAX * self.expanded {
+            self.slots = empty_slots(2 * self.slots.len());
+        } else if self.system.is_cache_full() {
+            self.system.clear_cache();
+            self.slots.iter_mut().for_each(|cached| cached.number = None);
+        }
+        (self.expanded, self.replayed) = (0, 0);
+    }
+}
+
+fn empty_slots(count: usize) -> Vec<CachedState> {
+    std::iter::repeat_with(CachedState::default).take(count).collect()
+}

@@ -1,0 +1,138 @@
+//! The transition system of a [`Space`]: its initial states, and the successors of any state.
+
+use crate::checker::{Findings, PropertyChecker};
+use crate::config::SearchConfig;
+use crate::limits::Limits;
+use crate::moves::{Candidate, Transition, apply, generate_candidates, insert_message};
+use crate::space::{InitialCluster, Space};
+use crate::state::State;
+use crate::symmetry::SymmetryReducer;
+use crate::transition_cache::{InputKey, TransitionCache};
+
+/// The maximum number of transitions explored per state.
+const TRANSITIONS_MAX: usize = u16::MAX as usize;
+
+/// Generates states. A [`State`] is valid only for the system that generated it, and only until
+/// [`TransitionSystem::clear_cache`]. Fingerprints and the order of transitions do not depend on
+/// the cache.
+pub(crate) struct TransitionSystem {
+    pub(crate) config: SearchConfig,
+    pub(crate) limits: Limits,
+    pub(crate) cache: TransitionCache,
+    pub(crate) checker: PropertyChecker,
+    /// One state per combination of the choices that the nodes make while booting.
+    pub(crate) initial_states: Vec<State>,
+    /// The findings from booting the nodes.
+    pub(crate) initial_findings: Findings,
+    initial_cluster: InitialCluster,
+    symmetry: Option<SymmetryReducer>,
+}
+
+impl TransitionSystem {
+    pub(crate) fn new(space: Space, limits: Limits) -> Self {
+        let Space { config, cluster, .. } = space;
+        let processes = cluster.node_states.iter().map(|it| it.process.clone()).collect();
+        let mut system = Self {
+            checker: PropertyChecker::new(&config, &limits, processes),
+            symmetry: SymmetryReducer::if_enabled(&limits, &config),
+            config,
+            limits,
+            cache: TransitionCache::default(),
+            initial_states: Vec::new(),
+            initial_findings: Findings::default(),
+            initial_cluster: cluster,
+        };
+        system.create_initial_states();
+        system
+    }
+
+    /// True if the transition cache has outgrown its limit and can safely be cleared.
+    pub(crate) fn is_cache_full(&self) -> bool {
+        self.config.has_exact_fingerprints && self.cache.bytes() > self.config.cache_bytes
+    }
+
+    /// Frees all memoized transitions.
+    pub(crate) fn clear_cache(&mut self) {
+        self.cache.clear();
+        self.checker.unload_state();
+        self.symmetry = SymmetryReducer::if_enabled(&self.limits, &self.config);
+        self.create_initial_states();
+    }
+
+    fn create_initial_states(&mut self) {
+        let Self { config, cache, initial_cluster: cluster, .. } = self;
+        let node_states = cluster.node_states.iter().cloned();
+        let mut state = State {
+            node_states: node_states.map(|it| cache.intern_node_state(config, it)).collect(),
+            streams: cluster.streams.clone(),
+            client_states: cluster.client_states.clone(),
+            history: cluster.history.clone(),
+            ..State::default()
+        };
+        if let Some(history) = &mut state.history {
+            history.pending &= self.checker.tracked_obligations;
+        }
+        for message in &cluster.messages {
+            let number = cache.intern_message(message.clone());
+            insert_message(config, cache, number, &mut state.messages);
+        }
+        let mut states = vec![state];
+        if cluster.needs_boot {
+            for node in 0..self.config.nodes {
+                states = states.iter().flat_map(|state| self.boot(state, node)).collect();
+            }
+        }
+        self.initial_states = states;
+    }
+
+    /// Returns the possible states after a node boots.
+    fn boot(&mut self, state: &State, node: u16) -> Vec<State> {
+        let node_state = state.node_states[usize::from(node)];
+        let outcomes = self.cache.lookup(&self.config, node_state, InputKey::Start);
+        let boot = |outcome| {
+            let candidate = Candidate::new(Transition::Start(node), node, Some(outcome));
+            let mut booted = State::default();
+            let findings = self.step(state, &candidate, &mut booted);
+            self.initial_findings.merge(findings);
+            booted
+        };
+        outcomes.map(boot).collect()
+    }
+
+    /// Lists the transitions that are enabled in a state.
+    pub(crate) fn list_transitions(&mut self, state: &State, enabled: &mut Vec<Candidate>) {
+        enabled.clear();
+        generate_candidates(&self.config, &self.limits, &mut self.cache, state, enabled);
+        if enabled.len() > TRANSITIONS_MAX {
+            enabled.truncate(TRANSITIONS_MAX);
+            self.cache.truncated = true;
+        }
+    }
+
+    /// Takes a transition, writes the resulting state to `next`, and checks the properties.
+    pub(crate) fn step(
+        &mut self,
+        from: &State,
+        candidate: &Candidate,
+        next: &mut State,
+    ) -> Findings {
+        next.copy_from(from);
+        apply(&self.config, &self.limits, &mut self.cache, candidate, next);
+        match (&mut next.history, candidate.outcome) {
+            (Some(history), Some(outcome)) => {
+                self.checker.load_state(&self.cache, &from.node_states);
+                self.checker.observe(&self.config, &self.cache.outcomes[outcome as usize], history)
+            }
+            _ => Findings::default(),
+        }
+    }
+
+    /// Returns the state's fingerprint, canonicalized if symmetry reduction is enabled.
+    pub(crate) fn fingerprint(&mut self, state: &State) -> u64 {
+        let cluster = match &mut self.symmetry {
+            Some(symmetry) => symmetry.canonical_fingerprint(&self.config, &self.cache, state),
+            None => state.cluster_digest(&self.cache, self.config.network),
+        };
+        cluster.wrapping_add(state.history.as_ref().map_or(0, |history| history.digest()))
+    }
+}

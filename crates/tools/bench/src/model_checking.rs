@@ -1,0 +1,81 @@
+//! Benchmarks of the model checker: throughput, memory usage and parallel speedup.
+
+use quorate_bench::two_phase::TwoPhase;
+use quorate_bench::{explore_protocol, explore_two_phase};
+use stateright::{Checker, Model};
+
+use crate::native::Stopwatch;
+
+/// Repetitions per measurement.
+const ROUNDS: usize = 7;
+
+/// The number of participants in the two-phase commit model.
+const MANAGERS: u32 = 8;
+
+/// The built-in protocols to check, with their numbers of clients.
+const PROTOCOLS: [(&str, u16); 2] = [("basic-paxos", 3), ("raft", 1)];
+
+/// The name of a single-threaded search, and a function that runs it and returns its state count.
+type Workload = (&'static str, fn() -> u64);
+
+const WORKLOADS: [Workload; 4] = [
+    ("Basic Paxos", || explore_protocol(PROTOCOLS[0].0, PROTOCOLS[0].1, 1).distinct),
+    ("Raft", || explore_protocol(PROTOCOLS[1].0, PROTOCOLS[1].1, 1).distinct),
+    ("two-phase commit model", || explore_two_phase(MANAGERS).distinct),
+    ("the same in stateright 0.31", || {
+        let checker = TwoPhase { managers: MANAGERS as usize }.checker().threads(1);
+        checker.spawn_bfs().join().unique_state_count() as u64
+    }),
+];
+
+pub(crate) fn explore() {
+    println!("model checking, breadth first, one thread");
+    let mut best = [(f64::MAX, 0); WORKLOADS.len()];
+    for _ in 0..ROUNDS {
+        for ((seconds, states), (_, search)) in best.iter_mut().zip(WORKLOADS) {
+            let start = Stopwatch::start();
+            *states = search();
+            *seconds = seconds.min(start.seconds());
+        }
+    }
+    for ((seconds, states), (name, _)) in best.into_iter().zip(WORKLOADS) {
+        let rate = states as f64 / seconds;
+        let bytes = peak_kilobytes_of(name).unwrap_or(0.0) * 1_024.0 / states as f64;
+        println!("  {name:28} {states:>8} states {rate:>9.0} states/s {bytes:>4.0} bytes each");
+    }
+}
+
+/// Measures the speedup on two threads, as the median of the per-round ratios. Comparing best times
+/// would be biased against the two-thread run, which needs both cores to be idle.
+#[allow(clippy::disallowed_methods, reason = "parallel speedup is measured in wall-clock time")]
+pub(crate) fn threads() {
+    println!("model checking, two threads vs. one");
+    for (id, clients) in PROTOCOLS {
+        let seconds = |threads| {
+            let start = std::time::Instant::now();
+            std::hint::black_box(explore_protocol(id, clients, threads));
+            start.elapsed().as_secs_f64()
+        };
+        let mut ratios: Vec<f64> = (0..ROUNDS).map(|_| seconds(1) / seconds(2)).collect();
+        ratios.sort_by(f64::total_cmp);
+        let [min, median, max] = [0, ROUNDS / 2, ROUNDS - 1].map(|rank| ratios[rank]);
+        println!("  {id:12} speedup {median:.2} (from {min:.2} to {max:.2})");
+    }
+}
+
+/// Runs one workload in a child process and returns its peak memory usage.
+fn peak_kilobytes_of(workload: &str) -> Option<f64> {
+    let program = std::env::current_exe().ok()?;
+    let output = std::process::Command::new(program).args(["memory", workload]).output().ok()?;
+    String::from_utf8(output.stdout).ok()?.trim().parse().ok()
+}
+
+/// Runs one workload and prints this process's peak memory usage in kilobytes, if it is available.
+pub(crate) fn print_peak_memory(workload: &str) {
+    let found = WORKLOADS.into_iter().find(|(name, _)| *name == workload);
+    let (_, search) = found.expect("the workload should exist");
+    std::hint::black_box(search());
+    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
+    let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
+    println!("{}", line.and_then(|line| line.split_whitespace().next()).unwrap_or_default());
+}
