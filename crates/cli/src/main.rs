@@ -2,6 +2,10 @@
 
 use std::process::ExitCode;
 
+/// Searches spend about a quarter of their time in the system allocator.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
     quorate_cli::main(std::env::args_os().skip(1))
 }
