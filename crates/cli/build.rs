@@ -1,13 +1,14 @@
-//! Computes a hash of the sources that determine the result of a sweep.
+//! Computes a hash of the source files that determine the result of a sweep.
 //!
 //! Any change to a protocol, a property or the fault generator can change the run that a seed
-//! produces. A source hash detects all such changes, whereas a version number must be bumped by
-//! hand and sample runs miss changes to rare code paths.
+//! produces. A source hash detects all such changes. The alternatives are less reliable: a version
+//! number must be bumped by hand, and a few sample runs would miss changes to rarely executed code.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-/// The parameters of 64-bit FNV-1a. The standard hasher may change between Rust versions.
+/// The parameters of 64-bit FNV-1a, which is used because the standard library's hasher may change
+/// between Rust versions.
 const FNV_OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
 const FNV_PRIME: u64 = 0x0100_0000_01b3;
 

@@ -1,5 +1,5 @@
-//! With heartbeats hidden, an idle cluster shows no messages and a busy one shows all of its
-//! replication traffic.
+//! Checks that hiding heartbeats hides every message in an idle cluster, but none of the
+//! replication traffic in a busy cluster.
 
 use quorate_proto::AnyProtocol;
 use quorate_proto::time::{MILLISECOND, SECOND};

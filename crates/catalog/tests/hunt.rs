@@ -14,8 +14,8 @@ use quorate_proto::{AnyProtocol, Bug, Bugs, Expectation, NodeId};
 use quorate_scenario::{Scenario, decode, link};
 use quorate_sim::{Action, FaultIntensity, Group, Record, Run, Scheduled, Setup, Timestamp, Trial};
 
-/// These seeds find most bugs. The remaining bugs are tested with their scripts, and `quorate zoo`
-/// measures how many seeds they need.
+/// These seeds find most bugs. The remaining bugs are tested with their handwritten scripts, and
+/// `quorate zoo` measures how many seeds it takes to find them.
 const SEEDS: Range<u64> = 0..40;
 
 fn hunt(setup: &Setup, batch_size: u64) -> Option<Counterexample> {
@@ -153,16 +153,16 @@ fn row_in_zoo(protocol: &dyn AnyProtocol, bug: &Bug) -> Option<&'static str> {
     include_str!("../ZOO.md").lines().find(|line| line.starts_with(&start))
 }
 
-/// True if `ZOO.md` shows that the bug is not found within [`SEEDS`], in which case the tests skip
-/// the search.
+/// True if, according to `ZOO.md`, no seed in [`SEEDS`] finds the bug. The fast tests skip the
+/// search for such a bug.
 fn is_rare(protocol: &dyn AnyProtocol, bug: &Bug) -> bool {
     let seeds = row_in_zoo(protocol, bug).and_then(|row| row.split('|').nth(4));
     seeds.is_some_and(|seeds| !seeds.trim().parse().is_ok_and(|seeds: u64| seeds <= SEEDS.end))
 }
 
 /// Unlike the test above, this test includes rare bugs. Every bug that `ZOO.md` lists as found must
-/// still be found, and its minimized run must have at most 1.5 times as many actions as its
-/// minimized script.
+/// still be found, and its minimized counterexample must have at most 1.5 times as many actions as
+/// its minimized handwritten script.
 #[test]
 #[ignore = "takes minutes without optimization"]
 fn all_bugs_are_found_and_minimized() {
@@ -205,8 +205,8 @@ fn all_bugs_are_found_and_minimized() {
 }
 
 /// Ballot reuse causes a violation only in a narrow case: a proposer restarts after a short outage,
-/// gets a request from another client, and then receives duplicates of a quorum's promises from
-/// before the crash.
+/// receives a request from another client, and then receives duplicates of the promises that a
+/// quorum sent before the crash.
 #[test]
 fn messages_to_a_restarted_node_are_found_by_fault_bursts() {
     let protocol = PROTOCOLS.iter().find(|protocol| protocol.meta().id == "basic-paxos");

@@ -12,11 +12,11 @@ use quorate_sim::{
 };
 use quorate_testing::violations;
 
-/// The logs of Figure 7 of the Raft paper, which shows no current terms.
+/// The logs from Figure 7 of the Raft paper. The figure does not show the servers' current terms.
 const FIGURE_7: &str = "1-1-1-4-4-5-5-6-6-6 1-1-1-4-4-5-5-6-6 1-1-1-4 1-1-1-4-4-5-5-6-6-6-6 \
                         1-1-1-4-4-5-5-6-6-6-7-7 1-1-1-4-4-4-4 1-1-1-2-2-2-3-3-3-3-3";
 
-/// Builds a script from the space-separated durable state of each node, where `.` stands for an
+/// Builds a script from a space-separated list of durable states, one per node. A `.` stands for an
 /// empty disk.
 fn script(protocol: &str, disks: &str, suffix: &str) -> String {
     let disks: Vec<&str> = disks.split_whitespace().collect();
@@ -103,8 +103,8 @@ fn omitted_fields_are_inferred_only_if_needed() {
     }
 }
 
-/// Each case has the protocol, the nodes' durable state, the cell that the editor should mark, and
-/// part of the expected explanation.
+/// Each case lists the protocol, the nodes' durable state, the cell that the editor should
+/// highlight, and part of the expected explanation.
 const UNREACHABLE: &[(&str, &str, &str, &str)] = &[
     ("raft", "1-1-3-2 . .", "A 4", "A's entry 4 has term 2 after term 3"),
     ("raft", "1 1-0-1 1", "B 2", "cannot have gaps"),
@@ -142,7 +142,7 @@ const UNREACHABLE: &[(&str, &str, &str, &str)] = &[
     ("fast-paxos", "v3_2 v1f_1_p3 v1f_1_p3 v1f_1 v1f_1", "A ", "may be chosen"),
 ];
 
-/// Unreachable states that earlier releases accepted, in the same format.
+/// Unreachable states that earlier releases accepted, in the same format as `UNREACHABLE`.
 const ACCEPTED_WITH_WARNING: &[(&str, &str, &str, &str)] = &[
     ("raft", "1-2_t3 1-2_t3 1-3_t3", "C 2", "log was too old"),
     ("zab", "1-1-2 1-1_a2 1", "A 3", "no quorum has a currentEpoch of at least 2"),
@@ -151,7 +151,8 @@ const ACCEPTED_WITH_WARNING: &[(&str, &str, &str, &str)] = &[
     ("basic-paxos", "p2_a1B_3_t2 p2 p2", "A a", "B has not used number 1"),
 ];
 
-/// Returns the first cell that the editor marks, as the node and the entry or field.
+/// Returns the first cell that the editor highlights, formatted as a node name followed by an entry
+/// index or a field prefix.
 fn marked_cell(result: &StateCheck) -> String {
     result.problems.first().map_or_else(String::new, |problem| match problem.location {
         DiskLocation::Entry(position) => format!("{} {position}", problem.node),
@@ -232,10 +233,10 @@ fn editor_preserves_the_run_of_every_example() {
         assert_eq!(digest(&edited), digest(&scenario), "{}", example.name());
         count += 1;
     }
-    assert!(count >= 8, "only {count} examples have initial disks");
+    assert!(count >= 8, "only {count} examples have an initial durable state");
 }
 
-/// Returns a function that draws a random number less than its argument.
+/// Returns a generator of random numbers below a given bound.
 fn draws(seed: u64) -> impl FnMut(u64) -> u64 {
     let (random, mut count) = (Random::new(seed), 0);
     move |bound| {
@@ -244,7 +245,7 @@ fn draws(seed: u64) -> impl FnMut(u64) -> u64 {
     }
 }
 
-/// Generates a disk that has valid syntax and arbitrary contents.
+/// Generates a syntactically valid durable state with arbitrary contents.
 fn random_disk(protocol: &str, draw: &mut dyn FnMut(u64) -> u64) -> String {
     // Sort most logs by term, because unsorted logs are rejected immediately.
     let mut log: Vec<u64> = (0..draw(5)).map(|_| 1 + draw(2) * draw(4)).collect();
@@ -288,8 +289,8 @@ fn unchecked_states_never_panic() {
     }
 }
 
-/// The reachability checks may be incomplete. This test searches for states that pass them but lead
-/// to a violation.
+/// The reachability checks may be incomplete. This test searches for states that pass the checks
+/// but still lead to a violation.
 #[test]
 fn states_without_problems_violate_no_property() {
     for protocol in PROTOCOLS.iter().map(|it| it.meta().id).filter(|it| disk_form(it).is_some()) {

@@ -36,7 +36,7 @@ fn check(name: &str, example: &'static Example, failures: &mut Failures) {
     }
     let has_question =
         example.steps.iter().any(|step| matches!(step.prompt, Some(LessonPrompt::Question { .. })));
-    failures.check(has_question, || format!("{name}: asks no question"));
+    failures.check(has_question, || format!("{name}: has no quiz question"));
     for performs_actions in [false, true] {
         let reached = LessonPlayer::from_scenario(&lesson, &scenario, performs_actions).count();
         if let Some(step) = example.steps.get(reached) {

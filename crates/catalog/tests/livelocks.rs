@@ -74,7 +74,8 @@ fn deterministic_livelock_is_detected_and_narrated() {
     }
 }
 
-/// With identical timeouts, even a correct cluster splits every vote.
+/// With identical election timeouts, every election ends in a split vote, even in the correct
+/// protocol.
 #[test]
 fn livelock_in_correct_protocol_is_not_blamed_on_bug() {
     let setup = setup("raft", "r37", 300 * MILLISECOND);
@@ -98,8 +99,8 @@ fn progressing_or_random_runs_are_not_livelocks() {
     assert_eq!(Livelock::find(&setup("raft", "r36", 0), &[]), None);
 }
 
-/// A server that cannot win always times out first, and each of its elections resets the other
-/// servers' timers.
+/// A server that cannot win an election always times out first, and each of its attempts resets the
+/// other servers' election timers.
 #[test]
 fn bug_script_livelocks_without_randomness() {
     let protocol = find("raft").expect("Raft should be in the catalog");

@@ -1,9 +1,9 @@
-//! Mutation tests for properties. A property that nothing can violate may be vacuous. Each bug acts
-//! as a mutation of its protocol, and every property must detect at least one bug, either in the
-//! bug's own script or under random faults.
+//! Mutation tests for properties. A property that is never violated may be vacuous. Each injectable
+//! bug acts as a mutation of its protocol, and every property must detect at least one bug, either
+//! in the bug's own script or under random faults.
 //!
 //! The results are recorded in `golden/mutations.md`. If a protocol change alters the table, review
-//! the difference and run `UPDATE=1 cargo test -p quorate-catalog --test mutation`.
+//! the diff and run `UPDATE=1 cargo test -p quorate-catalog --test mutation`.
 
 mod common;
 
@@ -23,8 +23,8 @@ use quorate_sim::{
 /// The number of random runs per bug.
 const TRIALS: u64 = 16;
 
-/// Properties that no bug violates, each with the reason to keep it. Remove an entry once a bug
-/// violates it.
+/// Properties that no bug violates, each with a justification for keeping it. Remove an entry once
+/// some bug violates the property.
 const EXEMPTIONS: &[(&str, &str, &str)] = &[];
 
 /// The bugs that violated a property.
@@ -157,8 +157,8 @@ fn write_row(
     .expect("writing to a String cannot fail");
 }
 
-/// A *sometimes* property fails only if it is never reached. Each such property must be reached in
-/// some example, and must not be reached when only one node is up.
+/// A reachability (*sometimes*) property fails only if its condition never holds. The condition
+/// must hold in at least one example, and must not hold when only one node is up.
 #[test]
 fn sometimes_properties_are_reachable_and_nontrivial() {
     let mut failures = Failures::default();
@@ -185,7 +185,7 @@ fn sometimes_properties_are_reachable_and_nontrivial() {
     failures.report();
 }
 
-/// A scenario in which only the first node runs, with client requests.
+/// Returns a scenario in which clients send requests while only the first node is up.
 fn single_live_node(protocol: &'static dyn AnyProtocol) -> Scenario {
     let setup = Setup::new(protocol, 1);
     let others = Group::new((1..setup.nodes).map(NodeId::new));
@@ -195,7 +195,7 @@ fn single_live_node(protocol: &'static dyn AnyProtocol) -> Scenario {
     Scenario { actions, end: Some(Timestamp::at(10_000_000)), ..Scenario::new(setup) }
 }
 
-/// True if a property has been reached by the end of a run.
+/// True if the condition of a reachability property holds at some point in the run.
 fn is_reached(scenario: &Scenario, property: usize) -> bool {
     let mut run = Run::new(&scenario.setup, &scenario.actions);
     run.run_until(common::end_time(scenario), 2_000_000, &mut Record::default());

@@ -14,9 +14,9 @@ use quorate_sim::{
 };
 use quorate_testing::{A, B, C, parameter_index, play, play_and_record, violations};
 
-/// Three Raft servers under manual delivery. A has sent RequestVote for terms 1 and 2.
+/// Three Raft servers in manual delivery mode. Node A has sent RequestVote for terms 1 and 2.
 const TWO_ELECTIONS: &str = "raft nodes=3 manual=1 ~ 10 fire A election ~ 20 fire A election";
-/// Three Raft servers. A becomes the leader, and no client sends requests on its own.
+/// Three Raft servers with no background workload. Node A becomes the leader.
 const LEADER_A: &str = "raft nodes=3 clients=1 workload=0 ~ 10 fire A election";
 
 fn scenario(text: &str) -> Scenario {
@@ -25,18 +25,18 @@ fn scenario(text: &str) -> Scenario {
     decoded.scenario
 }
 
-/// Runs `start` followed by `rest`.
+/// Runs the script formed by appending `rest` to `start`.
 fn run(start: &str, rest: &str) -> (Run, Record) {
     play_and_record(&scenario(&format!("{start} ~ {rest}")))
 }
 
-/// Returns the reason for each action that had no effect.
+/// Returns the rejection reason of each action that had no effect.
 fn rejections(record: &Record) -> Vec<String> {
     let reasons = record.events.iter().filter_map(|event| event.rejection);
     reasons.map(|reason| reason.render(Language::English)).collect()
 }
 
-/// Returns the number and latency of each message that was received over `link`.
+/// Returns the sequence number and latency of each message received over `link`.
 fn received(record: &Record, link: (NodeId, NodeId)) -> Vec<(u32, Tick)> {
     let arrival = |event: &Event| match &event.kind {
         EventKind::Received { message, sent_at, .. } if (message.from, message.to) == link => {
@@ -51,7 +51,7 @@ fn received_numbers(record: &Record, link: (NodeId, NodeId)) -> Vec<u32> {
     received(record, link).into_iter().map(|(number, _)| number).collect()
 }
 
-/// Returns the IDs, such as `A-B.1`, of the messages that were lost for this reason.
+/// Returns the IDs (such as `A-B.1`) of the messages lost for the given reason.
 fn lost(record: &Record, reason: LossReason) -> Vec<String> {
     let id = |event: &Event| match &event.kind {
         EventKind::Lost(lost) if lost.reason == reason => Some(lost.message.to_string()),
@@ -68,7 +68,7 @@ fn waiting(world: &World) -> Vec<String> {
 
 #[test]
 fn repeated_copy_all_stops_at_the_limit() {
-    // The four waiting messages double eleven times, and the twelfth action is rejected.
+    // The first eleven actions each double the four waiting messages, and the twelfth is rejected.
     let (run, record) = run(TWO_ELECTIONS, &("30 copy all any-any ~ ".repeat(12) + "40 end"));
     assert_eq!(run.world().waiting_messages().len(), 8_192);
     assert_eq!(
@@ -360,7 +360,7 @@ fn node_settings_apply_until_the_cluster_setting_changes() {
     assert_eq!(shared.world().parameters_of(A).get(parameter_index(meta, "heartbeat")), 80);
 }
 
-// ---- Other tools
+// ---- Model checking, randomized testing, export and rendering
 
 #[test]
 fn model_checker_rejects_what_it_cannot_represent() {
@@ -386,7 +386,7 @@ fn random_runs_deliver_automatically() {
 
 #[test]
 fn minimizer_removes_and_renumbers_manual_steps() {
-    // C forgets its vote in a crash, and votes again in the same term.
+    // Node C loses its vote in a crash and votes again in the same term.
     let Scenario { setup, actions, end, .. } = scenario(
         "raft nodes=5 clients=1 manual=1 bug=r2 ~ 1 cut A-B-CDE ~ 1 drop every any-A ~ \
          1 disk A slow 1s ~ 1 set B heartbeat 80 ~ 10 fire D election ~ 20 fire E election ~ \

@@ -64,7 +64,7 @@ impl Sampler {
         u32::try_from(value).unwrap_or(u32::MAX).clamp(min, max)
     }
 
-    /// Samples an initial disk in one of the protocols' notations: log terms, acceptor state or a
+    /// Samples an initial durable state in one of three notations: log terms, acceptor state or a
     /// single number.
     fn disk(&mut self) -> String {
         let mut number = |max| self.between(1, max);
@@ -87,8 +87,8 @@ impl Sampler {
     }
 }
 
-/// Generates a run with random settings, initial disks, setting changes and faults. Returns `None`
-/// if the setup is invalid.
+/// Generates a run with random settings, initial durable state, runtime setting changes and faults.
+/// Returns `None` if the setup is invalid.
 fn generate_scenario(protocol: &'static dyn AnyProtocol, seed: u64) -> Option<Scenario> {
     let mut sampler = Sampler { random: Random::new(seed), count: 0 };
     let meta = protocol.meta();

@@ -9,7 +9,8 @@ use quorate_explore::{Exploration, Limits, Search, Space, Status};
 use quorate_sim::{Record, Run, Timestamp};
 use quorate_testing::violations;
 
-/// Explores from the end of a script, until the search ends or `is_done` returns true.
+/// Runs the model checker from the script's final state until the search ends or `is_done` returns
+/// true.
 fn explore(script: &str, limits: Limits, is_done: fn(&Exploration) -> bool) -> Exploration {
     let mut failures = Failures::default();
     let scenario = scenario(script, script, &mut failures);
@@ -73,8 +74,8 @@ fn no_protocol_succeeds_without_requests_or_crashes() {
     let mut failures = Failures::default();
     for protocol in PROTOCOLS {
         let id = protocol.meta().id;
-        // The bully algorithm elects a leader without any request or crash, so it takes a partition
-        // to prevent its success case.
+        // The bully algorithm elects a leader without any request or crash, so a partition is
+        // needed to keep it from succeeding.
         let partition = if id == "bully" { "0 cut A-BC" } else { "" };
         let script = format!("{id} n3 c1 w0\n{partition}");
         let limits = Limits { requests: Some(0), states: 3_000, ..random_walk_limits() };
@@ -94,7 +95,8 @@ fn transfer_commits_in_every_cluster_size() {
     }
 }
 
-/// Each bug needs a particular request: a transfer that commits, one that is vetoed, or a read.
+/// Each of these bugs is triggered only by a particular request: a transfer that commits, a
+/// transfer that a participant vetoes, or a read.
 #[test]
 fn request_specific_bugs_are_found() {
     let limits = |requests, timers, crashes| Limits {

@@ -1,8 +1,9 @@
 //! Command-line parsing.
 //!
 //! Each subcommand declares its options next to its implementation, with help text in every
-//! language. clap derives the parser, help, suggestions and shell completions from them. This
-//! module has the shared parts: the global options, language selection and value parsers.
+//! supported language. From these declarations, clap derives the parser, help, suggestions and
+//! shell completions. This module contains the shared code: the global options, language selection
+//! and value parsers.
 
 mod errors;
 
@@ -40,7 +41,7 @@ pub(crate) struct GlobalOptions {
     ))]
     pub(crate) json: bool,
     #[arg(long, short, global = true, display_order = GLOBAL_DISPLAY_ORDER,
-        help = text("Print only violations and the verdict", "只输出不成立的性质和结论"))]
+        help = text("Print only violations and the verdict", "只输出被违反的性质和结论"))]
     pub(crate) quiet: bool,
     #[arg(long, short, global = true, display_order = GLOBAL_DISPLAY_ORDER,
         help = text("Print every event, property and violation", "输出所有事件、性质和反例"))]
@@ -75,7 +76,8 @@ impl GlobalOptions {
         Ok(())
     }
 
-    /// Returns the URL that opens a link, or the command that runs it if there is no base URL.
+    /// Returns the URL that opens a link in the web app. If no base URL is set, returns the CLI
+    /// command that replays the link.
     pub(crate) fn replay(&self, link: &str) -> String {
         match &self.base_url {
             Some(base) => format!("{base}#/lab?s={link}"),
@@ -83,7 +85,7 @@ impl GlobalOptions {
         }
     }
 
-    /// Renders a text in the selected language.
+    /// Renders a localized message in the selected language.
     pub(crate) fn render(&self, text: Text) -> String {
         text.render(self.language)
     }
@@ -109,8 +111,8 @@ pub(crate) fn text(english: &'static str, chinese: &'static str) -> &'static str
     }
 }
 
-/// Returns the last value given for an option by scanning the raw arguments. This is for options
-/// that must be known before clap runs.
+/// Scans the raw arguments and returns the last value of `option`. Used for options that are needed
+/// before clap runs.
 fn option_value<'a>(arguments: &'a [OsString], option: &str) -> Option<&'a str> {
     let texts: Vec<&str> = arguments.iter().map(|it| it.to_str().unwrap_or_default()).collect();
     texts.iter().enumerate().rev().find_map(|(index, text)| match text.strip_prefix(option)? {
@@ -161,7 +163,7 @@ where
 #[derive(Clone)]
 pub(crate) struct Seeds {
     range: Range<u64>,
-    /// True if the value was one number, which selects that seed.
+    /// True if the user passed a single seed instead of a range.
     is_single: bool,
 }
 
@@ -172,8 +174,8 @@ impl Seeds {
         Ok(Self { range, is_single: !text.contains("..") })
     }
 
-    /// Returns the range. For a single number, it also prints a note, because the user may have
-    /// meant a number of seeds.
+    /// Returns the seed range. If the user passed a single number, also prints a note, because they
+    /// may have intended it as a seed count.
     pub(crate) fn range(&self) -> Range<u64> {
         if self.is_single && self.range.start > 1 {
             note(&fill(&messages::ONE_SEED, [&self.range.start.to_string()]));
@@ -187,7 +189,7 @@ pub(crate) fn parse_time(text: &str) -> Result<Timestamp, String> {
     parse_stamp(text).ok_or_else(|| fill(&messages::USE_TIME, []))
 }
 
-/// Parses the address of the web app, dropping any route after `#`.
+/// Parses the base URL of the web app, dropping any route after `#`.
 fn parse_base_url(text: &str) -> Result<String, String> {
     let base = text.trim().split('#').next().unwrap_or_default();
     let rest = ["https://", "http://", "file://"].iter().find_map(|it| base.strip_prefix(it));

@@ -1,4 +1,4 @@
-//! Loads a teacher's file, for `link` and `grade`.
+//! Loads an assignment definition for the `link` and `grade` commands.
 
 use quorate_assignment::{Activity, Assignment, Catalog, Error, LabStep, Published};
 use quorate_catalog::{PROTOCOLS, example, exercise_script, exercise_variants};
@@ -21,18 +21,18 @@ pub(crate) const CATALOG: Catalog = Catalog {
     },
 };
 
-/// Reads and validates a teacher's file, and finds the variants of its exercises.
+/// Reads and validates an assignment definition, and generates the variants of its exercises.
 pub(crate) fn publish(file: &str) -> Result<Published, CliError> {
     let (name, text) = input::file(file)?;
     Assignment::read(&text).and_then(|it| it.publish(&CATALOG)).map_err(|it| error(&it, &name))
 }
 
-/// Converts an error in the named file.
+/// Converts an assignment error into a CLI error located in `file`.
 pub(crate) fn error(error: &Error, file: &str) -> CliError {
     CliError::new(error.render(language())).at(file)
 }
 
-/// Describes how well each exercise is protected against copying.
+/// Describes how well each exercise resists plagiarism.
 pub(crate) fn describe_variants(
     published: &Published,
     language: Language,
@@ -52,9 +52,9 @@ pub(crate) fn describe_variants(
 
 quorate_proto::phrases! {
     VARIANTS(item, count, percent) =
-        "item {item} has {count} variants; repeating a classmate's actions fails for about \
+        "item {item} has {count} variants; a solution copied from a classmate fails for about \
          {percent}% of students",
-        "第 {item} 题有 {count} 个变体；照抄同学的操作时，约 {percent}% 的学生无法通过";
+        "第 {item} 题有 {count} 个变体；若照抄同学的解答，约 {percent}% 的学生将无法通过";
     NO_VARIANTS(item) =
         "item {item} is the same for all students", "第 {item} 题对所有学生都相同";
 }

@@ -13,7 +13,7 @@ use quorate_story::{
 use crate::common::Failures;
 
 const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
-/// An instructor-written exercise and its solution.
+/// An exercise written by an instructor. `SOLUTION` solves it.
 const AUTHORED_EXERCISE: &str =
     "raft n5 c1 w0~100 fire B election~300 heading Two~300 goal 2 leader";
 const SOLUTION: &str = "350 cut B-ACDE~1000 end";

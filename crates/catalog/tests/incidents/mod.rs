@@ -1,5 +1,5 @@
-//! Checks that, under the same faults, each incident's failure occurs with the bug and not with the
-//! fix.
+//! Checks that, under the same faults, each incident's failure occurs with the bug enabled and does
+//! not occur with the fix applied.
 
 mod reports;
 
@@ -46,7 +46,7 @@ fn confirmed_incidents_link_to_fix_and_have_known_cause() {
     }
 }
 
-/// These reports do not mention a failure, but the discussions of their fixes do.
+/// These bug reports do not mention a failure, but the discussion of each fix describes one.
 #[test]
 fn failures_described_only_with_the_fix_count_as_observed() {
     for id in ["hashicorp-606", "etcd-22442", "scylladb-3798"] {
@@ -88,11 +88,14 @@ fn check(incident: &Incident, failures: &mut Failures) {
         |holds: bool, description: &str| failures.check(holds, || format!("{id}: {description}"));
 
     let failure = incident.outcome_with_bug().expect(id).when;
-    check(ever_holds(failure, &with_bug), "no failure with the bug");
+    check(ever_holds(failure, &with_bug), "the failure does not occur with the bug enabled");
     check(!ever_holds(failure, &with_fix), "the failure also occurs with the fix");
-    check(incident.outcome_with_fix().is_some(), "no step for the run with the fix");
+    check(incident.outcome_with_fix().is_some(), "the lesson has no step for the fixed run");
     let result = play(&with_fix);
-    check(result.violated.is_empty() && !result.halted, "a violation with the fix");
+    check(
+        result.violated.is_empty() && !result.halted,
+        "the fixed run violates a property or halts",
+    );
     check(with_fix.setup.bugs.is_empty(), "a bug is enabled in both runs");
     check(with_fix.setup.protocol.meta().id == incident.protocol, "wrong protocol");
     check(

@@ -1,5 +1,5 @@
-//! Replays of public reports that the catalog does not list as incidents, because no merged fix
-//! confirms their cause. These replays also test the unsafe admin commands.
+//! Replays of public bug reports that the catalog does not list as incidents, because no merged fix
+//! is available to validate them against. These replays also test the unsafe admin commands.
 
 use quorate_catalog::PROTOCOLS;
 use quorate_proto::Bugs;

@@ -1,4 +1,4 @@
-//! Translates clap's errors into localized ones with a suggested fix.
+//! Converts clap errors into localized errors that suggest a fix.
 
 use clap::error::{ContextKind, ErrorKind};
 use clap::{Arg, Command};
@@ -8,7 +8,7 @@ use super::language;
 use crate::messages::fill;
 use crate::{CliError, help};
 
-/// Common guesses at command names, each with the command to suggest.
+/// Synonyms that users are likely to try, each mapped to the command to suggest.
 const SYNONYMS: [(&str, &str); 7] = [
     ("simulate sim replay start", "run"),
     ("test fuzz", "sweep"),
@@ -19,7 +19,7 @@ const SYNONYMS: [(&str, &str); 7] = [
     ("bench benchmark", "experiment"),
 ];
 
-/// Converts an error in the arguments of `command`.
+/// Converts an argument parsing error for `command` into a [`CliError`].
 pub(super) fn convert(error: &clap::Error, command: &Command) -> CliError {
     let detail = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     let (argument, value) = (detail(ContextKind::InvalidArg), detail(ContextKind::InvalidValue));
@@ -119,8 +119,8 @@ quorate_proto::phrases! {
     MISSING(name) = "missing {name}", "缺少 {name}";
     UNKNOWN_OPTION(option) = "unknown option “{option}”", "未知的选项“{option}”";
     UNEXPECTED(argument) = "unexpected argument “{argument}”", "多余的参数“{argument}”";
-    NEEDS_VALUE(option) = "{option} needs a value", "{option} 需要一个值";
-    TAKES_NO_VALUE(option) = "{option} does not take a value", "{option} 不接受取值";
+    NEEDS_VALUE(option) = "{option} needs a value", "{option} 需要指定一个值";
+    TAKES_NO_VALUE(option) = "{option} does not take a value", "{option} 不接受参数值";
     NOT_UTF_8 = "an argument is not valid UTF-8", "参数不是有效的 UTF-8 文本";
     SEE_HELP(command) =
         "run “{command} --help” for usage and examples", "用法和示例见“{command} --help”";

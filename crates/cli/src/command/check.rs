@@ -24,8 +24,8 @@ use json::CheckReport;
 quorate_proto::phrases! {
     SEARCH_STEPS = "steps", "步";
     KEYS_DECIDED(decided, keys) = "{decided}/{keys} keys", "{decided}/{keys} 个键";
-    STOPPED = "the search was stopped before it had a result", "搜索在得出结果前被终止";
-    RAISE_LIMIT = "for a longer search, raise --max-steps", "如需更长的搜索，请增大 --max-steps";
+    STOPPED = "the search was interrupted before it reached a verdict", "搜索在得出结果前被终止";
+    RAISE_LIMIT = "for a longer search, raise --max-steps", "如需延长搜索，请增大 --max-steps";
     KEY_DOES_NOT_FAIL(key) =
         "--explain: no violation was found on the key \"{key}\"",
         "--explain：未在键 \"{key}\" 上发现违例";
@@ -36,7 +36,7 @@ quorate_proto::phrases! {
 #[derive(Args)]
 pub(super) struct Options {
     #[arg(value_hint = ValueHint::FilePath,
-        help = text("History file, or - for standard input", "历史文件，- 表示标准输入"))]
+        help = text("History file, or - for standard input", "操作历史文件，- 表示标准输入"))]
     file: String,
     #[arg(long, value_name = "M", 
         value_parser = one_of(
@@ -48,7 +48,7 @@ pub(super) struct Options {
         value_parser = one_of(Format::ALL.map(|format| (format.id(), format))), help = text(
         "History format, used if auto-detection fails (the quorate format has one operation per \
          line)",
-        "历史的格式（无法自动识别时使用）：quorate 为每行一个操作",
+        "操作历史的格式，在无法自动识别时使用（quorate 格式为每行一个操作）",
     ))]
     format: Format,
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true, help = text(
@@ -61,7 +61,8 @@ pub(super) struct Options {
         help = text("Maximum number of search steps", "最大搜索步数"))]
     max_steps: u64,
     #[arg(long, value_name = "KEY", allow_hyphen_values = true, help = text(
-        "Explain and draw the violation for this key (default: the keys that fail first)",
+        "Explain and draw the violation for this key (default: the keys with the earliest \
+         violations)",
         "解释并绘制此键上的违例（默认为最早出现违例的几个键）",
     ))]
     explain: Option<String>,
@@ -74,7 +75,8 @@ pub(super) struct Options {
 
 /// The number of search steps between checks for Ctrl+C.
 const INTERRUPT_CHECK_INTERVAL: u64 = 100_000;
-/// The number of failing keys that are explained in full. The others get one line each.
+/// The maximum number of failing keys to explain in full. Each remaining key is summarized in one
+/// line.
 const EXPLAINED_MAX: usize = 3;
 
 pub(super) fn check(
@@ -143,7 +145,7 @@ fn parse(
     Ok(history)
 }
 
-/// Runs the search until every key is decided, a limit is reached, or the user interrupts it.
+/// Runs the search until every key has a verdict, a limit is reached, or the user interrupts it.
 fn search(history: &Rc<ParsedHistory>, options: &Options, common: &GlobalOptions) -> Diagnosis {
     let bounds = Bounds { steps: options.max_steps, ..Bounds::default() };
     let mut diagnoser = Diagnoser::new(Rc::clone(history), bounds);
@@ -156,7 +158,7 @@ fn search(history: &Rc<ParsedHistory>, options: &Options, common: &GlobalOptions
     diagnoser.diagnosis()
 }
 
-/// Moves the failures that are explained in full to the front, and returns their number.
+/// Moves the failures to be explained in full to the front of the slice, and returns their count.
 fn choose_explained(failures: &mut [&Failure], key: Option<&str>) -> usize {
     if let Some(key) = key {
         match failures.iter().position(|failure| failure.contradiction.key == key) {

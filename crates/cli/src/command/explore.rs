@@ -42,7 +42,7 @@ pub(super) struct Options {
     from: Option<Timestamp>,
     #[arg(long, value_name = "D", value_parser = number(1..=u32::MAX), help = text(
         "Maximum search depth (default: 100 when exploring a scenario with dfs or random)",
-        "最大搜索深度（对场景使用 dfs 或 random 时默认为 100）",
+        "最大搜索深度（用 dfs 或 random 搜索场景时默认为 100）",
     ))]
     depth: Option<u32>,
     #[arg(long, value_name = "S", value_parser = number(1..=u64::MAX),
@@ -66,12 +66,12 @@ pub(super) struct Options {
     symmetry: bool,
     #[arg(long, help = text(
         "Check liveness properties",
-        "检查活性",
+        "检查活性性质",
     ))]
     liveness: bool,
     #[arg(long, value_name = "PROPERTY", help = text(
-        "Keep searching after this property is violated, to find the consequences",
-        "违反此性质后继续搜索，以查看其后果",
+        "Continue the search past violations of this property, to see their consequences",
+        "此性质被违反后仍继续搜索，以观察其后果",
     ))]
     past: Option<String>,
     #[arg(long, value_name = "J", value_parser = number(1..=256_u16), default_value = "1",
@@ -97,7 +97,7 @@ struct Budget {
     #[arg(long, value_name = "K", value_parser = number(0..=u16::MAX),
         help = text(
         "Maximum timer expirations per path (default: unlimited)",
-        "每条路径的最大定时器触发次数（默认不限）",
+        "每条路径上定时器的最大触发次数（默认不限）",
     ))]
     timers: Option<u16>,
     #[arg(long, value_name = "K", value_parser = number(0..=u16::MAX), default_value = "1",
@@ -122,13 +122,14 @@ struct ExploreReport {
     complete: bool,
     seconds: f64,
     verdicts: ByProperty<&'static str>,
-    /// The conclusion for each property. Unlike a verdict, a conclusion is `holds` only if the
+    /// The conclusion for each property. Unlike in `verdicts`, the value is `holds` only if the
     /// search was exhaustive.
     conclusions: ByProperty<&'static str>,
-    /// Whether the search reached a state in which the protocol makes progress. `null` for a model.
+    /// Whether the search reached a state in which the protocol has made progress. `null` for a
+    /// built-in model.
     success_case: Option<SuccessCase>,
     first_break: Option<FirstViolation>,
-    /// The probability that a fingerprint collision hid a state.
+    /// The probability that a state was missed because of a fingerprint collision.
     missed: f64,
     /// The approximate memory used for states, in bytes.
     bytes: u64,
@@ -138,7 +139,7 @@ struct ExploreReport {
 
 #[derive(Serialize)]
 struct SuccessCase {
-    /// Always in English.
+    /// A description of the success case, always in English.
     description: &'static str,
     reached: bool,
 }
@@ -147,9 +148,10 @@ struct SuccessCase {
 struct FirstViolation {
     property: &'static str,
     steps: u32,
-    /// `None` for a model, or if no run reproduces the counterexample.
+    /// A link that replays the counterexample. `None` for a built-in model, or if no simulation run
+    /// reproduces the counterexample.
     link: Option<String>,
-    /// For a liveness violation: the time at which the linked run enters the cycle, and the end
+    /// For a liveness violation: the time at which the replay enters the cycle, followed by the end
     /// time of each iteration.
     turns: Vec<Tick>,
 }
@@ -176,8 +178,8 @@ const DEFAULT_MODEL_STATES: u64 = 200_000_000;
 const DEFAULT_WALK_STEPS: u64 = 1_000_000;
 /// The memory limit for stored states, in bytes.
 const MEMORY_LIMIT: u64 = 6 << 30;
-/// The number of states between progress updates and checks for Ctrl+C. It is small because the
-/// states of a large cluster are slow to expand.
+/// The number of states to expand between progress updates and checks for Ctrl+C. It is small
+/// because the states of a large cluster are slow to expand.
 const BATCH_SIZE: u64 = 64;
 
 pub(super) fn explore(
@@ -236,7 +238,7 @@ fn warn_if_vacuous(exploration: &Exploration, common: &GlobalOptions) {
 }
 
 impl Options {
-    /// The index of the property named by `--past`.
+    /// Returns the index of the property passed to `--past`.
     fn past(&self, properties: &[Property]) -> Result<Option<usize>, CliError> {
         let Some(id) = &self.past else { return Ok(None) };
         let known: Vec<_> = properties.iter().map(|property| property.id).collect();
@@ -244,7 +246,7 @@ impl Options {
         position.ok_or_else(|| CliError::unknown(&messages::PROPERTY, id, &known))
     }
 
-    /// The limits, from the options and the defaults.
+    /// Combines the command-line options with the given defaults into search limits.
     fn limits(&self, states: u64, depth: Option<u32>, ignored_property: Option<usize>) -> Limits {
         let search = match self.search {
             Search::Random { .. } => Search::Random { seed: self.seed },
@@ -287,8 +289,8 @@ fn model_plan(name: &str, options: &Options) -> Result<Plan, CliError> {
     let past = options.past(model.protocol.properties())?;
     let limits = options.limits(states, end.filter(|_| options.max_states.is_none()), past);
     let space = Box::new(move || model.space(parameters).with_bugs(bugs));
-    // A parallel search visits states in a nondeterministic order. The state counts of an inexact
-    // model depend on that order, so such a model uses one thread.
+    // A parallel search visits states in a nondeterministic order. Unless the model is marked as
+    // exact, its state counts depend on that order, so it is explored on a single thread.
     let threads = if (model.is_exact)(&parameters) { options.jobs } else { 1 };
     Ok(Plan { space, limits, threads, meta, parameters, bugs, scenario: None })
 }
@@ -325,7 +327,7 @@ fn status(exploration: &Exploration) -> Status {
         SearchStatus::Running => Status::Interrupted,
         SearchStatus::Bounded(_) => Status::Unknown,
     };
-    // A violation skipped with `--past` still counts for the exit status.
+    // A violation skipped with `--past` still affects the exit status.
     let mut statuses = exploration.verdicts().iter().map(|verdict| verdict.status);
     let is_violated =
         statuses.any(|property_status| property_status == quorate_sim::PropertyStatus::Violated);
@@ -504,7 +506,7 @@ fn print_counterexample(
     out.line("");
 }
 
-/// The reason for the verdict.
+/// Returns the explanation that is printed with the verdict.
 fn reason(exploration: &Exploration, common: &GlobalOptions) -> String {
     let mut violated = exploration.conclusions().filter(|(_, it)| *it == Conclusion::Violated);
     match (exploration.first_violation(), violated.next()) {
@@ -583,12 +585,12 @@ quorate_proto::phrases! {
         "请去掉该选项；模型总是从初始状态开始";
     UNIT_STATES = "states", "个状态";
     SEARCHING = "searching in parallel", "正在并行搜索";
-    COVERAGE = "coverage", "覆盖";
+    COVERAGE = "coverage", "覆盖情况";
     VIOLATED_AFTER(property, steps) =
         "{property} was violated after {steps}", "执行 {steps}后违反了 {property}";
     VIOLATED(property) = "{property} was violated", "违反了 {property}";
     COMPLETE(states) =
         "all reachable states explored ({states}), and none violates a property",
-        "已遍历所有可达状态（{states}），未违反任何性质";
+        "已遍历所有可达状态（{states}），未发现违反性质的情况";
     SO_FAR(states) = "no violation in the first {states}", "前 {states}均未违反任何性质";
 }

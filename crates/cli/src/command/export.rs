@@ -67,7 +67,7 @@ pub(super) enum Format {
 
 impl Format {
     /// Rejects a cluster that is too large for the tools that read this format. In ShiViz and ITF,
-    /// every event may list every node.
+    /// the size of each event can grow with the number of nodes.
     pub(super) fn check_size(self, scenario: &Scenario) -> Result<(), CliError> {
         let nodes_max: u16 = match self {
             Self::ShiViz => 1_000,
@@ -105,7 +105,8 @@ impl SvgOptions {
     /// The default options.
     pub(super) const DEFAULT: Self = Self { picture: Picture::Stage, theme: Theme::Light };
 
-    /// Uses the web app's style sheets, so that exports look the same as the app.
+    /// Returns the SVG style. It is built from the web app's style sheets, so that exports look the
+    /// same as the app.
     pub(super) fn style(self) -> Style<'static> {
         let sheets = [
             include_str!("../../../../web/styles/tokens.css"),
@@ -119,7 +120,7 @@ impl SvgOptions {
     }
 }
 
-/// The maximum duration that a diagram shows.
+/// The maximum time span of a space-time diagram.
 const DIAGRAM_DURATION: Tick = 3 * SECOND;
 
 /// The message limit for a sequence diagram. Longer diagrams are unreadable.
@@ -267,7 +268,7 @@ fn write_diagram(
     outcome
 }
 
-/// The time that a run reached: the scenario's end, unless the run stopped early.
+/// Returns the last simulated time: the scenario's end time, unless the run stopped early.
 pub(super) fn last_tick(scenario: &Scenario, outcome: &Outcome) -> Tick {
     if outcome.finished { end_time(scenario).tick } else { outcome.world.now() }
 }
@@ -290,7 +291,7 @@ fn title(scenario: &Scenario, language: Language) -> String {
 
 quorate_proto::phrases! {
     TOO_MANY_NODES(nodes, max) =
-        "the run has {nodes} nodes, but tools for this format can read at most {max}",
-        "本次运行有 {nodes} 个节点，而读取该格式的工具至多支持 {max} 个";
+        "the run has {nodes} nodes, but the tools that read this format support at most {max}",
+        "本次运行有 {nodes} 个节点，而读取该格式的工具最多支持 {max} 个节点";
     USE_NDJSON = "use fewer nodes, or --format ndjson", "请减少节点数，或改用 --format ndjson";
 }

@@ -1,4 +1,4 @@
-//! The text for one violation: when it happened, what went wrong, and how to replay it.
+//! Formats one violation: when it happened, what went wrong, and how to replay it.
 
 use quorate_catalog::PROTOCOLS;
 use quorate_proto::{Language, Phrase};
@@ -15,7 +15,7 @@ use crate::{interrupt, messages};
 /// A violated property.
 pub(super) struct Finding<'a> {
     pub(super) property: &'a str,
-    /// The time, and anything else that identifies the run.
+    /// The time of the violation, plus any details that identify the run, such as its seed.
     pub(super) context: Vec<String>,
     pub(super) explanation: Explanation,
 }
@@ -33,8 +33,8 @@ impl Explanation {
         Self { statement: Some(verdict.property.statement.as_str(language)), cause }
     }
 
-    /// Replays a link to recover the explanation, which reports do not store because it depends on
-    /// the language.
+    /// Replays a link to recover the explanation. Reports do not store explanations, because they
+    /// depend on the output language.
     pub(super) fn from_link(link: &str, property: &str, language: Language) -> Self {
         let Ok(decoded) = decode(link, PROTOCOLS) else { return Self::default() };
         let outcome =
@@ -59,12 +59,13 @@ impl Finding<'_> {
     }
 }
 
-/// Starts a line of detail below a heading.
+/// Starts a labeled detail line below a heading.
 pub(super) fn detail(label: &Phrase<0>, language: Language) -> Line {
     Line::labeled(style::DIM, label.as_str(language), TEXT_COLUMN)
 }
 
-/// Prints the URL or command that replays a link. It is never wrapped, so that it can be copied.
+/// Prints the URL or command that replays a link. The line is never wrapped, so that it can be
+/// copied.
 pub(super) fn print_replay(link: &str, is_shortened: bool, common: &GlobalOptions, out: &mut Out) {
     out.print(
         &detail(&messages::REPLAY, common.language).styled(style::LITERAL, &common.replay(link)),

@@ -27,21 +27,21 @@ use gradebook::Lms;
 pub(super) struct Options {
     #[arg(value_name = "FILE", required_unless_present = "scores", value_hint = ValueHint::AnyPath,
         help = text(
-            "File with one link per line, CSV or .xlsx with a link column, or - for standard input",
-            "每行一个链接的文件，或带有链接列的 CSV、.xlsx 文件；- 表示标准输入",
+            "Text file with one link per line, CSV or .xlsx file with a link column, or - for \
+             standard input",
+            "每行一个链接的文本文件，或含有链接列的 CSV、.xlsx 文件；- 表示标准输入",
         ))]
     files: Vec<String>,
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, help = text(
-        "Grade against this assignment definition (the teacher's file); accepts multiple input \
-         files and directories",
-        "按此教师文件为整份作业评分（可传入多个文件或目录）",
+        "Grade against this assignment definition; allows multiple input files and directories",
+        "按此作业定义文件为整份作业评分（可传入多个文件或目录）",
     ))]
     assignment: Option<String>,
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, requires = "assignment",
         conflicts_with_all = ["exercise", "lab", "counterexample"], help = text(
             "Import submissions and manual scores for free-text answers from this exported \
              gradebook",
-            "从导出的成绩册中导入学生提交和你给简答题的得分",
+            "从导出的成绩册中导入学生提交的作业和简答题的人工评分",
         ))]
     scores: Option<String>,
     #[arg(long, value_name = "EXERCISE", conflicts_with = "assignment", help = text(
@@ -51,20 +51,20 @@ pub(super) struct Options {
     exercise: Vec<String>,
     #[arg(long, value_name = "STEP", conflicts_with_all = ["assignment", "exercise"], help = text(
         "Run the tests of this guided lab step (LAB/NUMBER) on each Rhai source FILE",
-        "对每个 FILE（Rhai 代码）运行此编程实验步骤（实验/编号）的测试",
+        "用此编程实验步骤（实验/编号）的测试来检验每个 Rhai 源文件 FILE",
     ))]
     lab: Option<String>,
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, requires = "lab",
         help = text(
-            "Save the first failure of a lab test as a minimized scenario",
-            "将实验测试的第一个失败保存为最小化后的场景",
+            "Save the first failing run of a lab test as a minimized scenario",
+            "将实验测试中第一次失败的运行最小化，并保存为场景",
         ))]
     counterexample: Option<String>,
     #[arg(long, help = text("Print results as CSV", "以 CSV 格式输出结果"))]
     csv: bool,
     #[arg(long, value_name = "LMS", requires = "assignment", help = text(
         "Print an assignment's grades as CSV for this learning management system",
-        "输出可导入此教学平台的作业成绩 CSV",
+        "以 CSV 格式输出作业成绩，供导入此教学平台",
     ))]
     lms: Option<Lms>,
 }
@@ -205,8 +205,7 @@ fn parse_table(name: &str, bytes: &[u8]) -> Result<Table, CliError> {
     }
     let encoding = Encoding::for_label(detect_encoding(bytes).as_bytes()).unwrap_or(UTF_8);
     let (text, ..) = encoding.decode(bytes);
-    // Other spreadsheet formats (.xls, .numbers) are binary, and can be recognized by their NUL
-    // bytes.
+    // Other spreadsheet formats (.xls, .numbers) are binary and can be detected by their NUL bytes.
     if text.contains('\0') {
         return Err(CliError::with(&NOT_TEXT, []).at(name).help(fill(&SAVE_AS_CSV, [])));
     }
@@ -249,7 +248,7 @@ fn reference(argument: &str, common: &GlobalOptions) -> Result<Assignment, CliEr
     }
 }
 
-/// Prints one row per submission. With `--quiet`, solved ones are left out.
+/// Prints one row per submission. With `--quiet`, correct submissions are omitted.
 fn print(grades: &[Grade], common: &GlobalOptions, out: &mut Out) {
     /// The maximum column width. Longer cells overflow.
     const COLUMN_MAX: usize = 20;
@@ -296,16 +295,16 @@ quorate_proto::phrases! {
     NO_LINKS = "the file contains no submission links", "文件中没有作业链接";
     STARTS_WITH(text) =
         "the file contains no submission links; it starts with “{text}”",
-        "文件中没有作业链接，其开头是“{text}”";
+        "文件中没有作业链接，文件开头的内容是“{text}”";
     USE_LINKS =
         "pass one link per line, or a CSV file with a column of links",
         "请每行写一个链接，或传入带有链接列的 CSV 文件";
-    NOT_TEXT = "this is not a text file (it has NUL bytes)", "这不是文本文件（含有 NUL 字节）";
+    NOT_TEXT = "this is not a text file (it contains NUL bytes)", "这不是文本文件（含有 NUL 字节）";
     SAVE_AS_CSV = "save the spreadsheet as CSV", "请把表格另存为 CSV";
-    NO_TASK(name) = "“{name}” has no goal or question", "“{name}”没有目标或问题";
+    NO_TASK(name) = "“{name}” has no goal or question", "“{name}”中既没有目标，也没有题目";
     USE_EXERCISE =
-        "pass the link that you gave to students, or a name from “quorate list exercises”",
-        "请传入发给学生的链接，或“quorate list exercises”列出的名称";
+        "pass the student link, or an exercise name from “quorate list exercises”",
+        "请传入学生链接，或“quorate list exercises”列出的练习名称";
     NO_REFERENCE =
         "each link was graded against its own embedded goal; pass --exercise LINK to detect \
          modified goals",
@@ -318,8 +317,12 @@ quorate_proto::phrases! {
     USE_ASSIGNMENT =
         "to grade several exercises together, give students an assignment and pass --assignment",
         "如需同时为多道练习评分，请把它们编成一份作业，并使用 --assignment";
-    ONE_FILE = "grading several files requires an assignment", "只有整份作业才支持从多个文件评分";
-    FOR_ASSIGNMENT = "the file contains submissions to an assignment", "文件中是整份作业的提交链接";
-    PASS_ASSIGNMENT = "pass the teacher's file with --assignment", "请用 --assignment 指定教师文件";
+    ONE_FILE =
+        "grading several files requires an assignment", "对多个文件评分时必须指定作业定义文件";
+    FOR_ASSIGNMENT =
+        "the file contains submissions to an assignment",
+        "文件中的链接是对整份作业的提交，而非单道练习的解答";
+    PASS_ASSIGNMENT =
+        "pass the assignment definition with --assignment", "请用 --assignment 指定作业定义文件";
     TOTAL(solved, all) = "{solved} of {all} solved", "{all} 份中完成 {solved} 份";
 }

@@ -34,7 +34,7 @@ pub(super) struct Options {
     seeds: Seeds,
     #[arg(long, help = text(
         "Use coverage-guided mutation for half of the runs",
-        "一半的运行采用覆盖率引导的变异",
+        "对一半的运行采用覆盖率引导的变异策略",
     ))]
     guided: bool,
 }
@@ -60,7 +60,8 @@ struct HuntReport {
     drawn_actions: Option<usize>,
     /// The number of distinct coverage points reached. Set only with `--guided`.
     coverage: Option<usize>,
-    /// True if removing any single action removes the violation.
+    /// True if the counterexample is 1-minimal: removing any single action makes the violation
+    /// disappear.
     minimal: Option<bool>,
 }
 
@@ -154,7 +155,7 @@ pub(super) fn search(plan: &Plan, guided: bool, progress: &mut Progress) -> Hunt
     result
 }
 
-/// Minimizes a counterexample until it is minimal or the user interrupts.
+/// Shrinks a counterexample until it is minimal or the user presses Ctrl+C.
 pub(super) fn shrink(shrink: &mut Shrinker, progress: &mut Progress) {
     /// The number of events between checks for Ctrl+C.
     const BATCH_SIZE: u64 = 100_000;
@@ -195,7 +196,7 @@ fn report(plan: &Plan, result: &HuntResult, seconds: f64) -> HuntReport {
     }
 }
 
-/// The ID of the violated property.
+/// Returns the ID of the violated property.
 pub(super) fn property(
     protocol: &dyn quorate_proto::AnyProtocol,
     violation: &PropertyViolation,
@@ -266,6 +267,6 @@ quorate_proto::phrases! {
         "{property} was violated; the counterexample has {actions}",
         "违反了 {property}；反例含 {actions}";
     NOT_FOUND(seeds) =
-        "no violation found in {seeds}; other seeds may still find one",
-        "已尝试 {seeds}，未找到反例；换用其他种子仍可能找到";
+        "no violation found in {seeds}; other seeds may still trigger one",
+        "已尝试 {seeds}，未找到反例；换用其他种子仍有可能找到反例";
 }

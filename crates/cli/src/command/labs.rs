@@ -11,14 +11,14 @@ use crate::messages::fill;
 use crate::style::{self, Line};
 use crate::{CliError, Status};
 
-/// The column at which the titles of the steps start.
+/// The column at which step titles start.
 const TITLE_COLUMN: usize = 16;
 
 #[derive(Args)]
 pub(super) struct Options {
     #[arg(value_name = "STEP", help = text(
         "A step (LAB/NUMBER), or a lab name to list its steps [default: list all labs]",
-        "步骤（写作 实验/编号），或实验名称（列出其所有步骤） [默认：列出所有实验]",
+        "某个步骤（格式为“实验/编号”），或实验名称（列出该实验的所有步骤） [默认：列出所有实验]",
     ))]
     step: Option<String>,
     #[arg(long, requires = "step", help = text("Print only the starter code", "只输出初始代码"))]
@@ -30,7 +30,7 @@ pub(super) struct Options {
     hints: bool,
 }
 
-/// Looks up a step, and suggests similar names if there is none.
+/// Looks up a step by name. If no step matches, the error suggests similar names.
 pub(super) fn step(name: &str) -> Result<Step, CliError> {
     find_step(name).ok_or_else(|| {
         let names: Vec<_> = LABS.iter().flat_map(Lab::steps).map(|it| it.to_string()).collect();
@@ -124,8 +124,8 @@ quorate_proto::phrases! {
         "Run “quorate labs STEP” to read a step's instructions.",
         "运行“quorate labs 步骤”可查看该步骤的说明。";
     STEP_HELP(step) =
-        "Run “quorate labs {step} --starter > solution.rhai” to start, and “quorate grade --lab \
-         {step} solution.rhai” to run the tests.",
+        "Run “quorate labs {step} --starter > solution.rhai” to get the starter code, and “quorate \
+         grade --lab {step} solution.rhai” to run the tests.",
         "运行“quorate labs {step} --starter > solution.rhai”获取初始代码，运行“quorate grade \
          --lab {step} solution.rhai”进行测试。";
 }

@@ -66,7 +66,8 @@ struct Protocol {
     bugs: Vec<Bug>,
     properties: Vec<Property>,
     presets: Vec<String>,
-    /// The script notation for a node's initial durable state, if the protocol has one.
+    /// The script syntax for a node's initial durable state, if the protocol supports initial
+    /// states.
     #[serde(skip_serializing_if = "Option::is_none")]
     initial_disk: Option<InitialDisk>,
 }

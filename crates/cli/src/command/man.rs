@@ -1,4 +1,4 @@
-//! `quorate man`: generates man pages from the help.
+//! `quorate man`: generates man pages from the help text.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -54,7 +54,7 @@ pub(super) fn man(
     Ok(Status::Success)
 }
 
-/// Writes the pages of a command and its subcommands, and returns their number.
+/// Writes the man pages for a command and its subcommands, and returns the number of pages written.
 fn write_all(command: &Command, path: &str, directory: &Path) -> io::Result<usize> {
     fs::write(directory.join(Man::new(command.clone()).get_filename()), page(command, path)?)?;
     let mut count = 1;

@@ -32,7 +32,7 @@ pub(super) fn merge(
             locations.push(format!("{name}:{line}"));
         }
     }
-    // Warn before merging, because a version mismatch also explains conflicting reports.
+    // Warn before merging, because a version mismatch may be the cause of a merge error.
     if let Some(mismatch) = version_warning(&reports, common) {
         warning(&mismatch);
     }
@@ -78,7 +78,7 @@ fn list_seeds(seeds: &[Progression]) -> String {
     ranges.join("; ") + if seeds.len() > RANGES_MAX { "; …" } else { "" }
 }
 
-/// Reads the reports in a file, with their line numbers. The file may have one report per line,
+/// Reads the reports in a file, with their line numbers. The file may contain one report per line,
 /// pretty-printed reports, or a JSON array as written by `jq`. A truncated last line, left by a
 /// killed worker, is ignored.
 fn read(name: &str) -> Result<Vec<(usize, SweepReport)>, CliError> {
@@ -154,7 +154,7 @@ quorate_proto::phrases! {
     SAME_OPTIONS = "run every shard with the same options", "请用相同的选项运行每个分片";
     INVALID_SEEDS =
         "the seed count or the violations do not match the seeds that this report covers",
-        "种子数或违例记录与此报告覆盖的种子不符";
+        "报告中的种子数或违例记录与其覆盖的种子范围不符";
     RUN_AGAIN = "run this shard again", "请重新运行此分片";
     PARTIAL_OVERLAP(seeds) =
         "this report (seeds {seeds}) partly overlaps the others, so its events cannot be \

@@ -59,7 +59,8 @@ enum Command {
     List(list::Options),
     #[command(about = text("Run a scenario and check its properties", "运行场景并检查各项性质"))]
     Run(run::Options),
-    #[command(alias = "lesson", about = text("Play a lesson and show its steps", "播放教程并显示各个步骤"))]
+    #[command(alias =
+        "lesson", about = text("Play a lesson and show its steps", "播放教程并显示各个步骤"))]
     Story(story::Options),
     #[command(about = text(
         "Test a protocol with random faults over a range of seeds",
@@ -73,11 +74,14 @@ enum Command {
         "通过随机测试寻找反例并将其最小化",
     ))]
     Hunt(hunt::Options),
-    #[command(about = text("Model-check a scenario or a built-in model", "对场景或内置模型做模型检测"))]
+    #[command(about = text("Model-check a scenario or a built-in model",
+        "对场景或内置模型做模型检测"))]
     Explore(explore::Options),
-    #[command(about = text("Measure how hard each built-in bug is to find", "测量每个内置缺陷的发现难度"))]
+    #[command(about = text("Measure how hard each built-in bug is to find",
+        "评估每个内置缺陷被发现的难度"))]
     Zoo(zoo::Options),
-    #[command(about = text("Check a history for linearizability", "检查历史是否满足线性一致性"))]
+    #[command(about = text("Check a history for linearizability",
+        "检查操作历史是否满足线性一致性"))]
     Check(check::Options),
     #[command(about = text("Reproduce a published measurement", "复现论文中的实验"))]
     Experiment(experiment::Options),
@@ -100,7 +104,8 @@ enum Command {
         "列出自定义协议的模板，或输出某个模板",
     ))]
     Templates(templates::Options),
-    #[command(about = text("Export a run as a trace, diagram or history", "将运行导出为事件轨迹、图表或操作历史"))]
+    #[command(about = text("Export a run as a trace, diagram or history",
+        "将一次运行导出为事件轨迹、图表或操作历史"))]
     Export(export::Options),
     #[command(about = text("Generate a shell completion script", "生成 shell 补全脚本"))]
     Completions(completions::Options),
@@ -153,7 +158,7 @@ mod tests {
     use super::*;
     use crate::help;
 
-    /// Splits the `quorate` calls of a shell pipeline into their arguments.
+    /// Returns the arguments of each `quorate` invocation in a shell pipeline.
     fn calls(line: &str) -> Vec<Vec<&str>> {
         let line = line.split(" > ").next().unwrap_or_default();
         let calls = line.split(" | ").filter_map(|call| call.strip_prefix("quorate "));

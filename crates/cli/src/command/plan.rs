@@ -16,8 +16,8 @@ use crate::parallel::Jobs;
 #[derive(Args)]
 pub(super) struct RandomRunOptions {
     #[arg(value_parser = ProtocolParser, help = text(
-        "Protocol to test: a built-in one, a .rhai file, or a scenario with custom code",
-        "要测试的协议：内置协议、.rhai 文件，或含有自定义代码的场景",
+        "Protocol to test: a built-in protocol, a .rhai file, or a scenario with a custom protocol",
+        "要测试的协议：内置协议、.rhai 文件，或含有自定义协议的场景",
     ))]
     protocol: ProtocolArgument,
     #[arg(long, value_name = "N", value_parser = number(1..=NODES_MAX),
@@ -48,7 +48,8 @@ impl RandomRunOptions {
         Ok(Plan { setup, has_fixed_setup, seeds, intensity, jobs })
     }
 
-    /// Varies the cluster size and every setting, except those that the options specify.
+    /// Selects the parts of the setup to randomize: the cluster size and every setting, unless
+    /// specified on the command line.
     pub(super) fn variation(&self, plan: &Plan) -> Variation {
         let is_set = |id: &str| {
             let mut settings = self.changes.settings.iter().filter_map(|it| it.split_once('='));

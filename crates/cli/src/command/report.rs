@@ -1,4 +1,4 @@
-//! Sweep reports and how they are merged.
+//! Sweep reports and the logic for merging them.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use super::seeds::{Progression, SeedSet};
 
 /// The version of this program, with a hash of its sources (see `build.rs`).
 const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "+", env!("QUORATE_SOURCE_HASH"));
-/// The version of a report that does not state one.
+/// The placeholder for a report that does not record a program version.
 pub(super) const UNKNOWN_VERSION: &str = "unknown";
 
 /// The result of a sweep.
@@ -33,7 +33,7 @@ pub(super) struct SweepReport {
     /// The parts of `setup` that were randomized per seed: `nodes` and setting IDs.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) varied: Vec<String>,
-    /// The seeds covered.
+    /// The seeds that this report covers.
     #[serde(default)]
     pub(super) covers: Vec<Progression>,
     /// The number of runs that hit a limit before finishing.
@@ -62,7 +62,7 @@ pub(super) struct Violation {
     pub(super) time: Tick,
     pub(super) property: String,
     pub(super) link: String,
-    /// True if the link omits some of this seed's actions.
+    /// True if the link omits some of the actions generated from this seed.
     #[serde(default, rename = "shortened", skip_serializing_if = "is_false")]
     pub(super) is_shortened: bool,
 }
@@ -130,7 +130,8 @@ impl SweepReport {
     }
 }
 
-/// The reason why reports cannot be merged. Each variant holds the index of the offending report.
+/// The reason why reports cannot be merged. Each variant contains the index of the offending
+/// report.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum MergeError {
     /// The report is from a different sweep than the first one.
@@ -140,7 +141,7 @@ pub(super) enum MergeError {
     /// The report partly overlaps the others. Its totals are not broken down by seed, so they
     /// cannot be deduplicated.
     Overlap(usize),
-    /// The report disagrees with another one about the same seeds.
+    /// The report and another report have different results for the same seeds.
     Conflict(usize),
 }
 
@@ -183,13 +184,13 @@ pub(super) fn merge(parts: &[SweepReport]) -> Result<Option<SweepReport>, MergeE
     Ok(Some(merged))
 }
 
-/// The versions that produced any of these reports.
+/// Returns the program versions that produced these reports.
 pub(super) fn versions(parts: &[SweepReport]) -> BTreeSet<String> {
     parts.iter().flat_map(|part| &part.versions).cloned().collect()
 }
 
-/// The union of the sweeps' seed ranges. For a report without a range, the span of its covered
-/// seeds is used.
+/// Returns the union of the reports' seed ranges. If a report does not record a range, the span of
+/// its covered seeds is used.
 fn ranges(parts: &[SweepReport]) -> Vec<Progression> {
     let progressions = parts.iter().flat_map(|part| match part.range.as_slice() {
         [] => &part.covers,
@@ -209,7 +210,7 @@ fn ranges(parts: &[SweepReport]) -> Vec<Progression> {
     joined
 }
 
-/// True if `part` disagrees with the reports already merged for the same seeds.
+/// True if the results in `part` differ from the already merged results for the same seeds.
 fn contradicts(
     seeds: &SeedSet,
     part: &SweepReport,

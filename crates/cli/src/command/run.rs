@@ -29,7 +29,7 @@ pub(super) struct Options {
     #[command(flatten)]
     source: Source,
     #[arg(long, value_name = "N", value_parser = number(0..=u64::MAX),
-        help = text("Use this random seed", "使用此随机种子"))]
+        help = text("Override the scenario's random seed", "指定随机种子，覆盖场景中的设置"))]
     seed: Option<u64>,
     #[command(flatten)]
     changes: SetupOverrides,
@@ -40,17 +40,17 @@ pub(super) struct Options {
     until: Option<Timestamp>,
     #[arg(long, value_name = "CONDITION", help = text(
         "Pass if the run meets this condition, such as '2 leader', even if it violates a property",
-        "只要满足此条件（如 '2 leader'）即为通过，无论是否违反性质",
+        "只要运行满足此条件（如 '2 leader'）即判定为通过，无论是否违反性质",
     ))]
     expect: Option<String>,
     #[arg(long = "hide", value_name = "KIND", help = text(
-        "Show all events except this kind of message (repeatable)",
+        "Show all events except messages of this kind (repeatable)",
         "显示除此类消息之外的所有事件（可多次指定）",
     ))]
     hidden: Vec<String>,
     #[arg(long, value_name = "FORMAT", help = text(
-        "Export instead of printing a report",
-        "导出为指定格式，不输出报告",
+        "Export the run in this format instead of printing a report",
+        "将本次运行导出为指定格式，不输出报告",
     ))]
     format: Option<Format>,
 }
@@ -71,33 +71,35 @@ struct RunReport {
     events: u64,
     time: Tick,
     verdicts: ByProperty<&'static str>,
-    /// The pending obligations of the properties whose verdict is "owed".
+    /// The outstanding liveness obligation of each pending property (reported as "owed" in
+    /// `verdicts`).
     #[serde(skip_serializing_if = "ByProperty::is_empty")]
     owed: ByProperty<PendingObligation>,
     first_break: Option<Violation>,
-    /// The first violation of each property, in order of time.
+    /// The first violation of each property, in chronological order.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     violations: Vec<Violation>,
-    /// The reachability properties that were reached. Their verdict is "holds".
+    /// The reachability properties whose conditions were met. They are reported as "holds" in
+    /// `verdicts`.
     #[serde(skip_serializing_if = "ByProperty::is_empty")]
     occurred: ByProperty<Occurrence>,
-    /// The verdict on the client history. It does not affect the exit status, because several
-    /// protocols do not promise linearizability.
+    /// The linearizability verdict for the client history. It does not affect the exit status,
+    /// because several protocols do not guarantee linearizability.
     #[serde(skip_serializing_if = "Option::is_none")]
     history: Option<Linearizability>,
-    /// True if the run stopped before its end, so that the verdicts are provisional.
+    /// True if the run stopped before its end time, in which case the verdicts are provisional.
     #[serde(skip_serializing_if = "is_false")]
     unfinished: bool,
     /// The actions that had no effect.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     without_effect: Vec<IneffectiveAction>,
-    /// The expected condition, if one was given.
+    /// The condition passed to `--expect`, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     expected: Option<Expected>,
-    /// The digest recorded in the scenario, if any.
+    /// The trace digest recorded in the scenario, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     recorded_digest: Option<String>,
-    /// The report on the second protocol, if the scenario compares two.
+    /// The report for the second run, if the scenario is a side-by-side comparison.
     #[serde(skip_serializing_if = "Option::is_none")]
     beside: Option<Box<RunReport>>,
 }
@@ -127,7 +129,8 @@ struct PendingObligation {
 #[derive(Serialize)]
 struct Occurrence {
     time: Tick,
-    /// `None` if the scenario is too long for a link.
+    /// A link that replays the run up to this time, or `None` if the scenario is too long to fit in
+    /// a link.
     link: Option<String>,
 }
 
@@ -136,7 +139,7 @@ struct Violation {
     property: &'static str,
     time: Tick,
     link: String,
-    /// True if the link omits some of the earlier actions.
+    /// True if the link omits some of the actions that precede the violation.
     #[serde(rename = "shortened", skip_serializing_if = "is_false")]
     is_shortened: bool,
 }
@@ -205,7 +208,7 @@ pub(super) fn run(
 }
 
 impl Options {
-    /// Reads the scenario and applies the options to it.
+    /// Reads the scenario and applies the command-line overrides.
     fn scenario(&self, common: &GlobalOptions) -> Result<Scenario, CliError> {
         let mut scenario = self.source.read(common)?;
         scenario.end = self.until.or(scenario.end);
@@ -216,7 +219,8 @@ impl Options {
         if self.seed.is_none() && self.changes.settings.is_empty() {
             return Ok(scenario);
         }
-        // A new seed or setting produces a different run, so the recorded digest no longer applies.
+        // A different seed or setting produces a different run, so the recorded trace digest no
+        // longer applies.
         (setup.seed, scenario.digest) = (self.seed.unwrap_or(setup.seed), None);
         if let Some(second) = &mut scenario.second_run {
             (second.setup.seed, second.digest) = (self.seed.unwrap_or(second.setup.seed), None);
@@ -261,7 +265,7 @@ impl CompletedRun {
     }
 }
 
-/// Runs a scenario for `--format`.
+/// Runs a scenario and exports it in the format given by `--format`.
 fn export(
     scenario: Scenario,
     format: Format,
@@ -292,7 +296,7 @@ fn export(
 fn expectation(text: &str, scenario: &Scenario) -> Result<(Goal, Expected), CliError> {
     let goal = Goal::parse(text, &scenario.setup)
         .map_err(|error| CliError::from_problem(&error.problem, &error.clause).at("--expect"))?;
-    // A condition that only names a time is reached without any event.
+    // A condition that specifies only a time is met without any event occurring.
     let end = end_time(scenario).tick;
     let condition = Condition::parse(text, &scenario.setup).ok();
     let reached =
@@ -300,8 +304,8 @@ fn expectation(text: &str, scenario: &Scenario) -> Result<(Goal, Expected), CliE
     Ok((goal, Expected { condition: text.to_owned(), reached }))
 }
 
-/// Returns a bit mask of hidden message kinds for each protocol. Every name must exist in at least
-/// one of the protocols.
+/// Returns a bit mask of hidden message kinds for each protocol. Every name must be a message kind
+/// in at least one of the protocols.
 fn hidden_kinds(names: &[String], metas: &[&'static Meta]) -> Result<Vec<u64>, CliError> {
     let bit = |name: &str, meta: &Meta| {
         let position = meta.kinds.iter().position(|kind| kind.id == name)?;
@@ -390,7 +394,7 @@ fn more_severe(one: Status, other: Status) -> Status {
     worst.into_iter().find(|worst| [one, other].contains(worst)).unwrap_or(Status::Success)
 }
 
-/// The exit status for a run's outcome.
+/// Returns the exit status for a run's outcome.
 pub(super) fn status(outcome: &Outcome) -> Status {
     if interrupt::is_requested() {
         Status::Interrupted
@@ -445,7 +449,7 @@ fn report(scenario: &Scenario, outcome: &Outcome) -> RunReport {
     }
 }
 
-/// Formats a digest as it appears in scenarios and reports.
+/// Formats a trace digest as it appears in scenarios and reports.
 fn hexadecimal(digest: u64) -> String {
     format!("{digest:x}")
 }

@@ -1,6 +1,6 @@
 //! The set of seeds that a report covers.
 //!
-//! A shard takes every nth seed of a range, but the union of several shards, some of them
+//! A shard consists of every nth seed in a range, but the union of several shards, some of them
 //! incomplete, can be any subset. Sets are therefore stored as sparse bitmaps and serialized as
 //! arithmetic progressions.
 
@@ -92,7 +92,8 @@ impl SeedSet {
         })
     }
 
-    /// Encodes the set as greedily extended progressions. Equal sets have equal encodings.
+    /// Encodes the set as a list of arithmetic progressions, extending each one greedily. Equal
+    /// sets have equal encodings.
     pub(super) fn progressions(&self) -> Vec<Progression> {
         let mut progressions: Vec<Progression> = Vec::new();
         for seed in self.iter() {

@@ -1,4 +1,5 @@
-//! Options that change a setup, and the text that shows how a setup differs from the defaults.
+//! Options that override parts of a setup, and functions that print how a setup differs from the
+//! defaults.
 
 use clap::Args;
 use quorate_proto::text::format_duration;
@@ -12,7 +13,7 @@ use crate::messages::{self, fill};
 use crate::out::Out;
 use crate::style::{self, Line};
 
-/// The column at which the text after a label starts, in all reports.
+/// The column at which labeled text starts in every report.
 pub(super) const TEXT_COLUMN: usize = 14;
 
 /// The `--set` and `--bug` options.
@@ -95,7 +96,8 @@ pub(super) fn changed_parameters(meta: &Meta, parameters: &Parameters) -> Vec<St
     changed.map(|(it, value)| format!("{}={}", it.id, format_value(it, value))).collect()
 }
 
-/// The parameters and the network, disk and workload settings that differ from their defaults.
+/// Describes the protocol parameters and the network, disk and workload settings that differ from
+/// their defaults.
 pub(super) fn changed_settings(setup: &Setup) -> Vec<String> {
     let describe = |setup: &Setup| {
         let range = |(min, max): (Tick, Tick)| {

@@ -50,7 +50,7 @@ struct StepReport {
     reached: Option<Tick>,
 }
 
-/// Plays lessons, automatically performing the actions that they prompt the user for.
+/// Plays lessons. Any action that a lesson asks the user to perform is performed automatically.
 pub(super) fn story(
     options: &Options,
     common: &GlobalOptions,

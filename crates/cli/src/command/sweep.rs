@@ -43,7 +43,7 @@ pub(super) struct Options {
             "只运行 N 个分片中的第 I 个（从 1 开始）"))]
     shard: ShardSpec,
     #[arg(long, value_name = "FORMAT", value_parser = ["ndjson"], help = text(
-        "Stream one report line per 100 seeds",
+        "Stream results, printing a one-line report every 100 seeds",
         "每完成 100 个种子输出一行报告",
     ))]
     format: Option<String>,
@@ -53,7 +53,8 @@ pub(super) struct Options {
 /// line.
 type ShardSpec = (u64, u64);
 
-/// The number of seeds per NDJSON line. If a worker is killed, at most this many results are lost.
+/// The number of seeds per NDJSON line. If a worker is killed, it loses the results of at most this
+/// many seeds.
 const CHUNK_SIZE: u64 = 100;
 
 /// The seeds of one shard, in ascending order.
@@ -119,7 +120,7 @@ pub(super) fn sweep(
     Ok(status)
 }
 
-/// The exit status for a report.
+/// Returns the exit status for a report.
 pub(super) fn status(report: &SweepReport, common: &GlobalOptions) -> Status {
     if !report.violations.is_empty() {
         Status::Violation
@@ -181,7 +182,7 @@ fn run_shard(
     sum
 }
 
-/// The randomized parts of the setup: `nodes` and setting IDs.
+/// Returns the names of the randomized parts of the setup: `nodes` and setting IDs.
 fn varied_names(plan: &Plan, variation: &Variation) -> Vec<String> {
     let parameters = plan.setup.protocol.meta().parameters;
     let ids = variation.parameters.iter().filter_map(|position| parameters.get(*position));
@@ -189,7 +190,7 @@ fn varied_names(plan: &Plan, variation: &Variation) -> Vec<String> {
     nodes.into_iter().chain(ids.map(|parameter| parameter.id)).map(String::from).collect()
 }
 
-/// The result of one seed.
+/// The result of running one seed.
 struct SeedResult {
     events: u64,
     finished: bool,

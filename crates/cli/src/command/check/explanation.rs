@@ -1,4 +1,4 @@
-//! Prints the failing keys of a history, each with a short witness.
+//! Prints the non-linearizable keys of a history, each with a short counterexample.
 
 use anstyle::Style;
 use quorate_check::diagnose::{Failure, Operation};
@@ -16,22 +16,22 @@ quorate_proto::phrases! {
     TIME = "time", "时间";
     OPERATION = "operation", "操作";
     OTHER_KEYS = "Other failing keys, each with its first invalid response:",
-        "其他未通过的键及各自的第一个非法响应：";
-    EXPLAIN_KEY = "to see the witness for one of these keys, pass --explain KEY",
+        "其他未通过检查的键，以及各键的第一个非法响应：";
+    EXPLAIN_KEY = "to see the counterexample for one of these keys, pass --explain KEY",
         "如需查看其中某个键的反例，请指定 --explain KEY";
     SUGGEST_START(value) =
         "if it is the initial value, pass --start {value}",
         "如果它是初始值，请指定 --start {value}";
 }
 
-/// The width of the output if it does not go to a terminal.
+/// The output width when standard output is not a terminal.
 const COLUMNS_DEFAULT: usize = 80;
 /// The minimum width of the operation column.
 const OPERATION_COLUMNS_MIN: usize = 24;
 /// The width of the marker in front of each row, and of the gap between columns.
 const GAP: usize = 2;
 
-/// Explains each failure in `detailed`, then lists the remaining ones.
+/// Explains each failure in `detailed`, then lists the remaining failures in a table.
 pub(super) fn print(
     detailed: &[&Failure],
     others: &[&Failure],
@@ -88,7 +88,7 @@ fn explain(failure: &Failure, history: &ParsedHistory, language: Language, out: 
     }
 }
 
-/// The initial value, quoted for a shell, or a placeholder if it is too long to retype.
+/// Returns the shell-quoted initial value, or a placeholder if the value is too long to retype.
 fn start_argument(unwritten: &Unwritten) -> String {
     let start = &unwritten.start;
     if start.chars().count() > 40 {
@@ -100,7 +100,7 @@ fn start_argument(unwritten: &Unwritten) -> String {
     }
 }
 
-/// A row of a table whose last column, the operation, wraps.
+/// A table row. Only the last column, which contains the operation, wraps.
 struct Row {
     marker: &'static str,
     style: Style,
@@ -134,7 +134,7 @@ fn column_widths(rows: &[Row]) -> Vec<usize> {
     (0..count).map(|column| widest(column).unwrap_or(0) + GAP).collect()
 }
 
-/// The column in which the operations start.
+/// Returns the horizontal offset of the operation column.
 fn indent(widths: &[usize]) -> usize {
     GAP + widths.iter().sum::<usize>()
 }

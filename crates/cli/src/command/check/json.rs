@@ -22,20 +22,19 @@ pub(super) struct CheckReport {
     ok: usize,
     fail: usize,
     info: usize,
-    /// Completed reads whose result is not recorded.
+    /// The number of completed reads with no recorded result.
     missing_results: usize,
     ignored_fields: Vec<String>,
-    /// A value that was observed by the operation that cannot be linearized, although no operation
-    /// wrote it.
+    /// The value that the non-linearizable operation observed, if no operation ever wrote it.
     never_written: Option<String>,
     warnings: Vec<String>,
     keys: usize,
     undecided_keys: usize,
-    /// Every failing key, ordered by its first violation.
+    /// Every failing key, ordered by the time of its first violation.
     failures: Vec<FailureReport>,
 }
 
-/// A failing key with its short witness.
+/// A failing key with a short counterexample.
 #[derive(Serialize)]
 struct FailureReport {
     key: String,
@@ -68,7 +67,8 @@ struct LinearizationPoint {
     at: Timestamp,
 }
 
-/// A timestamp at full precision. It is serialized as a JSON number, which may round a fraction.
+/// A timestamp at full precision. It is serialized as a JSON number, so its fractional part may be
+/// rounded.
 struct Timestamp(String);
 
 impl Serialize for Timestamp {

@@ -39,7 +39,7 @@ struct RunOptions {
     jobs: Jobs,
     #[arg(long, value_name = "S", value_parser = number(1..=SECONDS_MAX), help = text(
         "Stop after S seconds and print partial results",
-        "S 秒后停止，并输出已有结果",
+        "运行 S 秒后停止，并输出已得到的结果",
     ))]
     seconds: Option<u64>,
 }

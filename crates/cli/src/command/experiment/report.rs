@@ -22,14 +22,15 @@ pub(super) enum OutputFormat {
     Json,
 }
 
-/// Prints the CSV row for a case, preceded by the column headers if it is the first.
+/// Prints the CSV row for one case. The first row is preceded by the column headers.
 pub(super) fn csv_row(run: &ExperimentRun, case: usize, out: &mut Out) {
     let Some(row) = run.row(case) else { return };
     let columns = run.experiment().columns;
     if case == 0 {
         out.line(&Vec::from_iter(columns.iter().map(|column| column.id)).join(","));
     }
-    // Keep one more decimal than the table does, for further calculations.
+    // Keep one more decimal place than the table does, because CSV output is often processed
+    // further.
     let cells = columns.iter().zip(&row).map(|(column, cell)| cell.format(column.decimals + 1));
     out.line(&Vec::from_iter(cells).join(","));
 }
@@ -55,7 +56,7 @@ pub(super) fn print_results(
                 out.paragraph(style::DIM, experiment.source);
                 out.line("");
             }
-            // Rows of different kinds have different columns, and get separate tables.
+            // Rows with different sets of columns are printed as separate tables.
             let absent = |row: &Row| Vec::from_iter(row.iter().map(|cell| *cell == Cell::Absent));
             for (index, rows) in
                 rows.chunk_by(|one, other| absent(one) == absent(other)).enumerate()
@@ -69,9 +70,9 @@ pub(super) fn print_results(
     }
 }
 
-/// Prints rows that have the same columns. The headers are the columns' labels, which include their
-/// units. Published values go below the measured values, and values predicted by a formula go next
-/// to them.
+/// Prints rows that have the same columns. Each header is a column label, including the unit.
+/// Published values are printed below the measured values, and values predicted by a formula are
+/// printed next to the measured values.
 fn print_table(columns: &[Column], rows: &[Row], language: Language, out: &mut Out) {
     let Some(first) = rows.first() else { return };
     let text = |row: &Row, index: usize| row[index].format(columns[index].decimals);

@@ -13,8 +13,8 @@ use crate::progress::Progress;
 use crate::stopwatch::Stopwatch;
 
 /// Runs the cases in order and calls `on_case` after each one. If the time limit or Ctrl+C stops
-/// the experiment, the last case has only the trials completed so far. The results do not depend on
-/// thread scheduling.
+/// the experiment, the last case includes only the trials completed so far. The results do not
+/// depend on thread scheduling.
 pub(super) fn run_trials(
     run: &mut ExperimentRun,
     options: &RunOptions,

@@ -92,7 +92,7 @@ pub(super) fn grade(
     drop(progress);
     run_lab_tests(&mut book, common);
     if interrupt::is_requested() {
-        // A partial gradebook would show zeros for the students that it has not reached.
+        // A partial gradebook would show zeros for the students who have not been graded yet.
         return Ok(Status::Interrupted);
     }
     let is_rejected = |row: &Row| matches!(row.status, RowStatus::Rejected(_));
@@ -124,15 +124,15 @@ fn run_lab_tests(book: &mut Gradebook, common: &GlobalOptions) {
     }
 }
 
-/// Reads the exported gradebook that `--scores` names.
+/// Reads the exported gradebook passed to `--scores`.
 fn read_scores(file: &str) -> Result<Input, CliError> {
     let (name, bytes) = input::bytes(file)?;
     let table = parse_table(&name, &bytes)?;
     Ok(Input { name, table, imports_scores: true })
 }
 
-/// Reads the given files, and the files in the given directories. The inputs keep their file names
-/// if there are several, counting the file of scores.
+/// Reads the given files and the files in the given directories. If there is more than one input
+/// (including the `--scores` file), each input is labeled with its file name.
 fn read_inputs(arguments: &[String], has_scores: bool) -> Result<Vec<Input>, CliError> {
     let mut paths = Vec::new();
     for argument in arguments {
@@ -158,7 +158,7 @@ fn read_inputs(arguments: &[String], has_scores: bool) -> Result<Vec<Input>, Cli
     inputs.collect()
 }
 
-/// How many levels of directories are searched. Moodle puts each student's files in a directory.
+/// The maximum directory depth to search. Moodle puts each student's files in a separate directory.
 const DEPTH_MAX: usize = 3;
 
 /// Adds `path` to `files` if it is a file. If it is a directory, adds its non-hidden files
@@ -299,7 +299,8 @@ fn summary(book: &Gradebook, common: &GlobalOptions) -> String {
 }
 
 quorate_proto::phrases! {
-    NO_ROWS = "the input contains no students or submissions", "输入中没有学生或提交的作业";
+    NO_ROWS =
+        "the input contains no students or submissions", "输入中没有学生名单，也没有提交的作业";
     STUDENT = "Student", "学生";
     STUDENT_ID = "ID", "学号";
     TOTAL = "Total", "总分";
@@ -309,6 +310,6 @@ quorate_proto::phrases! {
     GRADED(count) = "{count} graded", "已评分 {count} 人";
     MISSING(count) = "{count} without a submission", "未提交 {count} 人";
     REJECTED(count) = "{count} rejected", "无法评分 {count} 人";
-    UNSCORED(count) = "{count} with free text to score", "简答题待批改 {count} 人";
-    COPIES(count) = "{count} flagged for copying", "疑似抄袭 {count} 人";
+    UNSCORED(count) = "{count} with unscored free-text answers", "简答题待批改 {count} 人";
+    COPIES(count) = "{count} flagged for possible plagiarism", "疑似抄袭 {count} 人";
 }

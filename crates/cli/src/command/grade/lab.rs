@@ -16,12 +16,12 @@ use crate::progress::Progress;
 use crate::style::{self, Line};
 use crate::{CliError, Status, input, interrupt};
 
-/// The number of events between two checks for an interrupt.
+/// The number of events between checks for Ctrl+C.
 const SLICE_EVENTS: u64 = 2_000;
-/// The column at which the titles of the tests start.
+/// The column at which test titles start.
 const TITLE_COLUMN: usize = 10;
 
-/// The result for one file.
+/// The test outcome for one submitted file.
 struct Solution {
     file: String,
     /// The test results, or the reason why the tests could not run.
@@ -48,7 +48,7 @@ impl Solution {
     }
 }
 
-/// Tests each file.
+/// Runs the lab step's tests on each submitted file.
 pub(super) fn grade(
     name: &str,
     options: &Options,
@@ -103,7 +103,8 @@ pub(super) fn grade(
     Ok(status)
 }
 
-/// Compiles a source file, or the code in a scenario. A scenario's own checker is ignored.
+/// Compiles a Rhai source file, or the custom protocol embedded in a scenario. Any checker embedded
+/// in the scenario is ignored.
 fn start(step: Step, bytes: Vec<u8>, file: &str, language: Language) -> Result<TestRun, String> {
     let text = input::decode_text(bytes, file).map_err(|_| fill(&input::NOT_UNICODE, []))?;
     let scenario = uses_custom_protocol(&text).then(|| decode(&text, PROTOCOLS).ok()).flatten();
@@ -197,7 +198,9 @@ quorate_proto::phrases! {
     FAILED_RUN(seed, time, faults) =
         " (seed {seed}, at {time}, faults after minimization: {faults})",
         "（随机种子 {seed}，发生于 {time}，最小化后有 {faults} 个故障）";
-    TESTS_PASSED(passed, all) = "{passed} of {all} tests passed", "{all} 项测试中通过 {passed} 项";
+    TESTS_PASSED(passed, all) =
+        "{passed} of {all} tests passed", "共 {all} 项测试，通过 {passed} 项";
     FILES_PASSED(passed, all) =
-        "{passed} of {all} solutions passed all tests", "{all} 份解答中有 {passed} 份通过了全部测试";
+        "{passed} of {all} solutions passed all tests",
+        "{all} 份解答中有 {passed} 份通过了全部测试";
 }

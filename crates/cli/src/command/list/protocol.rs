@@ -1,4 +1,4 @@
-//! The reference for one protocol.
+//! Prints the reference for one protocol.
 
 use quorate_catalog::{CatalogExample, incidents};
 use quorate_proto::{AnyProtocol, Expectation, Language, Parameter, Phrase, Property, Unit};

@@ -1,4 +1,4 @@
-//! The lists that do not belong to one protocol.
+//! The `quorate list` topics that are not specific to one protocol.
 
 use quorate_catalog::{
     BuiltinExercise, CatalogExample, DEFAULT_PROTOCOL, Incident, VerificationStatus, examples,
@@ -40,7 +40,7 @@ const ACTIONS: [&str; 21] = [
     "net loss 100",
 ];
 
-/// Returns `None` if there is no such topic.
+/// Returns the entries of a topic, or `None` if the topic does not exist.
 pub(super) fn entries(topic: &str, language: Language) -> Option<Vec<Entry>> {
     let entry = |name, title: &str| Entry { name, description: title.to_owned() };
     Some(match topic {
@@ -66,7 +66,7 @@ pub(super) fn entries(topic: &str, language: Language) -> Option<Vec<Entry>> {
     })
 }
 
-/// The text above a topic's entries, if it needs any.
+/// Returns the introductory text to print above a topic's entries, if there is any.
 pub(super) fn introduction(topic: &str) -> Option<String> {
     (topic == "actions").then(|| fill(&SCRIPTS, [DEFAULT_PROTOCOL.meta().id]))
 }
@@ -75,7 +75,8 @@ pub(super) fn example_entry(example: &CatalogExample, language: Language) -> Ent
     Entry { name: example.name(), description: example.example.title.as_str(language).to_owned() }
 }
 
-/// The title and verification status. A hypothetical incident's title already states its status.
+/// Builds an entry from an incident's title and verification status. The status is omitted for a
+/// hypothetical incident, because the title already states it.
 pub(super) fn incident_entry(incident: &Incident, language: Language) -> Entry {
     let title = incident.title.as_str(language);
     let description = match incident.verification.status {
@@ -95,8 +96,8 @@ fn action_entry(text: &str, language: Language) -> Option<Entry> {
 quorate_proto::phrases! {
     SCRIPTS(protocol) =
         "A script starts with a protocol and options, such as “{protocol} n5 c1 x7” for five \
-         nodes, one client and seed 7. Each later line has a time in milliseconds and an action, \
-         and “3000 end” stops the run. You can write “~” instead of a line break.",
+         nodes, one client and seed 7. Each following line consists of a time in milliseconds and \
+         an action, and “3000 end” stops the run. You can write “~” instead of a line break.",
         "脚本以协议和选项开头，如“{protocol} n5 c1 x7”表示五个节点、一个客户端、随机种子 7。\
          之后每行写一个时刻（毫秒）和一个操作，“3000 end”表示结束运行。换行也可以写作“~”。";
 }

@@ -13,12 +13,12 @@ use crate::drive::link_through;
 /// performed after every run.
 const BOUNDS: Bounds = Bounds { steps: 1_000_000, memory: 128 << 20, explanation_steps: 100_000 };
 
-/// The verdict on the client history.
+/// The linearizability verdict for the client history.
 #[derive(Serialize)]
 pub(super) struct Linearizability {
     /// `None` if the search reached its bound.
     pub(super) linearizable: Option<bool>,
-    /// The first response that no linearization explains, if it is known.
+    /// The first response that is inconsistent with every linearization, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) response: Option<Response>,
 }
@@ -32,9 +32,9 @@ pub(super) struct Response {
 
 impl Linearizability {
     /// Checks the run's client history. Returns `None` if no request has completed, or if the nodes
-    /// start with durable state, whose values no client has written.
+    /// start with durable state, because that state contains values that no client wrote.
     pub(super) fn check_run(scenario: &Scenario, world: &World) -> Option<Self> {
-        // A custom protocol declares its own checks, and may not implement a store.
+        // A custom protocol declares its own checks and might not implement a key-value store.
         if scenario.setup.protocol.source().is_some() {
             return None;
         }
@@ -88,6 +88,6 @@ quorate_proto::phrases! {
     UNKNOWN =
         "Linearizability is unknown: the search reached its limit. For a longer search, pass the \
          output of `quorate export --format history` to `quorate check`.",
-        "线性一致性未知：搜索已达上限。如需继续搜索，请把 quorate export --format history \
-         的输出交给 quorate check。";
+        "无法判定是否满足线性一致性：搜索已达上限。如需延长搜索，请将 quorate export --format \
+         history 的输出传给 quorate check。";
 }

@@ -1,4 +1,5 @@
-//! The text that follows the trace: the setup, the properties, the violations and the verdict.
+//! Prints the summary that follows the trace: the setup, the properties, the violations and the
+//! verdict.
 
 use quorate_proto::text::format_duration;
 use quorate_proto::{Expectation, Language, Phrase};
@@ -15,7 +16,7 @@ use crate::messages::{self, fill};
 use crate::out::Out;
 use crate::style::{self, Line};
 
-/// Names the two runs of a comparison by what distinguishes them.
+/// Labels the two runs of a comparison with the protocol, bugs and settings that distinguish them.
 pub(super) fn labels(first: &Setup, second: &Setup) -> [String; 2] {
     [("1", first, second), ("2", second, first)].map(|(number, setup, other)| {
         let meta = setup.protocol.meta();
@@ -91,7 +92,8 @@ fn print_setup(run: &CompletedRun, language: Language, out: &mut Out) {
     out.print(&detail(&SIMULATED, language).wrap().plain(&totals.join(" · ")));
 }
 
-/// Lists the properties that hold or were not reached. With `--verbose`, each gets its own line.
+/// Lists the properties that hold and the reachability properties that were never satisfied. With
+/// `--verbose`, each property is printed on its own line.
 fn print_properties(run: &CompletedRun, common: &GlobalOptions, out: &mut Out) {
     let world = &run.outcome.world;
     let holds =
@@ -124,8 +126,8 @@ fn append_entry(line: Line, name: &str, text: &str) -> Line {
     line.styled(style::HEADING, name).plain(messages::COLON.as_str(language())).plain(text)
 }
 
-/// Prints pending obligations, reached reachability properties, ineffective actions and the
-/// linearizability verdict.
+/// Prints pending liveness obligations, satisfied reachability properties, actions that had no
+/// effect, and the linearizability verdict.
 fn print_anomalies(run: &CompletedRun, common: &GlobalOptions, out: &mut Out) {
     let language = common.language;
     let (world, report) = (&run.outcome.world, &run.report);
@@ -171,7 +173,7 @@ fn print_anomalies(run: &CompletedRun, common: &GlobalOptions, out: &mut Out) {
     }
 }
 
-/// The reason for the verdict on a single run.
+/// Returns the explanation that is printed with the verdict of a single run.
 fn reason(run: &CompletedRun) -> String {
     let report = &run.report;
     let end = format_duration(report.time);
@@ -200,7 +202,7 @@ fn reason(run: &CompletedRun) -> String {
     }
 }
 
-/// The reason for the verdict on one run of a comparison.
+/// Returns a short explanation of the verdict for one run of a comparison.
 fn short_reason((index, run): (usize, &CompletedRun)) -> String {
     let number = (index + 1).to_string();
     match run.report.violations.as_slice() {
@@ -211,7 +213,7 @@ fn short_reason((index, run): (usize, &CompletedRun)) -> String {
     }
 }
 
-/// True for a reachability property that has been reached.
+/// True for a reachability property whose condition has been met.
 pub(super) fn has_occurred(verdict: &Verdict) -> bool {
     verdict.status == PropertyStatus::Holds
         && matches!(verdict.property.expectation, Expectation::Sometimes)
@@ -225,19 +227,21 @@ quorate_proto::phrases! {
     SIMULATED = "simulated", "已模拟";
     OCCURRED = "occurred", "已发生";
     HISTORY = "history", "历史";
-    REACHED(condition, time) = "“{condition}” was reached at {time}", "“{condition}”在 {time} 满足";
+    REACHED(condition, time) =
+        "condition “{condition}” was met at {time}", "条件“{condition}”在 {time} 时得到满足";
     NOT_REACHED(condition, time) =
-        "“{condition}” was not reached in {time}", "“{condition}”在 {time} 内未满足";
+        "condition “{condition}” was not met within {time}",
+        "条件“{condition}”在 {time} 内未得到满足";
     ONE_VIOLATED(property, time) =
         "{property} was violated at {time}", "在 {time} 时违反了 {property}";
     SEVERAL_VIOLATED(count, property, time) =
-        "{count} properties were violated, first {property} at {time}",
-        "违反了 {count} 项性质，最早的是 {property}（{time}）";
+        "{count} properties were violated, starting with {property} at {time}",
+        "违反了 {count} 项性质，最先被违反的是 {property}（{time}）";
     STOPPED(time) =
         "the run stopped at {time}, with no violation so far",
         "运行在 {time} 时停止，此前未违反任何性质";
     NONE_VIOLATED(time) = "no property was violated in {time}", "{time} 内未违反任何性质";
-    STILL_PENDING(count) = "{count} pending", "{count} 项待满足";
+    STILL_PENDING(count) = "{count} pending", "{count} 项性质待满足";
     NOT_LINEARIZABLE = "the history is not linearizable", "历史不满足线性一致性";
     RUN_STOPPED(number) = "run {number} stopped early", "运行 {number} 提前停止";
     RUN_PASSES(number) = "run {number} violated no property", "运行 {number} 未违反任何性质";

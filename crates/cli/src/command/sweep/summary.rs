@@ -33,7 +33,7 @@ pub(in crate::command) fn print(
     for (property, mut violations) in by_property {
         let count = violations.len();
         if !common.verbose {
-            // The shortest link is the easiest one to study.
+            // Show the violation with the shortest link, which is the easiest to debug.
             violations = Vec::from_iter(violations.into_iter().min_by_key(|it| it.link.len()));
         }
         for Violation { seed, time, link, is_shortened, .. } in &violations {
