@@ -67,7 +67,7 @@ fn search_finds_quorum_election_and_commit_answers() {
         ),
         (
             "what happens when the highest node comes back",
-            "Recovery of the highest node",
+            "Recovery of the highest-ID node",
             "to all other nodes right away",
         ),
         (

@@ -9,9 +9,9 @@ quorate_proto::examples! {
              highest ID the coordinator, or leader.",
             "节点编号从 A 到 E 依次增大。Bully 算法让编号最大的存活节点担任协调者，也就是 Leader。";
         "crash E": "E crashes", "E 宕机" =>
-            "E was sending an AreYouNormal check every 100 ms. The checks have stopped, and the \
-             other nodes can detect the crash only with a timeout.",
-            "E 原本每 100 毫秒发送一次 AreYouNormal 检查消息，现在消息中断了。\
+            "E was sending an AreYouNormal health check every 100 ms. These messages have now \
+             stopped, and the other nodes can detect the crash only through a timeout.",
+            "E 原本每 100 毫秒发送一次健康检查消息 AreYouNormal，宕机后不再发送。\
              其他节点只能靠超时发现故障。"
             lets "Crash E.", "让 E 宕机。";
         "MISSES": "A follower times out", "一个 Follower 超时" =>
@@ -29,7 +29,7 @@ quorate_proto::examples! {
             asks "Which node will become the coordinator?", "哪个节点会成为协调者？": 2 of
                 "The first node to time out", "最先超时的节点" |
                 "D", "D" |
-                "The node that gets three votes", "得到三票的节点";
+                "The node that receives three votes", "得到三票的节点";
         "3 following": "The other nodes follow D", "其余节点跟随 D" =>
             "D announced the result with a Coordinator message. The nodes with lower IDs accept it \
              without a vote.",
@@ -38,31 +38,31 @@ quorate_proto::examples! {
         "The bully algorithm detects a crash by timeout and elects the live node with the \
          highest ID, without a vote.",
         "Bully 算法靠超时发现故障，不经投票就选出编号最大的存活节点。";
-    "return" = "Recovery of the highest node", "编号最大的节点恢复":
-        "A restarted node can replace a healthy coordinator. The highest node, E, comes back and \
-         immediately takes over from D.",
-        "重启的节点可能取代正常工作的协调者。编号最高的节点回来后，立即取代 D。" {
+    "return" = "Recovery of the highest-ID node", "编号最大的节点恢复":
+        "A restarted node can replace a healthy coordinator. E, which has the highest ID, comes \
+         back and immediately takes over from D.",
+        "重启的节点可能取代正常工作的协调者。编号最大的节点 E 恢复后，立即取代 D。" {
         "D at 1190": "D is the coordinator", "D 是协调者" =>
             "E is down, so D is the live node with the highest ID.",
             "E 已宕机，D 是编号最大的存活节点。";
         "start E": "E takes over immediately", "E 立即接任" =>
             "No node has a higher ID, so E sends Coordinator to all other nodes right away. This \
              preemption gives the bully algorithm its name.",
-            "没有编号更大的节点，E 直接向其他节点发送 Coordinator。\
-             Bully（霸道）算法正是得名于这种抢占。"
+            "E 的编号最大，所以它直接向其他节点发送 Coordinator。\
+             Bully（霸道）算法正是得名于这种抢占行为。"
             lets "Restart E.", "重启 E。";
         "D FOLLOWS": "D steps down", "D 退位" =>
             "Until D received E's Coordinator message, there were two coordinators, although no \
              message was late or lost. The original 1982 algorithm avoids this overlap, as the \
              next lesson shows.",
-            "D 收到 Coordinator 消息之前，集群中同时存在两个协调者，而且并没有消息迟到或丢失。1982 \
-             年的原始算法没有这个问题，见下一个教程。"
+            "即使没有消息延误或丢失，在 D 收到 Coordinator 消息之前，集群中也同时存在两个协调者。\
+             1982 年的原始算法没有这个问题，详见下一个教程。"
             asks "What does D do when it receives Coordinator from E?",
                 "收到 E 的 Coordinator 消息后，D 会怎么做？": 2 of
                 "Start an election", "发起新的选举"
                 | "Step down immediately", "立即退位"
                 | "Remain the coordinator", "继续担任协调者";
-        "E at 1250": "Preemption makes leadership unstable", "抢占导致频繁切换" =>
+        "E at 1250": "Preemption makes leadership unstable", "抢占导致协调者频繁切换" =>
             "If the node with the highest ID keeps crashing and restarting, the coordinator \
              changes twice per restart. In Raft, a restarted server follows the current leader.",
             "如果编号最大的节点反复宕机、重启，每次都要切换两次协调者。而在 Raft 中，\
@@ -71,8 +71,8 @@ quorate_proto::examples! {
         "A recovering node with a higher ID always takes over, even from a healthy coordinator.",
         "编号更大的节点一恢复就会抢占，即使现任协调者一切正常。";
     "halting" = "The Halt phase", "Halt 阶段":
-        "The 1982 algorithm prevents two nodes from being the coordinator at once. E recovers, but \
-         takes over only after it has halted the other nodes.",
+        "The original 1982 algorithm prevents two nodes from acting as coordinator at the same \
+         time. E recovers, but takes over only after it has halted the other nodes.",
         "1982 年的原始算法能避免两个协调者并存。E 恢复后，先暂停其他节点再接任。" {
         "D at 1190": "D is the coordinator", "D 是协调者" =>
             "E is down. The other nodes have accepted D and are in the Normal state.",
@@ -87,8 +87,8 @@ quorate_proto::examples! {
             "For a moment the cluster has no coordinator.",
             "此时集群暂时没有协调者。";
         "E LEADS": "E becomes the only coordinator", "E 成为唯一的协调者" =>
-            "All other nodes have replied with Halted. If a node had not replied in time, E would \
-             have assumed that it had crashed and continued without it.",
+            "All other nodes have replied with Halted. If any node had failed to reply in time, E \
+             would have treated it as crashed and continued without it.",
             "其他节点都回复了 Halted。如果某个节点超时未回复，E 会判定它已宕机，不再等待。"
             asks "What would E do if D's reply were lost?",
                 "假如 D 的回复丢失了，E 会怎么做？": 2 of
@@ -103,14 +103,14 @@ quorate_proto::examples! {
     } takeaway
         "Halting the other nodes first ensures that there are never two coordinators, provided \
          that every reply arrives in time.",
-        "只要应答都不超时，先暂停其他节点就能避免两个协调者并存。";
+        "只要所有应答都按时到达，先暂停其他节点再接任，就能避免两个协调者并存。";
     "slow" = "Split brain caused by delay", "延迟导致的脑裂":
         "A slow network is enough to produce two coordinators. No node crashes and no message is \
          lost.",
         "网络变慢就足以产生两个协调者。没有节点宕机，也没有丢包。" {
-        "E at 450": "The algorithm assumes bounded delay", "算法假设延迟有上界" =>
-            "In a synchronous system, message delay has a known bound, here 20 ms. A node that has \
-             not replied after 50 ms must have crashed.",
+        "E at 450": "The algorithm assumes bounded delay", "该算法假设延迟有上界" =>
+            "In a synchronous system, message delay has a known upper bound, which is 20 ms here. \
+             A node that has not replied after 50 ms must have crashed.",
             "在同步系统中，消息延迟有已知上界，这里是 20 毫秒。因此，50 \
              毫秒内没有应答的节点一定已经宕机。";
         "delay E-ABCD 300": "The delay exceeds the bound", "延迟超出上界" =>
@@ -121,8 +121,8 @@ quorate_proto::examples! {
         "D LEADS and E coordinator": "Two coordinators", "两个协调者" =>
             "D received no Answer within 50 ms and took over, but E is still the coordinator too. \
              Having two active leaders is called split brain.",
-            "D 在 50 毫秒内没收到 Answer，于是接任，但 E 也仍是协调者。两个 Leader 同时存在，\
-             称为脑裂。"
+            "D 在 50 毫秒内没收到 Answer，于是接任协调者，而 E 并未退位。两个 Leader \
+             同时存在的现象称为脑裂。"
             asks "D sends Election to E. What will D conclude?",
                 "D 向 E 发送 Election 之后，会得出什么结论？": 1 of
                 "E has crashed", "E 已宕机" | "E is slow", "E 很慢";
@@ -135,20 +135,21 @@ quorate_proto::examples! {
     } takeaway
         "The bully algorithm is safe only if message delay is bounded, because mistaking a slow \
          node for a crashed one can cause split brain.",
-        "Bully 算法的安全性依赖延迟上界，一次超时误判就可能导致脑裂。";
+        "只有当消息延迟存在上界时，Bully 算法才是安全的，\
+         因为把响应慢的节点误判为宕机就可能导致脑裂。";
     "cost" = "Message complexity", "消息复杂度":
-        "The election after a crash can take 4 messages or 19, depending on which node detects the \
-         crash first.",
+        "The election after a crash can take as few as 4 messages or as many as 19, depending on \
+         which node detects the crash first.",
         "同样是协调者宕机，选举可能只要 4 条消息，也可能要 19 条，取决于哪个节点先发现故障。" {
         "A MISSES": "The node with the lowest ID times out first", "编号最小的节点先超时" =>
-            "A sends Election to all four nodes with higher IDs. Each live node replies with \
+            "Node A sends Election to all four nodes with higher IDs. Each live node replies with \
              Answer and starts its own election.",
             "A 向四个编号更大的节点发送 Election。每个存活节点都回复 Answer，并各自发起选举。";
         "D LEADS": "Worst case: 19 messages", "最坏情况：19 条消息" =>
             "The election took 10 Election, 6 Answer and 3 Coordinator messages. With n nodes, the \
              worst case is n² − n − 1 messages.",
-            "共 10 条 Election、6 条 Answer 和 3 条 Coordinator。对 n 个节点，\
-             最坏情况下的消息复杂度是 n² − n − 1。"
+            "这次选举共发送了 10 条 Election、6 条 Answer 和 3 条 Coordinator。节点数为 n 时，\
+             最坏情况下需要 n² − n − 1 条消息。"
             asks "One of five nodes is down. How many messages does this election take?",
                 "五个节点中有一个宕机，这次选举需要多少条消息？": 3 of
                 "4", "4" | "9", "9" | "19", "19";
@@ -160,10 +161,10 @@ quorate_proto::examples! {
             "这次最先发现故障的是 D。"
             lets "Crash E again.", "再次让 E 宕机。";
         "D LEADS": "Best case: 4 messages", "最好情况：4 条消息" =>
-            "D sends 1 Election message to E and 3 Coordinator messages. With n nodes, the best \
-             case is n − 1 messages.",
-            "D 向 E 发送 1 条 Election，再发送 3 条 Coordinator。对 n 个节点，最好情况下只需 n − 1 \
-             条消息。"
+            "D sends 1 Election message to E, followed by 3 Coordinator messages to the other \
+             nodes. With n nodes, the best case is n − 1 messages.",
+            "D 向 E 发送 1 条 Election，再向其余节点发送 3 条 Coordinator。节点数为 n 时，\
+             最好情况下只需 n − 1 条消息。"
             asks "How many messages does the election take this time?", "这次需要多少条消息？": 1 of
                 "4", "4" | "9", "9" | "19", "19";
     } takeaway

@@ -8,41 +8,42 @@ quorate_proto::examples! {
         "3 prepared and at 125": "Votes go to the acceptors", "投票发给 Acceptor" =>
             "An acceptor is a node that stores votes durably. Each participant sends its Yes vote \
              to the acceptors B, C and D instead of to the coordinator.",
-            "Acceptor 是负责持久化投票的节点。每个参与者把 Yes 发给 B、C、D 这三个 Acceptor，\
-             而不是协调者。";
+            "Acceptor 是负责持久化投票的节点。每个参与者都把赞成票（Yes）发给 B、C、D 这三个 \
+             Acceptor，而不是发给协调者。";
         "A DECIDES": "A majority stores every vote", "多数派保存了全部投票" =>
             "Two of the three acceptors have reported all three votes in Phase2b, so A commits. \
              Every majority includes at least one of these two acceptors, so a new leader would \
              find the votes.",
             "三个 Acceptor 中已有两个通过 Phase2b 报告了全部三票，A 因此提交。\
              任何多数派都至少包含这两个 Acceptor 中的一个，所以新 Leader 一定能查到这些投票。"
-            asks "What is the minimum needed to commit?", "提交至少需要什么？": 2 of
-                "Two votes at three acceptors", "三个 Acceptor 各存两票" |
-                "Three votes at two acceptors", "两个 Acceptor 各存三票" |
-                "Three votes at three acceptors", "三个 Acceptor 各存三票";
+            asks "At a minimum, what must be stored before the transaction can commit?",
+                "事务要提交，至少需要满足什么条件？": 2 of
+                "Two votes on each of three acceptors", "三个 Acceptor 各存两票" |
+                "Three votes on each of two acceptors", "两个 Acceptor 各存三票" |
+                "Three votes on each of three acceptors", "三个 Acceptor 各存三票";
         "3 committed": "One more message delay", "多一次消息延迟" =>
             "The transfer took 15 messages and 4 message delays. Two-phase commit takes 9 messages \
-             and 3 delays.",
-            "这笔转账用了 15 条消息、4 次消息延迟。两阶段提交是 9 条消息、3 次延迟。";
+             and 3 message delays.",
+            "这笔转账用了 15 条消息，经历了 4 次消息延迟。两阶段提交只需 9 条消息和 3 次消息延迟。";
     } takeaway
-        "Paxos Commit needs a Yes from every participant, but only a majority of the acceptors \
-         to store the votes.",
-        "Paxos Commit 需要所有参与者赞成，但只需多数派 Acceptor 保存投票。";
+        "Paxos Commit requires a Yes vote from every participant, but only a majority of the \
+         acceptors must store the votes.",
+        "Paxos Commit 要求所有参与者都投赞成票，但只需过半的 Acceptor 保存这些投票。";
     "missing-vote" = "Recovering from a missing vote", "投票缺失时的恢复":
         "The coordinator and one participant crash. The other two participants finish the \
          transaction without knowing how the crashed participant voted.",
         "协调者和一个参与者同时宕机。另外两个参与者不知道宕机的参与者投了什么票，却仍能结束事务。" {
         "B TAKES_OVER": "B takes over", "B 接管" =>
-            "A and D are down, and D's Yes messages were lost. B times out and starts a new Paxos \
-             round by sending Phase1a with a higher ballot number.",
+            "Nodes A and D are down, and D's Yes messages were lost. B times out and starts a new \
+             Paxos round by sending Phase1a with a higher ballot number.",
             "A 和 D 都已宕机，D 发出的 Yes 也丢了。B 超时后用更大的提案编号发送 Phase1a，\
              发起新一轮 Paxos。";
         "B PROPOSES_ABORTED": "D's vote was never chosen", "D 的投票未被选定" =>
-            "A vote is chosen once a majority of acceptors stores it. B and C form a majority. \
-             Neither has D's vote, and both have promised to reject that vote if it arrives later. \
-             B can therefore safely propose Abort on D's behalf.",
-            "一张票被过半的 Acceptor 保存后，才算被选定。B 和 C 构成多数派，都没有 D 的投票，\
-             也都承诺不再接受这张票。因此 B 可以安全地替 D 提议中止。"
+            "A vote is chosen once a majority of the acceptors have stored it. B and C form a \
+             majority. Neither has stored D's vote, and both have promised to reject it if it \
+             arrives later. B can therefore safely propose Abort on D's behalf.",
+            "一张票被过半的 Acceptor 保存后，才算被选定。B 和 C 构成多数派，它们都没有收到 D \
+             的投票，并且都已承诺不再接受这张票。因此 B 可以安全地替 D 提议中止。"
             asks "What can B and C do?", "B 和 C 能怎么办？": 2 of
                 "Commit", "提交" | "Abort", "中止" | "Wait for D", "只能等待 D";
         "D LEARNS": "D learns the decision", "D 得知结果" =>
@@ -51,16 +52,17 @@ quorate_proto::examples! {
             "D 重启后仍处于已准备状态，从其他节点得知结果后中止。B 和 C 无需等它恢复。";
     } takeaway
         "Any node that can reach a majority of the acceptors can finish the transaction.",
-        "任何节点只要能连通多数派 Acceptor，就能结束事务。";
+        "任何节点只要能与过半的 Acceptor 通信，就能结束事务。";
     "one-acceptor" = "Two-phase commit as a special case", "两阶段提交是一个特例":
-        "With F = 0, the coordinator is the only acceptor. One transfer succeeds, and the \
-         coordinator crashes during the second transfer.",
-        "F = 0 时，协调者是唯一的 Acceptor。第一笔转账成功，第二笔进行到一半时协调者宕机。" {
-        "3 committed": "The same 9 messages", "同样的 9 条消息" =>
-            "Tolerating F failures takes 2F + 1 acceptors, so with F = 0 the only acceptor is A. \
-             The messages are Prepare, Yes and Commit, as in two-phase commit.",
-            "容忍 F 个故障需要 2F + 1 个 Acceptor，F = 0 时就只有 A。消息依次是 Prepare、Yes、\
-             Commit，与两阶段提交相同。";
+        "With a fault tolerance of F = 0, the coordinator is the only acceptor. The first transfer \
+         succeeds, but the coordinator crashes during the second.",
+        "可容忍的故障数 F = 0 时，协调者是唯一的 Acceptor。第一笔转账成功，\
+         第二笔进行到一半时协调者宕机。" {
+        "3 committed": "The same 9 messages as two-phase commit", "与两阶段提交一样是 9 条消息" =>
+            "Tolerating F failures requires 2F + 1 acceptors, so with F = 0 the only acceptor is \
+             A. The messages are Prepare, Yes and Commit, as in two-phase commit.",
+            "容忍 F 个故障需要 2F + 1 个 Acceptor，所以 F = 0 时只有 A 是 Acceptor。消息依次是 \
+             Prepare、Yes、Commit，与两阶段提交相同。";
         "crash A": "The only acceptor crashes", "唯一的 Acceptor 宕机" =>
             "All three participants have voted Yes on a second transfer.",
             "三个参与者都已对第二笔转账投了赞成票。";

@@ -2,24 +2,25 @@
 
 quorate_proto::examples! {
     "transfer" = "Voting and committing", "投票与提交":
-        "A transfer must happen at every node or at none. Three accounts each pay $10 into a \
+        "A transfer must take effect on all nodes or on none. Three accounts each pay $10 into a \
          fourth account.",
         "一笔转账要么在所有节点生效，要么都不生效。三个账户各向第四个账户转入 10 元。" {
         "A coordinator and at 111":
             "Phase 1: the coordinator sends Prepare", "第一阶段：协调者发送 Prepare" =>
-            "X requests a $30 transfer to its account at the coordinator A. The participants B, C \
-             and D must each pay $10. Two-phase commit (2PC) makes the transfer atomic: either all \
-             three pay or none of them does.",
-            "X 要向自己在协调者 A 上的账户转入 30 元，参与者 B、C、D 各付 10 元。\
-             两阶段提交（2PC）保证原子性：要么都付，要么都不付。";
+            "Client X requests a $30 transfer to its account on node A, the coordinator. The \
+             participants B, C and D must each pay $10. Two-phase commit (2PC) makes the transfer \
+             atomic: either all three pay or none of them does.",
+            "客户端 X 的账户位于协调者 A 上。X 请求向该账户转入 30 元，由参与者 B、C、D 各付 10 \
+             元。两阶段提交（2PC）保证原子性：三者要么都付款，要么都不付款。";
         "3 prepared": "The participants vote Yes", "参与者投赞成票" =>
-            "Each participant locks its account and logs the transfer before voting Yes. It is now \
-             prepared: it has promised to commit if told to. No money has moved yet.",
+            "Each participant locks its account and logs the transfer before voting Yes. The \
+             participant is now prepared: it has promised to commit if the coordinator decides to \
+             commit. No money has moved yet.",
             "每个参与者先锁定账户、写入日志，再回复 Yes。此时参与者处于已准备（prepared）状态，\
              即保证收到 Commit 后一定能提交。余额还没有变化。";
         "A COMMITS": "Phase 2: the coordinator decides", "第二阶段：协调者作出决定" =>
-            "A has all three votes and logs a commit record. This is the commit point: once the \
-             record is durable, no crash can undo the transfer.",
+            "The coordinator has received all three Yes votes and logs a commit record. This is \
+             the commit point: once the record is durable, no crash can undo the transfer.",
             "A 收齐三票，写入提交记录。这就是提交点：记录一旦落盘，任何宕机都无法撤销这笔转账。"
             asks "At what point is the transfer guaranteed to commit?",
                 "从何时起，这笔转账必定生效？": 2 of
@@ -27,8 +28,8 @@ quorate_proto::examples! {
                 "When A has logged its decision", "A 把决定写入日志时" |
                 "When all participants have acknowledged", "所有参与者都确认时";
         "A ENDS and 3 committed": "The total is still $240", "总额仍是 240 元" =>
-            "Each participant received Commit, paid and released its lock. The transfer took 9 \
-             messages plus 3 acknowledgments.",
+            "Each participant received Commit, debited its account and released its lock. The \
+             transfer took 9 messages plus 3 acknowledgments.",
             "各参与者收到 Commit 后扣款并释放锁。整个过程用了 9 条消息，外加 3 条 Ack。";
     } takeaway
         "A transaction commits at the moment the coordinator's commit record becomes durable.",
@@ -39,47 +40,49 @@ quorate_proto::examples! {
         "一张反对票就能否决事务。一个参与者余额不足，整笔转账都会中止。" {
         "D VOTES_NO": "D has only $40", "D 只有 40 元" =>
             "Each participant must pay $50. B and C are prepared, but D votes No.",
-            "每个参与者要付 50 元。B 和 C 已准备，D 投了反对票。";
+            "每个参与者要付 50 元。B 和 C 处于已准备状态，D 却因余额不足投了反对票。";
         "A ABORTS_ON_VETO": "One No vote aborts the transfer", "一票即可否决" =>
-            "Atomic commit requires a unanimous vote. The participants hold different data, not \
-             replicas, so no other node can pay D's share.",
+            "Atomic commit requires a unanimous vote. The participants store different data and \
+             are not replicas of each other, so no other node can pay D's share.",
             "原子提交要求全票通过。各参与者保存的是不同的数据，并非互为副本，其他节点无法替 D \
              付款。"
             asks "Two of the three participants vote Yes. What does A decide?",
                 "三票中有两票赞成。A 会如何决定？": 2 of
                 "Commit", "提交" | "Abort", "中止" | "Commit at B and C only", "只在 B 和 C 提交";
         "3 aborted": "Presumed abort", "推定中止（Presumed Abort）" =>
-            "With presumed abort, a transaction without a commit record is treated as aborted. So \
-             A sends Abort without waiting for its disk, and the participants send no Ack.",
-            "推定中止是指：没有提交记录的事务一律视为中止。因此 A 不等落盘就发送 Abort，\
-             参与者也不必回复 Ack。"
-            asks "How many acknowledgments does an abort need?", "中止需要几条确认？": 1 of
+            "With presumed abort, a transaction without a commit record is treated as aborted. The \
+             coordinator therefore sends Abort without waiting for a disk write, and the \
+             participants send no Ack.",
+            "推定中止是指：没有提交记录的事务一律视为中止。因此 A 无需等待日志落盘就可以发送 \
+             Abort，参与者也不必回复 Ack。"
+            asks "How many acknowledgments does an abort need?", "中止事务需要几条确认消息？": 1 of
                 "None", "不需要" | "Two", "两条" | "Three", "三条";
     } takeaway
         "Two-phase commit needs a Yes from every participant, so a single No aborts the \
          transaction.",
         "两阶段提交需要全票赞成，一张反对票就会中止事务。";
     "blocked" = "Blocking on a coordinator crash", "协调者宕机导致阻塞":
-        "Who waits when the coordinator crashes? Every participant does, if all have voted Yes.",
-        "一个节点宕机，所有参与者都得等。协调者在参与者全部投出赞成票后宕机。" {
-        "crash A": "A crashes with the votes in flight", "投票尚在传输中，A 宕机" =>
+        "Who waits when the coordinator crashes? If all participants have already voted Yes, they \
+         all must wait.",
+        "一个节点宕机就可能阻塞所有参与者。这里，所有参与者都投出赞成票之后，协调者宕机了。" {
+        "crash A": "Node A crashes with the votes in flight", "投票尚在传输中，A 宕机" =>
             "B, C and D have voted Yes and locked their accounts. They are uncertain: they cannot \
              commit or abort until they learn the decision.",
             "B、C、D 已投赞成票并锁定账户。它们处于不确定状态：得知结果之前，既不能提交，\
              也不能中止。";
         "3 blocked": "The participants block", "参与者全部阻塞" =>
-            "Each participant sent DecisionRequest and received only Uncertain. A may have \
-             committed or aborted, so they must hold their locks until it recovers. This is called \
-             blocking.",
-            "各参与者发出 DecisionRequest，收到的却都是 Uncertain。A 可能已提交，也可能已中止，\
-             它们只能持锁等 A 恢复。这就是阻塞。"
+            "Each participant sent DecisionRequest and received only Uncertain replies. The \
+             coordinator may have committed or aborted, so the participants must hold their locks \
+             until it recovers. This is called blocking.",
+            "各参与者发出 DecisionRequest，收到的回复却都是 Uncertain。A 可能已提交，也可能已中止，\
+             参与者只能继续持有锁，等待 A 恢复。这就是阻塞。"
             asks "B, C and D can still communicate. What do they do?",
-                "B、C、D 彼此互通。它们会怎么做？": 3 of
+                "B、C、D 之间仍能通信。它们会怎么做？": 3 of
                 "Commit, since all voted Yes", "提交，因为都投了赞成票" | "Abort after a timeout",
                 "超时后中止" |
                 "Wait for A", "等待 A";
-        "start A": "A has no commit record", "A 没有提交记录" =>
-            "A restarts and reads its log. It never decided to commit, so it aborts.",
+        "start A": "Node A has no commit record", "A 没有提交记录" =>
+            "Node A restarts and reads its log. It never decided to commit, so it aborts.",
             "A 重启后读取日志，发现自己从未决定提交，于是中止。"
             lets "Restart A.", "重启 A。";
         "3 aborted": "The locks are released", "锁被释放" =>
@@ -91,19 +94,19 @@ quorate_proto::examples! {
          locks until it recovers.",
         "如果协调者宕机时参与者都不知道结果，它们只能持锁等待协调者恢复。";
     "logged" = "Coordinator recovery", "协调者的故障恢复":
-        "The decision is stored on only one disk. The coordinator logs a commit and crashes, and \
-         only the client learns the result.",
-        "事务结果只留在一块磁盘上。协调者写入提交记录后宕机，只有客户端收到了结果。" {
-        "crash A": "Only A has the decision", "只有 A 保存着结果" =>
-            "A has logged the commit, but all of its Commit messages are lost.",
+        "The decision is stored on only one disk. The coordinator logs a commit record and then \
+         crashes, and only the client learns the result.",
+        "事务结果只保存在一块磁盘上。协调者写入提交记录后宕机，只有客户端收到了结果。" {
+        "crash A": "Only A knows the decision", "只有 A 保存着结果" =>
+            "The coordinator has logged a commit record, but all of its Commit messages are lost.",
             "A 已写入提交记录，但它发出的 Commit 全部丢失。";
         "3 blocked": "The participants block", "参与者阻塞" =>
             "B, C and D cannot tell whether A crashed before or after it decided, so they must \
              wait.",
             "B、C、D 无法判断 A 是在作出决定之前还是之后宕机的，只能等待。";
-        "3 committed": "A recovers from its log", "A 根据日志恢复" =>
-            "A finds a commit record but no end record, so some participants may not have \
-             acknowledged the decision. It resends Commit. If the participants had aborted on \
+        "3 committed": "Node A recovers from its log", "A 根据日志恢复" =>
+            "The coordinator finds a commit record but no end record, so some participants may not \
+             have acknowledged the decision. It resends Commit. If the participants had aborted on \
              their own, the total balance would be $30 too high.",
             "A 发现日志中有提交记录，却没有结束记录，说明可能还有参与者没有确认，于是重发 Commit。\
              如果参与者此前自行中止，总额就会凭空多出 30 元。"
@@ -119,22 +122,23 @@ quorate_proto::examples! {
          after its decision has reached one of the three participants.",
         "没有协调者，参与者有时也能结束事务。协调者宕机前，结果只送达了三个参与者中的一个。" {
         "D LEARNS": "Only D receives Commit", "只有 D 收到 Commit" =>
-            "A has crashed, and its Commit messages to B and C are lost.",
+            "Node A has crashed, and its Commit messages to B and C are lost.",
             "A 已宕机，它发给 B 和 C 的 Commit 都丢失了。";
         "B LEARNS": "B learns the decision from D", "B 从 D 得知结果" =>
             "B timed out and sent DecisionRequest to all nodes, and D replied with Commit. A \
              decision never changes, so any node that knows it can relay it.",
             "B 超时后向所有节点发送 DecisionRequest，D 回复了 Commit。结果一旦确定就不会改变，\
-             任何节点都可以转发。"
+             所以任何知道结果的节点都可以把它转告其他节点。"
             asks "Whose reply does B need in order to commit?", "B 需要谁的答复才能提交？": 3 of
-                "The coordinator's", "协调者" | "A majority's", "多数派" |
+                "The coordinator's reply", "协调者" | "Replies from a majority", "多数派" |
                 "A reply from any node that knows the decision", "任何知道结果的节点";
         "3 committed": "All participants commit without A", "A 宕机，参与者仍全部提交" =>
-            "Asking the other participants is called cooperative termination. It works only if one \
-             of them knows the decision or has not voted yet.",
-            "向其他参与者查询结果的做法称为协作终止。前提是有参与者已知道结果，或者尚未投票。";
+            "Requesting the decision from the other participants is called cooperative \
+             termination. It works only if one of them knows the decision or has not voted yet.",
+            "向其他参与者查询结果的做法称为协作终止。只有当某个参与者已知道结果或尚未投票时，\
+             这种做法才有效。";
     } takeaway
         "Cooperative termination makes blocking less likely, but cannot help when every \
          reachable participant is uncertain.",
-        "协作终止能减少阻塞，但如果可达的参与者都不知道结果，它也无能为力。";
+        "协作终止能降低阻塞的概率，但如果所有可达的参与者都处于不确定状态，事务仍会阻塞。";
 }

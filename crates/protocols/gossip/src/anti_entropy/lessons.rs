@@ -6,13 +6,14 @@ quorate_proto::examples! {
          reconciles its data with one random peer.",
         "节点随机两两比对，更新最终会传遍集群。每一轮，每个节点都随机选一个对端同步数据。" {
         "A TAKES_UPDATE": "Only A has the update", "目前只有 A 收到更新" =>
-            "A accepts SET x 5 from a client and notifies no other node. The update will spread by \
-             anti-entropy, in which random pairs of replicas periodically compare their data.",
-            "A 接受了客户端的 SET x 5，但不通知其他节点。更新将靠反熵传播，\
-             即副本之间定期随机两两比对。";
+            "Node A accepts SET x 5 from a client and notifies no other node. The update will \
+             spread by anti-entropy, in which random pairs of replicas periodically compare their \
+             data.",
+            "A 接受了客户端的 SET x 5，但不通知其他节点。这条更新将通过反熵传播：\
+             每个副本定期与一个随机选出的副本比对数据。";
         "DIFFERS": "Two checksums differ", "两个校验和不同" =>
-            "The two nodes first compare checksums. A checksum is a single number that summarizes \
-             all of a node's data. Here the checksums differ, so the nodes go on to exchange their \
+            "The two nodes first compare checksums. A checksum is a single number computed from \
+             all of a node's data. Here the checksums differ, so the nodes then exchange their \
              data.",
             "两个节点先比较校验和，即由全部数据算出的一个数。这里两边的校验和不同，\
              所以接下来要交换数据。"
@@ -23,29 +24,31 @@ quorate_proto::examples! {
                 | "The latest update", "最新的更新";
         "10 have SET x 5": "Half of the nodes have the update", "一半节点已收到更新" =>
             "A node receives the update as soon as it reconciles with a peer that already has it.",
-            "节点只要与已有更新的对端比对一次，就能得到这条更新。";
+            "只要对端已收到这条更新，节点与它比对一次就能得到该更新。";
         "20 have SET x 5": "The replicas converge", "所有副本收敛" =>
-            "Anti-entropy never stops, so the update eventually reaches every node. The exact time \
-             is random, but a cluster of n nodes needs about log n cycles.",
-            "反熵从不停止，所以最终一定能覆盖所有节点。具体耗时是随机的，n 个节点大约需要 log n \
-             轮。";
+            "Anti-entropy never stops, so the update eventually reaches every node. The \
+             convergence time varies from run to run, but is about log n cycles in a cluster of n \
+             nodes.",
+            "反熵会一直运行，所以更新最终一定能传到所有节点。收敛时间有随机性，节点数为 n \
+             时大约需要 log n 轮。";
     } takeaway
         "Random pairwise reconciliation spreads an update to every node in about log n cycles.",
-        "随机两两比对，大约 log n 轮就能覆盖所有节点。";
+        "节点之间随机两两比对，大约 log n 轮就能把更新传到所有节点。";
     "rumor" = "Anti-entropy as a backup for rumors", "用反熵为谣言传播兜底":
         "Rumors spread quickly but can miss nodes. Anti-entropy runs less often, in the \
          background, and updates the nodes that were missed.",
-        "谣言传得快，但可能漏掉节点。反熵在后台低频运行，补上遗漏。" {
-        "A TELLS": "A spreads a rumor", "A 开始传播谣言" =>
+        "谣言传得快，但可能漏掉部分节点。反熵在后台低频运行，把更新同步给这些节点。" {
+        "A TELLS": "Node A spreads a rumor", "A 开始传播谣言" =>
             "In rumor mongering, a node pushes each new update to one random peer per cycle. The \
              node sends the update in a Rumor message without comparing data first.",
-            "所谓谣言传播，就是节点每轮把刚收到的更新推送给一个随机对端。发送 Rumor 之前无需比对。";
+            "所谓谣言传播，就是节点每轮把刚收到的更新推送给一个随机对端。更新通过 Rumor \
+             消息直接发送，无需事先比对数据。";
         "LOSES_INTEREST": "A node stops spreading the rumor", "有节点停止传播" =>
             "This node sent the rumor to a peer that already had the update. A node stops \
              spreading a rumor after k such contacts, and k is 1 here. The rumor eventually dies \
              out, whether or not it has reached every node.",
-            "这个节点联系的对端已经有这条更新了。遇到 k 次这种情况，节点就停止传播，这里 k = 1。\
-             无论是否传遍所有节点，谣言最终都会这样消亡。";
+            "这个节点把谣言发给了一个已收到该更新的对端。这种情况出现 k 次后，节点就停止传播，这里 \
+             k = 1。因此，无论是否已传遍所有节点，谣言最终都会消亡。";
         "20 have SET x 5": "Every node gets the update", "所有节点都收到了更新" =>
             "Any node that the rumor misses gets the update through anti-entropy.",
             "谣言漏掉的节点会通过反熵得到更新。"
@@ -53,19 +56,19 @@ quorate_proto::examples! {
                 "谣言没有传到的节点会怎样？": 2 of
                 "It never gets the update", "永远得不到更新"
                 | "It gets the update through anti-entropy", "通过反熵得到更新";
-    } takeaway "Rumors provide speed, and anti-entropy guarantees convergence.",
-        "谣言传播负责速度，反熵保证收敛。";
+    } takeaway "Rumor mongering spreads updates quickly, and anti-entropy guarantees convergence.",
+        "谣言传播让更新快速扩散，反熵则保证副本最终收敛。";
     "mail-backed" = "Anti-entropy as a backup for direct mail", "用反熵为直接邮寄兜底":
         "Anti-entropy recovers an update that direct mail dropped. E is down, and A can queue only \
          two messages for E, so the queue overflows.",
-        "直接邮寄丢掉的更新，由反熵找回。E 已宕机，而 A 最多为它缓存两条消息，于是队列溢出。" {
-        "A MAILS": "A mails the update", "A 直接邮寄更新" =>
+        "反熵可以补回直接邮寄丢失的更新。E 已宕机，而 A 最多为它缓存两条消息，于是队列溢出。" {
+        "A MAILS": "Node A mails the update", "A 直接邮寄更新" =>
             "With direct mail, A sends a Mail message to every node at once. E is down, so the \
              message for E stays in A's queue.",
             "A 同时向所有节点发送 Mail，这就是直接邮寄。E 已宕机，发给它的消息留在 A 的队列中。";
         "A OVERFLOWS": "The queue overflows", "队列溢出" =>
-            "A drops the oldest message for E. With direct mail alone, E would never receive x = \
-             1.",
+            "Node A drops the oldest message for E. With direct mail alone, E would never receive \
+             x = 1.",
             "A 丢弃发给 E 的最早一条消息。如果只有直接邮寄，E 永远收不到 x = 1。";
         "start E": "E restarts", "E 重启" =>
             "E will receive the two queued messages and resume anti-entropy.",
@@ -74,44 +77,47 @@ quorate_proto::examples! {
             "E obtained x = 1 by reconciling with another node. This is why direct mail needs \
              anti-entropy as a backup.",
             "E 与另一个节点比对数据，得到了 x = 1。这就是直接邮寄需要反熵兜底的原因。"
-            asks "The Mail for x was dropped. How can E still get x?",
+            asks "The Mail message carrying x was dropped. How can E still get x?",
                 "携带 x 的 Mail 已被丢弃。E 还能从哪里得到 x？": 1 of
                 "From any node that has it", "从任何存有它的节点"
                 | "Only from A", "只能从 A"
                 | "It cannot", "无法得到";
     } takeaway
-        "With anti-entropy, any replica can repair an update that the sender failed to deliver.",
+        "With anti-entropy, any replica can supply an update that the original sender failed to \
+         deliver.",
         "有了反熵，发送方没送到的更新可以由任意副本补上。";
     "resurrection" = "Deletion and death certificates", "删除与死亡证明":
         "A deleted key can reappear. Node A deletes x twice, first by simply removing it and then \
          with a death certificate. Only the second deletion is permanent.",
-        "删掉的键又复活了。A 两次删除 x：第一次直接移除，第二次留下死亡证明。只有第二次真正生效。" {
+        "已删除的键可能复活。A 两次删除 x：第一次直接移除，第二次留下死亡证明。\
+         只有第二次删除是永久的。" {
         "5 have SET x 5": "Every node has x", "所有节点都有 x" =>
             "Next, a client asks A to delete x.",
             "接下来，客户端请求 A 删除 x。";
-        "A empty": "A removes x without a record", "A 直接移除 x" =>
+        "A empty": "Node A removes x and keeps no record", "A 直接移除 x" =>
             "Bug g1 is enabled, so A removes x and keeps no record of the deletion.",
             "这里注入了缺陷 g1：A 移除 x，不留任何删除记录。";
         "A LEARNS": "The key is resurrected", "x 复活了" =>
-            "A now looks like a node that never received x. When A next reconciles with a peer, it \
-             gets the old value back.",
-            "此时的 A 与从未收到 x 的节点没有区别，下一次比对就把旧值补了回来。"
-            asks "A removes x and then reconciles with another node. What happens?",
+            "Node A is now indistinguishable from a node that never received x. The next \
+             reconciliation with a peer restores the old value.",
+            "此时的 A 与从未收到 x 的节点没有区别，所以下一次与对端比对时，旧值又被同步了回来。"
+            asks "Node A removes x and then reconciles with another node. What happens?",
                 "A 移除 x 后与另一个节点比对，会发生什么？": 2 of
                 "The other node also deletes x", "对方也删除 x"
-                | "A gets x back", "A 重新得到 x"
+                | "Node A gets x back", "A 重新得到 x"
                 | "Nothing", "什么也不发生";
-        "A has DEL x": "A writes a death certificate", "A 写入死亡证明" =>
-            "A deletes x again. This time it stores a death certificate, which is a timestamped \
-             record of the deletion. Such a record is also called a tombstone.",
+        "A has DEL x": "Node A writes a death certificate", "A 写入死亡证明" =>
+            "Node A deletes x again. This time it stores a death certificate, which is a \
+             timestamped record of the deletion. Such a record is also called a tombstone.",
             "A 再次删除 x。这次它保存了死亡证明（也叫墓碑），即一条带时间戳的删除记录。";
         "DELETES": "The certificate overrides the value", "死亡证明覆盖旧值" =>
-            "The death certificate spreads like any other update. It replaces the old value \
-             because it has a higher timestamp.",
+            "The death certificate spreads like any other update. Its timestamp is higher than \
+             that of the old value, so it replaces the value.",
             "死亡证明像普通更新一样传播。它的时间戳更大，所以会覆盖旧值。";
         "5 have DEL x": "The deletion is permanent", "删除彻底生效" =>
-            "No copy of the old value remains. Death certificates are eventually discarded, \
-             though. A node that was down for a long time could then bring a deleted value back.",
+            "No copy of the old value remains. However, death certificates are eventually \
+             discarded. After that, a node that recovers from a long outage could resurrect a \
+             deleted value.",
             "所有节点上的旧值都已删除。不过死亡证明最终也要清理，此后长期宕机的节点一旦恢复，\
              就可能把已删除的值带回来。";
     } takeaway
@@ -120,17 +126,17 @@ quorate_proto::examples! {
     "dormant" = "Dormant death certificates", "休眠的死亡证明":
         "A node restarts with a key that was deleted long ago. Most nodes have discarded the death \
          certificate, but two designated nodes, called retention sites, still have it.",
-        "一个节点重启后，仍存有早已删除的键。多数节点已清理死亡证明，只有两个保留节点（retention \
-         site）还存着。" {
-        "crash E": "E crashes while holding x", "存有 x 的 E 宕机" =>
+        "一个节点重启后，仍存有早已删除的键。多数节点已清理死亡证明，\
+         只有两个指定的保留节点（retention site）仍保存着它。" {
+        "crash E": "E crashes while it still stores x", "存有 x 的 E 宕机" =>
             "The other nodes will delete x while E is down.",
             "其他节点将在 E 宕机期间删除 x。";
         "KEEPS_DORMANT": "The certificate becomes dormant", "死亡证明进入休眠" =>
             "The death certificate that records the deletion expires. A few randomly chosen \
              retention sites keep a dormant copy, which they do not spread. The other nodes \
              discard the certificate.",
-            "记录这次删除的死亡证明到期了。随机选出的少数保留节点留下休眠副本，不再传播；\
-             其他节点直接清理。";
+            "记录这次删除的死亡证明到期了。少数随机选出的保留节点继续保存它，但不再传播，\
+             这称为休眠。其他节点则直接将它清理掉。";
         "start E": "E restarts", "E 重启" =>
             "To a node without the certificate, E's old value of x looks like a new update.",
             "在没有死亡证明的节点看来，E 上的旧值就是一条新数据。";
@@ -138,8 +144,8 @@ quorate_proto::examples! {
             "The old value reaches a retention site, which reactivates its dormant certificate and \
              spreads it again. The certificate keeps its original timestamp, so it cannot delete \
              newer writes.",
-            "旧值传到了保留节点，该节点随即激活休眠的死亡证明，重新传播。证明的时间戳不变，\
-             因此不会误删之后的写入。"
+            "旧值传到了保留节点，该节点随即激活休眠的死亡证明，并重新传播它。死亡证明的时间戳不变，\
+             因此不会误删之后写入的数据。"
             asks
                 "Two nodes have discarded the certificate. Will E's old value of x come back \
                  permanently?",
@@ -157,12 +163,13 @@ quorate_proto::examples! {
         "Two nodes find the one key that changed without transferring the unchanged keys. They \
          compare hash trees, starting at the root, and descend only into branches that differ. \
          Select a node to see its tree.",
-        "不传全部数据，也能找到改动的键。两个节点从根开始比较哈希树，只深入不一致的分支。\
-         选中节点可查看它的树。" {
+        "无需传输全部数据，也能找到被修改的键。两个节点从根开始比较哈希树，\
+         只沿不一致的分支向下查找。选中节点可查看它的哈希树。" {
         "SAME and 2 have SET z 3": "The replicas are identical", "两个副本一致" =>
             "In a Merkle tree, each leaf is the hash of a group of keys, and each parent is the \
              hash of its children. The two root hashes match, so no further comparison is needed.",
-            "Merkle 树的叶子是一组键的哈希，父节点是子节点的哈希。两边的根哈希相同，比对到此结束。";
+            "在 Merkle 树中，每个叶子保存一组键的哈希值，父节点的哈希值由子节点的哈希值算出。\
+             两个副本的根哈希相同，所以无需继续比对。";
         "B TAKES_UPDATE": "One key changes", "一个键被修改" =>
             "B sets y to 9. This changes every hash on the path from y's leaf to the root.",
             "B 把 y 改为 9。从 y 所在的叶子到根，沿途的哈希都随之改变。";
@@ -177,7 +184,7 @@ quorate_proto::examples! {
         "2 have SET y 9": "Only y is transferred", "只发送了 y" =>
             "The cost of reconciliation depends mainly on how many keys differ, not on the size of \
              the database.",
-            "开销主要取决于差异的大小，而不是数据总量。";
+            "同步的开销主要取决于有多少个键不一致，而不是数据总量。";
     } takeaway
         "Merkle trees locate differences without transferring the data that already matches.",
         "Merkle 树无需传输一致的数据，就能定位差异。";

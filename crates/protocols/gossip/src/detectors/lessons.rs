@@ -6,20 +6,21 @@ quorate_proto::examples! {
          detectors on the same heartbeats.",
         "同一次宕机，四种检测器发现的时间各不相同。每个节点都基于同样的心跳运行这四种检测器。" {
         "D at 3900": "Six healthy nodes exchange heartbeats", "六个正常节点交换心跳" =>
-            "Each node increments its heartbeat counter ten times per second and gossips all the \
-             counters that it knows. The cells show the time since each peer's last heartbeat, as \
-             a percentage of the timeout.",
+            "Each node increments its heartbeat counter ten times per second and gossips all known \
+             counters. Each small cell represents a peer and shows the time since that peer's last \
+             heartbeat as a percentage of the timeout.",
             "每个节点的心跳计数每秒递增十次，节点之间通过 Gossip 传播所有计数。\
-             每个小格对应一个对端，显示距其上次心跳已用掉超时时间的百分之几。";
+             每个小格对应一个对端，显示距该对端上次心跳的时间占超时时间的百分比。";
         "crash D": "D crashes", "D 宕机" =>
             "No node is notified. A failure detector must infer the crash from the fact that D's \
              counter stops increasing.",
-            "其他节点不会收到通知。故障检测器只能根据 D 的心跳计数不再增长来推断。"
+            "其他节点不会收到通知。故障检测器只能根据 D 的心跳计数不再增长，推断出 D 已宕机。"
             lets "Crash D.", "让 D 宕机。";
         "PHI_EXCEEDS": "The φ accrual detector suspects D", "φ 累积检测器怀疑 D" =>
-            "D's heartbeats used to arrive several times per second. The φ accrual detector \
-             calculates that a gap this long is very unlikely, so it suspects D.",
-            "D 的心跳原本每秒到达好几次。φ 累积检测器算出这么长的间隔概率极低，于是怀疑 D。"
+            "D's heartbeats had been arriving several times per second. The φ accrual detector \
+             estimates that a gap this long is very unlikely, so it suspects D.",
+            "D 的心跳原本每秒到达好几次。φ 累积检测器算出，出现这么长间隔的概率极低，于是怀疑 D \
+             已宕机。"
             asks "Which detector suspects D first?", "哪种检测器最先怀疑 D？": 3 of
                 "The fixed timeout of 1.5 s", "1.5 秒的固定超时" |
                 "The random timeout of 1.2 to 2.4 s", "1.2 至 2.4 秒的随机超时" |
@@ -29,29 +30,31 @@ quorate_proto::examples! {
              1.5 seconds here.",
             "固定超时不考虑历史间隔，总是在 T_fail 之后到期，这里是 1.5 秒。";
         "ENOUGH_REPORT": "Other nodes confirm the timeout", "其他节点确认超时" =>
-            "The global monitor waits until enough nodes report that D has timed out. Each report \
-             is triggered by the fixed timeout, so the monitor is never the faster of the two.",
-            "全局监控要等足够多的节点报告 D 超时，所以不会比固定超时更快。";
+            "The global monitor is a detector that waits until enough nodes report that D has \
+             timed out. Each report is triggered by the fixed timeout, so the monitor never \
+             detects a crash sooner than the fixed timeout does.",
+            "全局监控这种检测器要等足够多的节点报告 D 超时。这些报告由固定超时触发，\
+             所以全局监控不会比固定超时更早发现故障。";
         "5 convinced": "All nodes declare D failed", "所有节点都判定 D 失效" =>
-            "Only the primary detector declares failures, and here that is the fixed timeout. Each \
-             node therefore declares D failed on its own. The Report messages affect only the \
-             global monitor.",
-            "是否失效由主检测器判定。这里的主检测器是固定超时，所以各节点独立判定。Report \
-             消息只供全局监控使用。";
+            "Only the primary detector, which here is the fixed timeout, can declare a node \
+             failed. Each node therefore declares D failed independently. The Report messages \
+             affect only the global monitor.",
+            "节点是否失效由主检测器判定。这里的主检测器是固定超时，所以各节点独立判定 D 失效。\
+             Report 消息只供全局监控使用。";
     } takeaway
         "All detectors observe the same heartbeats and differ only in how long they wait before \
          suspecting a node.",
-        "检测器能看到的只有心跳中断，何时判定故障取决于各自的超时策略。";
+        "各检测器观察到的心跳完全相同，区别只在于等待多久才怀疑节点已宕机。";
     "spread" = "Gossiping heartbeats", "用 Gossip 传播心跳":
         "Heartbeats can reach every node without a broadcast. In each round, a node increments its \
          own heartbeat counter and sends its table of all known counters to one peer.",
-        "不用广播，心跳也能传遍集群。每一轮，节点递增自己的计数，并把整张心跳表发给一个对端。" {
-        "A GOSSIPS": "Each node sends one message per round", "每轮一条消息" =>
-            "A's table holds the highest heartbeat counter it has seen for each member. A sends \
-             the table to one random peer, regardless of cluster size.",
+        "不用广播，心跳也能传遍集群。每一轮，节点递增自己的心跳计数，并把整张心跳表发给一个对端。" {
+        "A GOSSIPS": "Each node sends one message per round", "每个节点每轮发送一条消息" =>
+            "Node A keeps a table of the highest heartbeat counter it has seen for each member. In \
+             each round, it sends the table to just one random peer, regardless of cluster size.",
             "A 的心跳表记录每个成员的最大心跳计数。无论集群多大，A 每轮只把它发给一个随机对端。";
         "A TAKES_IN": "Heartbeats travel indirectly", "心跳可以间接传递" =>
-            "A discovers two nodes from one Gossip message: the sender, and a node that had \
+            "Node A discovers two nodes from one Gossip message: the sender, and a node that had \
              contacted the sender earlier.",
             "A 从一条 Gossip 消息中发现了两个节点：发送方，以及此前联系过发送方的节点。";
         "6 trusting": "Every node has discovered a peer", "不再有孤立的节点" =>
@@ -62,35 +65,36 @@ quorate_proto::examples! {
             "Peers are chosen at random, so a heartbeat occasionally takes many hops to arrive. \
              The φ accrual detector assumes normally distributed heartbeat intervals, so it \
              considers such a delay almost impossible.",
-            "对端是随机选择的，心跳偶尔会绕远路。φ 累积检测器假设间隔服从正态分布，\
-             认为这么大的延迟几乎不可能出现。"
+            "对端是随机选择的，所以心跳偶尔要经过很多跳才能到达。φ \
+             累积检测器假设心跳间隔服从正态分布，因此认为这么大的延迟几乎不可能出现。"
             asks "The φ accrual detector is about to suspect a node. Has that node crashed?",
                 "φ 累积检测器即将怀疑某个节点。该节点真的宕机了吗？": 2 of
                 "Yes", "是" | "No, its heartbeat is just late", "没有，只是心跳迟到了";
     } takeaway
         "Gossip spreads heartbeats with few messages, but the heartbeats arrive at irregular \
          intervals.",
-        "Gossip 用很少的消息传播心跳，但到达时间波动很大。";
+        "Gossip 只需很少的消息就能传播心跳，但心跳的到达间隔波动很大。";
     "slow-link" = "Adaptive timeouts on a slow link", "慢链路上的自适应超时":
         "A fixed timeout causes false positives on a slow link. Messages between A and B take up \
          to 1.5 seconds, but the fixed timeout, T_fail, is only 0.5 seconds.",
-        "固定超时在慢链路上会频繁误判。A、B 之间的延迟最高 1.5 秒，而 T_fail 只有 0.5 秒。" {
+        "固定超时在慢链路上会频繁误判。A、B 之间的消息延迟最高可达 1.5 秒，而固定超时 T_fail 只有 \
+         0.5 秒。" {
         "A FIXED_EXPIRES": "A false positive", "一次误判" =>
             "The fixed timeout expires, and A declares B failed. This is a false positive: B is \
              running, but its heartbeats are slow.",
             "固定超时到期，A 判定 B 失效。这是一次误判：B 仍在运行，只是心跳来得慢。";
-        "A TRUSTS_AGAIN": "A corrects its mistake", "A 纠正误判" =>
+        "A TRUSTS_AGAIN": "Node A corrects its mistake", "A 纠正误判" =>
             "A higher heartbeat counter arrives, so A marks B as alive again.",
             "A 收到了更大的心跳计数，重新把 B 标记为存活。";
         "A at 11000": "φ accrual adapts to the link", "φ 累积检测器适应了链路" =>
-            "The φ accrual detector derives its timeout from measured intervals. It caused one \
-             false positive before it had enough samples. Its timeout has since grown beyond 0.5 \
-             seconds.",
-            "φ 累积检测器根据实测间隔计算超时。它只在样本不足时误判过一次，此后超时已自动调整到 \
-             0.5 秒以上。"
+            "The φ accrual detector derives its timeout from measured heartbeat intervals. It \
+             produced one false positive before it had collected enough samples. Its timeout has \
+             since grown beyond 0.5 seconds.",
+            "φ 累积检测器根据实测的心跳间隔计算超时时间。它只在样本不足时误判过一次，\
+             此后超时时间已自动调整到 0.5 秒以上。"
             asks
-                "A's fixed timeout causes four false positives in ten seconds. How many does φ \
-                 accrual cause?",
+                "Node A's fixed timeout causes four false positives in ten seconds. How many does \
+                 the φ accrual detector cause?",
                 "十秒内，A 的固定超时会误判四次。φ 累积检测器会误判几次？": 2 of
                 "Also four", "也是四次" | "One", "一次" | "More than four", "更多";
         "crash B": "B crashes", "B 真的宕机了" =>
@@ -108,21 +112,23 @@ quorate_proto::examples! {
         "Confirmation by other nodes prevents false positives. The fixed timeout, T_fail, is too \
          short here and often expires. However, the global monitor asks for confirmation before it \
          declares a failure.",
-        "向其他节点求证可以避免误判。这里的 T_fail 太短，经常到期，但全局监控会先询问其他节点。" {
+        "向其他节点求证可以避免误判。这里的固定超时 T_fail 太短，经常到期，\
+         但全局监控在判定失效之前会先请其他节点确认。" {
         "FIXED_EXPIRES": "A timeout triggers a report", "超时触发报告" =>
-            "This node's timeout for a healthy member expires. Instead of declaring the member \
-             failed, the node broadcasts a Report that asks the other nodes to confirm the \
-             timeout.",
-            "某个节点等待一个正常成员的心跳超时了。它没有直接判定对方失效，而是广播 Report \
-             向其他节点求证。";
+            "This node times out waiting for a heartbeat from a healthy member. Instead of \
+             declaring the member failed, the node broadcasts a Report that asks the other nodes \
+             to confirm the timeout.",
+            "某个成员运行正常，但有节点未能按时收到它的心跳。该节点没有直接判定对方失效，而是广播 \
+             Report 向其他节点求证。";
         "HAS_HEARD": "A peer denies the report", "有节点否认报告" =>
             "This node has a newer heartbeat from the reported member, so it replies with Deny. \
              One denial is enough to stop the member from being declared failed.",
-            "这个节点持有较新的心跳，于是回复 Deny。只要有一个节点否认，就不会判定失效。";
+            "这个节点保存着该成员较新的心跳，于是回复 Deny。只要有一个节点否认，\
+             该成员就不会被判定为失效。";
         "crash D": "D crashes", "D 宕机" =>
-            "Once D's last heartbeat has spread, no node will have a newer heartbeat with which to \
-             deny a report.",
-            "等 D 的最后一次心跳传开，就不会再有节点持有更晚的心跳，也就无法否认报告。"
+            "Once D's last heartbeat has reached every node, no node will have a newer one, so no \
+             node can deny a report.",
+            "等 D 的最后一次心跳传遍集群后，任何节点都不会再收到 D 的新心跳，也就无法否认报告。"
             lets "Crash D.", "让 D 宕机。";
         "ENOUGH_REPORT": "A quorum confirms the failure", "Quorum 确认故障" =>
             "The quorum is Q = 3, so the reporting node and two other nodes must all time out \
@@ -133,9 +139,9 @@ quorate_proto::examples! {
                 "Q 为 3。还需要几个节点确认报告？": 2 of
                 "One", "一个" | "Two", "两个" | "All", "全部";
         "5 convinced": "All nodes declare D failed", "所有节点都判定 D 失效" =>
-            "Detection took longer than the 0.5-second timeout, but the monitor avoided false \
-             positives.",
-            "检测耗时超过了 0.5 秒的超时，但避免了误判。";
+            "Detection took longer than the 0.5-second fixed timeout, but the global monitor \
+             avoided false positives.",
+            "全局监控的检测耗时比 0.5 秒的固定超时更长，但避免了误判。";
     } takeaway "Requiring a quorum prevents a false positive when only a few nodes time out.",
         "如果只有少数节点观察到超时，Quorum 确认可以避免误判。";
     "remembered" = "The cleanup timeout", "清理超时":
@@ -151,11 +157,12 @@ quorate_proto::examples! {
              gossiping D's last heartbeat.",
             "C 最先超时，删除了 D 的条目。其他节点仍在传播 D 的最后一次心跳。";
         "C TAKES_IN": "D is resurrected", "D 复活了" =>
-            "Without an entry to compare against, C concludes from the old heartbeat that D is a \
-             new member. C gossips that heartbeat again, so D is never removed from every table.",
-            "没有条目可供比较，C 收到旧心跳后误以为 D 是新成员，并继续传播这条心跳，于是 D \
+            "C no longer has an entry for D, so when it receives the old heartbeat, it mistakes D \
+             for a new member. C then gossips that heartbeat again, so D never disappears from the \
+             cluster.",
+            "C 已没有 D 的条目可供比较，收到旧心跳后误以为 D 是新成员，并继续传播这条心跳，于是 D \
              始终无法被彻底移除。"
-            asks "B sends C the last heartbeat from D. What does C conclude?",
+            asks "B forwards D's last heartbeat to C. What does C conclude?",
                 "B 把 D 的最后一次心跳发给 C。C 会得出什么结论？": 1 of
                 "D is a new member", "D 是新成员" | "D is still down", "D 仍处于失效状态";
         "bug g15 off": "The bug is disabled", "关闭缺陷" =>
@@ -169,7 +176,8 @@ quorate_proto::examples! {
         "F STAYS_FAILED": "F ignores a stale heartbeat", "F 忽略过期的心跳" =>
             "F receives D's last heartbeat again. The counter is no higher than the stored one, so \
              D remains marked as failed.",
-            "F 再次收到 D 的最后一次心跳。计数并不比已保存的大，所以 D 仍为失效状态。";
+            "F 再次收到 D 的最后一次心跳。其中的计数并不大于 F 已保存的计数，所以 D \
+             仍被标记为失效。";
         "F FORGETS": "F removes D permanently", "F 彻底移除 D" =>
             "By now every running node has declared D failed, so no node gossips D's heartbeat \
              anymore. E will be removed the same way.",
@@ -179,26 +187,28 @@ quorate_proto::examples! {
          circulating.",
         "失效成员的条目必须保留到它的最后一次心跳不再传播为止。";
     "standstill" = "Local pause detection", "检测自身的暂停":
-        "To a node that resumes from a pause, every peer appears to have failed. A pauses for \
-         three seconds and must not declare its peers failed when it resumes.",
+        "To a node that resumes from a pause, every peer appears to have failed. Node A is paused \
+         for three seconds and must not declare its peers failed when it resumes.",
         "节点从暂停中恢复时，所有对端看起来都已超时。A 暂停三秒，恢复后不应误判其他节点。" {
         "A at 2900": "All nodes are healthy", "所有节点正常" =>
-            "A has a recent heartbeat from every peer.",
+            "Node A has a recent heartbeat from every peer.",
             "A 最近收到过每个对端的心跳。";
-        "pause A": "A pauses", "A 暂停" =>
-            "A's process is suspended, as it might be during a VM migration. A cannot detect the \
-             pause until it resumes.",
-            "A 的进程被挂起，例如虚拟机正在迁移。恢复运行之前，A 无从察觉。"
+        "pause A": "Node A pauses", "A 暂停" =>
+            "Node A's process is suspended, as might happen during a VM migration. The node cannot \
+             detect the pause until it resumes.",
+            "A 的进程被挂起，例如虚拟机迁移时就可能出现这种情况。恢复运行之前，A \
+             无法察觉自己已被暂停。"
             lets "Pause A.", "暂停 A。";
         "5 convinced": "The other nodes declare A failed", "其他节点判定 A 失效" =>
             "From the outside, a pause is indistinguishable from a crash.",
             "在其他节点看来，暂停和宕机没有区别。";
-        "A STOOD_STILL": "A detects its own pause", "A 发现自己暂停过" =>
-            "A's clock shows that three seconds have passed since it last handled an event. A \
-             concludes that it was paused and restarts all its timeouts.",
-            "A 的时钟显示，距上次运行已过去三秒。它由此判断是自己暂停了，于是重置所有超时。"
+        "A STOOD_STILL": "Node A detects its own pause", "A 发现自己暂停过" =>
+            "Node A's clock shows that three seconds have passed since it last handled an event. \
+             The node concludes that it was paused and resets all its timeouts.",
+            "A 的时钟显示，距上次处理事件已过去三秒。A 由此判断自己被暂停过，\
+             于是重置所有超时定时器。"
             asks
-                "A has received no heartbeats for three seconds. Which nodes will it declare \
+                "Node A has received no heartbeats for three seconds. Which nodes will it declare \
                  failed?",
                 "A 已有三秒没收到心跳。它会判定哪些节点失效？": 2 of
                 "All the others", "其他所有节点" | "None", "一个也不会";
@@ -206,17 +216,19 @@ quorate_proto::examples! {
             "The other nodes receive A's new heartbeats and mark it as alive again.",
             "其他节点收到 A 的新心跳，重新把它标记为存活。";
     } takeaway
-        "Before declaring other nodes failed, a node must check whether it was paused itself.",
+        "Before declaring other nodes failed, a node must check whether its own process was \
+         paused.",
         "判定其他节点失效之前，先要排除自身暂停的可能。";
     "akka" = "Akka's default settings", "Akka 的默认配置" at 1/1:
         "Akka Cluster tolerates about 4.5 seconds without a heartbeat. Its defaults are \
-         heartbeat-interval 1 s, threshold 8 and acceptable-heartbeat-pause 3 s.",
+         heartbeat-interval = 1 s, threshold = 8 and acceptable-heartbeat-pause = 3 s.",
         "心跳中断约 4.5 秒，Akka Cluster 就判定故障。默认配置为 heartbeat-interval 1 秒、\
          threshold 8、acceptable-heartbeat-pause 3 秒。" {
         "crash C": "C crashes", "C 宕机" =>
             "C sent its last heartbeat to all other nodes within the past second. The cells show \
              the suspicion level φ as a percentage of the threshold.",
-            "C 在过去一秒内向其他所有节点发出了最后一次心跳。小格显示怀疑程度 φ 占阈值的百分比。";
+            "C 在过去一秒内向其他所有节点发出了最后一次心跳。每个小格显示怀疑程度 φ \
+             占阈值的百分比。";
         "PHI_EXCEEDS":
             "φ reaches the threshold after 4.5 s of silence", "心跳中断 4.5 秒后 φ 达到阈值" =>
             "The 4.5 seconds consist of the mean heartbeat interval (1 s), the acceptable pause (3 \
@@ -225,15 +237,17 @@ quorate_proto::examples! {
              此时 Akka 把 C 标记为 unreachable（不可达）。";
         "5 convinced":
             "All nodes detect the failure almost simultaneously", "各节点几乎同时发现故障" =>
-            "Every node received the same heartbeats at about the same time, so their timeouts \
-             expire at about the same time.",
+            "All nodes received the same heartbeats at about the same time, so their timeouts \
+             expire almost simultaneously.",
             "各节点几乎同时收到同样的心跳，算出的超时时刻也几乎相同。"
-            asks "A has declared C failed. How long until the other nodes do the same?",
+            asks "Node A has declared C failed. How long until the other nodes do the same?",
                 "A 已判定 C 失效。其他节点还要多久才会作出同样的判定？": 1 of
                 "A few milliseconds", "几毫秒" | "One round of heartbeats", "一轮心跳"
                 | "Four rounds, one per node", "四轮，每轮一个节点";
-    } takeaway "With Akka's defaults, the acceptable pause matters more than the φ threshold.",
-        "在 Akka 的默认配置下，可接受的停顿比 φ 阈值影响更大。";
+    } takeaway
+        "With Akka's defaults, detection time depends more on the acceptable heartbeat pause than \
+         on the φ threshold.",
+        "在 Akka 的默认配置下，检测耗时主要取决于可接受的心跳停顿时间，而不是 φ 阈值。";
     "cassandra" = "Cassandra's default settings", "Cassandra 的默认配置" at 5/1:
         "Cassandra uses the same threshold as Akka but takes four times as long to detect a crash. \
          Cassandra gossips once per second and sets phi_convict_threshold to 8.",
@@ -242,24 +256,26 @@ quorate_proto::examples! {
         "crash C": "C crashes", "C 宕机" =>
             "Each node measures the time since C's last heartbeat reached it by gossip. The cells \
              show the suspicion level φ as a percentage of the threshold.",
-            "各节点收到 C 的最后一次心跳后开始计时。小格显示怀疑程度 φ 占阈值的百分比。"
+            "各节点通过 Gossip 收到 C 的最后一次心跳后开始计时。每个小格显示怀疑程度 φ \
+             占阈值的百分比。"
             asks "Akka waits 4.5 seconds after the last heartbeat. How long does Cassandra wait?",
                 "Akka 在最后一次心跳后等待 4.5 秒。Cassandra 要等多久？": 3 of
                 "1.6 s", "1.6 秒" | "8 s", "8 秒" | "More than 18 s", "18 秒以上";
         "PHI_EXCEEDS":
             "φ reaches the threshold after 18.5 s of silence", "心跳中断 18.5 秒后 φ 才达到阈值" =>
             "Cassandra assumes that heartbeat intervals follow an exponential distribution, in \
-             which long gaps are more likely than in a normal distribution. φ reaches 8 only after \
-             18.4 times the mean interval.",
-            "Cassandra 假设间隔服从指数分布，长间隔并不罕见。要经过 18.4 个平均间隔，φ 才达到 8。";
+             which long gaps are more likely than in a normal distribution. As a result, φ reaches \
+             8 only when the gap is 18.4 times the mean interval.",
+            "Cassandra 假设心跳间隔服从指数分布，出现长间隔的概率比正态分布高。\
+             心跳中断的时间达到平均间隔的 18.4 倍时，φ 才达到 8。";
         "5 convinced":
             "The nodes detect the failure up to three seconds apart",
             "各节点发现故障的时间最多相差三秒" =>
             "Gossip delivers a heartbeat to different nodes at different times, so their timeouts \
              also expire at different times.",
-            "Gossip 把心跳送到各节点的时间不同，超时时刻也就不同。";
+            "同一次心跳经 Gossip 到达各节点的时间不同，所以各节点的超时时刻也不同。";
     } takeaway
-        "The timeout that a φ threshold produces depends on the assumed distribution of heartbeat \
-         intervals.",
+        "The effective timeout for a given φ threshold depends on the assumed distribution of \
+         heartbeat intervals.",
         "同一个 φ 阈值对应多长的超时，取决于假设心跳间隔服从什么分布。";
 }

@@ -5,33 +5,34 @@ quorate_proto::examples! {
         "One node sends an update to all the others. This is the fastest way to replicate, \
          provided that every message arrives.",
         "一个节点把更新发给其他所有节点。只要消息都能送达，这就是最快的复制方式。" {
-        "A waiting and at 20": "A sends 19 messages", "A 发出 19 条消息" =>
-            "In direct mail, the node that accepts an update sends a Mail message to every other \
-             node. Here that node is A. It must know every other node, and it sends all the \
+        "A waiting and at 20": "Node A sends 19 messages", "A 发出 19 条消息" =>
+            "In direct mail, the node that accepts an update, here node A, sends a Mail message to \
+             every other node. The sender needs the full membership list and sends all the \
              messages itself.",
             "所谓直接邮寄，就是接受更新的节点给其他每个节点各发一条 Mail。这里接受更新的是 A。\
              它必须知道全部成员，所有消息也都由它发送。";
-        "20 have SET x 5": "The update reaches every node in one hop", "一跳即可到达所有节点" =>
+        "20 have SET x 5": "The update reaches every node in one hop", "更新一跳即可到达所有节点" =>
             "Each recipient stores the update and replies with an Ack. Recipients never forward \
              updates or compare data, so delivery depends entirely on A.",
-            "接收方保存更新并回复 Ack。它们既不转发，也不比对数据，能否送达完全取决于 A。"
+            "接收方保存更新并回复 Ack。它们既不转发更新，也不比对数据，所以更新能否送达完全取决于 \
+             A。"
             asks "A node receives the Mail message. To how many nodes does it forward the update?",
                 "节点收到 Mail 后，会转发给几个节点？": 1 of
                 "None", "不转发" | "One", "一个" | "All of them", "全部";
     } takeaway
         "Direct mail delivers an update in one hop, but delivery depends entirely on the sender.",
-        "直接邮寄一跳即可送达，但完全依赖发送方。";
+        "直接邮寄只需一跳就能送达更新，但能否送达完全取决于发送方。";
     "overflow" = "Queue overflow", "队列溢出":
         "When a queue overflows, an update is lost permanently. E is down, and A can queue only \
          two messages for E. The third update evicts the first from the queue.",
         "队列溢出会导致更新永久丢失。E 已宕机，而 A 最多为它缓存两条消息，第三条会挤掉第一条。" {
-        "A MAILS_AGAIN": "A retransmits to E", "A 向 E 重传" =>
-            "Every node except E has sent an Ack. A keeps the unacknowledged message for E in a \
-             queue and retransmits the message periodically.",
+        "A MAILS_AGAIN": "Node A retransmits to E", "A 向 E 重传" =>
+            "Every node except E has sent an Ack. The sender keeps the unacknowledged message for \
+             E in a queue and retransmits it periodically.",
             "除 E 以外的节点都已回复 Ack。A 把发给 E 的 Mail 留在队列中，定期重传。";
         "A OVERFLOWS": "The queue for E overflows", "发往 E 的队列溢出" =>
-            "A queues at most two messages per recipient. To queue the third message, A drops the \
-             oldest one, which carries x = 1, and records the loss.",
+            "Node A queues at most two messages per recipient. To make room for the third message, \
+             it drops the oldest one, which carries x = 1, and records the loss.",
             "A 为每个接收方最多缓存两条消息。为了放入第三条，A 丢弃最早的一条（x = 1），\
              并留下丢弃记录。";
         "start E": "E restarts", "E 重启" =>
@@ -47,18 +48,18 @@ quorate_proto::examples! {
                 "Yes, when it contacts B",
                 "会，与 B 通信时发现"
                 | "No", "不会";
-    } takeaway "Retransmission cannot recover an update that a full queue has dropped.",
+    } takeaway "Retransmission cannot recover an update that was dropped from a full queue.",
         "因队列溢出而丢弃的更新，靠重传也找不回来。";
     "unlisted" = "Incomplete membership lists", "成员列表不完整":
         "A sender cannot update a node that it does not know about. In this run, each node's \
          membership list omits a different node, so every update misses one replica.",
         "不在发送方成员列表里的节点收不到更新。这里每个节点的成员列表各缺一个不同的节点，\
          所以每次更新都会漏掉一个副本。" {
-        "A waiting and at 20": "A sends three messages instead of four", "A 只发出三条消息" =>
+        "A waiting and at 20": "Node A sends three messages instead of four", "A 只发出三条消息" =>
             "A membership list contains the peers that a node knows about. E is not on A's list, \
-             so A sends E nothing and does not wait for an Ack from E.",
-            "成员列表记录节点已知的其他节点。E 不在 A 的列表中，所以 A 不向它发送，也不等它的 \
-             Ack。";
+             so A neither sends the update to E nor waits for an Ack from it.",
+            "成员列表记录节点已知的其他节点。E 不在 A 的列表中，所以 A 不会向 E 发送更新，\
+             也不会等待 E 的 Ack。";
         "A resting and 4 have SET x 5": "E misses the update", "E 漏掉了更新" =>
             "All three recipients have sent an Ack, so A considers the update delivered. The \
              recipients never forward the update to E.",
@@ -81,16 +82,18 @@ quorate_proto::examples! {
          of x.",
         "先写入的更新反而后到达。C 比较时间戳，保留 x 的新值。" {
         "C has SET x 2": "The second update arrives first", "第二次更新先到" =>
-            "C stores x = 2. The Mail with x = 1 is delayed and still in flight.",
+            "C stores x = 2. The Mail message that carries x = 1 has been delayed and is still in \
+             flight.",
             "C 保存了 x = 2。携带 x = 1 的 Mail 被延迟，仍在传输中。";
         "C KEEPS_LATER": "C ignores the older update", "C 忽略旧的更新" =>
-            "The update x = 1 has the lower timestamp, so C acknowledges it but keeps x = 2. \
-             Keeping the update with the highest timestamp is called last write wins.",
+            "The update x = 1 has the lower timestamp, so C acknowledges it but keeps x = 2. This \
+             rule, under which the update with the highest timestamp is kept, is called last write \
+             wins (LWW).",
             "x = 1 的时间戳更小，所以 C 只回复 Ack，仍保留 x = 2。\
              这种以时间戳最大者为准的规则称为“最后写入胜出”（LWW）。"
             asks
-                "The first Mail is still in flight. What will x be on C after that message \
-                 arrives?",
+                "The first Mail message is still in flight. After it arrives, what will the value \
+                 of x be on C?",
                 "第一条 Mail 仍在传输中。它到达后，C 上 x 的值是多少？": 2 of
                 "1, which arrived last", "1，因为它最后到达" | "2, which was written last",
                 "2，因为它最后写入";

@@ -6,34 +6,35 @@ quorate_proto::examples! {
          participant is therefore enough to determine which writes a peer is missing.",
         "每个节点（称为参与者）都为自己的写入依次编号。因此只需为每个参与者记一个版本号，\
          就能确定对端缺少哪些写入。" {
-        "A WRITES": "A writes version 1", "A 写入版本 1" =>
+        "A WRITES": "Node A writes version 1", "A 写入版本 1" =>
             "SET x 5 is A's first write, so it gets version 1. Each participant has its own set of \
              keys, which no other participant can write.",
-            "SET x 5 是 A 的第一次写入，版本号为 1。每个参与者都有自己的键，A 的 x 只能由 A 写入。";
-        "A FINDS": "A compares a digest", "A 比较摘要" =>
-            "A digest lists the highest version that a node has for each participant. The peer's \
-             digest shows version 0 for A. A replies with a delta, which contains all of A's \
+            "SET x 5 是 A 的第一次写入，版本号为 1。每个参与者都有自己的一组键，\
+             其他参与者不能写入这些键。";
+        "A FINDS": "Node A compares a digest", "A 比较摘要" =>
+            "A digest lists the highest version that a node knows for each participant. The peer's \
+             digest shows version 0 for A, so A replies with a delta, which contains all of A's \
              entries with a higher version.",
-            "摘要（digest）记录了节点已同步到每个参与者的哪个版本。对端的摘要中 A 的版本是 0，于是 \
-             A 回复增量（delta），即该版本之后的所有条目。"
+            "摘要（digest）记录节点已同步到的各参与者的最高版本号。在对端的摘要中，A 的版本号是 0，\
+             于是 A 回复增量（delta），即该版本之后的所有条目。"
             asks
-                "Suppose A had written 1,000 keys. What must a peer send to A to get the keys that \
-                 it is missing?",
-                "假如 A 写了一千个键，对方要发送什么才能补齐？": 3 of
+                "Suppose A had written 1,000 keys. What must a peer send to A to request only the \
+                 missing keys?",
+                "假如 A 写入了一千个键，对端需要向 A 发送什么，才能补齐缺少的键？": 3 of
                 "A list of its keys", "已有键的列表" | "A version for each key", "每个键的版本"
                 | "One version number", "一个版本号";
         "3 have SET x 5": "Every node has version 1", "所有节点都有了版本 1" =>
             "Every digest now shows version 1 for A. When replicas are in sync, an exchange \
              transfers only the digests.",
             "现在所有摘要中 A 的版本都是 1。副本一致时，一次交换只需传输摘要。";
-        "A WRITES": "A overwrites x", "A 覆盖 x" =>
-            "Version 2 overwrites x, so A discards version 1. A node that never received version 1 \
-             no longer needs it.",
-            "版本 2 覆盖了 x，A 丢弃版本 1。没收到版本 1 的节点也不再需要它。";
+        "A WRITES": "Node A overwrites x", "A 覆盖 x" =>
+            "The second write to x gets version 2, and A discards version 1. Nodes that never \
+             received version 1 no longer need it.",
+            "A 再次写入 x，版本号为 2，版本 1 随即被丢弃。尚未收到版本 1 的节点也不再需要它。";
         "3 have SET x 6": "Only the latest value is kept", "只保留最新值" =>
-            "Every node has received version 2 from A and stores only that entry. Gaps in the \
-             version numbers are harmless as long as the node has the latest value of each key.",
-            "所有节点都同步到 A 的版本 2，且只保存这一个条目。只要不缺当前有效的值，\
+            "Every node has received A's version 2 and stores only that entry. Gaps in the version \
+             numbers are harmless as long as a node has the latest value of each key.",
+            "所有节点都同步到了 A 的版本 2，且只保存这一个条目。只要节点存有每个键的最新值，\
              版本号不连续也没关系。";
     } takeaway
         "If each key has a single writer, one version number per participant is enough to identify \
@@ -48,14 +49,14 @@ quorate_proto::examples! {
             "A、B、C 将各写入三次，并互相同步。";
         "heal": "The partition heals", "分区恢复" =>
             "D's digest shows version 0 for A, B and C, so D needs all nine entries.",
-            "D 的摘要中三者的版本都是 0，共需补九个条目。";
+            "在 D 的摘要中，A、B、C 的版本号都是 0，所以 D 需要补齐全部九个条目。";
         "D LEARNS": "D receives one entry per participant", "D 从每个参与者各收到一个条目" =>
             "In breadth-first order (scuttle-breadth), the sender takes one entry from each \
              participant in turn. D therefore gets the first write from each of A, B and C. Each \
              participant's entries must be sent oldest first.",
-            "广度优先（scuttle-breadth）轮流从各参与者取一个条目，所以 D 收到了 A、B、C \
-             各自的第一次写入。同一参与者的条目必须从旧到新发送。"
-            asks "Three of the nine entries fit. Which are sent first?",
+            "采用广度优先（scuttle-breadth）时，发送方轮流从每个参与者的条目中取出一条，所以 D \
+             收到了 A、B、C 各自的第一次写入。同一参与者的条目必须从旧到新发送。"
+            asks "Only three of the nine entries fit in a message. Which three are sent first?",
                 "共有九个条目，但一条消息只能装三个。先发送哪些？":
                 2 of
                 "The newest entry of each participant", "每个参与者最新的一条" |
@@ -71,7 +72,8 @@ quorate_proto::examples! {
             "In depth-first order (scuttle-depth), the sender starts with the participant for \
              which D is missing the most entries. It sends all of those entries before moving to \
              the next participant.",
-            "深度优先（scuttle-depth）先选缺失条目最多的参与者，发完它的全部条目再换下一个。";
+            "采用深度优先（scuttle-depth）时，发送方先看 D 缺少哪个参与者的条目最多，\
+             发完该参与者的全部条目后，再处理下一个参与者。";
         "D LEARNS": "D receives all entries of one participant", "D 先补齐一个参与者的条目" =>
             "D now has all the entries of one participant, but none of the new entries of the \
              other two.",
@@ -85,21 +87,23 @@ quorate_proto::examples! {
          oldest first.",
         "参与者之间的顺序可以任选，但同一参与者的条目必须从旧到新发送。";
     "newest-first" = "Why deltas are sent oldest first", "增量为什么要从旧到新发送" with logs:
-        "Sending the newest entries first loses data. In this run, A sends its newest entries \
-         first, and B is missing three values until it restarts.",
+        "Sending the newest entries first loses data. In this run, A sends entries in that order, \
+         so B is missing three values until it restarts.",
         "先发最新的条目会导致数据缺失。这里 A 按从新到旧的顺序发送，结果 B \
          在重启之前一直缺三个值。" {
         "cut A-B": "Bug g9 is enabled", "注入缺陷 g9" =>
             "With this bug, a node sends its newest entries first when the entries do not all fit \
-             in one message. A will write five keys while it is partitioned from B.",
-            "有了这个缺陷，消息装不下时节点会先发最新的条目。A 将在与 B 分区期间写入五个键。";
-        "A LEAVES_OUT": "Only two of five entries fit", "五个条目只装得下两个" =>
-            "A sends versions 4 and 5 and omits the older entries.",
+             in one message. Node A will write five keys while it is partitioned from B.",
+            "注入该缺陷后，如果一条消息装不下全部条目，节点会先发送最新的条目。A 将在与 B \
+             断开期间写入五个键。";
+        "A LEAVES_OUT":
+            "Only two of the five entries fit in the message", "一条消息只能装下五个条目中的两个" =>
+            "Node A sends versions 4 and 5 and omits the older entries.",
             "A 发送版本 4 和 5，略过了更早的条目。";
         "B LEARNS": "B appears to be up to date", "B 看似已经同步" =>
             "B's digest now shows version 5, which implies that B also has all earlier entries. In \
              fact, B is missing three values.",
-            "B 的摘要显示版本 5，这意味着更早的条目它都有了，但实际上还缺三个值。"
+            "B 的摘要显示版本 5，这本应表示更早的条目都已收到，但 B 实际上还缺三个值。"
             asks "Will later exchanges send B the other three values?",
                 "之后的交换会把其余三个值发给 B 吗？": 2 of
                 "Yes, the next exchange will", "会，下次交换就会得到" |
@@ -107,25 +111,25 @@ quorate_proto::examples! {
         "bug g9 off": "Fixing the bug does not repair B", "修复缺陷也补不回数据" =>
             "B's digest matches A's, so no exchange detects the missing entries. This is why a \
              delta that omits an entry must also omit all newer entries of the same participant.",
-            "B 的摘要与 A 相同，交换多少次也发现不了缺口。因此，增量一旦略过某个条目，\
-             就不能再携带该参与者版本更高的条目。"
+            "B 的摘要与 A 的相同，无论交换多少次，都发现不了缺失的条目。因此，\
+             增量一旦略过某个条目，就不能再携带同一参与者版本更高的条目。"
             lets "Disable bug g9.", "关闭缺陷 g9。";
         "B RETURNS": "B restarts with an empty state", "B 重启并清空状态" =>
-            "B lost all of its data in the crash. Its digest now shows version 0 for A, which \
-             correctly describes what B has.",
-            "B 宕机后数据全部清空，摘要中 A 的版本回到 0，重新与实际内容相符。";
+            "B lost all of its data in the crash. Its digest now shows version 0 for A, so the \
+             digest matches B's actual state again.",
+            "B 宕机后丢失了全部数据，摘要中 A 的版本号回到 0，摘要与实际数据重新一致。";
         "B has SET c 3 and B current": "All five values arrive", "五个值全部到达" =>
-            "A sends two entries at a time, oldest first, and skips none.",
+            "Node A sends two entries at a time, oldest first, and skips none.",
             "A 从最旧的条目开始，每次发两个，没有遗漏。";
     } takeaway
-        "A version in a digest means that the node has all earlier entries, so a delta must never \
-         skip an entry.",
+        "A version number in a digest implies that the node has all earlier entries, so a delta \
+         must never skip an entry.",
         "摘要中的版本意味着更早的条目都已收到，所以增量不能跳过条目。";
     "new-generation" = "Restarts and generations", "重启与 generation":
-        "A restarted node counts versions from 0 again. The node also increments a generation \
-         number, so that its peers do not mistake its new writes for stale ones.",
-        "节点重启后，版本号从 0 重新开始。有了 generation，\
-         其他节点就不会把重启后的写入当成过期数据。" {
+        "After a restart, a node's version numbers start from 0 again. The node also increments a \
+         generation number, so that its peers do not mistake its new writes for stale ones.",
+        "节点重启后，版本号从 0 重新开始。节点同时会递增 generation（启动代数），\
+         这样其他节点就不会把重启后的写入当成过期数据。" {
         "4 have SET x 3": "Every node has version 3 from B", "所有节点都同步到 B 的版本 3" =>
             "B has written x three times, and only the last value is kept.",
             "B 写了三次 x，只保留最后的值。";
@@ -137,11 +141,12 @@ quorate_proto::examples! {
         "B RETURNS": "B restarts in generation 2", "B 以 generation 2 重启" =>
             "The generation number counts how many times a node has started, and it is the node's \
              only durable state. B increments its generation and begins again at version 0.",
-            "generation 记录节点的启动次数，是唯一持久化的状态。B 将它加一，版本从 0 开始。";
+            "generation 记录节点的启动次数，是节点唯一需要持久化的状态。B 将它加一，版本号从 0 \
+             重新开始。";
         "REPLACES": "A peer discards B's old state", "对端丢弃 B 的旧状态" =>
             "State from generation 2 supersedes all state from generation 1, regardless of version \
              numbers.",
-            "无论版本号多大，generation 2 都会取代 generation 1 的全部状态。"
+            "无论版本号多大，generation 2 的状态都会取代 generation 1 的全部状态。"
             asks
                 "The other nodes have version 3 from B, but B is now at version 0. Which state \
                  will they keep?",
@@ -150,7 +155,7 @@ quorate_proto::examples! {
         "B WRITES": "B reuses version 1", "B 再次使用版本 1" =>
             "Without the new generation, peers would have ignored this write because they already \
              had version 3.",
-            "如果仍是 generation 1，其他节点已有版本 3，就会忽略这次写入。";
+            "假如 B 没有递增 generation，其他节点就会因为已有版本 3 而忽略这次写入。";
         "4 have SET x 7": "Every node accepts the write", "所有节点都接受了这次写入" =>
             "Enable bug g10 to see what happens when B restarts without a new generation.",
             "可以注入缺陷 g10，看看 B 重启时不递增 generation 会怎样。";
@@ -159,18 +164,19 @@ quorate_proto::examples! {
     "join-and-leave" = "Joining and leaving", "加入与退出":
         "To join, a new node needs the address of only one member. E starts late and knows only \
          the seed nodes A and B. Later, C leaves and rejoins.",
-        "新节点只需一个地址就能加入。E 启动较晚，只知道种子节点 A 和 B。之后 C 退出并重新加入。" {
+        "新节点只需知道一个成员的地址就能加入集群。E 启动较晚，只知道种子节点 A 和 B。之后 C \
+         退出并重新加入。" {
         "D WRITES": "The cluster has four nodes", "集群中有四个节点" =>
             "D writes x, which will spread by gossip. E has not started yet.",
-            "D 写入 x，随后通过 Gossip 传开。E 尚未启动。";
+            "D 写入 x，这次写入随后会通过 Gossip 传播。E 尚未启动。";
         "start E": "E knows only the seeds", "E 只知道种子节点" =>
             "A seed is a node whose address is configured in advance. Here the seeds are A and B. \
              Any node can serve as a seed.",
-            "种子节点是预先配置了地址的节点，这里是 A 和 B。任何节点都可以充当种子。"
+            "种子节点是指地址事先写在配置中的节点，这里是 A 和 B。任何节点都可以充当种子节点。"
             lets "Start E.", "启动 E。";
         "E MEETS": "One reply is enough", "一次回复就够了" =>
-            "The seed replies with a SynAck. Its digest lists every participant, and its delta \
-             contains their entries.",
+            "The seed replies with a SynAck message. The digest in this message lists every \
+             participant, and the delta contains their entries.",
             "种子节点回复 SynAck：其中的摘要列出了所有参与者，增量则包含这些参与者的条目。"
             asks "How many nodes must E contact to discover the whole cluster?",
                 "E 要联系几个节点才能发现整个集群？": 1 of
@@ -187,11 +193,12 @@ quorate_proto::examples! {
             "A node that misses the Leave message learns of the departure from a later digest.",
             "没收到 Leave 的节点，会从之后的摘要中得知 C 已退出。";
         "C RETURNS": "C rejoins", "C 重新加入" =>
-            "A generation ends permanently when its node leaves, so C rejoins with a new \
-             generation number.",
+            "A node cannot reuse its generation after leaving, so C rejoins with a new generation \
+             number.",
             "节点退出后，原来的 generation 就作废了，所以 C 用新的 generation 加入。";
     } takeaway
-        "Membership spreads by gossip like any other data, and seeds provide the first contact.",
+        "Membership information spreads by gossip like any other data. Seeds are needed only as a \
+         new node's first point of contact.",
         "成员信息与普通数据一样靠 Gossip 传播，种子节点只提供最初的入口。";
     "tombstone" = "Tombstone garbage collection", "墓碑的回收" with logs:
         "A node misses a deletion entirely. D is isolated for so long that the other nodes have \
@@ -200,9 +207,9 @@ quorate_proto::examples! {
         "4 have SET x 5": "Every node has x", "所有节点都有 x" =>
             "Next, a client asks A to delete x.",
             "接下来，客户端请求 A 删除 x。";
-        "A WRITES": "A writes a tombstone", "A 写入墓碑" =>
-            "A stores DEL x as version 3. The entry is a tombstone, which marks the key as \
-             deleted. D is isolated and does not receive it.",
+        "A WRITES": "Node A writes a tombstone", "A 写入墓碑" =>
+            "Node A stores DEL x as version 3. This entry is a tombstone, which marks the key as \
+             deleted. D is isolated and does not receive the tombstone.",
             "A 把 DEL x 记为版本 3。这个条目是一个墓碑，表示该键已删除。D 已被隔离，\
              收不到这个墓碑。";
         "COLLECTS": "The tombstone is purged", "墓碑被回收" =>
@@ -222,25 +229,26 @@ quorate_proto::examples! {
             "已回收的墓碑是版本 3，而 D 只同步到版本 2，可能错过了删除。因此 D 丢弃旧副本，\
              重新接收 A 的全量状态。";
     } takeaway "Tombstones can be purged safely if replicas that missed them resync from scratch.",
-        "只要错过墓碑的副本会全量同步，墓碑就可以安全回收。";
+        "只要错过墓碑的副本会重新进行全量同步，墓碑就可以安全回收。";
     "too-fast" = "Flow control", "流量控制":
-        "A client writes faster than gossip can replicate. Only one entry fits in a message. Flow \
-         control delays some of A's eight writes so that the other replicas do not fall far \
-         behind.",
-        "客户端写入的速度超过了 Gossip 的复制能力。每条消息只能装一个条目，流量控制会放慢 A \
-         的八次写入，避免副本落后太多。" {
-        "A DELAYS": "A reaches its rate limit", "A 达到速率上限" =>
-            "Flow control limits how many writes a participant applies per round. A queues the \
-             writes that exceed the limit.",
-            "流量控制限制参与者每轮的写入次数。A 把其余写入放入队列。";
-        "GIVES_RATE": "A peer transfers its unused write quota", "对端转让多余的速率配额" =>
-            "A's Syn includes its desired write rate. The peer transfers part of its own unused \
-             quota to A.",
+        "A client writes faster than gossip can replicate the writes. Only one entry fits in a \
+         message. Flow control delays some of A's eight writes so that the other replicas do not \
+         fall far behind.",
+        "客户端写入的速度超过了 Gossip 的复制能力。每条消息只能装一个条目，流量控制会推迟 A \
+         的八次写入中的一部分，避免其他副本落后太多。" {
+        "A DELAYS": "Node A reaches its rate limit", "A 达到速率上限" =>
+            "Flow control limits how many writes a participant applies per round. Node A queues \
+             the writes that exceed the limit.",
+            "流量控制限制参与者每轮的写入次数。A 把超出限额的写入放入队列。";
+        "GIVES_RATE": "A peer transfers its unused write quota", "对端转让多余的写入配额" =>
+            "Node A includes its desired write rate in its Syn message. The peer transfers part of \
+             its own unused write quota to A.",
             "A 在 Syn 中带上期望的写入速率，对端把用不完的配额转让一部分给 A。";
         "A LEAVES_OUT": "A delta does not fit in one message", "增量超出消息容量" =>
             "A delta that does not fit is a sign of congestion, so A halves its write rate. The \
              rate grows again as long as later deltas fit.",
-            "增量装不下说明出现了拥塞，A 把写入速率减半。只要增量装得下，速率就会逐步回升。"
+            "一条消息装不下增量，说明出现了拥塞，于是 A 把写入速率减半。\
+             只要后续的增量不超出消息容量，速率就会逐步回升。"
             asks "How does A detect that it is writing too fast?",
                 "A 如何发现自己写得太快？": 2 of
                 "A timer expires", "定时器到期"
