@@ -94,7 +94,7 @@ fn invalid_files_get_a_reason() {
     let goal = "[[item]]\nexercise = 'raft~100 fire B election~300 goal 2 leader'\n";
     for (items, expected) in [
         (String::new(), "needs 1 to 100 items"),
-        (format!("{question}type = 'text'\npionts = 2"), "Line 6 of the teacher's file"),
+        (format!("{question}type = 'text'\npionts = 2"), "Line 6 of the assignment definition"),
         (format!("{question}type = 'text'\npoints = -1"), "points must be from 0"),
         (question.to_owned(), "Item 1: A question needs a “type”"),
         (format!("{question}type = 'number'"), "Enter the correct number"),
@@ -102,7 +102,7 @@ fn invalid_files_get_a_reason() {
         (format!("{question}type = 'single'\nchoices = ['a', 'b']\ncorrect = [0]"), "from 1"),
         (format!("{question}type = 'single'\nchoices = ['a', 'b']\ncorrect = [3]"), "not exist"),
         (format!("{question}type = 'text'\ntitle = '{}'", "长".repeat(201)), "201 characters"),
-        (format!("{question}lesson = 'raft/tour'"), "different types of item"),
+        (format!("{question}lesson = 'raft/tour'"), "different item types"),
         (format!("{goal}{goal}id = '1'"), "Item 2: Another item also has the ID"),
         (format!("{goal}solution = '350 crash A'"), "does not solve the exercise"),
         (format!("{goal}solution = 'zab~350 crash A'"), "starts from a different run"),
@@ -115,7 +115,7 @@ fn invalid_files_get_a_reason() {
         assert!(error.to_string().contains(expected), "{expected}: {error}");
     }
     let error = Assignment::read("version = 2\nnew_key = 1").expect_err("a later version");
-    assert!(error.to_string().contains("has version 2"), "{error}");
+    assert!(error.to_string().contains("format version 2"), "{error}");
 }
 
 #[test]

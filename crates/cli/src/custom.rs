@@ -1,4 +1,4 @@
-//! Custom protocols on the command line.
+//! Support for custom protocols in command-line arguments.
 
 use std::ffi::OsStr;
 use std::path::Path;
@@ -16,13 +16,13 @@ use crate::CliError;
 use crate::arguments::GlobalOptions;
 use crate::input;
 
-/// The extension of a file that has only a protocol's code.
+/// The extension of a Rhai source file.
 pub(crate) const EXTENSION: &str = ".rhai";
 
-/// The protocol most recently read from a code file: its name in links, and the path of the file.
+/// The link name and file path of the protocol most recently loaded from a Rhai source file.
 static CODE_FILE: Mutex<Option<(String, String)>> = Mutex::new(None);
 
-/// Records that a protocol's code is in `path`, so that replay commands can refer to the file.
+/// Records that a protocol was loaded from `path`, so that replay commands can refer to the file.
 pub(crate) fn remember_file(protocol: &dyn AnyProtocol, path: &str) {
     if path.ends_with(EXTENSION) && protocol.source().is_some_and(|it| it.checker.is_empty()) {
         let file = (link_name(protocol).into_owned(), path.to_owned());
@@ -30,9 +30,9 @@ pub(crate) fn remember_file(protocol: &dyn AnyProtocol, path: &str) {
     }
 }
 
-/// Returns the arguments of `quorate run` that replay a link. If the protocol came from a code
-/// file, the arguments refer to that file instead of embedding the code. This keeps the command
-/// short and lets the user replay the same faults after editing the code.
+/// Returns the `quorate run` arguments that replay a link. If the protocol was loaded from a Rhai
+/// source file, the arguments refer to that file instead of embedding the source. This keeps the
+/// command short and lets the user replay the same faults after editing the file.
 pub(crate) fn run_arguments(link: &str) -> String {
     match &*CODE_FILE.lock().unwrap_or_else(PoisonError::into_inner) {
         Some((name, path)) if link.contains(name) => {
@@ -49,17 +49,17 @@ fn shell_word(text: &str) -> String {
     format!("'{}'", text.replace('\'', r"'\''"))
 }
 
-/// The protocol that a command tests.
+/// The protocol under test.
 #[derive(Clone)]
 pub(crate) enum ProtocolArgument {
     BuiltIn(&'static dyn AnyProtocol),
-    /// A code file, or a scenario that includes code.
+    /// A Rhai source file, or a scenario with an embedded custom protocol.
     Custom(String),
 }
 
 impl ProtocolArgument {
-    /// Returns the setup from which random runs are generated. A scenario contributes its settings,
-    /// but not its actions.
+    /// Returns the setup from which random runs are generated. If the argument is a scenario, its
+    /// settings are used and its actions are ignored.
     pub(crate) fn setup(&self, common: &GlobalOptions) -> Result<Setup, CliError> {
         match self {
             Self::BuiltIn(protocol) => Ok(Setup::new(*protocol, 0)),

@@ -7,7 +7,8 @@ use quorate_scenario::custom::is_decodable_length;
 use quorate_scenario::{Scenario, link};
 use quorate_sim::{Detail, Event, Record, Run, Timestamp, Trial, World};
 
-/// The duration of a scenario without an end time, and the minimum time after its last action.
+/// The default duration of a scenario without an end time, and the minimum time that such a
+/// scenario runs after its last action.
 const DEFAULT_DURATION: Tick = 10 * SECOND;
 const DURATION_AFTER_ACTIONS: Tick = 2 * SECOND;
 
@@ -20,7 +21,7 @@ const INTERRUPT_CHECK_INTERVAL: u64 = 4_096;
 pub(crate) struct Outcome {
     /// The final simulator state.
     pub(crate) world: World,
-    /// The violations, in order.
+    /// The property violations, in chronological order.
     pub(crate) violations: Vec<PropertyViolation>,
     /// True if the run reached its end time.
     pub(crate) finished: bool,
@@ -100,7 +101,8 @@ pub(crate) fn replay(scenario: &Scenario, violation: &PropertyViolation) -> Repl
     }
 }
 
-/// A link that replays a scenario through all events of a tick; `None` if it would be too long.
+/// Returns a link that replays a scenario up to and including `tick`, or `None` if the link would
+/// be too long.
 pub(crate) fn link_through(scenario: &Scenario, tick: Tick) -> Option<String> {
     let end = Timestamp::at(tick.saturating_add(1)).min(end_time(scenario));
     Some(link(&truncate(scenario, end))).filter(|link| is_decodable_length(link))

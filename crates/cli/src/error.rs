@@ -1,4 +1,4 @@
-//! Errors that name the cause, show where it is, and suggest a fix.
+//! CLI errors, which report a cause, a location and a suggested fix.
 
 use std::{fmt, io};
 
@@ -17,7 +17,7 @@ const QUOTED_CHARACTERS_MAX: usize = 200;
 const CONTEXT_CHARACTERS: usize = 40;
 const EXCERPT_CHARACTERS: usize = 70;
 
-/// The reason why a command failed.
+/// An error that causes a command to fail.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CliError {
     cause: String,
@@ -29,7 +29,7 @@ pub struct CliError {
 /// The input line that contains an error, split around the offending word.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Excerpt {
-    /// `FILE:LINE:COLUMN`, or the position in text that did not come from a file.
+    /// `FILE:LINE:COLUMN`, or only the position if the input did not come from a file.
     location: String,
     line: u32,
     before: String,
@@ -52,12 +52,13 @@ impl CliError {
         Self::new(fill(cause, input.each_ref().map(String::as_str)))
     }
 
-    /// An invalid value of an option or argument.
+    /// Creates an error for an invalid option or argument value.
     pub(crate) fn invalid_value(option: &str, value: &str) -> Self {
         Self::with(&messages::INVALID_VALUE, [value, option])
     }
 
-    /// A name that is not among `choices`. `noun` names its kind, such as "bug".
+    /// Creates an error for a name that is not among `choices`. `noun` is the kind of name, such as
+    /// "bug".
     pub(crate) fn unknown(noun: &Phrase<0>, name: &str, choices: &[&str]) -> Self {
         Self::with(&messages::UNKNOWN_NAME, [noun.as_str(language()), name]).help(suggest(
             name,
@@ -66,17 +67,18 @@ impl CliError {
         ))
     }
 
-    /// Two options that exclude each other.
+    /// Creates an error for two mutually exclusive options.
     pub(crate) fn conflict(one: &str, other: &str) -> Self {
         Self::with(&messages::CONFLICT, [one, other]).help(fill(&messages::REMOVE_ONE, []))
     }
 
-    /// Creates an error from a problem that an engine parser found in `input`.
+    /// Creates an error from a parse error in `input`.
     pub(crate) fn from_problem(problem: &Problem, input: &str) -> Self {
         Self::new(problem.cause(input, language())).help(problem.help(language()))
     }
 
-    /// An error in the scenario `text`, which came from `file` if that is given.
+    /// Creates an error for an invalid scenario `text`. `file` is the name of its source file, if
+    /// any.
     pub(crate) fn in_scenario(error: &ScenarioError, file: Option<&str>, text: &str) -> Self {
         let plain = Self::from_problem(&error.problem, &error.found);
         match (Excerpt::new(error.position, file, text), file) {
@@ -98,7 +100,7 @@ impl CliError {
         self
     }
 
-    /// Names the file or option that contains the error.
+    /// Prefixes the message with the file or option that caused the error.
     pub(crate) fn at(mut self, location: &str) -> Self {
         self.cause = format!("{location}{}{}", messages::COLON.as_str(language()), self.cause);
         self

@@ -13,7 +13,7 @@ use crate::style::{self, HEADING, LITERAL, Line};
 
 pub(crate) use examples::examples;
 
-/// The maximum width of the help, and its width in a file or pipe.
+/// The maximum width of help text. This width is also used when writing to a file or pipe.
 const COLUMNS_MAX: usize = 100;
 
 /// Builds the clap command in the current language.
@@ -27,7 +27,7 @@ pub(crate) fn command<L: Parser>() -> Command {
     command.mut_subcommand("help", |help| help.about(about))
 }
 
-/// Prints help or version text. It is wrapped here because clap cannot wrap Chinese.
+/// Prints help or version text. The text is wrapped here because clap cannot wrap Chinese.
 pub(crate) fn print(help: &StyledStr, out: &mut Out) {
     let columns = out.columns().map_or(COLUMNS_MAX, |columns| columns.min(COLUMNS_MAX));
     for line in help.ansi().to_string().trim_end().lines() {
@@ -35,14 +35,14 @@ pub(crate) fn print(help: &StyledStr, out: &mut Out) {
     }
 }
 
-/// True for an argument that accepts the name of an example.
+/// True if the argument accepts an example name.
 pub(crate) fn is_scenario(argument: &Arg) -> bool {
     let names = argument.get_value_names().unwrap_or_default();
     names.iter().any(|name| name.starts_with("SCENARIO") || name == "LESSON")
 }
 
-/// Replaces clap's built-in English text with the current language, recursively. `path` is the
-/// part of the command line that selects this command.
+/// Recursively replaces clap's built-in English text with text in the current language. `path` is
+/// the space-separated subcommand path.
 fn localize(command: Command, path: &str) -> Command {
     let language = language();
     let usage = USAGE.as_str(language);
@@ -63,7 +63,8 @@ fn localize(command: Command, path: &str) -> Command {
         })
 }
 
-/// Assigns an argument to a section, and appends its valid values and its default to its help.
+/// Assigns an argument to a help section, and appends its possible values and default to its
+/// description.
 fn describe(argument: Arg, is_global: bool) -> Arg {
     let language = language();
     let heading = match (argument.is_positional(), is_global) {
@@ -88,7 +89,7 @@ fn describe(argument: Arg, is_global: bool) -> Arg {
     argument.help(help).hide_possible_values(true).hide_default_value(true)
 }
 
-/// The examples and exit statuses of a command.
+/// Builds the examples and exit status sections of a command's help.
 fn closing_sections(path: &str) -> String {
     let mut text = format!("{HEADING}{}:{HEADING:#}\n", EXAMPLES.as_str(language()));
     for (purpose, line) in examples(path) {
@@ -106,8 +107,8 @@ fn closing_sections(path: &str) -> String {
 pub(crate) fn exit_statuses(path: &str) -> Vec<(u8, &'static str)> {
     let success = text("Success", "成功");
     let holds = text("Success; no property was violated", "成功，未违反任何性质");
-    let violated = text("A property was violated", "有性质不成立");
-    let limit = text("Unknown: a limit was reached before a verdict", "未知：得出结论前已达上限");
+    let violated = text("A property was violated", "发现违反性质的情况");
+    let limit = text("Inconclusive: a limit was reached", "无法判定：得出结论前已达到上限");
     let [zero, one, three] = match path.split(' ').next().unwrap_or_default() {
         "" | "run" | "sweep" | "merge" | "explore" => [holds, violated, limit],
         "hunt" => [
@@ -120,9 +121,9 @@ pub(crate) fn exit_statuses(path: &str) -> Vec<(u8, &'static str)> {
             text("The history is not linearizable", "历史不满足线性一致性"),
             text("The check was inconclusive", "检查未能得出结论"),
         ],
-        "story" => [success, text("A step was never reached", "有步骤未能到达"), ""],
+        "story" => [success, text("A lesson step was never reached", "教程中有步骤未被触发"), ""],
         "grade" => [success, text("A submission did not pass", "有作业未通过"), ""],
-        "zoo" => [success, "", text("Randomized testing missed a bug", "随机测试遗漏了缺陷")],
+        "zoo" => [success, "", text("Randomized testing missed a bug", "随机测试未能发现某些缺陷")],
         "experiment" | "export" => [success, "", text("A limit was reached", "已达上限")],
         _ => [success, "", ""],
     };

@@ -38,7 +38,7 @@ pub(crate) fn lines(world: &World, write: &mut dyn FnMut(&str)) {
     }
 }
 
-/// The operations of all clients, with the client index, in invocation order.
+/// Returns the operations of all clients in invocation order, each paired with its client's index.
 fn operations(world: &World) -> Vec<(usize, ClientOperation)> {
     let each = |(client, it): (usize, &quorate_sim::Client)| {
         it.operations().iter().map(move |operation| (client, *operation)).collect::<Vec<_>>()
@@ -79,7 +79,8 @@ fn line(operation: &ClientOperation) -> Line {
     }
 }
 
-/// The time and outcome of an operation's completion. A redirect does not count as one.
+/// Returns the time and outcome of an operation's completion. A redirect does not count as a
+/// completion.
 fn returned(operation: &ClientOperation) -> Option<(Tick, Outcome)> {
     operation.returned.filter(|(_, outcome)| !matches!(outcome, Outcome::Redirect(_)))
 }
@@ -97,7 +98,7 @@ struct Event {
 enum OperationPhase {
     Invoked,
     Returned,
-    /// The client abandoned the operation without a response.
+    /// The client gave up on the operation before receiving a response.
     Abandoned,
 }
 
@@ -231,7 +232,7 @@ impl JepsenCall<'_> {
         format!(":info\t{}\t:timed-out", function(self.operation))
     }
 
-    /// The completion's type, value and any extra EDN fields.
+    /// Returns the completion's type, value and any extra EDN fields.
     fn edn_completion(&self) -> (&'static str, String, String) {
         let answer_field = |value: Option<i64>| {
             format!(" :answer {}", value.map_or_else(|| "nil".to_owned(), |it| it.to_string()))
@@ -269,7 +270,7 @@ impl JepsenCall<'_> {
         }
     }
 
-    /// The completion's log text, and whether the outcome is determinate.
+    /// Returns the completion's log text, and whether the outcome is determinate.
     fn log_completion(&self) -> (String, bool) {
         let request = self.operation.command.operation;
         let unknown = || (self.indeterminate(), false);

@@ -1,4 +1,5 @@
-//! Reads input from a file, standard input, a URL, inline text or an example name.
+//! Loads the input that an argument refers to: a file, standard input, a URL, inline text or a
+//! built-in example.
 
 use std::fs::File;
 use std::io::{self, ErrorKind, Read};
@@ -33,13 +34,14 @@ quorate_proto::phrases! {
     TWO_RUNS(protocol) =
         "this scenario compares two runs, but only one is supported here (the second is “vs \
          {protocol}”)",
-        "此场景包含两组对比运行（第二组为“vs {protocol}”），而这里只支持一组";
+        "此场景对比了两次运行（第二次为“vs {protocol}”），但此处只支持单次运行";
     REMOVE_SECOND_RUN =
         "save it with “quorate script”, and remove the “vs” line",
         "请用“quorate script”保存为脚本，再删除 vs 所在的行";
     NO_CODE(name) = "{name} contains no Rhai code", "{name} 中没有 Rhai 代码";
     NOT_CUSTOM =
-        "--code needs a scenario whose protocol is “custom”", "--code 只能用于协议为“custom”的场景";
+        "--code requires a scenario whose protocol is “custom”",
+        "--code 只能用于协议为“custom”的场景";
     ARCHIVE(format) = "{format} files are not supported", "不支持 {format} 文件";
     EXTRACT =
         "extract this file first, or compress it with gzip", "请先解压该文件，或改用 gzip 压缩";
@@ -67,7 +69,7 @@ pub(crate) struct Source {
 }
 
 impl Source {
-    /// Returns the argument if it names a teacher's file instead of a scenario.
+    /// Returns the argument if it is the path of an assignment definition rather than a scenario.
     pub(crate) fn assignment_file(&self) -> Option<&str> {
         let extension = Path::new(&self.scenario).extension()?;
         extension.eq_ignore_ascii_case("toml").then_some(&self.scenario)
@@ -87,7 +89,7 @@ impl Source {
     }
 }
 
-/// Rejects a scenario that compares two protocols, for commands that support only one.
+/// Rejects a side-by-side comparison, for commands that support only a single run.
 pub(crate) fn require_single_protocol(scenario: Scenario) -> Result<Scenario, CliError> {
     let Some(second) = &scenario.second_run else { return Ok(scenario) };
     let protocol = second.setup.protocol.meta().id;
@@ -119,13 +121,13 @@ fn scenario_with(
     if argument == "-" || (path.exists() && !path.is_dir()) {
         let (name, stream) = open(argument)?;
         let mut bytes = Vec::new();
-        // Read one character past the limit, so that the parser reports the error. In UTF-16, each
-        // character and the byte order mark take two bytes.
+        // Read one character past the limit, so that the parser reports oversized input. In UTF-16,
+        // each character and the byte order mark take two bytes.
         let read = stream.take(2 * (SCRIPT_BYTES_MAX as u64 + 2)).read_to_end(&mut bytes);
         read.map_err(|error| read_error(&name, &error))?;
         let mut text = decode_text(bytes, &name)?;
-        // Code without a `PROTOCOL` definition would be parsed as a scenario. Append an empty
-        // definition so that the file is treated as Rhai code.
+        // Rhai source without a `PROTOCOL` definition would be parsed as a script. Append an empty
+        // definition so that the file is treated as a custom protocol.
         if argument.ends_with(custom::EXTENSION) && !uses_custom_protocol(&text) {
             text.push_str("\nconst PROTOCOL = #{};");
         }
@@ -182,7 +184,8 @@ pub(crate) fn example_names() -> Vec<String> {
     examples().map(|example| example.name()).chain(exercises).collect()
 }
 
-/// The error for an argument that is neither a scenario nor the name of one.
+/// Creates the error for an argument that is neither an inline scenario nor an existing file or
+/// example.
 fn not_found(argument: &str) -> CliError {
     if Path::new(argument).is_dir() {
         return is_directory(argument);
@@ -288,8 +291,8 @@ fn open(argument: &str) -> Result<(String, Box<dyn Read>), CliError> {
     Ok((argument.to_owned(), Box::new(file)))
 }
 
-/// Decodes UTF-8, or the UTF-16 that some Windows shells write. A byte order mark selects the
-/// encoding and is stripped.
+/// Decodes UTF-8 or UTF-16, which some Windows shells write. A byte order mark selects the encoding
+/// and is stripped.
 pub(crate) fn decode_text(bytes: Vec<u8>, name: &str) -> Result<String, CliError> {
     let units = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
         let (pairs, rest) = bytes.as_chunks();

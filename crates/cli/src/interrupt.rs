@@ -1,4 +1,5 @@
-//! Ctrl+C handling. The first interrupt prints partial results, and the second exits immediately.
+//! Ctrl+C handling. After the first interrupt, the command prints partial results. A second
+//! interrupt exits immediately.
 
 use std::sync::Once;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,15 +1,15 @@
 //! # The `quorate` CLI
 //!
-//! Runs, tests and exports scenarios with the same crates as the web app. Scripts can rely on the
-//! following:
+//! Runs, tests and exports scenarios with the same crates as the web app. Shell scripts can rely on
+//! the following:
 //!
 //! - With `--json`, standard output contains exactly one JSON object.
 //! - JSON keys may be added, but are never renamed or removed.
-//! - Color and line wrapping apply only on a terminal, unless the user asks for them.
-//! - Progress goes to standard error, and only if it is a terminal.
+//! - By default, output is colored and wrapped only on a terminal.
+//! - Progress is written to standard error, and only if that is a terminal.
 //! - The exit status always reflects the result (see [`Status`]).
 //!
-//! Text output uses the language of the locale, or the one given by `--language`.
+//! The language of text output follows the locale unless `--language` overrides it.
 
 // `println!` and `eprintln!` panic on a closed pipe. Use the `out` module instead.
 #![warn(clippy::print_stdout, clippy::print_stderr)]
@@ -52,7 +52,7 @@ pub enum Status {
     Violation,
     /// The input is invalid.
     BadInput,
-    /// A limit was reached before there was a verdict.
+    /// The result is inconclusive because a limit was reached.
     Unknown,
     /// The output could not be written, for example because the disk is full.
     WriteFailed,

@@ -26,13 +26,13 @@ quorate_proto::phrases! {
     WRITE_FAILED(reason) = "failed to write output: {reason}", "写入输出失败：{reason}";
     USE_NUMBER(min, max) = "use an integer from {min} to {max}", "请使用 {min} 到 {max} 之间的整数";
     USE_RANGE =
-        "use a range such as 0..100, which excludes its end", "请使用区间，如 0..100（不含 100）";
+        "use a range such as 0..100 (the end is exclusive)", "请使用区间，如 0..100（不含 100）";
     USE_TIME =
         "use a time such as 400ms, 2.5s or 1500us, up to one hour",
         "请使用一小时以内的时刻，如 400ms、2.5s 或 1500us";
     USE_URL =
-        "use the address of the web app, such as https://example.org/quorate/",
-        "请使用网页的地址，如 https://example.org/quorate/";
+        "use the base URL of the web app, such as https://example.org/quorate/",
+        "请填写网页应用的 URL，如 https://example.org/quorate/";
     ONE_SEED(seed) =
         "--seeds {seed} runs only seed {seed}; to run {seed} seeds, use --seeds 0..{seed}",
         "--seeds {seed} 只运行种子 {seed}；如需运行 {seed} 个种子，请使用 --seeds 0..{seed}";
@@ -40,7 +40,7 @@ quorate_proto::phrases! {
     UNIT_SEEDS = "seeds", "个种子";
     DIGEST_MISMATCH =
         "digest mismatch: this scenario was recorded with a different version of the simulator",
-        "摘要不一致：此场景由其他版本的模拟器录制";
+        "轨迹摘要不一致：此场景是用其他版本的模拟器录制的";
     EVENT_LIMIT_REACHED = "stopped early: event limit reached", "已提前停止：事件数达到上限";
     TRIALS_DONE(done, total) =
         "limit reached after {done}/{total} trials",
@@ -59,7 +59,7 @@ quorate_proto::phrases! {
     BOUND_BYTES = "memory limit reached", "已达内存上限";
     BOUND_CHOICES = "a node has too many nondeterministic choices", "某个节点的非确定性分支过多";
     BOUND_WALKS = "random walks are not exhaustive", "随机游走无法穷尽所有状态";
-    GENERATED(count) = "{count} generated", "生成 {count}";
+    GENERATED(count) = "{count} generated", "已生成 {count} 个";
     STATES_ONE(count) = "{count} state", "{count} 个状态";
     STATES_OTHER(count) = "{count} states", "{count} 个状态";
     DEPTH(count) = "depth {count}", "深度 {count}";
@@ -102,7 +102,7 @@ quorate_proto::phrases! {
     NO_EFFECT = "no effect", "未生效";
     SHORTENED =
         "(the link is minimized, so the violation may occur at a different time)",
-        "（链接已最小化，违反性质的时刻可能不同）";
+        "（链接中的场景已最小化，违反性质的时刻可能有所不同）";
     REPLAY = "replay", "重放";
     VIOLATIONS_ONE(count) = "{count} violation", "{count} 处违例";
     VIOLATIONS_OTHER(count) = "{count} violations", "{count} 处违例";
@@ -111,7 +111,7 @@ quorate_proto::phrases! {
     NOT_ALL_FOUND =
         "randomized testing missed some bugs in this seed range; their rows use the bug's script \
          instead",
-        "随机测试在此种子范围内未找到全部缺陷；未找到的缺陷改用其自带脚本展示";
+        "随机测试在此种子范围内未找到全部缺陷；未找到的缺陷改用其演示脚本的结果";
 
     BOOTS = "starts", "启动";
     ROLE_OF(node) = "{node}: role", "{node}：角色";
@@ -150,7 +150,7 @@ pub(crate) fn fill<const N: usize>(phrase: &'static Phrase<N>, arguments: [&str;
     text
 }
 
-/// A counted noun, with its singular and plural forms.
+/// The singular and plural forms of a phrase that contains a count.
 pub(crate) struct Plural {
     one: &'static Phrase<1>,
     other: &'static Phrase<1>,
@@ -162,7 +162,7 @@ impl Plural {
         self.with([count.into()]).render(language())
     }
 
-    /// Fills in the count, using the form that agrees with it.
+    /// Substitutes the count into the singular or plural form, as appropriate.
     pub(crate) fn with(&self, [count]: [Argument; 1]) -> Text {
         let phrase = if count == Argument::Number(1) { self.one } else { self.other };
         phrase.with([count])

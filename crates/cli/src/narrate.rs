@@ -16,13 +16,13 @@ use crate::style::{self, Line};
 const TIME: usize = 10;
 const EVENT: usize = 15;
 const EFFECTS: usize = 54;
-/// The narrowest terminal in which the effects get a column of their own.
+/// The minimum terminal width at which effects are shown in a separate column.
 const WIDE_COLUMNS_MIN: usize = 130;
 
 /// The events that a trace shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Selection {
-    /// Scripted actions and their responses, role changes, violations, and the rules that have a
+    /// Scripted actions and their responses, role changes, violations, and events that have a
     /// timeline marker.
     Significant,
     /// All events.
@@ -45,7 +45,7 @@ pub(crate) struct Narrator {
 
 impl Narrator {
     /// Creates a narrator. `hidden_kinds` is a bit mask over the indices of [`Meta::kinds`], and
-    /// `columns` is the width of the terminal.
+    /// `columns` is the terminal width.
     pub(crate) fn new(
         setup: &Setup,
         selection: Selection,
@@ -75,8 +75,8 @@ impl Narrator {
         time.pad(EVENT).styled(style::DIM, event)
     }
 
-    /// The line that says how many of the run's events were left out, if only significant ones are
-    /// shown.
+    /// Returns a line that reports how many events were shown, if the trace is limited to
+    /// significant events and omits some.
     pub(crate) fn footer(&self, events: u64) -> Option<Line> {
         let text = SHOWN.with([self.shown.into(), events.into()]).render(self.language);
         (self.selection == Selection::Significant && self.shown < events)
@@ -98,7 +98,7 @@ impl Narrator {
         line = line.styled(style::HEADING, &node).pad(EVENT);
         let mut parts = self.effects(event);
         let is_action = matches!(event.kind, EventKind::Action(_));
-        // In a short trace, show the rule's description instead of the message or timer that
+        // In an abridged trace, describe the rule that fired instead of the message or timer that
         // triggered it.
         if self.selection == Selection::All || is_action || parts.is_empty() {
             let cause = match &event.kind {
@@ -126,7 +126,8 @@ impl Narrator {
         }))
     }
 
-    /// The rules that fired, the messages sent and the properties violated.
+    /// Formats an event's effects: the rules that fired, the messages sent and the properties
+    /// violated.
     fn effects(&self, event: &Event) -> Vec<(Style, String)> {
         let language = self.language;
         let rules = event.rules.iter().map(|fired| (style::PLAIN, fired.text.render(language)));
@@ -193,7 +194,7 @@ impl Narrator {
     }
 }
 
-/// Identifies a message by link and sequence number, in script syntax: `A-B 7`.
+/// Formats a message ID as its network link and sequence number, in script syntax: `A-B 7`.
 fn message_name(id: MessageId) -> String {
     format!("{}-{} {}", id.from, id.to, number(id))
 }

@@ -1,8 +1,8 @@
 //! Writes results to standard output and diagnostics to standard error. Either stream may be closed
 //! at any time.
 //!
-//! All output passes through this module, which escapes control characters. Text from a file can
-//! therefore neither send commands to the terminal nor forge a line of output.
+//! All output passes through this module, which escapes control characters. Text from a file
+//! therefore cannot inject terminal escape sequences or forge a line of output.
 
 use std::io::{self, BufWriter, ErrorKind, Write};
 
@@ -17,7 +17,7 @@ use crate::arguments::language;
 use crate::style::{self, Line, escape_controls};
 use crate::{Status, messages};
 
-/// The destination of results.
+/// The output stream for results.
 pub(crate) struct Out {
     /// `None` after a write has failed, for example on a closed pipe or a full disk.
     stream: Option<BufWriter<Box<dyn Write>>>,
@@ -78,7 +78,8 @@ impl Out {
         self.print(&Line::default().wrap().styled(style, text));
     }
 
-    /// Writes the last line of a report: a word for the exit status, and the reason.
+    /// Writes the last line of a report: a status label such as PASS or FAIL, followed by the
+    /// reason.
     pub(crate) fn verdict(&mut self, status: Status, reason: &str) {
         let (style, word) = match status {
             Status::Success => (style::SUCCESS, &messages::PASS),
@@ -119,7 +120,7 @@ impl Out {
     fn write(&mut self, write: impl FnOnce(&mut BufWriter<Box<dyn Write>>) -> io::Result<()>) {
         let Some(Err(error)) = self.stream.as_mut().map(write) else { return };
         self.stream = None;
-        // A closed pipe means that the reader does not want the rest.
+        // A closed pipe means that the reader needs no more output, so it is not an error.
         if error.kind() != ErrorKind::BrokenPipe {
             self.error = Some(error);
         }
@@ -137,13 +138,14 @@ impl Out {
     }
 }
 
-/// The width to wrap text to: the terminal's, or else `COLUMNS` if it is exported.
+/// Returns the wrapping width: the terminal width if known, or else the `COLUMNS` environment
+/// variable.
 fn columns(size: Option<(Width, Height)>) -> Option<usize> {
     let terminal = size.map(|(Width(width), _)| usize::from(width));
     terminal.or_else(|| std::env::var("COLUMNS").ok()?.parse().ok()).filter(|width| *width > 0)
 }
 
-/// Starts a line with a word such as "error" and a colon.
+/// Starts a line with a label such as "error" and a colon.
 pub(crate) fn prefix(style: Style, word: &Phrase<0>) -> Line {
     Line::default().styled(style, word.as_str(language())).plain(messages::COLON.as_str(language()))
 }
@@ -154,12 +156,12 @@ pub(crate) fn diagnostic(line: &Line) {
     let _ = writeln!(anstream::stderr(), "{}", line.rows(columns).join("\n"));
 }
 
-/// Reports something that may make the result differ from what the user expects.
+/// Writes a warning to standard error.
 pub(crate) fn warning(text: &str) {
     diagnostic(&prefix(style::WARNING, &messages::WARNING).wrap().plain(text));
 }
 
-/// Reports additional information on standard error.
+/// Writes an informational note to standard error.
 pub(crate) fn note(text: &str) {
     diagnostic(&prefix(style::HEADING, &messages::NOTE).wrap().plain(text));
 }

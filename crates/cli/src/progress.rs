@@ -48,7 +48,7 @@ impl Progress {
         Self { bar: style.ok().map(|style| bar.with_style(style)), updated: Duration::ZERO }
     }
 
-    /// Creates a spinner for work that cannot report its progress.
+    /// Creates a spinner for a task that cannot report its progress.
     pub(crate) fn waiting(common: &GlobalOptions, activity: &Phrase<0>) -> Self {
         let progress = Self::new(common, activity, None);
         if let Some(bar) = &progress.bar {
@@ -60,7 +60,8 @@ impl Progress {
         progress
     }
 
-    /// Records the amount of work done. `message` is called only when it is about to be shown.
+    /// Records the amount of work done. `message` is evaluated only when the bar is about to be
+    /// redrawn.
     pub(crate) fn update(&mut self, done: u64, message: impl FnOnce() -> String) {
         let Some(bar) = &self.bar else { return };
         bar.set_position(done);
@@ -81,7 +82,7 @@ impl Progress {
         }
     }
 
-    /// Writes results without mixing them with the bar.
+    /// Writes results while the bar is suspended, so that the two do not interleave.
     pub(crate) fn print(&self, out: &mut Out, print: impl FnOnce(&mut Out)) {
         match &self.bar {
             Some(bar) => bar.suspend(|| {

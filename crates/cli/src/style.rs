@@ -15,7 +15,7 @@ pub(crate) const PLAIN: Style = Style::new();
 pub(crate) const ERROR: Style = AnsiColor::Red.on_default().bold();
 /// Warnings, faults and undecided results.
 pub(crate) const WARNING: Style = AnsiColor::Yellow.on_default().bold();
-/// Results that pass.
+/// Passing results.
 pub(crate) const SUCCESS: Style = AnsiColor::Green.on_default().bold();
 /// Headings and key names.
 pub(crate) const HEADING: Style = Style::new().bold();
@@ -24,7 +24,7 @@ pub(crate) const LITERAL: Style = AnsiColor::Cyan.on_default();
 /// Secondary text.
 pub(crate) const DIM: Style = Style::new().dimmed();
 
-/// The narrowest column into which text is wrapped.
+/// The minimum width to which text is wrapped.
 const WRAP_COLUMNS_MIN: usize = 20;
 
 /// One line of styled text.
@@ -49,8 +49,8 @@ impl Line {
     /// Creates a line from help text. The text is not escaped, because it has its own styles and
     /// contains no user input.
     pub(crate) fn from_help(text: &str) -> Self {
-        // Continuation lines align with the description that follows a name, or else with the
-        // start of the text.
+        // Continuation lines align with the description column if there is one, and otherwise with
+        // the start of the text.
         let start = text.len() - text.trim_start().len();
         let gap = text[start..].find("  ").map_or(start, |gap| start + gap);
         Self { text: text.to_owned(), wrap_from: Some(text.len() - text[gap..].trim_start().len()) }
@@ -67,20 +67,21 @@ impl Line {
         self
     }
 
-    /// Adds spaces up to `column`, and at least one.
+    /// Pads the line to `column`, adding at least one space.
     pub(crate) fn pad(mut self, column: usize) -> Self {
         self.text += &" ".repeat(column.saturating_sub(display_width(&self.text)).max(1));
         self
     }
 
-    /// Lets the text that follows wrap at the edge of the terminal, aligned with this column.
+    /// Enables wrapping for the text that follows. Continuation lines are indented to the current
+    /// column.
     pub(crate) const fn wrap(mut self) -> Self {
         self.wrap_from = Some(self.text.len());
         self
     }
 
-    /// Returns the rows that the line takes up in a terminal of this width. Words such as links
-    /// are never split.
+    /// Wraps the line to the terminal width and returns the resulting rows. Long words, such as
+    /// links, are never split.
     pub(crate) fn rows(&self, columns: Option<usize>) -> Vec<String> {
         let (Some(columns), Some(offset)) = (columns, self.wrap_from) else {
             return vec![self.text.trim_end().to_owned()];
@@ -102,8 +103,9 @@ pub(crate) fn wrap(text: &str, columns: usize) -> Vec<Cow<'_, str>> {
     textwrap::wrap(text, options)
 }
 
-/// Splits text after spaces and around Chinese characters, keeping units and punctuation with
-/// their text. The full Unicode algorithm would also split links, and needs large tables.
+/// Finds line break opportunities after spaces and around Chinese characters. Units and punctuation
+/// stay attached to the adjacent text. The full Unicode line breaking algorithm would also split
+/// links, and requires large tables.
 fn words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     let is_wide = |character: char| character >= '\u{2e80}';
     let mut words = Vec::new();
@@ -126,7 +128,7 @@ fn words(text: &str) -> Box<dyn Iterator<Item = Word<'_>> + '_> {
     Box::new(words.into_iter())
 }
 
-/// The number of columns that text takes up once it is escaped.
+/// Returns the display width of the text after escaping.
 pub(crate) fn width(text: &str) -> usize {
     display_width(&escape_controls(text))
 }
@@ -141,8 +143,8 @@ pub(crate) fn right_aligned(text: &str, columns: usize) -> String {
     format!("{}{text}", " ".repeat(columns.saturating_sub(width(text))))
 }
 
-/// Replaces control characters other than tab, and characters that reorder text, with `\uXXXX`.
-/// This is JSON's notation, so a JSON string keeps its value.
+/// Replaces bidirectional formatting characters and all control characters except tab with
+/// `\uXXXX`. This is also JSON's escape syntax, so the value of a JSON string is unchanged.
 pub(crate) fn escape_controls(text: &str) -> Cow<'_, str> {
     let is_unsafe = |character: char| {
         (character.is_control() && character != '\t')

@@ -7,7 +7,8 @@ use crate::style::{self, Line, padded, right_aligned, width, wrap};
 const COLUMNS_DEFAULT: usize = 100;
 /// The space between two columns.
 const GAP: usize = 2;
-/// The width below which a header is not wrapped, since Chinese could break after every character.
+/// The minimum width to which a header is wrapped. Without it, a Chinese header could break after
+/// every character.
 const HEADER_COLUMNS_MIN: usize = 6;
 
 /// A table whose first column is left-aligned, and whose other columns are right-aligned.
@@ -19,8 +20,8 @@ pub(crate) struct Table {
 }
 
 impl Table {
-    /// Prints the table. Headers are wrapped to make it fit. If that is not enough, it is printed
-    /// in parts that repeat the key columns.
+    /// Prints the table, wrapping the headers to fit the terminal. If it is still too wide, it is
+    /// split into several tables that each repeat the key columns.
     pub(crate) fn print(&self, out: &mut Out) {
         let available = out.columns().unwrap_or(COLUMNS_DEFAULT);
         let keys = self.keys.min(self.headers.len());
@@ -54,7 +55,7 @@ impl Table {
             widths[tallest] += 1;
         }
         let headers: Vec<_> = (0..widths.len()).map(|index| header(index, widths[index])).collect();
-        // Shrink columns that are wider than their wrapped headers need.
+        // Shrink each column to the width that its cells and wrapped header require.
         for (index, lines) in headers.iter().enumerate() {
             let needed = lines.iter().map(|line| width(line)).max().unwrap_or(0);
             widths[index] = needed.max(self.width_min(columns[index]));

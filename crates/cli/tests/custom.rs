@@ -1,4 +1,4 @@
-//! Tests the commands with custom protocols.
+//! Tests of CLI commands with custom protocols.
 
 mod common;
 
@@ -12,7 +12,7 @@ fn on_request(request) { broadcast(#{ type: "Value", request: request }); }
 fn on_message(from, msg) { deliver(msg.request); }
 "#;
 
-/// Writes a file that only the calling test uses, and returns its path.
+/// Writes a temporary file and returns its path. Each test must use a unique name.
 fn file(name: &str, text: &str) -> String {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, text).expect("a writable directory");

@@ -1,11 +1,11 @@
-//! Errors name the cause and suggest a fix.
+//! Tests that error messages state the cause and suggest a fix.
 
 mod common;
 
 use common::{command, quorate, run_with_stdin, stderr, stdout};
 
-/// Each case has the arguments (separated by `|`), the expected cause, and a substring of the
-/// expected advice.
+/// Each case consists of the arguments (separated by `|`), the expected cause, and a substring of
+/// the expected help message.
 const CASES: &[(&str, &str, &str)] = &[
     ("--json", "missing command", "list, run"),
     ("swep|x", "unknown command “swep”", "did you mean “sweep”?"),

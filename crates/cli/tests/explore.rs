@@ -130,8 +130,8 @@ fn results_are_independent_of_thread_count() {
     }
 }
 
-/// Sequential and parallel searches use different amounts of memory, so the reported size shows
-/// which search ran.
+/// Sequential and parallel searches use different amounts of memory, so the reported memory usage
+/// shows which of the two ran.
 #[test]
 fn order_dependent_model_uses_one_thread() {
     let bytes = |exact, jobs| {
@@ -142,7 +142,8 @@ fn order_dependent_model_uses_one_thread() {
     assert_ne!(bytes("exact=1", "1"), bytes("exact=1", "2"));
 }
 
-/// The standard output and standard error of `explore` with these space-separated arguments.
+/// Runs `explore` with space-separated arguments, and returns its standard output and standard
+/// error.
 fn explore_text(line: &str) -> (String, String) {
     let output = quorate(&["explore"].into_iter().chain(line.split(' ')).collect::<Vec<_>>());
     let text = |bytes| String::from_utf8(bytes).expect("valid UTF-8");

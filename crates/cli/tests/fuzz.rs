@@ -1,9 +1,9 @@
 //! Fuzzes command lines and sweep reports. A command must succeed or print a one-line error, and
 //! must never panic.
 //!
-//! Every command starts with the interrupt flag set, so long-running work stops at its first check.
-//! See `tests/fuzz/main.rs` in the repository root for how to run longer sessions and where to
-//! store findings.
+//! Every command starts with the interrupt flag set, so long-running work stops as soon as it polls
+//! the flag. See `tests/fuzz/main.rs` in the repository root for how to run longer sessions and
+//! where to store findings.
 
 use std::cell::RefCell;
 use std::ffi::OsString;
@@ -182,7 +182,7 @@ fn values(kind: &str) -> Vec<String> {
     values
 }
 
-/// An option and the kind of its value, if it takes one.
+/// A list of options, each with its value kind. The kind is empty for a flag.
 type Options = &'static [(&'static str, &'static str)];
 
 /// Each subcommand, the kind of its positional argument, and its options.
@@ -276,7 +276,7 @@ const EXPORT: Options = &[
     ("--language", "language"),
 ];
 
-/// Values of each kind, in addition to those from the catalog.
+/// Test values for each value kind, in addition to the values from the catalog.
 const KINDS: &[(&str, &str)] = &[
     ("language", "en zh-CN zh tlh"),
     ("shell", "bash elvish fish powershell zsh tcsh"),

@@ -1,4 +1,5 @@
-//! Tests of goals that read node logs: caching must not change results, and the work is bounded.
+//! Tests of exercise goals that inspect node logs. Caching must not change the results, and
+//! evaluation cost must be bounded.
 
 use quorate_catalog::{PROTOCOLS, exercise_script};
 use quorate_proto::time::SECOND;
@@ -25,7 +26,7 @@ fn cached_views_agree_with_fresh_ones() {
         for operation in operations.take(2) {
             clauses.extend(["1 have", "1 have committed"].map(|it| format!("{it} {operation}")));
         }
-        // The last clause keeps the goal from being reached, so that it is evaluated after every
+        // The last clause is never satisfied during the test, so the goal is evaluated after every
         // event.
         let text = clauses.join(" and ") + " and at 3600000";
         let goal = Goal::parse(&text, &trial.setup).expect(&text);

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 const SOLVED: &str =
     "1.raft.n5.c1.x1.w0~100.fire.B.election~350.cut.B-ACDE~0.exercise.two-leaders~0.by.xyz~900.end";
 
-/// Grades a list in which `@@` stands for a solution.
+/// Grades a class list, replacing each `@@` with a link to a correct solution.
 fn grade(list: &str) -> Value {
     parse_json_output(
         &run_with_stdin(&["grade", "-", "--json"], list.replace("@@", SOLVED)),
@@ -19,7 +19,7 @@ fn grade(list: &str) -> Value {
     )
 }
 
-/// The name of each row, followed by `+` if the row is solved and by `-` if not.
+/// Returns each student's name, followed by `+` for a pass or `-` for a fail.
 fn students(report: &Value) -> Vec<String> {
     let student = |row: &Value| {
         format!("{}{}", string(&row["name"]), if row["pass"] == true { "+" } else { "-" })
@@ -156,7 +156,7 @@ fn a_code_fence_and_a_total_row_are_not_students() {
 
 #[test]
 fn an_unreadable_workbook_is_rejected_with_advice() {
-    // The start of an .xlsx file, and of an .xls file.
+    // The leading bytes of an .xlsx file and an .xls file.
     let xlsx = b"PK\x03\x04\x14\0\0\0\x08\0\x08\x4a\x9a\x5d\x46\xc7docProps/app.xml";
     for bytes in [&xlsx[..], b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1\0\0\0\0"] {
         let output = run_with_stdin(&["grade", "-"], bytes);
@@ -285,7 +285,7 @@ fn a_title_is_not_shortened_silently() {
     assert!(stderr(&output).contains("shortened to 200 characters"), "{}", stderr(&output));
 }
 
-/// Saves the starter code of a lab step, which is the solution of the step before it.
+/// Saves a lab step's starter code, which is the solution to the previous step.
 fn save_starter(step: &str, name: &str) -> String {
     let path = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&path, stdout(&quorate(&["labs", step, "--starter"]))).expect("a file");
@@ -308,7 +308,7 @@ fn lab_solutions_are_tested_and_failures_replay() {
     let replay = quorate(&["run", &failure]);
     assert_eq!(replay.status.code(), Some(1), "{}", stderr(&replay));
 
-    // The code in a scenario is tested too.
+    // Rhai source that is embedded in a scenario can also be graded.
     let csv = stdout(&grade(&[&failure, "--csv"]));
     assert!(csv.contains(",broadcast/1,false,0,4,") && csv.contains("seed 1"), "{csv}");
 }

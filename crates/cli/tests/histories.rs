@@ -153,7 +153,8 @@ fn ordinary_histories_pass_without_a_warning() {
 
 #[test]
 fn incomplete_and_unsupported_histories_are_explained() {
-    // The file, the model, the exit status, and parts of standard output and standard error.
+    // Each case consists of the file, the model, the exit status, and expected substrings of
+    // standard output and standard error.
     let cases = [
         (
             "unknown-key.ndjson",

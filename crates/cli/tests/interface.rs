@@ -57,7 +57,7 @@ fn a_run_reports_its_verdicts() {
     assert_eq!(stdout(&output), stdout(&quorate(&["run", &first_example(), "--json"])));
 }
 
-/// Runs the first and last protocols in the catalog with a shared clock and fault schedule.
+/// Runs the catalog's first and last protocols with a shared clock and fault schedule.
 #[test]
 fn runs_two_protocols_side_by_side() {
     let protocols = list()["protocols"].clone();
@@ -105,7 +105,7 @@ fn until_stops_a_run() {
     assert!(stderr(&bad).contains("invalid value “soon” for --until"), "{}", stderr(&bad));
 }
 
-/// Finds a violation by sweeping, so that the tests do not depend on a specific protocol.
+/// Finds a violation with `sweep`, so that the tests do not depend on a specific protocol.
 fn find_violation() -> (FoundBug, Value) {
     let list = list();
     for protocol in array(&list["protocols"]) {
@@ -187,7 +187,7 @@ fn hunt_finds_and_minimizes_a_bug_for_any_thread_count() {
     assert_eq!(report, again);
     let guided = parse_json_output(&hunt(&["--guided"]), &["coverage"]);
     assert!(guided["coverage"].is_u64() && guided["link"].is_string(), "{guided}");
-    // If no seed fails, the result is unknown.
+    // If no seed fails, the result is inconclusive.
     let list = list();
     let name = string(&list["protocols"][0]["id"]);
     let nothing = quorate(&["hunt", name, "--seeds", "0..3", "--json"]);
@@ -197,7 +197,7 @@ fn hunt_finds_and_minimizes_a_bug_for_any_thread_count() {
     assert!(report["link"].is_null() && report["property"].is_null(), "{report}");
 }
 
-/// The table has a row for each bug, and each link violates the listed property.
+/// The table has a row for each bug, and each linked run violates the listed property.
 #[test]
 fn the_zoo_shows_every_bug_of_a_protocol() {
     let list = list();
@@ -228,7 +228,8 @@ fn the_zoo_shows_every_bug_of_a_protocol() {
             parse_json_output(&quorate(&["run", string(&row["link"]), "--json"]), &["verdicts"]);
         assert_eq!(replay["verdicts"][string(&row["property"])], "broken", "{row}");
     }
-    // Even a low state limit finds some bugs from the initial state of the smallest cluster.
+    // Even with a low state limit, the model checker finds some bugs from the initial state of the
+    // smallest cluster.
     assert!(rows.iter().any(|row| row["explorer_nodes"] == 2 && row["explorer_from"].is_null()));
     let found = rows.iter().all(|row| !row["seeds"].is_null());
     assert_eq!(output.status.code(), Some(if found { 0 } else { 3 }), "{report}");
@@ -273,7 +274,7 @@ fn sweep_is_independent_of_threads_and_sharding() {
     let mut expected = whole.clone();
     expected.as_object_mut().expect("an object").remove("seconds");
     let [first, second, third] = files.as_slice() else { panic!("expected three files") };
-    // The order of shards and duplicate shards do not affect the result.
+    // Reordering or duplicating shards does not affect the result.
     for order in [vec![first, second, third], vec![third, first, third, second, first]] {
         let order: Vec<&str> = order.into_iter().map(String::as_str).collect();
         let merged = quorate(&[&["merge", "--json"], &order[..]].concat());
@@ -411,7 +412,8 @@ fn traces_are_one_event_per_line() {
     assert_ne!(svg(&["--theme", "dark"]), light);
 }
 
-/// Each host increments its own clock entry, and no clock is ahead of another host's event count.
+/// Each host increments its own vector clock entry, and no entry exceeds the corresponding host's
+/// event count.
 #[test]
 fn shiviz_vector_clocks_are_consistent() {
     let log = stdout(&quorate(&["export", &first_example(), "--format", "shiviz"]));
@@ -566,7 +568,8 @@ fn every_experiment_has_its_stable_keys() {
     }
 }
 
-/// Hitting the time limit keeps the partial results and reports that they are incomplete.
+/// An experiment that reaches its time limit prints partial results and reports that they are
+/// incomplete.
 #[test]
 fn experiment_time_limit_exits_with_3() {
     let arguments = ["experiment", "demers", "--runs", "100000", "--seconds", "1", "--json"];

@@ -1,8 +1,8 @@
-//! Checks the CLI manual against the actual output. Regenerate it with `UPDATE=1 cargo test -p
-//! quorate-cli --test manual`.
+//! Checks the CLI manual against the actual output. Regenerate the manual with `UPDATE=1 cargo test
+//! -p quorate-cli --test manual`.
 //!
-//! Each `sh` block that is followed by a `text` or `json` block is run in a shell, and its output
-//! must match that second block.
+//! If an `sh` block is followed by a `text` or `json` block, the first is run in a shell and its
+//! output must match the second.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -25,7 +25,8 @@ const PAGES: [(&str, &str); 4] = [
     ("zh-CN/teaching.md", "zh_CN.UTF-8"),
 ];
 
-/// Runs a script in which `quorate` is the binary under test. Each test has its own directory.
+/// Runs a shell script in which `quorate` invokes the binary under test. Each test has its own
+/// working directory.
 fn run(script: &str, language: &str) -> Output {
     let test = thread::current().name().unwrap_or_default().to_owned();
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(test);
@@ -42,11 +43,11 @@ fn run_and_capture(script: &str, language: &str) -> String {
     let stderr = String::from_utf8_lossy(&output.stderr);
     assert!(stderr.is_empty(), "{script}\n{stderr}");
     let text = String::from_utf8(output.stdout).expect("valid UTF-8");
-    // The hash changes with every edit of the sources.
+    // The source hash changes with every edit, so replace it with a fixed value.
     without_seconds(text.trim_end()).replace(env!("QUORATE_SOURCE_HASH"), "5f0c2a7e91b3d846")
 }
 
-/// Removes elapsed times, which differ from run to run.
+/// Replaces elapsed times, which differ from run to run, with a fixed value.
 fn without_seconds(text: &str) -> String {
     let mut parts = text.split("\"seconds\":");
     let first = parts.next().unwrap_or_default().to_owned();
@@ -113,7 +114,7 @@ fn with_help(page: &str) -> String {
             line.strip_prefix("## ").is_some_and(|names| names.split(", ").any(|it| it == command))
         });
         assert!(has_section || command == "help", "the manual has no section for {command}");
-        // Commands that take only a scenario have no table.
+        // Commands whose only argument is a scenario have no option table.
         if page.contains(&format!("<!-- {command} -->")) {
             let help = run_and_capture(&format!("quorate help {command}"), "C.UTF-8");
             page = replace_section(&page, &command, &table(&help, &["Arguments", "Options"]));
@@ -168,8 +169,8 @@ fn keys(value: &Value, prefix: &str, found: &mut BTreeSet<String>) {
     }
 }
 
-/// A command's key table must cover all JSON examples in its section. Documenting a key also covers
-/// its nested keys.
+/// A command's JSON key table must cover all JSON examples in its section. Documenting a key also
+/// covers its nested keys.
 #[test]
 fn manual_documents_every_json_key() {
     let page = read(PAGE);

@@ -1,4 +1,5 @@
-//! Tests of the distributed sweep recipes, in which a worker is killed partway and rerun.
+//! Tests of the example shell scripts for distributed sweeps. A worker is killed partway through
+//! and then rerun.
 #![cfg(unix)]
 
 use std::fs;
@@ -12,7 +13,7 @@ const QUORATE: &str = env!("CARGO_BIN_EXE_quorate");
 const RECIPE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/recipes/gnu-parallel.sh");
 const SLURM: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/recipes/slurm.sh");
 
-/// A wrapper that kills the first worker for shard 2 after it has printed a report, leaving a
+/// A wrapper that kills the first worker for shard 2 after the worker prints a report, and leaves a
 /// truncated last line.
 const FLAKY_WORKER: &str = r#"#!/bin/sh
 case " $* " in *" --shard 2/3 "*)
@@ -29,8 +30,8 @@ esac
 exec "$REAL" "$@"
 "#;
 
-/// An `xargs` wrapper that mimics BSD and macOS, which substitute only into arguments of up to 255
-/// bytes.
+/// An `xargs` wrapper that mimics the BSD and macOS versions, which limit arguments with
+/// substitutions to 255 bytes.
 const XARGS: &str = r#"#!/bin/sh
 for argument; do
     case $argument in *"{}"*)
@@ -76,8 +77,8 @@ impl Drop for TempDir {
     }
 }
 
-/// The sweep's arguments, which give each of three shards a few hundred seeds. Basic Paxos has the
-/// shortest runs, and the bug provides violations to report.
+/// The sweep arguments. Each of the three shards gets a few hundred seeds. Basic Paxos has the
+/// shortest runs, and the bug produces violations to report.
 const SWEEP: [&str; 5] = ["basic-paxos", "--seeds", "3..1203", "--bug", "p2"];
 
 fn recipe(folder: &TempDir, workers: Option<&str>) -> Output {
@@ -119,7 +120,8 @@ fn killed_worker_is_rerun_and_counted_once() {
     kill_and_rerun("local", None);
 }
 
-/// Skipped unless GNU parallel is installed. The login `:` means the local machine, without SSH.
+/// Skipped unless GNU parallel is installed. The special login `:` runs jobs on the local machine
+/// without SSH.
 #[test]
 fn killed_worker_is_rerun_with_gnu_parallel() {
     let version = Command::new("parallel").arg("--version").output();
@@ -130,7 +132,7 @@ fn killed_worker_is_rerun_with_gnu_parallel() {
     }
 }
 
-/// Simulates a Slurm job array by giving each task its index and the task count.
+/// Simulates a Slurm job array by passing each task its index and the task count.
 fn tasks(folder: &TempDir, job: &str, numbers: &[u32]) {
     for number in numbers {
         let mut task = Command::new("sh");
@@ -169,7 +171,7 @@ fn single_slurm_task_can_be_rerun() {
     assert_eq!(json(&merged()), unsharded_report());
 }
 
-/// A missing shard is detected wherever it lies in the range.
+/// A missing shard is detected regardless of its position in the seed range.
 #[test]
 fn merge_reports_missing_seeds() {
     let folder = TempDir::new("missing");

@@ -15,7 +15,7 @@ const COMMANDS: &str = include_str!("released/commands.txt");
 /// The output of `list --json` in each release.
 const LISTS: [&str; 2] =
     [include_str!("released/protocols.json"), include_str!("released/protocols-c752342d.json")];
-/// The grades of `released/submissions.csv`. A cell with `*` is not compared.
+/// The expected grades for `released/submissions.csv`. A cell that contains `*` is not compared.
 const GRADES: &str = include_str!("released/grades.csv");
 
 /// A CLI invocation and its result.
@@ -115,7 +115,8 @@ fn released_ids_ranges_and_defaults_are_preserved() {
     }
 }
 
-/// A solution and a failed attempt for every built-in exercise and quiz, and for a custom one.
+/// The fixture contains a solution and a failed attempt for every built-in exercise and quiz, and
+/// for one custom exercise.
 #[test]
 fn released_submissions_keep_their_grades() {
     let rows = |text: &[u8]| -> Vec<csv::StringRecord> {

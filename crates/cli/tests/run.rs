@@ -83,7 +83,8 @@ fn expect_determines_the_exit_status() {
 fn hide_omits_a_message_kind() {
     let full_trace = text(&quorate(&["run", INEFFECTIVE, "-v"]));
     let short = text(&quorate(&["run", INEFFECTIVE, "--hide", "heartbeat"]));
-    // Heartbeats, their timer and their responses are hidden, but their effects are still shown.
+    // Heartbeats, heartbeat timers and heartbeat responses are hidden, but their effects are still
+    // shown.
     assert!(full_trace.lines().count() > 2 * short.lines().count(), "{short}");
     assert!(
         full_trace.contains("timer: heartbeat") && !short.contains("timer: heartbeat"),
@@ -91,7 +92,7 @@ fn hide_omits_a_message_kind() {
     );
     assert!(short.contains("B advances its commit index to 1"), "{short}");
     assert!(short.contains("C-A 2: Append OK") && !short.contains("C-A 3: "), "{short}");
-    // The trace shows the ID that `drop` uses to address a message.
+    // The trace shows the message ID that `drop` expects.
     let drop = INEFFECTIVE.replace("~70.drop.B-A.1", "~100.drop.A-C.2");
     assert!(full_trace.contains("A-C 2: AppendEntries #1"), "{full_trace}");
     let dropped = text(&quorate(&["run", &drop, "-v"]));
@@ -157,7 +158,7 @@ fn a_history_that_is_not_linearizable_is_reported() {
     let link = run_report["history"]["response"]["link"].as_str().expect("a link");
     assert!(text(&quorate(&["run", link])).contains("history is not linearizable"));
     let with_good_clocks = LOST_WRITE.replace("~0 jump B -2000", "");
-    // Paxos responds to every write with the chosen value, unlike a key-value store.
+    // Unlike a key-value store, Paxos responds to every write with the chosen value.
     for scenario in [&with_good_clocks, "basic-paxos c2 w0~10 X A S1~500 Y B S2~1500 end"] {
         assert_eq!(report(&[scenario]).0["history"], json!({ "linearizable": true }));
     }

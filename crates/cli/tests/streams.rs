@@ -84,7 +84,7 @@ fn infinite_input_is_rejected() {
     }
 }
 
-/// `run <(…)` and `… | quorate run /dev/stdin` both pass the name of a pipe.
+/// `run <(…)` and `… | quorate run /dev/stdin` both pass a path that refers to a pipe.
 #[test]
 fn named_pipe_is_read_like_a_file() {
     let scenario = scenario();

@@ -1,4 +1,4 @@
-//! Sweeps that vary the cluster size and the settings, and warnings about settings.
+//! Tests of sweeps that vary the cluster size and settings, and of warnings about unsafe settings.
 
 mod common;
 
@@ -20,7 +20,8 @@ fn links(options: &str) -> Vec<String> {
     array(&report["violations"]).iter().map(|it| string(&it["link"]).to_owned()).collect()
 }
 
-/// The distinct values of a key across link headers. `None` means that a link uses the default.
+/// Returns the distinct values of a setting across the link headers. `None` means that a link uses
+/// the default value.
 fn values<'a>(links: &'a [String], key: &str) -> BTreeSet<Option<&'a str>> {
     let value = |link: &'a String| {
         let header = link.split('~').next()?;

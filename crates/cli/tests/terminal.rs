@@ -5,8 +5,8 @@ mod common;
 use common::{parse_json_output, run_with_stdin, stderr, stdout};
 use serde_json::json;
 
-/// Escape, the one-character control sequence introducer, a text direction override, and line
-/// breaks that could overwrite or forge a line.
+/// Contains ESC, the C1 control sequence introducer, a bidirectional override, and line breaks that
+/// could overwrite or forge a line of output.
 const HOSTILE: &str = "k\u{1b}[31m\u{9b}2J\u{202e}\r\nforged";
 
 fn report() -> String {

@@ -1,5 +1,5 @@
-//! `quorate link` and `quorate script`: convert a scenario between its two text formats, and a
-//! teacher's file to a student link.
+//! `quorate link` and `quorate script`: convert a scenario between link and script form. `link`
+//! also converts an assignment definition to a student link.
 
 use clap::Args;
 use quorate_scenario::limits::LINK_CHARACTERS_MAX;
@@ -19,7 +19,7 @@ pub(super) struct ScriptOptions {
     source: Source,
     #[arg(long, help = text(
         "Use long-form syntax with parameter names and units, such as nodes=5 and 400ms",
-        "使用完整名称和单位，如 nodes=5、400ms",
+        "使用带参数名和单位的完整写法，如 nodes=5、400ms",
     ))]
     readable: bool,
 }
@@ -74,7 +74,7 @@ fn check_lesson(scenario: &Scenario, common: &GlobalOptions) -> Result<(), CliEr
     Ok(())
 }
 
-/// Prints the student link for a teacher's file.
+/// Prints the student link for an assignment definition.
 fn assignment_link(file: &str, common: &GlobalOptions, out: &mut Out) -> Result<Status, CliError> {
     let published = assignment::publish(file)?;
     if !common.quiet {
@@ -111,17 +111,17 @@ pub(super) fn script(
 
 quorate_proto::phrases! {
     TOO_LONG(characters, max) =
-        "the link would have {characters} characters, but the limit is {max}",
-        "链接将有 {characters} 个字符，超过上限 {max}";
+        "the link would be {characters} characters long, but the limit is {max}",
+        "生成的链接长达 {characters} 个字符，超过了上限 {max}";
     SEVERAL_GOALS = "an exercise can have only one goal", "一道练习只能有一个目标";
     COMBINE_GOALS =
-        "join the goals with “then”, or make each goal an item of an assignment",
+        "join the goals with “then”, or make each goal a separate item in an assignment",
         "请用 then 连接这些目标，或把每个目标作为作业中的一道题";
     INVALID_LESSON(reason) =
         "the link will open without its lesson or exercise: {reason}",
         "打开此链接时不会显示其中的教程或练习：{reason}";
     SHARE_FILE(characters) =
-        "the link has {characters} characters, so save it in a file and share the file instead",
+        "the link is {characters} characters long; save it to a file and share the file instead",
         "链接长达 {characters} 个字符，请将它保存为文件后分享该文件";
     SHARE_SCRIPT =
         "share the output of “quorate script” instead", "请改为分享“quorate script”的输出";

@@ -20,7 +20,7 @@ pub(crate) struct Itf {
 }
 
 impl Itf {
-    /// The text before the first state.
+    /// Returns the JSON that precedes the first state.
     pub(crate) fn header(link: &str) -> String {
         let meta = json!({
             "format": "ITF",
@@ -30,7 +30,7 @@ impl Itf {
         format!("{{\"#meta\":{meta},\"vars\":{},\"states\":[", json!(VARIABLES))
     }
 
-    /// The text after the last state.
+    /// Returns the JSON that follows the last state.
     pub(crate) const fn footer() -> &'static str {
         "]}"
     }

@@ -1,4 +1,4 @@
-//! Streaming exporters for the trace formats of other tools.
+//! Streaming exporters for third-party trace formats.
 
 mod itf;
 mod perfetto;

@@ -29,7 +29,7 @@ pub(crate) struct Perfetto {
 }
 
 impl Perfetto {
-    /// Creates a writer and returns it with the file header, which names the tracks.
+    /// Creates a writer and returns it with the file header, which defines the track names.
     pub(crate) fn new(setup: &Setup, language: Language) -> (Self, String) {
         let meta = setup.protocol.meta();
         let nodes = || (0..setup.nodes).map(NodeId::new);
@@ -84,7 +84,7 @@ impl Perfetto {
         lines.iter().map(|line| format!(",\n{line}")).collect()
     }
 
-    /// The text after the last event: the final roles of the nodes.
+    /// Returns the JSON that follows the last event, including a slice for each node's final role.
     pub(crate) fn footer(&mut self, now: Tick) -> String {
         let last = std::mem::take(&mut self.roles);
         let spans = last.iter().enumerate().filter_map(|(index, role)| span(index, role, now));
@@ -133,7 +133,7 @@ fn arrow(phase: &str, number: u64, at: Tick, track: usize) -> Value {
     })
 }
 
-/// Builds the slice for one period in a role.
+/// Builds the slice for an interval during which a node had one role.
 fn span(node: usize, (since, name): &(Tick, String), until: Tick) -> Option<Value> {
     let track = role_track(NodeId::new(node as u16));
     (!name.is_empty() && until > *since).then(|| {

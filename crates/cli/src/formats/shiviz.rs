@@ -7,15 +7,15 @@ use serde_json::{Map, Value};
 
 use crate::narrate;
 
-/// The pseudo-host for events that belong to no single node or client. Lost messages go here too,
-/// because they must not advance the receiver's clock.
+/// The pseudo-host for events that belong to no single node or client. Message losses are also
+/// assigned to it, because they must not advance the receiver's clock.
 const OUTSIDE: &str = "outside";
 
 /// A streaming ShiViz log writer. The hosts are the pseudo-host, the clients and the nodes, in that
 /// order.
 pub(crate) struct ShiViz {
     clients: usize,
-    /// The clock of every event so far, since any of them may cause a later event.
+    /// The logical timestamp of every event so far, since any of them may cause a later event.
     events: Vec<Option<Timestamp>>,
     clocks: LogicalClocks,
     /// The deferred boot event of each host that has done nothing else yet. In a cluster of
@@ -24,11 +24,11 @@ pub(crate) struct ShiViz {
 }
 
 impl ShiViz {
-    /// The header: ShiViz takes the first line as the pattern of an event, and the second as the
-    /// separator of executions.
+    /// The log header. ShiViz parses the first line as the regular expression for an event, and the
+    /// second as the execution delimiter.
     pub(crate) const HEADER: [&str; 2] = [r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)", ""];
 
-    /// An empty log.
+    /// Creates a writer for an empty log.
     pub(crate) fn new(setup: &Setup) -> Self {
         let clients = usize::from(setup.clients);
         let hosts = 1 + clients + usize::from(setup.nodes);
@@ -36,8 +36,8 @@ impl ShiViz {
         Self { clients, events: Vec::new(), clocks, idle: vec![None; hosts] }
     }
 
-    /// Returns the log lines for the next event: two per event, including a deferred boot event.
-    /// Events must be passed in order.
+    /// Returns two log lines for the next event, preceded by two for the host's deferred boot
+    /// event, if any. Events must be passed in order.
     pub(crate) fn event(
         &mut self,
         event: &Event,

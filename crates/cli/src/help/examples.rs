@@ -1,4 +1,4 @@
-//! The examples in the help and the man pages.
+//! Usage examples for the help text and the man pages.
 
 use quorate_catalog::{DEFAULT_LESSON, DEFAULT_PROTOCOL, exercises};
 use quorate_experiment::EXPERIMENTS;
@@ -6,8 +6,8 @@ use quorate_labs::LABS;
 
 use crate::arguments::text;
 
-/// The command whose help shows the example, its arguments, and its purpose in English and Chinese.
-/// Names in braces are taken from the catalog.
+/// Each entry consists of a subcommand name, the example's arguments, and its description in
+/// English and Chinese. Placeholders in braces are filled in from the catalog.
 const EXAMPLES: &[(&str, &str, &str, &str)] = &[
     ("", "list", "List the protocols", "列出所有协议"),
     ("", "run {example}", "Run a built-in example", "运行内置示例"),
@@ -39,8 +39,8 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
     (
         "run",
         "run '{protocol} n5 ~ 400 cut AB-CDE ~ 1500 heal ~ 3000 end'",
-        "Partition five nodes at 400 ms, then heal the network",
-        "在 400 毫秒时对五个节点制造网络分区，随后恢复网络",
+        "Partition a five-node cluster at 400 ms, then heal the partition",
+        "在 400 毫秒时对五节点集群注入网络分区，随后恢复网络",
     ),
     (
         "run",
@@ -51,7 +51,7 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
     (
         "run",
         "run {example} --until 1s --verbose --hide heartbeat",
-        "Show every event of the first second, except heartbeats",
+        "Show every event in the first second, except heartbeats",
         "显示第一秒内除心跳外的所有事件",
     ),
     (
@@ -63,7 +63,7 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
     (
         "link",
         "link homework.toml --base-url https://example.org/quorate/",
-        "Print the URL of an assignment for students",
+        "Print the student link for an assignment",
         "输出发给学生的作业 URL",
     ),
     (
@@ -76,13 +76,13 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
         "sweep",
         "sweep {protocol} --seeds 0..200",
         "Test 200 random fault schedules",
-        "测试 200 组随机故障",
+        "测试 200 组随机生成的故障序列",
     ),
     (
         "sweep",
         "sweep {protocol} --vary --shard 1/4 --json > shard-1.json",
         "Run a quarter of the seeds, with random cluster sizes and settings",
-        "运行四分之一的种子，集群规模和设置随机选取",
+        "只运行四分之一的种子，并随机选取集群规模和参数",
     ),
     ("merge", "merge shard-*.json", "Combine the reports of a sharded sweep", "合并各分片的报告"),
     (
@@ -94,8 +94,8 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
     (
         "explore",
         "explore '{protocol} n2' --crashes 1 --timers 2 --max-states 20000",
-        "Check two nodes, with at most one crash on each path",
-        "检查两节点集群，每条路径至多宕机一次",
+        "Check a two-node cluster, with at most one crash on each path",
+        "检查两节点集群，每条路径上最多发生一次宕机",
     ),
     (
         "hunt",
@@ -107,19 +107,19 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
         "zoo",
         "zoo {protocol} --seeds 0..100 --max-states 1000",
         "Run a short search for each of a protocol's bugs",
-        "快速搜索一个协议的所有缺陷",
+        "快速搜索某个协议各个缺陷的反例",
     ),
     (
         "check",
         "check history.edn --model cas-register",
         "Check a Jepsen history",
-        "检查 Jepsen 历史",
+        "检查 Jepsen 操作历史",
     ),
     (
         "check",
         "check history.csv --model register --start 0 --svg failure.svg",
-        "Set the initial value, and draw the violation if there is one",
-        "指定初始值，并在发现违例时绘制时间线",
+        "Set the initial value, and draw a timeline of any violation",
+        "指定初始值，并在发现反例时绘制时间线",
     ),
     (
         "check",
@@ -136,8 +136,8 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
     (
         "experiment",
         "experiment {experiment} --seconds 10 --csv > results.csv",
-        "Measure for at most ten seconds and save the results",
-        "至多测量十秒并保存结果",
+        "Run for at most ten seconds and save the results",
+        "最多运行十秒并保存结果",
     ),
     ("templates", "templates", "List the templates", "列出所有模板"),
     (
@@ -155,14 +155,19 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
     (
         "story",
         "story --all --quiet",
-        "Check that every lesson reaches all its steps",
-        "检查所有教程能否到达每个步骤",
+        "Check that every step of every lesson is reached",
+        "检查所有教程的每个步骤是否都能触发",
     ),
-    ("grade", "grade links.txt", "Grade one link per line", "为文件中的链接评分（每行一个）"),
+    (
+        "grade",
+        "grade links.txt",
+        "Grade a file with one link per line",
+        "为文件中的链接评分（每行一个）",
+    ),
     (
         "grade",
         "grade class.csv --exercise exercise/{exercise} --csv > grades.csv",
-        "Grade a class against one exercise and save the results",
+        "Grade one exercise for a whole class and save the results",
         "按指定练习为全班评分并保存结果",
     ),
     (
@@ -174,14 +179,14 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
     (
         "grade",
         "grade --lab {step} solution.rhai",
-        "Run the tests of a guided lab step",
-        "运行编程实验某个步骤的测试",
+        "Test a solution against one step of a guided lab",
+        "用编程实验中某一步的测试用例检查代码",
     ),
-    ("labs", "labs {step}", "Read the instructions of a step", "阅读某个步骤的说明"),
+    ("labs", "labs {step}", "Read the instructions for a lab step", "阅读某个步骤的说明"),
     (
         "labs",
         "labs {step} --starter > solution.rhai",
-        "Save the starter code of a step",
+        "Save the starter code for a lab step",
         "保存某个步骤的初始代码",
     ),
     (
@@ -200,19 +205,19 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
         "completions",
         "completions bash > ~/.local/share/bash-completion/completions/quorate",
         "Install completions for Bash",
-        "安装 Bash 补全",
+        "安装 Bash 补全脚本",
     ),
     (
         "completions",
         "completions fish > ~/.config/fish/completions/quorate.fish",
         "Install completions for fish",
-        "安装 fish 补全",
+        "安装 fish 补全脚本",
     ),
     ("man", "man run | man -l -", "Read the man page of a command", "阅读某个命令的手册页"),
     ("man", "man --output ~/.local/share/man/man1", "Install all man pages", "安装全部手册页"),
 ];
 
-/// Returns the purpose and the command line of each example for a command, such as `run`.
+/// Returns the description and command line of each usage example for a subcommand, such as `run`.
 pub(crate) fn examples(path: &str) -> Vec<(&'static str, String)> {
     let (command, experiment) = match path.split_once(' ') {
         Some((command, experiment)) => (command, Some(experiment)),

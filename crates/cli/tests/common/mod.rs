@@ -60,7 +60,7 @@ pub(crate) fn first_example() -> String {
     string(&list["protocols"][0]["presets"][0]).to_owned()
 }
 
-/// Runs the CLI with this standard input.
+/// Runs the CLI with `input` on standard input.
 pub(crate) fn run_with_stdin(arguments: &[&str], input: impl AsRef<[u8]>) -> Output {
     let mut command = command(arguments);
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());

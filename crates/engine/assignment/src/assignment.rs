@@ -1,4 +1,4 @@
-//! An assignment as the teacher writes it, with the answer key.
+//! The assignment definition, including its answer key.
 
 use serde::{Deserialize, Serialize};
 
@@ -7,22 +7,22 @@ use crate::error::Result;
 use crate::points::Points;
 use crate::question::{AnswerKey, Question};
 
-/// The content of a teacher's file. It may be an incomplete draft; see [`Self::check`].
+/// An assignment definition. It may be an incomplete draft; see [`Self::check`].
 #[derive(Clone, PartialEq, Debug)]
 pub struct Assignment {
-    /// The ID. Submissions refer to it, and it determines each student's variants. If it is empty,
-    /// the title is used.
+    /// The assignment ID, which submissions refer to and which determines each student's variants.
+    /// If it is empty, the title is used.
     pub id: String,
     /// The title.
     pub title: String,
-    /// The text above the items.
+    /// The instructions shown above the items.
     pub instructions: String,
     /// Whether students receive the answers.
     pub mode: Mode,
     /// True if each student gets a variant of each exercise.
     pub variants: bool,
-    /// The highest numeric ID of any deleted item, or 0. New items get higher IDs, so that they do
-    /// not inherit the answers to a deleted item.
+    /// The highest numeric ID of any deleted item, or 0. New items get higher IDs, so that answers
+    /// submitted for a deleted item are not attributed to them.
     pub highest_deleted_id: u32,
     /// The items, in order.
     pub items: Vec<Item>,
@@ -46,10 +46,10 @@ impl Default for Assignment {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Mode {
-    /// The copy has no key, and questions give no feedback.
+    /// The student's copy omits the answer key, and questions show no feedback.
     #[default]
     Graded,
-    /// The copy has the key, and questions give feedback.
+    /// The student's copy includes the answer key, and questions show feedback.
     Practice,
 }
 
@@ -64,11 +64,11 @@ pub struct Item {
     pub text: String,
     /// The maximum score.
     pub points: Points,
-    /// The work to do.
+    /// The task that the student must complete.
     pub content: Content,
 }
 
-/// The work that an item asks for.
+/// The task in an item.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Content {
     /// A lesson to finish.
@@ -89,7 +89,7 @@ pub enum Content {
     Question(Question, AnswerKey),
     /// A lab step whose tests must pass.
     Lab {
-        /// The name, `LAB/STEP`.
+        /// The step name, in the form `LAB/STEP`.
         name: String,
     },
 }

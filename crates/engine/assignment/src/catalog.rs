@@ -15,7 +15,7 @@ pub(crate) const EXERCISE_GROUP: &str = "exercise/";
 pub struct Catalog {
     /// The protocols and built-in exercises.
     pub library: Library,
-    /// Looks up the [`VariantPool`](crate::VariantPool) of a built-in exercise, in text form.
+    /// Looks up the serialized [`VariantPool`](crate::VariantPool) of a built-in exercise.
     pub variants: fn(&str) -> &'static str,
     /// Looks up a built-in lesson by its name, `GROUP/ID`.
     pub example: fn(&str) -> Option<&'static Example>,
@@ -28,7 +28,7 @@ pub struct Catalog {
 pub struct LabStep {
     /// The title.
     pub title: String,
-    /// The code that the student starts with.
+    /// The starter code.
     pub starter: String,
 }
 
@@ -38,11 +38,11 @@ pub(crate) enum Source {
     Example(String),
     /// The ID of a built-in exercise or quiz.
     Exercise(String),
-    /// A lesson or exercise from a link or script, and the scenario as it was written.
+    /// A custom lesson or exercise from a link or script, together with the original scenario.
     Custom(Box<Material>, Box<Scenario>),
 }
 
-/// Returns the name `GROUP/ID` if the text is such a name, or a URL with one.
+/// Extracts a built-in name of the form `GROUP/ID` from a bare name or a URL.
 pub(crate) fn builtin_name(text: &str) -> Option<String> {
     let text = Some(text.trim()).filter(|it| !it.contains(char::is_whitespace))?;
     let name = text.rsplit_once("preset=").map_or(Some(text), |(_, it)| it.split('&').next())?;
@@ -72,7 +72,7 @@ impl Catalog {
         })
     }
 
-    /// Loads the scenario of an example name, link or script.
+    /// Loads a scenario from an example name, link or script.
     pub(crate) fn scenario(&self, source: &str) -> Result<Scenario> {
         let text = match builtin_name(source) {
             Some(name) => self.find_example(&name)?.script,
@@ -93,7 +93,8 @@ impl Catalog {
 quorate_proto::phrases! {
     NO_SOURCE =
         "Choose a built-in lesson or exercise, or enter a link or script.",
-        "请选择内置的教程或练习，或填写链接、脚本。";
-    UNKNOWN_LESSON(name) = "There is no built-in lesson named “{name}”.", "没有名为“{name}”的内置教程。";
+        "请选择内置的教程或练习，也可以填写链接或脚本。";
+    UNKNOWN_LESSON(name) =
+        "There is no built-in lesson named “{name}”.", "没有名为“{name}”的内置教程。";
     UNKNOWN_LAB(name) = "There is no lab step named “{name}”.", "没有名为“{name}”的编程实验步骤。";
 }

@@ -1,4 +1,4 @@
-//! Errors, with a message in every language.
+//! Localized errors.
 
 use std::fmt;
 
@@ -8,7 +8,7 @@ use quorate_story::ConditionError;
 
 pub(crate) type Result<T> = std::result::Result<T, Error>;
 
-/// An invalid document or item.
+/// An error in a document or in one of its items.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Error {
     /// The zero-based index of the item that caused the error, if any.
@@ -67,7 +67,7 @@ impl From<ConditionError> for Error {
     }
 }
 
-/// Renders a phrase whose arguments are user text.
+/// Renders a phrase with user-supplied arguments.
 pub(crate) fn fill<const N: usize>(
     phrase: &'static Phrase<N>,
     arguments: [&str; N],
@@ -83,7 +83,7 @@ pub(crate) fn fill<const N: usize>(
     text
 }
 
-/// Shortens user text for use in a message.
+/// Truncates user input for quoting in a message.
 pub(crate) fn excerpt(text: &str) -> String {
     const CHARACTERS_MAX: usize = 40;
     let mut characters = text.trim().chars().map(|it| if it.is_control() { ' ' } else { it });
@@ -104,6 +104,6 @@ pub(crate) fn check_length(text: &str, max: usize) -> Result<()> {
 quorate_proto::phrases! {
     ITEM(number) = "Item {number}: ", "第 {number} 题：";
     TOO_LONG(text, length, max) =
-        "The text “{text}” has {length} characters, but the limit is {max}.",
+        "The text “{text}” is {length} characters long, but the limit is {max}.",
         "文本“{text}”有 {length} 个字符，超过上限 {max}。";
 }

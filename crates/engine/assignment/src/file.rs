@@ -1,4 +1,4 @@
-//! The TOML format of a teacher's file.
+//! The TOML file format for assignment definitions.
 
 use serde::{Deserialize, Serialize};
 
@@ -52,7 +52,7 @@ struct FileItem {
     r#type: Option<QuestionKind>,
     run: Option<String>,
     choices: Option<Vec<String>>,
-    /// The numbers of the correct choices, counted from 1.
+    /// The one-based indices of the correct choices.
     correct: Option<Vec<usize>>,
     partial_credit: Option<bool>,
     feedback: Option<Vec<String>>,
@@ -63,7 +63,7 @@ struct FileItem {
 }
 
 impl Assignment {
-    /// Parses a teacher's file.
+    /// Parses an assignment definition.
     ///
     /// # Errors
     /// Fails if the file is malformed. An incomplete draft is not an error.
@@ -81,7 +81,8 @@ impl Assignment {
             let reason: String = error.message().replace(char::is_control, " ");
             Error::with(&SYNTAX, [&line.to_string(), &reason])
         };
-        // A later version may have keys that this one rejects, so check the version first.
+        // Check the version first, because a later format version may have keys that this parser
+        // rejects.
         match toml::from_str::<Version>(text).map_err(syntax_error)?.version {
             Some(VERSION) => {}
             Some(version) => return Err(Error::with(&OTHER_VERSION, [&version.to_string()])),
@@ -97,7 +98,7 @@ impl Assignment {
         Ok(Self { id, title, instructions, mode, variants, highest_deleted_id, items })
     }
 
-    /// Serializes the assignment as a teacher's file.
+    /// Serializes the assignment definition as TOML.
     #[must_use]
     pub fn to_file(&self) -> String {
         let file = File {
@@ -202,21 +203,24 @@ fn unless_default<T: Default + PartialEq>(value: T) -> Option<T> {
 
 quorate_proto::phrases! {
     SYNTAX(line, reason) =
-        "Line {line} of the teacher's file is invalid: {reason}", "教师文件第 {line} 行有误：{reason}";
+        "Line {line} of the assignment definition is invalid: {reason}",
+        "作业定义文件第 {line} 行有误：{reason}";
     NO_VERSION =
-        "A teacher's file must start with the line “version = 1”.",
-        "教师文件必须以“version = 1”这一行开头。";
+        "An assignment definition must start with the line “version = 1”.",
+        "作业定义文件必须以“version = 1”这一行开头。";
     OTHER_VERSION(version) =
-        "The file has version {version}, but this release of Quorate reads only version 1.",
-        "文件的版本为 {version}，而当前的 Quorate 仅支持版本 1。";
+        "The file uses format version {version}, but this release of Quorate supports only version \
+         1.",
+        "该文件的格式版本为 {version}，而当前的 Quorate 仅支持版本 1。";
     NO_CONTENT =
-        "An item needs one of the keys “lesson”, “exercise”, “question” and “lab”.",
-        "每道题都需要 lesson、exercise、question、lab 这四个键之一。";
+        "An item must have one of these keys: “lesson”, “exercise”, “question” or “lab”.",
+        "每道题都必须包含 lesson、exercise、question、lab 这四个键之一。";
     MIXED_CONTENT =
-        "The item has keys for different types of item. Start each item with “[[item]]”.",
+        "The item mixes keys from different item types. Start each item with “[[item]]”.",
         "此题混用了不同题目类型的键。每道题都要以“[[item]]”开头。";
     NO_TYPE =
         "A question needs a “type”: \"single\", \"multiple\", \"number\" or \"text\".",
         "问题需要 type 键，取值为 \"single\"、\"multiple\"、\"number\" 或 \"text\"。";
-    CHOICE_ZERO = "The choices in “correct” are numbered from 1.", "correct 中的选项从 1 开始编号。";
+    CHOICE_ZERO =
+        "The choices in “correct” are numbered from 1.", "correct 中的选项从 1 开始编号。";
 }

@@ -1,4 +1,4 @@
-//! Finds livelocks in which counters keep growing, by running scenarios without randomness.
+//! Finds livelocks with unbounded counters by running scenarios with all randomness removed.
 
 use quorate_explore::Livelock;
 use quorate_proto::time::MILLISECOND;
@@ -19,8 +19,8 @@ const GRANULARITIES: [Tick; 4] = [0, 300 * MILLISECOND, 600 * MILLISECOND, 1_200
 /// How much slower each node's clock runs than the previous node's, in parts per million.
 const SLOWER_PPM: i32 = 10_000;
 
-/// Returns the shortest livelock in a small cluster with one client request, falling back to the
-/// runs that are known to violate the property.
+/// Returns the shortest livelock in a small cluster with one client request. If there is none, it
+/// searches the runs that are known to violate the property.
 pub(super) fn livelock(trial: &Trial, script: Option<&Trial>) -> Option<Path> {
     let setup = &trial.setup;
     if setup.protocol.meta().service == Service::FireAndForget {
@@ -38,8 +38,8 @@ pub(super) fn livelock(trial: &Trial, script: Option<&Trial>) -> Option<Path> {
     small.or_else(|| from_failing_runs.min_by_key(length))
 }
 
-/// Returns the shortest livelock in the randomness-free variants of a setup. It tries identical
-/// clock rates first, then skewed ones, since even a correct protocol may need skew to break
+/// Returns the shortest livelock among the randomness-free variants of a setup. Identical clock
+/// rates are tried before skewed ones, because even a correct protocol may need clock skew to break
 /// symmetry.
 fn shortest(setup: &Setup, actions: &[Scheduled]) -> Option<Path> {
     let has_skew = |node: NodeId| {

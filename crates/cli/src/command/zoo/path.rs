@@ -1,6 +1,6 @@
 //! Finds a shortest counterexample with the model checker. The search starts from the initial state
-//! of a small cluster. If the violation is too deep to reach from there, it starts from a point in
-//! a run that is known to fail.
+//! of a small cluster. If the violation is too deep to reach from there, the search starts from an
+//! intermediate state of a failing run.
 
 use quorate_explore::{Exploration, Limits, Space, Status as SearchStatus};
 use quorate_proto::{Bugs, Tick};
@@ -10,14 +10,14 @@ use crate::interrupt;
 
 /// The default state limit for each search.
 pub(super) const STATES_MAX: u64 = 60_000;
-/// The largest cluster that is searched from its initial state.
+/// The maximum cluster size for a search from the initial state.
 pub(super) const NODES_MAX: u16 = 3;
-/// The maximum number of timer expirations on a path from the initial state, and on a path from a
-/// point in a run.
+/// The maximum number of timer expirations on a path from the initial state, and on a path from an
+/// intermediate state.
 const TIMERS_MAX: u16 = 6;
 const MID_RUN_TIMERS_MAX: u16 = 3;
-/// The state limit multiplier for searches from a point in a run. There are few such searches, so
-/// each can visit more states.
+/// The state limit multiplier for searches from an intermediate state. There are few such searches,
+/// so each can visit more states.
 const MID_RUN_STATES_FACTOR: u64 = 4;
 
 /// A counterexample path.
@@ -28,7 +28,7 @@ pub(super) struct Path {
     /// The time in the run at which the path starts, or `None` for the initial state.
     pub(super) from: Option<Tick>,
     pub(super) states: u64,
-    /// For a livelock: the cycle that repeats after these steps.
+    /// The cycle that repeats after these steps, if the path is a livelock.
     pub(super) cycle: Option<Cycle>,
 }
 
@@ -42,7 +42,7 @@ pub(super) struct Cycle {
     pub(super) link: String,
 }
 
-/// The bound on each kind of event.
+/// The maximum number of events of each kind on a path.
 #[derive(Clone, Copy)]
 struct Budget {
     timers: u16,
@@ -51,13 +51,13 @@ struct Budget {
     duplicates: u16,
 }
 
-/// Returns the shortest counterexample found with the setup of a failing trial.
+/// Returns the shortest counterexample that the model checker finds for a failing trial's setup.
 pub(super) fn shortest(trial: &Trial, states: u64) -> Option<Path> {
     from_initial_state(trial, states).or_else(|| from_mid_run(trial, states))
 }
 
-/// Tries increasing cluster sizes, and increasing budgets for each size. The best path so far
-/// bounds the depth of later searches.
+/// Tries increasing cluster sizes, and increasing budgets for each size. The shortest path found so
+/// far bounds the depth of later searches.
 fn from_initial_state(trial: &Trial, states: u64) -> Option<Path> {
     let min_nodes = (*trial.setup.protocol.meta().nodes.start()).max(2);
     (min_nodes..=NODES_MAX.max(min_nodes)).find_map(|nodes| {
@@ -86,7 +86,8 @@ fn space(setup: &Setup) -> Option<Space> {
     Space::at_time(setup, &[], Timestamp::at(1)).ok()
 }
 
-/// Variants of a setup with `nodes` nodes and the default network: with and without disk latency.
+/// Returns variants of a setup with and without disk latency. Each has `nodes` nodes and the
+/// default network.
 fn clusters(setup: &Setup, nodes: u16) -> Vec<Setup> {
     let defaults = Setup::new(setup.protocol, setup.seed);
     let clients = setup.clients.clamp(1, 2);
@@ -128,8 +129,8 @@ impl Budget {
     }
 }
 
-/// Searches from earlier and earlier points in the run, doubling the distance from its end each
-/// time. Returns the path from the earliest point at which the search still succeeds.
+/// Searches from progressively earlier points in the run, doubling the distance from the end each
+/// time. Returns the path from the earliest point at which the search still finds a violation.
 fn from_mid_run(trial: &Trial, states: u64) -> Option<Path> {
     let timestamps = timestamps(trial);
     let mut budgets = budgets(trial);
@@ -150,7 +151,7 @@ fn from_mid_run(trial: &Trial, states: u64) -> Option<Path> {
     best
 }
 
-/// The timestamp after each event and action of a run.
+/// Returns the timestamp after each event and action in a run.
 fn timestamps(trial: &Trial) -> Vec<Timestamp> {
     let mut run = Run::new(&trial.setup, &trial.actions);
     let mut timestamps = Vec::new();

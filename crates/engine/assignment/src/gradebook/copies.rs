@@ -1,6 +1,7 @@
-//! Collects the evidence of copying for one item.
+//! Plagiarism detection for one assignment item.
 //!
-//! Choices and numbers are never compared, because independent students often give the same ones.
+//! Multiple-choice and numeric answers are never compared, because students who work independently
+//! often give identical answers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,23 +10,23 @@ use quorate_story::{Attempt, CopyDetector, Exercise, Timing};
 use crate::submission::Solution;
 use crate::variant::Variant;
 
-/// The minimum length of a free-text answer whose exact repetition counts as a copy, in bytes
-/// without spaces and punctuation. This is about 25 English words or 40 Chinese characters.
+/// The minimum length at which identical free-text answers are flagged, in bytes excluding spaces
+/// and punctuation. This is about 25 English words or 40 Chinese characters.
 const TEXT_BYTES_MIN: usize = 120;
-/// The minimum amount of code beyond the starter code whose exact repetition counts as a copy, in
-/// bytes without spaces and comments.
+/// The minimum length at which identical code is flagged, in bytes excluding starter code,
+/// whitespace and comments.
 const CODE_BYTES_MIN: usize = 400;
 
-/// The answers of a class to one item.
+/// All students' answers to one item, indexed for plagiarism detection.
 #[derive(Default)]
 pub(super) struct Evidence {
     /// The actions as they were submitted. These match if a student reused a classmate's actions.
     submitted: CopyDetector,
-    /// The actions translated into the original exercise. These match if a student adapted a
+    /// The actions mapped back to the original exercise. These match if a student adapted a
     /// classmate's actions to another variant.
     translated: CopyDetector,
     timings: BTreeMap<usize, Vec<Timing>>,
-    /// The normalized text or code of each row, if it is long enough.
+    /// The normalized text or code and the student for each row. Short answers are omitted.
     texts: BTreeMap<usize, (String, String)>,
 }
 
@@ -61,7 +62,8 @@ impl Evidence {
         }
     }
 
-    /// Returns each row whose answer matches another student's, with that student's row.
+    /// Returns pairs of row indices: each row whose answer matches another student's, and the
+    /// matching row.
     pub(super) fn matches(&self) -> Vec<(usize, usize)> {
         let solutions = self.timings.iter().filter_map(|(row, timings)| {
             let other = self.submitted.find_match(*row, timings);
@@ -84,7 +86,7 @@ impl Evidence {
     }
 }
 
-/// Returns the lines of a program without whitespace and line comments.
+/// Returns the lines of a program with whitespace and line comments removed.
 fn code_lines(code: &str) -> impl Iterator<Item = String> {
     code.lines()
         .map(|line| line.split("//").next().unwrap_or_default().split_whitespace().collect())

@@ -1,4 +1,4 @@
-//! Writes the gradebook as CSV, and recognizes its columns when that file is read again.
+//! Exports the gradebook as CSV, and locates the result columns when an export is reimported.
 
 use csv::{QuoteStyle, Terminator, WriterBuilder};
 use quorate_proto::Language;
@@ -9,10 +9,10 @@ use super::{Gradebook, Mark, MarkStatus, Row, RowStatus};
 use crate::error::fill;
 use crate::points::Points;
 
-/// The columns that Canvas requires before the assignments, in this order.
+/// The columns that Canvas requires before the assignment columns, in this order.
 const CANVAS_COLUMNS: [&str; 5] = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section"];
 
-/// A layout of the exported gradebook.
+/// The layout of an exported gradebook.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CsvFormat {
     /// Every row with its input columns, scores, notes and answers. It can be imported again.
@@ -20,7 +20,7 @@ pub enum CsvFormat {
     /// One row per student, with the input columns, the grade and feedback. Moodle lets the teacher
     /// map these columns during the import.
     Moodle,
-    /// One row per student, in the layout of a Canvas gradebook. It has no other input columns,
+    /// One row per student, in the layout of a Canvas gradebook. Other input columns are omitted,
     /// because Canvas would treat each of them as an assignment.
     Canvas,
 }
@@ -95,7 +95,7 @@ impl Gradebook {
         status.into_iter().chain(row.flags.iter().map(|flag| flag.text.clone())).collect()
     }
 
-    /// Explains where a row lost points. The text is suitable for showing to the student.
+    /// Explains where the student lost points. The text is suitable for showing to the student.
     fn feedback(&self, row: &Row) -> String {
         if let RowStatus::Rejected(reason) = &row.status {
             return reason.clone();
@@ -115,8 +115,8 @@ impl Gradebook {
         titles.iter().map(|title| title.as_str(self.language).to_owned()).collect()
     }
 
-    /// Returns the input titles followed by the result titles. An input title that is empty or
-    /// equal to a result title is changed, so that importers can tell the columns apart.
+    /// Returns the input column titles followed by the result column titles. An input title that is
+    /// empty or duplicates a result title is renamed, so that importers can tell the columns apart.
     fn header(&self, results: Vec<String>) -> Vec<String> {
         let inputs = (1_usize..).zip(&self.columns).map(|(number, title)| {
             if title.is_empty() {
@@ -208,8 +208,8 @@ fn score(mark: Option<&Mark>) -> String {
     mark.map(|mark| mark.points.to_string()).unwrap_or_default()
 }
 
-// An exported file is recognized by the titles STATUS and SUBMISSION when it is imported again, so
-// never change them.
+// Reimport recognizes an exported file by the STATUS and SUBMISSION column titles, so they must
+// never change.
 quorate_proto::phrases! {
     STATUS = "Quorate status", "Quorate 状态";
     SUBMISSION = "Submitted link", "提交的链接";

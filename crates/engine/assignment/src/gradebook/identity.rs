@@ -1,4 +1,4 @@
-//! Decides which student each row belongs to, and which of a student's rows counts.
+//! Matches each row to a student, and selects the row to grade when a student has several.
 
 use std::collections::BTreeMap;
 
@@ -11,8 +11,9 @@ use crate::submission::normalize_id;
 /// Sets the student and variant of each row, and marks duplicates.
 pub(super) fn resolve(rows: &mut [Row], language: Language) {
     for (index, row) in rows.iter_mut().enumerate() {
-        // Without a class list, rows with the same ID but different names belong to different
-        // students. Otherwise, a submission with a classmate's ID would replace the classmate's.
+        // Without a class list, rows with the same ID but different names are treated as different
+        // students. Otherwise, a student who entered a classmate's ID would overwrite that
+        // classmate's submission.
         let student_id = normalize_id(&row.student_id);
         row.student = match (row.is_listed, &row.submission) {
             (true, _) => student_id,
@@ -25,8 +26,9 @@ pub(super) fn resolve(rows: &mut [Row], language: Language) {
     check_replaced_names(rows, language);
 }
 
-/// Flags a submission that replaces one with a different name. Submission files are matched to the
-/// class list by ID alone, so a file with a classmate's ID counts as that classmate's resubmission.
+/// Flags a submission that supersedes one made under a different name. Submission files are matched
+/// to the class list by ID alone, so a file with a classmate's ID counts as that classmate's
+/// resubmission.
 fn check_replaced_names(rows: &mut [Row], language: Language) {
     for index in 0..rows.len() {
         let RowStatus::Superseded { by } = rows[index].status else { continue };
@@ -43,7 +45,8 @@ fn check_replaced_names(rows: &mut [Row], language: Language) {
 }
 
 fn check_submitted_ids(rows: &mut [Row], language: Language) {
-    // Maps each ID to its student's row: the one in the class list, or else the first.
+    // Maps each ID to its owner's row. A row from the class list takes precedence; otherwise the
+    // first row with that ID is used.
     let mut owners: BTreeMap<String, usize> = BTreeMap::new();
     let (listed, unlisted): (Vec<usize>, Vec<usize>) =
         (0..rows.len()).partition(|index| rows[*index].is_listed);
@@ -107,11 +110,12 @@ quorate_proto::phrases! {
     SAME_SUBMISSION(other) =
         "The submission has the same student ID and answers as that of {other}.",
         "所填学号和全部答案都与 {other} 相同。";
-    CLASSMATE_ID(other) = "The submission has the student ID of {other}.", "所填学号属于 {other}。";
+    CLASSMATE_ID(other) =
+        "The student ID in this submission belongs to {other}.", "所填学号属于 {other}。";
     OTHER_NAME(new, old) =
-        "This submission has the name “{new}”, but it replaces one with the same student ID and \
-         the name “{old}”. Check who submitted each.",
-        "这份提交的姓名是“{new}”，却取代了学号相同、姓名为“{old}”的另一份提交，请核实提交者。";
+        "This submission from “{new}” replaces one from “{old}” with the same student ID. Check \
+         who submitted each.",
+        "这份署名为“{new}”的作业取代了另一份学号相同、署名为“{old}”的作业，请核实提交者。";
     OWN_VARIANTS =
         " It was graded against this student's own variants.", "已按该学生本人的变体评分。";
     UNKNOWN_ID(id) =

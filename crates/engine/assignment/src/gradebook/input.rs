@@ -1,4 +1,4 @@
-//! Turns class lists and submission files into rows.
+//! Parses class lists and submission files into gradebook rows.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,8 @@ use crate::student_copy::StudentCopy;
 use crate::submission::{Submission, normalize_id};
 use crate::token::{Document, SUFFIX, is_data};
 
-/// Complete titles of student ID columns, in lowercase and without spaces.
+/// The recognized titles of a student ID column, in lowercase and without spaces. The whole title
+/// must match.
 const ID_TITLES: [&str; 7] =
     ["studentid", "idnumber", "studentnumber", "sisuserid", "matrikelnummer", "学号", "学生学号"];
 
@@ -46,7 +47,8 @@ struct List {
 
 impl Roster {
     pub(super) fn read(mut inputs: Vec<Input>, copy: &StudentCopy, language: Language) -> Self {
-        // A student's last submission counts, and an export must not replace a resubmission.
+        // Process earlier exports first. Only a student's last submission is graded, and an
+        // exported row must not supersede a resubmission.
         inputs.sort_by_key(|input| !input.imports_scores);
         let mut roster = Self::default();
         let mut lists = Vec::new();
@@ -169,8 +171,8 @@ impl List {
         Self { name: input.name, titles, rows }
     }
 
-    /// Discards the scores unless the teacher imports them. Returns a note if any were discarded,
-    /// or if there are none to import.
+    /// Discards the scores unless `imports_scores` is set. Returns a note if scores were discarded,
+    /// or if an import was requested and the input has no scores.
     fn filter_scores(&mut self, imports_scores: bool, language: Language) -> Option<String> {
         let has_scores = self.rows.iter().any(|row| !row.imported_scores.is_empty());
         let note = match (imports_scores, has_scores) {
@@ -186,15 +188,15 @@ impl List {
         Some(with_file_name(&self.name, note.as_str(language)))
     }
 
-    /// Finds the column that contains the IDs that students entered. An export can have several
-    /// kinds of ID, so columns are matched by their content. Titles are used only to break ties or
-    /// as a fallback.
+    /// Finds the column that contains the student IDs used in the submissions. An export can have
+    /// several kinds of ID, so columns are matched by content. Titles are used only to break ties
+    /// or as a fallback.
     fn id_column(&self, submitted_ids: &BTreeSet<String>) -> Option<usize> {
         let submissions = self.rows.iter().filter(|row| row.submission.is_some()).count();
         let mut matches = vec![0; self.titles.len()];
         for row in &self.rows {
             let submitted_id = row.submitted_id();
-            // Skip long cells. They hold links rather than IDs, and would be slow to normalize.
+            // Skip long cells. They contain links rather than IDs, and would be slow to normalize.
             for (cell, count) in row.cells.iter().zip(&mut matches).filter(|it| it.0.len() < 256) {
                 let cell = normalize_id(cell);
                 let is_match = match &submitted_id {
@@ -223,7 +225,7 @@ impl List {
         Some(with_file_name(&self.name, &note))
     }
 
-    /// Takes each row's student ID and name from its cells, where they exist.
+    /// Sets each row's student ID and name from the corresponding columns, if present.
     fn identify(&mut self, id_column: Option<usize>) {
         let mut name_columns = name_columns(&self.titles);
         if self.titles.len() == 2 && self.titles.iter().all(String::is_empty) {
@@ -247,12 +249,12 @@ impl List {
     }
 }
 
-/// The maximum number of columns without a title, so that one wide row does not widen all others.
-/// Further cells are kept together with the submission.
+/// The maximum number of untitled columns, so that one wide row does not widen all other rows. Any
+/// remaining cells are joined and treated as submitted text.
 const UNTITLED_COLUMNS_MAX: usize = 64;
 
 /// Creates a row from its cells. `token` is any submitted text that is not in the cells.
-/// `total_bytes` counts the bytes that were decompressed for the row's input.
+/// `total_bytes` accumulates the decompressed size of all links in the same input.
 fn new_row(
     origin: String,
     cells: Vec<String>,
@@ -318,7 +320,7 @@ fn find_submission(
         .map(Err)
 }
 
-/// Returns the index of the header, which must precede the first submission.
+/// Returns the index of the header row, which must precede the first submission.
 fn find_header(rows: &[TableRow]) -> Option<usize> {
     let first_submission = rows.iter().position(has_submission);
     let candidates = &rows[..first_submission.unwrap_or(rows.len())];
@@ -380,7 +382,8 @@ fn with_file_name(name: &str, text: &str) -> String {
     if name.is_empty() { text.to_owned() } else { format!("{name}: {text}") }
 }
 
-/// Removes the characters that could break or reorder a line of output.
+/// Collapses whitespace, control characters and bidirectional formatting characters into single
+/// spaces.
 fn single_line(text: &str) -> String {
     let is_separator = |it: char| {
         it.is_control()
@@ -404,9 +407,10 @@ quorate_proto::phrases! {
          Canvas.",
         "此文件中没有可导入的得分。请使用完整的 CSV 导出文件，而不是 Moodle 或 Canvas 格式。";
     INPUT_TOO_LARGE(size) =
-        "The link was not read, because the earlier links in this input decompress to {size} MB or \
-         more. Move it to another file.",
-        "此输入中前面的链接解压后已达 {size} MB，因此未读取该链接。请把它移到另一个文件中。";
+        "The link was skipped because the earlier links in this input already total {size} MB or \
+         more after decompression. Move it to another file.",
+        "此输入中排在前面的链接解压后合计已达 {size} MB，因此未读取该链接。\
+         请把它移到另一个文件中。";
     NO_ID_COLUMN =
         "No column contains the student IDs, so the IDs in the submissions were not checked.",
         "没有找到学号列，因此无法核对学生自己填写的学号。";
