@@ -11,7 +11,7 @@ fn main() {
     let root = Path::new("../protocols").canonicalize().expect("failed to find the protocols");
     println!("cargo::rerun-if-changed=../protocols");
     let (mut listings, mut sources) = (String::new(), String::new());
-    // Protocols of one family share files, whose text must be embedded only once.
+    // Protocols in the same family share source files, and each file must be embedded only once.
     let mut files = Vec::new();
     for directory in protocol_directories(&root) {
         let listing = directory.join(LISTING);
@@ -49,8 +49,8 @@ fn protocol_directories(directory: &Path) -> Vec<PathBuf> {
     own.into_iter().chain(children.flat_map(|child| protocol_directories(&child))).collect()
 }
 
-/// Returns the files that report a protocol's rules or check its bugs. Each file comes with
-/// generated Rust code that lists its sites, the lines on which it does so.
+/// Returns the files that report a protocol's rules or check its bug flags. Each file is paired
+/// with generated Rust code that lists the line numbers of those call sites.
 fn handler_files(directory: &Path) -> Vec<(PathBuf, String)> {
     let family = directory.parent().filter(|_| !directory.ends_with("src"));
     let paths = [directory].into_iter().chain(family).flat_map(entries);
@@ -82,15 +82,15 @@ fn handler_files(directory: &Path) -> Vec<(PathBuf, String)> {
     handlers
 }
 
-/// Returns the lines of handler code with their line numbers. If a `cx.rule` call is wrapped, its
-/// first argument gets the number of the line on which the call starts.
+/// Returns the lines of handler code with their line numbers. If a `cx.rule` call spans several
+/// lines, its first argument is attributed to the line on which the call starts.
 fn statements(text: &str) -> Vec<(usize, &str)> {
     let lines: Vec<&str> = text.lines().take_while(|line| *line != "mod tests {").collect();
     let numbered = lines.iter().enumerate().map(|(index, line)| {
         let is_wrapped = index > 0 && lines[index - 1].ends_with("cx.rule(");
         (index + usize::from(!is_wrapped), line.split("//").next().unwrap_or_default())
     });
-    // Skip property checks, which test whether a bug is enabled but are not changed by the bug.
+    // Skip property checks. They read the bug flags, but the bugs do not affect their behavior.
     numbered.filter(|(_, code)| !code.contains("bugs.contains(")).collect()
 }
 
@@ -101,7 +101,7 @@ fn bug_ids(text: &str) -> Vec<(&str, &str)> {
     entries.map(|words| (words[0], words[2].trim_matches('"'))).collect()
 }
 
-/// The name of each entry of `rules!`.
+/// Returns the names of the rules declared in `rules!`.
 fn declared_rules(text: &str) -> BTreeSet<&str> {
     text.lines().filter_map(|line| line.strip_prefix("    ")).map(identifier).collect()
 }
@@ -122,7 +122,7 @@ fn relative(path: &Path, root: &Path) -> String {
     path.strip_prefix(root).unwrap_or(path).to_string_lossy().replace('\\', "/")
 }
 
-/// A directory's entries, sorted so that builds are reproducible.
+/// Returns a directory's entries, sorted so that builds are reproducible.
 fn entries(directory: &Path) -> BTreeSet<PathBuf> {
     let entries = fs::read_dir(directory).expect("failed to read a directory");
     entries.map(|entry| entry.expect("failed to read a directory entry").path()).collect()

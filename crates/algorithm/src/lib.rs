@@ -1,7 +1,7 @@
 //! # Pseudocode and source listings
 //!
-//! This crate presents a protocol's handlers in two forms: as [`pseudocode`], and as the Rust
-//! source that really runs ([`rust_files`]). Both are a [`Listing`], whose lines are linked to the
+//! This crate presents a protocol's handlers in two forms: as [`pseudocode`], and as the actual Rust
+//! source ([`rust_files`]). Both are a [`Listing`], whose lines are linked to the
 //! protocol's rules and bugs. A front end can therefore highlight the line that just ran, set a
 //! breakpoint on it, or inject its bug, in either form.
 //!
@@ -14,23 +14,23 @@
 //! ```text
 //! @protocol example
 //!
-//! == On Prepare(n) || 收到 Prepare(n)  @source PMS §2.2
+//! == On Prepare(n) || 收到 Prepare(n)  @source Paxos Made Simple §2.2
 //! if n ≤ maxBal:  @bug p5 p6
 //!   reject // stale || 拒绝 // 已过期  @rule REFUSES_PREPARE
 //!   reply Nack(maxBal) || 回复 Nack(maxBal)  @if nack=1
 //! ```
 //!
-//! The first line gives the protocol's ID. `== ` starts a handler, whose lines are indented by two
+//! The first line is the protocol ID. `== ` starts a handler, whose lines are indented by two
 //! spaces per level. Blank lines are ignored. The Chinese text follows ` || `, and is required
 //! unless the line is pure code. Annotations come last:
 //!
 //! | Annotation | Meaning |
 //! |---|---|
-//! | `@rule A B` | This line has just run when a handler reports one of these rules. |
+//! | `@rule A B` | Highlight this line when a handler reports one of these rules. |
 //! | `@bug r1 r2` | These bugs remove or corrupt this line. |
 //! | `@if id=1,2` | Show the line, and those nested below it, only for these parameter values. |
-//! | `@if id!=0` | The same, for all other values. If there are several `@if`, all must hold. |
-//! | `@source TEXT` | The paper and section. Only on a heading. |
+//! | `@if id!=0` | The negated form. All `@if` annotations on a line must hold. |
+//! | `@source TEXT` | The paper and section. Allowed only on a heading. |
 //!
 //! Write each handler in your own words, with the paper's variable names, and with the same checks
 //! in the same order as the Rust code. Use `←` for assignment, and keep lines under about 70
@@ -60,10 +60,11 @@ pub use syntax::{Syntax, TokenKind};
 /// The protocol ID, path and text of each `algorithm.txt`.
 static LISTINGS: &[(&str, &str, &str)] = include!(concat!(env!("OUT_DIR"), "/listings.rs"));
 
-/// Returns a protocol's pseudocode, with the lines for all settings.
+/// Returns a protocol's full pseudocode, without filtering by settings.
 ///
 /// # Errors
-/// If the protocol has no valid `algorithm.txt`. Tests rule this out for the catalog's protocols.
+/// Returns an error if the protocol has no valid `algorithm.txt`. Tests ensure that every protocol
+/// in the catalog has one.
 pub fn pseudocode(meta: &'static Meta) -> Result<Listing, ParseError> {
     let Some((_, path, text)) = LISTINGS.iter().find(|(id, ..)| *id == meta.id) else {
         let location = Location { path: "algorithm.txt", line: 1 };

@@ -1,4 +1,4 @@
-//! The structure that pseudocode and Rust source have in common.
+//! The data model shared by pseudocode and Rust source listings.
 
 use std::cmp::Reverse;
 
@@ -7,7 +7,7 @@ use quorate_proto::{Bugs, Language, Parameters};
 /// A protocol's handlers.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Listing {
-    /// The handlers, in the order of the file.
+    /// The handlers, in file order.
     pub handlers: Vec<Handler>,
 }
 
@@ -80,7 +80,7 @@ impl Line {
 }
 
 impl Handler {
-    /// True if one of the handler's lines reports the rule.
+    /// True if any line of the handler reports the rule.
     #[must_use]
     pub fn reports(&self, rule: &str) -> bool {
         self.lines.iter().any(|line| line.rules.contains(&rule))
@@ -144,10 +144,10 @@ impl Listing {
 
     /// Returns the line that reported `rule` during an event.
     ///
-    /// A run records rules, not lines, and a few rules have several lines. In that case, the
-    /// handler that reports the most of the event's rules (`fired`) is preferred. Ties go to the
-    /// handler whose heading contains the most words from `trigger`, an English description of the
-    /// event. If several lines still remain, all of them are returned.
+    /// A run records rules, not lines, and a few rules map to several lines. In that case, handlers
+    /// are ranked by how many of the event's rules (`fired`) they report. Ties are broken by how
+    /// many words from `trigger`, an English description of the event, appear in the handler's
+    /// heading. If several lines still remain, all of them are returned.
     #[must_use]
     pub fn locate(&self, rule: &str, fired: &[&str], trigger: &str) -> Vec<Location> {
         let rank = |handler: &Handler| {

@@ -6,12 +6,12 @@ use quorate_proto::{Language, Meta};
 
 use crate::listing::{Condition, Handler, Line, Listing, Location};
 
-/// An error in an `algorithm.txt`.
+/// A parse error in an `algorithm.txt` file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ParseError {
     /// The line with the error.
     pub location: Location,
-    /// The problem.
+    /// A description of the error.
     pub reason: &'static str,
     /// The offending text.
     pub found: &'static str,
@@ -29,10 +29,10 @@ impl std::error::Error for ParseError {}
 /// The reason for an error and the offending text.
 type Problem = (&'static str, &'static str);
 
-/// Parses pseudocode in the format that the [crate documentation](crate) describes.
+/// Parses pseudocode in the format described in the [crate documentation](crate).
 ///
 /// # Errors
-/// If a line is malformed, or names a rule, bug, parameter or value that the protocol lacks.
+/// Returns an error if a line is malformed or refers to an unknown rule, bug, parameter or value.
 pub fn parse(path: &'static str, text: &'static str, meta: &Meta) -> Result<Listing, ParseError> {
     let mut handlers = Vec::new();
     for (line, text) in (1..).zip(text.lines()) {

@@ -14,7 +14,7 @@ struct File {
     sites: &'static [(usize, Site)],
 }
 
-/// A place in the code that reports a rule or checks a bug, with the ID of the rule or bug.
+/// A call site that reports a rule or checks a bug flag, with the ID of the rule or bug.
 enum Site {
     Rule(&'static str),
     Bug(&'static str),
@@ -31,7 +31,7 @@ pub struct SourceFile {
     pub lines: Vec<Line>,
 }
 
-/// Returns the files that report a protocol's rules or check its bugs.
+/// Returns the files that report a protocol's rules or check its bug flags.
 ///
 /// This function references the source of all protocols, so the web app loads it on demand.
 #[must_use]
@@ -50,7 +50,7 @@ impl SourceFile {
         let mut lines: Vec<Line> = lines.collect();
         for (number, site) in sites {
             let line = &mut lines[number - 1];
-            // A shared file also has sites that belong to other protocols of the family.
+            // A shared file also contains call sites for other protocols in the family.
             match *site {
                 Site::Rule(id) if meta.rules.iter().any(|it| it.id == id) => line.rules.push(id),
                 Site::Rule(_) => {}
@@ -68,7 +68,7 @@ impl SourceFile {
         Handler { heading, source: "", lines: self.lines.clone() }
     }
 
-    /// Returns the functions that report a rule or check a bug, with their documentation.
+    /// Returns the functions that report a rule or check a bug flag, including their doc comments.
     #[must_use]
     pub fn functions(&self) -> Vec<Handler> {
         let functions = (0..self.lines.len()).filter_map(|index| self.function_at(index));

@@ -36,7 +36,7 @@ const PSEUDOCODE_STATEMENTS: &str = "for once on repeat wait send reply broadcas
 const LITERALS: &str = "true false none None";
 
 impl Syntax {
-    /// Splits a line into tokens. Concatenating the tokens gives the original line.
+    /// Splits a line into tokens. Concatenating the tokens reproduces the original line.
     #[must_use]
     pub fn tokens(self, line: &str) -> Vec<(TokenKind, &str)> {
         let mut tokens: Vec<(TokenKind, &str)> = Vec::new();
@@ -82,7 +82,7 @@ impl Syntax {
     }
 }
 
-/// The length of the string literal at the start of `text`, including its quotes.
+/// Returns the length of the string literal at the start of `text`, including its quotes.
 fn string_length(text: &str) -> usize {
     let mut is_escaped = false;
     let end = text.bytes().skip(1).position(|byte| {

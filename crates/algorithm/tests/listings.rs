@@ -8,8 +8,7 @@ use quorate_proto::{Bugs, Language, Meta, Parameters};
 use quorate_scenario::decode;
 use quorate_sim::{Detail, Record, Run};
 
-/// The event limit per run. It is enough to finish every script except those with thousands of
-/// nodes.
+/// The event limit per run. Every script finishes within it, except those with thousands of nodes.
 const EVENTS_MAX: u64 = 20_000;
 
 fn metas() -> impl Iterator<Item = &'static Meta> {
@@ -29,7 +28,7 @@ fn assert_none(problems: impl IntoIterator<Item = String>) {
     assert!(problems.is_empty(), "\n{}", Vec::from_iter(problems).join("\n"));
 }
 
-/// The rules and bugs that have no line in a listing.
+/// Returns the rules and bugs that have no line in a listing.
 fn unlisted(meta: &Meta, listing: &Listing) -> Vec<String> {
     let rules = meta.rules.iter().map(|rule| rule.id);
     let rules = rules.filter(|id| !listing.lines().any(|line| line.rules.contains(id)));
@@ -69,7 +68,7 @@ fn rust_lines_match_the_repository() {
     }
 }
 
-/// True if the text has a comment, or two adjacent words of which neither is a keyword.
+/// True if the text contains a comment or two adjacent non-keyword words.
 fn is_prose(text: &str) -> bool {
     let keywords =
         ["if", "else", "return", "while", "for", "each", "in", "and", "or", "not", "mod"];

@@ -1,11 +1,11 @@
-//! Identifies the admin commands that are not worth offering in a menu.
+//! Detects redundant admin commands, so that menus can omit them.
 
 use quorate_paxos::multi::MultiPaxos;
 use quorate_proto::erase::Node;
 use quorate_proto::{AdminCommand, AnyNode};
 
-/// True if the node would accept the command, but the command would achieve nothing. Most protocols
-/// reject such commands instead, which a trial run reveals.
+/// True if the node would accept the command, but the command would have no effect. Most protocols
+/// reject such commands instead, which a dry run can detect.
 #[must_use]
 pub fn is_redundant_command(node: &dyn AnyNode, command: AdminCommand) -> bool {
     let server = node.as_any().downcast_ref::<Node<MultiPaxos>>().and_then(Node::volatile);

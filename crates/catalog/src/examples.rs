@@ -16,7 +16,7 @@ pub struct CatalogExample {
 impl CatalogExample {
     /// The group for examples that run two protocols side by side.
     pub const COMPARISON: &'static str = "vs";
-    /// The group for examples that reproduce a published incident.
+    /// The group for examples that replay a publicly reported incident.
     pub const INCIDENT: &'static str = "incident";
 
     /// Returns a protocol's examples in reading order.
@@ -75,8 +75,8 @@ pub fn side_by_side_example(
     }
 }
 
-/// Returns a string that contains the IDs of the protocols that an example needs: the script of a
-/// comparison, or the protocol ID of an incident.
+/// Returns a string in which the IDs of an example's required protocols appear. For a comparison,
+/// this is its script; for an incident, it is the protocol ID.
 #[must_use]
 pub fn side_by_side_protocols(group: &str, id: &str) -> Option<&'static str> {
     match group {

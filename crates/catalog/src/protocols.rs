@@ -1,4 +1,4 @@
-//! The list of protocols. The web app loads each one on demand from a separate file.
+//! The list of protocols. The web app loads each protocol on demand as a separate chunk.
 
 use quorate_proto::{AnyProtocol, entry};
 
@@ -27,7 +27,8 @@ macro_rules! protocols {
             }
         )*
 
-        /// Loads a protocol by ID. Returns `None` if the ID is unknown or its file fails to load.
+        /// Loads a protocol by ID. Returns `None` if the ID is unknown or the protocol's chunk
+        /// fails to load.
         pub async fn load(id: &str) -> Option<&'static dyn AnyProtocol> {
             match id.replace('-', "_").as_str() {
                 $(stringify!($id) => {

@@ -1,5 +1,5 @@
-//! Course topics and their examples. Keywords let users find an example by terms that its text
-//! never mentions.
+//! Course topics and their examples. Keywords let users search for an example by terms that do not
+//! appear in its text.
 
 use quorate_proto::{Phrase, phrase};
 
@@ -59,7 +59,7 @@ topics! {
         "raft/snapshot";
     "Commit rules", "提交规则":
         "An entry is stored on three of five servers. Can it still be lost?",
-        "条目已存到五个节点中的三个，还会丢失吗？";
+        "条目已复制到五个节点中的三个，还会丢失吗？";
         keywords
             "Figure 8, commit index, commitIndex, durability, 5.4.2, leader counting an older \
              term, invariant, safety, leader completeness, 旧任期, 提交, 不变式, 安全性, 图 8" =>
@@ -76,7 +76,7 @@ topics! {
         keywords "Paxos Made Simple, synod, proposer, acceptor, P2c, 提议者, 接受者" =>
         "basic-paxos/simple", "basic-paxos/course", "basic-paxos/recovery";
     "Liveness and livelock", "活性与活锁":
-        "Does Paxos always terminate?", "Paxos 一定会结束吗？";
+        "Does Paxos always terminate?", "Paxos 一定能终止吗？";
         keywords "livelock, duel, FLP, liveness, termination, dueling proposers, 活锁, 活性" =>
         "basic-paxos/duel", "multi-paxos/duel";
     "Multi-Paxos", "Multi-Paxos":
@@ -85,7 +85,7 @@ topics! {
             "Paxos Made Moderately Complex, ballot, slot, scout, commander, 提案编号, 轮次, 槽位" =>
         "multi-paxos/steady", "multi-paxos/hole", "multi-paxos/why-phase-1";
     "Fast Paxos", "Fast Paxos":
-        "What is the price of saving a message delay?", "省下的一次消息延迟，代价是什么？";
+        "What is the price of saving a message delay?", "省下一次消息延迟的代价是什么？";
         keywords "collision, fast quorum, two message delays, 冲突, 快速法定人数" =>
         "fast-paxos/fast", "fast-paxos/collision", "fast-paxos/small-quorum";
     "ZooKeeper", "ZooKeeper":
@@ -138,7 +138,7 @@ topics! {
                   acceptor forgets a promise, 持久化, 落盘, 崩溃恢复" =>
         "multi-paxos/forgotten-promise", "zab/accepted-epoch", "zab/history-first";
     "Membership changes", "成员变更":
-        "What can a server do if it does not know that it was removed?",
+        "What harm can a server cause if it does not know that it was removed?",
         "节点不知道自己已被移除，会造成什么影响？";
         keywords "reconfiguration, PreVote, disruptive server, membership, 重新配置, 预投票, \
                   成员" =>

@@ -1,4 +1,5 @@
-//! Checks that comparisons run the right protocols and that their answers refer to existing rules.
+//! Checks that comparisons run the declared protocols and that their answers refer to existing
+//! rules.
 
 mod common;
 mod incidents;
@@ -41,7 +42,7 @@ fn answers_refer_to_existing_rules() {
     }
 }
 
-/// Each comparison needs at least three questions that both protocols answer.
+/// Each comparison needs at least three questions that have answers for both protocols.
 #[test]
 fn compared_protocols_share_questions() {
     for comparison in comparisons() {

@@ -122,7 +122,7 @@ fn views_are_valid_after_every_event() {
                     let has_zero_threshold =
                         view.meter.as_ref().is_some_and(|meter| meter.needed == 0);
                     failures.check(!has_zero_threshold, || {
-                        format!("{name}: a meter has a threshold of zero")
+                        format!("{name}: a progress indicator has a threshold of zero")
                     });
                     for table in &view.tables {
                         // Table titles are headings and must be capitalized. Other view text can
@@ -142,7 +142,7 @@ fn views_are_valid_after_every_event() {
                     }
                 }
                 for fired in record.events.drain(..).flat_map(|event| event.rules) {
-                    // Client rules have no source paper and are not listed.
+                    // Client rules cite no paper and are not listed in the protocol's metadata.
                     let is_listed = fired.rule.source.is_empty()
                         || meta.rules.iter().any(|rule| **rule == *fired.rule);
                     let id = fired.rule.id;
@@ -189,7 +189,7 @@ fn compartment_counts_match_node_states() {
     failures.report();
 }
 
-/// The number of times per run at which the compartment counts are checked.
+/// The number of times that the compartment counts are sampled in each run.
 const SAMPLE_COUNT: u64 = 20;
 
 /// Returns the nodes whose views may have changed. In a large cluster, only nodes with a recent
@@ -398,8 +398,8 @@ fn phrase(meta: &'static Meta, phrase: &'static Phrase<0>, failures: &mut Failur
     check_template(meta, phrase.template(), failures);
 }
 
-/// Checks that the text is non-empty and trimmed in every language, and that the English contains
-/// no Chinese.
+/// Checks that the text is non-empty and trimmed in every language, and that the English text
+/// contains no Chinese characters.
 fn check_template(meta: &'static Meta, template: &'static Template, failures: &mut Failures) {
     for language in Language::ALL {
         let text = template.as_str(language);
@@ -410,8 +410,8 @@ fn check_template(meta: &'static Meta, template: &'static Template, failures: &m
     }
 }
 
-/// A protocol that accepts an initial durable state must document the notation for it and accept
-/// the example in that documentation.
+/// A protocol that accepts an initial durable state must document the syntax for that state, and
+/// the documented example must parse.
 #[test]
 fn disk_notation_examples_parse() {
     let texts = ["", "1", "1-1", "8", "p1", "a1_2"];

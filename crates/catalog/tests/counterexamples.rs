@@ -73,8 +73,8 @@ fn shortest_counterexamples_are_found_and_replayed() {
     }
 }
 
-/// Gossip targets are chosen at random. A counterexample needs specific targets, so its replay must
-/// override the choices that the seed would produce.
+/// Gossip targets are chosen at random. A counterexample requires specific targets, so its replay
+/// must override the seeded random choices.
 #[test]
 fn forced_random_choices_are_replayed() {
     let mut forced_choices = 0;
@@ -168,7 +168,7 @@ fn result_is_independent_of_batch_size() {
 }
 
 /// Starts the search in the middle of a run, with messages in flight, active timers, pending writes
-/// and waiting clients.
+/// and outstanding client requests.
 #[test]
 fn search_can_start_mid_run() {
     let mut found = 0;
@@ -193,10 +193,10 @@ fn search_can_start_mid_run() {
     assert!(found >= 4, "only {found} of 9 searches found a counterexample");
 }
 
-/// The membership change bug that Ongaro reported on raft-dev in 2015. From a fresh cluster, the
-/// model checker finds the premature membership change. From a state in which a leader has an
-/// uncommitted change and a second leader has been elected, it finds the lost committed entry. The
-/// manual describes a search that starts from an earlier state.
+/// Reproduces the membership change bug that Ongaro reported on raft-dev in 2015. Starting from a
+/// fresh cluster, the model checker finds the premature membership change. Starting from a state in
+/// which one leader has an uncommitted change and a second leader has been elected, it finds the
+/// loss of a committed entry. The manual describes a search that starts from an earlier state.
 #[test]
 fn finds_2015_membership_bug() {
     let limits = Limits { crashes: Some(0), timers: Some(1), ..limits(0) };

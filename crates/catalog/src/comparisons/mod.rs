@@ -1,8 +1,8 @@
 //! Side-by-side comparisons: scenarios that run two protocols on a shared clock, and design
 //! questions that are answered for both protocols.
 //!
-//! Each answer has two parts. The general part is written here. The run-specific part is the
-//! narration of whichever of the answer's rules fired most recently.
+//! Each answer has two parts. The general part is defined here. The run-specific part is the
+//! narration of the most recently fired rule in [`Answer::rules`].
 
 mod questions;
 pub(crate) mod table;
@@ -79,8 +79,8 @@ const PROTOCOLS_COMPARED: &[[&str; 2]] = &[
 
 quorate_proto::examples! {
     "raft-zab" = "Raft vs. ZAB", "Raft 与 ZAB 对比":
-        "Same crashes, different recovery. A misses two writes, then the leader crashes. Compare \
-         how each protocol elects a new leader and catches A up.",
+        "Same crashes, different recovery. Server A misses two writes, then the leader crashes. \
+         Compare how each protocol elects a new leader and brings A up to date.",
         "同样的故障，不同的恢复方式。A 错过两次写入，随后 Leader 宕机。对比两个协议如何重新选主、\
          如何让 A 追上进度。" {
         "E leader and at 850": "E leads both clusters", "两边的 Leader 都是 E" =>
@@ -88,7 +88,7 @@ quorate_proto::examples! {
              until they agreed on the highest server ID.",
             "Raft 中 E 最先发出 RequestVote。ZAB 中各节点不断改票，最终一致选出 ID 最大的节点。";
         "crash A": "A crashes", "A 宕机" =>
-            "A will miss the next writes. Both clusters keep committing with four servers.",
+            "Server A will miss the next writes. Both clusters keep committing with four servers.",
             "A 会错过后续写入。两个集群都还有四个节点，可以照常提交。";
         "crash E": "Both leaders crash", "两边的 Leader 都宕机" =>
             "B, C and D have identical logs. In Raft, any of them can win, depending on whose \
@@ -101,12 +101,12 @@ quorate_proto::examples! {
             asks "Which server will ZAB elect?", "ZAB 会选出哪个节点？": 3 of
                 "B", "B" | "C", "C" | "D", "D";
         "A TAKES_ENTRIES": "Raft: the leader backtracks", "Raft：Leader 回退重试" =>
-            "A restarts and rejects the first AppendEntries. C backtracks to the last matching \
-             entry and sends the rest of its log.",
+            "Server A restarts and rejects the first AppendEntries. C backtracks to the last \
+             matching entry and sends the rest of its log.",
             "A 重启后拒绝了第一条 AppendEntries。C 回退到双方日志一致的位置，再补发后面的条目。";
         "second D SENDS_DIFF": "ZAB: synchronize before serving", "ZAB：先同步，再服务" =>
-            "A reports its last zxid, and D sends the missing transactions as a DIFF. A serves \
-             clients only after this synchronization.",
+            "Server A reports its last zxid, and D sends the missing transactions as a DIFF. Only \
+             after this synchronization does A serve clients.",
             "A 上报自己最新的 zxid，D 通过 DIFF 补发缺失的事务。同步完成后，A 才能对外服务。";
     } takeaway
         "Raft repairs a follower's log during replication; ZAB synchronizes a follower before \
@@ -118,7 +118,7 @@ quorate_proto::examples! {
         "落后的节点能当 Leader 吗？C 错过两次写入，重启时 Leader 恰好宕机。Raft 不会选它，\
          Multi-Paxos 则让它在第一阶段补齐日志。" {
         "crash C": "C will miss two writes", "C 将错过两次写入" =>
-            "A leads both clusters. A and B still form a majority.",
+            "Node A leads both clusters. A and B still form a majority.",
             "两边的 Leader 都是 A。A 和 B 仍构成多数派。";
         "C candidate and C counts 1": "The leader crashes and C restarts", "Leader 宕机，C 重启" =>
             "C is missing both writes but tries to become leader. It sends RequestVote in Raft and \
@@ -136,7 +136,7 @@ quorate_proto::examples! {
         "second C LEADS": "Multi-Paxos: C catches up from B", "Multi-Paxos：C 从 B 补齐日志" =>
             "B's Promise carries the values that C missed. A new leader can recover the log in \
              phase 1.",
-            "B 的 Promise 带来了 C 错过的值。新 Leader 可以在第一阶段恢复日志。";
+            "B 的 Promise 携带了 C 错过的值。新 Leader 可以在第一阶段恢复日志。";
         "B WINS_ELECTION": "Raft: B is elected", "Raft：B 当选" =>
             "The cluster had to wait for B's election timeout. B now sends C the missing entries.",
             "集群要等到 B 选举超时才能选出 Leader。接下来由 B 向 C 补发缺失的条目。";
@@ -148,7 +148,7 @@ quorate_proto::examples! {
         "What happens to an unfinished write? B starts writing 3 and crashes. The next Raft leader \
          keeps or overwrites the entry; the next Paxos proposer must adopt the latest accepted \
          value that it finds.",
-        "写到一半的数据会怎样？B 开始写入 3 后宕机。Raft 的新 Leader 要么保留该条目，要么覆盖它；\
+        "未完成的写入会怎样？B 开始写入 3 后宕机。Raft 的新 Leader 要么保留该条目，要么覆盖它；\
          Paxos 的下一个 Proposer 如果发现已有值被接受，就必须沿用其中最新的一个。" {
         "B APPENDS_FOR_CLIENT":
             "Raft replicates, Paxos prepares", "Raft 直接复制，Paxos 先 Prepare" =>
@@ -183,11 +183,11 @@ quorate_proto::examples! {
         "A COMMITS": "Only the buggy leader commits", "只有含缺陷的 Leader 提交了条目" =>
             "Entry 2 is from an earlier term and is stored on three of five servers. With the bug, \
              A commits the entry because a majority stores it. In correct Raft, A waits.",
-            "条目 2 来自旧任期，已存到五个节点中的三个。有缺陷时，A 按副本数直接提交；正确的 Raft \
-             中，A 会继续等待。";
+            "条目 2 来自旧任期，已复制到五个节点中的三个。有缺陷时，A 按副本数直接提交；正确的 \
+             Raft 中，A 会继续等待。";
         "E WINS_ELECTION": "E wins both elections", "两边都由 E 当选" =>
-            "E lacks A's entry 2, but E's last entry is from the later term 3. Its log therefore \
-             counts as more up to date, and it gets the votes.",
+            "E lacks A's entry 2, but E's last entry is from term 3, which is later. E's log \
+             therefore counts as more up to date, and E wins the votes.",
             "E 没有 A 的条目 2，但它最后一个条目的任期是 3，比其他节点的都新，因此能获得选票。"
             asks "A will crash. Can E be elected without entry 2?",
                 "A 即将宕机。E 没有条目 2，还能当选吗？": 1 of
@@ -210,8 +210,8 @@ quorate_proto::examples! {
             "Fast Paxos 中 X 把命令直接发给 Acceptor，它们已经开始投票。Basic Paxos 中命令才刚到 \
              Proposer。";
         "second CHOSEN_FAST": "Two message delays", "两次消息延迟" =>
-            "Fast Paxos has chosen 7 with a fast quorum, four of five acceptors. Basic Paxos is \
-             still waiting for promises.",
+            "Fast Paxos has chosen 7 with a fast quorum of four out of five acceptors. Basic Paxos \
+             is still waiting for promises.",
             "Fast Paxos 凑齐快速 Quorum（五票中的四票），选定了 7。Basic Paxos 还在等 Promise。";
         "CHOSEN": "Five message delays", "五次消息延迟" =>
             "Basic Paxos chooses the same value three message delays later, but needs only three \
@@ -231,14 +231,14 @@ quorate_proto::examples! {
         "VOTES_FOR_FIRST": "Two commands collide", "两条命令发生冲突" =>
             "Two clients send commands at the same time. Each acceptor votes for the first one it \
              receives.",
-            "两个客户端同时发出命令。每个 Acceptor 投给最先收到的那个。";
+            "两个客户端同时发出命令。每个 Acceptor 都投票给最先收到的那条命令。";
         "CHOSEN_FAST": "With the bug, three votes suffice", "有缺陷时，三票即可选定" =>
             "The buggy run chooses a value with three of five votes in a fast round. A correct \
              fast quorum is four acceptors, and neither value has four votes.",
             "有缺陷的一侧在快速轮中凭三票就选定了值。正确的快速 Quorum 是四票，两个值都没有达到。";
         "second CHOSEN": "The correct run chooses one value", "正确的一侧只选定一个值" =>
             "A classic round, which needs only three votes, resolves the collision. In the buggy \
-             run, that round chose a second value.",
+             run, the classic round chose a second value.",
             "冲突由经典轮解决，经典轮只需三票。有缺陷的一侧则在这一轮选定了第二个值。"
             asks "In the correct run, neither value has enough votes. What happens next?",
                 "正确的一侧，两个值的票数都不够。接下来会怎样？": 3 of
@@ -259,7 +259,7 @@ quorate_proto::examples! {
              update spreads when pairs of nodes compare their data.",
             "直接邮寄时，A 把更新发给其他所有节点。反熵则要等节点两两比对数据时才传播更新。";
         "second 7 have SET x 5": "Anti-entropy catches up", "反熵随后赶上" =>
-            "Anti-entropy takes a few more cycles. Now every node except E has x in both runs.",
+            "Anti-entropy takes a few more cycles. In both runs, every node except E now stores x.",
             "反熵多用了几个周期。现在两边除 E 以外的节点都有了 x。";
         "crash A": "A crashes", "A 宕机" =>
             "With direct mail, the update for E exists only in the outgoing queue on A's disk.",
@@ -275,13 +275,14 @@ quorate_proto::examples! {
                 "Direct mail", "直接邮寄" | "Anti-entropy", "反熵" | "Both at the same time",
                 "同时";
         "E LEARNS": "Direct mail depends on A", "直接邮寄只能依靠 A" =>
-            "A restarts and resends the message. If A had failed permanently, E would never have \
-             received the update.",
+            "Node A restarts and resends the message. If A had failed permanently, E would never \
+             have received the update.",
             "A 重启后重发消息。如果 A 永久故障，E 就永远收不到这次更新。";
     } takeaway
         "Direct mail is fast but depends on the sender; anti-entropy is slower but can get the \
          update from any replica.",
-        "直接邮寄快，但依赖源节点；反熵慢，但只要还有一个副本存有更新就能补齐。";
+        "直接邮寄速度快，但依赖源节点；反熵速度较慢，但只要还有一个副本存有更新，\
+         其他节点就能补齐。";
     "raft-prevote" = "PreVote: off vs. on", "PreVote 开关对比":
         "A rejoining server can depose a healthy leader. E is partitioned for a second. With \
          PreVote, E increments its term only after checking that it could win an election.",
@@ -292,7 +293,7 @@ quorate_proto::examples! {
              election that does not change any term.",
             "两边的节点和故障完全相同，只有第二个集群开启了 PreVote，即不改变任期的预投票。";
         "cut E-ABCD": "E is partitioned", "E 被隔离" =>
-            "A still leads the other servers. E receives no heartbeats.",
+            "Server A still leads the other servers. E receives no heartbeats.",
             "A 仍是其余节点的 Leader。E 收不到心跳。";
         "E STARTS_ELECTION": "Without PreVote: the term grows", "未开启 PreVote：任期不断增加" =>
             "E starts an election for term 2, but its requests are lost. It increments its term at \
@@ -328,20 +329,21 @@ quorate_proto::examples! {
     } takeaway
         "PreVote keeps a partitioned server from raising its term and deposing a healthy \
          leader.",
-        "PreVote 防止被隔离的节点抬高任期，迫使正常的 Leader 退位。";
+        "PreVote 可以避免被隔离的节点因任期不断增加而迫使正常的 Leader 退位。";
     "raft-checkquorum" = "CheckQuorum: off vs. on", "CheckQuorum 开关对比":
-        "A leader without a majority can block elections. A loses its links to two of its three \
-         followers, but the third still accepts A as leader. With CheckQuorum, A steps down on its \
-         own.",
+        "A leader without a majority can block elections. Server A loses its links to two of its \
+         three followers, but the third still accepts A as leader. With CheckQuorum, A steps down \
+         on its own.",
         "失去多数派的 Leader 可能阻碍选举。A 与三个 Follower 中的两个失联，剩下的一个却仍跟随它。\
          开启 CheckQuorum 后，A 会主动退位。" {
         "cut A-CD": "A can reach only B", "A 只能连上 B" =>
-            "A majority of four servers is three. A and B are not a majority, but B, C and D are.",
-            "四个节点中至少要三个才过半。A 和 B 凑不够，B、C、D 则可以。";
+            "In a cluster of four, a majority is three servers. A and B are not a majority, but B, \
+             C and D are.",
+            "四节点集群的多数派至少需要三个节点。A 和 B 不构成多数派，而 B、C、D 构成多数派。";
         "A LACKS_MAJORITY": "A cannot commit", "A 无法提交" =>
             "X sent SET 5. The entry is stored on two servers, and A cannot replicate it to a \
              third.",
-            "X 发来了 SET 5。该条目已存到两个节点，但无法复制到第三个。";
+            "X 发来了 SET 5。该条目已保存在两个节点上，但无法复制到第三个节点。";
         "B HEARS_LEADER": "Without CheckQuorum: B follows A", "未开启 CheckQuorum：B 仍跟随 A" =>
             "C or D could win with B's vote. But B still receives heartbeats from A, so it rejects \
              their PreVote requests.",
@@ -350,8 +352,8 @@ quorate_proto::examples! {
                 "未开启 CheckQuorum 时，这种状态会持续多久？": 2 of
                 "Until the next timeout", "到下一次超时" | "Until the network heals", "到网络恢复";
         "second A LACKS_ANSWERS": "With CheckQuorum: A steps down", "开启 CheckQuorum：A 退位" =>
-            "A has not heard from a majority for an election timeout, so it steps down. Its \
-             heartbeats stop, and B can take part in an election.",
+            "Server A has not heard from a majority within an election timeout, so it steps down. \
+             Its heartbeats stop, and B can take part in an election.",
             "A 在一个选举超时内没有收到多数派的响应，于是退位。心跳停止后，B 就可以参与选举了。";
         "second X answered 1 and 1 leader":
             "With CheckQuorum: X gets a response", "开启 CheckQuorum：X 收到响应" =>
@@ -396,10 +398,10 @@ quorate_proto::examples! {
     "two-phases" = "Two-phase commit vs. Paxos", "两阶段提交与 Paxos 对比":
         "Both protocols have two phases, but only one can block. In each run, A crashes between \
          the phases.",
-        "同样是两个阶段，却只有一个会阻塞。两边的 A 都在两个阶段之间宕机。" {
+        "两个协议都分为两个阶段，但只有一个会阻塞。两边的 A 都在两个阶段之间宕机。" {
         "3 prepared": "Two meanings of Prepare", "Prepare 的两种含义" =>
             "In two-phase commit, Prepare asks each participant to give up its right to abort. In \
-             Paxos, Prepare asks for accepted values, and a proposer with a higher ballot can \
+             Paxos, Prepare queries the accepted values, and a proposer with a higher ballot can \
              still take over.",
             "两阶段提交的 Prepare 要求参与者放弃自行中止的权利。Paxos 的 Prepare 只查询已接受的值，\
              提案编号更大的 Proposer 仍然可以抢占。";
@@ -416,7 +418,7 @@ quorate_proto::examples! {
         "3 blocked": "Two-phase commit: participants block", "两阶段提交：全部阻塞" =>
             "The decision takes effect once A writes it to its own disk. Even a majority of the \
              participants cannot tell whether A has done so.",
-            "决定一旦写入 A 的磁盘就生效。即使参与者过半，也无法得知 A 是否已做出决定。";
+            "决定一旦写入 A 的磁盘就生效。即使过半的参与者相互询问，也无法得知 A 是否已做出决定。";
     } takeaway
         "Two-phase commit can block on a single coordinator; Paxos can continue with any \
          majority.",
@@ -431,7 +433,7 @@ quorate_proto::examples! {
             "两阶段提交中只有 A 收到了投票。Paxos Commit 中，B、C、D 作为 Acceptor \
              各自保存了全部投票。";
         "second B DECIDES": "Paxos Commit: B takes over", "Paxos Commit：B 接管" =>
-            "B reads three yes votes from a majority of acceptors and commits. A cannot have \
+            "B reads three yes votes from a majority of acceptors and commits. Node A cannot have \
              decided differently, because it relies on the same acceptors.",
             "B 从过半的 Acceptor 读到三张赞成票，于是提交。A 同样以 Acceptor 的记录为准，\
              不可能做出相反的决定。"
@@ -441,7 +443,7 @@ quorate_proto::examples! {
         "3 blocked": "Two-phase commit: locks stay held", "两阶段提交：锁仍未释放" =>
             "Even three yes votes do not determine the outcome, because A could still have aborted \
              on its own.",
-            "即使三票都赞成也无法确定结果，因为 A 仍可能已自行中止。";
+            "即使三个参与者都投了赞成票，也无法确定结果，因为 A 仍可能已自行中止事务。";
     } takeaway
         "Paxos Commit replicates the votes, so another node can finish the transaction if the \
          coordinator crashes.",

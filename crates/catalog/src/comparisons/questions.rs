@@ -267,14 +267,15 @@ quorate_proto::phrases! {
         "协调者开启快速轮之后，客户端直接把命令发给 Acceptor。只有发生冲突时才再次需要协调者。";
     BULLY_LEADS =
         "The reachable node with the highest ID. There is no voting, so each side of a partition \
-         gets a leader.",
-        "可达节点中 ID 最大的一个。由于不投票，网络分区时每一侧都会有 Leader。";
+         has its own leader.",
+        "可达节点中 ID 最大的一个。该算法没有投票环节，因此网络分区时每一侧都会产生 Leader。";
 
     SURVIVING_HISTORY = "Which history survives a leader change?", "换主后以哪份历史为准？";
     RAFT_HISTORY =
         "The new leader's history. Entries never flow to the leader, and a server that lacks a \
          committed entry cannot be elected.",
-        "以新 Leader 的日志为准。日志从不流向 Leader，缺少已提交条目的节点无法当选。";
+        "以新 Leader 的日志为准。日志条目只从 Leader 复制到 Follower，\
+         缺少已提交条目的节点无法当选。";
     MULTI_HISTORY =
         "Each slot is recovered from a quorum. The leader re-proposes the value accepted in the \
          highest ballot and fills gaps with no-ops.",
@@ -283,14 +284,14 @@ quorate_proto::phrases! {
     ZAB_HISTORY =
         "The new leader's history, which is the most recent in its quorum. In the original paper, \
          the leader first fetches that history from a follower.",
-        "以新 Leader 的历史为准，它在多数派中最新。原始论文中，新 Leader 要先从 Follower \
+        "以新 Leader 的历史为准，这份历史在多数派中是最新的。原始论文中，新 Leader 要先从 Follower \
          拉取最新的历史。";
     PAXOS_HISTORY =
         "The value accepted in the highest ballot. A new proposer must adopt it.",
         "以提案编号最大的已接受值为准，新的 Proposer 必须沿用它。";
     FAST_HISTORY =
-        "A new round must propose any value that may have been chosen. Votes in a fast round can \
-         be split among values, so the coordinator has to count them.",
+        "If a value may have been chosen, a new round must propose it. Votes in a fast round can \
+         be split among several values, so the coordinator has to count them.",
         "新一轮必须沿用可能已被选定的值。快速轮的选票可能分散到多个值上，所以协调者需要计票。";
 
     CATCH_UP = "How does a lagging node catch up?", "落后的节点如何追上进度？";
@@ -303,18 +304,18 @@ quorate_proto::phrases! {
          missing slots or a snapshot.",
         "节点在心跳响应中报告缺失的槽位，Leader 随后补发这些槽位或发送快照。";
     ZAB_CATCHES_UP =
-        "Before it rejoins, the node reports its last zxid. The leader synchronizes it with DIFF, \
-         TRUNC or SNAP.",
+        "Before it rejoins, the node reports its last zxid. The leader then synchronizes the node \
+         with DIFF, TRUNC or SNAP.",
         "节点加入前先上报最新的 zxid，Leader 据此选择 DIFF、TRUNC 或 SNAP 进行同步。";
     PAXOS_CATCHES_UP =
-        "The next proposer adopts the value that a quorum reports and passes it on to the other \
+        "The next proposer adopts the value reported by a quorum and propagates it to the other \
          nodes.",
         "下一个 Proposer 沿用多数派报告的值，并通知其他节点。";
 
     ENTRY_ID = "What identifies a log entry?", "用什么标识一条日志条目？";
     RAFT_ENTRY_ID =
         "Its term and index. The index keeps increasing across terms.",
-        "任期和索引。换了任期，索引继续递增。";
+        "任期和索引。任期变化后，索引继续递增。";
     MULTI_ENTRY_ID =
         "Its slot. A ballot identifies only a proposal, and the same entry can be proposed again \
          in a higher ballot.",
@@ -328,8 +329,8 @@ quorate_proto::phrases! {
 
     COMMIT_CONDITION = "When is a write committed?", "写入何时算提交？";
     RAFT_COMMITS =
-        "When a majority has stored it and it is from the leader's current term. Earlier entries \
-         commit along with it.",
+        "When the entry is from the leader's current term and a majority has stored it. Earlier \
+         entries commit along with it.",
         "条目属于 Leader 的当前任期，且已在多数派落盘。之前的条目随之一并提交。";
     MULTI_COMMITS =
         "When a quorum has accepted it in the same ballot, even if earlier slots are undecided.",
@@ -343,7 +344,7 @@ quorate_proto::phrases! {
     FAST_COMMITS =
         "When a quorum has voted for it in one round. With five acceptors, that is three in a \
          classic round and four in a fast round.",
-        "同一轮中得票达到 Quorum。五个 Acceptor 时，经典轮需要三票，快速轮需要四票。";
+        "同一轮中的得票数达到 Quorum。共有五个 Acceptor 时，经典轮需要三票，快速轮需要四票。";
 
     OLD_LEADER = "What does a deposed leader do?", "旧 Leader 会怎样？";
     RAFT_OLD_LEADER =
@@ -365,7 +366,8 @@ quorate_proto::phrases! {
 
     HEARTBEATS = "Which node sends heartbeats?", "心跳由谁发出？";
     RAFT_HEARTBEATS =
-        "The leader. A follower that receives none within its election timeout starts an election.",
+        "The leader. A follower that receives no heartbeat within its election timeout starts an \
+         election.",
         "Leader。Follower 在选举超时内收不到心跳就发起选举。";
     MULTI_HEARTBEATS =
         "The leader. A node that receives no heartbeat in time sends Prepare with a higher ballot.",
@@ -379,7 +381,7 @@ quorate_proto::phrases! {
     BULLY_HEARTBEATS =
         "The coordinator, to check that every node still follows it. A node that receives no \
          heartbeat in time starts an election.",
-        "协调者，用来确认各节点仍跟随自己。节点等待心跳超时后会发起选举。";
+        "协调者。它通过心跳确认各节点仍跟随自己。节点等待心跳超时后会发起选举。";
 
     READS = "Which node serves reads?", "读请求由谁处理？";
     RAFT_READS =
@@ -387,9 +389,10 @@ quorate_proto::phrases! {
          deposed without knowing it.",
         "Leader。默认情况下读请求也走日志，因为 Leader 可能已被取代而不自知。";
     MULTI_READS =
-        "The leader. It reads through the log, after checking with a quorum, or locally while it \
-         holds a lease.",
-        "Leader。可以走日志、先向多数派确认，或在租约有效期内直接本地读。";
+        "The leader. It can read through the log, confirm its leadership with a quorum first, or \
+         read locally while it holds a lease.",
+        "Leader。它可以通过日志处理读请求，也可以先向多数派确认身份，\
+         或在租约有效期内直接读取本地数据。";
     ZAB_READS =
         "Any server, from its local state, so reads can be stale. A read after sync sees all \
          writes that preceded the sync.",
@@ -397,7 +400,7 @@ quorate_proto::phrases! {
     PAXOS_READS =
         "Any node that has learned the chosen value. The value never changes, so it cannot be \
          stale.",
-        "任何已知选定值的节点。选定值永不改变，所以不会过时。";
+        "任何已得知选定值的节点。值一旦选定就不再改变，所以不会读到旧值。";
 
     REQUIRED_VOTES = "Which nodes must agree?", "需要谁同意？";
     TWO_PHASE_VOTES =
@@ -419,8 +422,8 @@ quorate_proto::phrases! {
          coordinator may already have decided.",
         "如果参与者都投了赞成票且都不知道结果，就只能阻塞，因为协调者可能已做出决定。";
     THREE_PHASE_TERMINATION =
-        "Any node that collects the states of a majority.",
-        "任何收集到过半节点状态的节点。";
+        "Any node that collects the states of a majority of the nodes.",
+        "任何一个节点，只要它收集到了过半节点的状态。";
     PAXOS_COMMIT_TERMINATION =
         "Any node that can reach a majority of acceptors.",
         "任何能连上过半 Acceptor 的节点。";
@@ -466,8 +469,8 @@ quorate_proto::phrases! {
          convergence takes.",
         "不会，只要任意两个节点都有机会比对数据。随机性只影响收敛的快慢。";
     RUMOR_MISSED_UPDATES =
-        "Yes, with a probability that can be calculated.",
-        "有一定概率，遗漏的比例可以计算。";
+        "Yes. The probability can be calculated.",
+        "有可能，而且收不到更新的节点比例可以计算出来。";
 
     SPREADING_COSTS = "What does an update cost?", "一次更新的开销是多少？";
     MAIL_COSTS =
@@ -477,6 +480,6 @@ quorate_proto::phrases! {
         "Little extra traffic, because nodes compare their data even when nothing has changed.",
         "几乎没有额外开销，因为不论有没有更新，节点都会定期比对。";
     RUMOR_COSTS =
-        "A few messages per node. Most of the later ones are redundant.",
-        "每个节点几条消息，后期的消息大多是冗余的。";
+        "A few messages per node. Most messages sent in the later rounds are redundant.",
+        "平均每个节点需要几条消息，传播后期的消息大多是冗余的。";
 }

@@ -3,7 +3,7 @@
 
 use quorate_proto::{Phrase, phrase};
 
-/// A protocol in the table.
+/// A column of the table, which describes one protocol.
 pub struct TableColumn {
     /// The protocol ID.
     pub protocol: &'static str,
@@ -27,17 +27,18 @@ pub struct TableRow {
 pub enum TableAnswers {
     /// Answers in prose.
     Claims(&'static [TableClaim; 5]),
-    /// Answers that are lists of comma-separated field names.
+    /// Answers given as comma-separated field names.
     Identifiers(&'static [TableClaim; 5]),
     /// The measured number of messages per write.
     Messages,
-    /// The measured failover time. A protocol that has no failover shows the given claim instead.
+    /// The measured failover time. For a protocol without failover, the table shows this claim
+    /// instead.
     Failover(&'static TableClaim),
-    /// Production systems.
+    /// Production systems that use the protocol.
     Users(&'static [TableUsers; 5]),
 }
 
-/// A statement about a protocol, and the lesson step that shows it.
+/// A statement about a protocol, and the lesson step that demonstrates it.
 pub struct TableClaim {
     /// The short answer.
     pub answer: &'static Phrase<0>,
@@ -47,8 +48,8 @@ pub struct TableClaim {
     pub example: &'static str,
     /// The step number, starting at 1.
     pub step: usize,
-    /// A condition that holds at the step. Tests check it to ensure that the link still shows the
-    /// claim.
+    /// A condition that holds at the step. Tests check it to ensure that the step still
+    /// demonstrates the claim.
     pub evidence: &'static str,
 }
 
@@ -56,7 +57,7 @@ pub struct TableClaim {
 pub struct TableUsers {
     /// The names of the systems.
     pub systems: &'static str,
-    /// The ID of the protocol that is used to replay incidents in these systems.
+    /// The ID of the protocol used to replay incidents from these systems.
     pub incident_protocol: &'static str,
 }
 
@@ -150,7 +151,7 @@ static ELECTION: [TableClaim; 5] = [
         "选票向最新的历史收敛，相同时比较服务器 ID。"),
     claim!("members" 2 "A PROPOSES_RING":
         "No leader", "没有 Leader" =>
-        "Members agree on a ring; the token holder sends.",
+        "Members agree on a ring; only the token holder sends.",
         "成员协商组成环，持有令牌的节点发送消息。"),
     claim!("compare" 1 "A TAKES_UPDATE":
         "No leader", "没有 Leader" =>
@@ -163,13 +164,13 @@ static ORDERING: [TableClaim; 5] = [
         "The log has no gaps.", "日志没有空洞。"),
     claim!("hole" 3 "A CHOSEN and B has SET y 3":
         "ballot, slot", "ballot, slot" =>
-        "Slots are chosen in any order.", "各槽位可以乱序选定。"),
+        "Slots can be chosen in any order.", "各槽位可以乱序选定。"),
     claim!("broadcast" 2 "C PROPOSES":
         "epoch, counter", "epoch, counter" =>
         "Together they form the zxid.", "两者合起来就是 zxid。"),
     claim!("wait-for-token" 2 "B SENDS":
         "ring ID, seq", "ring ID, seq" =>
-        "The token carries the sequence number.", "seq 由令牌携带。"),
+        "The token carries the sequence number.", "序号 seq 由令牌携带。"),
     claim!("resurrection" 5 "DELETES":
         "timestamp", "timestamp" =>
         "Ordered per key; the last write wins.", "每个键单独比较，最后写入者胜出。"),
@@ -199,8 +200,9 @@ static COMMIT: [TableClaim; 5] = [
 
 static RECOVERY: [TableClaim; 5] = [
     claim!("log-repair" 4 "B CUTS_LOG":
-        "Leader overwrites followers", "Leader 覆盖 Follower" =>
-        "The leader decrements nextIndex until the logs match.", "回退 nextIndex，直到日志匹配。"),
+        "Leader overwrites followers", "Leader 覆盖 Follower 日志" =>
+        "The leader decrements nextIndex until the logs match.",
+        "Leader 递减 nextIndex，直到日志匹配。"),
     claim!("hole" 6 "B FILLS_GAP":
         "New leader runs phase 1", "新 Leader 执行第一阶段" =>
         "It re-proposes accepted values and fills gaps with no-ops.",

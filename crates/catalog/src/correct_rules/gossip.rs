@@ -1,16 +1,16 @@
-//! The correct behavior that each bug in the gossip protocols and failure detectors violates.
+//! The rule that each gossip or failure detector bug violates.
 
 correct_rules! {
     "direct-mail" {
         "g24" = "A node records every message that it drops from a full queue.",
             "队列已满而丢弃消息时，节点必须记录下来。";
         "g25" = "An acknowledgment applies only to the message that it identifies.",
-            "一次确认只对应它指明的那条消息。";
+            "每条确认只对它所指明的那条消息有效。";
         "g26" = "A node persists an update before it acknowledges it.",
             "节点先持久化更新，再确认。";
         "g27" = "The update with the later timestamp wins, regardless of arrival order.",
             "无论消息到达的顺序如何，时间戳较晚的更新胜出。";
-        "g28" = "A node retransmits a message that is not acknowledged.",
+        "g28" = "A node retransmits unacknowledged messages.",
             "节点重传未得到确认的消息。";
     }
     "rumor" {
@@ -20,12 +20,12 @@ correct_rules! {
         "g6" =
             "A node counts its contacts with peers that already know the rumor, and stops \
              spreading it after k such contacts.",
-            "节点遇到已知该谣言的对端就计数一次，满 k 次后停止传播。";
+            "节点每联系到一个已知该谣言的对端就计数一次，累计 k 次后停止传播。";
         "g21" = "A node stores every update that it receives.",
             "节点保存收到的每条更新。";
         "g22" = "Traffic is measured as the number of updates sent.",
             "流量按发出的更新条数统计。";
-        "g23" = "An update keeps the ID that its origin assigned.",
+        "g23" = "An update keeps the ID assigned by its originating node.",
             "更新始终保留源节点赋予的标识。";
     }
     "anti-entropy" {
@@ -39,13 +39,14 @@ correct_rules! {
             "重新激活的死亡证明保留原时间戳，只更新激活时间。";
         "g4" = "A write gets a timestamp later than that of the value it replaces.",
             "写入的时间戳必须晚于被它覆盖的值。";
-        "g5" = "Anti-entropy runs in the background and repairs what rumors or direct mail have \
-             missed.",
+        "g5" =
+            "Anti-entropy runs in the background and delivers the updates that rumor mongering or \
+             direct mail missed.",
             "后台运行反熵，修复谣言传播或直接邮寄遗漏的更新。";
         "g6" =
             "A node counts its contacts with peers that already have the update, and eventually \
              stops spreading it.",
-            "节点遇到已知该更新的对端就计数一次，并最终停止传播。";
+            "节点每联系到一个已有该更新的对端就计数一次，并最终停止传播。";
         "g7" =
             "An update stays in the recent update list for longer than it takes to reach all \
              nodes.",
@@ -56,38 +57,41 @@ correct_rules! {
     "scuttlebutt" {
         "g9" = "A delta lists each participant's entries in version order, oldest first.",
             "增量中每个参与者的条目按版本从旧到新排列。";
-        "g10" = "A node starts a higher generation each time it restarts.",
+        "g10" = "A node increases its generation number each time it restarts.",
             "节点每次重启都使用更大的 generation。";
         "g41" =
-            "A node records the version up to which it has purged tombstones, and makes peers with \
-             an older version rebuild their copy.",
+            "A node records the version up to which it has purged tombstones, and forces peers \
+             with an older version to rebuild their replica.",
             "节点记录墓碑已清理到的版本，并让落后于该版本的节点全量重建。";
-        "g42" = "A node applies a delta only if it starts at a version that the node has \
-             reached.",
+        "g42" =
+            "A node applies a delta only if it has already reached the delta's starting version.",
             "只有自己已达到增量的起始版本，节点才应用该增量。";
-        "g43" = "A node replaces its copy only with a newer state.",
+        "g43" = "A node replaces its replica only with a newer state.",
             "只有收到的状态比本地副本新，节点才替换本地副本。";
         "g44" = "Only a participant itself may change its state or its generation.",
             "只有参与者自己才能修改其状态或 generation。";
         "g45" =
-            "A node applies each rate quota transfer only once, even if the message is duplicated.",
+            "A node applies each write-quota transfer only once, even if the message is \
+             duplicated.",
             "即使消息重复，每次速率配额的转让也只生效一次。";
-        "g46" = "A node sometimes also gossips with nodes that it considers down.",
+        "g46" = "A node occasionally gossips with nodes that it considers down.",
             "节点偶尔也与它认为已宕机的节点交换信息。";
     }
     "detectors" {
-        "g10" = "A node starts a higher generation each time it restarts.",
+        "g10" = "A node increases its generation number each time it restarts.",
             "节点每次重启都使用更大的 generation。";
-        "g15" = "A failed member stays in the list until a longer cleanup timeout expires.",
+        "g15" =
+            "A failed member stays in the membership list until a longer cleanup timeout expires.",
             "失效的成员要留在成员列表中，直到时间更长的清理定时器到期。";
         "g16" = "A node keeps the highest heartbeat counter that it has seen for each member.",
             "节点为每个成员保留见过的最大心跳计数。";
         "g17" = "The accrual detector excludes outages from its history of heartbeat intervals.",
-            "累积型检测器不把故障时段计入心跳间隔的历史。";
+            "累积型故障检测器统计心跳间隔时，不计入故障时段。";
         "g19" = "Each observer picks its timeout at random.",
             "每个观察者随机选择自己的超时时间。";
-        "g20" = "A node that detects its own pause restarts its timeouts instead of suspecting the \
-             others.",
+        "g20" =
+            "A node that detects that it was paused resets its timers instead of suspecting the \
+             other nodes.",
             "节点发现自己曾经停顿时，重新计时，而不是怀疑其他节点。";
         "g34" = "The monitor requires reports from several distinct observers.",
             "监控者要求报告来自多个不同的观察者。";
@@ -96,14 +100,14 @@ correct_rules! {
             "只要有观察者报告仍能收到该成员的消息，监控者就不判定其失效。";
         "g36" = "Only a higher heartbeat counter resets a member's timeout.",
             "只有心跳计数增大时，才重置该成员的超时。";
-        "g37" = "A node sometimes also gossips with members that it considers failed.",
+        "g37" = "A node occasionally gossips with members that it considers failed.",
             "节点偶尔也向它认为已失效的成员发送消息。";
         "g38" = "Only a member itself increments its heartbeat counter.",
             "只有成员自己才能增加其心跳计数。";
     }
     "swim" {
         "g11" = "An Alive message overrides every suspicion with a lower incarnation number.",
-            "Alive 消息覆盖所有 incarnation 更小的怀疑。";
+            "Alive 消息会覆盖所有 incarnation 更小的 Suspect 消息。";
         "g12" = "An Alive message clears a suspicion only if its incarnation number is higher.",
             "只有 incarnation 更大的 Alive 消息才能消除怀疑。";
         "g13" = "A suspected member refutes the suspicion with a higher incarnation number.",
@@ -112,14 +116,15 @@ correct_rules! {
              target.",
             "成员先请另外 k 个成员间接探测（ping-req），仍无响应才怀疑目标。";
         "g18" = "Each member piggybacks a membership update on λ log n messages.",
-            "每个成员把一项变更捎带发送 λ log n 次。";
-        "g20" = "A member that detects its own pause restarts its timeouts instead of suspecting \
-             the others.",
+            "每个成员把每条成员状态更新捎带发送 λ log n 次。";
+        "g20" =
+            "A member that detects that it was paused resets its timers instead of suspecting the \
+             other members.",
             "成员发现自己曾经停顿时，重新计时，而不是怀疑其他成员。";
         "g31" = "Only a member itself increments its incarnation number.",
             "只有成员自己才能增加其 incarnation。";
-        "g32" = "Receiving the same suspicion again never extends its timeout.",
-            "再次收到同一怀疑不会延长其超时。";
+        "g32" = "A duplicate Suspect message never extends the suspicion timeout.",
+            "重复收到同一条 Suspect 消息不会延长怀疑超时。";
         "g33" = "A full state exchange includes the dead members.",
             "全量状态同步也包含已死亡的成员。";
         "g47" = "A member probes the others round-robin, in a shuffled order.",

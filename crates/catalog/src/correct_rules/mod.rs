@@ -1,7 +1,7 @@
-//! For each injectable bug, the protocol rule that it violates.
+//! Maps each injectable bug to the protocol rule that it violates.
 //!
 //! A bug description on its own can be mistaken for a fact about the protocol, so it is always
-//! shown together with the correct rule.
+//! shown together with the violated rule.
 
 use quorate_proto::Phrase;
 

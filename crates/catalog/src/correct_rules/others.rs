@@ -1,4 +1,5 @@
-//! The correct behavior for each bug in Bully, atomic commit, Totem and quorum replication.
+//! The rule that each bug violates in the bully algorithm, atomic commit, Totem and quorum
+//! replication.
 
 correct_rules! {
     "bully" {
@@ -9,35 +10,38 @@ correct_rules! {
             "节点只认可最近一条 Halt 消息的发送方为协调者。";
         "b3" = "A node starts an election whenever it starts or recovers.",
             "节点每次启动或恢复时都发起选举。";
-        "b4" = "The coordinator checks the other nodes periodically, and starts an election if one \
-             does not follow it.",
+        "b4" =
+            "The coordinator polls the other nodes periodically, and starts an election if any \
+             node does not recognize it as coordinator.",
             "协调者定期检查其他节点，发现有节点不跟随自己就发起选举。";
         "b5" = "A node starts a new election if no coordinator is announced in time.",
             "超时仍未收到协调者的通告，节点就重新发起选举。";
-        "b6" = "A candidate withdraws when a higher-numbered node responds.",
-            "编号更大的节点应答后，候选者退出选举。";
+        "b6" = "A candidate withdraws when a node with a higher ID responds.",
+            "ID 更大的节点应答后，候选者退出选举。";
         "b7" =
-            "A candidate contacts all higher-numbered nodes and takes over only if none responds.",
-            "候选者询问所有编号更大的节点，全都没有应答才接任。";
+            "A candidate contacts all nodes with higher IDs and takes over only if none responds.",
+            "候选者询问所有 ID 更大的节点，只有它们都没有应答时才接任协调者。";
     }
     "two-phase-commit", "three-phase-commit", "paxos-commit" {
         "c1" = "A transaction commits only if every participant has voted yes.",
             "所有参与者都投赞成票，事务才能提交。";
-        "c2" = "A prepared participant never decides alone. It waits until it learns the \
+        "c2" =
+            "A prepared participant never decides unilaterally. It waits until it learns the \
              decision.",
             "处于 prepared 状态的参与者不能自行决定，必须等到得知结果。";
         "c3" = "The coordinator persists the commit record before it sends the decision.",
             "协调者先持久化提交记录，再发送决定。";
         "c4" = "A participant persists its prepared record before it votes yes.",
             "参与者先持久化 prepared 记录，再投赞成票。";
-        "c5" = "The termination protocol decides only with a quorum.",
-            "终止协议必须得到 Quorum 才能作出决定。";
+        "c5" = "The termination protocol needs a quorum to reach a decision.",
+            "终止协议必须在达到 Quorum 之后才能作出决定。";
         "c6" = "A participant that restarts in the prepared state requests the decision.",
             "重启后仍处于 prepared 状态的参与者要主动询问结果。";
         "c7" = "The coordinator counts a vote only toward the transaction it was cast for.",
             "协调者只把投票计入它所属的事务。";
         "c8" =
-            "A participant keeps its commit record while others may need it.",
+            "A participant keeps its commit record as long as other participants may ask for the \
+             outcome.",
             "只要其他参与者还可能询问结果，就必须保留提交记录。";
         "c9" = "A new leader must propose the highest-ballot votes that the acceptors report.",
             "新 Leader 必须沿用 Acceptor 报告的、提案编号最大的投票。";
@@ -81,21 +85,23 @@ correct_rules! {
             "重传令牌不会重置令牌丢失超时。";
         "t13" =
             "On each token visit, a processor sends only as many messages as flow control allows.",
-            "每次持有令牌时，节点只发送流量控制允许的消息数。";
+            "每次持有令牌时，节点发送的消息数不得超过流量控制的上限。";
         "t14" =
             "After a gap in the sequence numbers, a processor still delivers messages from members \
              of the transitional configuration.",
             "序号出现空缺之后，节点仍要交付过渡配置成员发出的消息。";
         "t15" = "A processor sends new messages only after it has installed the ring.",
             "节点安装新环之后才发送新消息。";
-        "t16" = "A processor delivers messages in sequence order, and waits for a missing one.",
-            "节点按序号顺序交付消息，缺少某条时就等待。";
+        "t16" =
+            "A processor delivers messages in sequence number order and waits for any missing \
+             message.",
+            "节点按序号顺序交付消息，遇到缺失的消息就等待。";
         "t17" = "A processor delivers each message at most once.",
             "每条消息最多交付一次。";
         "t18" =
             "A processor accepts a commit token only if the token lists the membership that the \
              processor agreed to.",
-            "只有 commit 令牌中的成员与自己认可的一致，节点才接受它。";
+            "只有提交令牌中的成员列表与自己认可的一致，节点才接受该令牌。";
     }
     "nwr" {
         "q1" = "With a strict quorum, only the key's own N replicas count toward W.",
@@ -107,14 +113,14 @@ correct_rules! {
             "节点比较版本向量，并把并发的版本都保留下来。";
         "q4" = "A write waits for W replicas, and write quorums overlap only if W > N/2.",
             "写入要等待 W 个副本；只有 W > N/2，写 Quorum 才会相交。";
-        "q5" = "Anti-entropy periodically compares replicas and repairs the differences.",
+        "q5" = "Anti-entropy periodically compares replicas and repairs any inconsistencies.",
             "反熵定期比较各副本并修复差异。";
         "q6" = "A tombstone is purged only after every replica has received it.",
             "所有副本都收到墓碑之后才能清除它。";
         "q7" =
             "Read repair copies all keys that were written in the same batch as the repaired key.",
-            "读修复复制该键所在的整个批次。";
-        "q8" = "A node discards every version that a newer version supersedes.",
+            "读修复要一并复制与该键同批写入的所有键。";
+        "q8" = "A node discards versions that have been superseded.",
             "节点丢弃已被新版本取代的旧版本。";
         "q9" = "A node persists a write before it acknowledges it.",
             "节点先将写入落盘，再确认。";

@@ -1,13 +1,14 @@
-//! The correct behavior for each bug of Basic Paxos, Multi-Paxos and Fast Paxos.
+//! The rule that each bug violates in Basic Paxos, Multi-Paxos and Fast Paxos.
 
 correct_rules! {
     "basic-paxos" {
         "p1" =
             "If any promise reports an accepted value, the proposer must propose the value of the \
              highest-numbered proposal reported.",
-            "只要有 Promise 带回了已接受的值，Proposer 就必须提议其中编号最大的那个。";
-        "p2" = "The proposer adopts the value of the highest-numbered proposal that the promises \
-             report.",
+            "只要有 Promise 带回了已接受的值，Proposer 就必须提议其中提案编号最大的值。";
+        "p2" =
+            "The proposer adopts the value of the highest-numbered proposal reported in the \
+             promises.",
             "在 Promise 带回的提案中，Proposer 采用编号最大的提案的值。";
         "p3" = "An acceptor persists its promise before it responds.",
             "Acceptor 先持久化承诺，再响应。";
@@ -17,12 +18,11 @@ correct_rules! {
             "An acceptor accepts a proposal unless it has made a promise for a higher proposal \
              number.",
             "只要没有承诺过更大的编号，Acceptor 就接受提案。";
-        "p6" = "An acceptor rejects a proposal numbered lower than the one it has promised.",
+        "p6" = "An acceptor rejects a proposal whose number is lower than the promised number.",
             "Acceptor 拒绝编号小于已承诺编号的提案。";
         "p7" = "Accepting a proposal also raises the promised number to that proposal's number.",
             "接受提案的同时，把承诺编号提高到该提案的编号。";
-        "p8" = "A proposer persists the highest number that it has used, and never reuses a \
-             number.",
+        "p8" = "A proposer persists its highest proposal number and never reuses a number.",
             "Proposer 持久化用过的最大编号，绝不重复使用编号。";
         "p9" = "A proposer counts only the promises for its current proposal number.",
             "Proposer 只统计针对当前提案编号的承诺。";
@@ -31,23 +31,24 @@ correct_rules! {
             "任意两个 Quorum 必须相交，因此多数派必须超过半数。";
         "p11" = "Proposers back off for a random time before they retry.",
             "Proposer 重试前随机退避。";
-        "p12" = "A value is chosen only when a quorum has accepted it under the same proposal \
-             number.",
+        "p12" =
+            "A value is chosen only when a quorum has accepted it with the same proposal number.",
             "只有 Quorum 以同一提案编号接受了某个值，该值才算选定。";
         "p13" = "If no promise reports a value, the proposer proposes a value that a client \
              requested.",
             "如果所有 Promise 都没有带回值，Proposer 就提议客户端请求的值。";
     }
     "multi-paxos" {
-        "m1" = "A server executes slots in order, and waits at a slot that is not chosen yet.",
+        "m1" =
+            "A server executes slots in order and blocks at the first slot that is not yet chosen.",
             "服务器按槽位顺序执行，遇到尚未选定的槽位就等待。";
         "m2" =
-            "A new leader first runs phase 1 and re-proposes the values that the promises report.",
+            "A new leader first runs phase 1 and re-proposes the values reported in the promises.",
             "新 Leader 先执行第一阶段，再重新提议 Promise 带回的值。";
         "m3" =
-            "A server executes its accepted value for a slot only if it accepted that value in the \
-             ballot in which the slot was chosen.",
-            "只有自己接受某个值时的提案编号与该槽位选定时的编号相同，服务器才执行这个值。";
+            "A server executes a slot's locally accepted value only if it was accepted in the \
+             ballot that decided the slot.",
+            "只有本地已接受值的提案编号与该槽位选定时的编号相同，服务器才执行这个值。";
         "m4" =
             "A leader proposes at most α slots beyond the last executed slot, because later \
              configurations are unknown.",
@@ -67,8 +68,8 @@ correct_rules! {
             "服务器先持久化已接受的值，再响应。";
         "m11" = "Every attempt to become leader uses a new, higher ballot.",
             "每次竞选 Leader 都使用一个新的、更大的提案编号。";
-        "m12" = "A server installs only a snapshot that is ahead of its own state.",
-            "只有快照比自身状态新，服务器才会安装。";
+        "m12" = "A server installs a snapshot only if it is newer than the server's own state.",
+            "只有快照比自身状态新，服务器才会安装该快照。";
         "m13" = "Any two quorums must intersect, so a majority is more than half of the servers.",
             "任意两个 Quorum 必须相交，因此多数派必须超过半数。";
         "m14" = "A new leader fills gaps in the log with no-ops.",
@@ -87,8 +88,8 @@ correct_rules! {
         "f3" = "An acceptor votes at most once in each round.",
             "Acceptor 每轮最多投票一次。";
         "f4" =
-            "All acceptors recover from the votes of the same quorum, which the coordinator \
-             specifies in advance.",
+            "All acceptors use the votes of the same quorum for recovery. The coordinator \
+             specifies that quorum in advance.",
             "所有 Acceptor 都依据协调者事先指定的同一个 Quorum 的投票进行恢复。";
         "f5" =
             "The coordinator sends Any only if the promises show that no value can have been \
@@ -96,12 +97,11 @@ correct_rules! {
             "只有根据 Promise 能确定还没有值被选定，协调者才可以发送 Any。";
         "f6" = "Quorum sizes must satisfy both N > 2F and N > 2E + F.",
             "Quorum 大小必须同时满足 N > 2F 和 N > 2E + F。";
-        "f7" = "An acceptor votes only for a value that was proposed, and waits until one \
-             arrives.",
+        "f7" = "An acceptor votes only for a proposed value, and waits if no proposal has arrived.",
             "Acceptor 只为已被提议的值投票，没有提案就等待。";
         "f8" = "After a failed round the coordinator falls back to a classic round.",
             "某一轮失败后，协调者改用经典轮。";
-        "f9" = "A node that has learned the chosen value passes it on to nodes that have not.",
-            "已得知选定值的节点会把它告知尚不知道的节点。";
+        "f9" = "A node that has learned the chosen value forwards it to nodes that have not.",
+            "节点得知选定值后，会把它转发给尚未得知的节点。";
     }
 }

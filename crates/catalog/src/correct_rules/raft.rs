@@ -26,8 +26,9 @@ correct_rules! {
             "Follower 的提交索引取 leaderCommit 与本次请求末尾条目索引中的较小值。";
         "r9" = "A follower truncates its log only at an entry that conflicts with a new one.",
             "只有已有条目与新条目冲突时，Follower 才从该处截断日志。";
-        "r30" = "The state machine keeps a session per client and answers a duplicate request with \
-             the stored result.",
+        "r30" =
+            "The state machine keeps a session per client and responds to a duplicate request with \
+             the cached result.",
             "状态机为每个客户端保存会话，对重复请求直接返回保存的结果。";
         "r36" = "Each server picks its election timeout at random, so that split votes are rare.",
             "每个节点随机选择选举超时，以减少选票瓜分。";
@@ -51,7 +52,7 @@ correct_rules! {
             "Leader 先补齐目标节点的日志，再发送 TimeoutNow。";
         "r47" = "A leader accepts no new requests during a leadership transfer.",
             "领导权转移期间，Leader 不接受新请求。";
-        "r10" = "An acknowledgment covers only the entries of the request that it responds to.",
+        "r10" = "An acknowledgment covers only the entries in the corresponding request.",
             "一次确认只覆盖对应请求中的条目。";
         "r12" = "A new leader commits an entry of its own term before it serves reads.",
             "新 Leader 先提交一个本任期的条目，再处理读请求。";
@@ -59,8 +60,10 @@ correct_rules! {
             "A leader confirms with a majority that it is still the leader before it serves a \
              read.",
             "Leader 先向多数派确认自己仍是 Leader，再响应读请求。";
-        "r14" = "Only heartbeats sent after a read arrived can confirm that read.",
-            "只有读请求到达之后发出的心跳才能用于确认该请求。";
+        "r14" =
+            "Only heartbeats sent after a read request arrived can confirm leadership for that \
+             read.",
+            "只有在读请求到达之后发出的心跳，才能为该请求确认 Leader 身份。";
         "r15" = "A leader shortens its lease to allow for the maximum clock drift.",
             "Leader 按最大时钟漂移缩短租约。";
         "r16" = "A leader gives up its lease when it transfers leadership.",
@@ -68,28 +71,30 @@ correct_rules! {
         "r17" = "A new leader commits an entry of its own term before it starts a membership \
              change.",
             "新 Leader 先提交一个本任期的条目，再开始成员变更。";
-        "r18" = "A membership change affects one voter at a time, or goes through a joint \
+        "r18" =
+            "A membership change either adds or removes a single voter, or goes through a joint \
              configuration.",
             "成员变更每次只改变一个投票成员，否则必须经过联合配置。";
         "r19" = "A joint configuration needs a majority of the old voters and a majority of the \
              new voters.",
             "联合配置要求新旧两组投票成员分别达到多数派。";
-        "r20" = "A leader leaves a joint configuration only after it is committed.",
+        "r20" = "A leader leaves a joint configuration only after that configuration is committed.",
             "联合配置提交之后，Leader 才能切换到新配置。";
         "r21" = "A leader starts a membership change only after the previous one is committed.",
-            "上一次成员变更提交之后，Leader 才能开始下一次。";
+            "上一次成员变更提交之后，Leader 才能开始下一次变更。";
         "r22" = "When a configuration entry is truncated, the server falls back to the previous \
              configuration.",
             "配置条目被截断时，节点回退到上一个配置。";
-        "r23" = "A leader that is not in the new configuration does not count itself toward its \
-             majority.",
+        "r23" =
+            "A leader that is not in the new configuration does not count itself toward that \
+             configuration's majority.",
             "不在新配置中的 Leader 不把自己计入多数派。";
         "r24" =
             "A server votes even if it is not in its own configuration, because it may not have \
              received the entry that added it.",
-            "节点投票时不看自己是否在配置中，因为它可能还没收到让它成为投票成员的条目。";
+            "节点投票时不检查自己是否在配置中，因为它可能还没收到把它加入配置的条目。";
         "r25" = "A leader appends only one entry to leave a joint configuration.",
-            "退出联合配置的条目，Leader 只追加一次。";
+            "退出联合配置时，Leader 只追加一个配置条目。";
         "r26" =
             "A follower discards its log if the log conflicts with the snapshot's last included \
              entry.",
@@ -105,17 +110,17 @@ correct_rules! {
             "A server that receives TimeoutNow starts an election immediately, without PreVote.",
             "收到 TimeoutNow 的节点跳过 PreVote，立即发起选举。";
         "r38" =
-            "Before a follower acknowledges entries that overwrite older ones, it persists them.",
+            "A follower persists entries before it acknowledges them, even if they overwrite older \
+             entries.",
             "覆盖旧条目的新条目也要先落盘，Follower 才能确认。";
-        "r40" = "A leader sends the snapshot again if no response arrives.",
+        "r40" = "A leader resends the snapshot if no response arrives.",
             "收不到响应时，Leader 重发快照。";
         "r41" = "A leader keeps lowering nextIndex until the follower's log matches its own.",
             "Leader 持续减小 nextIndex，直到双方日志匹配。";
         "r48" = "A server rejects AppendEntries from any term below its current term.",
             "节点拒绝任期低于当前任期的 AppendEntries。";
         "r49" =
-            "A server grants its vote again if the candidate that it voted for repeats the \
-             request.",
+            "A server grants its vote again if the same candidate repeats its request.",
             "已经投票给某个 Candidate 后，节点会再次同意它的重复请求。";
         "r50" =
             "A server with a live leader rejects PreVote requests, except those from that leader.",

@@ -24,7 +24,7 @@ correct_rules! {
             "Leader 发送 TRUNC，删除不在自己历史中的事务。";
         "z10" =
             "A server also caches the transactions that it receives during synchronization.",
-            "同步时收到的事务也要加入日志，供日后同步其他 Learner。";
+            "同步期间收到的事务也要加入缓存，供日后同步其他 Learner。";
         "z11" =
             "Once a learner has started to synchronize, the leader forwards every new proposal to \
              it.",
@@ -33,13 +33,14 @@ correct_rules! {
             "UPTODATE 只提交 Leader 已经提交的事务。";
         "z13" = "A leader commits transactions in zxid order.",
             "Leader 按 zxid 顺序提交事务。";
-        "z14" = "A learner processes proposals and commits in the order in which the leader sent \
-             them.",
-            "Learner 按 Leader 发送的顺序处理提案和提交。";
+        "z14" =
+            "A learner processes PROPOSAL and COMMIT messages in the order in which the leader \
+             sent them.",
+            "Learner 按 Leader 发送的顺序处理 PROPOSAL 和 COMMIT 消息。";
         "z15" = "Observers never count toward a quorum.",
             "Observer 不计入 Quorum。";
         "z16" = "A server counts only votes from its current election round when deciding to lead.",
-            "服务器只依据当前选举轮次的选票成为 Leader。";
+            "服务器判断自己是否当选时，只统计当前选举轮次的选票。";
         "z17" =
             "A server joins a leader that already has a quorum of followers, even if their votes \
              differ in round or zxid.",
@@ -54,13 +55,13 @@ correct_rules! {
              responding to sync.",
             "要保证线性一致读，Leader 须先向 Quorum 确认身份，再响应 sync。";
         "z21" = "A server rejects a client whose last seen zxid is higher than the server's.",
-            "客户端见过的 zxid 比自己的大时，服务器拒绝该客户端。";
+            "如果客户端见过的最大 zxid 超过服务器自己的 zxid，服务器就拒绝该客户端。";
         "z22" = "A leader steps down when it loses contact with a quorum.",
             "与 Quorum 失去联系时，Leader 退位。";
         "z23" = "A leader's history must be at least as recent as that of every server in its \
              quorum.",
             "Leader 的历史不能落后于 Quorum 中的任何服务器。";
-        "z24" = "A SNAP carries the full state up to its zxid.",
+        "z24" = "A SNAP message carries the full state up to its zxid.",
             "SNAP 携带截至其 zxid 的完整状态。";
     }
 }

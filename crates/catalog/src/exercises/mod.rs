@@ -1,17 +1,17 @@
 //! Built-in exercises and quizzes, in English and Chinese. They use the same script syntax as
 //! instructor-written exercises.
 //!
-//! A submission refers to an exercise by ID and is graded against its definition here. The
-//! scenario, goal and limits of a released exercise must therefore never change; give a revised
-//! exercise a new ID.
+//! A submission refers to an exercise by ID and is graded against the definition in this module.
+//! The scenario, goal and limits of a released exercise must therefore never change; assign a new
+//! ID to a revised exercise.
 //!
 //! Each goal clause has a label. Consecutive clauses with the same label share one checklist row,
 //! which is useful when a clause would be misleading on its own.
 
 use quorate_proto::{Language, Phrase};
 
-/// Declares `EXERCISES`. Each has an ID, a scenario, a start time in milliseconds,
-/// language-independent entries, and then localized entries.
+/// Declares `EXERCISES`. Each exercise consists of an ID, a scenario, a start time in milliseconds,
+/// language-independent script entries and localized script entries.
 macro_rules! exercises {
     ($($id:literal in $run:literal at $start:literal [$($rule:literal),*] {
         heading $title:literal, $chinese_title:literal;
@@ -55,7 +55,7 @@ impl BuiltinExercise {
     /// The group prefix in an exercise name.
     pub const GROUP: &'static str = "exercise";
 
-    /// Looks up the exercise named by `exercise/ID`, either bare or inside a URL.
+    /// Looks up an exercise by its name, `exercise/ID`, or by a URL that contains the name.
     #[must_use]
     pub fn from_name(text: &str) -> Option<&'static Self> {
         let name = text.trim().rsplit("preset=").next()?.split('&').next()?;
@@ -63,7 +63,7 @@ impl BuiltinExercise {
         Self::find(id)
     }
 
-    /// Looks up an exercise by ID. It also finds exercises that are no longer listed.
+    /// Looks up an exercise by ID, including exercises that are no longer listed.
     #[must_use]
     pub fn find(id: &str) -> Option<&'static Self> {
         exercises().chain(unlisted::EXERCISES).find(|exercise| exercise.id == id)
@@ -104,8 +104,8 @@ pub fn exercise_script(id: &str, language: Language) -> Option<String> {
     BuiltinExercise::find(id).map(|exercise| exercise.script(language))
 }
 
-/// Returns the line of `variants.txt` for a built-in exercise, without its ID. The result is empty
-/// if the exercise has no variants.
+/// Returns a built-in exercise's line in `variants.txt`, without the leading ID. The result is
+/// empty if the exercise has no variants.
 #[must_use]
 pub fn exercise_variants(id: &str) -> &'static str {
     let mut lines = include_str!("variants.txt").lines();

@@ -6,15 +6,16 @@ exercises! {
      "limit 6 actions", "limit no request", "fewest 4"] {
         heading "Elect the lowest ID without losing a write", "让 ID 最小的节点当选，且不丢写入";
         say
-            "SET 5 is in flight to the leader, C. Get A elected before any server commits it, then \
-             get it committed on all three.",
+            "SET 5 is in flight to the leader, C. Get A elected before any server commits the \
+             write, then get the write committed on all three servers.",
             "SET 5 正发往 Leader C。请在它被提交之前让 A 当选，再让三个节点都提交它。";
         label "A is elected before SET 5 is committed", "A 在 SET 5 提交之前当选";
         label "A is elected before SET 5 is committed", "A 在 SET 5 提交之前当选";
         label "Then SET 5 is committed by", "随后提交 SET 5 的节点";
         hint
-            "Votes compare histories first and server IDs last. Give A a transaction that B lacks.",
-            "选票先比较历史，最后才比较节点 ID。让 A 拥有 B 没有的事务。";
+            "Votes are compared by history first and by server ID last. Make sure that A has a \
+             transaction that B lacks.",
+            "比较选票时先看历史，最后才看节点 ID。请让 A 拥有一个 B 没有的事务。";
         because
             "The server with the most recent history wins and commits its entire history. A \
              transaction logged by a quorum therefore survives even if no COMMIT was sent.",
@@ -28,13 +29,14 @@ exercises! {
         say
             "No messages are lost and no nodes crash. Slow down at most three links, so that B \
              becomes coordinator while D still has that role.",
-            "不丢包，也不宕机。请至多拖慢三条链路，让 B 在 D 仍是协调者时也成为协调者。";
+            "没有丢包，也没有节点宕机。请增大至多三条链路的延迟，让 B 在 D \
+             仍是协调者时也成为协调者。";
         label "B is coordinator", "B 是协调者";
         label "D is coordinator", "D 是协调者";
         hint
-            "B takes over if no higher node replies in time. It also needs a reason to start an \
-             election.",
-            "如果 ID 更大的节点都没有及时响应，B 就会接任。此外，B 还需要一个发起选举的理由。";
+            "B takes over if no node with a higher ID replies in time. Something must also trigger \
+             an election at B.",
+            "如果 ID 更大的节点都没有及时响应，B 就会接任。此外，还要设法触发 B 发起选举。";
         because
             "The algorithm treats a timeout as a crash and does not require a majority. It is \
              correct only if message delays have a known bound.",
@@ -69,10 +71,11 @@ exercises! {
      "fewest 3"] {
         heading "Stop a rumor, then recover the update", "中断谣言传播，再补齐更新";
         say
-            "A has an update. Stop the rumor before it reaches more than five nodes. After 500 ms, \
-             get the update to all twenty within the time limit, without a new request.",
-            "A 有一条更新。请让谣言在至多五个节点得知时停止传播；500 ms 之后，\
-             不发新请求，在时限内让二十个节点都得到更新。";
+            "Node A has an update. Stop the rumor before it reaches more than five nodes. After \
+             500 ms, propagate the update to all twenty nodes within the time limit, without \
+             sending a new request.",
+            "A 有一条更新。请在得知该更新的节点超过五个之前，让谣言停止传播；500 ms 之后，\
+             在不发送新请求的前提下，让二十个节点都在时限内得到更新。";
         label "No node is spreading the rumor", "没有节点在传播";
         label "At most five nodes have the update", "至多五个节点存有更新";
         label "The update is not lost", "更新没有丢失";
@@ -90,8 +93,10 @@ exercises! {
     "false-suspicion" in "detectors n3 Pfail-500 Pquorum-0 Ppartners-2" at 500
     ["goal FIXED_EXPIRES then TRUSTS_AGAIN", "limit no crash fire", "limit 3 actions", "fewest 2"] {
         heading "Cause a false suspicion", "制造一次误判";
-        say "Without crashing a node, make a failure detector suspect one and then trust it again.",
-            "不让任何节点宕机，使故障检测器先怀疑某个节点，再撤销怀疑。";
+        say
+            "Without crashing any node, make a failure detector suspect a node and then trust it \
+             again.",
+            "请在不让任何节点宕机的前提下，使故障检测器先怀疑某个节点，再撤销怀疑。";
         label "A timeout expires", "发生超时";
         label "Then the node is trusted again", "随后撤销怀疑";
         hint "Other nodes relay heartbeats, so cutting one link is not enough.",
@@ -113,7 +118,8 @@ exercises! {
              读操作会先写回再响应。";
         label "A later read returns an older value", "后一次读到了更旧的值";
         hint
-            "Quorum intersection covers only completed writes. Let a write reach just one replica.",
+            "Quorum intersection applies only to completed writes. Let a write reach just one \
+             replica.",
             "Quorum 相交只对已完成的写入成立。让一次写入只到达一个副本。";
         because
             "One read saw the incomplete write and the next missed it. Quorum intersection alone \

@@ -6,8 +6,8 @@ exercises! {
     ["goal Y told 2 then A ACCEPTS and A has SET x 1", "limit 6 actions", "fewest 3"] {
         heading "Accept 1 after 2 was chosen", "在 2 被选定之后接受 1";
         say
-            "A is collecting promises for the value 1. Get Y's value 2 chosen, then make A accept \
-             1. No bug is enabled.",
+            "Node A is collecting promises for the value 1. Get Y's value 2 chosen, then make A \
+             accept 1. No bug is enabled.",
             "A 正在为值 1 收集承诺。请先让 Y 的值 2 被选定，再让 A 接受 1。本题没有注入缺陷。";
         label "Y receives the result 2", "Y 收到结果 2";
         label "Then A accepts the value 1", "随后 A 接受值 1";
@@ -36,8 +36,8 @@ exercises! {
         because
             "Each Prepare preempts the other proposer, causing a livelock. Paxos remains safe, but \
              needs a leader or randomized backoff to terminate.",
-            "每个 Prepare 都会抢占对方的提案，形成活锁。Paxos 依然安全，但要靠 Leader \
-             或随机退避才能结束。";
+            "每个 Prepare 都会抢占对方的提案，形成活锁。Paxos 的安全性不受影响，但要靠 Leader \
+             或随机退避才能终止。";
     }
     "reused-number" in "basic-paxos n3 c2 w0 d10 k1 Pretrymin-5000 Pretrymax-5000 Presend-0 Bp8 \
                         ~ 100 X A S1" at 125
@@ -65,17 +65,18 @@ exercises! {
     ["goal violated Agreement", "limit 6 actions", "fewest 3"] {
         heading "Accepting implies promising", "接受也是一种承诺";
         say
-            "A is waiting for a slow Promise while B prepares a higher ballot. In the first run, \
-             Accept does not raise an acceptor's promised ballot. Get two different values chosen.",
+            "Node A is waiting for a delayed Promise while B prepares a higher ballot. In the \
+             first run, Accept does not raise an acceptor's promised ballot. Get two different \
+             values chosen.",
             "A 正在等待一条延迟的 Promise，B 正以更大的提案编号发起 Prepare。第一个集群中，\
              Acceptor 接受提案时不会更新已承诺的编号。请让两个不同的值都被选定。";
         label "Two values are chosen", "两个值都被选定";
-        hint "Let C receive B's Accept but not its Prepare. A must never see the value 2.",
+        hint "Let C receive B's Accept but not its Prepare. Node A must never see the value 2.",
             "让 C 收到 B 的 Accept，却收不到它的 Prepare。不能让 A 得知值 2。";
         because
             "An acceptor overwrote a chosen value with an older proposal. After accepting a \
              ballot, an acceptor must reject all lower ones.",
-            "Acceptor 用更旧的提案覆盖了已选定的值。接受某个提案编号之后，\
-             就必须拒绝所有更小的编号。";
+            "Acceptor 用更旧的提案覆盖了已选定的值。Acceptor 接受某个提案之后，\
+             就必须拒绝所有编号更小的提案。";
     }
 }

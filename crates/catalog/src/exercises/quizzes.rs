@@ -5,8 +5,9 @@ exercises! {
                     ~ 0 init A 1-1-2-2_t4 ~ 0 init B 1-1-2_t4 ~ 0 init C 1-1-2_t4 \
                     ~ 0 init D 1-1_t4 ~ 0 init E 1-1-3_t4" at 10 [] {
         heading "Which Raft logs are possible?", "哪些 Raft 日志可能出现？";
-        say "A log is written as the terms of its entries: 1 1 2 has two entries of term 1 and one \
-             of term 2.",
+        say
+            "A log is written as the terms of its entries. For example, the log 1 1 2 has two \
+             entries from term 1 and one from term 2.",
             "日志用各条目的任期表示：1 1 2 表示两个任期 1 的条目和一个任期 2 的条目。";
         question "Which log can a Raft server have?", "Raft 节点可能有哪一份日志？";
         wrong "1 3 2 3", "1 3 2 3";
@@ -22,7 +23,7 @@ exercises! {
         wrong "1 1 (gap) 2", "1 1（空缺）2";
         because "A follower appends an entry only if it has the preceding one.",
             "Follower 必须已有前一个条目，才会追加新条目。";
-        question "One server has 1 1 2 2. Which log can another have at the same time?",
+        question "One server's log is 1 1 2 2. Which log can another server have at the same time?",
             "一个节点的日志是 1 1 2 2。此时另一个节点的日志可能是哪一份？";
         wrong "1 2 2", "1 2 2";
         because
@@ -31,7 +32,7 @@ exercises! {
             "两份日志在索引 3 处的任期都是 2，因此之前的条目必须相同，但它们在索引 2 处不同。";
         wrong "1 1 1 2", "1 1 1 2";
         because
-            "Both logs got their entry at index 4 from the one leader of term 2, so they must also \
+            "Both entries at index 4 came from the sole leader of term 2, so the logs must also \
              match at index 3.",
             "两份日志在索引 4 处的条目都来自任期 2 唯一的 Leader，因此索引 3 处的条目也必须相同。";
         right "1 1 1 1 1", "1 1 1 1 1";
@@ -43,7 +44,7 @@ exercises! {
         because
             "C and D would vote for B. A candidate needs a majority, not the most up-to-date log \
              in the cluster.",
-            "C 和 D 都会投给 B。得到多数票即可，日志不必是最新的。";
+            "C 和 D 都会投给 B。Candidate 只需获得过半选票，它的日志不必是整个集群中最新的。";
         right "D", "D";
         because "Every other server's last entry has a higher term, so they all reject D.",
             "其他节点最后一个条目的任期都更高，所以都会拒绝 D。";
@@ -57,8 +58,8 @@ exercises! {
             "E 可以当选，然后用它任期 3 的条目将其覆盖。";
         wrong "No, a majority has it", "不可能，它已复制到多数派";
         because
-            "Being stored on a majority commits an entry only if it is from the leader's current \
-             term.",
+            "Replication to a majority commits an entry only if the entry is from the leader's \
+             current term.",
             "只有 Leader 当前任期的条目，才能在复制到多数派后直接提交。";
     }
     "paxos-states" in "basic-paxos n3 c2 w0" at 10 [] {
@@ -87,7 +88,7 @@ exercises! {
         because "An older proposal can reach C alone, even after 7 was chosen.",
             "更旧的提案可以只到达 C，即使 7 已被选定。";
         wrong "[6, 7]", "[6, 7]";
-        because "Later proposals are allowed as long as they have the chosen value.",
+        because "Later proposals are allowed as long as they carry the chosen value.",
             "可以接受编号更大的提案，只要它沿用已被选定的值。";
         question
             "An acceptor has promised ballot 4 and receives Accept [6, 7] without a Prepare. What \
@@ -117,8 +118,8 @@ exercises! {
         because "After accepting epoch 2, a server rejects proposals from the leader of epoch 1.",
             "接受 epoch 2 之后，节点会拒绝 epoch 1 的 Leader 发来的提案。";
         question
-            "A's last zxid is 2.2 and B's is 2.1. C is still in epoch 1, at 1.9. All are \
-             connected. Which server is elected?",
+            "The last zxid is 2.2 on A and 2.1 on B. C is still in epoch 1, at zxid 1.9. All three \
+             servers are connected. Which one is elected?",
             "A 最新的 zxid 是 2.2，B 是 2.1，C 仍在 epoch 1，zxid 是 1.9。三者互通，谁会当选？";
         wrong "The first to request votes", "最先拉票的节点";
         because "A server changes its vote whenever it receives a better one.",
@@ -138,7 +139,7 @@ exercises! {
             "哪个超时时间既不会误报，又总能在一秒内发现宕机？";
         wrong "300 ms", "300 ms";
         because "A fast heartbeat followed by slow ones leaves a gap of up to 390 ms.",
-            "如果一次心跳很快、后面的都很慢，间隔可长达 390 ms。";
+            "如果某次心跳的延迟很小，而后续心跳的延迟都很大，到达间隔可长达 390 ms。";
         right "500 ms", "500 ms";
         because "It exceeds the longest gap, 390 ms, and expires at most 800 ms after a crash.",
             "它大于最长间隔 390 ms，而且最迟在宕机后 800 ms 到期。";
@@ -153,6 +154,6 @@ exercises! {
         because "Two or more heartbeats may be lost in a row.", "心跳可能连续丢失两次或更多。";
         right "None", "都不行";
         because "A longer timeout makes false positives less likely, but cannot eliminate them.",
-            "更长的超时只能让误报更少，不能杜绝误报。";
+            "延长超时时间只能减少误报，不能杜绝误报。";
     }
 }

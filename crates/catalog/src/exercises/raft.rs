@@ -13,16 +13,16 @@ exercises! {
         because
             "The two leaders have different terms. Raft allows this, because only the leader with \
              the higher term can replicate new entries to a majority.",
-            "两个 Leader 的任期不同。Raft 允许这种情况，\
-             因为只有任期较高的那个能把新条目复制到多数派。";
+            "两个 Leader 的任期不同。Raft 允许这种情况，因为只有任期较高的 Leader \
+             能把新条目复制到多数派。";
     }
     "unanswered" in "raft n5 c2 w0 d10 k1 ~ 10 fire A election ~ 200 X A S1 ~ 215 Y A S2" at 216
     ["goal 5 have committed SET x 1 and not 1 have SET x 2 and not X answered 1 \
       and not Y answered 1 for 600", "limit 6 actions", "limit no request", "fewest 2"] {
         heading "Two clients time out, one write commits", "两个客户端都超时，只有一个写入生效";
         say
-            "X has sent SET 1 and Y has sent SET 2. Leave both without a response for 600 ms, with \
-             SET 1 committed on every server and SET 2 in no log.",
+            "X has sent SET 1 and Y has sent SET 2. Leave both clients without a response for 600 \
+             ms, with SET 1 committed on every server and SET 2 absent from every log.",
             "X 发出了 SET 1，Y 发出了 SET 2。请让 SET 1 在所有节点上提交、SET 2 不进入任何日志，\
              且两个客户端在此后 600 ms 内都收不到响应。";
         label "Servers that committed SET 1", "已提交 SET 1";
@@ -43,19 +43,19 @@ exercises! {
         say
             "No servers crash and no messages are lost. Slow down at most four links, but not the \
              one between A and B, so that A starts ten elections before any server wins.",
-            "不宕机，也不丢包。请至多拖慢四条链路（A 与 B 之间的除外），让 A 发起十次选举，\
-             其间没有节点当选。";
+            "没有节点宕机，也没有丢包。请增大至多四条链路的延迟（A 与 B 之间的链路除外），让 A \
+             发起十次选举，其间没有节点当选。";
         label "Elections started by A", "A 发起的选举次数";
         label "No server has won", "没有节点当选";
-        label "The link between A and B stays fast", "A 与 B 之间的链路未被拖慢";
+        label "The link between A and B stays fast", "A 与 B 之间的链路延迟不变";
         hint
             "A vote that crosses a slow link arrives after the election timeout. How many fast \
              links does a candidate need for a majority?",
             "经过慢链路的选票要到选举超时之后才能到达。Candidate 需要几条快链路才能得到多数票？";
         because
-            "Each server has only one fast link, so a candidate gets only two of the three votes \
-             that it needs before it times out. Bad timing can prevent progress, but Raft's safety \
-             does not depend on timing.",
+            "Each server has only one fast link, so a candidate times out with only two of the \
+             three required votes. Bad timing can prevent progress, but Raft's safety does not \
+             depend on timing.",
             "每个节点只剩一条快链路，选举超时前只能得到所需三票中的两票。时序不当会影响活性，但 \
              Raft 的安全性不依赖时序。";
     }
@@ -64,9 +64,10 @@ exercises! {
      "limit 20 seeds", "limit within 10000", "fewest 1"] {
         heading "Elect a leader on a slow network", "在慢速网络上选出 Leader";
         say
-            "Messages take 100 to 300 ms, and every election fails. Change one setting so that a \
-             leader lasts for one second.",
-            "消息延迟为 100 至 300 ms，每次选举都失败。请只修改一项设置，让 Leader 稳定保持一秒。";
+            "Message latency is 100 to 300 ms, and every election fails. Change one setting so \
+             that a leader stays in office for one second.",
+            "消息延迟为 100 至 300 ms，每次选举都失败。请只修改一项设置，让集群选出 Leader \
+             并保持一秒。";
         label "Leader", "Leader";
         label "Followers", "Follower";
         hint "A candidate must complete a round trip before another server times out.",
@@ -101,10 +102,10 @@ exercises! {
         hint
             "Cut the link between A and C, and expire their election timers one after the other. \
              Both need B's vote.",
-            "隔开 A 与 C，再让它们的选举定时器先后到期。两者都需要 B 的一票。";
+            "切断 A 与 C 之间的链路，再让它们的选举定时器先后到期。两者都需要 B 的选票。";
         because
-            "Any two majorities share a server. That prevents a second leader only if the server \
-             remembers its vote after a restart.",
+            "Any two majorities have a server in common. This overlap prevents a second leader \
+             only if that server remembers its vote after a restart.",
             "任意两个多数派必有交集。但交集中的节点重启后必须记得投过票，才能阻止第二个 Leader \
              当选。";
     }
@@ -113,8 +114,8 @@ exercises! {
     ["goal not 1 have SET x 5 and violated LeaderCompleteness", "limit 7 actions", "fewest 3"] {
         heading "Lose an acknowledged write", "让已确认的写入丢失";
         say
-            "SET 5 has been acknowledged to X. In the first run, followers acknowledge entries \
-             without persisting them. Make SET 5 disappear from every log.",
+            "X has received an acknowledgment for SET 5. In the first run, followers acknowledge \
+             entries without persisting them. Make SET 5 disappear from every log.",
             "X 已收到 SET 5 成功的响应。第一个集群中，Follower 不落盘就确认条目。请让 SET 5 \
              从所有日志中消失。";
         label "SET 5 is in no log", "SET 5 不在任何日志中";
@@ -144,8 +145,8 @@ exercises! {
         label "Then A commits SET 5 while there are two leaders",
             "随后 A 在两个 Leader 并存时提交 SET 5";
         hint
-            "A already has B's acknowledgment. It needs one more from a server that is still in \
-             term 1.",
+            "Server A already has B's acknowledgment. It needs one more from a server that is \
+             still in term 1.",
             "A 已收到 B 的确认，只需再得到一个仍处于任期 1 的节点的确认。";
         because
             "This is safe. One of the servers that acknowledged SET 5 later voted for the new \
@@ -195,9 +196,9 @@ exercises! {
     ["goal violated LeaderCompleteness", "limit 9 actions", "fewest 5"] {
         heading "Break a single-server membership change", "单节点成员变更的缺陷";
         say
-            "A is partitioned and has started removing B. In the first run, a new leader can \
-             change the membership before committing an entry in its term. Cause a committed entry \
-             to be lost.",
+            "Server A is partitioned and has started removing B. In the first run, a new leader \
+             can change the membership before committing an entry in its term. Cause a committed \
+             entry to be lost.",
             "A 已被隔离，并开始移除 B。第一个集群中，新 Leader 还没提交本任期的条目就能变更成员。\
              请让一个已提交的条目丢失。";
         label "A leader lacks a committed entry", "Leader 缺少已提交的条目";
@@ -207,9 +208,9 @@ exercises! {
             "A 和 D 构成新配置（A、C、D）的多数派。请找出另一个配置，使其有一个不含 A 和 D \
              的多数派，并且不要让 D 收到该配置下的条目。";
         because
-            "Each new configuration differs from the old one by one server, but they differ from \
-             each other by two. If the new leader first commits an entry in its term, A's \
-             unfinished change can never commit.",
+            "Each new configuration differs from the old one by one server, but the two new \
+             configurations differ by two servers. If the new leader first commits an entry in its \
+             term, A's unfinished change can never commit.",
             "两个新配置与旧配置各差一个节点，彼此却相差两个。如果新 Leader 先提交一个本任期的条目，\
              A 未完成的变更就不可能再提交。";
     }

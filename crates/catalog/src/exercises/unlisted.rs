@@ -1,5 +1,5 @@
-//! Exercises that stricter versions have replaced. They are not listed, but their links still open
-//! and their submissions are still graded.
+//! Exercises that have been superseded by stricter versions. They are not listed, but their links
+//! still work and their submissions are still graded.
 
 exercises! {
     "no-leader" in "raft n5 c0 Pelectionmin-150 Pelectionmax-200" at 50
@@ -9,7 +9,7 @@ exercises! {
         say
             "No servers crash and no messages are lost. Make A start ten elections before any \
              server wins.",
-            "不宕机，也不丢包。请让 A 发起十次选举，其间没有节点当选。";
+            "没有节点宕机，也没有丢包。请让 A 发起十次选举，其间没有节点当选。";
         label "Elections started by A", "A 发起的选举次数";
         label "No server has won", "没有节点当选";
         hint "Compare the round-trip time of RequestVote with the election timeout.",
@@ -25,7 +25,7 @@ exercises! {
         say
             "No messages are lost and no nodes crash. Make two nodes act as coordinator at the \
              same time.",
-            "不丢包，也不宕机。请让两个节点同时成为协调者。";
+            "没有丢包，也没有节点宕机。请让两个节点同时成为协调者。";
         label "Coordinators", "协调者";
         hint "Can a node distinguish a slow reply from a missing one?",
             "节点能区分响应太慢和没有响应吗？";

@@ -1,4 +1,4 @@
-//! Reports about implementations of atomic commit.
+//! Bug reports from atomic commit implementations.
 
 use super::{Focus, Replay, group};
 
@@ -15,8 +15,9 @@ group! {
              回滚找不到该分支，而该分支随后完成 Prepare 并一直持锁，造成资源悬挂。";
         verification Confirmed,
             "https://github.com/apache/incubator-seata/pull/4074":
-            "The fix records the outcome of a branch that is not found, and the branch checks that \
-             record before it prepares. The failure was reproduced in issue 4073.",
+            "With the fix, the transaction's outcome is recorded if the branch is not found, and \
+             the branch checks that record before it prepares. The failure was reproduced in issue \
+             4073.",
             "修复后，找不到分支时会记下事务结果，分支在 Prepare 之前先检查这条记录。\
              该故障在 issue 4073 中得到复现。";
         rule
@@ -30,7 +31,8 @@ group! {
              在网络上延迟，参与者有中止记录却没有检查。";
         replay "two-phase-commit", Focus::Role, Replay::Bug("c10");
         "B LEARNS": "Abort reaches B before Prepare", "Abort 先于 Prepare 到达 B" =>
-            "A timed out while it waited for B's vote. The Prepare for B is still in flight.",
+            "The coordinator, A, timed out waiting for B's vote. The Prepare for B is still in \
+             flight.",
             "A 等待 B 的投票超时。发给 B 的 Prepare 仍在传输中。"
             asks
                 "How must B vote when the Prepare arrives?",

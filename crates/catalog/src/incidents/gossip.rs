@@ -1,4 +1,4 @@
-//! Reports about gossip and failure detection.
+//! Bug reports from gossip protocols and failure detectors.
 
 use super::{Focus, Replay, group};
 
@@ -34,7 +34,7 @@ group! {
              records of that deletion.",
             "x 在 E 宕机期间被删除。现在其他节点丢弃了记录这次删除的墓碑。";
         "C LEARNS": "E's stale value looks new", "E 的旧值被当作新数据" =>
-            "C cannot distinguish a deleted key from one that it has never seen.",
+            "C cannot distinguish a deleted key from a key that it has never seen.",
             "C 无法区分已删除的键和从未见过的键。"
             asks
                 "Four nodes do not have x, and E returns with it. Which state wins?",
@@ -75,9 +75,9 @@ group! {
             "A and C have received all three of B's writes.",
             "A 和 C 已收到 B 的全部三次写入。";
         "NothingMissing violated": "SET 7 looks outdated", "SET 7 被当作过期更新" =>
-            "B has restarted and gives the write version number 1. A and C already have B's \
-             version 3, so they never request the write.",
-            "B 重启后把这次写入编为版本 1。A 和 C 已有 B 的版本 3，因此不会请求它。"
+            "B has restarted and assigns version 1 to the write. A and C already have version 3 \
+             from B, so they never request the write.",
+            "B 重启后为这次写入分配了版本号 1。A 和 C 已有 B 的版本 3，因此不会请求这次写入。"
             asks
                 "B's versions will restart at 1. With the bug, which new write spreads first?",
                 "B 的版本号将从 1 重新开始。有缺陷时，最先传播出去的是哪次新写入？": 2 of
@@ -108,9 +108,9 @@ group! {
              新的心跳计数十二秒后就会超过旧值。";
         replay "detectors", Focus::Headline, Replay::Bug("g10");
         "start B": "B restarts quickly", "B 很快重启" =>
-            "B's heartbeat counter starts at zero again. The cells show the suspicion level in \
-             percent; at 100, a member is considered failed.",
-            "B 的心跳计数从零重新开始。格子里是以百分比表示的怀疑程度，达到 100 即判定为故障。";
+            "B's heartbeat counter restarts from zero. The cells show the suspicion level as a \
+             percentage; at 100%, a member is considered failed.",
+            "B 的心跳计数从零重新开始。单元格中显示的是怀疑程度的百分比，达到 100% 即判定为故障。";
         "second C HEARS and B at 0": "B remains a member", "B 仍是成员" =>
             "B started a new generation, whose heartbeats supersede all earlier ones.",
             "B 进入了新世代，新世代的心跳优先于此前的所有心跳。";
@@ -129,16 +129,16 @@ group! {
         report "Chitchat" "#155", 2025, Observed,
             "https://github.com/quickwit-oss/chitchat/pull/155":
             "In a Quickwit deployment, the cluster state was never cleaned up. Nodes removed a \
-             dead member at different times, and nodes that had already removed the member learned \
-             about it again from the others.",
+             dead member at different times, so those that removed it first added it back when \
+             they received gossip from the others.",
             "在一个 Quickwit 部署中，集群状态始终无法清理。各节点删除故障成员的时间不同，\
              先删除的节点又从其他节点收到了该成员的记录。";
         verification Confirmed,
             "https://github.com/quickwit-oss/chitchat/pull/155":
             "With the fix, a node remembers the last heartbeat counter of each recently removed \
              member, and adds the member back only if it sees a higher counter.",
-            "修复后，节点会记住最近删除的成员的最后一次心跳，\
-             只有收到更大的心跳计数才重新加入该成员。";
+            "修复后，节点会记住每个最近删除的成员的最后一个心跳计数，\
+             只有收到更大的计数才重新加入该成员。";
         rule
             "Remember a dead member until gossip about it has stopped.",
             "保留故障成员的记录，直到相关的 Gossip 停止。";
@@ -151,9 +151,9 @@ group! {
         "C FORGETS": "C removes D first", "C 最先删除 D" =>
             "D has crashed. The other nodes received its last heartbeat later, so their suspicion \
              levels, shown in the cells, are still below 100 percent.",
-            "D 已崩溃。其他节点较晚收到它的最后一次心跳，格子里的怀疑程度还不到 100%。";
+            "D 已崩溃。其他节点较晚收到它的最后一次心跳，单元格中的怀疑程度还不到 100%。";
         "NoReturn violated": "The crashed node D is added back", "已故障的 D 被重新加入" =>
-            "C mistakes D's last heartbeat for a new member's.",
+            "C mistakes D's last heartbeat for a heartbeat from a new member.",
             "C 把 D 的最后一次心跳当成了新成员的心跳。"
             asks
                 "D sends no more messages. Can it reappear in C's member list?",
@@ -167,8 +167,8 @@ group! {
     "memberlist-311" = "Live nodes remain marked as dead", "存活的节点一直被判为死亡" {
         report "memberlist" "#311", 2024, Suspected,
             "https://github.com/hashicorp/memberlist/issues/311":
-            "After mass restarts in a test with about 4,500 nodes, some nodes considered running \
-             nodes dead for a long time. The reporter believes that the affected nodes never \
+            "After mass restarts in a test with about 4,500 nodes, some healthy nodes were \
+             considered dead for a long time. The reporter believes that these nodes never \
              received the messages that declared them dead, and therefore did not increase their \
              incarnation numbers.",
             "在约 4500 个节点的测试中，大批节点重启后，一些节点长时间把运行中的节点判为死亡。\
@@ -177,26 +177,26 @@ group! {
             "https://github.com/hashicorp/memberlist/pull/345":
             "A pull request agrees with this diagnosis and proposes gossiping the Dead message \
              again. It was still open when we checked.",
-            "有 PR 认同这一判断，并提议重新传播死亡消息。核对时该 PR 尚未合并。";
+            "有一个 PR 认同这一判断，并提议重新传播 Dead 消息。核对时该 PR 尚未合并。";
         rule
             "A member that is declared dead must be able to refute the declaration.",
             "被宣告死亡的成员必须能够反驳。";
         differences
             "In the replay, the refutation is missing for a different reason than in the report. A \
-             memberlist node refutes every Dead message about itself that it receives, whereas \
-             members in the replay receive the message and ignore it. The replay also uses a \
-             partition of a three-node cluster instead of restarts.",
-            "报告和重演中缺少反驳的原因不同：memberlist 收到死亡消息就会反驳，\
+             memberlist node refutes any Dead message about itself on receipt, whereas members in \
+             the replay receive the message and ignore it. The replay also partitions a three-node \
+             cluster instead of restarting nodes.",
+            "报告和重演中缺少反驳的原因不同：memberlist 的节点收到关于自己的 Dead 消息就会反驳，\
              而重演中的成员收到后直接忽略。重演还用三节点集群的网络分区代替了大批重启。";
         replay "swim", Focus::Headline, Replay::Bug("g13");
         "A DECLARES_DEAD": "B is declared dead", "B 被宣告死亡" =>
             "B is still running but partitioned.",
             "B 仍在运行，只是被隔离了。";
-        "second B CONTRADICTS_DEATH": "B refutes the Dead message", "B 反驳死亡消息" =>
+        "second B CONTRADICTS_DEATH": "B refutes the Dead message", "B 反驳 Dead 消息" =>
             "B increases its incarnation number, shown in its own cell, to 1. Only a higher \
              incarnation overrides a Dead message.",
-            "B 把 incarnation（它自己格子里的数字）增大到 1。\
-             只有更大的 incarnation 才能推翻死亡判定。"
+            "B 把 incarnation（显示在它自己的单元格中）增大到 1。只有更大的 incarnation \
+             才能推翻死亡判定。"
             asks
                 "The partition will heal. Is any message from B enough to mark it alive again?",
                 "分区即将恢复。只要收到 B 的消息，就能把它重新标记为存活吗？": 2 of

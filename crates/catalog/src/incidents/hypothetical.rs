@@ -1,5 +1,5 @@
-//! Reports whose replay does not show what happened in the reported system. They are kept because
-//! they illustrate a rule and because links from earlier releases refer to them.
+//! Incidents whose replay shows a failure that did not occur in the real system. They are kept
+//! because they illustrate a rule and because links from earlier releases refer to them.
 
 use super::{Focus, Replay, group};
 
@@ -27,14 +27,14 @@ group! {
             "Keep the entries that follow a snapshot of a log prefix.",
             "快照只覆盖日志前缀时，保留其后的条目。";
         differences
-            "The run with the bug shows what the developer feared. It adds a duplicated \
-             message and a leader crash to expose the loss.",
+            "The run with the bug shows the failure that the developer suspected. It adds a \
+             duplicated message and a leader crash to expose the data loss.",
             "有缺陷的一侧展示的是这位开发者担心的情形，并加入了重复消息和 Leader 崩溃，\
              使数据丢失显现出来。";
         replay "raft", Focus::Entry("2"), Replay::Bug("r27");
         "X told 5 and 2 have SET x 5": "SET 5 is committed", "SET 5 已提交" =>
-            "A and C store it as entry 2. A duplicate of a snapshot up to entry 1 is in flight to \
-             C.",
+            "A and C store SET 5 as entry 2. A duplicate snapshot that ends at entry 1 is in \
+             flight to C.",
             "A 和 C 把它存为条目 2。一份截至条目 1 的重复快照正发往 C。";
         "QuorumLog violated": "C discards entry 2", "C 丢弃条目 2" =>
             "Only A still has the committed write.",
@@ -65,9 +65,9 @@ group! {
              只要副本保留较新的提案就没有问题，而 ScyllaDB 的存储正是如此。";
         verification Hypothetical,
             "https://github.com/scylladb/scylladb/commit/d3d31d66d4c5a926c84900b273ec6cac942ebe30":
-            "ScyllaDB adopted the rule to follow the Paxos specification more closely. The change \
-             was merged with the fix for #6154, a real pruning bug that was split from this \
-             report.",
+            "ScyllaDB adopted the rule in order to follow the Paxos specification more closely. \
+             The change was merged with the fix for #6154, a real pruning bug that was split off \
+             from this report.",
             "ScyllaDB 为了更贴近 Paxos 规范而采用了这条规则。该改动与 #6154 的修复一同合并；#6154 \
              是从这份报告拆分出来的真实缺陷，出在状态清理的逻辑中。";
         rule
@@ -87,10 +87,10 @@ group! {
              value 2.",
             "C 没有作过承诺，于是接受了 A 迟到的提案，值 2 被 1 覆盖。";
         "Agreement violated": "1 is chosen after 2", "选定 2 之后又选定 1" =>
-            "B is down. A retried and found no record of 2 at C.",
+            "B is down. Node A retried and found no record of the value 2 at C.",
             "B 已宕机。A 重试时，C 上已没有 2 的记录。"
             asks
-                "A will retry. With the fix, which value will it propose?",
+                "Node A will retry. With the fix, which value will it propose?",
                 "A 将会重试。修复后，它会提议哪个值？": 2 of
                 "1", "1" | "2", "2";
         "second A CHOSEN": "2 remains chosen", "选定的值仍是 2" =>
@@ -114,22 +114,23 @@ group! {
             "代码原本就用 Acceptor 的承诺来初始化 Proposer，因此无需修复。";
         rule "Never reuse a ballot, even after a restart.", "提案编号不能重用，重启后也不例外。";
         differences
-            "The run with the bug shows what the reader feared, not something that happened.",
+            "The run with the bug shows the failure that the reader asked about. That failure \
+             never occurred.",
             "有缺陷的一侧展示的是这位读者担心的情形，并未真实发生。";
         replay "basic-paxos", Focus::Rules(&["ACCEPTS"]), Replay::Bug("p8");
         "X told 1 and A at 0": "1 is chosen", "1 被选定" =>
             "Two Promise messages for A's ballot are still in flight.",
-            "针对 A 这个编号的两条 Promise 仍在传输中。";
+            "针对 A 的提案编号的两条 Promise 仍在传输中。";
         "A PREPARES": "A reuses its ballot", "A 重用提案编号" =>
-            "Y requests the value 2. A has restarted and forgotten that it already used ballot \
-             1.0.",
+            "Y requests the value 2. Node A has restarted and forgotten that it already used \
+             ballot 1.0.",
             "Y 请求写入 2。A 已重启，不记得自己用过编号 1.0。";
         "second Y told 1 and A at 0": "1 remains chosen", "选定的值仍是 1" =>
-            "A used a new ballot, and the new promises reported the value 1.",
+            "Node A used a new ballot, and the new promises reported the value 1.",
             "A 使用了新编号，新的 Promise 带回了值 1。";
         "Agreement violated": "2 is chosen too", "2 也被选定" =>
-            "The old promises are for the same ballot and report no accepted value. A therefore \
-             proposed 2, and a majority accepted it even though 1 was already chosen.",
+            "The old promises are for the same ballot and report no accepted value. Node A \
+             therefore proposed 2, and a majority accepted it even though 1 was already chosen.",
             "旧 Promise 的编号与当前提案相同，且没有带回任何值。A 于是提议 2，尽管 1 已被选定，\
              多数派还是接受了 2。"
             asks
@@ -170,7 +171,7 @@ group! {
              reach C.",
             "A 和 B 已承诺加入将取代环 8 的环 12。提交令牌无法到达 C。";
         "ConsistentChange violated": "The nodes disagree on who left", "各节点对谁曾离开判断不一" =>
-            "In ring 16, A and B give ring 12 as their previous ring. They report that C left, \
+            "In ring 16, A and B list ring 12 as their previous ring. They report that C left, \
              while C reports that they left.",
             "在环 16 中，A 和 B 把环 12 当作自己的上一个环。它们报告 C 离开过，C 则报告它们离开过。"
             asks

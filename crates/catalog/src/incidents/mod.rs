@@ -1,9 +1,9 @@
-//! Published bug reports from real systems, each replayed twice under the same faults: first with
+//! Public bug reports from real systems. Each is replayed twice under the same faults: first with
 //! the bug, then with the correct protocol.
 //!
-//! A replay runs Quorate's protocol, not the reported system. Each incident therefore records how
-//! the failure was discovered, whether the system's fix confirms the replayed cause, and how the
-//! replay differs from the report.
+//! A replay runs Quorate's implementation of the protocol, not the affected system. Each incident
+//! therefore records how the failure was discovered, whether the upstream fix confirms the root
+//! cause shown in the replay, and how the replay differs from the report.
 
 mod commit;
 mod gossip;
@@ -33,7 +33,7 @@ pub struct Incident {
     pub report: IssueReport,
     /// A summary of the report.
     pub summary: &'static Phrase<0>,
-    /// The result of checking the replayed cause against the system's fix.
+    /// The result of validating the replay against the upstream fix.
     pub verification: Verification,
     /// The rule that the fix enforces, in one sentence.
     pub rule: &'static Phrase<0>,
@@ -43,8 +43,7 @@ pub struct Incident {
     pub protocol: &'static str,
     /// The part of each node's state that the incident's chart shows.
     pub focus: Focus,
-    /// The lesson steps. For each of the two runs, the last step about that run describes its
-    /// outcome.
+    /// The lesson steps. The last step that refers to a run describes that run's outcome.
     pub steps: &'static [LessonStep],
     replay: Replay,
 }
@@ -54,7 +53,7 @@ pub struct Incident {
 pub struct IssueReport {
     /// The name of the system.
     pub system: &'static str,
-    /// The number in the tracker: `#741`, `ZOOKEEPER-3911`.
+    /// The issue number, such as `#741` or `ZOOKEEPER-3911`.
     pub number: &'static str,
     /// The year in which the report was published.
     pub year: u16,
@@ -64,16 +63,16 @@ pub struct IssueReport {
     pub evidence: Evidence,
 }
 
-/// How the failure became known, according to the report and the discussion of its fix.
+/// How the failure was discovered, according to the report and the discussion of its fix.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Evidence {
     /// The failure occurred in operation or in a test, and its cause was identified.
     Observed,
-    /// The sources explain how the failure can happen, but do not say that it did.
+    /// The sources explain how the failure can occur, but do not report an actual occurrence.
     Reasoned,
     /// The failure occurred, but its cause was only inferred.
     Suspected,
-    /// The report is a question, and the system turned out to follow the rule.
+    /// The report is only a question, and the system turned out to be correct.
     Question,
 }
 
@@ -91,30 +90,30 @@ impl Evidence {
     }
 }
 
-/// The result of checking the replayed cause against the system's source code and history.
+/// The result of validating a replay against the system's source code and commit history.
 #[derive(Debug)]
 pub struct Verification {
-    /// Whether the fix confirms the replayed cause.
+    /// Whether the upstream fix confirms the root cause shown in the replay.
     pub status: VerificationStatus,
     /// The URL of the commit, pull request or source file that supports the status.
     pub url: &'static str,
-    /// What the source at `url` shows, and what could not be checked.
+    /// A summary of the evidence at `url`, including anything that could not be verified.
     pub finding: &'static Phrase<0>,
 }
 
-/// Whether a system's fix confirms the cause that a replay shows.
+/// Whether the upstream fix confirms the root cause shown in a replay.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum VerificationStatus {
-    /// A merged fix was reviewed, and it enforces the rule that the replay disables.
+    /// A merged fix was reviewed, and it enforces the rule that the replayed bug violates.
     Confirmed,
     /// No merged fix was available for review. The source is a proposed fix or a related change.
     Unconfirmed,
-    /// The source shows that the replayed failure is not what happened in the system.
+    /// The source shows that the replayed failure did not occur in the real system.
     Hypothetical,
 }
 
 impl VerificationStatus {
-    /// The value in JSON output.
+    /// Returns the value used in JSON output.
     #[must_use]
     pub fn id(self) -> &'static str {
         match self {
@@ -124,7 +123,7 @@ impl VerificationStatus {
         }
     }
 
-    /// The label shown with an incident.
+    /// Returns the label shown with an incident.
     #[must_use]
     pub fn label(self) -> &'static Phrase<0> {
         match self {
@@ -144,7 +143,7 @@ pub enum Focus {
     Headline,
     /// The log entry at this position, such as `2` or `1.2`.
     Entry(&'static str),
-    /// The most recent of these rules to fire at the node.
+    /// Whichever of these rules fired most recently at the node.
     Rules(&'static [&'static str]),
 }
 
@@ -172,7 +171,7 @@ fn is_about_second_run(step: &LessonStep) -> bool {
     step.when.starts_with("second ")
 }
 
-/// Incidents that are listed together.
+/// A group of related incidents.
 #[derive(Debug)]
 pub struct IncidentGroup {
     /// The heading.
@@ -193,7 +192,7 @@ pub static INCIDENT_GROUPS: &[&IncidentGroup] = &[
     &hypothetical::GROUP,
 ];
 
-/// All incidents.
+/// Returns all incidents.
 pub fn incidents() -> impl Iterator<Item = &'static Incident> {
     INCIDENT_GROUPS.iter().flat_map(|group| group.incidents)
 }
@@ -205,7 +204,7 @@ pub fn incident(id: &str) -> Option<&'static Incident> {
 }
 
 /// Returns an incident as an example if its protocol is in `protocols`. Examples are built lazily
-/// because most of their scripts are derived at runtime from the script of a bug.
+/// because most of their scripts are derived at runtime from a bug's reproduction script.
 pub(crate) fn example(id: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'static Example> {
     static EXAMPLES: LazyLock<Vec<OnceLock<Example>>> =
         LazyLock::new(|| incidents().map(|_| OnceLock::new()).collect());

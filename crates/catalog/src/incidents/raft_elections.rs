@@ -1,4 +1,4 @@
-//! Reports about elections and membership in implementations of Raft.
+//! Bug reports from Raft implementations that concern elections and membership changes.
 
 use quorate_proto::script;
 
@@ -54,7 +54,7 @@ group! {
             "https://github.com/etcd-io/etcd/commit/a92ceeec257e98d30d51639ee9007a0eb29599a1":
             "With the fix, a response that grants a PreVote carries the term of the request, so \
              that the response is not dropped. A later fix, pull request 8525, rejects requests \
-             with an old term instead of dropping them.",
+             with a stale term instead of dropping them.",
             "修复让同意 PreVote 的响应携带请求中的任期，从而不被丢弃。\
              后来的 PR 8525 又改为明确拒绝任期过旧的请求，而不是直接丢弃。";
         rule
@@ -70,7 +70,7 @@ group! {
         "B ASKS_FOR_PRE_VOTES": "B starts PreVote for term 2", "B 为任期 2 发起 PreVote" =>
             "PreVote checks whether a server could win an election. Only B's log is up to date, \
              but A is already in term 9.",
-            "PreVote 用于试探自己能否当选。只有 B 的日志足够新，但 A 已处于任期 9。";
+            "节点通过 PreVote 试探自己能否当选。只有 B 的日志足够新，但 A 已处于任期 9。";
         "second B SEES_HIGHER_TERM": "A's rejection carries its term", "A 的拒绝响应带有任期" =>
             "B adopts term 9 and can now start PreVote for term 10.",
             "B 更新到任期 9，之后可以为任期 10 发起 PreVote。"
@@ -83,7 +83,7 @@ group! {
             "Two of three servers form a majority.",
             "三个节点中的两个即可构成多数派。";
         "Progress violated": "No leader is elected", "无法选出 Leader" =>
-            "A never responds, and B keeps retrying PreVote for term 2.",
+            "Server A never responds, and B keeps retrying PreVote for term 2.",
             "A 始终不响应，B 不断为任期 2 重试 PreVote。";
     }
 
@@ -107,7 +107,7 @@ group! {
             "Respond to an outdated PreVote request with the current term.",
             "收到过期的 PreVote 请求时，必须在响应中带上当前任期。";
         differences
-            "In the replay, a partition raises the term of the server that is upgraded last, and \
+            "In the replay, the last server to be upgraded raises its term during a partition, and \
              the leader then crashes. Only PreVote requests are dropped, not heartbeats.",
             "重演中，最后升级的节点因网络分区而提升了任期，随后 Leader 宕机。被丢弃的只有 PreVote \
              请求，不包括心跳。";
@@ -117,7 +117,7 @@ group! {
             "C 被隔离，错过了一次写入，并且每次超时都提升任期。";
         "B ASKS_FOR_PRE_VOTES": "B starts PreVote with an old term", "B 以旧任期发起 PreVote" =>
             "C has been upgraded, and A is down. B has the newer log, but C has the higher term.",
-            "C 已完成升级，A 已宕机。B 的日志更新，但 C 的任期更高。"
+            "C 已完成升级，A 已宕机。B 的日志较新，但 C 的任期更高。"
             asks
                 "Which server can win an election?", "哪个节点有可能当选？": 1 of
                 "Only B", "只有 B" | "Only C", "只有 C" | "Either", "两者都有可能";
@@ -136,7 +136,7 @@ group! {
             "https://github.com/etcd-io/etcd/issues/12959":
             "A member with an outdated log rejoined and started three elections in a row, leaving \
              the cluster without a leader for a minute. According to the reporter's log analysis, \
-             the other members rejected it each time but reset their election timers.",
+             the other members denied their votes each time but reset their election timers.",
             "一个日志落后的成员重新加入后连续发起三次选举，集群有一分钟没有 Leader。\
              根据报告者的日志分析，其他成员每次都拒绝投票，却重置了自己的选举定时器。";
         verification Unconfirmed,
@@ -229,19 +229,19 @@ group! {
              并非出自报告，只是用来展示失去多数派的 Leader 如何阻塞集群。";
         replay "raft", Focus::Role, Replay::Bug("r46");
         "B HEARS_LEADER": "B still follows A", "B 仍跟随 A" =>
-            "A can reach only B and cannot commit. C and D need B's vote, but B rejects their \
-             requests.",
-            "A 只能连通 B，无法提交。C 和 D 需要 B 的选票，但 B 不会投票。";
+            "Server A can reach only B and cannot commit. C and D need B's vote, but B rejects \
+             their requests.",
+            "A 只能与 B 通信，无法提交。C 和 D 需要 B 的选票，但 B 拒绝了它们的请求。";
         "second A LACKS_ANSWERS": "A steps down", "A 主动退位" =>
-            "A stops sending heartbeats, so B no longer blocks an election.",
+            "Server A stops sending heartbeats, so B no longer blocks an election.",
             "A 停止发送心跳，B 不再阻碍选举。";
         "second X told 5 and B leader": "B leads and responds to X", "B 当选并响应 X" =>
             "B can reach every server.",
-            "B 能连通所有节点。";
+            "B 能与所有节点通信。";
         "Progress violated": "X never gets a response", "X 始终收不到响应" =>
             "B, C and D form a connected majority, but A remains leader. The cluster would recover \
              if A crashed.",
-            "B、C、D 构成互通的多数派，但 A 仍是 Leader。A 崩溃反而能让集群恢复。"
+            "B、C、D 构成互通的多数派，但 A 仍是 Leader。如果 A 崩溃，集群反而能够恢复。"
             asks
                 "With the bug, what would let X's request complete?",
                 "有缺陷时，怎样才能让 X 的请求完成？": 3 of
@@ -287,7 +287,7 @@ group! {
             "With B's acknowledgment, A commits SET 5 and responds to X.",
             "得到 B 的确认后，A 提交 SET 5 并响应 X。";
         "X told nothing and C at 0": "The committed SET 5 is lost", "已提交的 SET 5 丢失" =>
-            "B's vote has arrived, and C leads without the entry.",
+            "B's vote has arrived, and C becomes leader without the entry.",
             "B 的选票送达，缺少该条目的 C 当选。";
     }
 
@@ -315,7 +315,7 @@ group! {
             "The response will be lost, but a duplicate of the request is in flight.",
             "响应会丢失，但还有一条重复的请求正在传输。";
         "B REFUSES_SECOND_VOTE": "B rejects the duplicate", "B 拒绝重复的请求" =>
-            "B rejects the request because it has already voted in this term, without checking \
+            "B rejects the request because it has already voted in this term. It does not check \
              which candidate it voted for.",
             "B 在本任期已投过票，于是直接拒绝，没有检查票投给了谁。"
             asks
@@ -323,10 +323,11 @@ group! {
                 "再次投票给 A 会产生两个 Leader 吗？": 2 of
                 "Yes", "会" | "No", "不会";
         "A REDIRECTS": "X finds no leader", "X 找不到 Leader" =>
-            "A has to wait for the next election.",
+            "Server A has to wait for the next election.",
             "A 只能等待下一次选举。";
         "second X told 5 and A leader": "A leads and responds to X", "A 当选并响应 X" =>
-            "B granted its vote again. A counts distinct voters, so no vote is counted twice.",
+            "B granted its vote again. Server A counts distinct voters, so no vote is counted \
+             twice.",
             "B 再次同意投票。A 按投票节点计数，不会重复计票。";
     }
 
@@ -358,7 +359,7 @@ group! {
              而报告中心跳仍在继续，Follower 因此一直不发起选举。";
         replay "raft", Focus::Role, Replay::Bug("r50");
         "start A": "The leader restarts", "Leader 重启" =>
-            "A is now a follower, but B still regards it as the leader.",
+            "Server A is now a follower, but B still regards it as the leader.",
             "A 现在是 Follower，但 B 仍把它当作 Leader。";
         "B HEARS_LEADER": "B rejects A's PreVote", "B 拒绝 A 的 PreVote" =>
             "B rejects PreVote while it has a leader, although A's request shows that A is no \
@@ -399,7 +400,7 @@ group! {
              各从四个节点中移除一个。";
         replay "raft", Focus::Role, Replay::Bug("r17");
         "A APPENDS_CONFIGURATION": "A removes B", "A 移除 B" =>
-            "A is partitioned, so only A knows the new configuration: A, C and D.",
+            "Server A is partitioned, so no other server knows the new configuration: A, C and D.",
             "A 被隔离，因此只有它知道新配置是 A、C、D。";
         "second B CHANGE_WAITS": "B postpones the change", "B 推迟成员变更" =>
             "B has been elected and has received a command to remove A. It must first commit an \
@@ -408,13 +409,13 @@ group! {
         "X told 5 and 2 have SET x 5": "B and C commit SET 5", "B 和 C 提交 SET 5" =>
             "B removed A immediately. B and C form a majority of the new configuration: B, C and \
              D.",
-            "B 立即移除了 A。在 B、C、D 中，B 和 C 构成多数派。";
+            "B 立即移除了 A。在新配置（B、C、D）中，B 和 C 构成多数派。";
         "X told nothing and A at 0 and D at 0":
             "The committed SET 5 is lost", "已提交的 SET 5 丢失" =>
             "A and D form a majority of A's configuration (A, C and D), and neither has the write.",
             "在 A 的配置（A、C、D）中，A 和 D 构成多数派，而两者都没有这次写入。"
             asks
-                "A will reconnect to D. With the bug, what happens to SET 5?",
+                "Server A will reconnect to D. With the bug, what happens to SET 5?",
                 "A 将与 D 恢复连接。有缺陷时，SET 5 会怎样？": 3 of
                 "It survives because it is committed", "保留，因为它已提交"
                 | "A fetches it from B", "A 从 B 获取它"

@@ -1,4 +1,4 @@
-//! Reports about logs, snapshots and reads in implementations of Raft.
+//! Bug reports from Raft implementations that concern logs, snapshots and reads.
 
 use quorate_proto::script;
 
@@ -37,12 +37,12 @@ group! {
             "E's entry 2 is from term 3, so its log counts as more up to date.",
             "E 的条目 2 属于任期 3，因此按选举规则，它的日志较新。"
             asks
-                "A will crash. Can B and C vote for E?",
+                "Server A will crash. Can B and C vote for E?",
                 "A 即将崩溃。B 和 C 可以投票给 E 吗？": 1 of
                 "Yes", "可以" | "No", "不可以";
         "second B CUTS_LOG": "Only an uncommitted entry is lost", "只丢弃了未提交的条目" =>
-            "A never committed the entry, so overwriting it is safe. With the bug, B and C halt \
-             because they would have to delete a committed entry.",
+            "Server A never committed the entry, so overwriting it is safe. With the bug, B and C \
+             halt because they would have to delete a committed entry.",
             "A 从未提交该条目，覆盖它是安全的。有缺陷时，B 和 C 不得不删除已提交的条目，\
              只能停止运行。";
     }
@@ -69,7 +69,7 @@ group! {
              磁盘会静默丢失最近一次写入，而报告中是文件校验和出错。";
         replay "raft", Focus::Entry("2"), Replay::Script(script!("scripts/nuraft-185.script"));
         "X told 5 and 2 have SET x 5": "SET 5 is committed", "SET 5 已提交" =>
-            "A and B have acknowledged the entry, but B's disk has not really stored it. C is \
+            "A and B have acknowledged the entry, but B's disk has not actually persisted it. C is \
              partitioned.",
             "A 和 B 已确认该条目，但 B 的磁盘并未真正写入。C 处于隔离状态。";
         "C WINS_ELECTION and B follower": "C wins with B's vote", "C 凭 B 的选票当选" =>
@@ -112,7 +112,7 @@ group! {
             "B leads term 2. A is partitioned and does not know about the new term.",
             "B 是任期 2 的 Leader。A 被隔离，不知道已有新任期。";
         "second A CONFIRMS_LEADERSHIP": "X has to wait", "X 只能等待" =>
-            "A asks a majority to confirm its leadership and will get no confirmation.",
+            "Server A asks a majority to confirm its leadership, but no confirmation will arrive.",
             "A 请求多数派确认其领导权，但不会得到确认。"
             asks
                 "X will send a read to A. With the fix, what does A do?",
@@ -152,7 +152,7 @@ group! {
             "All three servers store the entry, but only A knows that it is committed.",
             "三个节点都存有该条目，但只有 A 知道它已提交。";
         "B WINS_ELECTION": "B wins the election", "B 当选" =>
-            "A has crashed. B stores the entry, but its commit index is still 0.",
+            "Server A has crashed. B stores the entry, but its commit index is still 0.",
             "A 已崩溃。B 存有该条目，但它的提交索引仍是 0。";
         "X told nothing and B at 0": "X reads nil", "X 读到空值" =>
             "A majority confirmed B's leadership, but B served the read from the state at index 0, \
@@ -182,8 +182,9 @@ group! {
             "Invalidate the lease before transferring leadership.",
             "转移领导权之前，先让租约失效。";
         differences
-            "The report gives only the reasoning. The replay adds the message loss and the read.",
-            "报告只给出了推理。消息丢失和读请求是重演添加的。";
+            "The report contains only a theoretical argument. The replay adds the message loss and \
+             the read.",
+            "报告只给出了理论分析。消息丢失和读请求是重演添加的。";
         replay "raft", Focus::Role, Replay::Bug("r16");
         "A SENDS_TIMEOUT_NOW": "A transfers leadership to B", "A 把领导权转移给 B" =>
             "x is 5. A's lease, which lets it serve reads without contacting other servers, has \
@@ -197,12 +198,12 @@ group! {
                 "B 需要等 A 的租约到期吗？": 2 of
                 "Yes", "需要" | "No", "不需要";
         "second A CONFIRMS_LEADERSHIP": "X has to wait", "X 只能等待" =>
-            "A no longer holds a lease, so it needs confirmation from a majority to serve the \
-             read.",
+            "Server A no longer holds a lease, so it needs confirmation from a majority to serve \
+             the read.",
             "A 已没有租约，必须得到多数派确认才能响应读请求。";
         "X told 5 and X answered 2 and A at 0": "X reads the stale value 5", "X 读到旧值 5" =>
-            "A served the read under its lease. The read is stale even though all clocks were \
-             accurate.",
+            "Server A served the read under its lease. The read is stale even though all clocks \
+             were accurate.",
             "A 依据租约直接响应。即使所有时钟都准确，X 仍然读到了旧值。";
     }
 
@@ -210,9 +211,9 @@ group! {
         "A leader serves reads after its lease expires", "租约到期后 Leader 仍响应读请求" {
         report "SOFAJRaft" "#34", 2019, Reasoned,
             "https://github.com/sofastack/sofa-jraft/pull/34":
-            "A leader served lease reads until it stepped down, and only a periodic quorum check \
-             made it step down. Between two checks, its lease could expire and another server \
-             could be elected.",
+            "A leader served lease reads until it stepped down, which it did only at a periodic \
+             quorum check. Between two checks, its lease could expire and another server could be \
+             elected.",
             "Leader 只要还没退位就响应租约读，而是否退位只靠一个定时器周期性检查。\
              在两次检查之间，租约可能已经到期，其他节点可能已经当选。";
         verification Confirmed,
@@ -222,15 +223,15 @@ group! {
             "修复后，每次读都检查租约；租约已到期则改用 ReadIndex。";
         rule "Check the lease on every read.", "每次读都必须检查租约。";
         differences
-            "The replay has the same two partitions as the report, but one tenth of the election \
-             timeout. SOFAJRaft checked its quorum twice per election timeout; Quorate checks \
-             once.",
+            "The replay uses the same two partitions as the report, but its election timeout is \
+             one tenth as long. SOFAJRaft checked its quorum twice per election timeout; Quorate \
+             checks once.",
             "重演保留了报告中的两次网络分区，选举超时缩短为十分之一。SOFAJRaft \
              每个选举超时周期检查两次 Quorum，Quorate 只检查一次。";
         replay "raft", Focus::Role, Replay::Script(script!("scripts/sofa-jraft-34.script"));
         "Y told 8 and C leader": "C commits a write of 8", "C 提交写入 8" =>
-            "B voted for C after the lease that it granted to A had expired. A has not checked \
-             its quorum since then, so it still acts as the leader.",
+            "B voted for C after the lease that it granted to A had expired. Server A has not \
+             checked its quorum since then, so it still acts as the leader.",
             "B 在自己授予 A 的租约到期后投票给了 C。此后 A 还没有检查过 Quorum，仍认为自己是 \
              Leader。"
             asks
@@ -238,10 +239,11 @@ group! {
                 "A 还没有退位。它可以直接用本地状态响应读请求吗？": 2 of
                 "Yes", "可以" | "No", "不可以";
         "second A CONFIRMS_LEADERSHIP": "A falls back to ReadIndex", "A 改用 ReadIndex" =>
-            "A finds that its lease has expired. It cannot reach a majority, so X has to wait.",
+            "Server A finds that its lease has expired. It cannot reach a majority, so X has to \
+             wait.",
             "A 发现租约已经到期。它联系不上多数派，X 只能等待。";
         "ReadFresh violated": "A returns the stale value 5", "A 返回旧值 5" =>
-            "A checked only its role. Its lease had expired before C was elected.",
+            "Server A checked only its role. Its lease had expired before C was elected.",
             "A 只检查了自己的角色，而它的租约在 C 当选之前就已到期。";
     }
 
@@ -271,18 +273,19 @@ group! {
              snapshot.",
             "A 的条目 2 属于任期 1。B 的条目 2 属于任期 2，且已被压缩进快照。";
         "A REFUSES_ENTRIES": "A rejects AppendEntries", "A 拒绝 AppendEntries" =>
-            "A installed the snapshot, but its consistency check still uses the old entry 2.",
+            "Server A installed the snapshot, but its consistency check still uses the old entry \
+             2.",
             "A 已安装快照，但一致性检查仍在使用旧的条目 2。";
         "second X told 5 and A follower":
             "A catches up and the write commits", "A 追上进度，写入提交" =>
-            "A discarded its log when it installed the snapshot.",
+            "Server A discarded its log when it installed the snapshot.",
             "A 在安装快照时丢弃了自己的日志。";
         "Progress violated": "A never catches up", "A 始终无法追上进度" =>
             "B responds to every rejection with the snapshot. SET 5 is never replicated.",
             "每次被拒绝，B 都重发快照。SET 5 始终无法复制。"
             asks
                 "With the bug, what can B do after a rejection?",
-                "有缺陷时，B 被拒绝时能做什么？": 2 of
+                "有缺陷时，B 在请求被拒绝后能做什么？": 2 of
                 "Send entry 2", "发送条目 2" | "Resend the snapshot", "重发快照";
     }
 
@@ -294,9 +297,9 @@ group! {
              could vote for a candidate that lacked committed entries. In an Antithesis test of \
              Formance Ledger, which uses etcd's WAL, this bug caused two acknowledged transactions \
              to go missing.",
-            "重启后回放预写日志（WAL）时，已截断的条目可能被恢复。节点最后一个条目的任期于是变旧，\
-             它就可能投票给缺少已提交条目的 Candidate。使用 etcd WAL 的 Formance Ledger 在一次 \
-             Antithesis 测试中少读到两个已确认的事务，原因正是该缺陷。";
+            "重启后回放预写日志（WAL）时，已截断的条目可能被恢复。日志末尾于是又成了旧任期的条目，\
+             节点就可能投票给缺少已提交条目的 Candidate。使用 etcd WAL 的 Formance Ledger 在一次 \
+             Antithesis 测试中丢失了两个已确认的事务，原因正是该缺陷。";
         verification Unconfirmed,
             "https://github.com/etcd-io/etcd/pull/22443":
             "A pull request applies every truncation during WAL replay, including those at or \
@@ -306,17 +309,17 @@ group! {
              无法确认是否已合并。测试中的故障见 formancehq/ledger 的 PR 2076。";
         rule "Log truncation must be durable.", "日志截断必须持久化。";
         differences
-            "In etcd, the bug requires a snapshot that covers the entries that replaced the \
-             truncated ones. In the replay, a faulty disk keeps the truncated suffix, and no \
-             protocol bug is enabled. The replay has five servers instead of three.",
+            "In etcd, the bug occurs only if a snapshot covers the entries appended after the \
+             truncation. In the replay, a faulty disk keeps the truncated suffix, and no protocol \
+             bug is enabled. The replay has five servers instead of three.",
             "在 etcd 中，只有快照已包含截断后新写入的条目，才会触发该缺陷。重演没有向协议注入缺陷，\
              而是让故障磁盘保留被截断的后缀。重演使用五个节点，而不是三个。";
         replay "raft", Focus::Entry("5"), Replay::Script(script!("scripts/etcd-22442.script"));
         "X told 9 and A follower": "SET 9 is committed", "SET 9 已提交" =>
-            "A truncated entries 2 to 5 from term 1 and appended two entries from B.",
+            "Server A truncated entries 2 to 5 from term 1 and appended two entries from B.",
             "A 截断了任期 1 的条目 2 至 5，并追加了来自 B 的两个条目。";
         "start ACE and A at 0 and C at 0": "Entries 4 and 5 reappear", "条目 4 和 5 重现" =>
-            "A's log ends in term 1 again, like C's.",
+            "A's last entry is from term 1 again, the same as C's.",
             "A 最后一个条目的任期又变回了 1，与 C 相同。";
         "second A REFUSES_STALE_LOG": "A denies C its vote", "A 拒绝投票给 C" =>
             "A's log ends with SET 9 from term 2, so it is more up to date than C's.",

@@ -7,12 +7,12 @@ use crate::comparisons;
 /// The source of the script.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Replay {
-    /// The script of the bug with this ID, run with and without the bug.
+    /// The reproduction script of the bug with this ID, run with and without the bug.
     Bug(&'static str),
     /// Like `Bug`, but extended until a client observes the failure.
     BugContinued {
         bug: &'static str,
-        /// Options that override the script's, such as `c2` for two clients.
+        /// Options that override those in the script, such as `c2` for two clients.
         options: &'static str,
         /// Additional actions and a new end time.
         actions: &'static [&'static str],

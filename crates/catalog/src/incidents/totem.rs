@@ -1,4 +1,4 @@
-//! Reports about corosync.
+//! Bug reports from corosync.
 
 use super::{Focus, Replay, group};
 
@@ -26,19 +26,19 @@ group! {
              重演则加 4。";
         replay "totem", Focus::Rules(&["STARTS", "RECOVERS"]), Replay::Bug("t4");
         "crash A": "A crashes in ring 8", "A 在环 8 中崩溃" =>
-            "A will restart after 10 ms, before B or C detects the loss of the token.",
+            "Node A will restart after 10 ms, before B or C detects the loss of the token.",
             "A 将在 10 毫秒后重启，此时 B 和 C 还没有发现令牌丢失。";
         "UniqueConfigurations violated": "Two rings have the same ID", "两个环的 ID 相同" =>
-            "A starts a ring of its own with number 8, which B and C still use. They will treat A \
+            "Node A forms its own ring with number 8, which B and C still use. They will treat A \
              as a member that never left.",
             "A 独自组成编号为 8 的环，而 B 和 C 仍在使用这个编号。它们会以为 A 从未离开。"
             asks
-                "A has ring number 8 on its disk. Is it safe to restart with that number?",
+                "Node A has ring number 8 on its disk. Is it safe to restart with that number?",
                 "A 的磁盘上记录着环号 8。重启时沿用这个编号安全吗？": 2 of
                 "Yes", "安全" | "No", "不安全";
         "second C INSTALLS and 3 operational": "A rejoins as a new member", "A 作为新成员加入" =>
-            "A restarted in ring 12. B and C see that it comes from a different ring, and all \
-             three install ring 16.",
-            "A 重启后使用环号 12。B 和 C 看出它来自另一个环，三者随后安装环 16。";
+            "Node A restarted in ring 12. B and C detect that it comes from a different ring, and \
+             all three nodes install ring 16.",
+            "A 重启后使用环号 12。B 和 C 发现它来自另一个环，三个节点随后安装环 16。";
     }
 }

@@ -1,4 +1,4 @@
-//! Reports about ZooKeeper.
+//! Bug reports from ZooKeeper.
 
 use quorate_proto::script;
 
@@ -34,21 +34,22 @@ group! {
             "Transaction 1.2 sets x to 2. Only C has it.",
             "事务 1.2 把 x 设为 2，只有 C 持有该事务。";
         "C LEADS and A following": "A acknowledges before persisting", "A 未持久化就确认" =>
-            "C counts a quorum and starts serving clients, although 1.2 is durable only on C.",
+            "C has a quorum of acknowledgments and starts serving clients, although transaction \
+             1.2 is durable only on C.",
             "C 认为已达到 Quorum，开始对外服务，但 1.2 只在 C 上落盘。";
         "X told 2": "X reads 2", "X 读到 2" =>
             "C sent the response just before A and C lost power.",
             "C 刚发出响应，A 和 C 就断电了。";
         "Y told 1 and A at 0": "Y reads 1 after X read 2", "X 读到 2 之后，Y 却读到 1" =>
-            "A and B have restarted, and neither has 1.2.",
+            "A and B have restarted, and neither has transaction 1.2.",
             "A 和 B 已重启，两者都没有 1.2。"
             asks
                 "A and B will continue without C. With the bug, what will Y read?",
                 "A 和 B 将在没有 C 的情况下继续运行。有缺陷时，Y 会读到什么？": 1 of
                 "1", "1" | "2", "2" | "It gets no response", "收不到响应";
         "second Y told 2 and A leading": "Y reads 2", "Y 读到 2" =>
-            "A persisted 1.2 before acknowledging. Synchronization took longer and X's read was \
-             rejected, but no data is lost.",
+            "Server A persisted transaction 1.2 before acknowledging. Synchronization took longer \
+             and X's read was rejected, but no data was lost.",
             "A 先持久化 1.2 再确认。同步耗时更长，X 的读请求因此被拒绝，但数据没有丢失。";
     }
 
@@ -110,8 +111,8 @@ group! {
             "https://github.com/apache/zookeeper/commit/315abde35eb827652f91aed06a4de3dacf9a0f07":
             "The fix for ZOOKEEPER-4785 updates currentEpoch only after the transaction log has \
              been flushed. A code comment that was added later cites both issues.",
-            "ZOOKEEPER-4785 的修复把更新 currentEpoch 移到了事务日志落盘之后。\
-             该行代码后来加上的注释同时引用了这两个问题。";
+            "ZOOKEEPER-4785 的修复改为在事务日志落盘之后才更新 currentEpoch。\
+             后来添加的一条代码注释同时引用了这两个 issue。";
         rule "Persist the history before the new epoch.", "先持久化历史，再持久化新的 epoch。";
         differences
             "Disk writes take 50 ms in the replay, so that the crash falls between the two writes. \
@@ -127,7 +128,7 @@ group! {
             "B and C have committed transaction 1.2. A does not have it.",
             "B 和 C 已提交事务 1.2，A 没有该事务。";
         "crash AC": "A crashes between two writes", "A 在两次写入之间崩溃" =>
-            "A has persisted epoch 3 but not transaction 1.2. C crashes too.",
+            "Server A has persisted epoch 3 but not transaction 1.2. C crashes too.",
             "A 已持久化 epoch 3，但尚未持久化事务 1.2。C 也崩溃了。";
         "A SENDS_TRUNC": "A tells B to truncate 1.2", "A 让 B 截断 1.2" =>
             "The election compares epochs first, so A won despite its shorter history.",
@@ -166,10 +167,10 @@ group! {
              读请求看不到。";
         replay "zab", Focus::Entry("1.2"), Replay::Bug("z10");
         "C SENDS_DIFF and B following": "B catches up", "B 追赶进度" =>
-            "C sends 1.2 and 1.3. B will persist them but leave them out of its cache of recent \
-             commits.",
+            "C sends transactions 1.2 and 1.3. B will persist them but leave them out of its cache \
+             of recent commits.",
             "C 发送 1.2 和 1.3。B 会持久化它们，但不会把它们加入近期提交缓存。";
-        "B SENDS_DIFF": "B sends one of three transactions", "三个事务 B 只发送了一个" =>
+        "B SENDS_DIFF": "B sends one of three transactions", "B 只发送了三个事务中的一个" =>
             "B has been elected, and A is missing 1.2, 1.3 and 2.1. B's cache holds only 2.1.",
             "B 已当选，A 缺少 1.2、1.3 和 2.1，而 B 的缓存里只有 2.1。";
         "PrefixConsistency violated":
@@ -180,7 +181,7 @@ group! {
                 "Will A notice the gap between 1.1 and 2.1?",
                 "A 能发现 1.1 和 2.1 之间有空洞吗？": 2 of
                 "Yes, from the zxids", "能，从 zxid 就能看出"
-                | "No, an epoch can end at any counter", "不能，epoch 可以在任意计数值结束";
+                | "No, an epoch can end at any counter value", "不能，epoch 可以在任意计数值结束";
         "second A SERVES": "A has every write", "A 拥有全部写入" =>
             "B sent all three transactions.",
             "B 发送了全部三个事务。";

@@ -1,4 +1,4 @@
-//! Checks that the cluster view shows the roles, counts and values that a step's text claims.
+//! Checks that the cluster view shows the roles, counts and values stated in each lesson step.
 //!
 //! Claims are extracted from the English heading and text using the patterns in [`claim`]. In a
 //! comparison, either view may satisfy a claim; in an incident, it must be the view that the step
@@ -27,9 +27,9 @@ enum Claim {
     IsAnswered(NodeId),
     Leaders(usize),
     EqualLogs,
-    /// The command, and the number of logs that show it.
+    /// A command, and the number of logs that contain it.
     Copies(String, usize),
-    /// The meter of a highlighted node, if it has one, shows this count.
+    /// Every highlighted node that has a progress indicator shows this count.
     Counted(usize),
     /// A node shows this key and value.
     Holds(String),

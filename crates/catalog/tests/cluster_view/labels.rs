@@ -11,10 +11,11 @@ const FONT_SIZE_MIN: f64 = 12.0;
 /// has no descender.
 const ASCENT: f64 = 0.88;
 const DESCENT: f64 = 0.24;
-/// Up to this cluster size, a highlighted node must always show its role.
+/// In clusters up to this size, a highlighted node must always show its role.
 const FEW_NODES: usize = 5;
 
-/// The space that the lesson card and toolbars leave for the cluster view, in view units.
+/// The space available to the cluster view after subtracting the lesson card and toolbars, in view
+/// units.
 struct Screen {
     name: &'static str,
     alone: Size,
@@ -92,7 +93,7 @@ fn collect<'a>(shape: &'a Shape, origin: Point, owner: &'a str, boxes: &mut Vec<
     boxes.push(TextBox { text: shape, owner, font_size: size, from, to });
 }
 
-/// Returns the label problems in one cluster view.
+/// Returns the label layout problems in one cluster view.
 fn problems(context: &StepContext<'_>, side: usize, size: Size, language: Language) -> Vec<String> {
     let scene = context.scene(&context.worlds[side], size, language);
     let highlights = context.highlights(side);

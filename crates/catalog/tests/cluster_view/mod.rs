@@ -54,7 +54,8 @@ impl StepContext<'_> {
     }
 }
 
-/// Checks every step, except in large clusters, which are drawn without labels.
+/// Checks every lesson step. Lessons with large clusters are skipped because they are drawn without
+/// labels.
 fn check_every_step(check: impl FnMut(&StepContext<'_>, &mut Failures)) {
     check_steps(examples(), check);
 }

@@ -1,4 +1,4 @@
-//! Checks how the lessons draw network partitions.
+//! Checks how network partitions are drawn in lessons.
 
 use quorate_catalog::examples;
 use quorate_proto::{Language, Tone};
@@ -43,7 +43,9 @@ fn walls_touch_no_node_and_stop_dropped_messages() {
                     / from.distance(to)
             };
             let is_clear = scene.nodes.iter().all(|it| side(it.at).abs() > scene.layout.radius);
-            failures.check(is_clear, || format!("{}: the wall touches a node", context.name));
+            failures.check(is_clear, || {
+                format!("{}: the partition boundary touches a node", context.name)
+            });
             for (index, message) in scene.messages.iter().enumerate().filter(|(_, it)| it.hits_wall)
             {
                 let mut frame = Frame::default();
@@ -57,5 +59,5 @@ fn walls_touch_no_node_and_stop_dropped_messages() {
             }
         }
     });
-    assert!(dropped > 20, "only {dropped} messages were dropped at a wall");
+    assert!(dropped > 20, "only {dropped} messages were dropped at a partition boundary");
 }

@@ -59,7 +59,7 @@ fn problems(scene: &ClusterScene, boxes: &[(&str, Area)]) -> Vec<String> {
             let corners = [area.left, area.right].map(|it| Point::new(it, area.bottom));
             let is_inside = |it: &Point| it.distance(Point::new(x, y)) < scene.layout.radius;
             if is_inside(&nearest) && !(*kind == "headline" && corners.iter().all(is_inside)) {
-                problems.push(format!("a {kind} crosses a circle"));
+                problems.push(format!("a {kind} overlaps a node"));
             }
         }
         let is_crossed =

@@ -1,4 +1,4 @@
-//! Checks that the node or message that a lesson step describes is drawn, even on a phone screen.
+//! Checks that the node or message described in a lesson step is visible, even on a phone screen.
 
 use quorate_catalog::examples;
 use quorate_proto::Language;
