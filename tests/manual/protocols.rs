@@ -188,20 +188,21 @@ quorate_proto::phrases! {
          machine-readable.\n\n\
          A safety property must always hold. A liveness property requires progress within a \
          time limit while enough nodes are up and connected. A reachability (*sometimes*) \
-         property describes a situation that can occur. A bug is a known implementation \
-         mistake that you can enable. A rule is a protocol step that the event log cites.",
+         property describes a situation that can occur. An injectable bug is a known \
+         implementation mistake that you can enable. A rule is a named protocol step that \
+         appears in the event log.",
         "本页列出链接、脚本、条件和命令行中可用的名称。`quorate list PROTOCOL` 会输出其中大部分内容，\
          `quorate list --json` 的输出可供程序读取。\n\n\
-         安全性必须始终成立；活性要求在足够多的节点存活且连通时，系统在限定时间内取得进展；\
+         安全性要求某个条件始终成立；活性要求在足够多的节点存活且连通时，系统在限定时间内取得进展；\
          可达性（*sometimes*）描述可能出现的情形。缺陷是可以手动注入的已知实现错误，\
-         规则是事件日志中引用的协议步骤。";
+         规则是协议中具名的处理步骤，事件日志会注明每个事件触发的规则。";
     NODES(min, max, default_nodes) =
         "Supports {min} to {max} nodes (default: {default_nodes}).",
-        "节点数 {min} 到 {max}，默认 {default_nodes}。";
+        "支持 {min} 到 {max} 个节点，默认为 {default_nodes} 个。";
     DATAGRAMS = "Messages may be lost, duplicated or reordered.", "消息可能丢失、重复或乱序。";
     STREAMS =
-        "Messages are delivered in order while the connection lasts.",
-        "连接断开之前，消息按顺序送达。";
+        "Messages are delivered in order as long as the connection stays open.",
+        "只要连接未断开，消息就按顺序送达。";
     BROADCAST = "A broadcast reaches all nodes at the same time.", "广播消息同时到达所有节点。";
     PROTOCOL = "Protocol", "协议";
     CLAIM = "Misconception", "误解";
@@ -214,11 +215,11 @@ quorate_proto::phrases! {
     QUESTION = "Opening question", "导入问题";
     REPORT = "Report", "报告";
     VERIFICATION = "Verification", "核对结果";
-    REMARK = "Remark", "备注";
-    SHOWS = "Shows", "内容";
+    REMARK = "Notes", "备注";
+    SHOWS = "Description", "描述";
     PARAMETER = "Parameter", "参数";
     VALUES = "Values", "取值";
-    DEFAULT = "Default", "默认";
+    DEFAULT = "Default", "默认值";
     MEANING = "Meaning", "含义";
     MESSAGE = "Message", "消息";
     TIMER = "Timer", "定时器";
