@@ -2,23 +2,25 @@
 
 quorate_proto::examples! {
     "crash" = "Detecting a crash", "检测节点宕机":
-        "One ping per period is enough to detect a crash. After D crashes, the first member to \
-         probe D suspects it. Later probe messages carry the suspicion to the other members.",
-        "每个周期一次 ping 就足以发现宕机。D 宕机后，最先探测它的成员将其标记为可疑，\
-         这条变更随后由探测消息捎带给其他成员。" {
+        "One ping per protocol period is enough to detect a crash. After D crashes, the first \
+         member that probes it marks it as suspect. The suspicion then spreads to the other \
+         members on later probe messages.",
+        "每个协议周期只需一次 ping 就能发现宕机。D 宕机后，最先探测它的成员将其标记为可疑，\
+         这条状态变更随后由探测消息捎带给其他成员。" {
         "IS_ANSWERED and at 1000": "Members probe each other", "成员互相探测" =>
             "This member sent a ping and received an ack, which completes a probe. Each member \
-             probes one peer per period, regardless of cluster size. Each member's cells show its \
-             membership list.",
+             probes one peer per period, regardless of cluster size. The small cells on each \
+             member show its membership list.",
             "这个成员发出 ping 并收到 ack，完成了一次探测。无论集群多大，\
-             每个成员每周期只探测一个对端。图中的小格是它的成员列表。";
+             每个成员每周期都只探测一个成员。各成员上的小方格表示它的成员列表。";
         "crash D": "D crashes", "D 宕机" =>
-            "No member is notified. The only symptom is that D stops responding.",
+            "The other members are not notified. The only symptom is that D stops responding.",
             "其他成员不会收到通知，唯一的迹象是 D 不再响应。";
         "ASKS_HELPERS": "An indirect probe starts", "发起间接探测" =>
             "A ping to D times out, but the cause might be the network link and not D itself. The \
              probing member sends a ping-req to other members, asking them to ping D.",
-            "ping 超时了，但问题也可能出在链路上。探测方向其他成员发送 ping-req，请它们代为探测 D。"
+            "发给 D 的 ping 超时了，但原因也可能是链路故障，而不是 D 宕机。探测方向其他成员发送 \
+             ping-req，请它们代为探测 D。"
             asks "A ping to D times out. What does the sender do first?",
                 "发给 D 的 ping 超时了。发送方首先做什么？": 3 of
                 "It declares D dead", "判定 D 死亡"
@@ -28,85 +30,91 @@ quorate_proto::examples! {
             "The indirect probes also fail, so D is marked as suspect. D remains a member and has \
              time to refute the suspicion. This membership update is piggybacked on pings and \
              acks.",
-            "间接探测也失败了，D 被标记为可疑，但它仍是成员，还有时间反驳。“D 可疑”这条变更由 ping \
+            "间接探测也失败了，D 被标记为可疑，但它仍是集群成员，还有时间反驳。这条状态变更由 ping \
              和 ack 捎带传播。";
         "DECLARES_DEAD": "D is declared dead", "D 被判定死亡" =>
             "The suspicion timeout expires without a refutation. This member marks D as dead and \
              piggybacks that update on its pings and acks as well.",
-            "怀疑超时到期，D 仍没有反驳。这个成员把 D 标记为死亡，并以同样的方式传播这条变更。";
+            "怀疑超时已到，D 仍没有反驳。这个成员把 D 标记为死亡，这条变更同样由 ping 和 ack \
+             捎带传播。";
         "5 member": "The membership lists converge", "成员列表收敛" =>
             "All five remaining members have marked D as dead.",
             "其余五个成员都已把 D 标记为死亡。";
     } takeaway
-        "SWIM probes a member, suspects it and finally declares it dead, all with a constant load \
-         per member.",
+        "SWIM detects a crash in three stages: probe, suspect and declare dead. The load per \
+         member is constant.",
         "SWIM 经过探测、怀疑、判定死亡三步发现宕机，每个成员的负载恒定。";
     "saved-by-a-helper" = "Indirect probes", "间接探测":
-        "One failed link should not cause a healthy member to be evicted. A cannot reach B, but \
-         the other members can.",
+        "One failed link should not cause a healthy member to be evicted. Here, A cannot reach B, \
+         but the other members can.",
         "一条链路故障不应导致健康成员被剔除。A 连不上 B，但其他成员可以。" {
         "cut A-B": "One link fails", "一条链路断开" =>
             "A and B are both healthy, but they cannot reach each other.",
-            "A 和 B 都正常，只是彼此不通。";
+            "A 和 B 都运行正常，只是无法相互通信。";
         "A ASKS_HELPERS": "A sends ping-req messages", "A 发送 ping-req" =>
             "The ping to B times out, so A asks other members to ping B on its behalf. Without \
              this indirect probe, A would suspect a healthy member.",
             "发给 B 的 ping 超时，A 请其他成员代为探测。如果没有这种间接探测，A \
              就会怀疑一个健康的成员。"
-            asks "A cannot reach B. Will it suspect B?",
+            asks "Member A cannot reach B. Will it suspect B?",
                 "A 联系不上 B。它会怀疑 B 吗？": 2 of
                 "Yes", "会" | "No", "不会";
         "HANDS_ON": "A helper reaches B", "协助节点联系上了 B" =>
-            "One of the helpers pings B, receives an ack and relays the ack to A.",
-            "B 向协助节点回复 ack，后者把它转发给 A。";
+            "A helper is a member that received the ping-req. One helper pings B, receives an ack \
+             and relays it to A.",
+            "收到 ping-req 的成员称为协助节点。其中一个向 B 发送 ping，收到 ack 后再转发给 A。";
         "A IS_REACHED": "The probe succeeds", "探测成功" =>
-            "A relayed ack counts the same as a direct one, so B is never suspected.",
-            "转发的 ack 与直接收到的同样有效，所以 B 不会被怀疑。";
+            "An ack relayed by a helper is as valid as a direct ack, so B is never suspected.",
+            "经转发的 ack 与直接收到的 ack 同样有效，所以 B 不会被怀疑。";
     } takeaway "Indirect probes distinguish a failed link from a failed member.",
         "间接探测能区分链路故障和成员故障。";
     "false-suspicion" = "Refuting a false suspicion", "反驳误判":
         "A suspected member can prove that it is alive. B is briefly isolated, and then refutes \
          the suspicion by incrementing its incarnation number.",
-        "被怀疑的成员可以自证存活。B 短暂失联，随后递增自己的 incarnation 来反驳怀疑。" {
+        "被怀疑的成员可以证明自己仍然存活。B 短暂失联，随后递增自己的 incarnation \
+         编号来反驳怀疑。" {
         "C SUSPECTS": "C suspects B", "C 怀疑 B" =>
             "Both the direct and the indirect probes fail, so C suspects B. Because B is isolated, \
              its own probes fail too. B suspects F and starts probing less often.",
             "直接探测和间接探测都失败，C 开始怀疑 B。B 处于隔离状态，自己的探测也会失败，\
              于是它怀疑 F，并降低探测频率。";
         "heal": "The partition heals", "分区恢复" =>
-            "B receives messages again, and will learn that it is suspected.",
-            "B 又能收到消息，很快会得知自己被怀疑。";
+            "B can receive messages again and will soon learn that it is suspected.",
+            "B 恢复了通信，很快就会得知自己被怀疑。";
         "B CONTRADICTS": "B refutes the suspicion", "B 反驳怀疑" =>
             "B increments its incarnation number, a counter that only B can change. An Alive \
              update with incarnation 1 overrides a Suspect update with incarnation 0, regardless \
              of which arrives first.",
-            "B 递增自己的 incarnation，这个计数只有 B 自己能改。无论哪条消息先到，incarnation 为 1 \
-             的 Alive 都会覆盖 incarnation 为 0 的 Suspect。"
-            asks "Which member can clear the suspicion of B?", "谁能消除对 B 的怀疑？": 1 of
+            "B 递增自己的 incarnation，这个计数器只能由 B 自己修改。无论哪条消息先到，incarnation \
+             为 1 的 Alive 都会覆盖 incarnation 为 0 的 Suspect。"
+            asks "B is suspected. Who can clear the suspicion?", "谁能消除对 B 的怀疑？": 1 of
                 "Only B", "只有 B 自己"
                 | "The member that suspected B", "提出怀疑的成员"
                 | "A majority", "多数成员";
         "TRUSTS_AGAIN": "The refutation spreads", "反驳开始传播" =>
-            "The refutation is piggybacked like any other update. B's suspicion of F also spreads, \
-             so F must refute that suspicion in the same way.",
-            "反驳与其他变更一样捎带传播。B 对 F 的怀疑也会传开，F 同样需要反驳。";
+            "The refutation is piggybacked like any other update. The update in which B suspects F \
+             also spreads, so F must refute it in the same way.",
+            "反驳消息与其他变更一样，由探测消息捎带传播。B 对 F 的怀疑也会传开，所以 F \
+             同样需要反驳。";
         "6 member": "All suspicions are cleared", "所有怀疑都已解除" =>
             "Every member lists B as alive with incarnation 1. A delayed Suspect update with \
              incarnation 0 would be ignored.",
-            "所有成员都记录 B 存活，incarnation 为 1。即使再收到 incarnation 为 0 的 Suspect，\
-             也会直接忽略。";
+            "所有成员都已把 B 标记为存活，incarnation 为 1。此后即使收到 incarnation 为 0 的 \
+             Suspect，也会直接忽略。";
     } takeaway
-        "Only the suspected member can clear a suspicion, by incrementing its incarnation number.",
+        "Only the suspected member can clear a suspicion. It does so by incrementing its \
+         incarnation number.",
         "只有被怀疑的成员自己递增 incarnation，才能解除怀疑。";
     "dead-stays-dead" = "Rejoining with a new identity", "以新身份重新加入":
         "B pauses for so long that it is declared dead. In the SWIM paper, no incarnation number \
          overrides that decision, so B must rejoin with a new identity.",
-        "B 暂停太久，被判定死亡。按照 SWIM 论文，再大的 incarnation 也不能撤销判定，B \
-         只能以新身份加入。" {
+        "B 暂停太久，被判定死亡。按照 SWIM 论文，incarnation 再大也不能撤销死亡判定，B \
+         只能以新身份重新加入。" {
         "pause B": "B pauses", "B 暂停" =>
             "B's process is suspended, as it might be during a VM migration. B cannot detect the \
              pause until it resumes.",
-            "B 的进程被挂起，例如虚拟机正在迁移。恢复运行之前，B 无从察觉。";
+            "B 的进程被挂起，虚拟机迁移时就可能出现这种情况。在恢复运行之前，B \
+             无法察觉自己已被暂停。";
         "DECLARES_DEAD": "B is declared dead", "B 被判定死亡" =>
             "B does not refute the suspicion in time, so a member marks it as dead.",
             "B 没有及时反驳，有成员把它标记为死亡。";
@@ -126,9 +134,9 @@ quorate_proto::examples! {
                 | "Shut down", "停止运行"
                 | "Join as a new member", "作为新成员加入";
         "TAKES_BACK": "B rejoins", "B 重新加入" =>
-            "This node is the first to add B to its list under the new identity. Updates about B's \
-             old identity no longer apply.",
-            "这个成员最先把 B 作为新成员加入列表。此后，针对旧身份的变更都会被忽略。";
+            "This member is the first to add B to its membership list under the new identity. From \
+             now on, updates about B's old identity are ignored.",
+            "这个成员最先把 B 的新身份加入成员列表。此后，涉及旧身份的变更消息都会被忽略。";
     } takeaway
         "If being declared dead is irreversible, a falsely evicted member must rejoin with a new \
          identity.",
@@ -136,8 +144,8 @@ quorate_proto::examples! {
     "back-from-the-dead" = "Rejoining after being declared dead", "被判定死亡后恢复":
         "In HashiCorp's memberlist library, a member that was declared dead can return. B pauses \
          and is declared dead, but a higher incarnation number overrides that decision.",
-        "在 memberlist 中，被判死亡的成员可以恢复。B 暂停后被判定死亡，但更大的 incarnation \
-         能覆盖这个判定。" {
+        "在 HashiCorp 的 memberlist 库中，被判定死亡的成员还可以恢复。B 暂停后被判定死亡，\
+         但它可以用更大的 incarnation 推翻这个判定。" {
         "DECLARES_DEAD": "B is declared dead", "B 被判定死亡" =>
             "B is paused and cannot refute the suspicion in time, so a member marks it as dead.",
             "B 处于暂停状态，无法及时反驳，有成员把它标记为死亡。";
@@ -145,7 +153,7 @@ quorate_proto::examples! {
             "B resumes and learns that it was suspected and declared dead. B announces a higher \
              incarnation number, which overrides both updates. It does not need a new identity.",
             "B 恢复运行，得知自己先被怀疑、又被判定死亡。它递增 incarnation 来覆盖这两条变更，\
-             身份保持不变。"
+             无需更换身份。"
             asks "What must B change to be considered alive again?",
                 "B 要改变什么，才能重新被视为存活？": 2 of
                 "Nothing", "什么都不用改"
@@ -154,70 +162,71 @@ quorate_proto::examples! {
         "TAKES_BACK": "B is alive again", "B 恢复为存活" =>
             "Recovery is simple, but it has a risk. If B's work was reassigned in the meantime, \
              two members may now be doing the same work.",
-            "恢复很简单，但有风险：如果 B 的工作已被转交，现在可能有两个成员同时在做。";
+            "这种恢复方式很简单，但有风险：如果 B 的任务已被重新分配，\
+             现在就可能有两个成员在执行同一项任务。";
     } takeaway
         "If a member can refute being declared dead, applications must expect evicted members to \
          return.",
-        "如果死亡判定可以反驳，应用就必须考虑被剔除的成员又回来的情况。";
+        "如果死亡判定可以被推翻，应用就必须能处理已剔除的成员重新出现的情况。";
     "join-and-leave" = "Joining and leaving", "加入与退出":
-        "Membership changes spread without a coordinator. F starts late and joins through a seed. \
-         Later, C leaves gracefully and is never suspected.",
+        "Membership changes spread without a coordinator. F starts late and joins through a seed \
+         node. Later, C leaves gracefully and is never suspected.",
         "成员变更无需协调者。F 启动较晚，通过种子节点加入。之后 C 主动退出，不会被怀疑。" {
-        "F JOINS": "F contacts a seed", "F 联系种子节点" =>
-            "A seed is a member whose address is configured in advance. F sends a push-pull \
-             message to a seed to get the membership list.",
-            "种子节点是预先配置了地址的成员。F 向它发送 push-pull，获取成员列表。";
+        "F JOINS": "F contacts a seed node", "F 联系种子节点" =>
+            "A seed node is a member whose address is configured in advance. F requests the \
+             membership list by sending a push-pull message to a seed node.",
+            "种子节点是地址已预先写入配置的成员。F 向种子节点发送 push-pull 消息，获取成员列表。";
         "F TAKES_IN": "F receives the membership list", "F 收到成员列表" =>
-            "F starts probing the other members. The seed has added F to its list, and the others \
-             learn of F from piggybacked updates and push-pull.",
-            "F 开始探测其他成员。种子节点已把 F 加入列表，\
-             其余成员通过捎带的变更和 push-pull 得知 F 加入。";
+            "F starts probing the other members. The seed node has added F to its list, and the \
+             others learn about F from piggybacked updates and push-pull exchanges.",
+            "F 开始探测其他成员。种子节点已把 F 加入列表，其余成员则通过捎带的变更和 push-pull \
+             同步得知 F 已加入。";
         "C LEAVES": "C leaves", "C 退出" =>
             "C announces its departure to a few members and then stops responding.",
-            "C 向少数几个成员宣布退出，然后不再响应。";
+            "C 把退出的消息通知给少数几个成员，然后不再响应。";
         "HEARS_OF_LEAVE": "A member records that C has left", "有成员把 C 标记为已退出" =>
             "The update is piggybacked on pings and acks. Even if all of those messages were \
              lost, the other members would eventually remove C because it no longer answers their \
              probes.",
-            "这条变更由 ping 和 ack 捎带传播。即使这些消息全部丢失，C 也会因不再响应探测而被移除，\
-             只是更晚一些。"
+            "这条变更由 ping 和 ack 捎带传播。即使这些消息全部丢失，C \
+             最终也会因不再响应探测而被移除。"
             asks "C does not notify B and F. How will they find out?",
                 "C 没有通知 B 和 F。它们会怎样得知？": 2 of
                 "Their probes of C will fail", "探测 C 时收不到响应"
                 | "From updates piggybacked on probes", "通过探测消息捎带的变更"
-                | "By asking a seed", "询问种子节点";
+                | "By querying a seed node", "询问种子节点";
     } takeaway
-        "Joins and departures, like failures, are announced in updates that are piggybacked on \
-         probes.",
-        "加入、退出与故障一样，都靠捎带的变更传播。";
+        "SWIM disseminates joins and departures in the same way as failures: by piggybacking \
+         updates on probes.",
+        "成员的加入和退出与故障一样，都由探测消息捎带传播。";
     "memberlist" = "memberlist's LAN defaults", "memberlist 的局域网默认配置" at 1/1:
         "This run measures how long memberlist, the library behind Consul, takes to detect a \
          crash. DefaultLANConfig sets ProbeInterval to 1 s, ProbeTimeout to 500 ms and \
          SuspicionMult to 4.",
-        "看看 Consul 底层的 memberlist 多久能发现宕机。DefaultLANConfig 中，ProbeInterval 为 1 秒，\
-         ProbeTimeout 为 500 毫秒，SuspicionMult 为 4。" {
+        "本例测量 Consul 底层的 memberlist 库需要多久才能发现宕机。DefaultLANConfig 中，\
+         ProbeInterval 为 1 秒，ProbeTimeout 为 500 毫秒，SuspicionMult 为 4。" {
         "crash D": "D crashes", "D 宕机" =>
             "Each of the other five members probes one peer per second.",
-            "其余五个节点每秒各探测一个成员。";
+            "其余五个成员每秒各发起一次探测。";
         "SUSPECTS": "D is suspected after 1.5 seconds", "1.5 秒后 D 被标记为可疑" =>
-            "A probe of D fails. The helpers report their own failed pings with nack messages, but \
-             these arrive just after the period ends. The prober takes the missing nacks as a sign \
-             that it is slow itself and probes less often, as memberlist does.",
+            "A probe of D fails. The helpers' pings also time out, but their nacks arrive just \
+             after the period ends. As in memberlist, the probing member treats the missing nacks \
+             as a sign of its own poor health and lowers its probe rate.",
             "对 D 的探测失败。协助节点等到自己的 ping 超时才回复 nack，而此时周期刚好结束。\
-             探测方没有按时收到 nack，以为是自身出了问题，于是暂时降低探测频率，memberlist \
-             也是如此。"
+             探测方没有按时收到 nack，便认为自身状况不佳，暂时降低探测频率。这与 memberlist \
+             的行为一致。"
             asks "How long after the crash will D be declared dead?",
                 "D 宕机后多久会被判定死亡？": 2 of
                 "After 1.5 s", "1.5 秒" | "After 5.5 s", "5.5 秒" | "After 30 s", "30 秒";
         "DECLARES_DEAD": "D is declared dead after 5.5 seconds", "5.5 秒后 D 被判定死亡" =>
             "The minimum suspicion timeout is SuspicionMult × ProbeInterval, or 4 seconds. If no \
              other member had confirmed the suspicion, the timeout would have been 24 seconds.",
-            "最短怀疑超时为 SuspicionMult × ProbeInterval，即 4 秒。如果没有其他成员确认，则要等 \
-             24 秒。";
+            "怀疑超时的下限为 SuspicionMult × ProbeInterval，即 4 秒。\
+             如果没有其他成员确认这一怀疑，则要等 24 秒。";
         "5 member": "The update reaches every member", "变更传遍所有成员" =>
-            "memberlist does not wait for probes to carry updates. It also sends gossip messages \
-             every 200 ms (GossipInterval).",
-            "memberlist 不只靠探测捎带变更，还会每 200 毫秒（GossipInterval）单独发送 gossip \
+            "In addition to piggybacking updates on probes, memberlist sends dedicated gossip \
+             messages every 200 ms (GossipInterval).",
+            "除了用探测消息捎带变更，memberlist 还会每隔 200 毫秒（GossipInterval）单独发送 Gossip \
              消息。";
     } takeaway "With LAN defaults, the suspicion timeout accounts for most of the detection time.",
         "在局域网默认配置下，检测时间主要花在怀疑超时上。";
@@ -228,27 +237,27 @@ quorate_proto::examples! {
          ProbeTimeout 为 3 秒，SuspicionMult 为 6。" {
         "crash D": "D crashes", "D 宕机" =>
             "Each of the other members probes one peer every 5 seconds.",
-            "其余节点每 5 秒各探测一个成员。";
+            "其余成员每 5 秒各发起一次探测。";
         "SUSPECTS": "D is suspected after 15 seconds", "15 秒后 D 被标记为可疑" =>
             "Almost 10 seconds pass before F probes D, and the failed probe takes another 5 \
-             seconds. The helpers' nack messages arrive late, so F assumes that it is slow itself \
-             and probes less often, as memberlist does.",
-            "将近 10 秒后 F 才探测到 D，这次探测又用了 5 秒。协助节点的 nack 没有按时到达，F \
-             以为是自身出了问题，于是降低探测频率，memberlist 也是如此。";
+             seconds. The helpers' nacks arrive late. As in memberlist, F treats this as a sign of \
+             its own poor health and lowers its probe rate.",
+            "将近 10 秒后 F 才开始探测 D，这次失败的探测又用了 5 秒。协助节点的 nack 没有按时到达，\
+             F 便认为自身状况不佳，降低了探测频率。这与 memberlist 的行为一致。";
         "DECLARES_DEAD": "D is declared dead after 66 seconds", "66 秒后 D 被判定死亡" =>
             "The suspicion timeout starts at 180 seconds and shrinks each time another member \
              fails to reach D and confirms the suspicion. F has received three confirmations, \
              which reduce the timeout to 51 seconds. A fourth confirmation would reduce it to the \
              minimum of 30 seconds.",
-            "怀疑超时起初为 180 秒，其他成员探测 D 失败并确认怀疑后，它会缩短。F 收到三次确认，\
-             超时缩短到 51 秒；收到四次才会降到下限 30 秒。"
+            "怀疑超时起初为 180 秒。每多一个成员探测 D 失败并确认怀疑，超时就缩短一些。F \
+             收到了三次确认，超时缩短到 51 秒；收到四次确认才会降到 30 秒的下限。"
             asks "What shortens D's suspicion timeout?",
                 "什么能缩短 D 的怀疑超时？": 1 of
-                "Other members also suspect D", "其他成员也怀疑 D"
-                | "The same member sends more pings", "同一成员多探测几次"
+                "Confirmations from other members", "其他成员确认这一怀疑"
+                | "More pings from the same member", "同一成员多探测几次"
                 | "Nothing", "无法缩短";
-    } takeaway "The WAN defaults accept slow detection in exchange for fewer false positives.",
-        "广域网默认配置用更慢的检测换取更少的误判。";
+    } takeaway "The WAN defaults trade slower detection for fewer false positives.",
+        "广域网默认配置以降低检测速度为代价来减少误判。";
     "memberlist-local" = "memberlist's loopback defaults",
         "memberlist 的本机默认配置" at 1/1:
         "Shorter timeouts suit a single machine. DefaultLocalConfig sets ProbeTimeout to 200 ms, \
@@ -262,11 +271,11 @@ quorate_proto::examples! {
             "The failed probe takes 1 second, and the suspicion then lasts 3 seconds \
              (SuspicionMult × ProbeInterval). That is the minimum suspicion timeout, which applies \
              as soon as one other member confirms the suspicion.",
-            "探测用 1 秒，怀疑超时为 3 秒（SuspicionMult × ProbeInterval）。只需一次确认，\
-             超时就会缩短到这个下限。"
+            "失败的探测耗时 1 秒，随后的怀疑超时为 3 秒（SuspicionMult × ProbeInterval）。\
+             只要有一个其他成员确认怀疑，超时就会缩短到这个下限。"
             asks "Is D declared dead immediately after one failed probe?",
                 "一次探测失败后，D 会立即被判定死亡吗？": 2 of
                 "Yes", "会" | "No, it takes a few more seconds", "不会，还要几秒";
     } takeaway "Even with short timeouts, a member gets several periods to refute a suspicion.",
-        "即使超时很短，成员也有几个周期可以反驳怀疑。";
+        "即使超时很短，成员也有几个周期的时间来反驳怀疑。";
 }

@@ -4,68 +4,72 @@ quorate_proto::examples! {
     "fast" = "The fast round", "快速轮":
         "A value is chosen in two message delays. The coordinator opens a round in advance, so the \
          client can send its value directly to the acceptors.",
-        "两次消息延迟即可选定一个值。协调者提前开启一轮，客户端因此可以把值直接发给 Acceptor。" {
+        "只需两次消息延迟即可选定一个值。协调者提前开启快速轮，客户端因此可以把值直接发给 \
+         Acceptor。" {
         "A OPENS": "The coordinator sends Any", "协调者发送 Any" =>
-            "The coordinator, A, has completed phase 1, and no acceptor reported a vote. A sends \
-             an Any message to open a fast round. In a fast round, each acceptor votes for the \
-             first value that it receives from a client.",
-            "协调者 A 完成了第一阶段，所有 Acceptor 都还没有投过票。A 发送 Any，开启快速轮：每个 \
-             Acceptor 可以投给最先收到的客户端提案。";
+            "The coordinator, A, has completed phase 1, and no acceptor reported a vote. The \
+             coordinator sends an Any message to open a fast round. In a fast round, each acceptor \
+             votes for the first value that it receives from a client.",
+            "协调者 A 完成了第一阶段，没有 Acceptor 报告曾经投过票。A 发送 Any 消息，开启快速轮。\
+             在快速轮中，每个 Acceptor 把票投给最先收到的客户端提案。";
         "B counts 1": "First message delay", "第一次消息延迟" =>
             "Client X has sent the value 7 directly to all five acceptors. Each acceptor votes for \
              7 and broadcasts Accepted.",
-            "X 把 7 直接发给了全部五个 Acceptor。它们都投给 7，并广播 Accepted。"
+            "客户端 X 把值 7 直接发给了全部五个 Acceptor。它们都把票投给 7，并广播 Accepted。"
             asks "Where will the client send its value?", "客户端会把值发给谁？": 2 of
                 "To the coordinator", "协调者" | "To all acceptors", "所有 Acceptor";
         "A CHOSEN_FAST": "Second message delay", "第二次消息延迟" =>
-            "Four of the five acceptors have voted for 7. Four votes are a fast quorum, so 7 is \
-             chosen. Sending the value through a leader would have taken three message delays.",
-            "五个 Acceptor 中已有四个投票，达到快速 Quorum，7 被选定。如果经 Leader 转发，\
+            "Four of the five acceptors have voted for 7. Four acceptors form a fast quorum, so 7 \
+             is chosen. Sending the value through a leader would have taken three message delays.",
+            "五个 Acceptor 中已有四个投给 7，构成快速 Quorum，于是 7 被选定。如果经 Leader 转发，\
              则需要三次消息延迟。";
     } takeaway
         "A fast round saves one message delay by letting clients bypass the coordinator.",
         "快速轮让客户端绕过协调者，省去一次消息延迟。";
     "collision" = "Collisions and coordinated recovery", "冲突与协调恢复":
-        "Two clients propose at once. A, B and C receive X's value first, while D and E receive \
-         Y's. Neither value gets the four votes it needs.",
+        "Two clients propose concurrently. Acceptors A, B and C receive X's value first, while D \
+         and E receive Y's value first. Neither value gets the four votes it needs.",
         "两个客户端同时提议。A、B、C 先收到 X 的值，D、E 先收到 Y 的值，\
          哪个值都得不到所需的四票。" {
         "E VOTES_FOR_FIRST": "The vote splits", "投票出现分歧" =>
-            "Each acceptor votes for the first value it receives. A, B and C vote for 1, while D \
-             and E vote for 2.",
+            "Each acceptor votes for the first value it receives. Acceptors A, B and C vote for 1, \
+             while D and E vote for 2.",
             "每个 Acceptor 都投给最先收到的值：A、B、C 投给 1，D、E 投给 2。";
         "A SEES_COLLISION": "No value has four votes", "两个值都不足四票" =>
             "A split vote in a fast round is called a collision. It does not affect safety, but \
              this round will not choose a value.",
             "快速轮中投票出现分歧，称为冲突。冲突不影响安全性，但这一轮无法选定任何值。";
-        "A VOTES": "The coordinator recovers", "协调者进行恢复" =>
-            "The votes give A the same information as promises for the next round would. A \
-             therefore skips phase 1 and immediately sends Accept for the value 1. This is called \
-             coordinated recovery.",
+        "A VOTES": "The coordinator starts recovery", "协调者进行恢复" =>
+            "The votes contain the same information that the promises for the next round would. \
+             The coordinator therefore skips phase 1 and immediately sends Accept for the value 1. \
+             This is called coordinated recovery.",
             "从这些投票中，A 已经得到了下一轮 Promise 所能提供的全部信息。因此 A 跳过第一阶段，\
              直接发送值为 1 的 Accept，这就是协调恢复。"
-            asks "A will propose 1 in a new round without sending Prepare. Why is that safe?",
+            asks
+                "The coordinator will propose 1 in a new round without sending Prepare. Why is \
+                 that safe?",
                 "A 将不发送 Prepare，直接在新一轮中提议 1。为什么这样做是安全的？": 3 of
-                "Three votes already chose 1", "三票已经选定了 1"
+                "Three votes were enough to choose 1", "三票已经选定了 1"
                 | "A coordinator never needs promises", "协调者从不需要承诺"
                 | "The votes serve as promises", "投票可以充当承诺";
         "B CHOSEN": "1 is chosen", "1 被选定" =>
             "The new round is a classic round, in which only the coordinator proposes a value. A \
              simple majority (three votes) is therefore enough. The collision cost two extra \
              message delays.",
-            "新一轮是经典轮：只有协调者提议，所以三票就够了。这次冲突增加了两次消息延迟。";
+            "新一轮是经典轮，只有协调者可以提议，所以获得多数派（三票）即可。\
+             这次冲突增加了两次消息延迟。";
     } takeaway
         "Coordinated recovery reuses the votes as promises and costs two extra message delays.",
         "协调恢复把投票当作承诺，代价是增加两次消息延迟。";
     "uncoordinated" = "Uncoordinated recovery", "无协调恢复":
-        "The acceptors resolve a collision themselves. They all apply the same rule to the votes \
-         of the same quorum, so they select the same value.",
-        "Acceptor 自行解决冲突。它们对同一个 Quorum 的投票应用同一条规则，因此选出同一个值。" {
+        "The acceptors resolve a collision themselves. They all apply the same selection rule to \
+         the same set of votes, so they select the same value.",
+        "Acceptor 自行解决冲突。它们依据同一组投票，使用相同的选值规则，因此会选出同一个值。" {
         "A OPENS": "A designates a recovery quorum", "A 指定恢复用的 Quorum" =>
             "The Any message designates four acceptors, A to D, as the recovery quorum. If a \
              collision occurs, every acceptor will select a value based on these four votes.",
-            "Any 消息指定了 A 至 D 四个 Acceptor。一旦发生冲突，所有 Acceptor \
-             都依据这四个节点的投票进行恢复。";
+            "Any 消息指定 A 至 D 四个 Acceptor 作为恢复用的 Quorum。一旦发生冲突，所有 Acceptor \
+             都依据这四个节点的投票选值。";
         "C RECOVERS_ALONE": "Each acceptor selects the same value", "各 Acceptor 选出同一个值" =>
             "In the recovery quorum, A, B and C voted for 1, and D voted for 2. C moves to round 2 \
              and votes for 1 without waiting for the coordinator. This is called uncoordinated \
@@ -85,16 +89,17 @@ quorate_proto::examples! {
          delay.",
         "各 Acceptor 依据同一个 Quorum 的投票进行恢复，只增加一次消息延迟。";
     "new-round" = "Recovery with a new round", "发起新一轮进行恢复":
-        "The simplest recovery is also the slowest. After a collision, the coordinator runs both \
-         phases again.",
+        "The simplest recovery method is also the slowest. After a collision, the coordinator runs \
+         both phases again.",
         "最简单的恢复方式也最慢。发生冲突后，协调者重新执行两个阶段。" {
         "A SEES_COLLISION": "A detects a collision", "A 发现冲突" =>
             "The vote is split, so this round cannot choose a value. In this example, the \
              coordinator is configured to start a new round instead of reusing the votes.",
-            "投票出现分歧，这一轮无法选定值。在当前设置下，协调者不会利用已收到的投票。";
+            "投票出现分歧，这一轮无法选定值。按照本例的配置，协调者不复用已收到的投票，\
+             而是发起新一轮。";
         "A counts 1": "Phase 1 runs again", "重新执行第一阶段" =>
-            "A starts round 11, the next round number assigned to it. A sends Prepare to collect \
-             the acceptors' votes, even though it has already received them.",
+            "The coordinator starts round 11, the next round number assigned to it. It sends \
+             Prepare to collect the acceptors' votes, even though it has already received them.",
             "A 发起第 11 轮，这是分配给它的下一个轮次。虽然已经收到过投票，A 仍要用 Prepare \
              重新收集一遍。";
         "A CHOSEN": "Four extra message delays", "增加四次消息延迟" =>
@@ -108,48 +113,51 @@ quorate_proto::examples! {
         "Running both phases again resolves a collision but costs four extra message delays.",
         "重新执行两个阶段也能解决冲突，但会增加四次消息延迟。";
     "coordinator-rule" = "The value selection rule", "选值规则":
-        "The coordinator must select a value before it has every vote. Four acceptors vote for 1, \
-         and only the coordinator votes for 2.",
+        "The coordinator must select a value before it has received all the votes. Four acceptors \
+         vote for 1, and only the coordinator votes for 2.",
         "协调者必须在收齐投票之前作出决定。四个 Acceptor 投给 1，只有协调者自己投给 2。" {
         "A VOTES_FOR_FIRST": "The coordinator is also an acceptor", "协调者同时也是 Acceptor" =>
-            "A receives 2 first and votes for it. The other four acceptors receive 1 first.",
+            "The coordinator, A, receives the value 2 first and votes for it. The other four \
+             acceptors receive the value 1 first.",
             "A 最先收到 2，于是投给 2。其他四个 Acceptor 最先收到的是 1。";
         "A MUST_PICK and compares": "1 may already be chosen", "1 可能已被选定" =>
-            "A has received three votes for 1, and E's vote is in flight. If E also voted for 1, \
-             then 1 is already chosen. The selection rule therefore requires A to propose 1.",
+            "The coordinator has received three votes for 1, and E's vote is in flight. If E also \
+             voted for 1, then 1 is already chosen. The selection rule therefore requires the \
+             coordinator to propose 1.",
             "A 已收到三张投给 1 的票，E 的投票还在传输中。如果 E 也投给 1，那么 1 已被选定。\
              因此选值规则要求 A 提议 1。"
             asks
-                "A will receive three votes for 1 while E's vote is still in flight. Which value \
-                 may A propose?",
+                "The coordinator will receive three votes for 1 while E's vote is still in flight. \
+                 Which value may it propose?",
                 "A 将收到三张投给 1 的票，还有一票未到。它可以提议什么？": 1 of
                 "Only 1", "只能是 1"
-                | "Only its own value, 2", "只能是自己的 2"
+                | "Only its own value, 2", "只能是它自己投的 2"
                 | "Either", "都可以";
         "A CHOSEN_FAST": "1 was already chosen", "1 确实已被选定" =>
             "E's vote arrives and confirms that the fast round chose 1. The other nodes learned \
              this earlier.",
-            "E 的投票到达，证实快速轮已经选定了 1。其他节点此前就已得知。";
+            "E 的投票到达，证实快速轮已经选定了 1。其他节点此前就已得知这一结果。";
     } takeaway
-        "If a value could reach a fast quorum with the votes that are still missing, the \
-         coordinator must propose that value.",
-        "如果算上尚未收到的投票，某个值可能达到快速 Quorum，就必须提议该值。";
+        "If the outstanding votes could complete a fast quorum for a value, the coordinator must \
+         propose that value.",
+        "如果算上尚未收到的投票，某个值的票数可能达到快速 Quorum，协调者就必须提议该值。";
     "failures" = "Falling back to a classic round", "退回经典轮":
         "Fast rounds tolerate fewer failures. With five acceptors, a fast round tolerates one \
          failure, and a classic round tolerates two. Here, D and E crash.",
-        "快速轮能容忍的故障更少。有五个 Acceptor 时，快速轮只能容忍一个宕机，经典轮能容忍两个。\
-         这里 D 和 E 宕机。" {
+        "快速轮能容忍的故障更少。有五个 Acceptor 时，快速轮只能容忍一个节点宕机，\
+         经典轮则能容忍两个。本例中 D 和 E 宕机。" {
         "crash DE": "D and E crash", "D 和 E 宕机" =>
             "A fast round is open, but only three acceptors remain.",
             "快速轮已经开启，但只剩三个 Acceptor。";
         "A counts 3": "Three votes are not a fast quorum", "三票不构成快速 Quorum" =>
-            "All three vote for 7. A fast quorum needs four votes, so the round stalls.",
+            "All three acceptors vote for 7. A fast quorum needs four votes, so the round stalls.",
             "三个 Acceptor 都投给 7。快速 Quorum 需要四票，这一轮因此停滞。";
         "A MUST_PICK and compares": "A starts a classic round", "改用经典轮" =>
-            "A timed out and ran phase 1 of a classic round, in which only the coordinator \
-             proposes. A cannot rule out that D or E also voted for 7, so it must propose 7.",
-            "A 超时后执行了经典轮（只由协调者提议）的第一阶段。D 和 E 也可能投过 7，所以 A \
-             必须提议 7。"
+            "After a timeout, the coordinator ran phase 1 of a classic round, in which only the \
+             coordinator may propose. It cannot rule out that D or E also voted for 7, so it must \
+             propose 7.",
+            "A 超时后发起经典轮（只有协调者可以提议），并完成了第一阶段。A 无法排除 D 或 E \
+             也投给了 7，所以必须提议 7。"
             asks "Can a value be chosen while D and E are down?",
                 "D 和 E 宕机期间，还能选定值吗？": 2 of
                 "No", "不能"
@@ -165,17 +173,17 @@ quorate_proto::examples! {
     "small-quorum" = "Why fast quorums are larger", "为什么快速 Quorum 更大":
         "A majority is not enough in a fast round. This run enables a bug that treats three of \
          five acceptors as a fast quorum. As a result, two values are chosen.",
-        "快速轮中，仅有多数派是不够的。这次运行注入了一个缺陷：五票中的三票也算快速 Quorum，\
-         结果选定了两个值。" {
+        "快速轮中，仅有多数派是不够的。这次运行注入了一个缺陷：五个 Acceptor 中只要有三个就算快速 \
+         Quorum，结果选定了两个值。" {
         "E VOTES_FOR_FIRST": "The vote splits two to three", "两票对三票" =>
-            "A and B vote for 1, and the others vote for 2. A partial partition separates A and B \
-             from D and E. Only C can reach every node.",
-            "A 和 B 投给 1，其余节点投给 2。部分网络分区把 A、B 与 D、E 隔开，只有 C \
+            "Acceptors A and B vote for 1, and the others vote for 2. A partial network partition \
+             separates A and B from D and E. Only C can reach every node.",
+            "A 和 B 投给 1，其余节点投给 2。网络出现局部分区：A、B 与 D、E 无法通信，只有 C \
              与所有节点连通。";
         "A MUST_PICK and compares": "Either value may already be chosen", "两个值都可能已被选定" =>
-            "A has two votes for 1 and one vote for 2, and does not know how D and E voted. With \
-             the bug, three votes are a fast quorum, so either value may have been chosen. A has \
-             to guess, and picks 1.",
+            "The coordinator has received two votes for 1 and one for 2, but does not know how D \
+             and E voted. With the bug, three votes form a fast quorum, so either value may have \
+             been chosen. The coordinator has to guess and picks 1.",
             "A 收到两张投给 1 的票和一张投给 2 的票，不知道 D、E 投给了哪个值。\
              注入缺陷后三票就算快速 Quorum，所以两个值都可能已被选定。A 无法判断，只好选了 1。";
         "D CHOSEN_FAST": "2 is chosen", "2 被选定" =>
@@ -183,14 +191,14 @@ quorate_proto::examples! {
              client Y will be told that 2 is chosen.",
             "C、D、E 都投给了 2。由于注入了缺陷，三票已算快速 Quorum，Y 收到的结果将是 2。";
         "A CHOSEN": "1 is also chosen", "1 也被选定" =>
-            "C votes for 1 in the higher round, so 1 is also chosen. This violates agreement. If a \
-             fast quorum required four votes, 2 would not have been chosen. Disable the bug to \
-             compare.",
+            "C votes for 1 in the higher-numbered round, so 1 is also chosen. This violates \
+             agreement. If a fast quorum required four votes, 2 would not have been chosen. \
+             Disable the bug to compare.",
             "C 在更高的轮次中投给 1，于是 1 也被选定，违反了一致性。如果快速 Quorum 需要四票，2 \
              就不会被选定。可以关闭缺陷进行对比。"
             asks "C has voted for 2. Will it now vote for A's proposal, 1?",
                 "C 已投给 2。它还会投给 A 提议的 1 吗？": 1 of
-                "Yes, the round is higher", "会，因为轮次更高"
+                "Yes, the round number is higher", "会，因为轮次更高"
                 | "No, it has already voted", "不会，它已投过票";
     } takeaway
         "Fast quorums must be large enough that recovery never finds two values that may both have \
@@ -199,8 +207,8 @@ quorate_proto::examples! {
     "any-again" = "When Any is safe", "何时才能发送 Any":
         "The coordinator must take earlier votes into account. This run enables a bug that makes \
          it send Any even if the promises report votes. After 1 is chosen, all nodes restart.",
-        "协调者必须考虑此前的投票。这次运行注入了一个缺陷：不论 Promise 带回了什么，都发送 Any。1 \
-         被选定后，所有节点重启。" {
+        "协调者必须考虑此前的投票。这次运行注入了一个缺陷：即使 Promise 报告了此前的投票，\
+         协调者也照样发送 Any。1 被选定后，所有节点重启。" {
         "A CHOSEN_FAST": "1 is chosen", "1 被选定" =>
             "All five acceptors voted for 1, so client X will be told that 1 is chosen.",
             "五个 Acceptor 都投给了 1，X 收到的结果将是 1。";
@@ -208,7 +216,7 @@ quorate_proto::examples! {
             "No node remembers that 1 is chosen. The votes are durable, however, and the acceptors \
              will report them in phase 1.",
             "重启后，所有节点都不知道 1 已被选定。但投票已经持久化，Acceptor \
-             会在第一阶段把它报告给协调者。";
+             会在第一阶段向协调者报告这些投票。";
         "A OPENS": "A sends Any again", "A 再次发送 Any" =>
             "The promises report votes for 1, so A should send Accept for 1. Because of the bug, \
              it sends Any.",
@@ -223,5 +231,5 @@ quorate_proto::examples! {
                 "Keep their vote for 1", "仍然投给 1" | "Vote for 2", "投给 2";
     } takeaway
         "The coordinator may send Any only if no promise in its quorum reports a vote.",
-        "只有 Quorum 中的 Acceptor 都没有投过票，协调者才能发送 Any。";
+        "只有 Quorum 中的所有 Promise 都没有报告此前的投票时，协调者才能发送 Any。";
 }

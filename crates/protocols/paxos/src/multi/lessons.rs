@@ -6,26 +6,27 @@ quorate_proto::examples! {
          trip of Accept and Accepted.",
         "Leader 稳定时，第一阶段只需执行一次。此后每条命令只需一次往返（Accept 和 Accepted）。" {
         "A candidate and A counts 1": "A starts an election", "A 竞选 Leader" =>
-            "A sends Prepare with ballot 1, a number that identifies this attempt to become \
-             leader. The Prepare covers every slot (position) in the log, including the empty \
-             ones.",
+            "Server A sends Prepare with ballot 1. A ballot is a number that identifies one \
+             attempt to become leader. The Prepare covers every slot (position) in the log, \
+             including empty slots.",
             "A 发送提案编号（ballot）为 1 的 Prepare。这条 Prepare \
              对日志的所有槽位（即日志中的位置）都有效，包括空槽位。";
         "A LEADS": "A becomes leader", "A 成为 Leader" =>
-            "Two of three servers have promised ballot 1. Neither reports an accepted proposal, so \
-             A may propose any command.",
+            "Two of the three servers have made a promise for ballot 1. Neither reports an \
+             accepted proposal, so A may propose any command.",
             "三台服务器中已有两台对编号 1 作出承诺，而且都没有接受过提案，所以 A \
              可以提议任何命令。";
         "A PROPOSES": "A goes straight to phase 2", "A 直接进入第二阶段" =>
-            "A sends Accept for SET 5 in slot 1. Basic Paxos would need another Prepare first.",
+            "The leader sends Accept for SET 5 in slot 1. Basic Paxos would need another Prepare \
+             first.",
             "A 发送 Accept，提议在槽位 1 写入 SET 5。如果是 Basic Paxos，还要先发一次 Prepare。";
         "A CHOSEN": "SET 5 is chosen", "SET 5 已选定" =>
-            "Two of three servers have persisted the command under the same ballot. A executes it \
-             and responds to the client.",
+            "Two of the three servers have accepted the command in the same ballot and persisted \
+             it. The leader executes the command and responds to the client.",
             "三台服务器中已有两台接受了同一个提案并落盘。A 执行该命令并响应客户端。";
         "3 have committed SET x 5": "The followers learn the result", "Follower 得知结果" =>
-            "A's heartbeat announces that slot 1 is chosen, so the followers execute the command \
-             too.",
+            "The leader's heartbeat announces that slot 1 is chosen, so the followers execute the \
+             command too.",
             "A 通过心跳告知 Follower 槽位 1 已选定，于是 Follower 也执行这条命令。";
         "A has committed ADD x 2":
             "The next command takes one round trip", "下一条命令同样只需一次往返" =>
@@ -39,24 +40,25 @@ quorate_proto::examples! {
         "Phase 1 runs once per leader, so each command needs only one round trip.",
         "每任 Leader 只执行一次第一阶段，因此每条命令只需一次往返。";
     "hole" = "Gaps in the log", "日志空洞" with logs:
-        "A new leader fills gaps with no-ops. A's proposal for slot 2 is lost, slot 3 is chosen, \
-         and A crashes. B re-proposes the commands that it finds in phase 1 and fills the gap.",
+        "A new leader fills gaps with no-ops. Leader A crashes after its proposal for slot 2 is \
+         lost and slot 3 is chosen. B re-proposes the commands that it finds in phase 1 and fills \
+         the gap.",
         "新 Leader 用 no-op 填补空洞。A 在槽位 2 的提案丢失，槽位 3 却已选定，随后 A 宕机。B \
-         重新提议 Promise 中带回的值，并填补空洞。" {
+         重新提议在第一阶段发现的命令，并填补空洞。" {
         "A has committed SET x 1": "Slot 1 is chosen", "槽位 1 已选定" =>
-            "A is the leader, and two more commands are about to arrive. A pipelines them: it \
-             proposes the second without waiting for the first.",
-            "A 是 Leader，接下来还有两条命令。A 以流水线方式处理：不等前一条完成，就提议后一条。";
+            "Two more commands are about to reach the leader, A. The leader pipelines them: it \
+             proposes the second command without waiting for the first to be chosen.",
+            "Leader A 即将再收到两条命令。它以流水线方式处理：不等前一条命令被选定，就提议后一条。";
         "B has SET y 3": "B's log has a gap", "B 的日志出现空洞" =>
             "The Accept messages for slot 2 were lost. Slots are independent, so B still accepts \
              the proposal for slot 3.",
             "槽位 2 的 Accept 丢失了。各槽位相互独立，所以 B 照常接受槽位 3 的提案。";
-        "A CHOSEN": "Slot 3 is chosen but blocked", "槽位 3 已选定，但还不能执行" =>
-            "A and B have accepted the proposal for slot 3. Commands execute in slot order, so \
-             this command cannot execute until slot 2 is chosen.",
+        "A CHOSEN": "Slot 3 is chosen but cannot execute yet", "槽位 3 已选定，但还不能执行" =>
+            "Both A and B have accepted the proposal for slot 3. Commands execute in slot order, \
+             so this command cannot execute until slot 2 is chosen.",
             "A 和 B 都接受了槽位 3 的提案。但命令必须按槽位顺序执行，所以要先等槽位 2 选定。";
         "crash A": "A crashes", "A 宕机" =>
-            "Only A has the proposal for slot 2.",
+            "The proposal for slot 2 is stored only on A.",
             "槽位 2 的提案只保存在 A 上。";
         "B candidate and B counts 1":
             "B runs phase 1", "B 执行第一阶段" =>
@@ -66,8 +68,8 @@ quorate_proto::examples! {
             "No promise reports a value for slot 2, so nothing was chosen there. B proposes a \
              no-op, a command with no effect. The command in slot 3 may already be chosen, so B \
              proposes it again.",
-            "所有 Promise 都没有带回槽位 2 的值，说明该槽位尚未选定。B 为它提议 no-op，即空操作。\
-             槽位 3 可能已经选定，所以 B 重新提议原来的值。"
+            "没有任何 Promise 报告槽位 2 的值，说明该槽位尚未选定。B 为它提议 no-op，即空操作。\
+             槽位 3 可能已经选定，所以 B 重新提议该槽位原有的命令。"
             asks "What will B propose for slot 2?", "B 会为槽位 2 提议什么？": 3 of
                 "The command from slot 3", "槽位 3 的命令"
                 | "Nothing until A restarts", "等 A 重启后再提议"
@@ -76,44 +78,45 @@ quorate_proto::examples! {
             "B and C execute the no-op in slot 2 and then set y to 3.",
             "B 和 C 先执行槽位 2 的 no-op，再把 y 设为 3。";
         "start A": "A restarts", "A 重启" =>
-            "A still has ADD 2 in slot 2, but that proposal was never chosen.",
+            "Server A still has ADD 2 in slot 2, but that proposal was never chosen.",
             "A 的槽位 2 里仍是 ADD 2，但这个提案从未被选定。";
         "A LEARNS": "A catches up", "A 追上进度" =>
-            "A replaces ADD 2 with the no-op. The client never got a response for ADD 2, so no \
-             acknowledged write is lost.",
+            "Server A replaces ADD 2 with the no-op. The client never received a response for ADD \
+             2, so no acknowledged write is lost.",
             "A 用 no-op 替换 ADD 2。客户端从未收到 ADD 2 的响应，所以没有丢失已确认的写入。";
     } takeaway
-        "A new leader re-proposes every reported value and fills the remaining gaps with no-ops.",
-        "新 Leader 重新提议 Promise 中带回的值，并用 no-op 填补其余空洞。";
+        "A new leader re-proposes the commands reported in phase 1 and fills the remaining gaps \
+         with no-ops.",
+        "新 Leader 重新提议在第一阶段发现的命令，并用 no-op 填补其余空洞。";
     "duel" = "Dueling leaders", "Leader 相互抢占":
         "Two servers keep preempting each other. No command is chosen until random timeouts let \
          one of them lead for long enough.",
         "两台服务器不断相互抢占，都来不及选定命令，直到随机超时错开了双方的竞选时间。" {
-        "A candidate and A counts 1": "A campaigns first", "A 先发起竞选" =>
-            "A sends Prepare with ballot 1.",
+        "A candidate and A counts 1": "Server A campaigns first", "A 先发起竞选" =>
+            "Server A sends Prepare with ballot 1.",
             "A 以提案编号 1 发送 Prepare。";
         "C candidate and C counts 1": "C also campaigns", "C 也发起竞选" =>
             "C uses ballot 3. Each server has its own set of ballot numbers, so two servers never \
              use the same ballot.",
-            "C 使用编号 3。每台服务器都有专属的编号，所以不会重复。";
-        "A LEADS": "A leads briefly", "A 短暂成为 Leader" =>
-            "A has a quorum of promises, but C's Prepare with a higher ballot is already in \
-             flight.",
+            "C 使用提案编号 3。每台服务器都有一组专属的编号，所以不同服务器的编号不会重复。";
+        "A LEADS": "Server A briefly becomes leader", "A 短暂成为 Leader" =>
+            "Server A has promises from a quorum, but C has already sent a Prepare with a higher \
+             ballot.",
             "A 得到了多数派的承诺，但 C 已经发出了编号更大的 Prepare。";
         "C LEADS": "C preempts A", "C 抢占 A" =>
-            "The servers have promised ballot 3 and now reject ballot 1. Preemption does not \
-             affect safety, but no command has been chosen yet.",
+            "The servers have made a promise for ballot 3 and now reject proposals in ballot 1. \
+             Preemption does not affect safety, but no command has been chosen yet.",
             "各服务器已对编号 3 作出承诺，不再接受编号为 1 的提案。这不影响安全性，\
              但至今还没有选定任何命令。";
         "A LEADS": "A preempts C", "A 抢占 C" =>
-            "A becomes leader with ballot 4. This repeated preemption is a livelock. In an \
+            "Server A becomes leader with ballot 4. This repeated preemption is a livelock. In an \
              asynchronous network, no deterministic consensus protocol can guarantee progress.",
             "A 以编号 4 成为 Leader。这样反复抢占就是活锁。在异步网络中，\
              任何确定性的共识协议都无法保证取得进展。";
         "C LEADS": "C wins", "C 胜出" =>
-            "C becomes leader with ballot 6. A now waits for a random election timeout, which \
-             gives C time to send heartbeats.",
-            "C 以编号 6 成为 Leader。这次 A 要等待随机的选举超时，C 因此有时间发出心跳。"
+            "C becomes leader with ballot 6. This time, A waits for a random election timeout, \
+             which gives C time to send heartbeats.",
+            "C 以编号 6 成为 Leader。这次 A 的选举超时是随机的，C 因此有时间发出心跳。"
             asks "What can end this duel?", "怎样才能结束相互抢占？": 1 of
                 "Random timeouts", "随机超时"
                 | "Larger gaps between ballots", "加大编号的间隔"
@@ -126,23 +129,23 @@ quorate_proto::examples! {
          leader win.",
         "Leader 相互抢占只影响活性，不影响安全性；随机超时可以打破僵局。";
     "lagging" = "Snapshots and log compaction", "快照与日志压缩":
-        "A lagging server catches up from a snapshot. While C is down, the others discard old \
-         slots. C then receives a snapshot and the remaining commands.",
+        "A lagging server catches up from a snapshot. While C is down, the other servers discard \
+         old slots. After restarting, C receives a snapshot and the commands that follow it.",
         "落后的服务器通过快照追上进度。C 宕机期间，其他服务器丢弃了旧槽位。C \
          重启后收到快照和其后的命令。" {
         "crash C": "C crashes", "C 宕机" =>
-            "A and B are still a majority, so the cluster keeps working.",
+            "Servers A and B still form a majority, so the cluster stays available.",
             "A 和 B 仍构成多数派，集群可以继续工作。";
         "A TAKES_SNAPSHOT": "A takes a snapshot", "A 生成快照" =>
-            "The snapshot stores the state after slots 1 and 2, in which x = 2. A can later \
-             discard those slots, which is called log compaction.",
+            "The snapshot stores the state after executing slots 1 and 2, which is x = 2. The \
+             server can later discard those slots. This is called log compaction.",
             "快照保存执行完槽位 1 和 2 之后的状态，即 x = 2。之后 A 就可以丢弃这些槽位，\
              这就是日志压缩。";
         "start C": "C restarts", "C 重启" =>
             "C's log is empty. C will learn from the next heartbeat that five slots are chosen.",
-            "C 的日志是空的。下一次心跳会告诉它已有五个槽位被选定。";
+            "C 的日志是空的。它将从下一次心跳中得知，已有五个槽位被选定。";
         "A SENDS_SNAPSHOT": "A sends its snapshot", "A 发送快照" =>
-            "C needs slot 1, but A has discarded the first two slots (shown as ≤2). A instead \
+            "C needs slot 1, but A has discarded the first two slots (shown as ≤2). Instead, A \
              sends a snapshot that covers slots 1 to 4, followed by the command in slot 5.",
             "C 需要槽位 1 的命令，但 A 已丢弃前两个槽位（图中标为 ≤2）。A 改为发送截至槽位 4 \
              的快照，以及槽位 5 的命令。"
@@ -158,31 +161,34 @@ quorate_proto::examples! {
         "快照取代日志前缀，落后的服务器无需重放这段日志就能追上进度。";
     "lease" = "Lease reads", "租约读":
         "A lease lets the leader serve reads locally. The followers promise not to support another \
-         leader for a fixed time. A partitioned leader stops serving reads before that time ends.",
+         leader for a fixed period. A partitioned leader stops serving reads before that period \
+         ends.",
         "租约让 Leader 可以在本地响应读请求。Follower 承诺在一段时间内不支持其他 Leader。被隔离的 \
          Leader 会在租约到期之前停止本地读。" {
         "A READS_BY_LEASE": "A serves a read locally", "A 在本地响应读请求" =>
-            "Each heartbeat response grants A a lease: a time-limited promise not to support \
-             another leader. While the lease is valid, A's state is up to date.",
+            "Each heartbeat response grants the leader a lease: a time-limited promise not to \
+             support another leader. While the lease is valid, A's state is up to date.",
             "Follower 每次响应心跳，都会授予 A 一份租约，承诺在一段时间内不支持其他 Leader。\
              租约有效期间，A 的状态一定是最新的。";
         "cut A-BC": "A is partitioned", "A 被隔离" =>
-            "A cannot reach B or C, so it can no longer renew its lease.",
+            "The leader cannot reach B or C, so it can no longer renew its lease.",
             "A 与 B、C 不再连通，无法续租。";
         "B AWAITS_LEASE": "B waits for the lease to expire", "B 等待租约到期" =>
-            "B and C could form a quorum, but B has granted A a lease. B does not start an \
-             election until that lease has expired according to B's clock.",
-            "B 和 C 本可以构成多数派。但 B 向 A 授予过租约，必须按自己的时钟等到租约过期。";
+            "B and C could form a quorum, but B has granted a lease to A. B does not start an \
+             election until that lease has expired by its own clock.",
+            "B 和 C 本可以构成多数派。但 B 向 A 授予过租约，\
+             必须等到租约按本地时钟过期后才能发起选举。";
         "B LEADS": "B becomes leader", "B 成为 Leader" =>
-            "A assumes a shorter lease duration than its followers do. A's lease has therefore \
-             already expired, even if the clocks drift a little.",
-            "A 使用的租约时长比 Follower 的短，所以即使存在时钟漂移，它的租约也已先到期。";
+            "A leader uses a shorter lease duration than its followers do. The lease has therefore \
+             already expired on A, even if the clocks drift slightly.",
+            "A 使用的租约时长比 Follower 的短，所以即使时钟略有漂移，A 一侧的租约也已先到期。";
         "B has committed SET x 2": "B commits x = 2", "B 提交 x = 2" =>
             "A's local state still has x = 1.",
             "A 的本地状态仍是 x = 1。";
         "A PROPOSES": "A does not serve a stale read", "A 不会返回旧值" =>
-            "A's lease has expired, so A must replicate the read through the log. A cannot reach a \
-             quorum, so the read blocks. With bug m5 enabled, A would return the stale value 1.",
+            "The lease has expired, so A must replicate the read through the log. Because A cannot \
+             reach a quorum, the read blocks. With bug m5 enabled, A would return the stale value \
+             1.",
             "A 的租约已到期，读请求必须经过日志复制。A 联系不上多数派，请求因此阻塞。如果注入缺陷 \
              m5，A 就会返回旧值 1。"
             asks "A client reads x from A again. What will A return?",
@@ -195,18 +201,18 @@ quorate_proto::examples! {
     "members" = "Membership changes", "成员变更":
         "Removing failed servers restores fault tolerance. Two of five servers fail permanently, \
          and A removes them by committing membership changes to the log.",
-        "移除故障服务器可以恢复容错能力。五台服务器中有两台永久失效，A \
-         通过日志中的命令将它们移除。" {
+        "移除故障服务器可以恢复容错能力。五台服务器中有两台永久失效，A 在日志中提交成员变更命令，\
+         将它们移除。" {
         "crash DE": "D and E crash", "D 和 E 宕机" =>
             "The three remaining servers are just enough for a majority. One more failure would \
              make the cluster unavailable.",
             "五台服务器还剩三台，刚好过半。再有一台发生故障，集群就不可用了。";
         "A CHANGES_MEMBERS": "D's removal takes effect at slot 5", "从槽位 5 起，D 不再是成员" =>
-            "Slot 2 (marked ±) holds the command that removes D. A membership change takes effect \
-             α slots later, where α is the pipeline window, here 3. Proposals for slots 3 and 4 \
-             may already be in flight, so those slots use the old membership.",
-            "槽位 2（标有 ±）中是移除 D 的命令。成员变更在 α 个槽位之后生效，这里窗口 α 为 3。槽位 \
-             3 和 4 的提案可能已经发出，所以这两个槽位仍使用旧配置。"
+            "Slot 2 (marked ±) contains the command that removes D. A membership change takes \
+             effect α slots later, where α is the pipeline window size (3 here). Proposals for \
+             slots 3 and 4 may already be in flight, so those slots use the old configuration.",
+            "槽位 2（标有 ±）中是移除 D 的命令。成员变更在 α 个槽位之后生效，α 是流水线窗口的大小，\
+             这里为 3。槽位 3 和 4 的提案可能已经发出，所以这两个槽位仍使用旧配置。"
             asks "The command in slot 2 will remove D. When does the change take effect?",
                 "槽位 2 中的命令将移除 D。变更何时生效？": 3 of
                 "At slot 2", "从槽位 2 起"
@@ -214,13 +220,13 @@ quorate_proto::examples! {
                 | "Several slots later", "再过几个槽位才生效";
         "A CHANGES_MEMBERS and at 800": "E is removed", "E 被移除" =>
             "The command in slot 5 removes E. From slot 8 onward, the members are A, B and C, and \
-             any two of them are a majority.",
+             any two of them form a majority.",
             "槽位 5 中的命令移除 E。从槽位 8 起，成员只有 A、B、C，任意两台即构成多数派。";
         "crash C": "C crashes", "C 宕机" =>
             "If the cluster still had five members, it would now be unavailable.",
-            "如果成员仍是五个，集群此时已不可用。";
+            "如果集群仍有五个成员，此时就已不可用。";
         "X answered 2 and A leader and B follower": "The cluster stays available", "集群仍然可用" =>
-            "A and B are a quorum of the three remaining members.",
+            "Of the three remaining members, A and B form a quorum.",
             "在剩下的三个成员中，A 和 B 构成多数派。";
     } takeaway
         "A membership change is a log command that takes effect α slots later.",
@@ -228,26 +234,26 @@ quorate_proto::examples! {
     "flexible" = "Flexible quorums", "Flexible Paxos：灵活的 Quorum":
         "Quorums do not have to be majorities. Here, phase 2 needs two of five servers and phase 1 \
          needs four. Commands commit faster, but elections tolerate fewer failures.",
-        "Quorum 不一定是多数派。这里第二阶段只需五台中的两台，第一阶段则需要四台。命令提交更快，\
-         但选举能容忍的故障更少。" {
+        "Quorum 不一定是多数派。本例有五台服务器，第二阶段只需两台，第一阶段则需要四台。\
+         命令提交更快，但选举能容忍的故障更少。" {
         "A LEADS": "Phase 1 needs four promises", "第一阶段需要四个承诺" =>
-            "A needs promises from four of the five servers, one more than a majority.",
-            "第一阶段的 Quorum 比多数派多一台。";
+            "Server A needs promises from four of the five servers, one more than a majority.",
+            "A 需要得到五台服务器中四台的承诺，比多数派多一台。";
         "A CHOSEN": "Phase 2 needs two votes", "第二阶段只需两票" =>
-            "A needs only its own vote and one more. Every phase 1 quorum of four servers includes \
-             at least one of these two voters, so every future leader will find SET 1.",
-            "除了自己的一票，A 只需再得一票。任意四台服务器中至少有一台投过票，所以今后的 Leader \
-             一定能发现 SET 1。";
+            "The leader needs only its own vote and one more. Every phase 1 quorum of four servers \
+             includes at least one of these two voters, so every future leader will find SET 1.",
+            "除了自己的一票，A 只需再得一票。任意四台服务器中都至少有一台投过票，所以后续的 Leader \
+             一定能在第一阶段发现 SET 1。";
         "crash AB": "A and B crash", "A 和 B 宕机" =>
             "With majority quorums, the remaining three servers could elect a new leader.",
-            "如果使用多数派，剩下的三台就能选出新 Leader。";
+            "如果使用多数派 Quorum，剩下的三台服务器就能选出新 Leader。";
         "D counts 3": "Three promises are not enough", "三个承诺不够" =>
-            "C, D and E cannot elect a leader. A and B form a phase 2 quorum, so they may have \
-             chosen a command that the other three have never seen.",
-            "C、D、E 选不出 Leader。A 和 B 就能构成第二阶段的 Quorum，\
-             可能已经选定了其余三台都不知道的命令。"
+            "C, D and E cannot elect a leader. Together, A and B form a phase 2 quorum, so they \
+             may have chosen a command that the other three have never seen.",
+            "C、D、E 无法选出 Leader。仅 A 和 B 就能构成第二阶段的 Quorum，\
+             它们可能已经选定了其余三台服务器都不知道的命令。"
             asks "Phase 2 needs two servers, and three are running. Can they make progress?",
-                "第二阶段只需两台，现在有三台在运行。集群能继续工作吗？": 2 of
+                "第二阶段只需两台服务器，现在有三台在运行。集群能继续工作吗？": 2 of
                 "Yes", "能" | "No", "不能";
         "start B": "B restarts", "B 重启" =>
             "Four servers are running, enough for a phase 1 quorum.",
@@ -260,24 +266,24 @@ quorate_proto::examples! {
             "只有更换 Leader 时才需要较大的 Quorum。";
     } takeaway
         "Safety requires only that every phase 1 quorum intersects every phase 2 quorum.",
-        "安全性只要求第一阶段的 Quorum 与第二阶段的 Quorum 相交。";
+        "安全性只要求第一阶段的任意 Quorum 与第二阶段的任意 Quorum 相交。";
     "why-phase-1" = "Why a new leader runs phase 1", "新 Leader 为什么要执行第一阶段":
         "A new leader may have missed chosen commands. SET 1 is chosen while C is partitioned. C \
          then becomes leader and discovers the command in phase 1. Enable bug m2 to see two \
          different commands chosen in slot 1.",
-        "新 Leader 可能缺少已选定的命令。选定 SET 1 时 C 没有参与，\
-         它接任时通过第一阶段发现了这条命令。注入缺陷 m2，可以看到槽位 1 先后选定两条命令。" {
+        "新 Leader 可能缺少已选定的命令。SET 1 在 C 被隔离期间选定，C 成为 Leader \
+         时通过第一阶段发现了这条命令。注入缺陷 m2，可以看到槽位 1 先后选定两条不同的命令。" {
         "X answered 1 and 2 have SET x 1":
             "SET 1 is chosen and acknowledged", "SET 1 已选定，客户端已收到响应" =>
-            "A and B have accepted SET 1. C is partitioned and missed the proposal.",
+            "Both A and B have accepted SET 1. C is partitioned and missed the proposal.",
             "A 和 B 已接受 SET 1。C 被隔离，没有收到这个提案。";
         "C candidate and C counts 1":
             "C sends Prepare for slot 1 onward", "C 为槽位 1 及之后的槽位发送 Prepare" =>
-            "A has crashed, and C's log is empty. B still has SET 1.",
+            "Server A has crashed, and C's log is empty. B still has SET 1 in its log.",
             "A 已宕机，C 的日志是空的，但 B 还保存着 SET 1。";
         "C ADOPTS": "C re-proposes SET 1", "C 重新提议 SET 1" =>
-            "B's Promise reports that B accepted SET 1 in ballot 1. C cannot tell whether SET 1 \
-             was chosen, so it must propose the same command again.",
+            "B reports in its Promise that it accepted SET 1 in ballot 1. C cannot tell whether \
+             SET 1 was chosen, so it must propose the same command again.",
             "B 在 Promise 中报告自己接受过 SET 1（编号为 1）。C 无法判断这条命令是否已被选定，\
              所以重新提议一次。"
             asks "What will C propose for slot 1?", "C 会为槽位 1 提议什么？": 2 of
@@ -293,16 +299,16 @@ quorate_proto::examples! {
         "第一阶段让新 Leader 发现所有可能已被选定的命令。";
     "why-ballot" = "Why commit notices carry a ballot", "提交通知为什么要带提案编号":
         "A follower may have accepted a value that was not chosen. Only A and D accept SET 1 in \
-         slot 1, and the others choose SET 2. D must not execute SET 1.",
+         slot 1, and the other servers choose SET 2. D must not execute SET 1.",
         "Follower 接受的值未必是最终选定的值。只有 A 和 D 在槽位 1 接受了 SET 1，其他服务器选定了 \
          SET 2，所以 D 不能执行本地的 SET 1。" {
         "D has SET x 1 and A has SET x 1":
             "Only A and D accept SET 1", "只有 A 和 D 接受了 SET 1" =>
-            "A proposed SET 1 in ballot 1, but its Accept reached only D.",
+            "Server A proposed SET 1 in ballot 1, but its Accept message reached only D.",
             "A 以编号 1 提议 SET 1，但 Accept 只送达了 D。";
         "E has committed SET x 2": "SET 2 is chosen", "选定的是 SET 2" =>
-            "A is down and D is partitioned. No promise from B, C or E reported SET 1, so E \
-             proposed SET 2 in ballot 5.",
+            "Server A is down and D is partitioned. None of the promises from B, C and E reported \
+             SET 1, so E proposed SET 2 in ballot 5.",
             "A 已宕机，D 被隔离。B、C、E 的 Promise 中都没有 SET 1，于是 E 以编号 5 提议了 SET 2。";
         "heal": "D reconnects", "D 恢复连接" =>
             "E's next heartbeat serves as a commit notice. It carries ballot 5 and announces that \
@@ -312,26 +318,26 @@ quorate_proto::examples! {
             "D accepted SET 1 in ballot 1, but the notice is for ballot 5. D cannot tell whether \
              SET 1 is the chosen command, so it fetches the command from the leader. With bug m3 \
              enabled, D would execute SET 1.",
-            "D 接受的提案编号是 1 而不是 5，无法确定本地的命令就是选定的那条，只能向 Leader 拉取。\
-             如果注入缺陷 m3，D 就会执行 SET 1。"
+            "D 接受 SET 1 时的提案编号是 1，而通知中的编号是 5。D 无法确定 SET 1 就是选定的命令，\
+             只能向 Leader 拉取。如果注入缺陷 m3，D 就会执行 SET 1。"
             asks
                 "Suppose SET 1 had been chosen in ballot 5. Could D execute its local copy without \
                  contacting the leader?",
-                "假如编号为 5 的提案也是 SET 1，D 能否不向 Leader 拉取，直接执行本地的命令？": 2 of
+                "假如以编号 5 选定的命令也是 SET 1，D 能否不联系 Leader，直接执行本地的命令？": 2 of
                 "Yes, it is the same command", "能，是同一条命令" | "No", "不能";
     } takeaway
-        "A commit notice applies only to proposals accepted in the same ballot.",
-        "提交通知只对编号相同的提案有效。";
+        "A commit notice applies only to proposals that were accepted in the notice's ballot.",
+        "只有提案编号与提交通知中的编号相同，该通知才对这个提案有效。";
     "removed" = "A removed server reconnects", "被移除的服务器重连":
         "A removed server must not disrupt the leader. D is removed during a partition and keeps \
          campaigning with ever higher ballots.",
         "被移除的服务器不应干扰 Leader。D 在网络分区期间被移除，却仍在用越来越大的编号竞选。" {
         "cut D-ABCE": "D is partitioned", "D 被隔离" =>
             "The other four servers continue without D.",
-            "其余四台照常工作。";
+            "其余四台服务器照常工作。";
         "A CHANGES_MEMBERS": "D is removed", "D 被移除" =>
-            "The command in slot 2 (marked ±) removes D from slot 4 onward. D is partitioned and \
-             does not learn of the change.",
+            "The command in slot 2 (marked ±) removes D, effective from slot 4. D is partitioned \
+             and does not learn of the change.",
             "槽位 2（标有 ±）中是移除 D 的命令，从槽位 4 起生效。D 被隔离，不知道这次变更。";
         "D candidate and D counts 1": "D campaigns", "D 发起竞选" =>
             "D receives no heartbeats, so it times out repeatedly and raises its ballot each time.",
@@ -346,12 +352,13 @@ quorate_proto::examples! {
              longer a member, so A will ignore it.",
             "D 回复 Nack。来自成员的 Nack 会迫使 A 退位，但 D 已不是成员，所以 A 会忽略这条 Nack。";
         "TURNS_AWAY": "The members reject D's Prepare", "成员拒绝 D 的 Prepare" =>
-            "Instead of a Promise, the members send D the chosen commands that it missed.",
+            "Instead of responding with a Promise, the members send D the chosen commands that it \
+             missed.",
             "各成员不回复 Promise，而是向 D 补发它缺少的已选定命令。";
         "D LEARNS": "D learns of its removal", "D 得知自己已被移除" =>
-            "The commands that D receives include its own removal. D stops campaigning and becomes \
-             a learner.",
-            "补发的命令中包含那次成员变更。D 不再竞选，成为 Learner。";
+            "One of the commands that D receives is the membership change that removed it. D stops \
+             campaigning and becomes a learner.",
+            "补发的命令中包含移除 D 的成员变更。D 不再竞选，成为 Learner。";
         "X answered 2 and 1 leader": "A is still the leader", "A 仍是 Leader" =>
             "The cluster was not disrupted. With bug m15 enabled, D would have deposed A.",
             "集群没有受到干扰。如果注入缺陷 m15，D 就会迫使 A 退位。";
@@ -363,7 +370,7 @@ quorate_proto::examples! {
          preempts A when it reconnects.",
         "正常工作的 Leader 被迫退位。C 在网络分区期间不断增大编号，重连后抢占了 A。" {
         "cut C-AB": "C is partitioned", "C 被隔离" =>
-            "A remains leader because A and B are a majority.",
+            "Servers A and B form a majority, so A remains leader.",
             "A 和 B 构成多数派，A 继续担任 Leader。";
         "C candidate and C counts 1": "C campaigns", "C 发起竞选" =>
             "C cannot reach a quorum, but it raises its ballot with every attempt.",
@@ -371,17 +378,17 @@ quorate_proto::examples! {
         "heal": "C reconnects", "C 恢复连接" =>
             "The partition has healed, but C's ballot is now much higher than A's.",
             "网络分区已恢复，但 C 的编号已远大于 A 的编号。";
-        "A STEPS_DOWN": "A steps down", "A 退位" =>
+        "A STEPS_DOWN": "Leader A steps down", "A 退位" =>
             "C's higher ballot forces A to step down. Safety is not affected, but the cluster \
              cannot serve clients until it elects a new leader.",
             "C 的编号更大，A 被迫退位。这不影响安全性，但在选出新 Leader 之前，\
              集群无法处理客户端请求。"
-            asks "A has been connected to a majority the whole time. Will it remain leader?",
+            asks "Leader A has been connected to a majority the whole time. Will it remain leader?",
                 "A 一直与多数派保持连通。它能继续担任 Leader 吗？": 2 of
                 "Yes", "能" | "No", "不能";
     } takeaway
         "Without a pre-vote, a rejoining member's higher ballot deposes a healthy leader.",
-        "没有 PreVote 时，重连成员的提案编号更大，会迫使正常工作的 Leader 退位。";
+        "如果没有 PreVote，重连的成员会因提案编号更大而迫使正常工作的 Leader 退位。";
     "pre-vote" = "Pre-vote", "PreVote":
         "A pre-vote keeps a rejoining server from disrupting the leader. A server raises its \
          ballot only if a quorum has also lost contact with the leader.",
@@ -389,18 +396,18 @@ quorate_proto::examples! {
          服务器才会增大编号。" {
         "A pre-candidate": "A starts a pre-vote", "A 发起 PreVote" =>
             "Before picking a ballot, A sends PreVote to ask whether the other servers have an \
-             active leader. A pre-vote does not change any server's promise. There is no leader \
-             yet, so the others will grant the pre-vote.",
-            "选取提案编号之前，A 先发送 PreVote，询问其他服务器是否有活跃的 Leader。\
-             这不会改变任何承诺。目前还没有 Leader，所以它们会同意。";
+             active leader. A pre-vote does not change any server's promised ballot. There is no \
+             leader yet, so the others will grant the pre-vote.",
+            "选取提案编号之前，A 先发送 PreVote，询问其他服务器是否有活跃的 Leader。PreVote \
+             不会改变任何服务器已承诺的编号。目前还没有 Leader，所以其他服务器都会同意。";
         "C ASKS_FOR_PRE_VOTES": "C's pre-vote fails", "C 的 PreVote 失败" =>
             "C is partitioned and cannot get a quorum of pre-votes, so its ballot does not change.",
             "C 被隔离，PreVote 得不到多数派的同意，所以编号保持不变。"
-            asks "C will be partitioned and time out. What will happen to its ballot?",
+            asks "C is about to be partitioned and will time out. What will happen to its ballot?",
                 "C 将被隔离并超时。它的编号会怎样？": 2 of
                 "It increases each time", "每次都增大" | "It stays the same", "保持不变";
         "heal": "C reconnects", "C 恢复连接" =>
-            "C has not promised a higher ballot, so it will accept A's next heartbeat.",
+            "C has not made a promise for a higher ballot, so it will accept A's next heartbeat.",
             "C 没有承诺过更大的编号，所以会接受 A 的下一次心跳。";
         "A has committed SET x 1 and C follower": "A remains leader", "A 继续担任 Leader" =>
             "C rejoins as a follower without an election.",
@@ -411,48 +418,50 @@ quorate_proto::examples! {
     "clock-jumps" = "Clock jumps break leases", "时钟跳变破坏租约":
         "Leases are only as reliable as the clocks. No bug is enabled, but two clocks jump forward \
          and a client reads a stale value.",
-        "租约的正确性依赖时钟。这里没有注入任何缺陷，但两个时钟向前跳变，客户端因此读到了旧值。" {
+        "租约的正确性依赖时钟。本例没有注入任何缺陷，但两台服务器的时钟向前跳变，\
+         客户端因此读到了旧值。" {
         "cut A-BC": "A is partitioned", "A 被隔离" =>
-            "A still holds a one-second lease, during which B and C have promised not to support \
-             another leader.",
+            "The leader still holds a one-second lease. B and C have promised not to support \
+             another leader until the lease expires.",
             "A 仍持有一秒的租约：B 和 C 承诺在此期间不支持其他 Leader。";
         "jump C 1000 and B follower": "Two clocks jump forward", "两个时钟向前跳变" =>
             "The clocks of B and C jump ahead by one second, so both consider the lease expired.",
             "B 和 C 的时钟向前跳了一秒，它们都认为租约已经到期。";
         "B LEADS and A leader": "There are two leaders", "出现两个 Leader" =>
-            "A still considers itself the leader. Writes remain safe, because A cannot get a \
-             quorum to accept its proposals.",
+            "Server A still considers itself the leader. Writes remain safe, because A cannot get \
+             a quorum to accept its proposals.",
             "A 仍认为自己是 Leader。写入依然是安全的，因为 A 的提案无法获得多数派支持。"
             asks "How will A respond to a read?", "A 会如何响应读请求？": 1 of
                 "With its local value", "返回本地的值" | "It will not respond", "不响应";
         "2 have committed SET x 2": "B commits x = 2", "B 提交 x = 2" =>
-            "B and C have chosen SET 2. A still has x = 1.",
+            "B and C have chosen SET 2, but A still has x = 1.",
             "B 和 C 选定了 SET 2，而 A 上仍是 x = 1。";
         "A READS_BY_LEASE": "A serves a stale read", "A 返回了旧值" =>
             "By A's clock, the lease is still valid, so A returns 1. This violates \
              linearizability. Quorum reads do not depend on clocks and would have been safe.",
-            "按 A 的时钟，租约仍然有效，于是它返回 1，违反了线性一致性。如果先经 Quorum \
-             确认再读取，就不依赖时钟，也不会有这个问题。";
+            "按 A 的时钟，租约仍然有效，于是 A 返回 1，违反了线性一致性。如果改为先经 Quorum \
+             确认再读取，读操作就不依赖时钟，也不会出现这个问题。";
     } takeaway
         "Lease reads are linearizable only if clocks stay within the assumed drift bound.",
         "只有时钟漂移不超过假定的上限，租约读才满足线性一致性。";
     "forgotten-promise" = "Why promises must be durable", "承诺为什么必须持久化":
         "If a promise is lost, two commands can be chosen in one slot. This run enables a bug that \
          keeps promises only in memory. B makes a promise, crashes and restarts.",
-        "承诺丢失会导致同一槽位选定两条命令。这次运行注入了一个缺陷：承诺只保存在内存中。B \
+        "承诺丢失可能导致同一槽位选定两条命令。这次运行注入了一个缺陷：承诺只保存在内存中。B \
          作出承诺后宕机并重启。" {
         "C candidate and C counts 1": "C sends Prepare", "C 发送 Prepare" =>
-            "A is the leader for ballot 1 and is partitioned from C. B can reach both.",
+            "Server A is the leader in ballot 1 and is partitioned from C. B can reach both \
+             servers.",
             "A 以编号 1 担任 Leader，与 C 不连通。B 与两者都连通。";
         "crash B": "B promises and crashes", "B 承诺之后宕机" =>
             "B has promised C that it will reject all ballots below 3.",
-            "B 已向 C 承诺，拒绝所有小于 3 的编号。";
-        "start B": "B restarts without its promise", "B 重启后丢失了承诺" =>
-            "A's Accept for ballot 1 is still in flight.",
+            "B 已向 C 承诺，拒绝所有编号小于 3 的提案。";
+        "start B": "B restarts and forgets its promise", "B 重启后丢失了承诺" =>
+            "The Accept message that A sent in ballot 1 is still in flight.",
             "A 发出的 Accept（编号为 1）仍在传输中。";
         "A has committed SET x 3 and B has SET x 3": "A commits x = 3", "A 提交 x = 3" =>
-            "B accepts A's proposal even though it promised not to. A and B are a quorum, so SET 3 \
-             is chosen.",
+            "B breaks its promise and accepts A's proposal. Together, A and B form a quorum, so \
+             SET 3 is chosen.",
             "B 违背承诺，接受了 A 的提案。A 和 B 构成 Quorum，SET 3 被选定。";
         "C has committed SET x 7": "C commits x = 7", "C 提交 x = 7" =>
             "Slot 1 now holds SET 3 on A and SET 7 on C, which violates agreement. With the bug \
@@ -468,24 +477,24 @@ quorate_proto::examples! {
         "Acceptor 必须先持久化承诺，再响应。";
     "no-primary-order" = "Multi-Paxos does not preserve primary order", "Multi-Paxos 不保证主序"
         with logs:
-        "A leader's second command can survive while its first is lost. A proposes SET 1 and then \
-         ADD 2, but ADD 2 is executed after another leader's command instead.",
+        "A leader's second command can survive while its first is lost. Leader A proposes SET 1 \
+         and then ADD 2, but ADD 2 ends up following another leader's command instead of SET 1.",
         "同一个 Leader 的两条命令，可能前一条丢失，后一条却保留下来。A 先后提议 SET 1 和 ADD 2，\
          最终 ADD 2 却排在另一个 Leader 的命令之后。" {
         "crash A": "A crashes with two unchosen commands", "A 宕机，两条命令均未选定" =>
-            "Only A has SET 1 in slot 1 and ADD 2 in slot 2.",
+            "SET 1 (slot 1) and ADD 2 (slot 2) are stored only on A.",
             "槽位 1 的 SET 1 和槽位 2 的 ADD 2 都只保存在 A 上。";
         "B has SET x 10": "B proposes in slot 1", "B 在槽位 1 提议" =>
             "B and C report no accepted proposals in phase 1, so B may propose SET 10 in slot 1. \
              Only B accepts this proposal.",
-            "B 和 C 的 Promise 没有带回任何值，所以 B 可以在槽位 1 提议 SET 10。只有 B \
+            "B 和 C 在第一阶段都没有报告已接受的提案，所以 B 可以在槽位 1 提议 SET 10。只有 B \
              自己接受了这个提案。";
         "A ADOPTS": "A merges both logs", "A 合并两份日志" =>
             "In slot 1, B's proposal wins because ballot 2 is higher than ballot 1. In slot 2, \
-             only A's proposal exists. A re-proposes both in ballot 4.",
-            "在槽位 1，编号 2 大于编号 1，B 的提案胜出。槽位 2 只有 A 的提案。A 以编号 4 \
-             重新提议这两条命令。"
-            asks "A will become leader again. Which of its two commands will survive?",
+             only A's proposal exists. Server A re-proposes both commands in ballot 4.",
+            "在槽位 1，B 的提案胜出，因为它的编号 2 大于 A 的编号 1。槽位 2 只有 A 的提案。A \
+             以编号 4 重新提议这两条命令。"
+            asks "Server A will become leader again. Which of its two commands will survive?",
                 "A 将再次成为 Leader。它的两条命令中哪些会保留？": 3 of
                 "Both", "两条都保留"
                 | "Neither", "都不保留"
