@@ -29,7 +29,7 @@ fn search_finds_consensus_answers() {
             "Why promises must be durable",
             "which violates agreement",
         ),
-        ("ZooKeeper synchronises before it broadcasts", "Why ZAB syncs", "which is wrong if 1.2"),
+        ("ZooKeeper synchronises before it broadcasts", "Why ZAB syncs", "which would be wrong"),
         (
             "what safe delivery waits for",
             "Safe delivery and aru",

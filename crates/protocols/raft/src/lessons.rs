@@ -1,6 +1,7 @@
 //! The Raft examples and lessons. Their scenarios are in `scripts/`.
 //!
-//! They follow the order of an introductory lecture, and then the figures of the paper.
+//! The lessons first follow the order of an introductory lecture, then cover the figures in the
+//! Raft paper.
 
 quorate_proto::examples! {
     "tour" = "One-minute tour", "一分钟导览":
@@ -10,21 +11,21 @@ quorate_proto::examples! {
         "A at 30": "Three servers", "三个节点" =>
             "A, B and C are servers that must store the same data, even if one crashes. They run \
              Raft, a consensus protocol. The first step in Raft is to elect a leader.",
-            "A、B、C 是三个节点，即使其中一个宕机，数据也要保持一致。它们运行 Raft 共识协议，\
-             第一步是选出 Leader。";
+            "A、B、C 三个节点必须保存相同的数据，即使其中一个宕机也不例外。它们运行 Raft 共识协议，\
+             该协议的第一步是选出 Leader。";
         "A at 120": "Each server has a timer", "每个节点都有定时器" =>
             "The arc around a server is its election timer. If the timer expires before the server \
              receives a message from a leader, the server starts an election.",
             "节点周围的弧线是选举定时器。如果超时前没有收到 Leader 的消息，节点就会发起选举。";
         "A at 184": "Servers exchange messages", "节点之间收发消息" =>
-            "A timed out first. The two messages in flight are its RequestVote requests for term \
-             1. Each new election increases the term number.",
+            "Server A timed out first. The two messages in flight are its RequestVote requests for \
+             term 1. Each new election increments the term number.",
             "A 最先超时。正在传输的两条消息是它发出的 RequestVote，请求任期 1 的选票。\
              每发起一次选举，任期就加一。";
         "A WINS_ELECTION": "A becomes the leader", "A 成为 Leader" =>
-            "A has two of three votes, including its own. That is a majority, so A becomes the \
-             leader, marked with a crown. Its periodic heartbeats will keep B and C from timing \
-             out.",
+            "Server A has two of the three votes, including its own. Two votes are a majority, so \
+             A becomes the leader, marked with a crown. Its periodic heartbeats will keep B and C \
+             from timing out.",
             "算上自己的一票，A 得到三票中的两票，已经过半，于是当选 Leader（图中以皇冠标出）。此后 \
              A 定期发送心跳，B 和 C 就不会超时。"
             asks "How will B and C respond to A's request?",
@@ -33,16 +34,18 @@ quorate_proto::examples! {
                 | "Vote for A", "投票给 A"
                 | "Wait for their own timers", "等待自己超时";
         "A APPENDS_FOR_CLIENT": "A client sends a command", "客户端发来命令" =>
-            "The laptop icon is client X, which asks to set x to 8. A appends the command to its \
-             log, shown as a row of boxes. The command is entry #2, after the empty entry (no-op) \
-             that A appended when it was elected.",
-            "图中的笔记本图标是客户端 X，它请求把 x 设为 8。A 把命令追加到日志（图中那一排方格），\
-             成为条目 #2。前面的 #1 是 A 上任时写入的空条目（no-op）。";
+            "The laptop icon is client X, which sends a request to set x to 8. Server A appends \
+             the command to its log, shown as a row of boxes. The command becomes entry #2. Entry \
+             #1 is an empty entry (no-op) that A appended when it was elected.",
+            "图中的笔记本电脑图标是客户端 X，它请求把 x 设为 8。A \
+             把命令追加到日志（图中那一排方格）中，记为条目 #2。前面的 #1 是 A \
+             上任时写入的空条目（no-op）。";
         "2 have SET x 8": "Dashed entries are uncommitted", "虚线条目尚未提交" =>
-            "A has sent entry #2 to B and C in AppendEntries messages. The counter next to A shows \
-             how many servers have the entry on disk. A needs two, including itself.",
-            "A 已通过 AppendEntries 把条目 #2 发给 B 和 C。A 旁边的计数器显示已确认的副本数：算上 \
-             A 自己，需要两个副本落盘。";
+            "Server A has sent entry #2 to B and C in AppendEntries messages. The counter next to \
+             A shows how many servers have the entry on disk. Committing the entry requires two \
+             servers, including A.",
+            "A 已通过 AppendEntries 把条目 #2 发给 B 和 C。A 旁边的计数器显示已确认的副本数。算上 \
+             A 自己，要有两个节点将条目落盘才能提交。";
         "A COMMITS": "Solid entries are committed", "实线条目已经提交" =>
             "Two of three servers have the entry on disk, so A commits it. The entry will now \
              survive the loss of any one server.",
@@ -55,23 +58,24 @@ quorate_proto::examples! {
     } takeaway
         "A leader orders the commands in a log, and an entry is committed once a majority of the \
          servers has stored it.",
-        "Leader 把命令按顺序写入日志，条目在过半节点落盘后即提交。";
+        "Leader 把命令按顺序写入日志；一个条目在过半节点上落盘后即可提交。";
     "single" = "A single server", "单节点":
-        "With one server, consensus is trivial. It elects itself, appends SET 8 to its log and \
-         responds.",
+        "With one server, consensus is trivial. The server elects itself, appends SET 8 to its log \
+         and responds to the client.",
         "只有一个节点时，达成共识很简单：节点选自己为 Leader，把 SET 8 写入日志，然后响应客户端。" {
         "A STARTS_ELECTION": "A starts an election", "A 发起选举" =>
             "A's election timeout expires, so it becomes a candidate and votes for itself. The \
              vote counts once it is on disk.",
             "A 选举超时，成为 Candidate 并投票给自己。这一票落盘后才计入。";
         "A WINS_ELECTION": "One vote is a majority", "一票就是多数派" =>
-            "A is the only voter, so it becomes the leader of term 1. It begins the term with a \
-             no-op, the empty entry #1.",
+            "Server A is the only voter, so it becomes the leader of term 1. It begins the term by \
+             appending an empty entry (no-op) as entry #1.",
             "A 是唯一的投票成员，因此成为任期 1 的 Leader，上任后先写入空条目（no-op）#1。";
         "A APPENDS_FOR_CLIENT": "Commands go into the log first", "命令先写入日志" =>
-            "A appends SET 8 as entry 2. A command takes effect only when it is committed. Here, \
-             that happens as soon as A has written it to disk.",
-            "A 把 SET 8 追加为条目 2。命令提交后才会生效，这里只需 A 自己落盘。";
+            "Server A appends SET 8 as entry 2. A command takes effect only when it is committed. \
+             With a single server, the command is committed as soon as it is on disk.",
+            "A 把 SET 8 追加为条目 2。命令提交后才会生效；由于只有一个节点，A \
+             将条目落盘后即可提交。";
         "X answered 1": "No fault tolerance", "没有容错能力" =>
             "The client has its response, but there is only one copy of the data. If this disk \
              fails, even committed writes are lost.",
@@ -84,17 +88,20 @@ quorate_proto::examples! {
         "单节点不需要协调，但也无法容忍任何故障。";
     "three" = "Consensus among three servers", "三节点共识":
         "Two out of three is enough. One server wins an election, replicates a command and commits \
-         it once a majority has it.",
-        "三个节点，过半即可。一个节点当选 Leader 后复制客户端的命令，多数派落盘即提交。" {
+         it once a majority has stored it.",
+        "三个节点中有两个同意即可达成共识。一个节点当选 Leader 后复制客户端的命令，\
+         命令在多数派上落盘后即可提交。" {
         "A candidate and A counts 1": "A requests votes", "A 请求投票" =>
-            "A times out first and sends RequestVote. It needs a majority, meaning more than half \
-             of the servers. Its own vote is one of the two required.",
+            "Server A times out first and sends RequestVote. To win, it needs votes from a \
+             majority (more than half) of the servers. Its own vote counts as one of the two that \
+             it needs.",
             "A 最先超时，发出 RequestVote。当选需要多数派（即过半节点）的选票，这里是两票，\
              其中包括 A 自己的一票。";
         "A WINS_ELECTION": "A is the leader of term 1", "A 是任期 1 的 Leader" =>
-            "A needs only one vote besides its own, so it does not wait for the third server. A \
-             begins its term by replicating a no-op, the empty entry #1.",
-            "再得一票即可当选，不必等第三票。A 上任后先复制空条目（no-op）#1。";
+            "Server A needs only one vote besides its own, so it does not wait for the third \
+             server. It begins its term by replicating an empty entry (no-op) as entry #1.",
+            "除了自己的一票，A 只需再得一票即可当选，不必等待第三个节点。A \
+             上任后先复制空条目（no-op）#1。";
         "2 have SET x 8": "Replicated but not committed", "已复制，尚未提交" =>
             "SET 8 is in two logs. The entry is still dashed, because no follower has acknowledged \
              it yet.",
@@ -102,10 +109,11 @@ quorate_proto::examples! {
         "A COMMITS": "The leader commits", "Leader 提交条目" =>
             "The leader counts the acknowledgments, so it is the first to know that a majority has \
              SET 8 on disk. It commits the entry and responds to the client.",
-            "Leader 负责统计确认，所以最先得知 SET 8 已在过半节点落盘，随即提交该条目并响应客户端。"
+            "Leader 负责统计各节点的确认，所以最先得知 SET 8 已在过半节点上落盘，\
+             随即提交该条目并响应客户端。"
             asks "Which server learns first that SET 8 is committed?",
                 "哪个节点最先得知 SET 8 已提交？": 2 of
-                "The follower that stores it", "存有该条目的 Follower"
+                "The follower that stores the entry", "存有该条目的 Follower"
                 | "The leader", "Leader"
                 | "All at the same time", "所有节点同时得知";
         "3 have committed SET x 8": "The followers apply the command", "Follower 应用命令" =>
@@ -114,7 +122,7 @@ quorate_proto::examples! {
             "Follower 从下一次心跳得知条目已提交，随后把它应用到自己的状态机。";
     } takeaway
         "Elections and commits need only a majority, so a cluster of three tolerates one failure.",
-        "选举和提交都只需过半，所以三节点集群可以容忍一个节点故障。";
+        "选举和提交都只需过半节点同意，所以三节点集群可以容忍一个节点故障。";
     "election" = "Leader election", "Leader 选举":
         "The first server to time out usually wins. Majority voting maintains Raft's first \
          invariant: at most one leader per term.",
@@ -130,7 +138,7 @@ quorate_proto::examples! {
         "GRANTS_VOTE": "One vote per term", "每个任期只投一票" =>
             "A server votes for the first eligible candidate that requests its vote. It persists \
              the vote before it replies, so it cannot vote twice even after a crash.",
-            "节点把票投给第一个符合条件的 Candidate。投票记录先落盘再响应，\
+            "节点把票投给第一个符合条件的 Candidate。节点先将投票记录落盘，再发出响应，\
              所以即使宕机重启也不会重复投票。";
         "A WINS_ELECTION": "Three of five votes win the election", "得票过半即当选" =>
             "Any two majorities have a server in common, and that server votes only once. So a \
@@ -142,37 +150,39 @@ quorate_proto::examples! {
                 "如果有多个 Candidate，任期 1 最多能有几个当选？": 2 of
                 "Two", "两个"
                 | "One", "一个"
-                | "All that are fast enough", "足够快的都能当选";
+                | "Any number", "数量不限";
         "A COMMITS and 4 follower": "Heartbeats prevent new elections", "心跳阻止新的选举" =>
-            "A now sends a heartbeat every 50 ms. Each heartbeat resets the followers' election \
-             timers before they expire.",
-            "A 此后每 50 毫秒发送一次心跳。Follower 每次收到都会重置选举定时器，因此不会超时。";
+            "Server A now sends a heartbeat every 50 ms. Each heartbeat resets the followers' \
+             election timers before they expire.",
+            "A 此后每 50 毫秒发送一次心跳。Follower 每次收到心跳都会重置选举定时器，因此不会超时。";
     } takeaway
         "Each server votes once per term and a winner needs a majority, so a term has at most \
          one leader.",
         "每个节点每个任期只投一票，得票过半才能当选，所以每个任期最多一个 Leader。";
     "replication" = "Log replication", "日志复制":
         "Servers that apply the same commands in the same order reach the same state. The leader \
-         sends entries with AppendEntries and advances its commit index once a majority has them.",
-        "命令相同、顺序相同，状态就相同。Leader 用 AppendEntries 复制条目，\
-         过半节点落盘后推进提交索引（commit index）。" {
+         sends entries with AppendEntries and advances its commit index once a majority has stored \
+         them.",
+        "各节点按相同顺序应用相同的命令，就会得到相同的状态。Leader 用 AppendEntries 复制条目，\
+         并在条目写入过半节点的磁盘后推进提交索引（commit index）。" {
         "A WINS_ELECTION": "A becomes the leader", "A 成为 Leader" =>
-            "Every command goes through the leader, which decides its position in the log.",
+            "Every command goes through the leader, which assigns it a position in the log.",
             "所有命令都交给 Leader，由它决定命令在日志中的顺序。";
         "A APPENDS_FOR_CLIENT": "A sends AppendEntries", "A 发送 AppendEntries" =>
-            "A appends SET 5 and sends it in an AppendEntries request. The request also identifies \
-             the preceding entry, so a follower can check that its log matches.",
+            "Server A appends SET 5 and sends it in an AppendEntries request. The request also \
+             carries the index and term of the preceding entry, so a follower can check that its \
+             log matches the leader's.",
             "A 追加 SET 5，并通过 AppendEntries 发出。请求还带有前一个条目的索引和任期，供 \
              Follower 检查日志是否一致。";
         "A COMMITS": "The commit index advances", "推进提交索引" =>
-            "The entry is on disk at A and one follower, and two servers are a majority. A \
-             advances its commit index to 2. The commit index is the highest log index known to be \
-             committed.",
-            "A 和一个 Follower 已将条目落盘，已经过半。A \
+            "Server A and one follower have the entry on disk, and two servers are a majority. The \
+             leader therefore advances its commit index to 2. The commit index is the highest log \
+             index known to be committed.",
+            "A 和一个 Follower 已将条目落盘，副本数已经过半。A \
              把提交索引（即已确认提交的最大日志索引）推进到 2。";
         "3 have ADD x 2": "Log order is execution order", "按日志顺序执行" =>
-            "ADD 2 follows SET 5 in every log. Servers apply entries strictly by index, even if \
-             the network reorders messages.",
+            "ADD 2 follows SET 5 in every log. Servers apply entries strictly in index order, even \
+             if the network reorders messages.",
             "在每份日志中，ADD 2 都排在 SET 5 之后。即使消息乱序，节点也严格按索引顺序应用条目。"
             asks "ADD 2 comes next. Could a follower apply it before SET 5?",
                 "下一条命令是 ADD 2。Follower 有可能先应用 ADD 2、再应用 SET 5 吗？": 2 of
@@ -201,25 +211,25 @@ quorate_proto::examples! {
         "B candidate and B counts 1": "B times out", "B 选举超时" =>
             "B has received no heartbeat for a full election timeout. It becomes a candidate for \
              term 2.",
-            "直到选举超时，B 都没有收到心跳，于是成为任期 2 的 Candidate。";
+            "B 在整个选举超时时间内都没有收到心跳，于是成为任期 2 的 Candidate。";
         "B WINS_ELECTION": "B takes over in term 2", "B 在任期 2 接任" =>
             "This is failover: a new leader replaces the failed one. C votes only for a candidate \
              whose log is at least as up-to-date as its own. This rule guarantees that B has every \
              committed entry.",
-            "新 Leader 接替故障的 Leader，这就是故障转移。C 不会投票给日志比自己旧的节点，所以 B \
-             一定有全部已提交的条目。"
+            "新 Leader 接替发生故障的 Leader，这就是故障转移。C 不会投票给日志比自己旧的节点，所以 \
+             B 一定拥有全部已提交的条目。"
             asks "When would C refuse to vote for B?", "什么情况下 C 会拒绝投票给 B？": 2 of
                 "If A might restart", "A 可能重启"
                 | "If C's log were more up-to-date", "C 的日志比 B 的新";
         "start A": "A restarts", "A 重启" =>
-            "A recovers its term, vote and log from disk. Roles are not persisted, so it starts as \
-             a follower.",
+            "Server A recovers its term, vote and log from disk. Roles are not persisted, so it \
+             starts as a follower.",
             "A 从磁盘恢复任期、投票记录和日志。角色不做持久化，所以它以 Follower 身份启动。"
             lets "Restart A.", "重启 A。";
         "A TAKES_ENTRIES": "A catches up", "A 追上进度" =>
-            "A adopts the higher term and receives the missing entries from B. It can lead again \
-             only by winning a later election.",
-            "A 更新到更高的任期，并从 B 补齐缺少的条目。A 要想再当 Leader，必须赢得之后的选举。"
+            "Server A adopts the higher term and receives the missing entries from B. It can \
+             become the leader again only by winning a later election.",
+            "A 更新自己的任期，并从 B 获取缺少的条目。A 要想再次成为 Leader，必须赢得之后的选举。"
             asks "When will A be the leader again?", "A 什么时候会再次成为 Leader？": 2 of
                 "As soon as it has caught up", "追上进度之后"
                 | "If it wins a later election", "在之后的任期当选时";
@@ -228,9 +238,9 @@ quorate_proto::examples! {
          committed entry can become the new leader.",
         "Follower 靠超时发现 Leader 故障，只有拥有全部已提交条目的节点才能接任。";
     "split-vote" = "Split vote", "选票瓜分":
-        "An election can end without a winner. Two candidates get two of four votes each, and \
+        "An election can end without a winner. Two candidates each get two of the four votes, and \
          randomized timeouts break the tie in the next term.",
-        "选举可能无人胜出。两个 Candidate 各得四票中的两票，随机超时在下一任期打破僵局。" {
+        "选举可能选不出 Leader。两个 Candidate 各得四票中的两票，随机超时在下一任期打破僵局。" {
         "2 candidate and A counts 1 and C counts 1":
             "Two candidates at once", "两个 Candidate 同时参选" =>
             "A and C time out at the same moment, and each votes for itself.",
@@ -245,7 +255,7 @@ quorate_proto::examples! {
              election for term 2.",
             "每个节点都重新随机选取了超时时间。D 最先超时，发起任期 2 的选举。"
             asks "Neither candidate has three votes. What happens next?",
-                "两个 Candidate 都不够三票。接下来会怎样？": 2 of
+                "两个 Candidate 都没有得到三票。接下来会怎样？": 2 of
                 "The vote for term 1 is repeated", "任期 1 重新投票" |
                 "A server starts term 2", "某个节点发起任期 2 的选举" |
                 "The cluster is stuck forever", "集群永远卡住";
@@ -257,18 +267,18 @@ quorate_proto::examples! {
          unlikely.",
         "选票瓜分只会推迟选举；有了随机超时，连续出现选票瓜分的概率很低。";
     "partition" = "Network partition and split brain", "网络分区与脑裂":
-        "There are two leaders, but only one can commit. Majority quorums prevent split brain: the \
-         write on the minority side is never acknowledged, and is discarded when the partition \
-         heals.",
-        "两个 Leader，只有一个能提交。过半机制防止了脑裂：少数派一侧的写入得不到确认，\
-         分区恢复后被丢弃。" {
+        "There are two leaders, but only one can commit writes. Majority quorums prevent split \
+         brain: the write on the minority side is never acknowledged, and is discarded when the \
+         partition heals.",
+        "集群中同时存在两个 Leader，但只有一个能提交写入。过半机制防止了脑裂：\
+         少数派一侧的写入得不到确认，分区恢复后会被丢弃。" {
         "B at 390": "B is the leader of term 1", "B 是任期 1 的 Leader" =>
             "All five servers are connected, and B is the only leader.",
             "五个节点互相连通，B 是唯一的 Leader。";
         "cut AB-CDE": "The network is partitioned", "发生网络分区" =>
-            "A network partition splits the cluster into groups that cannot communicate. B still \
-             reaches A, but its heartbeats no longer reach C, D and E.",
-            "网络分区把集群分成互不连通的几组。B 仍能联系 A，但心跳到不了 C、D、E。"
+            "A network partition splits the cluster into groups that cannot communicate with each \
+             other. B can still reach A, but its heartbeats no longer reach C, D and E.",
+            "网络分区把集群分成互不连通的几组。B 仍能与 A 通信，但它的心跳无法到达 C、D、E。"
             lets "Cut A and B off from the other servers.", "把 A、B 与其他节点隔开。";
         "2 leader": "Two leaders at once", "同时出现两个 Leader" =>
             "C is elected leader in term 2, while B still acts as the leader of term 1. If both \
@@ -280,9 +290,10 @@ quorate_proto::examples! {
              response.",
             "SET 3 只复制到五个节点中的两个，没有过半。B 无法提交，客户端 X 得不到响应。";
         "3 have committed SET x 8": "The majority can commit", "多数派可以提交" =>
-            "SET 8 is on three of five servers, so C has committed it and responded to Y. Only one \
-             side can have a majority, which rules out split brain.",
-            "SET 8 已复制到三个节点，C 提交后向 Y 返回了结果。最多只有一侧能过半，所以不会脑裂。";
+            "SET 8 is on three of five servers, so C has committed it and responded to client Y. \
+             Only one side can have a majority, which rules out split brain.",
+            "SET 8 已复制到三个节点，C 提交后向客户端 Y 返回了结果。最多只有一侧的节点数能过半，\
+             所以不会发生脑裂。";
         "B STEPS_DOWN": "B steps down", "B 退位" =>
             "The partition has healed. B sees term 2 and becomes a follower. SET 3 was never \
              committed, so A and B can safely discard it.",
@@ -300,27 +311,28 @@ quorate_proto::examples! {
     } takeaway
         "A partition can leave two leaders in different terms, but only the side with a majority \
          can commit, so there is no split brain.",
-        "分区可能造成不同任期的两个 Leader 并存，但只有过半的一侧能提交，所以不会脑裂。";
+        "网络分区可能导致不同任期的两个 Leader 并存，但只有多数派一侧能提交写入，\
+         所以不会发生脑裂。";
     "log-repair" = "Log repair", "日志修复" with logs:
         "The leader's log is authoritative. The AppendEntries consistency check finds the last \
          matching entry, and the follower overwrites everything after it.",
         "日志以 Leader 为准。AppendEntries 的一致性检查找到最后一个匹配的条目，Follower \
          覆盖其后的内容。" {
         "A WINS_ELECTION": "The logs conflict", "日志存在冲突" =>
-            "Entry 7 has term 3 in B's log and term 4 in A's. A is now the leader, so B's log must \
-             change.",
+            "Entry 7 is from term 3 in B's log but from term 4 in A's log. Server A is now the \
+             leader, so B's log must change.",
             "条目 7 在 B 的日志中属于任期 3，在 A 的日志中属于任期 4。A 现在是 Leader，\
              所以要修改的是 B 的日志。";
         "B REFUSES_ENTRIES": "The consistency check fails", "一致性检查失败" =>
-            "A sends entry 8 with prevLogIndex 7 and prevLogTerm 4. B's entry 7 has a different \
-             term, so B rejects the AppendEntries request.",
-            "A 发送条目 8，附带 prevLogIndex 7 和 prevLogTerm 4。B 的条目 7 任期不同，于是拒绝这次 \
-             AppendEntries。";
+            "Server A sends entry 8 with prevLogIndex 7 and prevLogTerm 4. B's entry 7 is from a \
+             different term, so B rejects the AppendEntries request.",
+            "A 发送条目 8，附带 prevLogIndex 7 和 prevLogTerm 4。B 发现自己的条目 7 任期不符，\
+             于是拒绝这次 AppendEntries 请求。";
         "A GOES_BACK": "A retries one entry earlier", "A 回退一个条目重试" =>
-            "A lowers its nextIndex for B (the index of the next entry to send) to 7. The new \
-             request checks entry 6, where the logs match.",
-            "A 把 B 的 nextIndex（下一个待发送条目的索引）减为 7。新请求检查的是条目 6，\
-             双方在这里一致。";
+            "Server A decrements its nextIndex for B (the index of the next entry to send) to 7. \
+             The consistency check now compares entry 6, where the logs match.",
+            "A 把为 B 维护的 nextIndex（下一个待发送条目的索引）减为 7。这次一致性检查比较的是条目 \
+             6，双方的条目 6 相同。";
         "B CUTS_LOG": "B truncates at the conflict", "B 从冲突处截断" =>
             "B keeps entries 1 to 6 and replaces entry 7. The old entry cannot have been \
              committed, because a newly elected leader has every committed entry.",
@@ -333,9 +345,9 @@ quorate_proto::examples! {
          follower's conflicting entries.",
         "Leader 不断回退，直到一致性检查通过，再覆盖 Follower 的冲突条目。";
     "figure-7" = "Figure 7: log inconsistencies", "图 7：日志不一致" with logs:
-        "Six followers, six different logs. As in Figure 7 of the paper, the leader of term 8 \
-         repairs logs that have missing entries, extra entries, or both.",
-        "六个 Follower，六份不同的日志。如论文图 7 所示，任期 8 的 Leader 会补齐缺失的条目，\
+        "The six followers all have different logs. As in Figure 7 of the Raft paper, the leader \
+         of term 8 repairs logs that have missing entries, extra entries, or both.",
+        "六个 Follower 的日志各不相同。如 Raft 论文图 7 所示，任期 8 的 Leader 会补齐缺失的条目，\
          覆盖多余的条目。" {
         "A WINS_ELECTION": "Crashes leave logs inconsistent", "宕机导致日志不一致" =>
             "Each box shows an entry's term. A follower may be missing entries, have extra \
@@ -345,53 +357,54 @@ quorate_proto::examples! {
         "E CUTS_LOG": "Extra entries are deleted", "多余的条目被删除" =>
             "Only E had the two entries from term 7, so they were never committed. They conflict \
              with A's entry from term 8, which replaces them.",
-            "任期 7 的两个条目只有 E 有，从未提交。这两个条目与 A 在任期 8 写入的条目冲突，\
-             因此被覆盖。"
+            "任期 7 的两个条目只存在于 E 上，因此从未提交。它们与 A 在任期 8 写入的条目冲突，\
+             于是被覆盖。"
             asks "E's log is longer than the leader's. What happens to the extra entries?",
                 "E 的日志比 Leader 的长。多出的条目会怎样？": 2 of
                 "The leader copies them", "Leader 把它们复制到自己的日志"
                 | "They are deleted", "被删除"
-                | "They stay at the end", "留在日志末尾";
+                | "They stay at the end of the log", "留在日志末尾";
         "G CUTS_LOG": "Backtracking skips whole terms", "按任期快速回退" =>
             "G's entries from terms 2 and 3 were never replicated. When G rejects AppendEntries, \
              it includes a hint about how far to backtrack, so A finds the matching entry on the \
              second try. G replaces everything after entry 3.",
-            "G 在任期 2 和 3 的条目从未复制到其他节点。G 在拒绝时附带了回退提示，所以 A \
-             第二次尝试就找到了匹配点。G 替换了条目 3 之后的全部内容。";
+            "G 在任期 2 和 3 写入的条目从未复制到其他节点。G 拒绝 AppendEntries 时附带了回退提示，\
+             所以 A 第二次尝试就找到了匹配点。G 替换了条目 3 之后的全部内容。";
         "A COMMITS": "All seven logs match", "七份日志完全一致" =>
             "Only the followers' logs were rewritten. A leader never overwrites or deletes its own \
              entries, a property called Leader Append-Only.",
             "被改写的只有 Follower 的日志。Leader 从不覆盖或删除自己的条目，这一性质称为 Leader \
              Append-Only。";
     } takeaway
-        "However the logs have diverged, a new leader repairs them with ordinary AppendEntries \
-         requests.",
+        "No matter how far the logs have diverged, a new leader repairs them with ordinary \
+         AppendEntries requests.",
         "无论日志差异多大，新 Leader 都只靠普通的 AppendEntries 就能修复。";
     "figure-8" =
         "Figure 8: committing entries from older terms", "图 8：提交旧任期的条目" with logs:
         "Replication to a majority is not always enough. A leader never commits an entry from an \
          older term by counting replicas. It commits such an entry indirectly, by committing a \
          later entry from its current term.",
-        "复制到过半节点也未必安全。Leader 不能仅凭副本数提交旧任期的条目，\
-         只能通过提交当前任期的条目来间接提交。" {
+        "条目即使已复制到过半节点，也未必安全。Leader 不能仅凭副本数提交旧任期的条目，\
+         只能通过提交当前任期的条目来间接提交它们。" {
         "A WINS_ELECTION": "A inherits an uncommitted entry", "A 当选时有未提交的条目" =>
-            "A is the leader of term 4. Its entry 2, from term 2, is on two servers. E has a \
-             different entry 2, from term 3.",
+            "Server A is the leader of term 4. Its entry 2 is from term 2 and is stored on two \
+             servers. E has a different entry at index 2, from term 3.",
             "A 是任期 4 的 Leader。A 的条目 2 来自任期 2，目前有两个副本；E 的条目 2 则来自任期 \
              3。";
-        "A WAITS_FOR_OWN_TERM": "Replicated to a majority, but not committed", "已过半，却不提交" =>
+        "A WAITS_FOR_OWN_TERM":
+            "Replicated to a majority, but not committed", "已复制到多数派，但尚未提交" =>
             "Entry 2 is now on A, B and C, but A does not commit it. A leader counts replicas only \
              for entries from its current term.",
             "条目 2 已复制到 A、B、C，但 A 并不提交。只有当前任期的条目，才能凭副本数过半来提交。";
         "E WINS_ELECTION": "E wins without that entry", "E 没有该条目也能当选" =>
-            "A has crashed. E's last entry is from term 3, so its log counts as more up-to-date \
-             than those of B, C and D. E wins the election for term 5 and can overwrite their \
-             entry 2.",
+            "Server A has crashed. E's last entry is from term 3, so its log counts as more \
+             up-to-date than those of B, C and D. E wins the election for term 5 and can overwrite \
+             entry 2 on the other servers.",
             "A 已宕机。E 的最后一个条目来自任期 3，日志比 B、C、D 的都新。E 在任期 5 当选，\
              可以覆盖其他节点上的条目 2。"
             asks "Entry 2 is on three of five servers. Can it still be lost?",
                 "五个节点中已有三个保存了条目 2。这个条目还可能丢失吗？": 1 of
-                "Yes", "可能" | "No, a majority has it", "不可能，已经过半";
+                "Yes", "可能" | "No, a majority has it", "不可能，已复制到多数派";
         "B CUTS_LOG": "The entry is overwritten", "条目被覆盖" =>
             "B overwrites entry 2, and C will do the same. If A had committed that entry, an \
              acknowledged write would now be lost.",
@@ -399,15 +412,15 @@ quorate_proto::examples! {
              已确认的写入就会丢失。";
         "E WAITS_FOR_OWN_TERM":
             "The same rule applies to E", "E 也遵守同一规则" =>
-            "E's entry 2 is now on a majority, but it is from term 3 and E leads term 5. E \
-             cannot commit it by counting replicas either.",
+            "E's entry 2 is now stored on a majority, but it is from term 3 and the current term \
+             is 5. E therefore cannot commit it by counting replicas either.",
             "E 的条目 2 已复制到多数派，但该条目来自任期 3，而当前任期是 5，所以 E \
              同样不能仅凭副本数提交。";
         "E COMMITS":
-            "A current-term entry commits both", "随当前任期的条目一起提交" =>
-            "Entry 3, a write from term 5, reaches a majority. A server that lacks entry 3 can no \
-             longer win an election. E can therefore commit entry 3, and entry 2 is committed \
-             along with it. Enable bug r1 to see what happens without this rule.",
+            "Both entries are committed together", "随当前任期的条目一起提交" =>
+            "Entry 3, a write from term 5, is replicated to a majority. A server that lacks entry \
+             3 can no longer win an election. E can therefore commit entry 3, and entry 2 is \
+             committed along with it. Enable bug r1 to see what happens without this rule.",
             "任期 5 写入的条目 3 已复制到多数派，缺少该条目的节点无法再当选。于是 E 提交条目 3，\
              条目 2 也随之提交。注入缺陷 r1 可以看到违反这条规则的后果。";
     } takeaway
@@ -415,17 +428,18 @@ quorate_proto::examples! {
          current term. This is why new leaders usually append a no-op.",
         "旧任期的条目只能随当前任期的条目一起提交，所以新 Leader 通常会先追加一个 no-op。";
     "transfer" = "Leadership transfer", "领导权转移":
-        "Replace the leader without waiting for a timeout. Before a planned shutdown, A brings C \
-         up to date and tells it to start an election.",
-        "不等超时就更换 Leader。A 在计划停机前先补齐 C 的日志，再让 C 立即发起选举。" {
+        "The leader can be replaced without waiting for a timeout. Before its planned shutdown, \
+         server A brings C's log up to date and tells C to start an election.",
+        "更换 Leader 不必等待超时。A 在计划停机前先补齐 C 的日志，再让 C 立即发起选举。" {
         "start C": "C restarts", "C 重启" =>
             "C was down when SET 5 was committed, so its log is behind.",
             "SET 5 提交时 C 处于宕机状态，所以它的日志落后了。";
         "order A transfer C": "An operator requests a transfer", "运维人员发起转移" =>
-            "A leadership transfer hands the leader role to a chosen server. A stops accepting \
-             requests. C must catch up first, because it cannot win with a stale log.",
-            "领导权转移就是把 Leader 角色交给指定节点。A 先停止接受请求。日志落后就无法当选，所以 \
-             C 必须先追上进度。"
+            "A leadership transfer hands the leader role to a chosen server. Server A stops \
+             accepting client requests. C must catch up first, because it cannot win an election \
+             with a stale log.",
+            "领导权转移就是把 Leader 角色交给指定节点。A 先停止接受客户端请求。\
+             日志落后的节点无法当选，所以 C 必须先追上进度。"
             lets "Transfer leadership from A to C.", "把领导权从 A 转移给 C。";
         "A SENDS_TIMEOUT_NOW": "A sends TimeoutNow", "A 发送 TimeoutNow" =>
             "C's log now matches A's. TimeoutNow tells C to start an election immediately.",
@@ -438,7 +452,8 @@ quorate_proto::examples! {
                 "A 已指定 C 接任。C 还需要选票吗？": 1 of
                 "Yes, a majority", "需要过半选票" | "No", "不需要";
         "C has committed ADD x 2": "C serves the client", "C 处理客户端请求" =>
-            "A is now an ordinary follower, and can be shut down without interrupting the service.",
+            "Server A is now an ordinary follower and can be shut down without interrupting the \
+             service.",
             "A 现在是普通的 Follower，停机不会中断服务。";
     } takeaway
         "A leadership transfer is an ordinary election that an up-to-date follower starts \
@@ -449,8 +464,8 @@ quorate_proto::examples! {
          configurations have majorities that do not overlap.",
         "一次加入两个节点可能导致脑裂。注入缺陷 r18 后，新旧配置可以形成互不相交的多数派。" {
         "C COMMITS": "Three members, two spare servers", "三个成员，两个备用节点" =>
-            "The configuration is the set of servers that vote: here A, B and C. C is the leader. \
-             D and E are not members yet.",
+            "The configuration is the set of voting servers, currently A, B and C. The leader is \
+             C. Servers D and E are not members yet.",
             "当前配置（即投票成员的集合）是 A、B、C，Leader 是 C。D 和 E 还不是成员。";
         "C APPENDS_CONFIGURATION":
             "From three voters to five in one step", "一步从三个成员变为五个" =>
@@ -458,57 +473,58 @@ quorate_proto::examples! {
              entry from reaching A and B.",
             "C 把新配置作为日志条目追加（图中标有 ±）。由于网络分区，A 和 B 收不到这个条目。";
         "D WINS_ELECTION": "A majority of the new configuration", "新配置的多数派" =>
-            "D times out early and is elected in term 2 with votes from C and E. The configuration \
-             on these three servers has five voters, so three votes are enough.",
+            "D times out early and is elected in term 2 with votes from C and E. These three \
+             servers use the new five-voter configuration, so three votes are a majority.",
             "D 提前超时，凭 C 和 E 的选票在任期 2 当选。这三个节点使用的配置有五个投票成员，\
              三票即过半。";
         "A WINS_ELECTION and D leader": "A majority of the old configuration", "旧配置的多数派" =>
             "Each server uses the latest configuration in its own log. A's configuration still \
-             lists three voters, so two votes are enough. Term 2 now has two leaders.",
-            "每个节点使用自己日志中最新的配置。A 的配置仍是三个投票成员，两票即过半。任期 2 \
-             出现了两个 Leader。"
+             lists three voters, so A wins with two votes. Term 2 now has two leaders.",
+            "每个节点都使用自己日志中最新的配置。A 的配置中仍只有三个投票成员，两票即过半。\
+             于是任期 2 出现了两个 Leader。"
             asks "A is about to start an election and can reach only B. What will happen?",
                 "A 即将发起选举，但只能联系到 B。结果会怎样？": 3 of
                 "It loses", "落选" |
                 "It wins term 3", "在任期 3 当选" |
                 "It also wins term 2", "也在任期 2 当选";
         "X answered 1 and Y answered 1 and 2 leader": "Split brain", "脑裂" =>
-            "X's response says that x is 3, and Y's says that x is 8. Both writes are committed, \
-             in conflicting logs.",
+            "The responses tell client X that x is 3 and client Y that x is 8. Both writes are \
+             committed, but the two logs conflict.",
             "X 得到的结果是 x = 3，Y 得到的是 x = 8。两次写入都已提交，两份日志却互相矛盾。";
     } takeaway
-        "Servers switch configurations at different times, so every old majority must overlap \
-         every new majority.",
+        "Servers switch configurations at different times, so every majority of the old \
+         configuration must overlap every majority of the new one.",
         "各节点切换配置有先有后，所以新旧配置的多数派必须相交。";
     "joint-consensus" = "Membership change: joint consensus", "成员变更：联合共识":
-        "Add several servers safely. During the transition, every election and commit needs a \
-         majority of both the old and the new voters.",
-        "安全地一次加入多个节点。过渡期间，选举和提交都需要新旧两组投票成员分别过半。" {
+        "Joint consensus makes it safe to add several servers at once. During the transition, \
+         every election and commit needs separate majorities of the old voters and the new voters.",
+        "联合共识可以安全地一次加入多个节点。过渡期间，\
+         选举和提交都需要新旧两组投票成员分别过半同意。" {
         "C CATCHES_UP": "New servers catch up first", "新节点先追赶日志" =>
-            "An operator adds D and E while A and B are cut off. The new servers receive the log \
-             before they can vote, so they will not delay later commits.",
+            "An operator adds D and E while A and B are cut off. The new servers catch up on the \
+             log before they become voters, so that they do not delay later commits.",
             "A、B 与其他节点失联期间，运维人员将 D、E 加入集群。新节点先同步日志再获得投票权，\
              以免拖慢之后的提交。";
         "C APPENDS_JOINT": "The joint configuration", "联合配置" =>
             "Entry 2, marked ±, lists both sets of voters: ABC and ABCDE. C uses this joint \
-             configuration immediately and now needs a majority of each set. To commit, C needs an \
-             acknowledgment from A or B.",
-            "条目 2（标有 ±）同时列出两组投票成员：ABC 和 ABCDE。C 立即使用该配置，\
-             此后需要两组分别过半，所以 A、B 中至少要有一个确认才能提交。"
+             configuration immediately and now needs a majority of each set. To commit the entry, \
+             C needs an acknowledgment from A or B.",
+            "条目 2（标有 ±）同时列出两组投票成员：ABC 和 ABCDE。C 立即使用这份联合配置，\
+             此后需要两组成员分别过半同意，所以至少要得到 A 或 B 的确认才能提交。"
             asks
-                "C is about to append the change and can reach only D and E. Can it commit the \
-                 change?",
+                "C is about to append the configuration entry and can reach only D and E. Can it \
+                 commit the entry?",
                 "C 即将追加配置条目，但只能联系到 D 和 E。这个条目能提交吗？": 2 of
-                "Yes, it has three of five servers", "能，五个节点中已有三个" |
+                "Yes, it has three of five servers", "能，五个节点中已有三个确认" |
                 "No, it needs A or B", "不能，还需要 A 或 B" |
                 "No, it needs all five", "不能，需要全部五个节点";
-        "C at 560": "Only one of the two majorities", "只有一组过半" =>
+        "C at 560": "Only the new voters have a majority", "只有新配置达到多数派" =>
             "C, D and E are a majority of the new voters. The counter shows acknowledgments from \
              the old voters, and among them only C has entry 2. A and B could still elect a leader \
              of their own, so C must wait.",
-            "C、D、E 已是新配置的多数派。图中的计数是旧配置的确认数：旧配置的成员中，\
-             只有 C 持有条目 2。A 和 B 仍可能另选 Leader，所以 C 必须等待。";
-        "C APPENDS_CONFIGURATION": "Both majorities are reached", "两组都已过半" =>
+            "C、D、E 已构成新配置的多数派。图中的计数器显示旧配置成员的确认数，这些成员中只有 C \
+             持有条目 2。A 和 B 仍可能另选 Leader，所以 C 必须等待。";
+        "C APPENDS_CONFIGURATION": "Both majorities are reached", "新旧配置都达到多数派" =>
             "The partition has healed, and entry 2 is committed. Only now does C append entry 3, \
              which lists just the new voters.",
             "分区恢复，条目 2 已提交。这时 C 才追加只包含新配置的条目 3。";
@@ -519,21 +535,23 @@ quorate_proto::examples! {
     } takeaway
         "Joint consensus requires majorities of both configurations during the transition, which \
          makes any membership change safe.",
-        "联合共识在过渡期要求新旧配置分别过半，因此任意成员变更都是安全的。";
+        "联合共识要求过渡期间的决定同时得到新旧配置的多数派同意，因此任意成员变更都是安全的。";
     "one-at-a-time" = "Membership change: one server at a time", "成员变更：单节点变更":
         "Single-server changes do not need joint consensus. If only one voter is added or removed, \
-         every old majority overlaps every new majority.",
+         every majority of the old configuration overlaps every majority of the new one.",
         "每次只变更一个节点，就不需要联合共识。只增减一个投票成员时，新旧多数派必然相交。" {
         "A CATCHES_UP": "D and E catch up", "D 和 E 追赶日志" =>
-            "An operator adds D and E. They cannot vote until they have received the log.",
-            "运维人员将 D、E 加入集群。同步完日志之前，它们没有投票权。";
+            "An operator adds D and E. They cannot vote until they have caught up on the log.",
+            "运维人员将 D、E 加入集群。在日志同步完成之前，它们没有投票权。";
         "A APPENDS_CONFIGURATION": "D joins first", "先加入 D" =>
-            "Entry 3, marked ±, makes D a voter. A configuration takes effect as soon as it is \
-             appended, so committing entry 3 requires three of A, B, C and D. Any such majority \
-             overlaps every majority of A, B and C.",
-            "条目 3（标有 ±）把 D 加为投票成员。配置一经追加就生效，所以提交需要 ABCD \
-             中的三个节点确认，而这三个节点与 ABC 中的任意两个必有交集。"
-            asks "A will add D first. Which majority is needed to commit that entry?",
+            "Entry 3, marked ±, makes D a voter. The new configuration takes effect as soon as it \
+             is appended, so entry 3 must be stored on three of A, B, C and D to be committed. Any \
+             such majority overlaps every majority of A, B and C.",
+            "条目 3（标有 ±）把 D 加为投票成员。新配置一经追加就生效，所以提交该条目需要 A、B、C、\
+             D 中的三个节点确认。这样的多数派与 A、B、C 的任何多数派都有交集。"
+            asks
+                "Server A will add D first. Which majority is needed to commit that configuration \
+                 entry?",
                 "A 会先把 D 加入集群。提交这个条目需要哪个多数派？": 2 of
                 "Two of ABC", "ABC 中的两个" |
                 "Three of ABCD", "ABCD 中的三个";
@@ -543,32 +561,35 @@ quorate_proto::examples! {
             "同一时间只能进行一次单节点变更。条目 3 提交后，A 才追加条目 4，将 E 加入集群。";
         "3 have committed SET x 8":
             "The cluster tolerates two failures", "集群可容忍两个节点故障" =>
-            "B and C are down, which would have made the original cluster unavailable. A, D and E \
-             can still commit SET 8.",
-            "B 和 C 都已宕机，换作原来的三节点集群就不可用了。而 A、D、E 仍然提交了 SET 8。";
+            "B and C are down, which would have made the original cluster unavailable. Servers A, \
+             D and E can still commit SET 8.",
+            "B 和 C 都已宕机。原来的三节点集群在这种情况下将不可用，而现在 A、D、E 仍能提交 SET \
+             8。";
     } takeaway
-        "Changing one voter at a time keeps majorities overlapping, provided each change is \
-         committed before the next begins.",
-        "每次只变更一个投票成员，且提交后再开始下一次，新旧多数派就始终相交。";
+        "If voters are added or removed one at a time, the old and new majorities always overlap, \
+         provided that each change is committed before the next one begins.",
+        "只要每次只变更一个投票成员，并且等上一次变更提交后再开始下一次，新旧多数派就始终相交。";
     "removed" = "Removing servers", "移除节点":
-        "A removed server may not know that it was removed. D returns with a higher term but \
+        "A removed server may not know that it was removed. D reconnects with a higher term but \
          cannot disrupt the cluster. Then the leader removes itself.",
-        "被移除的节点可能并不知情。D 恢复连接时任期更高，却无法干扰集群。随后 Leader 移除自己。" {
+        "节点可能不知道自己已被移除。D 恢复连接时任期更高，却无法干扰集群。随后 Leader \
+         把自己也移出集群。" {
         "A COMMITS_CONFIGURATION": "D is removed", "D 被移除" =>
             "The voters are now A, B and C. D is cut off, so it never receives the new \
              configuration.",
             "投票成员变为 A、B、C。D 已被隔离，收不到新配置。";
         "D at 780": "D keeps starting elections", "D 反复发起选举" =>
-            "D receives no heartbeats, and each failed election raises its term. Such a disruptive \
-             server could force a healthy leader to step down.",
-            "D 收不到心跳，每次选举失败都会抬高任期。这样的干扰节点可能迫使正常的 Leader 退位。";
+            "D receives no heartbeats, so it keeps starting elections and incrementing its term. \
+             Such a disruptive server could force a healthy leader to step down.",
+            "D 收不到心跳，于是反复发起选举，任期不断增大。这样的干扰节点可能迫使正常的 Leader \
+             退位。";
         "A REFUSES_OUTSIDER": "A remains the leader", "A 仍是 Leader" =>
             "A server that knows the current leader rejects RequestVote from a non-voter and \
-             ignores the term in the request. This rule is specific to Quorate; in the Raft \
+             ignores the term in the request. This rule is specific to Quorate. In the Raft \
              thesis, a server instead ignores RequestVote if it has recently received a message \
              from the leader.",
-            "节点只要知道当前的 Leader，就会拒绝非投票成员的 RequestVote，并忽略其中的任期。\
-             这是 Quorate 自己的规则，Raft 博士论文的做法是：节点只要最近收到过 Leader 的消息，\
+            "节点只要知道当前的 Leader 是谁，就会拒绝非投票成员的 RequestVote，并忽略其中的任期。\
+             这是 Quorate 特有的规则。Raft 博士论文的做法是：节点只要最近收到过 Leader 的消息，\
              就忽略 RequestVote。"
             asks "The partition is about to heal. What will A do when D requests its vote?",
                 "分区即将恢复。D 来请求投票时，A 会怎么做？": 3 of
@@ -576,8 +597,8 @@ quorate_proto::examples! {
                 "Deny the vote and step down", "拒绝并退位" |
                 "Deny the vote and remain the leader", "拒绝并继续担任 Leader";
         "A APPENDS_CONFIGURATION": "A removes itself", "A 移除自己" =>
-            "A stays the leader until the change is committed, but no longer counts toward the \
-             majority. It needs acknowledgments from both B and C.",
+            "Server A remains the leader until the change is committed, but no longer counts \
+             toward the majority. It needs acknowledgments from both B and C.",
             "变更提交前 A 仍是 Leader，但不再计入多数派，所以需要 B 和 C 都确认。";
         "A IS_REMOVED": "A steps down", "A 退位" =>
             "The change is committed, so B and C can continue without A.",
@@ -588,25 +609,26 @@ quorate_proto::examples! {
     } takeaway
         "A removed server must not disrupt the cluster, and a leader that removes itself steps \
          down once the change is committed.",
-        "被移除的节点不能干扰集群；移除自己的 Leader 在变更提交后退位。";
+        "不能让已被移除的节点干扰集群。Leader 移除自己时，要等变更提交后再退位。";
     "snapshot" = "Snapshots and log compaction", "快照与日志压缩" with logs:
         "A log cannot grow forever. While C is down, the other servers compact their logs, so the \
          leader has to bring C up to date with InstallSnapshot.",
         "日志不能无限增长。C 宕机期间其他节点压缩了日志，Leader 只能用 InstallSnapshot 帮 C \
          追上进度。" {
         "crash C": "C crashes", "C 宕机" =>
-            "C's log ends at entry 1. A and B are still a majority and continue without it.",
+            "C's log ends at entry 1. Servers A and B still form a majority and continue without \
+             C.",
             "C 的日志停在条目 1。A 和 B 仍是多数派，可以继续工作。";
         "A TAKES_SNAPSHOT": "A takes a snapshot", "A 生成快照" =>
-            "A saves a snapshot of its state: x = 7, y = 7, the configuration and the client \
-             sessions. It then discards entries 1 to 4. This is log compaction.",
-            "A 把当前状态存为快照：x = 7、y = 7、集群配置和客户端会话，然后丢弃条目 1 到 4。\
+            "Server A saves a snapshot of its state: x = 7, y = 7, the configuration and the \
+             client sessions. It then discards entries 1 to 4. This is log compaction.",
+            "A 把当前状态（x = 7、y = 7、集群配置和客户端会话）保存为快照，然后丢弃条目 1 到 4。\
              这就是日志压缩。";
         "A SENDS_SNAPSHOT": "A sends InstallSnapshot", "A 发送 InstallSnapshot" =>
-            "C has restarted and needs entry 2, which A has discarded. A sends its snapshot \
+            "C has restarted and needs entry 2, which A has discarded. Server A sends its snapshot \
              instead, in three InstallSnapshot chunks.",
-            "C 重启后需要条目 2，但 A 已经丢弃了这个条目，于是改发快照，分成三条 InstallSnapshot \
-             消息。";
+            "C 重启后需要条目 2，但 A 已经丢弃了这个条目，于是改为发送快照。快照分成三条 \
+             InstallSnapshot 消息传输。";
         "C INSTALLS_SNAPSHOT": "C skips to index 4", "C 直接跳到索引 4" =>
             "The snapshot already reflects three of the four missed commands, so C does not replay \
              them. Only one command is left to apply: SET 8 at index 5.",
@@ -623,52 +645,54 @@ quorate_proto::examples! {
     } takeaway
         "A snapshot replaces a committed prefix of the log. If a follower is missing those \
          entries, the leader sends it the snapshot with InstallSnapshot.",
-        "快照取代已提交的日志前缀。如果 Follower 还缺少这些条目，就通过 InstallSnapshot 追上进度。";
+        "快照取代日志中已提交的前缀。如果 Follower 缺少这些条目，Leader 就通过 InstallSnapshot \
+         把快照发给它。";
     "deposed-read" = "ReadIndex and stale reads", "ReadIndex 与过期读":
         "A leader may have been replaced without knowing it. With ReadIndex, reads bypass the log, \
          but the leader first confirms its leadership with a majority.",
-        "Leader 可能已被取代却不知情。ReadIndex 让读请求绕过日志，但 Leader \
-         要先向多数派确认自己的身份。" {
+        "Leader 可能不知道自己已被取代。ReadIndex 让读请求不必写入日志，但 Leader \
+         要先向多数派确认自己仍是 Leader。" {
         "A IS_CONFIRMED": "A read without a log entry", "不写日志的读请求" =>
-            "X reads x. A majority confirms that A is still the leader, so A returns 5. This \
-             method, called ReadIndex, writes nothing to disk.",
-            "X 读取 x。多数派确认 A 仍是 Leader，于是 A 返回 5。这种方法称为 ReadIndex，\
+            "Client X reads x. Server A confirms with a majority that it is still the leader, then \
+             returns 5. This method, called ReadIndex, writes nothing to disk.",
+            "客户端 X 读取 x。A 向多数派确认自己仍是 Leader，然后返回 5。这种方法称为 ReadIndex，\
              不需要写磁盘。";
         "B has committed SET x 8 and A leader": "A is deposed", "A 已被取代" =>
             "B is the leader of term 2 and has committed SET 8. A is cut off and still considers \
              itself the leader.",
             "B 是任期 2 的 Leader，已提交 SET 8。A 已被隔离，仍以为自己是 Leader。";
         "A at 840": "A cannot confirm its leadership", "A 无法确认自己仍是 Leader" =>
-            "A cannot reach a majority, so it does not respond with its outdated value. X has to \
-             wait or try another server.",
-            "A 联系不到多数派，所以不会返回旧值。X 只能等待，或改向其他节点请求。"
+            "Server A cannot reach a majority, so it does not return its stale value. Client X has \
+             to wait or try another server.",
+            "A 联系不到多数派，所以不会返回旧值。X 只能等待，或者把请求发给其他节点。"
             asks "X is about to read x from A again. What will it get?",
                 "X 即将再次从 A 读取 x，会得到什么结果？": 3 of
                 "The value 5", "读到 5" |
                 "The value 8", "读到 8" |
                 "No response", "没有响应";
         "A READS_LOCALLY": "Skipping the check causes a stale read", "跳过确认导致过期读" =>
-            "With bug r13 enabled, A responds immediately. Y reads 5, although its own write of 8 \
-             has completed. This stale read violates linearizability.",
+            "With bug r13 enabled, A responds immediately. Client Y reads 5, although its own \
+             write of 8 has completed. This stale read violates linearizability.",
             "注入缺陷 r13 后，A 立即响应。Y 已成功写入 8，却读到了 5。这次过期读违反了线性一致性。";
     } takeaway
         "A linearizable read needs no log entry, but the leader must first confirm that it has \
          not been replaced.",
         "线性一致的读不必写日志，但 Leader 必须先确认自己没有被取代。";
     "lease" = "Lease reads", "租约读":
-        "Leases speed up reads but slow down failover. With each heartbeat, the voters promise not \
-         to elect another leader for 600 ms. During that time, the leader can serve reads without \
-         a round trip to the voters.",
-        "租约让读请求更快，却让故障转移变慢。每次心跳时，投票成员都承诺 600 毫秒内不另选 Leader，\
-         因此 Leader 处理每个读请求都能省去一次往返。" {
+        "Leases speed up reads but slow down failover. Each time the voters receive a heartbeat, \
+         they promise not to elect another leader for 600 ms. During that time, the leader can \
+         serve reads without a round trip to the voters.",
+        "租约能加快读请求，但会拖慢故障转移。投票成员每次收到心跳，都承诺 600 毫秒内不另选 Leader。\
+         在此期间，Leader 处理读请求时可以省去一次网络往返。" {
         "cut A-BC": "A is cut off", "A 被隔离" =>
             "A is the leader, and x is 5. B and C have just renewed its lease: a promise not to \
              elect another leader for 600 ms.",
-            "A 是 Leader，x 为 5。B 和 C 刚为它续了租约，即承诺 600 毫秒内不另选 Leader。";
+            "A 是 Leader，x 为 5。B 和 C 刚刚延长了 A 的租约，即承诺 600 毫秒内不另选 Leader。";
         "A READS_BY_LEASE": "A can still serve reads", "A 仍能处理读请求" =>
-            "While the lease is valid, no other server can become the leader and change x. So A \
-             responds immediately from its own state.",
-            "租约有效期内，其他节点无法成为 Leader，也就改不了 x。所以 A 直接用本地状态响应。"
+            "While the lease is valid, no other server can become the leader and change x. Server \
+             A therefore serves the read immediately from its local state.",
+            "租约有效期内，其他节点无法成为 Leader，也就无法修改 x。所以 A \
+             直接读取本地状态并返回结果。"
             asks "X is about to read x from A. Can A safely respond?",
                 "X 即将从 A 读取 x。A 能安全地响应吗？": 1 of
                 "Yes", "能" |
@@ -682,15 +706,15 @@ quorate_proto::examples! {
              stale.",
             "租约到期后，B 当选并提交了 SET 8。A 保存的 x 已是旧值。";
         "A CONFIRMS_LEADERSHIP": "A's lease expired first", "A 的租约先到期" =>
-            "A relies on the lease for only 400 ms, to allow for clock drift. On a voter whose \
-             clock is 20% fast, the 600 ms lease really lasts 500 ms. If A's clock is 20% slow, \
-             those 500 ms are only 400 ms on A's clock. With its lease expired, A must contact a \
-             majority to serve this read, so the read blocks.",
+            "To allow for clock drift, A relies on the lease for only 400 ms. If a voter's clock \
+             is 20% fast, the 600 ms lease lasts only 500 ms in real time. If A's clock is 20% \
+             slow, A measures those 500 ms as 400 ms. The lease has now expired, so the read \
+             blocks until A can contact a majority.",
             "考虑到时钟漂移，A 只按 400 毫秒计算租约：投票成员的时钟若快 20%，\
              600 毫秒实际只有 500 毫秒；A 的时钟若慢 20%，这 500 毫秒在 A 看来只有 400 毫秒。\
              租约到期后，A 必须得到多数派确认才能响应，所以这次读请求被阻塞。";
     } takeaway
         "A lease saves a round trip per read, but it delays failover and is safe only if clock \
          drift is bounded.",
-        "租约让每次读省去一次往返，代价是故障转移变慢，且安全性依赖于时钟漂移有界。";
+        "租约让每次读请求省去一次网络往返，代价是故障转移变慢，而且只有在时钟漂移有上界时才安全。";
 }

@@ -5,23 +5,24 @@ quorate_proto::examples! {
         "Servers can change their votes. Five servers with different histories first vote for \
          themselves, then switch to any better vote that they receive. Votes are compared by \
          epoch, then by zxid, then by server ID.",
-        "服务器可以改投。五台服务器的事务历史各不相同，起初都投给自己，收到更优的选票就改投：\
-         依次比较 epoch、zxid 和服务器 ID。" {
+        "服务器在选举中可以更改自己的选票。五台服务器的事务历史各不相同，起初都投给自己，\
+         收到更优的选票后就改投。比较选票时，依次比较 epoch、zxid 和服务器 ID。" {
         "A CHANGES_VOTE_BY_ZXID and compares": "A changes its vote", "A 改投 B" =>
-            "A switches its vote to B, whose last transaction has a higher zxid (transaction ID). \
-             In Raft, a server never changes its vote within a term.",
-            "B 最后一个事务的 zxid（事务 ID）更大，于是 A 改投 B。Raft 则不同，\
-             同一任期内不能改投。";
+            "Server A switches its vote to B, whose last transaction has a higher zxid \
+             (transaction ID). In Raft, by contrast, a server never changes its vote within a \
+             term.",
+            "B 的最后一个事务的 zxid（事务 ID）更大，于是 A 改投 B。Raft 则不同，\
+             节点在同一任期内不能改投。";
         "A CHANGES_VOTE_BY_EPOCH and compares":
             "A higher epoch beats a longer log", "epoch 优先于日志长度" =>
-            "An epoch is like a term in Raft: each new leader starts one. A receives E's vote for \
-             C. C's log is shorter than B's, but C has a higher epoch (2), so A switches its vote \
-             to C.",
-            "epoch 相当于一任 Leader 的任期。A 收到 E 投给 C 的选票。C 的日志虽然比 B 的短，但 C \
-             参与过 epoch 2，epoch 更大，于是 A 改投 C。";
+            "An epoch is like a term in Raft: each new leader starts a new epoch. Server A \
+             receives E's vote for C. Although C's log is shorter than B's, C has a higher epoch \
+             (2), so A switches its vote to C.",
+            "epoch 相当于 Raft 中的任期，每一任 Leader 都会开启新的 epoch。A 收到 E 投给 C 的选票。\
+             C 的日志虽然比 B 的短，但 C 的 epoch 更大（为 2），于是 A 改投 C。";
         "A WAITS": "A quorum does not end the election immediately", "票数过半后仍需等待" =>
-            "A counts three votes for C, which is a quorum. A better vote may still be in flight, \
-             so A waits briefly.",
+            "Server A has counted three votes for C, enough for a quorum. However, a better vote \
+             may still be in flight, so A waits briefly.",
             "A 统计到 C 已有三票，达到 Quorum。但更优的选票可能还在传输中，所以 A 再等一小段时间。";
         "D PREPARES_TO_LEAD": "D is elected", "D 当选" =>
             "C and D have identical histories, so the higher server ID breaks the tie.",
@@ -31,11 +32,11 @@ quorate_proto::examples! {
                 "D sent its vote first", "D 先发出选票" | "D had more votes", "D 的票更多"
                 | "D has the higher server ID", "D 的服务器 ID 更大";
         "D PROPOSES_EPOCH": "D proposes a new epoch", "D 提出新的 epoch" =>
-            "D sends LEADERINFO with epoch 3, which is higher than any epoch that the servers in \
-             its quorum have accepted. Once a quorum accepts epoch 3, no leader of an older epoch \
-             can form a quorum.",
-            "D 通过 LEADERINFO 提出 epoch 3，比 Quorum 中各服务器接受过的 epoch 都大。\
-             一旦过半服务器接受，旧 epoch 的 Leader 就无法再获得 Quorum 的支持。";
+            "D sends LEADERINFO with epoch 3, which is higher than any epoch accepted by a server \
+             in its quorum. Once a quorum accepts epoch 3, no leader of an older epoch can get the \
+             support of a quorum.",
+            "D 通过 LEADERINFO 提出 epoch 3，它比 Quorum 中各服务器接受过的 epoch 都大。\
+             一旦过半服务器接受了 epoch 3，旧 epoch 的 Leader 就无法再获得 Quorum 的支持。";
         "D LEADS": "A quorum has D's history", "Quorum 已同步 D 的历史" =>
             "A quorum has persisted D's history and acknowledged NEWLEADER. Only now does D serve \
              clients.",
@@ -45,21 +46,22 @@ quorate_proto::examples! {
              identical.",
             "其余服务器将开始第 2 轮选举。这一次，各服务器的历史完全相同。";
         "E IGNORES_OLD_ROUND": "Votes from old rounds are ignored", "旧轮次的选票无效" =>
-            "After its restart, D votes in round 1. E ignores this stale vote and replies with its \
-             own vote from round 2. D then advances to round 2.",
-            "D 重启后从第 1 轮开始。E 忽略这张选票，并回复自己的选票，D 随即进入第 2 轮。";
+            "After restarting, D sends a vote for round 1. E ignores this stale vote and replies \
+             with its own vote from round 2. D then advances to round 2.",
+            "D 重启后从第 1 轮开始投票。E 忽略这张过期的选票，并回复自己在第 2 轮的选票，D \
+             随即进入第 2 轮。";
         "E LEADS": "E becomes the leader of epoch 4", "E 成为 epoch 4 的 Leader" =>
-            "The zxid counter restarts in each epoch, so the next transaction will be 4.1.",
-            "zxid 的计数器在每个 epoch 都从头开始，因此下一个事务是 4.1。";
+            "The zxid counter is reset in each epoch, so the next transaction will have zxid 4.1.",
+            "zxid 中的计数器在每个 epoch 都从头开始，因此下一个事务的 zxid 是 4.1。";
     } takeaway
-        "Servers converge on the best vote, comparing epoch, then zxid, then server ID.",
+        "Servers converge on the best vote by comparing epochs first, then zxids, then server IDs.",
         "各服务器依次比较 epoch、zxid 和服务器 ID，最终收敛到最优的选票。";
     "broadcast" = "Atomic broadcast and observers", "原子广播与 Observer":
         "This lesson shows how a write is committed. A follower forwards the write to the leader. \
          The leader proposes it, and commits it once a quorum of voters has persisted it. The \
          observer receives only the committed transaction.",
         "本教程演示一次写入的提交过程。Follower 把请求转发给 Leader，Leader 发出提案，\
-         过半投票成员落盘后即可提交。Observer 只接收已提交的事务。" {
+         提案在过半投票成员上落盘后即可提交。Observer 只接收已提交的事务。" {
         "A FORWARDS": "Any server accepts writes", "任何服务器都能接收写请求" =>
             "A is a follower, so it forwards SET 5 to the leader, C.",
             "A 是 Follower，它把 SET 5 转发给 Leader C。";
@@ -71,54 +73,56 @@ quorate_proto::examples! {
         "C COMMITS": "Two of three voters acknowledge", "三个投票成员中已有两个确认" =>
             "C commits transaction 1.1 and sends COMMIT to the followers. D instead receives an \
              INFORM message, which contains the whole transaction.",
-            "C 提交 1.1，向 Follower 发送 COMMIT，向 D 发送携带事务内容的 INFORM。";
+            "C 提交事务 1.1，向 Follower 发送 COMMIT，向 D 发送携带事务内容的 INFORM。";
         "D READS": "D serves the read locally", "D 在本地处理读请求" =>
             "D does not contact any other server. Observers add read capacity without increasing \
              the quorum size.",
-            "D 不需要联系其他服务器。Observer 能扩展读能力，又不会增大 Quorum。"
+            "D 不需要与其他服务器通信。增加 Observer 可以提高读吞吐量，又不会增大 Quorum 的规模。"
             asks "A client will read from observer D. Which servers does D contact?",
-                "客户端将从 Observer D 读取。D 需要联系谁？": 3 of
-                "The leader", "Leader" | "A quorum", "一个 Quorum" | "None", "不需要联系任何服务器";
+                "客户端将从 Observer D 读取数据。D 需要与哪些服务器通信？": 3 of
+                "The leader", "Leader" | "A quorum", "一个 Quorum" | "None",
+                "不需要与任何服务器通信";
     } takeaway
         "A write commits once a quorum of voters has persisted it; observers receive only \
          committed transactions.",
-        "写入在过半投票成员落盘后即可提交，Observer 只接收已提交的事务。";
+        "写入在过半投票成员上落盘后即可提交，Observer 只接收已提交的事务。";
     "leader-crash" = "Leader crash", "Leader 宕机":
-        "A write can survive a leader crash. The leader crashes before it can commit a write that \
-         a quorum has persisted. The next leader has the write, because the server with the most \
-         recent history wins the election.",
-        "Leader 宕机，写入却不会丢失。过半服务器已将写入落盘，Leader 却在提交前宕机。\
-         历史最新的服务器才能当选，所以新 Leader 也有这次写入。" {
+        "A write can survive a leader crash. A quorum persists a write, but the leader crashes \
+         before committing it. The next leader also has the write, because the server with the \
+         most recent history wins the election.",
+        "即使 Leader 宕机，写入也可以保留下来。过半服务器已将写入落盘，Leader 却在提交前宕机。\
+         历史最新的服务器才能当选，所以新 Leader 的日志中也有这次写入。" {
         "C PROPOSES": "A write is in flight", "写入正在进行" =>
             "C sends SET 5 to A and B in a PROPOSAL with zxid 1.1.",
             "C 通过 PROPOSAL 把 SET 5 发给 A 和 B，zxid 为 1.1。";
         "crash C": "C crashes before it commits", "C 在提交前宕机" =>
             "A and B have persisted transaction 1.1, but C crashes before their ACKs arrive. C \
              never sends COMMIT.",
-            "A 和 B 已将 1.1 落盘，但 ACK 还没送达，C 没来得及发送 COMMIT。";
+            "A 和 B 已将事务 1.1 落盘，但 C 在收到 ACK 之前宕机，没来得及发送 COMMIT。";
         "B LEADS": "The new leader commits 1.1", "新 Leader 提交 1.1" =>
-            "B's history contains 1.1. A new leader commits its entire history as soon as a quorum \
-             has synchronized with it.",
-            "B 的历史中包含 1.1。Quorum 完成同步后，新 Leader 会提交自己的全部历史。"
+            "B's history contains transaction 1.1. As soon as a quorum has synchronized with the \
+             new leader, the leader commits its entire history.",
+            "B 的历史中包含事务 1.1。过半服务器完成同步后，新 Leader 会提交自己历史中的全部事务。"
             asks "No server received a COMMIT for transaction 1.1. Will the transaction survive?",
-                "没有服务器收到 1.1 的 COMMIT。这个事务会保留下来吗？": 1 of
-                "Yes, a quorum has it", "会，过半服务器已落盘" | "No, it is lost with C",
+                "没有服务器收到事务 1.1 的 COMMIT。这个事务会保留下来吗？": 1 of
+                "Yes, a quorum has it", "会，它已在过半服务器上落盘" | "No, it is lost with C",
                 "不会，随 C 宕机而丢失";
         "X answered 1": "The client gets its response", "客户端收到响应" =>
-            "X retries the request. The server detects the duplicate, so SET 5 is not applied \
-             twice.",
+            "Client X retries the request. The server detects the duplicate, so SET 5 is not \
+             applied twice.",
             "X 重试了请求。服务器识别出重复请求，SET 5 不会执行两次。";
     } takeaway
         "A write persisted by a quorum survives a leader crash, even if no COMMIT was sent.",
         "写入只要已在过半服务器上落盘，即使没有发出 COMMIT，Leader 宕机后也不会丢失。";
     "primary-order" = "Primary order", "主序（Primary Order）":
-        "Each update depends on the one before it. Three clients add to x at almost the same time. \
-         The leader broadcasts the resulting values instead of the commands, and then crashes.",
-        "每个更新都依赖前一个。三个客户端几乎同时对 x 做加法。Leader 广播的是计算结果而不是命令，\
-         随后宕机。" {
+        "Each update depends on the one before it. Three clients increment x at almost the same \
+         time. The leader broadcasts the resulting values instead of the commands, and then \
+         crashes.",
+        "每个更新都依赖前一个更新。三个客户端几乎同时请求增加 x 的值。Leader \
+         广播的是计算结果而不是命令本身，随后 Leader 宕机。" {
         "C WORKS_OUT_CHANGE": "The leader broadcasts state updates", "Leader 广播的是状态更新" =>
-            "x is 5, and client X requests ADD 1. C broadcasts the result, SET x 6. Followers \
-             apply this update without executing the original command.",
+            "The current value of x is 5, and client X requests ADD 1. C broadcasts the result, \
+             SET x 6. Followers apply this update without executing the original command.",
             "x 的当前值为 5，客户端 X 请求加 1，于是 C 广播 SET x 6。Follower 直接应用结果，\
              无需执行原命令。";
         "C WORKS_OUT_CHANGE and C has SET x 8":
@@ -127,7 +131,8 @@ quorate_proto::examples! {
              so C broadcasts SET x 8.",
             "SET x 6 尚未提交，C 就已经基于这个结果继续计算：客户端 Y 请求加 2，得到 SET x 8。";
         "crash C": "C crashes", "C 宕机" =>
-            "A and B have SET x 6 and SET x 8. The third update, SET x 12, was lost in flight.",
+            "Servers A and B have received SET x 6 and SET x 8. The third update, SET x 12, was \
+             lost in flight.",
             "A 和 B 已收到 SET x 6 和 SET x 8，第三个更新 SET x 12 在传输中丢失。"
             asks "Which of the three updates can survive?", "三个更新中，哪些可能保留下来？": 1 of
                 "Only a prefix, with no gaps", "只能是连续的前缀" |
@@ -135,22 +140,23 @@ quorate_proto::examples! {
         "B LEADS": "A prefix survives", "保留下来的是前缀" =>
             "ZAB guarantees primary order: an update survives only if all earlier updates from the \
              same leader also survive. In contrast, Paxos decides each slot independently, so an \
-             update can survive even if one that it depends on is lost.",
-            "ZAB 保证主序：只要某个更新保留下来，同一 Leader 在它之前的更新就一定都在。Paxos \
-             的各个槽位独立达成共识，可能出现后一个更新保留了、所依赖的前一个却丢失的情况。";
+             update can survive even if an earlier update that it depends on is lost.",
+            "ZAB 保证主序：只要某个更新保留下来，同一 Leader 此前发出的更新就一定也会保留。而 \
+             Paxos 在各个槽位上独立达成共识，可能出现某个更新保留下来、\
+             它所依赖的更新却丢失的情况。";
         "B WORKS_OUT_CHANGE": "The lost update is recomputed", "重新计算丢失的更新" =>
             "Client Z retries its request. B adds 4 to the current value of x and proposes the \
              result in the new epoch. For comparison, see the Multi-Paxos lesson on primary order.",
-            "Z 重试请求。B 在 x 的当前值上加 4，并在自己的 epoch 中发起提案。可对照 Multi-Paxos \
-             关于主序的教程。";
+            "客户端 Z 重试请求。B 在 x 的当前值上加 4，并在新的 epoch 中将结果作为提案发出。可与 \
+             Multi-Paxos 中关于主序的教程对照学习。";
     } takeaway
         "State updates depend on earlier ones, so ZAB ensures that the surviving updates are \
          always a prefix of the leader's proposals.",
-        "状态更新依赖之前的更新，所以 ZAB 保证保留下来的总是 Leader 提案的前缀。";
+        "状态更新依赖之前的更新，所以 ZAB 保证保留下来的更新总是 Leader 提案序列的一个前缀。";
     "synchronize-first" = "Why ZAB syncs before broadcasting", "ZAB 为什么先同步再广播" with logs:
-        "New updates depend on the leader's history. C is elected with transaction 1.2, which no \
-         other server has, and a client tries to write immediately.",
-        "新的更新依赖 Leader 的历史。C 当选时，只有 C 自己有事务 1.2，而客户端想立即写入。" {
+        "New updates depend on the leader's history. When C is elected, it is the only server that \
+         has transaction 1.2, and a client immediately tries to write.",
+        "新的更新依赖 Leader 的历史。C 当选时，事务 1.2 只存在于 C 上，而客户端随即发来了写请求。" {
         "C SENDS_DIFF": "Synchronization comes first", "先同步" =>
             "Only C has transaction 1.2 (SET x 2), so the transaction could still be lost if C \
              crashes. In the synchronization phase, C copies its history to the followers with \
@@ -159,19 +165,21 @@ quorate_proto::examples! {
              DIFF 和 NEWLEADER 把自己的历史复制给 Follower。";
         "C REFUSES_CLIENT": "C does not accept writes yet", "C 暂不接受写入" =>
             "C computes updates from its own state. For example, it would turn ADD 1 into SET x 3, \
-             which is wrong if 1.2 is later lost. C therefore rejects every request, including X's \
-             SET 7, until a quorum has transaction 1.2.",
-            "C 根据自己的状态计算更新。例如 ADD 1 会变成 SET x 3，一旦 1.2 随后丢失，\
-             这个结果就错了。所以在 1.2 复制到过半服务器之前，C 拒绝所有请求，包括 X 的 SET 7。"
-            asks "X's write will arrive before a quorum acknowledges 1.2. What does C do?",
-                "X 的写请求到达时，1.2 还没有得到 Quorum 确认。C 会怎么做？": 3 of
+             which would be wrong if transaction 1.2 were later lost. C therefore rejects every \
+             request, including SET 7 from client X, until a quorum has persisted 1.2.",
+            "C 根据自己的状态计算更新，例如把 ADD 1 转换为 SET x 3。如果事务 1.2 随后丢失，\
+             这个结果就是错的。所以在 1.2 复制到过半服务器之前，C 拒绝所有请求，包括 X 的 SET 7。"
+            asks
+                "X's write will arrive before a quorum acknowledges transaction 1.2. What will C \
+                 do with the write?",
+                "X 的写请求到达时，事务 1.2 还没有得到 Quorum 确认。C 会如何处理这个请求？": 3 of
                 "Proposes it after 1.2", "排在 1.2 之后发起提案"
                 | "Queues it", "放入队列" | "Rejects it", "拒绝请求";
         "C LEADS": "A quorum has C's history", "Quorum 已同步 C 的历史" =>
             "A quorum has acknowledged NEWLEADER, so transaction 1.2 is committed. Every future \
              leader will have this transaction, so C can safely compute new updates from it.",
-            "过半服务器已确认 NEWLEADER，1.2 随之提交。今后的每一任 Leader 都会有这个事务，C \
-             可以放心地基于它计算新的更新。";
+            "过半服务器已确认 NEWLEADER，事务 1.2 随之提交。今后的每一任 Leader 都会拥有这个事务，\
+             所以 C 可以安全地基于它计算新的更新。";
         "C PROPOSES": "Broadcast begins", "开始广播" =>
             "X sends SET 7 again, and C proposes it with zxid 2.1. Every server applies 1.2 before \
              2.1, so all replicas start the new epoch from the same state.",
@@ -188,23 +196,24 @@ quorate_proto::examples! {
         "同步 Follower 有三种方式。一个 Follower 略有落后，一个宕机已久，\
          还有一个的日志中留有从未提交的事务。" {
         "E SENDS_DIFF": "DIFF sends missing transactions", "DIFF：补发缺少的事务" =>
-            "A is one transaction behind, so E sends it that transaction in a DIFF.",
+            "Server A is one transaction behind, so E sends the missing transaction in a DIFF.",
             "A 只落后一个事务，E 通过 DIFF 补发即可。";
         "start C": "C restarts", "C 重启" =>
             "C has only transaction 1.1 and is three transactions behind. E keeps only its last \
              two transactions in memory, so it cannot send a DIFF.",
-            "C 只有 1.1，落后三个事务。E 的内存中只保留最近两个，不足以生成 DIFF。";
+            "C 只有事务 1.1，落后三个事务。E 的内存中只保留了最近的两个事务，不足以生成 DIFF。";
         "E SENDS_SNAP": "SNAP sends a snapshot", "SNAP：发送快照" =>
             "E sends its current state, x = 4, instead of the transactions that produced it.",
             "E 不再逐个发送事务，而是直接发送当前状态：x = 4。";
         "start B": "B restarts", "B 重启" =>
-            "B was down during the election. It has transaction 2.3, which no other server \
-             received.",
-            "B 在选举期间处于宕机状态。B 的日志里有事务 2.3，其他服务器都没收到过。";
+            "B was down during the election. Its log contains transaction 2.3, which no other \
+             server received.",
+            "B 在选举期间处于宕机状态。B 的日志中有事务 2.3，而其他服务器都没有收到过这个事务。";
         "E SENDS_TRUNC": "TRUNC removes extra transactions", "TRUNC：删除多余的事务" =>
             "Transaction 2.3 never reached a quorum, so it was never committed. E sends TRUNC, and \
              B truncates its log after 2.2.",
-            "2.3 没有复制到过半服务器，因此从未提交。E 发送 TRUNC，让 B 把日志截断到 2.2。"
+            "事务 2.3 没有复制到过半服务器，因此从未提交。E 发送 TRUNC，让 B 删除日志中 2.2 \
+             之后的事务。"
             asks "What happens to the transaction that only B has?",
                 "仅存在于 B 上的事务会怎样？": 1 of
                 "B deletes it", "被 B 删除"
@@ -214,7 +223,7 @@ quorate_proto::examples! {
             "五台服务器的历史已经一致，并追加了同一个新事务。";
     } takeaway
         "The leader uses a follower's last zxid to choose between DIFF, TRUNC and SNAP.",
-        "Leader 根据 Follower 最后的 zxid，选择用 DIFF、TRUNC 还是 SNAP 同步。";
+        "Leader 根据 Follower 最后一个事务的 zxid，决定用 DIFF、TRUNC 还是 SNAP 进行同步。";
     "stale-read" = "Stale reads", "读到旧数据":
         "Local reads are fast but can be stale. The link to A is slow, so A still returns the old \
          value after SET 2 has committed.",
@@ -222,10 +231,10 @@ quorate_proto::examples! {
         "X answered 2": "SET 2 is committed", "SET 2 已提交" =>
             "Client X has received the response to SET 2. The PROPOSAL and COMMIT are still in \
              flight on the slow link to A.",
-            "X 已收到响应，而发往 A 的 PROPOSAL 和 COMMIT 还在慢链路上传输。";
+            "客户端 X 已收到 SET 2 的响应，而发往 A 的 PROPOSAL 和 COMMIT 还在慢速链路上传输。";
         "A READS": "A returns 1", "A 返回 1" =>
-            "A reads its local state without contacting the leader. This is a stale read, because \
-             the result does not reflect a write that has already completed.",
+            "Server A reads its local state without contacting the leader. This is a stale read, \
+             because the result does not reflect a write that has already completed.",
             "A 直接读取本地状态，不联系 Leader，因此读不到已经完成的写入。这就是过期读（stale \
              read）。"
             asks "Y reads x from A. What will A return?", "Y 从 A 读取 x。A 会返回什么？": 1 of
@@ -233,45 +242,47 @@ quorate_proto::examples! {
         "Y answered 2": "A catches up", "A 追上进度" =>
             "The next read returns 2. A client may see stale data, but never data older than what \
              it has already seen.",
-            "再次读取得到 2。客户端可能读到旧数据，但不会比自己已经读到的更旧。";
+            "再次读取得到 2。客户端可能读到旧数据，但读到的数据不会比它之前读到的更旧。";
     } takeaway
         "ZooKeeper's writes are linearizable, but local reads can be stale.",
         "ZooKeeper 的写入满足线性一致性，但本地读可能读到旧数据。";
     "sync-read" = "Reads after sync", "先 sync 再读":
-        "Up-to-date reads have to involve the leader. A sends SYNC before it reads, and the leader \
-         confirms its leadership with a quorum. The link is FIFO, so the leader's reply arrives \
-         after all earlier commits and the read cannot be stale.",
-        "要读到最新数据，就得经过 Leader。A 在读取前发送 SYNC，Leader 先向 Quorum 确认自己仍是 \
-         Leader。响应与此前的 COMMIT 走同一条链路，且排在它们之后，因此不会读到旧数据。" {
+        "Up-to-date reads have to involve the leader. Server A sends SYNC before it serves a read, \
+         and the leader confirms its leadership with a quorum. The link is FIFO, so the leader's \
+         reply arrives after all earlier COMMIT messages. The read therefore cannot be stale.",
+        "要读到最新数据，就需要 Leader 参与。A 在读取前发送 SYNC，Leader 先向 Quorum 确认自己仍是 \
+         Leader，再返回响应。链路是 FIFO 的，该响应一定在此前的 COMMIT 之后到达，因此 A \
+         不会读到旧数据。" {
         "X answered 2": "SET 2 is committed", "SET 2 已提交" =>
             "The link from C to A is slow, so A has not applied SET 2 yet.",
             "从 C 到 A 的链路很慢，A 还没有应用 SET 2。";
         "Y answered 1": "A returns 2", "A 返回 2" =>
-            "A sent SYNC to the leader, and the reply arrived after the COMMIT for SET 2. The read \
-             returns the latest value, but had to wait for the slow link.",
-            "A 向 Leader 发送了 SYNC，响应在 SET 2 的 COMMIT 之后到达。读到的是最新值，\
-             代价是要等待慢链路。"
+            "Server A sent SYNC to the leader, and the reply arrived after the COMMIT for SET 2. \
+             The read returns the latest value, but it is delayed by the slow link.",
+            "A 向 Leader 发送了 SYNC，响应在 SET 2 的 COMMIT 之后到达。这次读请求得到了最新值，\
+             代价是要承受慢速链路的延迟。"
             asks "Y reads from A after a sync. What will it get?",
                 "Y 先执行 sync，再从 A 读取，会得到什么结果？": 2 of
                 "The old value, immediately", "立即得到旧值"
-                | "The new value, later", "稍后得到新值";
+                | "The new value, after a delay", "稍后得到新值";
     } takeaway
         "A sync before a read brings the server up to date, at the cost of a round trip to the \
          leader and a leadership check.",
         "先 sync 再读可以读到最新数据，代价是与 Leader 的一次往返，以及 Leader 向 Quorum \
          确认身份的开销。";
     "accepted-epoch" = "Why acceptedEpoch is persisted", "acceptedEpoch 为什么要持久化":
-        "An epoch must never be reused. C logs SET 1 in epoch 1 and crashes before any follower \
-         receives it. Enable bug z1 to see two transactions get the same zxid.",
+        "An epoch must never be reused. C writes SET 1 to its log in epoch 1 and crashes before \
+         any follower receives the proposal. Enable bug z1 to see two transactions get the same \
+         zxid.",
         "epoch 绝不能重复使用。C 在 epoch 1 中把 SET 1 写入日志后宕机，所有 Follower \
          都没有收到这条提案。注入缺陷 z1，可以看到两个事务得到同一个 zxid。" {
-        "C PROPOSES": "Only C logs the write", "只有 C 写入了日志" =>
+        "C PROPOSES": "Only C logs the write", "只有 C 把事务写入了日志" =>
             "C assigns zxid 1.1 to SET 1. Both PROPOSAL messages will be lost.",
             "C 为 SET 1 分配 zxid 1.1。两条 PROPOSAL 都会丢失。";
         "B PROPOSES_EPOCH": "B proposes epoch 2", "B 提出 epoch 2" =>
-            "A and B have no transactions from epoch 1 in their logs. However, both have persisted \
-             acceptedEpoch = 1, which records the highest epoch that they have accepted. The new \
-             epoch must therefore be higher than 1.",
+            "Servers A and B have no transactions from epoch 1 in their logs. However, both have \
+             persisted acceptedEpoch = 1. This variable records the highest epoch that a server \
+             has accepted, so the new epoch must be higher than 1.",
             "A 和 B 的日志中没有 epoch 1 的事务，但两者都持久化了 acceptedEpoch = 1（接受过的最大 \
              epoch），所以新的 epoch 必须大于 1。"
             asks "A and B have no transactions from epoch 1. Can they reuse that epoch?",
@@ -281,44 +292,49 @@ quorate_proto::examples! {
             "C rejoins with transaction 1.1, which was never committed. B's snapshot replaces C's \
              log. With bug z1 enabled, B would reuse epoch 1, and two transactions would have zxid \
              1.1.",
-            "C 重新加入时，日志中还有从未提交的 1.1，随后日志被 B 的快照替换。如果注入缺陷 z1，B \
-             会重用 epoch 1，两个事务的 zxid 就都是 1.1。";
+            "C 重新加入时，日志中还有从未提交的事务 1.1，随后它的日志被 B 的快照替换。如果注入缺陷 \
+             z1，B 会重用 epoch 1，导致两个不同事务的 zxid 都是 1.1。";
     } takeaway
-        "Persisting acceptedEpoch prevents epoch reuse, which keeps zxids unique.",
+        "Persisting acceptedEpoch prevents epoch reuse and therefore keeps zxids unique.",
         "持久化 acceptedEpoch 可以防止 epoch 被重用，从而保证 zxid 唯一。";
     "history-first" =
         "Persisting history before currentEpoch", "先持久化历史，再更新 currentEpoch" with logs:
-        "The order of two disk writes matters. A crashes while it synchronizes with the leader of \
-         epoch 3. Enable bug z4 to swap the writes and lose a committed transaction.",
+        "The order of two disk writes matters. Server A crashes while synchronizing with the \
+         leader of epoch 3. Enable bug z4 to reverse the order of the writes and see a committed \
+         transaction get lost.",
         "两次写盘的顺序很重要。A 在与 epoch 3 的 Leader 同步时宕机。注入缺陷 z4 会颠倒写盘顺序，\
          导致已提交的事务丢失。" {
         "C SENDS_DIFF": "C sends 1.2 to A", "C 把 1.2 发给 A" =>
-            "B and C have committed transaction 1.2. A will first persist this transaction and \
-             then update currentEpoch, which records the epoch of the last leader that A \
+            "B and C have committed transaction 1.2. Server A will first persist this transaction \
+             and then update currentEpoch, which records the epoch of the last leader that A \
              synchronized with.",
-            "B 和 C 已提交 1.2。A 会先将这个事务落盘，再更新 currentEpoch，即最近一次完成同步的 \
-             epoch。";
+            "B 和 C 已提交事务 1.2。A 会先将这个事务落盘，再更新 currentEpoch（最近一次与 Leader \
+             完成同步时的 epoch）。";
         "crash AC": "A crashes between the writes", "A 在两次写盘之间宕机" =>
-            "A has persisted 1.2 but not yet the new currentEpoch. C also crashes.",
-            "A 的磁盘上已有 1.2，currentEpoch 还是旧值。C 也宕机了。";
+            "Server A has persisted transaction 1.2 but has not yet updated currentEpoch. C also \
+             crashes.",
+            "A 已将事务 1.2 落盘，但还没有更新 currentEpoch。C 也宕机了。";
         "B PREPARES_TO_LEAD": "B is elected", "B 当选" =>
             "B has the higher currentEpoch, so it wins. With bug z4 enabled, A would have \
-             persisted the new epoch but not transaction 1.2. A would then win and make B delete \
-             that committed transaction.",
+             persisted the new epoch but not transaction 1.2. Server A would then win and force B \
+             to delete that committed transaction.",
             "B 的 currentEpoch 更大，因此当选。如果注入缺陷 z4，A 的磁盘上就只有新的 epoch \
              而没有事务 1.2。这样 A 会当选，并让 B 删除这个已提交的事务。"
-            asks "A will restart, and A and B will elect a leader. Which server wins?",
+            asks
+                "Server A will restart, and then A and B will hold an election. Which server will \
+                 win?",
                 "A 将重启并与 B 进行选举。谁会当选？": 2 of
                 "A, which was synchronizing", "刚才正在同步的 A"
                 | "B, which missed epoch 3", "没有参与 epoch 3 的 B";
     } takeaway
         "Elections compare currentEpoch first, so a server must persist the history before the \
          epoch.",
-        "选举以 currentEpoch 为依据，所以必须先持久化历史，再更新 currentEpoch。";
+        "选举时首先比较 currentEpoch，所以服务器必须先持久化历史，再更新 currentEpoch。";
     "adopted-history" = "Choosing the initial history", "选择初始历史" with logs:
-        "The ZAB paper and ZooKeeper choose a new epoch's history differently. C has one more \
-         transaction than B, but B is elected while C is down. In the paper, the leader adopts the \
-         most recent history in its quorum. In ZooKeeper, the leader keeps its own.",
+        "The ZAB paper and ZooKeeper choose the initial history of a new epoch differently. C has \
+         one more transaction than B, but B is elected while C is down. In the paper, the leader \
+         adopts the most recent history in its quorum. In ZooKeeper, the leader keeps its own \
+         history.",
         "ZAB 论文和 ZooKeeper 选择初始历史的方式不同。C 比 B 多一个事务，但 B 在 C 宕机期间当选。\
          论文中的 Leader 采用 Quorum 中最新的历史，ZooKeeper 的 Leader 则保留自己的历史。" {
         "start C": "C restarts with 1.3", "C 重启，日志中有 1.3" =>
@@ -331,23 +347,23 @@ quorate_proto::examples! {
             "C 在 ACKEPOCH 中附带了自己的历史。在 B、C 组成的 Quorum 中，这份历史最新，于是成为新 \
              epoch 的起点，即初始历史。"
             asks
-                "C has 1.3, but its leader B does not. Under the paper's rule, what happens to \
-                 1.3?",
-                "C 有 1.3，Leader B 却没有。按论文的规则，1.3 会怎样？": 1 of
+                "C has transaction 1.3, but the leader, B, does not. According to the ZAB paper, \
+                 what happens to this transaction?",
+                "C 有事务 1.3，Leader B 却没有。按照 ZAB 论文的规则，这个事务会怎样？": 1 of
                 "B adopts it", "被 B 采用" | "C deletes it", "被 C 删除";
         "B SENDS_DIFF": "B sends 1.3 to A", "B 把 1.3 发给 A" =>
-            "Under the paper's rule, transaction 1.3 is committed. In ZooKeeper, B would wait for \
-             A to form a quorum and then make C delete 1.3. Both outcomes are safe, because 1.3 \
-             had never reached a quorum.",
-            "按论文的规则，1.3 最终被提交。ZooKeeper 的 Leader 则会等待 A，再让 C 删除 1.3。\
-             两种做法都安全，因为 1.3 此前从未复制到过半服务器。";
+            "Under the paper's rule, transaction 1.3 is committed. In ZooKeeper, B would wait \
+             until it could form a quorum with A, and then force C to delete 1.3. Both outcomes \
+             are safe, because 1.3 had not been replicated to a quorum.",
+            "按照论文的规则，事务 1.3 最终被提交。而在 ZooKeeper 中，B 会等待与 A 组成 Quorum，\
+             再让 C 删除 1.3。两种做法都安全，因为 1.3 此前从未复制到过半服务器。";
     } takeaway
         "An epoch must start from the most recent history in some quorum. A transaction that \
          exists only outside that quorum may be kept or discarded.",
         "新 epoch 必须以某个 Quorum 中最新的历史为起点；只存在于该 Quorum 之外的事务，可能保留，\
          也可能丢弃。";
     "zookeeper" = "ZooKeeper's timeouts", "ZooKeeper 的超时配置" at 1/1:
-        "A hung leader takes ten seconds to detect. This run uses ZooKeeper's sample \
+        "Detecting a hung leader takes ten seconds. This example uses ZooKeeper's sample \
          configuration: tickTime 2000, initLimit 10 and syncLimit 5.",
         "发现 Leader 卡死需要十秒。本例使用 ZooKeeper 的示例配置：tickTime 2000、initLimit 10、\
          syncLimit 5。" {
@@ -359,15 +375,16 @@ quorate_proto::examples! {
                 "C 即将卡死。A 和 B 多久之后会发起选举？": 3 of
                 "Less than a second", "不到一秒" | "Two seconds", "两秒" | "Ten seconds", "十秒";
         "A LOSES_LEADER": "A times out after five ticks", "五个 tick 后 A 超时" =>
-            "A times out ten seconds (syncLimit × tickTime) after C's last message. If the \
+            "Server A times out ten seconds (syncLimit × tickTime) after C's last message. If the \
              connection had closed, A would have detected the failure immediately.",
-            "超时时间为 syncLimit × tickTime，即十秒，从 C 的最后一条消息算起。\
-             如果是连接断开，则能立即发现。";
+            "A 在收到 C 的最后一条消息十秒（syncLimit × tickTime）后超时。如果连接已经断开，A \
+             就能立即发现故障。";
         "B LEADS": "B becomes the leader", "B 成为 Leader" =>
             "A and B can serve clients again.",
             "A 和 B 恢复对外服务。";
     } takeaway
         "Followers need syncLimit × tickTime to detect a hung leader, and this delay accounts for \
          most of the failover time.",
-        "Leader 卡死后，Follower 要等 syncLimit × tickTime 才能发现，故障切换的时间主要花在这里。";
+        "Leader 卡死后，Follower 要经过 syncLimit × tickTime 才能发现故障，\
+         这段等待占了故障转移的大部分时间。";
 }
