@@ -103,9 +103,9 @@ fn invalid_files_get_a_reason() {
         (format!("{question}type = 'single'\nchoices = ['a', 'b']\ncorrect = [3]"), "not exist"),
         (format!("{question}type = 'text'\ntitle = '{}'", "长".repeat(201)), "201 characters"),
         (format!("{question}lesson = 'raft/tour'"), "different item types"),
-        (format!("{goal}{goal}id = '1'"), "Item 2: Another item also has the ID"),
+        (format!("{goal}{goal}id = '1'"), "Item 2: The ID “1” is already used"),
         (format!("{goal}solution = '350 crash A'"), "does not solve the exercise"),
-        (format!("{goal}solution = 'zab~350 crash A'"), "starts from a different run"),
+        (format!("{goal}solution = 'zab~350 crash A'"), "start from different states"),
         ("[[item]]\nlesson = 'raft/none'".to_owned(), "no built-in lesson"),
         ("[[item]]\nlesson = 'raft n3'".to_owned(), "no steps"),
         ("[[item]]\nlab = 'none/1'".to_owned(), "no lab step"),
@@ -132,7 +132,7 @@ fn links_survive_wrapping_and_damage_is_detected() {
         (link[..link.len() - 9].to_owned(), "incomplete"),
         (format!("{}{}", &link[..80], &link[84..]), "damaged"),
         (link.replace("quorate-s1", "quorate-s2"), "newer version"),
-        (published.student_copy().token(), "This is a link for students, not a submission."),
+        (published.student_copy().token(), "This is a student link, not a submission."),
         (format!("quorate-s1.{}.end", URL_SAFE_NO_PAD.encode(bomb)), "larger than 4 MB"),
     ] {
         let error = Submission::read(&text).expect_err(expected).to_string();

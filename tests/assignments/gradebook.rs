@@ -109,7 +109,7 @@ fn bad_submissions_get_a_reason_and_change_no_other_row() {
         (ada[..ada.len() - 30].to_owned(), "incomplete"),
         (format!("\"{}{}", &ada[..90], &ada[94..]), "damaged"),
         (link(&new_submission(&other, "1001", "Ada")), "another assignment, “Homework”"),
-        (published.student_copy().link(""), "a link for students"),
+        (published.student_copy().link(""), "a student link"),
         ("https://example.org/#/lab?s=1.raft~5.end".to_owned(), "not a submission"),
     ] {
         let book = around(&text);
@@ -178,7 +178,7 @@ fn long_lists_and_wide_files_are_limited() {
     let mut submission = new_submission(&published, "1001", "Ada");
     submission.answer_mut("2").set_response(5_000, Response::Choices(vec![0]));
     let error = Submission::read(&link(&submission)).expect_err("too many responses");
-    assert!(error.to_string().contains("more answers"), "{error}");
+    assert!(error.to_string().contains("too many answers"), "{error}");
 
     let titles: Vec<String> = (0..5_000).map(|number| format!("c{number}")).collect();
     let book = grade(&published, &format!("Name,{}\nAda,1", titles.join(",")));

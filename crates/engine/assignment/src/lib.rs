@@ -5,14 +5,14 @@
 //!
 //! | Document | Type | Format |
 //! |---|---|---|
-//! | The teacher's file, with the answer key | [`Assignment`] | TOML |
+//! | The assignment definition, with the answer key | [`Assignment`] | TOML |
 //! | The copy that students receive | [`StudentCopy`] | Compressed link |
 //! | A student's answers | [`Submission`] | Compressed link |
-//! | The student's copy with the answers so far | [`Progress`] | Compressed text |
+//! | The student copy with the answers so far | [`Progress`] | Compressed text |
 //!
 //! [`Assignment::publish`] removes the answer key and finds the [`Variant`]s of each exercise.
 //! [`StudentCopy::tasks`] selects one student's variants. A submission contains no scores. To grade
-//! it, the [`Gradebook`] derives the student's tasks from the teacher's file and replays the
+//! it, the [`Gradebook`] derives the student's tasks from the assignment definition and replays the
 //! student's actions.
 
 mod assignment;
@@ -46,7 +46,7 @@ pub use token::Document;
 pub use variant::{Variant, VariantPool, VariantSearch, VariantSummary};
 pub use workbook::{is_workbook, read_workbook};
 
-/// A scenario with its steps, questions and goal.
+/// A scenario with its lesson steps, questions and goal.
 type Material = quorate_story::Assignment;
 
 /// True if serialization can omit the value.

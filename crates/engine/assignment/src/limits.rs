@@ -1,12 +1,12 @@
-//! Size limits. Larger input is rejected with an error, and never truncated.
+//! Size limits. Oversized input is rejected with an error, never truncated.
 
-/// The maximum length of a link for sharing. A spreadsheet cell holds at most 32,767 characters, so
+/// The maximum length of a shareable link. A spreadsheet cell holds at most 32,767 characters, so
 /// longer documents should be shared as files.
 pub const LINK_CHARACTERS_MAX: usize = 32_000;
-/// The maximum size of a teacher's file, or of a link after decompression.
+/// The maximum size of an assignment definition, or of a link after decompression.
 pub const DOCUMENT_BYTES_MAX: usize = 4 << 20;
-/// The total decompressed size of the submission links in one input, beyond which further links are
-/// rejected. It allows about 85 KB for each of 3,000 students.
+/// The maximum total decompressed size of the submission links in one input. Links beyond this
+/// limit are rejected. The limit allows about 85 KB per student in a class of 3,000.
 pub const INPUT_CONTENT_BYTES_MAX: usize = 256 << 20;
 /// The maximum number of items in an assignment.
 pub const ITEMS_MAX: usize = 100;
@@ -21,7 +21,8 @@ pub const TITLE_CHARACTERS_MAX: usize = 200;
 pub const TEXT_CHARACTERS_MAX: usize = 20_000;
 /// The maximum size of an .xlsx file.
 pub const WORKBOOK_BYTES_MAX: usize = 32 << 20;
-/// The maximum size of an .xlsx file after decompression, and of the text in its cells.
+/// The maximum size of an .xlsx file after decompression. The same limit applies to the total text
+/// in its cells.
 pub const WORKBOOK_CONTENT_BYTES_MAX: u64 = 64 << 20;
 /// The maximum number of columns in a worksheet.
 pub const WORKBOOK_COLUMNS_MAX: usize = 1_024;

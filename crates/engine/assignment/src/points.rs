@@ -10,12 +10,12 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use crate::limits::POINTS_MAX;
 use crate::question::parse_number;
 
-/// A number of points. It is stored in hundredths, so that totals are exact.
+/// A number of points, stored in hundredths so that totals are exact.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct Points(u32);
 
 impl Points {
-    /// No points.
+    /// Zero points.
     pub const ZERO: Self = Self(0);
 
     /// Creates a whole number of points.
@@ -24,7 +24,7 @@ impl Points {
         Self(points as u32 * 100)
     }
 
-    /// Parses a number from 0 to [`POINTS_MAX`], and rounds it to two decimals.
+    /// Parses a number from 0 to [`POINTS_MAX`] and rounds it to two decimal places.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         Self::from_f64(parse_number(text)?)
@@ -35,7 +35,7 @@ impl Points {
         is_valid.then(|| Self((points * 100.0).round() as u32))
     }
 
-    /// Returns the points earned by an item that consists of equally weighted parts.
+    /// Returns the points earned for an item that consists of equally weighted parts.
     pub(crate) fn share(self, parts: &[Credit]) -> Self {
         let earned: f64 = parts.iter().map(|credit| credit.0).sum();
         Self((f64::from(self.0) * earned / parts.len().max(1) as f64).round() as u32)
@@ -95,7 +95,7 @@ impl Credit {
         self.0 >= 1.0
     }
 
-    /// True if the answer earns nothing.
+    /// True if the answer earns no credit.
     #[must_use]
     pub fn is_zero(self) -> bool {
         self.0 <= 0.0

@@ -1,4 +1,4 @@
-//! Validates a teacher's assignment and derives the student's copy from it.
+//! Validates an assignment definition and derives the student copy from it.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -19,7 +19,7 @@ use crate::student_copy::{
 use crate::token::{to_json, too_large};
 use crate::variant::{VariantPool, VariantSearch, VariantSummary};
 
-/// A valid assignment with the variants of its exercises.
+/// A validated assignment with the variants of its exercises.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Published {
     student_copy: StudentCopy,
@@ -34,7 +34,7 @@ impl Published {
         &self.student_copy
     }
 
-    /// A copy in practice mode, which has the answer key.
+    /// A practice-mode copy, which includes the answer key.
     #[must_use]
     pub const fn with_key(&self) -> &StudentCopy {
         &self.with_key
@@ -47,7 +47,7 @@ impl Published {
     }
 }
 
-/// Publishes an assignment in short steps, so that the web app stays responsive.
+/// Publishes an assignment incrementally, so that the web app stays responsive.
 pub struct Publisher {
     published: Published,
     /// The unfinished variant searches, with their item indexes.
@@ -56,7 +56,7 @@ pub struct Publisher {
 }
 
 impl Publisher {
-    /// Does a small part of the work. Returns false if no work was left.
+    /// Runs one step of the variant search. Returns false if all searches were already finished.
     pub fn step(&mut self) -> bool {
         let Some((item, search)) = self.searches.front_mut() else { return false };
         if !search.step() {
@@ -82,7 +82,7 @@ impl Publisher {
         (self.steps - remaining, self.steps)
     }
 
-    /// Does the remaining work and returns the result.
+    /// Runs the remaining steps and returns the published assignment.
     #[must_use]
     pub fn finish(mut self) -> Published {
         while self.step() {}
@@ -104,15 +104,15 @@ impl Assignment {
     /// Validates the assignment and finds the variants of its exercises.
     ///
     /// # Errors
-    /// Returns the first problem.
+    /// Returns the first validation error.
     pub fn publish(&self, catalog: &Catalog) -> Result<Published> {
         self.publisher(catalog).map(Publisher::finish)
     }
 
-    /// Like [`Self::publish`], but leaves the search for variants to the caller.
+    /// Like [`Self::publish`], but lets the caller drive the variant search.
     ///
     /// # Errors
-    /// Returns the first problem.
+    /// Returns the first validation error.
     pub fn publisher(&self, catalog: &Catalog) -> Result<Publisher> {
         self.check_header()?;
         let id = if self.id.trim().is_empty() { &self.title } else { &self.id };
@@ -171,15 +171,15 @@ impl Assignment {
 }
 
 impl Item {
-    /// Validates the item and removes what students must not see. For a custom exercise with a
-    /// solution, it also returns the search for its variants.
+    /// Validates the item and removes the content that students must not see. For a custom exercise
+    /// with a reference solution, also returns a variant search.
     fn prepare(
         &self,
         mode: Mode,
         varies: bool,
         catalog: &Catalog,
     ) -> Result<(PublishedItem, Option<VariantSearch>)> {
-        // The ID is part of a column title in the exported gradebook.
+        // The ID is part of a column header in the exported gradebook.
         if self.id.is_empty() || !self.id.chars().all(|it| it.is_alphanumeric() || it == '-') {
             return Err(Error::new(&INVALID_ID));
         }
@@ -229,8 +229,8 @@ impl Item {
 }
 
 impl PublishedItem {
-    /// Adds a custom lesson or exercise. Its questions are moved out of its script, because the
-    /// script syntax for a question includes the answer.
+    /// Adds a custom lesson or exercise. Questions are removed from the script and stored
+    /// separately, because the script syntax for a question includes the answer.
     fn add_custom(&mut self, material: &Material, mode: Mode) -> Result<()> {
         if material.lesson.steps.is_empty() {
             return Err(Error::new(&NO_STEPS));
@@ -291,7 +291,7 @@ fn publish_question(
     Ok(PublishedQuestion { question, key: (mode == Mode::Practice).then(|| key.clone()) })
 }
 
-/// Writes the script of a question's run, without the parts that might reveal the answer.
+/// Serializes a question's scenario as a script, omitting the parts that might reveal the answer.
 fn question_script(mut run: Scenario, mode: Mode) -> String {
     (run.digest, run.engine) = (None, None);
     let end = run.end;
@@ -302,7 +302,8 @@ fn question_script(mut run: Scenario, mode: Mode) -> String {
         second_run.digest = None;
     }
     if mode == Mode::Graded && is_initial_state(&run) {
-        // Only an unreachable state needs the mark, so its presence would reveal the answer.
+        // Always set the `is_unchecked` flag. Only unreachable states need it, so setting it
+        // selectively would reveal the answer.
         let mut disks = run.setup.initial_disks(run.actions.iter().map(|it| &it.action));
         disks.is_unchecked = true;
         run.actions = disks.actions();
@@ -310,7 +311,7 @@ fn question_script(mut run: Scenario, mode: Mode) -> String {
     script(&run)
 }
 
-/// True if a run consists only of initial disks, and is shown at time 0.
+/// True if a scenario only sets the initial durable state and is shown at time 0.
 pub(crate) fn is_initial_state(run: &Scenario) -> bool {
     run.end.is_none_or(|end| end.tick == 0)
         && run.second_run.is_none()
@@ -318,7 +319,8 @@ pub(crate) fn is_initial_state(run: &Scenario) -> bool {
         && run.actions.iter().all(|it| matches!(it.action, Action::InitialDisk { .. }))
 }
 
-/// Converts the question steps of a lesson. Each question shows the run at the time of its step.
+/// Converts a lesson's question steps to assignment questions. Each question shows the run at the
+/// time of its step.
 pub(crate) fn embedded_questions(material: &Material, mode: Mode) -> Vec<PublishedQuestion> {
     let convert = |step: &AuthoredStep| {
         let Task::Question(authored) = &step.task else { return None };
@@ -341,8 +343,8 @@ pub(crate) fn embedded_questions(material: &Material, mode: Mode) -> Vec<Publish
     material.lesson.steps.iter().filter_map(convert).collect()
 }
 
-/// Parses the teacher's solution: a link, a script, or lines of timed actions. If it is empty, the
-/// actions after the goal in `source` are used.
+/// Parses the reference solution, which is a link, a script, or a list of timed actions. If the
+/// solution is empty, the actions after the goal in `source` are used.
 fn read_solution(
     solution: &str,
     exercise: &Exercise,
@@ -354,7 +356,8 @@ fn read_solution(
         return Ok(exercise.student_actions(&source.actions).to_vec());
     }
     let scenario = if solution.starts_with(char::is_numeric) && !solution.starts_with("1.") {
-        // The actions go after the header, because a custom protocol's source ends the script.
+        // Insert the actions directly after the header, because the Rhai source of a custom
+        // protocol must come last in a script.
         let start = script(&Scenario::new(*exercise.setup()));
         let mut lines: Vec<&str> = start.lines().collect();
         lines.insert(lines.len().min(2), solution);
@@ -374,16 +377,18 @@ fn read_solution(
 
 quorate_proto::phrases! {
     NO_TITLE = "The assignment needs a title.", "请填写作业标题。";
-    DUPLICATE_ID(id) = "Another item also has the ID “{id}”.", "另一道题的 ID 也是“{id}”。";
+    DUPLICATE_ID(id) =
+        "The ID “{id}” is already used by another item.", "ID“{id}”已被另一道题使用。";
     INVALID_ID =
         "An item ID must consist of letters, digits and hyphens.",
         "题目 ID 只能由字母、数字和连字符组成。";
     NO_STEPS =
-        "The run has no steps, questions or goal. To ask about a run, use it in a question.",
-        "此场景没有步骤、问题或目标。如需针对场景提问，请把它附在一道问题中。";
+        "The scenario has no steps, questions or goal. To ask about a run, attach it to a \
+         question.",
+        "此场景没有步骤、问题或目标。如需针对该场景提问，请将其附加到一道问题中。";
     OTHER_START =
-        "The solution starts from a different run than the exercise.",
-        "参考解答的起点与练习不一致。";
+        "The solution and the exercise start from different states.",
+        "参考解答的初始状态与练习不一致。";
     EMPTY_SOLUTION =
         "The solution has no actions after the start of the exercise.",
         "参考解答在练习开始之后没有任何操作。";

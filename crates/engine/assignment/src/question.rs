@@ -16,15 +16,16 @@ use crate::points::Credit;
 pub struct Question {
     /// The type of answer.
     pub kind: QuestionKind,
-    /// The question.
+    /// The question text.
     pub text: String,
     /// The choices of a single-choice or multiple-choice question.
     #[serde(skip_serializing_if = "is_default")]
     pub choices: Vec<String>,
-    /// The unit to show next to a number.
+    /// The unit to show next to a numeric answer.
     #[serde(skip_serializing_if = "is_default")]
     pub unit: String,
-    /// A run or initial state to show: a link, a script or an example name. It may be empty.
+    /// The run or initial state to show, specified as a link, a script or an example name. May be
+    /// empty.
     #[serde(skip_serializing_if = "is_default")]
     pub run: String,
 }
@@ -66,7 +67,7 @@ impl QuestionKind {
     }
 }
 
-/// The answers to a question. In graded mode, students do not receive them.
+/// The answer key for a question. Students do not receive it in graded mode.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct AnswerKey {
@@ -80,7 +81,8 @@ pub struct AnswerKey {
     #[serde(skip_serializing_if = "is_default")]
     pub tolerance: f64,
     /// If true, each correct selection in a multiple-choice question earns an equal share of the
-    /// points, and each incorrect selection cancels one. Otherwise, the selection must be exact.
+    /// points, and each incorrect selection deducts one share. If false, the selection must match
+    /// the key exactly.
     #[serde(skip_serializing_if = "is_default")]
     pub partial_credit: bool,
     /// An explanation of the answer, or a model answer for free text.
@@ -136,8 +138,7 @@ impl Question {
             }
             (QuestionKind::Number, Response::Text(text)) => {
                 let is_close = |(given, correct): (f64, f64)| {
-                    // Allow for floating-point rounding. Otherwise, 0.4 would fall outside 0.3 ±
-                    // 0.1.
+                    // Allow for rounding errors, so that 0.4 is within 0.3 ± 0.1.
                     let rounding = (correct.abs() + key.tolerance) * 4.0 * f64::EPSILON;
                     (given - correct).abs() <= key.tolerance + rounding
                 };
@@ -147,7 +148,7 @@ impl Question {
         })
     }
 
-    /// Rejects a question that students cannot answer or that the key cannot score.
+    /// Rejects a question that is incomplete or has an invalid answer key.
     pub(crate) fn check(&self, key: &AnswerKey) -> Result<()> {
         let require =
             |is_met: bool, problem| if is_met { Ok(()) } else { Err(Error::new(problem)) };
@@ -172,8 +173,8 @@ impl Question {
     }
 }
 
-/// Parses a number such as `-2.5`, `1e3`, `2,5` or `２．５`. A comma before exactly three digits is
-/// rejected, because it could be either a thousands separator or a decimal separator.
+/// Parses a number such as `-2.5`, `1e3`, `2,5` or `２．５`. A comma followed by exactly three
+/// digits is rejected, because it could be either a thousands separator or a decimal separator.
 #[must_use]
 pub fn parse_number(text: &str) -> Option<f64> {
     let text: String = text.trim().chars().map(to_half_width).collect();
@@ -184,7 +185,7 @@ pub fn parse_number(text: &str) -> Option<f64> {
     text.parse().ok().filter(|number: &f64| number.is_finite())
 }
 
-/// Converts the full-width forms that Chinese input methods produce to ASCII.
+/// Converts a full-width character, as produced by Chinese input methods, to ASCII.
 pub(crate) fn to_half_width(character: char) -> char {
     match character {
         '！'..='～' => char::from((character as u32 - '！' as u32) as u8 + b'!'),

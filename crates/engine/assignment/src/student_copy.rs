@@ -1,4 +1,4 @@
-//! The copy of an assignment that students receive, and the tasks that it gives each student.
+//! The student copy of an assignment, and the per-student tasks derived from it.
 
 use quorate_proto::Language;
 use quorate_scenario::Scenario;
@@ -17,17 +17,18 @@ use crate::token::{Document, to_json};
 use crate::variant::{Variant, VariantPool};
 use crate::{Material, is_default};
 
-/// An assignment without the teacher's solutions and, in graded mode, without the answer key.
+/// An assignment as students receive it. It omits the reference solutions and, in graded mode, the
+/// answer key.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct StudentCopy {
     /// The ID of the assignment.
     pub id: String,
     /// The title.
     pub title: String,
-    /// The text above the items.
+    /// The instructions shown above the items.
     #[serde(default, skip_serializing_if = "is_default")]
     pub instructions: String,
-    /// Whether questions give feedback.
+    /// The mode, which determines whether students get feedback on their responses.
     pub mode: Mode,
     pub(crate) items: Vec<PublishedItem>,
 }
@@ -92,13 +93,14 @@ pub enum Activity {
     Example(String),
     /// A custom lesson.
     Lesson(Box<Scenario>),
-    /// The student's variant of an exercise. It has no ID, even if the original is built in.
+    /// The student's variant of an exercise. The variant has no ID, even if the original is built
+    /// in.
     Exercise(Box<quorate_story::Assignment>),
     /// A lab step.
     Lab {
-        /// The name, `LAB/STEP`.
+        /// The name of the step, `LAB/STEP`.
         name: String,
-        /// The code that the student starts with.
+        /// The starter code.
         starter: String,
     },
 }
@@ -108,13 +110,13 @@ pub enum Activity {
 pub struct TaskQuestion {
     /// The question.
     pub question: Question,
-    /// The run to show, at its end time.
+    /// The scenario to show, paused at its end time.
     pub run: Option<Scenario>,
     /// The answer key, or `None` in graded mode.
     pub key: Option<AnswerKey>,
 }
 
-/// How much of a task a student has done, regardless of whether the responses are correct.
+/// A student's progress on a task, regardless of whether the responses are correct.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TaskStatus {
     /// There is no answer.
@@ -126,17 +128,17 @@ pub enum TaskStatus {
 }
 
 impl StudentCopy {
-    /// Reads the copy from a link or from the text of a file.
+    /// Reads a student copy from a link or from the contents of a file.
     ///
     /// # Errors
-    /// Fails if the text has no such link, or if the link is damaged.
+    /// Fails if the text contains no student link, or if the link is corrupted.
     pub fn read(text: &str) -> Result<Self> {
         let copy: Self = Document::StudentCopy.decode(text)?;
         check_item_count(copy.len())?;
         Ok(copy)
     }
 
-    /// Returns the compressed text form.
+    /// Encodes the student copy as compressed text.
     #[must_use]
     pub fn token(&self) -> String {
         Document::StudentCopy.encode(self)
@@ -172,7 +174,7 @@ impl StudentCopy {
         self.items.iter().any(PublishedItem::has_variants)
     }
 
-    /// Returns a key for browser storage. Corrected versions of an assignment have the same key.
+    /// Returns a key for browser storage. All revisions of an assignment share the same key.
     #[must_use]
     pub fn storage_key(&self) -> String {
         format!("{:016x}", digest(&self.id))
@@ -184,7 +186,7 @@ impl StudentCopy {
         format!("{:08x}", digest(self) >> 32)
     }
 
-    /// Returns a student's tasks. An empty ID selects the original of every exercise.
+    /// Returns a student's tasks. An empty ID selects the original version of every exercise.
     ///
     /// # Errors
     /// Fails if an item is invalid or refers to unknown content.
@@ -209,7 +211,7 @@ impl StudentCopy {
         Some(variants.swap_remove(self.choose_variant(item, student_id, variants.len())?))
     }
 
-    /// Returns the index of a student's variant of an item, out of `count` variants. Existing
+    /// Selects one of an item's `count` variants for a student and returns its index. Existing
     /// submissions depend on this mapping, so it must never change.
     pub(crate) fn choose_variant(
         &self,
@@ -302,7 +304,7 @@ fn activity(material: Material, scenario: Scenario) -> Activity {
 }
 
 impl Task {
-    /// Returns how much of the task an answer covers.
+    /// Returns the completion status of the task for the given answer.
     #[must_use]
     pub fn status(&self, answer: Option<&Answer>) -> TaskStatus {
         let Some(answer) = answer.filter(|it| !it.is_empty()) else {
@@ -325,7 +327,7 @@ impl TaskQuestion {
         self.run.as_ref().is_some_and(|run| self.key.is_some() || !is_initial_state(run))
     }
 
-    /// Scores a response. Returns `None` for free text, or if there is no key.
+    /// Scores a response. Returns `None` for free text, or if there is no answer key.
     #[must_use]
     pub fn credit(&self, response: &Response) -> Option<Credit> {
         self.question.credit(self.key.as_ref()?, response)
@@ -339,7 +341,7 @@ pub(crate) fn check_item_count(count: usize) -> Result<()> {
     }
 }
 
-/// Returns the first 64 bits of the SHA-256 hash of a value's JSON form.
+/// Returns the first 64 bits of the SHA-256 hash of a value serialized as JSON.
 pub(crate) fn digest(value: &impl Serialize) -> u64 {
     let hash = Sha256::digest(to_json(value));
     hash.iter().take(8).fold(0, |digest, byte| digest << 8 | u64::from(*byte))

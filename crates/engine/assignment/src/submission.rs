@@ -19,7 +19,8 @@ use crate::token::Document;
 /// The maximum number of answers in a submission. It exceeds [`ITEMS_MAX`], because the answers to
 /// items that the teacher has removed are kept.
 const ANSWERS_MAX: usize = 10 * ITEMS_MAX;
-/// The maximum number of responses in an answer. No script can hold this many questions.
+/// The maximum number of responses in an answer. It exceeds the number of questions that fit in a
+/// script.
 const RESPONSES_MAX: usize = 100;
 
 /// A student's answers to an assignment.
@@ -47,10 +48,10 @@ pub struct Answer {
     /// lessons.
     #[serde(skip_serializing_if = "is_default")]
     pub finished: bool,
-    /// The actions for an exercise.
+    /// The student's solution to an exercise.
     #[serde(skip_serializing_if = "is_default")]
     pub solution: Option<Solution>,
-    /// The code for a lab.
+    /// The student's code for a lab.
     #[serde(skip_serializing_if = "is_default")]
     pub source: String,
     /// The responses, in the order of the questions. Trailing unanswered questions may be omitted.
@@ -61,7 +62,7 @@ pub struct Answer {
 /// A student's actions in an exercise.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Solution {
-    /// A digest of the exercise's initial state, which differs between variants.
+    /// A hash of the exercise's initial state, which differs between variants.
     start: String,
     /// The timed actions, in link syntax.
     actions: String,
@@ -79,7 +80,7 @@ pub struct Progress {
 }
 
 impl Submission {
-    /// Creates a submission without answers.
+    /// Creates an empty submission.
     #[must_use]
     pub fn new(copy: &StudentCopy) -> Self {
         Self {
@@ -92,10 +93,11 @@ impl Submission {
         }
     }
 
-    /// Reads a submission from a link or from the text of a file.
+    /// Reads a submission from a link or from the contents of a file.
     ///
     /// # Errors
-    /// Fails if the text has no such link, or if the link is damaged or exceeds a limit.
+    /// Fails if the text contains no submission link, or if the link is corrupted or exceeds a
+    /// limit.
     pub fn read(text: &str) -> Result<Self> {
         Self::read_counted(text, &mut 0)
     }
@@ -106,17 +108,18 @@ impl Submission {
         submission.check().map(|()| submission)
     }
 
-    /// Checks that the submission is ready to be handed to the teacher.
+    /// Validates the submission.
     ///
     /// # Errors
-    /// Fails if the student ID is missing, or if a text or list is too long.
+    /// Fails if the student ID is missing, or if a string or list is too long.
     pub fn check(&self) -> Result<()> {
         if normalize_id(&self.student_id).is_empty() {
             return Err(Error::new(&NO_STUDENT_ID));
         }
         check_length(&self.student_id, TITLE_CHARACTERS_MAX)?;
         check_length(&self.name, TITLE_CHARACTERS_MAX)?;
-        // Long lists compress well, so a short link could otherwise occupy tens of megabytes.
+        // Limit the list lengths. Long lists compress well, so a short link could otherwise expand
+        // to tens of megabytes.
         if self.answers.len() > ANSWERS_MAX || self.answers.values().any(Answer::is_oversized) {
             return Err(Error::new(&TOO_MANY_ANSWERS));
         }
@@ -151,7 +154,8 @@ impl Submission {
             })
     }
 
-    /// Changes the student ID, and discards the solutions to the previous ID's variants.
+    /// Changes the student ID and discards any solutions to variants that were assigned to the
+    /// previous ID.
     pub fn set_student_id(&mut self, copy: &StudentCopy, student_id: &str) {
         if self.loses_solutions(copy, student_id) {
             for item in copy.items.iter().filter(|item| item.has_variants()) {
@@ -163,7 +167,7 @@ impl Submission {
         student_id.trim().clone_into(&mut self.student_id);
     }
 
-    /// Returns the compressed text form.
+    /// Encodes the submission as compressed text.
     #[must_use]
     pub fn token(&self) -> String {
         Document::Submission.encode(self)
@@ -175,7 +179,7 @@ impl Submission {
         format!("{base}#/submission?r={}", self.token())
     }
 
-    /// Suggests a name for a file that contains the link.
+    /// Returns the default file name for saving the submission.
     #[must_use]
     pub fn file_name(&self) -> String {
         let stem = format!("{} {}", excerpt(&self.title), excerpt(&self.student_id));
@@ -270,7 +274,7 @@ impl Progress {
     /// Parses the output of [`Self::write`].
     ///
     /// # Errors
-    /// Fails if the text is damaged.
+    /// Fails if the text is corrupted.
     pub fn read(text: &str) -> Result<Self> {
         let progress: Self = Document::Progress.decode(text)?;
         check_item_count(progress.copy.len())?;
@@ -283,9 +287,9 @@ impl Progress {
         Document::Progress.encode(self)
     }
 
-    /// Switches to another version of the assignment. Selections are cleared in questions whose
-    /// choices have changed, because they might now refer to different choices. All other work is
-    /// kept.
+    /// Switches to another version of the assignment. If a question's choices have changed, the
+    /// student's selection is cleared, because the indexes might now refer to different choices.
+    /// All other work is kept.
     pub fn update(&mut self, copy: StudentCopy) {
         for item in &copy.items {
             let old = self.copy.items.iter().find(|old| old.id == item.id);
@@ -313,8 +317,8 @@ fn start_digest(exercise: &Exercise) -> String {
     format!("{:08x}", digest(&(setup.seed, exercise.start, actions)) >> 32)
 }
 
-/// Returns the form in which student IDs are compared. It ignores case, spaces, full-width forms,
-/// and the changes that spreadsheets make to numbers: `001234`, `1,234` and `1234.0` are equal.
+/// Normalizes a student ID for comparison. Normalization ignores case, whitespace, full-width
+/// characters and spreadsheet number formatting, so `001234`, `1,234` and `1234.0` are equal.
 pub(crate) fn normalize_id(id: &str) -> String {
     let characters = id.chars().filter(|it| !it.is_whitespace() && !it.is_control());
     let id = characters.map(to_half_width).collect::<String>().to_lowercase();
@@ -326,11 +330,13 @@ pub(crate) fn normalize_id(id: &str) -> String {
 quorate_proto::phrases! {
     NO_STUDENT_ID = "The student ID is missing.", "缺少学号。";
     TOO_MANY_ANSWERS =
-        "The submission has more answers than an assignment can have.", "提交的答案数量超出上限。";
+        "The submission contains too many answers.", "提交的答案数量超出上限。";
     OTHER_VARIANT =
         "The solution belongs to another variant or version of the exercise.",
         "这份解答属于该练习的另一个变体或版本。";
     TOO_MANY_ACTIONS(max) =
-        "The solution has more than {max} actions.", "解答的操作超过 {max} 次。";
-    NO_TIME(entry) = "The action “{entry}” has no valid time.", "操作“{entry}”缺少有效的时刻。";
+        "The solution has more than {max} actions.", "解答中的操作数量超过了上限 {max}。";
+    NO_TIME(entry) =
+        "The action “{entry}” has a missing or invalid timestamp.",
+        "操作“{entry}”的时间戳缺失或无效。";
 }

@@ -1,8 +1,9 @@
-//! The compressed text form of a document: `quorate-KV.DATA.end`.
+//! The compressed text encoding of a document, called a *token*: `quorate-KV.DATA.end`.
 //!
 //! `K` is a letter for the kind of document, `V` is the format version, and `DATA` is
-//! zlib-compressed JSON in URL-safe Base64. The zlib checksum detects damage. The suffix detects
-//! truncation, and lets the reader rejoin a link that an email client has wrapped.
+//! zlib-compressed JSON in URL-safe Base64. The zlib checksum detects corruption. The suffix
+//! detects truncation, and lets the parser rejoin a link that an email client has split across
+//! lines.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -33,7 +34,7 @@ pub enum Document {
 }
 
 impl Document {
-    /// Guesses the kind of document in a text, without parsing it.
+    /// Detects which kind of document `text` contains, without parsing it.
     #[must_use]
     pub fn detect(text: &str) -> Option<Self> {
         if text.lines().any(|line| line.trim_start().starts_with("[[item]]")) {
@@ -61,8 +62,8 @@ impl Document {
         }
     }
 
-    /// Finds the tokens of this kind in a text. Each extends to its suffix or, if it has none, to
-    /// the first character that cannot belong to it.
+    /// Finds the tokens of this kind in `text`. A token ends after its suffix or, if the suffix is
+    /// missing, before the first invalid character.
     pub(crate) fn tokens_in(self, text: &str) -> impl Iterator<Item = &str> {
         let mut rest = text;
         std::iter::from_fn(move || {
@@ -85,7 +86,7 @@ impl Document {
         format!("{}{VERSION}.{data}{SUFFIX}", self.prefix())
     }
 
-    /// Decodes the first token of this kind in a text.
+    /// Decodes the first token of this kind in `text`.
     pub(crate) fn decode<T: DeserializeOwned>(self, text: &str) -> Result<T> {
         self.decode_counted(text, &mut 0)
     }
@@ -117,7 +118,7 @@ impl Document {
         serde_json::from_slice(&json).map_err(|_| Error::new(&DAMAGED))
     }
 
-    /// The error for a text that contains no document of this kind.
+    /// Returns the error for input that contains no document of this kind.
     pub(crate) fn not_found_in(self, text: &str) -> Error {
         let found = Self::detect(text);
         Error::localized(|language| {
@@ -145,8 +146,8 @@ pub(crate) fn too_large(bytes_max: usize) -> Error {
 }
 
 quorate_proto::phrases! {
-    TEACHER_FILE = "a teacher's file", "教师文件";
-    STUDENT_COPY = "a link for students", "发给学生的作业链接";
+    TEACHER_FILE = "an assignment definition", "作业定义文件";
+    STUDENT_COPY = "a student link", "学生链接";
     SUBMISSION = "a submission", "学生提交的作业";
     PROGRESS = "saved progress", "保存的进度";
     OTHER_KIND(found, expected) =

@@ -10,13 +10,13 @@ use crate::error::{Error, Result};
 use crate::limits::{WORKBOOK_BYTES_MAX, WORKBOOK_COLUMNS_MAX, WORKBOOK_CONTENT_BYTES_MAX};
 use crate::token::too_large;
 
-/// True if the bytes start like a ZIP archive, which is the container of an .xlsx file.
+/// True if the data starts with a ZIP signature. An .xlsx file is a ZIP archive.
 #[must_use]
 pub fn is_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04")
 }
 
-/// Reads the first worksheet that has any cells. Formulas yield their saved results.
+/// Reads the first non-empty worksheet. Formula cells yield their cached results.
 ///
 /// # Errors
 /// Fails if the file is not a valid workbook or exceeds a size limit.
@@ -52,8 +52,8 @@ fn check_content_size(bytes: &[u8]) -> Result<()> {
 fn read_rows(workbook: &mut Xlsx<Cursor<&[u8]>>, name: &str) -> Result<Vec<TableRow>> {
     let mut reader = workbook.worksheet_cells_reader(name).map_err(invalid)?;
     let mut rows: Vec<TableRow> = Vec::new();
-    // Many cells can refer to one long shared string, so the total text needs a limit separate from
-    // the archive's size.
+    // Many cells can refer to one long shared string, so the total text size must be limited
+    // separately from the archive size.
     let mut budget = WORKBOOK_CONTENT_BYTES_MAX;
     while let Some(cell) = reader.next_cell().map_err(invalid)? {
         let text = cell_text(cell.get_value());
@@ -95,7 +95,7 @@ fn cell_text(value: &DataRef<'_>) -> String {
     }
 }
 
-/// The serial numbers of the dates that spreadsheets support, which end with the year 9999.
+/// The range of date serial numbers that spreadsheets support, up to the end of the year 9999.
 const DATES: std::ops::Range<f64> = 0.0..2_958_466.0;
 
 fn spend(budget: &mut u64, bytes: u64) -> Result<()> {

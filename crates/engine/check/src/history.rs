@@ -18,7 +18,7 @@ pub struct Call<I, O> {
     /// The time of the response, or `None` if there was none. Such an operation may take effect at
     /// any time after its invocation, or never.
     pub returned: Option<LogicalTime>,
-    /// The operation called.
+    /// The invoked operation.
     pub input: I,
     /// The result, or `None` if it is unknown.
     pub output: Option<O>,
@@ -91,19 +91,20 @@ impl<I, O> History<I, O> {
         })
     }
 
-    /// For each call, returns the last call that the same process completed before invoking it.
+    /// For each call, returns the last call that the same process completed before the invocation.
     pub(crate) fn predecessors(&self) -> Vec<Option<usize>> {
         self.predecessors_among(0..self.calls.len(), &|_| true)
     }
 
-    /// Like [`Self::predecessors`] for a sorted subset of the calls. Only calls accepted by
+    /// Like [`Self::predecessors`], but for a sorted subset of the calls. Only calls that satisfy
     /// `is_eligible` can be predecessors.
     pub(crate) fn predecessors_among(
         &self,
         calls: impl Iterator<Item = usize>,
         is_eligible: &dyn Fn(usize) -> bool,
     ) -> Vec<Option<usize>> {
-        /// One process's last completed call, and its pending calls in a min-heap by response time.
+        /// The last completed call of a process, and its pending calls in a min-heap ordered by
+        /// response time.
         #[derive(Clone, Default)]
         struct ProcessCalls {
             last: Option<usize>,
@@ -149,7 +150,7 @@ pub(crate) struct Event {
     pub(crate) call: usize,
 }
 
-/// The history of a cluster's clients.
+/// The history of client operations on a cluster.
 pub type ClientHistory = History<Operation, OperationResult>;
 
 impl ClientHistory {

@@ -20,9 +20,9 @@
 //! The search is bounded. If it reaches a limit, the [`Verdict`] is *unknown*.
 //!
 //! **Online checking.** [`OnlineChecker`] implements Lowe's just-in-time linearization. It tracks
-//! all configurations consistent with a running history, and reports the first response that leaves
-//! none. It can be cloned along with a simulation. The two algorithms are tested against each
-//! other.
+//! all configurations consistent with the history so far, and reports the first response that
+//! eliminates all of them. It can be cloned along with a simulation. The online checker and the
+//! backtracking search are tested against each other.
 //!
 //! **Explanations.** A violation comes with a [`Contradiction`]: the longest linearizable prefix,
 //! the operations that cannot follow it, and a minimal set of operations that conflict even if the
@@ -30,8 +30,8 @@
 //! describes each failure in terms of the file's lines and processes.
 //!
 //! **Incomplete operations.** An operation without a response may take effect at any time after its
-//! invocation, or never. A *rejected* request had no effect. A compare-and-set that found another
-//! value counts as a read of that value.
+//! invocation, or never. A *rejected* request had no effect. A failed compare-and-set counts as a
+//! read of the value that it observed.
 //!
 //! The crate also checks weaker models: [`sequential`] consistency, [`causal`] consistency and
 //! [`session`] guarantees. Delivery guarantees between nodes are checked in

@@ -76,7 +76,7 @@ pub(super) fn is_free_text(task: &Task) -> bool {
     matches!(&task.questions[..], [only] if only.question.kind == QuestionKind::Text)
 }
 
-/// Replays a solution, and returns the reason if it fails.
+/// Replays a solution. Returns the failure reason, or `None` if the solution reaches the goal.
 fn judge(
     exercise: &Exercise,
     solution: &Solution,
@@ -94,7 +94,8 @@ fn judge(
 
 quorate_proto::phrases! {
     NO_SOLUTION = "The student submitted no solution.", "学生没有提交解答。";
-    UNFINISHED = "The lesson was not finished.", "未完成教程。";
+    UNFINISHED = "The lesson was not completed.", "未完成教程。";
     UNANSWERED(number) = "Question {number} has no answer.", "第 {number} 问没有作答。";
-    WRONG_ANSWER(number) = "The answer to question {number} is wrong.", "第 {number} 问答错了。";
+    WRONG_ANSWER(number) =
+        "The answer to question {number} is wrong.", "第 {number} 问回答错误。";
 }

@@ -28,11 +28,11 @@ use input::Roster;
 pub use row::{Flag, FlagKind, Mark, MarkStatus, Row, RowStatus};
 
 /// The scores of a class, with one row per student and one column per item. Call [`Self::step`]
-/// until it returns false, and then supply the result of each of the [`Self::lab_jobs`].
+/// until it returns false, then run each job in [`Self::lab_jobs`] and record its result.
 pub struct Gradebook {
-    /// The assignment, with its key.
+    /// The assignment, including its answer key.
     copy: StudentCopy,
-    /// The revision of the student's copy.
+    /// The revision hash of the student copy.
     revision: String,
     catalog: Catalog,
     language: Language,
@@ -47,14 +47,14 @@ pub struct Gradebook {
     graded: usize,
     evidence: Vec<Evidence>,
     lab_jobs: Vec<LabJob>,
-    /// For each lab job, the row and item of every answer that receives its result.
+    /// For each lab job, the row and item indexes of the answers that share the job.
     lab_answers: BTreeMap<LabJob, Vec<(usize, usize)>>,
-    /// The teacher's scores, by student, item ID and answer. A score therefore survives a
-    /// resubmission, unless the answer has changed.
+    /// Manual scores, keyed by student, item ID and answer text. A score therefore survives a
+    /// resubmission unless the answer has changed.
     scores: BTreeMap<(String, String, String), Points>,
 }
 
-/// Code to test against a lab step. Identical answers share one job.
+/// A request to run a lab step's tests on a student's code. Identical answers share one job.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct LabJob {
     /// The name of the step, `LAB/STEP`.
@@ -64,10 +64,10 @@ pub struct LabJob {
 }
 
 impl Gradebook {
-    /// Reads the inputs, without grading them yet.
+    /// Reads the inputs without grading them.
     ///
     /// # Errors
-    /// Fails if the assignment refers to content that the catalog lacks.
+    /// Fails if the assignment refers to content that is not in the catalog.
     pub fn new(
         published: &Published,
         inputs: Vec<Input>,
@@ -114,7 +114,7 @@ impl Gradebook {
         self.copy.total()
     }
 
-    /// The titles of the input columns. A title can be empty.
+    /// The headers of the input columns. A header may be empty.
     #[must_use]
     pub fn columns(&self) -> &[String] {
         &self.columns
@@ -138,7 +138,7 @@ impl Gradebook {
         (self.graded, self.rows.len())
     }
 
-    /// Grades the next row. Returns false if no row was left.
+    /// Grades the next row. Returns false if all rows were already graded.
     pub fn step(&mut self) -> bool {
         if self.graded == self.rows.len() {
             return false;
@@ -234,8 +234,8 @@ impl Gradebook {
     fn flag_copies(&mut self) {
         for (item, evidence) in std::mem::take(&mut self.evidence).iter().enumerate() {
             for (row, other) in evidence.matches() {
-                // If the whole submission is already flagged as a copy, do not flag each item as
-                // well.
+                // If the whole submission is already flagged for plagiarism, do not also flag its
+                // items.
                 let copies_all = |row: usize, other| {
                     let mut flags = self.rows[row].flags.iter().filter(|it| it.item.is_none());
                     flags.any(|it| it.kind == FlagKind::LikelyCopy && it.other == Some(other))
@@ -257,7 +257,7 @@ impl Gradebook {
         &self.lab_jobs
     }
 
-    /// Records the result of the job with this index. The error describes the failed test.
+    /// Records the result of the job at this index. An error describes the failed test.
     pub fn set_lab_result(&mut self, job: usize, result: std::result::Result<(), String>) {
         let answers = self.lab_jobs.get(job).and_then(|job| self.lab_answers.get(job));
         let (credit, reason) = (result.is_ok().into(), result.err().unwrap_or_default());
@@ -267,15 +267,15 @@ impl Gradebook {
         }
     }
 
-    /// Sets or clears the teacher's score for a free-text answer.
+    /// Sets or clears the manual score of a free-text answer.
     ///
     /// # Errors
-    /// Fails if there is no such answer, or if the score exceeds the item's points.
+    /// Fails if there is no such answer, or if the score exceeds the item's maximum.
     pub fn set_score(&mut self, row: usize, item: usize, score: Option<Points>) -> Result<()> {
         self.store_score(row, item, score).map(|()| self.apply_scores())
     }
 
-    /// Adds the teacher's scores from an earlier gradebook for the same assignment.
+    /// Copies the manual scores from an earlier gradebook for the same assignment.
     pub fn keep_scores(&mut self, earlier: &Self) {
         if earlier.copy.id == self.copy.id {
             self.scores.extend(earlier.scores.clone());
@@ -324,7 +324,7 @@ impl Gradebook {
         }
     }
 
-    /// Returns a student's run of an exercise, for the teacher to watch.
+    /// Returns a scenario that replays a student's solution to an exercise.
     #[must_use]
     pub fn replay(&self, row: usize, item: usize) -> Option<Scenario> {
         let (row, original) = (self.rows.get(row)?, self.originals.get(item)?);
@@ -347,12 +347,12 @@ quorate_proto::phrases! {
          match.",
         "学生做的是这份作业的另一个版本，请确认题目仍然对应。";
     BAD_SCORE(score, item) =
-        "The score “{score}” for item {item} is not a number within the item's points, and was \
-         ignored.",
+        "The score “{score}” for item {item} was ignored, because it is not a number between 0 and \
+         the item's maximum score.",
         "第 {item} 题的得分“{score}”不是该题分值范围内的数字，已忽略。";
     SIMILAR(item, other) =
-        "Item {item} is a likely copy: it matches the answer of {other}.",
+        "Item {item} is a likely copy: it matches the answer submitted by {other}.",
         "第 {item} 题疑似抄袭：与 {other} 的答案雷同。";
-    NOT_FREE_TEXT = "Only free-text answers can be scored by hand.", "只有简答题可以手动评分。";
+    NOT_FREE_TEXT = "Only free-text answers can be scored manually.", "只有简答题可以手动评分。";
     TOO_HIGH(max) = "The score must be between 0 and {max}.", "得分必须在 0 到 {max} 之间。";
 }

@@ -10,15 +10,15 @@ use crate::submission::{Submission, normalize_id};
 pub struct Row {
     /// The file or line that the row comes from.
     pub origin: String,
-    /// The student ID from the class list or, if it has none, from the submission.
+    /// The student ID from the class list, falling back to the ID in the submission.
     pub student_id: String,
-    /// The name from the class list or, if it has none, from the submission.
+    /// The name from the class list, falling back to the name in the submission.
     pub name: String,
     /// The input cells, one for each of [`Gradebook::columns`](super::Gradebook::columns).
     pub cells: Vec<String>,
     /// Whether the row counts toward the student's grade.
     pub status: RowStatus,
-    /// The result for each item. It is empty if the submission is missing or was rejected.
+    /// The result for each item. The list is empty if the submission is missing or was rejected.
     pub marks: Vec<Mark>,
     /// Issues for the teacher to review. They never change the score.
     pub flags: Vec<Flag>,
@@ -28,27 +28,27 @@ pub struct Row {
     pub(super) is_listed: bool,
     /// The student ID that selects the variants.
     pub(super) variant_id: String,
-    /// A key that identifies the student. It is the same in all of that student's rows.
+    /// A key that identifies the student across rows.
     pub(super) student: String,
-    /// The submitted text, unless it is in one of the cells.
+    /// The encoded submission, unless one of the cells contains it.
     pub(super) token: String,
-    /// The teacher's scores from an earlier export, by item ID.
+    /// Manual scores imported from an earlier export, by item ID.
     pub(super) imported_scores: Vec<(String, String)>,
 }
 
 /// Whether a row counts toward a grade.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum RowStatus {
-    /// The submission counts.
+    /// The submission counts toward the grade.
     Graded,
-    /// Another row of the same student counts instead.
+    /// Another submission from the same student replaces this one.
     Superseded {
-        /// The index of that row.
+        /// The index of the replacing row.
         by: usize,
     },
     /// The student submitted nothing.
     Missing,
-    /// The submission cannot be graded, for this reason.
+    /// The submission cannot be graded. The string is the reason.
     Rejected(String),
 }
 
@@ -59,7 +59,7 @@ pub struct Mark {
     pub points: Points,
     /// The kind of result.
     pub status: MarkStatus,
-    /// Why points were lost. It may be empty.
+    /// The reason for any deduction. May be empty.
     pub reason: String,
     /// The answer, if the item is a free-text question.
     pub text: Option<String>,
@@ -89,20 +89,21 @@ pub enum MarkStatus {
 pub struct Flag {
     /// The kind of issue.
     pub kind: FlagKind,
-    /// The index of the item that it concerns, if any.
+    /// The index of the affected item, if any.
     pub item: Option<usize>,
-    /// The index of the other row that it concerns, if any.
+    /// The index of the other row involved, if any.
     pub other: Option<usize>,
-    /// A complete description.
+    /// The message for the teacher.
     pub text: String,
 }
 
 /// A kind of [`Flag`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FlagKind {
-    /// The work is too similar to another student's to be independent.
+    /// The work is so similar to another student's that it was probably copied.
     LikelyCopy,
-    /// The student ID or name in the submission conflicts with other information.
+    /// The student ID or name in the submission conflicts with the class list or another
+    /// submission.
     IdMismatch,
     /// The student worked on a different version of the assignment.
     OtherVersion,
@@ -118,7 +119,7 @@ impl Row {
         (!is_rejected).then(|| self.marks.iter().map(|mark| mark.points).sum())
     }
 
-    /// Returns the indexes of the items that a submission does not answer.
+    /// Returns the indexes of the unanswered items.
     #[must_use]
     pub fn missing(&self) -> Vec<usize> {
         let marks = self.marks.iter().enumerate();
@@ -132,7 +133,7 @@ impl Row {
             && self.marks.iter().any(|mark| mark.status == MarkStatus::NeedsScoring)
     }
 
-    /// True unless another row of the same student counts instead.
+    /// True unless the row is superseded by another row for the same student.
     #[must_use]
     pub const fn counts(&self) -> bool {
         !matches!(self.status, RowStatus::Superseded { .. })
@@ -143,7 +144,7 @@ impl Row {
         self.submission.as_ref().map(|submission| normalize_id(&submission.student_id))
     }
 
-    /// Identifies the row in a message.
+    /// Returns a label that identifies the row in messages.
     #[must_use]
     pub fn label(&self) -> String {
         let student = if self.name.is_empty() { &self.student_id } else { &self.name };

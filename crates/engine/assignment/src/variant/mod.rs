@@ -1,9 +1,9 @@
 //! Variants of an exercise.
 //!
-//! A variant renames the nodes, offsets the written values, changes the random seed and starts the
-//! run later. None of these changes is safe in general: protocols break ties by node ID, and random
-//! delays depend on the link. A [`VariantSearch`] therefore verifies each variant by simulation,
-//! and students are assigned only the variants in the resulting [`VariantPool`].
+//! A variant renames the nodes, offsets the written values, changes the random seed and delays the
+//! actions. Any of these changes can alter the outcome, because protocols break ties by node ID and
+//! each network link has its own random delays. A [`VariantSearch`] therefore verifies each variant
+//! by simulation, and students are assigned only the variants in the resulting [`VariantPool`].
 
 mod prose;
 mod search;
@@ -20,8 +20,8 @@ use serde::{Deserialize, Serialize};
 use crate::error::{Error, Result};
 pub use search::VariantSearch;
 
-/// The names of the nodes that a variant can rename. Later letters, such as I, N, R and W, have
-/// other meanings in text.
+/// The node names that a variant can permute. Later letters are excluded, because some of them (I,
+/// N, R and W) have other meanings in the exercise text.
 const NAMES: [u8; 8] = *b"ABCDEFGH";
 
 /// A transformation of an exercise. Its text form is `NAMES.OFFSET.DELAY.SEED`.
@@ -30,11 +30,11 @@ const NAMES: [u8; 8] = *b"ABCDEFGH";
 pub struct Variant {
     /// The new name of each renamed node, indexed by the node's original position.
     names: Vec<u8>,
-    /// The number that is added to every value in a `SET` operation.
+    /// The offset added to the value of every `SET` operation.
     value_offset: u8,
-    /// How much later the actions and the goal are scheduled, in milliseconds.
+    /// The delay applied to the actions and the goal, in milliseconds.
     delay_ms: u16,
-    /// The number that is added to the seed.
+    /// The offset added to the seed.
     seed_offset: u16,
 }
 
@@ -66,10 +66,10 @@ impl Variant {
         Ok(scenario)
     }
 
-    /// Translates actions in the original exercise into actions in this variant.
+    /// Maps actions from the original exercise to this variant.
     ///
     /// # Errors
-    /// Fails if the variant names a node that the setup lacks.
+    /// Fails if the variant refers to a node that is not in the cluster.
     pub fn actions(&self, actions: &[Scheduled], setup: &Setup) -> Result<Vec<Scheduled>> {
         let translate = |it: &Scheduled| {
             // Do not delay initial durable state or settings, which must be in place when the nodes
@@ -84,7 +84,7 @@ impl Variant {
         Ok(actions)
     }
 
-    /// Translates a student's actions in this variant into actions in the original exercise.
+    /// Maps a student's actions from this variant back to the original exercise.
     pub(crate) fn original_actions(
         &self,
         actions: &[Scheduled],
@@ -164,7 +164,8 @@ fn map_action(action: &Action, names: &[u8], offset: i64, setup: &Setup) -> Resu
             to: rename_node(to, names),
             operation: offset_value(operation),
         },
-        // In the link syntax of all other actions, uppercase letters are nodes or clients.
+        // For all other actions, every uppercase letter in the link syntax denotes a node or a
+        // client.
         _ => {
             let text = quorate_scenario::action(action, setup.protocol.meta());
             parse_action(&rename_letters(&text, names), setup)?
@@ -239,8 +240,8 @@ pub struct VariantPool {
 pub struct VariantSummary {
     /// The number of variants.
     pub count: usize,
-    /// The percentage of students who fail if they repeat a classmate's actions, with the same
-    /// nodes and values and at the same times after the start.
+    /// The percentage of students who would fail by copying a classmate's actions with the same
+    /// nodes, values and relative timing.
     pub copy_failure_percent: u8,
 }
 

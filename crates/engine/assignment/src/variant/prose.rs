@@ -1,7 +1,8 @@
 //! Finds node names and values in an exercise's English or Chinese text.
 //!
-//! Prose is ambiguous: "A" can be a node or an article, and "1" can be a value or a term. Names and
-//! numbers that cannot be classified are reported, so that the variants leave them unchanged.
+//! Prose is ambiguous: "A" can be a node name or an article, and "1" can be a value or a term
+//! number. Names and numbers that cannot be classified are reported, so that the variant search can
+//! leave them unchanged.
 
 use super::{NAMES, rename_letters};
 
@@ -38,7 +39,7 @@ enum Kind {
 pub(super) struct Ambiguities {
     /// True if an "A" could be either a node or an article.
     pub(super) has_ambiguous_a: bool,
-    /// The numbers outside of `SET` operations.
+    /// The numbers that appear outside `SET` operations.
     pub(super) numbers: Vec<i64>,
 }
 
@@ -67,11 +68,11 @@ pub(super) fn rename(text: &str, names: &[u8], value_offset: i64) -> String {
     pieces.collect()
 }
 
-/// Splits a text into ASCII words and the separators between them, and classifies each piece.
+/// Splits `text` into ASCII words and separators, and classifies each piece.
 fn classify(text: &str, node_count: usize) -> Vec<(&str, Kind)> {
     let is_word = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
     let chunks = text.as_bytes().chunk_by(|one, next| is_word(one) == is_word(next));
-    // The chunks end at ASCII characters, so each is valid UTF-8.
+    // Every chunk boundary is next to an ASCII character, so each chunk is valid UTF-8.
     let pieces: Vec<&str> = chunks.filter_map(|chunk| std::str::from_utf8(chunk).ok()).collect();
     let classified = pieces.iter().enumerate().map(|(index, piece)| {
         let (before, after) = (&pieces[..index], &pieces[index + 1..]);

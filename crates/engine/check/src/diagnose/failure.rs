@@ -1,4 +1,4 @@
-//! The explanation of one failing key.
+//! Explains the linearizability violation on one key.
 
 use super::{Role, WindowEntry};
 use crate::history::History;
@@ -21,14 +21,14 @@ pub struct Failure {
     /// The full evidence for the violation. Its `key` field is the key's display name, which is
     /// empty if there is only one object.
     pub contradiction: Contradiction<String>,
-    /// The last few of the conflicting operations in response order, ending in the first response
-    /// that cannot be linearized.
+    /// The last few conflicting operations in response order. The final entry is the earliest
+    /// operation whose response cannot be linearized.
     pub witness: Vec<usize>,
     /// The operation that cannot be linearized, formatted with the result that the model expects
-    /// after the longest linearizable prefix. It is set only if the operation could follow that
-    /// prefix but returned a different result.
+    /// after the longest linearizable prefix. This field is set only if the operation could follow
+    /// that prefix but returned a different result.
     pub expected: Option<String>,
-    /// The witness and the operations on the same key around it.
+    /// The witness and the surrounding operations on the same key.
     window: Vec<usize>,
     /// The number of search steps taken when the violation was found.
     pub(super) steps: u64,
@@ -73,7 +73,7 @@ impl Failure {
         self.contradiction.smallest.len().saturating_sub(self.witness.len())
     }
 
-    /// A value that the impossible operation observed but that no operation wrote.
+    /// Returns a value that the non-linearizable operation observed but that no operation wrote.
     #[must_use]
     pub fn unwritten(&self, history: &ParsedHistory) -> Option<Unwritten> {
         history.history.unwritten(self.contradiction.impossible?)

@@ -1,6 +1,6 @@
 //! Checks a history file and explains the result in terms of its lines and processes.
 //!
-//! The CLI and the web app both present a [`Diagnosis`]. It does not depend on the model's types.
+//! The CLI and the web app both present a [`Diagnosis`], which is independent of the model's types.
 
 mod failure;
 mod operation;
@@ -20,15 +20,16 @@ const TEXT_MAX: usize = 120;
 /// The result of checking every key of a history.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Diagnosis {
-    /// The verdict. It is `Unknown` for an empty history, or if an ignored field could change it.
+    /// The verdict. It is `Unknown` if the history is empty, or if an ignored field could change
+    /// the result.
     pub verdict: Verdict,
     /// The verdict before empty histories and ignored fields are taken into account.
     pub search_verdict: Verdict,
-    /// The number of search steps that it took to reach the verdict.
+    /// The number of search steps taken to reach the verdict.
     pub steps: u64,
     /// For `Yes`, a valid linearization.
     pub order: Vec<Point>,
-    /// For `No`, each failing key, in the order in which they were found.
+    /// For `No`, the failing keys in order of discovery.
     pub failures: Vec<Failure>,
     /// The number of keys.
     pub keys: usize,

@@ -6,12 +6,12 @@ use crate::history::LogicalTime;
 use crate::model::{HistoryOf, Model};
 use crate::read::{HistoryVisitor, ParsedHistory, printable};
 
-/// An operation of a history file.
+/// An operation in a history file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Operation {
     /// The name of the process or client, as in the file.
     pub process: String,
-    /// The call and its result, in full.
+    /// The formatted call and its result, without truncation.
     pub call: String,
     /// The time of the invocation. [`ParsedHistory::timestamp`] converts it back to the timestamp
     /// in the file.
@@ -37,7 +37,8 @@ impl Operation {
         printable(&self.call, TEXT_MAX)
     }
 
-    /// The line, or the lines of the invocation and the response: `83, 92`.
+    /// Formats the line number, or the line numbers of the invocation and the response, such as
+    /// `83, 92`.
     #[must_use]
     pub fn lines(&self) -> String {
         match self.response_line {
@@ -46,7 +47,7 @@ impl Operation {
         }
     }
 
-    /// The timestamps of the invocation and the response, as in the file: `40..50`.
+    /// Formats the original timestamps of the invocation and the response, such as `40..50`.
     #[must_use]
     pub fn interval(&self, history: &ParsedHistory) -> String {
         let time = |logical_time| printable(&history.timestamp(logical_time), 20);
@@ -59,7 +60,7 @@ impl Operation {
 pub enum Role {
     /// The operation's response is the first one that cannot be linearized.
     Impossible,
-    /// The operation conflicts with the impossible operation.
+    /// The operation conflicts with the first non-linearizable operation.
     Conflicting,
     /// The violation does not depend on the operation's result.
     Other,

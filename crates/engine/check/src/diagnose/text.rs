@@ -16,7 +16,8 @@ quorate_proto::phrases! {
     UNDECIDED(count) = " ({count} undecided)", "（{count} 个未能判定）";
     EMPTY = "the history has no operations", "历史中没有操作";
     IGNORED_FIELDS =
-        "an ignored field may hold missing data", "被忽略的字段中可能含有缺失的数据";
+        "an ignored field may contain data that the check needs",
+        "被忽略的字段可能包含检查所需的数据";
     LIMIT = "the search reached its limit", "搜索已达上限";
     COUNTS(operations, ok, fail, info) =
         "operations: {operations} ({ok} ok, {fail} fail, {info} info)",
@@ -45,7 +46,7 @@ quorate_proto::phrases! {
 }
 
 impl Diagnosis {
-    /// Formats the verdict on one line. For an unknown verdict, gives the reason instead.
+    /// Formats the verdict on one line. If the check was inconclusive, returns the reason instead.
     #[must_use]
     pub fn headline(&self, history: &ParsedHistory, language: Language) -> String {
         let text = match self.verdict {
@@ -63,7 +64,7 @@ impl Diagnosis {
 }
 
 impl ParsedHistory {
-    /// The number of operations by outcome, and the number of skipped lines.
+    /// Formats the number of operations by outcome and the number of skipped lines.
     #[must_use]
     pub fn counts(&self, language: Language) -> String {
         let counts = [self.operations, self.summary.ok, self.summary.fail, self.summary.info];
@@ -92,7 +93,7 @@ impl Operation {
 }
 
 impl Failure {
-    /// Names the response that cannot be linearized.
+    /// Returns a sentence that identifies the non-linearizable response.
     #[must_use]
     pub fn summary(&self, history: &ParsedHistory, language: Language) -> String {
         let impossible = self.contradiction.impossible.and_then(|call| history.operation(call));
@@ -100,7 +101,7 @@ impl Failure {
         line.map_or(CONFLICT.text(), |line| RESPONSE.with([line.into()])).render(language)
     }
 
-    /// Describes what the impossible operation should have returned, if that is known.
+    /// Describes the result that the non-linearizable operation should have returned, if known.
     #[must_use]
     pub fn expectation(&self, language: Language) -> Option<String> {
         let expected = self.expected.as_ref()?;

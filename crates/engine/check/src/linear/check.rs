@@ -26,7 +26,7 @@ impl Default for Bounds {
 /// The progress of a check.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct CheckProgress {
-    /// Steps taken.
+    /// The number of steps taken.
     pub steps: u64,
     /// The number of keys.
     pub keys: usize,
@@ -80,7 +80,7 @@ pub struct Check<M: Model> {
     current_task: usize,
     remaining: u64,
     budget: u64,
-    /// The total steps of all tasks. The sum is cached because there can be as many keys as
+    /// The total step count of all tasks. The sum is cached because there can be as many keys as
     /// operations, which makes iterating over the tasks too slow for the hot path.
     steps: u64,
     memory: usize,
@@ -131,8 +131,8 @@ impl<M: Model> Check<M> {
         }
     }
 
-    /// Runs for up to `steps` steps. Returns the verdict once the check is finished, including the
-    /// explanation of any violation.
+    /// Runs for up to `steps` steps. Returns the verdict once the search and the explanation of any
+    /// violation are both finished.
     pub fn advance(&mut self, steps: u64) -> Option<Verdict> {
         let mut remaining = steps;
         while self.verdict.is_none() && remaining > 0 {
@@ -156,8 +156,8 @@ impl<M: Model> Check<M> {
         self.verdict
     }
 
-    /// After a violation, skips the failing key and resumes the search on the other keys, within
-    /// the same bounds. The verdict and the report then cover only those keys.
+    /// After a violation, skips the failing key and resumes the search on the remaining keys,
+    /// within the same bounds. The verdict and the report then cover only the remaining keys.
     pub fn skip_failing_key(&mut self) {
         if self.verdict == Some(Verdict::No)
             && let Some(task) = self.tasks.get_mut(self.current_task)

@@ -1,4 +1,4 @@
-//! The data for drawing a history with its verdict: one bar for each operation.
+//! The data for a timeline diagram of a checked history, with one bar per operation.
 
 use super::ConsistencyReport;
 use crate::history::{History, LogicalTime};
@@ -18,7 +18,7 @@ pub enum Mark {
     Conflicting,
 }
 
-/// One operation as a bar.
+/// The bar that represents one operation.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Bar {
     /// The index of the operation in the history.

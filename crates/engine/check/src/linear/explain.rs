@@ -13,8 +13,8 @@ use crate::model::{HistoryOf, Model};
 /// The step limit for checking one candidate set of operations.
 const TRIAL_STEPS: u64 = 4_000;
 
-/// Minimizes a violation. It first truncates the history after the earliest impossible response,
-/// then relaxes as many of the remaining operations as possible.
+/// Minimizes a violation. It first truncates the history after the earliest non-linearizable
+/// response, then relaxes as many of the remaining operations as possible.
 #[derive(Clone)]
 pub(crate) struct Explainer<M: Model> {
     model: M,
@@ -28,9 +28,9 @@ pub(crate) struct Explainer<M: Model> {
     /// All calls on the key, and the completed ones in response order.
     calls: Vec<usize>,
     returns: Vec<usize>,
-    /// The bounds of the binary search for the first impossible response. The history is not
-    /// linearizable up to response number `failing`. It is linearizable up to response number
-    /// `passing`, unless a trial hit its step limit, in which case `proven` is false.
+    /// The bounds of the binary search for the first non-linearizable response. The prefix that
+    /// ends at response `failing` is not linearizable. The prefix that ends at response `passing`
+    /// is linearizable, unless a trial hit its step limit, in which case `proven` is false.
     passing: usize,
     proven: bool,
     failing: usize,

@@ -12,7 +12,7 @@ pub(crate) const NO_INDEX: u32 = u32::MAX;
 /// The maximum number of cached transitions (8 MB).
 const CACHE_MAX: usize = 1 << 20;
 
-/// A model with interned states, inputs and outputs, and a cache of its transitions.
+/// A model with interned states, inputs and outputs, and a transition cache.
 #[derive(Clone)]
 pub(crate) struct InternedModel<M: Model> {
     model: M,

@@ -6,16 +6,16 @@ use quorate_proto::Digest;
 
 use super::interned::NO_INDEX;
 
-/// A bit set of linearized operations. Completed operations come first, and open ones start at the
-/// next word boundary.
+/// A bit set of linearized operations. Completed operations come first, and open operations (those
+/// without a response) start at the next word boundary.
 #[derive(Clone)]
 pub(crate) struct LinearizedSet {
     words: Vec<u64>,
     /// The number of completed operations.
     closed: usize,
-    /// Within the words for completed operations, `full_words` counts the leading words that have
-    /// all bits set, and `end` is the index after the last nonzero word. Both are maintained
-    /// incrementally, because a scan would take linear time per step.
+    /// Bounds within the words for completed operations: `full_words` is the number of leading
+    /// words with all bits set, and `end` is the index after the last nonzero word. Both are
+    /// maintained incrementally, because a scan would take linear time per step.
     full_words: usize,
     end: usize,
     /// The incremental hash of the completed operations in the set.
@@ -23,7 +23,7 @@ pub(crate) struct LinearizedSet {
 }
 
 impl LinearizedSet {
-    /// Creates an empty set for `total` operations, of which `closed` are completed.
+    /// Creates an empty set sized for the given numbers of completed and total operations.
     pub(crate) fn new(closed: usize, total: usize) -> Self {
         let words = vec![0; closed.div_ceil(64) + (total - closed).div_ceil(64)];
         Self { words, closed, full_words: 0, end: 0, fingerprint: 0 }
@@ -66,12 +66,12 @@ impl LinearizedSet {
     }
 }
 
-/// A set of search states, each consisting of the linearized completed operations, the model state,
-/// and the linearized open operations.
+/// A set of search states. Each consists of the model state and the sets of completed and open
+/// operations that have been linearized.
 ///
-/// An open operation that is not linearized yet can still be linearized later, or never. If two
-/// search states differ only in their open operations, and the first has linearized a subset of
-/// those in the second, the first therefore *dominates* the second.
+/// An open operation that is not linearized yet can be linearized later, or never. One search state
+/// therefore *dominates* another if they differ only in their open operations and the first has
+/// linearized a subset of those in the second.
 ///
 /// Entries with equal hashes are compared in full, so there are no false positives.
 #[derive(Clone, Default)]
@@ -103,9 +103,9 @@ impl Memo {
 
 #[derive(Clone, Default)]
 struct Table {
-    /// Packed entries. Each has a hash, the model state and word count, the words for completed
-    /// operations (without the all-ones prefix and trailing zeros), and the words for open
-    /// operations.
+    /// Packed entries. Each contains a hash, the model state and word count, the words for
+    /// completed operations (without the all-ones prefix and trailing zeros), and the words for
+    /// open operations.
     entries: Vec<u64>,
     /// An open-addressing hash table of entry offsets. Its length is a power of two.
     slots: Vec<u32>,

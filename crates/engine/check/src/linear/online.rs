@@ -1,4 +1,4 @@
-//! Just-in-time linearization of a running history.
+//! Just-in-time linearization of a history while it is being recorded.
 //!
 //! A *configuration* is one valid linearization of the history so far. It consists of the object's
 //! state and the pending calls that have already taken effect, with the results they must return.
@@ -15,10 +15,11 @@ use super::{Bounds, Verdict, check};
 use crate::history::{Call, History, LogicalTime};
 use crate::model::{HistoryOf, Model};
 
-/// The maximum number of configurations per key. Beyond this, the backtracking search is faster.
+/// The maximum number of configurations per key. Beyond this limit, the backtracking search is
+/// faster.
 const CONFIGURATIONS_MAX: usize = 4_096;
 
-/// The verdict on a running history.
+/// The verdict on the history recorded so far.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum OnlineStatus {
     /// The history is linearizable so far.
@@ -61,8 +62,8 @@ struct Pending<I> {
     abandoned: bool,
 }
 
-/// The result of a partial linearization: the object's state, and the pending calls that took
-/// effect, with the result that each must return.
+/// The result of a partial linearization: the object's state, and the expected result of each
+/// pending call that has taken effect.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct PartialLinearization<S, O> {
     state: S,
@@ -72,8 +73,8 @@ struct PartialLinearization<S, O> {
 /// A partial linearization and the abandoned calls that it depends on.
 type Configuration<S, O> = (PartialLinearization<S, O>, SortedSet<usize>);
 
-/// A set of configurations with dominated ones removed. A configuration is dominated if another one
-/// has the same partial linearization but depends on only a subset of the abandoned calls.
+/// A set of non-dominated configurations. A configuration is dominated if another configuration has
+/// the same partial linearization but depends on only a subset of its abandoned calls.
 #[derive(Clone)]
 struct Frontier<S, O> {
     partials: Interner<PartialLinearization<S, O>>,
@@ -290,8 +291,8 @@ impl<M: Model> Configurations<M> {
     /// Applies a response. Returns true if any configuration is consistent with it.
     fn complete(&mut self, model: &M, number: usize, output: Option<&M::Output>) -> bool {
         let mut seen = std::mem::replace(&mut self.frontier, Frontier::new());
-        // Each worklist entry is a configuration and, if its last linearized call was an abandoned
-        // one, the object's state before that call.
+        // Each worklist entry contains a configuration. If the last linearized call was abandoned,
+        // the entry also contains the object's state before that call.
         let mut worklist: Vec<_> =
             seen.clone().into_sorted().map(|frontier| (frontier, None)).collect();
         let mut after = Frontier::new();
@@ -306,7 +307,7 @@ impl<M: Model> Configurations<M> {
             for (call, pending) in &self.pending {
                 let next = self.linearize(model, &configuration, *call, pending);
                 let Some(next) = next.filter(|next| {
-                    // Skip orders in which the preceding abandoned call has no effect.
+                    // Skip orderings in which the preceding abandoned call has no effect.
                     let has_same_effect = |previous_state| {
                         let (state, output) = model.apply(previous_state, &pending.input);
                         let required = next.0.linearized.get(call);

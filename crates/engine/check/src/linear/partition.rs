@@ -18,7 +18,8 @@ pub(crate) enum Precedence {
 #[derive(Clone)]
 pub(crate) struct Partition<M: Model> {
     pub(crate) machine: InternedModel<M>,
-    /// Completed operations followed by open ones, each group in invocation order.
+    /// Completed operations followed by open operations (those without a response). Each group is
+    /// in invocation order.
     pub(crate) operations: Vec<Operation>,
     /// The number of completed operations.
     pub(crate) closed: usize,
@@ -42,8 +43,8 @@ pub(crate) struct Operation {
     /// The operation of the same process that must come first, or `NO_INDEX`.
     pub(crate) after: u32,
     /// For an open operation, the previous open operation with the same input, or `NO_INDEX`. The
-    /// two are interchangeable, so the earlier one is tried first unless it is waiting for its own
-    /// `after` operation.
+    /// two are interchangeable, so the earlier one is tried first unless its own `after` operation
+    /// is not linearized yet.
     pub(crate) equivalent: u32,
 }
 
@@ -55,7 +56,7 @@ pub(crate) struct OperationEvent {
 }
 
 impl<M: Model> Partition<M> {
-    /// Builds a partition from sorted call indices. Calls accepted by `is_relaxed` are treated as
+    /// Builds a partition from sorted call indices. Calls that satisfy `is_relaxed` are treated as
     /// open.
     pub(crate) fn new(
         model: M,

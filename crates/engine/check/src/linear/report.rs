@@ -1,4 +1,4 @@
-//! Results of checks, as plain data.
+//! The result types of consistency checks.
 
 use crate::history::{History, LogicalTime};
 
@@ -18,7 +18,7 @@ pub enum Verdict {
 pub struct Point {
     /// The index of the operation in the history.
     pub call: usize,
-    /// The timestamp. Consecutive points may share one, in which case their list order applies.
+    /// The timestamp. Points with equal timestamps are ordered by their position in the list.
     pub at: LogicalTime,
 }
 
@@ -48,8 +48,8 @@ pub struct Contradiction<K> {
     pub longest: Vec<Point>,
     /// The operations that could follow that prefix but whose results do not match.
     pub stuck: Vec<usize>,
-    /// The history indices of operations that conflict even if every other operation on the key may
-    /// take effect later or never, with any result.
+    /// The history indices of a conflicting set of operations. They conflict even if every other
+    /// operation on the key is allowed to take effect later or never, with any result.
     pub smallest: Vec<usize>,
     /// Whether removing any operation from `smallest` resolves the conflict. If false, a limit was
     /// reached and a smaller set may exist.

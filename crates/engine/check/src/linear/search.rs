@@ -18,8 +18,8 @@ pub(crate) struct Search<M: Model> {
     /// The list positions of each operation's invocation and response. An operation without a
     /// response has the sentinel as its response position.
     positions: Vec<(u32, u32)>,
-    /// For each operation, the first list position whose event may have to come after the
-    /// operation. This is the position of its response, or of its process's next invocation if that
+    /// For each operation, the first list position that may be ordered after it. This is the
+    /// position of its response, or of the next invocation by the same process if that invocation
     /// has the same timestamp.
     deadlines: Vec<u32>,
     memo: Memo,
@@ -36,7 +36,7 @@ pub(crate) struct Search<M: Model> {
     reads_first: bool,
     /// Whether to prune branches that upcoming responses rule out.
     lookahead: bool,
-    /// True if the model is monotone and no operation removes anything.
+    /// True if the model is monotone and no operation is destructive.
     only_grows: bool,
     result: Option<bool>,
     steps: u64,
@@ -262,9 +262,9 @@ impl<M: Model> Search<M> {
         None
     }
 
-    /// Returns true if a read misses an irreversible update that completed before the read began.
-    /// In that case no linearization exists. Detecting it early avoids backtracking through every
-    /// subset of the open operations.
+    /// Returns true if a read fails to observe an irreversible update that completed before the
+    /// read began. In that case, no linearization exists. Detecting this early avoids backtracking
+    /// through every subset of the open operations.
     fn is_lost_update(&mut self, update: u32, read: u32) -> bool {
         let precedes = self.positions[update as usize].1 < self.positions[read as usize].0;
         if !self.only_grows || !precedes {
@@ -276,7 +276,7 @@ impl<M: Model> Search<M> {
         !self.partition.machine.is_output_reachable(state, read.input, read.output)
     }
 
-    /// Returns true if the last linearized operation is open and makes no difference, because
+    /// Returns true if the last linearized operation is open and redundant, meaning that
     /// `operation` produces the same state and result without it.
     fn makes_previous_redundant(
         &mut self,
@@ -309,7 +309,7 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// Undoes linearized operations up to the last choice that has alternatives.
+    /// Undoes linearized operations back to the most recent choice that has alternatives.
     fn backtrack(&mut self) {
         while let Some(frame) = self.trail.pop() {
             self.copied = self.copied.min(self.trail.len());

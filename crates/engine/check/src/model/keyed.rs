@@ -14,7 +14,7 @@ pub struct Keyed<M: Model> {
     /// The object names, indexed by the IDs used in operations. A single object may have an empty
     /// name.
     pub names: Rc<[String]>,
-    /// The values that are not integers.
+    /// The symbol table for non-integer values.
     pub symbols: Rc<Symbols>,
 }
 

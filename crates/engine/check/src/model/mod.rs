@@ -31,7 +31,7 @@ pub use unpartitioned::Unpartitioned;
 
 /// The sequential specification of an object: its initial state and its operations.
 ///
-/// A model is deterministic. Unknown results are represented in the history, as an absent output.
+/// A model is deterministic. An unknown result is represented by an absent output in the history.
 pub trait Model: Clone {
     /// An operation.
     type Input: Clone + Eq + Hash + Debug + 'static;
@@ -45,8 +45,9 @@ pub trait Model: Clone {
     /// Whether states accumulate data, so that [`Self::is_output_reachable`] and
     /// [`Self::is_destructive`] can prune the search.
     const GROWS: bool = false;
-    /// Whether an operation that makes an output unreachable ([`Self::is_output_reachable`]) from
-    /// the initial state also makes it unreachable from every other state.
+    /// Whether unreachability is independent of the starting state. If true, an operation that
+    /// makes an output unreachable ([`Self::is_output_reachable`]) from the initial state does so
+    /// from every state.
     const MONOTONE: bool = false;
 
     /// The initial state of one key.

@@ -63,7 +63,7 @@ impl Model for Queue {
                 QueueOutput::Done
             }
             QueueInput::Dequeue => QueueOutput::Front(after.items.pop_front()),
-            // An out-of-order step returns an output that no dequeue can match.
+            // An out-of-order step returns `Done`, which never matches a recorded dequeue result.
             QueueInput::Drain { id, step } if state.drained.get(&id).unwrap_or(&0) != &step => {
                 QueueOutput::Done
             }

@@ -1,4 +1,4 @@
-//! One register, with compare-and-set.
+//! A single register with compare-and-set.
 
 use super::{Model, Symbols, format_call};
 

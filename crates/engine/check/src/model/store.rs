@@ -7,10 +7,10 @@ use super::{Model, Symbols, format_call};
 /// The per-key model of [`quorate_proto::KeyValue`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Store {
-    /// Whether a failed compare-and-set omits the value that it found, as in histories from other
-    /// tools.
+    /// Whether a failed compare-and-set omits the current value from its result, as in histories
+    /// from other tools.
     pub silent_mismatch: bool,
-    /// The code that represents "no value" in the arguments of a write or compare-and-set.
+    /// The integer that represents "no value" in the arguments of a write or compare-and-set.
     pub nil: Option<i64>,
 }
 

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Codes are assigned upward from `i64::MIN` and never reach this bound.
 const CODES_END: i64 = i64::MIN / 2;
 
-/// The strings, keywords and other non-integer values of a history.
+/// A symbol table for the strings, keywords and other non-integer values in a history.
 ///
-/// Models store integers and, except for a counter, only compare them for equality. Any other value
+/// Models store integers and, except for counters, only compare them for equality. Any other value
 /// can therefore be replaced by an integer code, provided that the code differs from every integer
 /// in the history.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -33,7 +33,8 @@ impl Symbols {
         code
     }
 
-    /// The code of an integer: the integer itself, unless another value already has that code.
+    /// Returns the code for an integer. This is the integer itself, unless it is already in use as
+    /// the code of another value.
     pub(crate) fn integer(&mut self, integer: i64) -> i64 {
         if self.names.contains_key(&integer) {
             return self.intern(&integer.to_string());
@@ -59,12 +60,12 @@ impl Symbols {
         self.names.is_empty()
     }
 
-    /// Displays the value that has this code.
+    /// Formats the value that this code represents.
     pub(crate) fn show(&self, code: i64) -> String {
         self.names.get(&code).map_or_else(|| code.to_string(), String::clone)
     }
 
-    /// Displays a value that may be absent.
+    /// Formats an optional value, using `nil` for `None`.
     pub(crate) fn show_or_nil(&self, code: Option<i64>) -> String {
         code.map_or_else(|| "nil".to_owned(), |code| self.show(code))
     }

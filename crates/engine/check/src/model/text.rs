@@ -1,4 +1,4 @@
-//! A key-value store of strings, with append.
+//! A string key-value store that supports appends.
 
 use super::{Model, format_call, quoted};
 

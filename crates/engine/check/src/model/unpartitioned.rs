@@ -25,7 +25,7 @@ impl<M: Model> Model for Unpartitioned<M> {
             None => self.0.apply(&self.0.initial_state(), input),
         };
         let mut after = state.clone();
-        // Remove keys in their initial state, so that equivalent states compare equal.
+        // Remove keys that are in their initial state, so that equivalent states compare equal.
         if part == self.0.initial_state() {
             after.remove(&key);
         } else {

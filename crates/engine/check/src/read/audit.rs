@@ -1,6 +1,5 @@
-//! Detects results, completion times and outcomes that a history in Quorate's format records under
-//! the wrong field name. If this data were silently ignored, the check would accept almost any
-//! history.
+//! Detects misnamed fields in Quorate-format histories. If a result, completion time or outcome
+//! were silently ignored because of its field name, the check would accept almost any history.
 
 use super::ModelKind;
 use super::line::Line;
@@ -8,7 +7,7 @@ use super::summary::{Fields, Missing, Summary};
 use super::transactions;
 use super::value::Value;
 
-/// Fields that describe an operation and hold neither its result nor its time.
+/// Metadata fields, which contain neither the result nor the time of an operation.
 const ANNOTATIONS: [&str; 9] =
     ["id", "index", "node", "server", "note", "notes", "comment", "error", "exception"];
 /// Fields that indicate a failure when they are set.
@@ -31,7 +30,7 @@ impl Audit {
         Self { kind, fields: Fields::default() }
     }
 
-    /// Examines an operation and the fields that remain in its record.
+    /// Examines an operation and the unrecognized fields in its record.
     pub(super) fn examine(&mut self, line: &Line<'_>, rest: &Value<'_>) {
         for (name, value) in rest.fields() {
             self.examine_field(line, name, value);
@@ -82,15 +81,15 @@ impl Audit {
         }
     }
 
-    /// Counts the operations. If `value` is the only field that can hold read results, as in
-    /// Jepsen, it is used as `answer`.
+    /// Counts the operations. If `value` is the only field that could contain read results, as in
+    /// Jepsen histories, it is treated as `answer`.
     pub(super) fn finish(self, lines: &mut [Line<'_>]) -> Summary {
         let mut summary = Summary { ignored_fields: self.fields.finish(), ..Summary::default() };
         let fields = &mut summary.ignored_fields;
         fields.retain(|field| field.name != "value" || field.suspected_data.is_some());
         let candidates =
             fields.iter().filter(|field| field.suspected_data == Some(Missing::Answer));
-        // If `value` is `null` in every read, it may be an unused argument and not a result.
+        // If `value` is `null` in every read, it may be an unused argument rather than a result.
         let has_value = |line: &Line<'_>| line.value.as_ref().is_some_and(|it| !it.is_nil());
         let adopts_value = candidates.map(|field| field.name.as_str()).eq(["value"])
             && lines.iter().any(|line| is_read_without_result(line) && has_value(line));
@@ -153,7 +152,8 @@ fn reports_failure(name: &str, value: &Value<'_>) -> bool {
         || (SUCCESS_FLAGS.contains(&name) && value.boolean() == Some(false))
 }
 
-/// True for a timestamp or duration in any notation, and for a collection that may contain one.
+/// True if a value could be a timestamp or duration in any notation, or is a collection that could
+/// contain one.
 fn may_be_time(value: &Value<'_>) -> bool {
     value.name().is_none_or(|text| text.contains(|character: char| character.is_ascii_digit()))
 }

@@ -1,6 +1,6 @@
 //! Exact decimal numbers.
 //!
-//! An `f64` cannot tell apart two Unix timestamps that differ by a nanosecond, and rounding would
+//! An `f64` cannot distinguish two Unix timestamps that differ by a nanosecond, and rounding would
 //! make consecutive operations look concurrent.
 
 use std::fmt;
@@ -8,11 +8,11 @@ use std::fmt;
 /// The largest exponent that is expanded into digits.
 const EXPONENT_MAX: u32 = 40;
 
-/// A non-negative decimal number. The derived order is the numeric order.
+/// A non-negative decimal number. The derived `Ord` matches numeric order.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) struct Decimal {
     pub(super) whole: u64,
-    /// The digits after the point, without trailing zeros.
+    /// The digits after the decimal point, without trailing zeros.
     fraction: Box<str>,
 }
 
@@ -27,7 +27,7 @@ impl Decimal {
         if whole.is_empty() || !is_digits(whole) || !is_digits(fraction) {
             return None;
         }
-        // Padding on both sides leaves room to move the point in either direction.
+        // Pad both sides with zeros, so that the decimal point can move in either direction.
         let padding = "0".repeat(exponent.unsigned_abs() as usize);
         let digits = [&padding, whole, fraction, &padding].concat();
         let point = (padding.len() + whole.len()).checked_add_signed(exponent as isize)?;

@@ -1,4 +1,4 @@
-//! Building histories from invocation and completion events.
+//! Builds histories from invocation and completion events.
 
 use std::collections::BTreeMap;
 

@@ -115,8 +115,9 @@ impl AnyHistory {
     }
 }
 
-/// Returns the code of an initial value. The shell strips quotes, so a bare word also matches a
-/// string in the history. A bare word that matches nothing is probably a typo, and gives `None`.
+/// Returns the integer code of an initial value. The shell strips quotes, so a bare word also
+/// matches a string in the history. Returns `None` for a bare word that matches nothing, which is
+/// probably a typo.
 fn initial_value(text: &str, value: Option<&Value<'_>>, symbols: &mut Symbols) -> Option<i64> {
     let is_literal = |value: &&Value<'_>| match value {
         Value::Word(word) => word.starts_with(':') || value.is_nil() || value.boolean().is_some(),
@@ -128,7 +129,8 @@ fn initial_value(text: &str, value: Option<&Value<'_>>, symbols: &mut Symbols) -
     }
 }
 
-/// The input and output of a call, and the inputs of all calls on its key that may precede it.
+/// Returns the input and output of a call, and the inputs of all calls on the same key that may
+/// precede it.
 fn on_same_key<I, O>(
     history: &History<(u32, I), O>,
     position: usize,

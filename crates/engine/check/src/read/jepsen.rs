@@ -129,7 +129,8 @@ fn read_events<O: OperationParser>(
     })
 }
 
-/// Counts an event, and looks for the result of a read in a field other than `:value`.
+/// Updates the event counts, and checks whether a read's result is recorded in a field other than
+/// `:value`.
 fn audit<O: OperationParser>(event: &Event<'_>, summary: &mut Summary, ignored: &mut Fields) {
     summary.ok += usize::from(event.kind == Type::Ok);
     summary.fail += usize::from(event.kind == Type::Fail);
@@ -168,7 +169,8 @@ fn without_key<'b, 'a>(value: &'b Value<'a>) -> &'b Value<'a> {
     }
 }
 
-/// True if a completed read still has the nil placeholders of its invocation, and no results.
+/// True if a completed read still contains the nil placeholders from its invocation instead of
+/// results.
 fn is_blank(value: &Value<'_>) -> bool {
     let value = without_key(value);
     value.is_nil() || (transactions::has_reads(value) && !transactions::has_results(value))
@@ -181,8 +183,8 @@ impl<'a> Event<'a> {
         EventFields { line, process, function, value, record }
     }
 
-    /// Returns a specific error if the event belongs to a well-known Jepsen workload that has no
-    /// model here.
+    /// Returns a specific error if the event belongs to a well-known Jepsen workload that this
+    /// checker does not support.
     fn unsupported_workload(&self) -> Option<ReadError> {
         let value = self.value.as_ref()?;
         let problem = if transactions::is_list_append(without_key(value)) {
@@ -196,8 +198,8 @@ impl<'a> Event<'a> {
     }
 }
 
-/// Parses operations on multiple objects. An event names its object with `:key`, or with a value of
-/// the form `[KEY VALUE]`, as `jepsen.independent` writes it.
+/// Parses operations on multiple objects. An event identifies its object with `:key`, or with a
+/// value of the form `[KEY VALUE]`, as written by `jepsen.independent`.
 struct Independent<O> {
     object: O,
     keys: Names,

@@ -1,4 +1,4 @@
-//! One operation in Quorate's own format, before a model interprets it.
+//! One operation in Quorate's native format, before a model interprets it.
 
 use quorate_proto::Text;
 
@@ -37,7 +37,7 @@ pub(super) struct Line<'a> {
 }
 
 impl<'a> Line<'a> {
-    /// Removes the known fields from a record.
+    /// Parses an operation from a record, removing the recognized fields.
     pub(super) fn take_from(
         record: &mut Value<'a>,
         number: usize,
@@ -78,7 +78,7 @@ impl<'a> Line<'a> {
             Some(Some("mismatch")) if is_cas => Some(Outcome::Mismatch),
             Some(_) => return Err(error(messages::OUTCOME.text(), outcome.as_ref())),
         };
-        // Most compare-and-set APIs return whether they swapped.
+        // Most compare-and-set APIs return a Boolean that indicates success.
         let boolean = |field: &Option<Value<'_>>| field.as_ref().and_then(Value::boolean);
         if let (true, Some(swapped), None) = (is_cas, boolean(&answer), boolean(&value)) {
             answer = None;

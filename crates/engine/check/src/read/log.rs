@@ -9,7 +9,7 @@ pub(super) struct Event<'a> {
     pub(super) process: i64,
     pub(super) kind: Type,
     pub(super) function: Value<'a>,
-    /// The argument or result, if one is given.
+    /// The argument or result, if present.
     pub(super) value: Option<Value<'a>>,
     /// The remaining fields, if the event was parsed from a map.
     pub(super) record: Option<Value<'a>>,
@@ -151,7 +151,7 @@ fn parse_record<'a>(
     Ok(LogEntry::Event(Event { line, process, kind, function, value, record: Some(record) }))
 }
 
-/// Classifies an event whose process is a name. Client processes are always numeric.
+/// Classifies an event with a non-numeric process ID. Client process IDs are always numeric.
 fn non_client_entry<'a>(line: usize, process: &str) -> LogEntry<'a> {
     match process {
         ":nemesis" => LogEntry::Nemesis,

@@ -17,17 +17,16 @@ quorate_proto::phrases! {
         "unsupported model for a history of :get, :put and :append\nuse the kv model",
         "由 :get、:put、:append 组成的历史不支持该模型\n请使用 kv 模型";
     OTHER_MODEL(model) =
-        "this model has no such operation\nuse the {model} model",
-        "该模型没有此操作\n请使用 {model} 模型";
+        "this model does not support the operation\nuse the {model} model",
+        "该模型不支持此操作\n请使用 {model} 模型";
     LIST_APPEND =
         "the list-append workload is not supported\ncheck it with Jepsen's Elle",
         "不支持 list-append 工作负载\n请使用 Jepsen 的 Elle 检查";
     BANK = "the bank workload is not supported", "不支持 bank 工作负载";
 
     OBJECT =
-        "not an operation\n\
-         a history has JSON objects or CSV rows with the fields client, call and invoked, or \
-         Jepsen events such as \"0 :invoke :write 1\"",
+        "not an operation\na history consists of JSON objects or CSV rows with the fields client, \
+         call and invoked, or of Jepsen events such as \"0 :invoke :write 1\"",
         "无法识别为操作\n\
          历史应由含 client、call 和 invoked 字段的 JSON 对象或 CSV 行组成，或由 Jepsen 事件组成";
     FIELD(name) = "missing field \"{name}\"", "缺少字段 \"{name}\"";
@@ -49,41 +48,43 @@ quorate_proto::phrases! {
 
     CLIENT = "invalid client\nuse a name or a number", "client 无效\n请使用名称或数字";
     CALL_REGISTER =
-        "unknown call\nthis model has read and write; for cas, use the cas-register model",
+        "unknown call\nthis model supports read and write; for cas, use the cas-register model",
         "未知的 call\n该模型支持 read 和 write；如需 cas，请使用 cas-register 模型";
     CALL_CAS_REGISTER =
-        "unknown call\nthis model has read, write and cas",
+        "unknown call\nthis model supports read, write and cas",
         "未知的 call\n该模型支持 read、write 和 cas";
     CALL_STORE =
-        "unknown call\na store of numbers has get, set, add, cas and delete",
+        "unknown call\na numeric store supports get, set, add, cas and delete",
         "未知的 call\n数值型键值存储支持 get、set、add、cas 和 delete";
     CALL_TEXT =
-        "unknown call\na store of strings has get, put and append",
+        "unknown call\na string store supports get, put and append",
         "未知的 call\n字符串型键值存储支持 get、put 和 append";
     CALL_QUEUE =
-        "unknown call\nthis model has enqueue and dequeue",
+        "unknown call\nthis model supports enqueue and dequeue",
         "未知的 call\n该模型支持 enqueue 和 dequeue";
     CALL_SET =
-        "unknown call\nthis model has add, remove, contains and read",
+        "unknown call\nthis model supports add, remove, contains and read",
         "未知的 call\n该模型支持 add、remove、contains 和 read";
     CALL_LOCK =
-        "unknown call\nthis model has acquire and release",
+        "unknown call\nthis model supports acquire and release",
         "未知的 call\n该模型支持 acquire 和 release";
     CALL_TRANSACTION =
-        "unknown call\nthis model has only transaction", "未知的 call\n该模型只支持 transaction";
+        "unknown call\nthis model supports only transaction",
+        "未知的 call\n该模型只支持 transaction";
     SCALAR(name) =
         "unsupported value in \"{name}\"\n\
          use a number, string, keyword, Boolean or nil; this model does not support collections",
         "\"{name}\" 的值不受支持\n请使用数字、字符串、关键字、布尔值或 nil；该模型不支持集合类型";
-    NOT_NIL = "this operation cannot take a null value", "该操作的值不能为空";
+    NOT_NIL = "this operation does not accept a null value", "该操作的值不能为空";
     PLACEHOLDER =
-        "ambiguous answer\nwrite null for no value, or leave it out if the result is unknown",
+        "ambiguous answer\nuse null for no value, or omit the field if the result is unknown",
         "answer 有歧义\n没有值时写 null，结果未知时留空";
     NEW_VALUE =
-        "the answer to an update is not a value\ngive the value after the update, or no answer",
-        "更新操作的 answer 不是一个值\n请填写更新后的值，或省略该字段";
+        "invalid answer for an update\nspecify the updated value, or omit the field",
+        "更新操作的 answer 无效\n请填写更新后的值，或省略该字段";
     MIXED_ADD =
-        "cannot add in a history with non-integer values", "历史中含有非整数值，无法执行 add";
+        "add is not supported in a history with non-integer values",
+        "历史中含有非整数值，无法执行 add";
     NOT_A_STRING(name) =
         "\"{name}\" is not a string\nput the value in double quotes",
         "\"{name}\" 不是字符串\n请给值加上双引号";
@@ -112,46 +113,46 @@ quorate_proto::phrases! {
     PROCESS_BUSY =
         "this process already has a pending operation\n\
          complete it with :ok or :fail first; after :info, use a new process ID",
-        "该进程还有未完成的操作\n请先用 :ok 或 :fail 结束它；:info 之后应换用新的进程号";
+        "该进程还有未完成的操作\n请先用 :ok 或 :fail 结束该操作；:info 之后应换用新的进程号";
     NOT_INVOKED =
         "this process has no pending operation to complete\n\
          each :ok, :fail or :info needs an earlier :invoke",
         "该进程没有等待完成的操作\n每个 :ok、:fail 或 :info 之前都应有对应的 :invoke";
-    COMPLETION_MISMATCH = "the completion does not match the invocation", "完成事件与调用事件不一致";
+    COMPLETION_MISMATCH =
+        "the completion does not match the invocation", "完成事件与调用事件不一致";
     FUNCTION_REGISTER =
-        "unknown function\n\
-         this model has :read and :write; for :cas, use the cas-register model; for :add, \
-         kv or set",
+        "unknown function\nthis model supports :read and :write; for :cas, use the cas-register \
+         model; for :add, use kv or set",
         "未知的函数\n该模型支持 :read 和 :write；:cas 请用 cas-register 模型，:add 请用 kv 或 set";
     FUNCTION_CAS_REGISTER =
-        "unknown function\nthis model has :read, :write and :cas; for :add, use kv or set",
+        "unknown function\nthis model supports :read, :write and :cas; for :add, use kv or set",
         "未知的函数\n该模型支持 :read、:write 和 :cas；:add 请用 kv 或 set 模型";
     FUNCTION_STORE =
-        "unknown function\nthis model has :read, :write, :cas, :add and :delete",
+        "unknown function\nthis model supports :read, :write, :cas, :add and :delete",
         "未知的函数\n该模型支持 :read、:write、:cas、:add 和 :delete";
     FUNCTION_SET =
-        "unknown function\nthis model has :add, :remove and :read",
+        "unknown function\nthis model supports :add, :remove and :read",
         "未知的函数\n该模型支持 :add、:remove 和 :read";
     FUNCTION_QUEUE =
-        "unknown function\nthis model has :enqueue, :dequeue and :drain",
+        "unknown function\nthis model supports :enqueue, :dequeue and :drain",
         "未知的函数\n该模型支持 :enqueue、:dequeue 和 :drain";
     FUNCTION_LOCK =
-        "unknown function\nthis model has :acquire and :release",
+        "unknown function\nthis model supports :acquire and :release",
         "未知的函数\n该模型支持 :acquire 和 :release";
     FUNCTION_TEXT =
-        "unknown function\nthis model has :get, :put and :append",
+        "unknown function\nthis model supports :get, :put and :append",
         "未知的函数\n该模型支持 :get、:put 和 :append";
     INCOMPLETE_DRAIN =
         "a drain with an unknown outcome is not supported\nend it with :ok or :fail",
-        "不支持结果未知的 drain\n请用 :ok 或 :fail 结束它";
-    KEY_MISMATCH = "the :key differs from the invocation", ":key 与调用事件不一致";
+        "不支持结果未知的 drain\n请用 :ok 或 :fail 结束该操作";
+    KEY_MISMATCH = "the :key does not match the invocation", ":key 与调用事件不一致";
     TYPE =
         "unknown event type\nuse :invoke, :ok, :fail or :info",
         "未知的事件类型\n请使用 :invoke、:ok、:fail 或 :info";
     CAS_VALUE = "invalid value for :cas\nuse a pair, [FROM TO]", ":cas 的值无效\n请使用 [FROM TO]";
-    VALUE_MISMATCH = "the value differs from the invocation", "值与调用事件不一致";
+    VALUE_MISMATCH = "the value does not match the invocation", "值与调用事件不一致";
     LOCK_VALUE =
-        "invalid value for a lock\nuse nil, or [KEY nil] for one of several locks",
+        "invalid value for a lock\nuse nil, or [KEY nil] if there are several locks",
         "锁操作的值无效\n请使用 nil；若有多个锁，请使用 [KEY nil]";
     TRANSACTION =
         "invalid transaction\nuse the form [[:r REGISTER nil] [:w REGISTER VALUE] ...]",
@@ -164,6 +165,6 @@ quorate_proto::phrases! {
         "invalid initial value\nuse a list such as [1,2]", "初始值无效\n请使用列表，如 [1,2]";
     START_LOCK = "invalid initial value\nuse locked or free", "初始值无效\n请使用 locked 或 free";
     START_UNSUPPORTED =
-        "the decision model takes no initial value\nit always starts undecided",
-        "decision 模型不接受初始值\n它总是从未决定的状态开始";
+        "the decision model does not accept an initial value\nit always starts undecided",
+        "decision 模型不接受初始值\n该模型的初始状态始终是尚未达成决定";
 }

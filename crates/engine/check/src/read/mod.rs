@@ -183,7 +183,7 @@ impl AnyHistory {
 pub struct ParsedHistory {
     /// The detected format.
     pub format: Format,
-    /// The number of operations called, including failed ones.
+    /// The number of invoked operations, including failed ones.
     pub operations: usize,
     /// The number of unrelated lines in a log.
     pub other_lines: usize,
@@ -191,7 +191,7 @@ pub struct ParsedHistory {
     pub history: AnyHistory,
     /// The process names, indexed by process ID.
     pub processes: Vec<String>,
-    /// Counts of outcomes, and the input that was ignored.
+    /// Outcome counts and details of any ignored input.
     pub summary: Summary,
     /// All distinct timestamps in the file, indexed by rank. Empty if all timestamps are integers.
     timestamps: Vec<String>,
@@ -201,11 +201,11 @@ pub struct ParsedHistory {
 /// The positions of a history's calls in its file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum SourceLines {
-    /// Each call is one record with its own timestamps. Holds the line of each call.
+    /// Each call is one record with its own timestamps. Contains the line number of each call.
     PerCall(Vec<usize>),
-    /// Invocations and responses are separate events, and their line numbers serve as timestamps.
-    /// The two differ only when events share a line. Holds the timestamp and line of each such
-    /// event, sorted by timestamp.
+    /// Invocations and responses are separate events, and their line numbers serve as timestamps. A
+    /// timestamp differs from the line number only when events share a line. Contains the timestamp
+    /// and line number of each such event, sorted by timestamp.
     PerEvent(Vec<(LogicalTime, usize)>),
 }
 
@@ -218,7 +218,7 @@ impl ParsedHistory {
         decimal.map_or_else(|| logical_time.to_string(), String::clone)
     }
 
-    /// True if the file orders operations by timestamps instead of by their position.
+    /// True if the file orders operations by timestamp rather than by position.
     #[must_use]
     pub const fn has_timestamps(&self) -> bool {
         matches!(self.lines, SourceLines::PerCall(_))
@@ -293,8 +293,8 @@ pub(crate) fn printable(text: &str, characters_max: usize) -> String {
     printable
 }
 
-/// Parses a history with the first model that supports all of its operations. If there is none,
-/// returns the error of the model that read furthest.
+/// Parses a history with the first model that supports all of its operations. If no model does,
+/// returns the error that occurred furthest into the file.
 pub fn read_with_any_model(text: &str) -> (ModelKind, Result<ParsedHistory, ReadError>) {
     use ModelKind::{CasRegister, KeyValue, Lock, Queue, Registers, Set};
     let mut best = (CasRegister, read(text, Format::Quorate, CasRegister));

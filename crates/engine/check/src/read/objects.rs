@@ -31,7 +31,7 @@ impl<'b, 'a> EventFields<'b, 'a> {
         self.function.name().unwrap_or_default()
     }
 
-    /// Checks that this completion names the function that was invoked.
+    /// Checks that this completion has the same function as its invocation.
     pub(super) fn expect_function(&self, function: &str) -> Result<(), ReadError> {
         if self.function() == function {
             return Ok(());
@@ -60,7 +60,7 @@ impl<'b, 'a> EventFields<'b, 'a> {
         self.record?.get("key").filter(|key| !key.is_nil()).map(Value::label)
     }
 
-    /// The code of the value, which must not be a collection.
+    /// Returns the integer code of the value, which must not be a collection.
     pub(super) fn scalar(&self, symbols: &mut Symbols) -> Result<i64, ReadError> {
         let Some(value) = self.value else {
             return self.invalid_value(messages::FIELD.with([":value".into()]));
@@ -69,7 +69,7 @@ impl<'b, 'a> EventFields<'b, 'a> {
         code.map_or_else(|| self.invalid_value(messages::SCALAR.with([":value".into()])), Ok)
     }
 
-    /// The codes of the elements of the value.
+    /// Returns the integer codes of the elements in a collection value.
     pub(super) fn elements<C: FromIterator<i64>>(
         &self,
         symbols: &mut Symbols,
@@ -78,7 +78,7 @@ impl<'b, 'a> EventFields<'b, 'a> {
         codes.map_or_else(|| self.invalid_value(messages::NOT_A_LIST.with([":value".into()])), Ok)
     }
 
-    /// The value read, if one is given.
+    /// Returns the result of a read, if it is recorded.
     pub(super) fn read(&self, symbols: &mut Symbols) -> Result<Option<Option<i64>>, ReadError> {
         match self.value {
             None => Ok(None),
@@ -111,11 +111,11 @@ pub(super) trait OperationParser {
     type Input: Clone;
     type Output;
 
-    /// The key to use when events do not name one.
+    /// The key for events that do not specify one.
     const DEFAULT_KEY: &'static str = "";
     /// The default function for events without `:f`. Only objects with a single function have one.
     const DEFAULT_FUNCTION: Option<&'static str> = None;
-    /// True if the `:answer` field holds a result.
+    /// True if the `:answer` field contains a result.
     const READS_ANSWER: bool = false;
 
     /// Parses the operation from an invocation.
@@ -143,7 +143,7 @@ pub(super) trait OperationParser {
         Ok(None)
     }
 
-    /// Returns true if a two-element value is the operation's argument, and not a `[KEY VALUE]`
+    /// Returns true if a two-element value is the operation's argument rather than a `[KEY VALUE]`
     /// pair.
     fn is_argument_pair(_function: &Value<'_>, _first: &Value<'_>, _second: &Value<'_>) -> bool {
         false
@@ -328,8 +328,8 @@ impl OperationParser for LockParser {
         _symbols: &mut Symbols,
     ) -> Result<LockInput, ReadError> {
         match fields.function() {
-            // Reject a non-nil value, because it might name one of several locks and must not be
-            // ignored.
+            // Reject a non-nil value instead of ignoring it, because it might identify one of
+            // several locks.
             _ if fields.value.is_some_and(|value| !value.is_nil()) => {
                 fields.invalid_value(messages::LOCK_VALUE.text())
             }

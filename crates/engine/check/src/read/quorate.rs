@@ -51,10 +51,10 @@ pub(super) fn read<'a>(
 /// The object names, and a history that refers to objects by index.
 type NamedHistory<I, O> = (Vec<String>, History<(u32, I), O>);
 
-/// All operations of a file.
+/// All operations in a file.
 struct Operations<'b, 'a> {
     lines: &'b [Line<'a>],
-    /// The distinct timestamps in ascending order, or none if all are integers.
+    /// The distinct timestamps in ascending order. Empty if all timestamps are integers.
     timestamps: Vec<&'b Decimal>,
 }
 
@@ -66,7 +66,8 @@ impl<'b, 'a> Operations<'b, 'a> {
         Self { lines, timestamps: timestamps.into_iter().collect() }
     }
 
-    /// Only the order of timestamps matters, so decimal ones are replaced by their rank.
+    /// Converts a timestamp to logical time. Only the order matters, so decimal timestamps are
+    /// replaced by their rank.
     fn logical_time(&self, time: &Decimal) -> LogicalTime {
         self.timestamps.binary_search(&time).map_or(time.whole, |rank| rank as LogicalTime)
     }
@@ -123,8 +124,8 @@ impl<'b, 'a> Operations<'b, 'a> {
 
     fn store(&self) -> Result<AnyHistory, ReadError> {
         let mut symbols = Symbols::default();
-        // If any failed compare-and-set omits the value it found, ignore the found value in every
-        // failed compare-and-set.
+        // If any failed compare-and-set omits the observed value, ignore the observed values of all
+        // failed compare-and-set operations.
         let silent_mismatch = self.lines.iter().any(|it| it.is_mismatch() && it.answer.is_none());
         let (names, history) = self.keyed(|line| {
             line.key()?;
@@ -328,7 +329,8 @@ impl Line<'_> {
         Ok((operation, answer))
     }
 
-    /// A proposal returns the result of the decided command, so its answer cannot be inferred.
+    /// Parses a consensus proposal. It returns the result of the decided command, so a missing
+    /// `answer` cannot be inferred.
     fn proposal(&self, symbols: &mut Symbols) -> Interpreted<(u32, Operation), OperationResult> {
         let name = self.key.as_ref();
         let key = name.and_then(Value::text).and_then(Key::new);

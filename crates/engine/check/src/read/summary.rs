@@ -4,16 +4,16 @@ use std::collections::BTreeMap;
 
 use crate::linear::Verdict;
 
-/// Counts of a history's operations, and the input that the check does not use.
+/// Operation counts for a history, and details of the input that the check ignores.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Summary {
     /// Operations that succeeded.
     pub ok: usize,
-    /// Operations that had no effect, including a compare-and-set that found another value.
+    /// Operations that had no effect, including compare-and-set operations whose comparison failed.
     pub fail: usize,
     /// Operations with an unknown outcome: they timed out or never completed.
     pub info: usize,
-    /// Completed reads whose result is not recorded. Any result is accepted for them.
+    /// Completed reads without a recorded result. The check accepts any result for these reads.
     pub missing_results: usize,
     /// Operations with a result but no completion time. Their result is ignored.
     pub missing_times: usize,
@@ -29,8 +29,8 @@ pub struct Summary {
 impl Summary {
     /// Returns the verdict, or `Unknown` if an ignored field could change it.
     ///
-    /// A missing result or completion time only removes a constraint, so a violation is still
-    /// valid. A misread outcome, however, can cause a false violation.
+    /// A missing result or completion time only removes a constraint, so any reported violation is
+    /// still real. A misread outcome, however, can cause a false violation.
     #[must_use]
     pub fn qualify(&self, verdict: Verdict) -> Verdict {
         let mut missing = self.ignored_fields.iter().filter_map(|field| field.suspected_data);
@@ -47,10 +47,10 @@ impl Summary {
 pub struct IgnoredField {
     /// The field's name in the file. It may contain control characters.
     pub name: String,
-    /// The first line on which the field may hold missing data. If there is no such line, the first
-    /// line on which the field appears.
+    /// The first line on which the field may contain data that the check needs. If there is no such
+    /// line, this is the first line on which the field appears.
     pub line: usize,
-    /// The kind of missing data that the field may hold.
+    /// The kind of required data that the field may contain.
     pub suspected_data: Option<Missing>,
 }
 
@@ -69,17 +69,17 @@ pub enum Missing {
 
 /// Collects evidence about the meaning of ignored fields.
 ///
-/// A field is suspected of holding missing data if it appears on an operation that lacks that data.
-/// Another operation can rule out the suspicion, for example by having both the field and the data,
-/// with different values.
+/// If an operation lacks required data but has an ignored field, that field is suspected of
+/// containing the data. Another operation can rule this out, for example if it has both the field
+/// and the data and their values differ.
 #[derive(Default)]
 pub(super) struct Fields(BTreeMap<String, Evidence>);
 
 /// The evidence about one field.
 pub(super) struct Evidence {
     first_line: usize,
-    /// For each kind of missing data, the first line on which the field may hold it, or `None` if
-    /// that has been ruled out.
+    /// For each kind of missing data, the first line on which the field may contain it, or `None`
+    /// if that has been ruled out.
     suspicions: BTreeMap<Missing, Option<usize>>,
 }
 

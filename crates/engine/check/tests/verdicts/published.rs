@@ -228,7 +228,7 @@ fn invalid_jepsen_log_reports_location() {
         (CasRegister, "0 :invoke :write {}", "unsupported value in \":value\": {}"),
         (CasRegister, "0 :ok :read 1", "no pending operation to complete: 0"),
         (CasRegister, twice, "line 2: this process already has a pending operation: 0"),
-        (CasRegister, other, "line 2: the value differs from the invocation: 2"),
+        (CasRegister, other, "line 2: the value does not match the invocation: 2"),
         (CasRegister, again, "line 3: this process already has a pending operation"),
         (KeyValue, "0 :invoke :write [X [1 2]]", "[1 2]; use a number"),
     ];
@@ -261,13 +261,13 @@ fn invalid_native_history_reports_location() {
         {"client":"X","call":"add","key":"k","value":1,"invoked":9}"#;
     let cases = [
         (Set, "[7]", "not an operation: 7"),
-        (Set, pop, "unknown call: pop; this model has add, remove"),
+        (Set, pop, "unknown call: pop; this model supports add, remove"),
         (Queue, no_value, "missing field \"value\""),
         (Queue, negative_time, "invalid timestamp in \"invoked\": -1"),
         (Queue, backwards, "\"returned\" is earlier than \"invoked\": 8"),
         (KeyValue, no_key, "missing or invalid key; use a name"),
         (Decision, no_key, "use 1 to 8 characters"),
-        (KeyValue, mixed, "line 2: unknown call: add; a store of strings"),
+        (KeyValue, mixed, "line 2: unknown call: add; a string store"),
     ];
     assert_errors(Format::Quorate, &cases);
 }

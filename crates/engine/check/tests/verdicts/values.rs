@@ -94,7 +94,7 @@ fn strings_are_rejected_where_they_would_cause_a_false_alarm() {
     let header = "client,call,key,value,invoked,returned,answer";
     let mixed_log = log(&[("write", ":a", ":a"), ("add", "1", "1")]);
     for text in [mixed_log, format!("{header}\na,set,k,red,1,2,\na,add,k,1,3,4,")] {
-        assert!(rejection(&text, ModelKind::KeyValue).starts_with("line 3: cannot add"));
+        assert!(rejection(&text, ModelKind::KeyValue).starts_with("line 3: add is not supported"));
     }
     let acknowledged = format!("{header}\na,set,k,1,1,2,OK");
     assert!(rejection(&acknowledged, ModelKind::KeyValue).contains("the value after the update"));

@@ -103,7 +103,7 @@ fn the_key_field_names_the_object_in_every_model() {
         assert_eq!(parse(&history("1"), kind).history.accept(ConflictVisitor).0, "1", "{kind:?}");
     }
     let moved = operation("1", write).replacen(":key 1", ":key 2", 1);
-    assert!(rejection(&moved, ModelKind::Register).starts_with("line 2: the :key differs"));
+    assert!(rejection(&moved, ModelKind::Register).starts_with("line 2: the :key does not match"));
 }
 
 #[test]
