@@ -1,14 +1,14 @@
 //! Splits each lab's Markdown into steps and hints, and renders them to HTML.
 //!
 //! A file starts with the lab's title (`#`) and summary. Each step has a heading (`##`), followed
-//! by its instructions. Each of its hints follows a horizontal rule (`---`).
+//! by its instructions. Each hint is preceded by a horizontal rule (`---`).
 
 use std::path::Path;
 use std::{env, fs};
 
 use pulldown_cmark::{Parser, html};
 
-/// The files of a lab, in the order of `Language::ALL`.
+/// The Markdown files of a lab, one per language, in the order of `Language::ALL`.
 const FILES: [&str; 2] = ["steps.md", "steps.zh-CN.md"];
 
 fn main() {

@@ -3,7 +3,7 @@
 /// The quantile levels to compare, from p5 to the maximum.
 pub(crate) const QUANTILE_LEVELS: [f64; 7] = [0.05, 0.25, 0.5, 0.75, 0.95, 0.99, 1.0];
 
-/// The values of Figure 16 for one range of timeouts, in milliseconds.
+/// The results in Figure 16 of the Raft paper for one election timeout range, in milliseconds.
 pub(crate) struct PublishedElection {
     /// The minimum and maximum election timeout.
     pub(crate) range: (u64, u64),
@@ -42,10 +42,10 @@ const fn entry(
 /// Marks an unknown value.
 const UNKNOWN: f64 = f64::NAN;
 
-/// The data of Figure 16, extracted from its reprint in the thesis (§9.4). Each trial's time can be
-/// read from the plot to within 0.2 ms, or 0.1% on the logarithmic axis.
+/// The data of Figure 16, digitized from its reprint in the thesis (§9.4). The election time of
+/// each trial can be read from the plot to within 0.2 ms, or 0.1% on the logarithmic axis.
 ///
-/// The extracted data matches the four values that the text gives: 287 (median for 150 to 155 ms),
+/// The digitized data matches the four values reported in the text: 287 (median for 150 to 155 ms),
 /// 513 (maximum for 150 to 200 ms), and 35 and 152 (mean and maximum for 12 to 24 ms).
 pub(crate) static FIGURE_16: &[PublishedElection] = &[
     entry(

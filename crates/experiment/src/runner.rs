@@ -76,8 +76,8 @@ impl ExperimentRun {
         &*self.plan
     }
 
-    /// Runs up to `trials` trials and returns the progress. Cases are served round-robin, so all
-    /// rows and charts fill in together.
+    /// Runs up to `trials` trials and returns the progress. Cases are scheduled round-robin, so all
+    /// rows and charts fill in at the same rate.
     pub fn advance(&mut self, trials: u64) -> Progress {
         let capacity = TRIALS_MAX.saturating_sub(self.done());
         for _ in 0..trials.min(capacity) {
@@ -98,7 +98,8 @@ impl ExperimentRun {
         unfinished.min_by_key(|(_, (case_samples, _))| case_samples.len()).map(|(case, _)| case)
     }
 
-    /// Appends the results of a case's next trials, in order. Excess samples are ignored.
+    /// Appends the results of the next trials of a case, in index order. Excess samples are
+    /// ignored.
     pub fn add_samples(&mut self, case: usize, samples: impl IntoIterator<Item = Option<Sample>>) {
         let trials = self.plan.trials().get(case).copied().unwrap_or(0) as usize;
         let capacity = usize::try_from(TRIALS_MAX.saturating_sub(self.done())).unwrap_or(0);

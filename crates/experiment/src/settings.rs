@@ -25,7 +25,8 @@ pub enum Domain {
     Number(RangeInclusive<u64>, u64),
     /// A list of integers: `1,5,20`.
     Numbers(RangeInclusive<u64>, &'static [u64]),
-    /// A list of numbers with up to three decimals: `0,1.85`. The default is in thousandths.
+    /// A list of numbers with up to three decimal places: `0,1.85`. The default values are stored
+    /// in thousandths.
     Thousandths(RangeInclusive<u64>, &'static [u64]),
     /// An inclusive range: `1..5`.
     Range(RangeInclusive<u64>, (u64, u64)),
@@ -60,9 +61,9 @@ pub enum SettingValue {
 pub struct SettingError {
     /// The setting's identifier.
     pub setting: String,
-    /// The expected input.
+    /// A description of the valid input.
     pub expected: String,
-    /// The actual input.
+    /// The input that was rejected.
     pub found: String,
 }
 
@@ -241,7 +242,7 @@ impl Settings {
         self.iter().find(|(setting, _)| setting.id == id).map(|(_, value)| value)
     }
 
-    /// Returns an integer setting, or 0 if there is none with this ID.
+    /// Returns the value of an integer setting, or 0 if the ID is unknown.
     pub(crate) fn number(&self, id: &str) -> u64 {
         if let Some(SettingValue::Number(number)) = self.get(id) { *number } else { 0 }
     }
@@ -261,7 +262,7 @@ impl Settings {
         if let Some(SettingValue::Thousandths(values)) = self.get(id) { values } else { &[] }
     }
 
-    /// Returns a range setting, or `(0, 0)` if there is none with this ID.
+    /// Returns the value of a range setting, or `(0, 0)` if the ID is unknown.
     pub(crate) fn inclusive_range(&self, id: &str) -> (u64, u64) {
         if let Some(SettingValue::Range(min, max)) = self.get(id) { (*min, *max) } else { (0, 0) }
     }
@@ -271,7 +272,7 @@ impl Settings {
         if let Some(SettingValue::Ranges(ranges)) = self.get(id) { ranges } else { &[] }
     }
 
-    /// Returns the ID selected for a choice setting.
+    /// Returns the ID of the selected option of a choice setting.
     pub(crate) fn choice(&self, id: &str) -> &'static str {
         if let Some(SettingValue::Choice(choice)) = self.get(id) { choice } else { "" }
     }

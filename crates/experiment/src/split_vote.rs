@@ -1,11 +1,12 @@
 //! The probability of a split vote (Ongaro's thesis, §9.3).
 //!
-//! A server that times out while the first candidate's requests are in flight votes for itself. If
-//! too many servers do so, no candidate wins a majority. With a constant message delay, order
-//! statistics give a closed form. Suppose that `s` of the `n` servers are available and draw their
-//! timeouts from a range, and that `l` is the delay as a fraction of that range. Then at least `c`
-//! servers time out within `l` of the earliest timeout with probability P(Bin(s, l) >= c - 1). The
-//! vote is split when c exceeds s - floor(n / 2).
+//! A server that times out while the first candidate's RequestVote messages are in flight votes for
+//! itself. If too many servers do so, no candidate wins a majority. With a constant message delay,
+//! the probability has a closed form based on order statistics. Suppose that `s` of the `n` servers
+//! are available and draw their timeouts uniformly from a range, and that `l` is the message delay
+//! as a fraction of that range. Then at least `c` servers time out within `l` of the earliest
+//! timeout with probability P(Bin(s, l) >= c - 1). The vote is split when c exceeds s - floor(n /
+//! 2).
 //!
 //! The available servers start at the same time with identical logs, and disk writes are
 //! instantaneous. The vote in term 1 counts as split if any server reaches term 2.
@@ -47,11 +48,13 @@ pub(crate) static SPLIT_VOTE: Experiment = Experiment {
     plan: |settings| Box::new(SplitVote::new(settings)),
 };
 
-/// Message delays as a percentage of the timeout range. All but the last are constant.
+/// The default message delay ranges, as percentages of the timeout range. Only the last entry has a
+/// variable delay.
 const LATENCIES: &[(u64, u64)] =
     &[(1, 1), (2, 2), (5, 5), (10, 10), (15, 15), (20, 20), (30, 30), (40, 40), (10, 20)];
 
-/// The thesis's results: cluster size, available servers, delay in percent, and probability.
+/// The results in the thesis: cluster size, available servers, message delay (as a percentage of
+/// the timeout range) and split vote probability.
 const PUBLISHED: &[(u16, u16, (u64, u64), f64)] = &[
     (5, 4, (1, 1), 0.0006),
     (5, 4, (10, 10), 0.052),
@@ -107,7 +110,7 @@ impl Case {
         let timekeeping = TimerAccuracy::default();
         let cluster = Cluster { nodes, delay, disk: (0, 0), timekeeping, timeout: TIMEOUT, seed };
         let down = Group::new((candidates..nodes).map(NodeId::new));
-        // Crash right after the boot events at tick 0.
+        // Crash the unavailable servers right after the boot events at tick 0.
         let at = Timestamp { tick: 0, index: nodes.into() };
         let crash = Scheduled { at, action: Action::Crash(down) };
         let mut run = Run::unchecked(&cluster.setup()?, &[crash]);
@@ -125,8 +128,8 @@ impl Case {
     }
 }
 
-/// The experiment plan: every cluster size, number of available servers (from a bare majority to
-/// all) and latency.
+/// The experiment plan, with one case per combination of cluster size, number of available servers
+/// (from a bare majority to all servers) and latency.
 struct SplitVote {
     cases: Vec<Case>,
     trials: u32,

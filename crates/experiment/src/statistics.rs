@@ -18,19 +18,21 @@ pub(crate) fn mean(values: impl Iterator<Item = f64> + Clone) -> Mean {
     Mean { value, standard_error: (variance / count).sqrt() }
 }
 
-/// Sorted measurements. Trials without a finite value rank above all others.
+/// An empirical distribution, stored as sorted measurements. Trials without a finite value sort
+/// last.
 pub(crate) struct Distribution {
     values: Vec<f64>,
     total: usize,
 }
 
 impl Distribution {
-    /// Sorts the first metric of each sample. Aborted trials count as infinite.
+    /// Builds the distribution of the first metric in the samples. Aborted trials count as
+    /// infinite.
     pub(crate) fn from_samples(samples: &[Option<Sample>]) -> Self {
         Self::new(samples.iter().map(|sample| sample.map(|sample| sample[0])))
     }
 
-    /// Sorts the measurements.
+    /// Builds a distribution from measurements, where `None` is an aborted trial.
     pub(crate) fn new(measured: impl Iterator<Item = Option<f64>>) -> Self {
         let mut total = 0;
         let mut values: Vec<f64> =

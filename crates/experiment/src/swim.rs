@@ -1,11 +1,11 @@
 //! Message load, detection time and false positives in SWIM (Das, Gupta and Motivala, DSN 2002, §3
 //! and §5).
 //!
-//! Each member sends one ping and one ack per protocol period `T'`, so without loss its load is two
-//! messages per period at any cluster size. A crashed member is first pinged after `T'` on average.
-//! The probe fails at the end of that period, and the suspicion timeout starts. (The paper gives `e
-//! / (e - 1)` instead because it counts whole periods, up to and including the period of the first
-//! probe.)
+//! On average, each member sends one ping and one ack per protocol period `T'`, so without packet
+//! loss its load is two messages per period at any cluster size. The expected time until a crashed
+//! member is first pinged is `T'`. The probe fails at the end of that period, and the suspicion
+//! timeout starts. (The paper derives `e / (e - 1)` periods instead, because it counts whole
+//! periods up to and including the period of the first probe.)
 //!
 //! If each message arrives with probability `r`, a probe of a healthy member fails with probability
 //! `(1 - r^2) (1 - r^4)^k`, because the direct round trip and all k indirect probes must fail.
@@ -28,10 +28,12 @@ const TIMEOUT: Tick = SECOND / 2;
 const DELAY: Tick = MILLISECOND / 2;
 /// The maximum number of members used for indirect probes.
 const HELPERS: u16 = 3;
-/// The suspicion timeout is this number of periods times log10 of the cluster size.
+/// The suspicion multiplier. The suspicion timeout, in periods, is this value times log10 of the
+/// cluster size.
 const SUSPICION: u32 = 4;
 
-/// Builds a cluster that starts with full membership and spreads updates only by piggybacking.
+/// Builds a cluster in which every member starts with the full membership list, and updates spread
+/// only by piggybacking.
 fn setup(nodes: u16, loss: u64, seed: u64, settings: &[(&str, u32)]) -> Option<Setup> {
     let protocol = quorate_catalog::find("swim")?;
     let meta = protocol.meta();
@@ -118,8 +120,9 @@ struct Case {
 }
 
 impl Case {
-    /// The expected messages per member per second: one ping and its ack, plus up to four messages
-    /// per helper if the direct probe fails. A helper that gets no ack sends a nack.
+    /// The expected number of messages per member per second: one ping and its ack, plus up to four
+    /// messages per indirect probe if the direct probe fails. An intermediary that receives no ack
+    /// sends a nack.
     fn load(self) -> f64 {
         let r = delivery_probability(self.loss);
         let helpers = f64::from(HELPERS.min(self.nodes.saturating_sub(2)));
@@ -127,8 +130,9 @@ impl Case {
         1.0 + r + (1.0 - r * r) * helpers * messages_per_helper
     }
 
-    /// The expected seconds until the crashed member is first declared dead: the wait for a ping,
-    /// the rest of that period, and the timeout for a confirmed suspicion.
+    /// The expected time in seconds until the crashed member is first declared dead. This is the
+    /// sum of the time until it is pinged, the rest of that period, and the timeout for a confirmed
+    /// suspicion.
     fn first_detection(self) -> f64 {
         let nodes = f64::from(self.nodes);
         let suspicion = f64::from(SUSPICION) * libm::log10(nodes).max(1.0);
@@ -136,7 +140,7 @@ impl Case {
     }
 }
 
-/// A metric index, its series label (which takes the loss rate), and an optional formula.
+/// A metric index, a series label with a placeholder for the loss rate, and an optional formula.
 type Curve = (usize, &'static Phrase<1>, Option<fn(Case) -> f64>);
 
 /// The experiment plan, with one case per cluster size and loss rate.
@@ -278,10 +282,11 @@ impl Plan for CrashDetection {
 /// The member that crashes.
 const CRASHED: NodeId = NodeId::new(0);
 
-/// The observations of one run.
+/// The message and detection statistics of one run.
 struct Tally {
     sent: u64,
-    /// Which members have declared the crashed member dead, and how many.
+    /// For each member, whether it has declared the crashed member dead, and the number of members
+    /// that have.
     notified: Vec<bool>,
     notified_count: usize,
     /// The times of the first and last such declaration.
@@ -360,9 +365,9 @@ pub(crate) static SWIM_PROBES: Experiment = Experiment {
 const PROBE_CLUSTER_SIZE: u16 = 16;
 const PROBE_DURATION: Tick = 250 * SECOND;
 
-/// The experiment plan, with one case per loss rate and number of helpers.
+/// The experiment plan, with one case per loss rate and number of indirect probes.
 struct Probes {
-    /// The loss rate in percent and the number of helpers.
+    /// The loss rate in percent and the number of indirect probes.
     cases: Vec<(u64, u64)>,
     trials: u32,
 }

@@ -10,9 +10,9 @@ pub struct Column {
     pub id: &'static str,
     /// The display name.
     pub label: &'static Phrase<0>,
-    /// The source of the values, or `None` for a key column.
+    /// The source of the values, or `None` for a key column, which identifies the row.
     pub origin: Option<Origin>,
-    /// The ID of the measured column to compare this one with.
+    /// The ID of the measured column that this column is compared with.
     pub compares_with: Option<&'static str>,
     /// The number of decimal places to display.
     pub decimals: usize,
@@ -33,7 +33,7 @@ impl Column {
         Self { id, label, origin: Some(Origin::Measured), compares_with: None, decimals }
     }
 
-    /// A column of predicted values for a measured column.
+    /// A column of predicted values, to compare with a measured column.
     pub(crate) const fn formula(
         id: &'static str,
         label: &'static Phrase<0>,
@@ -49,7 +49,7 @@ impl Column {
         }
     }
 
-    /// A column of published values for a measured column.
+    /// A column of published values, to compare with a measured column.
     pub(crate) const fn published(
         id: &'static str,
         label: &'static Phrase<0>,

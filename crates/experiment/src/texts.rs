@@ -14,14 +14,14 @@ quorate_proto::phrases! {
     DEMERS = "Rumor mongering", "谣言传播";
     DEMERS_ABOUT =
         "Each site gossips an update until it has contacted too many sites that already have it. \
-         The fraction of sites that never receive the update is the residue. The tables of Demers \
-         et al. show how much traffic it takes to reduce the residue. For push, the paper reports \
-         a higher average delay than this experiment measures, and no definition of the delay that \
-         we tried reproduces every row.",
+         The fraction of sites that never receive the update is the residue. The tables in the \
+         paper by Demers et al. show how much traffic it takes to reduce the residue. In push \
+         mode, the published average delay is higher than the measured one. We tried several \
+         definitions of delay, but none reproduces every table row.",
         "每个节点持续传播一条更新，多次遇到已有该更新的节点后便停止传播。\
-         最终仍未收到更新的节点比例称为残留率。Demers 等人的表格给出了降低残留率所需的流量。\
-         在推模式下，论文的平均延迟高于本实验的测量值；\
-         我们尝试过的各种定义都无法与表中所有行吻合。";
+         最终仍未收到更新的节点比例称为残留率。Demers 等人论文中的表格给出了降低残留率所需的流量。\
+         在推模式下，论文的平均延迟高于本实验的测量值；我们尝试了多种延迟定义，\
+         但没有一种能与表中所有数据吻合。";
     VARIANT = "Variant", "算法变体";
     PUSH_FEEDBACK_COUNTER = "Push, feedback, counter (Table 1)", "推、反馈、计数器（表 1）";
     PUSH_FEEDBACK_COIN = "Push, feedback, coin", "推、反馈、按概率停止";
@@ -38,7 +38,7 @@ quorate_proto::phrases! {
     RUNS = "Runs", "运行次数";
     CONNECTION_LIMIT = "Connection limit per site per cycle (0 = unlimited)",
         "每个节点每轮的连接数上限（0 表示不限）";
-    HUNT = "Hunt limit: retries after a rejected connection", "连接被拒绝后的重试次数";
+    HUNT = "Retries after a rejected connection (hunt limit)", "连接被拒绝后的重试次数";
     RESIDUE = "Residue (fraction of sites not reached)", "残留率（未收到更新的节点比例）";
     RESIDUE_SE = "Standard error of the residue", "残留率的标准误";
     TRAFFIC = "Traffic (updates sent per site)", "流量（每个节点发送的更新数）";
@@ -129,9 +129,9 @@ quorate_proto::phrases! {
          is chosen, the message delays until the client receives a response, and the total number \
          of messages. Covers every protocol that responds to clients, and compares the results \
          with the theoretical values.",
-        "统计一条命令从发出到确认选定所需的消息延迟数和串行写盘次数、\
-         到客户端收到响应所需的消息延迟数，以及消息总数。实验涵盖所有会响应客户端的协议，\
-         并与理论值对比。";
+        "统计三类开销：一条命令从发出到节点得知它被选定所需的消息延迟数和串行写盘次数，\
+         客户端收到响应所需的消息延迟数，以及消息总数。实验涵盖所有会响应客户端的协议，\
+         并将结果与理论值对比。";
     PROTOCOL = "Protocol", "协议";
     DELAYS_TO_LEARN = "Message delays to learn the command", "确认选定所需的消息延迟数";
     DELAYS_TO_RESPONSE = "Message delays to the client response",
@@ -183,15 +183,15 @@ quorate_proto::phrases! {
     BULLY = "Bully election message complexity", "Bully 选举的消息复杂度";
     BULLY_ABOUT =
         "The node with the highest ID crashes. If the node with the lowest ID detects the crash \
-         first, every node sends an Election message to all higher nodes, and the election takes \
-         n^2 - n - 1 messages in total. If the highest surviving node detects it first, the \
-         election takes only n - 1.",
+         first, every node sends an Election message to all higher-ID nodes, and the election \
+         takes n^2 - n - 1 messages in total. If the surviving node with the highest ID detects \
+         the crash first, the election takes only n - 1 messages.",
         "ID 最大的节点宕机。如果 ID 最小的节点最先检测到故障，每个节点都会向所有 ID 更大的节点发送 \
-         Election，整个选举共需 n² − n − 1 条消息；如果存活节点中 ID 最大的最先检测到，则只需 n − \
-         1 条。";
+         Election，整个选举共需 n² − n − 1 条消息；如果 ID 最大的存活节点最先检测到故障，则只需 n \
+         − 1 条。";
     INITIATOR = "Initiator", "选举发起者";
-    LOWEST_STARTS = "Lowest node initiates", "ID 最小的节点发起";
-    HIGHEST_STARTS = "Highest surviving node initiates", "ID 最大的存活节点发起";
+    LOWEST_STARTS = "Lowest-ID node initiates", "ID 最小的节点发起";
+    HIGHEST_STARTS = "Highest-ID surviving node initiates", "ID 最大的存活节点发起";
     TOTEM = "Totem delivery latency", "Totem 的交付延迟";
     TOTEM_ABOUT =
         "A processor can send a message only while it holds the token, and safe delivery also \
@@ -232,16 +232,17 @@ quorate_proto::phrases! {
 
     SWIM = "SWIM message load and detection time", "SWIM 的消息负载与检测时间";
     SWIM_ABOUT =
-        "Each member sends one ping per second and acknowledges one on average, so its load is two \
+        "On average, each member sends one ping and one ack per second, so its load is two \
          messages per second at any cluster size. A crashed member is suspected within a second or \
-         two. The rest of the detection time is the suspicion timeout, which lets a healthy member \
-         refute the suspicion.",
-        "每个成员每秒发送一次 Ping、平均回复一次 Ack，因此无论集群多大，负载都是每秒两条消息。\
-         宕机的成员在一两秒内就会被怀疑；其余时间都在等待怀疑超时，以便正常成员有机会反驳。";
+         two. The rest of the detection time is the suspicion timeout, which gives a healthy \
+         member time to refute a false suspicion.",
+        "每个成员平均每秒发送一次 Ping、回复一次 Ack，因此无论集群多大，\
+         单个成员的负载都是每秒两条消息。宕机的成员在一两秒内就会被怀疑；\
+         检测时间的其余部分是怀疑超时，它让被误判的正常成员有机会反驳。";
     MEMBERS = "Members", "成员数";
     LOSS = "Packet loss (%)", "丢包率（%）";
     MEMBER_LOAD = "Messages per member per second", "每个成员每秒发送的消息数";
-    FIRST_DETECTION = "Time until first declared dead (s)", "首次被判定失效的耗时（秒）";
+    FIRST_DETECTION = "Time to first failure declaration (s)", "首次判定失效的耗时（秒）";
     ALL_DETECTION = "Time until all members are notified (s)", "传播到所有成员的耗时（秒）";
     FALSE_DEAD = "False positives (summed over all observers)",
         "误判次数（各成员累计）";

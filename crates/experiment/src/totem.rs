@@ -1,15 +1,16 @@
 //! Totem delivery latency by ring size and load (Agarwal's thesis, §4.4; Amir's thesis, chapter 5).
 //!
-//! If the token takes `b` per hop in a ring of `n` processors, a rotation takes `T = n b`. A
-//! message submitted at a random time waits half a rotation for the token on average. With agreed
+//! If each token hop takes time `b` in a ring of `n` processors, a rotation takes `T = n b`. On
+//! average, a message submitted at a random time waits half a rotation for the token. With agreed
 //! delivery, the message is then delivered as soon as it is received. Safe delivery needs the token
 //! to complete a rotation and then visit each processor again, for a total of two rotations on
-//! average. With a window of `M` messages per rotation, the ring's capacity is `M / T`. Below
-//! capacity, latency is independent of load; above it, queues grow without bound and latency is
-//! undefined. (Saturation starts slightly below capacity, because all messages sent during the
-//! previous rotation, including a processor's own, count against the window.)
+//! average. With a flow control window of `M` messages per rotation, the ring's capacity is `M /
+//! T`. Below capacity, latency is independent of load; above it, queues grow without bound and
+//! latency is undefined. (Saturation starts slightly below capacity, because all messages sent
+//! during the previous rotation, including the token holder's own messages, count against the
+//! window.)
 //!
-//! In the theses, messages and the token share one broadcast medium. The simulated network has
+//! In both theses, messages and the token share one broadcast medium. The simulated network has
 //! unlimited bandwidth, so a rotation always takes `T`.
 
 use quorate_proto::random::{Purpose, Random, below};
@@ -66,7 +67,7 @@ const AGREED: usize = 0;
 const SAFE: usize = 1;
 const UTILIZATION: usize = 2;
 
-/// The duration of the load.
+/// The time for which load is applied.
 const LOAD_DURATION: Tick = SECOND;
 /// The number of rotations to run after the load stops. These are enough to deliver every message
 /// unless the ring is saturated.
@@ -110,7 +111,7 @@ impl Rings {
         f64::from(nodes) * self.hop()
     }
 
-    /// Returns the time that the token takes from one processor to the next, in milliseconds.
+    /// Returns the duration of one token hop, in milliseconds.
     fn hop(&self) -> f64 {
         self.delay as f64 / MILLISECOND as f64
     }
@@ -127,7 +128,7 @@ impl Rings {
         ]
     }
 
-    /// Applies one second of load with one delivery guarantee. Returns the mean latency in
+    /// Applies load for one second, using the given delivery guarantee. Returns the mean latency in
     /// milliseconds (infinite if the ring is saturated) and the window utilization.
     fn measure(&self, case: Case, guarantee: u32, seed: u64) -> Option<(f64, f64)> {
         let protocol = quorate_catalog::find("totem")?;
@@ -274,7 +275,7 @@ fn mean_of(samples: &[Option<Sample>], metric: usize) -> f64 {
     mean(samples.iter().flatten().filter_map(|sample| sample.get(metric).copied())).value
 }
 
-/// Generates Poisson arrivals, each at a random processor.
+/// Generates requests as a Poisson process, and sends each request to a random processor.
 fn requests(case: Case, load_start: Tick, seed: u64) -> Vec<Scheduled> {
     let random = Random::new(seed);
     let mean_gap = SECOND as f64 / case.load as f64;
@@ -302,7 +303,7 @@ fn requests(case: Case, load_start: Tick, seed: u64) -> Vec<Scheduled> {
 /// The delivery statistics of one run.
 #[derive(Default)]
 struct Tally {
-    /// The message kind of the token.
+    /// The index of the `token` message kind.
     token: usize,
     /// The time at which the load stops.
     load_end: Tick,
@@ -312,7 +313,7 @@ struct Tally {
     delivered: usize,
     total_latency: Tick,
     /// The number of messages that the first processor delivered under load, and the number of
-    /// times that it received the token.
+    /// times it received the token.
     first_node_deliveries: u64,
     rotations: u64,
 }

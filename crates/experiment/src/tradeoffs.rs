@@ -2,13 +2,13 @@
 //!
 //! All protocols run with their default settings on the same network.
 //!
-//! **Messages** are counted from the event in which a server starts to replicate a write until
-//! every server has applied it. Client messages and periodic messages (heartbeats and checksums)
-//! are not counted, and a multicast counts once.
+//! **Messages** are counted from the moment a server starts to replicate a write until every server
+//! has applied it. Client messages and periodic messages (heartbeats and checksums) are not
+//! counted, and a multicast counts as one message.
 //!
 //! **Failover** lasts from the moment the leader hangs until a new leader can accept writes. In a
-//! ring, one member hangs, and failover ends when a new ring is installed. A hang closes no
-//! connections, so every protocol has to detect it with a timeout.
+//! ring protocol, one member hangs, and failover ends when a new ring is installed. A hung process
+//! keeps its connections open, so every protocol has to detect the failure with a timeout.
 
 use quorate_proto::time::{MILLISECOND, SECOND};
 use quorate_proto::{
@@ -47,14 +47,15 @@ pub static TRADEOFFS: Experiment = Experiment {
 quorate_proto::phrases! {
     TITLE = "Messages per write and failover time", "每次写入的消息数与故障切换时间";
     ABOUT =
-        "The measurements in the comparison table, with five nodes, 5 to 15 ms of latency and \
-         default timeouts. Messages between servers are counted until every server has applied a \
-         write; heartbeats and checksums are excluded, and a multicast counts once. Failover lasts \
-         from the moment the leader or a ring member hangs until a new leader or ring is ready. It \
-         depends mostly on the timeouts.",
-        "协议对比表中的测量数据。条件：5 个节点，延迟 5 到 15 毫秒，默认超时。\
-         消息数统计到所有节点都应用该写入为止，不含心跳和校验和，一次组播计为一条。\
-         故障切换时间从 Leader 或环成员失去响应算起，到新 Leader 或新环就绪为止，主要取决于超时设置。";
+        "Measures the values shown in the protocol comparison table, with five nodes, 5 to 15 ms \
+         of latency and default timeouts. Messages between servers are counted until every server \
+         has applied a write; heartbeats and checksums are excluded, and a multicast counts as one \
+         message. Failover lasts from the moment the leader or a ring member hangs until a new \
+         leader or ring is ready. Failover time depends mostly on the timeouts.",
+        "本实验测量协议对比表中的数据，条件为 5 个节点、5 到 15 毫秒的延迟和默认超时。\
+         消息数是所有节点应用一次写入之前，节点间发送的消息总数，不含心跳和校验和，\
+         一次组播计为一条。故障切换时间从 Leader 或环成员失去响应算起，到新 Leader 或新环就绪为止，\
+         主要取决于超时设置。";
     MESSAGES = "Median messages per write", "每次写入的消息数（中位数）";
     FAILOVER = "Failover time", "故障切换时间";
     FAILOVER_P50 = "Median failover time (ms)", "故障切换时间中位数（毫秒）";
@@ -77,27 +78,28 @@ const DEADLINE: Tick = 20 * SECOND;
 const MESSAGE_COUNT: usize = 0;
 const FAILOVER_MS: usize = 1;
 
-/// A protocol, and the rules whose firing marks the start or end of a measurement.
+/// A protocol to measure, and the protocol rules that mark the start and end of each measurement.
 pub struct Subject {
     /// The protocol ID.
     pub protocol: &'static str,
-    /// The rule that starts replicating a write.
+    /// The rule that fires when replication of a write starts.
     replication_rule: &'static str,
-    /// The rules that apply a write, for a protocol that does not report deliveries.
+    /// The rules that fire when a write is applied. Needed only if the protocol does not report
+    /// deliveries.
     apply_rules: &'static [&'static str],
-    /// The rule that ends a failover, if the protocol has one.
+    /// The rule that fires when failover completes, or `None` if the protocol has no failover.
     pub recovery_rule: Option<&'static str>,
     /// The recorded results.
     pub baseline: Baseline,
 }
 
-/// The results for [`BASELINE_TRIALS`] seeds. They are recorded here so that the comparison table
-/// needs to replay only the median runs. A test compares them with a fresh measurement.
+/// The results for [`BASELINE_TRIALS`] seeds. They are precomputed so that the comparison table
+/// only needs to replay the median runs. A test compares them with a fresh measurement.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Baseline {
-    /// The first seed with the median number of messages.
+    /// The first seed that produces the median message count.
     pub write_seed: u64,
-    /// The first seed with the median failover time, or 0 if there is no failover.
+    /// The first seed that produces the median failover time, or 0 if the protocol has no failover.
     pub failover_seed: u64,
     /// The 99th percentile of the failover time, or 0 if there is no failover.
     pub failover_p99_ms: u64,
@@ -146,7 +148,7 @@ pub static SUBJECTS: [Subject; 5] = [
 pub struct MeasuredRun {
     /// The setup.
     pub setup: Setup,
-    /// The write or the fault.
+    /// The injected action: the write request or the fault.
     pub actions: Vec<Scheduled>,
     /// The end of the measurement.
     pub end: Timestamp,
@@ -198,7 +200,8 @@ impl Subject {
         }
     }
 
-    /// Measures one failover. Returns `None` if the protocol has none or the trial was aborted.
+    /// Measures one failover. Returns `None` if the protocol has no failover or the trial was
+    /// aborted.
     #[must_use]
     pub fn failover(&self, seed: u64) -> Option<(MeasuredRun, Tick)> {
         let recovery_rule = self.recovery_rule?;
@@ -317,8 +320,9 @@ mod tests {
     }
 
     /// With four followers, a write takes 2 × 4 messages, or 3 × 4 with explicit commit messages.
-    /// Totem needs one multicast and then passes the token until the last member has seen it twice.
-    /// In anti-entropy, each of the other four nodes needs at least one two-way exchange.
+    /// Totem needs one multicast, followed by token passes until the last member has received the
+    /// token twice. In anti-entropy, each of the other four nodes needs at least one two-way
+    /// exchange.
     #[test]
     fn message_counts_match_theory() {
         let count = |it: &Subject| it.write(it.baseline.write_seed).map(|(_, kinds)| kinds.len());

@@ -131,7 +131,7 @@ fn tables_and_charts_are_complete() {
     }
 }
 
-/// Samples beyond a case's trials, or for an unknown case, are ignored.
+/// Samples are ignored if they exceed the trial count of their case, or if the case does not exist.
 #[test]
 fn excess_samples_are_ignored() {
     let mut run = start_experiment("availability", &[("nodes", "1"), ("trials", "3")]);
@@ -156,7 +156,7 @@ fn memory_is_bounded() {
     assert_eq!(run.rows().len(), 2);
 }
 
-/// A single server is its own majority and needs no votes.
+/// A single server forms a majority by itself and needs no other votes.
 #[test]
 fn smallest_clusters_elect_a_leader() {
     for nodes in ["1", "2"] {

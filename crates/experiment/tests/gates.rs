@@ -75,13 +75,13 @@ fn randomized_timeouts_reduce_split_votes() {
     let table = run_experiment("raft-election", &[("ranges", ranges), ("trials", "200")]);
     let p95: Vec<f64> = table.rows.iter().map(|row| table.number(row, "p95")).collect();
     assert!(p95.windows(2).all(|pair| pair[0] > pair[1] * 1.03), "{p95:?}");
-    // The paper reports a large improvement from only 5 ms of randomness, compared with 1 ms.
+    // The paper reports a large improvement when the timeout range widens from 1 ms to just 5 ms.
     let p50: Vec<f64> = table.rows.iter().map(|row| table.number(row, "p50")).collect();
     assert!(p50[0] > 3.0 * p50[1], "{p50:?}");
 }
 
-/// With identical timeouts, split votes continue until timer lag puts one candidate far enough
-/// ahead, which almost always takes many rounds.
+/// With a fixed timeout, split votes repeat until timer lag puts one candidate's timer far enough
+/// ahead of the others, which almost always takes many rounds.
 #[test]
 fn fixed_timeouts_split_votes_until_timers_drift() {
     let range = ("ranges", "150..150");
@@ -93,7 +93,7 @@ fn fixed_timeouts_split_votes_until_timers_drift() {
     // The distribution should have a sharp lower bound, since all elections in the paper took over
     // 10 s. An exponential distribution would fail this check: its p5 is only 1/14 of its p50.
     assert!(table.number(row, "p5") > p50 / 7.0, "{row:?}");
-    // With exact timers, a candidate's lead never grows.
+    // With exact timers, the offset between the candidates' timers never grows.
     let exact = run_experiment("raft-election", &[range, ("trials", "50"), ("late", "0")]);
     let [row] = exact.rows.as_slice() else { panic!("expected one row") };
     assert_eq!(exact.get(row, "p50"), None, "{row:?}");
@@ -113,7 +113,7 @@ fn reproduces_figure_16_with_many_trials() {
         let measured = table.number(row, column);
         assert!((measured / published - 1.0).abs() < tolerance, "{range:?} {column}: {measured}");
     };
-    // The values given in the paper's text.
+    // The values reported in the text of the paper.
     assert_near((150.0, 155.0), "p50", 0.1);
     assert_near((150.0, 200.0), "max", 0.25);
     assert_near((12.0, 24.0), "mean", 0.1);
@@ -204,9 +204,9 @@ fn log_lengths_barely_affect_election_time() {
     }
 }
 
-/// Measured costs match the theoretical values, except for up to one extra write. Quorate's leaders
-/// finish their own write before they send messages, whereas the thesis (§10.2.1) does both in
-/// parallel.
+/// Measured costs match the theoretical values, except for up to one extra disk write. Quorate's
+/// leaders finish their own disk write before they send messages, whereas Ongaro's thesis (§10.2.1)
+/// overlaps the write with replication.
 #[test]
 fn command_cost_matches_theory() {
     let table = run_experiment("delays", &[]);
@@ -225,7 +225,8 @@ fn command_cost_matches_theory() {
     assert!(compared >= 15, "{compared}");
 }
 
-/// Fast Paxos takes two message delays, plus one, two or four after a collision (§3.4.3).
+/// Fast Paxos takes two message delays. A collision adds one, two or four more, depending on the
+/// recovery strategy (§3.4.3).
 #[test]
 fn collision_cost_matches_theory() {
     let table = run_experiment("collision", &[("nodes", "4,5,6,7,8,9")]);
@@ -292,17 +293,17 @@ fn detector_metrics_match_formulas() {
     let (fixed, accrual) = (0, 4);
     assert!(
         value_at(accrual, "detection_s") < value_at(fixed, "detection_s"),
-        "phi accrual should be faster without loss"
+        "phi accrual should detect crashes faster without packet loss"
     );
     assert!(
         value_at(accrual + 1, "mistakes_per_minute")
             < value_at(fixed + 1, "mistakes_per_minute") / 4.0,
-        "phi accrual should make fewer mistakes with loss"
+        "phi accrual should have fewer false positives under packet loss"
     );
 }
 
 /// Each member sends one ping and one ack per period at any cluster size. Detection time matches
-/// the closed form, and all members learn of the crash soon after.
+/// the closed form, and all members learn of the crash soon after the first detection.
 #[test]
 fn swim_load_and_detection_time_match_formulas() {
     let table = run_experiment("swim", &[("nodes", "10,100"), ("loss", "0,5"), ("trials", "12")]);
@@ -335,8 +336,8 @@ fn swim_probe_failure_rate_matches_formula() {
     }
 }
 
-/// Compares the results for 100 sites with a separate simulation that implements only the paper's
-/// rules (2,000 runs, standard errors below 0.05).
+/// Compares the results for 100 sites with reference values from an independent simulation of the
+/// paper's rules (2,000 runs, standard errors below 0.05).
 #[test]
 fn anti_entropy_convergence_matches_reference() {
     let table = run_experiment("anti-entropy", &[("sites", "100"), ("runs", "150")]);
@@ -349,8 +350,8 @@ fn anti_entropy_convergence_matches_reference() {
     }
 }
 
-/// Checks the closed form for k-staleness and the fraction of fresh reads under WARS (Bailis et
-/// al.).
+/// Checks the closed form for k-staleness, and the fraction of fresh reads in the WARS latency
+/// model (Bailis et al.).
 #[test]
 fn staleness_matches_pbs_paper() {
     let common = [("trials", "3000"), ("versions", "2"), ("t", "0")];

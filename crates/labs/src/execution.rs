@@ -15,14 +15,14 @@ quorate_proto::phrases! {
     TOO_MANY_EVENTS(count) =
         "The run exceeded {count} events. Check for messages that trigger each other endlessly, \
          and for very short timers.",
-        "运行超过了 {count} 个事件。请检查是否有消息无休止地相互触发，或定时器间隔过短。";
+        "本次运行的事件数超过了 {count}。请检查是否有消息无休止地相互触发，或定时器间隔过短。";
 }
 
-/// The event limit for one run. The reference solutions need less than a fifth of it.
+/// The event limit for one run. The reference solutions use less than a fifth of this limit.
 const EVENTS_MAX: u64 = 10_000;
-/// The property that is reported for a run that exceeds [`EVENTS_MAX`].
+/// The property ID that is reported when a run exceeds [`EVENTS_MAX`].
 pub(crate) const EVENT_LIMIT: &str = "EventLimit";
-/// The step by which a run is extended while a liveness goal is pending.
+/// The time by which a run is repeatedly extended while a liveness property is pending.
 const EXTENSION: Tick = 100 * MILLISECOND;
 
 /// The result of a run.
@@ -38,15 +38,16 @@ pub(crate) struct Violation {
 
 /// A run in progress.
 ///
-/// It continues past the end of its trial only while a liveness goal is pending. Deadlines can
-/// therefore be generous without slowing down the tests of a correct solution.
+/// The run continues past its scheduled end only while a liveness property is pending. Deadlines
+/// can therefore be generous without slowing down the tests of a correct solution.
 pub(crate) struct Execution {
     trial: Trial,
     run: Run,
     record: Record,
-    /// The time at which to check next whether the run can end.
+    /// The time of the next check for whether the run can end.
     horizon: Tick,
-    /// The time at which the run ends even if a goal keeps becoming pending again.
+    /// The hard time limit, which ends the run even if a liveness property keeps becoming pending
+    /// again.
     horizon_max: Tick,
 }
 
@@ -61,7 +62,8 @@ impl Execution {
         }
     }
 
-    /// Simulates up to `budget` events, and deducts them. Returns the outcome once it is known.
+    /// Simulates up to `budget` events, and subtracts the number simulated from `budget`. Returns
+    /// the outcome once it is known.
     pub(crate) fn advance(&mut self, budget: &mut u64) -> Option<Outcome> {
         while *budget > 0 {
             *budget -= 1;
@@ -71,7 +73,7 @@ impl Execution {
             if has_work {
                 self.run.step(&mut self.record);
             } else {
-                // A deadline can expire while nothing happens.
+                // A deadline can expire while the simulation is idle.
                 self.run.run_until(horizon, 1, &mut self.record);
             }
             if let Some(violation) = self.violation() {
@@ -132,7 +134,7 @@ impl Execution {
         verdict.site.and_then(|site| site.text).unwrap_or_else(|| statement.text()).into()
     }
 
-    /// Describes the run up to the current event.
+    /// Builds a counterexample from the run up to the current event.
     fn counterexample(&self, message: Message, time: Tick, node: Option<NodeId>) -> Counterexample {
         let actions = self.run.actions()[..self.run.applied()].to_vec();
         let faults = actions.iter().filter(|scheduled| scheduled.action.is_fault()).count();

@@ -15,19 +15,20 @@ quorate_proto::phrases! {
         "{lab}, step {number} of {count}: {step}", "{lab} 第 {number} 步（共 {count} 步）：{step}";
 }
 
-/// A sequence of steps that builds one protocol.
+/// A guided lab: a sequence of steps in which a student implements one protocol.
 pub struct Lab {
     /// The ID, such as `raft`.
     pub id: &'static str,
     /// The text in each language, which the build script generates from `steps.md`.
     pub(crate) text: [LabText; 2],
-    /// The `service` that the checker declares.
+    /// The `service` setting in the `PROTOCOL` declaration of the lab's checker.
     pub(crate) service: &'static str,
-    /// The message types that schedules refer to, whether or not the student's code has them.
+    /// The message types that the fault schedules refer to. They are declared even if the student's
+    /// code does not use them.
     pub(crate) messages: &'static [&'static str],
-    /// The timers that schedules refer to.
+    /// The timers that the fault schedules refer to.
     pub(crate) timers: &'static [&'static str],
-    /// The time limit of the liveness properties, in milliseconds.
+    /// The deadline for liveness properties, in milliseconds.
     pub(crate) deadline: u64,
     pub(crate) steps: &'static [StepDefinition],
 }
@@ -47,9 +48,9 @@ pub(crate) struct StepText {
 /// Formatted text.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Prose {
-    /// The source.
+    /// The Markdown source.
     pub markdown: &'static str,
-    /// The rendered form.
+    /// The rendered HTML.
     pub html: &'static str,
 }
 
@@ -59,22 +60,22 @@ pub(crate) struct StepDefinition {
     pub(crate) api: &'static [&'static str],
     /// The faults that a solution must tolerate. The *Verify* tab injects only these.
     pub(crate) faults: &'static [&'static str],
-    /// The built-in checks.
+    /// The names of the built-in checks to enable.
     pub(crate) checks: &'static [&'static str],
-    /// The source of the properties that every test checks.
+    /// The Rhai source of the properties that every test checks.
     pub(crate) properties: &'static [&'static str],
-    /// The first test must inject no faults, because [`Step::scenario`] uses it.
+    /// The step's tests. The first test must inject no faults, because [`Step::scenario`] uses it.
     pub(crate) tests: &'static [Test],
 }
 
-/// A fault schedule that is run with the seeds from 1 to `runs`.
+/// A test: a fault schedule that is run once for each seed from 1 to `runs`.
 pub struct Test {
     /// The ID, which is unique within the step.
     pub id: &'static str,
     /// The number of runs.
     pub runs: u32,
     pub(crate) title: &'static Phrase<0>,
-    /// The source of properties that hold only under this test's schedule.
+    /// The Rhai source of additional properties that hold only under this test's schedule.
     pub(crate) extra_properties: &'static str,
     pub(crate) schedule: fn(&mut Schedule),
 }
@@ -97,14 +98,14 @@ impl Lab {
         (0..self.steps.len()).map(move |index| Step { lab: self, index })
     }
 
-    /// Returns the step with this number, where 1 is the first.
+    /// Returns a step by its 1-based number.
     #[must_use]
     pub fn step(&'static self, number: usize) -> Option<Step> {
         self.steps().find(|step| step.number() == number)
     }
 }
 
-/// One step of a lab. It is displayed as its name, such as `raft/3`.
+/// One step of a lab. `Display` formats it as the lab ID and step number, such as `raft/3`.
 #[derive(Clone, Copy)]
 pub struct Step {
     lab: &'static Lab,
@@ -112,13 +113,13 @@ pub struct Step {
 }
 
 impl Step {
-    /// The lab.
+    /// The lab that contains this step.
     #[must_use]
     pub const fn lab(self) -> &'static Lab {
         self.lab
     }
 
-    /// The position in the lab, where 1 is the first.
+    /// The 1-based step number.
     #[must_use]
     pub const fn number(self) -> usize {
         self.index + 1
@@ -181,7 +182,7 @@ impl Step {
         localize_code(self.definition().starter, language)
     }
 
-    /// Compiles a solution together with the properties that all of the step's tests check.
+    /// Compiles a solution together with the properties shared by all tests of this step.
     ///
     /// # Errors
     /// Returns the first compile error.
@@ -189,7 +190,7 @@ impl Step {
         self.compile_with(code, "")
     }
 
-    /// Returns a run of a solution without faults.
+    /// Returns a fault-free scenario that runs the given solution.
     ///
     /// # Errors
     /// Returns the first compile error.
@@ -198,10 +199,10 @@ impl Step {
         Ok(Scenario { actions: trial.actions, ..Scenario::new(trial.setup) })
     }
 
-    /// Like [`Self::check_in`], in English.
+    /// Like [`Self::check_in`], with error messages in English.
     ///
     /// # Errors
-    /// Describes the compile error or the failure.
+    /// Returns a description of the compile error or the test failure.
     pub fn check(self, code: &str) -> Result<(), String> {
         self.check_in(code, Language::English)
     }
@@ -209,7 +210,7 @@ impl Step {
     /// Runs the tests until one fails.
     ///
     /// # Errors
-    /// Describes the compile error or the failure.
+    /// Returns a description of the compile error or the test failure.
     pub fn check_in(self, code: &str, language: Language) -> Result<(), String> {
         let run = TestRun::new(self, code).map_err(|error| error.render(language))?;
         match run.without_minimization().stop_at_first_failure().finish().first_failure() {
@@ -230,7 +231,8 @@ impl Step {
         compile_with_checker(code, &parts.join("\n"))
     }
 
-    /// Declares every setting that affects a test, so that the student's code cannot change one.
+    /// Declares every setting that affects the tests, so that the student's code cannot override
+    /// any of them.
     fn declarations(self) -> String {
         let Lab { service, messages, timers, deadline, .. } = self.lab;
         let StepDefinition { checks, faults, .. } = self.definition();

@@ -1,8 +1,8 @@
-//! Minimizes a failing test run by removing one episode at a time.
+//! Minimizes a failing test run by removing one episode (a group of related actions) at a time.
 //!
-//! The minimizer of randomized testing also removes nodes and single actions. Here, that could turn
-//! a real failure into one that the step does not ask the student to handle, such as a cluster of
-//! one node, or a lost message without the crash that caused it.
+//! The minimizer used for randomized testing also removes nodes and individual actions. Here, that
+//! could produce a run outside the fault model of the lab step, such as a single-node cluster, or a
+//! lost message without the crash that caused it.
 
 use quorate_proto::{AnyProtocol, Tick};
 
@@ -10,7 +10,7 @@ use crate::execution::{EVENT_LIMIT, Execution, Outcome, Violation};
 use crate::report::Counterexample;
 use crate::schedule::Schedule;
 
-/// The number of events after which no further candidate is started.
+/// The total event budget. No new candidate schedule is tried once it is used up.
 const EVENTS_MAX: u64 = 8_000;
 
 pub(crate) struct Minimizer {
@@ -19,9 +19,10 @@ pub(crate) struct Minimizer {
     /// The smallest schedule that is known to fail, and its violation.
     schedule: Schedule,
     violation: Violation,
-    /// The number of episodes, from the start of the schedule, that this pass has yet to try.
+    /// The number of episodes that this pass has not yet tried to remove. Episodes are tried from
+    /// last to first.
     remaining: usize,
-    /// True if this pass removed an episode, which calls for another pass.
+    /// True if this pass removed an episode, in which case another pass is needed.
     has_improved: bool,
     candidate: Option<Execution>,
     events: u64,
@@ -41,7 +42,8 @@ impl Minimizer {
         Self { protocol, deadline, schedule, violation, remaining, has_improved, candidate, events }
     }
 
-    /// Simulates up to `budget` events, and deducts them. Returns the result once it is final.
+    /// Simulates up to `budget` events, and subtracts the number simulated from `budget`. Returns
+    /// the counterexample once minimization has finished.
     pub(crate) fn advance(&mut self, budget: &mut u64) -> Option<&Counterexample> {
         while self.remaining > 0 && self.events < EVENTS_MAX {
             let schedule = self.schedule.without_episode(self.remaining - 1);

@@ -1,4 +1,4 @@
-//! Test results, as plain data that a worker can send to the page.
+//! Test results, as plain data that a web worker can send to the main thread.
 
 use quorate_proto::{Argument, Language, Text, Tick};
 use serde::{Deserialize, Serialize};
@@ -13,7 +13,7 @@ quorate_proto::phrases! {
 /// The results of a step's tests so far.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TestReport {
-    /// One result for each of [`Step::tests`](crate::Step::tests).
+    /// One result for each test in [`Step::tests`](crate::Step::tests).
     pub tests: Vec<TestResult>,
     /// True if all tests have ended and all failures are minimized.
     pub is_finished: bool,
@@ -57,7 +57,7 @@ pub struct Failure {
     pub message: Message,
     /// The seed.
     pub seed: u64,
-    /// The run as the test generated it.
+    /// The original run, before minimization.
     pub original: Counterexample,
     /// The minimized run, once minimization has finished.
     pub minimized: Option<Counterexample>,
@@ -66,7 +66,7 @@ pub struct Failure {
 /// A run that ends with a violation.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Counterexample {
-    /// A scenario file that includes the solution and the checker.
+    /// The scenario script, which includes the solution and the checker.
     pub script: String,
     /// The description of the violation.
     pub message: Message,
@@ -78,7 +78,7 @@ pub struct Counterexample {
     pub faults: usize,
 }
 
-/// A text in every language.
+/// A message, rendered in every supported language.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Message([String; 2]);
 
@@ -95,7 +95,7 @@ impl TestReport {
         self.tests.iter().filter(|test| test.status == status).count()
     }
 
-    /// Returns the number of runs that are done or will be skipped, and the total.
+    /// Returns the number of completed or skipped runs, and the total number of runs.
     #[must_use]
     pub fn progress(&self) -> (u32, u32) {
         let done = self.tests.iter().map(|test| match test.status {
@@ -120,7 +120,7 @@ impl Failure {
         self.minimized.as_ref().unwrap_or(&self.original)
     }
 
-    /// Names the test and the seed, and describes the violation.
+    /// Formats the test title, the seed and the violation as one message.
     #[must_use]
     pub fn describe(&self, test: &Test, language: Language) -> String {
         let arguments = [Argument::Phrase(test.title), Argument::Number(self.seed as i64)];

@@ -12,13 +12,14 @@ use crate::minimize::Minimizer;
 use crate::report::{Failure, TestReport, TestResult, TestStatus};
 use crate::schedule::Schedule;
 
-/// Runs the tests of one step in order, then minimizes the failures. Drop it to cancel.
+/// Runs the tests of one step in order, then minimizes the failures. Drop the value to cancel the
+/// tests.
 ///
 /// The results do not depend on the platform, or on how the work is divided among calls to
 /// [`Self::advance`].
 pub struct TestRun {
     step: Step,
-    /// The solution, compiled with the checker of each test.
+    /// The solution, compiled once per test together with that test's checker.
     protocols: Vec<&'static dyn AnyProtocol>,
     report: TestReport,
     /// The index of the current test.
@@ -98,7 +99,7 @@ impl TestRun {
         self.report.is_finished
     }
 
-    /// Does all remaining work.
+    /// Runs all remaining tests and minimizations, and returns the final report.
     pub fn finish(&mut self) -> &TestReport {
         while !self.advance(u64::MAX) {}
         &self.report
@@ -110,7 +111,7 @@ impl TestRun {
         &self.report
     }
 
-    /// The number of events in the runs that have ended, excluding minimization.
+    /// The total number of events simulated in finished runs, excluding minimization.
     #[must_use]
     pub const fn events(&self) -> u64 {
         self.events

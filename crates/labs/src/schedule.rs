@@ -14,9 +14,9 @@ const SETTLE_TIME: u64 = 300;
 
 /// Builds a test run from its seed. All times are in milliseconds.
 ///
-/// A schedule is a list of *episodes*. An episode is one or more actions that only make sense
-/// together, such as a crash and the restart. Minimization removes whole episodes, so a minimized
-/// run stays within the fault model of its step.
+/// A schedule is a list of *episodes*. An episode is a group of actions that must stay together,
+/// such as a crash and the matching restart. Minimization removes whole episodes, so a minimized
+/// run stays within the fault model of its lab step.
 #[derive(Clone)]
 pub(crate) struct Schedule {
     seed: u64,
@@ -44,7 +44,7 @@ impl Schedule {
         nodes
     }
 
-    /// Sets the cluster size to three or, less often, five.
+    /// Sets the cluster size to three (70% of runs) or five (30%).
     pub(crate) fn any_cluster(&mut self) {
         if self.random.chance(30) {
             self.cluster::<5>();
@@ -58,7 +58,7 @@ impl Schedule {
         self.episodes.push(episode.into());
     }
 
-    /// Keeps the run going at least until `time`.
+    /// Extends the run until at least `time`.
     pub(crate) const fn run_until(&mut self, time: u64) {
         self.duration_min = time;
     }
@@ -89,13 +89,13 @@ impl Schedule {
         self.add(format!("0 net duplicate 30%; {end} net duplicate 0"));
     }
 
-    /// Loses messages between nodes until `end`. Client requests still arrive.
+    /// Randomly drops messages between nodes until `end`. Client requests still arrive.
     pub(crate) fn lose_messages(&mut self, end: u64) {
         let (all, percent) = (Group::new(self.nodes.clone()), self.pick(&[10, 25, 40]));
         self.add(format!("0 loss {all}-{all} {percent}%; {end} loss {all}-{all}"));
     }
 
-    /// Enables each of reordering, duplication and loss with a probability of one half.
+    /// Enables reordering, duplication and loss independently, each with probability 0.5.
     pub(crate) fn unreliable_network(&mut self, end: u64) {
         for fault in [Self::reorder_messages, Self::duplicate_messages, Self::lose_messages] {
             if self.random.chance(50) {
@@ -137,7 +137,8 @@ impl Schedule {
         schedule
     }
 
-    /// Creates the run for a protocol that was compiled with the lab's checker.
+    /// Builds the simulator input for this schedule. `protocol` must have been compiled with the
+    /// lab's checker.
     pub(crate) fn trial(&self, protocol: &'static dyn AnyProtocol) -> Trial {
         let nodes = self.nodes.len() as u16;
         let mut setup = Setup { nodes, ..Setup::new(protocol, self.seed) };
@@ -157,8 +158,8 @@ impl Schedule {
     }
 }
 
-/// Parses a time and an action. The checker declares every name that a schedule uses, so the result
-/// does not depend on the student's code.
+/// Parses a time and an action. The checker declares every message type and timer that a schedule
+/// uses, so the result does not depend on the student's code.
 fn parse_entry(entry: &str, setup: &Setup) -> Scheduled {
     let parse = || {
         let (time, action) = entry.split_once(' ')?;

@@ -1,12 +1,12 @@
 //! Templates: small, complete protocols that users can read, run and edit.
 //!
-//! Each template has two files in the `templates` directory. `ID.rhai` is the code. `ID.lesson` is
-//! a scenario script without the code, in which indented lines continue an entry and `zh:` starts
-//! the Chinese translation of its text.
+//! Each template has two files in the `templates` directory. `ID.rhai` contains the code, and
+//! `ID.lesson` contains the lesson as a scenario script. In a lesson file, indented lines continue
+//! the previous entry, and `zh:` introduces the Chinese translation of the entry's text.
 //!
 //! The lesson is not part of the code, so an edited copy of a template has no lesson. The copy does
-//! keep the lesson's setup, so a lesson leaves the workload enabled for randomized testing, and
-//! ends before the first generated request.
+//! inherit the lesson's setup, and randomized testing needs a workload. Each lesson therefore
+//! leaves the workload enabled, but ends before the first generated request.
 
 use quorate_proto::{Language, Phrase, phrase};
 use quorate_scenario::{Scenario, ScenarioError, decode};
@@ -70,7 +70,7 @@ pub static TEMPLATES: &[Template] = &[
     template!(
         "primary-backup",
         phrase!("Primary-backup", "主备复制"),
-        phrase!("Replicate a store and fail over", "复制存储并进行故障切换"),
+        phrase!("Replicate a store and fail over", "在主备节点间复制数据，支持故障切换"),
     ),
     template!(
         "chain-replication",
@@ -95,7 +95,7 @@ pub static TEMPLATES: &[Template] = &[
     template!(
         "mutual-exclusion",
         phrase!("Ricart-Agrawala mutual exclusion", "Ricart-Agrawala 互斥"),
-        phrase!("Share a lock without a coordinator", "没有协调者的分布式锁"),
+        phrase!("Share a lock without a coordinator", "无需协调者的分布式锁"),
     ),
 ];
 
@@ -131,10 +131,10 @@ impl Template {
         format!("title {title}\n{lesson}--- protocol ---\n{}", self.source(language))
     }
 
-    /// Returns the run that the lesson explains, with the lesson's steps as annotations.
+    /// Returns the scenario that the lesson explains, with the lesson steps as annotations.
     ///
     /// # Errors
-    /// Fails if the interpreter cannot compile any more scripts.
+    /// Fails if the interpreter has reached its limit on compiled protocols.
     pub fn scenario(&self, language: Language) -> Result<Scenario, ScenarioError> {
         quorate_script::install();
         Ok(decode(&self.script(language), &[])?.scenario)

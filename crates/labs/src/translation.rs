@@ -2,11 +2,11 @@
 
 use quorate_proto::Language;
 
-/// Marks text as the Chinese translation of the text above it.
+/// The prefix that marks a line as the Chinese translation of the preceding text.
 const CHINESE: &str = "zh: ";
 
-/// Keeps the comments in one language. Every comment must be on lines of its own, and each line of
-/// a translation starts with `// zh: ` or `/// zh: `.
+/// Removes all comments except those in `language`. Comments must not share a line with code, and
+/// each line of a translation must start with `// zh: ` or `/// zh: `.
 pub(crate) fn localize_code(code: &str, language: Language) -> String {
     let localize = |line: &str| {
         let content = line.trim_start();
@@ -18,8 +18,8 @@ pub(crate) fn localize_code(code: &str, language: Language) -> String {
     code.lines().filter_map(localize).collect()
 }
 
-/// Joins each entry of a scenario script with its indented lines, and keeps its text in one
-/// language. A translation replaces everything after the entry's time and keyword.
+/// Joins each entry of a scenario script with its indented continuation lines, and keeps only the
+/// text in `language`. A translation replaces everything after the entry's time and keyword.
 pub(crate) fn localize_script(script: &str, language: Language) -> String {
     let mut entries: Vec<Vec<&str>> = Vec::new();
     for line in script.lines() {

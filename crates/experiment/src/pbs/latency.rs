@@ -29,8 +29,8 @@ const YMMR_OTHER: Mixture =
     Mixture { pareto_weight: 0.982, minimum: 1.5, shape: 3.8, rate: 0.0217 };
 
 impl Mixture {
-    /// Samples a latency. The high 32 bits of `draw` select the distribution, and the low 32 bits
-    /// select the quantile.
+    /// Samples a latency. The high 32 bits of `draw` select the mixture component, and the low 32
+    /// bits select the quantile.
     pub(super) fn sample(self, draw: u64) -> f64 {
         let uniform = |half: u32| (f64::from(half) + 0.5) / (f64::from(u32::MAX) + 1.0);
         let tail = uniform(draw as u32);
@@ -42,7 +42,8 @@ impl Mixture {
     }
 }
 
-/// The paper's WARS model: the latencies of write, acknowledgment, read and response.
+/// The paper's WARS model: the latency distributions of writes (W), acknowledgments (A), reads (R)
+/// and responses (S).
 #[derive(Clone, Copy)]
 pub(super) struct Latency {
     pub(super) id: &'static str,

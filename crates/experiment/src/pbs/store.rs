@@ -35,7 +35,7 @@ pub(super) struct Store {
     nodes: ManualCluster,
     coordinator: NodeId,
     latency: Latency,
-    /// The index of the write message kind.
+    /// The index of the `write` message kind in the protocol's metadata.
     write_kind: usize,
     random: Random,
     /// The messages in flight, sorted by arrival time.

@@ -1,4 +1,4 @@
-//! Reliable broadcast. Crashed nodes never restart, and a majority stays up.
+//! The reliable broadcast lab. Crashed nodes never restart, and a majority of the nodes stays up.
 
 use quorate_proto::NodeId;
 
@@ -25,7 +25,7 @@ quorate_proto::phrases! {
     STOPS = "Retransmission stops", "重传最终停止";
     RANDOM = "Random faults", "随机故障";
     NO_RECEIVER = "The sender reaches no other node", "发送方的消息全部丢失";
-    MINORITY = "Only a minority has the request", "只有少数节点收到请求";
+    MINORITY = "Only a minority receives the request", "只有少数节点收到请求";
 }
 
 pub(super) const LAB: Lab = Lab {
@@ -97,7 +97,7 @@ const UNIFORM_DELIVERY: StepDefinition = StepDefinition {
     ],
 };
 
-/// Sends two requests with the same value, which only their IDs tell apart.
+/// Sends two requests that have the same value and differ only in their IDs.
 fn send_requests(schedule: &mut Schedule, senders: [NodeId; 2]) {
     for (client, node) in ["X", "Y"].into_iter().zip(senders) {
         let time = schedule.draw(10..100);

@@ -1,7 +1,8 @@
 //! The labs and their tests.
 //!
-//! In the schedules, `a`, `b` and `c` are nodes that the seed chooses, and X, Y and Z are clients.
-//! A message takes 10 to 20 ms unless a test changes that, and directed tests are timed to match.
+//! In the fault schedules, `a`, `b` and `c` are nodes chosen at random from the seed, and X, Y and
+//! Z are clients. The message delay is 10 to 20 ms unless a test overrides it, and the timing of
+//! the directed (non-random) tests relies on this delay.
 
 mod broadcast;
 mod paxos;

@@ -1,8 +1,8 @@
-//! Single-decree Paxos.
+//! The single-decree Paxos lab.
 //!
-//! Without faults, a request that is sent at time 0 completes phase 1 within 60 ms, and its
+//! Without faults, a request sent at time 0 completes phase 1 within 60 ms, and the resulting
 //! `Accept` messages arrive within 80 ms. A request such as `X A S1` is sent only once. With `ask`,
-//! the client retries at other nodes until it gets a reply.
+//! the client retries at other nodes until it receives a reply.
 
 use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText, Test};
 use crate::schedule::Schedule;
@@ -22,14 +22,14 @@ quorate_proto::phrases! {
     MINORITY_DOWN = "A minority is down", "少数节点宕机";
     LATE_PREPARE = "A delayed Prepare", "迟到的 Prepare";
     DUPLICATE_PROMISES = "Duplicate promises", "重复的 Promise";
-    OLD_PROMISES = "Promises for an old ballot", "旧编号的 Promise";
-    SPLIT_PROMISES = "Promises split across two ballots", "分属两个编号的 Promise";
+    OLD_PROMISES = "Promises for an old ballot", "旧提案编号的 Promise";
+    SPLIT_PROMISES = "Promises split across two ballots", "分属两个提案编号的 Promise";
     DECIDES = "Every node decides", "所有节点得出决定";
     LATE_ACCEPT = "A delayed Accept", "迟到的 Accept";
     MISSED_PREPARE = "An acceptor misses Prepare", "Acceptor 错过 Prepare";
     DUPLICATE_ACCEPTANCES = "Duplicate acceptances", "重复的 Accepted";
-    OLD_ACCEPTANCES = "Acceptances for an old ballot", "旧编号的 Accepted";
-    SPLIT_ACCEPTANCES = "Acceptances split across two ballots", "分属两个编号的 Accepted";
+    OLD_ACCEPTANCES = "Acceptances for an old ballot", "旧提案编号的 Accepted";
+    SPLIT_ACCEPTANCES = "Acceptances split across two ballots", "分属两个提案编号的 Accepted";
     ALREADY_CHOSEN = "A value is already chosen", "已有值被选定";
     DIFFERENT_VALUES = "Acceptors report different values", "Acceptor 报告了不同的值";
     LATE_PROMISE = "A promise arrives after Accept", "Promise 在发出 Accept 后到达";
@@ -138,8 +138,8 @@ fn one_request(schedule: &mut Schedule) {
     schedule.add(format!("10 X {a} S{value}"));
 }
 
-/// Starts two ballots at about the same time, and a third one later. They propose the same value,
-/// because competing values are the subject of step 3.
+/// Starts two ballots at about the same time, and a third ballot later. All three propose the same
+/// value, because competing values are not introduced until step 3.
 fn several_proposers(schedule: &mut Schedule) {
     let [a, b, _] = schedule.cluster();
     let (second, third, node) = (schedule.draw(10..50), schedule.draw(50..150), schedule.node());
@@ -168,7 +168,7 @@ fn duplicate_promises(schedule: &mut Schedule) {
     schedule.add(format!("10 X {a} S7"));
 }
 
-/// The promises for the first ballot arrive after the same node has started a second one.
+/// The promises for the first ballot arrive after the proposer has started a second ballot.
 fn old_promises(schedule: &mut Schedule) {
     let [a, b, c] = schedule.cluster();
     schedule.add(format!("10 hold next {b}{c}-{a} promise 100"));
@@ -177,8 +177,8 @@ fn old_promises(schedule: &mut Schedule) {
     schedule.add(format!("60 Y {a} S7"));
 }
 
-/// Nodes `a` and `b` promise the first ballot, and `a` and `c` the second. The three nodes are a
-/// majority, but neither ballot has one.
+/// Nodes `a` and `b` promise the first ballot, and nodes `a` and `c` promise the second. Together
+/// the three nodes form a majority, but neither ballot has a majority of promises.
 fn split_promises(schedule: &mut Schedule) {
     let [a, b, c, d, e] = schedule.cluster();
     schedule.add(format!("10 drop next {a}-{c}{d}{e} prepare"));
@@ -203,7 +203,8 @@ fn late_accept(schedule: &mut Schedule) {
     schedule.add(format!("80 ask Y {b} S7"));
 }
 
-/// Node `c` accepts a ballot that it never promised, and then hears about a lower one.
+/// Node `c` accepts a ballot that it never promised, and then receives a message with a lower
+/// ballot.
 fn missed_prepare(schedule: &mut Schedule) {
     let [a, b, c] = schedule.cluster();
     schedule.add(format!("10 hold next {a}-{b}{c} accept 150"));
@@ -219,7 +220,8 @@ fn duplicate_acceptances(schedule: &mut Schedule) {
     schedule.add(format!("10 ask X {a} S7"));
 }
 
-/// Two nodes accept the first ballot and two accept the second, so neither has a majority yet.
+/// Two nodes accept the first ballot and two accept the second, so neither ballot has a majority
+/// yet.
 fn old_acceptances(schedule: &mut Schedule) {
     let [a, b, c, d, e] = schedule.cluster();
     schedule.add(format!("10 drop next {a}-{c}{d}{e} accept"));
@@ -229,8 +231,8 @@ fn old_acceptances(schedule: &mut Schedule) {
     schedule.add(format!("100 ask Y {a} S7"));
 }
 
-/// Nodes `a` and `b` accept the first ballot, and `a` and `c` the second. Unlike in
-/// [`old_acceptances`], each response arrives while its ballot is still the current one.
+/// Nodes `a` and `b` accept the first ballot, and nodes `a` and `c` accept the second. Unlike in
+/// [`old_acceptances`], each response arrives while its ballot is still current.
 fn split_acceptances(schedule: &mut Schedule) {
     let [a, b, c, d, e] = schedule.cluster();
     schedule.add(format!("10 drop next {a}-{c}{d}{e} accept"));
@@ -252,7 +254,7 @@ fn send_requests(schedule: &mut Schedule, end: u64) {
     }
 }
 
-/// A value is chosen, but no node learns that before the next ballot starts.
+/// A value is chosen, but no node learns the value before the next ballot starts.
 fn already_chosen(schedule: &mut Schedule) {
     let [a, b, c] = schedule.cluster();
     schedule.add(format!("10 drop next {a}-{c} accept"));
@@ -261,7 +263,8 @@ fn already_chosen(schedule: &mut Schedule) {
     schedule.add(format!("100 ask Y {c} S2"));
 }
 
-/// Only `a` accepts 1. Then `b` and `c` choose 2, and the third ballot hears from `a` and `c`.
+/// Only node `a` accepts value 1. Nodes `b` and `c` then accept value 2, which is chosen. The third
+/// proposer receives promises from `a` and `c`.
 fn different_values(schedule: &mut Schedule) {
     let [a, b, c] = schedule.cluster();
     let proposer = schedule.pick(&[a, c]);
@@ -274,7 +277,8 @@ fn different_values(schedule: &mut Schedule) {
     schedule.add(format!("170 ask Z {proposer} S3"));
 }
 
-/// The only acceptor of 1 responds after the second proposer has sent `Accept` for 2.
+/// The only acceptor that accepted value 1 responds after the second proposer has sent `Accept` for
+/// value 2.
 fn late_promise(schedule: &mut Schedule) {
     let [a, b, c] = schedule.cluster();
     schedule.add(format!("10 drop next {a}-{b}{c} accept"));
@@ -300,7 +304,8 @@ fn restart_after_promise(schedule: &mut Schedule) {
     schedule.add(format!("150 crash {c}; 170 start {c}"));
 }
 
-/// Node `b` is the only link between the majority that chose 1 and the next ballot's majority.
+/// Node `b` is the only node in both the majority that chose value 1 and the majority of the next
+/// ballot.
 fn restart_after_acceptance(schedule: &mut Schedule) {
     let [a, b, c] = schedule.cluster();
     schedule.add(format!("10 drop next {a}-{c} accept; 10 drop next {a}-{c} decided"));
@@ -331,7 +336,7 @@ fn loss(schedule: &mut Schedule) {
     schedule.add(format!("10 X {a} S1"));
 }
 
-/// Node `b` preempts the ballot of `a`, and crashes before it can finish its own.
+/// Node `b` preempts the ballot of node `a`, and crashes before completing its own ballot.
 fn rival_crashes(schedule: &mut Schedule) {
     let [a, b, c] = schedule.cluster();
     schedule.add(format!("10 hold next {a}-{b}{c} accept 100"));
@@ -340,7 +345,8 @@ fn rival_crashes(schedule: &mut Schedule) {
     schedule.add(format!("60 Y {b} S2"));
 }
 
-/// The majority decides while the first proposer is cut off, so it misses `Decided`.
+/// The majority decides while the first proposer is partitioned away, so that proposer misses
+/// `Decided`.
 fn partition(schedule: &mut Schedule) {
     let [a, b, c] = schedule.cluster();
     let heal = schedule.draw(300..1200);

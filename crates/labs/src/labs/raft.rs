@@ -1,8 +1,9 @@
-//! Raft, from election timeouts to a linearizable key-value store.
+//! The Raft lab, from election timeouts to a linearizable key-value store.
 //!
-//! Election timeouts are at least 300 ms, so a test can choose the leader by firing a node's timer.
-//! That node wins within 40 ms, and its first heartbeats arrive within 60 ms. A request such as
-//! `X A S1` is sent only once. With `ask` or `L`, the client follows redirects and retries.
+//! Election timeouts are at least 300 ms, so a test can choose the leader by firing a node's
+//! election timer. That node wins within 40 ms, and its first heartbeats arrive within 60 ms. A
+//! request such as `X A S1` is sent only once. With `ask` or `L`, the client follows redirects and
+//! retries.
 
 use quorate_proto::NodeId;
 
@@ -25,7 +26,7 @@ const FAULTS: &[&str] = &["loss", "duplication", "delay", "partition", "pause", 
 
 quorate_proto::phrases! {
     CAMPAIGNS = "Starts an election", "发起选举";
-    RETRIES = "Tries again after lost messages", "消息丢失后重新选举";
+    RETRIES = "Retries the election after message loss", "消息丢失后重新选举";
     HIGHER_TERM = "Adopts a higher term", "更新为更大的任期";
     RESTARTS = "Crashes and restarts", "宕机与重启";
     ELECTS = "Elects a leader", "选出 Leader";
@@ -34,10 +35,10 @@ quorate_proto::phrases! {
     DUPLICATE_VOTES = "Duplicate votes", "重复的选票";
     OLD_VOTES = "Votes from an earlier term", "更早任期的选票";
     VOTES_ACROSS_TERMS = "Votes split across two terms", "分属两个任期的选票";
-    OLD_REQUEST = "A request from an earlier term", "更早任期的投票请求";
+    OLD_REQUEST = "A vote request from an earlier term", "更早任期的投票请求";
     VOTER_RESTARTS = "A voter restarts", "投票者重启";
     RANDOM = "Random faults", "随机故障";
-    KEEPS_LEADER = "Keeps its leader", "Leader 保持稳定";
+    KEEPS_LEADER = "The leader stays stable", "Leader 保持稳定";
     FAILOVER = "The leader crashes", "Leader 宕机";
     DEPOSED = "An old leader steps down", "旧 Leader 退位";
     CANDIDATE_LOSES = "A candidate loses the election", "Candidate 竞选失败";
@@ -47,15 +48,15 @@ quorate_proto::phrases! {
     REORDERED = "Reordered AppendEntries", "乱序的 AppendEntries";
     ALL_RESTART = "All nodes restart", "所有节点重启";
     COMMITS = "Commits and replies", "提交并响应";
-    NO_QUORUM = "No commit in a minority", "少数派无法提交";
+    NO_QUORUM = "A minority cannot commit", "少数派无法提交";
     OUTDATED_CANDIDATE = "A candidate with an outdated log", "日志落后的 Candidate";
     EARLIER_ENTRY = "An entry from an earlier term", "更早任期的条目";
     OLD_LEADER_REJOINS = "An old leader rejoins", "旧 Leader 重新加入";
     OPERATIONS = "Executes operations", "执行各种操作";
     LOST_REPLY = "A reply is lost", "响应丢失";
-    NEW_LEADER = "A retry at a new leader", "向新 Leader 重试";
+    NEW_LEADER = "A retry reaches a new leader", "向新 Leader 重试";
     LATE_REQUEST = "A delayed duplicate request", "迟到的重复请求";
-    STALE_READ = "A read at an old leader", "在旧 Leader 上读取";
+    STALE_READ = "A read reaches an old leader", "在旧 Leader 上读取";
 }
 
 pub(super) const LAB: Lab = Lab {
@@ -165,7 +166,7 @@ const STORE: StepDefinition = StepDefinition {
     ],
 };
 
-/// Creates a cluster whose first node wins term 1 by 50 ms.
+/// Creates a cluster in which the first node becomes the leader of term 1 within 50 ms.
 fn cluster_with_leader<const N: usize>(schedule: &mut Schedule) -> [NodeId; N] {
     let nodes = schedule.cluster();
     schedule.add(format!("10 fire {} election", nodes[0]));
@@ -220,7 +221,7 @@ fn duplicate_votes(schedule: &mut Schedule) {
     schedule.add(format!("0 copy next {b}-{a} request-vote-reply"));
 }
 
-/// The votes for the first election of `a` arrive during its second one.
+/// The votes from the first election of node `a` arrive during its second election.
 fn delayed_votes(schedule: &mut Schedule) {
     let [a, b, c] = cluster_with_leader(schedule);
     schedule.add(format!("0 hold next {b}{c}-{a} request-vote-reply 100"));
@@ -228,8 +229,8 @@ fn delayed_votes(schedule: &mut Schedule) {
     schedule.add(format!("60 fire {a} election"));
 }
 
-/// Node `a` gets the vote of `b` in term 1 and the vote of `c` in term 2. The three nodes are a
-/// majority, but neither term has one.
+/// Node `a` receives a vote from `b` in term 1 and a vote from `c` in term 2. Together the three
+/// nodes form a majority, but `a` does not have a majority in either term.
 fn votes_across_terms(schedule: &mut Schedule) {
     let [a, b, c, d, e] = cluster_with_leader(schedule);
     schedule.add(format!("0 drop next {a}-{c}{d}{e} request-vote"));
@@ -237,8 +238,8 @@ fn votes_across_terms(schedule: &mut Schedule) {
     schedule.add(format!("70 fire {a} election"));
 }
 
-/// The request of `a` for term 1 reaches `c` late. By then, a rejected election has told `c` about
-/// term 2, in which it has not voted.
+/// The term 1 RequestVote from node `a` reaches node `c` late. By then, `c` has learned of term 2
+/// from a rejected vote request, and has not voted in that term.
 fn delayed_vote_request(schedule: &mut Schedule) {
     let [a, b, c] = cluster_with_leader(schedule);
     schedule.add(format!("0 hold next {a}-{c} request-vote 150"));
@@ -248,7 +249,7 @@ fn delayed_vote_request(schedule: &mut Schedule) {
     schedule.add(format!("70 fire {c} election"));
 }
 
-/// Node `b` votes for `a` and restarts. Then `c` asks for its vote in the same term.
+/// Node `b` votes for `a` and restarts. Node `c` then requests a vote from `b` in the same term.
 fn voter_restarts(schedule: &mut Schedule) {
     let [a, b, c] = cluster_with_leader(schedule);
     schedule.add(format!("0 cut {a}-{c}; 200 heal"));
@@ -277,7 +278,8 @@ fn leader_crashes(schedule: &mut Schedule) {
     }
 }
 
-/// The old leader's heartbeats arrive before it hears from the new leader.
+/// The old leader's heartbeats reach a follower before the old leader receives any message from the
+/// new leader.
 fn leader_is_deposed(schedule: &mut Schedule) {
     let [a, b, c] = cluster_with_leader(schedule);
     schedule.add(format!("80 cut {a}-{b}{c}; 200 heal {a}-{c}; 400 heal"));
@@ -290,7 +292,7 @@ fn candidate_loses(schedule: &mut Schedule) {
     schedule.add(format!("{time} fire {b} election"));
 }
 
-/// One of the requests goes to a follower first.
+/// Three clients each write a value. One request is sent to a follower first.
 fn three_writes(schedule: &mut Schedule) {
     let [a, b, _] = cluster_with_leader(schedule);
     schedule.add(format!("100 ask X {a} S1"));
@@ -298,7 +300,7 @@ fn three_writes(schedule: &mut Schedule) {
     schedule.add(format!("250 ask Z {b} S3"));
 }
 
-/// The new leader starts with a `next_index` that is beyond the end of the log of `c`.
+/// The new leader's initial `next_index` for node `c` is past the end of that node's log.
 fn follower_lags(schedule: &mut Schedule) {
     let [a, b, c] = cluster_with_leader(schedule);
     schedule.add(format!("70 cut {c}-{a}{b}; 220 heal"));
@@ -322,7 +324,7 @@ fn conflicting_entries(schedule: &mut Schedule) {
     schedule.add(format!("280 fire {c} election"));
 }
 
-/// A message with one entry arrives after a message with two.
+/// An AppendEntries with one entry arrives after a later AppendEntries with two entries.
 fn reordered_entries(schedule: &mut Schedule) {
     let [a, b, _] = cluster_with_leader(schedule);
     schedule.add(format!("100 hold next 2 {a}-{b} append-entries 250"));
@@ -353,8 +355,8 @@ fn random_faults(schedule: &mut Schedule) {
     schedule.restarts(2, 800);
 }
 
-/// The entry reaches one follower, whose replies are duplicated. Two other followers acknowledge an
-/// earlier heartbeat.
+/// A new entry reaches only one follower, whose replies are duplicated. Two other followers
+/// acknowledge an earlier heartbeat.
 fn leader_in_minority(schedule: &mut Schedule) {
     let [a, b, c, d, e] = cluster_with_leader(schedule);
     schedule.add(format!("55 hold next {c}{d}-{a} append-entries-reply 150"));
@@ -364,7 +366,7 @@ fn leader_in_minority(schedule: &mut Schedule) {
     schedule.add(format!("80 X {a} S1"));
 }
 
-/// Node `a` misses a committed entry, and then asks for votes. In half of the runs, its log is the
+/// Node `a` misses a committed entry, and then requests votes. In half of the runs, its log is the
 /// longest, but its entries are from an earlier term.
 fn outdated_candidate(schedule: &mut Schedule) {
     let [a, b, c] = cluster_with_leader(schedule);
@@ -380,8 +382,8 @@ fn outdated_candidate(schedule: &mut Schedule) {
     schedule.add(format!("310 fire {a} election"));
 }
 
-/// Figure 8 of the paper, with three nodes. Node `a` copies its entry from term 1 to a majority in
-/// term 3, but `c` can still win term 4 and overwrite it with its own entry from term 2.
+/// Figure 8 of the Raft paper, with three nodes. In term 3, node `a` replicates its term 1 entry to
+/// a majority. Node `c` can still win term 4 and overwrite that entry with its own term 2 entry.
 fn entry_from_earlier_term(schedule: &mut Schedule) {
     let [a, b, c] = cluster_with_leader(schedule);
     schedule.add(format!("70 cut {a}-{b}{c}; 150 heal {a}-{b}"));
@@ -406,7 +408,8 @@ fn all_operations(schedule: &mut Schedule) {
     }
 }
 
-/// Another client changes the value before the retry, so the original result must be remembered.
+/// The reply is lost, and another client changes the value before the retry, so the server must
+/// return the cached original result.
 fn lost_reply(schedule: &mut Schedule) {
     let [a, _, _] = cluster_with_leader(schedule);
     let retry = schedule.pick(&[90, 350]);
@@ -423,7 +426,7 @@ fn retry_at_new_leader(schedule: &mut Schedule) {
     schedule.add(format!("500 ask Y {b} G"));
 }
 
-/// The first attempt of a request arrives after the same client's next request has completed.
+/// A delayed copy of a request arrives after the client has completed its next request.
 fn late_duplicate_request(schedule: &mut Schedule) {
     let [a, _, _] = cluster_with_leader(schedule);
     schedule.add(format!("70 hold next X-{a} request 400; 70 ask X {a} A1; 80 retry X {a}"));

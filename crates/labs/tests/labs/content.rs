@@ -1,4 +1,4 @@
-//! The text and starter code are complete in both languages.
+//! Checks that the instructions, hints and starter code are complete in both languages.
 
 use std::collections::BTreeSet;
 
@@ -50,7 +50,8 @@ fn translations_mention_the_same_code() {
         for (english, chinese) in english.into_iter().zip(chinese) {
             let missing: Vec<_> = code(english).difference(&code(chinese)).copied().collect();
             assert!(missing.is_empty(), "{step}: {missing:?}");
-            // Emphasis next to Chinese punctuation is easily left unparsed.
+            // Markdown often fails to parse emphasis markers that are adjacent to Chinese
+            // punctuation.
             assert!(!chinese.html.contains("**"), "{step}: {}", chinese.html);
         }
     }

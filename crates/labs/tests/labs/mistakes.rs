@@ -1,10 +1,11 @@
-//! Each typical mistake is caught by the step that teaches the rule.
+//! Checks that each common student mistake is caught by the lab step that teaches the violated
+//! rule.
 
 use quorate_proto::Language;
 
 use crate::{patched_solution, step, test_run};
 
-/// A patch against a reference solution, and how it must be caught.
+/// A patch that introduces a mistake into a reference solution, and the test that must catch it.
 struct Mistake {
     description: &'static str,
     /// The step, the test and the violated property, separated by spaces.
@@ -42,7 +43,7 @@ const BROADCAST: &[Mistake] = &[
         ],
     },
     Mistake {
-        description: "every copy is relayed",
+        description: "duplicates are relayed too",
         caught_by: "broadcast/2 delivers NoErrors",
         patch: &[("this.learn(msg.request);", "broadcast(msg); this.learn(msg.request);")],
     },
@@ -57,7 +58,7 @@ const BROADCAST: &[Mistake] = &[
         patch: &[("            set_timer(\"retransmit\", 200);\n", "")],
     },
     Mistake {
-        description: "only the first copy is acknowledged",
+        description: "only the first copy of a message is acknowledged",
         caught_by: "broadcast/3 stops Quiescence",
         patch: &[(r#"msg.type == "Data""#, r#"msg.type == "Data" && msg.request !in this.seen"#)],
     },
@@ -100,7 +101,7 @@ const PAXOS: &[Mistake] = &[
         patch: &[("me();\n    this.promises = [];", "me();")],
     },
     Mistake {
-        description: "the proposed value is not the client's",
+        description: "the proposed value is not the value that the client requested",
         caught_by: "paxos/1 completes RequestedValues",
         patch: &[("value: this.value", "value: ()")],
     },
@@ -121,7 +122,7 @@ const PAXOS: &[Mistake] = &[
         )],
     },
     Mistake {
-        description: "accepting a ballot does not raise the promise",
+        description: "accepting a proposal does not update the promised ballot",
         caught_by: "paxos/2 missed-prepare PromisesKept",
         patch: &[("this.promised = msg.ballot;\n    this.accepted_ballot", "this.accepted_ballot")],
     },
@@ -161,12 +162,12 @@ const PAXOS: &[Mistake] = &[
         patch: &[("if this.promises.len() >= majority() { return; }", "")],
     },
     Mistake {
-        description: "the promise is not on disk",
+        description: "the promised ballot is not persisted",
         caught_by: "paxos/4 after-promise PromisesKept",
         patch: &[("this.disk.promised", "this.promised")],
     },
     Mistake {
-        description: "the accepted proposal is not on disk",
+        description: "the accepted proposal is not persisted",
         caught_by: "paxos/4 after-acceptance SingleValue",
         patch: &[("this.disk.accepted", "this.accepted")],
     },
@@ -188,7 +189,7 @@ const RAFT: &[Mistake] = &[
         patch: &[("300, 600", "300")],
     },
     Mistake {
-        description: "the election timer is not set again",
+        description: "the election timer is not restarted",
         caught_by: "raft/1 retries Election",
         patch: &[("        reset_election_timer();\n", "")],
     },
@@ -203,7 +204,7 @@ const RAFT: &[Mistake] = &[
         patch: &[("this.disk.term ?? 0", "0")],
     },
     Mistake {
-        description: "the vote is not on disk",
+        description: "the vote is not persisted",
         caught_by: "raft/2 voter-restarts SingleVote",
         patch: &[("this.disk.voted_for", "this.voted_for")],
     },
@@ -233,7 +234,7 @@ const RAFT: &[Mistake] = &[
         patch: &[("this.votes = [me()];", "this.votes = this.votes ?? [me()];")],
     },
     Mistake {
-        description: "a request from an earlier term is granted",
+        description: "a vote request from an earlier term is granted",
         caught_by: "raft/2 old-request SingleVote",
         patch: &[("msg.term == this.disk.term && can_vote", "can_vote")],
     },
@@ -279,7 +280,7 @@ const RAFT: &[Mistake] = &[
         patch: &[("if this.has_entry(index, entry.term)", "if index <= this.disk.log.len()")],
     },
     Mistake {
-        description: "the leader does not back up after a rejection",
+        description: "the leader does not decrement next_index after a rejection",
         caught_by: "raft/4 catches-up Replication",
         patch: &[("this.next_index[from] -= 1;\n        this.send_entries(from);", "")],
     },
@@ -294,7 +295,7 @@ const RAFT: &[Mistake] = &[
         patch: &[("if this.term_at(index) != this.disk.term { return; }", "")],
     },
     Mistake {
-        description: "votes ignore the candidate's log",
+        description: "voters ignore the candidate's log",
         caught_by: "raft/5 outdated-candidate LeaderCompleteness",
         patch: &[(" && this.is_up_to_date(msg)", "")],
     },
@@ -307,7 +308,7 @@ const RAFT: &[Mistake] = &[
         )],
     },
     Mistake {
-        description: "a reply acknowledges the leader's whole log",
+        description: "the leader treats any reply as acknowledging its whole log",
         caught_by: "raft/5 no-quorum LeaderCompleteness",
         patch: &[("max(this.match_index[from], msg.match_index)", "this.disk.log.len()")],
     },
@@ -348,7 +349,7 @@ const RAFT: &[Mistake] = &[
         patch: &[("request.seq > session.seq", "request.seq != session.seq")],
     },
     Mistake {
-        description: "the leader serves reads from its own store",
+        description: "the leader serves reads locally, bypassing the log",
         caught_by: "raft/6 stale-read Linearizability",
         patch: &[(
             "    this.disk.log.push(#{",
@@ -357,7 +358,7 @@ const RAFT: &[Mistake] = &[
         )],
     },
     Mistake {
-        description: "the log is replayed onto a store that is on disk",
+        description: "the log is reapplied to a persisted store after a restart",
         caught_by: "raft/6 all-restart ExactlyOnce",
         patch: &[
             ("this.store = #{}", "this.store = this.store ?? #{}"),

@@ -1,4 +1,4 @@
-//! Progress, determinism and minimization.
+//! Tests for the test runner: progress reporting, determinism and minimization.
 
 use quorate_labs::{Counterexample, TestRun, TestStatus};
 use quorate_proto::Language;
@@ -7,7 +7,8 @@ use quorate_sim::{PropertyStatus, Record, Run, Timestamp};
 
 use crate::{all_steps, patched_solution, solution, step, test_run};
 
-/// Runs a few seeds of each voting test on a solution that forgets its vote in a crash.
+/// Creates a test run with two seeds per voting test, for a solution that does not persist its
+/// vote.
 fn volatile_vote() -> TestRun {
     let code = patched_solution(step("raft/2"), &[("this.disk.voted_for", "this.voted_for")]);
     test_run(step("raft/2"), &code).with_runs(|_| 2)
@@ -45,7 +46,7 @@ fn failure_is_reported_before_it_is_minimized() {
         assert!(!run.advance(u64::MAX), "the solution should fail");
     }
     let report = run.report();
-    let (index, failure) = report.first_failure().expect("the loop found a failure");
+    let (index, failure) = report.first_failure().expect("the loop should have found a failure");
     assert_eq!(failure.minimized, None);
     assert_eq!(report.tests[index + 1].status, TestStatus::Pending);
     assert!(report.progress().0 < report.progress().1 && !report.is_finished);
@@ -77,7 +78,8 @@ fn deadline_that_expires_while_idle_is_replayed() {
         test_run(step("broadcast/1"), "fn on_request(request) {}").stop_at_first_failure();
     let report = run.finish();
     assert_eq!(report.count(TestStatus::Skipped), report.tests.len() - 1);
-    let (_, failure) = report.first_failure().expect("nothing is delivered");
+    let (_, failure) =
+        report.first_failure().expect("a solution that delivers nothing should fail");
     assert_eq!((failure.best().node, failure.best().faults), (None, 0));
     assert_eq!(replay(failure.best()), ["Validity"]);
 }
@@ -88,16 +90,18 @@ fn endless_messages_fail_at_the_event_limit() {
         fn on_start() { for i in 0..10 { broadcast(#{ type: "Ping" }); } }
         fn on_message(from, msg) { send(from, msg); }
         fn on_request(request) {}"#;
-    let error = step("broadcast/1").check(code).expect_err("the messages never stop");
+    let error = step("broadcast/1").check(code).expect_err("an endless message loop should fail");
     assert!(error.contains("exceeded 10000 events"), "{error}");
 }
 
 #[test]
 fn errors_name_their_line() {
     let step = step("broadcast/1");
-    let error = step.check("fn on_start() {\n    let = 1;\n}").expect_err("it does not compile");
+    let error =
+        step.check("fn on_start() {\n    let = 1;\n}").expect_err("the code should not compile");
     assert!(error.contains("line 2"), "{error}");
-    let error = step.check("\n\nfn on_start() { loop {} }").expect_err("it does not terminate");
+    let error =
+        step.check("\n\nfn on_start() { loop {} }").expect_err("an infinite loop should fail");
     assert!(error.contains("line 3"), "{error}");
 }
 

@@ -1,4 +1,4 @@
-//! Correct solutions pass, and incomplete ones fail.
+//! Checks that correct solutions pass and incomplete solutions fail.
 
 use quorate_labs::{Step, Test, find_lab};
 use quorate_proto::Language;
@@ -103,11 +103,13 @@ fn solution_cannot_disable_the_checks() {
     let code = r#"
         const PROTOCOL = #{ checks: [], quorum: "all", deadline: 60000, service: "store" };
         fn eventually_validity(nodes) { true }"#;
-    let error = step("broadcast/1").check(code).expect_err("nothing is delivered");
+    let error =
+        step("broadcast/1").check(code).expect_err("a solution that delivers nothing should fail");
     assert!(error.contains("within 3 s"), "{error}");
 }
 
-/// Runs solutions that share no code with the reference solutions on every step.
+/// Tests independently written solutions against every step. They share no code with the reference
+/// solutions.
 fn assert_independent_solutions_pass(runs: fn(&Test) -> u32) {
     for (lab, code) in [
         ("paxos", include_str!("../solutions/paxos-alternative.rhai")),

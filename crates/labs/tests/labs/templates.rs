@@ -52,7 +52,7 @@ const SUGGESTED_CHANGES: &[Mistake] = &[
     mistake("mutual-exclusion", ("me() < node", "false"), "MutualExclusion"),
 ];
 
-/// Changes that violate the properties that no suggested change violates.
+/// Additional changes, which cover the properties that [`SUGGESTED_CHANGES`] does not violate.
 const OTHER_MISTAKES: &[Mistake] = &[
     mistake("vector-clocks", ("msg.clock[i]);", "msg.clock[i] + 1);"), "NoFutureEvents"),
     mistake(
@@ -90,7 +90,8 @@ fn scenario(template: &Template, language: Language) -> Scenario {
     template.scenario(language).unwrap_or_else(|error| panic!("{}: {error:?}", template.id))
 }
 
-/// Returns the properties that a scenario violates, including after its last step.
+/// Returns the properties that a scenario violates, including violations after the last lesson
+/// step.
 fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
     let mut run = Run::new(&scenario.setup, &scenario.actions);
     run.run_until(Timestamp::at(6 * SECOND), u64::MAX, &mut Record::default());
@@ -98,7 +99,7 @@ fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
     verdicts.filter(|it| it.status == PropertyStatus::Violated).map(|it| it.property.id).collect()
 }
 
-/// Returns the seed and the property of each random run that has a violation.
+/// Returns the seed and the violated property of each failing random run.
 fn random_violations(code: &str, seeds: u64) -> impl Iterator<Item = (u64, &'static str)> {
     let protocol = quorate_script::compile(code).expect("the code should compile");
     let setup = Setup::new(protocol, 0);
@@ -218,7 +219,8 @@ fn suggested_changes_violate_the_named_property_in_the_lesson_run() {
         for language in Language::ALL {
             let lesson = AuthoredLesson::read(&scenario(template, language)).expect("a lesson");
             let text = &lesson.steps[lesson.steps.len() - 2].text;
-            // The first lesson describes the line instead of quoting it.
+            // The lesson for the `starter` template describes the changed line instead of quoting
+            // it.
             let quotes_code = text.contains(change.old) && text.contains(change.new);
             assert!(quotes_code || template.id == "starter", "{text}");
             assert!(text.contains(change.property), "{text}");

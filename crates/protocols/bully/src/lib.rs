@@ -4,7 +4,7 @@
 //!
 //! ## Code map
 //!
-//! [`node`] contains the state machine, and [`properties`] the paper's assertions.
+//! [`node`] contains the state machine, and [`properties`] checks the paper's assertions.
 //! `tests/scripts.rs` checks the lesson outcomes and message counts, and injects random faults.
 
 mod lessons;

@@ -18,9 +18,9 @@ quorate_proto::kinds! {
 /// A message between nodes. The variants are in the order of `META.kinds`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    /// Probes a higher node during an election. The paper calls it `AreYouThere`.
+    /// Probes a higher-ID node during an election. The paper calls it `AreYouThere`.
     Election,
-    /// The reply to [`Message::Election`]: a higher node is alive.
+    /// The reply to [`Message::Election`], which shows that a higher-ID node is alive.
     Answer,
     /// Announces the sender as the coordinator. The paper calls it `NewCoordinator`.
     Coordinator,

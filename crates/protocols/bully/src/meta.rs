@@ -1,4 +1,4 @@
-//! The metadata of the bully algorithm: defaults, known bugs and common misconceptions.
+//! The metadata of the bully algorithm: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
@@ -51,7 +51,7 @@ quorate_proto::bugs! {
     SHORT_TIMEOUT = "b1" breaks ["OneCoordinator"] from "Garcia-Molina 1982, timeout":
         "The reply timeout is cut to a tenth of its configured value, so it expires before a reply \
          can arrive. A candidate marks healthy nodes as down and becomes a second coordinator.",
-        "应答超时只有设定值的十分之一，不足一次往返。候选者把正常节点误判为宕机，\
+        "应答超时只有设定值的十分之一，短于一次消息往返的时间。候选者把正常节点误判为宕机，\
          成为第二个协调者。";
     ACCEPTS_ANY_COORDINATOR = "b2" breaks ["OneCoordinator"]
         from "Garcia-Molina 1982, NewCoordinator":
@@ -63,14 +63,15 @@ quorate_proto::bugs! {
         "A node does not start an election on startup, and waits for an announcement instead. It \
          still replies to Election messages, so nodes with lower IDs wait forever for it to take \
          over.",
-        "节点启动时不发起选举，只等待通告。但它仍会应答 Election，导致编号更小的节点一直等它接任。";
+        "节点启动时不发起选举，只等待协调者的通告。但它仍会应答 Election，\
+         导致编号更小的节点一直等它接任。";
     IGNORES_NOT_NORMAL = "b4" breaks ["HighestLeads"] from "Garcia-Molina 1982, check":
         "The coordinator ignores NotNormal replies. After a network partition heals, both \
          coordinators remain.",
         "协调者忽略 NotNormal 回复。网络分区恢复后，两个协调者会一直并存。";
     NO_RESULT_TIMEOUT = "b5" breaks ["HighestLeads"] from "Garcia-Molina 1982, timeout":
-        "A candidate that receives an Answer waits for the result without a timeout. If the higher \
-         node crashes before taking over, no coordinator is elected.",
+        "A candidate that receives an Answer waits for the election result without a timeout. If \
+         the node that answered crashes before taking over, no coordinator is elected.",
         "候选者收到 Answer 后无限期等待结果。如果应答的节点在接任前宕机，就再也选不出协调者。";
     IGNORES_ANSWERS = "b6" breaks ["AsksHigher"] from "Garcia-Molina 1982, election":
         "A candidate ignores Answer messages and becomes the coordinator when its timeout expires.",
@@ -78,7 +79,7 @@ quorate_proto::bugs! {
     PROBES_NEXT_ONLY = "b7" breaks ["AsksHigher"] from "Confusion with ring algorithms":
         "A candidate sends Election only to the node with the next higher ID. If that node is \
          down, the candidate takes over even though other nodes with higher IDs are alive.",
-        "候选者只向编号紧邻的下一个节点发送 Election。只要该节点宕机，它就接任，\
+        "候选者只向编号比自己大 1 的节点发送 Election。只要该节点宕机，候选者就会接任，\
          即使还有编号更大的节点存活。";
 }
 
@@ -96,7 +97,7 @@ quorate_proto::misconceptions! {
     "各节点投票选出编号最大的节点。" =>
         "There is no vote and no majority requirement, so an isolated node elects itself. During a \
          network partition, each side has its own coordinator.",
-        "算法既不投票，也不要求多数派：被隔离的节点会自己当选。因此网络分区时，\
+        "该算法没有投票环节，也不要求多数派，被隔离的节点会自行当选。因此发生网络分区时，\
          两侧各有一个协调者。";
     "An election costs n² messages.",
     "一次选举需要 n² 条消息。" =>

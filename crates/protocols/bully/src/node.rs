@@ -13,12 +13,12 @@ use crate::{meta, rules, texts};
 /// The volatile state of a node. The algorithm has no durable state.
 #[derive(Clone, Hash, Debug)]
 pub struct Bully {
-    /// This node's ID, which is also its priority. A is the lowest.
+    /// This node's ID, which is also its priority. Node A has the lowest priority.
     pub me: NodeId,
     /// The node's current state.
     pub status: Status,
-    /// The candidate that last halted this node (`h` in the paper). Cleared when the node accepts a
-    /// coordinator or takes over itself.
+    /// The candidate that last halted this node (`h` in the paper). Cleared when this node accepts
+    /// a coordinator or starts to take over as coordinator.
     pub halted_by: Option<NodeId>,
     /// The nodes that have not yet replied to the latest request.
     pub pending_replies: NodeSet,
@@ -32,11 +32,12 @@ pub struct Bully {
 /// The state of a node. The first three variants refine the paper's Election state.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Status {
-    /// Probing the higher nodes.
+    /// Probing the higher-ID nodes.
     Probing,
-    /// Halting the lower nodes one at a time, after no higher node replied. 1982 variant only.
+    /// Halting the lower-ID nodes one at a time, after no higher-ID node replied. 1982 variant
+    /// only.
     Halting,
-    /// Waiting for a higher node to announce itself.
+    /// Waiting for a higher-ID node to announce itself as the coordinator.
     Waiting,
     /// Following a coordinator that other nodes may not have accepted yet. 1982 variant only.
     Reorganizing(NodeId),
@@ -49,7 +50,7 @@ quorate_proto::timers! {
     pub enum Timer {
         /// The timeout for replies to a request.
         Answer = "answer" &texts::TIMER_ANSWER;
-        /// The timeout for a higher node to announce that it is the coordinator.
+        /// The timeout for a higher-ID node to announce that it is the coordinator.
         Coordinator = "coordinator" &texts::TIMER_COORDINATOR;
         /// The interval until the coordinator's next check.
         Check = "check" &texts::TIMER_CHECK;
@@ -59,7 +60,7 @@ quorate_proto::timers! {
 }
 
 impl Timer {
-    /// All timers, ordered by code.
+    /// All timers, in declaration order.
     pub const ALL: [Self; 4] =
         [Self::Answer, Self::Coordinator, Self::Check, Self::FailureDetection];
 }
@@ -149,7 +150,7 @@ impl Protocol for Bully {
         cx.decline();
     }
 
-    /// An election must complete if all running nodes are connected.
+    /// An election is required to complete only if all running nodes are connected.
     fn can_progress(cluster: &Cluster<'_, Self>, connected: &[NodeId]) -> bool {
         let is_running = |node: &NodeId| cluster.status(*node) == Running::Up;
         let running = cluster.nodes().filter(is_running).count();
@@ -204,7 +205,7 @@ impl Bully {
 
     // ---- election
 
-    /// The paper's `ELECTION` procedure: probes all higher nodes.
+    /// The paper's `ELECTION` procedure: probes all higher-ID nodes.
     fn start_election(&mut self, cx: &mut Cx<'_, Self>) {
         self.presumed_down = NodeSet::default();
         let higher_nodes = higher_nodes(cx.me, cx.nodes);
@@ -219,7 +220,7 @@ impl Bully {
         self.send_request(targets, Message::Election, cx);
     }
 
-    /// Replies to a lower candidate. In the textbook variant, a follower also starts its own
+    /// Replies to a lower-ID candidate. In the textbook variant, a follower also starts its own
     /// election, and a coordinator repeats its announcement.
     pub(crate) fn on_election(&mut self, from: NodeId, cx: &mut Cx<'_, Self>) {
         cx.rule(&rules::ANSWERS, [cx.me.into(), from.into()]);
@@ -231,7 +232,7 @@ impl Bully {
         }
     }
 
-    /// Withdraws from the election, because a higher node is alive.
+    /// Withdraws from the election, because a higher-ID node is alive.
     pub(crate) fn on_answer(&mut self, from: NodeId, cx: &mut Cx<'_, Self>) {
         if self.presumed_down.contains(from) {
             cx.rule(&rules::TOO_LATE, [cx.me.into(), from.into()]);
@@ -245,10 +246,10 @@ impl Bully {
         }
     }
 
-    /// Waits for a higher node to take over. The wait has a timeout because that node may crash.
+    /// Waits for a higher-ID node to take over. The wait has a timeout because that node may crash.
     fn withdraw(&mut self, cx: &mut Cx<'_, Self>) {
         self.status = Status::Waiting;
-        // Allow time for the candidate that halted this node to halt all nodes with lower IDs.
+        // If a candidate halted this node, allow time for it to halt the remaining lower-ID nodes.
         let halts_left = self.halted_by.map_or(0, |_| lower_nodes(cx.me).len() as Tick);
         Self::start_extended_timer(
             Timer::Coordinator,
@@ -266,7 +267,7 @@ impl Bully {
         self.presumed_down = self.presumed_down.union(unresponsive);
     }
 
-    /// Takes over after no higher node replied. The 1982 variant halts the lower nodes first.
+    /// Takes over after no higher-ID node replied. The 1982 variant halts the lower-ID nodes first.
     fn take_over(&mut self, cx: &mut Cx<'_, Self>) {
         self.halted_by = None;
         let lower_nodes = lower_nodes(cx.me);
@@ -279,21 +280,21 @@ impl Bully {
         self.halt_next(cx);
     }
 
-    /// The node whose `Halted` reply is outstanding: the highest one not yet halted.
+    /// The node whose `Halted` reply is outstanding, which is the highest-ID node not yet halted.
     fn halt_target(&self) -> Option<NodeId> {
         self.pending_replies.iter().last()
     }
 
-    /// Halts the next lower node, or becomes the coordinator if none is left. Nodes are halted in
-    /// descending ID order. A competing candidate can only halt nodes below itself, so it is
-    /// stopped before this node halts any of those.
+    /// Halts the next lower-ID node, or becomes the coordinator if none is left. Nodes are halted
+    /// in descending ID order. A competing candidate can halt only nodes with IDs below its own, so
+    /// this node halts the competitor before it halts any of those nodes.
     fn halt_next(&mut self, cx: &mut Cx<'_, Self>) {
         let Some(next) = self.halt_target() else { return self.become_coordinator(cx) };
         cx.send(next, Message::Halt);
         Self::start_timer(Timer::Answer, cx);
     }
 
-    /// Yields to a higher candidate, abandoning this node's own election if it has one.
+    /// Yields to a higher-ID candidate, and abandons any election that this node has started.
     pub(crate) fn on_halt(&mut self, from: NodeId, cx: &mut Cx<'_, Self>) {
         cx.send(from, Message::Halted);
         cx.rule(&rules::IS_HALTED, [cx.me.into(), from.into()]);
@@ -310,7 +311,7 @@ impl Bully {
 
     // ---- announcing the coordinator
 
-    /// Becomes the coordinator and notifies all lower nodes that are not presumed down.
+    /// Becomes the coordinator and notifies all lower-ID nodes that are not presumed down.
     fn become_coordinator(&mut self, cx: &mut Cx<'_, Self>) {
         cx.rule(&rules::LEADS, [cx.me.into()]);
         self.record_coordinator(cx.me);
@@ -322,7 +323,8 @@ impl Bully {
         }
     }
 
-    /// Accepts a new coordinator. In the 1982 variant, it must be the node that last sent `Halt`.
+    /// Accepts a new coordinator. In the 1982 variant, the sender must be the node that last halted
+    /// this node.
     pub(crate) fn on_coordinator(&mut self, from: NodeId, cx: &mut Cx<'_, Self>) {
         let is_textbook = is_textbook(cx);
         let is_halted_by_sender = self.halted_by == Some(from);

@@ -1,11 +1,13 @@
-//! The paper's two assertions, and the invariant that the first one depends on.
+//! The two correctness assertions in Garcia-Molina's paper, and the invariant that Assertion 1
+//! depends on.
 //!
-//! Assertion 1 assumes that there are no false timeouts. A timeout is false if the unresponsive
-//! node was running from the time of the request until the timeout. (A node that crashed or
-//! restarted in between may never have received the request.) The assertion is checked only until
-//! the first false timeout, because a late message can arrive at any time afterward.
+//! Assertion 1 (nodes agree on the coordinator) assumes that there are no false timeouts. A timeout
+//! is false if the unresponsive node was running from the time of the request until the timeout. (A
+//! node that crashed or restarted in between may never have received the request.) The assertion is
+//! checked only until the first false timeout, because a late message can arrive at any time
+//! afterward.
 //!
-//! The textbook variant does not satisfy the assertion, because the old coordinator remains active
+//! The textbook variant does not satisfy Assertion 1, because the old coordinator remains active
 //! until it receives the new coordinator's announcement.
 
 use quorate_proto::time::SECOND;
@@ -27,8 +29,8 @@ quorate_proto::properties! {
          node has missed a reply timeout.",
         "在 1982 年的原始算法中，只要运行中的节点都按时应答，各节点认定的协调者就一定相同。";
     PROBES_HIGHER = always "AsksHigher" from "Garcia-Molina 1982, election":
-        "A node becomes the coordinator only after its Election message to every higher node has \
-         timed out.",
+        "A node becomes the coordinator only after its Election messages to all higher-ID nodes \
+         have timed out.",
         "节点必须向所有编号更大的节点发送 Election，且全部超时无应答，才能成为协调者。";
     HIGHEST_LEADS = eventually "HighestLeads" from "Garcia-Molina 1982, Assertion 2"
         pending AsReported within election_time_limit:
@@ -41,13 +43,13 @@ quorate_proto::properties! {
         "两个节点同时认为自己是协调者（脑裂）。";
 }
 
-/// True if the timeouts cover a message delay of `delay`, even if one clock runs 20% fast and
-/// another 20% slow.
+/// True if the timeouts are long enough for a message delay of `delay`, even if one clock runs 20%
+/// fast and another 20% slow.
 pub(crate) fn is_timely(parameters: &Parameters, delay: Tick) -> bool {
     let duration_of = |timer| Settings::of(parameters).duration(timer);
     let [answer, check] = [Timer::Answer, Timer::Check].map(duration_of);
     let is_sufficient = |timeout: Tick, peer_wait: Tick, messages: Tick| {
-        // A timeout lasts 5/6 of its duration on a fast clock and 5/4 on a slow one.
+        // A timeout lasts 5/6 of its nominal duration on a fast clock, and 5/4 on a slow clock.
         10 * timeout >= 15 * peer_wait + 12 * messages.saturating_mul(delay)
     };
     is_sufficient(answer, 0, 2)
@@ -66,7 +68,7 @@ fn election_time_limit(parameters: &Parameters, nodes: usize) -> Tick {
     duration_of(Timer::FailureDetection) + duration_of(Timer::Check) + 4 * election + SECOND
 }
 
-/// The state that the property checks accumulate during a run.
+/// The monitor: the state that the property checks accumulate during a run.
 #[derive(Clone, Default, Hash)]
 pub struct History {
     /// The peers that each node presumed down after its last step.
@@ -87,7 +89,7 @@ fn live_nodes<'a>(cluster: &View<'a>) -> impl Iterator<Item = (NodeId, &'a Bully
     cluster.nodes().filter_map(|node| Some((node, cluster.volatile(node)?)))
 }
 
-/// True if all running nodes follow the highest running node.
+/// True if all running nodes follow the running node with the highest ID.
 pub(crate) fn has_converged(cluster: &View<'_>) -> bool {
     let is_running = |node: &NodeId| cluster.status(*node) == Running::Up;
     let follows = |highest, node| {
@@ -198,7 +200,7 @@ fn coordinator_count(cluster: &View<'_>) -> usize {
     live_nodes(cluster).filter(|(_, state)| state.is_coordinator()).count()
 }
 
-/// Two different coordinators that are being followed at the same time, if any.
+/// Returns two different coordinators that both currently have followers, if there are any.
 fn conflicting_coordinators(cluster: &View<'_>) -> Option<(NodeId, NodeId)> {
     let mut coordinators = live_nodes(cluster).filter_map(|(_, state)| state.coordinator());
     let one = coordinators.next()?;

@@ -1,4 +1,4 @@
-//! Narration for each protocol rule, with its source.
+//! The narration and literature reference for each protocol rule.
 
 quorate_proto::rules! {
     HIGHEST(node) from "Garcia-Molina 1982, election" =
@@ -39,7 +39,7 @@ quorate_proto::rules! {
         "{node} 已收到所有节点的 Accepted，于是发送 Ready";
     MISSES(node) from "Garcia-Molina 1982, timeout" =
         "{node} times out waiting for a check from its coordinator",
-        "{node} 超时未收到协调者的检查消息";
+        "{node} 等待协调者的检查消息超时";
     NO_RESULT(node) from "Garcia-Molina 1982, timeout" =
         "{node} times out waiting for a node with a higher ID to take over",
         "编号更大的节点迟迟没有接任，{node} 等待超时";

@@ -11,7 +11,7 @@ quorate_proto::settings! {
     /// The reply timeout: slightly more than twice the maximum message delay.
     reply_timeout: Tick =
         Parameter::milliseconds("answer", &texts::REPLY_TIMEOUT, 1..=10_000, 50).fixed();
-    /// The timeout for a higher node to announce itself.
+    /// The timeout for a higher-ID node to announce itself as the coordinator.
     result_timeout: Tick =
         Parameter::milliseconds("coordinator", &texts::RESULT_TIMEOUT, 5..=60_000, 150).fixed();
     /// The interval between the coordinator's checks.
@@ -27,7 +27,7 @@ quorate_proto::choices! {
     pub(crate) enum Variant {
         /// The winner announces itself immediately.
         Textbook = "textbook" &texts::VARIANT_TEXTBOOK;
-        /// The 1982 original: the winner halts all lower nodes first.
+        /// The original 1982 algorithm: the winner halts all lower-ID nodes first.
         Paper = "paper" &texts::VARIANT_PAPER;
     }
 }

@@ -80,5 +80,5 @@ phrases! {
 
     SUCCESS =
         "all running nodes follow the running node with the highest ID",
-        "所有运行中的节点都跟随编号最大的节点";
+        "所有运行中的节点都跟随其中编号最大的节点";
 }

@@ -52,8 +52,8 @@ impl Inspect<()> for Bully {
         let follows = follows.map(|to| (to, &texts::FOLLOWS_RELATION, Tone::Lead));
         let presumed_down =
             self.presumed_down.iter().map(|to| (to, &texts::PRESUMED_DOWN_RELATION, Tone::Refuse));
-        // A waiting node has received a message from a higher node, so its list of nodes that are
-        // presumed down is out of date. Hide it.
+        // A waiting node has received a message from a higher-ID node, so its `presumed_down` set
+        // is stale and is not shown.
         let presumed_down = presumed_down.filter(|_| !matches!(self.status, Status::Waiting));
         let relations = follows.into_iter().chain(presumed_down);
         view.relations = relations
@@ -128,7 +128,7 @@ fn history_strip(node: &Bully) -> Strip {
     }
 }
 
-/// Messages have no payload, so each is labeled with just the name of its kind.
+/// Messages have no payload, so the label is just the message type.
 impl quorate_proto::Message for Message {
     fn kind(&self) -> KindCode {
         match self {

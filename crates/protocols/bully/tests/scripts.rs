@@ -62,8 +62,8 @@ fn late_replies_cause_split_brain_in_both_variants() {
     }
 }
 
-/// The highest node crashes. If the lowest node detects the crash first, every node starts an
-/// election.
+/// The node with the highest ID crashes. If the node with the lowest ID detects the crash first,
+/// every node starts an election.
 #[test]
 fn message_count_is_quadratic_at_worst_and_linear_at_best() {
     for nodes in 3..=8_u16 {
@@ -105,7 +105,7 @@ fn coordinator_reannounces_without_new_election() {
     }
 }
 
-/// C restarts while B is halting A, or while B is announcing itself.
+/// Node C restarts while B is halting A, or while B is announcing itself as the coordinator.
 #[test]
 fn higher_candidate_wins_concurrent_elections() {
     let slow_link = "0 delay A-C 1\n0 delay B-C 20\n";
@@ -119,8 +119,9 @@ fn higher_candidate_wins_concurrent_elections() {
     }
 }
 
-/// C restarts during B's election, and then A restarts. If C halted all nodes at once, A would
-/// restart just after receiving C's `Halt` and would forget it. No message is lost or late.
+/// Node C restarts during B's election, and then node A restarts. If C halted all nodes at once, A
+/// would restart just after receiving C's `Halt` and would lose its halted state. No message is
+/// lost or late.
 #[test]
 fn restart_during_concurrent_elections_leaves_one_coordinator() {
     for (options, faults) in [
@@ -159,14 +160,14 @@ fn candidate_halts_nodes_in_descending_order() {
             is_coordinator(&run, D),
         ]
     };
-    // C replies at 1220, the request to B times out at 1270, and A replies at 1290.
+    // Node C replies at 1220 ms, the request to B times out at 1270 ms, and A replies at 1290 ms.
     assert_eq!(states_at(1275), [false, true, false]);
     assert_eq!(states_at(1285), [true, true, false]);
     assert_eq!(states_at(1295), [true, true, true]);
 }
 
-/// The halt phase takes longer than a halted node's result timeout, so that node starts another
-/// election. It must still accept the candidate that halted it.
+/// The halt phase takes longer than the election result timeout, so a halted node starts another
+/// election. That node must still accept the candidate that halted it.
 #[test]
 fn halted_node_accepts_candidate_after_timeout() {
     let mut node = Solo::<Bully>::boot(A, "n3 Pform-paper");
@@ -175,8 +176,8 @@ fn halted_node_accepts_candidate_after_timeout() {
     assert_eq!(node.state().coordinator(), Some(C));
 }
 
-/// C is down when B probes it, and restarts before B times out. This is not a false timeout, so the
-/// later violation caused by bug b2 is still reported.
+/// Node C is down when B probes it, and restarts before B times out. This is not a false timeout,
+/// so the later violation caused by the `ACCEPTS_ANY_COORDINATOR` bug (b2) is still reported.
 #[test]
 fn one_coordinator_is_still_checked_after_a_restart() {
     let restart = "100 crash C\n150 delay B-C 20\n200 fire B silence\n245 start C";

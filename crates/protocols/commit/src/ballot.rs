@@ -7,7 +7,7 @@ use crate::node::{Cx, Site};
 use crate::texts;
 use crate::variant::Variant;
 
-/// A ballot number. Ballot 0 is the failure-free path.
+/// A ballot number. Ballot 0 is reserved for the failure-free path.
 pub(crate) type Ballot = u32;
 
 /// The lowest ballot above `highest_seen` that belongs to `site`. Ballots are assigned round-robin.
@@ -54,7 +54,7 @@ pub struct Tally {
     phase: Phase,
     recipients: NodeSet,
     pub(crate) responders: NodeSet,
-    /// True if every site must reply, not just a majority.
+    /// True if replies are required from all recipients instead of a majority.
     pub(crate) needs_all: bool,
 }
 

@@ -1,4 +1,5 @@
-//! Bugs common to all three protocols. Each protocol has its own scripts to reproduce them.
+//! Injectable bugs shared by all three commit protocols. Each protocol has its own scenarios that
+//! reproduce them.
 
 /// The indexes of the shared bugs in one protocol's bug list.
 #[derive(Debug)]
@@ -11,8 +12,8 @@ pub struct SharedBugs {
     pub(crate) forgets_commit: usize,
 }
 
-/// Declares the shared bugs, then the protocol-specific bugs, and `SHARED_BUGS`. `liveness` lists
-/// the protocol's liveness properties.
+/// Declares the shared bugs, followed by the protocol-specific bugs, and defines `SHARED_BUGS`.
+/// `liveness` lists the protocol's liveness properties.
 macro_rules! commit_bugs {
     (liveness [$($liveness:literal),+]; $($own:tt)*) => {
         quorate_proto::bugs! {

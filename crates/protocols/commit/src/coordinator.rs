@@ -27,7 +27,7 @@ impl<V: Variant> Site<V> {
         }
     }
 
-    /// Handles a request. The account lock must not be held.
+    /// Handles a client request. The account lock must be free.
     pub(crate) fn serve(&mut self, command: Command, cx: &mut Cx<'_, V>) {
         let session = cx.durable().sessions.get(&command.id.client).copied();
         match (session, command.operation) {
@@ -45,7 +45,7 @@ impl<V: Variant> Site<V> {
         }
     }
 
-    /// Phase 1: sends `Prepare` to every participant with its part of the transfer.
+    /// Phase 1: sends each participant a `Prepare` with that participant's share of the transfer.
     fn begin_transaction(&mut self, command: Command, cx: &mut Cx<'_, V>) {
         let Command { operation, .. } = command;
         let mut accounts = cx.durable().accounts.clone();
@@ -72,7 +72,7 @@ impl<V: Variant> Site<V> {
         cx.set_timer(Timer::Votes, timeout..=timeout);
     }
 
-    /// True if the votes in `yes` are sufficient to commit.
+    /// True if the given Yes votes are sufficient to commit.
     pub(crate) fn is_unanimous(yes: NodeSet, cx: &Cx<'_, V>) -> bool {
         let participant_count = participants(cx.nodes).len();
         yes.len()
@@ -83,7 +83,8 @@ impl<V: Variant> Site<V> {
             }
     }
 
-    /// Counts a Yes vote for the open transaction. Returns true once all votes are in.
+    /// Counts a Yes vote for the open transaction. Returns true once every participant has voted
+    /// Yes.
     pub(crate) fn count_yes(
         &mut self,
         from: NodeId,
@@ -108,15 +109,16 @@ impl<V: Variant> Site<V> {
         }
     }
 
-    /// Aborts because votes are missing. This is safe only while no other site can decide to
-    /// commit.
+    /// Aborts because some votes have not arrived. This is safe only while no other site can decide
+    /// to commit.
     pub(crate) fn abort_without_votes(&mut self, transaction: TransactionId, cx: &mut Cx<'_, V>) {
         let missing = participants(cx.nodes).minus(self.yes_votes);
         cx.rule(&rules::MISSES_VOTES, [cx.me.into(), transaction.into(), missing.into()]);
         self.decide(transaction, Decision::Abort, cx);
     }
 
-    /// Applies a decision to the client's account and responds. The response is cached for retries.
+    /// Applies a decision to the client's account and responds to the client. The response is
+    /// cached for retries.
     pub(crate) fn respond_to_client(command: Command, decision: Decision, cx: &mut Cx<'_, V>) {
         let disk = cx.durable_mut();
         let outcome = match decision {

@@ -16,7 +16,8 @@ pub(crate) fn participants(nodes: usize) -> NodeSet {
     (1..nodes as u16).map(NodeId::new).collect()
 }
 
-/// The last participant starts with less money than the others, so that votes can differ.
+/// The opening balance of the last participant. It is lower than the other balances, so that a
+/// transfer can receive both Yes and No votes.
 pub(crate) const LAST_OPENING_BALANCE: i64 = 40;
 
 /// A site's initial balance.
@@ -28,8 +29,8 @@ pub(crate) const fn opening_balance(site: NodeId, nodes: usize) -> i64 {
     }
 }
 
-/// Returns a transaction's element in a list indexed by transaction number, filling any gap with
-/// default values.
+/// Returns the element for `transaction` in a list indexed by transaction number, extending the
+/// list with default values if necessary.
 pub(crate) fn item_mut<T: Clone + Default + 'static>(
     items: &mut SharedVec<T>,
     transaction: TransactionId,
@@ -47,7 +48,7 @@ pub enum Decision {
     Abort,
 }
 
-/// One site's part of a transfer.
+/// One site's share of a transfer.
 #[derive(Clone, Copy, Hash, Debug)]
 pub(crate) struct Transfer {
     /// The client request that started the transfer.
@@ -81,7 +82,7 @@ pub struct Disk<R: Clone + 'static> {
     pub(crate) participants: NodeSet,
     /// The site's balance. At the coordinator, this is the sum of `accounts`.
     pub(crate) balance: i64,
-    /// The client accounts. Only the coordinator has any.
+    /// The client accounts. Empty at every site except the coordinator.
     pub(crate) accounts: KeyValue,
     pub(crate) sessions: SortedMap<NodeId, Session>,
     /// The undecided transaction that holds this site's lock.
@@ -97,7 +98,7 @@ impl<R: Copy + Default> Disk<R> {
         self.log.len() as TransactionId
     }
 
-    /// The records of a transaction. They are empty if the transaction is unknown.
+    /// Returns the log records of a transaction, or an empty entry if the transaction is unknown.
     pub(crate) fn entry(&self, transaction: TransactionId) -> Entry<R> {
         let entry = transaction.checked_sub(1).and_then(|index| self.log.get(index as usize));
         entry.copied().unwrap_or_default()

@@ -1,4 +1,4 @@
-//! Atomic commit protocols: [`two_phase`] commit, [`three_phase`] commit and [`paxos`] Commit.
+//! Atomic commit protocols: two-phase commit, three-phase commit and Paxos Commit.
 //!
 //! *Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987,
 //! chapter 7 (BHG); Gray and Lamport, Consensus on Transaction Commit, 2006.*
@@ -26,14 +26,15 @@
 //! ## Limitations
 //!
 //! * Every transfer locks every account, so transfers run serially.
-//! * Only A starts transfers. The other sites can finish a transfer without A, but cannot start
-//!   one.
-//! * `Prepare` carries the operation, so there is no timeout between executing it and voting.
-//! * A logs the start of each transfer, so a retried request is never applied twice.
+//! * Only site A starts transfers. The other sites can finish a transfer without it, but cannot
+//!   start one.
+//! * `Prepare` carries the operation, so a participant cannot time out between executing the
+//!   operation and voting.
+//! * Site A logs the start of each transfer, so a retried request is never applied twice.
 //! * Logs are never truncated.
 //!
-//! [`node`], [`coordinator`] and [`participant`] contain the shared logic, and [`properties`] the
-//! conditions that all three protocols must satisfy.
+//! [`node`], [`coordinator`] and [`participant`] contain the shared logic, and [`properties`]
+//! defines the properties that all three protocols must satisfy.
 
 mod ballot;
 mod bugs;

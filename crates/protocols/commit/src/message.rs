@@ -35,16 +35,16 @@ pub struct Message<M> {
 /// The content of a [`Message`].
 #[derive(Clone, Copy, Hash, Debug)]
 pub(crate) enum Body<M> {
-    /// A vote request, with the receiver's part of the transfer.
+    /// A vote request, with the receiver's share of the transfer.
     Prepare(Transfer),
-    /// The sender is prepared.
+    /// A Yes vote: the sender is prepared.
     Yes,
-    /// The sender has aborted.
+    /// A No vote: the sender has aborted.
     No,
     Decision(Decision),
-    /// The sender is uncertain and requests the decision.
+    /// A request for the decision, from a site that has voted Yes and does not know the outcome.
     DecisionRequest,
-    /// The reply to `DecisionRequest` from a site that is also uncertain.
+    /// The reply to `DecisionRequest` from a site that does not know the outcome either.
     Uncertain,
     /// A client request forwarded to the coordinator. Its transaction number is 0.
     Request(Command),

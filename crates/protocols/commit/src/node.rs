@@ -23,7 +23,7 @@ quorate_proto::timers! {
     pub enum Timer {
         /// The coordinator's timeout for votes.
         Votes = "votes" &texts::TIMER_VOTES;
-        /// An uncertain site's timeout for the decision.
+        /// The timeout for the decision, at a site that does not yet know the outcome.
         Decision = "decision" &texts::TIMER_DECISION;
         /// The coordinator's timeout for acknowledgments. Two-phase commit only.
         Resend = "resend" &texts::TIMER_RESEND;
@@ -41,7 +41,7 @@ pub struct Site<V> {
     pub(crate) no_voter: Option<NodeId>,
     /// For each client, the sequence number of the latest request that this site redirected.
     pub(crate) redirected: SortedMap<NodeId, u32>,
-    /// The transfer waiting for this participant's lock.
+    /// A transfer whose `Prepare` is deferred until this participant's lock is free.
     pub(crate) deferred_prepare: Option<(TransactionId, Transfer)>,
     /// The latest transaction that timed out at this site, or that was undecided when the site
     /// restarted.
@@ -136,7 +136,8 @@ impl<V: Variant> Protocol for Site<V> {
         matches!(observation, AnyObservation::Delivered(_, it) if it.command().is_some())
     }
 
-    /// One transfer that every participant can afford, and one that the last participant rejects.
+    /// Returns the requests for model checking: one transfer that every participant can afford, and
+    /// one that the last participant rejects.
     fn model_requests(nodes: usize) -> Vec<ModelRequest> {
         let payers = participants(nodes).len() as i64;
         [1, LAST_OPENING_BALANCE + 1].map(|share| ModelRequest::Add(share * payers)).into()
@@ -180,7 +181,7 @@ impl<V: Variant> Site<V> {
         }
     }
 
-    /// Marks the site as blocked: it can only wait and retry.
+    /// Marks the site as blocked, which means that it cannot decide and can only wait and retry.
     pub(crate) fn block(&mut self, transaction: TransactionId, cx: &mut Cx<'_, V>) {
         if !std::mem::replace(&mut self.is_blocked, true) {
             cx.rule(&rules::IS_BLOCKED, [cx.me.into(), transaction.into()]);
