@@ -124,7 +124,7 @@ fn assignment_is_composed_solved_and_graded() {
     let link = fragment_in(&teacher, "Student link");
     teacher.select("dialog .local-link");
     teacher.assert_accessible();
-    let (_, teacher_file) = download(&teacher, "Save teacher file");
+    let (_, teacher_file) = download(&teacher, "Save assignment definition");
     drop(teacher);
 
     let ada = open(&link);

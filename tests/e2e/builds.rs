@@ -69,7 +69,7 @@ fn the_single_file_plays_a_lesson_from_a_folder() {
     page.find("link", "Search").click();
     page.find("searchbox", "Search examples");
     page.find("link", "Quorate").click();
-    page.find("button", "Open this run in the lab");
+    page.find("button", "Open this run in the simulator");
     page.evaluate("location = document.querySelector('footer [rel=license]').href");
     page.wait_until("the license notices", "return location.protocol === 'blob:'");
     assert_has_notices(&page.select("pre").text());

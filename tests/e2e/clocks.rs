@@ -38,7 +38,7 @@ fn link_shows_vector_clocks_and_keys_select_events() {
 #[test]
 fn lesson_link_shows_clocks_on_a_phone() {
     let page = Visit::to("#/lab?preset=basic-paxos/simple&stop=4&clocks=lamport").phone().open();
-    wait_for_status(&page, "max(own, received) + 1");
+    wait_for_status(&page, "max(local, received) + 1");
     page.find("button", "Select the previous event on this node").click();
     wait_for_status(&page, "L ");
     assert_eq!(page.evaluate("return document.documentElement.scrollWidth <= innerWidth"), true);

@@ -72,7 +72,7 @@ fn buttons_act_on_the_cluster_in_place() {
     wait_for_caption(&page, "x=8 is committed");
     assert_eq!(page.url(), url);
 
-    page.find("button", "Open this run in the lab").click();
+    page.find("button", "Open this run in the simulator").click();
     page.find("button", "Share");
     assert!(page.url().contains(".crash.A"), "{}", page.url());
 }
@@ -84,7 +84,7 @@ fn a_script_loads_a_run_from_the_home_page() {
     assert_eq!(page.evaluate(load), "zab");
     page.find("button", "Share");
     page.find("link", "Quorate").click();
-    page.find("button", "Open this run in the lab");
+    page.find("button", "Open this run in the simulator");
     assert_eq!(page.state()["protocol"], "raft");
 }
 

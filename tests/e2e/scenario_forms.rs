@@ -70,7 +70,7 @@ fn inspector_shows_a_nodes_own_settings() {
     page.find("button", "Use the cluster's settings").click();
     page.wait_until("the note to disappear", "return !document.querySelector('.own-settings')");
     page.key(Key::Escape);
-    page.wait_until_gone("dialog", "Settings of C");
+    page.wait_until_gone("dialog", "Settings for C");
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Assigns components to each [`Tier`]. The `deferred` module loads the tiers.
+//! Assigns components to lazily loaded chunks, each identified by a [`Tier`]. The `deferred` module
+//! loads the chunks.
 //!
 //! Code is placed in the first chunk from which it is reachable; `cargo xtask size` shows the chunk
 //! sizes. Without the `split` feature, as in tests and a plain `trunk serve`, there is a single
@@ -38,7 +39,7 @@ use crate::platform::deferred::{
 };
 use crate::script_api::ScriptApi;
 
-/// Loads one tier.
+/// Loads one chunk.
 pub(crate) fn load(tier: Tier) -> Pin<Box<dyn Future<Output = Option<Chunk>>>> {
     Box::pin(async move {
         match tier {
@@ -47,7 +48,7 @@ pub(crate) fn load(tier: Tier) -> Pin<Box<dyn Future<Output = Option<Chunk>>>> {
             Tier::Tools => enter!(tools),
             Tier::Catalog => enter!(catalog),
             Tier::Rest => enter!(rest),
-            // The editor's file omits the code that it shares with the interpreter.
+            // The editor chunk omits the code that it shares with the interpreter.
             Tier::Editor if try_load_interpreter().await => enter!(editor),
             Tier::Editor => None,
         }

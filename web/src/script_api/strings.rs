@@ -1,12 +1,12 @@
 //! A cache of JavaScript strings. Converting a Rust string costs much more than reusing a converted
-//! one, and a single frame of a large run can name hundreds of nodes.
+//! one, and a single frame of a large run can refer to hundreds of nodes.
 
 use quorate_proto::{Language, NodeId, Text};
 use serde::{Serialize, Serializer};
 use wasm_bindgen::JsValue;
 
-/// The maximum number of cached node headlines. Even a run with thousands of nodes usually has only
-/// a few distinct headlines.
+/// The maximum number of cached node status labels. Even a run with thousands of nodes usually has
+/// only a few distinct labels.
 const TEXTS_MAX: usize = 8;
 
 /// A string that has already been converted to JavaScript.

@@ -11,7 +11,8 @@ use super::{Session, SessionHandle};
 const STEPS_TO_QUIET_TICK_MAX: u32 = 1_000;
 
 impl SessionHandle {
-    /// Applies a user action at the current time, to both simulations if it affects both.
+    /// Applies a user action at the current time. In a comparison, a shared action is applied to
+    /// both simulations.
     pub(crate) fn act(&self, action: Action) {
         self.act_all([action]);
     }
@@ -81,13 +82,13 @@ impl Session {
     /// Like [`Self::act`], but a new branch also keeps the later actions in `kept_actions`.
     fn act_and_keep(&mut self, action: Action, kept_actions: &[Scheduled]) {
         let scripted_actions = &self.opened_scenario.actions;
-        // If the lesson is waiting for an action, remove that action from the script so that it is
-        // not applied twice.
+        // If the lesson is waiting for an action, remove that action from the schedule so that it
+        // is not applied twice.
         let requested =
             self.lesson.as_ref().and_then(|telling| telling.requested_action()).cloned();
         let is_manual = self.is_manual();
-        // The steps recorded in a manual run depend on each other. After the user rewinds and takes
-        // a different step, the later ones no longer make sense.
+        // The steps recorded in a manual run depend on each other. If the user rewinds and takes a
+        // different step, the later steps become invalid.
         let recorded_until =
             self.opened_scenario.end.filter(|_| is_manual && self.lesson.is_none());
         let keep = |later: &Scheduled| {

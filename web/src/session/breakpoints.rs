@@ -48,7 +48,7 @@ impl Session {
         (hit.event == self.world().events() && clock == self.timeline.clock()).then_some(hit)
     }
 
-    /// The first rule application after event `start` that has a breakpoint.
+    /// Finds the first rule application after event `start` that hits a breakpoint.
     fn first_hit_after(&self, start: u64) -> Option<Citation> {
         let events =
             (start + 1..=self.world().events()).take_while(|_| !self.breakpoints.is_empty());
@@ -102,7 +102,8 @@ mod tests {
     use super::*;
 
     const ELECTION: &str = "1.raft.n5.c0.x1~100.fire.B.election~100.end"; // tidy: names its rules
-    const COMPARISON: &str = "1.raft.n3.c0~vs.raft~100.fire.B.election~100.end"; // tidy: likewise
+    // tidy: names its rules
+    const COMPARISON: &str = "1.raft.n3.c0~vs.raft~100.fire.B.election~100.end";
     const VOTE: &[&str] = &["GRANTS_VOTE"];
 
     fn open(link: &str) -> SessionHandle {
@@ -111,7 +112,8 @@ mod tests {
         SessionHandle::new(Session::open(first), second.map(Session::open))
     }
 
-    /// Plays in frames that span many events. Returns the node of each breakpoint hit.
+    /// Runs playback with frames long enough to span many events. Returns the node of each
+    /// breakpoint hit.
     fn play(session: &SessionHandle) -> Vec<NodeId> {
         let mut nodes = Vec::new();
         for _ in 0..10 {

@@ -1,8 +1,8 @@
 //! Memory and time budgets for a run.
 //!
 //! A run is never truncated silently. A long seek runs in time slices, shows its progress and can
-//! be stopped ([`PendingSeek`]). A run that exceeds a limit is suspended, and the UI explains why
-//! and what to do ([`StallReason`]).
+//! be stopped ([`PendingSeek`]). A run that exceeds a limit is suspended, and the UI shows the
+//! cause and a remedy ([`StallReason`]).
 
 use quorate_proto::Tick;
 use quorate_sim::{Timeline, Timestamp};
@@ -12,16 +12,16 @@ use crate::platform::browser;
 
 /// The number of events between budget checks.
 pub(super) const EVENTS_PER_CHECK: u64 = 32;
-/// The typical memory use of a grid view run and its history, in bytes.
+/// The typical memory usage of a run in the grid view, including its history, in bytes.
 pub(super) const GRID_MEMORY: usize = 96 << 20;
-/// Above this many bytes, the timeline evicts snapshots. The states between the remaining snapshots
-/// are replayed on demand.
+/// The memory usage, in bytes, above which the timeline evicts snapshots. The states between the
+/// remaining snapshots are recomputed on demand.
 const MEMORY_SOFT_LIMIT: usize = 160 << 20;
-/// The run is suspended if it still uses more than this many bytes.
+/// The run is suspended if it still uses more than this many bytes after evicting snapshots.
 const MEMORY_MAX: usize = 320 << 20;
-/// The run is suspended if more messages than this are in flight, because an overloaded run
-/// exhausts memory through its growing backlog. The limit is high enough for all nodes of the
-/// largest cluster view to send each other a message at the same time.
+/// The maximum number of in-flight messages. Above this limit, the run is suspended, because its
+/// growing backlog would exhaust memory. The limit allows an all-to-all broadcast in the largest
+/// cluster that the cluster view supports.
 const MESSAGES_MAX: usize = 500_000;
 /// The minimum and maximum duration of a seek slice, in wall-clock milliseconds.
 const SLICE_MS_MIN: f64 = 40.0;
@@ -65,9 +65,9 @@ impl PendingSeek {
         Self { to, purpose, started_ms: now_ms, paused_ms: now_ms }
     }
 
-    /// Starts a time slice and returns a closure that returns true while the slice has time left.
-    /// The slice lasts as long as the preceding render took, so the seek gets about half of the CPU
-    /// time even if rendering is slow.
+    /// Starts a time slice. The returned closure is true until the slice expires. The slice lasts
+    /// as long as the preceding render took, so the seek gets about half of the CPU time even if
+    /// rendering is slow.
     pub(super) fn start_slice(&self) -> impl Fn() -> bool + use<> {
         let started_ms = browser::now_ms();
         let slice_ms = (started_ms - self.paused_ms).clamp(SLICE_MS_MIN, SLICE_MS_MAX);
@@ -93,7 +93,7 @@ impl PendingSeek {
 /// The reason why playback is suspended, other than a normal pause.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum StallReason {
-    /// The user stopped a seek to this position.
+    /// The user stopped a seek that had this target position.
     SeekStopped(Timestamp),
     /// The run reached the maximum time that a link can encode.
     Time,
@@ -102,7 +102,7 @@ pub(crate) enum StallReason {
 }
 
 impl StallReason {
-    /// True if this many in-flight messages exceed the limit. Distinguishes the two causes of
+    /// True if `messages` exceeds the limit on in-flight messages. Distinguishes the two causes of
     /// [`Self::Size`].
     pub(crate) const fn exceeds_message_limit(messages: usize) -> bool {
         messages > MESSAGES_MAX
@@ -137,7 +137,8 @@ pub(crate) mod tests {
         "1.rumor.n8.c16.w100u.Pperiod-10.Pk-8.Pmode-pushpull~3600000.end",           // tidy: floods
     ];
 
-    /// Serializes memory-intensive tests, because the allocator counts all tests together.
+    /// Serializes memory-intensive tests, because the allocator tracks the memory usage of the
+    /// whole process.
     pub(crate) static MEMORY_TEST_LOCK: Mutex<()> = Mutex::new(());
 
     #[test]
@@ -162,7 +163,8 @@ pub(crate) mod tests {
         assert_eq!((session.timeline().clock(), session.stall_reason()), (SECOND / 10, None));
     }
 
-    /// Uses the largest cluster view and the protocol that sends the most messages at startup.
+    /// Uses the maximum number of nodes for the cluster view, and the protocol that sends the most
+    /// messages at startup.
     #[test]
     fn largest_cluster_starts_within_limits() {
         let session = Session::open(read("1.totem.n64.c2~13.end")); // tidy: all answer all

@@ -1,5 +1,5 @@
-//! Digest verification. A link can include the digest of its run's final state. If the replay
-//! produces a different digest, the user is not seeing the author's run and must be warned.
+//! Trace digest verification. A link can include the digest of its run's final state. If the replay
+//! produces a different digest, it has diverged from the original run, and the user must be warned.
 
 use quorate_scenario::Scenario;
 use quorate_sim::{Record, Run, Timestamp};

@@ -53,7 +53,8 @@ impl Session {
         matching.max_by_key(|(_, fired)| fired.rule.mark.is_some()).map(|(citation, _)| citation)
     }
 
-    /// The protocol's rules that an event applied. The simulator's own rules have no pseudocode.
+    /// The protocol rules that an event applied. The simulator's own rules are excluded because
+    /// they have no pseudocode.
     pub(super) fn applications<'a>(
         &self,
         event: &'a Event,

@@ -15,8 +15,9 @@ use crate::state::Side;
 /// A shared session. Handles compare by identity, so passing one as a prop never causes a
 /// re-render.
 ///
-/// In a comparison, each protocol has its own session. The handle keeps their clocks in sync and
-/// applies actions on nodes, links and clients to both, transparently to components.
+/// In a comparison, each protocol has its own session. The handle keeps the two clocks in sync and
+/// applies node, link and client actions to both sessions, so components do not need to handle this
+/// case.
 #[derive(Clone)]
 pub(crate) struct SessionHandle {
     shared: Rc<Shared>,

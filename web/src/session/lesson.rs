@@ -22,9 +22,9 @@ const LOOK_AHEAD_EVENTS: u64 = 20_000;
 pub(super) enum Change {
     /// The playback position or the branch may have changed.
     Position,
-    /// The user applied an action, so the run no longer follows the lesson's script.
+    /// The user applied an action, so the run no longer follows the lesson's scenario.
     UserAction,
-    /// The lesson applied its own requested action.
+    /// The lesson applied its requested action on the user's behalf.
     LessonAction,
 }
 
@@ -37,8 +37,8 @@ impl SessionHandle {
             self.continue_seek();
         }
         let is_at_start = self.now().clock == 0;
-        // The default run positions never match the actual ones, which forces `sync_lesson` to
-        // recompute the steps reached.
+        // The default run positions never match the actual positions, which forces `sync_lesson` to
+        // recompute which steps have been reached.
         let run_positions =
             if is_at_start { self.run_positions() } else { RunPositions::default() };
         self.first().update_silently(|session| {
@@ -54,7 +54,7 @@ impl SessionHandle {
         self.first().read(|session| session.lesson.is_some())
     }
 
-    /// True if the active lesson refers to commands in logs.
+    /// True if the active lesson refers to the commands in log entries.
     pub(crate) fn lesson_names_commands(&self) -> bool {
         self.lesson_matches(Lesson::mentions_commands)
     }
@@ -151,8 +151,8 @@ impl SessionHandle {
         true
     }
 
-    /// Continues from the current step. Returns whether playback should resume, which it should not
-    /// if a question comes first or the next step has already triggered.
+    /// Continues from the current step. Returns whether playback should resume. It stays paused if
+    /// a question must be shown first or if the next step has already triggered.
     ///
     /// If the lesson is blocked, undoes the blocking actions instead. The last step stays visible.
     pub(crate) fn continue_lesson(&self) -> bool {
@@ -251,7 +251,7 @@ impl SessionHandle {
         self.publish();
     }
 
-    /// True if the run follows the lesson's script, with no additional user actions.
+    /// True if the run follows the lesson's scenario, with no additional user actions.
     pub(crate) fn follows_script(&self) -> bool {
         self.first().read(|session| session.lesson.as_ref().is_some_and(|it| it.follows_script))
     }
@@ -293,7 +293,7 @@ impl SessionHandle {
             .read(|session| Some(session.suspended_lesson.as_ref()?.0.lesson.as_ref()?.position()))
     }
 
-    /// Returns to the lesson, restoring the step and the run from when the user left.
+    /// Returns to the lesson, restoring the step and the run that were saved when the user left it.
     pub(crate) fn return_to_lesson(&self) {
         for side in self.sessions() {
             let session = &mut *side.session().borrow_mut();
@@ -342,7 +342,7 @@ impl SessionHandle {
     }
 
     /// Checks whether all remaining steps are still reachable after a user action. If the check
-    /// runs out of budget, the lesson is assumed to be able to continue.
+    /// exhausts its event budget, the steps are assumed to be reachable.
     fn find_obstacle(&self, state: &LessonState) -> Option<Obstacle> {
         let first = self.first();
         let until = first.read(Session::now).clock.saturating_add(state.length() + DELAY_MAX);
@@ -413,7 +413,7 @@ impl SessionHandle {
     }
 
     /// Derives the lesson state from the simulations: the steps reached, whether the run still
-    /// follows the script, and whether the remaining steps are reachable.
+    /// follows the lesson's scenario, and whether the remaining steps are reachable.
     pub(super) fn sync_lesson(&self, change: Change) {
         let (first, run_positions, is_seeking) =
             (self.first(), self.run_positions(), self.is_seeking());

@@ -25,10 +25,10 @@ pub(crate) struct LessonState {
     is_fast_forwarding: bool,
     /// The reason why a remaining step is unreachable, if one is.
     obstacle: Option<Obstacle>,
-    /// True if the user has applied no actions outside the lesson's script.
+    /// True if the user has applied no actions other than those in the lesson's scenario.
     pub(super) follows_script: bool,
-    /// The positions to which the lesson last moved the runs. If the actual positions differ, the
-    /// user has moved the playback position.
+    /// The run positions that the lesson last recorded. If the actual positions differ, the user
+    /// has moved the playback position.
     pub(super) run_positions: RunPositions,
 }
 

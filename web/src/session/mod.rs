@@ -121,13 +121,13 @@ impl Session {
         self.world().setup().protocol.meta()
     }
 
-    /// The protocol's source code, if a user wrote it.
+    /// The Rhai source, if this is a custom protocol.
     pub(crate) fn custom_source(&self) -> Option<&'static ProtocolSource> {
         self.world().setup().protocol.source()
     }
 
     /// A string that identifies the protocol. The ID is not enough, because all custom protocols
-    /// have the same one.
+    /// share the same ID.
     pub(crate) fn protocol_key(&self) -> String {
         format!("{}{}", self.meta().id, self.custom_source().map_or("", |source| source.packed))
     }
@@ -163,13 +163,14 @@ impl Session {
         self.lesson.is_some()
     }
 
-    /// True if the run starts by setting the contents of a disk.
+    /// True if the run starts by setting a node's initial durable state.
     pub(crate) fn has_initial_state(&self) -> bool {
         let first = self.opened_scenario.actions.first();
         first.is_some_and(|it| matches!(it.action, Action::InitialDisk { .. }))
     }
 
-    /// True if messages and timers wait for the user.
+    /// True if the run uses manual delivery, in which the user delivers each message and fires each
+    /// timer.
     pub(crate) const fn is_manual(&self) -> bool {
         self.world().setup().is_manual
     }

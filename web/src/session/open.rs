@@ -57,7 +57,7 @@ pub(crate) async fn open(source: &Source) -> OpenedSession {
     })
 }
 
-/// Opens a source by loading only the protocols that it names. This is the common fast path.
+/// Opens a source, loading only the protocols that it uses. This is the common fast path.
 pub(crate) async fn open_without_catalog(source: &Source) -> Option<OpenedSession> {
     let text = match (source, source.example()) {
         (Source::NewRun(None), _) => DEFAULT_LESSON.0,

@@ -35,8 +35,8 @@ impl Session {
     }
 }
 
-/// True for a reachability property that has been reached. The reached state may be an anomaly such
-/// as a lost write, so the UI never says that such a property holds.
+/// True for a reachability property whose target state has been reached. That state may be an
+/// anomaly such as a lost write, so the UI never reports that such a property holds.
 pub(crate) fn has_occurred(verdict: &Verdict) -> bool {
     verdict.status == PropertyStatus::Holds
         && matches!(verdict.property.expectation, Expectation::Sometimes)

@@ -110,7 +110,7 @@ impl Session {
         }
     }
 
-    /// The target time of the pending seek, or else the current time.
+    /// The target time of the pending seek, or the current time if no seek is pending.
     pub(super) fn destination(&self) -> Tick {
         self.pending_seek.map_or(self.timeline.clock(), |pending| pending.destination())
     }

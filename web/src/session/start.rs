@@ -77,8 +77,8 @@ impl Session {
         session
     }
 
-    /// The initial position of a replay: shortly before the first violation, or else before the
-    /// first marked event.
+    /// The initial position of a replay: shortly before the first violation or, if there is no
+    /// violation, before the first marked event.
     pub(super) fn replay_start(&self) -> Tick {
         let violation_time = self.first_violation().and_then(|verdict| verdict.site);
         violation_time.map_or_else(

@@ -1,5 +1,5 @@
-//! Exercise state in a session: the earliest time at which the student may act, and the time to
-//! pause at.
+//! Exercise state in a session: the earliest time at which the student may act, and the time at
+//! which playback pauses.
 
 use quorate_proto::Tick;
 use quorate_scenario::Scenario;
@@ -35,7 +35,7 @@ impl SessionHandle {
         self.first().session().borrow_mut().pause_at = tick;
     }
 
-    /// True if playback is at the pause tick.
+    /// True if playback has reached the tick set by [`Self::pause_at`].
     pub(crate) fn is_at_pause(&self) -> bool {
         self.first().read(|session| session.pause_at == Some(session.timeline.clock()))
     }

@@ -60,8 +60,8 @@ pub(crate) struct AppState {
     pub(crate) sheet_open: bool,
     /// True if the Algorithm tab shows the Rust source instead of pseudocode.
     pub(crate) shows_rust: bool,
-    /// The rule that the user looked up in the Algorithm tab, and a counter that makes the tab
-    /// scroll to it again on a repeated click.
+    /// The rule that the user looked up in the Algorithm tab, and a click counter that makes the
+    /// tab scroll to the rule on every click.
     pub(crate) citation: Option<(Citation, u32)>,
     /// The height of the current lesson card, in pixels.
     pub(crate) card_height: u32,
@@ -85,7 +85,7 @@ pub(crate) struct AppState {
     pub(crate) revealed_step: Option<usize>,
     /// The notice to show until the user dismisses it.
     pub(crate) notice: Option<Notice>,
-    /// True from a click on the search button until the search field has the focus.
+    /// True after the user clicks the search button, until the search field receives the focus.
     pub(crate) wants_search: bool,
     /// The current page of the help dialog, if it is open.
     pub(crate) help: Option<HelpPage>,
@@ -98,7 +98,7 @@ pub(crate) struct AppState {
 pub(crate) enum HelpPage {
     /// The list of manual pages, the keyboard shortcuts and the preferences.
     Contents,
-    /// The page of the manual with this file name, without `.md`.
+    /// A manual page, identified by its file name without the `.md` extension.
     Manual(&'static str),
 }
 
@@ -124,7 +124,7 @@ pub(crate) enum Panel {
     Logs,
     /// Messages in flight.
     Messages,
-    /// The protocol's properties and known bugs.
+    /// The protocol's properties and injectable bugs.
     Properties,
     /// Randomized testing and model checking.
     Verify,
@@ -214,7 +214,7 @@ pub(crate) enum AppAction {
     SetTool(Tool),
     /// Shows a tab of the side panel.
     ShowPanel(Panel),
-    /// Shows the line of a rule in the Algorithm tab.
+    /// Shows the pseudocode line for a rule in the Algorithm tab.
     ShowRule(Citation),
     /// Switches the Algorithm tab between pseudocode and Rust.
     ShowRust(bool),
@@ -261,7 +261,7 @@ pub(crate) enum AppAction {
     Reveal(Option<usize>),
     /// Shows or dismisses a notice.
     SetNotice(Option<Notice>),
-    /// Requests the focus for the search field, or records that it has the focus.
+    /// Requests the focus for the search field, or clears the request once the field is focused.
     SetWantsSearch(bool),
     /// Opens the help dialog at a page, or closes it.
     SetHelp(Option<HelpPage>),
@@ -481,7 +481,8 @@ impl AppState {
 
     fn select(&mut self, selection: Selection) {
         self.selection = selection;
-        // While the user builds a scenario, clicks in the cluster view alternate with these tabs.
+        // Keep these tabs open, because the user alternates between them and the cluster view while
+        // building a scenario.
         let is_building =
             self.panel == Panel::Script || (self.is_manual && self.panel == Panel::Messages);
         if selection != Selection::Nothing && !self.panel.affects_layout() && !is_building {
@@ -489,7 +490,7 @@ impl AppState {
         }
     }
 
-    /// Under manual delivery, the waiting messages replace the cluster overview as the default tab.
+    /// With manual delivery, the Messages tab replaces the cluster overview as the default tab.
     fn set_manual(&mut self, is_manual: bool) {
         self.is_manual = is_manual;
         if is_manual && self.panel == Panel::Inspector && self.selection == Selection::Nothing {

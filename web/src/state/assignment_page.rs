@@ -10,9 +10,9 @@ pub(crate) enum AssignmentPage {
     Start,
     /// The student's page for the assignment in the query string.
     Student,
-    /// The teacher's editor.
+    /// The assignment editor for teachers.
     Composer,
-    /// The table of students by items.
+    /// The table of scores, with a row per student and a column per item.
     Gradebook,
     /// A summary of the submission in the query string.
     Submission,

@@ -21,7 +21,7 @@ pub(crate) enum Surface {
 pub(crate) struct Presentation {
     /// How much of the UI is shown.
     pub(crate) surface: Surface,
-    /// Whether to autoplay, or `None` if the URL does not specify it.
+    /// Whether to autoplay, or `None` if the URL does not set this option.
     pub(crate) play: Option<bool>,
     /// The initial playback speed.
     pub(crate) speed: Option<Speed>,

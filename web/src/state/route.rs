@@ -12,7 +12,7 @@ pub(crate) enum Route {
     Home,
     /// The gallery, with the path of a subpage such as `/incidents`.
     Gallery(String),
-    /// The lab, with the run to open.
+    /// The simulator page, with the run to open.
     Lab(Source),
     /// An experiment ID and its settings as a query string.
     Experiment(String, String),
@@ -22,7 +22,7 @@ pub(crate) enum Route {
     Editor(String),
 }
 
-/// The source of the run in the lab.
+/// The source of the run on the simulator page.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Source {
     /// A new run of the named protocol, or of the first protocol in the catalog.
@@ -78,7 +78,7 @@ impl Route {
         }
     }
 
-    /// True if `fragment` names an unknown page and this route is the fallback. Fragments that
+    /// True if `fragment` refers to an unknown page and this route is the fallback. Fragments that
     /// third parties append do not start with a slash, and are not reported.
     pub(crate) fn is_fallback_for(&self, fragment: &str) -> bool {
         *self == Self::Home && fragment.starts_with("#/") && !parts(fragment).0.is_empty()
@@ -139,7 +139,7 @@ impl Route {
         matches!(self, Self::Lab(_)) || matches!(self, Self::Editor(page) if page != LABS_PATH)
     }
 
-    /// The source that the lab opens, or `None` on pages without a lab.
+    /// The source of the run to open, or `None` on pages without a run.
     pub(crate) fn source(&self) -> Option<Source> {
         match self {
             Self::Home => Some(Source::NewRun(None)),
@@ -152,7 +152,7 @@ impl Route {
 }
 
 impl Source {
-    /// The run on the home page. It opens while the leader is replicating the third write.
+    /// The demo run on the home page. It opens while the leader is replicating the third write.
     pub(crate) fn demo() -> Self {
         const RUN: &str = "n5.c1.x1.d20-50.w0.f1.Pheartbeat-100~10.fire.A.election\
                            ~150.X.L.S1~400.X.L.S4~600.X.L.S7~642.end";
@@ -172,7 +172,7 @@ impl Source {
         }
     }
 
-    /// The name or scenario text, which identifies the protocol to load.
+    /// The protocol ID or scenario text, which determines the protocol to load.
     pub(crate) fn text(&self) -> &str {
         match self {
             Self::NewRun(name) => name.as_deref().unwrap_or_default(),

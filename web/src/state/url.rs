@@ -24,12 +24,12 @@ pub(crate) fn settings(query: &str) -> impl Iterator<Item = (&str, String)> {
     pairs(query).map(|(name, value)| (name, unescape(value)))
 }
 
-/// The decoded options in the query of a fragment.
+/// The decoded options in a fragment's query string.
 pub(crate) fn fragment_settings(fragment: &str) -> impl Iterator<Item = (&str, String)> {
     settings(parts(fragment).1)
 }
 
-/// Sets an option in the query of a fragment, or removes it if `value` is `None`.
+/// Sets an option in a fragment's query string, or removes the option if `value` is `None`.
 pub(crate) fn with_setting(fragment: &str, name: &str, value: Option<&str>) -> String {
     let (path, query) = fragment.split_once('?').unwrap_or((fragment, ""));
     let path = if path.is_empty() { "#/" } else { path };

@@ -18,7 +18,7 @@ quorate_proto::phrases! {
     DISK_LOSES_WRITES = "Lose acknowledged writes on crash", "宕机时丢失已确认的写入";
     DISK_STALLED = "Stall writes", "写入挂起";
     DISK_LOSES_TRUNCATIONS = "Lose log truncations on crash", "宕机时丢失日志截断操作";
-    DISK_TORN = "Tear the last write on crash", "宕机时最后一次写入不完整";
+    DISK_TORN = "Torn last write on crash", "宕机时最后一次写入不完整";
     WIPE = "Wipe disk", "清空磁盘";
     ISOLATE = "Isolate", "隔离节点";
     REJOIN = "Reconnect", "恢复连接";
@@ -34,7 +34,7 @@ quorate_proto::phrases! {
     DELAY_500_MS = "Delay 500 ms", "延迟 500 ms";
     DUPLICATE = "Duplicate", "复制";
     CUT_BOTH(one, other) = "Cut {one}–{other} in both directions", "双向切断 {one}–{other}";
-    CUT_ONE_WAY(from, to) = "Cut only the link from {from} to {to}", "仅切断 {from} 到 {to}";
+    CUT_ONE_WAY(from, to) = "Cut only the link from {from} to {to}", "仅切断 {from} 到 {to} 的链路";
     HEAL_LINK(one, other) = "Heal {one}–{other}", "恢复 {one}–{other}";
     HEAL_ALL = "Heal all links", "恢复所有链路";
     CRASH_ALL = "Crash all nodes", "所有节点宕机";

@@ -5,7 +5,7 @@ quorate_proto::phrases! {
     FULL_LISTING = "Full listing, with all optional features", "完整伪代码（含所有可选功能）";
     ON = "on", "开";
     OFF = "off", "关";
-    SHOW_LINE = "Show in the algorithm", "在算法中查看";
+    SHOW_LINE = "Show in the Algorithm tab", "在算法中查看";
 
     NODE_TO_FOLLOW = "Node to follow", "跟踪的节点";
     ALL_NODES = "All nodes", "所有节点";
@@ -18,7 +18,7 @@ quorate_proto::phrases! {
     NO_RECENT_EXECUTION = "No line was executed recently", "最近没有执行记录";
     INSPECT_EVENT = "Inspect this event", "查看该事件的详情";
     MESSAGE_FROM(message, node) = "{message} from {node}", "来自 {node} 的 {message}";
-    SEVERAL_LINES(count) = "One of the {count} highlighted lines ran.",
+    SEVERAL_LINES(count) = "One of the {count} highlighted lines was executed.",
         "执行的是 {count} 个高亮行中的一行。";
 
     BREAKPOINT = "Breakpoint", "断点";

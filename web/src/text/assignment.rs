@@ -1,4 +1,4 @@
-//! Strings for the student's side of an assignment, and those that all assignment pages share.
+//! Strings for the student's assignment page, and strings shared by all assignment pages.
 
 quorate_proto::phrases! {
     TITLE = "Assignments", "作业";
@@ -24,7 +24,7 @@ quorate_proto::phrases! {
     SAVED_ASSIGNMENTS = "Saved in this browser", "此浏览器中保存的作业";
     CREATE_HELP =
         "Combine lessons, exercises, questions and labs into one link.",
-        "把教程、练习、问题和编程实验组合成一个链接。";
+        "把教程、练习、问题和编程实验组合成一份作业，用一个链接发布。";
     GRADEBOOK_HELP =
         "Grade the submissions for an assignment and export the scores.", "为作业评分并导出成绩。";
     SINGLE_EXERCISE_HELP =
@@ -53,8 +53,8 @@ quorate_proto::phrases! {
         "Your exercises depend on your student ID, so enter it exactly as your school issued it.",
         "练习内容由学号决定，请准确填写。";
     ID_CHANGE_WARNING =
-        "A different student ID gets different exercises. If you change it, you must solve the \
-         exercises again. Your other answers are kept.",
+        "The exercises depend on your student ID. If you change the ID, you must solve them again. \
+         Your other answers are kept.",
         "学号不同，练习内容也不同。修改学号后需要重做练习，其他答案会保留。";
     KEEP_ID = "Keep the previous ID", "保留原学号";
     CHANGE_ID = "Change the ID", "修改学号";
@@ -96,8 +96,8 @@ quorate_proto::phrases! {
     OPEN_PROGRESS = "Open progress file", "打开进度文件";
     IMPORTED = "The answers from the file have been added.", "已导入文件中的答案。";
     IMPORT_WARNING =
-        "This browser has answers that differ from those in the file. Opening the file replaces \
-         them.",
+        "The answers saved in this browser differ from those in the file. Opening the file \
+         replaces them.",
         "此浏览器中的部分答案与文件不同，打开文件会覆盖这些答案。";
     REPLACE = "Replace my answers", "覆盖现有答案";
     START_OVER = "Start over", "重新开始";

@@ -6,13 +6,13 @@ quorate_proto::phrases! {
     LAMPORT = "Lamport", "Lamport";
     VECTOR = "Vector", "向量时钟";
     LAMPORT_RULE =
-        "Each event adds 1 to its node's counter; receiving a message sets it to max(own, \
-         received) + 1.",
+        "Each event increments its node's counter; receiving a message sets the counter to \
+         max(local, received) + 1.",
         "每个事件使本节点的计数器加 1；收到消息时，计数器设为 max(本地值, 收到的值) + 1。";
     VECTOR_RULE =
-        ": each event adds 1 to its own entry; receiving a message first takes the entry-wise \
-         maximum.",
-        "：每个事件使自己的分量加 1；收到消息时先逐分量取最大值。";
+        ": each event increments its node's entry; on receipt, the node first takes the \
+         element-wise maximum.",
+        "：每个事件使本节点的分量加 1；收到消息时先逐分量取最大值。";
     SELECT_EVENT_HINT = "Select an event to see its causal past and future.",
         "选择一个事件，可查看它的因果过去和因果未来。";
     CONCURRENT_EVENTS_NOTE =

@@ -44,15 +44,15 @@ quorate_proto::phrases! {
     INVARIANT = "No node has a negative message count.", "任何节点的消息计数都不为负数。";
 
     SOURCE_CODE = "Source code", "源代码";
-    KEYS = "Esc, then Tab leaves the editor", "先按 Esc 再按 Tab 离开编辑器";
+    KEYS = "To leave the editor, press Esc, then Tab", "先按 Esc 再按 Tab 离开编辑器";
     LINE(number) = "Line {number}", "第 {number} 行";
     RAN_LAST(node) = "ran last on {node}", "{node} 最后执行";
     HALTED_HERE(node) = "halted {node}", "{node} 在此停机";
     RAN_AT(node, time) = "ran last on node {node}, at {time}", "节点 {node} 于 {time} 最后执行";
     HALTED_AT(node, time) = "(Node {node} halted at {time}.)", "（节点 {node} 于 {time} 停机。）";
-    UP_TO_DATE = "The run uses this code.", "当前运行使用的就是这份代码。";
-    CODE_CHANGED = "The animation uses older code. Click Run to update it.",
-        "动画使用的仍是修改前的代码，点击“运行”即可更新。";
+    UP_TO_DATE = "The run is using the current code.", "当前运行使用的就是这份代码。";
+    CODE_CHANGED = "The run is using older code. Click Run to update it.",
+        "当前运行使用的仍是修改前的代码，点击“运行”即可更新。";
 
     CONSOLE = "Console", "控制台";
     CONSOLE_EMPTY = "Output from print() appears here.", "print() 的输出会显示在这里。";
@@ -90,8 +90,9 @@ quorate_proto::phrases! {
     PROPERTY_HOLDS = ": holds", "：成立";
     PROPERTY_VIOLATED = ": violated", "：不成立";
     PROPERTY_PENDING = ": pending", "：待满足";
-    OPEN_IN_LAB = "Open in the lab", "在模拟器中打开";
-    OPEN_IN_LAB_HELP = "The lab has all settings, the event log and the model checker",
+    OPEN_IN_LAB = "Open in the simulator", "在模拟器中打开";
+    OPEN_IN_LAB_HELP =
+        "The simulator page provides all settings, the event log and the model checker",
         "模拟器提供全部设置、事件日志和模型检测";
     START_LESSON = "Start the lesson", "开始教程";
     STATE_CHANGES = "State changes", "状态变化";
@@ -104,7 +105,7 @@ quorate_proto::phrases! {
     NOT_SET = "not set", "未设置";
 
     CUSTOM_CODE = "Custom code", "自定义代码";
-    CUSTOM_CODE_HELP = "This run uses code that a user wrote. The code runs in a sandbox.",
+    CUSTOM_CODE_HELP = "This run uses a custom protocol. Its code runs in a sandbox.",
         "本次运行使用用户编写的代码，代码在沙箱中执行。";
     EDIT_COPY = "Edit a copy", "编辑副本";
     CHECKER = "Checker", "检查脚本";

@@ -4,34 +4,35 @@ quorate_proto::phrases! {
     ASSIGNMENT_TITLE = "Assignment title", "作业标题";
     INSTRUCTIONS = "Instructions (optional)", "作业说明（可选）";
     NEW = "New", "新建";
-    OPEN_FILE = "Open teacher file", "打开教师文件";
-    SAVE_FILE = "Save teacher file", "保存教师文件";
+    OPEN_FILE = "Open assignment definition", "打开作业定义文件";
+    SAVE_FILE = "Save assignment definition", "保存作业定义文件";
     DUPLICATE_IDS =
         "Two items in the file have the same ID. Give each item its own ID.",
         "文件中有两道题的 ID 相同，请为每道题使用不同的 ID。";
     UNSAVED_TITLE = "Save the current assignment?", "是否保存当前作业？";
     UNSAVED_WARNING =
-        "The current assignment has changes that are not in a teacher file. You need that file to \
-         grade it.",
-        "当前作业的修改尚未保存到教师文件，而评分时需要这个文件。";
+        "The assignment has unsaved changes. You need the assignment definition file for grading.",
+        "当前作业的修改尚未保存到作业定义文件，而评分时需要这个文件。";
     SAVE_AND_CONTINUE = "Save and continue", "保存并继续";
     DISCARD = "Discard changes", "放弃修改";
     DRAFT_SAVED = "The draft is saved in this browser.", "草稿已保存在此浏览器中。";
     DRAFT_NOT_SAVED =
-        "Browser storage is disabled or full. Save the teacher file before you close or reload \
-         this page.",
-        "浏览器存储已被禁用或已满。关闭或刷新页面前，请先保存教师文件。";
+        "Browser storage is disabled or full. Save the assignment definition before you close or \
+         reload this page.",
+        "浏览器存储已被禁用或已满。关闭或刷新页面前，请先保存作业定义文件。";
 
     SETTINGS = "Settings", "设置";
     MODE = "Mode", "模式";
     GRADED = "Graded", "计分作业";
     GRADED_HELP =
-        "The student link contains no answers to your questions, and gives no feedback on them.",
+        "The student link does not contain the answers to your questions, so students get no \
+         feedback on them.",
         "学生链接不含自编问题的答案，也不提示对错。";
     PRACTICE = "Practice", "自主练习";
     PRACTICE_HELP =
-        "Students can check their answers and read your explanations.", "学生可以核对答案并查看解析。";
-    VARIANTS = "Variants for each student", "每名学生使用不同的变体";
+        "Students can check their answers and read your explanations.",
+        "学生可以核对答案并查看解析。";
+    VARIANTS = "Per-student variants", "每名学生使用不同的变体";
     VARIANTS_HELP =
         "Node roles and values in exercises depend on the student ID, so most copied solutions \
          fail.",
@@ -47,7 +48,8 @@ quorate_proto::phrases! {
     ADD_QUESTION = "Add a question", "添加问题";
     BUILT_IN_ITEM = "Browse built-in items", "选择内置题目";
     CUSTOM_ITEM = "Paste a link or script", "粘贴链接或脚本";
-    TOO_MANY_ITEMS(max) = "An assignment can have at most {max} items.", "一份作业最多 {max} 道题。";
+    TOO_MANY_ITEMS(max) =
+        "An assignment can have at most {max} items.", "一份作业最多 {max} 道题。";
     PICKER_TITLE = "Built-in items", "内置题目";
     SEARCH = "Search by title, protocol or topic", "按标题、协议或主题搜索";
     NOTHING_FOUND = "No items match your search.", "没有符合条件的题目。";
@@ -104,7 +106,7 @@ quorate_proto::phrases! {
     FEEDBACK(number) = "Feedback for choice {number} (optional)", "选项 {number} 的解析（可选）";
 
     PREPARING = "Preparing the assignment…", "正在准备作业…";
-    STEP_SAVE = "Save the teacher file", "保存教师文件";
+    STEP_SAVE = "Save the assignment definition", "保存作业定义文件";
     STEP_SAVE_HELP =
         "It contains the answers, so keep it private. You need it to grade or edit the assignment.",
         "文件中含有答案，请勿外传。评分和修改作业都需要它。";
@@ -112,9 +114,11 @@ quorate_proto::phrases! {
     STEP_SHARE = "Give students the link or the file", "把链接或文件发给学生";
     SAVE_STUDENT_FILE = "Save student file", "保存学生版文件";
     VARIANT_SUMMARY(number, count, percent) =
-        "Item {number} has {count} variants. A copied solution fails for {percent}% of classmates.",
+        "Item {number} has {count} variants. A copied solution fails for {percent}% of other \
+         students.",
         "第 {number} 题有 {count} 个变体，照抄解答的学生中有 {percent}% 无法通过。";
-    NO_VARIANTS(number) = "Item {number} is the same for all students.", "第 {number} 题对所有学生都相同。";
+    NO_VARIANTS(number) =
+        "Item {number} is the same for all students.", "第 {number} 题对所有学生都相同。";
     STEP_GRADE = "Grade the submissions", "为作业评分";
     STEP_GRADE_HELP =
         "Each student submits one link or file. Collect them with your course site or a form.",

@@ -31,9 +31,9 @@ quorate_proto::phrases! {
     OPEN = "Open a link or script", "打开链接或脚本";
     PAGE_NOT_FOUND = "Page not found.", "页面不存在。";
     PROTOCOL_OVERVIEW(protocol) = "{protocol} overview", "{protocol} 概览";
-    PROTOCOL_OVERVIEW_HELP = "messages, pseudocode, correctness, known bugs",
-        "消息、伪代码、正确性、已知缺陷";
-    PROPERTIES = "Properties and known bugs", "性质与已知缺陷";
+    PROTOCOL_OVERVIEW_HELP = "messages, pseudocode, correctness, injectable bugs",
+        "消息、伪代码、正确性、可注入的缺陷";
+    PROPERTIES = "Properties and injectable bugs", "性质与可注入的缺陷";
     OTHER_PROPERTIES = "Also checked in every run", "其他检查项";
     RELATED_INCIDENTS = "Real-world incidents", "故障案例";
     SETTINGS = "Default settings", "默认设置";

@@ -2,15 +2,15 @@
 
 quorate_proto::phrases! {
     CHOOSE_ASSIGNMENT =
-        "Open the teacher file of the assignment. It contains the answer key.",
-        "请打开这份作业的教师文件，其中包含标准答案。";
+        "Open the assignment definition, which contains the answer key.",
+        "请打开作业定义文件，其中包含标准答案。";
     USE_DRAFT = "Use the draft: ", "使用草稿：";
     DRAFT_DIFFERS =
         "Your draft is a different version of this assignment.", "草稿与正在评分的作业版本不同。";
     OTHER_TEACHER_FILE =
-        "This file was ignored, because it is a different version of the current teacher file. If \
-         it is yours, open it separately.",
-        "此文件是当前教师文件的另一个版本，已忽略。如果它是你的文件，请单独打开。";
+        "This file was ignored, because it is a different version of the current assignment \
+         definition. If it is yours, open it separately.",
+        "此文件是当前作业定义文件的另一个版本，已忽略。如果这是你自己的文件，请单独打开。";
     SUBMISSIONS = "Submissions", "学生提交";
     PASTE = "Paste submission links, or rows from a spreadsheet", "粘贴提交链接，或表格中的若干行";
     ADD_PASTED = "Add pasted text", "添加粘贴内容";
@@ -49,7 +49,8 @@ quorate_proto::phrases! {
     PENDING_COUNT(count) =
         "Answers without a score: {count}. The totals do not include them yet.",
         "还有 {count} 个答案未评分，尚未计入总分。";
-    TESTING_LABS(done, all) = "Testing lab code: {done} of {all}", "正在测试实验代码：{done} / {all}";
+    TESTING_LABS(done, all) =
+        "Testing lab code: {done} of {all}", "正在测试实验代码：{done} / {all}";
     TABLE = "Scores", "成绩表";
     SCORE_ITEM(number) = "Score item {number}", "批改第 {number} 题";
     NEEDS_SCORING = "Needs scoring", "待批改";

@@ -26,16 +26,17 @@ quorate_proto::phrases! {
     TIME = "Time", "时间";
 
     SPREAD_GROWING(share) =
-        "{share} of nodes have the update. Most contacts reach a node that does not have it yet.",
+        "{share} of nodes have received the update. Most messages reach a node that has not \
+         received it yet.",
         "{share} 的节点已收到更新。多数消息发给了尚未收到更新的节点。";
     SPREAD_SLOWING(share) =
-        "{share} of nodes have the update. Most contacts are now redundant, so nodes stop \
+        "{share} of nodes have received the update. Most messages are now redundant, so nodes stop \
          spreading it.",
         "{share} 的节点已收到更新。多数消息已是冗余的，节点陆续停止传播。";
     SPREAD_STOPPED(share) =
         "The update has stopped spreading. {share} of nodes will never receive it.",
         "传播已停止，{share} 的节点不会再收到更新。";
-    ALL_RECEIVED = "All nodes have the update, and it has stopped spreading.",
+    ALL_RECEIVED = "All nodes have received the update, and it has stopped spreading.",
         "所有节点都已收到更新，传播已停止。";
 
     CONTACTED_NODES = "Nodes contacted", "传播记录";

@@ -5,7 +5,8 @@ quorate_proto::phrases! {
     PRINT_TEACHER_SHEET = "Print teacher sheet", "打印教师版讲义";
     TEACHER_SHEET = "Teacher sheet with answers", "教师版（含答案）";
     NAME = "Name", "姓名";
-    SCAN_OR_CLICK = "Scan the code, or click this link in the PDF: ", "扫描二维码，或在 PDF 中点击链接：";
+    SCAN_OR_CLICK =
+        "Scan the code, or click this link in the PDF: ", "扫描二维码，或在 PDF 中点击链接：";
     CLICK =
         "The link is too long for a QR code. If this sheet is printed, use the link or file from \
          your teacher. In the PDF, click: ",
@@ -14,7 +15,7 @@ quorate_proto::phrases! {
     OPEN_FILE_AT = "To open a file, go to ", "如需打开文件，请访问 ";
     LEGEND =
         "Filled log entries are committed; dashed entries are uncommitted.",
-        "实心的日志条目已提交，虚线的尚未提交。";
+        "实心框表示已提交的日志条目，虚线框表示尚未提交的条目。";
     GOAL = "Goal", "目标";
     MAX_ACTIONS(count) = "Maximum number of actions: {count}", "最多 {count} 次操作";
     YOUR_ACTIONS = "Your actions, and why they work:", "写出你的操作，并说明理由：";

@@ -8,7 +8,7 @@ quorate_proto::phrases! {
     INVARIANTS_HOLD = "All invariants hold", "不变式均成立";
     PLAY = "Play", "播放";
     PAUSE = "Pause", "暂停";
-    OPEN_RUN = "Open this run in the lab", "在模拟器中打开本次运行";
+    OPEN_RUN = "Open this run in the simulator", "在模拟器中打开本次运行";
 
     CRASH_LEADER = "Crash the leader", "让 Leader 宕机";
     RESTART(node) = "Restart node {node}", "重启节点 {node}";
@@ -19,7 +19,8 @@ quorate_proto::phrases! {
     SENDING(key, value, node) = "The client is sending {key}={value} to {node}.",
         "客户端正在向 {node} 发送 {key}={value}。";
     REPLICATING(key, value, copies, nodes) =
-        "The entry {key}={value} is stored on {copies} of {nodes} nodes. It needs a majority.",
+        "The entry {key}={value} is stored on {copies} of {nodes} nodes. Committing needs a \
+         majority.",
         "{key}={value} 已写入 {copies}/{nodes} 个节点，过半即可提交。";
     AWAITING_ACKS(key, value, leader) =
         "A majority has {key}={value}. {leader} commits it when their acknowledgments arrive.",

@@ -60,7 +60,7 @@ quorate_proto::phrases! {
     RESPONSE_EMPTY = "OK: no value", "成功：空值";
     RESPONSE_MISMATCH = "mismatch, value unchanged", "不匹配，值未修改";
     RESPONSE_REDIRECT(node) = "redirect to {node}", "重定向到 {node}";
-    RESPONSE_TRY_ANOTHER_NODE = "try another node", "请重试其他节点";
+    RESPONSE_TRY_ANOTHER_NODE = "try another node", "请向其他节点重试";
     RESPONSE_REJECTED = "rejected", "被拒绝";
     OVERVIEW = "Cluster", "集群";
     OVERVIEW_HELP = "Select a node, message or event to inspect it.",

@@ -1,4 +1,4 @@
-//! Strings for the study reference: protocol pages, the comparison table and the concepts.
+//! Strings for the reference section: protocol pages, the comparison table and the concepts.
 
 quorate_proto::phrases! {
     CONTENTS = "Contents", "目录";
@@ -8,7 +8,7 @@ quorate_proto::phrases! {
     NORMAL_CASE = "Space-time diagram of normal operation", "正常流程的时空图";
     NORMAL_CASE_CAPTION(lesson, from, to) =
         "Simulated from the lesson “{lesson}”, {from} to {to}. Time runs from left to right. ",
-        "由教程“{lesson}”模拟生成，时间从左到右为 {from} 至 {to}。";
+        "由教程“{lesson}”模拟生成，时间范围为 {from} 至 {to}，时间轴从左向右。";
     HEARTBEATS_HIDDEN = "Heartbeats are not shown. ", "图中省略了心跳。";
     OPEN_RUN = "Open this run", "打开这次运行";
     STEP(protocol, lesson, number, count) =
@@ -18,7 +18,7 @@ quorate_proto::phrases! {
 
     CONCEPTS = "Concepts", "概念";
     CONCEPTS_DESCRIPTION =
-        "Definitions of the terms behind the protocols, each with runs that illustrate it.",
+        "Definitions of the key concepts, each with runs that illustrate it.",
         "协议背后的基本概念。每个词条都有定义和可运行的示例。";
     ALL_CONCEPTS = "All concepts", "全部概念";
     RUNS = "See it in a run", "运行示例";
@@ -30,7 +30,7 @@ quorate_proto::phrases! {
         "点击任意单元格，即可跳到运行中的对应时刻。";
     WATCH = "Watch", "观看";
     MEASURED_NOTE = "Measured in the simulator for each protocol.", "各协议在模拟器中的实测结果。";
-    MEASURED_RUN(protocol) = "{protocol} · the median run", "{protocol} · 结果为中位数的一次运行";
+    MEASURED_RUN(protocol) = "{protocol} · the median run", "{protocol} · 中位数对应的运行";
     WRITE_CAPTION(count) =
         "Every server has applied the write. This took {count} messages between servers, not \
          counting heartbeats and checksums.",
@@ -41,7 +41,8 @@ quorate_proto::phrases! {
          and can accept writes again.",
         "被暂停的节点在 {time} 前失去响应。其他节点已发现故障，现在可以重新接受写入。";
     FAILOVER_NOTE(p99) = "Median; p99 is {p99}", "中位数；P99 为 {p99}";
-    INCIDENT_COUNT(protocol, count) = "{protocol} incidents: {count}", "{protocol} 案例：{count} 个";
+    INCIDENT_COUNT(protocol, count) =
+        "{protocol} incidents: {count}", "{protocol} 案例：{count} 个";
     MEASUREMENT_CONDITIONS(nodes, min, max, seeds) =
         "Measured in the simulator: {nodes} nodes, {min} to {max} latency, default timeouts, \
          median of {seeds} seeds. Messages are counted until every node has applied the write, \
@@ -51,5 +52,5 @@ quorate_proto::phrases! {
          消息数统计到所有节点都应用该写入为止，不含心跳和校验和，一次组播计为一条。\
          故障切换从 Leader 或环成员失去响应算起，耗时主要取决于超时设置。";
     RERUN = "Rerun the measurements", "重新测量";
-    SIDE_BY_SIDE = "Run two side by side", "并排运行两个协议";
+    SIDE_BY_SIDE = "Run two protocols side by side", "并排运行两个协议";
 }

@@ -10,7 +10,8 @@ quorate_proto::phrases! {
         "Manual delivery is on. Deliver a message or expire a timer to continue.",
         "已开启手动投递。请投递一条消息或触发一个定时器，运行才会继续。";
     NEW_MANUAL_RUN = "New manual run", "新建手动运行";
-    NEW_MANUAL_RUN_HELP = "Restart from time 0 with manual delivery", "从时刻 0 重新开始，并开启手动投递";
+    NEW_MANUAL_RUN_HELP =
+        "Restart from time 0 with manual delivery", "从时刻 0 重新开始，并开启手动投递";
     START_MANUAL = "Start with manual delivery", "从一开始就手动投递";
     ADVANCE_CLOCK = "Advance 100 ms", "前进 100 ms";
     ADVANCE_CLOCK_HELP = "Advance the clocks, for example to let a lease expire",
@@ -61,8 +62,8 @@ quorate_proto::phrases! {
     CLIENT_REQUEST = "client request", "客户端请求";
     CLIENT_RESPONSE = "client response", "客户端响应";
     APPLIES_TO = "Applies to", "作用范围";
-    NEXT_MESSAGES = "next N only", "接下来的 N 条";
-    UNTIL_CLEARED = "all until cleared", "全部，直到清除";
+    NEXT_MESSAGES = "next N messages", "接下来的 N 条";
+    UNTIL_CLEARED = "all messages until cleared", "所有消息，直到清除规则";
     MESSAGE_COUNT = "Number of messages", "消息条数";
     SAME_ENDPOINTS = "The sender and the receiver must be different.", "发送方和接收方不能相同。";
     ONE_LINK_ONLY = "In this exercise, a fault must apply to one sender and one receiver.",
@@ -74,7 +75,8 @@ quorate_proto::phrases! {
 
     PARTITION_TITLE = "Partition into groups", "划分多个分区";
     OPEN_PARTITION_FORM = "Partition into groups…", "划分多个分区…";
-    PARTITION_HELP = "Nodes can communicate only within their group.", "只有同一分区内的节点才能通信。";
+    PARTITION_HELP =
+        "Nodes can communicate only within their group.", "只有同一分区内的节点才能通信。";
     GROUP(number) = "Group {number}", "分区 {number}";
     GROUP_OF(node) = "Group of {node}", "{node} 所在的分区";
     TOO_FEW_GROUPS = "Assign the nodes to at least two groups.", "请将节点分到至少两个分区。";
@@ -102,7 +104,7 @@ quorate_proto::phrases! {
     RESET_DISK = "Reset disk", "恢复磁盘";
 
     NODE_SETTINGS = "Node settings", "节点设置";
-    NODE_SETTINGS_TITLE(node) = "Settings of {node}", "{node} 的设置";
+    NODE_SETTINGS_TITLE(node) = "Settings for {node}", "{node} 的设置";
     OPEN_NODE_SETTINGS = "Node settings…", "节点设置…";
     NODE_SETTINGS_HELP =
         "Changes apply immediately and only to this node, as in a rolling upgrade.",

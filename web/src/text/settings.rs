@@ -37,7 +37,7 @@ quorate_proto::phrases! {
     SEED = "Seed", "随机种子";
     NEW_SEED = "New seed", "更换种子";
     REPEAT_ACTIONS(count) = "Replay existing actions ({count})", "重放已有操作（{count}）";
-    INVALID_SETTINGS = "Settings not applied. The run needs ", "设置未生效，要求：";
+    INVALID_SETTINGS = "Settings not applied. The run requires ", "设置未生效，要求：";
     START = "Start new run", "开始新运行";
     RESTART_SAME = "Restart with the same settings", "按原设置重新运行";
     CHANGES_PENDING = "Start a new run to apply these changes.", "开始新运行后，这些修改才会生效。";

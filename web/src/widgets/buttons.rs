@@ -8,7 +8,7 @@ pub(crate) struct SubmitButtonProps {
     pub(crate) class: &'static str,
     #[prop_or_default]
     pub(crate) disabled: bool,
-    /// Called on a click, and on Enter in a field of the form.
+    /// Called when the user clicks the button or presses Enter in a form field.
     pub(crate) onsubmit: Callback<()>,
     pub(crate) children: Html,
 }
@@ -29,7 +29,7 @@ pub(crate) fn SubmitButton(props: &SubmitButtonProps) -> Html {
 #[derive(Properties, PartialEq)]
 pub(crate) struct FileButtonProps {
     pub(crate) label: &'static str,
-    /// The file types that the browser offers first.
+    /// The file types that the file picker shows by default.
     pub(crate) accept: &'static str,
     pub(crate) onchoose: Callback<File>,
 }

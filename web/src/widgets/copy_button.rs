@@ -63,7 +63,8 @@ pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
 /// Returns false if the clipboard is unavailable or access is denied.
 async fn copy(text: &str) -> bool {
     let navigator = gloo::utils::window().navigator();
-    // `navigator.clipboard` is undefined without HTTPS, although the binding is not optional.
+    // `navigator.clipboard` is undefined without HTTPS, but the `web_sys` binding does not return
+    // an `Option`.
     let clipboard = js_sys::Reflect::get(&navigator, &"clipboard".into());
     if !clipboard.is_ok_and(|clipboard| clipboard.is_object()) {
         return false;

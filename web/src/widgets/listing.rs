@@ -9,8 +9,8 @@ use crate::text::algorithm as texts;
 /// The deepest indentation level for which the style sheet has a class.
 const DEPTH_MAX: usize = 8;
 
-/// Renders a protocol's pseudocode for its default settings. If other settings change it, the
-/// complete listing follows in a collapsed section.
+/// Renders a protocol's pseudocode for its default settings. If the pseudocode depends on the
+/// settings, the complete listing follows in a collapsed section.
 pub(crate) fn pseudocode(meta: &'static Meta, language: Language) -> Html {
     let all = quorate_algorithm::pseudocode(meta).unwrap_or_default();
     let default = all.for_settings(&Parameters::defaults(meta), &[], Bugs::default());
@@ -48,7 +48,7 @@ fn static_handler(handler: &Handler, conditions: Option<&Meta>, language: Langua
 }
 
 /// Renders a handler's heading, with `arguments` in place of its parameter names if given. If
-/// `conditions` is set, names the settings under which the handler applies.
+/// `conditions` is set, also shows the settings under which the handler applies.
 pub(crate) fn heading(
     handler: &Handler,
     conditions: Option<&Meta>,
@@ -79,8 +79,8 @@ fn split_parameters(heading: &str) -> (&str, Option<&str>) {
     call.map_or((heading, None), |(name, list)| (name, Some(list)))
 }
 
-/// Renders a line with syntax highlighting. If `conditions` is set, names the settings under which
-/// the line applies.
+/// Renders a line with syntax highlighting. If `conditions` is set, also shows the settings under
+/// which the line applies.
 pub(crate) fn code(
     line: &Line,
     syntax: Syntax,

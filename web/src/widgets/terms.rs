@@ -1,7 +1,7 @@
 //! Links technical terms in a lesson to their concept entries.
 //!
-//! This module loads with the lab. To keep that chunk small, it contains only the terms and not the
-//! text of the entries.
+//! This module is part of the simulator page's chunk. To keep that chunk small, it contains only
+//! the terms and not the text of the entries.
 
 use std::ops::Range;
 
@@ -62,7 +62,7 @@ fn first_uses<'a>(
     uses
 }
 
-/// Finds the terms in a text. Where several start at the same position, the longest wins.
+/// Finds the terms in a text. If several terms start at the same position, the longest one wins.
 fn mentions(text: &str, language: Language) -> Vec<(Range<usize>, &'static str)> {
     let terms: Vec<_> = all_terms(language).filter(|(_, term)| !term.is_empty()).collect();
     let mut term_matches: Vec<(Range<usize>, &str)> = Vec::new();

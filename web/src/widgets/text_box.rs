@@ -1,4 +1,4 @@
-//! A text field that reports excess text instead of truncating it.
+//! A text field that shows an error for overlong text instead of truncating it.
 
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::{AttrValue, Callback, Html, InputEvent, Properties, TargetCast, component, html};
@@ -20,10 +20,10 @@ pub(crate) struct TextBoxProps {
     pub(crate) id: Option<AttrValue>,
     #[prop_or_default]
     pub(crate) placeholder: Option<AttrValue>,
-    /// An error that the parent component has found.
+    /// A validation error from the parent component.
     #[prop_or_default]
     pub(crate) error: Option<&'static str>,
-    /// True if only screen readers need the label.
+    /// True if the label is visible only to screen readers.
     #[prop_or_default]
     pub(crate) hides_label: bool,
 }
