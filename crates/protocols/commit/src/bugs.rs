@@ -24,28 +24,29 @@ macro_rules! commit_bugs {
                 "赞成票过半就提交。即使有参与者余额不足，转账也会提交。";
             ABORTS_ON_TIMEOUT = "c2"
                 breaks ["NoUnilateralDecision", "AC1", "TCConsistent", "MoneyConserved"]
-                from "BHG ch. 7, timeout actions":
+                from "Bernstein et al. ch. 7, timeout actions":
                 "A prepared participant aborts when its timeout expires, although other nodes may \
                  have committed.",
                 "已准备的参与者超时后自行中止，而其他节点可能已经提交。";
             VOTES_BEFORE_LOGGING = "c4"
                 breaks ["NoUnilateralDecision", "AC1", "TCConsistent", "MoneyConserved"]
-                from "BHG ch. 7, recovery":
+                from "Bernstein et al. ch. 7, recovery":
                 "A participant votes Yes before its prepared record is durable. After a crash, it \
                  can no longer commit the transaction.",
                 "参与者在准备记录落盘之前就投赞成票，宕机重启后无法再提交该事务。";
-            WAITS_AFTER_RESTART = "c6" breaks [$($liveness),+] from "BHG ch. 7, recovery":
+            WAITS_AFTER_RESTART = "c6" breaks [$($liveness),+]
+                from "Bernstein et al. ch. 7, recovery":
                 "A participant that restarts in the prepared state does not request the decision. \
                  Its account stays locked, and later transfers abort.",
                 "参与者重启后仍处于已准备状态，却不查询事务结果。账户一直被锁住，\
                  后续转账都会中止。";
-            COUNTS_STALE_VETO = "c7" breaks ["AC4"] from "BHG ch. 7, AC4":
+            COUNTS_STALE_VETO = "c7" breaks ["AC4"] from "Bernstein et al. ch. 7, AC4":
                 "The coordinator does not check which transaction a No vote belongs to. A delayed \
                  No vote aborts the next transfer, which would otherwise have succeeded.",
                 "协调者不检查反对票属于哪个事务。迟到的反对票会中止下一笔本可成功的转账。";
             FORGETS_COMMIT = "c8"
                 breaks ["AC2", "AC1", "TCConsistent", "MoneyConserved"]
-                from "BHG ch. 7, garbage collection":
+                from "Bernstein et al. ch. 7, garbage collection":
                 "A participant deletes its log records as soon as it commits. When an uncertain \
                  participant later requests the decision, the participant that committed responds \
                  as if it had never voted.",

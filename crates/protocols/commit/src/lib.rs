@@ -1,7 +1,7 @@
 //! Atomic commit protocols: two-phase commit, three-phase commit and Paxos Commit.
 //!
 //! *Bernstein, Hadzilacos and Goodman, Concurrency Control and Recovery in Database Systems, 1987,
-//! chapter 7 (BHG); Gray and Lamport, Consensus on Transaction Commit, 2006.*
+//! chapter 7; Gray and Lamport, Consensus on Transaction Commit, 2006.*
 //!
 //! A distributed transaction must commit at all sites or at none. A site that votes Yes is
 //! *prepared*: it can no longer abort unilaterally, keeps its locks, and is *uncertain* until it

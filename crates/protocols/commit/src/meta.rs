@@ -12,8 +12,8 @@ use crate::{rules, texts};
 /// The index of the "aborted" notice in `NOTICES`.
 pub(crate) const ABORT_NOTICE: u8 = 0;
 
-pub(crate) const BHG: &str = "Bernstein, Hadzilacos and Goodman (BHG): Concurrency Control and \
-                              Recovery in Database Systems, 1987, chapter 7";
+pub(crate) const BHG: &str = "Bernstein, Hadzilacos and Goodman: \
+    Concurrency Control and Recovery in Database Systems, 1987, chapter 7";
 pub(crate) const GRAY_LAMPORT: &str = "Gray and Lamport: Consensus on Transaction Commit, 2006";
 
 static NOTICES: &[NoticeInfo] = &[NoticeInfo { id: "aborted", label: &texts::ABORTED }];

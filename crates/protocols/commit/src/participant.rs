@@ -11,8 +11,8 @@ use crate::variant::Variant;
 
 impl<V: Variant> Site<V> {
     /// Redirects a client to the coordinator. A retried request is forwarded instead, for two
-    /// reasons: after a timeout the client avoids the node that did not respond, and redirecting
-    /// every duplicate would multiply the requests in flight.
+    /// reasons. First, after a timeout the client avoids the node that did not respond. Second,
+    /// redirecting every duplicate would multiply the requests in flight.
     pub(crate) fn redirect(&mut self, command: &Command, cx: &mut Cx<'_, V>) {
         let latest = self.redirected.get_or_insert_with(command.id.client, || 0);
         if *latest < command.id.sequence {
@@ -106,7 +106,7 @@ impl<V: Variant> Site<V> {
         }
     }
 
-    /// Sends the decision to `to`. Returns false if this site does not know the decision.
+    /// Sends the decision to the site `to`. Returns false if this site does not know the decision.
     pub(crate) fn send_decision(
         to: NodeId,
         transaction: TransactionId,
@@ -137,7 +137,7 @@ impl<V: Variant> Site<V> {
     }
 
     /// Records an `Uncertain` reply. The site blocks once all participants are uncertain, because
-    /// the coordinator may have decided either way.
+    /// the coordinator may have either committed or aborted.
     pub(crate) fn on_uncertain(
         &mut self,
         from: NodeId,

@@ -19,41 +19,41 @@ use crate::variant::Variant;
 type Sites<'a, V> = Cluster<'a, Site<V>>;
 
 quorate_proto::properties! {
-    NO_UNILATERAL = always "NoUnilateralDecision" from "BHG ch. 7, uncertainty period":
+    NO_UNILATERAL = always "NoUnilateralDecision" from "Bernstein et al. ch. 7, uncertainty period":
         "A participant that has voted Yes never decides unilaterally while it is uncertain.",
         "参与者投出赞成票后，在得知结果之前不会单方面作出决定。";
-    UNANIMITY = always "AC3" from "BHG ch. 7, AC3":
+    UNANIMITY = always "AC3" from "Bernstein et al. ch. 7, AC3":
         "Validity: a transaction commits only if all participants have voted Yes.",
         "有效性：只有所有参与者都投了赞成票，事务才能提交。";
-    NO_NEEDLESS_ABORT = always "AC4" from "BHG ch. 7, AC4":
+    NO_NEEDLESS_ABORT = always "AC4" from "Bernstein et al. ch. 7, AC4":
         "Non-triviality: a transaction aborts only after a No vote, a crash or a timeout.",
         "非平凡性：只有出现反对票、宕机或超时，事务才会中止。";
-    NO_REVERSAL = always "AC2" from "BHG ch. 7, AC2":
+    NO_REVERSAL = always "AC2" from "Bernstein et al. ch. 7, AC2":
         "Stability: a node never reverses its decision.",
         "稳定性：节点不会推翻自己的决定。";
-    AGREEMENT = always "AC1" from "BHG ch. 7, AC1":
+    AGREEMENT = always "AC1" from "Bernstein et al. ch. 7, AC1":
         "Agreement: all nodes that decide, including the coordinator, reach the same decision.",
-        "一致性：所有作出决定的节点（包括协调者），决定都相同。";
+        "一致性：所有节点（包括协调者）作出的决定都相同。";
     CONSISTENT = always "TCConsistent" from "Gray and Lamport, TCommit.tla":
         "No participant aborts a transaction that another participant has committed.",
-        "不会有一个参与者已提交某事务，而另一个却中止了它。";
-    MONEY_CONSERVED = always "MoneyConserved" from "BHG ch. 7, atomicity":
+        "对于同一个事务，不会出现一个参与者提交、另一个参与者中止的情况。";
+    MONEY_CONSERVED = always "MoneyConserved" from "Bernstein et al. ch. 7, atomicity":
         "Whenever no account is locked, the balances add up to the initial total.",
         "只要没有账户被锁住，所有余额之和就等于初始总额。";
     TERMINATION = eventually "AC5"
-        from "BHG ch. 7, AC5" pending AsReported within termination_bound:
+        from "Bernstein et al. ch. 7, AC5" pending AsReported within termination_bound:
         "Termination: once all failures are repaired, every running node eventually decides.",
         "终止性：故障全部修复后，每个运行中的节点最终都会作出决定。";
-    BLOCKED = sometimes "Blocked" from "BHG ch. 7, blocking":
+    BLOCKED = sometimes "Blocked" from "Bernstein et al. ch. 7, blocking":
         "A running participant cannot obtain the decision and must wait with its account locked.",
-        "运行中的参与者查不到事务结果，只能持锁等待。";
-    /// The properties from here on do not apply to two-phase commit.
+        "某个运行中的参与者无法获知事务结果，只能持锁等待。";
+    /// This property and the following ones do not apply to two-phase commit.
     NON_BLOCKING = eventually "NonBlocking" from "Keidar and Dolev 1995; Gray and Lamport"
         pending AsReported within termination_bound:
         "If the running nodes are connected and include a quorum, they eventually decide, \
          regardless of which nodes are down.",
         "只要运行中的节点互相连通且构成 Quorum，无论哪些节点宕机，它们最终都会作出决定。";
-    /// Three-phase commit only.
+    /// This property applies only to three-phase commit.
     PRECOMMIT_FIRST = always "PrecommitFirst" from "Keidar and Dolev 1995":
         "No node commits before a majority has precommitted.",
         "多数派完成预提交之前，任何节点都不会提交。";
@@ -76,7 +76,7 @@ fn termination_bound(parameters: &Parameters, nodes: usize) -> Tick {
 #[derive(Clone, Default, Hash)]
 pub struct History {
     transactions: SharedVec<TransactionHistory>,
-    /// The oldest transaction that a running site has open.
+    /// The oldest transaction that is still open at a running site.
     oldest_open: Option<TransactionId>,
 }
 
@@ -128,8 +128,8 @@ impl<V: Variant> quorate_proto::History<Site<V>> for History {
     }
 
     fn is_satisfied(&self, property: usize, sites: &Sites<'_, V>) -> bool {
-        // The deadlines of both liveness properties start once a quorum is connected, but AC5
-        // applies only if all sites are up.
+        // The deadlines of both liveness properties start once a quorum is connected, but the
+        // termination property (AC5) applies only if all sites are up.
         let is_exempt = property == TERMINATION
             && has_property::<V>(NON_BLOCKING)
             && sites.nodes().any(|site| sites.status(site) != Status::Up);
@@ -267,7 +267,7 @@ const fn has_property<V: Variant>(property: usize) -> bool {
     property < V::PROPERTIES.len()
 }
 
-/// True if a quorum has durable records that justify `decision`.
+/// True if a quorum of sites has durable records that justify `decision`.
 fn is_supported<V: Variant>(
     transaction: TransactionId,
     decision: Decision,
@@ -285,7 +285,7 @@ fn oldest_open<V: Variant>(sites: &Sites<'_, V>) -> Option<TransactionId> {
     running.filter_map(|site| sites.durable(site)?.open_transaction).min()
 }
 
-/// The number of sites that durably hold a lock.
+/// The number of sites whose durable state contains a lock.
 fn locked_site_count<V: Variant>(sites: &Sites<'_, V>) -> usize {
     sites.nodes().filter_map(|site| sites.image(site)?.open_transaction).count()
 }

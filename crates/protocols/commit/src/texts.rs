@@ -69,7 +69,7 @@ quorate_proto::phrases! {
         "{node} 对转账 {number} 投了赞成票，之后却单方面作出决定";
     COMMITTED_WITHOUT_VOTES(node, number, missing) =
         "{node} committed transfer {number} without a Yes vote from {missing}",
-        "{node} 在没有 {missing} 赞成票的情况下提交了转账 {number}";
+        "{node} 未获得 {missing} 的赞成票，却提交了转账 {number}";
     ABORTED_NEEDLESSLY(node, number) =
         "{node} aborted transfer {number} without a No vote, a crash or a timeout",
         "没有出现反对票、宕机或超时，{node} 却中止了转账 {number}";
@@ -81,10 +81,10 @@ quorate_proto::phrases! {
         "{node} 既提交又中止了转账 {number}";
     DECISIONS_DIFFER(number, committed, aborted) =
         "transfer {number} is committed at {committed} and aborted at {aborted}",
-        "转账 {number} 在 {committed} 已提交，在 {aborted} 却已中止";
+        "转账 {number} 在 {committed} 上已提交，在 {aborted} 上却已中止";
     WRONG_TOTAL(total, opening) =
         "the total balance is {total}, but it was initially {opening}",
-        "各账户合计 {total}，而初始总额是 {opening}";
+        "各账户的余额合计为 {total}，而初始总额为 {opening}";
 
     SUCCESS = "a transfer commits", "转账提交成功";
 }

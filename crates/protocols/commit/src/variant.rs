@@ -81,21 +81,22 @@ pub trait Variant: Clone + Default + Hash + 'static {
     /// Resends unacknowledged decisions.
     fn resend(&self, _cx: &mut Cx<'_, Self>) {}
 
-    /// Rebuilds the volatile state from the log.
+    /// Returns the volatile state, rebuilt from the log.
     fn restore(_cx: &Cx<'_, Self>) -> Self {
         Self::default()
     }
 
-    /// Drops the open transaction's volatile state once it is decided or another leader takes over.
+    /// Drops the volatile state for the open transaction once the transaction is decided or another
+    /// leader takes over.
     fn clear_transaction_state(&mut self) {
         *self = Self::default();
     }
 
-    /// True if these sites can decide any transaction without the others.
+    /// True if the given sites can decide any transaction without the remaining sites.
     fn is_quorum(sites: NodeSet, cluster: &Cluster<'_, Site<Self>>) -> bool;
 
-    /// True if a site may reach this decision on its own once a quorum has logged a record like
-    /// this one.
+    /// True if `record` supports `decision`. Once a quorum has logged such records, a site may
+    /// reach that decision on its own.
     fn justifies(_record: Self::Record, _decision: Decision, _participants: NodeSet) -> bool {
         false
     }
@@ -105,12 +106,13 @@ pub trait Variant: Clone + Default + Hash + 'static {
         false
     }
 
-    /// The role of an undecided site with this record, or `None` if the site is only prepared.
+    /// The role to display for an undecided site with this record, or `None` if the site is still
+    /// in the prepared state.
     fn role(_record: Self::Record) -> Option<&'static Role> {
         None
     }
 
-    /// The other participants' Yes votes that a record contains or implies.
+    /// The other participants whose Yes votes are stored in, or implied by, the record.
     fn known_votes(_record: Self::Record, _participants: NodeSet) -> NodeSet {
         NodeSet::default()
     }

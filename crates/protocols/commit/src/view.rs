@@ -1,4 +1,4 @@
-//! Presentation of a site: its balance, state, known votes and log.
+//! Renders a site's balance, state, known votes and log for the UI.
 
 use quorate_proto::{
     Argument, Cell, CellEquality, ENTRIES_SHOWN_MAX, Field, Inspect, Meter, NodeId, NodeSet,
@@ -34,7 +34,7 @@ impl From<Decision> for Argument {
     }
 }
 
-/// The transaction to display: the one that holds the lock, otherwise the latest.
+/// Returns the transaction that holds the lock, or the latest transaction if the lock is free.
 fn displayed_transaction<R: Copy + Default>(disk: &Disk<R>) -> TransactionId {
     disk.open_transaction.unwrap_or(disk.latest_transaction())
 }

@@ -17,7 +17,7 @@ const ALL: [ProtocolHarness; 3] = [TWO_PHASE, THREE_PHASE, PAXOS];
 const INITIAL_BALANCES: [i64; 4] = [0, 100, 100, 40];
 const BALANCES_AFTER_TRANSFER: [i64; 4] = [30, 90, 90, 30];
 
-/// Runs a transfer of 30 on four sites. The votes are sent at 124 ms.
+/// Runs a transfer of $30 in a cluster of four sites. The votes are sent at 124 ms.
 fn run_transfer(protocol: ProtocolHarness, options: &str, actions: &str) -> Run {
     let id = protocol.0.meta().id;
     let script = format!("{id} n4 c1 w0 d10 k2 {options}\n100 ask X A A30\n{actions}");
@@ -88,7 +88,8 @@ fn leader_without_inbound_links_does_not_block_quorum() {
     }
 }
 
-/// The precommit to C is still in flight when A crashes, and is lost with the connection.
+/// The PreCommit message to site C is still in flight when the coordinator crashes, and is lost
+/// when the connection closes.
 #[test]
 fn one_crash_breaks_timeout_termination_but_not_quorum_termination() {
     let play = |bug: &str| {
@@ -114,8 +115,8 @@ fn timeout_termination_agrees_only_if_precommit_reaches_all_or_none() {
     assert_eq!((metric(&quorum, "money"), metric(&quorum, "locked")), (340, 0));
 }
 
-/// A and B have precommitted. C sends PreAbort to D and E and then aborts. D and E receive only the
-/// preabort, and later reconnect to A and B.
+/// Sites A and B have precommitted. Site C sends PreAbort to D and E and then aborts. Sites D and E
+/// receive the PreAbort but not the Abort, and later reconnect to A and B.
 #[test]
 fn higher_ballot_preabort_overrides_precommit() {
     let faults = "135 cut AB-CDE\n421 cut C-DE\n430 crash CE\n440 heal";

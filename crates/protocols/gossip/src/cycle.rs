@@ -22,7 +22,7 @@ quorate_proto::choices! {
         /// Synchronous: all sites act at the same time, based on their state at the start of the
         /// cycle.
         Synchronous = "cycles" &texts::TIMING_SYNCHRONOUS;
-        /// Asynchronous: each site has its own phase.
+        /// Asynchronous: each site starts its rounds at its own offset within the period.
         Asynchronous = "events" &texts::TIMING_ASYNCHRONOUS;
     }
 }
@@ -46,10 +46,10 @@ impl Mode {
     }
 }
 
-/// With asynchronous timing, a period varies by up to `period / JITTER`.
+/// With asynchronous timing, the time between rounds varies by up to `period / JITTER`.
 const JITTER: Tick = 10;
 
-/// Whether a round is the first one after the site started or resumed from being idle.
+/// Whether a round is the first since the site started or was last idle.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum FirstRound {
     Yes,

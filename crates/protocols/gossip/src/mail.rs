@@ -65,8 +65,8 @@ impl<C: Payload> Outbox<C> {
         nonempty.map(move |(title, rows)| Table::new(title, columns(), rows))
     }
 
-    /// Returns a badge with the numbers of unacknowledged and dropped messages, unless both are
-    /// zero.
+    /// Returns a badge that shows the counts of unacknowledged and dropped messages, or `None` if
+    /// both counts are zero.
     pub(crate) fn badge(&self) -> Option<Text> {
         let counts = [self.unacked.len(), self.dropped.len()];
         (counts != [0, 0]).then(|| texts::QUEUE_BADGE.with(counts.map(Into::into)))

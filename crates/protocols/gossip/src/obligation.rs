@@ -1,8 +1,8 @@
 //! Tracks a liveness property one obligation at a time.
 //!
-//! While clients write and nodes fail, there may always be an update in flight or an uncorrected
-//! false suspicion. Each of them must still be resolved within the deadline. The checker therefore
-//! picks one obligation, waits until it is met, and then picks the next.
+//! Under continuous writes and failures, there may always be an update in flight or an uncorrected
+//! false suspicion. Each such obligation must still be met within the deadline. The checker
+//! therefore picks one obligation, waits until it is met, and then picks the next.
 
 use quorate_proto::PropertyReport;
 

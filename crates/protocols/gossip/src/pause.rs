@@ -6,7 +6,8 @@
 
 use quorate_proto::Tick;
 
-/// Detects pauses and forward clock jumps from the local time of a node's steps.
+/// Detects pauses and forward clock jumps from the local times at which a node handles events (its
+/// steps).
 #[derive(Clone, Copy, Debug)]
 pub struct PauseDetector {
     /// The local time of the latest step.

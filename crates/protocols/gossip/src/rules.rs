@@ -1,9 +1,9 @@
-//! The event log rules that several protocols share, with their text and sources.
+//! The event log messages and literature references for the rules that several protocols share.
 
 quorate_proto::rules! {
     TAKES_UPDATE(site, operation) from "CSL-89-1 §1.1" marks Commit =
         "{site} accepts {operation} from a client and timestamps it",
-        "{site} 接受客户端的 {operation}，并分配时间戳";
+        "{site} 接受客户端发来的 {operation}，并为其分配时间戳";
     READS(site, operation) from "CSL-89-1 §1.1" =
         "{site} handles {operation}, which writes nothing",
         "{site} 处理 {operation}，没有产生写入";

@@ -13,7 +13,7 @@ crate::message::commit_kinds! {
     REJECTED = "rejected" Refuse &crate::texts::REJECTED;
 }
 
-/// The values of all instances in one ballot.
+/// The values of all Paxos instances (one per participant) in one ballot.
 #[derive(Clone, Copy, Default, Hash, Debug)]
 pub struct Votes {
     pub(super) ballot: Ballot,
@@ -23,7 +23,7 @@ pub struct Votes {
 }
 
 impl Votes {
-    /// Keeps the value with the higher ballot in each instance.
+    /// Merges two sets of votes, keeping the value with the higher ballot for each instance.
     pub(super) fn merge(self, other: Self) -> Self {
         if self.ballot == other.ballot {
             return Self { prepared: self.prepared.union(other.prepared), ..self };
@@ -55,7 +55,7 @@ pub enum PaxosMessage {
     Phase2a(Votes),
     /// The values that the sender has accepted.
     Phase2b(Votes),
-    /// A rejection, with the higher ballot that the sender has promised.
+    /// A rejection, which carries the higher ballot that the sender has already promised.
     Rejected(Ballot),
 }
 

@@ -1,4 +1,4 @@
-//! The metadata of Paxos Commit: defaults, known bugs and common misconceptions.
+//! Metadata for Paxos Commit: defaults, injectable bugs and common misconceptions.
 
 use super::{lessons, rules, texts};
 use quorate_proto::{Meta, Parameter};
@@ -34,7 +34,7 @@ crate::bugs::commit_bugs! {
 quorate_proto::misconceptions! {
     "With Paxos, a majority of Yes votes commits a transaction.",
     "用了 Paxos，赞成票过半就能提交事务。" =>
-        "Every participant must still vote Yes. A majority is enough only among the acceptors, \
-         whose job is to store the votes.",
+        "Every participant must still vote Yes. The majority rule applies only to the acceptors, \
+         which store the votes.",
         "仍然需要所有参与者都赞成。多数派指的是 Acceptor，它们只负责保存投票。";
 }

@@ -18,9 +18,10 @@ type Cx<'a> = crate::node::Cx<'a, Paxos>;
 /// A site's durable Paxos state for one transaction.
 #[derive(Clone, Copy, Default, Hash, Debug)]
 pub struct AcceptorRecord {
-    /// The highest ballot promised. Non-acceptors also store it, so a leader never reuses a ballot.
+    /// The highest ballot promised. Sites that are not acceptors also store this ballot, so that a
+    /// leader never reuses a ballot number.
     promised: Ballot,
-    /// The values last accepted. Acceptors only.
+    /// The most recently accepted values. Only acceptors use this field.
     accepted: Votes,
 }
 
@@ -32,7 +33,8 @@ pub struct Paxos {
     reported_votes: Votes,
 }
 
-/// The acceptors needed to tolerate `failures` failures, limited by the cluster size.
+/// Returns the set of acceptors needed to tolerate the given number of failures, capped by the
+/// cluster size.
 fn acceptors_of(nodes: usize, failures: usize) -> NodeSet {
     match failures.min(nodes.saturating_sub(1) / 2) {
         0 => NodeSet::default().with(COORDINATOR),
@@ -92,8 +94,8 @@ impl Variant for Paxos {
         }
     }
 
-    /// Starts phase 1. The message also goes to non-acceptors, which either reply with the decision
-    /// or postpone their own ballots.
+    /// Starts phase 1. The phase 1a message is also sent to sites that are not acceptors, which
+    /// either reply with the decision or postpone their own ballots.
     fn terminate(site: &mut Site<Self>, transaction: TransactionId, cx: &mut Cx<'_>) {
         let ballot = next_ballot(cx.durable().entry(transaction).record.promised, cx.me, cx.nodes);
         cx.rule(
@@ -148,7 +150,8 @@ impl Site<Paxos> {
         }
     }
 
-    /// Promises `ballot` and returns true, or replies with the decision or a higher ballot.
+    /// Promises `ballot` and returns true if possible. Otherwise, replies with the decision or with
+    /// the higher promised ballot and returns false.
     fn try_promise(
         &mut self,
         leader: NodeId,

@@ -1,4 +1,4 @@
-//! The event log text for each Paxos Commit rule, with its source.
+//! The event log message and literature reference for each Paxos Commit rule.
 
 quorate_proto::rules! {
     ACCEPTS_VOTE(node, voter, voters) from "PaxosCommit.tla, Phase2b" =
@@ -10,7 +10,7 @@ quorate_proto::rules! {
         "{node} 以提案编号 {ballot} 接管转账 {number}，向 {acceptors} 查询投票";
     PROMISES(node, ballot) from "PaxosCommit.tla, Phase1b" =
         "{node} promises ballot {ballot} and reports the votes it has accepted",
-        "{node} 对提案 {ballot} 作出承诺，并报告已接受的投票";
+        "{node} 对编号为 {ballot} 的提案作出承诺，并报告已接受的投票";
     REJECTS(node, ballot, promised) from "PaxosCommit.tla, Phase1b and Phase2b" =
         "{node} rejects ballot {ballot} because it has promised ballot {promised}",
         "{node} 已对提案 {promised} 作出承诺，拒绝提案 {ballot}";
@@ -20,7 +20,7 @@ quorate_proto::rules! {
         "{node} 在 {acceptors} 处查到每个参与者的赞成票，于是再次提议这些投票";
     PROPOSES_ABORTED(node, acceptors, missing) from "PaxosCommit.tla, Phase2a" =
         "{node} proposes Abort because the acceptors {acceptors} have no Yes vote from {missing}",
-        "{node} 在 {acceptors} 处没有查到 {missing} 的赞成票，于是代为提议中止";
+        "{node} 在 {acceptors} 处没有查到 {missing} 的赞成票，于是提议中止事务";
     ACCEPTS(node, ballot) from "PaxosCommit.tla, Phase2b" =
         "{node} accepts the votes proposed in ballot {ballot}",
         "{node} 接受提案 {ballot} 中的投票";

@@ -6,8 +6,8 @@ quorate_proto::phrases! {
         "Two-phase commit with the votes replicated on 2F + 1 acceptors. Every participant must \
          still vote Yes, but any node that can reach a majority of the acceptors can finish the \
          transaction.",
-        "把投票复制到 2F + 1 个 Acceptor 上的两阶段提交。提交仍需全票赞成，\
-         但任何节点只要能连通多数派 Acceptor，就能结束事务。";
+        "Paxos Commit 在两阶段提交的基础上，把投票复制到 2F + 1 个 Acceptor。提交仍需全票赞成，\
+         但任何节点只要能与过半的 Acceptor 通信，就能完成事务。";
     FAILURES =
         "F: tolerated acceptor failures (needs 2F + 1 nodes)",
         "F：可容忍的 Acceptor 故障数（需要 2F + 1 个节点）";

@@ -15,7 +15,7 @@ crate::message::commit_kinds! {
     REJECTED = "rejected" Refuse &crate::texts::REJECTED;
 }
 
-/// A precommit or a preabort.
+/// An attempt to reach a decision: a precommit or a preabort.
 #[derive(Clone, Copy, Hash, Debug)]
 pub(super) struct Attempt {
     pub(super) ballot: Ballot,
@@ -42,13 +42,15 @@ pub struct BallotMessage {
 pub(super) enum BallotBody {
     /// The sender is taking over and requests the receiver's state.
     StateRequest,
-    /// The sender's latest attempt, or `None` if it is only prepared.
+    /// The sender's latest precommit or preabort, or `None` if the sender is still in the prepared
+    /// state.
     State(Option<Attempt>),
     /// A request to precommit or preabort.
     Attempt(Decision),
     /// The sender has logged the attempt.
     Ack,
-    /// The sender has already joined this ballot, which is higher than the receiver's.
+    /// A rejection. The sender has already joined the message's ballot, which is higher than the
+    /// receiver's ballot.
     Rejected,
 }
 

@@ -1,4 +1,4 @@
-//! The metadata of three-phase commit: defaults, known bugs and common misconceptions.
+//! Metadata for three-phase commit: defaults, injectable bugs and common misconceptions.
 
 use super::{lessons, rules, texts};
 use quorate_proto::{Meta, Role, Shape, Tone};
@@ -54,13 +54,13 @@ quorate_proto::misconceptions! {
         "This is true only with a termination protocol in which the surviving nodes exchange their \
          states. If each node decides by timeout, one crash or a partition can make some nodes \
          commit and others abort. A quorum guarantees agreement, but a minority still blocks.",
-        "前提是有终止协议，让存活节点交换状态。如果各节点只凭超时作决定，\
-         一次宕机或网络分区就可能导致部分提交、部分中止。引入 Quorum 能保证一致，\
+        "这一说法成立的前提是有终止协议让存活节点交换状态。如果各节点只凭超时作决定，\
+         一次宕机或网络分区就可能导致一部分节点提交、另一部分节点中止。引入 Quorum 能保证一致，\
          但少数派仍会阻塞。";
     "The first of the three phases is only a query and takes no locks.",
     "三个阶段中的第一个只是询问，不锁定任何资源。" =>
         "A Yes vote is binding, as in two-phase commit, so it requires locks and a log record. The \
-         extra phase comes after the vote and distributes its result.",
+         extra phase follows the vote and informs the participants of the outcome.",
         "赞成票与两阶段提交中一样具有约束力，因此需要加锁并写日志。新增的阶段在投票之后，\
          用来传播投票结果。";
 }

@@ -18,7 +18,7 @@ type Cx<'a> = crate::node::Cx<'a, ThreePhase>;
 /// A site's durable ballot state for one transaction.
 #[derive(Clone, Copy, Default, Hash, Debug)]
 pub struct Record {
-    /// The highest ballot joined.
+    /// The highest ballot that this site has joined.
     last_elected: Ballot,
     /// The latest precommit or preabort.
     last_attempt: Option<Attempt>,
@@ -28,7 +28,8 @@ pub struct Record {
 #[derive(Clone, Default, Hash, Debug)]
 pub struct ThreePhase {
     tally: Option<Tally>,
-    /// The highest-ballot attempt that was reported to or made by this leader.
+    /// The precommit or preabort with the highest ballot among those that this leader has made or
+    /// received in state reports.
     latest_attempt: Option<Attempt>,
 }
 
@@ -115,8 +116,8 @@ impl Variant for ThreePhase {
         cx.broadcast(message(transaction, ballot, BallotBody::StateRequest));
     }
 
-    /// A restarted site's state is stale, so it queries the others even with timeout-based
-    /// termination.
+    /// Recovers after a restart. The site's state may be stale, so it queries the other sites even
+    /// with timeout-based termination.
     fn recover(site: &mut Site<Self>, transaction: TransactionId, cx: &mut Cx<'_>) {
         if uses_timeouts(cx) {
             Site::broadcast_decision_request(transaction, cx);
@@ -194,7 +195,8 @@ impl Site<ThreePhase> {
         }
     }
 
-    /// Joins the leader's ballot and returns true, or replies with the decision or a higher ballot.
+    /// Joins the leader's ballot and returns true if possible. Otherwise, replies with the decision
+    /// or with the higher ballot and returns false.
     fn try_join(
         &mut self,
         leader: NodeId,
@@ -216,8 +218,9 @@ impl Site<ThreePhase> {
         true
     }
 
-    /// Applies the decision rule once a majority has reported: proposes the most recent precommit
-    /// or preabort again, or a preabort if there is none.
+    /// Applies the decision rule once a majority of sites have reported their state. The leader
+    /// proposes the most recent precommit or preabort again. If no site reported either, it
+    /// proposes a preabort.
     fn on_state(
         &mut self,
         from: NodeId,

@@ -1,4 +1,4 @@
-//! The event log text for each three-phase commit rule, with its source.
+//! The event log message and literature reference for each three-phase commit rule.
 
 quorate_proto::rules! {
     PRECOMMITS(node, number, voters) from "Skeen 1981, three-phase commit" =
@@ -15,10 +15,10 @@ quorate_proto::rules! {
         "{node} 以提案编号 {ballot} 接管转账 {number}，查询所有节点的状态";
     REPORTS_STATE(node, leader, ballot) from "Keidar and Dolev 1995, Last_Elected" =
         "{node} joins ballot {ballot} and reports its state to {leader}",
-        "{node} 加入编号为 {ballot} 的一轮，向 {leader} 报告状态";
+        "{node} 加入编号为 {ballot} 的轮次，向 {leader} 报告自己的状态";
     REJECTS(node, ballot, joined) from "Keidar and Dolev 1995, Last_Elected" =
         "{node} rejects ballot {ballot} because it has joined ballot {joined}",
-        "{node} 已加入编号为 {joined} 的一轮，拒绝编号为 {ballot} 的请求";
+        "{node} 已加入编号为 {joined} 的轮次，拒绝编号为 {ballot} 的请求";
     RESUMES_ATTEMPT(node, sites, decision) from "Keidar and Dolev 1995, recovery" =
         "{node} proposes a pre{decision} again because it is the latest attempt reported by the \
          majority {sites}",

@@ -6,8 +6,8 @@ quorate_proto::phrases! {
         "Adds a precommit phase between voting and committing, so the participants can finish a \
          transaction without the coordinator. In a network partition, this is safe only with a \
          quorum.",
-        "在投票与提交之间增加预提交阶段，使参与者在没有协调者时也能结束事务。遇到网络分区时，\
-         必须依靠 Quorum 才安全。";
+        "三阶段提交在投票与提交之间增加预提交阶段，使参与者在没有协调者时也能完成事务。\
+         发生网络分区时，必须依靠 Quorum 才能保证安全性。";
     PRECOMMIT = "PreCommit", "PreCommit";
     PREABORT = "PreAbort", "PreAbort";
     PRECOMMITTED = "precommitted", "已预提交";

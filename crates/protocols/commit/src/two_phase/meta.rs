@@ -1,4 +1,4 @@
-//! The metadata of two-phase commit: defaults, known bugs and common misconceptions.
+//! Metadata for two-phase commit: defaults, injectable bugs and common misconceptions.
 
 use super::{lessons, rules, texts};
 use quorate_proto::{AdminCommandInfo, Meta, Parameter};
@@ -6,7 +6,8 @@ use quorate_proto::{AdminCommandInfo, Meta, Parameter};
 use crate::meta::{BHG, GRAY_LAMPORT, shared_meta, with_shared_rules};
 use crate::view::{ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, PREPARED};
 
-/// The index of `heuristic-commit` in [`Meta::admin_commands`]. The other command aborts.
+/// The index of `heuristic-commit` in [`Meta::admin_commands`]. The only other command is
+/// `heuristic-abort`.
 pub(super) const HEURISTIC_COMMIT: u8 = 0;
 
 pub(super) static META: Meta = Meta {
@@ -37,7 +38,8 @@ pub(super) static META: Meta = Meta {
 };
 
 crate::settings::commit_settings! {
-    /// True if aborts are neither flushed to disk before they are sent nor acknowledged.
+    /// Enables presumed abort: the coordinator sends an abort decision without first flushing it to
+    /// disk, and participants do not acknowledge it.
     presumed_abort: bool = Parameter::switch("presume", &texts::PRESUMED_ABORT, true).fixed();
     /// True if an uncertain participant also queries the other participants.
     cooperative: bool = Parameter::switch("cooperative", &texts::COOPERATIVE, true);
@@ -46,15 +48,16 @@ crate::settings::commit_settings! {
 crate::bugs::commit_bugs! {
     liveness ["AC5"];
     COMMITS_BEFORE_LOGGING = "c3" breaks ["AC2", "AC1", "TCConsistent", "MoneyConserved"]
-        from "BHG ch. 7, recovery":
+        from "Bernstein et al. ch. 7, recovery":
         "The coordinator sends Commit before its commit record is durable. After a crash, it finds \
          no decision and aborts a transaction that participants have committed.",
         "协调者在提交记录落盘之前就发送 Commit。宕机重启后它找不到记录，\
          于是中止了参与者已提交的事务。";
     PREPARES_AFTER_ABORT = "c10" breaks ["AC5"] from "Seata #3938, #4073":
         "A participant prepares a transaction even if Abort arrived before Prepare. The \
-         transaction is already over, so nothing releases the lock.",
-        "即使 Abort 先于 Prepare 到达，参与者仍会准备该事务。事务已经结束，这把锁再也不会被释放。";
+         transaction has already ended, so the lock is never released.",
+        "即使 Abort 先于 Prepare 到达，参与者仍会加锁并进入已准备状态。由于事务已经结束，\
+         这把锁再也不会被释放。";
 }
 
 quorate_proto::misconceptions! {
@@ -70,11 +73,11 @@ quorate_proto::misconceptions! {
         "The protocol blocks but the data stays consistent, because an uncertain participant keeps \
          its locks. Data diverges only if a participant stops waiting and guesses, or if a log is \
          lost.",
-        "它会阻塞，但仍保持一致，因为处于不确定状态的参与者一直持锁。只有参与者放弃等待、自行决定，\
-         或日志丢失时，数据才会不一致。";
+        "协议会阻塞，但数据仍保持一致，因为处于不确定状态的参与者一直持锁。只有参与者放弃等待、\
+         自行决定，或日志丢失时，数据才会不一致。";
     "If all participants vote Yes, the transaction commits.",
-    "只要全部赞成，事务就会提交。" =>
-        "Only if nothing fails. The coordinator aborts if a vote is late, or if it crashes before \
-         it has logged the commit.",
+    "只要所有参与者都投赞成票，事务就会提交。" =>
+        "This is true only if nothing fails. The coordinator aborts the transaction if a vote \
+         arrives too late, or if the coordinator crashes before logging the commit record.",
         "前提是没有故障。若有投票迟到，或协调者在写入提交记录之前宕机，事务仍会中止。";
 }

@@ -1,14 +1,14 @@
-//! The event log text for each two-phase commit rule, with its source.
+//! The event log message and literature reference for each two-phase commit rule.
 
 quorate_proto::rules! {
-    COMMITS(node, number, voters) from "BHG ch. 7, two-phase commit" marks Commit =
+    COMMITS(node, number, voters) from "Bernstein et al. ch. 7, two-phase commit" marks Commit =
         "{node} has Yes votes from {voters} and logs a commit record for transfer {number}",
         "{node} 收到 {voters} 的赞成票，写入转账 {number} 的提交记录";
-    ENDS(node, number) from "BHG ch. 7, garbage collection" =
+    ENDS(node, number) from "Bernstein et al. ch. 7, garbage collection" =
         "{node} logs an end record for transfer {number} because all participants have \
          acknowledged the decision",
         "所有参与者都已确认，{node} 写入转账 {number} 的结束记录";
-    PRESUMES_ABORT(node, number) from "BHG ch. 7, recovery" marks Rollback =
+    PRESUMES_ABORT(node, number) from "Bernstein et al. ch. 7, recovery" marks Rollback =
         "{node} aborts transfer {number} because its log has no commit record",
         "{node} 中止转账 {number}：它的日志中没有提交记录";
     DECIDES_HEURISTICALLY(node, number, decision) from "X/Open XA, heuristic completion"
@@ -21,7 +21,7 @@ quorate_proto::rules! {
     FINDS_MISMATCH(node, number, decision) from "X/Open XA, heuristic completion" =
         "{node} cannot {decision} transfer {number} because it has already decided otherwise",
         "{node} 无法{decision}转账 {number}：它已经作出了相反的决定";
-    ASKS_COORDINATOR(node, number) from "BHG ch. 7, timeout actions" =
+    ASKS_COORDINATOR(node, number) from "Bernstein et al. ch. 7, timeout actions" =
         "{node} is uncertain and requests the decision on transfer {number} from the coordinator",
         "{node} 向协调者查询转账 {number} 的结果";
 }

@@ -4,7 +4,7 @@ use quorate_proto::{Digest, NodeId, Tick};
 
 use crate::store::{Payload, Store, Update};
 
-/// An update that holds a value or a death certificate.
+/// An update that contains either a value or a death certificate.
 pub type Item = Update<Content>;
 
 /// The content of a key after an update.
@@ -31,8 +31,8 @@ pub struct Certificate {
     /// The time of the latest activation, on the activating site's clock. The certificate expires
     /// relative to this time. Conflicts are resolved by the update's timestamp instead.
     pub activated_at: Tick,
-    /// The first retention site. Retention sites have consecutive IDs, so the others can be derived
-    /// from this ID.
+    /// The first of the retention sites, which keep a dormant copy of the certificate. Retention
+    /// sites have consecutive IDs, so this ID determines the rest.
     pub first_retention_site: NodeId,
     /// True if the certificate is dormant. A dormant certificate is not propagated unless an
     /// obsolete copy of the item appears.

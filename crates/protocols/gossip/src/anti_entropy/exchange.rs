@@ -18,7 +18,8 @@ pub struct Session {
     pub partner: NodeId,
     /// The local start time.
     pub started_at: Tick,
-    /// True if the recent update list was insufficient and the exchange fell back to all items.
+    /// True if the recent update list was insufficient and the sites fell back to exchanging all
+    /// items.
     pub is_full_exchange: bool,
 }
 
@@ -115,8 +116,8 @@ impl AntiEntropy {
         }
     }
 
-    /// Runs `ResolveDifference` (§1.3) for the keys under `leaves`, or for all keys if `leaves` is
-    /// empty.
+    /// Runs `ResolveDifference` (Demers et al. §1.3) for the keys under `leaves`, or for all keys
+    /// if `leaves` is empty.
     fn resolve_difference(
         &self,
         partner: NodeId,
@@ -133,7 +134,8 @@ impl AntiEntropy {
         cx.send(partner, message);
     }
 
-    /// Replies with the items under `leaves` that the peer is missing or has in an older version.
+    /// Replies with the items under `leaves` for which the peer has no copy or only an older
+    /// version.
     fn reply_with_missing(
         &self,
         from: NodeId,
@@ -271,8 +273,8 @@ impl AntiEntropy {
 // ---- Merkle trees
 
 impl AntiEntropy {
-    /// Compares the hashes at one tree level and descends into mismatched nodes. The two sites take
-    /// turns, one level each, and the last turn (the leaves) falls to the initiator.
+    /// Compares the hashes at one tree level and descends into mismatched nodes. The two sites
+    /// compare alternate levels, and the initiator compares the leaves.
     fn compare_tree_level(
         &mut self,
         from: NodeId,

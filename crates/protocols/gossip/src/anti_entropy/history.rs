@@ -33,9 +33,10 @@ pub struct History {
     deleted: SortedMap<Key, Timestamp>,
     /// Deletions whose certificates must still be retained.
     retained_deletions: SortedMap<Key, Deletion>,
-    /// The tracked deletion, if some site still has the deleted value.
+    /// The deletion currently tracked for liveness, if some site still stores the deleted value.
     resurrection: Obligation<(Key, Timestamp)>,
-    /// The tracked rumor, if some site is still spreading a rumor that all sites already have.
+    /// The rumor currently tracked for liveness, if some site is still spreading a rumor that has
+    /// already reached all sites.
     stale: Obligation<RequestId>,
     /// The original timestamp of each deletion, by request.
     deletions: SortedMap<RequestId, Timestamp>,
@@ -57,7 +58,8 @@ struct Site {
     items: SortedMap<Key, Item>,
     /// The number of changes to the site's items. A restart also counts as a change.
     changes: u32,
-    /// The number of client updates that the site has accepted, and how many of those are durable.
+    /// The number of client updates that the site has accepted. `persisted` counts those that are
+    /// durable.
     accepted: u32,
     persisted: u32,
     /// A hash of the site's durable items.
@@ -294,8 +296,8 @@ impl History {
         }
     }
 
-    /// Checks that an exchange of recent updates falls back to a full exchange only if the sites
-    /// differ in an older item, or if one of them changed during the exchange.
+    /// Checks that the recent-updates method falls back to a full exchange only if the sites differ
+    /// in an older item, or if either store changed during the exchange.
     fn check_exchange(
         &mut self,
         node: NodeId,
@@ -435,8 +437,8 @@ impl History {
         }
     }
 
-    /// Returns true if the site has the item or a newer version. If the site has no entry for the
-    /// key, this is also true when the item is a deletion, or when the key was deleted after the
+    /// Returns true if the site has the item or a newer version. A site with no entry for the key
+    /// also counts as up to date if the item is a deletion, or if the key was deleted after the
     /// item was written.
     fn has_item(&self, site: &Site, item: &Item) -> bool {
         match site.items.get(&item.key) {
@@ -448,8 +450,8 @@ impl History {
         }
     }
 
-    /// Stops tracking the deletions whose certificates have expired according to `clock`. This is
-    /// the local start time of the current cycle at the site that just handled an event.
+    /// Stops tracking deletions whose certificates have expired by `clock`, which is the local
+    /// start time of the current cycle at the site that just handled an event.
     fn expire_certificates(&mut self, clock: Tick, cluster: &View<'_>) {
         if self.retained_deletions.is_empty() {
             return;
@@ -501,7 +503,7 @@ impl History {
         self.stale = stale;
     }
 
-    /// Returns a rumor that this site is spreading although all sites have it.
+    /// Returns a rumor that this site is still spreading even though it has reached all sites.
     fn stale_rumor(&self, node: NodeId, cluster: &View<'_>) -> Option<RequestId> {
         let items = &self.sites.get(node.index())?.items;
         let hot = cluster.volatile(node)?.hot_rumors.iter();
@@ -513,14 +515,16 @@ impl History {
     }
 }
 
-/// Returns a violation if a new client update is older than the item that its site already had.
+/// Returns a violation if a new client update has a lower version than the item that the accepting
+/// site already stored.
 fn check_later_write_wins(node: NodeId, update: &Item, previous: &Item) -> Option<Text> {
     let arguments = [node.into(), update.operation().into(), previous.operation().into()];
     (previous.version() > update.version())
         .then(|| texts::VIOLATION_LATER_WRITE_WINS.with(arguments))
 }
 
-/// Returns true if the two sites differ, and only in values written at or after `since`.
+/// Returns true if the two stores differ and every difference involves a value written at or after
+/// `since`.
 fn only_recent_differ(first: &Site, second: &Site, since: Tick) -> bool {
     let keys = first.items.keys().chain(second.items.keys());
     let mut any_differ = false;

@@ -23,11 +23,12 @@ quorate_proto::kinds! {
 pub enum Message {
     /// Carries one update by direct mail.
     Mail(Item),
-    /// Acknowledges that the update with this timestamp, or a newer one for its key, is durable.
+    /// Acknowledges that the update with this timestamp, or a newer update for the same key, is
+    /// durable.
     Ack(Timestamp),
     /// Pushes a hot rumor.
     Rumor(Item),
-    /// Reports whether the recipient needed a rumor.
+    /// Reports whether a rumor was new to its recipient.
     Feedback {
         /// The client request that created the update.
         id: RequestId,
@@ -44,7 +45,8 @@ pub enum Message {
         since: Tick,
         /// The exclusive upper bound.
         until: Tick,
-        /// The sender's items in the range. A reply contains only those that the peer is missing.
+        /// The sender's items in the range. A reply contains only the items that the peer is
+        /// missing.
         items: Vec<Item>,
         /// In a reply, the sender's checksum after it applied the batch.
         checksum: Option<u64>,

@@ -1,4 +1,4 @@
-//! The metadata of anti-entropy: defaults, known bugs and common misconceptions.
+//! Metadata for anti-entropy: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
@@ -59,11 +59,12 @@ quorate_proto::bugs! {
     NO_CERTIFICATE = "g1" breaks ["NoResurrection"] from "CSL-89-1 §2":
         "A node deletes a key without leaving a death certificate. Any node with an old copy of \
          the key then restores the key.",
-        "节点删除键时不留死亡证明，这个键会从任何存有旧值的节点同步回来。";
+        "节点删除键时不保留死亡证明，任何存有旧值的节点都会把这个键重新同步回来。";
     NO_RETENTION = "g2" breaks ["NoResurrection"] from "CSL-89-1 §2.1, dormant certificates":
-        "All nodes discard a death certificate when it expires. A node that stays down past the \
-         expiry then resurrects the key.",
-        "死亡证明一到期，所有节点都将其清理。如果有节点在此之后才恢复，被删的键就会复活。";
+        "All nodes discard a death certificate when it expires. A node that is down until after \
+         the certificate expires then resurrects the deleted key.",
+        "死亡证明一到期，所有节点都将其清理。如果某个宕机的节点在此之后才恢复，\
+         已删除的键就会复活。";
     REACTIVATES_WITH_NEW_TIMESTAMP = "g3" breaks ["NoLostReinstatement"]
         from "CSL-89-1 §2.2, activation timestamps":
         "A reactivated death certificate gets a new timestamp, so it deletes values written after \
@@ -96,20 +97,22 @@ quorate_proto::misconceptions! {
     "Anti-entropy means that nodes exchange all their data.",
     "反熵就是节点之间交换自己的所有数据。" =>
         "Only the naive version does. With checksums, recent update lists or Merkle trees, nodes \
-         send little more than the differences. The choice of push, pull or push-pull mainly \
-         affects how quickly the last few nodes get an update.",
-        "只有最朴素的实现才这样。借助校验和、近期更新列表或 Merkle 树，传输量只比差异略多。推、\
-         拉或推拉结合的选择，对最后少数节点的收敛影响最大。";
+         send little more than the items that differ. The choice of push, pull or push-pull mainly \
+         affects how quickly the last few nodes receive an update.",
+        "只有最朴素的实现才这样。借助校验和、近期更新列表或 Merkle 树，\
+         节点基本上只需传输不一致的数据。选择推、拉还是推拉结合，\
+         主要影响最后少数节点收到更新的速度。";
     "Anti-entropy is unsuitable for large clusters or changing membership.",
     "节点太多或动态变化时，反熵不适用。" =>
-        "The cost of a comparison depends on the differences, not on the cluster size, and an \
-         update spreads in about log n cycles. Membership changes can spread the same way.",
-        "一次比对的开销取决于差异大小，与节点数量无关；一条更新大约 log n 轮就能传遍集群。\
-         成员信息也可以这样传播。";
-    "Theory says nothing about when the replicas converge.",
+        "The cost of a comparison depends on how far the replicas have diverged, not on the \
+         cluster size, and an update spreads in about log n cycles. Membership changes can spread \
+         the same way.",
+        "一次比对的开销取决于副本之间的差异大小，与节点数无关；一条更新大约经过 log n \
+         轮就能传遍集群。成员变更也可以这样传播。";
+    "There are no theoretical bounds on how long the replicas take to converge.",
     "副本何时达到一致，理论上无法给出结论。" =>
-        "The convergence time is random, but its distribution is known. Theory gives probabilistic \
-         bounds, although it gives no deterministic one.",
+        "The convergence time is random, but its distribution is known. There is no deterministic \
+         bound, but there are probabilistic bounds.",
         "收敛时间是随机的，但其分布已知，只是没有确定性的上界。";
     "Gossip suits any system that needs only eventual consistency.",
     "凡是只要求最终一致的场景都可以使用 Gossip。" =>

@@ -43,7 +43,8 @@ pub struct HotRumor {
     pub key: Key,
     /// The client request that created the item.
     pub id: RequestId,
-    /// The number of consecutive unnecessary contacts.
+    /// The number of consecutive unnecessary contacts, that is, pushes to peers that already had
+    /// the rumor.
     pub counter: u32,
 }
 
@@ -81,8 +82,8 @@ impl Protocol for AntiEntropy {
         connected.len() == cluster.len()
     }
 
-    /// Requires that three message delays fit in a cycle, and that certificates stay active for as
-    /// long as an update takes to spread.
+    /// The timing assumptions: three message delays fit in a cycle, and death certificates stay
+    /// active for as long as an update takes to spread.
     fn is_timely(parameters: &Parameters, nodes: usize, delay: Tick, disk: Tick) -> bool {
         let settings = Settings::of(parameters);
         delay.saturating_add(disk).saturating_mul(3) <= settings.period
@@ -237,7 +238,6 @@ impl AntiEntropy {
         self.update_checksum(cx);
     }
 
-    /// Recomputes the checksum.
     fn update_checksum(&mut self, cx: &Cx<'_, Self>) {
         let live = cx.durable().live_items();
         self.checksum = if cx.bug(meta::CHECKSUMS_VALUES_ONLY) {
@@ -289,7 +289,8 @@ impl AntiEntropy {
         self.schedule_cycle(FirstRound::No, settings, cx);
     }
 
-    /// Discards expired certificates. Retention sites first keep them dormant for a while.
+    /// Discards expired death certificates. A retention site keeps them for the dormant period
+    /// before discarding them.
     fn expire_certificates(&mut self, settings: Settings, cx: &mut Cx<'_, Self>) {
         let (clock, site, nodes) = (cx.clock, cx.me, cx.nodes);
         let retention = if cx.bug(meta::NO_RETENTION) { 0 } else { settings.retention_sites };

@@ -35,8 +35,8 @@ quorate_proto::properties! {
         "Stores with equal checksums have equal contents.",
         "两个副本的校验和相同，内容就一定相同。";
     RECENT_FIRST = always "RecentFirst" from "CSL-89-1 §1.3":
-        "Two nodes that exchange recent updates first fall back to a full exchange in only two \
-         cases: they differ in an older update or a deletion, or one of them changed during the \
+        "With the recent-updates method, two nodes fall back to a full exchange in only two \
+         cases: they differ in an older update or a deletion, or either store changed during the \
          exchange.",
         "两个节点先交换近期更新后，只有两种情况需要全量交换：更早的数据或删除记录不一致，\
          或者一方的数据在交换期间发生了变化。";
@@ -46,14 +46,15 @@ fn convergence_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     Settings::of(parameters).convergence_deadline(nodes)
 }
 
-/// Allows twice the convergence deadline: an obsolete copy may first have to reach a retention
-/// site, and then the reactivated certificate has to spread.
+/// The deadline for removing a resurrected value, which is twice the convergence deadline. The
+/// obsolete copy may first have to reach a retention site, and then the reactivated certificate has
+/// to spread.
 fn resurrection_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     2 * convergence_deadline(parameters, nodes)
 }
 
-/// Allows `k` cycles plus a margin. Once all sites have a rumor, every contact is unnecessary and
-/// increments the counter.
+/// The deadline for a rumor to die out, which is `k` cycles plus a margin. Once all sites have the
+/// rumor, every contact is unnecessary and increments the counter.
 fn quiescence_deadline(parameters: &Parameters, _: usize) -> Tick {
     let settings = Settings::of(parameters);
     Tick::from(settings.k + 10) * max_round_duration(settings.period)

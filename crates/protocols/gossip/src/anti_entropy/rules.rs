@@ -1,4 +1,4 @@
-//! The protocol rules shown in the event log, with their text and sources.
+//! The event log message and literature reference for each anti-entropy rule.
 
 pub(super) use crate::rules::{MAILS_AGAIN, OVERFLOWS, READS, TAKES_UPDATE};
 
@@ -17,14 +17,14 @@ quorate_proto::rules! {
         "The checksums of {site} and {partner} differ, so they exchange items",
         "{site} 与 {partner} 的校验和不同，于是交换数据";
     GOES_BACK(site, partner) from "CSL-89-1 §1.3, recent update lists and peel back" =
-        "{site} and {partner} still differ, so they continue with older items",
+        "The replicas of {site} and {partner} still differ, so the nodes exchange older items",
         "{site} 与 {partner} 仍不一致，继续交换更早的数据";
     DESCENDS(site, partner, count, level) from "Merkle 1987; Dynamo §4.7" =
         "{site} compares Merkle tree level {level} with {partner} (mismatched hashes: {count})",
         "{site} 与 {partner} 的 Merkle 树在第 {level} 层有 {count} 个哈希不一致";
     LEARNS(site, operation, partner) from "CSL-89-1 §1.3" =
         "{site} receives {operation} from {partner} and stores it",
-        "{site} 收到 {partner} 的 {operation} 并保存";
+        "{site} 收到并保存 {partner} 发来的 {operation}";
     DELETES(site, operation, partner) from "CSL-89-1 §2" =
         "{site} deletes its value after receiving a newer death certificate ({operation}) from \
          {partner}",

@@ -11,13 +11,14 @@ quorate_proto::settings! {
         Parameter::choice("way", &texts::DISSEMINATION, Dissemination::CHOICES, 0);
     /// The direction in which updates flow during an exchange.
     mode: Mode = Parameter::choice("mode", &texts::MODE, Mode::CHOICES, 2);
-    /// The method of finding differences.
+    /// The method used to find the items that differ between two stores.
     exchange: Exchange = Parameter::choice("exchange", &texts::EXCHANGE, Exchange::CHOICES, 1);
     /// The length of a cycle.
     period: Tick = Parameter::milliseconds("period", &texts::PERIOD, 10..=10_000, 200).fixed();
     /// Whether cycles are synchronous.
     timing: Timing = Parameter::choice("timing", &texts::TIMING, Timing::CHOICES, 0);
-    /// The number of cycles between exchanges when anti-entropy backs up mail or rumors.
+    /// The number of cycles between exchanges when anti-entropy runs as a backup for direct mail or
+    /// rumor mongering.
     backup_interval: u32 = Parameter::count("behind", &texts::BACKUP_INTERVAL, 1..=10, 3);
     /// The number of consecutive unnecessary contacts after which a site stops spreading a rumor.
     k: u32 = Parameter::count("k", &texts::K, 1..=8, 2);

@@ -8,8 +8,8 @@ quorate_proto::phrases! {
         "Every node holds a full replica and accepts writes independently. Random pairs of nodes \
          periodically reconcile their replicas. Every update eventually reaches every node, so \
          anti-entropy can also serve as a backup for direct mail or rumor mongering.",
-        "每个节点保存完整副本，并独立接受写入。节点之间定期随机两两比对，最终覆盖所有节点，\
-         因此也常用来为直接邮寄或谣言传播兜底。";
+        "每个节点保存完整副本，并独立接受写入。节点定期随机选择对端，比对并同步数据。\
+         每条更新最终都会到达所有节点，因此反熵也常用来为直接邮寄或谣言传播兜底。";
 
     SPREADING = "spreading", "传播中";
 
@@ -89,7 +89,7 @@ quorate_proto::phrases! {
     METRIC_EXPECTED = "Predicted fraction missing the update", "未更新节点占比的理论值";
     METRIC_T_AVE = "Average delay (cycles)", "平均延迟（轮）";
     METRIC_T_LAST = "Maximum delay (cycles)", "最大延迟（轮）";
-    METRIC_SENT = "Items sent per node", "平均每节点发送的数据项";
+    METRIC_SENT = "Items sent per node", "平均每个节点发送的数据项数";
 
     VIOLATION_LOST_REINSTATEMENT(site, operation) =
         "a deletion at {site} removed {operation}, which was written after the deletion",
@@ -102,7 +102,7 @@ quorate_proto::phrases! {
         "{site} 与另一个副本内容不同，校验和却相同";
     VIOLATION_RECENT_FIRST(site, partner) =
         "{site} and {partner} ran a full exchange although only recent updates differed",
-        "{site} 与 {partner} 只在近期更新上不同，却交换了全部数据";
+        "{site} 与 {partner} 之间只有近期更新不一致，却进行了全量交换";
 
     SUCCESS = "an update reaches every node", "更新传播到所有节点";
 }

@@ -1,5 +1,5 @@
-//! A Merkle tree over a store. Equal roots imply equal stores. Otherwise, following the mismatched
-//! hashes leads to the keys that differ.
+//! A Merkle tree over a store. Equal root hashes imply equal stores. If the root hashes differ,
+//! descending into the mismatched subtrees finds the keys that differ.
 
 use quorate_proto::{Digest, Key};
 

@@ -123,8 +123,8 @@ fn hot_rumors_table(hot: &[HotRumor], disk: &Disk) -> Table {
     )
 }
 
-/// Renders the part of the tree that the latest comparison visited. This consists of the paths to
-/// the mismatched nodes, and the matching siblings along those paths.
+/// Renders the part of the tree that the latest comparison visited: the paths to the mismatched
+/// nodes, and the matching siblings along those paths.
 fn tree_table(disk: &Disk, diff: &TreeDiff) -> Table {
     let hashes = Tree::from_items(disk.live_items());
     let is_on_mismatch_path = |level: u8, index: u8| {

@@ -75,7 +75,7 @@ fn square(number: u64) -> u128 {
     u128::from(number) * u128::from(number)
 }
 
-/// The mean and the standard deviation of intervals.
+/// The mean and standard deviation of the heartbeat intervals.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Distribution {
     /// The mean μ, in ticks.
@@ -132,11 +132,12 @@ impl Model {
     }
 }
 
-/// The maximum threshold.
+/// The maximum supported value of the threshold Φ.
 pub const MAX_THRESHOLD: u16 = 16;
 
-/// A table that maps each threshold to the number of standard deviations above the mean at which φ
-/// reaches that threshold. It is precomputed because every heartbeat requires a lookup.
+/// A lookup table indexed by threshold. Each entry is the number of standard deviations above the
+/// mean at which φ reaches that threshold. The table is precomputed because every heartbeat
+/// requires a lookup.
 type Quantiles = [f64; MAX_THRESHOLD as usize + 1];
 
 static NORMAL: LazyLock<Quantiles> = LazyLock::new(|| quantiles(normal_quantile));
@@ -225,8 +226,8 @@ mod tests {
         }
     }
 
-    /// A threshold of 8 means a different timeout in each implementation. Akka adds a 3 s pause to
-    /// the mean.
+    /// A threshold of 8 results in a different timeout in each implementation. Akka adds an
+    /// acceptable pause of 3 s to the mean.
     #[test]
     fn timeout_for_same_threshold_differs_by_model() {
         let with_pause = Distribution { mean: 4.0 * SECOND as f64, ..ONE_SECOND_INTERVALS };

@@ -2,7 +2,7 @@
 
 use quorate_proto::Durable;
 
-/// The durable state of a node, which is only its generation.
+/// The durable state of a node, which consists only of its generation number.
 #[derive(Clone, Default, Hash, Debug)]
 pub struct Disk {
     /// The generation in which the node last ran.

@@ -9,8 +9,8 @@ use super::texts;
 /// always newer.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Counter {
-    /// The number of times the owner has started. A new generation supersedes all counters of the
-    /// previous one.
+    /// The number of times the owner has started. A counter from a new generation supersedes all
+    /// counters from earlier generations.
     pub generation: u32,
     /// The number of rounds in this generation.
     pub beat: u32,
@@ -59,8 +59,8 @@ pub struct Member {
 pub struct Vote {
     /// The voter.
     pub voter: NodeId,
-    /// True if the voter has also timed out waiting for the member. False if the voter has a newer
-    /// heartbeat.
+    /// True if the voter has also timed out waiting for the member. False if the voter has received
+    /// a newer heartbeat from the member.
     pub timed_out: bool,
     /// The local arrival time.
     pub received_at: Unhashed<Tick>,

@@ -18,14 +18,14 @@ pub enum Message {
     Gossip(Vec<(NodeId, Counter)>),
     /// Reports that a member has timed out, and requests votes.
     Report {
-        /// The member.
+        /// The suspected member.
         subject: NodeId,
         /// The sender's latest counter for the member.
         counter: Counter,
     },
-    /// Denies a report because the sender has a newer heartbeat.
+    /// Denies a report because the sender has received a newer heartbeat from the member.
     Deny {
-        /// The member.
+        /// The suspected member.
         subject: NodeId,
         /// The sender's latest counter for the member.
         counter: Counter,
@@ -33,7 +33,7 @@ pub enum Message {
     /// Confirms a report because the sender has also timed out waiting for the member, or has no
     /// entry for it.
     Confirm {
-        /// The member.
+        /// The suspected member.
         subject: NodeId,
         /// The counter from the report.
         counter: Counter,

@@ -1,4 +1,4 @@
-//! The metadata of failure detectors: defaults, known bugs and common misconceptions.
+//! Metadata for the failure detectors: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
@@ -76,19 +76,20 @@ pub(super) mod notice {
 
 quorate_proto::bugs! {
     REUSES_GENERATION = "g10" breaks ["Accuracy"] from "Apache Cassandra, gossip generations":
-        "A restarted node reuses its generation and restarts its counter at 0. Peers consider it \
-         failed until the counter passes the value that it had before the restart.",
-        "节点重启后沿用旧的 generation，计数从 0 开始。在超过旧计数之前，\
+        "A restarted node reuses its generation and resets its counter to 0. Peers consider the \
+         node failed until the counter exceeds its pre-restart value.",
+        "节点重启后沿用旧的 generation，心跳计数却从 0 开始。在计数超过重启前的值之前，\
          其他节点一直认为它已失效。";
     REMOVES_IMMEDIATELY = "g15" breaks ["NoReturn"]
         from "van Renesse, Minsky, Hayden 1998, §2, T_cleanup":
         "A node removes a member as soon as it declares the member failed. A peer that is still \
-         gossiping the member's last heartbeat then resurrects it.",
-        "成员一失效就被移除。仍在传播其最后一次心跳的节点会让它复活。";
+         gossiping the member's last heartbeat then resurrects the member.",
+        "节点一判定成员失效就将其移除。其他节点仍在传播该成员的最后一次心跳，\
+         导致该成员被重新加入心跳表。";
     LAST_ARRIVAL_WINS = "g16" breaks ["MonotoneHeartbeat"]
         from "van Renesse, Minsky, Hayden 1998, §2, merge":
         "A node keeps the heartbeat counter that arrives last instead of the highest one.",
-        "节点保留最后到达的心跳计数，而不是最大的。";
+        "节点保留最后到达的心跳计数，而不是最大的心跳计数。";
     SAMPLES_OUTAGES = "g17" breaks ["DetectionTime"]
         from "Apache Cassandra, ArrivalWindow: MAX_INTERVAL_IN_NANO":
         "The accrual detector records an outage as a heartbeat interval, which inflates its later \
@@ -108,17 +109,17 @@ quorate_proto::bugs! {
         "全局监控按报告条数而不是报告方计数，一个节点重复报告就能凑够 Quorum。";
     IGNORES_DENIALS = "g35" breaks ["EnoughReports"] from "Lifeguard, LHA-Suspicion":
         "The monitor ignores denials from nodes that have a newer heartbeat.",
-        "即使有节点收到过较新的心跳并否认报告，全局监控也不予理会。";
+        "即使有节点收到过较新的心跳并否认了超时报告，全局监控也会忽略这一否认。";
     RESETS_ON_DUPLICATE = "g36" breaks ["Completeness"]
         from "van Renesse, Minsky, Hayden 1998, §2, merge":
-        "Receiving the same counter again resets the timeout, so nodes keep a crashed member alive \
-         by gossiping its last heartbeat.",
+        "Receiving the same counter again resets the timeout, so a crashed member appears alive \
+         for as long as nodes gossip its last heartbeat.",
         "再次收到相同的计数也会重置超时。各节点互相传播最后一次心跳，宕机的成员就一直被视为存活。";
     SKIPS_FAILED_PEERS = "g37" breaks ["Accuracy"]
         from "Apache Cassandra, Gossiper: unreachable members":
         "Nodes never gossip with members that they consider failed, so the two sides of a \
          partition never reconnect.",
-        "节点不向已判定失效的成员发送 Gossip，网络分区恢复后两边也无法重新连通。";
+        "节点不向已判定失效的成员发送 Gossip，因此即使网络分区已经消除，两侧的节点也不会恢复通信。";
     INCREMENTS_PEER_COUNTER = "g38" breaks ["OwnHeartbeat"]
         from "van Renesse, Minsky, Hayden 1998, §2":
         "The receiver of a message increments the sender's counter, which only the sender may do.",
@@ -139,14 +140,13 @@ quorate_proto::misconceptions! {
         "Randomization only keeps observers from timing out at the same moment, which is why Raft \
          uses it. On average, a random timeout causes at least as many false positives as a fixed \
          one.",
-        "随机超时只是让各节点错开超时的时刻，Raft 用它也是为了这个。平均而言，\
-         它的误判并不比固定超时少。";
+        "随机超时只是让各节点错开超时的时刻，这也是 Raft 采用它的原因。平均而言，\
+         它造成的误判并不比固定超时少。";
     "A φ threshold of 8 is right for every system.",
     "φ 阈值取 8，对任何系统都合适。" =>
         "The resulting timeout depends on the implementation. With one heartbeat per second, φ \
          reaches 8 after 1.6 s in the paper's model, 4.5 s in Akka, 8 s in chitchat and 18.4 s in \
          Cassandra.",
-        "同样的阈值在各个实现中对应的时间并不相同。\
-         若每秒一次心跳，论文的模型在 1.6 秒后达到 8，Akka 为 4.5 秒，chitchat 为 8 秒，\
-         Cassandra 则为 18.4 秒。";
+        "同样的阈值在不同实现中对应不同的超时时间。若每秒一次心跳，按论文的模型，φ 在 1.6 秒后达到 \
+         8；Akka 需要 4.5 秒，chitchat 需要 8 秒，Cassandra 则需要 18.4 秒。";
 }

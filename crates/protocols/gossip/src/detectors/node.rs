@@ -131,8 +131,8 @@ impl Protocol for Heartbeats {
         running == connected.iter().filter(|node| is_running(node)).count()
     }
 
-    /// Requires that a message arrives within one round, and that replies to a report arrive before
-    /// the monitor counts the votes.
+    /// The timing assumptions: a message arrives within one round, and replies to a report arrive
+    /// before the global monitor counts the votes.
     fn is_timely(parameters: &Parameters, _: usize, delay: Tick, disk: Tick) -> bool {
         let settings = Settings::of(parameters);
         delay.max(disk) <= settings.gossip_interval
@@ -169,8 +169,9 @@ impl Heartbeats {
 
     // ---- Heartbeats
 
-    /// Increments the local counter and sends the table to random peers. Members that are marked as
-    /// failed can be chosen too, so that the two sides of a partition reconnect after it heals.
+    /// Increments the local counter and sends the heartbeat table to random peers. Members that are
+    /// marked as failed can also be chosen, so that the two sides of a partition reconnect after it
+    /// heals.
     fn gossip(&mut self, cx: &mut Cx<'_, Self>) {
         let settings = Settings::of(cx);
         self.counter.beat = self.counter.beat.saturating_add(1);
@@ -189,7 +190,8 @@ impl Heartbeats {
         cx.set_timer(Timer::Round, settings.gossip_interval..=settings.gossip_interval);
     }
 
-    /// Implements bug g38: increments another member's counter.
+    /// Implements the injectable bug `INCREMENTS_PEER_COUNTER`, in which a node increments another
+    /// member's counter.
     fn increment_peer_counter(&mut self, peer: NodeId, cx: &mut Cx<'_, Self>) {
         if let Some(Counter { generation, beat }) = self.members.get(&peer).map(|it| it.counter) {
             self.merge_counter(
@@ -329,9 +331,9 @@ impl Heartbeats {
         notify(notice::REMOVED, subject, counter, cx);
     }
 
-    /// Returns true if this node has just resumed from a pause. In that case, this also restarts
-    /// the timeouts, because the node could not receive heartbeats while it was paused. Members
-    /// that were already marked as failed stay failed.
+    /// Returns true if this node has just resumed from a pause. In that case, the timeouts are
+    /// restarted, because the node could not receive heartbeats while it was paused. Members that
+    /// were already marked as failed remain failed.
     fn detect_pause(&mut self, cx: &mut Cx<'_, Self>) -> bool {
         let interval =
             if cx.bug(meta::IGNORES_PAUSE) { Tick::MAX } else { Settings::of(cx).gossip_interval };
@@ -361,8 +363,8 @@ impl Heartbeats {
         cx.set_timer(Timer::Report(subject), min..=max);
     }
 
-    /// Replies to a report with a confirmation or a denial. Sends nothing if this node's own
-    /// timeout for the member has not expired and it has no newer heartbeat.
+    /// Replies to a report with a confirmation or a denial. Sends no reply if this node has neither
+    /// timed out waiting for the member nor received a newer heartbeat.
     fn on_report(
         &mut self,
         from: NodeId,

@@ -26,8 +26,8 @@ quorate_proto::properties! {
         "While all nodes are connected with bounded delay, every running node declares a crashed \
          node failed within 2 × (propagation time + timeout). The global monitor also requires Q \
          running nodes.",
-        "只要所有节点互通且延迟有界，每个运行中的节点都会在（心跳传播时间 + \
-         超时）的两倍之内判定宕机节点失效。全局监控还要求至少有 Q 个节点在运行。";
+        "只要所有节点互通且延迟有界，每个运行中的节点都会在 2 ×（心跳传播时间 + \
+         超时时间）内判定宕机节点失效。全局监控还要求至少有 Q 个节点在运行。";
     ACCURACY = eventually "Accuracy" from "Chen, Toueg, Aguilera 2002, mistake duration"
         pending AsReported within propagation_deadline:
         "While all nodes are connected with bounded delay, a false positive lasts no longer than a \
@@ -41,16 +41,18 @@ quorate_proto::properties! {
         "The heartbeat counter that a node stores for a member never decreases.",
         "节点为每个成员保存的心跳计数不会减小。";
     OWN_HEARTBEAT = always "OwnHeartbeat" from "van Renesse, Minsky, Hayden 1998, §2":
-        "No node sends a heartbeat counter for a member that is higher than the member's own \
-         counter.",
+        "No node sends a heartbeat counter higher than the value that the counter's owner has \
+         actually reached.",
         "节点发出的心跳计数，不会超过对应成员实际达到的值。";
     NO_RETURN = always "NoReturn" from "van Renesse, Minsky, Hayden 1998, §2, T_cleanup":
-        "Until T_cleanup expires, a failed member is added again only if it has a newer heartbeat.",
+        "Until T_cleanup expires, a node restores a failed member to its table only after \
+         receiving a newer heartbeat.",
         "T_cleanup 到期之前，只有收到较新的心跳，失效成员才会被重新加入心跳表。";
     SPREAD_TIMEOUTS = always "SpreadTimeouts" from "Raft §5.2":
         "Each random timeout is chosen independently. No three consecutive timeouts are equal, \
          unless the range of timeouts is narrower than 10 ms.",
-        "每次随机超时都重新抽取：只要取值范围不小于 10 ms，就不会连续三次相等。";
+        "随机超时的时长每次都重新选取：只要取值范围的宽度不小于 10 ms，\
+         就不会连续三次取到相同的值。";
     ENOUGH_REPORTS = always "EnoughReports" from "Lifeguard, LHA-Suspicion":
         "The global monitor suspects a member only if Q distinct nodes have timed out waiting for \
          it and no node has reported a newer heartbeat.",
@@ -108,7 +110,7 @@ struct Observer {
     max_counter: Counter,
     /// The node's state for each peer.
     peers: SortedMap<NodeId, PeerSnapshot>,
-    /// The failed members that the node has removed. Each entry holds the member's last counter,
+    /// The failed members that the node has removed. Each entry contains the member's last counter,
     /// and the local time until which the node must reject that counter.
     removed: SortedMap<NodeId, (Counter, Unhashed<Tick>)>,
     /// The checker's own pause detector for this node, or `None` before the node's first step.
@@ -124,9 +126,9 @@ struct PeerSnapshot {
     failed_at: Option<Unhashed<Tick>>,
 }
 
-/// A batch of mistakes that must be corrected by the deadline. A mistake that is corrected and then
-/// recurs counts as a new mistake. The property can therefore hold even if the cluster is never
-/// free of mistakes.
+/// A batch of detector mistakes (false positives or false negatives) that must be corrected by the
+/// deadline. A mistake that is corrected and then recurs counts as a new mistake. The property can
+/// therefore hold even if the cluster is never free of mistakes.
 #[derive(Clone, Default, Hash)]
 struct TrackedMistakes(Obligation<Vec<(NodeId, NodeId)>>);
 
@@ -148,8 +150,8 @@ impl TrackedMistakes {
     }
 }
 
-/// The current mistakes as sorted (observer, member) pairs. While node statuses are unchanged, only
-/// the observer that stepped needs to be rechecked.
+/// The current mistakes as sorted (observer, member) pairs. As long as no node's status changes,
+/// only the observer that just handled an event needs to be rechecked.
 #[derive(Clone, Default)]
 struct Mistakes {
     /// Crashed members that an observer considers alive.
@@ -354,7 +356,8 @@ impl History {
         self.accuracy.update(&mistakes.false_positives, ACCURACY, report);
     }
 
-    /// Checks an outgoing message.
+    /// Checks that an outgoing message contains no forged counter, and records any timeout that it
+    /// reports.
     fn check_sent_message(&mut self, from: NodeId, message: &Message, report: &mut PropertyReport) {
         for (member, counter) in message.counters() {
             let max_counter =
@@ -370,7 +373,7 @@ impl History {
     }
 }
 
-/// The narrowest range for which random timeouts are expected to differ.
+/// The minimum width of the timeout range at which random timeouts are expected to differ.
 const MIN_RANDOM_RANGE: Tick = 10 * MILLISECOND;
 
 impl Observer {

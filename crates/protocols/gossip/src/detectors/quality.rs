@@ -18,13 +18,13 @@ pub struct Quality {
     crashed_at: SortedMap<NodeId, Tick>,
     /// The state of each (observer, member) pair after the observer's latest step.
     pairs: SortedMap<(NodeId, NodeId), PairState>,
-    /// The number of detected crashes, and the sum of their detection times.
+    /// The number of crash detections. `total_detection_time` is the sum of their detection times.
     detections: u64,
     total_detection_time: Tick,
     /// The number of times that a running member was declared failed.
     mistakes: u64,
-    /// The total time for which running members were considered failed, and the total time
-    /// monitored.
+    /// The total time for which running members were considered failed, out of
+    /// `total_monitored_time`.
     total_mistake_time: Tick,
     total_monitored_time: Tick,
 }

@@ -1,17 +1,18 @@
-//! The protocol rules shown in the event log, with their text and sources.
+//! The event log message and literature reference for each failure detector rule.
 
 pub(super) use crate::rules::STOOD_STILL;
 
 quorate_proto::rules! {
     [STOOD_STILL]
     GOSSIPS(node, beat, partner) from "van Renesse et al. 1998, §2" =
-        "{node} increments its heartbeat to {beat} and sends its table to {partner}",
+        "{node} increments its heartbeat counter to {beat} and sends its heartbeat table to \
+         {partner}",
         "{node} 把心跳计数增至 {beat}，并将心跳表发给 {partner}";
     HEARS(node, members, from) from "van Renesse et al. 1998, §2" =
         "{node} receives newer heartbeats for {members} from {from}",
         "{node} 从 {from} 收到 {members} 的较新心跳";
     TAKES_IN(node, member) from "van Renesse et al. 1998, §2" =
-        "{node} discovers {member} and adds it to its table",
+        "{node} discovers {member} and adds it to the heartbeat table",
         "{node} 发现 {member}，将其加入心跳表";
     FIXED_EXPIRES(node, member, silence) from "van Renesse et al. 1998, §2, T_fail" =
         "{node}'s fixed timeout for {member} expires after {silence} without a new heartbeat",
@@ -30,11 +31,11 @@ quorate_proto::rules! {
         "{node} 收到过 {member} 的较新心跳，于是否认 {reporter} 的报告";
     WAITS_ON(node, member, denier) from "Lifeguard, LHA-Suspicion" =
         "{denier} denied the report about {member}, so {node} waits and repeats the report",
-        "{denier} 否认了关于 {member} 的报告，{node} 暂不判定，再次询问";
+        "{denier} 否认了关于 {member} 的超时报告，{node} 暂不判定失效，并重新发送报告";
     ENOUGH_REPORT(node, member, silence) from "Lifeguard, LHA-Suspicion" =
         "A quorum confirms the timeout, so {node}'s global monitor suspects {member} after \
          {silence}",
-        "Quorum 确认超时，{node} 的全局监控在 {silence} 后怀疑 {member}";
+        "确认超时的节点数达到 Quorum，{node} 的全局监控在 {silence} 后开始怀疑 {member}";
     FAILS(node, member) from "van Renesse et al. 1998, §2, T_fail" marks Commit =
         "{node} declares {member} failed and stops gossiping its heartbeat",
         "{node} 判定 {member} 失效，不再转发它的心跳";

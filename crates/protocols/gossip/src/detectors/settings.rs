@@ -37,19 +37,21 @@ quorate_proto::settings! {
     /// The longest interval that is sampled. Longer gaps count as outages.
     max_interval: Tick =
         Parameter::milliseconds("outage", &texts::MAX_INTERVAL, 10..=60_000, 2_000).fixed();
-    /// The minimum standard deviation.
+    /// The minimum standard deviation that the accrual detector assumes.
     deviation: Tick =
         Parameter::milliseconds("deviation", &texts::DEVIATION, 1..=5_000, 20).fixed();
-    /// The acceptable pause, which is added to the mean interval.
+    /// The acceptable heartbeat pause, which the accrual detector adds to the mean interval.
     acceptable_pause: Tick = Parameter::milliseconds("pause", &texts::PAUSE, 0..=10_000, 0).fixed();
-    /// Q: the number of nodes that must time out waiting for a member, or 0 to disable the monitor.
+    /// Q: the number of nodes that must report a timeout before the global monitor suspects a
+    /// member, or 0 to disable the global monitor.
     quorum: usize = Parameter::count("quorum", &texts::QUORUM, 0..=63, 3).fixed();
     /// W: how long a vote remains valid.
     vote_validity: Tick =
         Parameter::milliseconds("within", &texts::VOTE_VALIDITY, 20..=60_000, 1_000).fixed();
 }
 
-/// The accrual detector uses the fixed timeout until it has this many samples.
+/// The number of samples that the accrual detector needs. Until it has enough samples, it uses the
+/// fixed timeout.
 const MIN_SAMPLES: usize = 8;
 
 impl Settings {

@@ -65,7 +65,7 @@ fn report_is_denied_or_confirmed() {
     assert_eq!(
         node.deliver(C, report()).sent,
         [],
-        "a node with no newer heartbeat and no timeout should not vote"
+        "a node should not vote unless it has timed out or received a newer heartbeat"
     );
     node.deliver(B, heartbeat(1, 2)).deliver(C, report());
     assert_eq!(

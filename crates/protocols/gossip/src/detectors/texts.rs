@@ -55,7 +55,8 @@ quorate_proto::phrases! {
     VOTE_VALIDITY = "Report validity window (W)", "报告的有效期（W）";
     REQUIRES_VALID_RANGE = "a minimum random timeout no greater than the maximum",
         "随机超时的下限不高于上限";
-    REQUIRES_LONGER_CLEANUP = "a T_cleanup of at least twice T_fail", "T_cleanup 不小于 T_fail 的两倍";
+    REQUIRES_LONGER_CLEANUP =
+        "a T_cleanup of at least twice T_fail", "T_cleanup 不小于 T_fail 的两倍";
     REQUIRES_VALID_QUORUM = "a monitor quorum of at least 1 and less than the number of nodes",
         "全局监控的 Quorum 至少为 1 且小于节点数";
 
@@ -105,13 +106,13 @@ quorate_proto::phrases! {
     REPORTERS(member) = "report {member}", "报告 {member} 超时";
 
     METRIC_DETECTION = "Detection time (s)", "检测时间（秒）";
-    METRIC_MISTAKES = "False positives per member per minute", "每分钟每成员的误判次数";
+    METRIC_MISTAKES = "False positives per member per minute", "平均每个成员每分钟被误判的次数";
     METRIC_DURATION = "False positive duration (s)", "误判持续时间（秒）";
     METRIC_ACCURACY = "Query accuracy", "查询准确率";
 
 
     VIOLATION_DETECTION_TIME(observer, member, silence, detector) =
-        "{observer} has had no new heartbeat from {member} for {silence}, but its detector \
+        "{observer} has received no new heartbeat from {member} for {silence}, but its detector \
          ({detector}) has not fired",
         "{observer} 已有 {silence} 没有收到 {member} 的新心跳，其检测器（{detector}）却仍在等待";
     VIOLATION_COUNTER_DECREASED(observer, member) =
@@ -121,8 +122,8 @@ quorate_proto::phrases! {
         "{sender} sent a heartbeat counter that {member} never reached",
         "{sender} 发出了 {member} 从未达到的心跳计数";
     VIOLATION_RESURRECTED_MEMBER(observer, member) =
-        "{observer} added the failed member {member} again based on a stale heartbeat",
-        "{observer} 根据过期的心跳重新加入了失效成员 {member}";
+        "{observer} restored the failed member {member} because of a stale heartbeat",
+        "{observer} 根据过期的心跳，把失效成员 {member} 重新加入了心跳表";
     VIOLATION_EQUAL_TIMEOUTS(silence) =
         "three consecutive random timeouts expired after exactly {silence}",
         "连续三次随机超时都恰好在 {silence} 后到期";

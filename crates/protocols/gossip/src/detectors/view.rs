@@ -12,7 +12,7 @@ use super::{Detector, Heartbeats, Member, texts};
 /// No detector suspects any member.
 pub(super) static NO_SUSPECTS: Role =
     Role::new("trusting", &texts::NO_SUSPECTS, Shape::Disc, Tone::Agree);
-/// Only secondary detectors suspect a member.
+/// A member is suspected, but not by the primary detector.
 pub(super) static SUSPECTING: Role =
     Role::new("suspecting", &texts::SUSPECTING, Shape::DashedRing, Tone::Ask);
 /// The node has declared a member failed.
@@ -123,7 +123,8 @@ fn suspicion_strip(node: &Heartbeats, settings: Settings) -> Strip {
     }
 }
 
-/// Renders the votes for the first member that is awaiting the monitor's decision, if any.
+/// Renders the votes about the first member for which the global monitor has not yet reached a
+/// decision, if any.
 fn votes_meter(node: &Heartbeats, settings: Settings) -> Option<Meter> {
     if settings.quorum == 0 {
         return None;

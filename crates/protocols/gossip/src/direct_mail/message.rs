@@ -16,7 +16,8 @@ quorate_proto::kinds! {
 pub enum Message {
     /// Carries one update.
     Mail(Update),
-    /// Acknowledges that the update with this timestamp, or a newer one for its key, is durable.
+    /// Acknowledges that the update with this timestamp, or a newer update for the same key, is
+    /// durable.
     Ack(Timestamp),
 }
 

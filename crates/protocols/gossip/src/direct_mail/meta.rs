@@ -1,4 +1,4 @@
-//! The metadata of direct mail: defaults, known bugs and common misconceptions.
+//! Metadata for direct mail: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
@@ -59,8 +59,8 @@ quorate_proto::bugs! {
          even though some may have been lost.",
         "发送方把 Ack 当作累积确认，将发给该节点的更早消息一并出队，而其中可能有消息已经丢失。";
     ACKNOWLEDGES_EARLY = "g26" breaks ["ReceivedIsStored"] from "CSL-89-1 §1.2":
-        "A node acknowledges an update before persisting it. If it then crashes, it loses the \
-         update and the sender never retransmits.",
+        "A node acknowledges an update before persisting it. If the node then crashes, the update \
+         is lost and the sender never retransmits it.",
         "节点在更新落盘前就回复 Ack。若随后宕机，更新就会丢失，发送方也不再重传。";
     LAST_ARRIVAL_WINS = "g27" breaks ["LaterUpdateWins"] from "CSL-89-1 §1.1":
         "A node keeps the update that arrives last instead of the one with the highest timestamp.",
@@ -75,7 +75,7 @@ quorate_proto::bugs! {
 quorate_proto::misconceptions! {
     "Direct mail loses updates only when a queue is full.",
     "直接邮寄只有在队列满时才会丢失更新。" =>
-        "It also fails if the sender's membership list is incomplete or a recipient is unreachable \
-         for too long.",
+        "Updates are also lost if the sender's membership list is incomplete or a recipient is \
+         unreachable for too long.",
         "发送方的成员列表不完整，或接收方长时间不可达，同样会导致更新丢失。";
 }

@@ -30,7 +30,7 @@ quorate_proto::properties! {
 }
 
 /// The delivery deadline. After a fault ends, a lost message is retransmitted within one retry
-/// interval and acknowledged within the next.
+/// interval and acknowledged within the following interval.
 fn delivery_deadline(parameters: &Parameters, _: usize) -> Tick {
     4 * Settings::of(parameters).retry_interval
 }
@@ -42,7 +42,7 @@ type View<'a> = Cluster<'a, DirectMail>;
 /// Identifies a message within its sender's outbox by recipient and timestamp.
 type MailId = (NodeId, Timestamp);
 
-/// The checker's snapshot of each site after its latest step.
+/// The checker's state for one run, including a snapshot of each site.
 #[derive(Clone, Default, Hash)]
 pub struct History {
     sites: SharedVec<Site>,

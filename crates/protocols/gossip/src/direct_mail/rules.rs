@@ -1,4 +1,4 @@
-//! The protocol rules shown in the event log, with their text and sources.
+//! The event log message and literature reference for each direct mail rule.
 
 pub(super) use crate::rules::{MAILS_AGAIN, OVERFLOWS, READS, TAKES_UPDATE};
 
@@ -9,7 +9,7 @@ quorate_proto::rules! {
         "{site} 向成员列表中的 {count} 个节点发送 {operation}";
     LEARNS(site, operation, partner) from "CSL-89-1 §1.2" =
         "{site} receives {operation} from {partner} and stores it",
-        "{site} 收到 {partner} 的 {operation} 并保存";
+        "{site} 收到并保存 {partner} 发来的 {operation}";
     KEEPS_LATER(site, operation, partner) from "CSL-89-1 §1.1" =
         "{site} ignores {operation} from {partner} because it has a newer update",
         "{site} 已有较新的版本，忽略 {partner} 发来的 {operation}";

@@ -5,10 +5,10 @@ pub(super) use crate::texts::*;
 quorate_proto::phrases! {
     TITLE = "Direct mail", "直接邮寄";
     SUMMARY =
-        "The node that accepts an update sends it to every other node and retransmits until it is \
-         acknowledged. This is simple and fast, but an update dropped from a full queue is never \
-         resent.",
-        "接受更新的节点把它发给其他所有节点，并重传直到收到确认。简单快速，\
+        "The node that accepts an update sends it to every other node and retransmits it until \
+         each node acknowledges it. This is simple and fast, but an update dropped from a full \
+         queue is never resent.",
+        "接受更新的节点把更新发给其他所有节点，并不断重传，直到收到确认。这种方式简单快速，\
          但因队列溢出而丢弃的更新不会补发。";
 
     SENDING = "sending", "发送中";

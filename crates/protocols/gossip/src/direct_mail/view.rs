@@ -16,7 +16,7 @@ impl Inspect<Disk> for DirectMail {
         Self::inspect_disk(disk)
     }
 
-    /// Renders the durable state, which is all that direct mail displays.
+    /// Renders the durable state. Direct mail has no volatile state to display.
     fn inspect_disk(disk: &Disk) -> NodeView {
         let cell = |update: &Update| match update.value() {
             Some(_) => update.cell(Tone::Neutral, None),

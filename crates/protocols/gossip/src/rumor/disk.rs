@@ -27,7 +27,7 @@ struct Index {
 pub struct StoredRumor {
     /// The update.
     pub update: Update,
-    /// The site that sent it, or `None` if it came from a client.
+    /// The site that sent the rumor, or `None` if the update came from a client.
     pub from: Option<NodeId>,
 }
 

@@ -21,12 +21,13 @@ use crate::cycle::Timing;
 const PHASES: usize = 32;
 /// A rumor is considered extinct when the infective fraction falls below this value.
 const EXTINCTION_THRESHOLD: f64 = 1e-5;
-/// An iteration limit that no rumor should reach.
+/// An upper bound on the number of iterations. Every rumor should die out before this limit is
+/// reached.
 const MAX_STEPS: usize = 4_096;
 
-/// Predicts the spread from the fractions in `start`. Returns `None` for variants without a model:
-/// push-pull, connection limits, minimization, delays of a period or more, and pull variants other
-/// than the paper's.
+/// Predicts the spread from the initial fractions in `start`. Returns `None` for variants that have
+/// no model: push-pull, connection limits, counter minimization, message delays of a period or
+/// more, and pull variants that the paper does not analyze.
 pub(super) fn predict(
     parameters: &Parameters,
     delay: Tick,
@@ -92,7 +93,7 @@ struct PushModel {
     removed: f64,
     /// The infective sites, grouped by phase.
     groups: Vec<PhaseGroup>,
-    /// The message delay in phases.
+    /// The message delay, measured in phases.
     delay: usize,
 }
 
@@ -261,8 +262,8 @@ mod tests {
             let expected = residue(&[("mode", 1), ("k", k)], 0);
             assert!((expected - published).abs() < 0.03 * published, "k = {k}: {expected}");
         }
-        // The last residue corresponds to only eight sites in 1,000, so allow a sampling error of
-        // one site.
+        // The last published residue corresponds to only eight sites in 1,000, so allow a sampling
+        // error of one site.
         let published = [0.96, 0.20, 0.060, 0.021, 0.008];
         for (k, published) in (1..).zip(published) {
             let expected = residue(&[("feedback", 1), ("stop", 1), ("k", k)], 0);

@@ -23,7 +23,7 @@ pub struct Update {
     pub key: Key,
     /// The value.
     pub value: i64,
-    /// The local time at which the origin accepted the update.
+    /// The local time at which the originating site accepted the update.
     pub timestamp: Tick,
 }
 
@@ -34,8 +34,9 @@ impl Update {
         Operation::Set { key: self.key, value: self.value }
     }
 
-    /// Returns the update with a different ID, for bug g23. The new ID has the top bit of its
-    /// sequence number set, so it cannot collide with a real client request.
+    /// Returns the update with a different ID, for the injectable bug `CHANGES_RUMOR_ID`. The new
+    /// ID has the top bit of its sequence number set, so it cannot collide with a real client
+    /// request.
     #[must_use]
     pub(super) const fn with_changed_id(self) -> Self {
         Self { id: RequestId { sequence: self.id.sequence | CHANGED_ID_BIT, ..self.id }, ..self }
@@ -55,13 +56,14 @@ pub enum Message {
     /// Carries one hot rumor, as a push or in reply to a pull. Only these messages count as
     /// traffic.
     Rumor(Update),
-    /// Reports whether the recipient needed a rumor.
+    /// Reports whether a rumor was new to its recipient.
     Feedback {
         /// The rumor's ID.
         id: RequestId,
-        /// True if the receiver was susceptible.
+        /// True if the rumor's recipient was susceptible.
         needed: bool,
-        /// With minimization, the recipient's own counter if it is still spreading the rumor.
+        /// With counter minimization, the counter of the rumor's recipient, if that site is still
+        /// spreading the rumor.
         counter: Option<u32>,
     },
     /// Requests the recipient's hot rumors.
@@ -70,7 +72,7 @@ pub enum Message {
     Connect,
     /// Accepts a connection request.
     Accept,
-    /// Rejects a connection request because the limit for this cycle has been reached.
+    /// Rejects a connection request because the connection limit for this cycle has been reached.
     Busy,
 }
 

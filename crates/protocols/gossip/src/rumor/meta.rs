@@ -1,4 +1,4 @@
-//! The metadata of rumor mongering: defaults, known bugs and common misconceptions.
+//! Metadata for rumor mongering: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
@@ -62,9 +62,10 @@ const METRICS: &[Metric] = &[
 quorate_proto::bugs! {
     CONFIRMS_DELIVERY = "g5" breaks ["ConfirmedDelivery"]
         from "CSL-89-1 §1.4: rumor mongering has an explicit probability of failure":
-        "When the origin stops spreading an update, it tells the client that every node has it. In \
-         fact, the origin knows only that a few peers have the update.",
-        "源节点一停止传播，就告诉客户端更新已送达所有节点，其实它只知道少数几个对端收到了。";
+        "When the originating node stops spreading an update, it reports to the client that every \
+         node has received the update. In fact, it knows only that a few peers have received it.",
+        "源节点一停止传播，就告诉客户端更新已送达所有节点，\
+         而实际上它只能确认少数几个对端收到了更新。";
     STUCK_COUNTER = "g6" breaks ["Quiescence"] from "CSL-89-1 §1.4, Counter vs. Coin":
         "Nodes never increment the counter of unnecessary contacts, so they spread a rumor \
          forever.",
@@ -90,7 +91,7 @@ quorate_proto::bugs! {
 quorate_proto::misconceptions! {
     "A rumor spreads until all nodes have stored it.",
     "谣言会一直传播，直到所有节点都收到为止。" =>
-        "It spreads until every infective node has stopped. Some nodes may not have received it by \
-         then.",
-        "所有感染节点都停止后，传播就结束了，此时可能仍有节点没有收到。";
+        "A rumor spreads until every infective node has stopped spreading it. Some nodes may not \
+         have received it by then.",
+        "所有感染节点都停止传播后，谣言就不再扩散，此时可能仍有节点没有收到它。";
 }

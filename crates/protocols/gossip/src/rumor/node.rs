@@ -36,8 +36,8 @@ pub struct RumorMongering {
 pub struct HotRumor {
     /// The update.
     pub update: Update,
-    /// The number of consecutive unnecessary contacts. The site stops spreading the rumor when this
-    /// reaches `k`.
+    /// The number of consecutive unnecessary contacts, in which the peer already had the rumor. The
+    /// site stops spreading the rumor when this count reaches `k`.
     pub counter: u32,
     /// True if the rumor arrived in the current cycle.
     pub fresh: bool,
@@ -54,7 +54,7 @@ pub enum CycleFeedback {
     /// Every recipient already had the rumor. In blind mode, the site assumes this after every
     /// contact.
     Unnecessary,
-    /// At least one recipient needed the rumor.
+    /// The rumor was new to at least one recipient.
     Needed,
 }
 
@@ -143,8 +143,8 @@ impl Protocol for RumorMongering {
                 cx.rule(&rules::TAKES_UPDATE, [cx.me.into(), command.operation.into()]);
                 self.accept_rumor(update, None, cx);
             }
-            // Reads and read-modify-writes need an agreed current value, and deletions need death
-            // certificates. This protocol has neither.
+            // Reads and read-modify-write operations require agreement on the current value, and
+            // deletions require death certificates. This protocol provides neither.
             Operation::Add { .. }
             | Operation::Cas { .. }
             | Operation::Get { .. }
@@ -252,7 +252,7 @@ impl RumorMongering {
         let settings = Settings::of(cx);
         let update =
             if cx.bug(meta::CHANGES_RUMOR_ID) { received.with_changed_id() } else { received };
-        // Check the hot list first to avoid a disk lookup.
+        // Check the hot rumors first to avoid a disk lookup.
         let rumor = self.hot_rumors.iter().find(|rumor| rumor.update.id == update.id);
         let counter = rumor
             .filter(|_| settings.feedback_mode == FeedbackMode::Minimization)
@@ -363,8 +363,8 @@ fn stays_hot(rumor: &mut HotRumor, settings: Settings, cx: &mut Cx<'_, RumorMong
     rumor.counter < settings.k
 }
 
-/// Implements bug g5: the origin confirms delivery to the client when it stops spreading an update.
-/// The correct protocol never replies.
+/// Implements the injectable bug `CONFIRMS_DELIVERY`, in which the originating site confirms
+/// delivery to the client when it stops spreading an update. The correct protocol never replies.
 fn confirm_delivery(update: Update, cx: &mut Cx<'_, RumorMongering>) {
     let is_origin = |stored: &StoredRumor| stored.from.is_none();
     if cx.bug(meta::CONFIRMS_DELIVERY) && cx.durable().find(update.id).is_some_and(is_origin) {
