@@ -1,5 +1,5 @@
-//! The replicated database of Demers et al., which holds the latest update of each key. Direct mail
-//! and anti-entropy both use this store, but they represent deletions differently.
+//! The replicated database of Demers et al., which stores the latest update to each key. Direct
+//! mail and anti-entropy both use this store, but they represent deletions differently.
 
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -32,7 +32,7 @@ impl Payload for Option<i64> {
 pub struct Update<C> {
     /// The key.
     pub key: Key,
-    /// The time and site of the write.
+    /// When and at which site the write occurred.
     pub timestamp: Timestamp,
     /// The new value or tombstone.
     pub content: C,
@@ -74,13 +74,13 @@ impl<C: Payload> Update<C> {
 /// The durable state of a site.
 #[derive(Clone, Hash, Debug)]
 pub struct Store<C: Payload> {
-    /// The latest known update of each key, including deletions.
+    /// The latest known update to each key, including deletions.
     pub items: SortedMap<Key, Update<C>>,
     /// The highest timestamp ever stored.
     pub max_timestamp: Tick,
     /// The updates that this site accepted from clients, in order.
     pub accepted: SharedVec<Update<C>>,
-    /// Outgoing mail.
+    /// The queues of outgoing direct mail messages.
     pub outbox: Outbox<C>,
 }
 
@@ -95,11 +95,11 @@ impl<C: Payload> Durable for Store<C> {}
 
 /// The site's store is empty.
 pub(crate) static EMPTY: Role = Role::new("empty", &texts::EMPTY, Shape::DottedRing, Tone::Neutral);
-/// The site has updates but nothing to send.
+/// The site has stored updates but has nothing to send.
 pub(crate) static IDLE: Role = Role::new("resting", &texts::IDLE, Shape::Ring, Tone::Agree);
 
 impl<C: Payload> Store<C> {
-    /// Returns true if the store holds this update or a newer one for the same key.
+    /// Returns true if the store contains this update or a newer update to the same key.
     pub fn has(&self, update: &Update<C>) -> bool {
         self.items.get(&update.key).is_some_and(|stored| stored.version() >= update.version())
     }
@@ -110,9 +110,9 @@ impl<C: Payload> Store<C> {
         self.items.insert(update.key, update);
     }
 
-    /// Summarizes the site for the cluster view. The role is `sending` if that is given, and
-    /// otherwise depends on whether the store is empty. The summary's epoch is the latest
-    /// timestamp, so that lagging sites are easy to spot.
+    /// Summarizes the site for the cluster view. If `sending` is `None`, the role depends on
+    /// whether the store is empty. The summary's epoch is the latest timestamp, so that lagging
+    /// sites are easy to spot.
     pub(crate) fn summary(&self, sending: Option<&'static Role>) -> Summary {
         let idle = if self.items.is_empty() { &EMPTY } else { &IDLE };
         Summary { role: sending.unwrap_or(idle), epoch: self.max_timestamp / MILLISECOND }
@@ -156,8 +156,8 @@ pub(crate) fn is_replicated<C: Payload, P: Protocol<Durable = Store<C>>>(
     cluster.durable(NodeId::new(0)).is_some_and(|store| store.items.values().any(is_at_every_site))
 }
 
-/// Returns the value that a request writes (see [`value_written`]), or `None` if it writes nothing
-/// or is a duplicate.
+/// Returns the value that a request writes (see [`value_written`]), or `None` if the request writes
+/// nothing or is a duplicate.
 pub(crate) fn value_for_request<C: Payload, P: Protocol<Durable = Store<C>>>(
     command: &Command,
     cx: &mut Cx<'_, P>,

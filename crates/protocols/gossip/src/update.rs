@@ -5,8 +5,8 @@ use quorate_proto::{NodeId, Operation, Tick};
 /// A unique timestamp that totally orders updates across all sites.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Timestamp {
-    /// The origin's local time, or a later time if that is needed to exceed every timestamp that
-    /// the origin had seen.
+    /// The local time at the originating site, advanced if necessary to exceed every timestamp that
+    /// the site had seen.
     pub time: Tick,
     /// The site that accepted the update from the client.
     pub site: NodeId,
@@ -22,15 +22,15 @@ impl Timestamp {
         Self { time: clock.min(MAX_TIME).max(latest.saturating_add(1)), site }
     }
 
-    /// Creates a timestamp from the physical clock alone. It may precede updates that the site has
-    /// seen.
+    /// Creates a timestamp from the physical clock alone. It may be lower than the timestamps of
+    /// updates that the site has already seen.
     pub(crate) fn from_physical_clock(clock: Tick, site: NodeId) -> Self {
         Self { time: clock.min(MAX_TIME), site }
     }
 }
 
-/// Returns what `operation` writes to a key that holds `current`: `Some(Some(_))` for a value,
-/// `Some(None)` for a deletion and `None` for no write.
+/// Returns the result of applying `operation` to a key whose value is `current`: `Some(Some(_))`
+/// for a new value, `Some(None)` for a deletion and `None` if nothing is written.
 ///
 /// `ADD` and compare-and-set use the local value because there is no globally agreed value. If two
 /// sites add to a key concurrently, one of the additions is therefore lost.

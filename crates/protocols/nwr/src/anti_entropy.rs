@@ -1,4 +1,4 @@
-//! Anti-entropy (Dynamo §4.7): replicas compare their rows, and learn when a tombstone can be
+//! Anti-entropy (Dynamo §4.7): replicas compare their rows and determine when a tombstone can be
 //! purged.
 
 use quorate_proto::{Cx, Digest, NodeId};
@@ -51,8 +51,8 @@ pub(crate) fn on_rows(peer: NodeId, rows: &[SharedRow], wants_reply: bool, cx: &
 
 fn merge_row(SharedRow { update, tombstone_holders }: &SharedRow, cx: &mut Cx<'_, Nwr>) {
     let local = cx.durable().read(update.row);
-    // Without this check, replicas that purge at different times would exchange a tombstone
-    // forever.
+    // Without this check, replicas that purge a tombstone at different times would send it back and
+    // forth forever.
     let has_purged = local.is_empty() && tombstone_holders.contains(cx.me);
     if !has_purged && !local.covers_all(&update.versions) {
         replica::store(update, cx);
@@ -66,7 +66,7 @@ fn merge_row(SharedRow { update, tombstone_holders }: &SharedRow, cx: &mut Cx<'_
     }
 }
 
-/// The local rows that `peer` also replicates.
+/// Returns the local rows that `peer` also replicates.
 fn shared_rows(peer: NodeId, cx: &Cx<'_, Nwr>) -> Vec<SharedRow> {
     let ring = Ring::of(cx);
     let rows = cx.durable().rows.iter().filter(|(row, _)| ring.replicas(*row).contains(peer));

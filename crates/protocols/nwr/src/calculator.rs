@@ -44,7 +44,7 @@ pub(crate) fn calculate(
     }
 }
 
-/// A matrix of the intersections of every write quorum with every read quorum.
+/// Builds a matrix of the intersections of every write quorum with every read quorum.
 fn enumeration_matrix(settings: &Settings, ring: Ring, latest: Option<QuorumPair>) -> Matrix {
     let row = latest.map_or(Key::X, |pair| pair.row);
     let replicas = ring.replicas(row);
@@ -90,7 +90,8 @@ fn enumeration_matrix(settings: &Settings, ring: Ring, latest: Option<QuorumPair
     }
 }
 
-/// The fraction of read quorums that miss a write, for every W and R: C(N − W, R) / C(N, R).
+/// Builds a matrix that shows, for every W and R, the fraction of read quorums that miss a write:
+/// C(N − W, R) / C(N, R).
 fn closed_form_matrix(settings: &Settings) -> Matrix {
     let n = settings.n;
     let miss_count = |w, r| binomial(n.saturating_sub(w), r);
@@ -99,7 +100,7 @@ fn closed_form_matrix(settings: &Settings) -> Matrix {
         if miss_count(w, r) == 0 {
             return MatrixCell { text: texts::NEVER.text(), tone: Tone::Agree, is_current };
         }
-        // Round to nearest here, because the display truncates and would show 2/3 as 66.6%.
+        // Round to the nearest 0.1% here, because the UI truncates and would show 2/3 as 66.6%.
         let per_mille = (2_000 * miss_count(w, r) / binomial(n, r)).div_ceil(2);
         let probability = Ratio::new(per_mille, 1_000);
         MatrixCell { text: texts::PLAIN.with([probability.into()]), tone: Tone::Refuse, is_current }
@@ -117,7 +118,7 @@ fn closed_form_matrix(settings: &Settings) -> Matrix {
     }
 }
 
-/// All subsets of `nodes` with `size` elements, in lexicographic order.
+/// Returns all subsets of `nodes` with `size` elements, in lexicographic order.
 fn subsets(nodes: NodeSet, size: u16) -> Vec<NodeSet> {
     if size == 0 {
         return vec![NodeSet::default()];

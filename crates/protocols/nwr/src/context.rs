@@ -4,7 +4,7 @@ use quorate_proto::{Digest, Key, NodeId, RequestId, SortedMap};
 
 use crate::version::{VersionVector, Versions};
 
-/// The writes that a client has observed, keyed by the digest of the row name.
+/// The writes that a client has observed, keyed by a hash of the row key.
 #[derive(Clone, Hash, Debug, Default)]
 pub(crate) struct CausalContext(SortedMap<u64, VersionVector>);
 
@@ -34,7 +34,8 @@ impl CausalContext {
         }
     }
 
-    /// The version vector for a new write, which descends from every observed version of the row.
+    /// Returns the version vector for a new write. The vector descends from every observed version
+    /// of the row.
     pub(crate) fn next_vector(&self, row: Key, write: RequestId) -> VersionVector {
         let mut vector = self.0.get(&Digest::of(&row)).cloned().unwrap_or_default();
         vector.include(write);

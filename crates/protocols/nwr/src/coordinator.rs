@@ -1,9 +1,9 @@
 //! The coordinator sends a request to all replicas of a key and waits for a quorum (Dynamo §4.5,
 //! §4.6).
 //!
-//! A request has a read phase, a write phase, or both in that order. The request stays active after
-//! the client has its response, so that late replies still trigger read repair and hints are stored
-//! for unresponsive replicas.
+//! A request has a read phase, a write phase, or a read phase followed by a write phase. The
+//! request stays active after the coordinator has responded to the client, so that late replies
+//! still trigger read repair and hints are stored for unresponsive replicas.
 
 use quorate_proto::{
     Command, Cx, Delivery, Key, NodeId, NodeSet, Operation, OperationResult, Outcome, SortedMap,
@@ -25,8 +25,8 @@ pub(crate) struct Request {
     row: Key,
     pub(crate) replicas: NodeSet,
     context: CausalContext,
-    /// The versions read so far or, in the write phase of a write request, the versions being
-    /// written.
+    /// The versions read so far. In the write phase of a write request, these are the versions
+    /// being written instead.
     versions: Versions,
     /// The versions that each replica has reported, or has since received through read repair.
     reported: SortedMap<NodeId, Versions>,
@@ -41,11 +41,11 @@ pub(crate) struct Request {
 pub(crate) struct Phase {
     /// The versions being written, or `None` in the read phase.
     pub(crate) writes: Option<Versions>,
-    /// The replicas and fallbacks that have replied.
+    /// The replicas and fallback nodes that have replied.
     pub(crate) responders: NodeSet,
-    /// The replicas on whose behalf a fallback has replied.
+    /// The replicas on whose behalf a fallback node has replied.
     replaced: NodeSet,
-    /// The fallbacks that have been contacted.
+    /// The fallback nodes that have been contacted.
     contacted_fallbacks: NodeSet,
     timeouts: u16,
     /// True if the shared reply timer was already running when this phase began. The phase then
@@ -142,7 +142,8 @@ impl Nwr {
         }
     }
 
-    /// Counts a reply and returns its request. Returns `None` for a stale or duplicate reply.
+    /// Records a reply and returns the request that it belongs to. Returns `None` for a stale or
+    /// duplicate reply.
     fn count_reply(
         &mut self,
         from: NodeId,
@@ -204,7 +205,7 @@ impl Request {
         matches!(self.command.operation, Operation::Get { .. })
     }
 
-    /// The quorum size for the current phase: W or R.
+    /// Returns the quorum size for the current phase: W or R.
     pub(crate) fn quorum_size(&self) -> usize {
         usize::from(if self.phase.writes.is_some() { self.level.w } else { self.level.r })
     }
@@ -226,7 +227,7 @@ impl Request {
         self.level.is_sloppy || (cx.bug(meta::COUNTS_HINTS) && self.phase.writes.is_some())
     }
 
-    /// The replicas that have neither replied nor been replaced by a fallback.
+    /// Returns the replicas that have neither replied nor been replaced by a fallback node.
     const fn unresponsive_replicas(&self) -> NodeSet {
         self.replicas.minus(self.phase.responders).minus(self.phase.replaced)
     }
@@ -240,7 +241,8 @@ impl Request {
         self.begin_phase(Phase::default(), cx);
     }
 
-    /// Continues after R replies. Returns the response, or `None` if a write phase follows.
+    /// Ends the read phase once R nodes have replied. Returns the response, or `None` if a write
+    /// phase follows.
     fn end_read_phase(&mut self, cx: &mut Cx<'_, Nwr>) -> Option<Response> {
         self.read_quorum = self.phase.responders;
         self.context.observe(self.row, &self.versions);
@@ -262,7 +264,7 @@ impl Request {
         None
     }
 
-    /// Sends the newest versions to the replicas that reported stale ones.
+    /// Sends the newest versions to the replicas that reported stale versions.
     fn repair(&mut self, cx: &mut Cx<'_, Nwr>) {
         let newest = self.versions_to_repair(cx);
         let stale =
@@ -274,7 +276,8 @@ impl Request {
         }
     }
 
-    /// The versions to repair: the whole row, so that a batch is never partially applied.
+    /// Returns the versions to send in a read repair. They cover the whole row, so that a batch is
+    /// never partially applied.
     fn versions_to_repair(&self, cx: &Cx<'_, Nwr>) -> Versions {
         if cx.bug(meta::REPAIRS_ONE_KEY) {
             return self.versions.for_key(self.command.operation.key());
@@ -345,7 +348,7 @@ impl Request {
             cx.rule(&rules::RETURNS, [me, key.into(), value, quorum.into()]);
         }
         self.has_responded = true;
-        // Reset the retry count, so that sending hints gets the full number of attempts even if
+        // Reset the retry count, so that all attempts are available for sending hints even if
         // reaching the quorum took several retries.
         self.phase.timeouts = 0;
         let (versions, context) = (self.versions.clone(), self.context.clone());
@@ -395,8 +398,8 @@ impl Request {
         }
     }
 
-    /// Sends the request to the next nodes in the preference list, in place of the missing
-    /// replicas.
+    /// Sends the request to the next nodes in the preference list, which stand in for the
+    /// unresponsive replicas.
     fn send_to_fallbacks(&mut self, cx: &mut Cx<'_, Nwr>) {
         let ring = Ring::of(cx);
         if ring.fallbacks(self.row).all(|node| self.phase.contacted_fallbacks.contains(node)) {

@@ -1,4 +1,4 @@
-//! The durable state of a node: its rows, and the hints that it holds for other nodes.
+//! The durable state of a node: its rows and the hints that it stores for other nodes.
 
 use quorate_proto::{Durable, Key, NodeId, NodeSet, SortedMap, Tick};
 
@@ -7,18 +7,18 @@ use crate::version::Versions;
 /// The durable state of a node.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct Disk {
-    /// True if this node replicates the key x. The flag is durable so that the cluster view can
-    /// group the replicas of x even while they are down.
+    /// True if this node replicates the key `x`. The flag is durable so that the cluster view can
+    /// group the replicas of `x` even while they are down.
     pub(crate) is_replica_of_x: bool,
     /// The rows that this node replicates.
     pub(crate) rows: SortedMap<Key, StoredRow>,
-    /// The writes held for replicas that did not respond.
+    /// The hints, which are writes stored on behalf of replicas that did not respond.
     pub(crate) hints: SortedMap<HintId, StoredRow>,
 }
 
 impl Durable for Disk {}
 
-/// The destination of a hint.
+/// Identifies a hint by its target replica and row.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(crate) struct HintId {
     pub(crate) replica: NodeId,
@@ -36,7 +36,7 @@ pub(crate) struct StoredRow {
 }
 
 impl Disk {
-    /// All local versions of `row`, including those in hints.
+    /// Returns all local versions of `row`, including those in hints.
     pub(crate) fn read(&self, row: Key) -> Versions {
         let mut versions = self.rows.get(&row).map(|it| it.versions.clone()).unwrap_or_default();
         for (_, hint) in self.hints.iter().filter(|(id, _)| id.row == row) {

@@ -1,4 +1,5 @@
-//! Hinted handoff (Dynamo §4.6): a fallback holds a write until the intended replica recovers.
+//! Hinted handoff (Dynamo §4.6): a fallback node stores a write until the intended replica
+//! recovers.
 
 use quorate_proto::{Cx, NodeId, NodeSet};
 
@@ -31,7 +32,7 @@ pub(crate) fn schedule(cx: &mut Cx<'_, Nwr>) {
     }
 }
 
-/// Sends each hint to its replica, and discards expired hints.
+/// Sends each hint to its target replica and discards expired hints.
 pub(crate) fn hand_off(cx: &mut Cx<'_, Nwr>) {
     for (id, hint) in cx.durable().hints.clone() {
         let arguments = [cx.me.into(), id.row.into(), id.replica.into()];

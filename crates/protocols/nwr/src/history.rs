@@ -1,4 +1,5 @@
-//! The property checks, which compare each response with earlier responses and with durable state.
+//! The property monitor, which compares each response with earlier responses and with durable
+//! state.
 
 use quorate_proto::{
     Argument, Calculator, Cluster, Key, NodeId, NodeSet, Observation, Operation, Parameters,
@@ -20,7 +21,7 @@ use crate::settings::Settings;
 use crate::version::{Version, Versions};
 use crate::{texts, view};
 
-/// The state that the property checks accumulate during a run.
+/// The state that the monitor accumulates during a run.
 #[derive(Clone, Default, Hash)]
 pub struct History {
     rows: SortedMap<Key, RowHistory>,
@@ -36,11 +37,11 @@ pub struct History {
 struct RowHistory {
     written: Results,
     read: Results,
-    /// The acknowledged versions that superseded a write issued after them. They are the newest in
-    /// version order, but outdated in real time.
+    /// The acknowledged versions that superseded a later write. They are the newest in version
+    /// order, but outdated in real time.
     outdated: Versions,
-    /// The acknowledged writes whose quorum included a replica. Other writes exist only as hints
-    /// and may expire.
+    /// The acknowledged writes whose quorum included at least one of the row's replicas. Other
+    /// writes exist only as hints and may expire.
     stored_on_replica: Versions,
     /// The newest versions that each node has ever persisted.
     stored: SortedMap<NodeId, Versions>,
@@ -52,8 +53,8 @@ struct RowHistory {
     latest_write_quorum: Unhashed<NodeSet>,
 }
 
-/// The results of completed requests, keyed by the number of replicas that are guaranteed to store
-/// them.
+/// The versions from completed requests, keyed by the number of replicas that are guaranteed to
+/// store them.
 #[derive(Clone, Default, Hash)]
 struct Results(SortedMap<u16, Versions>);
 
@@ -62,18 +63,19 @@ impl Results {
         self.0.get_or_insert_with(replicas, Versions::default).merge(versions);
     }
 
-    /// True if any result supersedes `version`.
+    /// Returns true if any of these versions supersedes `version`.
     fn supersedes(&self, version: &Version) -> bool {
         self.0.values().any(|versions| versions.supersedes(version))
     }
 
-    /// The versions that are guaranteed to be on at least `replicas` replicas.
+    /// Returns the versions that are guaranteed to be stored on at least `replicas` replicas.
     fn stored_on_at_least(&self, replicas: u16) -> impl Iterator<Item = &Version> {
         self.0.starting_at(&replicas).iter().flat_map(|(_, versions)| versions.iter())
     }
 }
 
-/// A request, with a snapshot of the results for its row, taken when the request was invoked.
+/// A client request, with a snapshot of the reads and writes of its row that had completed when the
+/// request was invoked.
 #[derive(Clone, Hash)]
 struct Invocation {
     request: RequestId,

@@ -9,7 +9,8 @@ use crate::ring::{Ring, intersection};
 use crate::settings::{Quorum, Settings};
 use crate::version::Version;
 
-/// True if `connected` contains all running nodes and a read and write quorum for every key.
+/// Returns true if `connected` contains all running nodes, as well as a read quorum and a write
+/// quorum for every key.
 pub(crate) fn can_progress(cluster: &Cluster<'_, Nwr>, connected: NodeSet) -> bool {
     let Settings { w, r, quorum, .. } = Settings::of(cluster.parameters);
     let has_quorum = |replicas| {
@@ -21,8 +22,8 @@ pub(crate) fn can_progress(cluster: &Cluster<'_, Nwr>, connected: NodeSet) -> bo
         && Ring::new(cluster.parameters, cluster.len()).replica_sets().all(has_quorum)
 }
 
-/// The liveness bound for a response. It assumes the worst case: the client tries every node, both
-/// phases try every fallback, and clocks run at half speed.
+/// Returns the time bound for a response. It assumes the worst case: the client tries every node,
+/// both phases try every fallback node, and clocks run at half speed.
 pub(crate) fn response_bound(parameters: &Parameters, nodes: usize) -> Tick {
     let timeout = Settings::of(parameters).timeout;
     let client_timeout = 500 * MILLISECOND + 8 * timeout;
@@ -30,13 +31,13 @@ pub(crate) fn response_bound(parameters: &Parameters, nodes: usize) -> Tick {
     nodes as Tick * client_timeout + 4 * phase
 }
 
-/// The liveness bound for handing off a hint.
+/// Returns the time bound for delivering a hint.
 pub(crate) fn handoff_bound(parameters: &Parameters, _: usize) -> Tick {
     let Settings { handoff_interval, timeout, .. } = Settings::of(parameters);
     3 * (handoff_interval + timeout) + SECOND
 }
 
-/// The liveness bound for a version to reach all running replicas.
+/// Returns the time bound for a version to reach all running replicas.
 pub(crate) fn convergence_bound(parameters: &Parameters, _: usize) -> Tick {
     let Settings { anti_entropy_interval, timeout, .. } = Settings::of(parameters);
     3 * (anti_entropy_interval + timeout) + SECOND
@@ -55,7 +56,7 @@ pub(crate) struct Transfer {
     pub(crate) version: Version,
 }
 
-/// The transfers that hinted handoff has yet to complete.
+/// Returns the transfers that hinted handoff has yet to complete.
 pub(crate) fn pending_handoffs(cluster: &Cluster<'_, Nwr>) -> Vec<Transfer> {
     let running = running(cluster);
     let mut outstanding = Vec::new();
@@ -69,7 +70,7 @@ pub(crate) fn pending_handoffs(cluster: &Cluster<'_, Nwr>) -> Vec<Transfer> {
     outstanding
 }
 
-/// The transfers needed for all running replicas to converge.
+/// Returns the transfers needed for all running replicas to converge.
 pub(crate) fn pending_repairs(cluster: &Cluster<'_, Nwr>) -> Vec<Transfer> {
     let (running, ring) = (running(cluster), Ring::new(cluster.parameters, cluster.len()));
     let mut outstanding = Vec::new();
@@ -94,13 +95,13 @@ pub(crate) fn pending_repairs(cluster: &Cluster<'_, Nwr>) -> Vec<Transfer> {
 pub(crate) struct Backlog(Vec<Transfer>);
 
 impl Backlog {
-    /// True if none of the backlog's transfers is in `outstanding`.
+    /// Returns true if none of the backlog's transfers is in `outstanding`.
     pub(crate) fn is_done(&self, outstanding: &[Transfer]) -> bool {
         !self.0.iter().any(|transfer| outstanding.contains(transfer))
     }
 
-    /// If the backlog is done, reports the property as satisfied and takes a new snapshot. The
-    /// property becomes pending again if that snapshot is not empty.
+    /// Once all transfers in the backlog have finished, reports the property as satisfied and takes
+    /// a new snapshot. The property becomes pending again if that snapshot is not empty.
     pub(crate) fn update(
         &mut self,
         property: usize,

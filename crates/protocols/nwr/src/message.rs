@@ -33,7 +33,8 @@ pub struct SharedRow {
     pub(crate) tombstone_holders: NodeSet,
 }
 
-/// Identifies the client request that a message belongs to, and the recipient's role in it.
+/// Identifies the client request that a message belongs to, and the recipient's role in that
+/// request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct RequestHeader {
     pub(crate) request: RequestId,
@@ -44,22 +45,22 @@ pub struct RequestHeader {
 /// A message between nodes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
-    /// A coordinator's write. A fallback stores it as a hint.
+    /// A write request from the coordinator. A fallback node stores the write as a hint.
     Write(RequestHeader, Update),
     /// Acknowledges a durable write. The message lists the versions, because a retry of the same
     /// request may write different versions.
     WriteAck(RequestHeader, Update),
-    /// A coordinator's read of a row.
+    /// A request from the coordinator to read a row.
     Read(RequestHeader, Key),
     /// The reply to a read.
     ReadResponse(RequestHeader, Update),
     /// An asynchronous read repair, which is not acknowledged.
     Repair(Update),
-    /// Delivers a hint to its replica.
+    /// Delivers a hint to its target replica.
     Handoff(Update),
     /// Acknowledges that the replica has persisted a hint.
     HandoffAck(Update),
-    /// The digest of the rows that both nodes replicate.
+    /// A hash of the rows that both nodes replicate.
     Digest(u64),
     /// The rows that both nodes replicate, sent after a digest mismatch.
     Sync {

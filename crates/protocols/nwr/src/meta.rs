@@ -1,4 +1,4 @@
-//! The metadata of quorum replication: defaults, known bugs and common misconceptions.
+//! The metadata of quorum replication: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
@@ -48,31 +48,34 @@ quorate_proto::bugs! {
     COUNTS_HINTS = "q1" breaks ["AckDurability", "StrictFreshness"] from "Dynamo §4.6":
         "Hints count toward W even though the quorum is strict. A read from R replicas can then \
          miss an acknowledged write despite W + R > N.",
-        "严格 Quorum 下，Hint 却被计入 W。即使 W + R > N，读取 R 个副本仍可能漏掉已确认的写入。";
+        "使用严格 Quorum 时，协调者却把 Hint 计入 W。即使 W + R > N，读取 R \
+         个副本仍可能漏掉已确认的写入。";
     RESPONDS_BEFORE_REPAIR = "q2" breaks ["AckDurability", "MonotonicQuorumReads"]
         from "Cassandra, read repair; scylladb#29387":
         "With blocking read repair, the coordinator responds without waiting for the repair. If \
-         the repair is lost, the next read returns the older value.",
+         the repair message is lost, the next read returns the older value.",
         "使用阻塞式读修复时，协调者不等修复完成就响应。一旦修复消息丢失，下一次读取就会返回旧值。";
     LAST_CLOCK_WINS = "q3" breaks ["AckDurability", "NoLostAck", "StrictFreshness"]
         from "Dynamo §4.4":
         "Nodes ignore version vectors and keep the version with the latest timestamp. A write \
          coordinated by a node with a slow clock is acknowledged and then lost.",
-        "节点忽略版本向量，只保留时间戳最大的版本。由时钟偏慢的节点协调的写入，\
-         得到确认后却丢失了。";
+        "节点忽略版本向量，只保留时间戳最大的版本。如果协调者的时钟偏慢，\
+         写入就会在得到确认后丢失。";
     WRITES_TO_HALF = "q4" breaks ["AckDurability", "WriteOverlap"] from "Quorum intersection":
         "A write waits for at most N/2 replicas, rounded down. Two coordinators assign the same \
          version number, and one update is lost.",
-        "写入最多只等待 N/2（向下取整）个副本。两个协调者会分配相同的版本号，导致一次更新丢失。";
+        "写入最多只等待 N/2（向下取整）个副本的确认。两个协调者会分配相同的版本号，\
+         导致一次更新丢失。";
     RELIES_ON_HINTS = "q5" breaks ["Convergence"] from "Cassandra, hints":
-        "Anti-entropy never runs. If a replica stays down until the hints for it expire, it never \
-         catches up.",
-        "从不执行反熵。副本如果在 Hint 过期后才恢复，就会一直保留旧数据。";
+        "Anti-entropy never runs. A replica that stays down until its hints expire never catches \
+         up.",
+        "节点从不执行反熵。副本如果在 Hint 过期后才恢复，就会一直保留旧数据。";
     PURGES_UNREPAIRED = "q6" breaks ["NoLostAck", "StrictFreshness"]
         from "Cassandra, gc_grace_seconds":
         "A tombstone is purged after its grace period even if a replica never received it. That \
          replica resurrects the deleted value.",
-        "宽限期一过就清除墓碑，即使还有副本没收到。该副本会让已删除的值复活。";
+        "宽限期一过，即使还有副本没收到墓碑，节点也会将墓碑清除。\
+         没收到墓碑的副本会让已删除的值复活。";
     REPAIRS_ONE_KEY = "q7" breaks ["WriteAtomicity"] from "CASSANDRA-14635; scylladb#3696":
         "Read repair copies only the key that was read, not the other keys written in the same \
          batch. Later reads see only part of the batch.",
@@ -80,7 +83,7 @@ quorate_proto::bugs! {
     KEEPS_SUPERSEDED = "q8" breaks ["ConcurrentSiblings"] from "Dynamo §4.4":
         "Superseded versions are kept as siblings. They accumulate, and reads return overwritten \
          values.",
-        "已被取代的版本也当作并发版本保留。版本越积越多，读取会返回早已被覆盖的值。";
+        "节点把已被取代的版本也当作并发版本保留。版本越积越多，读取会返回早已被覆盖的值。";
     ACKNOWLEDGES_EARLY = "q9" breaks ["AckDurability", "NoLostAck", "StrictFreshness"]
         from "Dynamo §6.1":
         "A node acknowledges a write before it is durable. A power failure then loses the write.",
@@ -99,16 +102,16 @@ quorate_proto::misconceptions! {
     "W + R > N gives strong consistency: a read always returns the latest value.",
     "W + R > N 就是强一致：读取总能返回最新的值。" =>
         "The condition only guarantees that, on a fixed replica set, every read quorum overlaps \
-         the quorum of every acknowledged write. One read can return an incomplete write that the \
-         next read misses. Sloppy quorums need not overlap, and ordering by timestamp can discard \
-         the later write.",
+         the quorum of every acknowledged write. A read can return the value of an incomplete \
+         write, and the next read can miss it. Sloppy quorums need not overlap, and ordering by \
+         timestamp can discard the later write.",
         "这个条件只保证：副本集合固定时，读 Quorum 与已确认写入的 Quorum 相交。\
          未完成的写入可能先被读到、随后又读不到；Sloppy Quorum 未必相交；\
          按时间戳排序还可能丢掉较晚的写入。";
-    "A write goes to W replicas, and a read to R.",
+    "A write is sent to only W replicas, and a read to only R replicas.",
     "写入只发给 W 个副本，读取只发给 R 个。" =>
-        "W and R are the numbers of replies that the coordinator waits for. A write goes to all N \
-         replicas. In Dynamo and in this implementation, a read also goes to all N, while \
+        "W and R are the numbers of replies that the coordinator waits for. A write is sent to all \
+         N replicas. In Dynamo and in this implementation, a read is also sent to all N, while \
          Cassandra normally contacts only R.",
         "W 和 R 是协调者等待的回复数。写入会发给全部 N 个副本。在 Dynamo 和本实现中，读取也是如此；\
          Cassandra 则通常只读取 R 个副本。";
@@ -117,11 +120,11 @@ quorate_proto::misconceptions! {
         "While only W replicas have the write, a read is stale with probability C(N − W, R) / C(N, \
          R). The probability falls as the write spreads. A replica that missed the write needs \
          hinted handoff, read repair or anti-entropy to catch up.",
-        "只有 W 个副本持有写入时，读到旧数据的概率是 C(N − W, R) / C(N, R)，之后逐渐降低。\
-         漏掉写入的副本要靠 Hinted Handoff、读修复或反熵才能追上。";
+        "当写入只到达 W 个副本时，读到旧数据的概率是 C(N − W, R) / C(N, R)；随着写入继续传播，\
+         该概率逐渐降低。漏掉写入的副本要靠 Hinted Handoff、读修复或反熵才能追上。";
     "A write that does not reach W replicas has no effect.",
-    "没有达到 W 个副本的写入不会生效。" =>
-        "A failed write is not rolled back. Reads may return it, and repair spreads it to all \
-         replicas.",
+    "未能到达 W 个副本的写入不会生效。" =>
+        "A failed write is not rolled back. Reads may return its value, and replica repair spreads \
+         it to all replicas.",
         "失败的写入不会回滚。它可能被读到，还会经修复传播到所有副本。";
 }

@@ -1,11 +1,11 @@
-//! The propagation of the latest rumor, for the epidemic view.
+//! Tracks how the latest rumor spreads, for display in the epidemic view.
 
 use quorate_proto::{Arrival, Compartment, NodeId, Propagation, SharedVec, Transmission};
 
 use super::History;
 
-/// Every transmission of the latest rumor and its first arrival at each site. Only totals are kept
-/// for earlier rumors.
+/// Every transmission of the latest rumor and its first arrival at each site. For earlier rumors,
+/// the monitor keeps only totals.
 #[derive(Clone, Default)]
 pub(super) struct RumorState {
     pub(super) transmissions: SharedVec<Transmission>,

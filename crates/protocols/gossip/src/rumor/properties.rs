@@ -1,6 +1,6 @@
-//! The properties of rumor mongering and their checker.
+//! The properties of rumor mongering and the monitor that checks them.
 //!
-//! The checker works incrementally, so the cost of an observation does not depend on the cluster
+//! The monitor works incrementally, so the cost of an observation does not depend on the cluster
 //! size.
 
 use quorate_proto::{
@@ -21,26 +21,26 @@ quorate_proto::properties! {
          易感节点则没有。";
     TRAFFIC_EXACT = always "TrafficExact"
         from "CSL-89-1 §1.4, criteria for a good epidemic: traffic":
-        "Each node's count of sent updates equals the number it actually sent.",
+        "The number of updates that a node reports having sent equals the number it actually sent.",
         "节点统计的更新发送数等于实际发出的更新数。";
     QUIESCENCE = always "Quiescence" from "CSL-89-1 §1.4, Counter vs. Coin":
         "Only infective nodes send updates. With the counter stopping rule, no node stays \
          infective after k consecutive cycles of unnecessary contacts.",
-        "只有感染节点才发送更新；采用计数器时，连续 k 轮都是无效接触的节点必须停止传播。";
+        "只有感染节点才会发送更新；停止规则为计数器时，连续 k 轮都只有无效接触的节点必须停止传播。";
     RESIDUE_FROZEN = always "ResidueFrozen"
         from "CSL-89-1 §1.4, criteria for a good epidemic: residue":
         "The residue cannot change once no node is infective, because a node receives a rumor only \
          from a client or an infective node.",
         "节点只能从客户端或感染节点收到谣言，因此没有感染节点后，残留率不再变化。";
     CONFIRMED_DELIVERY = always "ConfirmedDelivery" from "CSL-89-1 §1.4":
-        "If a node confirms delivery to a client, every node has the update.",
+        "If a node confirms delivery to a client, every node must have stored the update.",
         "节点一旦向客户端确认更新已送达，所有节点就必须都已保存该更新。";
     SPREAD = sometimes "Spread" from "CSL-89-1 §1.4":
         "A rumor reaches every node.",
         "某条谣言传遍所有节点。";
 }
 
-/// The checker's record of each rumor and snapshot of each site.
+/// The property monitor, which keeps a record of each rumor and a snapshot of each site.
 #[derive(Clone, Default, Hash)]
 pub struct History {
     rumors: SharedVec<Rumor>,
@@ -75,7 +75,7 @@ struct Delays {
     start: u64,
     /// The number of sites that received the rumor from a peer.
     arrivals: u64,
-    /// The sum of their delays.
+    /// The sum of the delays at those sites.
     sum: u64,
     /// The maximum delay so far.
     max: u64,
@@ -84,12 +84,12 @@ struct Delays {
 /// A snapshot of a site after its latest step.
 #[derive(Clone, Default, Hash)]
 struct Site {
-    /// The number of the site's stored rumors that the checker has processed.
+    /// The number of stored rumors that the monitor has already processed for this site.
     stored_count: u32,
     /// The site's cycle number. An increase means that the site has applied the previous cycle's
     /// feedback.
     cycle_count: u32,
-    /// The number of updates that the checker has seen the site send since the site started.
+    /// The number of updates sent since the site started, as observed by the monitor.
     sent: u32,
     /// The number of sent updates according to the site's own counter.
     reported_sent: u32,
@@ -97,7 +97,7 @@ struct Site {
     hot: Vec<TrackedRumor>,
 }
 
-/// The checker's state for one hot rumor at one site.
+/// The monitor's state for one hot rumor at one site.
 #[derive(Clone, Copy, Hash)]
 struct TrackedRumor {
     /// Position in [`History::rumors`].
@@ -105,7 +105,7 @@ struct TrackedRumor {
     /// The rumor's ID, cached because a site may have thousands of hot rumors to check on every
     /// step.
     id: Unhashed<RequestId>,
-    /// The checker's own count of consecutive cycles with only unnecessary contacts.
+    /// The number of consecutive cycles with only unnecessary contacts, as counted by the monitor.
     unnecessary_streak: u32,
     /// The feedback received in the current cycle.
     feedback: CycleFeedback,
@@ -238,8 +238,8 @@ impl History {
 
     /// Compares a site's hot list with the previous snapshot. Both lists are in arrival order.
     ///
-    /// This also checks the paper's traffic bound. A site may make unnecessary contacts for at most
-    /// k cycles after it received the rumor or last made a necessary contact.
+    /// This also checks the traffic bound from Demers et al.: after receiving a rumor or making a
+    /// necessary contact, a site may make unnecessary contacts for at most k cycles.
     fn check_hot_list(
         &mut self,
         node: NodeId,
@@ -374,7 +374,8 @@ impl History {
     }
 }
 
-/// Describes a mismatch between a site's traffic counter and the updates that it sent.
+/// Describes a mismatch between a site's traffic counter and the number of updates it actually
+/// sent.
 fn traffic_violation(site: NodeId, reported_sent: u32, sent: u32) -> Text {
     texts::VIOLATION_TRAFFIC.with([site.into(), reported_sent.into(), sent.into()])
 }
@@ -402,11 +403,11 @@ impl Rumor {
 }
 
 impl TrackedRumor {
-    /// Updates the streak at the end of a cycle for a rumor that is still hot. Returns true if the
-    /// site should have stopped spreading the rumor.
+    /// Updates `unnecessary_streak` at the end of a cycle in which the rumor stayed hot. Returns
+    /// true if the site should have stopped spreading the rumor.
     fn end_cycle(&mut self, settings: Settings) -> bool {
         if settings.stop_rule == StopRule::Coin {
-            return false; // Coin flips give no upper bound.
+            return false; // The coin-flip rule puts no upper bound on the number of contacts.
         }
         match self.feedback {
             CycleFeedback::Pending => false,

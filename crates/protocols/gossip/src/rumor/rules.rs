@@ -6,10 +6,10 @@ quorate_proto::rules! {
         "{site} 接受客户端的 {operation}，开始传播";
     NOT_A_RUMOR(site, operation) from "CSL-89-1 §1" =
         "{site} ignores {operation} because only SET operations can be applied in any order",
-        "{site} 不处理 {operation}：只有 SET 可以按任意顺序合并";
+        "{site} 忽略 {operation}，因为只有 SET 操作可以按任意顺序执行";
     PUSHES(site, partner) from "CSL-89-1 §1.4, Push vs. Pull" =
         "{site} pushes its hot rumors to a random peer, {partner}",
-        "{site} 随机选中 {partner}，推送活跃谣言";
+        "{site} 随机选中 {partner}，向它推送活跃谣言";
     PULLS(site, partner) from "CSL-89-1 §1.4, Push vs. Pull" =
         "{site} pulls from a random peer, {partner}",
         "{site} 随机选中 {partner}，向它拉取更新";
@@ -28,7 +28,7 @@ quorate_proto::rules! {
     COUNTS_MORE(site, partner, operation) from "CSL-89-1 §1.4, Minimization" =
         "{partner} already had {operation}, but {site} has the higher counter and does not \
          increment it",
-        "{partner} 已有 {operation}，但 {site} 的计数更大，因此不递增";
+        "{partner} 已有 {operation}，但 {site} 的计数器值更大，因此 {site} 不递增计数器";
     LOSES_INTEREST(site, operation) from "CSL-89-1 §1.4, Counter vs. Coin" =
         "{site} stops spreading {operation}",
         "{site} 停止传播 {operation}";
@@ -37,5 +37,5 @@ quorate_proto::rules! {
         "{site} 本轮连接数已达上限，拒绝 {peer}";
     HUNTS(site, partner) from "CSL-89-1 §1.4, Hunting" =
         "{site} is rejected by {partner} and tries another peer",
-        "{site} 被 {partner} 拒绝，改试其他节点";
+        "{site} 被 {partner} 拒绝，转而联系其他节点";
 }

@@ -1,19 +1,19 @@
-//! An index into an append-only list of rumors, which avoids a linear scan for every received
-//! rumor.
+//! An index into an append-only list of rumors. It avoids a linear scan each time a rumor is
+//! received.
 
 use quorate_proto::{RequestId, SharedVec};
 
 /// Maps request IDs to list positions.
 #[derive(Clone, Default, Debug)]
 pub(super) struct RumorIndex {
-    /// Each client has two rows. The first is for its normal IDs, and the second is for IDs with
-    /// [`CHANGED_ID_BIT`] set. A row is indexed by sequence number and holds 1-based positions,
-    /// where 0 means absent.
+    /// Two rows per client: one for normal request IDs and one for IDs with [`CHANGED_ID_BIT`] set.
+    /// A row is indexed by sequence number and stores 1-based positions, with 0 for an absent
+    /// rumor.
     rows: SharedVec<SharedVec<u32>>,
 }
 
-/// The sequence number bit that bug g23 sets. Real sequence numbers never grow large enough to use
-/// this bit.
+/// The bit that injectable bug g23 sets in a sequence number. Real sequence numbers never grow
+/// large enough to use this bit.
 pub(super) const CHANGED_ID_BIT: u32 = 1 << 31;
 
 impl RumorIndex {

@@ -13,8 +13,8 @@ quorate_proto::settings! {
         Parameter::choice("feedback", &texts::FEEDBACK_MODE, FeedbackMode::CHOICES, 0);
     /// The rule for when to stop spreading a rumor.
     stop_rule: StopRule = Parameter::choice("stop", &texts::STOP_RULE, StopRule::CHOICES, 0);
-    /// With a counter, the number of unnecessary contacts after which a site stops. With a coin, a
-    /// site stops with probability 1/k.
+    /// With the counter rule, a site stops after k unnecessary contacts. With the coin-flip rule,
+    /// it stops with probability 1/k after each unnecessary contact.
     k: u32 = Parameter::count("k", &texts::K, 1..=8, 2);
     /// The length of a cycle.
     period: Tick = Parameter::milliseconds("period", &texts::PERIOD, 10..=10_000, 200);

@@ -26,7 +26,7 @@ struct SyncCluster {
     clock: Tick,
     choices: SeededChoices,
     updates: u64,
-    /// The cycle of each first arrival of a rumor from a peer.
+    /// The cycle in which each site first received a rumor from a peer.
     arrivals: Vec<u64>,
     replies: u64,
     history: Option<Rc<dyn quorate_proto::AnyHistory>>,
@@ -228,7 +228,7 @@ impl SyncCluster {
     }
 }
 
-/// Averages over many runs of one variant.
+/// Metrics averaged over many runs of one protocol variant.
 #[derive(Debug, Default)]
 struct Averages {
     residue: f64,
@@ -269,7 +269,7 @@ const PUSH_PULL: (&str, u32) = ("mode", 2);
 const BLIND: (&str, u32) = ("feedback", 1);
 const COIN: (&str, u32) = ("stop", 1);
 
-/// CSL-89-1, Table 1: push with feedback and a counter on 1,000 sites.
+/// Reproduces Table 1 of Demers et al. (CSL-89-1): push with feedback and a counter on 1,000 sites.
 #[test]
 fn push_residue_matches_table_1() {
     let measured = measure_averages(60, 1_000, &[("k", 1)]);
@@ -369,8 +369,8 @@ fn sites_with_same_updates_have_same_store() {
 
 #[test]
 fn concurrent_pushes_are_both_necessary() {
-    // Two of three sites are infective. If both push to the third site in the same cycle, both are
-    // told that the rumor was needed.
+    // Two of three sites are infective. If both push to the third site in the same cycle, both
+    // receive feedback that the contact was necessary.
     let both_necessary = (0..200).any(|seed| {
         let mut cluster = SyncCluster::new(3, seed, &[("k", 1)]);
         cluster.set(0, 1, 5);
@@ -428,7 +428,7 @@ fn connection_limit_reduces_push_traffic() {
     let limited = measure_averages(30, 300, &[("k", 3), ("limit", 1)]);
     assert!(limited.residue < unlimited.residue * 0.7, "{unlimited:?} {limited:?}");
     assert!(limited.traffic < unlimited.traffic, "{unlimited:?} {limited:?}");
-    // With hunting, a rejected site tries other peers instead of wasting the cycle.
+    // With a nonzero hunt limit, a rejected site tries other peers instead of wasting the cycle.
     let hunting = measure_averages(30, 300, &[("k", 3), ("limit", 1), ("hunt", 8)]);
     assert!(hunting.residue < limited.residue * 0.7, "{limited:?} {hunting:?}");
     assert!(hunting.t_last < limited.t_last, "{limited:?} {hunting:?}");
@@ -486,7 +486,7 @@ fn feedback_for_inactive_rumor_is_ignored() {
     assert!(Timer::from_code(TimerCode { kind: 9, subject: 0 }).is_none());
 }
 
-/// CSL-89-1 §1.4: only consecutive unnecessary contacts count.
+/// Only consecutive unnecessary contacts count toward k (Demers et al. §1.4).
 #[test]
 fn necessary_contact_resets_counter() {
     let mut cluster = SyncCluster::new(1, 1, &[("k", 3)]);

@@ -6,8 +6,8 @@ quorate_proto::phrases! {
         "A node pushes each new update to random peers and stops when too many of them already \
          have it. This is cheap and fast, but it can miss a predictable fraction of nodes, called \
          the residue.",
-        "节点把新的更新推送给随机对端，多次遇到已有该更新的对端后就停止。开销低、速度快，\
-         但可能漏掉少数节点；这个比例称为残留率，可以事先算出。";
+        "节点把新的更新推送给随机选中的对端，多次遇到已有该更新的对端后便停止传播。该协议开销低、\
+         速度快，但可能漏掉少数节点；漏掉的节点占比称为残留率，可以事先估算。";
 
     SUSCEPTIBLE = "susceptible", "易感";
     INFECTIVE = "infective", "感染";
@@ -74,7 +74,7 @@ quorate_proto::phrases! {
     CONNECTING_TO = "connecting to", "正在连接";
     CONTACTED = "contacted", "已联系";
 
-    METRIC_RESIDUE = "Residue s (fraction not reached)", "残留率 s：未收到的比例";
+    METRIC_RESIDUE = "Residue s (fraction not reached)", "残留率 s：未收到谣言的节点占比";
     METRIC_INFECTIVE = "Infective fraction", "感染节点占比";
     METRIC_TRAFFIC = "Traffic m (updates sent per node)", "流量 m：平均每节点发送的更新数";
     METRIC_T_AVE = "Average delay (cycles)", "平均延迟（轮）";
@@ -88,8 +88,8 @@ quorate_proto::phrases! {
         "{infective} nodes are infective, but only {holders} have stored the rumor",
         "有 {infective} 个感染节点，但只有 {holders} 个节点保存了该谣言";
     VIOLATION_TRAFFIC(site, counted, sent) =
-        "{site} counted {counted} updates but sent {sent}",
-        "{site} 统计发送了 {counted} 条更新，实际为 {sent} 条";
+        "{site} reports {counted} sent updates but actually sent {sent}",
+        "{site} 统计的更新发送数为 {counted}，实际发送了 {sent} 条";
     VIOLATION_NOT_HOT(site) =
         "{site} sent an update that is not on its hot list",
         "{site} 发送了不在活跃列表中的更新";
@@ -102,7 +102,7 @@ quorate_proto::phrases! {
         "{site} 保存了一条从未发给它的谣言";
     VIOLATION_DELIVERY(site, missing) =
         "{site} confirmed delivery, but {missing} nodes do not have the update",
-        "{site} 宣布已送达，但还有 {missing} 个节点没有该更新";
+        "{site} 已确认更新送达，但还有 {missing} 个节点没有收到该更新";
 
     SUCCESS = "a rumor reaches every node", "谣言传播到所有节点";
 }

@@ -28,8 +28,8 @@ impl Inspect<Disk> for RumorMongering {
         Summary { role, epoch: disk.rumors.len() as u64 }
     }
 
-    /// Renders a running site. The site is shown as infective if it has any hot rumor, even if
-    /// there are other rumors that it has not received.
+    /// Renders a running site. A site with any hot rumor is shown as infective, even if it has not
+    /// yet received some other rumors.
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
         let settings = Settings::of(parameters);
         let is_hot = |stored: &StoredRumor| {
@@ -59,7 +59,8 @@ impl Inspect<Disk> for RumorMongering {
     }
 }
 
-/// Renders the durable state: the stored rumors as cells and the resulting values as a field.
+/// Renders the durable state: one cell per stored rumor, and a field with the resulting key-value
+/// pairs.
 fn durable_view(summary: Summary, disk: &Disk, is_hot: impl Fn(&StoredRumor) -> bool) -> NodeView {
     let headline = match disk.rumors.last() {
         Some(stored) => texts::HEADLINE.with([stored.update.operation().into()]),

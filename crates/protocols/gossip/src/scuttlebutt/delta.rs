@@ -1,12 +1,12 @@
-//! Computes the deltas that a peer is missing, and selects the entries to send when they exceed the
-//! message size.
+//! Computes the deltas that a peer needs, and selects which entries to send when they do not all
+//! fit in one message.
 
 use quorate_proto::{NodeId, SortedMap};
 
 use super::settings::SendOrder;
 use super::{Entry, HeartbeatState, Replica, ReplicaVersion, Version};
 
-/// A summary of a node's replica of one participant.
+/// A summary of one participant's state, as replicated on the sending node.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Digest {
     /// The participant.
@@ -41,7 +41,8 @@ pub struct DeltaLimits {
     pub order: SendOrder,
     /// A random offset that breaks ties between participants, so that no participant is starved.
     pub start_offset: usize,
-    /// True if each participant's newest entries are sent first. Only bug g9 sets this.
+    /// True if each participant's newest entries are sent first. Only injectable bug g9 sets this
+    /// flag.
     pub newest_first: bool,
 }
 
@@ -55,8 +56,8 @@ struct MissingEntries {
     selected: usize,
 }
 
-/// Returns the deltas that the sender of `digests` is missing, up to the size limit, and the number
-/// of entries omitted. `digests` must be sorted by participant.
+/// Returns the deltas needed by the peer that sent `digests`, and the number of entries omitted
+/// because of the size limit. `digests` must be sorted by participant.
 #[must_use]
 pub fn reconcile(
     replicas: &SortedMap<NodeId, Replica>,

@@ -2,7 +2,7 @@
 
 use quorate_proto::Durable;
 
-/// The durable state of a participant, which is only its generation.
+/// The durable state of a participant. Only the generation number is persisted.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
     /// The current or most recent generation, or 0 before the first start.

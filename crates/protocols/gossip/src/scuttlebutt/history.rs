@@ -1,4 +1,4 @@
-//! The property checker for Scuttlebutt. It records each participant's writes and checks all
+//! The property monitor for Scuttlebutt. It records each participant's writes and checks all
 //! replicas against them.
 
 use quorate_proto::time::SECOND;
@@ -17,12 +17,12 @@ use super::{Entry, HeartbeatState, Replica, ReplicaVersion, Scuttlebutt, Version
 
 type View<'a> = Cluster<'a, Scuttlebutt>;
 
-/// The checker's state for one run.
+/// The monitor's state for one run.
 #[derive(Clone, Default, Hash)]
 pub struct History {
     participants: SharedVec<Participant>,
-    /// The generation and version of each participant's state that all replicas must reach in order
-    /// to converge.
+    /// The convergence target: for each participant, the generation and version that all replicas
+    /// of its state must reach.
     target: Vec<(NodeId, u32, Version)>,
     /// True if convergence has been reported as pending.
     is_pending: bool,
@@ -31,7 +31,7 @@ pub struct History {
     holders: Unhashed<Vec<(NodeId, bool)>>,
     /// The number of writes since the target was chosen.
     writes: usize,
-    /// The total rate transferred, across all participants and generations.
+    /// The total write quota transferred, across all participants and generations.
     rate_transfers: RateTransfers,
     /// The number of messages sent.
     messages: Unhashed<u64>,
@@ -46,7 +46,7 @@ struct Participant {
     own_version: ReplicaVersion,
     /// The latest entry of each key in that generation.
     current: SortedMap<Key, Entry>,
-    /// The versions of the participant's replicas after its latest step.
+    /// The version of each replica that the participant stored after its latest step.
     replica_versions: SortedMap<NodeId, ReplicaVersion>,
     rate_transfers: RateTransfers,
     heartbeat_state: HeartbeatState,
@@ -69,9 +69,9 @@ impl Participant {
         self.rate_transfers = RateTransfers::default();
     }
 
-    /// Drops the writes of generations that the participant never announced in a message. Messages
-    /// are sent only after a disk flush, so no peer has seen a generation that was not persisted.
-    /// The participant may therefore reuse that generation number.
+    /// Drops the writes from any generation that the participant never announced in a message. The
+    /// participant may reuse such a generation number: messages are sent only after a disk flush,
+    /// so no peer has seen a generation that was not persisted.
     fn drop_unannounced_writes(&mut self) {
         while self.log.last().is_some_and(|last| last.generation > self.announced_generation) {
             self.log.truncate(self.log.len() - 1);
@@ -79,7 +79,7 @@ impl Participant {
     }
 
     /// Clears the snapshot if the participant has left and rejoined without crashing. A rejoin is
-    /// detected by the heartbeat being reset.
+    /// recognized by a reset heartbeat counter.
     fn detect_rejoin(&mut self, holder: &Scuttlebutt) {
         let heartbeat_state = holder.own_replica().heartbeat_state;
         if std::mem::replace(&mut self.heartbeat_state, heartbeat_state) > heartbeat_state {
@@ -169,7 +169,7 @@ impl quorate_proto::History<Scuttlebutt> for History {
 }
 
 impl History {
-    /// Checks that the total rate received never exceeds the total rate given.
+    /// Checks that the total write quota received never exceeds the total quota given away.
     fn check_rates(&mut self, node: NodeId, holder: &Scuttlebutt, report: &mut PropertyReport) {
         let Some(snapshot) = self.participants.get_mut(node.index()) else { return };
         if snapshot.rate_transfers == holder.rate_transfers {
@@ -185,8 +185,8 @@ impl History {
         }
     }
 
-    /// Records a participant's new writes and checks that their versions exceed all of its earlier
-    /// ones.
+    /// Records a participant's new writes and checks that they have higher versions than all of its
+    /// earlier writes.
     fn record_writes(
         &mut self,
         node: NodeId,
@@ -306,11 +306,11 @@ pub(super) fn is_active(node: NodeId, cluster: &View<'_>) -> bool {
 }
 
 impl History {
-    /// Tracks convergence. Clients may write forever, so the checker snapshots the current
-    /// versions, waits until every participant reaches them, and then takes a new snapshot.
+    /// Tracks convergence. Clients may write forever, so the monitor takes a snapshot of the
+    /// current versions, waits until every participant reaches them, and then takes a new snapshot.
     ///
-    /// While membership is unchanged, only the observed node needs to be rechecked, which matters
-    /// in large clusters.
+    /// While membership is unchanged, only the observed node is rechecked, which keeps large
+    /// clusters fast.
     fn track_convergence(&mut self, node: NodeId, cluster: &View<'_>, report: &mut PropertyReport) {
         let active_nodes = || cluster.nodes().filter(|it| is_active(*it, cluster));
         let same_members = active_nodes().eq(self.holders.iter().map(|(holder, _)| *holder));
@@ -337,8 +337,8 @@ impl History {
         }
     }
 
-    /// Sets the target to the current versions. Returns true if the target changed or a participant
-    /// may be missing part of it.
+    /// Sets the target to the current versions. Returns true if the target changed or some
+    /// participant may not have reached it.
     fn choose_target(&mut self, same_members: bool, node: NodeId, cluster: &View<'_>) -> bool {
         let owners = || {
             let participants = cluster.nodes().zip(self.participants.iter());

@@ -11,7 +11,7 @@ quorate_proto::kinds! {
     LEAVE = "leave" Lead &texts::LEAVE;
 }
 
-/// Identifies one of a node's exchanges, even across restarts.
+/// Identifies an exchange among all those that a node has initiated, even across restarts.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct ExchangeId {
     /// The initiator's generation.
@@ -32,7 +32,7 @@ pub enum Message {
         /// The sender's digests.
         digests: Vec<Digest>,
     },
-    /// Replies with the entries that the initiator is missing, and the responder's digests.
+    /// Replies with the responder's digests and the entries that the initiator is missing.
     SynAck {
         /// The exchange ID.
         exchange: ExchangeId,
@@ -106,7 +106,7 @@ impl Message {
         }
     }
 
-    /// Returns a participant's generation according to this message.
+    /// Returns the generation that this message reports for a participant.
     #[must_use]
     pub fn generation_of(&self, participant: NodeId) -> Option<u32> {
         let digests = match self {

@@ -1,4 +1,4 @@
-//! The metadata of Scuttlebutt: defaults, known bugs and common misconceptions.
+//! The metadata of Scuttlebutt: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
@@ -73,22 +73,24 @@ pub(super) mod admin_command {
 quorate_proto::bugs! {
     NEWEST_FIRST = "g9" breaks ["NothingMissing"] from "van Renesse et al. 2008, scuttle ordering":
         "When a delta does not fit in a message, the newest entries are sent first. The receiver \
-         advances its version past the omitted entries and never gets them.",
-        "增量装不下时先发最新的条目。接收方的版本号直接跳到最新，没发的旧条目就再也收不到了。";
+         advances its version past the omitted entries and never receives them.",
+        "一条消息装不下全部增量时，节点先发送最新的条目。接收方的版本号直接跳到最新值，\
+         被略去的旧条目就再也收不到了。";
     REUSES_GENERATION = "g10" breaks ["FreshAfterRestart", "NothingMissing"]
         from "Apache Cassandra, EndpointState: generation":
         "A restarted node reuses its generation and restarts its versions at 0. Peers ignore the \
          node's writes until its version exceeds the pre-restart version.",
-        "节点重启后沿用旧的 generation，版本却从 0 开始。在超过旧版本之前，它的写入都会被忽略。";
+        "节点重启后沿用旧的 generation，版本号却从 0 重新开始。在版本号超过重启前的值之前，\
+         其他节点会忽略它的所有写入。";
     DROPS_GC_VERSION = "g41" breaks ["NoResurrection"]
         from "https://github.com/quickwit-oss/chitchat/issues/121":
         "Nodes purge tombstones without recording their versions. A node that missed a deletion \
          keeps the key forever and spreads it.",
-        "节点回收墓碑时不记录版本。错过删除的节点会永远保留该键，并传给其他节点。";
+        "节点回收墓碑时不记录其版本号。错过删除操作的节点会永远保留该键，并把它传播给其他节点。";
     ACCEPTS_GAPS = "g42" breaks ["NothingMissing"]
         from "https://github.com/quickwit-oss/chitchat/pull/130, delta validation":
-        "A node applies a delta that starts at a higher version than its replica has reached, \
-         which leaves a gap.",
+        "A node applies a delta whose start version is higher than the replica's current version, \
+         which leaves a gap in the replica.",
         "增量的起始版本高于本地版本，节点仍然应用它，从而留下缺口。";
     ALWAYS_REPLACES = "g43" breaks ["NeverGoesBack"]
         from "https://github.com/quickwit-oss/chitchat/pull/130, delta validation":
@@ -102,12 +104,12 @@ quorate_proto::bugs! {
         "节点擅自把无响应的参与者标记为已退出，并使用了对方从未有过的 generation。";
     DUPLICATES_TRANSFER = "g45" breaks ["RatesAreConserved"]
         from "van Renesse et al. 2008, flow control; at-most-once delivery":
-        "A node reapplies a transfer of write-rate quota for each duplicate message.",
-        "消息每重复一次，节点就把转让的速率配额再累加一次。";
+        "A node reapplies a write-quota transfer for each duplicate message.",
+        "节点每收到一条重复的消息，就把其中转让的速率配额再累加一次。";
     SKIPS_DEAD_PEERS = "g46" breaks ["Convergence"]
         from "https://issues.apache.org/jira/browse/CASSANDRA-150":
-        "A node gossips only with peers that it considers live, so the two sides of a partition \
-         never reconnect.",
+        "A node gossips only with peers that it considers live, so the two sides never reconnect \
+         after a partition heals.",
         "节点只与它认为存活的对端通信，网络分区恢复后两边也无法重新连通。";
 }
 
@@ -115,22 +117,22 @@ quorate_proto::bugs! {
 
 quorate_proto::misconceptions! {
     "Gossip is unsuitable for large clusters or changing membership.",
-    "节点太多或动态变化时，不适合用 Gossip 交换数据。" =>
-        "The size of a delta depends on how far the replicas have diverged, and membership spreads \
-         the same way as data. Only the digest grows with the cluster, because it lists every \
-         participant.",
-        "增量的大小取决于差异的多少，成员信息也可以和数据一样传播。随节点数增长的只是摘要，\
-         因为它要列出每个参与者。";
+    "节点很多或成员经常变化时，不适合用 Gossip 交换数据。" =>
+        "The size of a delta depends on how far the replicas have diverged, and membership changes \
+         spread the same way as data. Only the digest grows with the cluster, because it lists \
+         every participant.",
+        "增量的大小取决于副本之间的差异有多大，成员信息也可以像数据一样传播。\
+         随节点数增长的只有摘要，因为摘要要列出每个参与者。";
     "Scuttlebutt compares Merkle trees.",
     "Scuttlebutt 使用 Merkle 树比对数据。" =>
         "Scuttlebutt compares one version number per participant. Merkle trees are used when a key \
          has many writers, as in Dynamo and Cassandra's repair.",
-        "它只为每个参与者比较一个版本号。Merkle 树用于一个键有多个写入者的场景，例如 Dynamo 和 \
-         Cassandra 的 repair。";
+        "Scuttlebutt 对每个参与者只比较一个版本号。Merkle 树用于一个键有多个写入者的场景，例如 \
+         Dynamo 和 Cassandra 的副本修复。";
     "A gossip cluster stops working without its seeds.",
     "种子节点全部失效，Gossip 集群就无法工作。" =>
         "Seeds let new nodes join and help disconnected groups find each other. If all seeds are \
          down, no node can join, but the cluster keeps running.",
-        "种子节点只用于新节点加入，以及让失去联系的节点组重新连通。种子全部宕机时，新节点无法加入，\
-         但集群照常运行。";
+        "种子节点的作用只是帮助新节点加入，以及让失去联系的各组节点重新连通。种子节点全部宕机时，\
+         新节点无法加入，但集群照常运行。";
 }

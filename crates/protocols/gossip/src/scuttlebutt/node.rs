@@ -20,13 +20,13 @@ use crate::update::value_written;
 pub struct Scuttlebutt {
     /// This node's ID.
     pub me: NodeId,
-    /// A replica of each known participant, including this one.
+    /// A replica of each known participant's state, including this node's own state.
     pub replicas: SortedMap<NodeId, Replica>,
     /// Writes delayed by flow control.
     pub queued_writes: Vec<Operation>,
     /// The maximum write rate, in thousandths of a write per round.
     pub rate: u32,
-    /// The remaining write budget.
+    /// The remaining write budget, in thousandths of a write.
     credit: u32,
     /// The write quota transferred to and from peers.
     pub rate_transfers: RateTransfers,
@@ -128,7 +128,7 @@ impl Protocol for Scuttlebutt {
         self.begin_round(cx);
     }
 
-    /// Queues a client's write to this participant's own keys.
+    /// Queues a client write. A participant writes only to its own keys.
     fn on_request(&mut self, command: &Command, cx: &mut Cx<'_, Self>) {
         let operation = command.operation;
         if self.has_left() || matches!(operation, Operation::Get { .. }) {
@@ -160,8 +160,8 @@ impl Protocol for Scuttlebutt {
         connected_count == active_count && settings.has_seed(cluster)
     }
 
-    /// Requires that three message delays fit in a round, and that tombstones are kept for as long
-    /// as a write takes to spread.
+    /// Requires a round to be at least three message delays long, and the tombstone grace period to
+    /// cover the time that a write takes to reach all participants.
     fn is_timely(parameters: &Parameters, nodes: usize, delay: Tick, disk: Tick) -> bool {
         let settings = Settings::of(parameters);
         delay.saturating_add(disk).saturating_mul(3) <= settings.period
@@ -262,7 +262,7 @@ impl Scuttlebutt {
             own_replica.heartbeat_state.heartbeat.saturating_add(1);
         own_replica.last_heartbeat_at = cx.clock;
         self.purge_tombstones(settings, cx);
-        // Cap the budget so that idle time cannot accumulate into a burst.
+        // Cap the write budget, so that an idle participant cannot save up for a burst of writes.
         self.credit = self.credit.saturating_add(self.rate).min(self.rate.max(ONE_WRITE));
         self.apply_queued_writes(cx);
         if cx.bug(meta::EVICTS_UNRESPONSIVE_PEERS) {
@@ -292,8 +292,8 @@ impl Scuttlebutt {
         }
     }
 
-    /// Implements bug g44, in which this node records that unresponsive participants have left
-    /// although they never announced it.
+    /// Implements injectable bug g44: marks unresponsive participants as having left, although they
+    /// never announced a departure.
     fn evict_unresponsive(&mut self, settings: Settings, cx: &Cx<'_, Self>) {
         for (participant, replica) in self.replicas.iter_mut() {
             if *participant != cx.me && is_dead(replica, settings, cx.clock) {
@@ -420,7 +420,8 @@ impl Scuttlebutt {
         replica
     }
 
-    /// Computes the deltas for a peer, and adapts the write rate based on whether they fit.
+    /// Computes the deltas for a peer, and adapts the write rate based on whether they fit in one
+    /// message.
     fn deltas_for(
         &mut self,
         partner: NodeId,
@@ -477,7 +478,8 @@ impl Scuttlebutt {
         }
     }
 
-    /// Transfers part of this participant's write quota to a peer with higher demand.
+    /// Transfers part of this participant's write quota to a peer with higher demand, and returns
+    /// the amount transferred.
     fn transfer_rate(&mut self, to: NodeId, peer_rate: Rate, cx: &mut Cx<'_, Self>) -> u32 {
         let transferred_rate = self.rates().transfer_to(peer_rate);
         if peer_rate.desired > peer_rate.max && transferred_rate > 0 {
@@ -489,7 +491,7 @@ impl Scuttlebutt {
         transferred_rate
     }
 
-    /// Applies a rate transfer at most once, even if the message is duplicated.
+    /// Applies a write-quota transfer at most once, even if the message is duplicated.
     fn accept_rate_transfer(
         &mut self,
         exchange: ExchangeId,

@@ -10,9 +10,9 @@
 pub const ONE_WRITE: u32 = 1_000;
 /// The minimum rate, which prevents starvation.
 pub const MIN_RATE: u32 = ONE_WRITE / 10;
-/// The limit for additive increase.
+/// The rate at which additive increase stops.
 const MAX_RATE: u32 = 64 * ONE_WRITE;
-/// The additive increase after a delta that fits.
+/// The amount by which the rate increases when a delta fits in a message.
 const RATE_INCREMENT: u32 = ONE_WRITE / 10;
 
 /// The rates of one participant, in thousandths of a write per round.
@@ -25,7 +25,7 @@ pub struct Rate {
 }
 
 impl Rate {
-    /// Returns the rate that `self` transfers to `other` (van Renesse et al., §4.1).
+    /// Returns the write quota that `self` transfers to `other` (van Renesse et al., §4.1).
     ///
     /// If the combined maximum rate covers both desired rates, each participant gets its desired
     /// rate plus half of the surplus. Otherwise, a participant that wants less than half of the

@@ -1,4 +1,4 @@
-//! A node's replica of one participant, and the rules for applying deltas to it.
+//! A node's replica of one participant's state, and the rules for applying deltas to it.
 
 use quorate_proto::{Key, Operation, SortedMap, Tick};
 
@@ -7,16 +7,16 @@ use super::Delta;
 /// A participant's write sequence number. The first write has version 1.
 pub type Version = u64;
 
-/// The version of a replica. Versions are ordered by generation, then by purged tombstone version,
-/// then by maximum version.
+/// The version of a replica. Versions are ordered by generation, then by the highest purged
+/// tombstone version, then by the highest write version.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct ReplicaVersion {
     /// The participant's generation. Only the participant increments it, once per start.
     pub generation: u32,
-    /// The highest version of a tombstone purged by this node, or by the node from which it
-    /// resynced.
+    /// The highest version of any purged tombstone. After a resync, this value is inherited from
+    /// the node that sent the state.
     pub last_gc: Version,
-    /// The replica contains every current entry up to this version.
+    /// The highest write version. The replica contains every current entry up to this version.
     pub max: Version,
 }
 
@@ -33,7 +33,8 @@ impl ReplicaVersion {
         other.last_gc > self.last_gc.max(self.max)
     }
 
-    /// Returns true if this version is at least `version` in `generation`.
+    /// Returns true if this replica is at or past `version` of `generation`, or is in a later
+    /// generation.
     #[must_use]
     pub const fn covers(self, generation: u32, version: Version) -> bool {
         self.generation > generation || (self.generation == generation && self.max >= version)
@@ -126,7 +127,8 @@ impl Replica {
         self.max_advertised > self.version.max
     }
 
-    /// Writes or deletes a key with the next version. Only the owner calls this.
+    /// Writes or deletes a key, assigning the next version number. Only the replica's owner calls
+    /// this method.
     pub(super) fn write(&mut self, key: Key, value: Option<i64>, clock: Tick) -> Entry {
         self.version.max += 1;
         self.max_advertised = self.version.max;
@@ -172,7 +174,7 @@ impl Replica {
         self.max_advertised = self.max_advertised.max(self.version.max);
     }
 
-    /// Removes and returns the tombstones that arrived more than `grace` ago.
+    /// Removes and returns the tombstones whose grace period has expired.
     pub(super) fn purge_tombstones(&mut self, grace: Tick, clock: Tick) -> Vec<Entry> {
         let is_expired = |(entry, arrived_at): &&(Entry, Tick)| {
             entry.value.is_none() && clock.saturating_sub(*arrived_at) > grace

@@ -18,7 +18,8 @@ quorate_proto::rules! {
         "{node} 发现 {participant}（generation {generation}）";
     REPLACES(node, participant, generation)
         from "Apache Cassandra, EndpointState: generation" marks Rollback =
-        "{node} sees generation {generation} of {participant} and discards its old replica",
+        "{node} learns that {participant} is in generation {generation} and discards the old \
+         replica",
         "{node} 发现 {participant} 已进入 generation {generation}，丢弃旧副本";
     LEARNS(node, participant, version, from) from "van Renesse et al. 2008, reconciliation" =
         "{node} applies a delta from {from} and advances its replica of {participant} to version \
@@ -32,15 +33,15 @@ quorate_proto::rules! {
         from "van Renesse et al. 2008, scuttle ordering" =
         "{node} cannot fit all of the entries that {partner} is missing into one message (sent: \
          {sent}, omitted: {omitted})",
-        "{node} 的消息只装得下 {partner} 所缺条目中的 {sent} 个，另有 {omitted} 个留待下次";
+        "{node} 的一条消息只能容纳 {partner} 所缺条目中的 {sent} 个，其余 {omitted} 个留待下次发送";
     STARTS_OVER(node, participant, from) from "chitchat, last_gc_version" marks Rollback =
         "{node} may have missed a deletion by {participant}, so it discards its replica and \
          resyncs from {from}",
-        "{node} 可能错过了 {participant} 的删除，于是丢弃副本，从 {from} 全量同步";
+        "{node} 可能错过了 {participant} 的删除操作，于是丢弃副本，从 {from} 全量同步";
     REFUSES(node, participant, version, from) from "chitchat, delta validation" =
         "{node} rejects a delta from {from} for {participant} (versions above {version}) because \
          applying it would leave a gap or restore a deleted key",
-        "{node} 拒绝 {from} 发来的增量（{participant} 版本 {version} 之后），\
+        "{node} 拒绝 {from} 发来的增量（{participant} 在版本 {version} 之后的条目），\
          因为应用它会留下版本缺口，或使已删除的键复活";
     COLLECTS(node, operation, participant) from "chitchat, grace period" =
         "{node} purges {participant}'s expired tombstone for {operation}",

@@ -8,7 +8,7 @@ use crate::cycle::{max_round_duration, rounds_to_converge};
 quorate_proto::settings! {
     /// The maximum number of entries per message.
     max_entries: usize = Parameter::count("cap", &texts::MAX_ENTRIES, 1..=64, 4);
-    /// How entries are prioritized when they do not all fit.
+    /// How entries are prioritized when they do not all fit in a message.
     send_order: SendOrder = Parameter::choice("order", &texts::SEND_ORDER, SendOrder::CHOICES, 0);
     /// The length of a round.
     period: Tick = Parameter::milliseconds("period", &texts::PERIOD, 50..=10_000, 200).fixed();
@@ -23,22 +23,23 @@ quorate_proto::settings! {
     flow_control: bool = Parameter::switch("flow", &texts::FLOW_CONTROL, true);
     /// The initial maximum rate, in tenths of a write per round.
     initial_rate: u32 = Parameter::count("rate", &texts::INITIAL_RATE, 1..=640, 40).fixed();
-    /// The number of seeds, starting from node A.
+    /// The number of seed nodes. The seeds are the first nodes in ID order.
     seeds: u16 = Parameter::count("seeds", &texts::SEEDS, 1..=16, 2).fixed();
 }
 
 quorate_proto::choices! {
     /// How entries are prioritized when they do not all fit in a message.
     pub enum SendOrder {
-        /// *Scuttle-breadth*: one entry from each participant in turn.
+        /// *Scuttle-breadth*: send one entry from each participant in turn.
         Breadth = "breadth" &texts::BREADTH;
-        /// *Scuttle-depth*: the participant with the most missing entries first.
+        /// *Scuttle-depth*: start with the participant for which the peer is missing the most
+        /// entries.
         Depth = "depth" &texts::DEPTH;
     }
 }
 
-/// The maximum number of keys and concurrent writes per participant for which the convergence
-/// deadline applies.
+/// The convergence deadline assumes at most this many keys, and this many concurrent writes, per
+/// participant.
 pub(super) const MAX_TRACKED_ENTRIES: usize = 8;
 
 impl Settings {
@@ -47,8 +48,8 @@ impl Settings {
         (0..self.seeds.min(nodes as u16)).map(NodeId::new)
     }
 
-    /// Returns the time within which writes reach all participants with high probability. This
-    /// allows the rounds that one update needs to spread, plus twice the rounds needed to transfer
+    /// Returns the time within which writes reach all participants with high probability. It covers
+    /// the number of rounds needed to spread one update, plus twice the number needed to transfer
     /// all entries.
     #[must_use]
     pub fn convergence_deadline(&self, nodes: usize) -> Tick {

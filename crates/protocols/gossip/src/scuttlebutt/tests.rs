@@ -101,7 +101,7 @@ fn omitted_entries_are_newer_than_sent_entries() {
     }
 }
 
-/// Returns the number of entries that each participant gets in one message.
+/// Returns how many entries from each participant are selected for one message.
 fn entry_counts(missing_writes: &[&str], limits: DeltaLimits) -> Vec<usize> {
     let replicas = missing_writes.iter().enumerate();
     let replicas = replicas.map(|(index, writes)| (NodeId::new(index as u16), replica(writes)));
@@ -211,8 +211,8 @@ fn replica_behind_purged_tombstone_resyncs() {
     assert_eq!((next.from, up_to_date.classify(&next)), (3, DeltaAction::Apply));
 }
 
-/// A resync takes several deltas. Until it is complete, the replica must reject deltas from a stale
-/// peer that still has the deleted key.
+/// A resync can require several deltas. Until it is complete, the replica must reject deltas from a
+/// stale peer that still stores the deleted key.
 #[test]
 fn delta_from_replica_behind_purged_tombstone_is_rejected() {
     let (stale, new) = (replica("a b c d"), purge(replica("a b c d -d -a e")));
@@ -345,7 +345,8 @@ fn rounds_stop_after_leave() {
     assert!(node.admin_command("leave", None).fire(Timer::Round).effects.is_empty());
 }
 
-/// After a disk wipe, peers may know a higher generation than the participant itself.
+/// After a participant's disk is wiped, its peers may remember a generation higher than its current
+/// generation.
 #[test]
 fn digest_never_replaces_own_replica() {
     let mut node = Solo::<Scuttlebutt>::boot(D, "n4");

@@ -3,9 +3,9 @@
 quorate_proto::phrases! {
     TITLE = "Scuttlebutt", "Scuttlebutt";
     SUMMARY =
-        "Each participant writes only its own keys and numbers its writes, so two nodes can find \
-         their differences by comparing one version per participant. New nodes join through a \
-         seed, and restarted nodes begin a new generation.",
+        "Each participant writes only its own keys and numbers its writes, so two nodes can \
+         determine which entries each is missing by comparing one version number per participant. \
+         New nodes join through a seed, and restarted nodes begin a new generation.",
         "每个参与者只写自己的键，并为写入依次编号，\
          因此两个节点只需比较各参与者的版本号就能找出差异。新节点通过种子节点加入，\
          重启的节点使用新的 generation。";
@@ -18,7 +18,7 @@ quorate_proto::phrases! {
     MAX_ENTRIES = "Maximum entries per message", "每条消息的最大条目数";
     SEND_ORDER = "Entry order on overflow", "溢出时的发送顺序";
     BREADTH = "breadth first (one per participant)", "广度优先（每个参与者各一条）";
-    DEPTH = "depth first (most missing first)", "深度优先（缺得最多的先发）";
+    DEPTH = "depth first (largest delta first)", "深度优先（最大的增量优先）";
     PERIOD = "Gossip interval", "Gossip 间隔";
     FANOUT = "Fanout (live peers per round)", "扇出（每轮联系的存活节点数）";
     FAIL_TIMEOUT = "Failure timeout", "故障判定超时";
@@ -47,7 +47,8 @@ quorate_proto::phrases! {
     VERSIONS_COVERED = "Versions covered", "覆盖的版本";
     VERSION_RANGE(participant, from, to) =
         "{participant} after {from} through {to}", "{participant}：{from} 之后至 {to}";
-    RATE_TRANSFER = "Rate transferred (thousandths)", "转让的速率配额（单位：千分之一）";
+    RATE_TRANSFER =
+        "Quota transferred (writes per 1,000 rounds)", "转让的速率配额（每千轮写入次数）";
 
     HEADLINE(version) = "version {version}", "版本 {version}";
     BADGE_QUEUED(count) = "{count} queued", "{count} 项排队";
@@ -101,7 +102,7 @@ quorate_proto::phrases! {
     VIOLATION_RATES(surplus) =
         "nodes received more write quota than their peers gave up (excess: {surplus} thousandths \
          of a write per round)",
-        "收到的速率配额比让出的多 {surplus}（单位：千分之一）";
+        "各节点收到的速率配额比转让出的多 {surplus}（单位：每千轮写入次数）";
 
     SUCCESS = "a write reaches every participant", "写入传播到所有参与者";
 }

@@ -9,10 +9,10 @@ use super::node::is_dead;
 use super::settings::Settings;
 use super::{Disk, Entry, Replica, Scuttlebutt, texts};
 
-/// The node has every version that its peers have advertised.
+/// The node has caught up with every version that its peers have advertised.
 pub(super) static UP_TO_DATE: Role =
     Role::new("current", &texts::ROLE_UP_TO_DATE, Shape::Disc, Tone::Agree);
-/// A peer has advertised a version that the node does not have.
+/// A peer has advertised a version that the node has not yet received.
 pub(super) static BEHIND: Role = Role::new("behind", &texts::BEHIND, Shape::DashedRing, Tone::Ask);
 /// The node has not discovered any peers.
 pub(super) static ALONE: Role = Role::new("alone", &texts::ALONE, Shape::Ring, Tone::Neutral);

@@ -7,7 +7,7 @@ use quorate_proto::{NodeId, SortedMap};
 pub enum State {
     /// The member is considered healthy.
     Alive,
-    /// The member failed a probe. It remains in the group and can refute the suspicion.
+    /// The member did not respond to a probe. It remains in the group and can refute the suspicion.
     Suspect,
     /// The member did not refute a suspicion in time.
     Dead,
@@ -23,8 +23,8 @@ impl State {
     }
 }
 
-/// A member's incarnation. Only the member itself increments it, in order to refute an update that
-/// marks it as suspect or dead.
+/// A member's incarnation. Only the member itself increments its incarnation, to refute an update
+/// that marks it as suspect or dead.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Incarnation {
     /// The incarnation number at which the member adopted its current identity. This changes only
@@ -35,7 +35,7 @@ pub struct Incarnation {
 }
 
 impl Incarnation {
-    /// Packs both fields into one integer for use in notices.
+    /// Packs both fields into one integer for use in membership notifications.
     #[must_use]
     pub const fn code(self) -> u64 {
         (self.identity as u64) << 32 | self.number as u64
@@ -140,7 +140,7 @@ impl StatusMap {
         nodes.filter_map(|node| Some((node, self.get(node)?)))
     }
 
-    /// Sets the status of a node and returns the previous one.
+    /// Sets the status of a node and returns its previous status.
     pub(super) fn set(&mut self, node: NodeId, status: MemberStatus) -> Option<MemberStatus> {
         let previous = self.get(node);
         let word = &mut self.initial_bits[node.index() / 64];
@@ -206,7 +206,7 @@ impl Members {
         self.statuses.iter()
     }
 
-    /// Sets the status of a node and returns the previous one.
+    /// Sets the status of a node and returns its previous status.
     pub(super) fn set(&mut self, node: NodeId, status: MemberStatus) -> Option<MemberStatus> {
         let previous = self.statuses.set(node, status);
         let was_member = previous.is_some_and(|status| status.state.is_member());

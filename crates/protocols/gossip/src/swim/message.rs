@@ -13,8 +13,8 @@ quorate_proto::kinds! {
     PUSH_PULL = "push-pull" Repair &texts::PUSH_PULL;
 }
 
-/// A message between members. Every message implies that its sender is alive, and can piggyback
-/// membership updates.
+/// A message between members. Every message implies that its sender is alive. Any message can also
+/// carry piggybacked membership updates.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Message {
     /// The sender's own incarnation.
@@ -32,14 +32,14 @@ pub enum Body {
     Ping {
         /// The prober's sequence number.
         sequence: u32,
-        /// The original prober, if the sender is a helper.
+        /// The original prober, if the sender is a helper in an indirect probe.
         origin: Option<NodeId>,
     },
     /// Acknowledges a ping, either directly or relayed by a helper.
     Ack {
         /// The prober's sequence number.
         sequence: u32,
-        /// The original prober, if the receiver is a helper.
+        /// The original prober, if the receiver is a helper in an indirect probe.
         origin: Option<NodeId>,
     },
     /// Asks the receiver to ping `target` on the sender's behalf.

@@ -1,4 +1,4 @@
-//! The metadata of SWIM: defaults, known bugs and common misconceptions.
+//! The metadata of SWIM: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
@@ -82,7 +82,7 @@ pub(super) mod admin_command {
 pub(super) mod notice {
     use super::super::State;
 
-    /// Returns the notice for a member state.
+    /// Returns the index of the notice that reports a member state.
     pub(in super::super) const fn for_state(state: State) -> u8 {
         state as u8
     }
@@ -92,30 +92,30 @@ pub(super) mod notice {
 
 quorate_proto::bugs! {
     ACCEPTS_STALE_SUSPECT = "g11" breaks ["Precedence"] from "SWIM §4.2, order of preference":
-        "A Suspect update overrides Alive even if it has a lower incarnation number. A delayed \
-         message can therefore restore a suspicion that was already refuted.",
-        "incarnation 更小的 Suspect 也能覆盖 Alive，\
+        "A Suspect update overrides an Alive entry even if the update has a lower incarnation \
+         number. A delayed message can therefore restore a suspicion that was already refuted.",
+        "Suspect 消息即使 incarnation 更小，也能覆盖 Alive 状态，\
          于是一条迟到的消息就会让已经反驳过的成员再次被怀疑。";
     ACCEPTS_STALE_ALIVE = "g12" breaks ["Precedence"] from "SWIM §4.2, order of preference":
         "An Alive update with the same incarnation number clears a suspicion, even though the \
          member has not refuted it.",
-        "成员并未反驳，一条 incarnation 相同的 Alive 就解除了怀疑。";
+        "被怀疑的成员并未反驳，节点却因为一条 incarnation 相同的 Alive 消息解除了怀疑。";
     DOES_NOT_REFUTE = "g13" breaks ["Accuracy"] from "SWIM §4.2":
         "A member does not refute updates that mark it as suspect or dead.",
         "节点得知自己被怀疑或被判定死亡，却不反驳。";
     NO_INDIRECT_PROBES = "g14" breaks ["IndirectProbes"] from "SWIM §3.1, ping-req":
-        "A member suspects its target without sending any ping-req, so one failed link causes a \
-         false suspicion.",
-        "成员不发送 ping-req 就怀疑目标，一条链路故障就会造成误判。";
+        "A member suspects its probe target without sending any ping-req, so one failed link \
+         causes a false suspicion.",
+        "成员不发送 ping-req 就怀疑探测目标，因此只要一条链路发生故障，就会造成误判。";
     TRANSMITS_ONCE = "g18" breaks ["Dissemination"] from "SWIM §4.1, λ log n":
         "Each update is piggybacked once instead of λ log n times, so it can die out before \
          reaching every member.",
         "每条变更只捎带一次，而不是 λ log n 次，可能还没传遍集群就消失了。";
     IGNORES_PAUSE = "g20" breaks ["AwakeObserver"]
         from "Apache Cassandra, FailureDetector: local pause":
-        "A member does not detect its own pause, so it declares other members dead as soon as it \
-         resumes.",
-        "成员不检测自身的暂停，一恢复就误以为其他成员已超时。";
+        "A member does not detect that it was paused, so it declares other members dead as soon as \
+         it resumes.",
+        "成员不检测自己是否暂停过，因此刚恢复运行就误以为其他成员已超时。";
     INCREMENTS_PEER_INCARNATION = "g31" breaks ["OwnIncarnation", "Completeness"]
         from "SWIM §4.2, incarnation numbers":
         "A member increments the incarnation number of the member it suspects. Every failed probe \
@@ -123,11 +123,11 @@ quorate_proto::bugs! {
         "成员在怀疑对方时递增对方的 incarnation。每次探测失败都会开始新的怀疑，\
          宕机的成员永远不会被判定死亡。";
     RESTARTS_SUSPICION = "g32" breaks ["Completeness"] from "SWIM §4.2, suspicion timeout":
-        "Receiving a known suspicion again restarts its timeout, so a crashed member is never \
-         declared dead.",
-        "每收到一次重复的 Suspect 就重置怀疑超时，宕机的成员永远不会被判定死亡。";
+        "A member restarts the suspicion timeout on every duplicate Suspect update, so a crashed \
+         member is never declared dead.",
+        "成员每收到一条重复的 Suspect 消息就重置怀疑计时器，导致宕机的成员永远不会被判定死亡。";
     OMITS_DEAD_MEMBERS = "g33" breaks ["Agreement"] from "memberlist, pushPull":
-        "Push-pull omits dead members, so members that join later never learn about them.",
+        "Push-pull messages omit dead members, so members that join later never learn about them.",
         "节点交换成员列表时略去已死亡的成员，后加入的节点永远不知道有这些成员。";
     RANDOM_TARGETS = "g47" breaks ["TimeBoundedDetection"]
         from "SWIM §4.3, round-robin probe target selection":
@@ -147,8 +147,8 @@ quorate_proto::misconceptions! {
     "随机 ping 其他节点就能避免误判。" =>
         "Random pings alone cause false positives, because one lost message looks like a crash. \
          Indirect probes, the suspicion timeout and incarnation numbers reduce false positives.",
-        "单靠随机 ping 反而容易误判，丢一条消息看起来就像宕机。真正减少误判的是间接探测、\
-         怀疑超时和 incarnation。";
+        "单靠随机 ping 反而容易误判，因为只要丢失一条消息，对方看起来就像宕机了。\
+         真正减少误判的是间接探测、怀疑超时和 incarnation 编号。";
     "Gossip provides fast failure detection and load balancing.",
     "Gossip 能提供快速的故障检测和负载均衡。" =>
         "Gossip only disseminates information. Failure detection also needs probes or heartbeats, \
@@ -165,6 +165,6 @@ quorate_proto::misconceptions! {
     "种子节点全部失效，Gossip 集群就无法工作。" =>
         "Seeds let new members join and help the sides of a partition find each other. Without \
          seeds, no member can join, but the cluster keeps running.",
-        "种子节点只用于新成员加入，以及让分区两侧重新连通。没有种子时，新成员无法加入，\
+        "种子节点的作用只是帮助新成员加入，以及让分区两侧重新连通。没有种子节点时，新成员无法加入，\
          但集群照常运行。";
 }

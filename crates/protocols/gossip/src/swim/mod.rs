@@ -6,7 +6,7 @@
 //!
 //! [`node`] handles membership and dissemination, [`probe`] is the failure detector, and
 //! [`suspicion`] implements suspicion and refutation. [`member`] defines update precedence,
-//! [`ring`] holds the probe order and update queue, and [`properties`] defines and checks the
+//! [`ring`] contains the probe order and update queue, and [`properties`] defines and checks the
 //! properties.
 
 mod lessons;

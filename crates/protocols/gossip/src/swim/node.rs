@@ -38,11 +38,11 @@ pub struct Swim {
     pub suspicions: SortedMap<NodeId, Suspicion>,
     /// The number of members that this member has declared dead.
     pub deaths_declared: u32,
-    /// The indirect probes that this member is running, by requester.
+    /// The indirect probes that this member is running for other members, keyed by requester.
     pub indirect_probes: SortedMap<NodeId, IndirectProbe>,
     /// The local health multiplier, from 0 (healthy) to 7.
     pub health_multiplier: u8,
-    /// The peer of the latest push-pull.
+    /// The peer in the most recent push-pull exchange.
     pub last_sync_peer: NodeId,
     /// True while the gossip timer is running.
     pub gossip_armed: bool,
@@ -233,7 +233,7 @@ impl Swim {
         self.status_of(self.me).state == State::Left
     }
 
-    /// Returns the status of a member, which must be in the list.
+    /// Returns the status of a member. Panics if the member is not in the list.
     pub(super) fn status_of(&self, member: NodeId) -> MemberStatus {
         self.members.get(member).expect("entries are never removed from the membership list")
     }
@@ -285,8 +285,8 @@ impl Swim {
         self.send_list(seed, true, cx);
     }
 
-    /// Exchanges lists with the next member in round-robin order. Dead members are included so that
-    /// the sides of a healed partition can merge.
+    /// Exchanges membership lists with the next member in round-robin order. Dead members are
+    /// included so that the two sides can merge after a partition heals.
     fn push_pull(&mut self, cx: &mut Cx<'_, Self>) {
         let settings = Settings::of(cx);
         let nodes = cx.nodes as u16;
@@ -321,8 +321,8 @@ impl Swim {
     }
 
     /// Merges a peer's membership list. If the peer lists a member as dead but this node lists it
-    /// as active, the member is only marked as suspect. It may have been on this node's side of a
-    /// partition, in which case it is alive and can refute the suspicion.
+    /// as active, the member is only marked as suspect. The member may have been on this node's
+    /// side of a partition, in which case it is alive and can refute the suspicion.
     fn merge_list(&mut self, from: NodeId, list: &StatusMap, cx: &mut Cx<'_, Self>) {
         let changes: Vec<_> = list.iter_diff(self.members.statuses()).collect();
         for (member, status) in changes {
@@ -362,7 +362,7 @@ impl Swim {
         let Update { member, status, source } = update;
         debug_assert!(member != cx.me, "updates about the local node must be handled by `refute`");
         if member.index() >= cx.nodes {
-            return; // An unexpected message may name a node outside the cluster.
+            return; // An unexpected message may refer to a node outside the cluster.
         }
         let current = self.members.set(member, status).map(|current| current.state);
         self.pending_updates.add(member);
@@ -392,12 +392,12 @@ impl Swim {
         cx.send(to, Message { incarnation: self.incarnation(), updates, body });
     }
 
-    /// Selects the updates to piggyback on a message to the member `to`, least transmitted first
-    /// (SWIM §4.1).
+    /// Selects the updates to piggyback on a message to the member `to`, preferring those with the
+    /// fewest transmissions (SWIM §4.1).
     ///
-    /// If the receiver is marked as suspect, dead or left, the update about the receiver goes first
-    /// so that the receiver can refute it. For a suspect, this is Lifeguard's buddy system. For a
-    /// member that was declared dead, this may be the only way to learn of that decision.
+    /// If the receiver is marked as suspect, dead or left, that update goes first so that the
+    /// receiver can refute it. For a suspected member, this implements Lifeguard's buddy system.
+    /// For a member that was declared dead, it may be the only way to find out.
     fn updates_for(&mut self, to: NodeId, cx: &Cx<'_, Self>) -> Vec<Update> {
         let settings = Settings::of(cx);
         let must_refute = self.members.get(to).is_some_and(|status| match status.state {
@@ -427,7 +427,8 @@ impl Swim {
         Update { member, status: self.status_of(member), source }
     }
 
-    /// Starts the gossip timer if dedicated gossip is enabled and the timer is not running.
+    /// Starts the gossip timer if dedicated gossip messages are enabled and the timer is not
+    /// already running.
     pub(super) fn arm_gossip_timer(&mut self, cx: &mut Cx<'_, Self>) {
         let interval = Settings::of(cx).gossip_interval;
         if interval > 0 && !self.gossip_armed {

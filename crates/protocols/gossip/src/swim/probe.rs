@@ -13,7 +13,8 @@ pub struct Probe {
     pub target: NodeId,
     /// The probe's sequence number.
     pub sequence: u32,
-    /// The number of helpers contacted, or `None` until the direct ping times out.
+    /// The number of members asked to probe the target indirectly (the helpers), or `None` until
+    /// the direct ping times out.
     pub helpers: Option<u8>,
     /// The number of nacks received.
     pub nacks: u8,
@@ -57,7 +58,7 @@ impl Swim {
         };
         self.failures = self.failures.wrapping_add(1);
         cx.rule(&rules::IS_NOT_ANSWERED, [cx.me.into(), target.into()]);
-        // If the helpers did not even send nacks, the problem is probably at this member.
+        // If the helpers did not even send nacks, this member itself is probably the faulty node.
         let missing_nacks = if helpers == 0 { 1 } else { helpers.saturating_sub(nacks) };
         self.degrade_health(missing_nacks, cx);
         self.suspect(target, cx);
@@ -173,9 +174,9 @@ impl Swim {
         }
     }
 
-    /// Returns true if this member has just resumed from a pause. In that case, this also discards
-    /// the current probe and restarts all suspicion timeouts, because the member could not receive
-    /// messages while it was paused.
+    /// Returns true if this member has just resumed from a pause. If so, discards the current probe
+    /// and restarts all suspicion timeouts, because the member could not receive messages while it
+    /// was paused.
     pub(super) fn detect_pause(&mut self, cx: &mut Cx<'_, Self>) -> bool {
         let interval =
             if cx.bug(meta::IGNORES_PAUSE) { Tick::MAX } else { self.interval(Settings::of(cx)) };
@@ -188,7 +189,8 @@ impl Swim {
         true
     }
 
-    /// Returns the current probe interval, which is the longest expected gap between steps.
+    /// Returns the current probe interval, which is the longest expected time between two events on
+    /// this member.
     pub(super) fn interval(&self, settings: Settings) -> Tick {
         settings.period * self.timeout_scale(settings)
     }

@@ -1,4 +1,4 @@
-//! The properties of SWIM and their checker.
+//! The properties of SWIM and the monitor that checks them.
 //!
 //! No failure detector can be both complete and accurate on a lossy network, so each property
 //! states its assumptions. The liveness properties apply only while all members are connected with
@@ -22,10 +22,10 @@ quorate_proto::properties! {
     COMPLETENESS = eventually "Completeness" from "SWIM §4.3, time-bounded strong completeness"
         pending AsReported within detection_deadline:
         "While all members are connected with bounded delay, every member detects each crash or \
-         departure within two passes over its list plus two suspicion timeouts, even without \
-         gossip.",
-        "只要所有成员互通且延迟有界，即使没有 Gossip，\
-         每个成员也能在两遍轮询加两次怀疑超时之内发现宕机或退出的成员。";
+         departure within two passes over its membership list plus two suspicion timeouts, even \
+         without gossip.",
+        "只要所有成员互通且延迟有界，即使没有 Gossip，每个成员也能发现宕机或退出的成员，\
+         所需时间不超过遍历两遍成员列表的时间加上两次怀疑超时。";
     ACCURACY = eventually "Accuracy" from "SWIM §4.2"
         pending AsReported within accuracy_deadline:
         "While all members are connected with bounded delay and push-pull is enabled, a running \
@@ -36,7 +36,8 @@ quorate_proto::properties! {
         pending AsReported within agreement_deadline:
         "While all members, including a seed, are connected with bounded delay and push-pull is \
          enabled, their membership lists converge.",
-        "只要包括种子节点在内的所有成员互通、延迟有界且启用了 push-pull，各成员列表终将一致。";
+        "只要包括种子节点在内的所有成员互通、延迟有界且启用了 push-pull，\
+         各节点的成员列表终将一致。";
     PRECEDENCE = always "Precedence" from "SWIM §4.2":
         "A membership entry is replaced only by an update with higher precedence.",
         "成员列表中的条目只会被优先级更高的变更覆盖。";
@@ -46,13 +47,14 @@ quorate_proto::properties! {
     INDIRECT_PROBES = always "IndirectProbes" from "SWIM §3.1":
         "When a ping times out, the prober sends ping-req to k other members, or to all eligible \
          members if there are fewer.",
-        "ping 超时后，探测方向 k 个成员发送 ping-req；可用成员不足 k 个时则全部发送。";
+        "ping 超时后，发起探测的成员向另外 k 个成员发送 ping-req；可用成员不足 k 个时，\
+         则发给所有可用成员。";
     TIME_BOUNDED_DETECTION = always "TimeBoundedDetection"
         from "SWIM §4.3, round-robin probe target selection":
         "A member probes each of its n peers at least once every 2n − 1 periods, so it detects a \
          crash in bounded time even without gossip.",
-        "成员每 2n − 1 个周期内至少探测每个对端一次（n 为对端数），因此即使没有 Gossip，\
-         也能在有限时间内发现宕机。";
+        "设对端数为 n，成员每 2n − 1 个周期内至少探测每个对端一次，因此即使没有 Gossip，\
+         也能在有限时间内发现宕机的成员。";
     CONSTANT_LOAD = always "ConstantLoad" from "SWIM §3.1":
         "Regardless of cluster size, each member initiates one ping and at most k ping-req \
          messages per period.",
@@ -60,7 +62,7 @@ quorate_proto::properties! {
     DISSEMINATION = always "Dissemination" from "SWIM §4.1":
         "A member piggybacks each new update on every message that has space, until it has sent \
          the update λ log n times.",
-        "只要消息还有空间，成员就捎带新的变更，直到发满 λ log n 次。";
+        "只要消息还有空间，成员就在其中捎带新的变更，直到该变更已发送 λ log n 次。";
     AWAKE_OBSERVER = always "AwakeObserver" from "Apache Cassandra, FailureDetector":
         "A member never declares another member dead at the moment it resumes from a pause.",
         "成员不会在刚从暂停中恢复时就判定其他成员死亡。";
@@ -69,9 +71,9 @@ quorate_proto::properties! {
         "被怀疑的成员及时反驳，恢复为存活状态。";
 }
 
-/// The deadline for detecting a crash: two passes over the list at the slowest probe interval, plus
-/// two suspicion timeouts. The second timeout covers a refutation that was in flight at the time of
-/// the crash.
+/// The deadline for detecting a crash: two passes over the membership list at the longest probe
+/// interval, plus two suspicion timeouts. The second timeout covers a refutation that was in flight
+/// at the time of the crash.
 fn detection_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     let settings = Settings::of(parameters);
     2 * nodes as Tick * settings.max_period() + 2 * settings.max_suspicion_timeout(nodes)
@@ -93,7 +95,7 @@ fn agreement_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     detection_deadline(parameters, nodes) + accuracy_deadline(parameters, nodes) + sync_cycle
 }
 
-/// The checker's state for one run.
+/// The monitor's state for one run.
 #[derive(Clone, Default, Hash)]
 pub struct History {
     /// A snapshot of each node after its latest step.
@@ -108,7 +110,7 @@ pub struct History {
 struct Observer {
     /// The highest incarnation number that the node has ever had.
     max_incarnation: u32,
-    /// The status that the node lists for each member. Empty before the node's first step.
+    /// The status of each member in the node's membership list. Empty before the node's first step.
     statuses: Vec<Option<MemberStatus>>,
     /// The number of changes to the node's membership list.
     changes: u32,
@@ -118,18 +120,18 @@ struct Observer {
     has_false_negative: bool,
     /// True if the node lists a running member as dead.
     has_false_positive: bool,
-    /// The members with pending updates, and how often each update has been sent.
+    /// The members with pending updates, and the number of times each update has been sent.
     pending_updates: Vec<(NodeId, usize)>,
     /// The sequence number of the node's latest indirect probe.
     last_indirect_probe: u32,
-    /// For each peer, this node's probe count at the last time the peer was probed or was not a
-    /// member.
+    /// For each peer, the value of this node's probe counter when the peer was last probed. While
+    /// the peer is not a member, its entry follows the counter.
     last_probed: Vec<u32>,
     /// The number of pings and ping-reqs sent since the node's latest step.
     load: Unhashed<usize>,
     /// The number of members that the node has declared dead.
     deaths_declared: u32,
-    /// The checker's own pause detector for this node, or `None` before the node's first step.
+    /// The monitor's own pause detector for this node, or `None` before the node's first step.
     pause_detector: Unhashed<Option<PauseDetector>>,
     /// The longest expected time until the node's next step.
     interval: Unhashed<Tick>,
@@ -230,8 +232,8 @@ impl History {
         self.check_liveness(settings, cluster, report);
     }
 
-    /// Evaluates the liveness properties over all lists. A property whose assumptions are not met
-    /// counts as satisfied.
+    /// Evaluates the liveness properties over all membership lists. A property whose assumptions
+    /// are not met counts as satisfied.
     fn check_liveness(
         &mut self,
         settings: Settings,
@@ -331,7 +333,7 @@ impl Observer {
         *self = Self { max_incarnation: self.max_incarnation, ..Self::default() };
     }
 
-    /// Checks that the member declares no other member dead immediately after a pause.
+    /// Checks that the member does not declare another member dead immediately after a pause.
     fn check_pause(
         &mut self,
         node: NodeId,
@@ -403,7 +405,7 @@ impl Observer {
         }
     }
 
-    /// Checks that every change to the list respects precedence.
+    /// Checks that every change to the membership list follows the precedence rules.
     fn check_precedence(
         &mut self,
         node: NodeId,
@@ -437,7 +439,8 @@ impl Observer {
     }
 
     /// Counts a transmission for each pending update in a message. If the message omits a pending
-    /// update although it has space, returns that update's member and transmission count.
+    /// update despite having room for it, returns the member that the update describes and the
+    /// update's transmission count.
     fn count_transmissions(
         &mut self,
         message: &Message,
@@ -460,7 +463,7 @@ impl Observer {
     }
 }
 
-/// Describes a status that was replaced by one with lower precedence.
+/// Describes a violation in which a status was replaced by a status with lower precedence.
 fn precedence_violation(
     observer: NodeId,
     member: NodeId,

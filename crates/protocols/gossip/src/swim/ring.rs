@@ -16,13 +16,13 @@ pub struct ProbeOrder {
 }
 
 impl ProbeOrder {
-    /// Returns the members already probed in this pass, and the remaining ones.
+    /// Returns the members already probed in this pass and the members still to be probed.
     #[must_use]
     pub fn split_at_cursor(&self) -> (&[NodeId], &[NodeId]) {
         self.order.split_at((self.next as usize).min(self.order.len()))
     }
 
-    /// Initializes the order with a shuffle of `peers`.
+    /// Initializes the probe order with a random permutation of `peers`.
     pub(super) fn fill(&mut self, peers: impl Iterator<Item = NodeId>, cx: &mut Cx<'_, Swim>) {
         self.order = peers.collect();
         self.reshuffle(cx);
@@ -32,7 +32,7 @@ impl ProbeOrder {
     /// new member in the same period.
     pub(super) fn add(&mut self, member: NodeId, cx: &mut Cx<'_, Swim>) {
         if self.order.contains(&member) {
-            return; // The member was marked dead but is still in the order.
+            return; // The member was marked dead but has not yet been removed from the probe order.
         }
         let position = cx.choose(self.order.len() as u32 + 1);
         self.order.insert(position as usize, member);
@@ -57,8 +57,8 @@ impl ProbeOrder {
         None
     }
 
-    /// Returns up to `count` members that satisfy `is_eligible`. The order is already shuffled, so
-    /// consecutive members are a random sample.
+    /// Returns up to `count` members that satisfy `is_eligible`. The probe order is already
+    /// shuffled, so consecutive members form a random sample.
     pub(super) fn sample(
         &self,
         count: usize,
@@ -129,7 +129,7 @@ impl UpdateQueue {
             !was_sent || usize::from(*transmissions) < max_transmissions
         });
         let dropped = initial_len - self.len();
-        // Among equal counts, the updates that were just sent go last.
+        // Among updates with equal transmission counts, those that were just sent go last.
         self.members.rotate_left(count - dropped);
         self.members.sort_by_key(|(transmissions, _)| *transmissions);
     }

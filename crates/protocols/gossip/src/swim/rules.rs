@@ -6,7 +6,7 @@ quorate_proto::rules! {
     [STOOD_STILL]
     JOINS(node, seed) from "SWIM §3.2" =
         "{node} has no peers and requests the membership list from seed {seed}",
-        "{node} 处于孤立状态，向种子节点 {seed} 索取成员列表";
+        "{node} 处于孤立状态，向种子节点 {seed} 请求成员列表";
     PINGS(node, target) from "SWIM §3.1" =
         "{node} pings {target}, the next member in its probe order",
         "{node} 按探测顺序向 {target} 发送 ping";
@@ -26,11 +26,11 @@ quorate_proto::rules! {
         "{node} receives {target}'s ack through {helper}",
         "{node} 通过 {helper} 收到 {target} 的 ack";
     IS_NOT_ANSWERED(node, target) from "SWIM §3.1" =
-        "{node}'s period ends without a direct or relayed ack from {target}",
-        "周期结束，{node} 没有直接或间接收到 {target} 的 ack";
+        "{node} receives no direct or relayed ack from {target} by the end of the protocol period",
+        "直到协议周期结束，{node} 也没有直接或间接收到 {target} 的 ack";
     SUSPECTS(node, target) from "SWIM §4.2" =
         "{node} suspects {target} and starts the suspicion timeout",
-        "{node} 将 {target} 标记为可疑，启动怀疑超时";
+        "{node} 将 {target} 标记为可疑，启动怀疑计时器";
     HEARS_SUSPICION(node, member, suspecter) from "SWIM §4.2" =
         "{node} learns that {suspecter} suspects {member} and also marks {member} as suspect",
         "{node} 得知 {suspecter} 怀疑 {member}，也将其标记为可疑";
@@ -41,16 +41,14 @@ quorate_proto::rules! {
         "{node} learns that it is suspected and refutes the suspicion with incarnation {number}",
         "{node} 得知自己被怀疑，以 incarnation {number} 反驳";
     CONTRADICTS_DEATH(node, number) from "memberlist, refute" =
-        "{node} learns that it was declared dead and refutes that decision with incarnation \
-         {number}",
+        "{node} learns that it was declared dead and refutes the claim with incarnation {number}",
         "{node} 得知自己被判定死亡，以 incarnation {number} 反驳";
     TAKES_NEW_IDENTITY(node, number) from "foca, Identity::renew" =
         "{node} learns that it was declared dead and rejoins with new identity {number}",
         "{node} 得知自己被判定死亡，以新身份 {number} 重新加入";
     GOES_ON_FROM(node, number) from "memberlist, refute" =
-        "{node} learns the incarnation it had before restarting and advances to incarnation \
-         {number}",
-        "{node} 得知自己重启前的 incarnation，改用 {number}";
+        "{node} learns its pre-restart incarnation and advances to incarnation {number}",
+        "{node} 得知自己重启前的 incarnation，将 incarnation 提升到 {number}";
     TRUSTS_AGAIN(node, member) from "SWIM §4.2" =
         "{node} receives {member}'s refutation and marks it as alive",
         "{node} 收到 {member} 的反驳，将其恢复为存活";

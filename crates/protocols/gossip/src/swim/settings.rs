@@ -9,7 +9,7 @@ quorate_proto::settings! {
     period: Tick = Parameter::milliseconds("period", &texts::PERIOD, 10..=10_000, 200).fixed();
     /// The timeout for a direct ack.
     ack_timeout: Tick = Parameter::milliseconds("timeout", &texts::TIMEOUT, 1..=5_000, 60).fixed();
-    /// The number of helpers for an indirect probe, k.
+    /// The number of members, k, that are asked to probe a target indirectly.
     helpers: usize = Parameter::count("helpers", &texts::HELPERS, 0..=10, 3);
     /// The suspicion multiplier: the minimum suspicion timeout in periods, before scaling by log10
     /// of the cluster size.
@@ -19,8 +19,8 @@ quorate_proto::settings! {
     /// Whether a member can refute being declared dead.
     death_policy: DeathPolicy =
         Parameter::choice("dead", &texts::DEATH_POLICY, DeathPolicy::CHOICES, 0).fixed();
-    /// The retransmission multiplier λ, which is scaled by the number of digits in the cluster
-    /// size.
+    /// The retransmission multiplier λ. In a cluster of n members, each update is sent λ
+    /// ceil(log10(n + 1)) times.
     retransmit_multiplier: usize =
         Parameter::count("repeats", &texts::RETRANSMIT_MULTIPLIER, 1..=40, 4);
     /// The maximum number of piggybacked updates per message.
@@ -31,7 +31,8 @@ quorate_proto::settings! {
     /// The interval between full state exchanges, or 0 to disable them.
     push_pull: Tick =
         Parameter::milliseconds("pushpull", &texts::PUSH_PULL_INTERVAL, 0..=60_000, 1_000).fixed();
-    /// The number of seeds, starting from node A. With 0, every member starts with the full list.
+    /// The number of seed nodes, which are the first nodes in ID order. If it is 0, every member
+    /// starts with the full membership list.
     seeds: u16 = Parameter::count("seeds", &texts::SEEDS, 0..=16, 2).fixed();
 }
 
@@ -48,7 +49,7 @@ quorate_proto::choices! {
 /// The maximum local health multiplier, as in memberlist.
 pub(super) const MAX_HEALTH_MULTIPLIER: u8 = 7;
 
-/// The ratio of the suspicion timeout without confirmations to the minimum suspicion timeout.
+/// A suspicion without confirmations lasts this many times the minimum suspicion timeout.
 const UNCONFIRMED_FACTOR: Tick = 6;
 
 /// The cluster size above which the push-pull interval starts to grow.

@@ -10,8 +10,8 @@ use super::{Incarnation, MemberStatus, State, Swim, Update, meta, rules};
 /// An active suspicion of a member.
 #[derive(Clone, Hash, Debug)]
 pub struct Suspicion {
-    /// The members whose probes of the suspect failed. The first one raised the suspicion, and the
-    /// rest confirmed it.
+    /// The members that probed the suspect without success. The first member raised the suspicion,
+    /// and the rest confirmed it.
     pub suspecters: Vec<NodeId>,
     /// The local time at which the suspicion started.
     pub started_at: Unhashed<Tick>,
@@ -84,16 +84,17 @@ impl Swim {
         cx.set_timer(Timer::Suspicion(member), remaining..=remaining);
     }
 
-    /// Handles a duplicate of a known suspicion. This has no effect unless bug g32 is enabled.
+    /// Handles a duplicate of a known suspicion. This has no effect unless injectable bug g32 is
+    /// enabled.
     pub(super) fn on_duplicate_suspicion(&mut self, member: NodeId, cx: &mut Cx<'_, Self>) {
         if cx.bug(meta::RESTARTS_SUSPICION) {
             self.restart_suspicion(member, cx);
         }
     }
 
-    /// Records an independent confirmation of a suspicion. Each confirmation makes it less likely
-    /// that the member that raised the suspicion is itself at fault, so the timeout shrinks
-    /// (Lifeguard, LHA-Suspicion).
+    /// Records an independent confirmation of a suspicion. With each confirmation, the original
+    /// prober is less likely to be the faulty node, so the timeout shrinks (Lifeguard,
+    /// LHA-Suspicion).
     pub(super) fn confirm(&mut self, member: NodeId, suspecter: NodeId, cx: &mut Cx<'_, Self>) {
         self.on_duplicate_suspicion(member, cx);
         let needed = Settings::of(cx).confirmations(self.members.member_count());

@@ -6,7 +6,7 @@ use quorate_testing::{A, B, C, D, E, Solo};
 
 use super::{Body, Incarnation, MemberStatus, Message, State, Swim, Timer, Update};
 
-/// Returns member A with B, C and D in its list.
+/// Starts node A with B, C and D in its membership list.
 fn member(options: &str) -> Solo<Swim> {
     Solo::boot(A, &format!("n4 Pseeds-0 {options}"))
 }

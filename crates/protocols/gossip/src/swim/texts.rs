@@ -118,8 +118,9 @@ quorate_proto::phrases! {
          precedence",
         "{observer} 把 {member} 标记为“{state} {number}”，覆盖了优先级更高的“{previous}”";
     VIOLATION_INCARNATION(sender, member, number) =
-        "{sender} sent incarnation {number} for {member}, which {member} never reached",
-        "{sender} 发出了 {member} 的 incarnation {number}，但 {member} 从未达到该值";
+        "{sender} sent an update with incarnation {number} for {member}, but {member} never \
+         reached that incarnation",
+        "{sender} 发出的变更声称 {member} 的 incarnation 为 {number}，但 {member} 从未达到该值";
     VIOLATION_INDIRECT_PROBES(observer, target, sent, required) =
         "{observer}'s ping to {target} timed out, but it sent {sent} ping-req messages instead of \
          {required}",

@@ -114,8 +114,8 @@ const fn tone(state: State) -> Tone {
     }
 }
 
-/// Renders a meter for the first suspicion. It shows the confirmations received so far and the
-/// number needed to reach the minimum timeout.
+/// Renders a progress indicator for the first suspicion. It shows the confirmations received so far
+/// and the number needed to reach the minimum timeout.
 fn confirmations_meter(node: &Swim, settings: Settings) -> Option<Meter> {
     let needed = settings.confirmations(node.members.member_count());
     let (member, suspicion) = node.suspicions.iter().next().filter(|_| needed > 0)?;

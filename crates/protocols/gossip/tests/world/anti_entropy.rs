@@ -56,7 +56,8 @@ fn properties_hold_under_random_faults() {
     assert_eq!(failures, []);
 }
 
-/// One of ten keys changes. Methods that locate the difference more precisely send fewer items.
+/// One of ten keys changes. The more precisely a reconciliation method locates the changed key, the
+/// fewer items it sends.
 #[test]
 fn reconciliation_cost_depends_on_method() {
     let keys: String = ('a'..='j').map(|key| format!("0 X A S1 {key}\n")).collect();
@@ -94,8 +95,8 @@ fn mail_is_retransmitted_until_acknowledged() {
     assert_eq!(retransmissions("110 cut A-BC\n200 crash A\n300 start A\n400 heal\n"), 1);
 }
 
-/// All sites receive the certificate, two keep it while it is dormant, and all discard it
-/// eventually.
+/// All sites receive the death certificate, two of them retain a dormant copy, and all of them
+/// eventually discard it.
 #[test]
 fn certificates_are_eventually_discarded() {
     let script = "anti-entropy n5 c1 x1 w0 Pactive-1000 Pretention-2 Pdormant-2000
@@ -107,8 +108,8 @@ fn certificates_are_eventually_discarded() {
     assert_eq!(fire_counts, [4, 2, 5]);
 }
 
-/// C's clock is ahead, so C considers the certificate expired. C also has no value to delete, so it
-/// ignores the certificate.
+/// Node C's clock is ahead, so C considers the death certificate expired. Because C also has no
+/// value to delete, it ignores the certificate.
 #[test]
 fn expired_certificate_is_ignored() {
     let script = "anti-entropy n3 c1 x1 w0 Pactive-2000 Pretention-0
@@ -121,9 +122,9 @@ fn expired_certificate_is_ignored() {
     assert_eq!(rule_fire_count(ANTI_ENTROPY, script, "LEARNS"), 1, "only B should store the value");
 }
 
-/// E restarts with the deleted value, which reactivates the certificate at one of the two retention
-/// sites. The reactivation spreads to the other retention site, so each of them makes its
-/// certificate dormant twice.
+/// Node E restarts with the deleted value, which reactivates the death certificate at one of the
+/// two retention sites. The reactivation spreads to the other retention site, so the certificate
+/// becomes dormant twice at each of them.
 #[test]
 fn reactivation_spreads_to_dormant_certificates() {
     let script = "anti-entropy n5 c1 x1 w0 Pactive-2000 Pretention-2

@@ -29,8 +29,8 @@ fn all_nodes_remove_failed_member() {
     assert_eq!(rule_fire_count(HEARTBEATS, script, "FORGETS"), 3);
 }
 
-/// Heartbeats arrive every 3 s, but the timeout is 1 s. The reported member denies each report
-/// itself.
+/// Heartbeats arrive every 3 s, but the timeout is 1 s. A member that receives a failure report
+/// about itself rejects the report.
 #[test]
 fn member_refutes_report_about_itself() {
     let header = "detectors n2 x1 Pdetector-monitor Pquorum-1 Pgossip-3000 Pfail-1000";
@@ -58,7 +58,8 @@ fn properties_hold_under_random_faults() {
     HEARTBEATS.assert_no_violations_under_faults(160, 4..8, &settings);
 }
 
-/// The pause is too short for B to detect, and three of its timers fire together when it ends.
+/// The pause is too short for node B to detect, and three of B's timers fire together when the
+/// pause ends.
 #[test]
 fn timeouts_delayed_by_pause_count_as_randomized() {
     let script = "detectors n5 c0 x11 l90 Pgossip-1000 Ppartners-5

@@ -31,8 +31,8 @@ fn update_costs_one_message_per_peer() {
     assert_eq!(metrics(&DIRECT_MAIL.run_example("letters")), [0.0, 0.0, 0.0, 19.0]);
 }
 
-/// Messages lost in the network are retransmitted. Queue overflow and incomplete membership lists
-/// lose updates permanently.
+/// Messages lost in the network are retransmitted, but updates lost to a queue overflow or an
+/// incomplete membership list are never recovered.
 #[test]
 fn dropped_updates_are_never_recovered() {
     let mut script = String::from("direct-mail n3 c1 x1 w0 Pqueue-1 Pretry-100\n0 cut C-AB\n");

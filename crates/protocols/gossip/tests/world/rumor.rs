@@ -36,8 +36,8 @@ fn examples_leave_expected_residue() {
         assert_eq!(susceptible_count(&run_example(id)), 0, "{id}");
     }
     assert!(susceptible_count(&run_example("dies-early")) >= 4);
-    // The model predicts a residue of 20.3%. In `two-halves`, that residue applies to the half that
-    // the rumor can reach, and the other half is missed entirely.
+    // The analytical model predicts a residue of 20.3%. In `two-halves`, that residue applies to
+    // the half of the cluster that the rumor can reach, and the other half is missed entirely.
     assert!((1_900..2_200).contains(&susceptible_count(&run_example("ten-thousand"))));
     assert!((5_900..6_100).contains(&susceptible_count(&run_example("two-halves"))));
 }
@@ -65,7 +65,7 @@ fn properties_hold_under_random_faults() {
         let mut setup = Setup::new(RUMOR.0, seed);
         setup.nodes = 9;
         setup.workload = 300_000;
-        // A slow disk delays feedback and lets crashes lose updates.
+        // A slow disk delays feedback, and a crash can lose updates that have not been flushed.
         setup.disk = if seed % 3 == 0 { (1_000, 400_000) } else { (0, 0) };
         let ranges = [(0, 3), (1, 2), (2, 2), (3, 8), (5, 2), (6, 3), (7, 3)];
         for (shift, (index, count)) in ranges.into_iter().enumerate() {
@@ -82,7 +82,7 @@ fn link_allows_up_to_ten_thousand_sites() {
     for (nodes, is_valid) in [(10_000, true), (10_001, false), (65_536, false)] {
         assert_eq!(decode(&format!("1.rumor.n{nodes}"), &[RUMOR.0]).is_ok(), is_valid);
     }
-    // Faults that affect all sites at once, and overlapping partitions.
+    // Inject overlapping partitions and faults that affect all sites at once.
     let all_sites = "A_M454";
     let script = format!(
         "rumor n10000 c1 Pk-1\n0 X A S5\n0 cut A_F227-G227_M454\n100 cut {all_sites}-{all_sites}\n\

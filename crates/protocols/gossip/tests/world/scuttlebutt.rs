@@ -10,7 +10,8 @@ use crate::rule_fire_count;
 const SCUTTLEBUTT: ProtocolHarness = ProtocolHarness(entry::<Scuttlebutt>());
 
 /// A crash discards messages that are waiting for a disk flush, but leaving the cluster does not.
-/// Here A receives a write from B's second generation after B's third generation has started.
+/// Here node A receives a write from node B's second generation after B's third generation has
+/// started.
 #[test]
 fn late_write_from_old_generation_is_valid() {
     let script = "scuttlebutt n2 c1 x1 w0 Pflow-0
@@ -46,8 +47,8 @@ fn flow_control_bounds_staleness_by_delaying_writes() {
     }
 }
 
-/// B writes nothing, so it transfers all of its quota to A except for the minimum rate. It keeps
-/// that minimum however large A's backlog is.
+/// Node B writes nothing, so it transfers all of its write quota to node A except for the minimum
+/// rate. Node B keeps that minimum regardless of A's backlog.
 #[test]
 fn idle_participant_transfers_spare_rate_immediately() {
     let writes = (1..=48).map(|index| format!("500 X A S{index} k{index}\n"));
@@ -81,10 +82,10 @@ fn properties_hold_under_random_faults() {
     SCUTTLEBUTT.assert_no_violations_under_faults(120, 2..9, &settings);
 }
 
-/// The initiator sends the entries that its peer is missing in the third message.
+/// In the third message of an exchange, the initiator sends the entries that its peer is missing.
 #[test]
 fn exchange_is_bidirectional() {
-    // A starts an exchange at 1195 ms, and B starts the next at 1311 ms.
+    // Node A starts an exchange at 1195 ms, and node B starts the next exchange at 1311 ms.
     let script = "scuttlebutt n2 c1 x1 w0\n1140 X A S5\n1300 end";
     assert_eq!(rule_fire_count(SCUTTLEBUTT, script, "LEARNS"), 1);
 }
@@ -96,7 +97,7 @@ fn departed_node_announces_leave_and_stops() {
     };
     let leave_script = "1000 order B leave\n2000 X B S5\n";
     assert_eq!(["HEARS_OF_LEAVE", "WRITES"].map(|rule| fire_count(leave_script, rule)), [2, 0]);
-    // A and C miss the announcement and keep gossiping with B.
+    // Nodes A and C miss the announcement and keep gossiping with B.
     let lost_leave_script = "1000 cut B-AC\n1100 order B leave\n1200 heal\n2000 X A S5\n";
     assert_eq!(fire_count(lost_leave_script, "LEARNS"), 1, "only C should apply the write");
 }
@@ -107,14 +108,15 @@ fn deleting_missing_key_leaves_no_tombstone() {
     assert_eq!(rule_fire_count(SCUTTLEBUTT, script, "WRITES"), 0);
 }
 
-/// The other nodes keep gossiping C's last heartbeat, which must not reset its timeout.
+/// The other nodes keep gossiping node C's last heartbeat, which must not reset the failure timeout
+/// for C.
 #[test]
 fn crashed_node_is_considered_down() {
     let run = SCUTTLEBUTT.play("scuttlebutt n3 x1\n1000 crash C\n6000 end");
     assert!(view(&run, A).relations.iter().any(|it| it.to == C && it.has_arrow));
 }
 
-/// C keeps gossiping that B has left after B has rejoined with a new generation.
+/// Node B rejoins with a new generation, but node C keeps gossiping B's earlier departure.
 #[test]
 fn leave_applies_to_one_generation() {
     let script = "scuttlebutt n3 x1

@@ -67,21 +67,22 @@ fn suspicion_timeout_scales_with_size_and_confirmations() {
     );
 }
 
-/// Each case is a script, a rule and the number of times the rule should fire.
+/// Each test case consists of a script, a rule and the number of times the rule should fire.
 #[test]
 fn indirect_probe_and_lifeguard_rules_fire() {
     let cases = [
         // One link is down. Indirect probes reach B, so no member is suspected.
         ("1500 cut A-B\n4000 end", "IS_REACHED", 5),
         ("1500 cut A-B\n4000 end", "SUSPECTS", 0),
-        // A is isolated and receives neither acks nor nacks.
+        // Node A is isolated and receives neither acks nor nacks.
         ("1500 cut A-BCDEF\n3000 end", "DOUBTS_ITSELF", 2),
-        // Confirmations shorten the suspicion timeout. Without them, B would wait until 6700 ms.
+        // Confirmations shorten the suspicion timeout. Without them, node B would wait until 6700
+        // ms.
         ("1500 crash D\n4000 end", "DECLARES_DEAD", 2),
         // Repeated confirmations from the same member count once.
         ("1500 crash D\n4000 end", "CONFIRMS", 9),
-        // B learns that it is suspected. The members that B suspected while it was isolated also
-        // learn that they are suspected.
+        // Node B learns that it is suspected, and so do the members that B suspected while it was
+        // isolated.
         ("1500 cut B-ACDEF\n2300 heal\n6000 end", "DOUBTS_ITSELF", 5),
         ("1000 order C leave\n3000 end", "HEARS_OF_LEAVE", 5),
     ];
@@ -108,7 +109,8 @@ fn joining_member_receives_full_list() {
     );
 }
 
-/// A slows its probes while isolated and returns to normal after the partition heals.
+/// Node A probes less often while it is isolated, and returns to the normal interval after the
+/// partition heals.
 #[test]
 fn health_recovers() {
     let is_slowed = |end: u64| {
@@ -127,7 +129,7 @@ fn push_pull_downgrades_dead_to_suspect() {
     assert_eq!(rule_fire_count(SWIM, script, "HEARS_OF_DEATH"), 4);
 }
 
-/// B's acks arrive in the next period, while A is probing the crashed member C.
+/// Node B's acks arrive in the next period, while node A is probing the crashed node C.
 #[test]
 fn late_ack_does_not_complete_next_probe() {
     let script = "swim n3 x1 Phelpers-0\n1000 crash C\n1000 delay B-A 250-250\n4000 end";
