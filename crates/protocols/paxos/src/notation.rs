@@ -14,10 +14,10 @@ pub(crate) struct InitialDisk<N> {
 impl<N: Copy> InitialDisk<N> {
     /// Parses fields separated by `_`. Each of these fields may appear at most once:
     ///
-    /// * `p` and the promised number, parsed by `number`.
-    /// * `t` and the last number tried, parsed by `count`.
-    /// * `vote_letter`, the number of the vote and its value. A vote implies a promise of its
-    ///   number.
+    /// * `p` followed by the promised proposal number, which is parsed with `number`.
+    /// * `t` followed by the last proposal number tried, which is parsed with `count`.
+    /// * `vote_letter` followed by the proposal number and value of the vote. A vote implies a
+    ///   promise for the same proposal number.
     pub(crate) fn parse(
         text: &str,
         vote_letter: &str,
@@ -43,13 +43,13 @@ impl<N: Copy> InitialDisk<N> {
     }
 }
 
-/// Appends a field to the notation, unless the notation already has that field.
+/// Appends a field to `text`, unless the field is already present.
 pub(crate) fn add_missing_field(text: &mut String, letter: char, value: &dyn Display) {
     initial::add_missing_field(text, letter, value);
     *text = text.trim_start_matches('_').to_owned();
 }
 
-/// A value accepted before the run, represented as request 0 of the first client.
+/// A value that was accepted before the run started, represented as request 0 of the first client.
 const fn initial_value(value: i64) -> Command {
     let id = RequestId { client: NodeId::client(0), sequence: 0 };
     Command { id, operation: Operation::Set { key: Key::X, value } }

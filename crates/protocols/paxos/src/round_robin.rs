@@ -1,5 +1,6 @@
-//! Round-robin assignment of numbers to nodes: A owns 1, B owns 2, and so on, wrapping around after
-//! the last node. No two nodes share a number, and every node can always pick a higher one.
+//! Round-robin assignment of proposal numbers to nodes: node A owns 1, node B owns 2, and so on,
+//! wrapping around after the last node. No two nodes share a number, and every node can always pick
+//! a higher number.
 
 use quorate_proto::NodeId;
 
@@ -8,7 +9,7 @@ pub(crate) fn owner(number: u64, nodes: usize) -> NodeId {
     NodeId::new((number.saturating_sub(1) % nodes.max(1) as u64) as u16)
 }
 
-/// Returns the lowest number above `floor` that `owner` owns.
+/// Returns the lowest number greater than `floor` that is assigned to `owner`.
 pub(crate) fn next(floor: u64, owner: NodeId, nodes: usize) -> u64 {
     let nodes = nodes.max(1) as u64;
     let skipped = (owner.index() as u64 + nodes - floor % nodes) % nodes;

@@ -1,4 +1,4 @@
-//! Cluster configurations and their quorums (thesis §4).
+//! Cluster configurations and their quorums (Raft thesis §4).
 
 use quorate_proto::{NodeId, NodeSet, majority};
 
@@ -14,8 +14,8 @@ pub struct Configuration {
 }
 
 impl Configuration {
-    /// The configuration before the first log entry: every server except the last `spares`. It
-    /// always has at least one voter.
+    /// The configuration before the first log entry. Every server is a voter except the last
+    /// `spares` servers, and there is always at least one voter.
     pub(crate) fn initial(servers: usize, spares: u32) -> Self {
         let count = servers.saturating_sub(spares as usize).max(1);
         Self { voters: (0..count as u16).map(NodeId::new).collect(), ..Self::default() }
@@ -26,7 +26,8 @@ impl Configuration {
         !self.old_voters.is_empty()
     }
 
-    /// The configuration after leaving joint consensus. Unchanged if it is not joint.
+    /// Returns the configuration that results from leaving joint consensus. A non-joint
+    /// configuration is returned unchanged.
     pub(crate) fn without_old_voters(&self) -> Self {
         Self { old_voters: NodeSet::default(), ..*self }
     }
@@ -41,14 +42,15 @@ impl Configuration {
         self.all_voters().union(self.learners)
     }
 
-    /// True if `servers` includes a majority of the voters and, if joint, of the old voters.
+    /// True if `servers` includes a majority of the voters. In a joint configuration, it must also
+    /// include a majority of the old voters.
     pub(crate) const fn is_quorum(&self, servers: NodeSet) -> bool {
         is_majority(servers, self.voters)
             && (!self.is_joint() || is_majority(servers, self.old_voters))
     }
 
-    /// The voter set to report when `servers` is not a quorum: the old voters if they lack a
-    /// majority, and otherwise the new voters.
+    /// The voter set to report when `servers` is not a quorum: the old voters if `servers` includes
+    /// no majority of them, and otherwise the new voters.
     pub(crate) const fn voters_lacking_majority(&self, servers: NodeSet) -> NodeSet {
         if self.is_joint() && !is_majority(servers, self.old_voters) {
             self.old_voters

@@ -1,4 +1,5 @@
-//! The persistent state of a server: term, vote and log (Figure 2), and the snapshot (§7).
+//! The persistent state of a server: the term, vote and log (Raft paper, Figure 2), and the
+//! snapshot (§7).
 
 use std::rc::Rc;
 
@@ -50,7 +51,7 @@ impl Disk {
         self.last
     }
 
-    /// The entry at an index, unless it is compacted.
+    /// The entry at `index`, or `None` if it has been compacted or is beyond the end of the log.
     #[must_use]
     pub fn entry(&self, index: u64) -> Option<&Entry> {
         self.log.get(self.count_up_to(index).checked_sub(1)?)
@@ -95,7 +96,7 @@ impl Disk {
     }
 
     /// The highest index up to `bound` whose entry is compacted or has a term of at most `term`, or
-    /// 0 if there is none. Uses binary search, as terms never decrease along a log.
+    /// 0 if there is none. Uses binary search, because the terms in a log never decrease.
     #[must_use]
     pub fn last_with_term_at_most(&self, term: u64, bound: u64) -> u64 {
         let (mut low, mut high) = (0, bound.min(self.last_index()) + 1);
@@ -136,7 +137,7 @@ impl Disk {
         self.compacted = last;
     }
 
-    /// The number of elements of `log` up to and including `index`.
+    /// The number of uncompacted entries up to and including `index`.
     fn count_up_to(&self, index: u64) -> usize {
         usize::try_from(index.saturating_sub(self.compacted.index)).unwrap_or(usize::MAX)
     }

@@ -1,5 +1,5 @@
-//! Leader election (§5.2), the election restriction (§5.4.1), and PreVote (thesis §9.6), which
-//! keeps a rejoining server from disrupting the cluster.
+//! Leader election (Raft paper §5.2), the election restriction (§5.4.1), and PreVote (thesis §9.6),
+//! which keeps a rejoining server from disrupting the cluster.
 
 use quorate_proto::{Cx, NodeId, NodeSet, Unhashed};
 
@@ -17,7 +17,8 @@ impl Raft {
             return self.check_quorum(cx);
         }
         self.leader = None;
-        // If the timer fires early, discard the granted lease unless lease reads are enabled.
+        // The timer may fire before a lease granted by this server expires. Discard that lease,
+        // unless lease reads depend on it.
         if Settings::of(cx).reads != ReadMode::Lease {
             self.granted_lease_expiry = 0;
         }
@@ -116,8 +117,9 @@ impl Raft {
         }
     }
 
-    /// Decides on a vote. It is granted if the candidate's term is not stale, this server has not
-    /// voted for another candidate in that term, and the candidate's log is up-to-date.
+    /// Decides whether to grant a vote. The vote is granted if the candidate's term is not stale,
+    /// this server has not voted for another candidate in that term, and the candidate's log is
+    /// up-to-date.
     fn decide_vote(
         &self,
         candidate: NodeId,
@@ -140,7 +142,8 @@ impl Raft {
             cx.rule(&rules::REFUSES_STALE_LOG, [me.into(), candidate.into()]);
             return denial(None, cx);
         }
-        // A learner also votes, because it may lack the entry that promoted it (thesis §4.1).
+        // A learner also votes, because it may not have received the entry that promotes it to a
+        // voter yet (thesis §4.1).
         if self.suffrage != Suffrage::Voter && cx.bug(meta::LEARNER_DENIES_VOTE) {
             return denial(None, cx);
         }
@@ -150,8 +153,9 @@ impl Raft {
     /// Returns a denial if the candidate is disruptive and must not change this server's term
     /// (thesis §4.2.3).
     ///
-    /// With PreVote, a server rejects candidates for the minimum election timeout after the last
-    /// message from its leader. The leader itself is exempt: if it campaigns, it has stepped down.
+    /// With PreVote, a server rejects candidates until the minimum election timeout has elapsed
+    /// since the last message from its leader. Requests from the leader itself are exempt, because
+    /// a leader that campaigns has already stepped down.
     ///
     /// The rule for non-voters is specific to Quorate; in the thesis, a server never consults its
     /// configuration for incoming requests (§4.1). A non-voter's request is processed only if this

@@ -13,7 +13,8 @@ pub struct Entry {
     pub content: Content,
 }
 
-/// The payload of a log entry. The run digests in shared links depend on the order of the variants.
+/// The payload of a log entry. Do not reorder the variants: shared links contain a digest of the
+/// run, which depends on their order.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Content {
     /// The no-op that a leader appends at the start of its term.
@@ -24,8 +25,8 @@ pub enum Content {
     Configuration(Configuration),
 }
 
-/// A term and index, which uniquely identify an entry and its prefix (§5.3). The log with the
-/// greater last ID is the more up-to-date one (§5.4.1).
+/// A term and an index, which together identify an entry and all entries before it (Raft paper
+/// §5.3). Of two logs, the one whose last entry has the greater ID is more up-to-date (§5.4.1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct EntryId {
     /// The term of the entry.

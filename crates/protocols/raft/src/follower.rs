@@ -1,4 +1,4 @@
-//! The follower's side of log replication (§5.3).
+//! The follower's side of log replication (Raft paper §5.3).
 
 use quorate_proto::{Cx, NodeId};
 
@@ -62,8 +62,9 @@ impl Raft {
         }
     }
 
-    /// Applies rule 1 to any message from a leader. Returns true if this server now follows the
-    /// sender. A stale leader is sent a rejection of `rejected_index`.
+    /// Applies rule 1 (the term check) to any message from a leader. Returns true if this server
+    /// now follows the sender. If the sender's term is stale, responds with a rejection that
+    /// carries `rejected_index`.
     pub(crate) fn accept_leader(
         &mut self,
         leader: NodeId,

@@ -1,7 +1,7 @@
-//! The run history that the property checks need.
+//! The monitor state for the property checks.
 //!
-//! Servers never read this state. It is updated incrementally and clones share their storage, so a
-//! run of a million events can be checked and rewound.
+//! Servers never read this state. It is updated incrementally, and clones share their storage, so
+//! even a run of a million events can be checked and rewound.
 
 use quorate_proto::{
     Cluster, Delivered, Key, NodeId, NodeSet, OperationResult, Phrase, RequestId, SharedVec,
@@ -17,7 +17,7 @@ use crate::replay::Replay;
 use crate::settings::Settings;
 use crate::texts;
 
-/// The state that the property checks keep between events.
+/// The monitor: the state that the property checks keep between events.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct History {
     /// The last observed state of each server, by server index.
@@ -26,15 +26,15 @@ pub struct History {
     pub(crate) leaders: SharedVec<(u64, NodeId)>,
     /// The first entry observed at each index, in any log.
     pub(crate) first_entries: SharedVec<Witness>,
-    /// Entries observed later at the same index with a different term.
+    /// Entries that were observed later at an already known index, but with a different term.
     pub(crate) other_entries: SortedMap<(u64, u64), Witness>,
     /// The entries that leaders committed, by index.
     pub(crate) committed: SharedVec<CommittedEntry>,
-    /// The last index for which [`ServerRecord::has_all_committed`] was computed for all servers.
+    /// The last index for which [`ServerRecord::has_all_committed`] was computed on every server.
     pub(crate) checked_commit_index: u64,
     /// The first entry applied at each index. Snapshots can leave gaps.
     pub(crate) applied: SharedVec<Option<AppliedEntry>>,
-    /// The configuration under which the last entry was committed.
+    /// The configuration that was active when the most recent entry was committed.
     pub(crate) commit_configuration: Configuration,
     /// The state machine replayed from `committed`, computed lazily.
     replay: Unhashed<Replay>,
@@ -57,7 +57,7 @@ pub(crate) struct ServerRecord {
     compacted: u64,
     /// The most recent configurations in the log.
     pub(crate) configurations: Configurations,
-    /// The commit index since the last restart.
+    /// The commit index, which is reset on restart.
     pub(crate) commit: u64,
     /// The highest term that the server has ever persisted.
     pub(crate) durable_term: u64,
@@ -80,7 +80,7 @@ impl ServerRecord {
         term <= self.transfer_term || self.configurations.latest.is_quorum(others.with(server))
     }
 
-    /// Records the current log and snapshot, and describes the difference in `change`.
+    /// Records the current log and snapshot, and stores what has changed in `change`.
     fn record_log(&mut self, change: &mut Change<'_>, cluster: &Cluster<'_, Raft>) {
         let disk = change.disk;
         let (last, is_extension) = (disk.last_id(), disk.contains(self.last));
@@ -123,7 +123,7 @@ pub(crate) struct Change<'a> {
     pub(crate) disk: &'a Disk,
     /// The first index whose entry may be new.
     pub(crate) first_new_index: Option<u64>,
-    /// The former last index, if a leader truncated or overwrote its own log.
+    /// The previous last index, if a leader truncated or overwrote its own log.
     pub(crate) leader_truncated: Option<u64>,
     /// True if the server has just become the leader.
     pub(crate) elected: bool,
@@ -198,7 +198,7 @@ pub(crate) struct RequestRecord {
     pub(crate) index: u64,
     /// The first response to the request.
     pub(crate) response: Option<OperationResult>,
-    /// Set if the request is a read that bypasses the log.
+    /// Additional details, if the request is a read that bypasses the log.
     pub(crate) read: Option<ReadRecord>,
 }
 
@@ -207,7 +207,7 @@ pub(crate) struct RequestRecord {
 pub(crate) struct ReadRecord {
     /// The key that is read.
     pub(crate) key: Key,
-    /// The highest index that any leader had committed.
+    /// The highest index that any leader had committed when the read was first sent.
     pub(crate) committed: u64,
 }
 
@@ -265,7 +265,7 @@ impl History {
         &mut self.servers[index]
     }
 
-    /// Records a start or restart, which may shorten the log and resets the commit index.
+    /// Records a start or restart. A restart resets the commit index and may shorten the log.
     pub(crate) fn record_start(&mut self, change: &mut Change<'_>, cluster: &Cluster<'_, Raft>) {
         let (record, disk) = (self.record_mut(change.node), change.disk);
         if disk.current_term < record.durable_term {
@@ -281,7 +281,7 @@ impl History {
         self.last_term = self.last_term.max(disk.current_term);
     }
 
-    /// True if a step changed any state that the properties check. Most steps do not.
+    /// True if a step changed any state that the property checks depend on. Most steps do not.
     pub(crate) fn is_changed(&self, node: NodeId, server: &Raft, disk: &Disk) -> bool {
         let is_leader = server.role.is_leader();
         let current = (
@@ -333,8 +333,8 @@ impl History {
         record.commit = server.commit_index;
     }
 
-    /// Returns the first entry observed with this index and term. If no such entry has been
-    /// observed, stores the given entry.
+    /// Returns the first entry observed with this index and term. If there is none, stores and
+    /// returns the given entry.
     pub(crate) fn witness(&mut self, index: u64, witness: Witness) -> Witness {
         let position = index.saturating_sub(1) as usize;
         if position == self.first_entries.len() {
@@ -354,8 +354,9 @@ impl History {
         first.or_else(|| self.other_entries.get(&(id.index, id.term)))
     }
 
-    /// Records that a leader has committed up to `last`. If it compacted those entries in the same
-    /// step, their terms are recovered by walking backward through the observed entries.
+    /// Records that a leader has committed up to index `last`. If the leader compacted those
+    /// entries in the same step, their terms are recovered by walking backward through the observed
+    /// entries.
     pub(crate) fn record_commit(&mut self, last: u64, disk: &Disk, configuration: Configuration) {
         let committed_len = self.committed.len() as u64;
         let mut compacted_terms = Vec::new();
@@ -373,7 +374,7 @@ impl History {
         }
     }
 
-    /// Brings the replay up to date with the committed entries and returns it.
+    /// Applies any newly committed entries to the reference state machine and returns it.
     pub(crate) fn replay(&mut self) -> &Replay {
         while let Some(next) = self.committed.get(self.replay.applied_count())
             && let id = (EntryId { term: next.term, index: self.replay.applied_count() as u64 + 1 })
@@ -384,7 +385,8 @@ impl History {
         &self.replay
     }
 
-    /// The record of a request, or `None` if its sequence number is implausible.
+    /// The record of a request, or `None` if its sequence number is 0 or too far ahead of the
+    /// client's previous requests.
     pub(crate) fn request_mut(&mut self, request: RequestId) -> Option<&mut RequestRecord> {
         let RequestId { client, sequence } = request;
         let requests = self.requests.get_or_insert_with(client, SharedVec::new);

@@ -1,5 +1,5 @@
-//! The disks that a scenario starts with: their notation, and checks that a real Raft run could
-//! have produced them.
+//! The initial durable state of each server: its notation, and checks that a real Raft run could
+//! have produced it.
 
 use quorate_proto::initial::DiskLocation::{Entry as AtEntry, Field as AtField};
 use quorate_proto::initial::{
@@ -23,7 +23,7 @@ pub static DISK_FORM: DiskForm = DiskForm {
             prefix: "t",
             label: phrase!("Term", "任期"),
             help: phrase!(
-                "currentTerm. If it is empty, it is inferred from the logs.",
+                "currentTerm. If left blank, it is inferred from the logs.",
                 "即 currentTerm。留空则根据日志推断。"
             ),
             kind: FieldKind::Number,
@@ -41,7 +41,8 @@ pub static DISK_FORM: DiskForm = DiskForm {
 };
 
 /// Parses an initial disk from the terms of its log entries, such as `1-1-2`. The suffix `_t8` sets
-/// the current term to 8, and on its own denotes an empty log. The suffix `_vB` is a vote for B.
+/// the current term to 8; `_t8` on its own denotes an empty log in term 8. The suffix `_vB` records
+/// a vote for B.
 #[must_use]
 pub fn initial_disk(text: &str) -> Option<Disk> {
     let mut disk = Disk::default();
@@ -67,8 +68,8 @@ pub fn initial_disk(text: &str) -> Option<Disk> {
     Some(disk)
 }
 
-/// Sets the omitted terms to the highest term in any log. If no run could have produced the logs by
-/// that term, as at the end of Figure 8, tries the next term instead.
+/// Sets each omitted current term to the highest term in any log. If no run could have produced the
+/// logs by that term, as at the end of Figure 8 of the Raft paper, tries the next term instead.
 pub(crate) fn complete(texts: &mut [String], parameters: &Parameters) {
     let parse = |texts: &[String]| -> Vec<Disk> {
         texts.iter().map(|text| initial_disk(text).unwrap_or_default()).collect()
@@ -92,7 +93,8 @@ pub(crate) fn complete(texts: &mut [String], parameters: &Parameters) {
     set_terms(texts, highest + u64::from(needs_next_term));
 }
 
-/// Returns the reasons why no Raft run could have produced these disks, one per server.
+/// Returns the reasons why no Raft run could have produced these disks, with one reason per
+/// affected server.
 pub(crate) fn validate(disks: &[&Disk], parameters: &Parameters) -> Vec<DiskProblem> {
     let check = |(node, disk): (NodeId, &&Disk)| {
         check_order(node, disk).or_else(|| check_vote(node, disk, disks))
@@ -116,12 +118,12 @@ fn voter_count(servers: usize, parameters: &Parameters) -> usize {
     Configuration::initial(servers, Settings::of(parameters).spares).voters.len()
 }
 
-/// The start of a term in a server's log.
+/// The position in a server's log at which the entries of a term begin.
 struct TermStart {
     node: NodeId,
     term: u64,
-    /// The last entry before the term. It was the last entry in the leader's log when that leader
-    /// was elected.
+    /// The entry that precedes the term's first entry. It was the last entry in the leader's log
+    /// when that leader was elected.
     previous: EntryId,
 }
 
@@ -143,7 +145,7 @@ fn check_order(node: NodeId, disk: &Disk) -> Option<DiskProblem> {
         .then(|| DiskProblem::new(node, AtField("t"), &TERM_BEHIND_LOG, &details))
 }
 
-/// Checks that the server voted for a server that could have been a candidate in that term.
+/// Checks that the recipient of the server's vote could have been a candidate in that term.
 fn check_vote(node: NodeId, disk: &Disk, disks: &[&Disk]) -> Option<DiskProblem> {
     let (candidate, term) = (disk.voted_for?, disk.current_term);
     let has_campaigned = disks.get(candidate.index()).is_some_and(|it| {
@@ -185,7 +187,8 @@ fn check_log_matching(
     None
 }
 
-/// Checks that the voters could have elected a leader for a term, and cannot elect a second one.
+/// Checks that the voters could have elected a leader for a term, and that they cannot elect a
+/// second leader for it.
 fn check_election(start: &TermStart, voters: &[&Disk]) -> Option<DiskProblem> {
     let TermStart { node, term, previous } = *start;
     let (index, quorum) = (previous.index + 1, majority(voters.len()));
@@ -226,9 +229,10 @@ quorate_proto::phrases! {
         "{node} has no entry at index {index}, but a log cannot have gaps",
         "{node} 在索引 {index} 处没有条目，但日志不能有空洞";
     TERM_DECREASES(node, index, term, previous) =
-        "{node}'s entry {index} has term {term} after term {previous}, but terms never decrease \
-         along a log",
-        "{node} 的条目 {index} 任期为 {term}，小于前一条的任期 {previous}，但日志中的任期不会减小";
+        "{node}'s entry {index} has term {term} and follows an entry with term {previous}, but \
+         terms in a log never decrease",
+        "{node} 的条目 {index} 的任期为 {term}，小于前一个条目的任期 {previous}，\
+         但日志中的任期不能递减";
     TERM_BEHIND_LOG(node, current, index, term) =
         "{node}'s current term {current} is lower than term {term} of its entry {index}",
         "{node} 的当前任期 {current} 小于其条目 {index} 的任期 {term}";
@@ -246,20 +250,20 @@ quorate_proto::phrases! {
         "任期 {term} 的条目在 {node} 上从索引 {index} 开始，在 {other} 上从索引 {other_index} \
          开始，但一个任期只有一个 Leader";
     TERM_NOT_REACHED(node, index, term) =
-        "{node}'s entry {index} needs a leader in term {term}, but no majority has reached that \
+        "{node}'s entry {index} implies a leader in term {term}, but no majority has reached that \
          term",
-        "{node} 的条目 {index} 来自任期 {term} 的 Leader，但进入该任期的节点未过半";
+        "{node} 的条目 {index} 来自任期 {term} 的 Leader，但进入该任期的节点数未过半";
     VOTES_MISSING(node, index, term) =
-        "{node}'s entry {index} needs a leader in term {term}, but a majority has not voted in \
+        "{node}'s entry {index} implies a leader in term {term}, but a majority has not voted in \
          that term",
         "{node} 的条目 {index} 来自任期 {term} 的 Leader，但过半节点还没有在该任期投票";
     VOTES_SPLIT(node, index, term) =
-        "{node}'s entry {index} needs a leader in term {term}, but no candidate has a majority of \
-         the votes",
+        "{node}'s entry {index} implies a leader in term {term}, but no candidate has a majority \
+         of the votes",
         "{node} 的条目 {index} 来自任期 {term} 的 Leader，但没有 Candidate 获得过半选票";
     LOG_WAS_STALE(node, index, term) =
-        "{node}'s entry {index} needs a leader in term {term}, but that leader's log was too old \
-         to win a majority of the votes",
+        "{node}'s entry {index} implies a leader in term {term}, but that leader's log was too out \
+         of date to win a majority of the votes",
         "{node} 的条目 {index} 来自任期 {term} 的 Leader，但该 Leader 的日志太旧，无法获得过半选票";
 }
 

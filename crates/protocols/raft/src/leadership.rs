@@ -1,4 +1,4 @@
-//! Leader state, heartbeats and CheckQuorum (thesis §6.2).
+//! Leader state, heartbeats and CheckQuorum (Raft thesis §6.2).
 
 use quorate_proto::{Cx, NodeId, NodeSet, RequestId, SortedMap, Tick, Unhashed};
 
@@ -17,14 +17,15 @@ use crate::{meta, rules};
 pub(crate) struct Leadership {
     /// Replication progress by server index, including the leader and non-members.
     pub(crate) progress: Vec<Progress>,
-    /// The latest request of each client that this leader has appended and not yet applied.
+    /// The sequence number of each client's latest request that has been appended but not yet
+    /// applied.
     proposed: SortedMap<NodeId, u32>,
     /// The last log index at the previous heartbeat. Used only to report stalled entries.
     pub(crate) last_index_at_heartbeat: Unhashed<u64>,
     /// The target of the leadership transfer in progress.
     pub(crate) transfer: Option<NodeId>,
-    /// The servers that have responded since the last quorum check, including the leader. `None`
-    /// without CheckQuorum.
+    /// The servers that have responded since the last quorum check, including the leader. `None` if
+    /// CheckQuorum is disabled.
     responded: Option<NodeSet>,
     /// The membership change that an operator has requested.
     pub(crate) reconfiguration: Reconfiguration,
@@ -40,8 +41,8 @@ pub(crate) struct Progress {
     pub(crate) next_index: u64,
     /// `matchIndex`: the highest index known to be durably replicated on the follower.
     pub(crate) match_index: u64,
-    /// True once the leader has found where the logs match. Until then, it probes with one message
-    /// at a time.
+    /// True once the leader has found the index up to which the logs match. Until then, it probes
+    /// with one message at a time.
     pub(crate) streaming: bool,
     /// The last index of each unacknowledged batch.
     pub(crate) in_flight: Vec<u64>,
@@ -49,7 +50,7 @@ pub(crate) struct Progress {
     pub(crate) snapshot_transfer: Option<SnapshotTransfer>,
     /// The latest ReadIndex round that the follower has confirmed.
     pub(crate) confirmed_round: u64,
-    /// The expiry time of the follower's lease grant, on the leader's clock.
+    /// The time on the leader's clock at which the lease granted by the follower expires.
     pub(crate) lease_until: Tick,
 }
 
@@ -76,8 +77,8 @@ impl Leadership {
         }
     }
 
-    /// Clamps all progress to a log that ends at `last`. Only an injected bug shortens a leader's
-    /// log.
+    /// Clamps each follower's `nextIndex` and `matchIndex` to a log that ends at `last`. Only an
+    /// injected bug can shorten a leader's log.
     pub(crate) fn clamp_progress(&mut self, last: u64) {
         for progress in &mut self.progress {
             progress.match_index = progress.match_index.min(last);
@@ -85,7 +86,8 @@ impl Leadership {
         }
     }
 
-    /// True if replication to all of `peers` is in the same state, so they get the same message.
+    /// True if all of `peers` have the same replication progress, so they can be sent the same
+    /// message.
     pub(crate) fn have_same_progress(&self, peers: NodeSet) -> bool {
         let progress = peers.iter().map(|peer| &self.progress[peer.index()]);
         let mut states = progress.map(|it| (it.next_index, it.streaming, it.in_flight.len()));
@@ -128,8 +130,8 @@ impl Raft {
         cx.rule(&rules::APPENDS_NO_OP, [cx.me.into(), index.into()]);
     }
 
-    /// Appends a no-op if the log has no entry from this term yet, which can happen with `noop`
-    /// off.
+    /// Appends a no-op if the log has no entry from this term yet, which can happen when the `noop`
+    /// setting is disabled.
     pub(crate) fn ensure_current_term_entry(&mut self, cx: &mut Cx<'_, Self>) {
         if self.may_append() && cx.durable().last_term() < cx.durable().current_term {
             self.append_no_op(cx);
@@ -196,10 +198,10 @@ impl Raft {
         }
     }
 
-    /// Restarts the election timer to give a transfer a full timeout. CheckQuorum shares this
-    /// timer, so with CheckQuorum the timer is restarted only if a quorum has responded in the
-    /// current period. Without this condition, frequent transfers would keep an isolated leader
-    /// from stepping down.
+    /// Restarts the election timer, so that a leadership transfer has a full timeout to complete.
+    /// CheckQuorum shares this timer, so if CheckQuorum is enabled, the timer is restarted only if
+    /// a quorum has responded in the current period. Without this condition, frequent transfers
+    /// would keep an isolated leader from stepping down.
     pub(crate) fn restart_leader_timeout(&mut self, cx: &mut Cx<'_, Self>) {
         if let Some(responded) = self.role.leadership().responded {
             if !self.is_quorum(responded, cx) {

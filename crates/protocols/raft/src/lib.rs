@@ -4,14 +4,14 @@
 //!
 //! ## Code map
 //!
-//! - `node` dispatches events and applies committed entries; `disk` holds the persistent state.
+//! - `node` dispatches events and applies committed entries; `disk` defines the persistent state.
 //! - `election`, `leadership`, `replication` and `follower` implement Figure 2 of the paper.
 //! - `membership`, `snapshot`, `reads` and `transfer` implement the extensions from the thesis.
 //! - `recovery` implements forced reconfiguration after the loss of a quorum.
-//! - `initial_state` parses and validates the disks that a scenario starts with.
+//! - `initial_state` parses and validates the initial durable state of each server.
 //! - `properties` checks every event, using the state kept in `history` and `replay`.
 //!
-//! Unless they name the thesis, section and figure numbers refer to the extended paper.
+//! Section and figure numbers refer to the extended Raft paper, unless the citation says "thesis".
 //!
 //! ## Testing
 //!
@@ -19,9 +19,10 @@
 //! random faults and with scenarios from etcd and MIT 6.5840.
 //!
 //! The `Progress` property requires a connected majority to respond to each waiting client that can
-//! reach it. The time limit is 12 maximum election timeouts, plus 700 ms per server, plus two lease
-//! durations with lease reads: 7.1 s for five servers with the default settings. The check is
-//! skipped if the range of election timeouts is so narrow that split votes could last that long.
+//! reach it. The time limit is 12 times the maximum election timeout, plus 700 ms per server, plus
+//! twice the lease duration if lease reads are enabled. This is 7.1 s for five servers with the
+//! default settings. The check is skipped if the range of election timeouts is so narrow that split
+//! votes could last that long.
 
 mod configuration;
 mod disk;

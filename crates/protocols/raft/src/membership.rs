@@ -1,4 +1,5 @@
-//! Membership changes (thesis §4): one server at a time, or several by joint consensus.
+//! Membership changes (Raft thesis §4): one server at a time, or several servers at once by joint
+//! consensus.
 //!
 //! Admin commands edit the leader's *target* configuration. New voters first catch up on the log,
 //! and then the leader appends configurations until it reaches the target. The target is volatile:
@@ -47,7 +48,7 @@ struct CatchUp {
     server: NodeId,
     /// The round number, starting at 1.
     round: u32,
-    /// The last index of this round.
+    /// The index that the server must reach to complete this round.
     target_index: u64,
     /// The duration of the round so far, as a sum of heartbeat intervals.
     duration: Tick,
@@ -85,7 +86,8 @@ impl Raft {
     }
 
     /// True if the server may campaign or remain the leader. A removed voter may do so until its
-    /// removal is committed, because it may be the only server that can win (thesis §4.2.2).
+    /// removal is committed, because it may be the only server that can win an election (thesis
+    /// §4.2.2).
     pub(crate) fn may_lead(&self, me: NodeId) -> bool {
         self.suffrage == Suffrage::Voter
             || (!self.is_configuration_committed()
@@ -182,7 +184,8 @@ impl Raft {
         }
         change.target = Some(target);
         change.catching_up.retain(|it| it.server != server);
-        // A former member may return with an empty disk, so its old `matchIndex` no longer holds.
+        // A former member may rejoin with an empty disk, so its old `matchIndex` is no longer
+        // valid.
         if is_joining {
             let progress = &mut leadership.progress[server.index()];
             *progress = Progress { next_index: progress.next_index, ..Progress::default() };
@@ -235,8 +238,9 @@ impl Raft {
         }
     }
 
-    /// Ends a new voter's catch-up round once it reaches the round's last index. The server has
-    /// caught up if the round took less than an election timeout (thesis §4.2.1).
+    /// Ends a new voter's catch-up round once the voter has replicated up to the round's target
+    /// index. The voter has caught up if the round took less than an election timeout (thesis
+    /// §4.2.1).
     pub(crate) fn advance_catch_up(
         &mut self,
         server: NodeId,
@@ -309,15 +313,16 @@ impl Raft {
         }
     }
 
-    /// Appends the next configuration, if any. A joint configuration waits for the next heartbeat.
+    /// Appends the next configuration, if any. A joint configuration is deferred until the next
+    /// heartbeat.
     fn reconfigure(&mut self, cx: &mut Cx<'_, Self>) {
         if let Some(next) = self.next_configuration(cx).filter(|next| !next.is_joint()) {
             self.try_append_configuration(next, cx);
         }
     }
 
-    /// The next configuration on the way to the target. Clears the target configuration once it is
-    /// reached.
+    /// The next configuration to append in order to reach the target. Clears the target once it has
+    /// been reached.
     fn next_configuration(&mut self, cx: &Cx<'_, Self>) -> Option<Configuration> {
         let leadership = self.role.leadership_mut();
         let (change, latest) = (&mut leadership.reconfiguration, &self.configurations.latest);
@@ -356,9 +361,10 @@ impl Raft {
         }
     }
 
-    /// True if no entry from this term is committed yet. Until then, a server with an earlier
-    /// leader's uncommitted configuration could still win an election, and that configuration's
-    /// quorums might not overlap those of a new configuration (Ongaro, raft-dev, 2015).
+    /// True if no entry from this term is committed yet. Until such an entry is committed, a server
+    /// with an uncommitted configuration from an earlier leader could still win an election. The
+    /// quorums of that configuration might not overlap those of a new configuration (Ongaro,
+    /// raft-dev, 2015).
     fn must_commit_in_current_term_first(&self, cx: &Cx<'_, Self>) -> bool {
         !self.has_committed_in_current_term(cx) && !cx.bug(meta::CHANGES_BEFORE_OWN_COMMIT)
     }

@@ -32,8 +32,8 @@ quorate_proto::kinds! {
 
 /// A Raft message. The transport identifies the sender.
 ///
-/// The run digests in shared links depend on the order of variants and fields, so add new variants
-/// at the end.
+/// Add new variants at the end: shared links contain a digest of the run, which depends on the
+/// order of variants and fields.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
     /// A candidate requests a vote.
@@ -69,7 +69,8 @@ pub enum Message {
         term: u64,
         /// The `prevLogIndex` of the rejected request.
         rejected_index: u64,
-        /// Where the logs may still match, so that the leader can skip entries when it backtracks.
+        /// A hint about where the logs may still match, so that the leader can skip entries when it
+        /// backtracks.
         hint: Hint,
     },
     /// A leader's notification to itself that its appended entries are durable.
@@ -102,8 +103,8 @@ pub enum Message {
         /// The number of chunks that the follower has received.
         received: u32,
     },
-    /// A leader asks the voters to confirm its leadership. This is the heartbeat round of
-    /// ReadIndex.
+    /// A leader asks the voters to confirm its leadership. This is the heartbeat round in the
+    /// ReadIndex protocol.
     ConfirmLeader {
         /// The leader's term.
         term: u64,
@@ -151,17 +152,17 @@ pub struct VoteRequest {
 /// The response to a [`VoteRequest`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct VoteReply {
-    /// The term of the request if granted, and otherwise the voter's term.
+    /// The term of the request if the vote is granted, and otherwise the voter's current term.
     pub term: u64,
     /// True if the vote or pre-vote is granted.
     pub vote_granted: bool,
-    /// The server that the voter supports instead: the candidate it voted for, or its leader. Only
-    /// the property checks read this field.
+    /// The server that the voter supports instead: either the candidate that it voted for or its
+    /// current leader. Only the property checks read this field.
     pub rival: Unhashed<Option<NodeId>>,
 }
 
 impl VoteReply {
-    /// Creates a response without a rival.
+    /// Creates a response in which `rival` is unset.
     #[must_use]
     pub const fn new(term: u64, vote_granted: bool) -> Self {
         Self { term, vote_granted, rival: Unhashed(None) }

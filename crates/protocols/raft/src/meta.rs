@@ -137,7 +137,7 @@ quorate_proto::bugs! {
         from "Raft Figure 2, AppendEntries 5; copycat #265":
         "A follower caps its commit index at the end of its own log instead of the last entry in \
          the request.",
-        "Follower 以自己日志的末尾为提交上限，而不是本次请求的最后一个条目。";
+        "Follower 用自己日志的末尾作为提交索引的上限，而没有用本次请求的最后一个条目。";
     TRUNCATES_ALWAYS = "r9" breaks ["QuorumLog"] from "Raft Figure 2, AppendEntries 3":
         "A follower truncates its log after prevLogIndex even if there is no conflict.",
         "即使没有冲突，Follower 也截断 prevLogIndex 之后的日志。";
@@ -185,7 +185,7 @@ quorate_proto::bugs! {
     READS_WITHOUT_CONFIRMATION = "r13" breaks ["ReadFresh"]
         from "Thesis §6.4; Jepsen: etcd and Consul, 2014":
         "A leader serves reads without confirming that it is still the leader.",
-        "Leader 不确认自己的身份就处理读请求。";
+        "Leader 不确认自己的 Leader 身份就处理读请求。";
     COUNTS_OLD_ROUND = "r14" breaks ["ReadFresh"] from "etcd #20418":
         "A leader counts confirmations from an earlier round toward a later read.",
         "Leader 把较早一轮的确认用于之后的读请求。";
@@ -213,7 +213,7 @@ quorate_proto::bugs! {
     LEAVES_JOINT_EARLY = "r20" breaks ["LeaderCompleteness", "StateMachineSafety", "ConfigChain"]
         from "Thesis §4.3; camunda #60086":
         "A leader leaves a joint configuration before that configuration is committed.",
-        "联合配置尚未提交，Leader 就退出它。";
+        "联合配置尚未提交，Leader 就退出了联合配置。";
     CHANGES_OVERLAP = "r21" breaks ["LeaderCompleteness", "StateMachineSafety", "ConfigChain"]
         from "Thesis §4.1":
         "A leader begins the next membership change before the previous one is committed.",
@@ -235,9 +235,9 @@ quorate_proto::bugs! {
         "When a leader leaves a joint configuration, it appends the new configuration twice.",
         "Leader 把退出联合配置的日志条目追加了两次。";
     SNAPSHOT_KEEPS_CONFLICT = "r26" breaks ["Progress"] from "Raft Figure 13; hashicorp/raft #697":
-        "A follower installs a snapshot and keeps its own conflicting entry at the snapshot's last \
-         index.",
-        "Follower 安装快照后，仍保留快照最后索引处与之冲突的日志条目。";
+        "When it installs a snapshot, a follower keeps its own conflicting entry at the snapshot's \
+         last index.",
+        "Follower 的日志在快照的最后一个索引处与快照冲突，但它安装快照后仍保留该条目。";
     SNAPSHOT_DROPS_SUFFIX = "r27" breaks ["LeaderCompleteness", "StateMachineSafety", "QuorumLog"]
         from "Raft Figure 13; camunda #6092":
         "A follower discards its entire log whenever it receives a snapshot, even a delayed \
@@ -263,9 +263,9 @@ quorate_proto::bugs! {
         "A leader never resends a lost snapshot, and waits forever for the response.",
         "快照丢失后 Leader 不重发，一直等待响应。";
     STOPS_BACKTRACKING = "r41" breaks ["Progress"] from "Raft §5.3; yugabyte-db #32876":
-        "A leader backtracks into older terms only once, so it may never reach a follower's \
-         conflicting entry.",
-        "Leader 只向旧任期回退一次，可能永远找不到 Follower 的冲突条目。";
+        "A leader backtracks into older terms only once, so it may never find the index at which a \
+         follower's log matches its own.",
+        "Leader 只向旧任期回退一次，因此可能永远找不到与 Follower 日志一致的位置。";
     ACCEPTS_STALE_LEADER =
         "r48" breaks ["LeaderCompleteness", "StateMachineSafety", "QuorumLog", "Order"]
         from "Raft §5.1; nebula #685, #2405":
@@ -307,7 +307,7 @@ quorate_proto::misconceptions! {
     "Every term has a leader.",
     "每个任期都有一个 Leader。" =>
         "A term has at most one leader. After a split vote, it has none.",
-        "每个任期最多一个 Leader。发生选票瓜分时，该任期就没有 Leader。";
+        "每个任期最多只有一个 Leader。发生选票瓜分时，该任期就没有 Leader。";
     "A server votes for any candidate with a higher term.",
     "只要 Candidate 的任期更高，节点就会投票给它。" =>
         "A higher term is not enough. A server votes once per term, and only for a candidate whose \
@@ -317,7 +317,7 @@ quorate_proto::misconceptions! {
     "日志最完整的 Candidate 成为 Leader。" =>
         "Candidates are not compared with each other. The first one to collect a majority of the \
          votes wins.",
-        "Candidate 之间并不互相比较，先获得过半选票的当选。";
+        "Candidate 之间并不互相比较，谁先获得过半选票，谁就当选。";
     "An entry is committed when a majority has it.",
     "条目复制到多数派就算已提交。" =>
         "This holds only for entries from the leader's current term. Older entries are committed \

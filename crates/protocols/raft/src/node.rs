@@ -1,4 +1,5 @@
-//! The Raft server: volatile state, message dispatch, client requests and applying entries.
+//! The Raft server: volatile state, message dispatch, client request handling and application of
+//! committed entries.
 //!
 //! Elections are handled in [`election`](crate::election), and log replication in
 //! [`replication`](crate::replication) and [`follower`](crate::follower).
@@ -25,16 +26,17 @@ use crate::settings::{ReadMode, Settings};
 use crate::snapshot::SnapshotTransfer;
 use crate::{properties, rules, texts};
 
-/// The volatile state of a Raft server (Figure 2). It is lost in a crash and rebuilt from the
-/// snapshot and the log.
+/// The volatile state of a Raft server (Raft paper, Figure 2). It is lost in a crash and rebuilt
+/// from the snapshot and the log.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Raft {
     /// The role in the current term.
     pub(crate) role: Role,
     /// The leader of the current term, if known.
     pub(crate) leader: Option<NodeId>,
-    /// The local time of the last message from the leader. It is recorded only with PreVote, so
-    /// that otherwise equal states do not differ by a timestamp.
+    /// The local time of the last message from the leader. It is recorded only if PreVote is
+    /// enabled, because the timestamp makes the model checker distinguish states that are otherwise
+    /// equal.
     pub(crate) leader_contact: Option<Tick>,
     /// Index of the highest entry known to be committed.
     pub(crate) commit_index: u64,
@@ -48,7 +50,7 @@ pub struct Raft {
     pub(crate) suffrage: Suffrage,
     /// The partially received snapshot.
     pub(crate) incoming_snapshot: Option<SnapshotTransfer>,
-    /// Reads that are waiting for their read index to be applied.
+    /// Reads that are waiting until the log has been applied up to their read index.
     pub(crate) indexed_reads: Vec<IndexedRead>,
     /// The local time at which the last lease granted by this server expires.
     pub(crate) granted_lease_expiry: Tick,
@@ -267,9 +269,9 @@ impl Protocol for Raft {
         properties::can_progress(cluster, connected.iter().copied().collect())
     }
 
-    /// True if the minimum election timeout is long enough for a vote round trip, and for a
-    /// heartbeat to arrive (with CheckQuorum, also its response). The timeouts must also vary
-    /// enough to resolve split votes.
+    /// True if the minimum election timeout is long enough both to complete a RequestVote round
+    /// trip and to receive a heartbeat. With CheckQuorum, it must also cover the heartbeat
+    /// response. The timeouts must vary enough to resolve split votes.
     fn is_timely(parameters: &Parameters, nodes: usize, delay: Tick, disk: Tick) -> bool {
         let Settings { election_min: min_timeout, heartbeat, check_quorum, .. } =
             Settings::of(parameters);
@@ -312,7 +314,7 @@ impl Raft {
         self.configurations.latest.all_voters().without(me)
     }
 
-    /// Adopts `term` and becomes a follower if it is higher than the current term (Figure 2, rules
+    /// If `term` is higher than the current term, adopts it and becomes a follower (Figure 2, rules
     /// for all servers).
     pub(crate) fn observe_term(&mut self, term: u64, cx: &mut Cx<'_, Self>) {
         if term <= cx.durable().current_term {
@@ -362,7 +364,8 @@ impl Raft {
         debug_assert!(index > self.commit_index, "the commit index must advance");
         self.commit_index = index;
         while self.last_applied < self.commit_index {
-            // Only an injected bug, such as compacting too far, can lose a committed entry.
+            // A committed entry can be missing only because of an injected bug, such as compacting
+            // unapplied entries.
             let Some(entry) = cx.durable().entry(self.last_applied + 1).copied() else { return };
             self.last_applied += 1;
             self.apply(&entry, cx);
@@ -406,8 +409,8 @@ impl Raft {
         if let Err(Some(_)) = result {
             cx.rule(&rules::IGNORES_REPEATED, [cx.me.into(), command.operation.into()]);
         }
-        // Respond only for entries from the current term. Clients sent the older requests to an
-        // earlier leader.
+        // Respond only for entries from the current term. The requests in older entries were sent
+        // to an earlier leader.
         let is_awaited_by_client =
             entry.term == cx.durable().current_term && command.id.client != NO_CLIENT;
         if let Role::Leader(leadership) = &mut self.role
@@ -429,9 +432,9 @@ pub(crate) fn reset_election_timer(cx: &mut Cx<'_, Raft>) {
     cx.set_timer(Timer::Election, min_timeout..=max_timeout);
 }
 
-/// Sends a message to `peers` once this server's writes are durable. If `peers` is all other
-/// servers, the message is sent as one broadcast, which a broadcast transport delivers to all of
-/// them at the same time.
+/// Sends a message to `peers` once this server's writes are durable. If `peers` contains all other
+/// servers, the message is sent as a single broadcast, so a broadcast transport delivers it to all
+/// of them at the same time.
 pub(crate) fn multicast(peers: NodeSet, message: Message, cx: &mut Cx<'_, Raft>) {
     if peers.len() + 1 == cx.nodes {
         cx.broadcast(message);

@@ -2,14 +2,14 @@
 //!
 //! Three plausible invariants are omitted because correct Raft violates them:
 //!
-//! - A log that is more up-to-date than a voter's contains every committed entry. This holds only
-//!   for candidates that win.
-//! - Every entry that a server knows to be committed is on its own disk. A leader may commit while
-//!   its own write is still pending.
+//! - A candidate whose log is more up-to-date than a voter's log has every committed entry. This
+//!   holds only for candidates that win.
+//! - Every entry that a server knows to be committed is on its own disk. However, a leader may
+//!   commit while its own write is still pending.
 //! - `VotesGrantedInv` from raft.tla.
 //!
 //! `LogInv` (committed prefixes agree) is not checked separately. A server applies an entry in the
-//! step that commits it, so `StateMachineSafety` is equivalent.
+//! same step in which it commits it, so `StateMachineSafety` is equivalent.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
@@ -57,8 +57,8 @@ quorate_proto::properties! {
         "Every majority includes a server that has all committed entries on disk.",
         "任何多数派中都至少有一个节点持久化了全部已提交的条目。";
     ORDER = always "Order" from "Raft Figure 2":
-        "Snapshot index ≤ lastApplied ≤ commitIndex ≤ last log index. Terms never decrease along a \
-         log, and neither do currentTerm or, between restarts, commitIndex.",
+        "Snapshot index ≤ lastApplied ≤ commitIndex ≤ last log index. The terms in a log never \
+         decrease, currentTerm never decreases, and commitIndex decreases only on restart.",
         "快照索引 ≤ lastApplied ≤ commitIndex ≤ 最后一个日志索引。日志中的任期和 currentTerm \
          都单调不减；只要不重启，commitIndex 也单调不减。";
     PERSIST_BEFORE_SEND = always "PersistBeforeSend" from "Raft Figure 2":
@@ -90,8 +90,8 @@ quorate_proto::properties! {
         "A server uses the latest configuration in its log. A new configuration changes one voter \
          or uses joint consensus. It is appended only after the previous one and an entry from the \
          current term are committed.",
-        "节点使用日志中最新的配置。新配置只改变一个投票成员，或经过联合共识；追加之前，\
-         上一个配置和一个本任期的条目必须已提交。";
+        "节点使用日志中最新的配置。每个新配置要么只改变一个投票成员，要么经过联合共识；\
+         追加新配置之前，上一个配置和至少一个本任期的条目必须已提交。";
     SNAPSHOT_HASH = always "SnapshotHash" from "Thesis §5.1":
         "A snapshot's state, sessions and configuration equal the result of applying the committed \
          entries up to its index.",
@@ -99,7 +99,7 @@ quorate_proto::properties! {
     READ_FRESH = always "ReadFresh" from "Thesis §6.4":
         "A ReadIndex or lease read reflects every write committed before it began; leases assume \
          bounded clock drift. A local read reflects some committed state.",
-        "ReadIndex 读和租约读能看到开始前已提交的全部写入（租约读要求时钟漂移不超过上限）；\
+        "ReadIndex 读和租约读能看到读请求发起前已提交的全部写入（租约读要求时钟漂移不超过上限）；\
          本地读只保证看到某个已提交的状态。";
     VOTE_NOT_WITHHELD = always "VoteNotWithheld" from "Raft Figure 2, RequestVote 2":
         "A server never rejects a candidate on the grounds that it has already voted for that \
@@ -107,11 +107,12 @@ quorate_proto::properties! {
         "节点不会以“已投票给该 Candidate”或“正在跟随该 Candidate”为由拒绝它。";
 }
 
-/// The minimum number of election timeouts within the time limit of `Progress`.
+/// The minimum number of election timeouts that fit within the time limit of the `Progress`
+/// property.
 const MIN_ELECTION_ATTEMPTS: Tick = 12;
 
-/// The time limit of `Progress`. It allows for several consecutive split votes, and for a client to
-/// find the leader by trying each server in turn.
+/// The time limit of the `Progress` property. It allows for several consecutive split votes, and
+/// for a client to find the leader by trying each server in turn.
 fn progress_time_limit(parameters: &Parameters, nodes: usize) -> Tick {
     let Settings { election_min, election_max, reads, lease, .. } = Settings::of(parameters);
     let lease = if reads == ReadMode::Lease { lease } else { 0 };
@@ -135,9 +136,12 @@ pub(crate) fn resolves_split_votes(parameters: &Parameters, nodes: usize, hop: T
         && hop * (majority(nodes) as Tick + 1) * MIN_ELECTION_ATTEMPTS <= spread * attempts
 }
 
-/// True if `connected` is a quorum in every relevant configuration. These are the configurations of
-/// the connected leaders, of the connected server with the most up-to-date log, and of the most
-/// up-to-date voter in that server's configuration.
+/// True if `connected` is a quorum in every relevant configuration. The relevant configurations are
+/// those used by:
+///
+/// - each connected leader,
+/// - the connected server with the most up-to-date log, and
+/// - the connected voter in that server's configuration that has the most up-to-date log.
 pub(crate) fn can_progress(cluster: &Servers<'_>, connected: NodeSet) -> bool {
     let initial = initial_configuration(cluster);
     let newest = |servers: NodeSet| {
@@ -155,8 +159,8 @@ pub(crate) fn can_progress(cluster: &Servers<'_>, connected: NodeSet) -> bool {
 }
 
 /// True if a server keeps losing elections under an older configuration that omits one of the
-/// current voters. The omitted voter never receives that server's vote requests, so the voter's own
-/// elections can stay one term behind indefinitely. PreVote prevents this.
+/// current voters. The omitted voter never receives that server's vote requests, so its term can
+/// lag behind indefinitely, and its own elections keep failing. PreVote prevents this.
 fn may_outrun_new_voter(cluster: &Servers<'_>, connected: NodeSet, newest: Configuration) -> bool {
     let voters = intersection(connected, newest.all_voters());
     let outruns = |node: NodeId| {
@@ -299,7 +303,8 @@ impl History {
             .then(|| texts::TWO_LEADERS_IN_TERM.with([term.into(), first.into(), node.into()]))
     }
 
-    /// Checks that a server votes for one candidate per term, counting itself, across restarts.
+    /// Checks that a server votes for at most one candidate per term, even across restarts. A
+    /// candidate's vote for itself also counts.
     fn vote_once(&mut self, from: NodeId, to: NodeId, message: &Message) -> Option<Text> {
         let (term, candidate) = cast_vote(from, to, message)?;
         let votes = &mut self.record_mut(from).votes;
@@ -391,8 +396,8 @@ impl History {
         })
     }
 
-    /// Checks that every quorum still has a durable copy of the committed entries. Inspects the
-    /// disk of `changed`, or all disks after a new commit.
+    /// Checks that every quorum still has a durable copy of the committed entries. Inspects only
+    /// the disk of the server `changed`, or all disks after a new commit.
     fn quorum_log(&mut self, changed: Option<NodeId>, cluster: &Servers<'_>) -> Option<Text> {
         let index = self.committed.len() as u64;
         let is_new = index != self.checked_commit_index;
@@ -567,8 +572,8 @@ fn append_only(change: &Change<'_>) -> Option<Text> {
     Some(texts::LEADER_TRUNCATED.with([change.node.into(), term.into(), index.into()]))
 }
 
-/// Checks that `lastApplied <= commitIndex <= lastLogIndex`, that terms never decrease along a log
-/// or over time, and that a restart does not roll back a persisted term.
+/// Checks that `lastApplied <= commitIndex <= lastLogIndex`, that neither the terms in a log nor
+/// the current term ever decrease, and that a restart does not roll back a persisted term.
 fn check_ordering(change: &Change<'_>) -> Option<Text> {
     let node = change.node;
     if let Some((message, before, after)) = change.decreased {
@@ -603,7 +608,8 @@ fn check_ordering(change: &Change<'_>) -> Option<Text> {
     (!is_ordered).then(|| texts::OUT_OF_ORDER.with(arguments))
 }
 
-/// Checks that a vote, or the acknowledged entries, are durable when the message is sent.
+/// Checks that a server has persisted its vote before it sends the vote, and has persisted entries
+/// before it acknowledges them.
 fn persist_before_send(
     from: NodeId,
     to: NodeId,

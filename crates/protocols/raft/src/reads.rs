@@ -1,4 +1,4 @@
-//! Reads that bypass the log (thesis §6.4): ReadIndex, lease reads and local reads.
+//! Reads that bypass the log (Raft thesis §6.4): ReadIndex, lease reads and local reads.
 
 use quorate_proto::{Command, Cx, NodeId, OperationResult, Outcome, Tick};
 
@@ -7,7 +7,7 @@ use crate::node::{Raft, multicast_unsynced};
 use crate::settings::{ReadMode, Settings};
 use crate::{meta, rules};
 
-/// A leader's state for reads.
+/// A leader's state for serving reads.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Reads {
     /// The latest confirmation round in this term.
@@ -19,7 +19,7 @@ pub(crate) struct Reads {
     pub(crate) is_lease_revoked: bool,
 }
 
-/// A read that is waiting for a quorum to confirm the leader.
+/// A read that is waiting for a quorum to confirm that this server is still the leader.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct PendingRead {
     command: Command,
@@ -29,7 +29,7 @@ pub(crate) struct PendingRead {
     pub(crate) round: u64,
 }
 
-/// A read and its read index, which a follower must apply before it responds.
+/// A read and its read index. A follower must apply its log up to that index before it responds.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct IndexedRead {
     /// The client's read command.
@@ -73,7 +73,7 @@ impl Raft {
         self.serve_applied_reads(cx);
     }
 
-    /// Serves the reads whose read index has been applied.
+    /// Serves each waiting read once the log has been applied up to its read index.
     pub(crate) fn serve_applied_reads(&mut self, cx: &mut Cx<'_, Self>) {
         while let Some(index_of_ready_read) =
             self.indexed_reads.iter().position(|it| it.index <= self.last_applied)
@@ -114,7 +114,8 @@ impl Raft {
         self.request_confirmations(cx);
     }
 
-    /// Asks the voters to confirm this leader if any reads are pending. Retried on every heartbeat.
+    /// If any reads are pending, asks the voters to confirm this server's leadership. The request
+    /// is repeated on every heartbeat.
     pub(crate) fn request_confirmations(&mut self, cx: &mut Cx<'_, Self>) {
         let leadership = self.role.leadership();
         if leadership.reads.pending.is_empty() {
@@ -128,8 +129,8 @@ impl Raft {
         self.on_leader_confirmed(cx.me, round, cx);
     }
 
-    /// Records that `server` confirmed this leader in `round`, which means that it had not seen a
-    /// higher term when the round began.
+    /// Records that `server` confirmed this server's leadership in `round`. This means that
+    /// `server` had not seen a higher term when the round began.
     pub(crate) fn on_leader_confirmed(
         &mut self,
         server: NodeId,
@@ -143,7 +144,7 @@ impl Raft {
         self.release_confirmed_reads(cx);
     }
 
-    /// Serves the reads whose round a quorum has confirmed.
+    /// Serves the pending reads whose confirmation round has reached a quorum.
     pub(crate) fn release_confirmed_reads(&mut self, cx: &mut Cx<'_, Self>) {
         while let Some(&read) = self.role.leadership().reads.pending.first()
             && self.knows_commit_index(cx)
@@ -159,8 +160,8 @@ impl Raft {
         }
     }
 
-    /// Serves a local read, or sends the read index to a follower. A leader applies entries as it
-    /// commits them, so it never has to wait.
+    /// Serves the read if the leader received it directly, and otherwise sends the read index to
+    /// the follower. A leader applies entries as it commits them, so it never has to wait.
     fn release_read(&self, server: NodeId, command: &Command, cx: &mut Cx<'_, Self>) {
         if server == cx.me {
             self.serve_read(command, cx);
@@ -199,8 +200,8 @@ impl Raft {
     }
 
     /// Records a lease that `server` granted after time `sent_at` on the leader's clock. The leader
-    /// measures the lease from `sent_at` and shortens it for the worst case, in which its own clock
-    /// is slow and the server's is fast.
+    /// measures the lease from `sent_at` and shortens it to allow for the worst-case drift, in
+    /// which its own clock is slow and the server's clock is fast.
     pub(crate) fn on_lease_granted(&mut self, server: NodeId, sent_at: Tick, cx: &Cx<'_, Self>) {
         let drift = if cx.bug(meta::IGNORES_DRIFT) { 0 } else { Settings::of(cx).drift };
         let duration = Settings::of(cx).lease * (100 - drift) / (100 + drift);

@@ -1,8 +1,8 @@
 //! Forced reconfiguration after the permanent loss of a quorum.
 //!
-//! This is not part of Raft, but most implementations offer it as a last resort. It is unsafe:
-//! entries that only the removed servers have are lost even if they were committed, and if those
-//! servers are still running, both sides can elect a leader.
+//! This is not part of Raft, but most implementations offer it as a last resort. It is unsafe for
+//! two reasons. Entries stored only on the removed servers are lost, even if they were committed.
+//! And if those servers are still running, each group of servers can elect its own leader.
 
 use quorate_proto::{Cx, NodeId};
 
@@ -28,8 +28,8 @@ impl Raft {
         let next =
             Configuration { voters, old_voters: latest.old_voters.without(server), ..latest };
         // The entry needs a new term. In the current term, a leader may have sent other servers a
-        // different entry with the same index. The two entries would then pass the consistency
-        // check.
+        // different entry with the same index, and the consistency check could not distinguish the
+        // two entries.
         let disk = cx.durable_mut();
         let term = disk.current_term.saturating_add(1);
         (disk.current_term, disk.voted_for) = (term, Some(me));

@@ -11,7 +11,7 @@ use crate::snapshot::Snapshot;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Replay {
     machine: StateMachine,
-    /// The state after each index, starting at 1.
+    /// The state after each applied entry, starting at index 1.
     states: SharedVec<State>,
 }
 
@@ -19,7 +19,7 @@ pub(crate) struct Replay {
 struct State {
     /// The term of the last entry.
     term: u64,
-    /// The latest configuration entry so far.
+    /// The configuration in the most recent configuration entry, if any.
     configuration: Option<Configuration>,
     store: KeyValue,
     /// The digest of the store and the sessions.

@@ -1,5 +1,5 @@
-//! The leader's side of log replication (§5.3), with pipelining (thesis §10.2.2), and the commit
-//! rule (§5.4.2).
+//! The leader's side of log replication (Raft paper §5.3), with pipelining (thesis §10.2.2), and
+//! the commit rule (§5.4.2).
 
 use quorate_proto::{Argument, Cx, NodeId, NodeSet};
 
@@ -13,8 +13,8 @@ use crate::{meta, rules, texts};
 
 impl Raft {
     /// Appends an entry to the leader's log and returns its index. The leader counts toward a
-    /// quorum only once the entry is durable, so it sends itself a message that waits for the
-    /// write.
+    /// quorum only once the entry is durable, so it sends itself a message that is delivered after
+    /// the write completes.
     pub(crate) fn append_as_leader(&self, content: Content, cx: &mut Cx<'_, Self>) -> u64 {
         debug_assert!(self.role.is_leader(), "only a leader creates entries");
         let disk = cx.durable_mut();
@@ -25,7 +25,8 @@ impl Raft {
         index
     }
 
-    /// Reports in the event log if an entry has lacked a quorum since the previous heartbeat.
+    /// Adds an event log message if an entry that was appended before the previous heartbeat has
+    /// still not been replicated to a quorum.
     pub(crate) fn report_stalled_entry(&mut self, cx: &mut Cx<'_, Self>) {
         let last = cx.durable().last_index();
         let leadership = self.role.leadership_mut();
@@ -54,8 +55,8 @@ impl Raft {
         }
     }
 
-    /// Sends new entries to every follower that flow control allows. The leader writes them to its
-    /// own disk in parallel (thesis §10.2.1).
+    /// Sends new entries to all followers, subject to flow control. The leader writes the entries
+    /// to its own disk in parallel (thesis §10.2.1).
     pub(crate) fn replicate_to_all(&mut self, cx: &mut Cx<'_, Self>) {
         self.send_append_entries(self.followers(cx.me), reserve_batch, cx);
     }
@@ -79,8 +80,8 @@ impl Raft {
         }
     }
 
-    /// Sends each peer the entries from its `nextIndex` on. `batch` returns the number of entries,
-    /// or `None` to skip the peer.
+    /// Sends each peer the entries starting at its `nextIndex`. `batch` returns the number of
+    /// entries to send, or `None` to skip the peer.
     fn send_append_entries(
         &mut self,
         peers: NodeSet,
@@ -204,8 +205,9 @@ impl Raft {
         self.replicate_to(peer, cx);
     }
 
-    /// The highest uncommitted index that a quorum has replicated: the N of Figure 2. In a joint
-    /// configuration this is not a median of `matchIndex`, so each value is tested.
+    /// The highest uncommitted index that is replicated on a quorum (N in Figure 2). In a joint
+    /// configuration, this is not simply the median of the `matchIndex` values, so each value is
+    /// tested.
     fn quorum_index(&self, cx: &Cx<'_, Self>) -> Option<u64> {
         let leadership = self.role.leadership();
         let has_quorum =
@@ -214,8 +216,8 @@ impl Raft {
         match_indexes.filter(|&index| index > self.commit_index && has_quorum(index)).max()
     }
 
-    /// Applies the commit rule (Figure 2) to the entries up to `acknowledged`, which a server has
-    /// just persisted.
+    /// Applies the commit rule (Figure 2) after a server has persisted the entries up to index
+    /// `acknowledged`.
     fn advance_commit(&mut self, acknowledged: u64, cx: &mut Cx<'_, Self>) {
         if acknowledged <= self.commit_index {
             return;
@@ -279,15 +281,15 @@ fn next_after_rejection(rejected_index: u64, hint: Hint, cx: &Cx<'_, Raft>) -> u
     let next = match Settings::of(cx).backoff {
         // Go back one entry (Figure 2, rules for leaders).
         Backoff::Naive => rejected_index,
-        // Go to the first index of the follower's conflicting term, or just past the leader's own
-        // entries from that term (end of §5.3).
+        // Go back to the first index of the follower's conflicting term. If the leader also has
+        // entries from that term, go back only to the index after the last of them (end of §5.3).
         Backoff::Term => {
             let last_in_term = disk.last_with_term_at_most(hint.term, rejected_index);
             let has_conflicting_term =
                 hint.term > 0 && disk.term_at(last_in_term) == Some(hint.term);
             if has_conflicting_term { last_in_term + 1 } else { hint.index }
         }
-        // Both sides skip the entries whose terms are too high to match.
+        // Both the leader and the follower skip the entries whose terms are too high to match.
         Backoff::Fast => disk.last_with_term_at_most(hint.term, hint.index) + 1,
     };
     next.clamp(1, rejected_index)

@@ -1,4 +1,4 @@
-//! The rules that the event log cites, with their sources.
+//! The event log text for each protocol rule, with its source.
 
 quorate_proto::rules! {
     STARTS(node, term) from "Raft Figure 2, Persistent state" =
@@ -21,7 +21,7 @@ quorate_proto::rules! {
         "{node} 拒绝任期 {term} 的 Candidate：当前任期已是 {current}";
     REFUSES_SECOND_VOTE(node, candidate, other, term) from "Raft §5.2" =
         "{node} rejects {candidate}: it has already voted for {other} in term {term}",
-        "{node} 拒绝 {candidate}：任期 {term} 已投票给 {other}";
+        "{node} 拒绝 {candidate}：它在任期 {term} 已投票给 {other}";
     REFUSES_STALE_LOG(node, candidate) from "Raft §5.4.1" =
         "{node} rejects {candidate}: its own log is more up-to-date",
         "{node} 拒绝 {candidate}：对方的日志不如自己的新";
@@ -79,7 +79,7 @@ quorate_proto::rules! {
         "{node} 选举超时，发起任期 {term} 的 PreVote";
     GRANTS_PRE_VOTE(node, candidate, term) from "Thesis §9.6" =
         "{node} grants {candidate} a pre-vote for term {term}",
-        "{node} 同意 {candidate} 在任期 {term} 的 PreVote";
+        "{node} 同意 {candidate} 为任期 {term} 发起的 PreVote";
     HEARS_LEADER(node, candidate, leader) from "Thesis §4.2.3, §9.6" =
         "{node} rejects {candidate}: the leader {leader} is still active",
         "{node} 拒绝 {candidate}：Leader {leader} 仍然存活";
@@ -148,10 +148,10 @@ quorate_proto::rules! {
          {old} and {new}",
         "{node} 在索引 {index} 处追加联合配置，此后需要 {old} 和 {new} 分别过半";
     ADOPTS_CONFIGURATION(node, index) from "Thesis §4.1" =
-        "{node} immediately uses the configuration at index {index}",
+        "{node} immediately activates the configuration at index {index}",
         "{node} 立即使用索引 {index} 处的配置";
     ROLLS_BACK(node, voters) from "Thesis §4.1" =
-        "{node} has truncated a configuration entry and reverts to the voters {voters}",
+        "{node} has truncated a configuration entry and reverts to the voter set {voters}",
         "{node} 截断了配置条目，投票成员回退为 {voters}";
     COMMITS_CONFIGURATION(node, index) from "Thesis §4.1" =
         "{node} has committed the configuration at index {index}",
@@ -191,7 +191,7 @@ quorate_proto::rules! {
         "{node} 不经确认，直接用本地状态处理 {operation}";
     CONFIRMS_LEADERSHIP(node, operation) from "Thesis §6.4" =
         "{node} queues {operation} and asks the voters to confirm its leadership",
-        "{node} 暂缓 {operation}，先向投票成员确认自己仍是 Leader";
+        "{node} 将 {operation} 放入队列，先向投票成员确认自己仍是 Leader";
     IS_CONFIRMED(node, operation, index) from "Thesis §6.4" =
         "{node} has confirmed its leadership with a majority: the read index for {operation} is \
          {index}",

@@ -40,7 +40,7 @@ quorate_proto::settings! {
     reads: ReadMode = Parameter::choice("reads", &texts::READS, ReadMode::CHOICES, 0).fixed();
     /// The lease duration, measured on the granting voter's clock.
     lease: Tick = Parameter::milliseconds("lease", &texts::LEASE, 10..=10_000, 150).fixed();
-    /// The maximum clock drift in percent. Randomized tests use up to 20.
+    /// The maximum clock drift in percent. Randomized tests inject up to 20% drift.
     drift: u64 = Parameter::count("drift", &texts::DRIFT, 20..=50, 20).fixed();
 }
 
@@ -67,7 +67,7 @@ quorate_proto::choices! {
     pub(crate) enum ReadMode {
         /// Append each read to the log.
         Log = "log" &texts::READS_LOG;
-        /// ReadIndex: respond after a quorum has confirmed the leader.
+        /// ReadIndex: respond after a quorum has confirmed the leader's authority.
         Index = "index" &texts::READS_INDEX;
         /// Respond immediately while the leader holds a lease, and fall back to ReadIndex
         /// otherwise.

@@ -1,4 +1,4 @@
-//! Log compaction and InstallSnapshot (§7, Figure 13; thesis §5.1).
+//! Log compaction and InstallSnapshot (Raft paper §7, Figure 13; thesis §5.1).
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::message::Message;
 use crate::node::Raft;
 use crate::{meta, rules};
 
-/// The maximum number of chunks that a snapshot's keys are split into. Each chunk costs a round
+/// The maximum number of chunks for the key-value pairs of a snapshot. Each chunk costs a round
 /// trip.
 const MAX_VALUE_CHUNKS: usize = 3;
 
@@ -35,16 +35,16 @@ pub struct SnapshotChunk {
     pub offset: u32,
     /// The total number of chunks.
     pub chunk_count: u32,
-    /// The snapshot metadata and part of its state. The first chunk carries the sessions, and the
-    /// others carry the keys.
+    /// The snapshot metadata and part of its state. The first chunk carries the client sessions,
+    /// and the remaining chunks carry the key-value pairs.
     pub data: Snapshot,
 }
 
 /// A snapshot that is being sent or received.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct SnapshotTransfer {
-    /// On the leader, the complete snapshot, retained even if a newer one is taken. On the
-    /// follower, the chunks received so far.
+    /// On the leader, this is the complete snapshot, which is retained even if a newer one is
+    /// taken. On the follower, it contains only the chunks received so far.
     pub(crate) snapshot: Rc<Snapshot>,
     /// The number of chunks that the follower has received.
     pub(crate) received: u32,

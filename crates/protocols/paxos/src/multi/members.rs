@@ -1,8 +1,8 @@
 //! Per-slot membership and quorum sizes.
 //!
-//! Membership is part of the replicated state: a change in slot i takes effect at slot i + α (PMS
-//! §3). A leader cannot know the members for that slot until it has executed slot i, so the window
-//! α limits how far ahead it may propose.
+//! Membership is part of the replicated state: a change in slot i takes effect at slot i + α
+//! (*Paxos Made Simple* §3). A leader cannot know the membership of slot i + α until it has
+//! executed slot i, so the window α limits how far ahead it may propose.
 
 use quorate_proto::{Cx, NodeId, NodeSet, Parameters, majority};
 
@@ -50,7 +50,7 @@ impl Members {
         }
     }
 
-    /// Discards the configurations that apply only before `slot`.
+    /// Discards the configurations that apply only to slots before `slot`.
     pub(super) fn discard_before(&mut self, slot: u64) {
         while self.non_members.get(1).is_some_and(|(first, _)| *first <= slot) {
             self.non_members.remove(0);
@@ -66,14 +66,14 @@ pub struct Quorums {
 }
 
 impl Quorums {
-    /// Reads the sizes from the settings.
+    /// Reads the quorum sizes from the settings.
     #[must_use]
     pub fn new(parameters: &Parameters) -> Self {
         let Settings { phase_1_quorum, phase_2_quorum, .. } = Settings::of(parameters);
         Self { promises: phase_1_quorum, accepts: phase_2_quorum }
     }
 
-    /// Loads the sizes at startup, applying the `HALF_IS_A_QUORUM` bug if it is enabled.
+    /// Loads the quorum sizes at startup, applying the `HALF_IS_A_QUORUM` bug if it is enabled.
     pub(super) fn load(cx: &Cx<'_, MultiPaxos>) -> Self {
         if cx.bug(meta::HALF_IS_A_QUORUM) {
             let half = (cx.nodes / 2).max(1) as u16;
@@ -83,7 +83,7 @@ impl Quorums {
     }
 
     /// Returns the phase 1 and phase 2 quorum sizes for `members` servers. If only one size is
-    /// configured, the other is the smallest size that guarantees intersection.
+    /// configured, the other defaults to the smallest size for which the quorums always intersect.
     #[must_use]
     pub fn sizes(self, members: usize) -> (usize, usize) {
         let size = |configured: u16, other: u16| match (usize::from(configured), usize::from(other))
@@ -120,12 +120,12 @@ impl QuorumConfig {
         self.quorums.sizes(usize::from(self.nodes).saturating_sub(non_members).max(1))
     }
 
-    /// True if `from` is a phase 1 quorum for `slot`.
+    /// True if the servers in `from` form a phase 1 quorum for `slot`.
     pub(super) fn is_phase_1_quorum(&self, slot: u64, from: NodeSet) -> bool {
         from.minus(self.members.non_members(slot)).len() >= self.quorum_sizes(slot).0
     }
 
-    /// True if `from` is a phase 2 quorum for `slot`.
+    /// True if the servers in `from` form a phase 2 quorum for `slot`.
     pub(super) fn is_phase_2_quorum(&self, slot: u64, from: NodeSet) -> bool {
         from.minus(self.members.non_members(slot)).len() >= self.quorum_sizes(slot).1
     }

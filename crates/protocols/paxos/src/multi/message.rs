@@ -42,8 +42,8 @@ impl Chosen {
     }
 }
 
-/// A message. The envelope identifies the sender. The names in parentheses are those of *Paxos Made
-/// Moderately Complex*.
+/// A Multi-Paxos message. The transport identifies the sender. The names in parentheses are the
+/// message names in *Paxos Made Moderately Complex*.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
     /// Phase 1a (`p1a`): asks an acceptor to reject lower ballots in all slots.
@@ -53,7 +53,8 @@ pub enum Message {
         /// The first slot that the sender has not executed.
         first_slot: u64,
     },
-    /// Phase 1b (`p1b`): grants a Prepare and reports the requested slots.
+    /// Phase 1b (`p1b`): responds to a Prepare with a promise and the contents of the requested
+    /// slots.
     Promise {
         /// The promised ballot.
         ballot: Ballot,
@@ -62,24 +63,24 @@ pub enum Message {
         /// The accepted proposals in later slots, with their slot numbers.
         accepted: Vec<(u64, Proposal)>,
     },
-    /// Phase 2a (`p2a`): proposes decrees for consecutive slots.
+    /// Phase 2a (`p2a`): proposes values (decrees) for consecutive slots.
     Accept {
         /// The leader's ballot.
         ballot: Ballot,
-        /// The first slot.
+        /// The first slot of the proposed range.
         first_slot: u64,
         /// The proposed decrees, starting at `first_slot`.
         decrees: Vec<Decree>,
-        /// All slots up to this one are chosen.
+        /// The end of the chosen prefix: all slots up to and including this one are chosen.
         chosen: u64,
     },
     /// Phase 2b (`p2b`): the sender has durably accepted the proposals.
     Accepted {
         /// The leader's ballot.
         ballot: Ballot,
-        /// The first slot.
+        /// The first slot of the accepted range.
         first_slot: u64,
-        /// The last slot.
+        /// The last slot of the accepted range.
         last_slot: u64,
     },
     /// The sender has promised a higher ballot, so the recipient is `preempted`.
@@ -87,13 +88,13 @@ pub enum Message {
         /// The sender's promised ballot.
         promised: Ballot,
     },
-    /// Asserts leadership and announces the chosen prefix.
+    /// Asserts leadership and announces how much of the log is chosen.
     Heartbeat {
         /// The leader's ballot.
         ballot: Ballot,
-        /// A sequence number that matches responses to heartbeats.
+        /// A sequence number for matching responses to heartbeats.
         round: u64,
-        /// All slots up to this one are chosen.
+        /// The end of the chosen prefix: all slots up to and including this one are chosen.
         chosen: u64,
         /// The requested lease duration, or 0 for no lease.
         lease: Tick,
@@ -106,7 +107,7 @@ pub enum Message {
         round: u64,
         /// The first chosen slot that the sender is missing, or 0 for none.
         first_missing: u64,
-        /// The reading of the sender's clock.
+        /// The sender's local time.
         clock: Tick,
     },
     /// Sends chosen slots to a server that missed them (`decision`).

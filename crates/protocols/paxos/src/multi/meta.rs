@@ -1,4 +1,4 @@
-//! The metadata of Multi-Paxos: defaults, known bugs and common misconceptions.
+//! The metadata of Multi-Paxos: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
@@ -71,52 +71,53 @@ pub(super) static META: Meta = Meta {
 // ---- Injectable bugs
 
 quorate_proto::bugs! {
-    SKIPS_GAPS = "m1" breaks ["R2", "R3"] from "PMMC §2.1":
+    SKIPS_GAPS = "m1" breaks ["R2", "R3"] from "Paxos Made Moderately Complex §2.1":
         "A server executes chosen slots without waiting for earlier gaps to be filled.",
         "服务器跳过尚未选定的槽位，直接执行后面已选定的槽位。";
-    SKIPS_PHASE_1 = "m2" breaks ["R1", "A5"] from "PMS §3; PMMC §2.3":
+    SKIPS_PHASE_1 = "m2" breaks ["R1", "A5"]
+        from "Paxos Made Simple §3; Paxos Made Moderately Complex §2.3":
         "A new leader skips phase 1 and starts proposing immediately.",
         "新 Leader 跳过第一阶段，直接开始提议。";
     TRUSTS_ANY_BALLOT = "m3" breaks ["R1"] from "TLA+ examples, MultiPaxos-SMR":
-        "When a slot is announced as chosen, a server executes its own accepted value even if it \
-         is from another ballot.",
+        "When a slot is announced as chosen, a server executes the value it accepted for that \
+         slot, even if it accepted it in a different ballot.",
         "得知某槽位已选定后，服务器直接执行自己接受的值，即使该值的提案编号与通知中的不同。";
-    IGNORES_WINDOW = "m4" breaks ["R1", "R5"] from "PMS §3":
+    IGNORES_WINDOW = "m4" breaks ["R1", "R5"] from "Paxos Made Simple §3":
         "A leader proposes beyond the window α, in slots whose membership it does not know yet.",
         "Leader 超出窗口 α，在成员配置尚不确定的槽位上提议。";
-    READS_UNCHECKED = "m5" breaks ["ReadFresh"] from "PML §5.2":
+    READS_UNCHECKED = "m5" breaks ["ReadFresh"] from "Paxos Made Live §5.2":
         "A leader serves reads from local state without confirming its leadership.",
-        "Leader 不确认自己是否仍是 Leader，直接用本地状态响应读请求。";
+        "Leader 不确认自己的 Leader 身份，就直接用本地状态响应读请求。";
     DROPS_WITHOUT_SNAPSHOT = "m6" breaks ["R1", "A5", "GCsafe"] from "DSLabs, lab 3":
         "A server discards executed slots without saving a snapshot.",
         "服务器丢弃已执行的槽位，却不保存快照。";
-    IGNORES_DRIFT = "m7" breaks ["ReadFresh"] from "PML §5.2":
+    IGNORES_DRIFT = "m7" breaks ["ReadFresh"] from "Paxos Made Live §5.2":
         "A leader uses the full lease duration and does not allow for clock drift.",
         "Leader 使用完整的租约时长，没有为时钟漂移留出余量。";
-    PROMISE_NOT_PERSISTED = "m8" breaks ["R1", "A1", "A2", "A5"] from "PMS §2.5":
+    PROMISE_NOT_PERSISTED = "m8" breaks ["R1", "A1", "A2", "A5"] from "Paxos Made Simple §2.5":
         "A server sends Promise without persisting the promise.",
         "服务器未持久化承诺就发送 Promise。";
-    IGNORES_PROMISE = "m9" breaks ["R1", "A2", "A3", "A5"] from "PMS §2.2, P1a":
+    IGNORES_PROMISE = "m9" breaks ["R1", "A2", "A3", "A5"] from "Paxos Made Simple §2.2, P1a":
         "A server ignores its promise and accepts proposals from lower ballots.",
         "服务器无视承诺，接受编号更小的提案。";
-    ACCEPTS_IN_MEMORY = "m10" breaks ["R1", "R2", "A3"] from "PMS §2.5":
+    ACCEPTS_IN_MEMORY = "m10" breaks ["R1", "R2", "A3"] from "Paxos Made Simple §2.5":
         "A server sends Accepted without persisting the proposal.",
         "服务器未持久化提案就发送 Accepted。";
     REUSES_BALLOT = "m11" breaks ["R1", "A4", "C1"] from "phxpaxos #145":
         "A server reuses its previous ballot when it campaigns again.",
         "服务器再次竞选时沿用之前的提案编号。";
-    INSTALLS_STALE_SNAPSHOT = "m12" breaks ["R1", "R4", "A5", "GCsafe"] from "PML §5.5":
+    INSTALLS_STALE_SNAPSHOT = "m12" breaks ["R1", "R4", "A5", "GCsafe"] from "Paxos Made Live §5.5":
         "A server installs every snapshot it receives, even one older than its own state.",
         "服务器收到快照就安装，即使它比自身状态更旧。";
     HALF_IS_A_QUORUM = "m13" breaks ["R1", "R2", "QuorumsMeet"] from "Flexible Paxos §4":
-        "Half of the servers count as a quorum.",
-        "半数服务器也算作 Quorum。";
-    LEAVES_GAPS = "m14" breaks ["Progress"] from "PMS §3":
+        "Exactly half of the servers are enough for a quorum.",
+        "恰好半数的服务器也被视为 Quorum。";
+    LEAVES_GAPS = "m14" breaks ["Progress"] from "Paxos Made Simple §3":
         "A new leader does not fill gaps in the log with no-ops.",
         "新 Leader 不用 no-op 填补日志空洞。";
     IGNORES_MEMBERSHIP = "m15" breaks ["LedByMember"]
-        from "PMS §3; Ongaro, Consensus, 2014, §4.2.3":
-        "A removed server keeps campaigning, and the members still respond to its ballots.",
+        from "Paxos Made Simple §3; Ongaro, Consensus, 2014, §4.2.3":
+        "A removed server keeps campaigning, and the remaining members still respond to it.",
         "被移除的服务器继续竞选，其他成员也照常响应它。";
 }
 
@@ -132,17 +133,19 @@ quorate_proto::misconceptions! {
     "命令提交之后才写入日志。" =>
         "Each server persists the command before it sends Accepted. The command is chosen once a \
          quorum has done so.",
-        "每台服务器先把命令落盘，再发送 Accepted。落盘的服务器达到 Quorum 后，命令才被选定。";
-    "A snapshot holds the latest entries of the log.",
+        "每台服务器先把命令落盘，再发送 Accepted。完成落盘的服务器数量达到 Quorum 后，\
+         该命令才被选定。";
+    "A snapshot contains the latest entries of the log.",
     "快照保存日志中最新的若干条目。" =>
-        "A snapshot holds the result of executing a log prefix: the state, the membership and the \
-         client sessions. That prefix can then be discarded.",
+        "A snapshot contains the result of executing a log prefix: the state, the membership and \
+         the client sessions. That prefix can then be discarded.",
         "快照保存的是日志前缀的执行结果，包括状态、成员配置和客户端会话。之后这段日志就可以丢弃。";
     "Multi-Paxos is only sequentially consistent.",
     "Multi-Paxos 只保证顺序一致性。" =>
         "Multi-Paxos is linearizable if reads go through the log, are confirmed by a quorum, or \
          use a valid lease.",
-        "只要读请求走日志复制、经多数派确认或持有有效租约，Multi-Paxos 就满足线性一致性。";
+        "只要读请求经过日志复制、得到多数派确认，或由持有有效租约的 Leader 处理，Multi-Paxos \
+         就满足线性一致性。";
     "A leader can always serve reads locally.",
     "Leader 总是可以直接在本地响应读请求。" =>
         "A leader may have been replaced without knowing it, so it needs a lease or confirmation \

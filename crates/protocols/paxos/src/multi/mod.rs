@@ -5,19 +5,19 @@
 //! ## Code map
 //!
 //! Every server is an [`acceptor`], a [`replica`] and a potential [`leader`]. [`lease`] implements
-//! local reads, and [`pre_vote`] the pre-vote. The scout and commander processes of PMMC are the
-//! structs `Scout` and `Commanders`.
+//! local reads, and [`pre_vote`] implements the pre-vote phase. The structs `Scout` and
+//! `Commanders` correspond to the scout and commander processes in *Paxos Made Moderately Complex*.
 //!
-//! | PMMC | This module |
+//! | Name in the paper | Name in this module |
 //! |---|---|
 //! | acceptor: `ballot_num`, `accepted` | [`Disk::promised`], [`Disk::log`] |
-//! | replica: `slot_out`, `decisions` | `executed` + 1, `chosen` |
+//! | replica: `slot_out`, `decisions` | `last_executed` + 1, `chosen_slots` |
 //! | replica: `slot_in`, `requests`, `WINDOW` | the leader's `slot_in` and `queued_decrees`, α |
 //! | `p1a`, `p1b`, `p2a`, `p2b` and others | see [`Message`] |
 //!
-//! Citations use PMS for Lamport, *Paxos Made Simple*, 2001; PMMC for van Renesse and Altinbuken,
-//! *Paxos Made Moderately Complex*, 2015; and PML for Chandra, Griesemer and Redstone, *Paxos Made
-//! Live*, 2007.
+//! The code cites three papers by title: *Paxos Made Simple* (Lamport, 2001), *Paxos Made
+//! Moderately Complex* (van Renesse and Altinbuken, 2015) and *Paxos Made Live* (Chandra, Griesemer
+//! and Redstone, 2007).
 
 mod acceptor;
 mod ballot;

@@ -1,4 +1,4 @@
-//! A node: its volatile state, its timers, and the dispatch of events to its roles.
+//! The Multi-Paxos server: volatile state, timers and event dispatch.
 
 use quorate_proto::initial::DiskProblem;
 use quorate_proto::{
@@ -27,7 +27,8 @@ pub struct MultiPaxos {
     /// The current leader, if known.
     pub(super) leader: Option<NodeId>,
     /// The local time of the last message from the leader. It is recorded only if pre-vote is
-    /// enabled, because it makes the model checker distinguish states that differ only in time.
+    /// enabled, because the timestamp makes the model checker distinguish states that are otherwise
+    /// equal.
     pub(super) leader_contact: Option<Tick>,
     /// The highest ballot reported in a Nack or a pre-vote grant.
     pub(super) highest_seen: Ballot,
@@ -36,11 +37,11 @@ pub struct MultiPaxos {
     pub(super) leased_until: Tick,
     /// The last executed slot: `slot_out` - 1.
     pub(super) executed: u64,
-    /// Unexecuted slots whose locally accepted proposal is known to be chosen.
+    /// The unexecuted slots in which this server's accepted proposal is known to be chosen.
     pub(super) chosen: SortedSet<u64>,
-    /// The state after the executed slots.
+    /// The state machine, with all executed slots applied.
     pub(super) state_machine: StateMachine,
-    /// The membership and quorum sizes for later slots.
+    /// The membership and quorum sizes for the slots that have not been executed yet.
     pub(super) config: QuorumConfig,
 }
 
@@ -49,7 +50,7 @@ pub struct MultiPaxos {
 pub(super) enum Role {
     /// Follows a leader.
     Follower,
-    /// Collects pre-votes. Holds the servers that have granted one.
+    /// Collects pre-votes. The set contains the servers that have granted their pre-vote.
     PreCandidate(NodeSet),
     /// Collects promises for its ballot.
     Candidate(Scout),
@@ -101,8 +102,8 @@ impl Protocol for MultiPaxos {
         can_progress(cluster, connected.iter().copied().collect())
     }
 
-    /// True if the minimum election timeout is long enough for phase 1 and for a heartbeat to
-    /// arrive, and the timeout range spans at least one message delay.
+    /// True if the minimum election timeout is long enough both to complete phase 1 and to receive
+    /// a heartbeat, and the timeout range spans at least one message delay.
     fn is_timely(parameters: &Parameters, _: usize, delay: Tick, disk: Tick) -> bool {
         let settings = Settings::of(parameters);
         let min_timeout = settings.election_min;
@@ -188,7 +189,7 @@ impl Protocol for MultiPaxos {
 }
 
 /// True if `connected` contains a quorum for both phases in every current or future configuration
-/// known to any of its servers.
+/// that any connected server knows of.
 fn can_progress(cluster: &Cluster<'_, MultiPaxos>, connected: NodeSet) -> bool {
     let quorums = Quorums::new(cluster.parameters);
     let has_quorums = |non_members: NodeSet| {

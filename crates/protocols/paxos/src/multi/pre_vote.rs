@@ -1,10 +1,10 @@
 //! Pre-vote: before sending Prepare, a server checks that a quorum has lost contact with the
 //! leader.
 //!
-//! A partitioned server campaigns repeatedly and raises its ballot each time. When it reconnects,
-//! it rejects the healthy leader and forces it to step down. A pre-vote changes no promises and
-//! fails while a quorum is in contact with the leader, which prevents this disruption (Ongaro,
-//! Consensus, 2014, §9.6).
+//! Without pre-vote, a partitioned server campaigns repeatedly and raises its ballot each time.
+//! When it reconnects, it rejects the healthy leader and forces that leader to step down. Pre-vote
+//! prevents this disruption: it changes no promises, and it fails as long as a quorum is in contact
+//! with the leader (Ongaro, Consensus, 2014, §9.6).
 
 use quorate_proto::{Cx, NodeId, NodeSet};
 
@@ -41,8 +41,8 @@ impl MultiPaxos {
         cx.send(from, Message::PreVoteGranted { promised: cx.durable().promised });
     }
 
-    /// Counts a granted pre-vote. Once a quorum has granted the pre-vote, campaigns with a ballot
-    /// higher than every promise reported in the grants.
+    /// Counts a granted pre-vote. Once a quorum has granted pre-votes, this server campaigns with a
+    /// ballot higher than every promised ballot in the responses.
     pub(super) fn on_pre_vote_granted(
         &mut self,
         from: NodeId,

@@ -99,13 +99,13 @@ impl MultiPaxos {
         }
     }
 
-    /// Applies a membership change, effective α slots later (PMS §3).
+    /// Applies a membership change, which takes effect α slots later (*Paxos Made Simple* §3).
     fn change_members(&mut self, node: NodeId, joins: bool, slot: u64, cx: &mut Cx<'_, Self>) {
         let (first, nodes) = (slot.saturating_add(Settings::of(cx).window), cx.nodes);
         self.config.members.change(node, joins, first, nodes);
         cx.rule(&rules::CHANGES_MEMBERS, [cx.me.into(), first.into()]);
-        // Persist that this slot is chosen, so that after a restart the server knows the new
-        // membership without contacting the old members.
+        // Persist the fact that this slot is chosen, so that after a restart the server knows the
+        // new membership without contacting the old members.
         cx.durable_mut().chosen = slot;
         let non_members = self.config.members.non_members(first);
         let members = (0..nodes as u16).map(NodeId::new).collect::<NodeSet>().minus(non_members);
@@ -158,7 +158,8 @@ impl MultiPaxos {
         self.execute(cx);
     }
 
-    /// Collects the executed slots starting at `slot`, with a snapshot if some were compacted.
+    /// Collects the executed slots starting at `slot`. Includes the snapshot if some of those slots
+    /// have been compacted.
     pub(super) fn chosen_from(&self, slot: u64, disk: &Disk) -> Chosen {
         let log = &disk.log;
         let snapshot = (slot <= log.compacted_up_to).then(|| log.snapshot.clone());
@@ -168,9 +169,9 @@ impl MultiPaxos {
         Chosen { snapshot, first_slot, proposals }
     }
 
-    /// Persists the last executed slot as part of the current write, and takes a snapshot once
-    /// enough slots have accumulated. Slots since the previous snapshot are kept for followers that
-    /// are slightly behind.
+    /// Persists the number of the last executed slot as part of the current write, and takes a
+    /// snapshot once enough slots have accumulated. The slots after the previous snapshot are kept
+    /// for followers that are slightly behind.
     pub(super) fn compact(&self, cx: &mut Cx<'_, Self>) {
         let interval = Settings::of(cx).snapshot_interval;
         let disk = cx.durable_mut();
@@ -256,8 +257,8 @@ impl MultiPaxos {
         }
     }
 
-    /// True if `node` is a member for the next slot in this server's configuration. Non-members can
-    /// neither lead nor depose a leader.
+    /// True if `node` is a member for the next slot, according to this server's configuration.
+    /// Non-members can neither lead nor depose a leader.
     pub(super) fn is_member(&self, node: NodeId, cx: &Cx<'_, Self>) -> bool {
         self.config.members.is_member(node, self.executed + 1) || cx.bug(meta::IGNORES_MEMBERSHIP)
     }

@@ -14,7 +14,7 @@ quorate_proto::settings! {
     /// The heartbeat interval.
     heartbeat_interval: Tick =
         Parameter::milliseconds("heartbeat", &texts::HEARTBEAT_INTERVAL, 1..=5_000, 50);
-    /// α: the number of slots beyond the last executed one in which a leader may propose.
+    /// The window α: a leader may propose up to this many slots beyond its last executed slot.
     window: u64 = Parameter::count("window", &texts::WINDOW, 1..=4_096, 8).fixed();
     /// The phase 1 quorum size |Q1|. 0 selects the smallest safe size, or a majority if both sizes
     /// are 0.
@@ -26,8 +26,8 @@ quorate_proto::settings! {
     reads: Reads = Parameter::choice("reads", &texts::READS, Reads::CHOICES, 0).fixed();
     /// The lease duration granted with each heartbeat response.
     lease: Tick = Parameter::milliseconds("lease", &texts::LEASE, 10..=10_000, 150).fixed();
-    /// The maximum clock drift in percent. The lowest allowed value covers all drift that
-    /// randomized testing injects.
+    /// The maximum clock drift in percent. Randomized testing never injects more drift than the
+    /// lowest allowed value.
     drift: u64 = Parameter::count("drift", &texts::DRIFT, 20..=50, 20).fixed();
     /// The number of slots between snapshots.
     snapshot_interval: u64 = Parameter::count("snapshot", &texts::SNAPSHOT, 1..=100_000, 1_000);
@@ -41,11 +41,11 @@ quorate_proto::settings! {
 quorate_proto::choices! {
     /// How the leader serves reads.
     pub(crate) enum Reads {
-        /// Through the log, like any other command.
+        /// Replicate each read through the log, like any other command.
         Log = "log" &texts::READS_LOG;
-        /// From local state, while it holds a lease.
+        /// Serve reads from local state while the leader holds a lease.
         Lease = "lease" &texts::READS_LEASE;
-        /// From local state, after a quorum acknowledges a heartbeat.
+        /// Serve reads from local state after a quorum acknowledges a heartbeat.
         Quorum = "quorum" &texts::READS_QUORUM;
     }
 }

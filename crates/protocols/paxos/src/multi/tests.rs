@@ -16,14 +16,14 @@ use super::*;
 const A: NodeId = NodeId::new(0);
 const B: NodeId = NodeId::new(1);
 const C: NodeId = NodeId::new(2);
-/// An upper bound on the messages in any of these tests.
+/// An upper bound on the number of messages in any of these tests.
 const MAX_MESSAGES: u64 = 10_000;
 
 /// A test cluster.
 struct Servers(ManualCluster);
 
 impl Servers {
-    /// Starts servers with these initial disks and checks all properties.
+    /// Starts one server per initial disk, with property checking enabled.
     fn checked(disks: &[&str]) -> Self {
         Self::start(ManualCluster::checked(entry::<MultiPaxos>(), disks.len() as u16), disks)
     }
@@ -89,9 +89,10 @@ fn promise(ballot: Ballot, accepted: Vec<(u64, Proposal)>) -> Message {
 
 /// The example from *Paxos Made Simple*, section 3.
 ///
-/// The new leader knows the chosen commands for slots 1–134, 138 and 139. The promises constrain
-/// slots 135 and 140, so it re-proposes those and fills 136 and 137 with no-ops. The next client
-/// command gets slot 141 while the others are still in flight.
+/// The new leader knows the chosen commands for slots 1–134, 138 and 139. The promises report
+/// accepted values for slots 135 and 140, so the leader re-proposes those values and fills slots
+/// 136 and 137 with no-ops. The next client command gets slot 141 while these proposals are still
+/// in flight.
 #[test]
 fn new_leader_fills_gaps_as_in_paper_example() {
     let chosen = vec!["3"; 134].join("-");
@@ -125,7 +126,7 @@ fn new_leader_fills_gaps_as_in_paper_example() {
     assert_eq!(servers.server(A).executed, 141);
 }
 
-/// With window α, at most α slots are in flight (PMS §3).
+/// With window α, at most α slots are in flight (*Paxos Made Simple* §3).
 #[test]
 fn leader_stays_within_window() {
     let mut servers = Servers::checked(&["", "", ""]);
@@ -160,7 +161,8 @@ fn stable_leader_needs_one_round_trip() {
     }
 }
 
-/// The highest ballot wins, regardless of arrival order (PMS P2c).
+/// The proposal with the highest ballot is adopted, regardless of the order in which the promises
+/// arrive (*Paxos Made Simple*, P2c).
 #[test]
 fn new_leader_adopts_highest_ballot_proposal() {
     let mut servers = Servers::checked(&["2", "3", "_p3"]);
@@ -179,7 +181,7 @@ fn new_leader_adopts_highest_ballot_proposal() {
     servers.assert_no_violations();
 }
 
-/// Two servers that campaign alternately preempt each other (PMS §2.4).
+/// Two servers that take turns campaigning preempt each other (*Paxos Made Simple* §2.4).
 #[test]
 fn higher_ballot_preempts_leader() {
     let mut servers = Servers::checked(&["", "", ""]);
@@ -206,7 +208,7 @@ fn rejected_candidate_retries_with_higher_ballot() {
     servers.campaign(A);
     servers.deliver(B, A, Message::Nack { promised: Ballot(8) });
     servers.deliver(C, A, promise(Ballot(1), Vec::new()));
-    assert!(!servers.is_leader(A), "A was preempted");
+    assert!(!servers.is_leader(A), "node A was preempted");
     servers.0.queue.clear();
     servers.campaign(A);
     assert_eq!(servers.in_flight(A, B), [Message::Prepare { ballot: Ballot(10), first_slot: 1 }]);
@@ -300,7 +302,7 @@ fn duplicate_request_gets_one_slot_and_followers_redirect() {
 
 // ---- Membership
 
-/// Slot 1 removes C, effective at slot 2.
+/// A chosen membership change in slot 1 that removes C, effective at slot 2.
 fn removal() -> Chosen {
     let removal = Proposal { ballot: Ballot(1), decree: Decree::Member(C, false) };
     Chosen { snapshot: None, first_slot: 1, proposals: vec![removal] }
@@ -314,8 +316,8 @@ fn cluster_after_removal(node: NodeId) -> Servers {
     servers
 }
 
-/// A removed candidate is sent the slots that it missed. A candidate that is ahead of the recipient
-/// gets a promise, because it may have become a member again.
+/// The server sends a removed candidate the slots that it missed. However, a candidate that is
+/// ahead of the server gets a promise, because it may have become a member again.
 #[test]
 fn server_rejects_known_non_member() {
     let mut servers = cluster_after_removal(A);
@@ -383,7 +385,8 @@ fn removed_leader_steps_down() {
 
 // ---- Reads
 
-/// Three servers with A as the new leader. Slot 1 was accepted earlier and may be chosen.
+/// Three servers with node A as the new leader. A proposal for slot 1 was accepted in an earlier
+/// ballot and may be chosen.
 fn cluster_with_read_mode(mode: u32) -> Servers {
     let mut servers = Servers::checked(&["1", "1", "1"]);
     quorate_testing::set(&mut servers.0.parameters, MultiPaxos::META, "reads", mode);
@@ -434,8 +437,8 @@ fn quorum_read_needs_fresh_acks_in_same_ballot() {
     assert_eq!(servers.0.replies.len(), 1);
 }
 
-/// B is added back to a cluster in which A was the only member. Reads must wait for B's promise,
-/// because B may have promised another leader.
+/// Node B is added back to a cluster whose only member is node A. Reads must wait for B's promise,
+/// because B may have made a promise to another leader.
 #[test]
 fn read_waits_for_promises_from_current_members() {
     let mut servers = Servers::checked(&["", "", ""]);

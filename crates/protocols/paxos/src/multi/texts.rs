@@ -104,7 +104,7 @@ phrases! {
         "phase 1: {promises}, phase 2: {accepts}, members: {members} (unsafe: quorums may not \
          intersect)",
         "第一阶段 {promises}，第二阶段 {accepts}，共 {members} 个成员（不安全：Quorum 可能不相交）";
-    FAST_CLOCKS = "clocks too fast for a lease", "时钟过快、租约无效的节点";
+    FAST_CLOCKS = "clocks too fast for leases", "时钟过快、租约无效的节点";
     PRE_VOTES_METER = "pre-votes", "PreVote 票数";
     PROMISES_METER(ballot) = "promises for ballot {ballot}", "编号 {ballot} 的承诺";
     VOTES_METER(slot) = "votes for #{slot}", "#{slot} 的得票";
@@ -116,7 +116,7 @@ phrases! {
     STORE = "Key-value state", "键值状态";
     BINDING = "value", "值";
 
-    // Requirements for settings and initial disks.
+    // Requirements and warnings for the settings.
     TIMEOUTS_IN_ORDER =
         "a minimum election timeout that does not exceed the maximum",
         "最小选举超时不大于最大选举超时";
@@ -132,7 +132,7 @@ phrases! {
 
     // Property violations.
     EXECUTED_DIFFERENT_COMMAND(node, slot) =
-        "{node} executed a different command in slot {slot} than another server",
+        "{node} and another server executed different commands in slot {slot}",
         "{node} 在槽位 {slot} 执行的命令与其他服务器不同";
     EXECUTED_UNCHOSEN_SLOT(node, slot) =
         "{node} executed a later slot although slot {slot} is not chosen",
@@ -150,19 +150,20 @@ phrases! {
         "the promised ballot of {node} decreased from {before} to {after}",
         "{node} 已承诺的编号从 {before} 退回到 {after}";
     ACCEPTED_BELOW_PROMISE(node, slot, ballot, promised) =
-        "{node} accepted ballot {ballot} in slot {slot} after promising ballot {promised}",
+        "{node} accepted a proposal with ballot {ballot} in slot {slot} after promising ballot \
+         {promised}",
         "{node} 已承诺编号 {promised}，却在槽位 {slot} 接受了编号为 {ballot} 的提案";
     ACCEPTED_PROPOSAL_LOST(node, slot) =
         "the proposal that {node} accepted in slot {slot} is not on its disk",
         "{node} 在槽位 {slot} 接受的提案不在它的磁盘上";
     CONFLICTING_ACCEPTS(slot, ballot) =
-        "two different commands were accepted in slot {slot} under ballot {ballot}",
-        "槽位 {slot} 在同一编号 {ballot} 下有两条不同的命令被接受";
+        "two different commands with ballot {ballot} were accepted in slot {slot}",
+        "槽位 {slot} 上有两条不同的命令以同一编号 {ballot} 被接受";
     CHOSEN_VALUE_OVERRIDDEN(slot, ballot) =
-        "a command other than the chosen one was accepted in slot {slot} under ballot {ballot}",
+        "a command other than the chosen one was accepted in slot {slot} with ballot {ballot}",
         "槽位 {slot} 已选定，却有另一条命令以编号 {ballot} 被接受";
     PROPOSED_TWICE(node, slot, ballot) =
-        "{node} proposed two different commands in slot {slot} under ballot {ballot}",
+        "{node} proposed two different commands in slot {slot} with ballot {ballot}",
         "{node} 在槽位 {slot} 以同一编号 {ballot} 提议了两条不同的命令";
     QUORUMS_DISJOINT(promises, accepts, members) =
         "with {members} members, quorums of {promises} (phase 1) and {accepts} (phase 2) may not \
@@ -171,10 +172,10 @@ phrases! {
          Quorum（{accepts}）可能不相交";
     DROPPED_EARLY(node, slot) =
         "{node} discarded slot {slot} without a snapshot before every server had executed it",
-        "{node} 丢弃了槽位 {slot}，而它不在快照中，也未被所有服务器执行";
+        "{node} 丢弃了槽位 {slot}，但该槽位既不在快照中，也尚未被所有服务器执行";
     NON_MEMBER_LEADER(node, slot) =
         "{node} became leader but is not a member for slot {slot}",
-        "{node} 成为了 Leader，却不是槽位 {slot} 的成员";
+        "{node} 不在槽位 {slot} 的成员配置中，却成为了 Leader";
     STALE_READ(node, executed, observed) =
         "{node} served a stale read at slot {executed} after a client had observed slot {observed}",
         "{node} 返回了截至槽位 {executed} 的旧状态，而此前已有客户端读到槽位 {observed} 的结果";

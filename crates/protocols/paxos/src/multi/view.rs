@@ -1,4 +1,4 @@
-//! The views of nodes and messages.
+//! Node and message views for the cluster view and the inspector.
 
 use quorate_proto::{
     Argument, Cell, CellEquality, ENTRIES_SHOWN_MAX, Field, Inspect, Lease, MessageView, Meter,
@@ -28,7 +28,7 @@ pub(super) static LEARNER: ViewRole =
     ViewRole::new("learner", &texts::LEARNER, Shape::DottedRing, Tone::Neutral);
 
 impl Decree {
-    /// Converts the decree to a narration argument.
+    /// Converts the decree to an argument for event log text.
     pub(super) const fn argument(self) -> Argument {
         match self {
             Self::NoOp => Argument::Phrase(&texts::NO_OP),
@@ -137,7 +137,7 @@ fn disk_fields(disk: &Disk) -> Vec<Field> {
     ]
 }
 
-/// The sizes of both quorums, and whether they are safe.
+/// Describes the sizes of both quorums, and whether the quorums always intersect.
 fn quorums(server: &MultiPaxos, non_members: NodeSet) -> Value {
     let members = usize::from(server.config.nodes).saturating_sub(non_members.len()).max(1);
     let quorums = server.config.quorums;
@@ -172,7 +172,8 @@ fn relations(server: &MultiPaxos, disk: &Disk) -> Vec<Relation> {
     owner.map(promised).into_iter().collect()
 }
 
-/// The most recent slots. An empty slot before an occupied one is shown as a gap.
+/// Builds the log view for the most recent slots. An empty slot before an occupied slot is shown as
+/// a gap.
 fn log_strip(
     disk: &Disk,
     executed: u64,

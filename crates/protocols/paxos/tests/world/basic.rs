@@ -39,7 +39,7 @@ impl RecordedRun {
         })
     }
 
-    /// The time, node and value of each learning event.
+    /// The time, node and value of each event in which a node learns the chosen value.
     fn learned(&self) -> Vec<(Tick, NodeId, i64)> {
         let events = self.record.events.iter();
         let learned = events.flat_map(|event| {
@@ -95,7 +95,8 @@ fn no_example_violates_a_property() {
     }
 }
 
-/// The `course` example: `[1, 3]` competes with `[5, 7]`, followed by `[9, 6]`.
+/// In the `course` example, proposal `[1, 3]` (number 1, value 3) competes with `[5, 7]`. A third
+/// proposer then tries `[9, 6]`.
 #[test]
 fn course_example_chooses_7_and_later_proposer_adopts_it() {
     let recorded = RecordedRun::play(&BASIC_PAXOS.example("course"));
@@ -221,7 +222,7 @@ fn lagging_acceptor_can_accept_unchosen_value() {
 
 // ---- Randomized tests
 
-/// Picks a random role layout, numbering, learning mode and cluster size.
+/// Picks a random role assignment, proposal numbering scheme, learning mode and cluster size.
 fn random_setup(seed: u64) -> Setup {
     let mut setup = Setup::new(BASIC_PAXOS.0, seed);
     setup.nodes = 1 + (seed % 9) as u16;
@@ -309,7 +310,7 @@ fn backward_clock_jump_does_not_reuse_numbers() {
         .collect();
     assert!(
         times.first().is_some_and(|first| *first >= 2_000),
-        "numbers come from the clock: {times:?}"
+        "proposal numbers should be derived from the clock: {times:?}"
     );
     assert!(times.len() > 5 && times.is_sorted_by(|one, next| one < next), "{times:?}");
     assert!(holds(&recorded.run, "Chosen"));

@@ -14,7 +14,7 @@ use quorate_testing::{
 
 const FAST_PAXOS: ProtocolHarness = ProtocolHarness(entry::<FastPaxos>());
 
-// ---- Message delays (FP §3.4.3)
+// ---- Message delays (Fast Paxos §3.4.3)
 
 /// Counts the message delays from the first proposal until a node learns a value. Each message
 /// takes 10 ms, and writes are instant. In a collision, A, B and C receive one proposal, and D and
@@ -93,8 +93,8 @@ fn bugs_give_clients_different_values() {
 
 // ---- Randomized tests
 
-/// Picks a random quorum sizing, recovery strategy, first round kind, coordinator count and cluster
-/// size.
+/// Picks random quorum sizes and a random recovery strategy, initial round type, coordinator count
+/// and cluster size.
 fn random_setup(seed: u64) -> Setup {
     let mut setup = Setup::new(FAST_PAXOS.0, seed);
     setup.nodes = 1 + (seed % 9) as u16;
@@ -107,7 +107,8 @@ fn random_setup(seed: u64) -> Setup {
         let value = parameter.range.start() + below(draw, u64::from(width)) as u32;
         setup.parameters.set(FAST_PAXOS.0.meta(), position, value);
     }
-    // For custom quorums, use the largest safe E = F.
+    // For custom quorums, tolerate the same number of failures in fast rounds (E) and classic
+    // rounds (F), and use the largest safe value.
     let failures = (u32::from(setup.nodes) - 1) / 3;
     for id in ["f", "e"] {
         quorate_testing::set(&mut setup.parameters, FAST_PAXOS.0.meta(), id, failures);
@@ -165,7 +166,7 @@ fn two_concurrent_proposals_pass_model_check() {
         assert_eq!(exploration.status(), Status::Complete, "{recovery}");
         assert!(exploration.progress().distinct > 10_000, "{recovery}");
         for verdict in exploration.verdicts() {
-            // Liveness requires cycle detection, which is disabled here.
+            // Liveness checking requires cycle detection, which is disabled here.
             let expected = match verdict.property.expectation {
                 Expectation::Eventually { .. } => PropertyStatus::Unreached,
                 Expectation::Always | Expectation::Sometimes => PropertyStatus::Holds,
@@ -191,8 +192,8 @@ fn client_history_is_linearizable() {
     assert!(completed > 150, "{completed}");
 }
 
-/// One known vote and two unknown votes cannot form a fast quorum of four. The value is selected
-/// only because it is the sole candidate.
+/// The one reported vote and the two acceptors that have not reported cannot form a fast quorum of
+/// four. The coordinator picks the value only because no other value was reported.
 #[test]
 fn lone_vote_is_not_reported_as_possibly_chosen() {
     let (_, record) = play_and_record(&FAST_PAXOS.scenario(
@@ -213,7 +214,7 @@ fn lone_vote_is_not_reported_as_possibly_chosen() {
     assert_eq!(fired, ["PICKS_ONLY_VALUE"]);
 }
 
-/// E misses all votes during a short partition.
+/// Node E misses all votes during a short partition.
 #[test]
 fn node_that_missed_votes_learns_value() {
     let run = FAST_PAXOS.play(
@@ -284,9 +285,9 @@ fn fault_tolerance_depends_on_round_kind() {
     }
 }
 
-/// A random fault schedule ends by restoring only a quorum, so this test restores the other nodes
-/// too. Either all nodes then learn the value, or none does because every node that had learned it
-/// has since crashed.
+/// A random fault schedule restores only a quorum at the end, so this test restores the other nodes
+/// too. After that, either all nodes learn the value, or none does because every node that had
+/// learned it has since crashed.
 #[test]
 fn all_nodes_learn_after_network_heals() {
     let repair = "fast-paxos n5\n7000 heal\n7000 start ABCDE\n7000 resume ABCDE";

@@ -94,7 +94,7 @@ fn bugs_produce_non_linearizable_histories() {
     }
 }
 
-/// Returns how often A was preempted, and whether another server became leader.
+/// Returns how many times node A was preempted, and whether another server became leader.
 fn disruptions(script: &str) -> (usize, bool) {
     let (_, record) = play_and_record(&MULTI_PAXOS.scenario(script));
     let rule_fired = record.events.iter().flat_map(|event| {
@@ -104,7 +104,8 @@ fn disruptions(script: &str) -> (usize, bool) {
     (preemptions, rule_fired.clone().any(|(node, id)| id == "LEADS" && node != Some(A)))
 }
 
-/// Covers both a server that learns of its removal before it is partitioned and one that does not.
+/// Covers two cases: the server either learns of its removal before it is partitioned, or is
+/// partitioned first.
 #[test]
 fn removed_server_does_not_disrupt_leader() {
     for seed in 1..=40 {
@@ -159,8 +160,8 @@ fn pre_vote_is_granted_after_minimum_timeout() {
     }
 }
 
-/// A is a deposed leader in the minority partition, B is down, and C redirects clients to A. The
-/// client must still reach the majority.
+/// Node A is a deposed leader in the minority partition, B is down, and C redirects clients to A.
+/// The client must still reach the majority.
 #[test]
 fn client_escapes_minority_redirect_loop() {
     let run = MULTI_PAXOS.play(
@@ -192,9 +193,9 @@ fn warns_if_minority_leader_can_block_elections() {
     }
 }
 
-/// B is partitioned from A, and the lease that B granted has expired. C's lease is still valid, so
-/// C makes no promise to B and does not campaign, even after a restart. A can safely serve Y's
-/// read.
+/// Node B is partitioned from the leader A, and the lease that B granted has expired. The lease
+/// that C granted is still valid, so C makes no promise to B and does not campaign, even after a
+/// restart. The leader can therefore safely serve the read from client Y.
 #[test]
 fn lease_grantor_neither_campaigns_nor_promises() {
     for (candidate, crash) in [(B, ""), (C, ""), (B, "985 crash C\n990 start C")] {
@@ -213,12 +214,12 @@ fn lease_grantor_neither_campaigns_nor_promises() {
         ));
         assert_eq!(violations(&run), [""; 0], "{candidate} {crash}");
         let reader = run.world().client(NodeId::client(1)).expect("the client should exist");
-        assert!(reader.pending_request().is_none(), "A serves Y's read");
+        assert!(reader.pending_request().is_none(), "node A should serve Y's read");
     }
 }
 
-/// The clocks of B and C run 60% fast and A's runs 20% slow, which exceeds the drift bound. A
-/// detects this, ignores their leases and reads through the log.
+/// The clocks of nodes B and C run 60% fast and the leader's clock runs 20% slow, which exceeds the
+/// drift bound. The leader detects this, ignores their leases and serves reads through the log.
 #[test]
 fn leader_ignores_leases_from_fast_clocks() {
     let run = MULTI_PAXOS.play(
@@ -238,7 +239,7 @@ fn leader_ignores_leases_from_fast_clocks() {
     assert_eq!(violations(&run), [""; 0]);
 }
 
-/// Clock jumps can make lease reads stale but violate no other property.
+/// Clock jumps can make lease reads stale, but they do not violate any other property.
 #[test]
 fn clock_jumps_violate_only_read_freshness() {
     assert_eq!(violations(&MULTI_PAXOS.run_example("clock-jumps")), ["ReadFresh"]);
