@@ -1,5 +1,5 @@
-//! The node state machine. A node coordinates the requests that it receives, replicates some rows,
-//! and is a fallback for the rest.
+//! The node state machine. A node coordinates the requests that it receives. It is also a replica
+//! for some rows and a fallback for the others.
 
 use quorate_proto::{
     Cluster, Command, Cx, Key, Meta, ModelRequest, NodeId, Parameters, Phrase, Property, Protocol,
@@ -29,7 +29,7 @@ quorate_proto::timers! {
 /// The volatile state of a node. Only the coordinator role needs volatile state.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct Nwr {
-    /// The requests with outstanding replies, oldest first.
+    /// The requests that are waiting for replies, oldest first.
     pub(crate) requests: Vec<Request>,
     /// The latest response to each client, cached for retries.
     pub(crate) responses: SortedMap<NodeId, Response>,

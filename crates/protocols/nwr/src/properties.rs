@@ -1,7 +1,7 @@
 //! The store's guarantees, and the anomalies that it permits.
 //!
-//! Each guarantee states the settings that it depends on, and is checked against the settings in
-//! effect for the requests involved. Linearizability is not guaranteed.
+//! Each guarantee states the settings that it depends on. It is checked against the settings that
+//! were in effect when the requests were made. Linearizability is not guaranteed.
 
 use crate::liveness;
 
@@ -9,12 +9,12 @@ quorate_proto::properties! {
     ACK_DURABILITY = always "AckDurability" from "Dynamo §4.5":
         "A write, or a read with write-back, completes only after W nodes have persisted its \
          version or a newer one. Unless the quorum is sloppy, all W nodes are replicas of the key.",
-        "写入以及带写回的读取，要等 W 个节点把该版本或更新的版本落盘后才返回。除非使用 Sloppy \
-         Quorum，这 W 个节点都是该键的副本。";
+        "写入以及带写回的读取，必须等到 W 个节点持久化该版本或更新的版本之后才返回。除非使用 \
+         Sloppy Quorum，否则这 W 个节点都是该键的副本。";
     WRITE_OVERLAP = always "WriteOverlap" from "Quorum intersection":
         "If W > N/2 and the quorum is not sloppy, the quorums of any two acknowledged writes to a \
          key share a replica.",
-        "若 W > N/2 且不使用 Sloppy Quorum，同一个键的任意两次已确认写入，其 Quorum \
+        "若 W > N/2 且不使用 Sloppy Quorum，则同一个键的任意两次已确认写入所用的 Quorum \
          至少有一个公共副本。";
     CONCURRENT_SIBLINGS = always "ConcurrentSiblings" from "Dynamo §4.4":
         "The versions that a node stores for a key are concurrent: none supersedes another.",
@@ -28,13 +28,14 @@ quorate_proto::properties! {
         "只要有一个副本确认了写入，该写入在被取代之前就始终保存在某个副本上。\
          墓碑则保留到所有副本都收到为止。";
     STRICT_FRESHNESS = always "StrictFreshness" from "Dynamo §4.5":
-        "If W + R > N and the quorum is not sloppy, a read finds every write acknowledged before \
-         the read began, or a newer version. Safely purged tombstones are exempt.",
-        "若 W + R > N 且不使用 Sloppy Quorum，读取必能找到它开始之前已确认的写入或更新的版本。\
-         已安全清除的墓碑除外。";
+        "If W + R > N and the quorum is not sloppy, a read observes every write that was \
+         acknowledged before the read began, or a newer version. Safely purged tombstones are \
+         exempt.",
+        "若 W + R > N 且不使用 Sloppy Quorum，\
+         读操作一定能读到在它开始之前已确认的写入或更新的版本。已安全清除的墓碑除外。";
     MONOTONIC_READS = always "MonotonicQuorumReads" from "Cassandra, read repair":
-        "With write-back, W + R > N and a strict quorum, a read never returns an older version \
-         than a read that completed before it began.",
+        "With write-back, W + R > N and a strict quorum, once a read has returned a version, no \
+         subsequent read returns an older version.",
         "若启用写回、W + R > N 且使用严格 Quorum，先完成的读取返回某个版本后，\
          之后的读取不会返回更旧的版本。";
     PROGRESS = eventually "Progress" from "Dynamo §4.5, §4.6"
@@ -45,19 +46,19 @@ quorate_proto::properties! {
     HINTS_DRAINED = eventually "HintsDrained" from "Dynamo §4.6"
         pending AsReported within liveness::handoff_bound:
         "A hint for a reachable replica is eventually handed off, unless it expires first.",
-        "只要目标副本可达，Hint 最终会移交给它，除非提前过期。";
+        "只要目标副本可达，Hint 最终会移交给该副本，除非 Hint 在此之前已过期。";
     CONVERGENCE = eventually "Convergence" from "Dynamo §4.7"
         pending AsReported within liveness::convergence_bound:
         "Eventual consistency: with anti-entropy, a version on one running replica eventually \
          reaches all running replicas, so they converge once writes stop.",
-        "最终一致性：启用反熵时，一个运行中副本上的版本最终会到达其余运行中的副本；写入停止后，\
-         各副本趋于一致。";
+        "最终一致性：启用反熵后，任一运行中的副本所持有的版本最终都会同步到其他运行中的副本；\
+         写入停止后，各副本趋于一致。";
     STALE_READ = sometimes "StaleRead" from "Bailis et al. 2012":
         "A read misses a write that was acknowledged before the read began.",
         "某次读取没有读到此前已确认的写入。";
     READ_INVERSION = sometimes "ReadInversion" from "Cassandra, read repair":
         "One read returns a new version, and a later read returns an older one.",
-        "一次读取找到了新版本，之后的读取却只找到旧版本。";
+        "一次读取返回了新版本，之后的读取却返回了旧版本。";
     LOST_WRITE = sometimes "LostWrite" from "Last write wins":
         "An acknowledged write is superseded by an earlier write that had already completed.",
         "某次写入得到了确认，却被更早完成的写入覆盖。";

@@ -18,7 +18,7 @@ quorate_proto::settings! {
     repair: Repair = Parameter::choice("repair", &texts::READ_REPAIR, Repair::CHOICES, 1);
     /// The quorum mode.
     quorum: Quorum = Parameter::choice("quorum", &texts::QUORUM, Quorum::CHOICES, 1);
-    /// The coordinator's timeout before it retries.
+    /// The time that the coordinator waits for replies before it retries.
     timeout: Tick = Parameter::milliseconds("timeout", &texts::TIMEOUT, 5..=10_000, 100).fixed();
     /// The interval between handoff attempts.
     handoff_interval: Tick =
@@ -35,7 +35,7 @@ quorate_proto::settings! {
     /// The minimum lifetime of a tombstone.
     grace_period: Tick =
         Parameter::milliseconds("grace", &texts::GRACE_PERIOD, 10..=600_000, 3_000).fixed();
-    /// True if every write to one key of [`BATCH`] sets all of them.
+    /// True if a write to any key in [`BATCH`] sets all keys in the batch.
     batch: bool = Parameter::switch("batch", &texts::BATCH, false).fixed();
 }
 

@@ -5,7 +5,7 @@ quorate_proto::phrases! {
     SUMMARY =
         "Dynamo-style leaderless replication. Each key has N replicas. A write waits for W of \
          them, and a read waits for R.",
-        "Dynamo 风格的无主复制。每个键有 N 个副本，写入等待其中 W 个，读取等待其中 R 个。";
+        "Dynamo 风格的无主复制。每个键有 N 个副本，写入需要 W 个副本确认，读取需要 R 个副本响应。";
 
     // ---- cluster view and inspector
 
@@ -51,8 +51,8 @@ quorate_proto::phrases! {
     N = "N: replicas per key", "N：每个键的副本数";
     W = "W: write quorum", "W：写 Quorum";
     R = "R: read quorum", "R：读 Quorum";
-    N_WITHIN_NODES = "an N no larger than the number of nodes", "N 不大于节点数";
-    QUORUMS_WITHIN_N = "W and R no larger than N", "W 和 R 均不大于副本数";
+    N_WITHIN_NODES = "N to be at most the number of nodes", "N 不大于节点数";
+    QUORUMS_WITHIN_N = "W and R to be at most N", "W 和 R 均不大于副本数";
     VERSIONS = "Versions", "版本";
     BY_VECTOR = "Version vectors with siblings", "版本向量：保留并发版本";
     BY_TIMESTAMP = "Timestamps (last write wins)", "时间戳（LWW）";
@@ -89,21 +89,22 @@ quorate_proto::phrases! {
         "{misses} of {pairs} pairs miss the write.", "{pairs} 种组合中有 {misses} 种读不到写入。";
     LATEST_PAIR(written, read) =
         "Latest quorums in this run: write {written}, read {read}.",
-        "本次运行最近的组合：写 {written}，读 {read}。";
+        "本次运行最近使用的 Quorum：写 {written}，读 {read}。";
     CLOSED_FORM = "Probability that a read misses the write", "读不到写入的概率";
     NEVER = "never", "不会";
     FORMULA(missing, all) =
-        "C(N − W, R) / C(N, R) = {missing}/{all}, while only W replicas have the write.",
+        "If only W replicas have the write, the probability is C(N − W, R) / C(N, R) = \
+         {missing}/{all}.",
         "只有 W 个副本持有该写入时，概率为 C(N − W, R) / C(N, R) = {missing}/{all}。";
     OVERLAP_ONLY =
         "W + R > N guarantees overlap, not linearizability. Without write-back, one read may \
          return a write that is still in progress, and the next read may miss it.",
-        "W + R > N 只保证相交，不等于线性一致。若不写回，一次读取可能读到尚未完成的写入，\
-         下一次读取却又读不到。";
+        "W + R > N 只保证读写 Quorum 相交，不保证线性一致性。若不写回，\
+         一次读取可能读到尚未完成的写入，下一次读取却又读不到。";
     NO_OVERLAP =
         "A read may miss an acknowledged write. The probability decreases as the write reaches \
          more replicas.",
-        "读取可能漏掉已确认的写入。写入到达的副本越多，这个概率就越低。";
+        "读取可能漏掉已确认的写入。收到该写入的副本越多，这个概率就越低。";
     SLOPPY_HAS_NO_OVERLAP =
         "These numbers assume strict quorums. A sloppy quorum also counts fallbacks, so a read may \
          miss a write even if W + R > N.",
@@ -122,15 +123,15 @@ quorate_proto::phrases! {
         "{node} stores both {write} and a version that supersedes it",
         "{node} 同时保留着 {write} 和取代它的版本";
     VIOLATED_ATOMICITY(node, write) =
-        "{node} has {write} without the rest of its batch",
+        "{node} stores {write} without the rest of its batch",
         "{node} 持有 {write}，却没有同一批的其余写入";
     VIOLATED_LOST(write) =
-        "{write} was acknowledged, but no replica has it or a newer version",
+        "{write} was acknowledged, but no replica stores it or a newer version",
         "{write} 已被确认，但没有任何副本持有它或更新的版本";
     VIOLATED_FRESHNESS(quorum, value, write) =
         "a read from {quorum} returned {value} and missed the acknowledged {write}",
-        "读取 {quorum} 得到 {value}，错过了已确认的 {write}";
+        "从 {quorum} 读到 {value}，漏掉了已确认的 {write}";
     VIOLATED_MONOTONIC(quorum, value, write) =
         "a read from {quorum} returned {value}, although an earlier read had observed {write}",
-        "读取 {quorum} 得到 {value}，而更早的读取已经读到了 {write}";
+        "从 {quorum} 读到 {value}，而更早的读取已经读到了 {write}";
 }

@@ -9,12 +9,12 @@ use quorate_proto::{Key, NodeId, RequestId, SortedMap, Tick};
 pub(crate) struct VersionVector(SortedMap<NodeId, u32>);
 
 impl VersionVector {
-    /// The latest write of each client.
+    /// Iterates over the latest write from each client.
     pub(crate) fn iter(&self) -> impl Iterator<Item = RequestId> {
         self.0.iter().map(|&(client, sequence)| RequestId { client, sequence })
     }
 
-    /// Includes `write`, and implicitly all earlier writes by the same client.
+    /// Adds `write` to the vector, which implicitly covers all earlier writes by the same client.
     pub(crate) fn include(&mut self, write: RequestId) {
         let latest = self.0.get_or_insert_with(write.client, || 0);
         *latest = write.sequence.max(*latest);
@@ -26,7 +26,7 @@ impl VersionVector {
     }
 }
 
-/// Orders versions whose vectors are equal.
+/// A timestamp or counter that orders versions whose vectors are equal.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(crate) enum Stamp {
     /// A timestamp from the coordinator's clock.
@@ -43,7 +43,7 @@ pub(crate) struct Version {
     pub(crate) request: RequestId,
     /// The value, or `None` for a tombstone.
     pub(crate) value: Option<i64>,
-    /// Empty unless versions are ordered by vectors.
+    /// The version vector. It is empty under the other versioning schemes.
     pub(crate) vector: VersionVector,
 }
 
@@ -82,7 +82,7 @@ impl Versions {
         self.0.is_empty()
     }
 
-    /// True if no version has a value.
+    /// True if every version is a tombstone.
     pub(crate) fn is_deleted(&self) -> bool {
         self.iter().all(|version| version.value.is_none())
     }
@@ -130,7 +130,8 @@ impl Versions {
         self.iter().chain(others.iter()).cloned().collect()
     }
 
-    /// Adds `others` and drops superseded versions. The paper calls this syntactic reconciliation.
+    /// Adds `others` and drops superseded versions. The Dynamo paper calls this syntactic
+    /// reconciliation.
     pub(crate) fn merge(&mut self, others: &Self) {
         if !self.covers_all(others) {
             let all = self.union(others);

@@ -66,7 +66,7 @@ fn number_or_tombstone(value: Option<i64>) -> Argument {
     value.map_or(Argument::Literal("†"), Argument::Number)
 }
 
-/// The node's headline, which shows its first key with that key's value or siblings.
+/// The node's status label, which shows the first stored key and its value or siblings.
 fn headline(disk: &Disk) -> Text {
     let first = disk.rows.iter().next();
     let Some((row, stored)) = first else { return texts::EMPTY.text() };

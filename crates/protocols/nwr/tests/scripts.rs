@@ -33,7 +33,7 @@ fn reads(run: &Run) -> Vec<Option<i64>> {
     results.collect()
 }
 
-/// The outcome of X's first request.
+/// The outcome of client X's first request.
 fn outcome(run: &Run) -> Option<Outcome> {
     Some(run.world().clients()[0].operations().get(0)?.returned?.1)
 }
@@ -181,14 +181,15 @@ fn write_delayed_past_grace_period_resurrects_value() {
     }
 }
 
-/// B's clock is slow, so the write through B is acknowledged and lost (scylladb#10966).
+/// Node B's clock is behind, so the write that B coordinates is acknowledged but lost
+/// (scylladb#10966).
 #[test]
 fn read_after_lost_write_is_stale() {
     for (requests, value, is_stale) in [
         ("100 X A S1; 400 X B S2; 800 X C G", Some(1), true),
         ("100 X A S1; 400 X B D; 800 X C G", Some(1), true),
         ("100 X A D; 200 X B S2; 9000 X C G", None, true),
-        // The read overlaps the lost write, or follows a newer one.
+        // In the remaining cases, the read overlaps the lost write or follows a newer write.
         ("100 X A S1; 400 X B S2; 430 Y C G", Some(1), false),
         ("100 X A S1; 400 X B S2; 600 X A S3; 800 X C G", Some(3), false),
         ("100 X A D; 200 X B S2; 600 X A D; 9000 X C G", None, false),

@@ -9,9 +9,9 @@
 //! therefore visible to every later majority, and no phase has to wait for all nodes.
 //!
 //! **Numbered proposals.** Every proposal has a unique number. Before proposing a value, a proposer
-//! asks a quorum to reject all lower numbers and to report the proposals it has accepted. The
-//! reports reveal any value that was or could still be chosen under a lower number, and the
-//! proposer must adopt it. A chosen value therefore never changes.
+//! asks a quorum to reject all lower-numbered proposals and to report the proposals it has
+//! accepted. The reports reveal any value that was or could still be chosen by a lower-numbered
+//! proposal, and the proposer must adopt that value. A chosen value therefore never changes.
 //!
 //! This crate implements three variants:
 //!

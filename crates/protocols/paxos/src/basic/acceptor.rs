@@ -11,14 +11,14 @@ use super::number::ProposalId;
 use super::settings::{Learning, Settings};
 use super::{BasicPaxos, meta, rules};
 
-/// The proposal number of a request and the promise it was compared with.
+/// A request's proposal number and the promised number that it was compared with.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Comparison {
     pub(super) requested: ProposalId,
     pub(super) promised: ProposalId,
 }
 
-/// Phase 1b: promises to reject lower numbers and reports the last accepted proposal.
+/// Phase 1b: promises to reject lower-numbered proposals and reports the last accepted proposal.
 pub(super) fn on_prepare(from: NodeId, id: ProposalId, cx: &mut Cx<'_, BasicPaxos>) {
     let promised = cx.durable().promised;
     // Reject a Prepare whose number is lower than *or equal to* the current promise.
@@ -27,7 +27,7 @@ pub(super) fn on_prepare(from: NodeId, id: ProposalId, cx: &mut Cx<'_, BasicPaxo
         reject(from, promised, cx);
         return;
     }
-    // PMS §2.5: an acceptor must remember its promise even if it fails.
+    // Paxos Made Simple §2.5: an acceptor must remember its promise across crashes.
     let disk =
         if cx.bug(meta::PROMISE_NOT_PERSISTED) { cx.durable_unsynced() } else { cx.durable_mut() };
     disk.promised = Some(id);
@@ -51,8 +51,8 @@ pub(super) fn on_accept(
 ) {
     let id = proposal.id;
     let promised = cx.durable().promised;
-    // P1a: reject only numbers *lower than* the promise. A higher number is accepted even if its
-    // Prepare never arrived.
+    // P1a: reject only proposals numbered *lower than* the promise. A higher-numbered proposal is
+    // accepted even if its Prepare never arrived.
     let is_rejected_by = |promised: &ProposalId| {
         if cx.bug(meta::REJECTS_EQUAL_NUMBER) {
             id <= *promised
@@ -68,8 +68,8 @@ pub(super) fn on_accept(
     // Accepting a proposal implies promising its number: both maxBal and maxVBal are updated.
     let new_promise =
         if cx.bug(meta::ACCEPT_KEEPS_OLD_PROMISE) { promised } else { promised.max(Some(id)) };
-    // A duplicate Accept is written again, so that its response also waits for the disk. The first
-    // write may not be durable yet.
+    // The vote is persisted again for a duplicate Accept. The first write may not be durable yet,
+    // so this response must also wait for the disk.
     let disk =
         if cx.bug(meta::VOTE_NOT_PERSISTED) { cx.durable_unsynced() } else { cx.durable_mut() };
     disk.promised = new_promise;
@@ -88,7 +88,8 @@ fn send_accepted(from: NodeId, proposal: Proposal, layout: Layout, cx: &mut Cx<'
     }
 }
 
-/// Sends a Nack, if enabled, so that the proposer can abandon its attempt early (PMS §2.4).
+/// Sends a Nack, if enabled, so that the proposer can abandon its attempt early (Paxos Made Simple
+/// §2.4).
 fn reject(from: NodeId, promised: ProposalId, cx: &mut Cx<'_, BasicPaxos>) {
     if Settings::of(cx).nack {
         cx.send(from, Message::Nack { promised });

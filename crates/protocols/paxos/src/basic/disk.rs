@@ -9,7 +9,7 @@ use crate::notation::InitialDisk;
 /// The durable state of all of a node's roles. Writes are atomic.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    /// Proposer: the highest `time` used in a proposal number, or 0 if the node has never proposed.
+    /// Proposer: the highest round used in a proposal number, or 0 if the node has never proposed.
     pub last_tried: u64,
     /// Acceptor: the highest promised number (maxBal).
     pub promised: Option<ProposalId>,
@@ -20,14 +20,14 @@ pub struct Disk {
 impl Durable for Disk {}
 
 impl Disk {
-    /// Parses a disk from fields separated by `_`:
+    /// Parses an initial durable state from fields separated by `_`:
     ///
-    /// * `pN`: promised number N.
-    /// * `aN_V`: accepted `SET x V` under number N, which implies a promise of at least N.
-    /// * `tN`: last tried N, so the counter continues at N + 1.
+    /// * `pN`: the promised number is N.
+    /// * `aN_V`: accepted `SET x V` with proposal number N, which implies a promise of at least N.
+    /// * `tN`: the last round used is N, so the counter continues at N + 1.
     ///
-    /// A number is a time followed by the proposer's letter, which defaults to A: `p5`, `p5_a1_3`,
-    /// `p5E_a1D_3`, `t4`. Returns `None` if the text is malformed.
+    /// A proposal number is a round followed by the proposer's letter, which defaults to A.
+    /// Examples: `p5`, `p5_a1_3`, `p5E_a1D_3`, `t4`. Returns `None` if the text is malformed.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let InitialDisk { last_tried, promised, vote } =

@@ -1,8 +1,8 @@
-//! The history of all promises, proposals, votes and learned values in a run.
+//! The monitor, which records all promises, proposals, votes and learned values in a run.
 //!
-//! The history survives crashes, and the protocol never reads it. [`History::record`] processes one
-//! observation and stores the resulting changes in [`History::changes`]. Properties check only
-//! those changes, unless a disk lost data.
+//! The monitor's state survives crashes, and the protocol never reads it. [`History::record`]
+//! processes one observation and stores the resulting changes in [`History::changes`]. The property
+//! checks examine only those changes, unless a disk lost data.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -15,7 +15,8 @@ use super::message::{Message, Proposal};
 use super::number::ProposalId;
 use super::proposer::Phase;
 
-/// A vote: an acceptor persisted a proposal or sent Accepted for it.
+/// An acceptor's vote. It counts once the acceptor has persisted the proposal or sent Accepted for
+/// it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Vote {
     /// The voter.
@@ -27,15 +28,16 @@ pub struct Vote {
 /// A set of acceptors as a bit mask.
 pub type Acceptors = u64;
 
-/// The votes for one proposal number, grouped by value. Only a bug produces several values.
+/// The votes for one proposal number, grouped by value. There is only one value unless a bug is
+/// enabled.
 pub type Ballot = Vec<(Command, Acceptors)>;
 
 /// All votes, by proposal number.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Votes(Rc<SortedMap<ProposalId, Ballot>>);
 
-/// The requested commands, grouped by client. Each client's sequence numbers increase, so an
-/// insertion only appends to its set.
+/// The requested commands, grouped by client. A client's sequence numbers increase, so a new
+/// command is always appended to the end of that client's set.
 #[derive(Clone, Debug, Default)]
 pub struct RequestedCommands(Rc<SortedMap<NodeId, SortedSet<Command>>>);
 
@@ -52,7 +54,7 @@ pub struct Changes {
     pub chosen: Vec<Proposal>,
 }
 
-/// The history of one run.
+/// The monitor state for one run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct History {
     /// The changes made by the latest observation.
@@ -63,9 +65,10 @@ pub struct History {
     pub promised: Vec<Option<ProposalId>>,
     /// The highest number for which each acceptor has sent a Promise.
     pub announced: Vec<Option<ProposalId>>,
-    /// Values requested by clients or found on initial disks.
+    /// The values that clients requested or that appear in the initial durable state.
     pub requested: RequestedCommands,
-    /// The distinct chosen or learned values, in order. Only a bug produces more than one.
+    /// The distinct chosen or learned values, in order. There is at most one unless a bug is
+    /// enabled.
     pub decided: Vec<Proposal>,
     /// The latest proposal of each node.
     proposed: Vec<Option<Proposal>>,
@@ -90,7 +93,7 @@ impl Votes {
         self.0.get(&id).map_or(&[], Vec::as_slice)
     }
 
-    /// Iterates over the numbers below `id` that received votes, highest first.
+    /// Iterates over the ballots numbered below `id` that received votes, in descending order.
     pub fn below(&self, id: ProposalId) -> impl Iterator<Item = (ProposalId, &Ballot)> {
         self.0.below(&id).iter().rev().map(|(id, ballot)| (*id, ballot))
     }
@@ -193,7 +196,7 @@ impl History {
             }
             Observation::Delivered { delivery, .. } => {
                 if let Some(value) = delivery.command() {
-                    // A delivery carries only the time part of the proposal number.
+                    // A delivery carries only the round of the proposal number.
                     let id = ProposalId { time: delivery.epoch, node: NodeId::new(0) };
                     self.record_decision(Proposal { id, value });
                 }
@@ -271,7 +274,7 @@ impl History {
         }
     }
 
-    /// True if a quorum has voted for a value under one number.
+    /// True if a quorum has voted for `value` with the same proposal number.
     #[must_use]
     pub fn is_chosen(&self, value: &Command) -> bool {
         let quorum = self.layout().quorum();

@@ -9,7 +9,7 @@ use super::layout::Layout;
 use super::number::ProposalId;
 use crate::notation::add_missing_field;
 
-/// The form for editing an initial disk.
+/// The form for editing a node's initial durable state.
 pub static DISK_FORM: DiskForm = DiskForm {
     log: None,
     fields: &[
@@ -42,8 +42,8 @@ pub static DISK_FORM: DiskForm = DiskForm {
             prefix: "t",
             label: phrase!("Last tried", "已用编号"),
             help: phrase!(
-                "The highest number that the proposer has used. Leave this field empty to infer it \
-                 from the promises.",
+                "The highest proposal number that the proposer has used. Leave this field empty to \
+                 infer it from the promises.",
                 "Proposer 用过的最大编号。留空则根据各节点的承诺推断。"
             ),
             kind: FieldKind::Number,
@@ -51,9 +51,9 @@ pub static DISK_FORM: DiskForm = DiskForm {
     ],
 };
 
-/// Fills in omitted fields. Each proposer's last number is inferred from the promises and votes. If
-/// an accepted proposal lacks a quorum of promises, acceptors without an explicit promise are
-/// assumed to have promised its number.
+/// Fills in omitted fields. The last number that each proposer used is inferred from the promises
+/// and votes. If an accepted proposal lacks a quorum of promises, acceptors without an explicit
+/// promise are assumed to have promised its number.
 pub(super) fn complete(texts: &mut [String], parameters: &Parameters) {
     let disks: Vec<Disk> = texts.iter().map(|text| Disk::parse(text).unwrap_or_default()).collect();
     let disks: Vec<&Disk> = disks.iter().collect();
@@ -73,7 +73,7 @@ pub(super) fn complete(texts: &mut [String], parameters: &Parameters) {
     }
 }
 
-/// Checks that a run could have produced these disks. Returns at most one problem per node.
+/// Checks that the initial state is reachable. Returns at most one problem per node.
 pub(super) fn validate(disks: &[&Disk], parameters: &Parameters) -> Vec<DiskProblem> {
     let layout = Layout::new(parameters, disks.len());
     by_node(disks).filter_map(|(node, disk)| check(node, disk, disks, layout)).collect()
@@ -148,7 +148,8 @@ quorate_proto::phrases! {
         "{node} has seen proposal {time}{proposer}, but {proposer} has not used number {time}",
         "{node} 收到过提案 {time}{proposer}，但 {proposer} 还没有用过编号 {time}";
     PROMISE_BEHIND(node, time, proposer) =
-        "{node} accepted proposal {time}{proposer}, so its promise cannot be lower",
+        "{node} accepted proposal {time}{proposer}, so its promised number cannot be lower than \
+         that",
         "{node} 接受了提案 {time}{proposer}，它承诺的编号不可能更小";
     NOT_PREPARED(node, time, proposer) =
         "{node} accepted proposal {time}{proposer}, but no majority has promised that number",
@@ -156,9 +157,9 @@ quorate_proto::phrases! {
     TWO_VALUES(node, time, proposer, other) =
         "{node} and {other} accepted different values for proposal {time}{proposer}, but a \
          proposal has only one value",
-        "{node} 和 {other} 接受的提案 {time}{proposer} 值不相同，但一个提案只能有一个值";
+        "{node} 和 {other} 在提案 {time}{proposer} 中接受了不同的值，但一个提案只能有一个值";
     CONFLICTS_WITH_CHOSEN(node, time, proposer, other) =
-        "{node}'s proposal {time}{proposer} must have the value that {other} accepted earlier, \
+        "proposal {time}{proposer} on {node} must have the value that {other} accepted earlier, \
          because that value may be chosen",
         "{node} 接受的提案 {time}{proposer} 必须沿用 {other} 先前接受的值，因为该值可能被选定";
 }

@@ -100,7 +100,7 @@ impl Layout {
         majority(self.acceptors as usize)
     }
 
-    /// The quorum size that this node uses, which a bug can reduce.
+    /// The quorum size that this node uses. An injected bug can reduce it.
     pub(super) fn effective_quorum(self, cx: &Cx<'_, BasicPaxos>) -> usize {
         if cx.bug(meta::HALF_IS_A_QUORUM) {
             self.acceptor_count().div_ceil(2)

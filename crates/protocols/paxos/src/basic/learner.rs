@@ -12,10 +12,11 @@ use super::number::ProposalId;
 /// proposal is made.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Learner {
-    /// The votes for each proposal number. Older numbers are kept because the vote that completes a
-    /// quorum can arrive after the same acceptor's vote for a newer proposal.
+    /// The votes for each proposal number. Votes for older proposals are kept, because an
+    /// acceptor's vote for an older proposal can arrive after its vote for a newer one and still
+    /// complete a quorum.
     votes: SortedMap<ProposalId, Votes>,
-    /// The chosen value and the number of a ballot in which a quorum accepted it.
+    /// The proposal that a quorum accepted, which contains the chosen value.
     learned: Option<Proposal>,
 }
 
@@ -27,12 +28,12 @@ struct Votes {
 }
 
 impl Learner {
-    /// The chosen value, if the node knows it.
+    /// The chosen proposal, if the node has learned it.
     pub(super) const fn learned(&self) -> Option<Proposal> {
         self.learned
     }
 
-    /// The known voters for a proposal.
+    /// The acceptors that are known to have voted for `proposal`.
     pub(super) fn voters(&self, proposal: &Proposal) -> Vec<NodeId> {
         let votes = self.votes.get(&proposal.id);
         votes.map_or_else(Vec::new, |votes| votes.acceptors.iter().copied().collect())

@@ -23,7 +23,7 @@ pub struct Proposal {
     pub value: Command,
 }
 
-/// A message. The names in parentheses are those of `Paxos.tla`.
+/// A protocol message. The names in parentheses are the message types in `Paxos.tla`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
     /// Asks an acceptor to reject all lower proposal numbers (1a).
@@ -31,12 +31,12 @@ pub enum Message {
         /// The proposal number.
         id: ProposalId,
     },
-    /// Grants a Prepare and reports the acceptor's last accepted proposal (1b).
+    /// Acknowledges a Prepare and reports the acceptor's last accepted proposal (1b).
     Promise {
         /// The promised number.
         id: ProposalId,
-        /// The highest-numbered accepted proposal. The proposer needs its number to compare
-        /// reports.
+        /// The highest-numbered accepted proposal. The proposer uses its number to pick among the
+        /// reported proposals.
         accepted: Option<Proposal>,
     },
     /// Asks an acceptor to accept a value (2a).

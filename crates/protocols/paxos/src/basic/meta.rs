@@ -1,4 +1,4 @@
-//! The metadata of single-decree Paxos: defaults, known bugs and common misconceptions.
+//! The metadata of single-decree Paxos: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Recipients, Service, Transport};
@@ -54,24 +54,27 @@ pub static META: Meta = Meta {
 };
 
 quorate_proto::bugs! {
-    KEEPS_OWN_VALUE = "p1" breaks ["ShowsSafeAt", "VotesSafe", "Agreement"] from "PMS §2.2, P2c":
+    KEEPS_OWN_VALUE = "p1" breaks ["ShowsSafeAt", "VotesSafe", "Agreement"]
+        from "Paxos Made Simple §2.2, P2c":
         "The proposer ignores the values reported in promises and proposes its own.",
         "Proposer 忽略 Promise 中带回的值，坚持提议自己的值。";
-    ADOPTS_LOWEST = "p2" breaks ["ShowsSafeAt", "VotesSafe", "Agreement"] from "PMS §2.2, P2c":
+    ADOPTS_LOWEST = "p2" breaks ["ShowsSafeAt", "VotesSafe", "Agreement"]
+        from "Paxos Made Simple §2.2, P2c":
         "The proposer adopts the value of the lowest-numbered reported proposal instead of the \
          highest.",
-        "Proposer 沿用了 Promise 中编号最小的提案的值，而不是编号最大的。";
-    PROMISE_NOT_PERSISTED = "p3" breaks ["Durability", "VotesSafe", "Agreement"] from "PMS §2.5":
+        "Proposer 从 Promise 带回的提案中选用了编号最小的提案的值，而不是编号最大的提案的值。";
+    PROMISE_NOT_PERSISTED = "p3" breaks ["Durability", "VotesSafe", "Agreement"]
+        from "Paxos Made Simple §2.5":
         "The acceptor sends Promise without persisting the promise.",
         "Acceptor 未持久化承诺就发送 Promise。";
     VOTE_NOT_PERSISTED = "p4" breaks ["Durability", "ShowsSafeAt", "VotesSafe", "Agreement"]
-        from "PMS §2.5":
+        from "Paxos Made Simple §2.5":
         "The acceptor sends Accepted without persisting the proposal.",
         "Acceptor 未持久化提案就发送 Accepted。";
-    REJECTS_EQUAL_NUMBER = "p5" breaks ["Progress"] from "PMS §2.2, P1a":
+    REJECTS_EQUAL_NUMBER = "p5" breaks ["Progress"] from "Paxos Made Simple §2.2, P1a":
         "The acceptor rejects an Accept whose number equals the promised number.",
         "Acceptor 拒绝编号等于已承诺编号的 Accept。";
-    IGNORES_PROMISE = "p6" breaks ["Agreement", "VotesSafe"] from "PMS §2.2, P1a":
+    IGNORES_PROMISE = "p6" breaks ["Agreement", "VotesSafe"] from "Paxos Made Simple §2.2, P1a":
         "The acceptor ignores its promise and accepts every proposal.",
         "Acceptor 无视承诺，接受任何编号的提案。";
     ACCEPT_KEEPS_OLD_PROMISE = "p7" breaks ["PaxosInv", "ShowsSafeAt", "VotesSafe", "Agreement"]
@@ -89,16 +92,17 @@ quorate_proto::bugs! {
         "The proposer counts promises for other proposal numbers.",
         "Proposer 把针对其他提案编号的承诺也计算在内。";
     HALF_IS_A_QUORUM = "p10" breaks ["ShowsSafeAt", "VotesSafe", "LearnerSound", "Agreement"]
-        from "PMS §2.2":
-        "With an even number of acceptors, exactly half count as a quorum.",
+        from "Paxos Made Simple §2.2":
+        "With an even number of acceptors, exactly half of them count as a quorum.",
         "Acceptor 数量为偶数时，恰好半数也算作 Quorum。";
-    FIXED_RETRY = "p11" breaks ["Progress"] from "PMS §2.4":
+    FIXED_RETRY = "p11" breaks ["Progress"] from "Paxos Made Simple §2.4":
         "Proposers retry after a fixed delay instead of a random one.",
         "Proposer 按固定间隔重试，不做随机退避。";
-    COUNTS_ACROSS_NUMBERS = "p12" breaks ["LearnerSound", "Agreement"] from "PMS §2.2 and §2.3":
-        "The learner adds up votes for the same value across different proposal numbers.",
+    COUNTS_ACROSS_NUMBERS = "p12" breaks ["LearnerSound", "Agreement"]
+        from "Paxos Made Simple §2.2 and §2.3":
+        "The learner combines votes for the same value across different proposal numbers.",
         "Learner 把不同提案编号下对同一个值的投票合并计数。";
-    PROPOSES_ITS_NUMBER = "p13" breaks ["Nontriviality"] from "PMS §2.1":
+    PROPOSES_ITS_NUMBER = "p13" breaks ["Nontriviality"] from "Paxos Made Simple §2.1":
         "When no value is reported, the proposer proposes its proposal number instead of the \
          client's value.",
         "Promise 没有带回任何值时，Proposer 误把提案编号当作值提出。";
@@ -111,19 +115,20 @@ quorate_proto::misconceptions! {
     "只有提案编号等于已承诺的编号时，Acceptor 才接受。" =>
         "An acceptor also accepts proposals with higher numbers. It rejects only numbers below the \
          promised one.",
-        "编号更大的提案也会被接受，只有小于已承诺编号的才会被拒绝。";
+        "编号更大的提案也会被接受。只有编号小于已承诺编号的提案才会被拒绝。";
     "Learners forward the chosen value to acceptors that missed it.",
     "Learner 会把选定的值同步给尚未接受它的 Acceptor。" =>
         "Learners are passive. Acceptors do not need to know which value was chosen.",
         "Learner 只是被动获知结果，Acceptor 无需知道选定了哪个值。";
     "Once a value is chosen, no acceptor can accept another one.",
     "一旦某个值被选定，Acceptor 就不会再接受其他值。" =>
-        "A minority can still accept an older proposal with another value. The chosen value does \
-         not change.",
+        "A minority of acceptors can still accept an older proposal with a different value. The \
+         chosen value does not change.",
         "少数 Acceptor 仍可能接受携带其他值的旧提案，但选定的值不会改变。";
     "Basic Paxos is two-phase commit.",
     "Basic Paxos 就是两阶段提交。" =>
         "Both have two phases, but Paxos needs only a quorum in each. Two-phase commit needs every \
          participant and can block.",
-        "两者都有两个阶段，但 Paxos 每个阶段只需要多数派。两阶段提交需要所有参与者，可能阻塞。";
+        "两者都有两个阶段，但 Paxos 的每个阶段只需要多数派响应。两阶段提交需要所有参与者响应，\
+         因此可能阻塞。";
 }

@@ -10,8 +10,6 @@
 //!
 //! To force a proposal number in a scenario, set the proposer's initial disk: after `init E t4`,
 //! E's next number is 5 (see [`Disk::parse`]).
-//!
-//! Citations use PMS for Lamport, *Paxos Made Simple*, 2001.
 
 mod acceptor;
 pub mod disk;

@@ -153,8 +153,8 @@ impl Protocol for BasicPaxos {
 }
 
 impl BasicPaxos {
-    /// Picks the proposer to redirect a client to. Each redirect names the next proposer, because
-    /// the previous one may be down.
+    /// Picks the proposer to redirect a client to. Successive redirects rotate through the
+    /// proposers, because the previous one may be down.
     fn next_proposer(&mut self, client: NodeId) -> Option<NodeId> {
         let count = self.layout.proposers().count().max(1);
         let cursor =
@@ -165,7 +165,7 @@ impl BasicPaxos {
     }
 
     /// Delivers the chosen value and replies to waiting clients. The winning proposer also acts as
-    /// the distinguished learner (PMS §2.3) and notifies the other learners.
+    /// the distinguished learner (Paxos Made Simple §2.3) and notifies the other learners.
     fn on_learned(&mut self, chosen: Proposal, cx: &mut Cx<'_, Self>) {
         let command = Some(chosen.value);
         cx.deliver(Delivery::new(1, chosen.id.time, command));

@@ -8,21 +8,21 @@ use quorate_proto::{Argument, Cx, NodeId, Value};
 use super::settings::{Numbering, Settings};
 use super::{BasicPaxos, meta, texts};
 
-/// A proposal number: a time in the high bits and the proposer in the low bits.
+/// A proposal number, with a round in the high bits and the proposer's ID in the low bits.
 ///
-/// The time orders attempts, and the node breaks ties. Numbers are unique only if a node never
-/// reuses a time, which [`next`] ensures.
+/// The round orders attempts, and the ID breaks ties. Proposal numbers are unique only if a node
+/// never reuses a round, which [`next`] ensures.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ProposalId {
-    /// High bits: the proposer's clock in milliseconds, or a counter.
+    /// High bits: the round, which is a counter or the proposer's clock reading in milliseconds.
     pub time: u64,
-    /// Low bits: the proposer.
+    /// Low bits: the proposer's ID.
     pub node: NodeId,
 }
 
-/// The number of bits reserved for the node.
+/// The number of bits reserved for the node ID.
 const NODE_BITS: u32 = 16;
-/// The maximum time. 48 bits of milliseconds last about 9,000 years.
+/// The maximum round. A 48-bit millisecond clock lasts about 9,000 years.
 pub const TIME_MAX: u64 = (1 << (64 - NODE_BITS)) - 1;
 
 impl ProposalId {
@@ -54,19 +54,20 @@ impl fmt::Debug for ProposalId {
 /// Returns an unused proposal number that is higher than `highest_seen`, the highest number in any
 /// Nack.
 ///
-/// A clock alone does not give unique, increasing numbers, because it can be set back, return the
+/// A clock alone does not yield unique, increasing numbers, because it can be set back, return the
 /// same reading twice, or lag behind other clocks indefinitely. The proposer therefore persists the
-/// highest time that it has used, and uses the clock reading only if it exceeds both that time and
-/// `highest_seen`.
+/// highest round that it has used, and uses the clock reading only if it exceeds both that round
+/// and `highest_seen`.
 ///
-/// `highest_used` is the highest time used since the node started. It is needed only for the
+/// `highest_used` is the highest round used since the node started. It is needed only for the
 /// `REUSES_NUMBERS` bug.
 pub(super) fn next(
     cx: &mut Cx<'_, BasicPaxos>,
     highest_used: u64,
     highest_seen: Option<ProposalId>,
 ) -> Option<ProposalId> {
-    // PMS §2.5: a proposer persists the highest number it has tried and starts phase 1 above it.
+    // Paxos Made Simple §2.5: a proposer persists the highest number it has used, and starts phase
+    // 1 with a higher number.
     let tried = if cx.bug(meta::REUSES_NUMBERS) { highest_used } else { cx.durable().last_tried };
     let min_time = tried.max(highest_seen.map_or(0, |id| id.time)).saturating_add(1);
     let time = if Settings::of(cx).numbering == Numbering::Clock {

@@ -1,8 +1,8 @@
 //! The properties of Basic Paxos, named as in Lamport's TLA+ specifications.
 //!
-//! `Consensus.tla` specifies agreement, `Voting.tla` the invariants on votes that imply it, and
-//! `Paxos.tla` the acceptor state. Each check is incremental and covers only the latest
-//! observation.
+//! `Consensus.tla` specifies agreement. `Voting.tla` specifies the voting invariants that imply
+//! agreement, and `Paxos.tla` specifies the acceptor state. Each check is incremental and covers
+//! only the latest observation.
 
 use quorate_proto::time::{SECOND, Tick};
 use quorate_proto::{
@@ -20,16 +20,16 @@ type Observed<'a> = Observation<'a, BasicPaxos>;
 type Nodes<'a> = Cluster<'a, BasicPaxos>;
 
 quorate_proto::properties! {
-    AGREEMENT = always "Agreement" from "Consensus.tla, Inv; PMS §2.1":
+    AGREEMENT = always "Agreement" from "Consensus.tla, Inv; Paxos Made Simple §2.1":
         "At most one value is ever chosen or learned.",
-        "至多有一个值被选定或被获知。";
-    LEARNER_SOUND = always "LearnerSound" from "PMS §2.1":
+        "各节点选定或获知的值至多只有一个。";
+    LEARNER_SOUND = always "LearnerSound" from "Paxos Made Simple §2.1":
         "A node learns only a value that is chosen.",
         "节点只会获知已被选定的值。";
-    NONTRIVIALITY = always "Nontriviality" from "PMS §2.1":
+    NONTRIVIALITY = always "Nontriviality" from "Paxos Made Simple §2.1":
         "An acceptor accepts only values that a client has requested.",
-        "被接受的值必由客户端提出。";
-    DURABILITY = always "Durability" from "PMS §2.5":
+        "Acceptor 只会接受客户端请求过的值。";
+    DURABILITY = always "Durability" from "Paxos Made Simple §2.5":
         "An acceptor persists its state before it responds, and its promise survives restarts.",
         "Acceptor 先持久化再响应，重启后承诺不会丢失。";
     PAXOS_INV = always "PaxosInv" from "Paxos.tla, Inv":
@@ -43,21 +43,21 @@ quorate_proto::properties! {
         "An acceptor accepts at most one value per proposal number.",
         "Acceptor 在同一提案编号下至多接受一个值。";
     VOTES_SAFE = always "VotesSafe" from "Voting.tla, VotesSafe":
-        "If a value is accepted, no other value has been or can be chosen under a lower proposal \
-         number.",
+        "If a value is accepted, no other value has been or can be chosen by a lower-numbered \
+         proposal.",
         "某个值被接受时，编号更小的提案都没有选定其他值，今后也不可能选定。";
-    SHOWS_SAFE_AT = always "ShowsSafeAt" from "Voting.tla, ShowsSafeAt; PMS P2c":
+    SHOWS_SAFE_AT = always "ShowsSafeAt" from "Voting.tla, ShowsSafeAt; Paxos Made Simple, P2c":
         "Phase 2 proposes the value of the highest-numbered vote in some quorum, or any value if \
          that quorum has not voted.",
         "第二阶段提议的值，必须取自某个 Quorum 已接受的提案中编号最大的那个；若该 Quorum \
          尚未接受过提案，则可任选。";
-    PROGRESS = eventually "Progress" from "PMS §2.4"
+    PROGRESS = eventually "Progress" from "Paxos Made Simple §2.4"
         pending ClientRequest within progress_deadline:
         "While a proposer can reach a quorum and no faults occur, eventually a node learns a value \
          or every waiting client gets a response.",
         "只要 Proposer 与 Quorum 连通且没有故障，最终会有节点获知选定的值，\
-         或所有等待的客户端都得到响应。";
-    CHOSEN = sometimes "Chosen" from "PMS §2.1":
+         或者所有正在等待的客户端都会得到响应。";
+    CHOSEN = sometimes "Chosen" from "Paxos Made Simple §2.1":
         "A value is chosen.",
         "有一个值被选定。";
 }
@@ -153,7 +153,7 @@ impl History {
         Some(texts::CONFLICTING_VOTES.with([vote.proposal.id.argument()]))
     }
 
-    /// Each acceptor votes at most once per number.
+    /// Each acceptor votes at most once per proposal number.
     fn check_one_vote(&self) -> Option<Text> {
         let is_double_vote = |vote: &&Vote| {
             let ballot = self.votes.for_number(vote.proposal.id);

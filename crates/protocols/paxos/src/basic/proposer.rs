@@ -10,14 +10,14 @@ use super::number::{self, ProposalId};
 use super::settings::Settings;
 use super::{BasicPaxos, Timer, meta, rules};
 
-/// The volatile state of a proposer. Only the highest number tried is stored on disk.
+/// The volatile state of a proposer. Only the highest proposal number used is stored on disk.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Proposer {
     /// Pending client requests, in order. The first is proposed if no promise reports a value.
     pending: Vec<Command>,
     /// The phase of the current attempt.
     phase: Phase,
-    /// The highest time used since the node started.
+    /// The highest round used since the node started.
     highest_used: u64,
     /// The highest number reported in a Nack.
     highest_seen: Option<ProposalId>,
@@ -31,7 +31,7 @@ pub(super) enum Phase {
     Idle,
     /// Phase 1: collecting promises.
     Preparing {
-        /// The number of the attempt.
+        /// The proposal number of the attempt.
         id: ProposalId,
         /// The acceptors that promised, each with its last vote.
         promises: SortedMap<NodeId, Option<Proposal>>,
@@ -71,7 +71,7 @@ impl Proposer {
         }
     }
 
-    /// Phase 1a: picks a new number and sends Prepare to every acceptor.
+    /// Phase 1a: picks a new proposal number and sends Prepare to every acceptor.
     fn start_attempt(&mut self, layout: Layout, cx: &mut Cx<'_, BasicPaxos>) {
         let Some(id) = number::next(cx, self.highest_used, self.highest_seen) else { return };
         self.highest_used = id.time;
@@ -85,7 +85,8 @@ impl Proposer {
         self.schedule_resend(cx);
     }
 
-    /// Counts a promise. Phase 1 completes when a quorum has promised *the current number*.
+    /// Counts a promise. Phase 1 completes when a quorum has promised *the current proposal
+    /// number*.
     pub(super) fn on_promise(
         &mut self,
         from: NodeId,
@@ -216,8 +217,8 @@ impl Proposer {
         }
     }
 
-    /// Schedules the next attempt after a random delay, to break livelock between proposers (PMS
-    /// §2.4).
+    /// Schedules the next attempt after a random delay, to break livelock between proposers (Paxos
+    /// Made Simple §2.4).
     fn schedule_retry(&self, cx: &mut Cx<'_, BasicPaxos>) {
         let min = Settings::of(cx).retry_min;
         let max = if cx.bug(meta::FIXED_RETRY) { min } else { Settings::of(cx).retry_max };

@@ -1,46 +1,46 @@
-//! The event log text for each protocol rule, with its source.
+//! The event log message and citation for each protocol rule.
 
 quorate_proto::rules! {
-    PREPARES(node, number) from "PMS §2.2, phase 1 (a)" =
+    PREPARES(node, number) from "Paxos Made Simple §2.2, phase 1 (a)" =
         "{node} starts phase 1 and sends Prepare {number}",
         "{node} 开始第一阶段，发送 Prepare {number}";
-    PROMISES(node, number) from "PMS §2.2, phase 1 (b)" =
+    PROMISES(node, number) from "Paxos Made Simple §2.2, phase 1 (b)" =
         "{node} promises {number} and has no accepted proposal to report",
         "{node} 承诺 {number}，此前未接受过任何提案";
-    REPORTS(node, number, accepted, value) from "PMS §2.2, phase 1 (b)" =
+    REPORTS(node, number, accepted, value) from "Paxos Made Simple §2.2, phase 1 (b)" =
         "{node} promises {number} and reports its last accepted proposal, {accepted}: {value}",
         "{node} 承诺 {number}，并报告最近接受的提案（编号 {accepted}，值 {value}）";
-    REFUSES_PREPARE(node, number, promised) from "PMS §2.2, phase 1 (b)" =
+    REFUSES_PREPARE(node, number, promised) from "Paxos Made Simple §2.2, phase 1 (b)" =
         "{node} rejects Prepare {number} because it has already promised {promised}",
         "{node} 已承诺 {promised}，拒绝 Prepare {number}";
-    LEADS(node, number, count) from "PMS §2.2, phase 1" marks Election =
-        "{node} has a quorum of promises for {number} ({count}) and starts phase 2",
+    LEADS(node, number, count) from "Paxos Made Simple §2.2, phase 1" marks Election =
+        "{node} has a quorum of promises ({count}) for proposal {number} and starts phase 2",
         "{node} 收到 {count} 个对 {number} 的承诺，达到 Quorum，进入第二阶段";
-    ADOPTS(node, number, value, accepted) from "PMS §2.2, P2c" =
-        "{node} must propose {value} under {number} because the highest-numbered reported proposal \
-         ({accepted}) has that value",
+    ADOPTS(node, number, value, accepted) from "Paxos Made Simple §2.2, P2c" =
+        "{node} must use value {value} in proposal {number} because the highest-numbered reported \
+         proposal ({accepted}) has that value",
         "Promise 带回的提案中 {accepted} 编号最大，{node} 必须沿用它的值，以编号 {number} 提议 \
          {value}";
-    IS_FREE(node, number, value) from "PMS §2.2, P2c" =
-        "No promise reports a value, so {node} proposes its own value {value} under {number}",
+    IS_FREE(node, number, value) from "Paxos Made Simple §2.2, P2c" =
+        "No promise reports a value, so {node} uses its own value {value} in proposal {number}",
         "所有 Promise 都没有带回值，{node} 以编号 {number} 提议自己的值 {value}";
-    ACCEPTS(node, number, value) from "PMS §2.2, phase 2 (b)" =
-        "{node} accepts {value} under proposal number {number}",
+    ACCEPTS(node, number, value) from "Paxos Made Simple §2.2, phase 2 (b)" =
+        "{node} accepts proposal {number} with value {value}",
         "{node} 接受编号为 {number}、值为 {value} 的提案";
-    REFUSES_ACCEPT(node, number, promised) from "PMS §2.2, P1a" =
+    REFUSES_ACCEPT(node, number, promised) from "Paxos Made Simple §2.2, P1a" =
         "{node} rejects Accept {number} because it has promised {promised}",
         "{node} 已承诺 {promised}，拒绝 Accept {number}";
-    BACKS_OFF(node, number, promised) from "PMS §2.4" =
+    BACKS_OFF(node, number, promised) from "Paxos Made Simple §2.4" =
         "{node} abandons proposal {number} and backs off because an acceptor has promised \
          {promised}",
         "有 Acceptor 已承诺 {promised}，{node} 放弃提案 {number} 并退避";
-    RESENDS(node, count) from "PMS §2.2" =
+    RESENDS(node, count) from "Paxos Made Simple §2.2" =
         "{node} resends its request to the acceptors that have not responded ({count})",
         "{node} 向 {count} 个未响应的 Acceptor 重发请求";
-    CHOSEN(node, number, value) from "PMS §2.3" marks Commit =
-        "{node} learns that a quorum accepted {number}, so {value} is chosen",
-        "{node} 得知多数派接受了 {number}：{value} 被选定";
-    IS_TOLD(node, from, value) from "PMS §2.3" marks Commit =
+    CHOSEN(node, number, value) from "Paxos Made Simple §2.3" marks Commit =
+        "{node} learns that a quorum accepted proposal {number}, so {value} is chosen",
+        "{node} 得知多数派接受了提案 {number}，值 {value} 被选定";
+    IS_TOLD(node, from, value) from "Paxos Made Simple §2.3" marks Commit =
         "{node} learns from {from} that {value} is chosen",
         "{node} 从 {from} 得知 {value} 被选定";
 }

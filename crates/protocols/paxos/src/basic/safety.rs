@@ -1,8 +1,8 @@
 //! The two safety conditions of `Voting.tla`, `SafeAt` and `ShowsSafeAt`.
 //!
 //! The specification quantifies over all quorums and all lower proposal numbers. This module uses
-//! two optimizations. It counts acceptors instead of enumerating majority quorums, and it covers
-//! all numbers without votes in a single check. The tests compare the results with a literal
+//! two optimizations. It counts acceptors instead of enumerating majority quorums, and a single
+//! check covers all ballots that received no votes. The tests compare the results with a literal
 //! implementation of the specification.
 
 use quorate_proto::{Command, NodeId};
@@ -11,12 +11,12 @@ use super::history::{Acceptors, Vote, Votes, acceptor_mask};
 use super::message::Proposal;
 use super::number::ProposalId;
 
-/// SafeAt(b, v) from `Voting.tla`: no other value has been or can be chosen under any number c < b.
-/// For each c, there is a quorum whose members either voted for v under c, or did not vote under c
-/// and have promised a higher number.
+/// SafeAt(b, v) from `Voting.tla`: no other value has been or can be chosen in any ballot c < b.
+/// For each c, there is a quorum whose members either voted for v in ballot c, or did not vote in
+/// it and have promised a higher ballot.
 ///
-/// A number c without votes requires a quorum that has promised more than c. The highest such c is
-/// just below b, so one check covers all of them.
+/// If ballot c received no votes, a quorum must have promised a ballot above c. The highest such c
+/// is just below b, so one check covers all of these ballots.
 pub(super) fn safe_at(
     votes: &Votes,
     promised: &[Option<ProposalId>],
@@ -96,8 +96,8 @@ mod tests {
     }
 
     impl State {
-        /// Generates a random, possibly unreachable state. It draws from only a few proposal
-        /// numbers and values, so that conflicts are likely.
+        /// Generates a random, possibly unreachable state. It uses only a few proposal numbers and
+        /// values, so that conflicts are likely.
         fn generate(seed: u64) -> Self {
             let random = Random::new(seed);
             let generate = |subject, use_index, count| {
@@ -170,7 +170,7 @@ mod tests {
                     })
                 })
             }) && quorums.iter().any(|quorum| {
-                // The number just below b, which has no votes.
+                // Check the ballot just below b, which has no votes.
                 quorum.iter().all(|acceptor| self.promised[*acceptor] >= Some(proposal.id))
             })
         }

@@ -12,10 +12,10 @@ quorate_proto::settings! {
     proposers: u16 = Parameter::count("proposers", &texts::PROPOSERS, 1..=4, 2).fixed();
     /// The number of learners in the separate layout.
     learners: u16 = Parameter::count("learners", &texts::LEARNERS, 0..=4, 1).fixed();
-    /// The source of the time in a proposal number.
+    /// The source of the round in a proposal number.
     numbering: Numbering =
         Parameter::choice("numbering", &texts::NUMBERING, Numbering::CHOICES, 0).fixed();
-    /// The way in which learners learn the chosen value.
+    /// The strategy for notifying learners of the chosen value.
     learning: Learning = Parameter::choice("learning", &texts::LEARNING, Learning::CHOICES, 0);
     /// True if acceptors send Nack for rejected requests.
     nack: bool = Parameter::switch("nack", &texts::NACKS, true);
@@ -36,15 +36,16 @@ quorate_proto::choices! {
         Separate = "separate" &texts::LAYOUT_SEPARATE;
     }
 
-    /// The source of the time in a proposal number.
+    /// The source of the round in a proposal number.
     pub enum Numbering {
         /// A counter.
         Counter = "counter" &texts::NUMBERING_COUNTER;
-        /// The clock in milliseconds, raised above any number already used or seen.
+        /// The clock reading in milliseconds, increased if necessary to exceed every round already
+        /// used or seen.
         Clock = "clock" &texts::NUMBERING_CLOCK;
     }
 
-    /// The way in which learners learn the chosen value.
+    /// The strategy for notifying learners of the chosen value.
     pub enum Learning {
         /// The proposer counts the votes and announces the result.
         Proposer = "proposer" &texts::LEARNING_PROPOSER;

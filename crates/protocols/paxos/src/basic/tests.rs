@@ -162,7 +162,7 @@ fn acceptor_sends_no_nack_when_disabled() {
 
 // ---- Proposer
 
-/// A cluster of five in which A has sent Prepare 1.0 and has only its own promise.
+/// A five-node cluster in which node A has sent Prepare 1.0 and has received only its own promise.
 fn cluster_in_phase_1() -> ManualCluster {
     let mut harness = cluster(5);
     harness.request(A, &command(0, 9));
@@ -403,7 +403,7 @@ fn crashed_node_view_shows_durable_state() {
     assert_eq!(view.strips[0].cells.len(), 1);
 }
 
-/// Restarts a node with `tried` as the highest number on its disk.
+/// Restarts a node with `tried` as the highest round in its durable state.
 trait SetTried {
     fn set_tried(&mut self, node: NodeId, tried: u64);
 }

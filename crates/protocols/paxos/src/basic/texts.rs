@@ -3,8 +3,8 @@
 quorate_proto::phrases! {
     DISK_NOTATION =
         "Fields are separated by _. p5: promised proposal number 5. a1_3: accepted value 3 with \
-         proposal number 1. t4: last used proposal number 4. A letter after a number names its \
-         proposer, as in p5E",
+         proposal number 1. t4: last used proposal number 4. A letter after a number identifies \
+         the proposer, as in p5E",
         "各字段以 _ 分隔。p5：已承诺 5；a1_3：以编号 1 接受了值 3；t4：用过的最大编号为 4。\
          编号后的字母表示 Proposer，如 p5E";
     TITLE = "Basic Paxos", "Basic Paxos";
@@ -100,28 +100,28 @@ quorate_proto::phrases! {
 
     TWO_VALUES(first, second) =
         "two values were chosen or learned: {first} and {second}",
-        "有两个值被选定：{first} 和 {second}";
+        "有两个值被选定或获知：{first} 和 {second}";
     LEARNED_UNCHOSEN(node, value) =
-        "{node} learned {value}, which no quorum accepted under one number",
+        "{node} learned {value}, but no quorum accepted it with the same proposal number",
         "{node} 获知了 {value}，但没有 Quorum 以同一编号接受过它";
     VOTED_UNREQUESTED(node, value) =
         "{node} accepted {value}, which no client requested",
         "{node} 接受了 {value}，但没有客户端请求过该值";
     CONFLICTING_VOTES(number) =
-        "different values were accepted under proposal number {number}",
+        "different values were accepted for proposal {number}",
         "同一提案编号 {number} 下有不同的值被接受";
     VOTED_TWICE(node, number) =
-        "{node} accepted two values under proposal number {number}",
+        "{node} accepted two values for proposal {number}",
         "{node} 在编号 {number} 下接受了两个值";
     UNSAFE_VOTE(number, value) =
-        "{value} was accepted under {number}, but another value has been or can be chosen under a \
-         lower number",
+        "{value} was accepted in proposal {number}, but another value has been or can be chosen by \
+         a lower-numbered proposal",
         "值 {value} 以编号 {number} 被接受，但编号更小的提案已经选定或仍可能选定其他值";
     UNSAFE_PROPOSAL(number, value) =
-        "no quorum shows that {value} is safe under {number}",
+        "no quorum shows that {value} is safe for proposal {number}",
         "没有多数派能证明 {value} 在编号 {number} 下是安全的";
     ACCEPTED_ABOVE_PROMISED(node) =
-        "{node} has an accepted number that is higher than its promise",
+        "the accepted number of {node} is higher than its promised number",
         "{node} 已接受的编号大于已承诺的编号";
     REPORTED_NO_VOTE(node, number) =
         "{node} reported proposal {number}, which it never accepted",
@@ -130,6 +130,6 @@ quorate_proto::phrases! {
         "{node} responded before its state was durable",
         "{node} 在状态落盘之前就发出了响应";
     FORGOT_PROMISE(node, number) =
-        "{node} lost its promise for {number} in a restart",
+        "{node} lost its promise for {number} after a restart",
         "{node} 重启后丢失了对 {number} 的承诺";
 }

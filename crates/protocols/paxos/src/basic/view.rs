@@ -1,4 +1,4 @@
-//! The node view for the cluster view and the inspector.
+//! Presentation of a node in the cluster view and the inspector.
 
 use quorate_proto::{
     Cell, CellEquality, Decided, Field, Inspect, Meter, NodeId, NodeView, Parameters, Phrase,
@@ -38,8 +38,8 @@ pub(super) static LEARNER: Role =
 pub(super) static DOWN: Role = Role::new("down", &texts::DOWN, Shape::DottedRing, Tone::Down);
 
 impl Inspect<Disk> for BasicPaxos {
-    /// Returns the role and the round of the promised number. If the node has made no promise, uses
-    /// the round of the last number that it tried.
+    /// Returns the role and the round of the promised proposal number. If the node has made no
+    /// promise, returns the last round that it used as a proposer.
     fn summary(&self, disk: &Disk) -> Summary {
         Summary { role: role(self), epoch: epoch(disk) }
     }
@@ -128,7 +128,8 @@ fn meter(node: &BasicPaxos) -> Option<Meter> {
     Some(Meter { eligible, ..Meter::new(label.text(), counted, node.layout.quorum()) })
 }
 
-/// Shows the last two numbers compared and highlights the part that decided the comparison.
+/// Shows the two proposal numbers that were compared last, and highlights the component that
+/// decided the comparison.
 fn comparison_table(Comparison { requested, promised }: Comparison) -> Table {
     let row = |name: &'static Phrase<1>, id: ProposalId| Row {
         values: vec![

@@ -63,8 +63,8 @@ impl Acceptor {
                 }
             }
         }
-        // A duplicate Prepare is written again, so that its response also waits for the disk. The
-        // first write may not be durable yet.
+        // The promise is persisted again for a duplicate Prepare. The first write may not be
+        // durable yet, so this response must also wait for the disk.
         cx.durable_mut().promised = Some(round);
         cx.send(from, Message::Promise { round, last_vote });
     }
@@ -122,7 +122,7 @@ impl Acceptor {
         cast_vote(proposal, cx);
     }
 
-    /// Uncoordinated recovery (FP §3.2): after a collision, applies the coordinator's value
+    /// Uncoordinated recovery (Fast Paxos §3.2): after a collision, applies the coordinator's value
     /// selection rule locally and votes for the result in the next round.
     pub(super) fn recover(
         &self,
@@ -133,7 +133,8 @@ impl Acceptor {
     ) -> Option<ValueSelection> {
         let open_round = self.open_round.filter(|open_round| open_round.round == round)?;
         let recovery_quorum = open_round.recovery?;
-        // FP §3.4.2: all acceptors use the same quorum's votes, so they select the same value.
+        // Fast Paxos §3.4.2: all acceptors use the votes of the same quorum, so they select the
+        // same value.
         let quorum =
             if cx.bug(meta::RECOVERS_BY_ANY_VOTES) { votes.voters() } else { recovery_quorum };
         let next = round.next(true);

@@ -26,7 +26,7 @@ pub(super) struct Coordinator {
     is_retry_scheduled: bool,
 }
 
-/// The phase of a round. The round is the paper's crnd, and the proposed value is cval.
+/// The phase of a round. The Fast Paxos paper calls the round `crnd` and the proposed value `cval`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) enum Phase {
     /// The node is not coordinating a round.
@@ -166,8 +166,8 @@ impl Coordinator {
         }
     }
 
-    /// Handles a vote while no value has been learned. If the open round has a collision, starts
-    /// recovery and returns the result of value selection, if any.
+    /// Handles a vote that arrives before a value is learned. If the open round has a collision,
+    /// starts recovery and returns the result of value selection, if any.
     pub(super) fn on_vote(
         &mut self,
         message_round: Round,
@@ -186,8 +186,8 @@ impl Coordinator {
             self.start_round(false, cx);
             return None;
         }
-        // Coordinated recovery (FP §3.2): a vote in this round carries the same information as a
-        // promise for the next round, so phase 1 can be skipped.
+        // Coordinated recovery (Fast Paxos §3.2): a vote in this round carries the same information
+        // as a promise for the next round, so phase 1 can be skipped.
         let pick = ValueSelection::from_votes(votes.voters(), round, votes, quorums);
         let next = round.next(false);
         let selected_value = pick.value()?;
@@ -216,9 +216,9 @@ impl Coordinator {
     }
 
     /// Handles a retry timeout. If the current round is fast, falls back to a classic round, which
-    /// needs fewer acceptors and cannot collide. If it is classic, starts a new round only if
-    /// another coordinator has started a higher one (FP §3.3, CA2′), and otherwise resends the
-    /// request (CA3).
+    /// needs fewer acceptors and cannot have a collision. If it is classic, starts a new round only
+    /// if another coordinator has started a higher one (Fast Paxos §3.3, CA2′), and otherwise
+    /// resends the request (CA3).
     pub(super) fn on_retry(&mut self, voters: NodeSet, cx: &mut Cx<'_, FastPaxos>) {
         self.is_retry_scheduled = false;
         let can_continue = |round: Round| !round.is_fast && self.highest_seen <= round.number;
@@ -274,7 +274,7 @@ impl Coordinator {
     }
 }
 
-/// Reports the rule that explains the selected value.
+/// Logs the rule that explains why the value was selected.
 fn report_pick(pick: &ValueSelection, round: Round, value: Command, cx: &mut Cx<'_, FastPaxos>) {
     let rule = match pick.reason() {
         SelectionReason::MayBeChosen => &rules::MUST_PICK,

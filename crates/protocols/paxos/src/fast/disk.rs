@@ -20,14 +20,14 @@ pub struct Disk {
 impl Durable for Disk {}
 
 impl Disk {
-    /// Parses a disk from fields separated by `_`:
+    /// Parses an initial durable state from fields separated by `_`:
     ///
     /// * `pN`: promised round N.
     /// * `vN_V`: voted for `SET x V` in round N, which implies a promise of at least N.
     /// * `tN`: started round N.
     ///
-    /// An `f` after the number marks a fast round: `p5`, `v1f_3`, `p2_v1f_3_t1`. Returns `None` if
-    /// the text is malformed.
+    /// An `f` after the number marks a fast round. Examples: `p5`, `v1f_3`, `p2_v1f_3_t1`. Returns
+    /// `None` if the text is malformed.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let InitialDisk { last_tried, promised, vote } =

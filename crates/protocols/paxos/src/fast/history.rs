@@ -1,7 +1,7 @@
-//! The history of all promises, votes and learned values in a run.
+//! The monitor, which records all promises, votes and learned values in a run.
 //!
-//! The history survives crashes, and the protocol never reads it. [`History::record`] processes one
-//! observation and stores the resulting changes in [`History::changes`].
+//! The monitor's state survives crashes, and the protocol never reads it. [`History::record`]
+//! processes one observation and stores the resulting changes in [`History::changes`].
 
 use std::rc::Rc;
 
@@ -29,7 +29,7 @@ pub struct Changes {
     pub chosen: Vec<Proposal>,
 }
 
-/// The history of one run.
+/// The monitor state for one run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct History {
     /// The changes made by the latest observation.
@@ -38,12 +38,13 @@ pub struct History {
     pub votes: Votes,
     /// Each acceptor's highest promised round (rnd).
     pub promised: Vec<Option<Round>>,
-    /// Values proposed by clients or found on initial disks.
+    /// The values that clients proposed or that appear in the initial durable state.
     pub proposed: RequestedCommands,
-    /// The distinct chosen or learned values, in order. Only a bug produces more than one.
+    /// The distinct chosen or learned values, in order. There is at most one unless a bug is
+    /// enabled.
     pub decided: Vec<Command>,
-    /// The nodes that have not learned a value known to another node, and have not been sent Chosen
-    /// yet.
+    /// The nodes that still need a Chosen message, because another node has learned the value and
+    /// they have not.
     pub(super) unnotified: NodeSet,
     /// True if any node has started.
     has_started: bool,
@@ -85,7 +86,7 @@ impl Votes {
 }
 
 impl History {
-    /// Builds the initial history from all disks, in node order, without validating their contents.
+    /// Initializes the monitor from all disks, in node order, without validating their contents.
     pub(super) fn from_disks<'a>(
         disks: impl Iterator<Item = Option<&'a Disk>>,
         quorums: Quorums,
@@ -164,7 +165,8 @@ impl History {
         }
     }
 
-    /// CP(v, i) from the paper: no value other than v has been or can be chosen in a round below i.
+    /// CP(v, i) from the Fast Paxos paper: no value other than v has been or can be chosen in a
+    /// round below i.
     ///
     /// By Observation 1, a value can be chosen in a round if every member of some quorum either
     /// voted for it in that round, or has neither voted in that round nor promised a higher one.

@@ -9,7 +9,7 @@ use super::history::History;
 use super::quorums::Quorums;
 use crate::notation::add_missing_field;
 
-/// The form for editing an initial disk.
+/// The form for editing a node's initial durable state.
 pub static DISK_FORM: DiskForm = DiskForm {
     log: None,
     fields: &[
@@ -63,7 +63,7 @@ pub(super) fn complete(texts: &mut [String]) {
     }
 }
 
-/// Checks that a run could have produced these disks. Returns at most one problem per node.
+/// Checks that the initial state is reachable. Returns at most one problem per node.
 pub(super) fn validate(disks: &[&Disk], parameters: &Parameters) -> Vec<DiskProblem> {
     let quorums = Quorums::new(parameters, disks.len());
     let history = History::from_disks(disks.iter().map(|disk| Some(*disk)), quorums);
@@ -112,17 +112,17 @@ fn check(
 
 quorate_proto::phrases! {
     NOT_STARTED(node, round, coordinator) =
-        "{node} promised round {round}, but its coordinator {coordinator} has not started it",
+        "{node} promised round {round}, but coordinator {coordinator} has not started that round",
         "{node} 承诺了第 {round} 轮，但协调者 {coordinator} 还没有发起该轮";
     PROMISE_BEHIND(node, round) =
-        "{node} voted in round {round}, so its promise cannot be lower",
+        "{node} voted in round {round}, so its promised round cannot be lower than that",
         "{node} 在第 {round} 轮投过票，它承诺的轮次不可能更小";
     NOT_PROMISED(node, round) =
         "{node} voted in round {round}, but no quorum has promised that round",
         "{node} 在第 {round} 轮投过票，但该轮没有得到 Quorum 的承诺";
     FAST_AND_CLASSIC(node, round) =
         "{node} and another acceptor disagree on whether round {round} is a fast round",
-        "第 {round} 轮是否为快速轮，{node} 与另一个 Acceptor 的记录不一致";
+        "对于第 {round} 轮是否为快速轮，{node} 与另一个 Acceptor 的记录不一致";
     TWO_VALUES(node, round) =
         "{node} and another acceptor voted for different values in round {round}, which allows \
          only one value",

@@ -10,7 +10,7 @@ use super::tally::Tally;
 use super::{FastPaxos, Timer, meta, rules};
 use crate::basic::message::short_label;
 
-/// A node's record of votes.
+/// The volatile state of a learner.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct Learner {
     /// The votes of each round.
@@ -22,7 +22,7 @@ pub(super) struct Learner {
 }
 
 impl Learner {
-    /// The chosen value, if the node knows it.
+    /// The chosen value and its round, if the node has learned them.
     pub(super) const fn learned(&self) -> Option<Proposal> {
         self.learned
     }
@@ -55,8 +55,8 @@ impl Learner {
         self.learned.replace(self.learned.unwrap_or(chosen)).is_none()
     }
 
-    /// Periodically announces the chosen value (FP §2.4.1), because other nodes may have missed the
-    /// votes or restarted. Skips the nodes that have just announced it themselves.
+    /// Periodically announces the chosen value (Fast Paxos §2.4.1), because other nodes may have
+    /// missed the votes or restarted. Skips the nodes that have just announced it themselves.
     pub(super) fn announce(&mut self, cx: &mut Cx<'_, FastPaxos>) {
         let Some(chosen) = self.learned.filter(|_| !cx.bug(meta::NO_ANNOUNCEMENTS)) else { return };
         let others = cx.peers().collect::<NodeSet>().minus(std::mem::take(&mut self.announcers));

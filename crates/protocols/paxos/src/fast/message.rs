@@ -25,7 +25,7 @@ pub struct Proposal {
     pub value: quorate_proto::Command,
 }
 
-/// A message. The names in parentheses are those of the paper.
+/// A protocol message. The names in parentheses are the message types in the Fast Paxos paper.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Message {
     /// Asks an acceptor to join a round and reject all lower rounds (1a).
@@ -33,7 +33,7 @@ pub enum Message {
         /// The round.
         round: Round,
     },
-    /// Grants a Prepare and reports the acceptor's latest vote (1b).
+    /// Acknowledges a Prepare and reports the acceptor's latest vote (1b).
     Promise {
         /// The promised round.
         round: Round,

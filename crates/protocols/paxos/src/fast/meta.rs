@@ -1,4 +1,4 @@
-//! The metadata of Fast Paxos: defaults, known bugs and common misconceptions.
+//! The metadata of Fast Paxos: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Recipients, Service, Transport};
@@ -50,36 +50,36 @@ pub static META: Meta = Meta {
 
 quorate_proto::bugs! {
     MAJORITY_IS_FAST_QUORUM = "f1" breaks ["O4Unique", "Consistency"]
-        from "FP §3.1, Quorum Requirement (b)":
+        from "Fast Paxos §3.1, Quorum Requirement (b)":
         "A simple majority counts as a fast quorum.",
         "简单多数也被算作快速 Quorum。";
-    PICKS_OWN_VALUE = "f2" breaks ["CP", "Consistency"] from "FP §3.1, Figure 2":
+    PICKS_OWN_VALUE = "f2" breaks ["CP", "Consistency"] from "Fast Paxos §3.1, Figure 2":
         "After a collision, the coordinator proposes the first value it received, ignoring the \
          votes.",
-        "冲突之后，协调者不顾投票结果，提议自己最先收到的值。";
-    VOTES_TWICE = "f3" breaks ["OneVote", "Consistency"] from "FP §3.1":
+        "发生冲突后，协调者忽略投票结果，提议自己最先收到的值。";
+    VOTES_TWICE = "f3" breaks ["OneVote", "Consistency"] from "Fast Paxos §3.1":
         "In a fast round, an acceptor votes for every proposal it receives.",
         "在快速轮中，Acceptor 给收到的每个提案都投票。";
-    RECOVERS_BY_ANY_VOTES = "f4" breaks ["SameRecovery"] from "FP §3.4.2":
+    RECOVERS_BY_ANY_VOTES = "f4" breaks ["SameRecovery"] from "Fast Paxos §3.4.2":
         "Each acceptor recovers from a collision using whichever votes it has received, instead of \
          the votes of the designated quorum.",
         "各 Acceptor 依据自己碰巧收到的投票进行恢复，而不是依据指定的 Quorum。";
-    OPENS_DESPITE_VOTES = "f5" breaks ["CP", "Consistency"] from "FP §3.1":
+    OPENS_DESPITE_VOTES = "f5" breaks ["CP", "Consistency"] from "Fast Paxos §3.1":
         "The coordinator sends Any even if the promises report votes.",
         "即使 Promise 表明已有 Acceptor 投过票，协调者仍然发送 Any。";
     SMALL_FAST_QUORUMS = "f6" breaks ["QuorumRequirement", "O4Unique", "Consistency"]
-        from "FP §3.4.1":
+        from "Fast Paxos §3.4.1":
         "Quorum sizes satisfy only N > 2F and ignore N > 2E + F.",
         "Quorum 大小只满足 N > 2F，忽略了 N > 2E + F。";
-    VOTES_FOR_EMPTY_VALUE = "f7" breaks ["Nontriviality"] from "FP §3.1":
+    VOTES_FOR_EMPTY_VALUE = "f7" breaks ["Nontriviality"] from "Fast Paxos §3.1":
         "An acceptor that receives Any before any proposal votes for an empty value.",
-        "Acceptor 收到 Any 时若还没有提案，就投给一个空值。";
-    ONLY_FAST_ROUNDS = "f8" breaks ["Progress"] from "FP §3.3, CA2′":
+        "Acceptor 收到 Any 时，若尚未收到任何提案，就投票给一个空值。";
+    ONLY_FAST_ROUNDS = "f8" breaks ["Progress"] from "Fast Paxos §3.3, CA2′":
         "After a failed round, the coordinator always starts another fast round.",
         "一轮失败后，协调者总是再发起一个快速轮。";
-    NO_ANNOUNCEMENTS = "f9" breaks ["EveryoneIsTold"] from "FP §2.4.1":
+    NO_ANNOUNCEMENTS = "f9" breaks ["EveryoneIsTold"] from "Fast Paxos §2.4.1":
         "Nodes do not announce the chosen value to nodes that missed it.",
-        "节点获知选定的值后，不通知错过该值的节点。";
+        "节点获知选定的值后，不通知尚未获知该值的节点。";
 }
 
 // ---- Common misconceptions

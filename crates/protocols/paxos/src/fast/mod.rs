@@ -8,7 +8,7 @@
 //! selection rule and [`quorums`] the quorum sizes. [`message`] defines the messages,
 //! [`properties`] the checked properties and [`meta`] the metadata.
 //!
-//! Citations use FP for Lamport, *Fast Paxos*, 2005, which includes `FastPaxos.tla`.
+//! Section numbers refer to Lamport, *Fast Paxos*, 2005, which includes `FastPaxos.tla`.
 
 mod acceptor;
 mod coordinator;

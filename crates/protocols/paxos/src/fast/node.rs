@@ -26,7 +26,8 @@ use crate::basic::message::short_label;
 pub struct FastPaxos {
     pub(super) me: NodeId,
     pub(super) quorums: Quorums,
-    /// The quorum sizes last used for counting, for display only. A bug can reduce them.
+    /// The quorum sizes last used to count votes, for display only. An injected bug can reduce
+    /// them.
     pub(super) effective_quorums: Unhashed<Quorums>,
     pub(super) acceptor: Acceptor,
     pub(super) coordinator: Coordinator,
@@ -208,8 +209,8 @@ impl FastPaxos {
     }
 }
 
-/// True if a fast round appears to have collided: a fast quorum has voted, but no value has a fast
-/// quorum of votes.
+/// True if a fast round appears to have a collision: a fast quorum has voted, but no single value
+/// has enough votes to be chosen.
 pub(super) fn is_collision(votes: &Tally, quorums: Quorums) -> bool {
     let fast = usize::from(quorums.fast);
     votes.voters().len() >= fast && votes.leading().is_none_or(|(_, voters)| voters.len() < fast)

@@ -1,9 +1,10 @@
-//! The value selection rule, which determines the value of a new round from a quorum's votes.
+//! The value selection rule, which uses a quorum's votes to determine the value to propose in a new
+//! round.
 //!
-//! See FP §3.1, Figure 2. In classic Paxos, all votes in a round are for the same value, so the
-//! highest reported vote decides. A fast round can have votes for several values. The rule then
-//! checks whether one of them could have been chosen, counting the unknown votes of acceptors
-//! outside the quorum.
+//! See Fast Paxos §3.1, Figure 2. In classic Paxos, all votes in a round are for the same value, so
+//! the vote from the highest round determines the value. A fast round can have votes for several
+//! values. The rule then checks whether one of them could have been chosen, assuming that the
+//! acceptors outside the quorum voted for it.
 
 use quorate_proto::{Command, NodeId, NodeSet, SortedMap};
 
@@ -12,10 +13,10 @@ use super::quorums::Quorums;
 use super::round::Round;
 use super::tally::Tally;
 
-/// The result of applying the rule to one quorum. The letters follow Figure 2.
+/// The result of applying the rule to one quorum. The notation follows Figure 2.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ValueSelection {
-    /// Q: the acceptors that reported.
+    /// Q: the acceptors that reported their votes.
     pub quorum: NodeSet,
     /// k: the highest round in which a member of Q voted.
     pub highest_round: Option<Round>,
@@ -39,7 +40,7 @@ impl ValueSelection {
     }
 
     /// Applies the rule to the votes of a fast round that had a collision. A vote in round i is
-    /// equivalent to a promise for round i + 1 that reports this vote (FP §3.2).
+    /// equivalent to a promise for round i + 1 that reports this vote (Fast Paxos §3.2).
     pub(super) fn from_votes(
         quorum: NodeSet,
         round: Round,
@@ -61,11 +62,12 @@ impl ValueSelection {
         Self { quorum, highest_round, votes, choosable }
     }
 
-    /// The value that the new round must propose, or `None` if there are no votes and any value is
+    /// The value to propose in the new round, or `None` if there are no votes and any value is
     /// safe.
     ///
     /// If several values have votes and none can have been chosen, the paper allows any choice.
-    /// This picks the value with the most votes, so all nodes that use the same quorum agree.
+    /// This function picks the value with the most votes, so all nodes that use the same quorum
+    /// agree.
     #[must_use]
     pub fn value(&self) -> Option<Command> {
         let only_value = if self.votes.len() == 1 { self.votes.leading() } else { None };
@@ -91,7 +93,8 @@ impl ValueSelection {
 pub enum SelectionReason {
     /// The value satisfies O4: it may have been chosen in round k.
     MayBeChosen,
-    /// The value is the only one in V. It is selected even if round k cannot have chosen it.
+    /// The value is the only one in V. It is selected even if it cannot have been chosen in round
+    /// k.
     OnlyVotedValue,
     /// Several values have votes and none of them can have been chosen.
     Unconstrained,
@@ -145,8 +148,8 @@ mod tests {
         assert_eq!(pick("xxxyy", [3, 4, 5], small).choosable, [value('x'), value('y')]);
     }
 
-    /// If only one value has votes in round k, it must be selected even if round k cannot have
-    /// chosen it. An earlier round may have chosen it.
+    /// If only one value has votes in round k, it must be selected even if it cannot have been
+    /// chosen in that round, because it may have been chosen in an earlier round.
     #[test]
     fn only_voted_value_is_always_selected() {
         let without_votes = [(3, None), (4, None)].map(|(index, vote)| (NodeId::new(index), vote));

@@ -16,44 +16,45 @@ type Observed<'a> = Observation<'a, FastPaxos>;
 type Nodes<'a> = Cluster<'a, FastPaxos>;
 
 quorate_proto::properties! {
-    QUORUM_REQUIREMENT = always "QuorumRequirement" from "FP §3.1, Quorum Requirement; §3.4.1":
+    QUORUM_REQUIREMENT = always "QuorumRequirement"
+        from "Fast Paxos §3.1, Quorum Requirement; §3.4.1":
         "With the quorum sizes in use, any two quorums intersect, and any quorum and any two fast \
          quorums have an acceptor in common.",
         "按实际使用的 Quorum 大小，任意两个 Quorum 都相交，且任意一个 Quorum 与任意两个快速 Quorum \
          都有公共的 Acceptor。";
-    NONTRIVIALITY = always "Nontriviality" from "FP §2.1":
+    NONTRIVIALITY = always "Nontriviality" from "Fast Paxos §2.1":
         "Acceptors vote only for values that a client has proposed.",
-        "得票的值必由客户端提议。";
-    ONE_VOTE = always "OneVote" from "FP §3.1":
+        "Acceptor 只会投票给客户端提议过的值。";
+    ONE_VOTE = always "OneVote" from "Fast Paxos §3.1":
         "An acceptor votes at most once per round.",
         "Acceptor 每轮至多投一票。";
-    O4_UNIQUE = always "O4Unique" from "FP §3.1, Figure 2":
+    O4_UNIQUE = always "O4Unique" from "Fast Paxos §3.1, Figure 2":
         "The value selection rule finds at most one value that may have been chosen.",
         "选值规则至多找到一个可能已被选定的值。";
-    CP = always "CP" from "FP §2.2.2, CP(v, i)":
+    CP = always "CP" from "Fast Paxos §2.2.2, CP(v, i)":
         "If a value receives a vote, no other value has been or can be chosen in an earlier round.",
         "某个值得票时，更早的轮次都没有选定其他值，今后也不可能选定。";
-    SAME_RECOVERY = always "SameRecovery" from "FP §3.4.2":
+    SAME_RECOVERY = always "SameRecovery" from "Fast Paxos §3.4.2":
         "In uncoordinated recovery, all acceptors vote for the same value.",
         "无协调恢复时，所有 Acceptor 都投给同一个值。";
-    CONSISTENCY = always "Consistency" from "FP §2.1":
+    CONSISTENCY = always "Consistency" from "Fast Paxos §2.1":
         "At most one value is ever chosen or learned.",
-        "至多有一个值被选定或被获知。";
-    PROGRESS = eventually "Progress" from "FP §3.3"
+        "各节点选定或获知的值至多只有一个。";
+    PROGRESS = eventually "Progress" from "Fast Paxos §3.3"
         pending ClientRequest within progress_deadline:
         "While a classic quorum that includes a coordinator is up and connected, eventually a node \
          learns a value or every waiting client gets a response.",
         "只要包含协调者的经典 Quorum 存活且连通，最终会有节点获知选定的值，\
-         或所有等待的客户端都得到响应。";
-    ALL_LEARNERS_NOTIFIED = eventually "EveryoneIsTold" from "FP §2.4.1, §3.3"
+         或者所有正在等待的客户端都会得到响应。";
+    ALL_LEARNERS_NOTIFIED = eventually "EveryoneIsTold" from "Fast Paxos §2.4.1, §3.3"
         pending AsReported within announcement_deadline:
-        "While some running nodes have learned the chosen value and others have not, the value \
-         keeps being announced.",
+        "Nodes that have learned the chosen value keep announcing it as long as some running node \
+         has not learned it.",
         "只要还有运行中的节点不知道选定的值，已知该值的节点就会持续通告。";
-    CHOSEN_FAST = sometimes "ChosenFast" from "FP §3.1":
+    CHOSEN_FAST = sometimes "ChosenFast" from "Fast Paxos §3.1":
         "A value is chosen in a fast round.",
         "有一个值在快速轮中被选定。";
-    CHOSEN_AFTER_COLLISION = sometimes "ChosenAfterCollision" from "FP §3.2":
+    CHOSEN_AFTER_COLLISION = sometimes "ChosenAfterCollision" from "Fast Paxos §3.2":
         "A later round chooses a value after a collision.",
         "发生冲突后，后续轮次选定了一个值。";
 }

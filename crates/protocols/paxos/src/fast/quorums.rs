@@ -9,14 +9,14 @@ use super::{FastPaxos, meta, texts};
 /// The quorum sizes for `nodes` acceptors.
 ///
 /// A classic round tolerates F failed acceptors, and a fast round tolerates E. Any N − F acceptors
-/// form a classic quorum, and any N − E form a fast quorum (FP §3.4.1).
+/// form a classic quorum, and any N − E form a fast quorum (Fast Paxos §3.4.1).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Quorums {
     /// N: the number of acceptors.
     pub nodes: u16,
-    /// N − F.
+    /// N − F: the size of a classic quorum.
     pub classic: u16,
-    /// N − E.
+    /// N − E: the size of a fast quorum.
     pub fast: u16,
 }
 
@@ -73,7 +73,7 @@ impl Quorums {
         if round.is_fast { self.fast as usize } else { self.classic as usize }
     }
 
-    /// The sizes used for counting votes, which a bug can reduce.
+    /// The quorum sizes used to count votes. An injected bug can reduce them.
     pub(super) fn effective(self, cx: &Cx<'_, FastPaxos>) -> Self {
         if !cx.bug(meta::MAJORITY_IS_FAST_QUORUM) {
             return self;
@@ -95,7 +95,8 @@ mod tests {
         Quorums::new(&parameters, nodes)
     }
 
-    /// Checks both sizing strategies of FP §3.4.1 (maximum F, and E = F) for N from 3 to 11.
+    /// Checks both sizing strategies of Fast Paxos §3.4.1 (maximum F, and E = F) for N from 3 to
+    /// 11.
     #[test]
     fn quorum_sizes_match_paper() {
         let majorities = [(2, 3), (3, 3), (3, 4), (4, 5), (4, 6), (5, 6), (5, 7), (6, 8), (6, 9)];

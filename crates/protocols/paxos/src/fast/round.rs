@@ -9,12 +9,12 @@ use crate::round_robin;
 
 /// A round.
 ///
-/// Rounds are assigned round-robin in pairs: the first node owns 1 and 2, the second owns 3 and 4,
-/// and so on. A coordinator opens the first round of a pair and uses the second for collision
-/// recovery. The two must be *consecutive*, because a vote in round i serves as a promise only for
-/// round i + 1.
+/// Rounds are assigned round-robin in pairs: the first node owns rounds 1 and 2, the second owns
+/// rounds 3 and 4, and so on. A coordinator opens the first round of a pair and uses the second for
+/// collision recovery. The two rounds must be *consecutive*, because a vote in round i serves as a
+/// promise only for round i + 1.
 ///
-/// Messages carry the round's kind along with its number. The number alone identifies the round.
+/// Messages also state whether the round is fast, but the number alone identifies the round.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Round {
     /// The round number, starting at 1.
@@ -81,7 +81,7 @@ impl fmt::Debug for Round {
     }
 }
 
-/// The lowest round above `floor` that starts one of `node`'s pairs.
+/// The lowest round above `floor` that is owned by `node` and is the first of its pair.
 fn next_owned(node: NodeId, nodes: usize, floor: u64) -> u64 {
     2 * round_robin::next(floor.div_ceil(2), node, nodes) - 1
 }

@@ -1,71 +1,73 @@
-//! The event log text for each protocol rule, with its source.
+//! The event log message and citation for each protocol rule.
 
 quorate_proto::rules! {
-    BEGINS_FAST_ROUND(node, round) from "FP §3.1" =
+    BEGINS_FAST_ROUND(node, round) from "Fast Paxos §3.1" =
         "{node} starts fast round {round} and sends Prepare",
         "{node} 开始快速轮 {round}，发送 Prepare";
-    BEGINS_CLASSIC_ROUND(node, round) from "FP §3.3, CA2′" =
+    BEGINS_CLASSIC_ROUND(node, round) from "Fast Paxos §3.3, CA2′" =
         "{node} starts classic round {round} and sends Prepare",
         "{node} 开始经典轮 {round}，发送 Prepare";
-    PROMISES(node, round) from "FP §2.2.1, phase 1b" =
+    PROMISES(node, round) from "Fast Paxos §2.2.1, phase 1b" =
         "{node} promises round {round} and has no vote to report",
         "{node} 承诺第 {round} 轮，此前从未投票";
-    REPORTS(node, round, value, voted) from "FP §2.2.1, phase 1b" =
+    REPORTS(node, round, value, voted) from "Fast Paxos §2.2.1, phase 1b" =
         "{node} promises round {round} and reports its vote for {value} in round {voted}",
         "{node} 承诺第 {round} 轮，并报告曾在第 {voted} 轮投给 {value}";
-    REFUSES(node, round, promised) from "FP §2.2.1" =
+    REFUSES(node, round, promised) from "Fast Paxos §2.2.1" =
         "{node} rejects round {round} because it has promised round {promised}",
         "{node} 已承诺第 {promised} 轮，拒绝第 {round} 轮";
-    OPENS(node, round) from "FP §3.1, any message" marks Election =
+    OPENS(node, round) from "Fast Paxos §3.1, any message" marks Election =
         "{node} sends Any for round {round}, so acceptors may vote for any client proposal",
         "{node} 发送第 {round} 轮的 Any，Acceptor 可以投给任意客户端提案";
-    LISTENS(node, round) from "FP §3.1, any message" =
+    LISTENS(node, round) from "Fast Paxos §3.1, any message" =
         "{node} waits for the first client proposal in round {round}",
         "{node} 等待第 {round} 轮的第一个客户端提案";
-    VOTES_FOR_FIRST(node, round, value) from "FP §3.1, phase 2b" =
+    VOTES_FOR_FIRST(node, round, value) from "Fast Paxos §3.1, phase 2b" =
         "{node} votes in round {round} for {value}, the first proposal it received",
         "{node} 在第 {round} 轮投给最先收到的提案 {value}";
-    VOTES(node, round, value) from "FP §2.2.1, phase 2b" =
+    VOTES(node, round, value) from "Fast Paxos §2.2.1, phase 2b" =
         "{node} votes for the coordinator's proposal {value} in round {round}",
         "{node} 在第 {round} 轮投给协调者的提案 {value}";
-    IS_FREE(node, round, value) from "FP §2.2.2" =
+    IS_FREE(node, round, value) from "Fast Paxos §2.2.2" =
         "No promise reports a vote, so {node} proposes the client's value {value} in round {round}",
         "Promise 表明尚无 Acceptor 投票，{node} 在第 {round} 轮提议客户端的值 {value}";
-    MUST_PICK(node, round, value, quorum) from "FP §3.1, Figure 2" =
+    MUST_PICK(node, round, value, quorum) from "Fast Paxos §3.1, Figure 2" =
         "{node} must propose {value} in round {round}: the votes of {quorum} show that it may have \
          been chosen",
         "{quorum} 的投票表明 {value} 可能已被选定，{node} 在第 {round} 轮必须提议该值";
-    PICKS_ONLY_VALUE(node, round, value, quorum) from "FP §3.1, Figure 2" =
-        "{node} proposes {value} in round {round}, the only value in the latest votes of {quorum}",
-        "{quorum} 最近一轮的投票中只有 {value}，{node} 在第 {round} 轮提议它";
-    MAY_PICK(node, round, value, quorum) from "FP §3.1, Figure 2" =
+    PICKS_ONLY_VALUE(node, round, value, quorum) from "Fast Paxos §3.1, Figure 2" =
+        "{node} proposes {value} in round {round} because it is the only value in the latest votes \
+         of {quorum}",
+        "{quorum} 最近一轮的投票都投给了 {value}，{node} 在第 {round} 轮提议该值";
+    MAY_PICK(node, round, value, quorum) from "Fast Paxos §3.1, Figure 2" =
         "{node} picks {value} for round {round}: the votes of {quorum} show that no value can have \
          been chosen",
         "{quorum} 的投票表明任何值都不可能已被选定，{node} 在第 {round} 轮采用 {value}";
-    SEES_COLLISION(node, round) from "FP §3.2" marks Fault =
+    SEES_COLLISION(node, round) from "Fast Paxos §3.2" marks Fault =
         "{node} detects a collision: a fast quorum has voted in round {round}, but for different \
          values",
         "{node} 发现冲突：第 {round} 轮已有快速 Quorum 投票，但投给了不同的值";
-    RECOVERS_ALONE(node, round, next, value, quorum) from "FP §3.2, uncoordinated recovery" =
+    RECOVERS_ALONE(node, round, next, value, quorum)
+        from "Fast Paxos §3.2, uncoordinated recovery" =
         "{node} detects a collision in round {round} and votes for {value} in round {next}, based \
          on the votes of {quorum}",
-        "{node} 发现第 {round} 轮冲突；根据 {quorum} 的投票，它在第 {next} 轮投给 {value}";
-    BACKS_OFF(node, round, promised) from "FP §2.3.2" =
+        "{node} 发现第 {round} 轮发生冲突，于是根据 {quorum} 的投票，在第 {next} 轮投给 {value}";
+    BACKS_OFF(node, round, promised) from "Fast Paxos §2.3.2" =
         "{node} abandons round {round} because an acceptor has promised round {promised}",
         "有 Acceptor 已承诺第 {promised} 轮，{node} 放弃第 {round} 轮";
-    RESENDS(node, acceptors) from "FP §2.3.2" =
+    RESENDS(node, acceptors) from "Fast Paxos §2.3.2" =
         "{node} resends its request to {acceptors}",
         "{node} 向 {acceptors} 重发请求";
-    TELLS_CHOSEN(node, value, others) from "FP §2.4.1" =
+    TELLS_CHOSEN(node, value, others) from "Fast Paxos §2.4.1" =
         "{node} announces the chosen value {value} to {others}, in case they missed the votes",
         "{node} 向 {others} 通告选定的值 {value}，以防它们错过了投票";
-    IS_TOLD(node, value, from) from "FP §2.4.1" =
+    IS_TOLD(node, value, from) from "Fast Paxos §2.4.1" =
         "{node} learns from {from} that {value} is chosen",
         "{node} 从 {from} 得知 {value} 已被选定";
-    CHOSEN_FAST(node, round, value) from "FP §3.1" marks Commit =
+    CHOSEN_FAST(node, round, value) from "Fast Paxos §3.1" marks Commit =
         "{node} has a fast quorum of votes in round {round}, so {value} is chosen",
         "{node} 在第 {round} 轮收到快速 Quorum 的投票，{value} 被选定";
-    CHOSEN(node, round, value) from "FP §2.2.1" marks Commit =
+    CHOSEN(node, round, value) from "Fast Paxos §2.2.1" marks Commit =
         "{node} has a classic quorum of votes in round {round}, so {value} is chosen",
         "{node} 在第 {round} 轮收到经典 Quorum 的投票，{value} 被选定";
 }

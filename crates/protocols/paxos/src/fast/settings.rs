@@ -14,9 +14,9 @@ quorate_proto::settings! {
     e: u16 = Parameter::count("e", &texts::E, 0..=4, 1).fixed();
     /// The collision recovery strategy.
     recovery: Recovery = Parameter::choice("recovery", &texts::RECOVERY, Recovery::CHOICES, 0);
-    /// The kind of the first round.
+    /// Whether the first round is fast or classic.
     first_round: FirstRound = Parameter::choice("opening", &texts::OPENING, FirstRound::CHOICES, 0);
-    /// The number of coordinators, starting from A.
+    /// The number of nodes that act as coordinators, starting with node A.
     coordinators: usize = Parameter::count("coordinators", &texts::COORDINATORS, 1..=4, 2);
     /// The minimum retry interval.
     retry_min: Tick = Parameter::milliseconds("retrymin", &texts::RETRY_MIN, 1..=60_000, 300);
@@ -47,11 +47,11 @@ quorate_proto::choices! {
         NewRound = "restart" &texts::RECOVERY_NEW_ROUND;
     }
 
-    /// The kind of the first round.
+    /// Whether the first round is fast or classic.
     pub enum FirstRound {
-        /// Clients propose to the acceptors.
+        /// Clients send proposals directly to the acceptors.
         Fast = "fast" &texts::OPENING_FAST;
-        /// The coordinator proposes.
+        /// The coordinator proposes a value.
         Classic = "classic" &texts::OPENING_CLASSIC;
     }
 }

@@ -1,4 +1,4 @@
-//! Votes of one round, by value.
+//! The votes in one round, grouped by value.
 
 use quorate_proto::{Command, NodeId, NodeSet, SortedMap};
 

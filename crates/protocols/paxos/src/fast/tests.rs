@@ -30,7 +30,7 @@ fn command(client: u16, value: i64) -> Command {
     Command { id, operation: Operation::Set { key: Key::X, value } }
 }
 
-/// Builds a vote for `value`, which is proposed by the client with the same number.
+/// Builds a vote for `value`. The value is also the index of the client that proposed it.
 fn vote(round: Round, value: u16) -> Proposal {
     Proposal { round, value: command(value, value.into()) }
 }
@@ -191,7 +191,7 @@ fn crash_keeps_promise_and_vote_but_not_open_round() {
     assert_eq!(
         sent(&deliver(&mut harness, A, B, any.clone())),
         [vote(fast(1), 1)],
-        "B should resend its earlier vote"
+        "node B should resend its earlier vote"
     );
     assert_eq!(sent(&deliver(&mut harness, A, C, any)), [vote(fast(1), 2)]);
 }
@@ -284,7 +284,7 @@ fn new_round_recovery_reruns_phase_1() {
     assert!(messages.contains(&(B, Message::Prepare { round: classic(11) })), "{messages:?}");
 }
 
-/// A restarted coordinator finds the value that its first round chose.
+/// A restarted coordinator discovers the value that was chosen in its first round.
 #[test]
 fn later_fast_round_adopts_chosen_value() {
     let mut harness = open(&[]);
@@ -304,7 +304,7 @@ fn rejected_coordinator_backs_off_and_retries_higher() {
     let mut harness = open(&[]);
     deliver(&mut harness, C, A, Message::Nack { promised: classic(2) });
     let recovery_votes = deliver_votes(&mut harness, A, &[(B, 2), (C, 2), (D, 1), (E, 1)]);
-    assert_eq!(recovery_votes, [vote(classic(2), 1)], "A owns the recovery round");
+    assert_eq!(recovery_votes, [vote(classic(2), 1)], "node A owns the recovery round");
 
     let mut harness = open(&[]);
     harness.request(A, &command(1, 1));
@@ -352,7 +352,7 @@ fn coordinator_resends_to_unresponsive_acceptors() {
 #[test]
 fn acceptors_recover_from_designated_quorum() {
     let mut harness = open(&[("recovery", Recovery::Uncoordinated as u32)]);
-    // The recovery quorum is A to D, so E's vote is ignored.
+    // The recovery quorum consists of nodes A to D, so node E's vote is ignored.
     assert_eq!(deliver_votes(&mut harness, E, &[(E, 2), (C, 2), (B, 1), (A, 2)]), []);
     assert_eq!(deliver_votes(&mut harness, E, &[(D, 1)]), [vote(fast(2), 1)]);
     assert_eq!(
@@ -502,7 +502,7 @@ fn acceptor_recovers_only_in_announced_round() {
 fn announcement_must_cover_every_learner() {
     let mut harness = open(&[]);
     let chosen = Message::Chosen { chosen: vote(fast(1), 1) };
-    // A skips E once, because E has just announced the value.
+    // Node A skips node E once, because E has just announced the value.
     deliver(&mut harness, E, A, chosen);
     for is_reached in [false, true] {
         harness.findings.clear();

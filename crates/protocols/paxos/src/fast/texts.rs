@@ -2,8 +2,8 @@
 
 quorate_proto::phrases! {
     DISK_NOTATION =
-        "Fields separated by _. p2: promised round 2. v1f_3: voted for value 3 in round 1. t1: \
-         started round 1. f marks a fast round",
+        "Fields are separated by _. p2: promised round 2. v1f_3: voted for value 3 in round 1. t1: \
+         started round 1. The suffix f marks a fast round",
         "各字段以 _ 分隔。p2：已承诺第 2 轮；v1f_3：在第 1 轮投给值 3；t1：发起过第 1 轮。f \
          表示快速轮";
     TITLE = "Fast Paxos", "Fast Paxos";
@@ -11,7 +11,7 @@ quorate_proto::phrases! {
         "Clients send values directly to the acceptors, which saves one message delay. If \
          concurrent proposals collide, a recovery round picks the value.",
         "客户端把值直接发给 Acceptor，省去一次消息延迟。并发提案发生冲突时，\
-         通过额外的一轮选定一个值。";
+         再用一个恢复轮选定其中一个值。";
 
     QUORUMS = "Quorum sizes", "Quorum 大小";
     QUORUMS_MAJORITY = "smallest classic quorum", "经典 Quorum 最小";
@@ -107,10 +107,10 @@ quorate_proto::phrases! {
 
     UNSAFE_QUORUMS(nodes, classic, fast) =
         "quorums are too small for {nodes} acceptors: classic {classic}, fast {fast}",
-        "Quorum 对 {nodes} 个 Acceptor 来说太小：经典 Quorum 为 {classic}，快速 Quorum 为 {fast}";
+        "Acceptor 数量为 {nodes} 时，Quorum 过小：经典 Quorum 为 {classic}，快速 Quorum 为 {fast}";
     VOTED_UNPROPOSED(node, value) =
         "{node} voted for {value}, which no client proposed",
-        "{node} 投给了没有客户端提议的 {value}";
+        "{node} 投给了 {value}，但没有客户端提议过该值";
     VOTED_TWICE(node, round) =
         "{node} voted for two values in round {round}",
         "{node} 在第 {round} 轮中投给了两个值";
@@ -120,11 +120,11 @@ quorate_proto::phrases! {
     UNSAFE_VOTE(round, value) =
         "{value} received a vote in round {round}, but another value has been or can be chosen in \
          an earlier round",
-        "{value} 在第 {round} 轮得票，但更早的轮次已经或仍可能选定其他值";
+        "{value} 在第 {round} 轮得票，但更早的轮次已经选定或仍可能选定其他值";
     COLLIDES_AGAIN(round) =
         "acceptors voted for different values in uncoordinated recovery round {round}",
         "Acceptor 在无协调恢复的第 {round} 轮中投给了不同的值";
     TWO_VALUES(first, second) =
         "two values were chosen or learned: {first} and {second}",
-        "有两个值被选定：{first} 和 {second}";
+        "有两个值被选定或获知：{first} 和 {second}";
 }

@@ -1,4 +1,4 @@
-//! The node view for the cluster view and the inspector.
+//! Presentation of a node in the cluster view and the inspector.
 
 use quorate_proto::{
     Cell, CellEquality, Command, Field, Inspect, Meter, NodeGroup, NodeId, NodeSet, NodeView,
@@ -102,7 +102,8 @@ fn disk_fields(disk: &Disk) -> Vec<Field> {
     ]
 }
 
-/// The leading value's votes and the quorum size, for the latest round of each kind.
+/// Builds one field each for the latest fast and classic rounds, comparing the highest vote count
+/// with the quorum size.
 fn quorums(node: &FastPaxos) -> [Field; 2] {
     let quorum = |label, is_fast| {
         let mut rounds = node.learner.rounds().iter().rev();
@@ -115,7 +116,8 @@ fn quorums(node: &FastPaxos) -> [Field; 2] {
     [quorum(&texts::FAST_QUORUM, true), quorum(&texts::CLASSIC_QUORUM, false)]
 }
 
-/// Progress toward a quorum: promises for a coordinator in phase 1, and votes otherwise.
+/// The progress toward a quorum. It counts promises for a coordinator in phase 1, and votes
+/// otherwise.
 fn meter(node: &FastPaxos) -> Option<Meter> {
     if let Phase::Preparing { round, promises } = node.coordinator.phase() {
         let label = texts::PROMISES_FOR.with([round.argument()]);
@@ -136,8 +138,8 @@ fn meter(node: &FastPaxos) -> Option<Meter> {
     let label = phrase.with([short_label(&value.operation)]);
     let (voters, needed) =
         (voters.iter().collect::<Vec<_>>(), node.effective_quorums.0.size_for(round));
-    // Show a full meter once the value is learned, even if a bug let the node learn it with too few
-    // votes.
+    // Show the quorum as complete once the value is learned, even if an injected bug let the node
+    // learn it with too few votes.
     let needed = if learned.is_some() { needed.min(voters.len()) } else { needed };
     Some(Meter::new(label, voters, needed))
 }

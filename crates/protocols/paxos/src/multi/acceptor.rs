@@ -26,7 +26,8 @@ pub(super) struct Heartbeat {
 }
 
 impl MultiPaxos {
-    /// Phase 1b: promises the ballot for all slots and reports the contents of the requested ones.
+    /// Phase 1b: promises the ballot for all slots and reports the contents of the slots from
+    /// `first` onward.
     pub(super) fn on_prepare(
         &mut self,
         from: NodeId,
@@ -47,7 +48,7 @@ impl MultiPaxos {
             cx.rule(&rules::KEEPS_LEASE, [me.into(), from.into()]);
             return;
         }
-        // A duplicate Prepare gets another Promise but needs no write.
+        // A duplicate Prepare gets another Promise but needs no disk write.
         if ballot > promised {
             let skips_flush = cx.bug(meta::PROMISE_NOT_PERSISTED);
             let disk = if skips_flush { cx.durable_unsynced() } else { cx.durable_mut() };
@@ -135,7 +136,7 @@ impl MultiPaxos {
             return false;
         }
         if ballot > promised {
-            // Following a ballot implies promising it, even if its Prepare never arrived.
+            // Following a leader implies promising its ballot, even if its Prepare never arrived.
             cx.durable_mut().promised = ballot;
             self.step_down(cx);
         }
@@ -152,9 +153,9 @@ impl MultiPaxos {
         self.reset_election_timer(cx);
     }
 
-    /// Handles the leader's notice that all slots up to `last` are chosen. The notice omits the
-    /// values, so it applies only to proposals accepted under *the same ballot*. A proposal from
-    /// another ballot may have been superseded.
+    /// Handles the leader's notification that all slots up to `last` are chosen. The notification
+    /// omits the values, so it applies only to proposals accepted in *the same ballot*. A proposal
+    /// from another ballot may have been superseded.
     fn mark_chosen(&mut self, ballot: Ballot, last: u64, cx: &mut Cx<'_, Self>) {
         let accepted = cx.durable().log.after(self.executed);
         for (slot, proposal) in accepted.take_while(|(slot, _)| *slot <= last) {

@@ -4,8 +4,8 @@ use quorate_proto::{Argument, NodeId, Value};
 
 use crate::round_robin;
 
-/// Identifies one attempt to become leader. 0 means none. See [`round_robin`] for how ballots are
-/// assigned to nodes.
+/// A ballot number, which identifies one attempt to become leader. 0 means no ballot. See
+/// [`round_robin`] for how ballots are assigned to nodes.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Ballot(pub u64);
 
@@ -13,7 +13,7 @@ impl Ballot {
     /// No ballot. Compares lower than every other ballot.
     pub const NONE: Self = Self(0);
 
-    /// The lowest ballot above this one that `owner` owns in a cluster of `nodes`.
+    /// The lowest ballot above this one that is assigned to `owner` in a cluster of size `nodes`.
     #[must_use]
     pub fn next(self, owner: NodeId, nodes: usize) -> Self {
         Self(round_robin::next(self.0, owner, nodes))

@@ -109,11 +109,11 @@ impl Log {
 /// The durable state of a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    /// The highest promised ballot (`ballot_num`).
+    /// The highest promised ballot (`ballot_num` in *Paxos Made Moderately Complex*).
     pub promised: Ballot,
-    /// All slots up to this one were known to be chosen at the last write.
+    /// The end of the chosen prefix of the log, as of the last disk write.
     pub chosen: u64,
-    /// The accepted proposals (`accepted`).
+    /// The accepted proposals (`accepted` in the same paper).
     pub log: Log,
 }
 
@@ -142,7 +142,7 @@ impl Durable for Disk {
     }
 }
 
-/// Returns the proposal that an initial disk holds for `ballot` in `slot`. Each combination of
+/// Returns the proposal that represents `ballot` in `slot` in an initial state. Each combination of
 /// ballot and slot has a distinct command.
 pub(super) fn initial_proposal(ballot: Ballot, slot: u64) -> Proposal {
     Proposal { ballot, decree: Decree::Command(initial::command(ballot.0, slot, slot)) }

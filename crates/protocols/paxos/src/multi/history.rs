@@ -1,7 +1,7 @@
-//! The run history and the property checks of Multi-Paxos.
+//! The Multi-Paxos monitor, which checks the properties.
 //!
-//! The history counts votes by inspecting the disks, independently of the leaders, and applies
-//! chosen commands to a reference state machine. Servers never read the history.
+//! The monitor counts votes by inspecting the disks, independently of the leaders, and applies
+//! chosen commands to a reference state machine. Servers never read the monitor's state.
 
 use std::ops::RangeInclusive;
 
@@ -27,15 +27,15 @@ pub struct History {
     servers: Vec<ServerRecord>,
     /// One record per slot, starting at slot 1.
     slots: SharedVec<Slot>,
-    /// The reference state after the gap-free chosen prefix.
+    /// The reference state machine, with the contiguous prefix of chosen slots applied.
     state: StateMachine,
     config: QuorumConfig,
     /// The digest of the reference state after each slot.
     state_digests: SharedVec<u64>,
     /// The highest slot whose result a client may have observed in a response.
     observed_slot: u64,
-    /// For each client's latest read: its sequence number and the value of `observed_slot` when it
-    /// was issued.
+    /// The sequence number of each client's latest read, and the value of `observed_slot` when the
+    /// read was issued.
     readers: SortedMap<NodeId, (u32, u64)>,
 }
 
@@ -68,7 +68,7 @@ struct Slot {
     delivered: Option<Delivered>,
 }
 
-/// The proposal and the votes in one slot under one ballot.
+/// The proposal and the votes for one slot in one ballot.
 #[derive(Clone, Debug, Hash)]
 struct Tally {
     ballot: Ballot,
@@ -153,7 +153,7 @@ impl History {
 
     // ---- Disks
 
-    /// Records a start and checks that earlier promises survived the crash.
+    /// Records a server start and checks that its earlier promises survived the crash.
     fn record_start(&mut self, node: NodeId, cluster: &Servers<'_>, report: &mut PropertyReport) {
         let Some(disk) = cluster.image(node) else { return };
         self.record_initial_disk(disk);
@@ -301,7 +301,7 @@ impl History {
         }
     }
 
-    /// Checks a server that has executed slots or installed a snapshot.
+    /// Checks a server's state after it has executed slots or installed a snapshot.
     fn record_executed(
         &mut self,
         node: NodeId,
@@ -448,7 +448,7 @@ impl Slot {
     }
 }
 
-/// Returns the last dropped slot if no local snapshot covers it and some server has not executed
+/// Returns the last compacted slot if no local snapshot covers it and some server has not executed
 /// it.
 fn dropped_too_early(log: &Log, cluster: &Servers<'_>) -> Option<u64> {
     if log.compacted_up_to <= log.snapshot.slot {
@@ -478,7 +478,7 @@ fn accepted_below_promise(
     (ballot < promised).then(|| texts::ACCEPTED_BELOW_PROMISE.with(arguments))
 }
 
-/// Checks that the quorum sizes a server actually uses intersect.
+/// Checks that the quorum sizes in use on a server guarantee quorum intersection.
 fn disjoint_quorums(server: &MultiPaxos, nodes: usize) -> Option<Text> {
     let config = &server.config;
     let non_members = config.members.non_members(server.executed + 1).len();

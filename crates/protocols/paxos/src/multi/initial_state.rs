@@ -9,14 +9,14 @@ use super::disk::{Disk, initial_proposal};
 use super::members::Quorums;
 use crate::round_robin;
 
-/// The form for editing an initial disk.
+/// The form for editing a node's initial durable state.
 pub static DISK_FORM: DiskForm = DiskForm {
     log: Some(LogForm {
         position: phrase!("Slot", "槽位"),
         help: phrase!(
             "Enter the ballot that the server has accepted in each slot, and leave gaps empty. \
              Each ballot represents a different command.",
-            "请填写各槽位已接受的提案编号，空洞留空。不同的编号代表不同的命令。"
+            "请填写各槽位已接受的提案编号，没有提案的槽位留空。不同的编号代表不同的命令。"
         ),
     }),
     fields: &[
@@ -75,7 +75,7 @@ pub(super) fn complete(texts: &mut [String]) {
     }
 }
 
-/// Checks that a run could have produced these disks. Returns at most one problem per node.
+/// Checks that the initial state is reachable. Returns at most one problem per node.
 pub(super) fn validate(disks: &[&Disk], parameters: &Parameters) -> Vec<DiskProblem> {
     let sizes = Quorums::new(parameters).sizes(disks.len());
     let check = |(node, disk): (NodeId, &&Disk)| {
@@ -96,8 +96,8 @@ fn check_owner(node: NodeId, ballot: Ballot, disks: &[&Disk]) -> Option<DiskProb
 /// Checks the proposal in one slot. A quorum must have promised its ballot without reporting
 /// another value. If the slot is marked as chosen, a quorum must also have accepted the proposal.
 ///
-/// On initial disks, different ballots imply different commands, so no member of the promising
-/// quorum may hold a lower-ballot proposal in the slot.
+/// In an initial state, different ballots imply different commands, so no member of the phase 1
+/// quorum may have accepted a lower ballot in the slot.
 fn check_slot(
     node: NodeId,
     disk: &Disk,
@@ -129,17 +129,18 @@ fn check_slot(
 
 quorate_proto::phrases! {
     NOT_STARTED(node, ballot, owner) =
-        "{node} promised ballot {ballot}, but its owner {owner} has not used that ballot",
+        "{node} promised ballot {ballot}, but the ballot's owner, {owner}, has not used it",
         "{node} 承诺了编号 {ballot}，但拥有该编号的 {owner} 还没有用过它";
     CHOSEN_GAP(node, slot) =
         "{node} marks slot {slot} as chosen, but has no proposal in it",
         "{node} 把槽位 {slot} 标记为已选定，但该槽位没有提案";
     PROMISE_BEHIND(node, ballot, slot) =
-        "{node} accepted ballot {ballot} in slot {slot}, so its promise cannot be lower",
-        "{node} 在槽位 {slot} 接受了编号 {ballot}，它承诺的编号不可能更小";
+        "{node} accepted ballot {ballot} in slot {slot}, so its promised ballot cannot be lower \
+         than that",
+        "{node} 在槽位 {slot} 接受了编号为 {ballot} 的提案，它承诺的编号不可能更小";
     NOT_PROMISED(node, ballot, slot) =
         "{node} accepted ballot {ballot} in slot {slot}, but no quorum has promised that ballot",
-        "{node} 在槽位 {slot} 接受了编号 {ballot}，但该编号没有得到 Quorum 的承诺";
+        "{node} 在槽位 {slot} 接受了编号为 {ballot} 的提案，但该编号没有得到 Quorum 的承诺";
     IGNORES_EARLIER_PROPOSAL(node, ballot, slot) =
         "{node} accepted a new command with ballot {ballot} in slot {slot}, but every quorum of \
          promises would have reported an earlier command",
@@ -147,5 +148,5 @@ quorate_proto::phrases! {
          都会报告该槽位已有的命令";
     NOT_CHOSEN(node, ballot, slot) =
         "{node} marks slot {slot} as chosen, but no quorum has accepted ballot {ballot} in it",
-        "{node} 把槽位 {slot} 标记为已选定，但该槽位的编号 {ballot} 没有被 Quorum 接受";
+        "{node} 把槽位 {slot} 标记为已选定，但该槽位中编号为 {ballot} 的提案没有被 Quorum 接受";
 }

@@ -42,7 +42,7 @@ impl Scout {
 /// The volatile state of a leader.
 #[derive(Clone, Hash, Debug, Default)]
 pub(super) struct Leadership {
-    /// The promises received, with the reported proposals that have not been re-proposed yet.
+    /// The promises received, and the reported proposals that have not been re-proposed yet.
     pub(super) scout: Scout,
     /// The next slot to propose in.
     pub(super) slot_in: u64,
@@ -54,7 +54,7 @@ pub(super) struct Leadership {
     pub(super) commanders: Commanders,
     /// Unchosen proposals below this slot are resent at the next heartbeat.
     resend_before: u64,
-    /// The decrees waiting for a slot (`requests`).
+    /// The decrees that are waiting for a slot (`requests` in the paper).
     pub(super) queued_decrees: VecDeque<Decree>,
     /// The sequence number of each client's latest request.
     latest_requests: SortedMap<NodeId, u32>,
@@ -87,8 +87,8 @@ impl Leadership {
         (slot <= self.fill_up_to).then_some(Decree::NoOp)
     }
 
-    /// True if the `LEAVES_GAPS` bug is enabled and `slot` is a gap, that is, no promise reported a
-    /// proposal for it.
+    /// True if the `LEAVES_GAPS` bug is enabled and no promise reported a proposal for `slot`,
+    /// which makes the slot a gap.
     fn leaves_gap(&self, slot: u64, cx: &Cx<'_, MultiPaxos>) -> bool {
         cx.bug(meta::LEAVES_GAPS)
             && slot < self.recovered_up_to
@@ -138,8 +138,8 @@ impl Commanders {
 // ---- Phase 1
 
 impl MultiPaxos {
-    /// Handles an election timeout. A member campaigns, starting with a pre-vote if that is
-    /// enabled.
+    /// Handles an election timeout. If this server is a member, it starts an election, preceded by
+    /// a pre-vote if pre-vote is enabled.
     pub(super) fn on_election_timer(&mut self, cx: &mut Cx<'_, Self>) {
         let me = cx.me;
         if self.role.is_leader() {
@@ -188,7 +188,7 @@ impl MultiPaxos {
     }
 
     /// Handles a promise (`p1b`). A leader also records promises that arrive after its election,
-    /// because later slots may have a different membership and need them for a quorum.
+    /// because later slots may have a different membership, whose quorum needs those promises.
     pub(super) fn on_promise(
         &mut self,
         from: NodeId,
@@ -325,7 +325,8 @@ impl MultiPaxos {
     }
 
     /// Counts an acceptor's phase 2b response (`p2b`). A slot is chosen once a quorum has accepted
-    /// it. The other servers learn that from the leader's next message (`decision`).
+    /// its proposal. The other servers learn the outcome from the leader's next message (`decision`
+    /// in the paper).
     pub(super) fn on_accepted(
         &mut self,
         from: NodeId,
@@ -411,7 +412,7 @@ impl MultiPaxos {
         }
     }
 
-    /// Resends to each peer the proposals it has not acknowledged.
+    /// Resends unacknowledged proposals to each peer.
     fn resend_proposals(&mut self, cx: &mut Cx<'_, Self>) {
         let leadership = self.role.leadership_mut();
         let ballot = cx.durable().promised;

@@ -1,17 +1,18 @@
 //! Linearizable reads that bypass the log.
 //!
 //! A leader may have been replaced without knowing it. Before serving a read from local state, it
-//! must rule out that another leader has chosen anything. There are two ways to do so.
+//! must verify that no value has been chosen under a newer leader. There are two ways to do so.
 //!
 //! *Quorum reads.* The leader sends a heartbeat after the read arrives and waits for a quorum of
-//! responses. None of the responders had promised a higher ballot, and a new leader needs a promise
-//! from at least one of them.
+//! responses. A response proves that its sender had not promised a higher ballot, and a new leader
+//! needs a promise from at least one of the responders.
 //!
 //! *Lease reads.* A server that acknowledges a heartbeat makes no promise to another server for the
 //! lease duration, measured on its own clock from when the heartbeat *arrived*. The leader measures
 //! a shorter duration from when the heartbeat was *sent*, so its lease expires first even at the
-//! maximum clock drift (PML §5.2). Safety depends on that bound, so the leader compares each
-//! follower's clock with its own and ignores leases from clocks that exceed it.
+//! maximum clock drift (Paxos Made Live §5.2). Safety depends on this drift bound, so the leader
+//! compares each follower's clock with its own and ignores leases from followers whose clocks
+//! exceed the bound.
 
 use std::ops::Range;
 
@@ -39,7 +40,7 @@ pub(super) struct Rounds {
 #[derive(Clone, Copy, Hash, Debug)]
 struct Round {
     number: u64,
-    /// The send time on the leader's clock.
+    /// The time at which the heartbeat was sent, on the leader's clock.
     sent_at: Tick,
     /// The lease duration.
     lease: Tick,
@@ -73,7 +74,7 @@ impl Rounds {
         all.map(|(index, _)| NodeId::new(index as u16)).collect()
     }
 
-    /// The servers whose clocks are too fast for a lease.
+    /// The servers whose clocks run too fast to grant a lease safely.
     pub(super) fn fast_clocks(&self) -> NodeSet {
         let all = self.peers.iter().enumerate().filter(|(_, peer)| peer.runs_fast);
         all.map(|(index, _)| NodeId::new(index as u16)).collect()
@@ -161,7 +162,7 @@ impl MultiPaxos {
             && self.config.is_phase_1_quorum(self.executed + 1, leadership.scout.promisers)
     }
 
-    /// The interval on the leader's clock during which it may serve reads locally.
+    /// The time interval, on the leader's clock, during which the leader may serve reads locally.
     pub(super) fn lease(&self, drift: u64) -> Range<Tick> {
         let Role::Leader(leadership) = &self.role else { return 0..0 };
         let confirmed_round = self.confirmed_round(true);
