@@ -100,26 +100,28 @@ phrases! {
         "{node} removed its own entry {index} while it was the leader of term {term}",
         "{node} 在担任任期 {term} 的 Leader 期间删除了自己的条目 {index}";
     LOGS_DIFFER(node, index, term) =
-        "{node}'s log up to entry {index} (term {term}) differs from another log with that entry",
+        "{node}'s log and another log both contain entry {index} (term {term}), but they differ at \
+         or before that entry",
         "{node} 的日志与另一份日志都有条目 {index}（任期 {term}），但截至该条目的内容不一致";
     LEADER_MISSING_ENTRY(node, term, index) =
         "{node} is the leader of term {term} but lacks the committed entry {index}",
         "{node} 是任期 {term} 的 Leader，却缺少已提交的条目 {index}";
     APPLIED_ENTRY_MISMATCH(node, index) =
-        "{node} applied an entry at index {index} that differs from the one applied there earlier",
-        "{node} 在索引 {index} 处应用的条目与此前应用过的不同";
+        "{node} applied an entry at index {index} that differs from the entry previously applied \
+         at that index",
+        "{node} 在索引 {index} 处应用的条目，与此前在该索引处应用过的条目不同";
     NO_QUORUM(node, index, count, needed) =
         "{node} committed entry {index} with only {count} of the {needed} required copies on disk",
         "{node} 提交了条目 {index}，但只有 {count} 个副本落盘，需要 {needed} 个";
     QUORUM_LOST(index, count) =
-        "the committed entry {index} remains on only {count} of the servers, so some majority \
-         lacks it",
+        "the committed entry {index} remains on only {count} of the servers, so there is a \
+         majority without it",
         "已提交的条目 {index} 只剩 {count} 个副本，存在不含该条目的多数派";
     OUT_OF_ORDER(node, applied, commit, last) =
         "{node}'s indexes are out of order: lastApplied {applied}, commitIndex {commit}, last log \
          index {last}",
-        "{node} 的索引顺序有误：lastApplied 为 {applied}，commitIndex 为 {commit}，最后索引为 \
-         {last}";
+        "{node} 的索引大小关系有误：lastApplied 为 {applied}，commitIndex 为 {commit}，\
+         最后一条日志的索引为 {last}";
     TERM_DECREASED(node, before, after) =
         "{node}'s current term decreased from {before} to {after}",
         "{node} 的当前任期从 {before} 回退到 {after}";
@@ -129,7 +131,7 @@ phrases! {
     TERMS_OUT_OF_ORDER(node, before, after) =
         "{node} has an entry from term {before}, but its current term or the term of a later entry \
          is only {after}",
-        "{node} 有任期为 {before} 的条目，但后续条目的任期或当前任期却只有 {after}";
+        "{node} 的日志中有任期为 {before} 的条目，但其后续条目的任期或该节点的当前任期仅为 {after}";
     VOTE_NOT_STORED(node, term) =
         "{node} sent its vote for term {term} before persisting it",
         "{node} 在任期 {term} 的选票尚未落盘就已发出";
@@ -149,11 +151,12 @@ phrases! {
         "{node} requests pre-votes although {leader} is transferring leadership to it",
         "{leader} 正在向 {node} 转移领导权，后者却发起了 PreVote";
     AHEAD_OF_LEADER(node, index, term, leader) =
-        "{node} has entry {index} of term {term}, which that term's leader {leader} lacks",
-        "{node} 有任期 {term} 的条目 {index}，而该任期的 Leader {leader} 却没有";
+        "{node} has entry {index} from term {term}, but {leader}, the leader of that term, does \
+         not",
+        "{node} 有任期 {term} 的条目 {index}，而该任期的 Leader {leader} 却没有这个条目";
     STALE_CONFIGURATION(node, used, logged) =
-        "{node} uses a configuration with the voters {used}, but the latest one in its log has the \
-         voters {logged}",
+        "{node} is using a configuration with voters {used}, but the latest configuration in its \
+         log has voters {logged}",
         "{node} 所用配置的投票成员是 {used}，而日志中最新配置的投票成员是 {logged}";
     MULTIPLE_VOTERS_CHANGED(node, index) =
         "the configuration that {node} appended at index {index} changes several voters at once",
@@ -162,21 +165,23 @@ phrases! {
         "{node} appended a configuration at index {index} before the previous one was committed",
         "前一配置尚未提交，{node} 就在索引 {index} 处追加了新配置";
     NO_CURRENT_TERM_COMMIT(node, index) =
-        "{node} appended a configuration at index {index} before it committed an entry of its term",
+        "{node} appended a configuration at index {index} before committing an entry from its \
+         current term",
         "{node} 尚未提交本任期的日志条目，就在索引 {index} 处追加了配置";
     WRONG_SNAPSHOT(node, index) =
         "{node}'s snapshot does not match the committed entries up to index {index}",
         "{node} 的快照与截至索引 {index} 的已提交条目不符";
     COMPACTED_UNAPPLIED(node, index, applied) =
         "{node} compacted its log up to index {index}, but has applied it only up to {applied}",
-        "{node} 已把日志压缩到索引 {index}，却只应用到 {applied}";
+        "{node} 已把日志压缩到索引 {index}，但状态机只应用到索引 {applied}";
     STALE_READ(node, operation, index) =
         "{node} returned a stale value for {operation}: index {index} was committed before the \
          read began",
         "{node} 对 {operation} 返回了过期的值：读请求开始前，索引 {index} 就已提交";
     VOTE_WITHHELD(node, candidate) =
-        "{node} rejected {candidate} although it had voted for that candidate or was following it",
-        "{node} 拒绝了 {candidate}，但此前投票或跟随的正是该节点";
+        "{node} denied its vote to {candidate}, although it had voted for or was following that \
+         server",
+        "{node} 拒绝给 {candidate} 投票，但它此前已投票给该节点，或正在跟随该节点";
     APPLIED_TWICE(client, sequence) =
         "request {sequence} from {client} was applied twice",
         "{client} 的第 {sequence} 个请求被应用了两次";
@@ -198,15 +203,15 @@ phrases! {
         "a minimum election timeout that does not exceed the maximum",
         "最小选举超时不大于最大选举超时";
     LEASE_NEEDS_CHECK_QUORUM =
-        "Lease reads without CheckQuorum can stall the cluster: a leader that reaches only a \
+        "Lease reads without CheckQuorum can stall the cluster: a leader that can reach only a \
          minority keeps renewing its lease with those servers, which can block every election. \
          Enable checkquorum to prevent this.",
         "启用租约读而不启用 CheckQuorum 可能使集群停滞：只能连通少数派的 Leader 会不断续租，\
          可能导致始终选不出新 Leader。启用 checkquorum 可避免此问题。";
     PRE_VOTE_NEEDS_CHECK_QUORUM =
-        "PreVote without CheckQuorum can stall the cluster: if a leader reaches only a minority, \
-         those followers keep rejecting all candidates, which can block every election. Enable \
-         checkquorum to prevent this.",
+        "PreVote without CheckQuorum can stall the cluster: if a leader can reach only a minority, \
+         the followers in that minority keep rejecting all candidates, which can block every \
+         election. Enable checkquorum to prevent this.",
         "启用 PreVote 而不启用 CheckQuorum 可能使集群停滞：Leader 只能连通少数派时，\
          仍与它连通的 Follower 会拒绝所有 Candidate，可能导致始终选不出新 Leader。\
          启用 checkquorum 可避免此问题。";
@@ -216,9 +221,9 @@ phrases! {
     BATCH = "Maximum entries per message", "每条消息的最大条目数";
     PIPELINE = "Maximum in-flight messages per follower", "每个 Follower 的最大未确认消息数";
     BACKOFF = "Log backtracking", "日志回退策略";
-    BACKOFF_NAIVE = "one entry at a time", "每次一个条目";
-    BACKOFF_TERM = "to the start of the conflicting term", "退到冲突任期的开头";
-    BACKOFF_FAST = "skip terms on both sides", "双方按任期跳过";
+    BACKOFF_NAIVE = "one entry at a time", "每次回退一个条目";
+    BACKOFF_TERM = "to the start of the conflicting term", "回退到冲突任期的开头";
+    BACKOFF_FAST = "skip terms on both sides", "双方都按任期回退";
     NO_OP_SWITCH = "No-op at the start of a term", "任期开始时追加 no-op";
     PRE_VOTE_SWITCH = "PreVote", "PreVote";
     CHECK_QUORUM_SWITCH =

@@ -36,15 +36,15 @@ impl Raft {
         self.try_send_timeout_now(target, cx);
     }
 
-    /// Sends TimeoutNow if `target` is the transfer target and has the entire log.
+    /// Sends TimeoutNow if `target` is the transfer target and its log is up to date.
     pub(crate) fn try_send_timeout_now(&mut self, target: NodeId, cx: &mut Cx<'_, Self>) {
         let leadership = self.role.leadership_mut();
         let is_caught_up =
             leadership.progress[target.index()].match_index == cx.durable().last_index();
         if leadership.transfer == Some(target) && (is_caught_up || cx.bug(meta::TRANSFERS_EARLY)) {
             cx.rule(&rules::SENDS_TIMEOUT_NOW, [cx.me.into(), target.into()]);
-            // Voters will vote for the target despite the leases that they granted, so stop relying
-            // on those leases.
+            // The other servers will vote for the target even though they granted this leader a
+            // lease, so the lease is no longer safe to use.
             leadership.reads.is_lease_revoked |= !cx.bug(meta::KEEPS_LEASE);
             // Do not wait for the disk: a slow write could delay the message until after the
             // transfer is aborted.
@@ -53,7 +53,7 @@ impl Raft {
     }
 
     /// Starts an election immediately. PreVote is skipped, because the other servers still have an
-    /// active leader and would reject it.
+    /// active leader and would reject the pre-vote request.
     pub(crate) fn on_timeout_now(&mut self, leader: NodeId, term: u64, cx: &mut Cx<'_, Self>) {
         self.observe_term(term, cx);
         if term != cx.durable().current_term || self.role.is_leader() || !self.may_lead(cx.me) {

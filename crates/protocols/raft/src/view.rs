@@ -93,8 +93,8 @@ impl Inspect<Disk> for Raft {
             self.configurations.index > 0 || Settings::of(parameters).spares > 0;
         if membership_can_vary && self.suffrage == Suffrage::Voter {
             let all_voters = latest.voters.iter().chain(latest.old_voters.iter());
-            // Derive the ID by treating the voters as digits in a base larger than the cluster
-            // size.
+            // Derive the group ID by treating the voter IDs as digits in a base larger than the
+            // cluster size.
             let digits = all_voters.map(|voter| voter.index() as u64 + 1);
             let id = digits.fold(0, |id: u64, digit| id.wrapping_mul(131).wrapping_add(digit));
             view.group = Some(NodeGroup { id, label: voters(latest) });
@@ -163,7 +163,7 @@ struct Tally {
 }
 
 impl Tally {
-    /// The meter for the voter set that still lacks a majority.
+    /// Returns the progress indicator for the voter set that still lacks a majority.
     fn meter(&self, configuration: &Configuration) -> Meter {
         let voters = configuration.voters_lacking_majority(self.servers);
         let is_joint = configuration.is_joint();
@@ -173,7 +173,7 @@ impl Tally {
         )
     }
 
-    /// The meters for the old and the new voters.
+    /// Returns one progress indicator for the old voters and one for the new voters.
     fn joint_meters(&self, configuration: &Configuration) -> Vec<Meter> {
         let Configuration { voters, old_voters, .. } = *configuration;
         vec![
@@ -232,8 +232,8 @@ fn relations(server: &Raft, disk: &Disk) -> Vec<Relation> {
     follows.into_iter().chain(transfer).chain(votes).collect()
 }
 
-/// The replicas of the first uncommitted entry from the leader's term. Committing that entry also
-/// commits all earlier entries (§5.4.2).
+/// Counts the replicas of the first uncommitted entry from the leader's term. Committing that entry
+/// also commits all earlier entries (§5.4.2).
 fn replication_tally(leadership: &Leadership, server: &Raft, disk: &Disk) -> Option<Tally> {
     let is_current_term =
         |index: &u64| disk.entry(*index).is_some_and(|entry| entry.term == disk.current_term);
@@ -242,8 +242,8 @@ fn replication_tally(leadership: &Leadership, server: &Raft, disk: &Disk) -> Opt
     Some(Tally { label: texts::COPIES.with([index.into()]), servers })
 }
 
-/// The leader's lease, which is valid as long as a quorum's grants have not expired. A leader that
-/// is a quorum by itself needs no lease.
+/// Returns the leader's lease, which is valid while the leader holds unexpired grants from a
+/// quorum. A leader that is a quorum by itself needs no lease.
 fn lease(leadership: &Leadership, server: &Raft, parameters: &Parameters) -> Option<Lease> {
     let Settings { reads, lease: duration, .. } = Settings::of(parameters);
     let me = server.leader.filter(|_| reads == ReadMode::Lease)?;
@@ -256,14 +256,14 @@ fn lease(leadership: &Leadership, server: &Raft, parameters: &Parameters) -> Opt
     (!lasts_until(&u64::MAX)).then_some(Lease { valid: 0..until.unwrap_or(0), duration })
 }
 
-/// The servers that have confirmed the leader for the oldest pending read.
+/// Counts the servers that have confirmed this server's leadership for the oldest pending read.
 fn confirmation_tally(leadership: &Leadership) -> Option<Tally> {
     let round = leadership.reads.pending.first()?.round;
     let servers = leadership.servers_where(|progress| progress.confirmed_round >= round);
     Some(Tally { label: texts::CONFIRMATIONS.text(), servers })
 }
 
-/// The most recent log entries.
+/// Builds the view of the most recent log entries.
 fn log(disk: &Disk, commit: u64, durable_index: u64) -> Strip {
     let base_index =
         disk.compacted.index + disk.log().len().saturating_sub(ENTRIES_SHOWN_MAX) as u64;

@@ -5,7 +5,7 @@ use quorate_proto::Durable;
 /// The state that survives a crash.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    /// The number of the last ring that the processor joined.
+    /// The sequence number of the last ring that this processor (node) joined.
     pub ring_number: u64,
 }
 

@@ -17,7 +17,7 @@ use crate::ring::Ring;
 
 type View<'a> = Cluster<'a, Totem>;
 
-/// The state that the property checks maintain across events.
+/// The monitor: the state that the property checks maintain across events.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct History {
     /// Every configuration that a processor has committed to or installed, keyed by packed ring ID.
@@ -26,7 +26,7 @@ pub struct History {
     pub(crate) nodes: Vec<ProcessorRecord>,
     /// The first transition observed between each pair of configurations.
     pub(crate) transitions: SortedMap<(u64, u64), Transition>,
-    /// For each pair of old and new rings, the first processor that moved between them, and the
+    /// Maps each (old ring, new ring) pair to the first processor that made this transition and the
     /// transitional configuration that it installed.
     pub(crate) ring_transitions: SortedMap<(u64, u64), (NodeId, u64)>,
     /// True if, at the last check, every processor was in a ring that all its members had
@@ -44,7 +44,7 @@ pub struct History {
 pub(crate) struct Configuration {
     /// The members, as reported by the first processor that installed the configuration.
     pub(crate) members: NodeSet,
-    /// The processors that committed to the configuration with a matching membership.
+    /// The processors that committed to the configuration and agreed with its member list.
     pub(crate) committed: NodeSet,
     /// The processors that installed the configuration.
     pub(crate) installed: NodeSet,
@@ -65,8 +65,8 @@ pub(crate) struct MessageRecord {
     pub(crate) sender_delivered_seq: u64,
     /// The processors that delivered it.
     pub(crate) delivered: NodeSet,
-    /// The processors that must deliver the message because some processor delivered it as safe in
-    /// their configuration.
+    /// The processors that must deliver the message because another member of their configuration
+    /// delivered it as safe.
     pub(crate) must_deliver: NodeSet,
 }
 
@@ -83,11 +83,11 @@ pub(crate) struct ProcessorRecord {
     pub(crate) skipped: Vec<u64>,
     /// The sequence numbers of the messages that the processor has sent but not yet delivered.
     pub(crate) undelivered_own: Vec<u64>,
-    /// The number of messages that the processor has both sent and delivered.
+    /// The number of its own messages that the processor has delivered.
     pub(crate) own_delivered: u64,
     /// The processor's deliveries in the current configuration.
     pub(crate) deliveries: DeliverySummary,
-    /// The ring and visit count at the last token visit.
+    /// The packed ring ID and the visit count as of the last token visit.
     pub(crate) last_visit: (u64, u64),
     /// The highest sequence number known to be safe.
     pub(crate) safe: u64,
@@ -152,7 +152,8 @@ pub(crate) struct InstallEvent {
     pub(crate) previous: PreviousState,
     /// True if this is a duplicate installation.
     pub(crate) is_duplicate: bool,
-    /// One of the processor's own messages from the old ring that it never delivered.
+    /// The sequence number of a message that the processor sent in the old ring but never
+    /// delivered, if there is one.
     pub(crate) undelivered: Option<u64>,
 }
 
@@ -259,7 +260,7 @@ impl History {
         Some(SendEvent { regular: *regular, configuration, conflicting: existing })
     }
 
-    /// If the delivery is a message, records it and returns the event.
+    /// Records a message delivery and returns the event. Returns `None` for a configuration change.
     pub(crate) fn record_delivery(
         &mut self,
         node: NodeId,
@@ -274,7 +275,7 @@ impl History {
         Some(self.record_message_delivery(node, message_id, command))
     }
 
-    /// Records the send of a message in a single-member ring, where nothing goes over the network.
+    /// Records that a message was sent in a single-member ring, which does not use the network.
     fn record_local_send(&mut self, node: NodeId, message_id: MessageId, cluster: &View<'_>) {
         let log = cluster.volatile(node).map(|node| &node.log);
         let is_match = |regular: &&Regular| MessageId::from_message(regular) == message_id;
@@ -311,7 +312,7 @@ impl History {
         DeliveryEvent { node, configuration, message_id, command, previous_seq, is_duplicate }
     }
 
-    /// If the delivery is a configuration change, records it and returns the event.
+    /// Records a configuration change and returns the event. Returns `None` for a message delivery.
     pub(crate) fn record_installation(
         &mut self,
         node: NodeId,
@@ -361,7 +362,7 @@ impl History {
         *self.processor_mut(node) = ProcessorRecord::default();
     }
 
-    /// Records whether the processor committed to a ring or held the token in its latest step.
+    /// Records any ring commitment or token visit in the processor's latest step.
     pub(crate) fn record_step(
         &mut self,
         node: NodeId,
@@ -409,8 +410,8 @@ impl History {
     }
 
     /// Monitors one processor at a time for progress. Returns `Some(true)` when that processor
-    /// delivers one of its own messages or has none pending, and `Some(false)` when monitoring of
-    /// the next processor starts.
+    /// delivers one of its own messages or has no pending messages, and `Some(false)` when
+    /// monitoring moves to the next processor.
     pub(crate) fn track_progress(&mut self, cluster: &View<'_>) -> Option<bool> {
         let has_pending_message = |node: NodeId| self.has_pending_message(node, cluster);
         let delivered =

@@ -39,7 +39,8 @@ impl Totem {
         self.proc_set.minus(self.fail_set)
     }
 
-    /// Handles a foreign message. A message from an unknown processor starts a merge.
+    /// Handles a message from another ring. If the sender is unknown to this processor, starts
+    /// merging the two rings.
     pub(crate) fn on_foreign_message(&mut self, from: NodeId, ring: RingId, cx: &mut Cx<'_, Self>) {
         let is_known = match &self.phase {
             Phase::Operational => self.ring.members.contains(from),
@@ -178,9 +179,9 @@ impl Totem {
         }
     }
 
-    /// Abandons a ring that all members had agreed to, and clears `fail_set`. Any member that
-    /// managed to install the ring has already cleared its `fail_set`. If this processor did not do
-    /// the same, the two processors might never agree on a membership.
+    /// Abandons an attempt to form a ring after all members had agreed to it, and clears
+    /// `fail_set`. Any member that managed to install the ring has already cleared its `fail_set`.
+    /// If this processor kept its own set, the two might never agree on a membership.
     fn abandon_attempt(&mut self, cx: &Cx<'_, Self>) {
         let (ring, members) = match &self.phase {
             Phase::Operational | Phase::Gather { .. } => return,
@@ -203,8 +204,8 @@ impl Totem {
         self.enter_gather(cx);
     }
 
-    /// Marks a processor as failed because it has kept the token's `aru` from advancing for too
-    /// long (§6.2.2).
+    /// Marks a processor as failed because it has held back the token's `aru` for too long
+    /// (§6.2.2).
     pub(crate) fn mark_receive_failure(&mut self, node: NodeId, cx: &mut Cx<'_, Self>) {
         cx.rule(&rules::ACCUSES, [cx.me.into(), node.into()]);
         self.abandon_attempt(cx);
@@ -227,7 +228,8 @@ impl Totem {
         self.enter_gather(cx);
     }
 
-    /// Creates and sends the commit token. Only the representative calls this.
+    /// Creates and sends the commit token. Only the representative (the member with the lowest ID)
+    /// calls this.
     fn propose_ring(&mut self, cx: &mut Cx<'_, Self>) {
         let members = self.proposed_members();
         let ring = RingId { number: self.ring_number + RING_STEP, representative: cx.me };
@@ -238,7 +240,8 @@ impl Totem {
         );
     }
 
-    /// Handles the commit token on its first rotation, second rotation or final return.
+    /// Handles the commit token on its first rotation, on its second rotation, or on its final
+    /// return to the representative.
     pub(crate) fn on_commit_token(&mut self, token: &CommitToken, cx: &mut Cx<'_, Self>) {
         let Some(position) = token.members.iter().position(|member| member == cx.me) else {
             return;
@@ -261,8 +264,8 @@ impl Totem {
             {
                 self.enter_commit(token.clone(), cx);
             }
-            // Also compare this processor's entry, because the token may be a retransmission from
-            // an earlier attempt or from before a crash.
+            // Also compare this processor's entry in the token, because the token may be a
+            // retransmission from an earlier attempt or from before a crash.
             Phase::Commit { ring, entry, .. }
                 if *ring == token.ring
                     && token.hop_count == position + size
@@ -282,8 +285,8 @@ impl Totem {
         }
     }
 
-    /// Commits to the ring on the commit token's first rotation, and adds this processor's state in
-    /// the old ring to the token.
+    /// Commits to the new ring on the commit token's first rotation, and adds this processor's
+    /// old-ring state to the token.
     fn enter_commit(&mut self, mut token: CommitToken, cx: &mut Cx<'_, Self>) {
         let CommitToken { ring, members, .. } = token;
         cx.rule(&rules::COMMITS_ITSELF, [cx.me.into(), ring.number.into(), members.into()]);

@@ -17,8 +17,8 @@ quorate_proto::kinds! {
 /// A unique configuration ID: a sequence number and the processor that proposed it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct RingId {
-    /// The ring's sequence number. Regular rings use multiples of [`RING_STEP`], which leaves
-    /// numbers free for transitional configurations.
+    /// The ring's sequence number. Regular configurations use multiples of [`RING_STEP`], which
+    /// leaves the numbers in between for transitional configurations.
     pub number: u64,
     /// The member with the lowest ID.
     pub representative: NodeId,
@@ -43,7 +43,7 @@ impl RingId {
 
     /// Returns the ID of the transitional configuration through which `members` enter this ring.
     ///
-    /// Its number is this ring's number minus one, which no regular ring uses. Groups from
+    /// Its number is this ring's number minus one, which no regular configuration uses. Groups from
     /// different old rings have different representatives, so the ID is unique. (The paper
     /// subtracts two in §6.2.2 and one in §7.2. Either choice works.)
     #[must_use]
@@ -108,17 +108,17 @@ pub struct Token {
     pub retrans_flg: Option<NodeId>,
 }
 
-/// A member's entry on the commit token.
+/// A member's entry in the commit token.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct MemberEntry {
     /// The member's old ring.
     pub old_ring: RingId,
-    /// `old_my_aru`: its `aru` in the old ring.
+    /// `old_my_aru`: the member's `aru` in the old ring.
     pub aru: u64,
-    /// `high_delivered`: the last sequence number that it delivered in the old ring.
+    /// `high_delivered`: the last sequence number that the member delivered in the old ring.
     pub high_delivered: u64,
-    /// The senders whose messages the member must deliver because it acknowledged them in an
-    /// earlier recovery attempt.
+    /// The senders whose messages the member must deliver, because it acknowledged those messages
+    /// in an earlier recovery attempt.
     pub obligation_set: NodeSet,
 }
 
@@ -151,8 +151,8 @@ pub enum Message {
     },
     /// The token, sent to the next member of the ring.
     Token(Token),
-    /// A membership proposal, broadcast without holding the token. A sender that lists itself as
-    /// failed is leaving.
+    /// A membership proposal, which a processor may broadcast without holding the token. A sender
+    /// that lists itself as failed is leaving the ring.
     Join {
         /// All processors known to the sender.
         proc_set: NodeSet,

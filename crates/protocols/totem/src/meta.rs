@@ -1,4 +1,4 @@
-//! Totem metadata: defaults, known bugs and common misconceptions.
+//! Totem metadata: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
@@ -9,7 +9,7 @@ use crate::{lessons, rules, texts, view};
 
 /// Indices into [`Meta::notices`].
 pub(crate) mod notice {
-    /// A transitional configuration: the members of the new ring that share an old ring.
+    /// A transitional configuration: the members of the new ring that come from the same old ring.
     pub(crate) const TRANSITIONAL: u8 = 0;
     /// A regular configuration: all members of the new ring.
     pub(crate) const REGULAR: u8 = 1;
@@ -83,7 +83,7 @@ quorate_proto::bugs! {
     SAFE_AFTER_ONE_VISIT = "t1" breaks ["SafeDelivery", "SafeIsEverywhere"]
          from "Totem §5.2":
         "A node treats a message as safe after one token visit instead of two consecutive visits.",
-        "节点只持有一次令牌就认定消息满足 Safe 交付条件，没有连续检查两次 aru。";
+        "节点只检查一次令牌的 aru 就认定消息满足 Safe 交付条件，而不是连续检查两次。";
     NEVER_RAISES_ARU = "t2" breaks ["Progress"] from "Totem §5.2":
         "A node that lowered the token's aru does not raise it after catching up.",
         "节点调低令牌的 aru 后，即使补齐了消息也不再将其调高。";
@@ -100,16 +100,16 @@ quorate_proto::bugs! {
     SKIPS_RECOVERY_RETRANSMISSION = "t6" breaks ["FailureAtomicity"] from "Totem §7":
         "The members of a new ring do not retransmit messages from their old ring.",
         "新环的成员不重传旧环的消息。";
-    SKIPS_TRANSITIONAL_CONFIGURATION = "t7" breaks ["SafeDelivery"] from "EVS §3.1":
+    SKIPS_TRANSITIONAL_CONFIGURATION = "t7" breaks ["SafeDelivery"] from "Moser et al. §3.1":
         "A node skips the transitional configuration and delivers the remaining messages in the \
          old regular configuration.",
         "节点跳过过渡配置，直接在旧的常规配置中交付剩余消息。";
-    DELIVERS_BEYOND_GAP = "t8" breaks ["CausalDelivery"] from "EVS §3.1":
+    DELIVERS_BEYOND_GAP = "t8" breaks ["CausalDelivery"] from "Moser et al. §3.1":
         "A node delivers all remaining messages from the old ring, even those that may depend on a \
          lost message.",
         "节点交付旧环剩余的全部消息，即使其中有些可能依赖已丢失的消息。";
     DISCARDS_RECOVERED_MESSAGES = "t9" breaks ["SafeDelivery"]
-        from "Agarwal, Figure 4.16; EVS §3.2":
+        from "Agarwal, Figure 4.16; Moser et al. §3.2":
         "When ring formation fails, a node discards recovered messages that it has already \
          acknowledged.",
         "组环失败时，节点丢弃自己在恢复过程中已确认的消息。";
@@ -118,8 +118,8 @@ quorate_proto::bugs! {
          it never installed it.",
         "组环失败后，节点在下次尝试时把未安装的环当作自己的旧环。";
     ACCEPTS_JOIN_MARKING_IT_FAILED = "t11" breaks ["Termination"] from "corosync cfbb021e":
-        "An operational node enters the gather phase even when the Join that it received lists it \
-         as failed. The paper specifies this behavior.",
+        "An operational node enters the gather phase even if the incoming Join lists it as failed. \
+         The paper specifies this behavior.",
         "即使收到的 Join 已把本节点列为故障，处于 Operational 状态的节点仍会进入 Gather 阶段。\
          论文就是这样规定的。";
     RETRANSMIT_RESETS_LOSS_TIMER = "t12" breaks ["Termination"] from "corosync b8878d2e":
@@ -151,18 +151,19 @@ quorate_proto::bugs! {
 quorate_proto::misconceptions! {
     "The sender holds the token until every node has acknowledged its message.",
     "发送者要等所有节点确认消息后才释放令牌。" =>
-        "The token is forwarded immediately. Agreed delivery needs no acknowledgment, and safe \
-         delivery waits until aru covers the message on two consecutive token visits. A node uses \
-         the token to request missing messages, and any member can retransmit them.",
-        "令牌总是立即传出。Agreed 交付不需要确认；Safe 交付要求连续两次持有令牌时 aru \
+        "The token is forwarded immediately. Agreed delivery needs no acknowledgment. Safe \
+         delivery waits until the token's aru is at least the message's sequence number on two \
+         consecutive visits. A node uses the token to request missing messages, and any member can \
+         retransmit them.",
+        "节点总是立即转发令牌。Agreed 交付不需要确认；Safe 交付要求连续两次持有令牌时 aru \
          都不小于消息序号。缺少消息的节点通过令牌请求重传，任何成员都可以响应。";
     "A ring is formed by one token rotation, started by the node with the lowest ID.",
     "ID 最小的节点发出令牌，转一圈后新环就建立了。" =>
         "The nodes first agree on which nodes are alive and which have failed. The commit token \
-         then circulates twice. Finally, the members exchange old messages and each delivers a \
-         transitional and a regular configuration.",
+         then circulates twice. Finally, the members exchange messages from their old rings, and \
+         each member installs a transitional configuration and then a regular one.",
         "各节点先就哪些节点存活、哪些节点故障达成一致，然后 Commit Token 传递两圈。最后，\
-         成员互相重传旧消息，并依次交付过渡配置和常规配置。";
+         成员互相重传旧环的消息，并依次安装过渡配置和常规配置。";
     "When a node leaves, the ring always stalls until a timeout.",
     "只要有节点退出，环就会停顿到超时为止。" =>
         "A node that leaves gracefully sends a leave message, and the others form a new ring \

@@ -23,7 +23,7 @@ pub struct Totem {
     pub phase: Phase,
     /// The most recently installed ring and its message buffer.
     pub ring: Ring,
-    /// The previous ring. Late messages from it do not count as foreign.
+    /// The previous ring. Late messages from that ring do not trigger a merge.
     pub previous_ring: Option<RingId>,
     /// The send queue.
     pub send_queue: Vec<QueuedMessage>,
@@ -34,7 +34,8 @@ pub struct Totem {
     /// The highest known ring number.
     pub ring_number: u64,
     /// The senders whose messages from this ring must be delivered. This processor acknowledged
-    /// those messages in an earlier recovery attempt, and other processors may have relied on that.
+    /// those messages in an earlier recovery attempt, and other processors may have relied on the
+    /// acknowledgment.
     pub obligation_set: NodeSet,
     /// True after an admin `leave` command. The processor runs as a single-member ring and sends
     /// nothing that could trigger a merge.
@@ -67,7 +68,7 @@ pub enum Phase {
         ring: RingId,
         /// Its members.
         members: NodeSet,
-        /// The processor's entry on the token.
+        /// The processor's entry in the commit token.
         entry: MemberEntry,
     },
     /// The members of the new ring are retransmitting messages from their old rings.
@@ -90,7 +91,7 @@ pub struct TokenVisit {
     pub token_seq: u64,
     /// The number of messages retransmitted.
     pub retransmitted: u32,
-    /// The number of new messages.
+    /// The number of new messages sent.
     pub sent: u32,
     /// The token's `seq`.
     pub seq: u64,
@@ -200,8 +201,8 @@ impl Protocol for Totem {
         let safe = match Settings::of(cx).guarantee {
             Guarantee::Agreed => false,
             Guarantee::Safe => true,
-            // Overwrites use safe delivery, so that no node applies an overwrite that could still
-            // be lost in a crash.
+            // Overwrites use safe delivery, so that no node applies one that could still be lost in
+            // a crash.
             Guarantee::ByOperation => {
                 !matches!(command.operation, Operation::Add { .. } | Operation::Get { .. })
             }
@@ -231,8 +232,8 @@ impl Protocol for Totem {
         !connected.is_empty()
     }
 
-    /// Returns true if two token rotations fit in the token loss timeout, and one round trip fits
-    /// in the Join interval.
+    /// Returns true if the token loss timeout allows for two token rotations, and the Join interval
+    /// allows for one round trip.
     fn is_timely(parameters: &Parameters, nodes: usize, delay: Tick, disk: Tick) -> bool {
         let duration = |timer| Settings::of(parameters).timer_duration(timer, nodes);
         let rotation = delay.saturating_mul(nodes as Tick);
@@ -253,8 +254,8 @@ impl Protocol for Totem {
 }
 
 impl Totem {
-    /// Returns the ring whose token the processor accepts: the installed ring or the one in
-    /// recovery.
+    /// Returns the ring whose token the processor accepts: the installed ring, or the new ring
+    /// during recovery.
     pub(crate) const fn active_ring(&mut self) -> Option<&mut Ring> {
         match &mut self.phase {
             Phase::Operational => Some(&mut self.ring),

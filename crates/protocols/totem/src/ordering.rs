@@ -102,8 +102,8 @@ impl Totem {
         token.backlog = (token.backlog + backlog).saturating_sub(ring.backlog);
         (ring.broadcasts, ring.backlog) = (broadcasts, backlog);
         let is_stalled = ring.track_aru_stall(token, stall_limit);
-        // Every member has held the token since the last visit. A message that `aru` covered on
-        // both visits has therefore reached every member.
+        // Every member has held the token since the last visit. If a message's sequence number was
+        // at most `aru` on both visits, every member has received the message.
         let safe_up_to =
             if safe_after_one_visit { token.aru } else { token.aru.min(ring.last_token_aru) };
         ring.safe = ring.safe.max(safe_up_to);
@@ -129,8 +129,8 @@ impl Totem {
         }
     }
 
-    /// Returns the number of broadcasts allowed on this visit: the remaining window, capped by the
-    /// per-visit limit (§8).
+    /// Returns the number of broadcasts allowed on this visit: the unused part of the flow control
+    /// window, capped by the per-visit limit (§8).
     fn allowance(&mut self, token: &Token, cx: &Cx<'_, Self>) -> u32 {
         if cx.bug(meta::IGNORES_WINDOW) {
             return u32::MAX;
@@ -147,8 +147,8 @@ impl Totem {
         }
     }
 
-    /// Retransmits the requested messages that this processor has, regardless of their original
-    /// sender.
+    /// Retransmits every requested message that is in this processor's buffer, regardless of its
+    /// original sender.
     fn retransmit_requested(
         &mut self,
         token: &mut Token,
@@ -210,7 +210,8 @@ impl Totem {
     /// have reached every member.
     pub(crate) fn deliver_ready(&mut self, cx: &mut Cx<'_, Self>) {
         if matches!(self.phase, Phase::Recovery(_)) {
-            return; // The old ring's remaining messages are delivered on installation.
+            // The old ring's remaining messages are delivered when the new ring is installed.
+            return;
         }
         let epoch = self.ring.id.number;
         let stops_at_gap = !cx.bug(meta::SKIPS_MISSING_MESSAGE);
@@ -232,8 +233,8 @@ impl Totem {
         self.ring.discard_stable();
     }
 
-    /// Delivers a message from the installed ring to the application, in configuration number
-    /// `epoch`.
+    /// Delivers a message from the installed ring to the application. `epoch` is the number of the
+    /// configuration in which it is delivered.
     pub(crate) fn deliver(&mut self, regular: &Regular, epoch: u64, cx: &mut Cx<'_, Self>) {
         self.ring.delivered = regular.seq;
         self.log.push(*regular);

@@ -1,9 +1,9 @@
-//! The properties of extended virtual synchrony (EVS §2.1) and the membership service (Totem §4.1),
-//! and the invariants that their proofs rely on.
+//! The properties of extended virtual synchrony (Moser et al., "Extended Virtual Synchrony", §2.1)
+//! and of the membership service (Totem §4.1), and the invariants that their proofs rely on.
 //!
-//! EVS 1.1 (events are partially ordered) and 1.2 (each processor's events are totally ordered)
-//! hold trivially in a simulator with one clock, so they are not checked. EVS 2.1 is listed with
-//! the other liveness properties.
+//! Specifications 1.1 (events are partially ordered) and 1.2 (each processor's events are totally
+//! ordered) of Moser et al. hold trivially in a simulator with one clock, so they are not checked.
+//! Specification 2.1 is listed with the other liveness properties.
 
 use quorate_proto::time::Tick;
 use quorate_proto::{Cluster, NodeId, NodeSet, Observation, Parameters, PropertyReport, Text};
@@ -21,41 +21,42 @@ use crate::texts;
 type View<'a> = Cluster<'a, Totem>;
 
 quorate_proto::properties! {
-    DELIVERED_WAS_SENT = always "DeliveredWasSent" from "EVS 1.3":
+    DELIVERED_WAS_SENT = always "DeliveredWasSent" from "Moser et al., Specification 1.3":
         "A message is delivered only after it was sent, and only in the configuration in which it \
          was sent or the transitional configuration that follows it.",
         "消息必须先发送后交付，而且只能在发送时所在的配置或紧随其后的过渡配置中交付。";
-    DELIVERED_ONCE = always "DeliveredOnce" from "EVS 1.4":
+    DELIVERED_ONCE = always "DeliveredOnce" from "Moser et al., Specification 1.4":
         "No node delivers a message twice.",
         "任何节点都不会重复交付同一条消息。";
-    SENT_IN_CONFIGURATION = always "SentInConfiguration" from "EVS 2.2-2.4":
+    SENT_IN_CONFIGURATION = always "SentInConfiguration" from
+        "Moser et al., Specifications 2.2-2.4":
         "A node sends messages only in the configuration that it most recently installed.",
         "节点只在自己最近安装的配置中发送消息。";
-    SELF_DELIVERY = always "SelfDelivery" from "EVS 3":
+    SELF_DELIVERY = always "SelfDelivery" from "Moser et al., Specification 3":
         "Unless it fails, a node delivers all of its own messages before it installs the next \
          ring.",
-        "除非发生故障，节点在安装下一个环之前会交付自己发送的所有消息。";
-    FAILURE_ATOMICITY = always "FailureAtomicity" from "EVS 4":
+        "只要不发生故障，节点在安装下一个环之前就会交付自己发送的所有消息。";
+    FAILURE_ATOMICITY = always "FailureAtomicity" from "Moser et al., Specification 4":
         "If two nodes move from the same configuration to the same next configuration, they have \
          delivered the same messages in the old one.",
         "两个节点如果一起从一个配置进入下一个配置，那么它们在前一个配置中交付的消息相同。";
-    CAUSAL_DELIVERY = always "CausalDelivery" from "EVS 5":
+    CAUSAL_DELIVERY = always "CausalDelivery" from "Moser et al., Specification 5":
         "A node that delivers a message has already delivered all of its causal predecessors from \
          the same ring.",
-        "节点交付一条消息之前，必须已经交付同一个环中因果序在它之前的所有消息。";
-    TOTAL_ORDER = always "TotalOrder" from "EVS 6.1, 6.2":
+        "节点交付一条消息之前，必须已经交付同一个环中在因果关系上先于它的所有消息。";
+    TOTAL_ORDER = always "TotalOrder" from "Moser et al., Specifications 6.1, 6.2":
         "Each sequence number in a ring identifies one message. Nodes deliver messages in sequence \
          number order and install rings in ring number order.",
         "环中每个序号只对应一条消息；节点按序号交付消息，按环号安装各个环。";
-    NO_GAPS = always "NoGaps" from "EVS 6.3":
-        "No node skips a message, except that in a transitional configuration a node may skip \
-         messages whose sender is not a member.",
+    NO_GAPS = always "NoGaps" from "Moser et al., Specification 6.3":
+        "No node skips a message. The only exception is a transitional configuration, in which a \
+         node may skip messages from non-members.",
         "节点不会跳过消息。唯一的例外是在过渡配置中，可以跳过非成员发送的消息。";
-    SAFE_DELIVERY = always "SafeDelivery" from "EVS 7.1":
+    SAFE_DELIVERY = always "SafeDelivery" from "Moser et al., Specification 7.1":
         "If a node delivers a message as safe, every member of that configuration delivers it or \
          fails.",
         "只要有节点以 Safe 方式交付了消息，该配置的每个成员都会交付它，除非发生故障。";
-    SAFE_INSTALLED = always "SafeInstalled" from "EVS 7.2":
+    SAFE_INSTALLED = always "SafeInstalled" from "Moser et al., Specification 7.2":
         "A node delivers a safe message in a regular configuration only after all members have \
          installed that configuration.",
         "只有所有成员都安装了某个常规配置，节点才会在其中交付 Safe 消息。";
@@ -78,8 +79,8 @@ quorate_proto::properties! {
         "如果节点认定某条消息满足 Safe 交付条件，那么环中每个成员都已收到该消息。";
     FLOW_CONTROL = always "FlowControl" from "Totem §8":
         "The number of broadcasts in one token rotation never exceeds the window size.",
-        "令牌每转一圈，广播数不超过窗口上限。";
-    TERMINATION = eventually "Termination" from "Totem §4.1; EVS 2.1"
+        "令牌每转一圈，广播的消息数不超过窗口大小。";
+    TERMINATION = eventually "Termination" from "Totem §4.1; Moser et al., Specification 2.1"
         pending AsReported within formation_deadline:
         "Within a bounded time, every node is in a ring that all of the ring's members have \
          installed.",
@@ -252,7 +253,7 @@ impl History {
     }
 
     /// Checks that no causal predecessor was skipped. A message's predecessors are the messages in
-    /// its ring that the sender had sent or delivered.
+    /// the same ring that its sender had previously sent or delivered.
     fn check_causal_delivery(&self, delivered: &DeliveryEvent) -> Option<Text> {
         let DeliveryEvent { node, message_id: MessageId { ring, seq }, .. } = *delivered;
         let sent = self.message_record(MessageId { ring, seq })?;
@@ -285,8 +286,8 @@ impl History {
         Some(texts::VIOLATION_GAP.with([node.into(), seq.into(), gap.into()]))
     }
 
-    /// Records that all members must deliver a safe message. Reports a violation if a member that
-    /// has not failed has already moved to another ring without delivering the message.
+    /// Records that all members must deliver a safe message. Reports a violation if a non-failed
+    /// member has already moved to another ring without delivering the message.
     fn check_safe_delivery(&mut self, delivered: &DeliveryEvent) -> Option<Text> {
         let DeliveryEvent { node, configuration, message_id, .. } = *delivered;
         let safe_message =
@@ -358,7 +359,7 @@ fn safe_delivery_violation(deliverer: NodeId, missing_member: NodeId, number: u6
     texts::VIOLATION_SAFE_DELIVERY.with([deliverer.into(), number.into(), missing_member.into()])
 }
 
-/// Returns a processor's state for a ring that it has installed or is recovering.
+/// Returns a processor's state for the given ring, if that ring is installed or in recovery.
 fn find_ring(state: &Totem, id: RingId) -> Option<&Ring> {
     let recovering_ring = match &state.phase {
         Phase::Recovery(recovery) => Some(&recovery.ring),

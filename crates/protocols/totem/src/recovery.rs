@@ -14,8 +14,8 @@ use crate::rules;
 pub struct Recovery {
     /// The new ring.
     pub ring: Ring,
-    /// `my_trans_memb`: the members from the same old ring, which form the transitional
-    /// configuration.
+    /// `my_trans_memb`: the members that come from this processor's old ring. They form the
+    /// transitional configuration.
     pub transitional_members: NodeSet,
     /// `my_deliver_memb`: the senders whose old-ring messages must be delivered even after a gap.
     pub obligation_set: NodeSet,
@@ -28,7 +28,7 @@ pub struct Recovery {
     pub flag_clear_visits: u64,
     /// `my_install_seq`: the last sequence number used for a recovered message.
     pub install_seq: u64,
-    /// The number of consecutive token visits on which `aru` covered all recovered messages.
+    /// The number of consecutive token visits on which `aru` was at least `install_seq`.
     pub complete_visits: u32,
 }
 
@@ -142,8 +142,8 @@ impl Totem {
         }
     }
 
-    /// Advances recovery on a token visit. Installs the ring once `aru` has covered all recovered
-    /// messages on two consecutive visits.
+    /// Advances recovery on a token visit. Installs the ring once the token's `aru` has shown, on
+    /// two consecutive visits, that every member has all recovered messages.
     pub(crate) fn advance_recovery(&mut self, token: &mut Token, cx: &mut Cx<'_, Self>) {
         let Phase::Recovery(recovery) = &mut self.phase else { return };
         // Only the member that set the flag may clear it.
@@ -172,9 +172,9 @@ impl Totem {
         }
     }
 
-    /// Adds the recovered messages to the old ring and records the obligation to deliver them.
-    /// Forwarding the token acknowledges these messages. Other members may then assume that this
-    /// processor will deliver them, even if it never installs the new ring.
+    /// Adds the recovered messages to the old ring's buffer and records the obligation to deliver
+    /// them. Forwarding the token acknowledges these messages. Other members may then assume that
+    /// this processor will deliver them, even if it never installs the new ring.
     fn retain_recovered(&mut self) {
         let Phase::Recovery(recovery) = &self.phase else {
             unreachable!("the processor should be in the recovery phase")

@@ -1,4 +1,5 @@
-//! A member's state for one ring: its message buffer, delivery progress and last token values.
+//! A member's state for one ring: its message buffer, its delivery progress and the token fields
+//! from the last visit.
 
 use quorate_proto::{NodeId, NodeSet};
 
@@ -11,7 +12,7 @@ pub struct Ring {
     pub id: RingId,
     /// The members. The token circulates in ID order.
     pub members: NodeSet,
-    /// The messages after `discarded`, indexed by sequence number, with `None` for gaps.
+    /// The messages after `discarded_seq`, indexed by sequence number, with `None` for gaps.
     received: Vec<Option<Content>>,
     /// The highest sequence number that has been removed from the buffer. Every member has all
     /// messages up to this number.
@@ -22,7 +23,7 @@ pub struct Ring {
     pub high_seq: u64,
     /// The last sequence number delivered.
     pub delivered: u64,
-    /// The highest sequence number up to which every member is known to have all messages.
+    /// Every member is known to have received all messages up to this sequence number.
     pub safe: u64,
     /// The token's `aru` when it was last forwarded.
     pub last_token_aru: u64,
@@ -34,8 +35,8 @@ pub struct Ring {
     pub broadcasts: u32,
     /// The length of the send queue on the last visit.
     pub backlog: u32,
-    /// The processor that is keeping the token's `aru` from advancing, and the number of token
-    /// visits for which it has done so (`my_aru_count`).
+    /// The processor that is holding back the token's `aru`, and the number of token visits since
+    /// `aru` last advanced (`my_aru_count`).
     pub aru_stall: (Option<NodeId>, u32),
 }
 

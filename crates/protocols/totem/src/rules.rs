@@ -22,8 +22,8 @@ quorate_proto::rules! {
         "{node} delivers {operation} (#{number}) in agreed order, after all earlier messages",
         "之前的消息均已交付，{node} 以 Agreed 方式交付 {operation}（{number} 号）";
     DELIVERS_SAFE(node, operation, number) from "Totem §5.2, safe delivery" marks Commit =
-        "{node} delivers {operation} (#{number}) as safe: aru covered it on two consecutive token \
-         visits, so every member has it",
+        "{node} delivers {operation} (#{number}) as safe: aru was at least this sequence number on \
+         two consecutive token visits, so every member has received the message",
         "{node} 以 Safe 方式交付 {operation}（{number} 号）：连续两次持有令牌时 aru \
          都不小于该序号，说明所有成员均已收到";
     IGNORES_OLD_TOKEN(node, token_seq) from "Totem §5.2, token_seq" =
@@ -31,7 +31,7 @@ quorate_proto::rules! {
         "{node} 丢弃重复的令牌（token_seq 为 {token_seq}）";
     REPEATS_TOKEN(node, next) from "Totem §5.2, token retransmission" =
         "{node} retransmits the token because it has no evidence that {next} received it",
-        "{node} 无法确认 {next} 已收到令牌，于是重传";
+        "{node} 无法确认 {next} 已收到令牌，于是重传令牌";
     LOSES_TOKEN(node, ring) from "Totem §6.2.1, token loss timeout" marks Fault =
         "{node} times out waiting for the token of ring {ring} and enters the gather phase",
         "{node} 等待环 {ring} 的令牌超时，进入 Gather 阶段";
@@ -40,25 +40,25 @@ quorate_proto::rules! {
         "{node} 等待 Commit Token 超时，重新开始 Gather 阶段";
     HEARS_STRANGER(node, peer, ring) from "Totem §6.2.1, foreign message" =
         "{node} receives a foreign message from {peer} in ring {ring} and starts a merge",
-        "{node} 收到环 {ring} 中 {peer} 的消息，发起合并";
+        "{node} 收到环 {ring} 中 {peer} 的消息，开始合并这两个环";
     JOINS_GATHERING(node, peer) from "Totem §6.2.1, join message" =
         "{node} receives Join from {peer} and enters the gather phase",
         "{node} 收到 {peer} 的 Join，进入 Gather 阶段";
     LEARNS_SETS(node, peer, members) from "Totem Figure 4" =
-        "{node} merges {peer}'s Join into its own sets and broadcasts the proposed membership \
-         {members}",
-        "{node} 合并 {peer} 发来的 Join，并广播新的候选成员列表 {members}";
+        "{node} merges the sets in {peer}'s Join into its own and broadcasts the proposed \
+         membership {members}",
+        "{node} 将 {peer} 的 Join 中的节点集合并入本地集合，并广播新的候选成员列表 {members}";
     LETS_GO(node, peer) from "corosync, leave message" =
         "{node} receives a leave message and removes {peer} without waiting for a timeout",
         "{node} 收到 {peer} 的退出消息，不等超时就将其移除";
     CONSIDERS_FAILED(node, failed) from "Totem §6.2.1, consensus timeout" marks Fault =
         "{node}'s consensus timeout expires. It marks {failed} as failed for not sending a \
          matching Join.",
-        "{node} 的 consensus 定时器超时，将未发来一致 Join 的 {failed} 判定为故障";
+        "{node} 的 consensus 定时器超时；{failed} 没有发来内容一致的 Join，被判定为故障";
     ACCUSES(node, peer) from "Totem §6.2.2, failure to receive" marks Fault =
         "{peer} has been missing the same message for too many rotations, so {node} marks it as \
          failed",
-        "{peer} 连续多圈缺少同一条消息，{node} 将其判定为故障";
+        "令牌转过多圈后，{peer} 仍缺少同一条消息，{node} 将其判定为故障";
     PROPOSES_RING(node, ring, members) from "Totem Figure 4" marks Election =
         "{members} agree on the membership. {node} has the lowest ID and sends the commit token \
          for ring {ring}.",
@@ -81,17 +81,17 @@ quorate_proto::rules! {
         "{node} enters the gather phase to rejoin the cluster",
         "{node} 进入 Gather 阶段，重新加入集群";
     RECOVERS(node, members, aru, count) from "Totem §7.2" =
-        "{node} starts recovery. {members} come from its old ring and have all messages up to \
-         #{aru}. Messages to retransmit: {count}.",
-        "{node} 进入 Recovery 阶段：{members} 来自同一旧环，{aru} 号及之前的消息均已收到；待重传 \
-         {count} 条";
+        "{node} starts recovery. {members} come from the same old ring and have received all \
+         messages up to #{aru}. Messages to retransmit: {count}.",
+        "{node} 进入 Recovery 阶段：{members} 来自同一旧环，且都已收到 {aru} 号及之前的消息；\
+         待重传的消息有 {count} 条";
     STARTS_TOKEN(node, ring) from "Totem §6.2.1, recovery state" =
         "{node} creates the token for ring {ring} after the commit token's second rotation",
         "Commit Token 已传递两圈，{node} 生成环 {ring} 的令牌";
     HANDS_ON(node, number, ring) from "Totem §7.2" =
         "{node} retransmits message #{number} from old ring {ring}, which another member may be \
          missing",
-        "{node} 重传旧环 {ring} 的 {number} 号消息，其他成员可能没有收到";
+        "{node} 重传旧环 {ring} 的 {number} 号消息，因为其他成员可能没有收到它";
     INSTALLS_TRANSITIONAL(node, members) from "Totem §7.2" =
         "{node} installs the transitional configuration {members}. Delivery guarantees now cover \
          only these members.",

@@ -6,36 +6,36 @@ use crate::node::Timer;
 use crate::texts;
 
 quorate_proto::settings! {
-    /// The delivery guarantee of messages.
+    /// The delivery guarantee for client messages.
     guarantee: Guarantee = Parameter::choice("guarantee", &texts::GUARANTEE, Guarantee::CHOICES, 2);
     /// The token timeout for a two-node cluster (Corosync's `token`).
     token: Tick = Parameter::milliseconds("token", &texts::TOKEN_TIMEOUT, 10..=10_000, 200);
-    /// The extra token timeout for each additional processor (`token_coefficient`).
+    /// The extra token timeout for each additional processor (Corosync's `token_coefficient`).
     token_per_node: Tick =
         Parameter::milliseconds("tokennode", &texts::TOKEN_PER_NODE, 0..=1_000, 40);
     /// The interval between Join messages.
     join: Tick = Parameter::milliseconds("join", &texts::JOIN_INTERVAL, 5..=1_000, 50);
-    /// The interval between Announce messages (`merge`).
+    /// The interval between Announce messages (Corosync's `merge`).
     announce: Tick =
         Parameter::milliseconds("announce", &texts::ANNOUNCE_INTERVAL, 20..=5_000, 200);
     /// The maximum number of broadcasts per token rotation.
     window: u32 = Parameter::count("window", &texts::WINDOW, 1..=1_000, 50);
-    /// The maximum number of broadcasts per token visit (`max_messages`).
+    /// The maximum number of broadcasts per token visit (Corosync's `max_messages`).
     max_messages: u32 = Parameter::count("visit", &texts::MAX_MESSAGES, 1..=1_000, 17);
-    /// The number of token visits for which a processor may keep the token's `aru` from advancing
-    /// before it is marked as failed (`fail_recv_const`).
+    /// The maximum number of token visits for which a processor may hold back the token's `aru`
+    /// before it is marked as failed (Corosync's `fail_recv_const`).
     receive_failure_limit: u32 =
         Parameter::count("failrecv", &texts::RECEIVE_FAILURES, 5..=10_000, 50);
 }
 
 quorate_proto::choices! {
-    /// The delivery guarantee of messages.
+    /// The delivery guarantee for client messages.
     pub(crate) enum Guarantee {
         /// Agreed delivery for all messages.
         Agreed = "agreed" &texts::AGREED;
         /// Safe delivery for all messages.
         Safe = "safe" &texts::SAFE;
-        /// Safe delivery for overwrites, and agreed delivery for additions and reads.
+        /// Safe delivery for overwrites, and agreed delivery for increments and reads.
         ByOperation = "byoperation" &texts::BY_OPERATION;
     }
 }

@@ -1,4 +1,4 @@
-//! Tests that drive processors one message at a time through cases from the papers.
+//! Unit tests that replay cases from the papers, one message at a time.
 
 use quorate_proto::manual_cluster::ManualCluster;
 use quorate_proto::{
@@ -68,8 +68,8 @@ fn three_member_ring() -> ManualCluster {
     panic!("the ring did not form");
 }
 
-/// A token visit: the holder, messages retransmitted, messages sent, the token's `seq`, `aru`,
-/// `aru_id`, `rtr` and `fcc`, and the holder's safe sequence number.
+/// A token visit: the token holder, the numbers of retransmitted and new messages, the token's
+/// `seq`, `aru`, `aru_id`, `rtr` and `fcc`, and the holder's safe sequence number.
 type Visit = (NodeId, u32, u32, u64, u64, Option<NodeId>, Vec<u64>, u32, u64);
 
 fn next_visit(cluster: &mut ManualCluster) -> Visit {
@@ -92,7 +92,7 @@ fn next_visit(cluster: &mut ManualCluster) -> Visit {
     }
 }
 
-/// Totem, Figure 3: A has two messages to send and B has one. C misses message 2.
+/// Totem, Figure 3: processor A has two messages to send and B has one. C misses message 2.
 #[test]
 fn token_tracks_retransmissions_and_aru() {
     let mut cluster = three_member_ring();
@@ -146,7 +146,8 @@ fn broadcasts_respect_window() {
     assert_no_violations(&cluster);
 }
 
-/// The last holder retransmits a lost token. If the token was not lost, the duplicate is discarded.
+/// The previous token holder retransmits a lost token. If the token was not lost, the receiver
+/// discards the duplicate.
 #[test]
 fn duplicate_token_is_discarded() {
     let mut cluster = three_member_ring();
@@ -201,9 +202,9 @@ fn receive_failure_excludes_processor() {
     panic!("the receive failure was not detected");
 }
 
-/// During recovery, A retransmits two messages that B and C are missing. C misses the first
-/// transmission of message 1, later receives both messages, and raises `aru`. B never receives
-/// message 2, so the ring must not be installed.
+/// During recovery, processor A retransmits two messages that B and C are missing. C misses the
+/// first transmission of message 1, later receives both messages, and raises `aru`. B never
+/// receives message 2, so the ring must not be installed.
 #[test]
 fn install_waits_for_stable_aru() {
     let mut cluster = three_member_ring();
@@ -251,7 +252,8 @@ fn set(nodes: &[NodeId]) -> NodeSet {
     nodes.iter().copied().collect()
 }
 
-/// Returns A in the gather phase, with B, C and D in its `proc_set` and D in its `fail_set`.
+/// Returns a cluster in which processor A is in the gather phase, with B, C and D in its `proc_set`
+/// and D in its `fail_set`.
 fn cluster_in_gather() -> ManualCluster {
     let mut cluster = ManualCluster::checked(entry::<Totem>(), 5);
     cluster.start(A);
@@ -332,7 +334,8 @@ fn mismatched_commit_token_is_rejected() {
     }
 }
 
-/// A commit token that returns with a different entry for A belongs to another attempt.
+/// If the commit token returns with a different entry for processor A, it belongs to a different
+/// attempt to form the ring.
 #[test]
 fn second_rotation_requires_matching_entry() {
     for (aru, accepted) in [(0, true), (7, false)] {
@@ -352,7 +355,8 @@ fn second_rotation_requires_matching_entry() {
     }
 }
 
-/// A, B and C agree on a ring but fail to form it. D is eligible again in the next attempt.
+/// Processors A, B and C agree on a ring but fail to form it. D, which they had marked as failed,
+/// may join the next attempt.
 #[test]
 fn failed_attempt_clears_fail_set() {
     let mut cluster = cluster_in_gather();
@@ -376,7 +380,7 @@ fn regular(ring: RingId, number: u32) -> Regular {
     Regular { ring, seq: number.into(), sender: A, command: write(number), safe: false }
 }
 
-/// Returns B after the commit token's first rotation.
+/// Returns processor B after the commit token's first rotation.
 fn node_in_commit() -> Solo<Totem> {
     let mut node = Solo::<Totem>::boot(B, "n3 Pvisit-1");
     let members = node.deliver(A, join(&[A, B], &[], 4)).state().proposed_members();
@@ -385,7 +389,7 @@ fn node_in_commit() -> Solo<Totem> {
     node
 }
 
-/// Returns B after the commit token's second rotation.
+/// Returns processor B after the commit token's second rotation.
 fn node_in_recovery() -> Solo<Totem> {
     let mut node = node_in_commit();
     let Some((A, Message::Commit(token))) = node.sent.pop() else {
@@ -417,7 +421,7 @@ fn visit(node: &mut Solo<Totem>, visit: u64, seq: u64, missing: &[u64]) -> Vec<u
         .clone()
 }
 
-/// Returns B after it has installed the ring, which takes four token visits.
+/// Returns processor B after it has installed the ring, which takes four token visits.
 fn operational_node() -> Solo<Totem> {
     let mut node = node_in_recovery();
     for number in 1..=4 {

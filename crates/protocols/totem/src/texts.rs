@@ -5,7 +5,7 @@ use quorate_proto::phrases;
 phrases! {
     DISK_NOTATION =
         "The last ring sequence number",
-        "最近使用的环号";
+        "最近一次使用的环号";
     TITLE = "Totem", "Totem";
     SUMMARY =
         "Total order broadcast over a token ring. Only the token holder sends, and the token \
@@ -76,7 +76,7 @@ phrases! {
     OBLIGATION = "obligation set", "义务集合（obligation set）";
     FORWARDS_TO(node) = "forwards the token to {node}", "把令牌传给 {node}";
 
-    VISITS = "Recent token visits", "最近的令牌记录";
+    VISITS = "Recent token visits", "最近的令牌传递记录";
     MESSAGES = "Messages", "消息";
     CELL_SAFE =
         "delivered and safe: every member has received it", "已交付，且确定所有成员均已收到";
@@ -126,10 +126,10 @@ phrases! {
          {second_count} 条）";
     VIOLATION_CAUSAL_DELIVERY(node, number, earlier) =
         "{node} delivers message #{number} without its causal predecessor #{earlier}",
-        "{node} 交付了 {number} 号消息，却没有交付因果序在前的 {earlier} 号消息";
+        "{node} 交付了 {number} 号消息，却没有交付在因果关系上先于它的 {earlier} 号消息";
     VIOLATION_DELIVERY_ORDER(node, number, previous) =
         "{node} delivers message #{number} after #{previous}",
-        "{node} 在 {previous} 号之后才交付 {number} 号消息";
+        "{node} 在交付 {previous} 号消息之后才交付 {number} 号消息";
     VIOLATION_RING_ORDER(node, ring, previous) =
         "{node} installs ring {ring} after ring {previous}",
         "{node} 在环 {previous} 之后安装了环 {ring}";
@@ -138,7 +138,7 @@ phrases! {
         "{first} 和 {second} 用同一个序号 {number} 发送了不同的消息";
     VIOLATION_GAP(node, number, gap) =
         "{node} delivers message #{number} but skipped #{gap}",
-        "{node} 交付了 {number} 号消息，却跳过了 {gap} 号";
+        "{node} 交付了 {number} 号消息，却跳过了 {gap} 号消息";
     VIOLATION_SAFE_DELIVERY(node, number, peer) =
         "{node} delivered message #{number} as safe, but {peer} will never deliver it",
         "{node} 以 Safe 方式交付了 {number} 号消息，而 {peer} 永远不会交付它";
@@ -165,7 +165,7 @@ phrases! {
     VIOLATION_WINDOW(node, broadcasts, window) =
         "{node} raises the number of broadcasts in one rotation to {broadcasts}, exceeding the \
          window of {window}",
-        "{node} 使一圈内的广播数达到 {broadcasts}，超过窗口大小 {window}";
+        "{node} 使令牌一圈内的广播消息数达到 {broadcasts}，超过了窗口大小 {window}";
 
-    SUCCESS = "a client's message is delivered", "已交付客户端的消息";
+    SUCCESS = "a client's message is delivered", "客户端的消息已交付";
 }

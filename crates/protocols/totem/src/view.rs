@@ -32,7 +32,7 @@ pub(crate) static RECOVERY: Role = Role {
     shape: Shape::DoubleRing,
     tone: Tone::Repair,
 };
-/// The processor has left the cluster on an admin command.
+/// The processor has left the cluster in response to an admin command.
 pub(crate) static LEFT: Role =
     Role { id: "left", label: &texts::ROLE_LEFT, shape: Shape::Disc, tone: Tone::Neutral };
 
@@ -141,8 +141,8 @@ fn successor_relation(node: &Totem) -> Option<Relation> {
     })
 }
 
-/// Builds the message strip: delivered messages from all rings, followed by pending and missing
-/// ones.
+/// Builds the row of message cells: the delivered messages from all rings, followed by the pending
+/// and missing messages.
 fn message_strip(node: &Totem) -> Strip {
     let ring = &node.ring;
     let count = node.log.len();
@@ -186,8 +186,8 @@ fn cell(regular: &Regular) -> Cell {
     Cell { label, durable: false, ..Cell::new(position(regular), regular.ring.number, value) }
 }
 
-/// Returns a message's position in the strip. It includes the ring number, because sequence numbers
-/// restart in each ring.
+/// Returns a message's position in the row of cells. The position includes the ring number, because
+/// sequence numbers restart in each ring.
 const fn position(regular: &Regular) -> Position {
     Position::Pair(regular.ring.number, regular.seq)
 }

@@ -35,8 +35,8 @@ fn deliveries(script: &str, nodes: &[NodeId]) -> Vec<String> {
     nodes.iter().map(|node| format_deliveries(&record, *node)).collect()
 }
 
-/// The first example in Totem §4 and EVS §3. Processor p (A here) is isolated, while q through t (B
-/// through E) merge with u and v (F and G).
+/// The first example in Totem §4 and Extended Virtual Synchrony §3. Processor p (A here) is
+/// isolated, while q through t (B through E) merge with u and v (F and G).
 #[test]
 fn ring_splits_and_larger_side_merges() {
     let script = "totem n7 c0 k0
@@ -57,8 +57,8 @@ fn ring_splits_and_larger_side_merges() {
     assert_eq!(deliveries, expected);
 }
 
-/// EVS §3.1: B and C miss A's first message, so they discard A's second message. They still deliver
-/// B's message.
+/// Extended Virtual Synchrony §3.1: B and C miss A's first message, so they discard A's second
+/// message. They still deliver B's message.
 #[test]
 fn message_after_gap_is_discarded() {
     let script = "totem n3 c2 k0 w0 Pguarantee-safe
@@ -77,7 +77,7 @@ fn message_after_gap_is_discarded() {
     assert_eq!(deliveries(script, &[A, B, C]), expected);
 }
 
-/// EVS §3.1: B has acknowledged a safe message and C has not.
+/// Extended Virtual Synchrony §3.1: B has acknowledged a safe message and C has not.
 #[test]
 fn unacknowledged_safe_message_is_delivered_in_transitional_configuration() {
     let script = "totem n3 c1 k0 w0
@@ -88,8 +88,8 @@ fn unacknowledged_safe_message_is_delivered_in_transitional_configuration() {
     assert_eq!(deliveries(script, &[A, B]), expected);
 }
 
-/// Agarwal, Figure 4.16: A installs the ring {A, B, C}, relying on B's acknowledgment, but B never
-/// installs it.
+/// Agarwal's thesis, Figure 4.16: processor A installs the ring {A, B, C}, relying on B's
+/// acknowledgment, but B never installs that ring.
 #[test]
 fn acknowledged_message_is_delivered_after_isolation() {
     let bug = TOTEM.0.meta().bugs.iter().find(|bug| bug.id == "t9").expect("bug t9 should exist");
@@ -137,7 +137,7 @@ fn late_message_from_previous_ring_is_ignored() {
     assert_eq!(deliveries(script, &[A]), ["[4 A] (A) [8 ABC] (AB) [12 AB]"]);
 }
 
-/// A and B both have a message that C is missing. Only one of them retransmits it.
+/// Processors A and B both have a message that C is missing. Only one of them retransmits it.
 #[test]
 fn old_message_is_retransmitted_once() {
     let script = "totem n3 c1 k0 w0
@@ -156,8 +156,8 @@ fn old_message_is_retransmitted_once() {
     assert_eq!(recovered.count(), 2, "expected one copy for each of the other members");
 }
 
-/// B is the only member that has eight of the old ring's messages, and it retransmits one per token
-/// visit. The other members must wait for B even though their own queues are empty.
+/// Eight messages from the old ring exist only on B, which retransmits one per token visit. The
+/// other members must wait for B even though their own queues are empty.
 #[test]
 fn only_setter_clears_retrans_flag() {
     let requests: String =
@@ -174,7 +174,7 @@ fn only_setter_clears_retrans_flag() {
     assert_eq!(deliveries(&script, &[A]), [expected]);
 }
 
-/// A detects the token loss after 240 ms, and its consensus timeout expires 288 ms later.
+/// Processor A detects the token loss after 240 ms, and its consensus timeout expires 288 ms later.
 #[test]
 fn isolated_processor_forms_singleton_ring() {
     let script = "totem n3 c0 k0 w0
@@ -288,7 +288,7 @@ fn examples_deliver_expected_sequences() {
     assert_eq!([a, b], ["[4 A] (A) [8 ABCD] 1", "[4 B] (B) [8 ABCD] (BCD) [12 BCD]"]);
 }
 
-/// A retransmits B's message.
+/// Processor A retransmits a message that B originally sent.
 #[test]
 fn another_member_retransmits_lost_message() {
     let mut scenario = TOTEM.example("repeat");

@@ -1,4 +1,4 @@
-//! Durable state: two epochs, a snapshot and the transaction log.
+//! Durable state: the accepted and current epochs, a snapshot and the transaction log.
 
 use std::rc::Rc;
 
@@ -15,12 +15,13 @@ pub struct Transaction {
     pub command: Command,
 }
 
-/// The state after applying a prefix of the history.
+/// The state after applying a prefix of the transaction history.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Snapshot {
     /// The zxid of the last included transaction.
     pub last_zxid: Zxid,
-    /// The slot of the last included transaction, which equals the number of transactions included.
+    /// The slot (1-based log position) of the last included transaction, which equals the number of
+    /// transactions included.
     pub slot: u64,
     /// The state machine at that point.
     pub state: StateMachine,
@@ -55,7 +56,7 @@ impl Log {
         self.transactions.get(usize::try_from(position).ok()?)
     }
 
-    /// Returns the zxid in a slot. This also works for the snapshot's last slot.
+    /// Returns the zxid of the transaction in `slot`, which may also be the snapshot's last slot.
     #[must_use]
     pub fn zxid_at(&self, slot: u64) -> Option<Zxid> {
         if slot == self.snapshot.slot {
@@ -109,11 +110,11 @@ impl Log {
 /// Durable state of a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
-    /// `acceptedEpoch` (f.p in the paper): the highest epoch that the server has accepted. It
-    /// rejects lower epochs.
+    /// `acceptedEpoch` (f.p in the paper): the highest epoch that the server has accepted. The
+    /// server rejects lower epochs.
     pub accepted_epoch: u32,
     /// `currentEpoch` (f.a in the paper): the epoch of the last leader that the server synchronized
-    /// with. Elections compare this first.
+    /// with. Leader election compares this field first.
     pub current_epoch: u32,
     /// The transaction history.
     pub log: Log,
@@ -138,8 +139,8 @@ impl Durable for Disk {
         torn
     }
 
-    /// Simulates a disk that restores truncated entries. This affects only TRUNC, because a
-    /// snapshot starts a new log file.
+    /// Simulates a disk fault in which truncated entries reappear. This affects only TRUNC
+    /// synchronization, because installing a snapshot starts a new log file.
     fn with_tail_of(&self, before: &Self) -> Self {
         let mut disk = self.clone();
         if Rc::ptr_eq(&self.log.snapshot, &before.log.snapshot) {

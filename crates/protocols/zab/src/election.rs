@@ -1,5 +1,5 @@
-//! Fast Leader Election (`FastLeaderElection.java`). Each server adopts the best vote that it
-//! receives, and leaves the election when a quorum agrees.
+//! Fast Leader Election (ZooKeeper's `FastLeaderElection.java`). Each server adopts the
+//! highest-ranked vote that it receives, and ends its election when a quorum agrees.
 
 use quorate_proto::{Argument, Cx, NodeId, NodeSet, SortedMap, Tick, Unhashed};
 
@@ -22,7 +22,8 @@ pub(crate) struct Election {
     pub(crate) pending_learners: SortedMap<NodeId, u32>,
     /// The current vote retransmission interval.
     interval: Tick,
-    /// The ballot that a quorum supports. It is set while the server waits for a better vote.
+    /// The ballot that a quorum supports. It is set during `finalizeWait`, in case a better vote
+    /// arrives.
     quorum_ballot: Option<Ballot>,
     /// The most recent vote comparison. Used only for display.
     pub(crate) last_comparison: Unhashed<Option<Comparison>>,
@@ -230,8 +231,9 @@ impl Election {
         self.received.iter().filter(is_match).map(|(node, _)| *node).collect()
     }
 
-    /// Returns the servers that report the same leader and epoch as `ballot`. Rounds and zxids may
-    /// differ, because servers join at different times while the log grows.
+    /// Returns the servers that report the same leader and epoch as `ballot`. Their rounds and
+    /// zxids may differ, because they joined the leader at different times, and the log may have
+    /// grown in between.
     fn followers(&self, ballot: &Ballot, requires_exact_match: bool) -> NodeSet {
         let is_match = |(_, other): &&(NodeId, Ballot)| {
             (other.vote.leader, other.vote.epoch) == (ballot.vote.leader, ballot.vote.epoch)
@@ -256,12 +258,12 @@ pub(crate) fn is_better(new: &Vote, current: &Vote, cx: &Cx<'_, Zab>) -> bool {
     weight > 0 && rank(new) > rank(current)
 }
 
-/// Returns the key by which histories are compared.
+/// Returns the sort key for comparing transaction histories.
 pub(crate) fn history_rank(epoch: u32, zxid: Zxid, cx: &Cx<'_, Zab>) -> (u32, Zxid) {
     (if cx.bug(meta::IGNORES_CURRENT_EPOCH) { 0 } else { epoch }, zxid)
 }
 
-/// Reports a vote change and the field that decided it.
+/// Reports a vote change and the deciding field (epoch, zxid or server ID).
 fn report_vote_change(current: &Vote, new: &Vote, cx: &mut Cx<'_, Zab>) {
     let (me, leader) = (cx.me, new.leader.unwrap_or(cx.me));
     let Some(previous_leader) = current.leader else {

@@ -15,7 +15,7 @@ use crate::sync::Repair;
 use crate::texts;
 use crate::zxid::Zxid;
 
-/// The state that the property checks maintain across events.
+/// The monitor: the state that the property checks maintain across events.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct History {
     /// Per-server records, indexed by node.
@@ -61,7 +61,7 @@ pub(crate) struct ServerRecord {
     pub(crate) applied: u64,
     /// The server's divergence from the committed log, if any.
     pub(crate) divergence: Option<Divergence>,
-    /// The length of the committed prefix in the server's log.
+    /// The length of the longest common prefix of the server's log and the committed log.
     pub(crate) committed_len: u64,
 }
 
@@ -112,10 +112,10 @@ pub(crate) struct ClientRecord {
 pub(crate) struct Change {
     /// The server.
     pub(crate) node: NodeId,
-    /// True if the server has chosen the epoch to lead.
+    /// True if the server, as leader, has chosen its new epoch.
     pub(crate) proposed_epoch: bool,
-    /// If the server became leader on votes from an older round, its latest round and that older
-    /// round.
+    /// If the server became leader based on votes from an older election round, the pair (latest
+    /// round, older round).
     pub(crate) older_round: Option<(u32, u32)>,
     /// True if the server entered the synchronization phase as leader.
     pub(crate) started_synchronization: bool,
@@ -133,7 +133,7 @@ pub(crate) struct Change {
     pub(crate) first_proposal: Option<u32>,
     /// A zxid that was assigned to a second transaction.
     pub(crate) reused_zxid: Option<Zxid>,
-    /// A committed slot that was removed from the log.
+    /// A slot whose committed transaction was removed from the server's log.
     pub(crate) lost_slot: Option<u64>,
     /// If an epoch decreased, the violation message and the old and new values.
     pub(crate) decreased: Option<(&'static Phrase<3>, u32, u32)>,
@@ -228,8 +228,8 @@ impl History {
         changed.then_some(change)
     }
 
-    /// Records the server's role. Returns its epoch if it is a leader that has reached
-    /// synchronization.
+    /// Records the server's role. Returns its epoch if it is a leader that has reached the
+    /// synchronization phase.
     fn record_role(&mut self, node: NodeId, server: &Zab, change: &mut Change) -> Option<u32> {
         let (led_epoch, broadcasts, is_epoch_fixed) = match &server.role {
             RoleState::Leading(leadership) => {
@@ -398,7 +398,7 @@ impl History {
         value.is_none()
     }
 
-    /// Returns the length of the log committed in epochs before `epoch`.
+    /// Returns the length of the log prefix that was committed in epochs before `epoch`.
     pub(crate) fn committed_before(&self, epoch: u32) -> u64 {
         self.committed_len_by_epoch
             .below(&epoch)
@@ -417,8 +417,8 @@ impl History {
         divergent.or_else(|| self.committed.get(position as usize)).copied()
     }
 
-    /// Records a message from a leader to a learner. If its zxid does not directly follow the
-    /// previous zxid sent, returns both zxids.
+    /// Records a message from a leader to a learner. If its zxid is not the successor of the
+    /// previously sent zxid, returns both zxids.
     pub(crate) fn record_sent(
         &mut self,
         from: NodeId,
@@ -509,7 +509,7 @@ fn record_proposal(
     }
 }
 
-/// Returns the packed zxid in a client's context.
+/// Extracts the packed zxid from a client's session context.
 pub(crate) fn context_zxid(context: &[u64]) -> u64 {
     context.first().copied().unwrap_or_default()
 }
@@ -524,7 +524,8 @@ pub(crate) const fn is_successor(before: Zxid, after: Zxid) -> bool {
     }
 }
 
-/// Returns the length of the committed prefix in `log`, which is at least `lower_bound`.
+/// Returns the length of the longest common prefix of `log` and `committed`, starting the search at
+/// `lower_bound`.
 fn committed_prefix_len(log: &Log, committed: &SharedVec<Transaction>, lower_bound: u64) -> u64 {
     let mut prefix_len = lower_bound.max(log.snapshot.slot.min(committed.len() as u64));
     while let (Some(logged), Some(other)) =

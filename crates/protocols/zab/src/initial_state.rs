@@ -8,7 +8,7 @@ use crate::disk::{Disk, Log, Transaction};
 use crate::quorum::Quorums;
 use crate::zxid::Zxid;
 
-/// The form for editing an initial disk.
+/// The form for editing a server's initial durable state.
 pub static DISK_FORM: DiskForm = DiskForm {
     log: Some(LogForm {
         position: phrase!("Position", "位置"),
@@ -24,7 +24,7 @@ pub static DISK_FORM: DiskForm = DiskForm {
             label: phrase!("acceptedEpoch", "acceptedEpoch"),
             help: phrase!(
                 "The highest epoch that the server has accepted. Leave this field empty to infer \
-                 it from the histories.",
+                 it from the transaction histories.",
                 "服务器接受过的最大 epoch。留空则根据事务历史推断。"
             ),
             kind: FieldKind::Number,
@@ -34,7 +34,7 @@ pub static DISK_FORM: DiskForm = DiskForm {
             label: phrase!("currentEpoch", "currentEpoch"),
             help: phrase!(
                 "The epoch of the last leader that the server synchronized with. Leave this field \
-                 empty to infer it from the histories.",
+                 empty to infer it from the transaction histories.",
                 "服务器最近一次完成同步时 Leader 的 epoch。留空则根据事务历史推断。"
             ),
             kind: FieldKind::Number,
@@ -42,9 +42,9 @@ pub static DISK_FORM: DiskForm = DiskForm {
     ],
 };
 
-/// Parses an initial disk from a list of transaction epochs: `1-1-2` gives zxids 1.1, 1.2 and 2.1.
-/// The optional suffixes `_a3` and `_c2` set `acceptedEpoch` and `currentEpoch`, which default to
-/// the epoch of the last transaction.
+/// Parses a server's initial durable state from a list of transaction epochs: `1-1-2` produces the
+/// zxids 1.1, 1.2 and 2.1. The optional suffixes `_a3` and `_c2` set `acceptedEpoch` and
+/// `currentEpoch`, which default to the epoch of the last transaction.
 #[must_use]
 pub fn initial_disk(text: &str) -> Option<Disk> {
     let notation = initial::Log::parse(text)?;
@@ -90,7 +90,7 @@ pub(crate) fn complete(texts: &mut [String]) {
     }
 }
 
-/// Checks that a run could have produced these disks, and returns the problems found.
+/// Checks that these durable states are reachable in a real run, and returns the problems found.
 pub(crate) fn validate(disks: &[&Disk], parameters: &Parameters) -> Vec<DiskProblem> {
     let check_each = |check: &dyn Fn(NodeId, &Disk) -> Option<DiskProblem>| -> Vec<DiskProblem> {
         by_node(disks).filter_map(|(node, disk)| check(node, disk)).collect()
@@ -109,7 +109,7 @@ pub(crate) fn validate(disks: &[&Disk], parameters: &Parameters) -> Vec<DiskProb
     let is_quorum = |predicate: &dyn Fn(&Disk) -> bool| {
         quorums.is_quorum(by_node(disks).filter(|it| predicate(it.1)).map(|it| it.0).collect())
     };
-    // A quorum accepts an epoch before it is used, so that another leader cannot reuse it.
+    // A quorum must accept an epoch before a leader uses it, so that no other leader can reuse it.
     problems = check_each(&|node, disk| {
         let last = disk.log.last().epoch;
         let epoch = last.max(disk.current_epoch);
@@ -120,7 +120,8 @@ pub(crate) fn validate(disks: &[&Disk], parameters: &Parameters) -> Vec<DiskProb
     if !problems.is_empty() {
         return problems;
     }
-    // A leader proposes only after a quorum has its initial history, which is then committed.
+    // A leader proposes transactions only after a quorum has stored its initial history, which
+    // commits that history.
     let starts = epoch_starts(disks);
     problems = check_each(&|node, disk| check_committed(node, disk, &starts));
     for &EpochStart { node, slot, epoch, .. } in &starts {
@@ -194,8 +195,8 @@ fn check_match(node: NodeId, disk: &Disk, other: NodeId, other_disk: &Disk) -> O
         .then(|| DiskProblem::new(node, Entry(fork), &DIVERGES_IN_EPOCH, &details))
 }
 
-/// Checks that a server has the initial history of every established epoch that it has reached, and
-/// no earlier transactions that this history excludes.
+/// For every established epoch that the server has reached, checks that the server has that epoch's
+/// initial history and none of the older transactions that the epoch discarded.
 fn check_committed(node: NodeId, disk: &Disk, starts: &[EpochStart]) -> Option<DiskProblem> {
     let reached = disk.current_epoch.max(disk.log.last().epoch);
     starts.iter().filter(|start| start.epoch <= reached).find_map(|start| {
@@ -216,16 +217,16 @@ quorate_proto::phrases! {
         "{node} has no transaction at position {slot}, but a history cannot have gaps",
         "{node} 在位置 {slot} 没有事务，但事务历史不能有空洞";
     EPOCH_DECREASES(node, slot, epoch, previous) =
-        "{node}'s transaction {slot} has epoch {epoch} after epoch {previous}, but epochs never \
-         decrease along a history",
-        "{node} 的第 {slot} 个事务的 epoch 为 {epoch}，小于前一个的 {previous}，但事务历史中的 \
-         epoch 不会减小";
+        "{node}'s transaction {slot} has epoch {epoch} and follows a transaction with epoch \
+         {previous}, but epochs never decrease within a history",
+        "{node} 的第 {slot} 个事务的 epoch 为 {epoch}，小于前一个事务的 epoch {previous}，\
+         但事务历史中的 epoch 不会减小";
     ACCEPTED_EPOCH_BEHIND(node, accepted, epoch) =
         "{node} has taken part in epoch {epoch}, but its acceptedEpoch is only {accepted}",
         "{node} 参与过 epoch {epoch}，但它的 acceptedEpoch 只有 {accepted}";
     PREFIX_DIFFERS(node, slot, other) =
-        "{node}'s transaction {slot} is also in {other}'s history, so their earlier transactions \
-         must be identical",
+        "{node}'s transaction {slot} is also in {other}'s history, so the two histories must be \
+         identical up to that transaction",
         "{node} 的第 {slot} 个事务也在 {other} 的历史中，因此两者在它之前的事务必须完全一致";
     DIVERGES_IN_EPOCH(node, slot, other, epoch) =
         "{node} and {other} differ at transaction {slot}, although both have synchronized with the \

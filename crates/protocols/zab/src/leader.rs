@@ -1,4 +1,4 @@
-//! The leader's side of discovery, synchronization and broadcast (`Leader.java`,
+//! The leader's side of discovery, synchronization and broadcast (ZooKeeper's `Leader.java` and
 //! `LearnerHandler.java`).
 
 use std::rc::Rc;
@@ -23,7 +23,7 @@ use crate::{meta, rules};
 pub(crate) struct Leadership {
     /// The current phase.
     pub(crate) phase: Phase,
-    /// The proposed epoch, which is higher than every epoch in `accepted`.
+    /// The proposed epoch, which is higher than every epoch in `accepted_epochs`.
     pub(crate) epoch: u32,
     /// The `acceptedEpoch` of each connected server, including the leader (`connectingFollowers`).
     pub(crate) accepted: SortedMap<NodeId, u32>,
@@ -31,7 +31,8 @@ pub(crate) struct Leadership {
     pub(crate) is_epoch_fixed: bool,
     /// The servers that have accepted the epoch (`electingFollowers`).
     pub(crate) epoch_acks: NodeSet,
-    /// The most recent history in the quorum, if the leader will adopt it in place of its own.
+    /// The most up-to-date history in the quorum, if the leader is going to adopt it in place of
+    /// its own.
     most_recent_history: Option<(u32, Log)>,
     /// The servers that have persisted the leader's history and acknowledged NEWLEADER.
     pub(crate) new_leader_acks: NodeSet,
@@ -43,7 +44,8 @@ pub(crate) struct Leadership {
     pub(crate) last_proposed: Zxid,
     /// The state after applying all proposals, committed or not (`outstandingChanges`).
     proposed_state: KeyValue,
-    /// The sequence number of the latest leadership check.
+    /// The sequence number of the latest ping round, which the leader uses to confirm its
+    /// leadership.
     ping_round: u32,
     /// Sync requests that have not been answered yet.
     syncs: Vec<PendingSync>,
@@ -60,7 +62,7 @@ pub(crate) struct LearnerHandler {
     pub(crate) decision: Option<(Decision, u32)>,
     /// The time since the last message from the learner, in half ticks.
     idle_half_ticks: u32,
-    /// The time for which the leader has been waiting for an ACK from the learner, in half ticks.
+    /// The time that the leader has spent waiting for an ACK from the learner, in half ticks.
     unacked_half_ticks: u32,
     /// The latest [`Message::Ping`] round that the learner has answered.
     ping_round: u32,
@@ -86,13 +88,14 @@ pub(crate) enum Stage {
 pub(crate) struct OutstandingProposal {
     /// The proposal's zxid.
     pub(crate) zxid: Zxid,
-    /// The client request that caused it.
+    /// The client request that produced the proposal.
     request: RequestId,
     /// The servers that have persisted it.
     pub(crate) acknowledged: NodeSet,
 }
 
-/// A sync request that is waiting for earlier proposals to commit and for a leadership check.
+/// A sync request that is waiting for earlier proposals to commit and for a quorum to confirm the
+/// leader.
 #[derive(Clone, Copy, Hash, Debug)]
 struct PendingSync {
     from: NodeId,
@@ -139,7 +142,8 @@ impl Zab {
     pub(crate) fn on_learner_info(&mut self, from: NodeId, accepted: u32, cx: &mut Cx<'_, Self>) {
         let leadership = match &mut self.role {
             RoleState::Leading(leadership) => leadership,
-            // This server may still win, so keep the connection until the election ends.
+            // This server may still win the election, so keep the connection open until the
+            // election ends.
             RoleState::Looking(election) => {
                 election.pending_learners.insert(from, accepted);
                 return;
@@ -189,7 +193,7 @@ impl Zab {
         cx.send(me, Message::AckEpoch(summary));
     }
 
-    /// Handles ACKEPOCH (`waitForEpochAck`). The leader sends one to itself once its own
+    /// Handles ACKEPOCH (`waitForEpochAck`). The leader sends an ACKEPOCH to itself once its own
     /// `acceptedEpoch` is durable.
     pub(crate) fn on_ack_epoch(
         &mut self,
@@ -211,8 +215,9 @@ impl Zab {
             let learner_rank = history_rank(current_epoch, summary.last_zxid, cx);
             let is_ahead = learner_rank > own_rank && quorums.is_voter(from);
             if is_ahead && !cx.bug(meta::ACCEPTS_NEWER_LEARNER) {
-                // In the paper, the leader adopts the most recent history in its quorum.
-                // ZooKeeper's leader keeps its own and excludes any server that is ahead.
+                // In the paper, the leader adopts the most up-to-date history in its quorum. In
+                // ZooKeeper, the leader keeps its own history and excludes any server that is ahead
+                // of it.
                 let Some(log) = &summary.log else {
                     cx.rule(&rules::REFUSES_WHO_IS_AHEAD, [me.into(), from.into()]);
                     leadership.learners.remove(&from);
@@ -383,7 +388,7 @@ impl Zab {
             cx.rule(&rules::LEADS, [me.into(), epoch.into()]);
             cx.cancel_timer(Timer::Timeout);
             set_ping_timer(cx);
-            // A quorum has the initial history, so all of it is committed.
+            // A quorum has persisted the initial history, so that entire history is committed.
             self.commit_up_to(Zxid::new(epoch, 0), cx);
             self.role.leadership().proposed_state = self.machine.store().clone();
             self.send_up_to_date(cx);
@@ -499,7 +504,8 @@ impl Zab {
                     cx.send_unsynced(*learner, Message::Inform(transaction));
                 }
             } else if handler.stage == Stage::UpToDate {
-                // Learners that are still synchronizing get the commit point in UPTODATE.
+                // Learners that are still synchronizing receive the last committed zxid in UPTODATE
+                // instead.
                 cx.send_unsynced(*learner, Message::Commit { zxid });
             }
         }
@@ -612,9 +618,9 @@ impl Leadership {
         self.syncs.retain(|sync| sync.from != learner);
     }
 
-    /// Sends a message without reordering the learner's stream. Before the broadcast phase,
-    /// messages wait until the leader's epoch is durable. Afterward they do not wait, so that all
-    /// servers write proposals in parallel.
+    /// Sends a message to a learner, preserving FIFO order. Before the broadcast phase, messages
+    /// are held until the leader's epoch is durable. During broadcast, they are sent immediately,
+    /// so that all servers persist proposals in parallel.
     fn send(&self, learner: NodeId, message: Message, cx: &mut Cx<'_, Zab>) {
         if self.phase == Phase::Broadcast {
             cx.send_unsynced(learner, message);

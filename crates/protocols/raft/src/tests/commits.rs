@@ -13,7 +13,7 @@ fn ok_outcome(value: i64) -> Outcome {
 fn leader_commits_only_current_term_entries() {
     let mut servers = Servers::with_logs(&["1-2", "_t2", "_t2"]);
     assert_eq!(commits_after_acks(&mut servers), [0, 0, 3]);
-    // The test fabricated the acknowledgments. The property checks detect this by inspecting the
+    // The test forged the acknowledgments, which the property checks detect by inspecting the
     // disks.
     assert_eq!(servers.violations(), ["CommitQuorum", "QuorumLog"]);
 }
@@ -46,7 +46,8 @@ fn bug_r1_commits_older_term_entries() {
     assert_eq!(commits_after_acks(&mut servers), [1, 2, 3]);
 }
 
-/// Figure 8 (a) to (d): the entry from term 2 reaches a majority and is still overwritten.
+/// Figure 8 (a) to (d): the entry from term 2 is replicated to a majority but is overwritten
+/// anyway.
 #[test]
 fn figure_8_old_entry_on_majority_can_be_overwritten() {
     let mut servers = figure_8_at_step_c(Bugs::default());
@@ -88,7 +89,8 @@ fn figure_8_with_bug_violates_leader_completeness() {
     assert_eq!(servers.violations(), ["LeaderCompleteness"]);
 }
 
-/// Figure 8 (c): A is the leader of term 4, and its entry from term 2 is on A, B and C.
+/// Builds the state of Figure 8 (c): server A is the leader of term 4, and its entry from term 2 is
+/// stored on A, B and C.
 fn figure_8_at_step_c(bugs: Bugs) -> Servers {
     let logs = ["1-2_t3", "1-2_t3", "1_t3", "1_t3", "1-3_t3"];
     let mut servers = Servers::with_bugs(&logs, bugs);
@@ -123,7 +125,8 @@ fn commit_requires_majority() {
     }
 }
 
-/// Figure 2, AppendEntries 5: entries beyond the request may not match the leader's log.
+/// Figure 2, AppendEntries step 5: follower entries after the last one in the request might not
+/// match the leader's log.
 #[test]
 fn follower_commits_only_up_to_last_new_entry() {
     let mut servers = Servers::with_logs(&["1-1-1_t2", ""]);
@@ -176,12 +179,12 @@ fn follower_redirects_client_to_leader() {
     assert_eq!(outcomes, [Outcome::Redirect(None), Outcome::Redirect(Some(A))]);
 }
 
-/// Thesis §6.3: the client misses the response and retries at the next leader.
+/// Thesis §6.3: the client receives no response and retries its request on the new leader.
 fn retry_at_the_next_leader(bugs: Bugs) -> Servers {
     let mut servers = Servers::with_bugs(&["", "", ""], bugs);
     assert!(servers.campaign(A));
     servers.request(A, 1, add(2));
-    // A retry at the same leader is not appended again.
+    // The leader does not append a duplicate of a request that is already in its log.
     servers.request(A, 1, add(2));
     servers.settle();
     servers.bare.crash(A);
@@ -200,7 +203,7 @@ fn retried_request_is_applied_once() {
     servers.assert_no_violations();
 }
 
-/// If the response is lost, a retry at the same leader returns the stored result.
+/// If the response is lost and the client retries, the same leader returns the cached result.
 #[test]
 fn leader_returns_stored_result_for_retry() {
     let mut servers = Servers::new(3);
@@ -246,8 +249,8 @@ fn partitioned_leader_cannot_commit_and_rolls_back() {
     servers.assert_no_violations();
 }
 
-/// Leader Completeness (Figure 3) also covers a leader of a higher term that was elected before the
-/// older leader committed.
+/// Leader Completeness (Figure 3) applies even if the higher-term leader was elected before the old
+/// leader committed the entry.
 #[test]
 fn late_commit_by_old_leader_violates_leader_completeness() {
     let bugs = Bugs::default().with(meta::NO_LOG_CHECK, true);
@@ -255,7 +258,8 @@ fn late_commit_by_old_leader_violates_leader_completeness() {
     assert!(servers.campaign(A));
     let term = servers.term(A);
     servers.request(A, 1, set(1));
-    // B stores the entry, but its response is delayed. C never receives it and wins the next term.
+    // B stores the entry, but its response is delayed. C never receives the entry and wins the next
+    // election.
     servers.bare.drop_messages(|queued| queued.to == C);
     servers.bare.deliver_all(1);
     servers.bare.drop_messages(|_| true);

@@ -2,7 +2,8 @@
 
 use super::*;
 
-/// etcd `TestVoter`. Each row has the voter's log and the candidate's last (term, index).
+/// etcd `TestVoter`. Each row lists the voter's log, the (term, index) of the candidate's last
+/// entry, and whether the vote is granted.
 #[test]
 fn vote_requires_up_to_date_log() {
     let rows: [(&str, (u64, u64), bool); 11] = [
@@ -30,7 +31,8 @@ fn vote_requires_up_to_date_log() {
     }
 }
 
-/// etcd `TestFollowerVote`: first come, first served, once per term.
+/// etcd `TestFollowerVote`: a server votes at most once per term, on a first-come, first-served
+/// basis.
 #[test]
 fn server_votes_once_per_term() {
     let rows = [
@@ -78,7 +80,8 @@ fn majority_elects_leader_in_one_round() {
     }
 }
 
-/// §5.2: with four servers and two votes per candidate, the term has no leader.
+/// §5.2: if four servers split their votes evenly between two candidates, no leader is elected in
+/// that term.
 #[test]
 fn split_vote_is_resolved_in_next_term() {
     let mut servers = Servers::new(4);
@@ -98,8 +101,8 @@ fn split_vote_is_resolved_in_next_term() {
     servers.assert_no_violations();
 }
 
-/// §5.2: a candidate becomes a follower on AppendEntries from its own term, but not from an older
-/// one.
+/// §5.2: a candidate steps down when it receives AppendEntries for its current term, but not for an
+/// older term.
 #[test]
 fn candidate_steps_down_for_leader_of_same_term() {
     let mut servers = Servers::new(3);
@@ -158,7 +161,7 @@ fn vote_survives_restart() {
 #[test]
 fn leader_overwrites_newer_minority_log() {
     let mut servers = Servers::with_logs(&["1_t1", "1_t1", "2_t2", "_t2", "_t2"]);
-    // D and E voted for C in term 2, so they reject A in that term.
+    // D and E voted for C in term 2, so they reject A's vote request in that term.
     let request =
         Message::RequestVote(VoteRequest { term: 2, last_log_index: 1, last_log_term: 1 });
     servers.deliver(C, D, request.clone());
@@ -175,7 +178,7 @@ fn leader_overwrites_newer_minority_log() {
     servers.assert_no_violations();
 }
 
-/// Figure 7: the votes that different servers would get as the only candidate for term 8.
+/// Figure 7: checks how many votes a server receives if it is the only candidate in term 8.
 #[test]
 fn figure_7_votes_depend_on_log_recency() {
     for (candidate, votes) in [(0, 5), (1, 4), (2, 2), (6, 1)] {

@@ -65,8 +65,8 @@ fn follower_rejects_mismatched_previous_entry() {
     }
 }
 
-/// The leader resends the first entries to a follower that missed them but responds to heartbeats,
-/// even with a pipeline depth of 1.
+/// If a follower misses the first AppendEntries but responds to heartbeats, the leader resends the
+/// entries, even with a pipeline depth of 1.
 #[test]
 fn lost_probe_is_retransmitted() {
     let mut servers = Servers::new(3);
@@ -173,8 +173,8 @@ fn naive_backtracking_retries_previous_entry() {
     servers.assert_no_violations();
 }
 
-/// §5.3: the leader retries until a follower has every entry. While streaming, a loss is detected
-/// by the next AppendEntries or heartbeat.
+/// §5.3: the leader retries until a follower has every entry. During pipelined replication, the
+/// next AppendEntries or heartbeat reveals a lost message.
 #[test]
 fn lost_entry_is_retransmitted() {
     let mut servers = Servers::new(3);
@@ -241,7 +241,8 @@ fn pipeline_and_batch_limits_are_enforced() {
     servers.assert_no_violations();
 }
 
-/// A follower that loses its disk is repaired, although it had acknowledged the lost entries.
+/// The leader resends its log to a follower whose disk was wiped, even though the follower had
+/// already acknowledged those entries.
 #[test]
 fn wiped_follower_receives_entire_log() {
     let mut servers = Servers::new(3);
@@ -273,8 +274,8 @@ fn duplicate_rejection_does_not_lower_match_index() {
     assert!(servers.campaign(A));
     assert_eq!(match_index(&servers, A, B), 4);
     let term = servers.term(A);
-    // B rejects a request after a lost entry. Then a duplicate rejection from early in the term
-    // arrives.
+    // B rejects a request because an earlier entry was lost. Then the leader receives a duplicate
+    // of a rejection from the start of the term.
     servers.deliver(
         B,
         A,
@@ -308,7 +309,8 @@ fn heartbeat_response_does_not_free_pipeline_slot() {
     assert_eq!(sent.len(), 1, "{sent:?}");
 }
 
-/// The check must verify the acknowledged entry itself, not just the length of the durable log.
+/// The `PersistBeforeSend` check must verify the acknowledged entry itself, not just the length of
+/// the durable log.
 #[test]
 fn unpersisted_overwrite_is_detected() {
     let bugs = Bugs::default().with(crate::meta::ACKS_BEFORE_WRITE, true);

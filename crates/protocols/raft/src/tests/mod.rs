@@ -26,7 +26,7 @@ const B: NodeId = NodeId::new(1);
 const C: NodeId = NodeId::new(2);
 const D: NodeId = NodeId::new(3);
 const E: NodeId = NodeId::new(4);
-/// A delivery limit that no test reaches.
+/// An upper bound on message deliveries, high enough that no test reaches it.
 const MAX_DELIVERIES: u64 = 10_000;
 
 /// A manually driven cluster with all property checks enabled.
@@ -40,7 +40,7 @@ impl Servers {
         Self::with_logs(&vec![""; usize::from(nodes)])
     }
 
-    /// Starts one server per log, each given as the terms of its entries.
+    /// Starts one server per log. Each log is written as the terms of its entries, such as `1-1-2`.
     fn with_logs(logs: &[&str]) -> Self {
         Self::with_bugs(logs, Bugs::default())
     }
@@ -81,7 +81,7 @@ impl Servers {
         self.bare.deliver_all(MAX_DELIVERIES);
     }
 
-    /// Delivers all messages within `group` and drops the rest.
+    /// Delivers all messages between members of `group` and drops all other messages.
     fn settle_among(&mut self, group: &[NodeId]) {
         loop {
             self.bare.drop_messages(|queued| {
@@ -168,7 +168,7 @@ fn add(value: i64) -> Operation {
     Operation::Add { key: Key::X, value }
 }
 
-/// The entry that an initial disk contains at this term and index.
+/// Returns the entry that [`initial_disk`] generates for this term and index.
 fn initial_entry(term: u64, index: u64) -> Entry {
     let text = vec![term.to_string(); index as usize].join("-");
     *initial_disk(&text)

@@ -55,7 +55,7 @@ fn pre_vote_is_idempotent() {
 fn pre_vote_works_across_different_terms() {
     let mut servers = with_pre_vote(&["1_t9", "1-1", "1-1"]);
     servers.bare.crash(C);
-    // A has a higher term but a stale log, so it cannot win.
+    // Server A has a higher term but a stale log, so it cannot win.
     assert!(!servers.campaign(A));
     assert!(!servers.campaign(B));
     assert_eq!(servers.term(B), 9);
@@ -78,8 +78,8 @@ fn restarted_leader_wins_pre_vote_from_its_followers() {
     servers.assert_no_violations();
 }
 
-/// Thesis §4.2.3: a server with an active leader rejects a delayed request, or one from a removed
-/// server.
+/// Thesis §4.2.3: a server with an active leader rejects RequestVote, which may have been delayed
+/// or sent by a removed server.
 #[test]
 fn server_with_active_leader_rejects_request_vote() {
     let mut servers = with_pre_vote(&[""; 3]);
@@ -106,7 +106,8 @@ fn leader_without_quorum_steps_down() {
         let mut servers = with_pre_vote(&[""; 4]);
         servers.set("checkquorum", check_quorum);
         assert!(servers.campaign(A));
-        // The responses to the new leader's first messages satisfy the first CheckQuorum check.
+        // The followers' responses to the new leader's initial messages let it pass the first
+        // quorum check.
         servers.time_out(A);
         assert!(servers.is_leader(A));
         servers.send_heartbeat(A);

@@ -12,7 +12,8 @@ fn subsets(servers: u16) -> impl Iterator<Item = NodeSet> + Clone {
     (0..1 << servers).map(subset)
 }
 
-/// Ongaro, raft-dev, 2015: two different single-server changes from the same configuration.
+/// Applies two different single-server changes to the same configuration, as in Ongaro's 2015 post
+/// to the raft-dev mailing list.
 #[test]
 fn concurrent_changes_allow_disjoint_majorities_only_in_even_clusters() {
     for size in 3..=7 {
@@ -33,7 +34,7 @@ fn concurrent_changes_allow_disjoint_majorities_only_in_even_clusters() {
 }
 
 /// An exhaustive version of etcd's `quorum/testdata` for four servers. The commit index is the
-/// lower of the two median match indexes.
+/// minimum of the median match indexes of the old and new voters.
 #[test]
 fn majority_commit_and_joint_commit() {
     let match_index = |server: NodeId| [7, 4, 6, 5][server.index()];

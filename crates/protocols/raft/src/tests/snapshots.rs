@@ -4,8 +4,9 @@ use quorate_proto::Durable;
 
 use super::*;
 
-/// Builds a cluster in which A leads term 3 and C has received nothing. A's snapshot ends at index
-/// 4 and contains one session and three keys. Also returns the snapshot's chunks.
+/// Builds a cluster in which server A is the leader of term 3 and server C has received no
+/// messages. The leader's snapshot ends at index 4 and contains one session and three keys. Also
+/// returns the snapshot's chunks.
 fn compacted_cluster(log_of_c: &str) -> (Servers, Vec<Message>) {
     let mut servers = Servers::with_logs(&["1_t2", "1_t2", log_of_c]);
     servers.set("snapshot", 4);
@@ -78,8 +79,8 @@ fn prefix_snapshot_retains_later_entries() {
     servers.assert_no_violations();
 }
 
-/// The delayed entry corresponds to the last row of etcd's `TestFastLogRejection`. Our follower
-/// acknowledges compacted entries instead of rejecting them with a hint.
+/// The delayed entry corresponds to the last row of etcd's `TestFastLogRejection`. In this
+/// implementation, a follower acknowledges compacted entries instead of rejecting them with a hint.
 #[test]
 fn stale_snapshot_and_compacted_entry_are_ignored() {
     let (mut servers, chunks) = compacted_cluster("");

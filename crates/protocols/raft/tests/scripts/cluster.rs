@@ -19,7 +19,7 @@ pub(crate) struct Cluster {
 }
 
 impl Cluster {
-    /// Starts a cluster with these settings and one client that sends only scripted requests.
+    /// Starts a cluster with the given settings and one client that sends only scripted requests.
     pub(crate) fn new(settings: &str) -> Self {
         let scenario = RAFT.scenario(&format!("raft c1 w0 {settings}"));
         let run = Run::new(&scenario.setup, &scenario.actions);
@@ -28,8 +28,9 @@ impl Cluster {
         cluster
     }
 
-    /// Starts a cluster, elects A and runs until 100 ms. Messages take 10 ms, heartbeats are sent
-    /// at 132 ms, 182 ms and so on, and no election timer expires for five seconds.
+    /// Starts a cluster, elects server A as leader and runs until 100 ms. The message delay is 10
+    /// ms, heartbeats are sent at 132 ms, 182 ms and so on, and no election timer expires for five
+    /// seconds.
     pub(crate) fn with_leader(settings: &str) -> Self {
         let timing = "d10 k1 Pelectionmin-5000 Pelectionmax-10000";
         let mut cluster = Self::new(&format!("{timing} {settings}"));
@@ -90,7 +91,8 @@ impl Cluster {
         self.disk(server).last_index() - uncommitted as u64
     }
 
-    /// The voters of each configuration in the server's log. A joint one is formatted as `OLD+NEW`.
+    /// Returns the voters of each configuration in the server's log. A joint configuration is
+    /// formatted as `OLD+NEW`.
     pub(crate) fn configurations(&self, server: NodeId) -> Vec<String> {
         let voters = |content| match content {
             Content::Configuration(it) if it.old_voters.is_empty() => Some(it.voters.to_string()),

@@ -1,12 +1,13 @@
-//! Partial connectivity: Howard and Abraham, "Raft does not Guarantee Liveness in the face of
-//! Network Faults", 2020.
+//! Partial connectivity scenarios from Howard and Abraham, "Raft does not Guarantee Liveness in the
+//! face of Network Faults", 2020.
 
 use quorate_testing::violations;
 
 use crate::RAFT;
 use crate::cluster::Cluster;
 
-/// Elects C, cuts the links, and counts the elections won in the next ten seconds.
+/// Elects server C as leader, cuts the given links, and counts the successful elections in the next
+/// ten seconds.
 fn count_elections(settings: &str, cuts: &str) -> usize {
     let mut cluster = Cluster::new(settings);
     cluster.play("fire C election; 200").play(cuts).play("10000").rule_count("WINS_ELECTION") - 1

@@ -24,8 +24,8 @@ const SETTINGS: Settings<'_> = &[
     ("backoff", &[2, 1, 0]),
 ];
 
-/// A scenario with heavy faults. Each admin command is sent to all servers, so it reaches every
-/// leader.
+/// Returns a scenario with heavy fault injection and random admin commands. Each command is sent to
+/// all servers, so it reaches every leader.
 fn with_random_admin_commands(seed: u64) -> Scenario {
     let random = Random::new(seed);
     let draw =
@@ -68,8 +68,8 @@ fn membership_changes_preserve_properties_and_linearizability() {
     assert!(failures.is_empty(), "\n{}", failures.join("\n"));
 }
 
-/// In this run, only E can win an election, but B and C do not yet have the configuration that
-/// makes E a member.
+/// In this run, only server E can win an election, but B and C have not yet received the
+/// configuration that makes E a member.
 #[test]
 fn progress_is_not_required_while_new_voter_is_unknown() {
     let mut setup = Setup::new(RAFT.0, 6_816);

@@ -1,6 +1,6 @@
-//! The interaction tests in `testdata` of etcd-io/raft, reimplemented as scripts under their
-//! original names. In etcd a configuration takes effect when it is applied; here, when it is
-//! appended.
+//! The interaction tests in the `testdata` directory of etcd-io/raft, reimplemented as scripts
+//! under their original names. In etcd, a configuration takes effect when it is applied. In this
+//! implementation, it takes effect when it is appended.
 
 use quorate_testing::{A, B, C, D};
 
@@ -50,7 +50,7 @@ fn prevote_checkquorum() {
 #[test]
 fn prevote_checkquorum_after_the_minimum_election_timeout() {
     let settings = "n3 d10 k1 Pelectionmin-1000 Pelectionmax-10000 Pprevote-1 Pcheckquorum-1";
-    // A heartbeat reaches C at 1,512 ms and ends a pre-vote that began just before it.
+    // A heartbeat reaches C at 1,512 ms and cancels any pre-vote that C started just before then.
     for (time, granted, leader) in [(1_015, 0, A), (1_500, 1, A), (1_515, 1, C)] {
         let mut cluster = Cluster::new(settings);
         cluster.play("fire A election; 190");
@@ -63,7 +63,8 @@ fn prevote_checkquorum_after_the_minimum_election_timeout() {
     }
 }
 
-/// Unlike in etcd, `prevote` is the setting that makes a server with an active leader deny votes.
+/// A server with an active leader denies votes if `prevote` is enabled. In etcd, CheckQuorum
+/// controls this behavior.
 #[test]
 fn checkquorum() {
     let mut cluster = Cluster::with_leader("n3 Pcheckquorum-1");
@@ -75,8 +76,8 @@ fn checkquorum() {
     assert_eq!((cluster.leader(), cluster.term(A)), (Some(B), 3));
 }
 
-/// A heartbeat refers to the last entry sent, so C can commit even though its acknowledgments are
-/// lost.
+/// A heartbeat's `prevLogIndex` is the last index sent, so C can advance its commit index even
+/// though its acknowledgments are lost.
 #[test]
 fn lagging_commit() {
     let mut cluster = Cluster::with_leader("n3 c2");
@@ -143,7 +144,8 @@ fn snapshot_succeed_via_app_resp_behind() {
     assert_eq!((cluster.disk(C).compacted.index, cluster.commit_index(C)), (3, 4));
 }
 
-/// Three successive leaders each send A an entry 2 while A's disk is stalled.
+/// Three successive leaders each send server A a different entry for index 2 while its disk is
+/// stalled.
 #[test]
 fn async_storage_writes_append_aba_race() {
     let mut cluster = Cluster::with_leader("n7");
@@ -154,7 +156,11 @@ fn async_storage_writes_append_aba_race() {
     }
     assert_eq!((terms(&cluster.run, A), cluster.disk(A).last_index()), (vec![1, 4], 1));
     cluster.play("heal D-EF; 200");
-    assert_eq!(cluster.commit_index(D), 1, "A must not count until its write is durable");
+    assert_eq!(
+        cluster.commit_index(D),
+        1,
+        "A must not count toward the quorum until its write is durable"
+    );
     cluster.play("disk A ok; 100");
     assert_eq!((cluster.disk(A).term_at(2), cluster.commit_index(D)), (Some(4), 2));
 }

@@ -1,4 +1,5 @@
-//! Simulator tests: the examples behave as described, and random faults violate no property.
+//! Simulator tests for Raft. They check that the examples behave as described and that all
+//! properties hold under random faults.
 
 mod cluster;
 mod connectivity;
@@ -170,7 +171,7 @@ fn all_properties_hold_without_faults() {
     }
 }
 
-/// Separate messages would each get a different random delay.
+/// If the heartbeats were sent as separate messages, each would have a different random delay.
 #[test]
 fn heartbeats_reach_all_followers_at_once_on_a_broadcast_transport() {
     let scenario = RAFT.scenario("raft n5 c0 x1 d5-15 tbroadcast\n2000 end");

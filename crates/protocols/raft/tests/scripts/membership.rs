@@ -1,12 +1,14 @@
-//! Membership changes (thesis §4), and the three counterexamples of Ongaro, raft-dev, 2015.
+//! Membership changes (thesis §4), including the three counterexamples from Ongaro's 2015 post to
+//! the raft-dev mailing list.
 
 use quorate_testing::{A, B, C, D, violations};
 
 use crate::cluster::Cluster;
 use crate::{RAFT, terms};
 
-/// A appends a change to the configuration ABCD and can reach only E. B wins term 2, appends a
-/// different change and can reach only C and F. Then A starts an election and can reach D and E.
+/// Starting from the configuration ABCD, leader A appends a membership change while it can reach
+/// only E. Server B wins term 2 and appends a different change while it can reach only C and F.
+/// Then A starts an election while it can reach D and E.
 fn assert_2015_bug(first: &str, second: &str) {
     let play = |bug| {
         violations(&RAFT.play(&format!(
@@ -92,8 +94,8 @@ fn configuration_applies_on_append_and_reverts_on_truncation() {
     assert_eq!(cluster.rule_count("ROLLS_BACK"), 2);
 }
 
-/// Thesis §4.2.2: only A has the entry that removes A, and B cannot win an election without that
-/// entry.
+/// Thesis §4.2.2: server A has the only copy of its own removal entry, and B cannot win an election
+/// without that entry.
 #[test]
 fn server_campaigns_until_its_removal_is_committed() {
     let mut cluster = Cluster::with_leader("n2 Pnoop-0");
@@ -119,8 +121,8 @@ fn follower_under_repair_ignores_removed_server() {
     assert_eq!(cluster.rule_count("AWAITS_LEASE"), 1);
 }
 
-/// Wiping a disk violates `Order`, so this test does not use `Cluster`, which rejects any
-/// violation.
+/// Wiping a disk violates the `Order` property, so this test cannot use `Cluster`, which panics on
+/// any violation.
 #[test]
 fn removed_and_wiped_server_can_rejoin() {
     for (command, role) in [("add", "follower"), ("learner", "learner")] {

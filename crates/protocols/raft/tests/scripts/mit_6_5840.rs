@@ -30,8 +30,8 @@ impl Cluster {
         self.play(&format!("cut {server}-{}", self.servers().without(server)))
     }
 
-    /// Makes client X increment the value `commands` times. Each request must return the next
-    /// number within ten seconds.
+    /// Makes client X increment the counter `commands` times. Each request must return the next
+    /// counter value within ten seconds.
     fn commit_increments(&mut self, commands: usize) -> &mut Self {
         for _ in 0..commands {
             let before = self.responses().len();
@@ -99,7 +99,8 @@ fn basic_agree_3b() {
     }
 }
 
-/// With one entry per message, the count shows that each entry is sent to each follower once.
+/// Each message carries one entry, so the message count shows that each entry is sent to each
+/// follower exactly once.
 #[test]
 fn rpc_bytes_3b() {
     assert_eq!(
@@ -284,8 +285,8 @@ fn reliable_and_unreliable_churn_3c() {
     }
 }
 
-/// Makes each server in turn miss more than one snapshot interval. Returns the number of snapshots
-/// installed.
+/// Takes each server offline in turn for more than one snapshot interval. Returns the number of
+/// snapshots installed.
 fn count_snapshot_installs(network: &str, fail: fn(&mut Cluster, NodeId)) -> usize {
     let mut cluster = cluster_with_leader(&format!("n3 Psnapshot-10 {network}"));
     for victim in [B, A, C] {

@@ -1,4 +1,4 @@
-//! Scenarios that must, and must not, violate the liveness property `Progress`.
+//! Tests that the liveness property `Progress` is reported as violated only when it should be.
 
 use quorate_proto::time::SECOND;
 use quorate_sim::Run;
@@ -6,10 +6,10 @@ use quorate_testing::violations;
 
 use crate::RAFT;
 
-/// A leads and still reaches B, but not C and D. B, C and D form a connected majority.
+/// Leader A can still reach B, but not C or D. Servers B, C and D form a connected majority.
 const PARTIAL_PARTITION: &str = "10 fire A election\n300 crash E\n300 cut A-CD\n400 X L S5";
 
-/// The time at which X received the response to its first request.
+/// Returns the time at which client X received the response to its first request.
 fn response_time(run: &Run) -> Option<u64> {
     let first = run.world().clients()[0]
         .operations()
@@ -19,7 +19,7 @@ fn response_time(run: &Run) -> Option<u64> {
     first.returned.map(|(time, _)| time)
 }
 
-/// A is a deposed leader, B is down, and C redirects to A.
+/// Server A is a deposed leader, B is down, and C redirects the client to A.
 #[test]
 fn client_escapes_redirect_loop_in_minority() {
     let run = RAFT.play(
@@ -94,7 +94,7 @@ fn unreachable_leader_does_not_violate_progress() {
     }
 }
 
-/// Without randomized timeouts and with equal delays, every election is a split vote.
+/// Without randomized timeouts and with equal message delays, every election ends in a split vote.
 #[test]
 fn progress_is_required_while_client_can_reach_majority() {
     for fault in ["cut A-BCX", "crash A\n0 cut A-X", "crash A\n0 cut Y-BC"] {

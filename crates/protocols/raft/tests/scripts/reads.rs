@@ -1,4 +1,4 @@
-//! Reads (thesis §6.4).
+//! Read-only requests (thesis §6.4).
 
 use quorate_check::Verdict;
 use quorate_testing::{A, B};
