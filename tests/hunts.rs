@@ -11,7 +11,7 @@ use quorate_sim::{FaultIntensity, Setup, Trial};
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const GOLDEN: &str = include_str!("goldens/hunts.txt");
-/// The number of seeds per search, and the number of bugs searched per protocol.
+/// The number of seeds per search, and the number of bugs tested per protocol.
 const SEEDS: u64 = 40;
 const BUGS: usize = 7;
 /// The event budget for each search.
@@ -22,7 +22,8 @@ fn searches_match_golden_file() {
     super::compare(&hunts(), GOLDEN, "hunts.txt");
 }
 
-/// One line per bug with the guided search's coverage, seed and minimized counterexample.
+/// Returns one line per bug with the guided search's coverage, failing seed and minimized
+/// counterexample.
 fn hunts() -> String {
     let mut lines = String::new();
     for protocol in PROTOCOLS {

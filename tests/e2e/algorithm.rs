@@ -5,7 +5,7 @@ use fantoccini::key::Key;
 use crate::lab::{IDLE_CLUSTER, lab, open};
 use crate::page::{Page, Visit};
 
-/// B has just started an election, and its RequestVote messages are in flight.
+/// Node B has just started an election, and its RequestVote messages are in flight.
 const ELECTION: &str = "raft n5 c0 x1 d10-20\n100 fire B election\n105 end";
 
 fn show_tab(page: &Page) {

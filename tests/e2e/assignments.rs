@@ -7,11 +7,11 @@ use crate::exercises::{fill, fragment_in};
 use crate::page::{Page, Visit};
 use crate::sharing::{CAPTURE_DOWNLOADS, download};
 
-/// Gives the composer's draft a fixed ID, because the variants depend on it.
+/// Sets a fixed ID on the composer's draft, because the exercise variants are derived from the ID.
 const FIXED_DRAFT: &str =
     r#"localStorage['quorate-assignment-draft'] ??= 'version = 1\nid = "homework-1"';"#;
 
-/// A teacher file with a question of each type that needs no choices.
+/// An assignment definition with a numeric question and a free-text question.
 const QUESTIONS: &str = r#"
 version = 1
 title = "Quorums"
@@ -30,9 +30,11 @@ fn open(target: &str) -> Page {
     Visit::to(target).with_script(CAPTURE_DOWNLOADS).open()
 }
 
-/// Drops a file on an assignment page that has rendered. The app's own listener accepts the drop
-/// and ignores it, and the page adds its listener in an effect that Yew may defer to a timer. That
-/// timer fires before the one that is set here.
+/// Drops a file on an assignment page after its drop listener has been registered.
+///
+/// The app's global listener would accept the drop and ignore it. The page registers its own
+/// listener in an effect, which Yew may defer with a timer. That timer fires before the one set
+/// here.
 fn drop_file(page: &Page, name: &str, content: &str) {
     page.evaluate_async("setTimeout(arguments[0], 20)");
     crate::progress::drop_file(page, name, content);
@@ -81,7 +83,7 @@ fn compose(page: &Page) {
     page.assert_accessible();
 }
 
-/// Solves the student's variant of the exercise, and returns the node that was its leader.
+/// Solves the student's variant of the exercise, and returns the ID of the initial leader.
 fn isolate_leader(page: &Page) -> String {
     page.find("button", "Open exercise").click();
     page.find("link", "Back to assignment");
@@ -107,7 +109,7 @@ fn submit(page: &Page) -> String {
     fragment_in(page, "Submission link")
 }
 
-/// Returns the cells in the exported row of a student, from the grade to the last item's score.
+/// Returns a student's exported CSV cells, from the grade through the last item's score.
 fn scores<'a>(csv: &'a str, student_id: &str) -> Vec<&'a str> {
     let row = csv.lines().find(|line| line.starts_with(&format!("\"{student_id}\"")));
     let cells = row.unwrap_or_else(|| panic!("no row for {student_id}:\n{csv}")).split(',');
@@ -212,7 +214,7 @@ fn scores_are_imported_only_with_their_own_button() {
     );
 }
 
-/// Opens a teacher file in the composer and returns the fragment of the student link.
+/// Opens an assignment definition in the composer and returns the URL fragment of the student link.
 fn student_link(teacher_file: &str) -> String {
     let page = open("#/assignment");
     page.find("heading", "For teachers");
@@ -302,7 +304,7 @@ fn truncated_assignment_link_shows_an_error() {
 #[test]
 fn lab_code_is_submitted_and_tested_in_the_gradebook() {
     let teacher_file = "version = 1\ntitle = 'Lab'\n[[item]]\nlab = 'broadcast/1'\npoints = 2\n";
-    // The starter code of the second step solves the first.
+    // The starter code for step 2 is a solution to step 1.
     let solution = quorate_tests::repository().join("crates/labs/labs/broadcast/starter-2.rhai");
     let solution = std::fs::read_to_string(solution).expect("the starter code should exist");
     let page = open(&student_link(teacher_file));

@@ -1,4 +1,4 @@
-//! A pool of reusable browsers. Starting one takes as long as a short test.
+//! A pool of reusable browsers. Starting a browser takes as long as running a short test.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -10,7 +10,7 @@ use tokio::runtime::{self, Runtime};
 
 use crate::driver::{Driver, capabilities};
 
-/// Shared by all tests.
+/// The pool shared by all tests.
 static POOL: Mutex<Pool> = Mutex::new(Pool { idle: Vec::new(), in_use: 0 });
 
 struct Pool {
@@ -18,7 +18,7 @@ struct Pool {
     in_use: usize,
 }
 
-/// A browser with its driver, closed when dropped.
+/// A browser and its ChromeDriver process. Both are closed on drop.
 #[derive(Debug)]
 pub(crate) struct Browser {
     pub(crate) runtime: Runtime,
@@ -96,7 +96,8 @@ impl Drop for Tab {
         let mut pool = pool();
         pool.in_use -= 1;
         pool.idle.extend(browser);
-        // This may have been the last test, and statics are never dropped.
+        // Close the idle browsers now, because this may be the last test and statics are never
+        // dropped.
         if pool.in_use == 0 {
             pool.idle.clear();
         }

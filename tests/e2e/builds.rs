@@ -6,13 +6,13 @@ use crate::page::{Key, Page, Visit, target};
 
 const LESSON: &str = "#/lab?preset=raft/partition&stop=1";
 
-/// Goes from the first step of [`LESSON`] to the second.
+/// Advances [`LESSON`] from its first step to its second.
 fn play_lesson(page: &Page) {
     let first = page.select("#story-title").text();
     page.state();
     page.key(Key::PageDown);
     let has_moved = || (page.select("#story-title").text() != first).then_some(());
-    assert!(page.wait(has_moved).is_some(), "still at {first:?}");
+    assert!(page.wait(has_moved).is_some(), "the lesson is still at step {first:?}");
 }
 
 fn assert_has_notices(text: &str) {
@@ -60,7 +60,7 @@ fn the_zip_plays_a_lesson_offline_under_a_sub_path() {
 #[test]
 fn the_single_file_plays_a_lesson_from_a_folder() {
     let page = Visit::to("#/gallery").open();
-    // The dialog is in the last chunk, so no download is pending afterwards.
+    // The Help dialog is in the last chunk, so no downloads are pending once it opens.
     page.find("button", "Help").click();
     page.find("dialog", "Help");
     page.disconnect();

@@ -19,7 +19,7 @@ fn link_shows_vector_clocks_and_keys_select_events() {
     page.evaluate(&format!("location.hash = '{RUN}&clocks=vector'"));
     wait_for_status(&page, "[A, B, C, X, Y]");
     page.evaluate("document.querySelector('.space-time-host').focus()");
-    // The last event is on A. Its second event receives X's request.
+    // The last event is on node A. Go back to A's second event, which receives X's request.
     (0..4).for_each(|_| page.key(Key::Left));
     wait_for_status(&page, "on A A 2 B 0 C 0 X 1 Y 0");
     let bands = "return ['.past-lanes', '.future-lanes'].map(

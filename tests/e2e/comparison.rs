@@ -1,11 +1,11 @@
-//! Side-by-side comparison of two protocols with a shared clock and faults.
+//! Side-by-side comparison of two protocols under the same clock and fault schedule.
 
 use serde_json::{Value, json};
 
 use crate::lab::lab;
 use crate::page::{Page, Visit};
 
-/// B becomes the Raft leader; the Paxos run has no leader.
+/// Node B becomes the Raft leader; the Paxos run has no leader.
 const RAFT_VS_PAXOS: &str =
     "raft n5 c2 x1 w0 d10\nvs basic-paxos\n100 first fire B election\n400 X L S5\n600 end";
 

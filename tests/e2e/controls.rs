@@ -1,4 +1,4 @@
-//! Menus, the toolbar, feedback on mistakes, Escape and presentation remotes.
+//! Menus, the toolbar, error feedback, the Escape key and presentation remotes.
 
 use serde_json::json;
 
@@ -35,7 +35,11 @@ fn click_opens_menu_without_moving_node() {
         assert_eq!(position(), before, "{tab}");
         assert!(page.names("menuitem").len() <= 12, "{:?}", page.names("menuitem"));
         page.press(" ");
-        assert_eq!(page.node_field("B", "status"), json!("up"), "Space must not pick an item");
+        assert_eq!(
+            page.node_field("B", "status"),
+            json!("up"),
+            "Space must not activate a menu item"
+        );
     }
 }
 
@@ -111,7 +115,7 @@ fn exercise_offers_allowed_actions_and_reports_failure() {
     page.find("button", "Partition");
 }
 
-/// Lists the visible controls in the lab that are smaller than 44 pixels in either direction.
+/// Lists the visible controls on the simulator page that are less than 44 pixels wide or tall.
 fn small_targets(page: &Page) -> serde_json::Value {
     page.evaluate(
         "return [...document.querySelectorAll('.lab :is(button, select, summary, [role=slider])')]

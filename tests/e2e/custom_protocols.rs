@@ -1,4 +1,4 @@
-//! Custom protocols in the lab, in embeds and in the scripting API.
+//! Custom protocols on the simulator page, in embeds and in the scripting API.
 
 use quorate_scenario::{Scenario, decode, link};
 use quorate_sim::{Record, Run};
@@ -6,7 +6,7 @@ use serde_json::json;
 
 use crate::page::{Page, Visit};
 
-/// Each node greets the others once and counts their greetings.
+/// A protocol in which each node broadcasts one `Hello` and counts the messages it receives.
 pub(crate) const COUNTER: &str = r#"fn on_start() {
     this.count = 0; broadcast(#{ type: "Hello" });
 }
@@ -22,7 +22,7 @@ fn scenario(code: &str) -> Scenario {
     decode(&script, &[]).expect("the script should parse").scenario
 }
 
-/// The URL fragment of a run of this code.
+/// Returns the URL fragment that runs `code` as a custom protocol.
 pub(crate) fn link_to(code: &str) -> String {
     format!("#/lab?s={}", link(&scenario(code)))
 }

@@ -8,15 +8,16 @@ use std::{env, fs};
 
 use serde_json::{Map, Value, json};
 
-/// Headless Chromium, which starts twice as fast. Debian's wrapper script is avoided because the
-/// driver would kill the script and leave the browser running.
+/// Headless Chromium, which starts twice as fast as the full browser. This path bypasses Debian's
+/// wrapper script, because the driver would kill only the wrapper and leave the browser running.
 const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
 /// A ChromeDriver process on its own port, killed on drop.
 #[derive(Debug)]
 pub(crate) struct Driver {
     process: Child,
-    /// Holds the browser's profile. A killed driver does not delete it, and it can reach 700 MB.
+    /// The directory for the browser profile, which can reach 700 MB. A killed driver does not
+    /// delete it.
     temp_dir: PathBuf,
     /// The WebDriver endpoint.
     pub(crate) url: String,

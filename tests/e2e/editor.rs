@@ -15,7 +15,7 @@ fn open_editor(fragment: &str) -> Page {
     page
 }
 
-/// The text area is empty at first, and an effect fills it.
+/// Waits until an effect has filled the initially empty text area.
 pub(crate) fn wait_for_initial_code(page: &Page) {
     let has_code = "return !!document.querySelector('.source-sheet textarea')?.value";
     page.wait_until("the initial code", has_code);
@@ -31,7 +31,7 @@ fn wait_for_code(page: &Page, expected: &str) {
     assert!(found.is_some(), "expected {expected:?}, found {:?}", page.evaluate(script));
 }
 
-/// Replaces the code as pasting over a selection does.
+/// Replaces the code by simulating select-all and paste.
 fn paste(page: &Page, code: &str) {
     wait_for_initial_code(page);
     page.evaluate("const area = document.querySelector('textarea'); area.focus(); area.select()");
@@ -39,7 +39,7 @@ fn paste(page: &Page, code: &str) {
     wait_for_code(page, code);
 }
 
-/// Waits until a marked line has this number.
+/// Waits until the source line with this number has the CSS class `class`.
 fn wait_for_mark(page: &Page, class: &str, line: usize) {
     page.select(&format!(".source-line:nth-child({line}).{class}"));
 }
@@ -166,7 +166,7 @@ fn lab_step_fails_replays_passes_and_carries_over() {
     page.wait_for_text("Hint 1 of");
     page.assert_accessible();
 
-    // The starter code of a step solves the step before it.
+    // Each step's starter code is a solution to the previous step.
     let solution = step.next().expect("the lab should have more steps").starter(Default::default());
     paste(&page, &solution);
     page.find("button", "Test").click();

@@ -9,11 +9,11 @@ use crate::lab::{IDLE_CLUSTER, lab};
 use crate::page::{Key, Page, Visit};
 
 const HEAD: &str = "<!doctype html><html lang=en><title>Course</title><link rel=icon href=data:,>";
-/// The sandbox that earlier manuals recommended, and that course pages therefore contain. A window
-/// opened by "Open in full" inherits it.
+/// The `sandbox` attribute that earlier versions of the manual recommended, so existing course
+/// pages still use it. A window opened by "Open in full" inherits these restrictions.
 const SANDBOX: &str = "allow-scripts allow-same-origin allow-popups allow-downloads";
 
-/// Opens a target in a sandboxed iframe, and enters the iframe.
+/// Opens `target` in a sandboxed iframe, and switches to that iframe.
 fn open_sandboxed(target: &str, sandbox: &str) -> Page {
     let host = format!(
         "{HEAD}<iframe title=Quorate width=1200 height=740 sandbox='{sandbox}'
@@ -25,7 +25,7 @@ fn open_sandboxed(target: &str, sandbox: &str) -> Page {
     page
 }
 
-/// Fails if the console holds anything but Chromium's general warning about this sandbox.
+/// Asserts that the console contains only Chromium's generic warning about this sandbox.
 fn assert_nothing_blocked(page: &Page) {
     let mut console = page.take_console();
     console
@@ -33,14 +33,14 @@ fn assert_nothing_blocked(page: &Page) {
     assert_eq!(console, [""; 0]);
 }
 
-/// Clicks a button in the iframe, which [`Page::find`] does not search.
+/// Clicks a button in the iframe. [`Page::find`] does not search iframes.
 fn click(page: &Page, text: &str) {
     let script = "const found = [...document.querySelectorAll('button, summary')].find(
             (it) => it.checkVisibility() && it.textContent.trim() === arguments[0]);
         document.querySelector('[data-wanted]')?.removeAttribute('data-wanted');
         return found?.toggleAttribute('data-wanted')";
     let found = page.wait(|| (page.evaluate_with(script, vec![json!(text)]) == true).then_some(()));
-    assert!(found.is_some(), "no button {text}");
+    assert!(found.is_some(), "no button labeled {text}");
     page.select("[data-wanted]").click();
 }
 
@@ -68,7 +68,8 @@ fn a_new_run_starts_and_a_script_opens_without_allow_forms() {
         page.wait_for("the run", |state| state["nodes"].as_array().map(Vec::len) == Some(count));
     };
     page.select("#more-tabs").click();
-    // Settings is the second to last item. A search by text would find its clipped tab instead.
+    // Settings is the second-to-last menu item. Searching by text would match the clipped Settings
+    // tab instead.
     page.select(".tab-menu [role=menuitem]:nth-last-of-type(2)").click();
     let set_nodes = |keys: &str| {
         let keys = format!("{}{keys}", char::from(Key::Backspace));
@@ -113,10 +114,11 @@ fn handout_reports_blocked_printing() {
 /// Delays iframe fetches until the host page calls `release()`.
 const SLOW_NETWORK: &str = "
     if (window === top) window.released = new Promise((resolve) => window.release = resolve);
-    const fetched = fetch;
-    window.fetch = async (...request) => (await top.released, fetched(...request));";
+    const realFetch = fetch;
+    window.fetch = async (...request) => (await top.released, realFetch(...request));";
 
-/// A course page with the element `story` after `before`. `call()` records how two calls settle.
+/// Builds a course page with the HTML in `before`, followed by a playground element with the ID
+/// `story`. The page's `call()` function makes two API calls and records their results.
 fn course(before: &str) -> Visit {
     let host = format!(
         "{HEAD}<script src='/any/path/quorate/embed.js'></script>{before}
@@ -192,7 +194,7 @@ fn calls_settle_if_the_element_is_removed_but_survive_a_move() {
 fn calls_wait_for_a_lazy_iframe_on_a_slow_network() {
     let page = course("<div style='height: 20000px'></div>").with_script(SLOW_NETWORK).open();
     let assert_pending = || {
-        // Longer than the grace period of embed.js.
+        // Wait longer than the grace period in `embed.js`.
         page.pause(Duration::from_secs(3));
         assert_eq!(page.evaluate("return settled"), json!(null));
     };

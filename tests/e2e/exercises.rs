@@ -6,7 +6,7 @@ use crate::lab::lab;
 use crate::page::{Page, Visit};
 use crate::sharing::CAPTURE_DOWNLOADS;
 
-/// B leads term 1.
+/// A run in which node B is the leader of term 1.
 const RUN: &str = "1.raft.n5.c1.x1.w0~100.fire.B.election";
 
 pub(crate) fn fragment_in(page: &Page, field: &str) -> String {
@@ -84,9 +84,9 @@ fn host_page_controls_lesson_and_receives_events() {
     let origin: Vec<&str> = base.split('/').take(3).collect();
     page.navigate(&format!("{}/course.html", origin.join("/")));
     page.evaluate(&format!(
-        "window.told = [];
+        "window.received = [];
          for (const type of ['stopped', 'answered', 'solved', 'violated'])
-             addEventListener(type, () => told.push(type));
+             addEventListener(type, () => received.push(type));
          document.body.innerHTML = `<quorate-playground id=story
              s='{RUN}~200.say.One~300.question.Who~300.wrong.A~300.right.B'>`;
          document.head.append(
@@ -97,17 +97,17 @@ fn host_page_controls_lesson_and_receives_events() {
     assert_eq!(call("back"), json!(false));
     for step in 1..=2 {
         assert_eq!(call("next"), json!(true));
-        page.wait_until("a `stopped` event", &format!("return told.length === {step}"));
+        page.wait_until("a `stopped` event", &format!("return received.length === {step}"));
     }
     assert_eq!(call("next"), json!(false));
     page.evaluate("frames[0].document.querySelectorAll('.story-answers button')[1].click()");
-    page.wait_until("the `solved` event", "return told.includes('solved')");
+    page.wait_until("the `solved` event", "return received.includes('solved')");
     page.evaluate(
         "story.send('load', { s: '1.raft.n2.c0.x1.d1-200.Br2~300.crash.B~300.start.B~335.end' })",
     );
     page.wait_until(
         "all events",
-        "return told.join() === 'stopped,stopped,answered,solved,violated'",
+        "return received.join() === 'stopped,stopped,answered,solved,violated'",
     );
     let script =
         std::fs::metadata(crate::page::dist_dir().join("embed.js")).expect("embed.js should exist");
@@ -227,7 +227,7 @@ fn finish_opens_the_submission_form_and_the_solved_event_includes_the_name() {
     page.evaluate_async("quiz.next().then(arguments[0])");
     page.enter_frame(0);
     page.select(".story-answers button").click();
-    // The feedback moves the button below it.
+    // Wait for the feedback, which pushes the Finish button down.
     page.select(".story-answers [aria-pressed=true]");
     page.select("[data-finish]").click();
     page.select("dialog[open] .hand-in input").press("Ada");

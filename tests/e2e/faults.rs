@@ -127,7 +127,8 @@ fn link_can_be_cut_and_healed() {
     let open_menu = || {
         let mut polls = 0;
         let opened = page.wait(|| {
-            // A second click would close the menu that the first one is still opening.
+            // Retry only occasionally, because a second click would close a menu that is still
+            // opening.
             if polls % 20 == 0 {
                 page.drag(&[link], 0);
             }
@@ -185,7 +186,7 @@ fn cut_tool_creates_partition() {
     );
 }
 
-/// The endpoints of the first message that can be dropped, such as `C → D`.
+/// Returns the sender and receiver of the first droppable message, such as `C → D`.
 fn first_message(page: &Page) -> String {
     page.tab("Messages");
     let first = page.find_by_prefix("button", "Drop: ");

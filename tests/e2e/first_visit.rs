@@ -1,4 +1,4 @@
-//! The first visit.
+//! Page startup and the first-visit experience.
 
 use quorate_catalog::{PROTOCOLS, comparisons};
 use serde_json::json;
@@ -27,11 +27,11 @@ fn home_page_runs_five_nodes() {
 
 #[test]
 fn leader_is_elected_without_input() {
-    // These labels appear briefly, possibly before the lab module has loaded.
+    // These labels appear briefly, possibly before the simulator chunk has loaded.
     let watch = "window.seen = new Set();
-        const look = () => document.querySelectorAll('.stage text')
+        const record = () => document.querySelectorAll('.stage text')
             .forEach((label) => seen.add(label.textContent));
-        new MutationObserver(look)
+        new MutationObserver(record)
             .observe(document, { subtree: true, childList: true, characterData: true });";
     let page = Visit::to("#/lab").with_script(watch).open();
     for label in ["candidate", "RequestVote", "leader"] {
@@ -76,16 +76,16 @@ fn lazily_loaded_protocol_opens() {
 
 #[test]
 fn failed_module_load_is_retried() {
-    // Keep failing preloads until the app itself observes a failure.
-    let fail_once = "const fetched = fetch;
+    // Fail every preload request until the app itself observes a failure.
+    let fail_once = "const realFetch = fetch;
         let failed = false;
         addEventListener('quorate-part-failed', () => failed = true);
-        globalThis.fetch = (what, ...how) => {
-            if (failed || !String(what).endsWith('_lab.wasm')) return fetched(what, ...how);
+        globalThis.fetch = (url, ...options) => {
+            if (failed || !String(url).endsWith('_lab.wasm')) return realFetch(url, ...options);
             return Promise.reject(new TypeError('Failed to fetch'));
         };";
     let page = Visit::to("").with_script(fail_once).open();
-    page.wait_until("the lab module", "return window.quorate !== undefined");
+    page.wait_until("the simulator chunk", "return window.quorate !== undefined");
     assert_eq!(page.take_console().len(), 1, "the failure should be logged");
 }
 
@@ -134,9 +134,9 @@ fn startup_failure_shows_error() {
     ];
     for response in bad_responses {
         let script = format!(
-            "const fetched = fetch;
-             globalThis.fetch = (what, ...how) => String(what).endsWith('_bg.wasm')
-                 ? {response} : fetched(what, ...how);"
+            "const realFetch = fetch;
+             globalThis.fetch = (url, ...options) => String(url).endsWith('_bg.wasm')
+                 ? {response} : realFetch(url, ...options);"
         );
         let page = Visit::to("").with_script(&script).open();
         page.wait(|| page.names("alert").first().map(|_| ())).expect(response);

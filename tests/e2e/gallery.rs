@@ -9,8 +9,8 @@ use crate::preferences::OVERFLOWING_ELEMENTS;
 /// Advances a lesson without questions to its last step.
 pub(crate) fn advance_to_last_step(page: &Page) {
     page.find("button", "Continue");
-    // Use a single script so that the button cannot become "Finish" between the check and the
-    // click.
+    // Check and click in one JavaScript call, so that the label cannot change to "Finish" in
+    // between.
     page.wait_until(
         "the last step",
         "const button = document.querySelector('.story-on');
@@ -106,7 +106,7 @@ fn bug_demo_links_back_to_lesson() {
     page.find("link", "Back to previous view").click();
     page.find("heading", &step);
 
-    // The last step names the bug.
+    // The last step links to a demo of the bug.
     page.evaluate("location.hash = '#/lab?preset=raft/figure-8&stop=99'");
     page.select(".story-next button").click();
     advance_to_last_step(&page);

@@ -36,11 +36,11 @@ fn text_appears_in_the_right_language_before_any_wasm_has_loaded() {
 #[test]
 fn other_pages_never_show_the_home_text() {
     let watch = "window.hasFlashed = false;
-        const look = () => {
+        const check = () => {
             hasFlashed ||= Boolean(document.querySelector('.hero h1')?.checkVisibility());
-            requestAnimationFrame(look);
+            requestAnimationFrame(check);
         };
-        requestAnimationFrame(look);";
+        requestAnimationFrame(check);";
     for url in ["#/lab?preset=raft/three", "?s=1.raft~500.end", "?embed=1", "#/gallery"] {
         let page = Visit::to(url).with_script(&delay_fetch("_bg.wasm")).with_script(watch).open();
         assert!(!page.has("heading", HEADLINE), "{url}");
@@ -119,7 +119,8 @@ fn links_at_the_bottom_open_the_manual_or_the_top_of_a_page() {
     assert_eq!(page.evaluate("return scrollY"), 0);
 }
 
-/// Records the position of each visible control, and lists those that have moved since.
+/// Records the position of each visible control, and lists the controls that have moved since they
+/// were first recorded.
 const MOVED: &str = "window.positions ??= new Map();
     const controls = '.topbar :is(.logo, a, button), .hero a, .live-actions button, .family';
     return [...document.querySelectorAll(controls)].flatMap((control) => {

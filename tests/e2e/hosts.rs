@@ -32,12 +32,12 @@ fn stale_page_reloads() {
 
 #[test]
 fn stale_page_reloads_only_once() {
-    // Simulate a server that always has a newer page but is missing its second module.
+    // Simulate a server that always returns a newer page but is missing the simulator chunk.
     let always_newer = "
         sessionStorage.loads = Number(sessionStorage.loads ?? 0) + 1;
-        const fetched = fetch;
-        globalThis.fetch = (what, ...how) =>
-            what === '' ? Promise.resolve(new Response('newer')) : fetched(what, ...how);";
+        const realFetch = fetch;
+        globalThis.fetch = (url, ...options) =>
+            url === '' ? Promise.resolve(new Response('newer')) : realFetch(url, ...options);";
     let visit = Visit::to("").with_fault(Fault::Missing("_lab.wasm"));
     let page = visit.with_script(always_newer).open();
     wait_for_boot_error(&page, "missing on the server", "服务器上缺少");

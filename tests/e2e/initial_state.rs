@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::lab::{IDLE_CLUSTER, open};
 use crate::page::{Key, Page};
 
-/// The logs in Figure 7 of the Raft paper: the leader's, then those of the followers (a) to (f).
+/// The logs from Figure 7 of the Raft paper: the leader first, then followers (a) to (f).
 const FIGURE_7: [&str; 7] = [
     "1 1 1 4 4 5 5 6 6 6",
     "1 1 1 4 4 5 5 6 6",

@@ -23,7 +23,8 @@ fn inspector_shows_role_term_and_log() {
     page.wait_for_panel_text("follower");
 }
 
-/// Logs modeled on Figure 7 of the Raft paper: A is the leader, and C has conflicting entries.
+/// Logs modeled on Figure 7 of the Raft paper: node A is the leader, and node C has conflicting
+/// entries.
 const DIFFERENT_LOGS: &str = "raft n3 c1 x1 w0 d5-6 k1\n0 init A 1-1-4-4_t7\n0 init B 1-1-4_t7\n\
     0 init C 1-1-2-3-3_t7\n60 fire A election\n76 end";
 

@@ -9,7 +9,7 @@ use crate::page::{Key, Page, Visit};
 fn tab_order_covers_page_without_trap() {
     const MAX_TAB_STOPS: usize = 120;
     let page = open(IDLE_CLUSTER);
-    page.find("button", "Share"); // loads with the lab module
+    page.find("button", "Share"); // loads with the simulator chunk
     page.key(Key::Tab);
     assert_eq!(page.focused(), "Skip to cluster view", "first tab stop");
     let mut stops = vec![page.focused()];
@@ -62,7 +62,6 @@ fn skip_link_focuses_cluster_view() {
     assert_eq!(page.state()["time"].as_f64(), Some(150.0), "the run should be unchanged");
 }
 
-/// Focuses the cluster view.
 fn focus_cluster_view(page: &Page) {
     page.tab_to("Cluster view", false);
 }

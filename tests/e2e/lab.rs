@@ -7,13 +7,14 @@ use serde_json::{Value, json};
 
 use crate::page::{Element, Page, Visit};
 
-/// Five nodes: B wins term 1, then client X sets y. The run opens with heartbeats in flight.
+/// Five nodes: node B wins the election for term 1, then client X writes key `y`. The run opens
+/// with heartbeats in flight.
 pub(crate) const FIVE_NODES: &str =
     "raft n5 c2 x1 w0 d10-20\n100 fire B election\n400 X L S7.y\n470 end";
 /// Five nodes with B as leader and no messages in flight.
 pub(crate) const IDLE_CLUSTER: &str = "raft n5 c2 x1 w0 d5-8 k1\n100 fire B election\n150 end";
 
-/// Returns the URL fragment for a script.
+/// Returns the URL fragment that opens `script` on the simulator page.
 pub(crate) fn lab(script: &str) -> String {
     let decoded = decode(script, PROTOCOLS).unwrap_or_else(|error| panic!("{script}: {error:?}"));
     format!("#/lab?s={}", link(&decoded.scenario))
@@ -69,7 +70,7 @@ impl Page {
         self.menu_item(entry).click();
     }
 
-    /// Finds an item of the open action menu, opening its submenu if it is in one.
+    /// Finds an item in the open action menu, opening submenus as needed.
     pub(crate) fn menu_item(&self, name: &str) -> Element<'_> {
         self.select(".action-menu");
         let groups = "return [...document.querySelectorAll('.action-menu [aria-haspopup]')]
@@ -104,7 +105,7 @@ impl Page {
         assert!(opened.is_some(), "the menu of {name} did not open");
     }
 
-    /// Opens a panel tab by name prefix, since the name may end with a count.
+    /// Opens a panel tab. Matches a prefix, because the tab's name may end with a count.
     pub(crate) fn tab(&self, name: &str) {
         let tab = self.find_by_prefix("tab", name);
         if tab.attribute("class").is_some_and(|class| class.contains("is-overflow")) {
@@ -120,7 +121,7 @@ impl Page {
         assert!(chosen.is_some(), "the {name} tab did not open");
     }
 
-    /// Selects the option with this text in the drop-down list with this name.
+    /// Selects `option` in the drop-down list named `list`.
     pub(crate) fn select_option(&self, list: &str, option: &str) {
         self.find("combobox", list);
         let script = "const [name, text] = arguments;
@@ -130,7 +131,8 @@ impl Page {
         self.evaluate_with(script, vec![json!(list), json!(option)]);
     }
 
-    /// Replaces the text of the field whose name starts with `name`, and leaves the field.
+    /// Replaces the text in the field whose name starts with `name`, then moves the focus out of
+    /// the field.
     pub(crate) fn fill(&self, name: &str, text: &str) {
         self.find_by_prefix("textbox", name).press(&format!("\u{e009}a\u{e000}{text}\u{e004}"));
     }
@@ -146,7 +148,7 @@ impl Page {
         assert!(found.is_some(), "the panel does not contain {text:?}:\n{}", self.panel());
     }
 
-    /// All text that the page shows.
+    /// The visible text of the page.
     pub(crate) fn text(&self) -> String {
         self.evaluate("return document.body.innerText").as_str().unwrap_or_default().to_owned()
     }
@@ -157,8 +159,8 @@ impl Page {
         assert!(shown.is_some(), "the page does not show {text:?}:\n{}", self.text());
     }
 
-    /// Waits until the app has removed a closed dialog. The browser hides a dialog at once, but the
-    /// app learns about it from a later event.
+    /// Waits until the app has removed a closed dialog from the DOM. The browser hides the dialog
+    /// immediately, but notifies the app with a later event.
     pub(crate) fn wait_until_dialog_is_removed(&self) {
         self.wait_until("the dialog to be removed", "return !document.querySelector('dialog')");
     }
@@ -173,7 +175,7 @@ impl Page {
         self.press(&char::from(key).to_string());
     }
 
-    /// A short description of the focused element: its name or its text.
+    /// The focused element's `aria-label`, falling back to its text or tag name.
     pub(crate) fn focused(&self) -> String {
         let script = "const at = document.activeElement;
             return at.getAttribute('aria-label') || at.innerText || at.textContent || at.tagName";

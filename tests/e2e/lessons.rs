@@ -112,7 +112,7 @@ fn wrong_action_can_be_undone() {
     page.find("heading", "B is the leader of term 1");
 }
 
-/// Playback normally pauses on a violation, but a lesson continues to its next step.
+/// Playback normally pauses on a violation, but in a lesson it continues to the next step.
 #[test]
 fn violation_does_not_end_lesson() {
     let page = Visit::to("#/lab?preset=vs/raft-rule&stop=2").open();

@@ -80,7 +80,7 @@ fn navigation_does_not_leak_dom_nodes() {
         let gallery = "return window.quorate === undefined && document.querySelector('.path')";
         page.wait_until("the gallery", &format!("{gallery} !== null"));
         page.evaluate("location.hash = '#/lab?s=1.raft.n3~100.end'");
-        page.wait_until("the lab", "return window.quorate !== undefined");
+        page.wait_until("the simulator page", "return window.quorate !== undefined");
     };
     (0..3).for_each(|_| round_trip());
     let (nodes, listeners) = dom_counters(&page);
@@ -102,16 +102,16 @@ fn url_preferences_are_not_persisted() {
     assert_eq!(page.evaluate("return document.documentElement.dataset.theme"), json!("auto"));
 }
 
-/// A host page with an embedded iframe and messaging helpers.
+/// Builds a host page with an embedded iframe and `postMessage` helpers.
 fn course(frame: &str) -> String {
     format!(
         "<!doctype html><html lang=\"en\"><title>Course</title><link rel=\"icon\" href=\"data:,\">
          <script>
-             window.told = [];
-             addEventListener('message', (event) => told.push(event.data));
-             window.ask = (message) =>
+             window.received = [];
+             addEventListener('message', (event) => received.push(event.data));
+             window.send = (message) =>
                  frames[0].postMessage({{ ns: 'quorate', v: 1, ...message }}, '*');
-             window.answer = (id) => told.find((it) => it.id === id);
+             window.reply = (id) => received.find((it) => it.id === id);
          </script>
          <iframe {frame} title=\"Raft\" width=\"600\" height=\"480\"></iframe></html>"
     )
@@ -130,21 +130,21 @@ fn load_reply_follows_completed_replay() {
     );
     let page =
         Visit::to("/course.html").with_page("/course.html", &host).with_script(&script).open();
-    page.wait_until("the `ready` message", "return told.some((it) => it.type === 'ready')");
+    page.wait_until("the `ready` message", "return received.some((it) => it.type === 'ready')");
     page.evaluate("window.entries = history.length");
     for round in 0..6 {
         let nodes = 3 + round % 2 * 2;
         page.evaluate(&format!(
-            "told.length = 0;
-             ask({{ id: 1, type: 'load', s: '1.raft.n{nodes}.x{round}~60000.end' }});
-             ask({{ id: 2, type: 'get', what: 'state' }});
-             ask({{ id: 3, type: 'seek', t: 250 }});
-             ask({{ id: 4, type: 'get', what: 'state' }});"
+            "received.length = 0;
+             send({{ id: 1, type: 'load', s: '1.raft.n{nodes}.x{round}~60000.end' }});
+             send({{ id: 2, type: 'get', what: 'state' }});
+             send({{ id: 3, type: 'seek', t: 250 }});
+             send({{ id: 4, type: 'get', what: 'state' }});"
         ));
-        page.wait_until("all replies", "return answer(4) !== undefined");
+        page.wait_until("all replies", "return reply(4) !== undefined");
         let replies = page.evaluate(
-            "const [at, later] = [answer(2).state, answer(4).state];
-             return [told.map((it) => it.id), at.nodes.length, at.time, later.time,
+            "const [at, later] = [reply(2).state, reply(4).state];
+             return [received.map((it) => it.id), at.nodes.length, at.time, later.time,
                  history.length - entries]",
         );
         assert_eq!(replies, json!([[1, 2, 3, 4], nodes, 60_000, 250, 0]));
@@ -155,12 +155,9 @@ fn load_reply_follows_completed_replay() {
 fn invalid_origin_is_reported_to_host() {
     let host = course("src=\"/any/path/quorate/?embed=1&origin=nonsense\"");
     let page = Visit::to("/course.html").with_page("/course.html", &host).open();
-    page.wait_until("the `ready` message", "return told.some((it) => it.type === 'ready')");
-    page.evaluate("ask({ id: 1, type: 'get', what: 'link' })");
-    page.wait_until(
-        "the error reply",
-        "return answer(1)?.text.includes('found nonsense') === true",
-    );
+    page.wait_until("the `ready` message", "return received.some((it) => it.type === 'ready')");
+    page.evaluate("send({ id: 1, type: 'get', what: 'link' })");
+    page.wait_until("the error reply", "return reply(1)?.text.includes('found nonsense') === true");
 }
 
 #[test]
@@ -170,9 +167,9 @@ fn iframe_reports_missing_cors_headers() {
     page.enter_frame(0);
     page.wait_until(
         "an error with a direct link",
-        "const words = document.querySelector('[role=alert]');
-         return words?.innerText.includes('is not allowed to fetch') === true
-             && words.querySelector('a').href === location.href",
+        "const error = document.querySelector('[role=alert]');
+         return error?.innerText.includes('is not allowed to fetch') === true
+             && error.querySelector('a').href === location.href",
     );
     page.take_console(); // the browser may log the blocked requests
 }

@@ -25,7 +25,7 @@ fn assert_rejected(link: &str, words: &[&str]) {
     for word in words {
         assert!(notice.contains(word), "{link_prefix}: {word:?} is not in {notice:?}");
     }
-    // The longest valid message lists every action.
+    // The longest expected error message is the one that lists all actions.
     assert!(notice.chars().count() < 350, "{link_prefix}: error message is too long: {notice}");
     assert_usable(&page);
 }

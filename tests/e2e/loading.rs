@@ -8,17 +8,17 @@ use serde_json::json;
 
 use crate::page::{Page, Visit};
 
-/// Delays files ending in `ending` until the test calls `release()`. Records requested modules in
-/// `requested`.
+/// Returns JavaScript that delays fetches of URLs with the suffix `ending` until the test calls
+/// `release()`. It also records the names of the requested chunks in `requested`.
 pub(crate) fn delay_fetch(ending: &str) -> String {
     format!(
-        "const fetched = fetch;
+        "const realFetch = fetch;
          const released = new Promise((release) => globalThis.release = release);
          globalThis.requested = [];
-         globalThis.fetch = async (what, ...how) => {{
-             requested.push(String(what).match(/[0-9a-f]{{8}}_(\\w+)\\.wasm$/)?.[1]);
-             if (String(what).endsWith('{ending}')) await released;
-             return fetched(what, ...how);
+         globalThis.fetch = async (url, ...options) => {{
+             requested.push(String(url).match(/[0-9a-f]{{8}}_(\\w+)\\.wasm$/)?.[1]);
+             if (String(url).endsWith('{ending}')) await released;
+             return realFetch(url, ...options);
          }};"
     )
 }
@@ -113,7 +113,7 @@ fn open_throttled(visit: Visit) -> Page {
 }
 
 /// Records the time in milliseconds until the cluster view is drawn and until the side panel has
-/// content. On the home page, the second time is until its buttons work.
+/// content. On the home page, the second measurement ends when the buttons are enabled.
 const STOPWATCH: &str = "globalThis.times = [];
     const wanted = ['.stage .node', '#panel > * > *, .live-actions button:enabled'];
     new MutationObserver(() => wanted.forEach((css, index) => {

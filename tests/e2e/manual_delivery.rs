@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::lab::{IDLE_CLUSTER, lab, open};
 use crate::page::{Key, Page, Visit};
 
-/// A has asked B and C for their votes.
+/// Node A has sent RequestVote to B and C.
 const ELECTION: &str = "raft nodes=3 clients=0 manual=1\n10ms fire A election\n10ms_1 end";
 
 /// Performs one manual step, and waits until the page shows its result.
@@ -20,7 +20,8 @@ fn click(page: &Page, button: &str) {
     step(page, || page.find("button", button).click());
 }
 
-/// Delivers the oldest message on each link, given as in `"AB BA"`.
+/// Delivers the oldest message on each link. `links` lists sender-receiver pairs, such as `"AB
+/// BA"`.
 fn deliver(page: &Page, links: &str) {
     for link in links.split(' ') {
         let (from, to) = link.split_at(1);
@@ -28,13 +29,13 @@ fn deliver(page: &Page, links: &str) {
     }
 }
 
-/// Drops all waiting messages and lets a node start an election.
+/// Drops all waiting messages and fires the node's election timeout.
 fn campaign(page: &Page, node: &str) {
     click(page, "Drop all");
     click(page, &format!("Expire: {node} election timeout"));
 }
 
-/// The terms in each node's log, as the Logs tab shows them.
+/// The entry terms in each node's log, as shown in the Logs tab.
 fn logs(page: &Page) -> serde_json::Value {
     page.tab("Logs");
     let logs = page.evaluate(
@@ -60,23 +61,23 @@ fn figure_8_of_the_raft_paper_is_built_by_clicking() {
     page.wait_for_action("init E 1");
     page.tab("Messages");
 
-    // (a) A wins term 2 and replicates its entry to B.
+    // (a) Node A is elected in term 2 and replicates its entry to B.
     click(&page, "Expire: A election timeout");
     deliver(&page, "AB AC BA CA AB");
     assert_eq!(logs(&page), json!(["12", "12", "1", "1", "1"]));
-    // (b) E wins term 3 and appends another entry.
+    // (b) Node E is elected in term 3 and appends a conflicting entry.
     click(&page, "Crash leader");
     campaign(&page, "E");
     campaign(&page, "E");
     deliver(&page, "EC ED CE DE");
-    // (c) A wins term 4 and replicates its old entry to a majority.
+    // (c) Node A is elected in term 4 and replicates its term-2 entry to a majority.
     click(&page, "Crash leader");
     step(&page, || page.choose("A", "Restart"));
     campaign(&page, "A");
     campaign(&page, "A");
     deliver(&page, "AB AC BA CA AC CA AC");
     assert_eq!(logs(&page), json!(["124", "12", "12", "1", "13"]));
-    // (d) E wins term 5 and overwrites that entry.
+    // (d) Node E is elected in term 5 and overwrites the term-2 entry.
     click(&page, "Crash leader");
     step(&page, || page.choose("E", "Restart"));
     campaign(&page, "E");
@@ -99,13 +100,18 @@ fn two_paxos_proposers_are_scheduled_by_clicking() {
         page.fill("Value", value);
         click(&page, &format!("Send: SET x {value}"));
     }
-    // Only A accepts D's value. E learns it from A's promise, and gets it chosen.
+    // Only acceptor A accepts D's value. Proposer E adopts that value from A's promise, and it is
+    // chosen.
     deliver(&page, "XD DA DB AD BD DA YE EA EC AE CE EA EC AE CE");
     deliver(&page, "EY");
     page.find_by_prefix("image", "Client Y, idle");
     page.tab("Logs");
     page.wait_for_panel_text("learned");
-    assert_eq!(page.panel().matches("SET x 3").count(), 3, "A and C accepted it, and E learned it");
+    assert_eq!(
+        page.panel().matches("SET x 3").count(),
+        3,
+        "A and C should accept the value, and E should learn it"
+    );
     assert!(!page.panel().contains("SET x 7"));
 }
 

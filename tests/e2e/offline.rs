@@ -9,7 +9,7 @@ const RUN: &str = "#/lab?s=1.zab.n3~500.end";
 const IS_LOADED: &str = "return window.quorate !== undefined";
 
 impl Page {
-    /// Waits until the service worker has cached the whole site. It stores the page itself last.
+    /// Waits until the service worker has cached the whole site. The HTML page is cached last.
     pub(crate) fn wait_until_cached(&self) {
         let is_cached = "return navigator.serviceWorker.ready.then(() => caches.match('./'))
             .then(Boolean)";
@@ -38,7 +38,7 @@ fn a_cached_site_opens_when_the_server_stalls_fails_or_is_gone() {
     }
     page.disconnect();
     assert_opens(&page);
-    // An experiment needs a worker, and a file that no visit has requested yet.
+    // An experiment needs a web worker and a file that the page has not requested yet.
     page.navigate(&page.url().replace(RUN, "#/experiment/raft-election"));
     page.find("button", "Start").click();
     page.wait_until(

@@ -60,10 +60,12 @@ pub(crate) struct Visit {
 
 #[allow(dead_code, reason = "not every test uses every helper")]
 impl Visit {
-    /// Creates a visit to a URL relative to the app: `""`, `"#/lab?s=…"`, `"?embed=1#/lab"`. A
-    /// target that starts with `/` is relative to the server root; see [`Visit::with_page`].
+    /// Creates a builder for a URL relative to the app, such as `""`, `"#/lab?s=…"` or
+    /// `"?embed=1#/lab"`. A target that starts with `/` is relative to the server root; see
+    /// [`Visit::with_page`].
     ///
-    /// The defaults are a laptop-sized viewport, the light theme, animations and English.
+    /// By default, the page uses a laptop-sized viewport, the light theme and English, with
+    /// animations enabled.
     pub(crate) fn to(target: &str) -> Visit {
         Visit {
             target: target.to_owned(),
@@ -139,11 +141,12 @@ impl Visit {
         self
     }
 
-    /// Serves a stale page on the first request, referring to files that no longer exist.
+    /// Answers the first request with a stale page that refers to files that no longer exist.
     pub(crate) fn with_stale_page(self) -> Visit {
         let page = fs::read_to_string(dist_dir().join("index.html"))
             .expect("index.html should be readable");
-        let (_, name) = page.split_once(";js=").expect("index.html should name the script");
+        let (_, name) =
+            page.split_once(";js=").expect("index.html should reference the main script");
         let (name, _) = name.split_once(".js").expect("the script name should end in .js");
         let page = page.replace(name, "web-of-before");
         self.with_fault(Fault::Outdated(format!("{BASE_PATH}/"), page))
@@ -196,7 +199,7 @@ pub(crate) fn target(relative_path: &str) -> PathBuf {
     Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name(relative_path)
 }
 
-/// Keeps a server running until it is dropped.
+/// A handle that stops the server when dropped.
 type Server = oneshot::Sender<()>;
 
 /// Serves a site on a free port, and returns its origin.
@@ -307,7 +310,7 @@ impl Page {
     }
 
     /// Switches to the iframe with this index. This affects [`Page::evaluate`], [`Page::select`]
-    /// and the waits based on them. [`Page::find`] always searches the top-level document.
+    /// and the wait methods that call them. [`Page::find`] always searches the top-level document.
     pub(crate) fn enter_frame(&self, index: u16) {
         self.block_on(self.client().enter_frame(index));
     }
@@ -432,7 +435,7 @@ impl Page {
     /// The Shift modifier for [`Page::drag`].
     pub(crate) const SHIFT: u32 = 8;
 
-    /// Runs a function body in the page and returns its result.
+    /// Runs `script` in the page as the body of a JavaScript function, and returns its result.
     pub(crate) fn evaluate(&self, script: &str) -> Value {
         self.evaluate_with(script, Vec::new())
     }
@@ -446,12 +449,13 @@ impl Page {
         self.block_on(self.client().execute(script, arguments))
     }
 
-    /// Runs a function body that returns its result through a callback, its last argument.
+    /// Like [`Page::evaluate`], but the script returns its result by calling its last argument.
     pub(crate) fn evaluate_async(&self, script: &str) -> Value {
         self.block_on(self.client().execute_async(script, Vec::new()))
     }
 
-    /// Waits until a function body returns true. `description` appears in the timeout message.
+    /// Waits until the JavaScript function body `script` returns true. `description` appears in the
+    /// timeout message.
     pub(crate) fn wait_until(&self, description: &str, script: &str) {
         let result = self.wait(|| (self.evaluate(script) == json!(true)).then_some(()));
         assert!(result.is_some(), "timed out waiting for {description}");
@@ -499,7 +503,7 @@ impl Page {
         file
     }
 
-    /// Asserts that axe-core finds no violations of WCAG 2.2 AA or its best practices.
+    /// Asserts that axe-core finds no violations of its WCAG 2.2 AA and best-practice rules.
     pub(crate) fn assert_accessible(&self) {
         let file = target("tools/axe.min.js");
         let axe = fs::read_to_string(&file).expect("axe-core is missing; run `cargo xtask test`");
@@ -541,8 +545,9 @@ impl Drop for Page {
     }
 }
 
-/// Returns the center of an element if it is visible and not covered. During loading, the element
-/// may move before the click. In that case the click is suppressed and `endAim` returns true.
+/// Returns the center of an element if it is visible and not covered. While the page is loading,
+/// the element may move before it is clicked. In that case the click is suppressed and
+/// `removeClickGuard` returns true.
 const CLICK_TARGET_SCRIPT: &str = "
     const [element] = arguments, box = element.getClientRects()[0];
     if (!box || window !== top || element.closest('select')) return null;
@@ -550,12 +555,12 @@ const CLICK_TARGET_SCRIPT: &str = "
     if (!element.contains(document.elementFromPoint(...middle))) return null;
     let missed = false;
     const guard = (event) => {
-        // The stage captures the pointer, and so gets the clicks on what it shows.
+        // The cluster view captures the pointer, so it receives the clicks on its SVG children.
         missed = element instanceof HTMLElement && !element.contains(event.target);
         if (missed) { event.preventDefault(); event.stopImmediatePropagation(); }
     };
     addEventListener('click', guard, { capture: true, once: true });
-    window.endAim = () => (removeEventListener('click', guard, true), missed);
+    window.removeClickGuard = () => (removeEventListener('click', guard, true), missed);
     return middle";
 
 /// An element of a page.
@@ -579,7 +584,7 @@ impl Element<'_> {
             let moved = json!({ "type": "mouseMoved", "x": x, "y": y });
             self.page.devtools("Input.dispatchMouseEvent", moved);
             self.page.drag(&[(x, y)], 0);
-            (self.page.evaluate("return window.endAim?.()") != true).then_some(())
+            (self.page.evaluate("return window.removeClickGuard?.()") != true).then_some(())
         });
         assert!(hit.is_some(), "the element keeps moving");
     }

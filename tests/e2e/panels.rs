@@ -1,4 +1,4 @@
-//! The side panel, sharing, opening and the gallery.
+//! The side panel, the gallery, and sharing and opening links.
 
 use serde_json::json;
 

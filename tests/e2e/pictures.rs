@@ -22,7 +22,7 @@ fn readme_picture() {
         .expect("failed to copy the screenshot");
 }
 
-/// Saves screenshots of the main pages in each theme, language and size to `target/e2e/`.
+/// Saves screenshots of the main pages to `target/e2e/`, in each theme, language and size.
 #[test]
 #[ignore = "for manual review; run by name"]
 fn screenshot_pages() {

@@ -62,9 +62,10 @@ const UNTRANSLATED_TERMS: &[&str] = &[
     "CDE",
 ];
 
-/// Returns the accessible names with these roles that contain untranslated English words.
+/// Returns the accessible names that contain untranslated English words, for all elements with
+/// these roles.
 fn untranslated_names(page: &Page, roles: &[&str]) -> Vec<String> {
-    // Allow the English terms that appear in Chinese protocol and example titles and summaries.
+    // Allow any English term that appears in the Chinese title or summary of a protocol or example.
     let protocols = PROTOCOLS.iter().flat_map(|it| [it.meta().title, it.meta().summary]);
     let phrases = protocols.chain(examples().flat_map(|it| [it.example.title, it.example.summary]));
     let names = phrases.flat_map(|phrase| latin_words(phrase.as_str(Language::Chinese)));
@@ -175,7 +176,7 @@ fn layout_fits_320_px() {
 fn layout_fits_zoomed_window() {
     let page = Visit::to(&lab(FIVE_NODES)).open();
     page.find("button", "Share");
-    // These include a 1280 x 800 screen at 150%, 200% and 300% zoom.
+    // The sizes include a 1280 x 800 screen at 150%, 200% and 300% zoom.
     for (width, height) in [(1000, 700), (853, 533), (800, 600), (640, 400), (427, 267)] {
         page.resize(width, height);
         page.wait_until(

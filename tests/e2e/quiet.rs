@@ -7,12 +7,12 @@ use crate::page::{Key, Visit};
 
 /// Counts animation frame requests and records the script time of each frame in milliseconds.
 const COUNT_FRAMES: &str = "
-    window.frames_asked = 0;
+    window.frame_requests = 0;
     window.frame_costs = [];
-    const ask = window.requestAnimationFrame.bind(window);
+    const request = window.requestAnimationFrame.bind(window);
     window.requestAnimationFrame = (work) => {
-        window.frames_asked += 1;
-        return ask((now) => {
+        window.frame_requests += 1;
+        return request((now) => {
             const start = performance.now();
             work(now);
             window.frame_costs.push(performance.now() - start);
@@ -22,7 +22,8 @@ const COUNT_FRAMES: &str = "
 #[test]
 fn paused_page_requests_no_frames() {
     let page = Visit::to(&lab(FIVE_NODES)).with_script(COUNT_FRAMES).open();
-    let requested_frames = || page.evaluate("return window.frames_asked").as_f64().unwrap_or(-1.0);
+    let requested_frames =
+        || page.evaluate("return window.frame_requests").as_f64().unwrap_or(-1.0);
     page.find("button", "Play");
     page.pause(Duration::from_millis(300));
     let before = requested_frames();
@@ -31,7 +32,7 @@ fn paused_page_requests_no_frames() {
 
     page.find("button", "Play").click();
     page.find("button", "Pause");
-    page.wait_until("frames", "return window.frames_asked > 5");
+    page.wait_until("frames", "return window.frame_requests > 5");
     page.find("button", "Pause").click();
     page.find("button", "Play");
     page.pause(Duration::from_millis(300));
@@ -46,7 +47,8 @@ fn offscreen_lab_requests_no_frames() {
     page.find("button", "Pause");
     page.evaluate("document.querySelector('footer').scrollIntoView()");
     page.pause(Duration::from_millis(400));
-    let requested_frames = || page.evaluate("return window.frames_asked").as_f64().unwrap_or(-1.0);
+    let requested_frames =
+        || page.evaluate("return window.frame_requests").as_f64().unwrap_or(-1.0);
     let before = requested_frames();
     page.pause(Duration::from_millis(500));
     assert_eq!(requested_frames(), before);
@@ -55,8 +57,9 @@ fn offscreen_lab_requests_no_frames() {
 /// Records the timestamp of every frame after the first key press.
 const TIME_FRAMES: &str = "
     window.frame_times = [];
-    const keep = (now) => { window.frame_times.push(now); requestAnimationFrame(keep); };
-    addEventListener('keydown', () => requestAnimationFrame(keep), { capture: true, once: true });";
+    const record = (now) => { window.frame_times.push(now); requestAnimationFrame(record); };
+    addEventListener('keydown', () => requestAnimationFrame(record),
+        { capture: true, once: true });";
 
 #[test]
 #[ignore = "benchmark: cargo xtask bench"]
@@ -67,21 +70,21 @@ fn frame_times_with_ten_thousand_nodes() {
 }
 
 fn play_ten_thousand_nodes(each_frame: &str) {
-    // Covers the whole spread of the rumor, from the first node to the last.
+    // The run lasts until the rumor has spread from the first node to the last.
     let run = "rumor n10000 c1 x5 Pk-1 Ptiming-events\n0 X A S5";
     let visit = Visit::to(&format!("{}&speed=1", lab(run))).with_service_worker();
     let page = visit.with_script(TIME_FRAMES).open();
     page.find("application", "Grid view");
     page.state();
-    page.evaluate(&format!("(function ask() {{ {each_frame}; requestAnimationFrame(ask) }})()"));
+    page.evaluate(&format!("(function poll() {{ {each_frame}; requestAnimationFrame(poll) }})()"));
     page.pause(Duration::from_secs(1));
     page.key(Key::Space);
     page.pause(Duration::from_secs(6));
     let script = "const spans = frame_times.slice(1).map((now, index) => now - frame_times[index]);
-        const usual = spans.toSorted((one, other) => one - other)[spans.length >> 1];
-        const late = spans.filter((span) => span > 1.5 * usual).length;
-        return { frames: spans.length, usual, late, longest: Math.max(...spans) }";
-    println!("10000 nodes {each_frame}; ms from frame to frame: {}", page.evaluate(script));
+        const median = spans.toSorted((one, other) => one - other)[spans.length >> 1];
+        const late = spans.filter((span) => span > 1.5 * median).length;
+        return { frames: spans.length, median, late, longest: Math.max(...spans) }";
+    println!("10000 nodes {each_frame}; frame intervals in ms: {}", page.evaluate(script));
     let time = page.state()["time"].as_f64();
     assert!(time > Some(4_000.0) || each_frame.contains("state"), "{time:?}");
 }
@@ -106,10 +109,10 @@ fn frame_cost_with_many_messages_in_flight() {
             const at = (share) => costs[Math.floor(costs.length * share)].toFixed(1);
             const drawn = [...document.querySelectorAll('.message[data-message]')];
             const area = (it) => it.querySelector('.words')?.getBoundingClientRect().width;
-            const words = drawn.filter((it) => area(it) > 0).length;
-            return { words, median: at(0.5), p95: at(0.95), most: at(0.999) }";
+            const labels = drawn.filter((it) => area(it) > 0).length;
+            return { labels, median: at(0.5), p95: at(0.95), p999: at(0.999) }";
         let costs = page.evaluate(script);
-        println!("{in_flight} messages; milliseconds of script a frame: {costs}");
+        println!("{in_flight} messages; script time per frame in ms: {costs}");
         assert!(in_flight >= min_in_flight, "{in_flight}");
     }
 }

@@ -1,4 +1,4 @@
-//! The protocol pages, the comparison table and the concepts.
+//! The protocol pages, the comparison table and the concept pages.
 
 use serde_json::json;
 

@@ -1,8 +1,8 @@
-//! Compatibility with the iframe messages and the browser storage of earlier releases.
+//! Compatibility with the iframe messages and browser storage of earlier releases.
 //!
-//! `tests/released/messages.json` is a conversation between a course page and an iframe. Each
-//! step has a message, and what the reply and the events that follow must contain. Later releases
-//! may add fields; `"*"` stands for any value.
+//! `tests/released/messages.json` records a message exchange between a course page and an iframe.
+//! Each step specifies a message to send and the expected contents of the reply and subsequent
+//! events. Later releases may add fields; `"*"` matches any value.
 
 use serde_json::{Value, json};
 
@@ -17,7 +17,7 @@ const COURSE: &str = "<!doctype html><link rel=icon href=data:,>
     <iframe width=1000 height=600
       src='/any/path/quorate/?embed=1&speed=10#/lab?preset=raft/partition&stop=1'></iframe>";
 
-/// True if `now` has every field of `released`, with the same value.
+/// True if `actual` contains every field of `released`, with the same value.
 fn contains(actual: &Value, released: &Value) -> bool {
     match (actual, released) {
         (_, Value::String(any)) if any == "*" => true,

@@ -86,7 +86,8 @@ fn unapplied_settings_survive_a_tab_change() {
     }
 }
 
-/// Commits a field and clicks a button in one task, so that the page cannot render in between.
+/// Commits a field's value and clicks a button in one event loop task, so that the page cannot
+/// render in between.
 fn commit_and_click(page: &Page, label: &str, value: &str, button: &str) {
     page.find_by_prefix("textbox", label);
     page.find("button", button);

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::lab::{FIVE_NODES, IDLE_CLUSTER, lab, open};
 use crate::page::{Key, Page, Visit};
 
-/// The text of a read-only field of the dialog.
+/// The value of a read-only field in the Share dialog.
 fn field(page: &Page, name: &str) -> String {
     page.find("textbox", name).property("value").unwrap_or_default()
 }
@@ -43,7 +43,8 @@ fn shared_link_restores_state() {
 const WECHAT: &str =
     "Some chat apps truncate URLs at the # character. This link does not contain one.";
 
-/// All shareable texts in the open dialog. The QR code only encodes the link.
+/// The contents of every sharing format in the open dialog. The QR code is omitted because it only
+/// encodes the link.
 fn shared_texts(page: &Page) -> [String; 4] {
     [field(page, "Link"), field(page, WECHAT), field(page, "Embed"), download(page, "Script").1]
 }
@@ -162,8 +163,9 @@ fn copy_buttons_report_result() {
     }
     page.wait_until(
         "a status message for each button",
-        "const said = [...document.querySelectorAll('dialog [role=status]')];
-         return said.length > 2 && said.every((it) => /Copied|Ctrl/.test(it.textContent))",
+        "const statuses = [...document.querySelectorAll('dialog [role=status]')];
+         return statuses.length > 2
+             && statuses.every((it) => /Copied|Ctrl/.test(it.textContent))",
     );
 }
 
@@ -203,11 +205,11 @@ fn host_page_uses_message_api() {
     let host = format!(
         "<!doctype html><html lang=\"en\"><title>Course</title><link rel=\"icon\" href=\"data:,\">
          <script>
-             window.told = [];
-             addEventListener('message', (event) => told.push(event.data));
-             window.ask = (message) =>
+             window.received = [];
+             addEventListener('message', (event) => received.push(event.data));
+             window.send = (message) =>
                  frames[0].postMessage({{ ns: 'quorate', v: 1, ...message }}, '*');
-             window.answer = (id) => told.find((it) => it.id === id);
+             window.reply = (id) => received.find((it) => it.id === id);
          </script>
          <iframe src=\"/any/path/quorate/?embed=1{}\" title=\"Raft\" width=\"600\" height=\"480\"
              sandbox=\"allow-scripts\"></iframe></html>",
@@ -216,28 +218,28 @@ fn host_page_uses_message_api() {
     let course = Visit::to("/course.html").with_page("/course.html", &host).open();
     course.wait_until(
         "the `ready` message",
-        "return told.some((it) => it.type === 'ready' && it.protocols.length > 2)",
+        "return received.some((it) => it.type === 'ready' && it.protocols.length > 2)",
     );
     course.evaluate(
-        "ask({ id: 1, type: 'seek', t: 250 });
-         ask({ id: 2, type: 'get', what: 'state' });
-         ask({ id: 'three', type: 'get', what: 'link', more: true });
-         ask({ id: 4, type: 'dance' });
-         ask({ id: 5, type: 'load', s: '1.tea~end' });
-         ask({ id: 6, type: 'seek', t: 'late' });
-         ask({ id: 7, v: 9, type: 'play' });
+        "send({ id: 1, type: 'seek', t: 250 });
+         send({ id: 2, type: 'get', what: 'state' });
+         send({ id: 'three', type: 'get', what: 'link', more: true });
+         send({ id: 4, type: 'dance' });
+         send({ id: 5, type: 'load', s: '1.tea~end' });
+         send({ id: 6, type: 'seek', t: 'late' });
+         send({ id: 7, v: 9, type: 'play' });
          frames[0].postMessage('hello', '*');
          frames[0].postMessage({ id: 8, type: 'play' }, '*');
-         ask({ id: 9, type: 'hello' });",
+         send({ id: 9, type: 'hello' });",
     );
-    course.wait_until("all replies", "return answer(9)?.type === 'ready'");
+    course.wait_until("all replies", "return reply(9)?.type === 'ready'");
     let replies = course.evaluate(
         "return [
-             answer(1).type, answer(2).state.time, answer(2).state.nodes.length,
-             answer('three').link.startsWith('1.raft'),
-             ...[4, 5, 6, 7].map((id) => answer(id).code), answer(8) === undefined];",
+             reply(1).type, reply(2).state.time, reply(2).state.nodes.length,
+             reply('three').link.startsWith('1.raft'),
+             ...[4, 5, 6, 7].map((id) => reply(id).code), reply(8) === undefined];",
     );
-    let malformed = course.evaluate("return answer(6).text");
+    let malformed = course.evaluate("return reply(6).text");
     assert!(malformed.as_str().unwrap_or_default().contains(r#""t":"late""#), "{malformed}");
     let codes = ["unknown-type", "bad-value", "malformed", "unknown-version"];
     let [four, five, six, seven] = codes;
@@ -313,14 +315,15 @@ fn png_export_is_not_blank() {
             const context = canvas.getContext('2d');
             context.drawImage(picture, 0, 0);
             const { data } = context.getImageData(0, 0, picture.width, picture.height);
-            const ground = getComputedStyle(document.documentElement).backgroundColor;
-            const has_ground = ground.match(/\\d+/g).join() === data.slice(0, 3).join();
-            const colours = new Set(new Uint32Array(data.buffer)).size;
-            window.saved = { name, colours, has_ground };
+            const background = getComputedStyle(document.documentElement).backgroundColor;
+            const has_background =
+                background.match(/\\d+/g).join() === data.slice(0, 3).join();
+            const colors = new Set(new Uint32Array(data.buffer)).size;
+            window.saved = { name, colors, has_background };
         };
         picture.src = this.href;
     };";
-    // The export must use the page's theme, not the system's.
+    // The export must use the page theme rather than the system theme.
     let page = Visit::to(&format!("?theme=light{}", lab(FIVE_NODES)))
         .dark()
         .with_script(capture_png)
@@ -331,9 +334,9 @@ fn png_export_is_not_blank() {
         page.wait(|| Some(page.evaluate("return window.saved ?? null")).filter(Value::is_object));
     let download = download.expect("expected a PNG download");
     assert!(download["name"].as_str().is_some_and(|name| name.ends_with(".png")), "{download}");
-    assert_eq!(download["has_ground"], true, "{download}");
-    // At least the background, node fill, text and role colors.
-    assert!(download["colours"].as_u64() > Some(4), "{download}");
+    assert_eq!(download["has_background"], true, "{download}");
+    // The image must contain at least the background, node fill, text and role colors.
+    assert!(download["colors"].as_u64() > Some(4), "{download}");
 }
 
 #[test]

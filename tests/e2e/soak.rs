@@ -10,12 +10,13 @@ use crate::page::{Page, Visit};
 /// Exposes the wasm memory and counts rendered frames.
 const INSTRUMENTATION: &str = "
     const { instantiate, instantiateStreaming } = WebAssembly;
-    const keep = (made) => {
-        window.memory ??= (made.instance ?? made).exports.memory;
-        return made;
+    const captureMemory = (result) => {
+        window.memory ??= (result.instance ?? result).exports.memory;
+        return result;
     };
-    WebAssembly.instantiate = (...how) => instantiate(...how).then(keep);
-    WebAssembly.instantiateStreaming = (...how) => instantiateStreaming(...how).then(keep);
+    WebAssembly.instantiate = (...args) => instantiate(...args).then(captureMemory);
+    WebAssembly.instantiateStreaming = (...args) =>
+        instantiateStreaming(...args).then(captureMemory);
     window.frames_drawn = 0;
     const count = () => { window.frames_drawn += 1; requestAnimationFrame(count); };
     requestAnimationFrame(count);";
@@ -39,7 +40,7 @@ struct Sample {
     megabytes: f64,
 }
 
-/// Frames and simulated milliseconds per second.
+/// Rendered frames and simulated milliseconds per second of wall-clock time.
 #[derive(Clone, Copy, Debug)]
 struct Throughput {
     frames: f64,
@@ -77,7 +78,7 @@ fn playback_does_not_degrade() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-/// Plays a protocol and compares throughput in the first and last tenths of the run.
+/// Runs a protocol and compares the throughput in the first and last 10% of the run.
 fn play(protocol: &str, seconds: f64) -> Result<(), String> {
     // Add a continuous workload, because some protocols are idle without requests.
     let target = format!("#/lab?s=1.{protocol}.w100&speed=10&play=1");
@@ -106,7 +107,7 @@ fn play(protocol: &str, seconds: f64) -> Result<(), String> {
         page.pause(Duration::from_millis(200));
     }
     let megabytes = Sample::take(&page).megabytes;
-    println!("{protocol}: {first:?} at first, {last:?} at last, {megabytes:.0} MB");
+    println!("{protocol}: initial {first:?}, final {last:?}, {megabytes:.0} MB");
     let is_sustained = |first: f64, last: f64| last >= first * MIN_THROUGHPUT_RATIO;
     if !is_sustained(first.frames, last.frames)
         || !is_sustained(first.milliseconds, last.milliseconds)

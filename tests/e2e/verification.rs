@@ -8,10 +8,10 @@ use crate::page::{Page, Visit};
 
 /// Three nodes that do not persist their votes.
 const VOLATILE_VOTES: &str = "raft n3 c1 x1 w0 Br2 d5-8\n10 end";
-/// X sets x to 5, then Y adds 2 and receives 7.
+/// Client X sets `x` to 5, then client Y adds 2 and gets the result 7.
 const TWO_CLIENTS: &str =
     "raft n5 c2 x1 w0 d5-8 k1\n100 fire B election\n300 X L S5\n500 Y L A2\n800 end";
-/// The directory searched for a script with a nonlinearizable history.
+/// The directory to search for a script that produces a nonlinearizable history.
 const SCRIPTS_DIR: &str = "crates/protocols/raft/src/scripts";
 
 /// Selects a bug and starts randomized testing.
@@ -23,10 +23,10 @@ fn start_randomized_testing(page: &Page, target: &str) {
 
 /// Selects the option with this value as the target of the search.
 pub(crate) fn select_target(page: &Page, target: &str) {
-    let choose = "const [what] = arguments;
+    let choose = "const [target] = arguments;
         const list = [...document.querySelectorAll('.search select')]
-            .find((list) => [...list.options].some((option) => option.value === what));
-        list.value = what;
+            .find((list) => [...list.options].some((option) => option.value === target));
+        list.value = target;
         list.dispatchEvent(new Event('change', { bubbles: true }));";
     page.find("combobox", "Target");
     page.evaluate_with(choose, vec![json!(target)]);
@@ -199,7 +199,7 @@ fn search_runs_without_worker() {
     let target = format!("?ui=full{}", lab(VOLATILE_VOTES));
     let script = "window.Worker = class { constructor() { throw new Error('none here'); } };";
     let page = Visit::to(&target).with_script(script).open();
-    // Search the correct protocol, so that the job cannot finish before it is stopped.
+    // Test the protocol with no bug enabled, so that the search cannot finish before it is stopped.
     start_randomized_testing(&page, "");
     page.wait_for_panel_text("Running on the main thread");
     page.find("button", "Stop").click();

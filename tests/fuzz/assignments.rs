@@ -1,4 +1,4 @@
-//! Fuzzes teacher's files, students' copies, submissions and workbooks.
+//! Fuzzes assignment definitions, student links, submissions and `.xlsx` workbooks.
 
 #[path = "../assignments/xlsx.rs"]
 mod xlsx;

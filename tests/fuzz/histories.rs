@@ -38,7 +38,7 @@ fn check_text(text: &str) {
     }
 }
 
-/// Explains every failure, as the CLI and the web app do.
+/// Diagnoses the history and renders every failure explanation, as the CLI and the web app do.
 fn explain(history: ParsedHistory, text: &str) {
     let history = Rc::new(history);
     let mut diagnoser = Diagnoser::new(Rc::clone(&history), BOUNDS);
@@ -83,7 +83,7 @@ fn check_as(text: &str, format: Format, kind: ModelKind) {
     assert!(parsed.format.kinds().contains(&kind), "{text:?}");
     explain(parsed.clone(), text);
     let (calls, processes) = parsed.history.accept(CheckVisitor(text));
-    // A drain is checked as one call per dequeue.
+    // A queue drain is expanded into one call per dequeued element.
     assert!(calls <= parsed.operations || kind == ModelKind::Queue, "{text:?}");
     let summary = &parsed.summary;
     assert_eq!(summary.ok + summary.fail + summary.info, parsed.operations, "{text:?}");
@@ -95,11 +95,11 @@ fn check_as(text: &str, format: Format, kind: ModelKind) {
     assert!(processes as usize <= parsed.processes.len(), "{text:?}");
 }
 
-/// A visitor that checks a parsed history. It holds the input text for failure messages.
+/// A visitor that checks a parsed history. The input text is kept for assertion messages.
 struct CheckVisitor<'a>(&'a str);
 
 impl HistoryVisitor for CheckVisitor<'_> {
-    /// The numbers of calls and processes.
+    /// The call count and the process count.
     type Output = (usize, u32);
 
     fn visit<M: Model>(self, model: &M, history: &HistoryOf<M>) -> (usize, u32) {
@@ -121,7 +121,7 @@ fn search<M: Model>(text: &str, model: M, history: &HistoryOf<M>) -> (usize, u32
         assert_ne!(
             sequential_check.report().verdict,
             Verdict::No,
-            "linearizable, not sequential: {text:?}"
+            "linearizable but not sequentially consistent: {text:?}"
         );
     }
     if calls.len() <= CALLS_MAX {
@@ -158,11 +158,11 @@ struct Call {
     end: u8,
     /// The duration, as the number of later calls that this call overlaps.
     duration: u8,
-    /// Selects the notation of its values and timestamps, and an additional field.
+    /// Selects the notation for values and timestamps, and whether to emit an extra field.
     style: u8,
 }
 
-/// Replaces a range of the text.
+/// A mutation that replaces a range of the generated text.
 #[derive(Clone, Debug, TypeGenerator)]
 struct Corruption {
     offset: u16,
@@ -248,13 +248,13 @@ impl Recipe {
         text
     }
 
-    /// One operation per line.
+    /// Writes the history in Quorate's format, with one operation per line.
     fn quorate(&self, kind: ModelKind) -> String {
         let lines = self.calls.iter().enumerate().map(|(index, call)| call.quorate(index, kind));
         lines.collect::<Vec<_>>().join("\n")
     }
 
-    /// The same operations as CSV.
+    /// Writes the history as CSV.
     fn table(&self, kind: ModelKind) -> String {
         let header = "client,call,key,value,expected,invoked,returned,answer,outcome,result";
         let rows = self.calls.iter().enumerate().map(|(index, call)| {
@@ -299,7 +299,8 @@ impl Call {
             (0, 0) => "null".to_owned(),
             (1, number) => format!("\"v{number}\""),
             (2, number) => format!("{number}.50"),
-            // Non-integer values are encoded as integers in this range.
+            // The parser encodes non-integer values as integers in this range, so test for
+            // collisions.
             (3, number) => (i64::MIN + i64::from(number.abs())).to_string(),
             (_, number) => number.to_string(),
         };

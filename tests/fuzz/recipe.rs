@@ -29,7 +29,7 @@ pub(crate) struct Recipe {
     format: OutputFormat,
 }
 
-/// An added entry or option.
+/// A mutation that adds an action or an option.
 #[derive(Clone, Debug, TypeGenerator)]
 enum Addition {
     /// An action with valid arguments.
@@ -67,10 +67,9 @@ enum OutputFormat {
     Link,
     Script,
     Url,
-    /// A URL with every byte percent-encoded, as some services produce.
+    /// A URL with every byte percent-encoded, as produced by some services.
     Escaped,
-    /// A URL with the scenario in its query string, followed by a parameter that a chat app
-    /// appended.
+    /// A URL with the scenario in its query string, followed by a parameter appended by a chat app.
     Query,
 }
 
@@ -155,7 +154,7 @@ fn expand_pattern(pattern: &str, words: &[u8; 4], meta: &Meta) -> Vec<String> {
     pattern.split(' ').map(|word| word.split('|').map(&mut fill).collect()).collect()
 }
 
-/// A parameter with its minimum, maximum or an intermediate value.
+/// Formats a parameter setting with the minimum, the maximum or an intermediate value.
 fn parameter(meta: &Meta, [parameter_index, value]: [u16; 2], dot: &str) -> String {
     let Some(parameter) = try_pick(meta.parameters, parameter_index) else { return String::new() };
     let (min, max) = parameter.range.clone().into_inner();
@@ -280,7 +279,8 @@ fn base(number: u16) -> Entries {
     line.split('~').map(|entry| entry.split('.').map(str::to_owned).collect()).collect()
 }
 
-/// Base links: every example (alone and in a comparison), every bug script and some random runs.
+/// The links that mutations start from: every example (alone and in a comparison), every bug script
+/// and some random runs.
 pub(crate) static BASES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let mut links = Vec::new();
     for (protocol, other) in PROTOCOLS.iter().zip(PROTOCOLS.iter().cycle().skip(1)) {

@@ -29,7 +29,7 @@ fn recipes() {
     recipes.map(|recipe: Recipe| recipe.text()).for_each(|text| check_input(text));
 }
 
-/// Events per scenario, enough for elections, writes and retries.
+/// The event limit per scenario, which is enough for elections, writes and retries.
 const EVENTS: u64 = 400;
 /// The message limit for sequence diagrams.
 const MESSAGES_MAX: usize = 80;
@@ -58,8 +58,8 @@ fn end_time(scenario: &Scenario) -> Timestamp {
     scenario.end.unwrap_or(Timestamp::at(3_600 * SECOND))
 }
 
-/// Safety properties must hold if no bug is enabled, disks are durable and the transport is the
-/// protocol's default. Leases also require accurate clocks.
+/// Safety properties must hold if no bug is enabled, disks are durable and the protocol uses its
+/// default transport. Leases also require accurate clocks.
 fn check_safety(text: &str, scenario: &Scenario, world: &World) {
     let setup = &scenario.setup;
     let is_within_fault_model = |action: &Action| match action {
@@ -110,7 +110,7 @@ fn check_time_travel(text: &str, scenario: &Scenario, world: &World) {
     assert_eq!(digest, world.digest(), "{text:?}");
     timeline.step_back();
     timeline.seek_event(world.events() / 2);
-    // A seek that exhausts its event budget ends at a state that depends on where it started.
+    // If a seek exhausts its event budget, the resulting state depends on the starting point.
     let middle = timeline.seek(world.now() / 3, EVENTS).then(|| timeline.world().digest());
     let last_action = scenario.actions.last().map(|scheduled| scheduled.action.clone());
     let branched = last_action.is_some_and(|action| timeline.apply_action(action, |_| false));

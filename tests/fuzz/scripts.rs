@@ -1,5 +1,5 @@
-//! Fuzzes the boundary around custom protocols. Any source must either be rejected, or run to the
-//! same result twice without a panic, and nothing that it displays may contain control characters.
+//! Fuzzes the sandbox for custom protocols. Any Rhai source must either be rejected or run
+//! deterministically without a panic. Its displayed output must not contain control characters.
 
 use quorate_fuzz::check;
 use quorate_proto::Language;
@@ -11,7 +11,7 @@ const SEEDS: [&str; 3] = [
     include_str!("../../crates/engine/script/tests/protocols/raft.rhai"),
     include_str!("../../crates/engine/script/tests/protocols/syntax.rhai"),
 ];
-/// The values that replace parts of a seed or serve as arguments.
+/// Values to substitute into the seed programs or to pass as arguments.
 const VALUES: [&str; 20] = [
     "0",
     "1",
@@ -126,7 +126,8 @@ fn check_source(source: &str) {
     assert_eq!(first, second, "{source}");
 }
 
-/// Runs briefly and checks everything that is displayed. Returns the digests of the run and nodes.
+/// Runs a short simulation and checks all displayed text. Returns the digests of the nodes and of
+/// the whole run.
 fn run(setup: &Setup, detail: Detail) -> Vec<u64> {
     let (mut run, mut record) = (Run::new(setup, &[]), Record::new(detail));
     run.run_until(Timestamp::at(1_000_000), 150, &mut record);

@@ -118,7 +118,7 @@ pub(crate) const LINKS: &[&str] = &["A-B", "B-A", "A-C", "C-A", "X-A", "A-X", "B
 pub(crate) const LOGS: &[&str] =
     &["1", "1-1-2", "9", "1-2.3", "5_5", "18446744073709551615", "1-1-1-1-4.2"];
 
-/// The words of the grammar and the catalog.
+/// Tokens from the scenario grammar and the protocol catalog.
 pub(crate) static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let mut words: Vec<String> = GRAMMAR.split_whitespace().map(str::to_owned).collect();
     words.extend(Keyword::ALL.iter().map(|keyword| keyword.id().to_owned()));

@@ -51,7 +51,11 @@ fn limits_table(language: Language) -> String {
     let rows: [(u64, &str, &str); 13] = [
         (limits::LINK_CHARACTERS_MAX as u64, "Characters in a link", "链接的字符数"),
         (limits::SCRIPT_BYTES_MAX as u64, "Bytes in a script", "脚本的字节数"),
-        (limits::NODES_MAX.into(), "Nodes in the per-node cluster view", "逐个显示的节点数"),
+        (
+            limits::NODES_MAX.into(),
+            "Nodes drawn individually in the cluster view",
+            "集群视图中逐个绘制的节点数",
+        ),
         (limits::CLIENTS_MAX.into(), "Clients", "客户端数"),
         (limits::ACTIONS_MAX as u64, "Actions", "操作数量"),
         (
@@ -62,15 +66,15 @@ fn limits_table(language: Language) -> String {
         (limits::GROUPS_MAX as u64, "Groups in a network partition", "一次网络分区的分组数"),
         (
             limits::PATTERN_PAIRS_MAX as u64,
-            "Active message rules, counting each pair of a sender and a receiver",
+            "Active message rules, counted once per sender-receiver pair",
             "同时生效的消息规则数（每对收发方算一条）",
         ),
         (
             // The simulator's private `IN_FLIGHT_AFTER_COPIES_MAX`.
             8_192,
-            "Messages in flight after an action copies several at once. An action that would \
-             exceed this is rejected",
-            "一次复制多条消息后传输中的消息数，会超出上限的操作将被拒绝",
+            "Messages in flight after an action duplicates several messages at once. An action \
+             that would exceed this limit is rejected",
+            "批量复制消息后处于传输中的消息数；如果操作会导致超限，该操作将被拒绝",
         ),
         (limits::TIME_MAX / 1_000_000, "Timestamp or duration, in seconds", "时间点或时长（秒）"),
         (limits::ANNOTATIONS_MAX as u64, "Lesson steps", "教程步骤数"),

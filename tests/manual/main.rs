@@ -1,5 +1,5 @@
-//! Checks the manual against the code. `UPDATE=1 cargo test manual` regenerates the generated
-//! sections. Related tests are in `crates/cli/tests/manual.rs` and `web/src`.
+//! Checks the manual against the code. `UPDATE=1 cargo test manual` updates the generated sections.
+//! Related tests are in `crates/cli/tests/manual.rs` and `web/src`.
 
 mod grammar;
 mod manual_delivery;
@@ -8,7 +8,7 @@ mod protocols;
 
 use quorate_proto::Language;
 
-/// The directory for a language, relative to `docs/`.
+/// The directory that contains the manual in `language`, relative to `docs/`.
 fn folder(language: Language) -> &'static str {
     match language {
         Language::English => "",

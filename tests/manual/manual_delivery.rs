@@ -11,7 +11,8 @@ use quorate_testing::{A, B, C, D, E, play, play_and_record, view, violations};
 
 use crate::folder;
 
-/// Returns the example of manual delivery for a protocol, which must be the same in all languages.
+/// Returns the documented manual-delivery example for a protocol, and asserts that it is the same
+/// in both languages.
 fn example(protocol: &str) -> Scenario {
     let [english, chinese] = Language::ALL.map(|language| {
         let page = read(&format!("{}links-and-scripts.md", folder(language)));

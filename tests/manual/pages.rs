@@ -1,4 +1,4 @@
-//! Checks that apply to every page, including the README.
+//! Checks that apply to every page of the manual and to the README.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -10,7 +10,7 @@ use quorate_scenario::{decode, find_example};
 use quorate_testing::manual::{self, blocks};
 use quorate_tests::{repository, tracked_files};
 
-/// The README and all pages, each with its text.
+/// The path and text of the README and of every manual page.
 fn pages() -> Vec<(PathBuf, String)> {
     let is_page = |path: &String| path.starts_with("docs/") && path.ends_with(".md");
     let pages = tracked_files().into_iter().filter(is_page).chain(["README.md".to_owned()]);
@@ -20,7 +20,8 @@ fn pages() -> Vec<(PathBuf, String)> {
         .collect()
 }
 
-/// Scripts are identified by their code block tag, and links and example names by their syntax.
+/// Scripts are recognized by the language tag of their code block. Links and example names are
+/// recognized by their syntax.
 #[test]
 fn manual_scenarios_parse() {
     quorate_script::install();

@@ -184,18 +184,18 @@ quorate_proto::phrases! {
     TITLE = "Protocols", "协议";
     ABOUT =
         "This page lists the names that you can use in links, scripts, conditions and the CLI. \
-         `quorate list PROTOCOL` prints most of them, and `quorate list --json` is \
-         machine-readable.\n\n\
-         A safety property must always hold. A liveness property requires progress within a \
-         time limit while enough nodes are up and connected. A reachability (*sometimes*) \
-         property describes a situation that can occur. An injectable bug is a known \
-         implementation mistake that you can enable. A rule is a named protocol step that \
-         appears in the event log.",
-        "本页列出链接、脚本、条件和命令行中可用的名称。`quorate list PROTOCOL` 会输出其中大部分内容，\
-         `quorate list --json` 的输出可供程序读取。\n\n\
-         安全性要求某个条件始终成立；活性要求在足够多的节点存活且连通时，系统在限定时间内取得进展；\
-         可达性（*sometimes*）描述可能出现的情形。缺陷是可以手动注入的已知实现错误，\
-         规则是协议中具名的处理步骤，事件日志会注明每个事件触发的规则。";
+         `quorate list PROTOCOL` prints most of them, and `quorate list --json` produces \
+         machine-readable output.\n\nA safety property must always hold. A liveness property \
+         requires progress within a time limit while enough nodes are up and connected. A \
+         reachability (*sometimes*) property describes a situation that can occur. An injectable \
+         bug is a known implementation mistake that you can enable. A rule is a named protocol \
+         step that appears in the event log.",
+        "本页列出链接、脚本、条件和命令行中可用的名称。`quorate list PROTOCOL` \
+         会输出其中大部分内容，`quorate list --json` 的输出可供程序读取。\
+         \n\n安全性要求某个条件始终成立；活性要求在足够多的节点存活且连通时，\
+         系统在限定时间内取得进展；可达性（*sometimes*）描述可能出现的情形。\
+         缺陷是指可以手动注入的已知实现错误。规则是指协议中带有名称的处理步骤，\
+         事件日志会注明每个事件触发了哪些规则。";
     NODES(min, max, default_nodes) =
         "Supports {min} to {max} nodes (default: {default_nodes}).",
         "支持 {min} 到 {max} 个节点，默认为 {default_nodes} 个。";
