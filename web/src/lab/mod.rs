@@ -1,14 +1,15 @@
-//! The components that display and control a running simulation. The lab page lays them out.
+//! The components that display and control a running simulation. The simulator page lays them out.
 //!
-//! - `cluster_view` shows individual nodes and messages, and `grid_view` shows thousands of nodes.
-//!   `rendering` draws the cluster view without Yew, because it changes with every frame.
-//! - `timeline`, `toolbar` and `panels` surround the view. `actions` lists the faults and requests
-//!   that their menus and buttons offer.
-//! - `lesson` and `exercise` add lessons and graded tasks, and `bug_demo` demonstrates a known bug.
+//! - `cluster_view` shows individual nodes and messages, and `grid_view` shows large clusters.
+//!   `rendering` draws the cluster view without Yew, because the view changes on every frame.
+//! - `timeline`, `toolbar` and `panels` surround the view. `actions` defines the faults and
+//!   client requests offered by their menus and buttons.
+//! - `lesson` and `exercise` implement lessons and graded tasks, and `bug_demo` demonstrates an
+//!   injectable bug.
 //! - `comparison` shows two protocols side by side, and `sharing` exports and imports runs.
 //! - `handout` prints lessons and exercises.
-//! - `context` gives all of them access to the session, and `use_simulation` plays it.
-//! - `custom_code` marks a run that uses a protocol that a user wrote.
+//! - `context` gives the components access to the session, and `use_simulation` drives playback.
+//! - `custom_code` indicates when a run uses a custom protocol.
 //! - `demo` configures the cluster view on the home page.
 //! - `citation` links the narration and lessons to the Algorithm tab.
 

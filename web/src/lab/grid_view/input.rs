@@ -9,7 +9,8 @@ use super::SharedCanvas;
 use crate::lab::context::LabContext;
 use crate::state::{AppAction, MenuTarget, Selection, Tool};
 
-/// A cut gesture in progress: its start point and the resulting cut.
+/// A drag in progress with the cut tool, which partitions the network: the start point and the
+/// resulting partition.
 pub(super) type CutGesture = Option<(Point, Option<GridCut>)>;
 
 /// Event handlers for the grid view. Each method is named after its DOM attribute.
@@ -22,7 +23,7 @@ pub(super) struct GridInput {
 }
 
 impl GridInput {
-    /// A click selects a node and opens its menu.
+    /// Selects the clicked node and opens its context menu.
     pub(super) fn onclick(&self) -> Callback<MouseEvent> {
         let (app, host) = (self.lab.app.clone(), self.host.clone());
         let canvas = SharedCanvas::clone(&self.canvas);
@@ -41,7 +42,7 @@ impl GridInput {
         })
     }
 
-    /// Right-click opens the menu immediately.
+    /// Opens the context menu of the right-clicked node.
     pub(super) fn oncontextmenu(&self) -> Callback<MouseEvent> {
         let (dispatcher, host) = (self.lab.app.dispatcher(), self.host.clone());
         let canvas = SharedCanvas::clone(&self.canvas);
@@ -106,8 +107,8 @@ impl GridInput {
             canvas.borrow_mut().ignores_next_click = false;
             if tool == Tool::Cut && event.is_primary() {
                 if let Some(host) = host.cast::<Element>() {
-                    // Ignore errors. Without pointer capture, the line ends at the edge of the
-                    // view.
+                    // Ignore errors. Without pointer capture, the cut line just stops at the edge
+                    // of the view.
                     let _ = host.set_pointer_capture(event.pointer_id());
                 }
                 cut.set(Some((point(&host, &event), None)));
@@ -115,7 +116,7 @@ impl GridInput {
         })
     }
 
-    /// Previews the cut.
+    /// Previews the partition while the user drags.
     pub(super) fn onpointermove(&self) -> Callback<PointerEvent> {
         let (host, cut) = (self.host.clone(), self.cut.clone());
         let canvas = SharedCanvas::clone(&self.canvas);
@@ -127,7 +128,7 @@ impl GridInput {
         })
     }
 
-    /// Applies the cut.
+    /// Applies the partition when the drag ends.
     pub(super) fn onpointerup(&self) -> Callback<PointerEvent> {
         let (lab, host, gesture) = (self.lab.clone(), self.host.clone(), self.cut.clone());
         let canvas = SharedCanvas::clone(&self.canvas);
@@ -148,7 +149,7 @@ impl GridInput {
     }
 }
 
-/// Cuts every link between the two sides and switches back to the select tool.
+/// Partitions the network along the cut line and switches back to the select tool.
 fn cut(lab: &LabContext, canvas: &SharedCanvas, cut: Option<GridCut>) {
     let Some(cut) = cut else { return };
     let [left, right] = canvas.borrow().scene.sides(cut);

@@ -1,5 +1,5 @@
-//! The grid view for thousands of nodes. Each cell shows a node's state as an update spreads, and a
-//! chart below plots the fraction of nodes in each state.
+//! The grid view for large clusters. Each cell shows a node's state as an update spreads, and a
+//! chart below the grid plots the fraction of nodes in each state.
 //!
 //! Cells are drawn on a canvas because 10,000 DOM elements cannot be animated at 60 frames per
 //! second. Only changed cells are redrawn. Yew renders the overlay (the selected node and

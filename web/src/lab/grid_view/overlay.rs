@@ -1,5 +1,5 @@
-//! The grid overlay: the predicted extent of the spread, the cut line and the selected node's
-//! gossip path.
+//! The grid overlay, which shows how far the update is predicted to spread, the partition line and
+//! the selected node's gossip path.
 
 use quorate_proto::{Argument, NodeId, Ratio};
 use quorate_scene::{Coordinate, Font, Point, PropagationTrace, Shape, SpreadCurves};
@@ -30,8 +30,8 @@ pub(super) fn overlay(lab: &LabContext, canvas: &GridCanvas, gesture: CutGesture
     html! { <Picture {shape} /> }
 }
 
-/// Draws the predicted final extent of the spread, labeled with the expected residue (the fraction
-/// of nodes that never receive the update).
+/// Draws the area that the update is predicted to reach, labeled with the expected residue (the
+/// fraction of nodes that never receive the update).
 fn predicted_extent(lab: &LabContext, canvas: &GridCanvas, residue: f64) -> Shape {
     let grid = &canvas.scene;
     let extent = grid.wave(1.0 - residue);

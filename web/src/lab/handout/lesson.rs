@@ -1,4 +1,4 @@
-//! The handout for the lesson, exercise or quiz that is open in the lab.
+//! The printable handout for the lesson, exercise or quiz that is open on the simulator page.
 
 use quorate_proto::{LessonPrompt, Tick};
 use quorate_scenario::limits::TIME_MAX;
@@ -66,7 +66,8 @@ fn sheet(lab: &LabContext, audience: Audience) -> Html {
     }
 }
 
-/// The shortest link to the start of the lesson. It never contains the user's own actions.
+/// Returns the shortest URL that opens the lesson at its start. The URL never includes the user's
+/// own actions.
 fn link(lab: &LabContext, scenario: &Scenario, authored: Option<&Assignment>) -> String {
     let example = lab.app.source();
     let example = example.as_ref().and_then(Source::example).map(|(it, id)| format!("{it}/{id}"));
@@ -79,7 +80,8 @@ fn link(lab: &LabContext, scenario: &Scenario, authored: Option<&Assignment>) ->
     address(&browser::absolute_url(""), handout.as_ref().unwrap_or(scenario))
 }
 
-/// Renders the steps of an exercise or quiz, with a new diagram whenever the time changes.
+/// Renders the steps of an exercise or quiz, with a new diagram whenever the simulation time
+/// changes.
 fn task_steps(lab: &LabContext, authored: &Assignment, audience: Audience) -> Vec<Html> {
     let mut previous = None;
     let steps = authored.lesson.steps.iter().map(|step| {
@@ -97,17 +99,18 @@ fn task_steps(lab: &LabContext, authored: &Assignment, audience: Audience) -> Ve
     steps.collect()
 }
 
-/// How much of a lesson step a sheet shows.
+/// How much of a lesson step is printed on a handout.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Visibility {
     Full,
-    /// Only the picture and the question, because the text answers the previous question.
+    /// Only the diagram and the question, because the step's text would reveal the answer to the
+    /// previous question.
     WithoutText,
     Hidden,
 }
 
-/// Decides how much of a step appears on a student sheet. A step that follows a question may reveal
-/// the answer, so it is included only if it has a task of its own.
+/// Decides how much of a step appears on a student handout. A step that follows a question may
+/// reveal the answer, so it is included only if it has a task of its own.
 const fn student_visibility(
     questions_before: usize,
     is_answer: bool,

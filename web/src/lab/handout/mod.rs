@@ -1,5 +1,5 @@
-//! Printable handouts. A student sheet has no answers, and a teacher sheet has all of them. Both
-//! start with a link to the online version.
+//! Printable handouts. The student version omits the answers, and the teacher version includes
+//! them. Both start with a link to the web app.
 
 mod lesson;
 mod parts;
@@ -25,15 +25,16 @@ pub(crate) enum Audience {
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct PrintButtonsProps {
-    /// Renders the content of a sheet.
+    /// Renders the content of the handout.
     pub(crate) render: Callback<Audience, Html>,
 }
 
-/// The buttons that print the two sheets. A sheet appears only on paper and in the print preview.
+/// The buttons that print the student and teacher handouts. A handout is visible only on paper and
+/// in the print preview.
 #[component]
 pub(crate) fn PrintButtons(props: &PrintButtonsProps) -> Html {
     let language = use_app().language();
-    // The counter changes on every click, so that the same sheet can be printed twice.
+    // The counter changes on every click, so that the same handout can be printed twice.
     let sheet = use_state(|| (0_u32, Html::default()));
     let is_blocked = use_state_eq(|| false);
     let (prints, on_blocked) = (sheet.0, is_blocked.setter().to_callback());

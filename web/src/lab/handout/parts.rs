@@ -1,4 +1,4 @@
-//! The parts that the handouts for lessons, exercises and assignments share.
+//! Building blocks shared by the handouts for lessons, exercises and assignments.
 
 use quorate_proto::{Language, Phrase, Tick};
 use quorate_scenario::Scenario;
@@ -16,9 +16,10 @@ use crate::lab::sharing::printed_qr_code;
 use crate::text::{assignment, exercise as exercise_texts, handout as texts};
 
 const DIAGRAM_SIZE: Size = Size::new(520.0, 400.0);
-/// The longest link that a reader can be expected to type.
+/// The maximum length of a URL that a reader can be expected to type.
 const TYPED_LINK_MAX: usize = 120;
-/// The maximum number of events to simulate for one picture, which limits how long the page blocks.
+/// The maximum number of events to simulate for one diagram. This limits how long the main thread
+/// is blocked.
 const EVENTS_MAX: u64 = 100_000;
 
 /// Renders the title and the link to the online version. `notes` appear below the link.
@@ -57,7 +58,7 @@ pub(crate) fn header(
     }
 }
 
-/// Renders the cluster at the end of a scenario.
+/// Renders the cluster state at the end of a scenario.
 pub(crate) fn picture(scenario: &Scenario, language: Language) -> Html {
     let end = scenario.end.unwrap_or_default();
     let mut run = Run::new(&scenario.setup, &scenario.actions);
@@ -80,8 +81,8 @@ pub(super) fn diagram(world: &World, tick: Tick, options: ClusterOptions) -> Htm
     html! { <span class="poster">{ Html::from_html_unchecked(svg.into()) }</span> }
 }
 
-/// Renders choices with check boxes. Each choice has a text, whether to mark it as correct, and a
-/// comment that may be empty.
+/// Renders multiple-choice options with checkboxes. Each tuple contains the option's text, whether
+/// to mark it as correct, and a comment (possibly empty).
 pub(crate) fn choices<'a>(choices: impl Iterator<Item = (&'a str, bool, &'a str)>) -> Html {
     let items = choices.map(|(text, is_correct, comment)| {
         html! {
@@ -98,15 +99,17 @@ pub(crate) fn answer_lines(count: usize) -> Html {
     html! { <div class="handout-lines">{ for (0..count).map(|_| html! { <hr /> }) }</div> }
 }
 
-/// Renders a text with a bold label, or nothing if the text is empty.
+/// Renders a paragraph with a bold label, or nothing if `text` is empty.
 pub(crate) fn labeled(label: &Phrase<0>, text: &str, language: Language) -> Html {
     html! { if !text.is_empty() { <p><b>{ label.as_str(language) }</b>{ text }</p> } }
 }
 
-/// Renders an exercise's goal and limits, followed by space for the solution or by the explanation.
+/// Renders an exercise's goal and limits, followed by blank lines for students or by the hint and
+/// explanation for teachers.
 pub(crate) fn exercise(exercise: &Exercise, audience: Audience, language: Language) -> Html {
     let (goal, mut labels) = (&exercise.authored, exercise.labels(language));
-    // An author's labels are short captions for the checklist, and the task text states the goal.
+    // Omit the author's labels. They are only short captions for the checklist, and the task
+    // description already states the goal.
     labels.drain(..goal.labels.len().min(labels.len()));
     let max_actions = goal.limits.actions.map(|max| texts::MAX_ACTIONS.with([max.into()]));
     let best =

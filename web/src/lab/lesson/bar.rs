@@ -89,8 +89,9 @@ pub(crate) fn LessonBar() -> Html {
     }
 }
 
-/// Exits the lesson, unless it has a follow-up such as a submission form or an assignment. Those
-/// are in later chunks, so they mark their button with an attribute.
+/// Exits the lesson, unless it has a follow-up such as a submission form or an assignment. In that
+/// case, clicks the follow-up's button. Follow-ups are in lazily loaded chunks, so the button is
+/// located by its `data-finish` attribute.
 fn finish(lab: &LabContext) {
     if !browser::click("[data-finish]") {
         exit_lesson(lab);
@@ -170,8 +171,8 @@ fn progress(lab: &LabContext, step: Option<&ShownStep>) -> Html {
     }
 }
 
-/// Outside a lesson, renders a link that returns from a bug demo or a button that resumes the
-/// lesson.
+/// Renders the bar shown when no lesson is active: either a link back from a bug demo or a button
+/// that resumes the lesson.
 fn entry_bar(lab: &LabContext) -> Html {
     if let Some(link) = back_link(lab) {
         return html! {

@@ -28,7 +28,7 @@ use crate::widgets::{Icon, icon, step_text};
 #[component]
 pub(crate) fn LessonCard() -> Html {
     let lab = use_lab();
-    // The key remounts the card for each step so that it is measured again.
+    // The `key` prop remounts the card at each step, so that its size is measured again.
     match lab.session.current_step() {
         Some(current) => {
             let kind = match current {
@@ -121,7 +121,7 @@ pub(crate) fn Card(CardProps { about, children }: &CardProps) -> Html {
     }
 }
 
-/// Renders the connector line from the described node to the card, starting with a dot.
+/// Renders the connector line from a node to the card, with a dot at the node's end.
 fn connector_line(points: Vec<Point>) -> Html {
     let Some(start) = points.first() else { return Html::default() };
     let path: Vec<String> = points
@@ -199,7 +199,8 @@ fn blocked_notice(lab: &LabContext, obstacle: &Obstacle, next: &StepText) -> Htm
     }
 }
 
-/// In a lesson about a real-world incident, returns the label of the run that the step refers to.
+/// In a lesson about a real-world incident, returns a label that indicates whether the step
+/// describes the buggy run or the fixed run.
 fn incident_run_label(lab: &LabContext, current: &ShownStep) -> Option<String> {
     lab.app.source()?.example().filter(|(group, _)| *group == CatalogExample::INCIDENT)?;
     let run = match current.triggered_step.side {

@@ -68,8 +68,8 @@ fn handle_key(lab: &LabContext, event: &KeyboardEvent) -> bool {
         return false;
     }
     match event.key().as_str() {
-        // Presentation remotes send Page Up and Page Down. Few elements use these keys, so they
-        // work almost regardless of focus.
+        // Presentation remotes send Page Up and Page Down. Few elements use these keys, so the
+        // shortcuts work unless a form field, dialog or slider has focus.
         "PageDown" if !within("input, textarea, select, dialog, [role=slider]") => {
             lab.continue_lesson();
         }
@@ -90,11 +90,12 @@ fn handle_key(lab: &LabContext, event: &KeyboardEvent) -> bool {
     true
 }
 
-/// Dismisses the topmost menu, mode, notice, selection or side panel. Returns false if there is
-/// none.
+/// Dismisses the topmost menu, mode, notification, selection or side panel. Returns false if there
+/// is nothing to dismiss.
 fn dismiss_topmost(lab: &LabContext, is_typing: bool) -> bool {
     let app = &lab.app;
-    // A lesson about logs keeps the panel open, so Escape must not close it.
+    // A lesson that shows the node logs keeps the side panel open, so Escape must not close the
+    // panel.
     let has_sheet = app.sheet_open && !lab.session.lesson_shows_logs();
     let action = match () {
         () if app.menu.is_some() => AppAction::CloseMenu,
@@ -111,8 +112,8 @@ fn dismiss_topmost(lab: &LabContext, is_typing: bool) -> bool {
     true
 }
 
-/// Handles a key in presentation mode when no lesson is active. The presentation remote then moves
-/// between marked events.
+/// Handles a key press in presentation mode when no lesson is active. In this state, the
+/// presentation remote jumps between timeline markers.
 fn handle_presentation_key(lab: &LabContext, event: &KeyboardEvent) -> bool {
     match event.key().as_str() {
         " " => lab.play_or_pause(),

@@ -1,4 +1,4 @@
-//! Links to the next lesson and back from a bug demo.
+//! Navigation links: to the next lesson, and from a bug demo back to the page that opened it.
 
 use quorate_catalog::{CatalogExample, example, find};
 use yew::{Html, MouseEvent, component, html};
@@ -11,7 +11,7 @@ use crate::state::{Category, GalleryPage};
 use crate::text::{gallery, incident, lesson as texts, panels};
 use crate::widgets::{Icon, icon};
 
-/// Links to the next example and to the current example's gallery page.
+/// Shows links to the next lesson and to the current lesson's gallery page.
 #[component]
 pub(crate) fn NextLesson() -> Html {
     let lab = use_lab();

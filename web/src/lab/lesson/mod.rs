@@ -2,9 +2,10 @@
 //!
 //! The session tracks the current step; see
 //! [`SessionHandle::current_step`](crate::session::SessionHandle::current_step). [`LessonCard`]
-//! explains what happened, or asks for a prediction, next to the relevant nodes. [`LessonBar`]
-//! holds the buttons in a fixed position and handles keyboard and presentation remote input.
-//! Presentation mode shows a lesson full screen for a classroom.
+//! appears next to the relevant nodes and explains what happened or asks for a prediction.
+//! [`LessonBar`] keeps the navigation buttons in a fixed position and handles input from the
+//! keyboard and presentation remotes. Presentation mode shows a lesson in full screen for classroom
+//! use.
 
 mod bar;
 mod card;
@@ -74,14 +75,14 @@ fn answer(lab: &LabContext, answer: usize) {
     lab.app.dispatch(AppAction::SetPlaying(is_playing));
 }
 
-/// Exits the lesson at the current point and restores the full UI.
+/// Exits the lesson at the current step and restores the full UI.
 fn exit_lesson(lab: &LabContext) {
     lab.app.dispatch(AppAction::SetPlaying(false));
     lab.app.dispatch(AppAction::DismissTour);
     lab.session.leave_lesson();
 }
 
-/// Resumes the lesson at the step and run state where the user left it.
+/// Resumes the lesson, restoring the step and the simulation state from when the user left.
 fn resume_lesson(lab: &LabContext) {
     lab.app.dispatch(AppAction::SetPlaying(false));
     lab.session.return_to_lesson();

@@ -16,7 +16,7 @@ use crate::session::{
 };
 use crate::state::{MenuTarget, Selection, Source};
 
-/// The number of random users per lesson, and the number of inputs per user.
+/// The number of simulated users per lesson, and the number of random inputs per user.
 const USERS: u64 = 2;
 const INPUTS_PER_USER: u64 = 24;
 /// The frame duration in wall-clock milliseconds, and the maximum number of frames to wait for a
@@ -39,7 +39,7 @@ fn open(source: &Source) -> SessionHandle {
     session
 }
 
-/// Plays until a card is shown. Returns false if none appears.
+/// Runs the simulation until a lesson card is shown. Returns false if no card appears.
 fn wait_for_card(session: &SessionHandle) -> bool {
     session.fast_forward();
     (0..FRAMES_MAX)
@@ -47,7 +47,7 @@ fn wait_for_card(session: &SessionHandle) -> bool {
         && session.current_step().is_some()
 }
 
-/// Returns the current step index, run digests and playback time.
+/// Returns the current step index, the trace digest of each run and the playback time.
 fn snapshot(session: &SessionHandle) -> (usize, Vec<u64>, Tick) {
     let lesson_step = session.current_step().expect("a card is shown");
     let digests = session.sessions().map(|side| side.read(|it| it.world().digest())).collect();
@@ -104,7 +104,8 @@ fn lesson_steps_match_forward_and_backward() {
     }
 }
 
-/// Returns every action available through a single menu item, partition or bug switch.
+/// Returns every action that the user can perform with a single menu item, partition gesture or bug
+/// toggle.
 fn available_actions(session: &SessionHandle, requested: &Action) -> Vec<Action> {
     session.read(|session| {
         let nodes = session.world().processes().len();
@@ -178,7 +179,8 @@ fn links_restore_lesson_step_and_user_actions() {
             assert!(session.follows_script() && reopened.follows_script());
         }
         if session.other_session().is_some() {
-            // Skip comparisons, in which an action is delayed until both runs are between events.
+            // Skip side-by-side comparisons, because they defer an action until neither run is in
+            // the middle of an event.
             continue;
         }
         session.go_back();
@@ -251,7 +253,7 @@ fn random_input_never_leaves_a_lesson_stuck() {
     }
 }
 
-/// A simulated user that picks random inputs from those the UI offers.
+/// A simulated user that picks randomly from the inputs available in the UI.
 struct RandomUser {
     random: Random,
     draws: u64,
@@ -319,7 +321,8 @@ impl RandomUser {
     }
 }
 
-/// Returns the menu actions for a node, link, message or the cluster, selected by `choice`.
+/// Returns the menu actions for a node, a link, a message or the cluster. `choice` determines the
+/// target.
 fn candidate_actions(session: &SessionHandle, choice: usize) -> Vec<Action> {
     session.read(|session| {
         let node = |choice: usize| NodeId::new((choice % session.world().processes().len()) as u16);

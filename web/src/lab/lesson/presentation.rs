@@ -1,4 +1,4 @@
-//! Presentation mode: full screen, enlarged and without buttons, for use with a presentation
+//! Presentation mode: an enlarged full-screen view without buttons, for use with a presentation
 //! remote.
 
 use yew::{Callback, Html, MouseEvent, component, html, use_memo};

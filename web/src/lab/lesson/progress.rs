@@ -1,5 +1,5 @@
 //! Saves the user's answers and solutions to local storage, if it is available, and reports them to
-//! the embedding course page.
+//! the course page that embeds the app.
 
 use std::cell::RefCell;
 

@@ -14,8 +14,8 @@ use crate::state::{AppAction, CompletedLessons, Dispatcher};
 use crate::text::exercise as texts;
 
 const FILE_STEM: &str = "quorate-progress";
-/// The size limit for imports. It is roughly the browser's storage quota per site, which no
-/// exported file can exceed.
+/// The maximum size of an imported file. This is roughly the browser's per-site storage quota, so
+/// no exported file can be larger.
 const FILE_BYTES_MAX: usize = 10 << 20;
 
 /// The success or error message to show after an import.
@@ -81,8 +81,8 @@ impl Progress {
         self.lessons.names().count() + self.tasks.len()
     }
 
-    /// Merges a file into this progress. If the two have different results for a task, both results
-    /// are kept.
+    /// Returns this progress merged with the entries in `file`. If the two have different results
+    /// for a task, both results are kept.
     fn merged_with(&self, file: &str) -> Result<Self, Box<Text>> {
         let (mut lessons, mut tasks) = (Vec::new(), self.tasks.clone());
         let mut seen_lessons: BTreeSet<&str> = self.lessons.names().collect();
@@ -107,7 +107,8 @@ pub(crate) fn save_progress() {
     save_file(&format!("{FILE_STEM}.txt"), "text/plain", &Progress::load().to_file());
 }
 
-/// Returns true if the file is named like an export, such as `quorate-progress (1).txt`.
+/// Returns true if the file name matches that of an exported file, such as `quorate-progress
+/// (1).txt`.
 pub(crate) fn is_progress_file(file: &File) -> bool {
     file.name().starts_with(FILE_STEM)
 }

@@ -34,8 +34,9 @@ pub(super) fn question(lab: &LabContext, prompt: &'static LessonPrompt) -> Html 
     }
 }
 
-/// Returns instructions for performing the requested action. The instructions vary because embedded
-/// views have no toolbar, and because no menu can enable a bug or change a parameter.
+/// Returns instructions for performing the required action. The instructions vary because embedded
+/// views have no toolbar, and because the menus have no items for enabling a bug or changing a
+/// parameter.
 fn task_instructions(lab: &LabContext) -> &'static Phrase<0> {
     let is_in_menus = lab
         .session
@@ -48,8 +49,8 @@ fn task_instructions(lab: &LabContext) -> &'static Phrase<0> {
     }
 }
 
-/// Describes the action that a custom step requires. Built-in lessons describe the action in the
-/// step's heading instead.
+/// Describes the action required by a step of a custom lesson. Built-in lessons describe the action
+/// in the step's heading instead.
 fn custom_task(lab: &LabContext) -> Option<Html> {
     lab.session
         .current_step()

@@ -13,7 +13,7 @@ use crate::state::AppAction;
 use crate::text::lesson as texts;
 use crate::widgets::{Icon, icon};
 
-/// Shows the undo and redo buttons, each only when it is available.
+/// Shows the undo and redo buttons. Each button is hidden while its operation is unavailable.
 #[component]
 pub(crate) fn UndoButtons() -> Html {
     let lab = use_lab();

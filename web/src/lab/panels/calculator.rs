@@ -11,7 +11,7 @@ use crate::lab::context::{LabContext, use_lab};
 use crate::platform::deferred::{Deferred, DeferredPart};
 use crate::session::Session;
 
-/// Renders the calculator if the protocol has one. Its code is loaded on demand.
+/// Renders the calculator if the protocol has one. The component is loaded on demand.
 pub(super) fn calculator(lab: &LabContext) -> Html {
     html! {
         if lab.session.read(calculate).is_some() {

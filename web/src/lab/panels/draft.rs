@@ -1,5 +1,5 @@
-//! Form input that has not been applied yet. The input is stored outside its component, so that
-//! switching to another tab does not discard it.
+//! Drafts: form input that has not been applied yet. A draft is stored outside its component, so
+//! that switching tabs does not discard it.
 
 use std::any::Any;
 use std::cell::RefCell;
@@ -59,7 +59,7 @@ impl<T: Clone + Default + 'static> DraftHandle<T> {
         self.rerender.force_update();
     }
 
-    /// Returns a handle to another protocol's draft.
+    /// Returns a handle to the named draft of another protocol.
     pub(super) fn for_protocol(&self, protocol: &str, name: &str) -> Self {
         Self { key: draft_key(protocol, name), ..self.clone() }
     }

@@ -15,8 +15,8 @@ pub(super) struct EventText {
     pub(crate) source: &'static str,
 }
 
-/// Summarizes an event. Uses the text of a violation if there is one, or else a rule's narration,
-/// or else a generic description.
+/// Summarizes an event. In order of preference, the summary is a property violation message, a
+/// rule's narration or a generic description.
 pub(super) fn event_text(event: &Event, meta: &'static Meta, language: Language) -> EventText {
     if let Some((_, text)) = event.violations.first() {
         return EventText { sentence: text.render(language), source: "" };
@@ -73,7 +73,7 @@ pub(super) fn packet_label(packet: &Packet, language: Language) -> String {
     }
 }
 
-/// Returns the name of a message's kind.
+/// Returns the name of a message's type.
 pub(super) fn packet_kind(
     packet: &Packet,
     meta: &'static Meta,
@@ -88,7 +88,7 @@ pub(super) fn packet_kind(
     }
 }
 
-/// Returns the tone that determines a message's color.
+/// Returns the color category of a message.
 pub(super) fn packet_tone(packet: &Packet, meta: &'static Meta) -> Tone {
     match packet {
         Packet::Message(message) => {

@@ -23,7 +23,7 @@ use crate::widgets::{Icon, icon};
 const ROW_HEIGHT: i32 = 58;
 /// Number of extra entries rendered above and below the viewport.
 const OVERSCAN: usize = 6;
-/// Maximum number of rendered entries. This is more than any screen can show.
+/// Maximum number of rendered entries. This is more than any screen can fit.
 const RENDERED_MAX: usize = 60;
 
 /// An event log entry.
@@ -35,7 +35,7 @@ struct Entry {
     class: &'static str,
     sentence: String,
     source: &'static str,
-    /// True if the event is recorded but later than the current playback time.
+    /// True if the event has been recorded but occurs after the current playback time.
     is_future: bool,
 }
 
@@ -131,7 +131,7 @@ struct SpacerProps {
     entries: usize,
 }
 
-/// Reserves the height of entries that are not rendered.
+/// Reserves vertical space for the entries that are not rendered.
 #[component]
 fn Spacer(props: &SpacerProps) -> Html {
     let node = use_node_ref();

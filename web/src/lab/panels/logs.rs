@@ -11,11 +11,11 @@ use crate::lab::context::{LabContext, use_lab};
 use crate::session::Session;
 use crate::text::panels as texts;
 
-/// The number of recent positions to show.
+/// The number of recent log positions to show.
 const COLUMNS_MAX: usize = 40;
 /// The maximum number of nodes to show.
 const ROWS_MAX: usize = 24;
-/// Tables with up to this many columns or rows have space for larger cells.
+/// Larger cells are used if a table has at most this many columns or rows, respectively.
 const SHORT_LOG_MAX: usize = 5;
 const FEW_ROWS_MAX: usize = 5;
 
@@ -27,8 +27,7 @@ pub(crate) fn LogsPanel() -> Html {
     html! { <div class="panel-body logs">{ calculator(lab) }{ logs }</div> }
 }
 
-/// Renders a table for each kind of per-position state, such as logs or votes, followed by the
-/// legend.
+/// Renders a table for each kind of indexed state, such as logs or votes, followed by the legend.
 pub(crate) fn logs(lab: &LabContext, world: &World) -> Html {
     let visible = (0..).map(NodeId::new).zip(world.processes()).take(ROWS_MAX);
     let views: Vec<_> =
@@ -77,7 +76,7 @@ fn comparison(
     let shows_epochs_only = if lab.session.lesson_shows_logs() {
         !lab.session.lesson_names_commands()
     } else {
-        // The entries of an initial state have placeholder commands.
+        // Entries created by the initial state editor contain only placeholder commands.
         strips.columns.len() > SHORT_LOG_MAX && lab.session.read(Session::has_initial_state)
     };
     let class = classes!(
@@ -155,7 +154,7 @@ fn cell(lab: &LabContext, strips: &AlignedStrips, cell: &AlignedCell) -> Html {
     }
 }
 
-/// Renders the epoch above the value, or only the value if the strip has no epochs.
+/// Renders the epoch above the value, or only the value if this kind of state has no epochs.
 fn cell_content(strips: &AlignedStrips, visual: &CellVisual) -> Html {
     html! {
         <>

@@ -74,8 +74,8 @@ fn deferred(part: DeferredPart) -> Html {
     html! { <Deferred {part} fallback={html! { <div aria-busy="true" /> }} /> }
 }
 
-/// Renders the selected tab. In a comparison, the tab shows the active protocol, with buttons for
-/// switching protocols.
+/// Renders the selected tab. In a side-by-side comparison, the tab shows one protocol at a time,
+/// with buttons for switching between them.
 fn content(lab: &LabContext) -> Html {
     let content = match lab.app.panel {
         Panel::Inspector if lab.app.selection == Selection::Nothing => inspector::overview(lab),

@@ -28,8 +28,8 @@ const NUMBERED_LINES_MAX: usize = 5_000;
 #[derive(Clone, Default)]
 struct Draft {
     text: Option<String>,
-    /// The [`fingerprint`] of the run from which editing began. After the text is applied, this
-    /// identifies the new run.
+    /// The [`fingerprint`] of the run that was open when editing began. After the text is applied,
+    /// this is the fingerprint of the new run.
     run: String,
     /// True if the text has been applied. Applied text stays in the editor, with its comments,
     /// until the run changes.
@@ -56,15 +56,15 @@ fn fingerprint(scenario: &Scenario) -> String {
     readable_script(&scenario)
 }
 
-/// Shows the script. It is read-only in an exercise, and hidden at first in a lesson that has
-/// questions.
+/// Shows the script. The script is read-only in an exercise, and initially hidden in a lesson that
+/// contains questions.
 #[component]
 pub(crate) fn ScriptPanel() -> Html {
     let lab = use_lab();
     let revealed = use_state_eq(|| None);
     let scenario = lab.session.scenario();
     let has_answers = lab.session.has_active_lesson() && scenario.has_lesson();
-    // The answers are not hidden from the user who wrote them.
+    // Do not hide the answers from the user who wrote the script.
     let draft = use_draft::<Draft>(DRAFT_NAME.to_owned()).get();
     let has_answers = has_answers && draft.run != fingerprint(&scenario);
     let content = if lab.session.has_task() {
@@ -135,8 +135,8 @@ fn ScriptEditor() -> Html {
     }
 }
 
-/// Renders the line numbers and highlights behind the text area. Each line repeats its text
-/// invisibly, so that it wraps to the same height.
+/// Renders the line numbers and line highlights behind the text area. Each row contains an
+/// invisible copy of its line, so that it wraps to the same height as the text area's line.
 fn lines(text: &str, draft: &Draft) -> Html {
     let lines = (1..).zip(text.split('\n').take(NUMBERED_LINES_MAX)).map(|(number, line)| {
         let is_at = |position| line_and_column(position).is_some_and(|(line, _)| line == number);
@@ -225,7 +225,8 @@ impl Editor {
             }
             Err(error) => {
                 if let Some(offset) = caret_offset(&text, error.position) {
-                    // If these calls fail, the highlight still shows the line.
+                    // Ignore errors, because the line is highlighted even if the caret cannot be
+                    // moved.
                     let _ = area.set_selection_range(offset, offset);
                     let _ = area.focus();
                 }

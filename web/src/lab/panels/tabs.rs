@@ -45,7 +45,8 @@ pub(super) fn Tabs() -> Html {
     }
 }
 
-/// Returns a tab's label. A custom protocol has source code instead of pseudocode.
+/// Returns a tab's label. For a custom protocol, the Algorithm tab is relabeled because it shows
+/// source code instead of pseudocode.
 fn label(lab: &LabContext, panel: Panel) -> &'static str {
     let is_code = panel == Panel::Algorithm && lab.session.read(Session::custom_source).is_some();
     lab.tr(if is_code { &shell::PANEL_CODE } else { tab_label(panel) })
@@ -94,7 +95,7 @@ fn tab(lab: &LabContext, panel: Panel, overflows: bool) -> Html {
     }
 }
 
-/// Arrow keys, Home and End switch tabs.
+/// Returns a key handler that switches tabs with the arrow keys, Home and End.
 fn onkeydown(lab: &LabContext) -> Callback<KeyboardEvent> {
     let (dispatcher, selected) = (lab.app.dispatcher(), lab.app.panel);
     Callback::from(move |event: KeyboardEvent| {

@@ -1,4 +1,4 @@
-//! The toolbar above the listing and the legend below it.
+//! The toolbar above the code listing and the legend below it.
 
 use quorate_proto::{Argument, NodeId};
 use quorate_scenario::limits::NODES_MAX;
@@ -12,7 +12,7 @@ use crate::state::{AppAction, Selection};
 use crate::text::{algorithm as texts, shell};
 use crate::widgets::Select;
 
-/// Renders the node selector, the status and the switch between pseudocode and Rust.
+/// Renders the node selector, the execution status and the pseudocode/Rust toggle.
 pub(super) fn toolbar(
     lab: &LabContext,
     node: Option<NodeId>,
@@ -59,7 +59,7 @@ fn node_selector(lab: &LabContext, followed: Option<NodeId>) -> Html {
     }
 }
 
-/// Renders the time and node at which the highlighted line ran, with a link to its event.
+/// Renders when and on which node the highlighted line ran, with a link to the corresponding event.
 fn status(lab: &LabContext, highlight: Option<&Highlight>) -> Html {
     let Some(highlight) = highlight else {
         return html! { <p class="algorithm-status">{ lab.tr(&texts::NO_RECENT_EXECUTION) }</p> };
@@ -85,7 +85,7 @@ fn status(lab: &LabContext, highlight: Option<&Highlight>) -> Html {
     }
 }
 
-/// Renders the legend, and a checkbox that shows the lines that are hidden by default.
+/// Renders the legend and a checkbox for showing the lines that are hidden by default.
 pub(super) fn footer(
     lab: &LabContext,
     controls: &Controls,

@@ -1,4 +1,4 @@
-//! One event handler in the code listing, with breakpoint buttons and bug switches on its lines.
+//! One event handler in the code listing, with per-line breakpoint buttons and bug toggles.
 
 use quorate_algorithm::{Handler, Line, Syntax};
 use quorate_proto::{Bugs, Language, Meta, NodeId, Phrase};
@@ -9,7 +9,8 @@ use crate::session::Breakpoints;
 use crate::text::algorithm as texts;
 use crate::widgets::{Icon, icon, listing};
 
-/// A command issued by one of the listing's controls. Bugs are indices into [`Meta::bugs`].
+/// A command issued by a control in the code listing. A bug is identified by its index in
+/// [`Meta::bugs`].
 #[derive(Clone)]
 pub(super) enum Command {
     ToggleBreakpoint(Vec<&'static str>, Option<NodeId>),
@@ -18,7 +19,7 @@ pub(super) enum Command {
     FindFailingRun,
 }
 
-/// A protocol's metadata as a prop, compared by ID.
+/// Wraps a protocol's metadata for use as a prop. Equality compares only the protocol ID.
 #[derive(Clone, Copy)]
 pub(super) struct Protocol(pub(super) &'static Meta);
 
@@ -28,7 +29,7 @@ impl PartialEq for Protocol {
     }
 }
 
-/// The state that all handlers share.
+/// The state shared by all handler views.
 #[derive(Clone, PartialEq)]
 pub(super) struct Controls {
     pub(super) protocol: Protocol,
@@ -36,7 +37,7 @@ pub(super) struct Controls {
     pub(super) syntax: Syntax,
     /// True if each line is labeled with the settings under which it applies.
     pub(super) shows_conditions: bool,
-    /// The node for which a click sets a breakpoint, or `None` for all nodes.
+    /// The node to which new breakpoints apply, or `None` for all nodes.
     pub(super) node: Option<NodeId>,
     pub(super) breakpoints: Breakpoints,
     pub(super) bugs: Bugs,
@@ -66,7 +67,7 @@ pub(super) struct HandlerProps {
     pub(super) controls: Controls,
 }
 
-/// Shows a handler.
+/// Shows a handler's heading and code lines.
 #[component]
 pub(super) fn HandlerView(HandlerProps { handler, highlight, controls }: &HandlerProps) -> Html {
     let arguments = highlight.as_ref().and_then(|it| it.arguments(handler, controls.language));
@@ -138,8 +139,8 @@ fn gutter(line: &Line, number: usize, controls: &Controls) -> Html {
     }
 }
 
-/// Renders the switch for a bug. The switch represents the correct rule, so it is on while the bug
-/// is disabled.
+/// Renders the toggle for an injectable bug. The toggle represents the rule that the bug violates,
+/// so it is on while the bug is disabled.
 fn bug_switch(index: usize, controls: &Controls) -> Option<Html> {
     let bug = controls.protocol.0.bugs.get(index).filter(|_| controls.allows_bugs)?;
     let is_correct = !controls.bugs.contains(index);

@@ -1,4 +1,5 @@
-//! The code lines that ran during an event, and the values that their rules reported.
+//! The code lines that ran during an event, and the values reported by the protocol rules that
+//! fired.
 
 use quorate_algorithm::{Handler, Listing, Location};
 use quorate_proto::{Argument, Field, Language, Meta, NodeId, RuleFired, Tick};
@@ -15,13 +16,12 @@ pub(super) struct Highlight {
     pub(super) event: u64,
     pub(super) tick: Tick,
     pub(super) node: NodeId,
-    /// False if this is not the latest event. This happens when later events fired no rule on the
-    /// followed nodes.
+    /// False if there are later events, none of which fired a rule on the nodes being followed.
     pub(super) is_latest: bool,
     /// The line of the highlighted rule. If several lines could have fired the rule, all of them
     /// are included.
     pub(super) current: Vec<Location>,
-    /// The lines of the event's other rules.
+    /// The lines of the other rules that fired during the event.
     pub(super) others: Vec<Location>,
     fired: RuleFired,
     /// The name and fields of the message that the node received, if any.
@@ -57,7 +57,7 @@ impl Highlight {
         lines.any(|line| self.current.contains(line) || self.others.contains(line))
     }
 
-    /// Renders the received message with its fields, if the highlighted line is in this handler.
+    /// Renders the received message and its fields, if the highlighted line is in `handler`.
     pub(super) fn arguments(&self, handler: &Handler, language: Language) -> Option<Html> {
         let contains_current =
             handler.lines.iter().any(|line| self.current.contains(&line.location));
@@ -74,7 +74,7 @@ impl Highlight {
         Some(html! { <>{ name }{ for fields }</> })
     }
 
-    /// Renders the values that the rule reported, and its narration.
+    /// Renders the rule's reported values and narration.
     pub(super) fn values(&self, language: Language) -> Html {
         let text = &self.fired.text;
         let values = text.template().parameters().zip(text.arguments());
@@ -98,7 +98,7 @@ impl Highlight {
     }
 }
 
-/// Returns keywords for matching this kind of event against handler headings.
+/// Returns the keywords used to find the handler heading for this kind of event.
 fn trigger(event: &Event, meta: &'static Meta) -> String {
     match &event.kind {
         EventKind::Received { packet: Packet::Request(_), .. } => "client request".to_owned(),

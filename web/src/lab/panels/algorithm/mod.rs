@@ -1,5 +1,5 @@
 //! The Algorithm tab, which shows the protocol's pseudocode or Rust source. It highlights the line
-//! that just ran and offers breakpoints and bug switches.
+//! that just ran and lets the user set breakpoints and toggle bugs.
 
 mod bars;
 mod handler;
@@ -105,7 +105,8 @@ fn followed_node(lab: &LabContext) -> Option<NodeId> {
     }
 }
 
-/// When a breakpoint pauses playback, shows its line, even if the tab was following another node.
+/// When a breakpoint pauses playback, shows the breakpoint's line, even if the tab was following
+/// another node.
 #[hook]
 fn use_show_breakpoint(lab: &LabContext) {
     let dispatcher = lab.app.dispatcher();
@@ -116,7 +117,7 @@ fn use_show_breakpoint(lab: &LabContext) {
     });
 }
 
-/// Returns a stable callback that executes the commands of the listing's controls.
+/// Returns a memoized callback that executes commands from the controls in the code listing.
 #[hook]
 fn use_commands(lab: &LabContext) -> Callback<Command> {
     let (update, dispatcher) = (use_force_update(), lab.app.dispatcher());

@@ -36,15 +36,15 @@ impl PartialEq for Download {
 /// The state of the Rust view.
 pub(super) struct RustView {
     download: UseStateHandle<Download>,
-    /// The protocol's source files, and the functions in them that fire a rule or check whether a
-    /// bug is enabled.
+    /// The protocol's source files, and a listing of the functions that fire a rule or check a bug
+    /// flag.
     source: Rc<(Vec<SourceFile>, Listing)>,
     path: UseStateHandle<String>,
     /// True to show the whole file instead of only the functions in `source`.
     pub(super) whole_file: UseStateHandle<bool>,
 }
 
-/// Returns the Rust view, and starts loading the source when `is_shown` becomes true.
+/// Returns the state of the Rust view, and starts loading the source when `is_shown` becomes true.
 #[hook]
 pub(super) fn use_rust(meta: &'static Meta, is_shown: bool) -> RustView {
     let download = use_state_eq(|| Download::Pending);
@@ -71,7 +71,7 @@ pub(super) fn use_rust(meta: &'static Meta, is_shown: bool) -> RustView {
 }
 
 impl RustView {
-    /// The functions of all files.
+    /// Returns the listed functions from all source files.
     pub(super) fn functions(&self) -> &Listing {
         &self.source.1
     }

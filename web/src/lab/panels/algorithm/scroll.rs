@@ -10,8 +10,9 @@ use crate::lab::context::LabContext;
 /// The space to leave above a handler and below the highlighted line, in pixels.
 const MARGIN: f64 = 4.0;
 
-/// Opens the highlighted line's file and scrolls to the line, whenever the line or `view` changes.
-/// During playback, the listing does not scroll while it is hovered or has keyboard focus.
+/// Opens the file that contains the highlighted line and scrolls to that line whenever the line or
+/// `view` changes. During playback, the listing does not scroll while it is hovered or has keyboard
+/// focus.
 #[hook]
 pub(super) fn use_follow<View: PartialEq + 'static>(
     lab: &LabContext,
@@ -39,8 +40,8 @@ pub(super) fn use_follow<View: PartialEq + 'static>(
     use_effect_with((target, view), move |_| _ = followed().and_then(|root| reveal(&root)));
 }
 
-/// Scrolls the highlighted line's handler as close to the top as possible while keeping the line in
-/// view.
+/// Scrolls the handler that contains the highlighted line as close to the top as possible, while
+/// keeping the line in view.
 fn reveal(root: &Element) -> Option<()> {
     let find = |selector| root.query_selector(selector).ok().flatten();
     let (scroller, line) = (root.closest(".side-body").ok()??, find(".is-current")?);
@@ -62,7 +63,8 @@ fn reveal(root: &Element) -> Option<()> {
     Some(())
 }
 
-/// The up and down arrow keys move the focus between breakpoint buttons or between bug switches.
+/// Handles the up and down arrow keys, which move the focus between breakpoint buttons or between
+/// bug toggles.
 pub(super) fn on_arrow_key(event: KeyboardEvent) {
     let step = match event.key().as_str() {
         "ArrowDown" => 1,

@@ -1,4 +1,4 @@
-//! The interactive history diagram.
+//! The interactive diagram of the client operation history.
 
 use std::rc::Rc;
 
@@ -49,7 +49,8 @@ pub(super) fn HistorySvg(props: &HistorySvgProps) -> Html {
     html! { <div {onclick} {onkeydown}><Picture {shape} /></div> }
 }
 
-/// Returns a handler that seeks to the invocation time of the targeted bar.
+/// Returns a handler that seeks to the invocation time of the operation whose bar is the event
+/// target.
 fn seek(lab: &LabContext, times: Rc<[Tick]>) -> Callback<Event> {
     let (session, dispatcher) = (lab.session.clone(), lab.app.dispatcher());
     Callback::from(move |event: Event| {

@@ -1,4 +1,5 @@
-//! Opens a history file. The dialog that checks it is loaded on demand.
+//! Opens a file that contains an operation history. The consistency check dialog is loaded on
+//! demand.
 
 use web_sys::File;
 use yew::{Callback, ContextProvider, Html, Properties, component, html, use_state_eq};
@@ -8,7 +9,7 @@ use crate::state::use_app;
 use crate::text::history_file as texts;
 use crate::widgets::FileButton;
 
-/// A file that the user has opened as a history.
+/// A history file that the user has opened.
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct OpenedHistory {
     pub(crate) file: File,

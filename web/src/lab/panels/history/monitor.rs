@@ -11,24 +11,27 @@ use quorate_sim::{ClientOperation, World};
 use crate::session::Session;
 use crate::text::verification as texts;
 
-/// Maximum number of operations for which the full analysis reruns on every change during playback.
+/// During playback, the full analysis reruns on every change only if the history has at most this
+/// many operations.
 const ANALYZED_WHILE_PLAYING_MAX: usize = 120;
 /// Maximum number of operations for which weaker consistency models are checked.
 const WEAKER_MODELS_MAX: usize = 400;
 /// Search limits that keep the page responsive.
 const BOUNDS: Bounds = Bounds { steps: 40_000, memory: 32 << 20, explanation_steps: 40_000 };
 
-/// Tracks the client history of one branch. Observed operations are retained after rewinding.
+/// Tracks the client history of one timeline branch. Observed operations are retained after
+/// rewinding.
 pub(super) struct HistoryMonitor {
     branch: usize,
-    /// The furthest state of the branch that playback has reached.
+    /// The latest simulation state that playback has reached on this branch.
     world: World,
     online: OnlineChecker<Store>,
     /// The request ID of each call in `online`.
     calls: Vec<RequestId>,
-    /// The number of requests per client that have been passed to `online`.
+    /// For each client, the number of requests that have been passed to `online`.
     submitted: Vec<usize>,
-    /// Pending requests, mapped to their index in the client's history and their call index.
+    /// Maps each pending request to its index in the client's history and its call index in the
+    /// checker.
     open: SortedMap<RequestId, (usize, usize)>,
     event_counts: (usize, usize),
     analysis: Option<Analysis>,
@@ -79,7 +82,7 @@ impl HistoryMonitor {
         }
     }
 
-    /// Returns the furthest state that playback has reached.
+    /// Returns the latest simulation state that playback has reached.
     pub(super) const fn world(&self) -> &World {
         &self.world
     }
@@ -158,7 +161,8 @@ impl HistoryMonitor {
 
     fn on_request(&mut self, operation: &ClientOperation, position: usize) {
         let id = operation.command.id;
-        // A client has at most one outstanding request, so a new request abandons earlier ones.
+        // A client has at most one outstanding request, so a new request means that the client has
+        // abandoned its earlier requests.
         let before = self.open.iter().filter(|(other, _)| other.client == id.client);
         for (_, (_, call)) in before {
             self.online.abandon(*call);
@@ -257,7 +261,7 @@ mod tests {
 
     use super::*;
 
-    /// Opens a session for every bug's script and every example.
+    /// Opens a session for each bug's counterexample script and for each example.
     fn sessions() -> impl Iterator<Item = (String, Session)> {
         let scripts = PROTOCOLS.iter().flat_map(|protocol| {
             let bugs = protocol.meta().bugs.iter().map(|bug| (bug.id, bug.script));

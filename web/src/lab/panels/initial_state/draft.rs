@@ -1,4 +1,4 @@
-//! The input of the initial state editor, and the scenario that it describes.
+//! The user's input in the initial state editor, and its conversion to a scenario.
 
 use quorate_proto::initial::DiskForm;
 use quorate_scenario::initial_state::{DiskRow, InitialState, StateCheck};
@@ -13,7 +13,8 @@ use crate::session::Session;
 pub(super) struct Draft {
     pub(super) state: InitialState,
     pub(super) is_manual: bool,
-    /// True if the new run keeps the current run's other actions and its annotations.
+    /// True if the new run replays the current run's actions (apart from the initial state) and
+    /// keeps its annotations.
     pub(super) replays_actions: bool,
 }
 
@@ -53,7 +54,8 @@ impl Draft {
         self.state.check(form, &self.setup(session))
     }
 
-    /// Returns the new run. `disks` are the actions from [`Self::check`].
+    /// Returns the scenario for the new run. `disks` contains the initial-state actions returned by
+    /// [`Self::check`].
     pub(super) fn scenario(&self, disks: Vec<Scheduled>, session: &Session) -> Scenario {
         let mut scenario = Scenario { actions: disks, ..Scenario::new(self.setup(session)) };
         if self.replays_actions {
@@ -76,8 +78,8 @@ impl Draft {
         cells[index] = text;
     }
 
-    /// Replaces the logs from `cell` onward, with one line of text for each node. Adds nodes if
-    /// necessary, up to `rows_max`.
+    /// Replaces the log entries from `cell` onward with pasted text, one line per node. Adds nodes
+    /// if necessary, up to `rows_max`.
     pub(super) fn paste(&mut self, cell: Cell, text: &str, rows_max: usize) {
         let Column::Entry(start) = cell.column else { return };
         let rows = &mut self.state.rows;

@@ -1,4 +1,4 @@
-//! The table of input cells, with a row for each node.
+//! The initial state editor's table of input cells, with one row per node.
 
 use gloo::timers::callback::Timeout;
 use gloo::utils::document;
@@ -38,7 +38,7 @@ pub(super) enum Column {
 }
 
 impl Cell {
-    /// Returns the cell that a problem refers to.
+    /// Returns the cell that a validation error refers to.
     pub(super) fn of_problem(problem: &DiskProblem, form: &DiskForm) -> Self {
         let column = match problem.location {
             DiskLocation::Entry(position) => Column::Entry(position.saturating_sub(1) as usize),
@@ -57,7 +57,7 @@ impl Cell {
         }
     }
 
-    /// The cell of a row in which typing starts.
+    /// Returns the cell that receives the focus first in a row.
     const fn first(row: usize, form: &DiskForm) -> Self {
         Self { row, column: if form.log.is_some() { Column::Entry(0) } else { Column::Field(0) } }
     }
@@ -92,14 +92,14 @@ impl Cell {
     }
 }
 
-/// The contents and handlers of the table. This is not a component, because a child component can
-/// render after the next keystroke, and would then overwrite the typed text with an outdated value.
+/// The contents and event handlers of the table. This is not a component, because a child component
+/// can render after the next keystroke, and would then overwrite the typed text with a stale value.
 pub(super) struct Grid<'a> {
     pub(super) rows: &'a [DiskRow],
     pub(super) check: &'a StateCheck,
     /// Called with the new text of a cell.
     pub(super) onchange: Callback<(Cell, String)>,
-    /// Called with several entries or rows that were pasted into a log.
+    /// Called when the user pastes several entries or rows into a log.
     pub(super) onpaste: Callback<(Cell, String)>,
 }
 
@@ -108,13 +108,14 @@ pub(super) struct Grid<'a> {
 pub(super) fn use_initial_focus(form: Option<&'static DiskForm>) {
     let first = form.map(|form| Cell::first(0, form));
     use_effect_with((), move |()| {
-        // The dialog opens after this effect, and then focuses its close button.
+        // Defer the focus change, because the dialog opens after this effect runs and focuses its
+        // own close button.
         let timeout = Timeout::new(0, move || first.into_iter().for_each(Cell::focus));
         move || drop(timeout)
     });
 }
 
-/// Renders the cells in their epoch colors, with inferred values as placeholders.
+/// Renders the cells, colored by epoch, with inferred values as placeholders.
 pub(super) fn table(lab: &LabContext, form: &'static DiskForm, grid: &Grid<'_>) -> Html {
     let longest = grid.rows.iter().map(log_length).max().unwrap_or(0);
     let entry_count = (longest + SPARE_COLUMNS).clamp(ENTRY_COLUMNS_MIN, ENTRIES_MAX + 1);
@@ -189,8 +190,8 @@ fn input(lab: &LabContext, form: &'static DiskForm, grid: &Grid<'_>, cell: Cell)
     }
 }
 
-/// Separators are detected in input events instead of key events, because on-screen keyboards do
-/// not report which key was pressed.
+/// Returns a cell's input handler. Separators are detected in input events instead of key events,
+/// because on-screen keyboards do not report which key was pressed.
 fn oninput(
     cell: Cell,
     form: &'static DiskForm,
@@ -219,7 +220,8 @@ fn onpaste(cell: Cell, onpaste: Callback<(Cell, String)>) -> Callback<Event> {
     })
 }
 
-/// The left and right arrow keys leave a cell only from the edge of its text.
+/// Returns a cell's key handler. The left and right arrow keys move to an adjacent cell only when
+/// the caret is at the start or end of the text.
 fn onkeydown(cell: Cell, form: &'static DiskForm) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };

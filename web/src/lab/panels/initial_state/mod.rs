@@ -1,4 +1,4 @@
-//! The dialog that edits the nodes' durable state at time 0.
+//! The dialog for editing the nodes' durable state at time 0.
 
 mod draft;
 mod grid;
@@ -21,11 +21,11 @@ use crate::widgets::{Dialog, Switch};
 use draft::Draft;
 use grid::{Cell, Grid, table, use_initial_focus};
 
-/// The maximum number of problems to explain. One wrong cell often causes several.
+/// The maximum number of validation errors to show. One invalid cell often causes several errors.
 const PROBLEMS_SHOWN_MAX: usize = 4;
 
-/// Shows the button that opens the editor, if the protocol has an editable disk. The initial state
-/// of an exercise or a comparison cannot be edited.
+/// Shows the button that opens the editor, if the protocol's durable state is editable. The initial
+/// state of an exercise or a side-by-side comparison cannot be edited.
 #[component]
 pub(crate) fn InitialStateButton() -> Html {
     let lab = use_lab();
@@ -37,7 +37,7 @@ pub(crate) fn InitialStateButton() -> Html {
     }
     let dispatcher = lab.app.dispatcher();
     let onstarted = set_open.reform(|()| {
-        // The rest of the page cannot take the focus until the dialog has closed.
+        // Elements outside the dialog cannot receive focus until the dialog has closed.
         Timeout::new(0, || browser::focus(tab_id(Panel::Logs))).forget();
         false
     });
@@ -161,7 +161,8 @@ fn row_buttons(editor: &Editor, draft: &Draft, (min, max): (usize, usize)) -> Ht
     }
 }
 
-/// Explains the marked cells, and offers to use an unreachable state anyway.
+/// Lists the validation errors. If the state is well formed but unreachable, offers to use it
+/// anyway.
 fn problems(editor: &Editor, draft: &Draft, check: &StateCheck) -> Html {
     let lab = &editor.lab;
     let item = |problem: &DiskProblem| {

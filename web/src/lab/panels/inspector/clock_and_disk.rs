@@ -49,7 +49,8 @@ pub(super) fn clock(lab: &LabContext, node: NodeId, host: &Host) -> Html {
     }
 }
 
-/// Renders the disk mode, the number of pending writes and the wipe button.
+/// Renders the disk's fault mode, the number of unflushed writes and the button that wipes the
+/// disk.
 pub(super) fn disk(lab: &LabContext, node: NodeId, host: &Host) -> Html {
     let mode = host.disk_mode();
     let pending = match host.writes_pending() {

@@ -1,4 +1,5 @@
-//! The event inspector: the rules that fired, the cause and the messages sent.
+//! The event inspector, which shows an event's cause, the rules that it fired and the messages that
+//! it sent.
 
 use quorate_proto::{Argument, Language, Tick};
 use quorate_scene::class;
@@ -22,7 +23,7 @@ pub(super) struct Cause {
 }
 
 impl Cause {
-    /// Looks up an event by number. Returns `None` if it is no longer retained.
+    /// Looks up an event by number. Returns `None` if the event has been evicted from the timeline.
     pub(super) fn lookup(session: &Session, number: u64, language: Language) -> Option<Self> {
         let event = session.timeline().window().find(number)?;
         let text = event_text(event, session.meta(), language);
@@ -31,7 +32,7 @@ impl Cause {
     }
 }
 
-/// Renders a button that summarizes the cause and selects it when clicked.
+/// Renders a button that summarizes the causing event and selects that event when clicked.
 pub(super) fn cause_button(lab: &LabContext, cause: &Cause) -> Html {
     html! {
         <button type="button" class="cause"

@@ -1,4 +1,4 @@
-//! Renders the state variables, tables and relations that a node exposes.
+//! Renders the state variables, tables and peer relationships that a node exposes.
 
 use quorate_proto::{Decided, Field, Meter, NodeView, Relation, Row, Table, Value};
 use quorate_scene::class;
@@ -136,7 +136,7 @@ pub(super) fn meter(lab: &LabContext, meter: &Meter) -> Html {
     }
 }
 
-/// Renders the node's relations to other nodes.
+/// Renders the state that the node tracks for each of its peers.
 pub(super) fn relations(lab: &LabContext, relations: &[Relation]) -> Html {
     if relations.is_empty() {
         return Html::default();

@@ -119,7 +119,8 @@ fn find(session: &Session, id: MessageId, lab: &LabContext) -> Option<MessageDet
     })
 }
 
-/// Returns the message's outcome if `event` delivered or lost it.
+/// Returns the message's packet, send time and delivery status if `event` records its delivery or
+/// loss.
 fn outcome_in(event: &Event, id: MessageId) -> Option<(Packet, Tick, Outcome)> {
     let at = event.timestamp.tick;
     if let EventKind::Received { message, packet, sent_at } = &event.kind

@@ -11,7 +11,8 @@ use crate::lab::context::LabContext;
 use crate::state::FormKind;
 use crate::text::{actions, panels as texts};
 
-/// Renders the lifecycle, link and admin command buttons, and the request form.
+/// Renders the buttons for lifecycle actions (such as crash and restart), link faults and admin
+/// commands, and the client request form.
 pub(super) fn node_actions(lab: &LabContext, node: NodeId, status: Status) -> Html {
     let (items, commands) = lab.session.read(|session| {
         let mut items = lifecycle_actions(node, status);

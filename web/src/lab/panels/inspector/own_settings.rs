@@ -1,4 +1,4 @@
-//! The settings in which a node differs from the rest of the cluster.
+//! A node's overrides of the cluster-wide settings.
 
 use quorate_proto::{NodeId, Text};
 use quorate_scenario::parameter_value;
@@ -8,7 +8,7 @@ use yew::{Html, html};
 use crate::lab::context::LabContext;
 use crate::text::scenario as texts;
 
-/// Renders a note that lists the differences, if there are any.
+/// Renders a note that lists the node's overridden settings, if there are any.
 pub(super) fn own_settings(lab: &LabContext, node: NodeId) -> Option<Html> {
     let differences = lab.session.read(|session| differences(node, session.world()));
     let items = differences.iter().map(|it| html! { <li>{ it.render(lab.language()) }</li> });

@@ -1,4 +1,4 @@
-//! Renders a node's per-position state, such as its log or received votes, as a table.
+//! Renders a node's indexed state, such as its log or the votes it has received, as a table.
 
 use quorate_proto::{Cell, Phrase, Position, SortedMap, Strip};
 use yew::{Callback, Html, Properties, classes, component, html, use_state_eq};
@@ -14,7 +14,7 @@ const ENTRIES_INITIAL: usize = 8;
 /// the count is shown.
 const DOTS_MAX: usize = 9;
 
-/// The number of nodes that store each entry, keyed by strip title, position and epoch.
+/// The number of nodes that store each entry, keyed by table title, position and epoch.
 pub(super) type ReplicaCounts = SortedMap<(&'static str, Position, u64), usize>;
 
 /// Counts the replicas of each entry.

@@ -1,6 +1,6 @@
-//! Keyboard focus in lists whose rows disappear when the user acts on them.
+//! Keyboard focus management for lists whose rows disappear when the user acts on them.
 //!
-//! Buttons that do the same thing in different rows share a `data-control` attribute.
+//! Corresponding buttons in different rows have the same `data-control` attribute.
 
 use gloo::utils::document;
 use wasm_bindgen::JsCast;
@@ -9,12 +9,12 @@ use yew::{Callback, KeyboardEvent, MouseEvent, NodeRef, hook, use_effect, use_mu
 
 use crate::platform::browser;
 
-/// A button's `data-control` attribute, and its position among the buttons with that attribute.
+/// A button's `data-control` value, and its index among the buttons with the same value.
 type Position = (String, usize);
 
 /// Returns the click handler and the key handler for `panel`. If a click removes the focused
-/// button, the focus moves to the same button in the next row, or else to the message list. The up
-/// and down arrow keys move between rows.
+/// button, the focus moves to the corresponding button in the next row, or to the message list if
+/// no such button remains. The up and down arrow keys move between rows.
 #[hook]
 pub(super) fn use_list_focus(panel: &NodeRef) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
     let clicked = use_mut_ref(|| None::<Position>);

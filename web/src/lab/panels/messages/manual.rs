@@ -1,4 +1,5 @@
-//! The controls for manual delivery: the mode switch, suspended timers and waiting messages.
+//! The controls for manual message delivery: the mode toggle, the suspended timers and the messages
+//! awaiting delivery.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{NodeId, Status, Tick};
@@ -20,7 +21,7 @@ use crate::widgets::{Select, Switch};
 /// How far the "advance" button moves the clock.
 const CLOCK_STEP: Tick = 100 * MILLISECOND;
 
-/// Renders the mode switch and the button that starts a new run with manual delivery.
+/// Renders the manual delivery toggle and the button that starts a new run in that mode.
 pub(super) fn mode_controls(lab: &LabContext) -> Option<Html> {
     if !lab.allows_action(&Action::SetManual(true)) || lab.session.read(Session::uses_grid_view) {
         return None;
@@ -49,7 +50,8 @@ pub(super) fn mode_controls(lab: &LabContext) -> Option<Html> {
     })
 }
 
-/// Returns a scenario with the current settings and initial state, and with manual delivery.
+/// Returns a scenario with the current settings and initial state, and with manual delivery
+/// enabled.
 fn new_manual_run(session: &Session) -> Scenario {
     let mut actions = session.timeline().branch().actions().to_vec();
     actions.retain(|it| matches!(it.action, Action::InitialDisk { .. }));
@@ -90,7 +92,7 @@ pub(super) fn suspended_timers(lab: &LabContext) -> Html {
     }
 }
 
-/// Returns the owner, the name and the expiry action of each timeout.
+/// Returns the owner and name of each pending timeout, and the action that triggers it.
 fn timeouts(lab: &LabContext, session: &Session) -> Vec<(NodeId, String, Action)> {
     let (world, mut timeouts) = (session.world(), Vec::new());
     let hosts = (0..).map(NodeId::new).zip(world.hosts().iter());
@@ -111,7 +113,7 @@ fn timeouts(lab: &LabContext, session: &Session) -> Vec<(NodeId, String, Action)
     timeouts
 }
 
-/// Lists the waiting messages, oldest first. They can be filtered by sender and receiver.
+/// Lists the messages awaiting delivery, oldest first. They can be filtered by sender and receiver.
 #[component]
 pub(super) fn WaitingMessages() -> Html {
     let lab = &use_lab();

@@ -1,4 +1,5 @@
-//! The panel for messages in flight, manual delivery and message rules.
+//! The panel for in-flight messages, manual delivery and message rules, which drop, delay or
+//! duplicate future messages.
 
 mod focus;
 mod manual;
@@ -20,10 +21,10 @@ use focus::use_list_focus;
 use manual::{WaitingMessages, mode_controls, suspended_timers};
 use rules::rules;
 
-/// Maximum number of listed messages. The rest are shown as a count.
+/// Maximum number of messages to list. Any further messages are only counted.
 const SHOWN_MAX: usize = 120;
 
-/// Lists the messages in flight and, under manual delivery, the suspended timers.
+/// Lists the in-flight messages and, in manual delivery mode, the suspended timers.
 #[component]
 pub(crate) fn MessagesPanel() -> Html {
     let lab = &use_lab();
@@ -38,8 +39,8 @@ pub(crate) fn MessagesPanel() -> Html {
                 <WaitingMessages />
                 { rules(lab) }
             } else {
-                // The list changes length during playback, so any controls placed below it would
-                // keep moving.
+                // The message list comes last because its length changes during playback, which
+                // would keep moving any controls below it.
                 { rules(lab) }
                 { in_flight(lab) }
             }

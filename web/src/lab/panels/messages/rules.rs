@@ -1,4 +1,5 @@
-//! The list of active message rules, and the form that adds one.
+//! The list of active message rules, and the form for adding one. A rule drops, delays or
+//! duplicates future messages that match its pattern.
 
 use quorate_scenario::describe_action;
 use quorate_sim::{Action, MessageRule};

@@ -1,4 +1,4 @@
-//! Controls for enabling bugs. Each bug disables one protocol rule.
+//! Controls for the injectable bugs. Each bug disables one protocol rule.
 
 use quorate_proto::{AnyProtocol, Bug};
 use quorate_sim::Action;
@@ -13,7 +13,7 @@ use crate::state::{Route, Source};
 use crate::text::panels as texts;
 use crate::widgets::{Icon, Switch, bug_text, icon};
 
-/// Renders a switch for each bug.
+/// Renders a toggle for each injectable bug.
 pub(super) fn bugs(lab: &LabContext) -> Html {
     let protocol = lab.session.read(|session| session.world().setup().protocol);
     let bugs = protocol.meta().bugs;

@@ -1,4 +1,5 @@
-//! The properties panel: property status and bug switches.
+//! The properties panel, which shows the status of each property and the toggles for injectable
+//! bugs.
 
 mod bugs;
 
@@ -97,7 +98,7 @@ fn property(lab: &LabContext, verdict: &Verdict, obligation: Option<LivenessObli
     }
 }
 
-/// Renders the time at which a property was violated or first reached.
+/// Renders the time at which a property was violated or its condition first became true.
 fn occurrence(lab: &LabContext, status: PropertyStatus, at: &ViolationSite) -> Html {
     let time = Argument::Duration(at.timestamp.tick);
     let is_violated = status == PropertyStatus::Violated;

@@ -40,7 +40,7 @@ pub(crate) fn SettingsPanel() -> Html {
     }
 }
 
-/// Renders a button for each node whose settings differ from the ones shown here.
+/// Renders a button for each node that overrides the cluster-wide settings.
 fn nodes_with_own_settings(lab: &LabContext) -> Option<Html> {
     let nodes: Vec<NodeId> = lab.session.read(|session| {
         let hosts = (0..).map(NodeId::new).zip(session.world().hosts().iter());

@@ -1,4 +1,4 @@
-//! Settings that require a new run: protocol, cluster size, disk, workload and seed.
+//! Settings that require a new run: protocol, cluster size, disk latency, workload and seed.
 
 use quorate_catalog::PROTOCOLS;
 use quorate_proto::{Key, Phrase, Tick};
@@ -79,10 +79,10 @@ impl Draft {
     }
 }
 
-/// Starts the run that the draft describes, unless it is invalid.
+/// Starts the run that the draft describes, unless the draft is invalid.
 ///
-/// Submitting the form commits the focused field, and a busy page may not render in between. The
-/// scenario must therefore be built here, from the latest draft.
+/// Submitting the form also commits the focused field, and a busy page may not re-render between
+/// the two events. The scenario must therefore be built here, from the latest draft.
 fn start_run(lab: &LabContext, draft: &DraftHandle<Draft>) {
     let (scenario, is_unchanged) = lab.session.read(|session| {
         let (scenario, opened) = (draft.get().scenario(session), session.opened_scenario());

@@ -56,8 +56,8 @@ pub(crate) fn NodeSettings(&NodeSettingsProps { node }: &NodeSettingsProps) -> H
     }
 }
 
-/// Returns the actions that give a node the cluster's settings again. Parameters can depend on each
-/// other, so they are reset in an order in which every intermediate state is valid.
+/// Returns the actions that reset a node to the cluster-wide settings. Parameters can depend on
+/// each other, so they are reset in an order that keeps every intermediate configuration valid.
 fn reset_actions(node: NodeId, world: &World) -> Vec<Action> {
     let (setup, mut own) = (world.setup(), *world.parameters_of(node));
     let (meta, mut actions) = (setup.protocol.meta(), Vec::new());

@@ -35,7 +35,8 @@ pub(in crate::lab::panels) fn LiveParameters(props: &LiveParametersProps) -> Htm
     let session = lab.session.clone();
     let set = draft.edit(move |rejected, change: Change| {
         let setup = session.read(|session| setup_of(node, session));
-        // If the stored value is now valid, it was rejected in another run. Do not display it.
+        // If the previously rejected value is now valid, it is left over from another run, so
+        // ignore it.
         let earlier = rejected.filter(|it| with_change(setup, *it).validate([]).is_some());
         let (accepted, still_rejected) = resolve(setup, change, earlier);
         session.act_all(accepted.into_iter().map(|(index, value)| {
@@ -64,7 +65,7 @@ pub(in crate::lab::panels) fn LiveParameters(props: &LiveParametersProps) -> Htm
     }
 }
 
-/// Returns the current setup, with a node's own parameters if a node is given.
+/// Returns the current setup, including the parameter overrides of `node` if one is given.
 fn setup_of(node: Option<NodeId>, session: &Session) -> Setup {
     let (world, setup) = (session.world(), *session.world().setup());
     node.map_or(setup, |node| Setup { parameters: *world.parameters_of(node), ..setup })
@@ -94,8 +95,8 @@ fn resolve(
     (accepted, None)
 }
 
-/// Renders a field for each parameter that `is_shown` accepts. `rejection` is the index of an
-/// invalid parameter and the requirement that it does not meet.
+/// Renders a field for each parameter for which `is_shown` returns true. `rejection` contains the
+/// index of an invalid parameter and its validation error.
 pub(super) fn parameters(
     lab: &LabContext,
     setup: &Setup,

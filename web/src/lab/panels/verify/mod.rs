@@ -65,8 +65,8 @@ fn Search() -> Html {
     }
 }
 
-/// Returns the default randomized test for the current run. This is also the panel's default test
-/// while a bug is enabled.
+/// Returns a randomized testing request for the current run, with default options. The panel uses
+/// the same request by default while a bug is enabled.
 pub(super) fn search_current_run(session: &Session) -> JobRequest {
     randomized_testing::Options::default().request(Target::CurrentRun, session)
 }
@@ -79,12 +79,13 @@ mod tests {
     use super::*;
     use crate::jobs::{self, JobReport};
 
-    /// Limits on the size of a default search, which keep it to a few seconds in a browser.
+    /// The maximum number of events and states that a default search may need. These limits
+    /// correspond to a few seconds in a browser.
     const EVENTS_MAX: u64 = 500_000;
     const STATES_MAX: u64 = 50_000;
 
     /// Runs a search to completion. Returns the violated property and the counterexample script, or
-    /// an error message if none was found.
+    /// an error message if the search found no counterexample.
     fn counterexample(request: &JobRequest) -> Result<(String, String), String> {
         let mut job = jobs::start(request)?;
         loop {

@@ -94,7 +94,7 @@ const ORDERS: [(SearchOrder, &Phrase<0>); 3] = [
     (SearchOrder::RandomWalks, &texts::ORDER_WALKS),
 ];
 
-/// The form input.
+/// The values entered in the form.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Options {
     /// The cluster size. Ignored if the search starts from the current run.

@@ -1,4 +1,5 @@
-//! The randomized testing form, which runs seeds with random faults until a property is violated.
+//! The randomized testing form, which simulates runs with different seeds and random faults until a
+//! property is violated.
 
 use quorate_proto::{Argument, Phrase};
 use quorate_scenario::{Scenario, script};
@@ -21,7 +22,7 @@ const FAULTS: [(Faults, &Phrase<0>); 3] = [
     (Faults::Heavy, &texts::FAULTS_HEAVY),
 ];
 
-/// The form input.
+/// The values entered in the form.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Options {
     /// An index into [`FAULTS`].

@@ -14,7 +14,7 @@ use crate::state::{AppAction, Route, Source};
 use crate::text::{jobs, verification as texts};
 use crate::widgets::{Icon, icon};
 
-/// The height of a result with a counterexample, in pixels.
+/// The height of a result view that includes a counterexample, in pixels.
 const RESULT_HEIGHT: f64 = 130.0;
 
 /// Renders the start button, or the stop button while this kind of search is running.

@@ -1,4 +1,4 @@
-//! The search target: the current run, or the protocol with or without a known bug.
+//! The search target: either the current run, or the protocol with or without an injectable bug.
 
 use quorate_catalog::search_default;
 use quorate_proto::{Argument, Bugs, Meta};
@@ -11,7 +11,8 @@ use crate::session::Session;
 use crate::text::verification as texts;
 use crate::widgets::{SelectField, bug_text};
 
-/// The option value of [`Target::CurrentRun`]. The other values are bug IDs, or empty for no bug.
+/// The `<option>` value for [`Target::CurrentRun`]. Every other option's value is a bug ID, or the
+/// empty string for no bug.
 const CURRENT_RUN: &str = "current-run";
 /// A fixed seed makes a search with the default settings reproducible.
 const SEED: u64 = 1;
@@ -21,15 +22,15 @@ const SEED: u64 = 1;
 pub(super) enum Target {
     /// The current run, with its settings and enabled bugs.
     CurrentRun,
-    /// The protocol with its default settings, and the index of the bug to enable.
+    /// The protocol with its default settings. Contains the index of the bug to enable, if any.
     Protocol(Option<usize>),
 }
 
 /// The props of both search forms.
 #[derive(Properties, PartialEq)]
 pub(super) struct FormProps {
-    /// The selection is stored behind a handle, so that the start button uses the latest selection
-    /// even before the next render.
+    /// The selected target. This is a state handle, so that the start button uses the latest
+    /// selection even before the next render.
     pub(super) target: UseStateHandle<Target>,
     /// The field that selects the target.
     pub(super) children: Html,
@@ -69,7 +70,8 @@ impl Target {
         }
     }
 
-    /// The index and value of the parameter that the selected bug needs, if any.
+    /// Returns the index and value of the parameter that must be set to trigger the selected bug,
+    /// if any.
     fn parameter(self, meta: &Meta) -> Option<(usize, u32)> {
         let Self::Protocol(bug) = self else { return None };
         let bug = meta.bugs.get(bug?)?;
