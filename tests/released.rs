@@ -20,7 +20,8 @@ const LINKS: &str = include_str!("released/links.txt");
 const DIGESTS: &str = include_str!("released/digests.txt");
 /// The number of random runs recorded per protocol.
 const TRIALS: u64 = 8;
-/// The end time for exercises, which specify none. Every exercise starts before it.
+/// The default end time for exercises, whose scripts do not specify one. It is later than the start
+/// of every exercise.
 const EXERCISE_END: Timestamp = Timestamp::at(1_000_000);
 /// An upper bound on the number of events in a recorded run.
 const EVENTS_MAX: u64 = 2_000_000;
@@ -73,7 +74,8 @@ fn fields(line: &str) -> [&str; 3] {
     fields.try_into().unwrap_or_else(|_| panic!("expected name, link and properties: {line}"))
 }
 
-/// Returns every example, exercise and bug script, plus random runs with heavy faults.
+/// Returns a scenario for every example, exercise and injectable bug, plus random runs with heavy
+/// faults.
 fn current_scenarios() -> Vec<(String, Scenario)> {
     let parse =
         |script: &str| decode(script, PROTOCOLS).expect("catalog script should parse").scenario;
@@ -106,12 +108,13 @@ fn current_scenarios() -> Vec<(String, Scenario)> {
         scenario.end.get_or_insert(EXERCISE_END);
         scenarios.push((format!("exercise/{} in {}", exercise.id, language.tag()), scenario));
     }
-    // The title is a separate URL parameter.
+    // Remove the titles, because a title is a separate URL parameter and is not part of the link.
     scenarios.iter_mut().for_each(|(_, scenario)| scenario.title = None);
     scenarios
 }
 
-/// The result of a scenario, as comma-separated lists. A comparison has two runs.
+/// The violated properties and the trace digests of a scenario, each as a comma-separated list. A
+/// comparison contributes the results of both runs.
 struct Outcome {
     violated: String,
     digests: String,

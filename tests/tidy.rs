@@ -56,7 +56,8 @@ enum AllowedDependencies {
     Nothing,
 }
 
-/// Rules for non-protocol packages. Any unlisted `quorate-` package is a protocol.
+/// Dependency rules for non-protocol packages. Any unlisted `quorate-` package is treated as a
+/// protocol crate.
 const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
     ("quorate-proto", AllowedDependencies::Nothing),
     ("quorate-catalog", AllowedDependencies::Protocols),
@@ -137,8 +138,8 @@ fn is_protocol(name: &str) -> bool {
     name.starts_with("quorate-") && DEPENDENCY_RULES.iter().all(|(package, _)| *package != name)
 }
 
-/// The layers of `web/src`, from top to bottom. A module belongs to the longest entry that is a
-/// prefix of its path, and may use only its own layer and lower ones.
+/// The layers of `web/src`, from top to bottom. A module's layer is the entry with the longest
+/// matching path prefix. A module may import only from its own layer and from lower layers.
 const WEB_LAYERS: &[&str] = &[
     "main",
     "lib",
@@ -212,8 +213,8 @@ fn layering_errors(file: &File) -> Vec<String> {
     errors
 }
 
-/// True if `module` may import `used`. A parent module such as `lab` is not a layer, so importing
-/// it as a whole or re-exporting from it is an error.
+/// True if `module` may import `used`. A parent module such as `lab` is not a layer, so it may
+/// neither be imported as a whole nor re-export items from its submodules.
 fn may_use(module: &str, used: &str) -> bool {
     let page = |path| str::strip_prefix(path, "pages::")?.split("::").next();
     let is_other_page = page(module).zip(page(used)).is_some_and(|(own, other)| own != other);
@@ -233,7 +234,8 @@ fn is_within(path: &str, module: &str) -> bool {
 /// them relative to the crate root.
 fn paths_in(code: &str, module: &str) -> Vec<String> {
     let mut paths = Vec::new();
-    // The prefix of each open brace, which is empty unless the brace starts an import list.
+    // A stack with the path prefix of each open brace. The prefix is empty unless the brace starts
+    // an import list.
     let mut prefixes: Vec<String> = Vec::new();
     let is_delimiter = |it: char| !it.is_alphanumeric() && !"_:*".contains(it);
     for token in code.split_inclusive(is_delimiter) {
@@ -304,7 +306,7 @@ const FORBIDDEN_IN_CORE: &[(&str, &str)] = &[
     ("thread_rng", "randomness must be seeded: use the generator in quorate-proto"),
 ];
 
-/// Exempts a line from these checks. Must be followed by a reason.
+/// A comment that exempts its line from the source checks. The marker must be followed by a reason.
 const EXEMPTION_MARKER: &str = "// tidy: ";
 
 #[test]
@@ -441,7 +443,8 @@ fn find_color(line: &str) -> Option<String> {
     line.match_indices('#').find_map(|(offset, _)| {
         let word: String = line[offset + 1..].chars().take_while(|c| c.is_alphanumeric()).collect();
         let hexadecimal = word.chars().all(|digit| digit.is_ascii_hexdigit());
-        // Treat short decimal numbers (#265) as issue numbers unless all digits are equal (#333).
+        // Treat a short all-digit token (#265) as an issue number, unless its digits are all equal
+        // (#333).
         let number = word.chars().all(|digit| digit.is_ascii_digit());
         let is_gray = word.chars().all(|digit| word.starts_with(digit));
         let color = match word.len() {
@@ -483,7 +486,8 @@ fn lines_functions_and_files_are_short() {
     assert_none(violations);
 }
 
-/// Returns each function's first line and length, based on rustfmt's indentation.
+/// Returns the starting line number and the line count of each function. Relies on rustfmt's
+/// indentation.
 fn functions(text: &str) -> Vec<(usize, usize)> {
     let lines: Vec<&str> = text.lines().collect();
     let mut functions = Vec::new();
@@ -569,8 +573,9 @@ const LICENSES: &[&str] = &[
     "Zlib",
 ];
 
-/// Exceptions for individual shipped packages. Rhai always depends on `smartstring`. Its license
-/// covers only its own files, and requires the notices to say where their source is available.
+/// License exceptions for individual shipped packages. Rhai always depends on `smartstring`, which
+/// is licensed under the MPL. The MPL applies only to that crate's own files, and requires our
+/// license notices to state where the source is available.
 const PACKAGE_LICENSES: &[(&str, &str)] = &[("smartstring", "MPL-2.0+")];
 
 /// Additional licenses allowed for build and test tools.
@@ -639,7 +644,7 @@ fn shipped() -> BTreeSet<&'static str> {
 
 // ---- helpers
 
-/// Cargo's metadata of the workspace and its dependencies.
+/// The `cargo metadata` output for the workspace and its dependencies.
 static METADATA: LazyLock<Value> = LazyLock::new(|| {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
     let text = run(&cargo, &["metadata", "--format-version", "1", "--locked", "--all-features"]);
@@ -704,7 +709,7 @@ fn without_comment(line: &str) -> &str {
     comment.map_or(line, |(offset, _)| &line[..offset])
 }
 
-/// The output of a program, if it succeeds.
+/// Runs a program in the repository root and returns its stdout, or `None` if it fails.
 fn run(program: &str, arguments: &[&str]) -> Option<String> {
     let output = Command::new(program).args(arguments).current_dir(repository()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
@@ -715,7 +720,7 @@ fn assert_none(violations: impl IntoIterator<Item = String>) {
     assert!(violations.is_empty(), "{} violations:\n{}\n", violations.len(), violations.join("\n"));
 }
 
-// ---- tests of the checks
+// ---- unit tests for the helpers
 
 #[test]
 fn identifiers_split_into_words() {

@@ -1,5 +1,5 @@
-//! Checks that the consistency checkers give the same verdict, step count and explanation natively
-//! and on wasm.
+//! Checks that the consistency checkers produce the same verdict, step count and explanation in
+//! native and wasm builds.
 
 use std::fmt::Write;
 
@@ -24,8 +24,9 @@ const STORES: [(&str, &str); 3] = [
     ),
     ("ten clients", include_str!("../crates/engine/check/tests/histories/kv-10-clients-ok.txt")),
 ];
-/// The number of random runs per protocol, and of random register histories.
+/// The number of random runs per protocol.
 const TRIALS: u64 = 4;
+/// The number of random register histories.
 const REGISTERS: u64 = 12;
 /// The number of operations in a random history.
 const OPERATIONS: u64 = 60;
@@ -105,7 +106,7 @@ fn append_verdict<M: Model>(
 }
 
 /// Checks sequential consistency, causal consistency, causal convergence, monotonic reads and
-/// read-your-writes.
+/// read-your-writes, and returns the formatted verdicts.
 fn weaker_verdicts(history: &ClientHistory) -> String {
     let mut search: Check<_> = sequential(Store::default(), history, BOUNDS);
     while search.advance(1_000).is_none() {}
@@ -119,8 +120,8 @@ fn weaker_verdicts(history: &ClientHistory) -> String {
     format!("; weaker: {verdicts:?}")
 }
 
-/// Generates a register history with five clients, in which some operations never complete. Two out
-/// of three histories contain an incorrect read.
+/// Generates a register history with five clients, in which some operations never complete. For two
+/// out of three seeds, the history may also contain corrupted read results.
 fn random_register_history(seed: u64) -> HistoryOf<Register> {
     let random = Random::new(seed);
     let mut draw_count = 0;

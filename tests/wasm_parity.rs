@@ -1,10 +1,13 @@
-//! Checks that simulation, model checking, randomized testing and history checking give identical
-//! results natively and on wasm, and that the results do not change over time.
+//! Checks that simulation, model checking, randomized testing and history checking produce
+//! identical results in native and wasm builds, and that the results do not change between
+//! versions.
 //!
-//! `cargo test` runs this file natively, and `--target wasm32-unknown-unknown` runs it under
-//! Node.js. Both compare against the same golden files. A changed digest means that shared links
-//! replay a different run. If the change is intentional, run `UPDATE=1 cargo test -p quorate-tests
-//! --test wasm_parity`.
+//! `cargo test` runs these tests natively. With `--target wasm32-unknown-unknown`, it runs them
+//! under Node.js. Both builds compare their output against the same golden files. If a trace digest
+//! changes, existing links no longer replay the same run. If the change is intentional, regenerate
+//! the files:
+//!
+//! `UPDATE=1 cargo test -p quorate-tests --test wasm_parity`
 
 mod custom_protocols;
 mod hunts;
@@ -27,7 +30,7 @@ const GOLDEN_EXPLORATIONS: &str = include_str!("goldens/explorations.txt");
 const GOLDEN_CUSTOM_PROTOCOLS: &str = include_str!("goldens/custom-protocols.txt");
 /// The state limit for each model checking run.
 const STATES_MAX: u64 = 4_000;
-/// Random runs per protocol.
+/// The number of random runs per protocol.
 const TRIALS: u64 = 8;
 /// An upper bound on the number of events in a golden run.
 const EVENTS_MAX: u64 = 2_000_000;
@@ -61,9 +64,9 @@ fn compare(actual: &str, golden: &str, file: &str) {
     assert_eq!(actual.lines().count(), golden.lines().count(), "{file}");
 }
 
-/// Model checks every reference model (also with symmetry reduction, where it applies) and a small
-/// cluster of every protocol. Returns one line for each, with the state counts, the depth and the
-/// sum of the state fingerprints.
+/// Runs the model checker on every reference model (with and without symmetry reduction, where
+/// applicable) and on a small cluster of every protocol. Returns one line per search, with the
+/// state counts, the depth and the sum of the state fingerprints.
 fn explorations() -> String {
     let mut lines = String::new();
     for model in MODELS {
@@ -110,7 +113,8 @@ fn append_exploration(lines: &mut String, name: &str, space: Space, limits: Limi
     .expect("writing to a String cannot fail");
 }
 
-/// Returns one line per example, bug script and random run, with its name, event count and digest.
+/// Returns one line for each example, bug script and random run. A line contains the name, the
+/// event count, the trace digest and the number of violated properties.
 fn digests() -> String {
     let mut lines = String::new();
     for protocol in PROTOCOLS {

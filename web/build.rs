@@ -1,5 +1,5 @@
-//! Renders the manual and the reference texts to HTML, and keeps the wasm relocations that code
-//! splitting needs.
+//! Renders the manual and the protocol references to HTML, and tells the linker to keep the wasm
+//! relocations that code splitting requires.
 
 #[path = "build/markdown.rs"]
 mod markdown;

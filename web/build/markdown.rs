@@ -1,4 +1,4 @@
-//! Splits a reference text into sections and renders them to HTML.
+//! Splits a Markdown document into sections and renders them to HTML.
 
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
@@ -13,7 +13,7 @@ pub(crate) struct Section<'a> {
     pub(crate) body: Vec<Event<'a>>,
 }
 
-/// Parses a text that starts with a heading.
+/// Splits a document into sections. The document must start with a heading.
 pub(crate) fn sections(text: &str, is_chinese: bool) -> Vec<Section<'_>> {
     let options = Options::ENABLE_TABLES | Options::ENABLE_HEADING_ATTRIBUTES;
     let mut events: Vec<Event<'_>> = Parser::new_ext(text, options).collect();
@@ -36,15 +36,16 @@ pub(crate) fn sections(text: &str, is_chinese: bool) -> Vec<Section<'_>> {
     sections
 }
 
-/// Replaces line breaks with spaces. In Chinese text, a line break becomes a space only next to a
-/// Latin word.
+/// Replaces soft line breaks with spaces. In Chinese text, no space is inserted between two Chinese
+/// characters or next to Chinese punctuation.
 fn join_lines(events: &mut [Event<'_>], is_chinese: bool) {
     let is_han = |it: char| matches!(it, '\u{4e00}'..='\u{9fff}');
     let is_punctuation = |it: char| "，。、；：？！（）《》“”…".contains(it);
     for index in 0..events.len() {
         let rest = match &events[index] {
             Event::SoftBreak => "",
-            // Markdown needs a space to close emphasis that ends with punctuation.
+            // Markdown requires a space after emphasis that ends with punctuation. Treat that space
+            // like a line break.
             Event::Text(text) if text.starts_with(' ') => &text[1..],
             _ => continue,
         };
@@ -65,7 +66,7 @@ fn text_of<'a>(event: &'a Event<'_>) -> Option<&'a str> {
     }
 }
 
-/// The text without its markup.
+/// Returns the text content of `events`, without markup.
 pub(crate) fn plain_text(events: &[Event<'_>]) -> String {
     events.iter().filter_map(text_of).collect()
 }
@@ -79,8 +80,8 @@ pub(crate) fn directive<'a>(events: &'a [Event<'_>], name: &str) -> Option<(usiz
     })
 }
 
-/// Renders HTML without comments. Each table cell carries its column's heading, so that a narrow
-/// screen can show a row as a list.
+/// Renders `events` to HTML, omitting comments. Each table cell is labeled with its column heading,
+/// so that rows can be displayed as lists on narrow screens.
 pub(crate) fn render(events: &[Event<'_>]) -> String {
     let mut headings: Vec<String> = Vec::new();
     let (mut is_in_head, mut column) = (false, 0);

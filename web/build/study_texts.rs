@@ -1,5 +1,6 @@
-//! Compiles the protocol references and the concepts to Rust expressions, so that the web app needs
-//! no Markdown parser. The types are defined where each file is included.
+//! Compiles the protocol references and the concept glossary to Rust expressions, so that the web
+//! app does not need a Markdown parser. The modules that include the generated files define the
+//! types used in these expressions.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -76,7 +77,8 @@ fn reference(path: &Path) -> String {
     let [example, from, to] = words[..] else {
         panic!("{}: expected `<!-- diagram: EXAMPLE FROM_MS TO_MS -->`", path.display());
     };
-    // A scenario starts with its protocol's ID, which the directory name does not always match.
+    // Read the protocol ID from the first word of the script, because the directory name does not
+    // always match the ID.
     let script = read(&path.with_file_name("scripts").join(format!("{example}.script")));
     let mut words = script.lines().filter_map(|line| line.split_whitespace().next());
     let protocol = words.find(|word| !word.starts_with('#')).expect("a script should not be empty");
@@ -104,7 +106,8 @@ fn section(pair: &[Section<'_>; 2]) -> String {
     )
 }
 
-/// Splits an entry into its definition, its explanation, its list of runs and its source.
+/// Splits a concept entry into four parts: the definition, the explanation, the list of example
+/// runs and the citation.
 fn concept_parts<'a, 'b>(entry: &'a Section<'b>) -> [&'a [Event<'b>]; 4] {
     let after =
         |end: TagEnd| entry.body.iter().position(|it| *it == Event::End(end)).map(|it| it + 1);
@@ -118,7 +121,7 @@ fn concept_parts<'a, 'b>(entry: &'a Section<'b>) -> [&'a [Event<'b>]; 4] {
         .map(|range| &entry.body[range])
 }
 
-/// The target and text of each link in an entry's list of runs.
+/// Returns the target and text of each link in a concept's list of example runs.
 fn runs(entry: &Section<'_>) -> Vec<(String, String)> {
     let items = concept_parts(entry)[2].split(|it| *it == Event::End(TagEnd::Item));
     let target = |event: &Event<'_>| match event {

@@ -1,7 +1,8 @@
-//! The protocol code that the user has written: drafts in the editor, and work on guided labs.
+//! Storage for the user's Rhai source: editor drafts and guided lab solutions.
 //!
-//! Each text has its own storage key, so tabs that edit different texts never overwrite each other.
-//! If local storage is unavailable or full, the text is kept in memory until the page is closed.
+//! Each draft or solution has its own storage key, so tabs that edit different documents never
+//! overwrite each other's changes. If local storage is unavailable or full, the source is kept in
+//! memory until the page is closed.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -10,13 +11,14 @@ use gloo::utils::window;
 
 use crate::platform::browser;
 
-/// The numbers of all drafts, separated by spaces, with the most recently edited first.
+/// The storage key of the draft index, a space-separated list of draft numbers with the most
+/// recently edited draft first.
 const INDEX_KEY: &str = "quorate-drafts-v1";
-/// The extension of a file that contains only source code.
+/// The file extension for Rhai source files.
 pub(crate) const EXTENSION: &str = ".rhai";
 
 thread_local! {
-    /// The changes that local storage did not accept. `None` is a deletion.
+    /// Changes that could not be written to local storage. `None` represents a deletion.
     static UNSAVED: RefCell<BTreeMap<String, Option<String>>> = RefCell::default();
 }
 
@@ -40,12 +42,12 @@ fn write(key: &str, value: Option<&str>) {
     });
 }
 
-/// True if some of the user's code would be lost in a reload.
+/// True if reloading the page would lose some of the user's code.
 pub(crate) fn has_unsaved_changes() -> bool {
     UNSAVED.with_borrow(|unsaved| unsaved.values().any(Option::is_some))
 }
 
-/// True if the file name has the extension of a protocol's source code.
+/// True if the file name has the Rhai source extension.
 pub(crate) fn is_source_file(name: &str) -> bool {
     name.to_ascii_lowercase().ends_with(EXTENSION)
 }
@@ -56,13 +58,13 @@ fn draft_key(number: u32) -> String {
     format!("quorate-draft-v1:{number}")
 }
 
-/// The numbers of all drafts, with the most recently edited first.
+/// Returns all draft numbers, with the most recently edited draft first.
 pub(crate) fn numbers() -> Vec<u32> {
     let index = read(INDEX_KEY).unwrap_or_default();
     index.split(' ').filter_map(|number| number.parse().ok()).collect()
 }
 
-/// The source code of a draft.
+/// Returns the source code of a draft.
 pub(crate) fn load(number: u32) -> Option<String> {
     read(&draft_key(number))
 }
@@ -82,7 +84,7 @@ fn run_key(number: u32) -> String {
     format!("quorate-draft-run-v1:{number}")
 }
 
-/// The script of a draft's latest run, which provides the seed and actions for the next one.
+/// Returns the script of a draft's latest run. The next run reuses its seed and actions.
 pub(crate) fn load_run(number: u32) -> Option<String> {
     read(&run_key(number))
 }
@@ -106,18 +108,20 @@ pub(crate) fn create(code: &str) -> u32 {
     number
 }
 
-/// Removes a byte order mark, and converts line endings to line feeds as a text area does.
+/// Strips the byte order mark and converts line endings to LF, as a `<textarea>` does.
 pub(crate) fn normalize(code: &str) -> String {
     code.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
 }
 
-/// Returns the number of a draft with the code from a link or file, creating one if necessary.
+/// Imports code from a link or file and returns the draft number. Reuses an existing draft if it
+/// contains the same code.
 pub(crate) fn import(code: &str) -> u32 {
     let code = normalize(code);
     numbers().into_iter().find(|number| has_code(*number, &code)).unwrap_or_else(|| create(&code))
 }
 
-/// Like [`import`], but the draft's latest run must match too. Existing drafts are never changed.
+/// Like [`import`], but reuses a draft only if its latest run also matches `script`. Existing
+/// drafts are never modified.
 pub(crate) fn import_with_run(code: &str, script: &str) -> u32 {
     let code = normalize(code);
     let is_same =
@@ -135,9 +139,9 @@ fn has_code(number: u32, code: &str) -> bool {
 
 // ---- Guided labs
 
-/// The user's work on a step of a guided lab.
+/// The user's saved work on a guided lab step.
 pub(crate) struct StepWork {
-    /// The code as it was last edited.
+    /// The most recently edited code.
     pub(crate) source: String,
     /// The latest code that passed all tests.
     pub(crate) passing_source: Option<String>,
@@ -151,7 +155,8 @@ fn passing_key(name: &str) -> String {
     format!("quorate-lab-passed-v1:{name}")
 }
 
-/// The work on the step named `LAB/STEP`, or `None` if the user has not started it.
+/// Returns the saved work for the step `name` (in `LAB/STEP` format), or `None` if the user has not
+/// started that step.
 pub(crate) fn step_work(name: &str) -> Option<StepWork> {
     let passing_source = read(&passing_key(name));
     let source = read(&step_key(name)).or_else(|| passing_source.clone())?;

@@ -36,8 +36,9 @@ pub(crate) fn App() -> Html {
         }
     });
 
-    // Changing the fragment does not reset the scroll position. Most links are far down the home
-    // page, so the next page would otherwise open scrolled down.
+    // Changing the URL fragment does not reset the scroll position. Scroll to the top when leaving
+    // the home page, because most of its links are near the bottom and the next page would
+    // otherwise open partly scrolled.
     use_effect_with(app.shows_home(), |&shows_home| {
         move || {
             if shows_home {
@@ -85,7 +86,8 @@ pub(crate) fn App() -> Html {
     }
 }
 
-/// Moves the focus without following the link, because the URL fragment identifies the current run.
+/// Focuses the cluster view without following the skip link, which would overwrite the URL fragment
+/// that identifies the current run.
 fn skip_to_cluster_view(event: MouseEvent) {
     event.prevent_default();
     browser::focus("stage");

@@ -6,7 +6,8 @@ use quorate_proto::Language;
 
 use super::{ExperimentRequest, Job, JobReport};
 
-/// A running experiment. Cases run round-robin so that all curves fill in at the same rate.
+/// A running experiment. Trials are scheduled round-robin across the cases, so that all chart
+/// series accumulate samples at the same rate.
 pub(super) struct ExperimentJob {
     plan: Box<dyn Plan>,
     /// The trial count for each case.

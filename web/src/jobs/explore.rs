@@ -11,7 +11,7 @@ use super::{PropertyStatus, SearchOrder};
 
 /// The number of states visited per call to `advance`.
 const STATES_PER_ADVANCE: u64 = 64;
-/// The memory limit for stored states, low enough for a phone.
+/// The memory limit for stored states. It is low enough for mobile devices.
 const BYTES_MAX: u64 = 512 << 20;
 
 pub(super) struct ExploreJob {

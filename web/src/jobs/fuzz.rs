@@ -11,7 +11,7 @@ use super::{
     start,
 };
 
-/// Every request either starts or is rejected, without panicking.
+/// Checks that every request either starts a job or is rejected, and never causes a panic.
 #[test]
 fn requests() {
     check!(name = "requests", inputs = 1_000).with_type::<Recipe>().for_each(|recipe| {
@@ -21,7 +21,8 @@ fn requests() {
     });
 }
 
-/// Generates one request of each kind. `script` and `experiment` are indexes that wrap around.
+/// The fuzzer input, from which one request of each kind is built. `script` and `experiment` are
+/// indexes, taken modulo the length of the corresponding list.
 #[derive(Clone, Debug, TypeGenerator)]
 struct Recipe {
     script: u8,

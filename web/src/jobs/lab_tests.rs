@@ -1,4 +1,4 @@
-//! The job that runs the tests of a guided lab's step.
+//! The job that runs the tests for one step of a guided lab.
 
 use quorate_labs::{TestRun, find_step};
 use quorate_proto::Language;

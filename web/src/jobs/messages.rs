@@ -9,22 +9,22 @@ use serde::{Deserialize, Serialize};
 pub(crate) enum JobRequest {
     /// Search random runs for a violation, then minimize it.
     Hunt(HuntRequest),
-    /// Model check all schedules from a given point in a run.
+    /// Run the model checker, starting from a given point in a run.
     Explore(ExploreRequest),
     /// Run the trials of an experiment.
     Experiment(ExperimentRequest),
-    /// Run the tests of a guided lab's step.
+    /// Run the tests for one step of a guided lab.
     LabTests(LabTestsRequest),
 }
 
-/// Parameters for the tests of a guided lab's step.
+/// Parameters for testing a solution to a guided lab step.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) struct LabTestsRequest {
-    /// The step, named `LAB/STEP`.
+    /// The step ID, in `LAB/STEP` format.
     pub(crate) step: String,
     /// The student's source code.
     pub(crate) code: String,
-    /// True to stop at the first failure without minimizing it.
+    /// If true, testing stops at the first failure and the counterexample is not minimized.
     pub(crate) is_grading: bool,
 }
 
@@ -55,7 +55,7 @@ pub(crate) enum Faults {
 pub(crate) struct ExploreRequest {
     /// A string that identifies the protocol.
     pub(crate) protocol: String,
-    /// The script whose final state is the initial state of the search.
+    /// The script to run first. The search starts from its final state.
     pub(crate) script: String,
     pub(crate) order: SearchOrder,
     pub(crate) bounds: ExploreBounds,
@@ -81,7 +81,8 @@ pub(crate) struct ExploreBounds {
     pub(crate) timers: u16,
     pub(crate) requests: u16,
     pub(crate) depth: u32,
-    /// The maximum number of distinct states, or of steps for random walks.
+    /// The maximum number of distinct states. For random walks, this limits the total number of
+    /// steps instead.
     pub(crate) states: u64,
 }
 
@@ -122,8 +123,8 @@ pub(crate) struct JobProgress {
 pub(crate) enum JobReport {
     Hunt(HuntReport),
     Explore(ExploreReport),
-    /// The case index and sample of each trial since the last report. The sample is `None` if the
-    /// trial timed out.
+    /// The case index and sample of each trial completed since the last report. The sample is
+    /// `None` if the trial timed out.
     Experiment(Vec<(usize, Option<Sample>)>),
     LabTests(TestReport),
 }
@@ -175,7 +176,8 @@ pub(crate) struct ExploreReport {
     pub(crate) megabytes: u64,
     /// The status of each property, by property ID.
     pub(crate) properties: Vec<(String, PropertyStatus)>,
-    /// True if no explored state shows the protocol making progress, so the result may be vacuous.
+    /// True if the protocol makes no progress in any explored state, in which case its safety
+    /// properties may hold only vacuously.
     pub(crate) misses_success: bool,
     pub(crate) violation: Option<ExploreViolation>,
 }

@@ -1,10 +1,10 @@
-//! Background jobs: randomized testing, model checking, experiments and the tests of guided labs.
+//! Background jobs: randomized testing, model checking, experiments and guided lab tests.
 //!
 //! A [`Job`] works in small increments and can report progress between them. It normally runs in a
-//! web worker, which is a second instance of this program ([`worker`]). In an iframe that cannot
-//! start workers, it runs on the main thread for a few milliseconds between frames ([`runner`]).
-//! The two threads exchange the types in [`messages`]. To cancel a job, terminate its worker or
-//! drop it.
+//! web worker, which loads a second instance of the wasm module ([`worker`]). In an iframe that
+//! cannot start workers, the job runs on the main thread in time slices of a few milliseconds
+//! ([`runner`]). [`messages`] defines the messages between the main thread and the worker. To
+//! cancel a job, terminate its worker or drop the job.
 
 mod experiment;
 mod explore;
@@ -39,8 +39,8 @@ pub(crate) trait Job {
     fn report(&mut self) -> JobReport;
 }
 
-/// Function pointers to the job entry points. The indirection keeps job code out of the chunks that
-/// contain the panels.
+/// Function pointers to the job entry points. The indirection keeps job code out of the lazily
+/// loaded chunks that contain the UI panels.
 #[derive(Clone, Copy)]
 pub(crate) struct Jobs {
     start: fn(&JobRequest) -> StartResult,
@@ -56,8 +56,8 @@ thread_local! {
         const { Cell::new(None) };
 }
 
-/// Registers the job that tests a guided lab. It is in a later chunk than the other jobs, because
-/// it needs the interpreter and the labs.
+/// Registers the guided lab test job. Its code is in a chunk that loads after the other jobs,
+/// because it depends on the Rhai interpreter and the lab definitions.
 pub(crate) fn install_lab_tests() {
     START_LAB_TESTS.set(Some(lab_tests::start));
 }
@@ -72,7 +72,7 @@ fn needs_interpreter(request: &JobRequest) -> bool {
     }
 }
 
-/// The last tier that the request needs.
+/// Returns the last chunk, in load order, that the request requires.
 const fn required_tier(request: &JobRequest) -> Tier {
     if matches!(request, JobRequest::LabTests(_)) { Tier::Editor } else { Tier::Rest }
 }

@@ -45,7 +45,8 @@ pub(crate) enum JobEvent {
 
 /// Serializes a message for `postMessage`.
 pub(super) fn to_js(message: &impl Serialize) -> Result<JsValue, Error> {
-    // Serialize large integers as `BigInt`, because seeds do not fit in a JavaScript number.
+    // Serialize 64-bit integers as `BigInt`, because a JavaScript number cannot represent every
+    // seed exactly.
     message.serialize(&Serializer::new().serialize_large_number_types_as_bigints(true))
 }
 
@@ -159,7 +160,7 @@ fn receive(inner: &Rc<Inner>, message: WorkerMessage) {
     }
 }
 
-/// Handles a worker error. If the worker never became ready, falls back to the main thread.
+/// Handles a worker error. If the worker never became ready, the job falls back to the main thread.
 fn fail(inner: &Rc<Inner>, reason: String) {
     if inner.worker_is_ready.get() {
         end(inner, JobEvent::Failed(reason));
@@ -169,7 +170,7 @@ fn fail(inner: &Rc<Inner>, reason: String) {
 }
 
 fn end(inner: &Rc<Inner>, event: JobEvent) {
-    // Defer the drop, because this runs inside one of the worker's own listeners.
+    // Defer dropping the worker, because this function is called from one of its event listeners.
     let worker = inner.worker.take();
     *inner.timer.borrow_mut() = Some(Timeout::new(0, move || drop(worker)));
     inner.on_event.emit(event);

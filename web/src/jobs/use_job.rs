@@ -97,14 +97,15 @@ pub(crate) struct JobHandle {
 #[derive(Default)]
 struct RunnerSlot(RefCell<Option<JobRunner>>);
 
-/// Compares by identity, since each `use_job` call has its own slot.
+/// Compares by identity, because each `use_job` call creates its own slot.
 impl PartialEq for RunnerSlot {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
 }
 
-/// Creates a slot for one job. The job is canceled when the component unmounts.
+/// Returns a handle that can run one job at a time. The job is canceled when the component
+/// unmounts.
 #[hook]
 pub(crate) fn use_job() -> JobHandle {
     let state = use_reducer_eq(JobState::default);

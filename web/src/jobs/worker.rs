@@ -19,7 +19,8 @@ pub(crate) fn scope() -> Option<DedicatedWorkerGlobalScope> {
 }
 
 /// Sends [`WorkerMessage::Unavailable`] after a chunk fails to load, as `worker.js` does after a
-/// startup failure. The message is built manually because the serializer is in the missing chunk.
+/// startup failure. The message is built by hand because the serializer is in the chunk that failed
+/// to load.
 pub(crate) fn report_unavailable(page: &DedicatedWorkerGlobalScope) {
     let message = Object::new();
     // Neither call can fail: the object is new and contains only plain data.
@@ -43,7 +44,7 @@ pub(crate) fn run(scope: DedicatedWorkerGlobalScope) {
     send(&scope, &WorkerMessage::Ready);
 }
 
-/// Loads the chunks that a request needs, and runs its job.
+/// Loads the required chunks, then runs the requested job.
 async fn handle(page: DedicatedWorkerGlobalScope, request: JobRequest) {
     let is_loaded = deferred::try_load(required_tier(&request)).await
         && (!needs_interpreter(&request) || deferred::try_load_interpreter().await);

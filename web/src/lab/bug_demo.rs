@@ -1,4 +1,5 @@
-//! Bug demos: plays a bug's counterexample as a lesson, with a link back to the previous page.
+//! Bug demos. A demo plays the counterexample for an injectable bug as a lesson, and links back to
+//! the previous page.
 //!
 //! The return location is stored in the `back` URL parameter, so it survives a reload.
 
@@ -13,12 +14,12 @@ use crate::state::{AppAction, AppContext, Route, fragment_settings};
 use crate::text::{gallery as texts, panels, shell};
 use crate::widgets::bug_sentences;
 
-/// The URL parameter that holds the fragment to return to.
+/// The name of the URL parameter that stores the return location as a URL fragment.
 const BACK_PARAMETER: &str = "back";
 /// An upper bound on the number of events in any bug's script.
 const EVENTS_MAX: u64 = 200_000;
 
-/// A bug's script, run with the bug either enabled or disabled.
+/// A run of a bug's counterexample script, with the bug either enabled or disabled.
 #[derive(Clone, Copy)]
 pub(crate) struct BugDemo {
     pub(crate) protocol: &'static dyn AnyProtocol,
@@ -28,7 +29,7 @@ pub(crate) struct BugDemo {
 }
 
 impl BugDemo {
-    /// Opens the run in the lab, with a link back to `origin`.
+    /// Opens the run on the simulator page, with a link back to `origin`.
     pub(crate) fn open(self, origin: &Route, app: &AppContext) {
         let Some(scenario) = self.scenario(app.language()) else { return };
         let route = route_to(&scenario);
@@ -52,9 +53,9 @@ impl BugDemo {
     }
 }
 
-/// Builds one lesson step that describes the bug and the correct rule, plus one step per violation.
-/// All violations are included because the first often only restates the bug, while later
-/// violations show its consequences.
+/// Builds one lesson step that describes the bug and the rule that it violates, plus one step per
+/// property violation. All violations are included because the first often only restates the bug,
+/// while later ones show its consequences.
 fn demo_annotations(bug: &Bug, scenario: &Scenario, language: Language) -> Vec<Annotation> {
     let Some(end) = scenario.end else { return Vec::new() };
     let mut run = Run::new(&scenario.setup, &scenario.actions);

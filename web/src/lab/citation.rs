@@ -1,4 +1,4 @@
-//! Links from the narration and from lesson steps to a line of the Algorithm tab.
+//! Links from the narration and from lesson steps to the corresponding line in the Algorithm tab.
 
 use quorate_story::StepText;
 use yew::{Html, html};
@@ -8,7 +8,7 @@ use crate::session::Session;
 use crate::state::{AppAction, Selection};
 use crate::text::algorithm as texts;
 
-/// Renders the citation under the narration of an event.
+/// Renders the citation shown below an event's narration.
 pub(crate) fn narration_link(lab: &LabContext, number: u64, source: &'static str) -> Html {
     if !has_side_panel(lab) {
         return html! { <span class="source is-plain">{ source }</span> };
@@ -22,7 +22,8 @@ pub(crate) fn narration_link(lab: &LabContext, number: u64, source: &'static str
         Some(_) => (hit, lab.tr(&texts::AT_BREAKPOINT)),
         None => (citation, source),
     };
-    // Rules of the simulator itself do not appear in the Algorithm tab.
+    // The simulator's built-in rules do not appear in the Algorithm tab, so open the event in the
+    // inspector instead.
     let action = citation.map_or(AppAction::Inspect(Selection::Event(number)), AppAction::ShowRule);
     html! {
         <button type="button" class="source" title={citation.map(|_| lab.tr(&texts::SHOW_LINE))}
@@ -54,7 +55,7 @@ pub(crate) fn step_link(lab: &LabContext) -> Option<Html> {
     })
 }
 
-/// Returns false for embeds and for lessons that compare two runs, which have no side panel.
+/// Returns true if the page has a side panel. Embedded views and comparison lessons do not.
 fn has_side_panel(lab: &LabContext) -> bool {
     let is_comparison_lesson =
         lab.session.has_active_lesson() && lab.session.other_session().is_some();

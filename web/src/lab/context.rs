@@ -1,4 +1,4 @@
-//! The context shared by all lab components.
+//! The context shared by all components of the simulator page.
 
 use std::rc::Rc;
 
@@ -24,7 +24,7 @@ pub(crate) struct LabContext {
     pub(crate) now: Now,
     /// Draws the cluster view.
     pub(crate) renderer: ClusterRenderer,
-    /// The background randomized testing or model checking job.
+    /// The background job for randomized testing or model checking.
     pub(crate) search: JobHandle,
     /// True if the scenario in the URL failed to load and a fallback run is shown instead.
     pub(crate) load_failed: bool,
@@ -32,7 +32,7 @@ pub(crate) struct LabContext {
     pub(crate) second: Option<Rc<LabContext>>,
 }
 
-/// Returns the enclosing lab's context.
+/// Returns the context of the enclosing simulator page.
 #[hook]
 pub(crate) fn use_lab() -> LabContext {
     use_context().expect("the component is inside <Lab>")
@@ -49,7 +49,8 @@ impl LabContext {
         self.session.side() == self.app.side
     }
 
-    /// Returns the selection, ignoring messages and events that belong to the other side.
+    /// Returns the selection. In a comparison, a message or event selected in the other run is
+    /// ignored.
     pub(crate) fn selection(&self) -> Selection {
         match self.app.selection {
             Selection::Message(_) | Selection::Event(_) if !self.is_active() => Selection::Nothing,
@@ -87,11 +88,11 @@ impl LabContext {
     }
 
     /// Continues the lesson from the current step, or skips to the next step if the lesson is
-    /// already playing. In presentation mode, if the card has a hidden answer or takeaway, reveals
-    /// that instead.
+    /// already playing. In presentation mode, if the lesson card has a hidden answer or takeaway,
+    /// reveals it instead of advancing.
     pub(crate) fn continue_lesson(&self) {
-        // Built-in and custom steps share no state, but they use the same markup. Check the DOM for
-        // hidden content.
+        // Built-in and custom steps store their state separately but use the same markup, so query
+        // the DOM for hidden content.
         if self.is_presenting() && browser::has_element(".story-card .is-concealed") {
             let step = self.session.current_step().map(|current| current.triggered_step.position);
             return self.app.dispatch(AppAction::Reveal(step));
@@ -123,8 +124,8 @@ impl LabContext {
         self.app.limits.as_ref().is_none_or(|limits| limits.allowed.contains(&kind))
     }
 
-    /// Returns false if the current exercise forbids this action. An exercise can allow a kind of
-    /// action and still forbid some actions of that kind.
+    /// Returns false if the current exercise forbids this action. An exercise can forbid individual
+    /// actions even if their kind is allowed.
     pub(crate) fn allows_action(&self, action: &Action) -> bool {
         self.app.limits.as_ref().is_none_or(|limits| limits.allows(action))
     }

@@ -1,4 +1,4 @@
-//! The label that marks a run of a custom protocol.
+//! The label that indicates that a run uses a custom protocol.
 
 use yew::{Html, component, html};
 
@@ -9,7 +9,7 @@ use crate::text::code_editor as texts;
 use crate::widgets::{Icon, icon};
 
 /// Tells the user that the run uses code from a link or file, and offers to show that code. An
-/// embed has no side panel, so there the label opens the run in the full app.
+/// embedded view has no side panel, so its label opens the run in the full app instead.
 #[component]
 pub(crate) fn CustomCodeLabel() -> Html {
     let lab = use_lab();

@@ -1,4 +1,4 @@
-//! The cluster view on the home page, which has no overlays and no selection.
+//! The demo cluster view on the home page. It has no overlays and does not support selection.
 
 use quorate_scene::EntryText;
 

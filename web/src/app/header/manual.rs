@@ -67,8 +67,8 @@ impl PartialEq for Page {
 #[derive(Properties, PartialEq)]
 pub(super) struct ManualProps {
     pub(super) page: &'static Page,
-    /// Called with the target page when the user follows a link, or with `None` if the link opens a
-    /// run.
+    /// Called when the user follows a link. The argument is the target manual page, or `None` if
+    /// the link opens a run.
     pub(super) onleave: Callback<Option<&'static Page>>,
 }
 
@@ -102,14 +102,15 @@ pub(super) fn Manual(props: &ManualProps) -> Html {
     }
 }
 
-/// The manual page that a Markdown link points to. Chinese pages link to English ones with `../`.
+/// Returns the manual page that a Markdown link points to. Links from Chinese pages to English
+/// pages start with `../`.
 fn linked_page(href: &str) -> Option<&'static Page> {
     let file = href.trim_start_matches("../").split('#').next()?;
     let name = file.strip_suffix(".md")?;
     PAGES.iter().find(|page| page.name == name)
 }
 
-/// Wraps each code span or block that contains an example name or a scenario in a link to it.
+/// Turns each code span or code block into a link if it contains an example name or a scenario.
 fn add_links(html: &str) -> String {
     let mut parts = html.split("<code");
     let mut text = parts.next().unwrap_or_default().to_owned();

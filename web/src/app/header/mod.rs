@@ -1,4 +1,5 @@
-//! The header: the current run, navigation, language, theme, sharing and help.
+//! The page header: the title of the current run, the navigation links, and the language, theme,
+//! share and help buttons.
 
 mod help;
 mod manual;
@@ -18,8 +19,8 @@ use navigation::Navigation;
 pub(crate) use protocol_menu::ProtocolMenu;
 pub(crate) use title::{PageTitle, RunTitle};
 
-/// The header. An embed shows only the logo, the title and a link to the full app. In presentation
-/// mode, the header is visible only to screen readers.
+/// The page header. When the app is embedded, the header shows only the logo, the title and a link
+/// to the full app. In presentation mode, it is visible only to screen readers.
 #[component]
 pub(crate) fn Header() -> Html {
     let app = use_app();

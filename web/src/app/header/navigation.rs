@@ -1,7 +1,7 @@
-//! The links to the main pages, search and help.
+//! The navigation bar: links to the main pages, and the search and help buttons.
 //!
-//! Where the links do not fit, `navigation.css` turns them into a menu. `index.html` repeats them
-//! so that they are visible before the app has loaded.
+//! On narrow screens, `navigation.css` collapses the links into a menu. `index.html` contains a
+//! static copy of the links so that they are visible before the app has loaded.
 
 use quorate_proto::Phrase;
 use yew::{
@@ -15,7 +15,8 @@ use crate::widgets::{Icon, icon};
 
 const MENU_BUTTON: &str = "site-menu";
 
-/// Each link's label and URL, and the URL prefixes of the pages in its section.
+/// The navigation links. Each entry has a label, a URL, and the URL prefixes for which the link is
+/// marked as current.
 const LINKS: [(&Phrase<0>, &str, &[&str]); 7] = [
     (&shell::PROTOCOLS, "#/gallery", &["#/gallery/protocol/"]),
     (&shell::COMPARE, "#/gallery/table", &["#/gallery/table", "#/gallery/compare"]),
@@ -41,7 +42,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
     let was_open = *is_open;
     let close = set_open.reform(move |()| {
         if was_open {
-            // The focused item is about to be hidden.
+            // Move the focus to the menu button, because the focused item is about to be hidden.
             browser::focus(MENU_BUTTON);
         }
         false

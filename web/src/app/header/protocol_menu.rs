@@ -44,7 +44,7 @@ pub(crate) fn ProtocolMenu() -> Html {
         })
     };
     let title = lab.session.read(|session| session.opened_scenario().title.clone());
-    // Keep the title and summary from the gallery card visible during the lesson.
+    // During a lesson, show the same title and summary as on the lesson's gallery card.
     let lesson_example = current_example(&lab).filter(|_| lab.session.has_active_lesson());
     let name = comparison::title(&lab)
         .unwrap_or_else(|| lab.tr(lab.session.read(Session::meta).title).to_owned());
@@ -85,7 +85,8 @@ fn cluster_size_label(lab: &LabContext) -> String {
     [nodes, clients].map(|text| text.render(lab.language())).join(" · ")
 }
 
-/// Renders the menu: the current protocol's examples, protocols to compare with, and new runs.
+/// Renders the menu, which has three sections: the current protocol's examples, protocols to
+/// compare it with, and protocols for a new run.
 fn list(lab: &LabContext, menu: &NodeRef, close: &Callback<()>) -> Html {
     let meta = lab.session.read(Session::meta);
     let presets = meta.examples.iter().map(|active_example| {
@@ -121,8 +122,8 @@ fn list(lab: &LabContext, menu: &NodeRef, close: &Callback<()>) -> Html {
     }
 }
 
-/// Menu items that compare the current run with another protocol. During a comparison, the items
-/// open either side on its own instead.
+/// Returns the menu items that compare the current run with another protocol. If a comparison is
+/// already open, returns items that open one of its two runs separately.
 fn compare_items(lab: &LabContext, close: &Callback<()>) -> Vec<Html> {
     let open = |protocol: &'static dyn AnyProtocol, scenario: Box<dyn Fn() -> Scenario>| {
         let label = lab.tr(protocol.meta().title);

@@ -12,7 +12,7 @@ use crate::session::Session;
 use crate::state::{Route, use_app};
 use crate::text::{experiment, shell};
 
-/// Sets the title on the pages that do not set their own.
+/// Sets the document title for pages that do not set it themselves.
 #[component]
 pub(crate) fn PageTitle() -> Html {
     let app = use_app();
@@ -30,7 +30,8 @@ pub(crate) fn PageTitle() -> Html {
     Html::default()
 }
 
-/// Sets the title in the lab, from the run's or lesson's title and the protocol name.
+/// Sets the document title on the simulator page. It combines the run or lesson title with the
+/// protocol name.
 #[component]
 pub(crate) fn RunTitle() -> Html {
     let lab = use_lab();

@@ -24,7 +24,8 @@ pub(crate) fn crash_leader_label(meta: &Meta) -> Option<&'static Phrase<0>> {
     meta.roles.iter().find_map(|role| leader_fault_labels(role)).map(|[crash, _]| crash)
 }
 
-/// Returns the running leader with the highest epoch. Any other leader is stale.
+/// Returns the running leader with the highest epoch, along with its action labels. Leaders with
+/// lower epochs are stale.
 fn leader(session: &Session) -> Option<(NodeId, [&'static Phrase<0>; 2])> {
     let processes = (0..).map(NodeId::new).zip(session.world().processes());
     let running = processes.filter(|(_, it)| matches!(it.status, Status::Up | Status::Paused));
@@ -41,12 +42,13 @@ pub(crate) fn crash_leader(session: &Session) -> Option<ActionItem> {
     Some(ActionItem::new(Icon::Crash, label, Action::Crash(Group::one(node))))
 }
 
-/// Like [`crash_leader`], but the action does not name the node. It therefore crashes the leader of
-/// each run in a comparison, and keeps its meaning under another seed.
+/// Like [`crash_leader`], but the action targets the leader role instead of a specific node. It
+/// therefore crashes the leader of each run in a comparison, and still crashes the leader if the
+/// seed changes.
 pub(super) fn crash_any_leader(session: &Session) -> Option<ActionItem> {
     let item = crash_leader(session)?;
     let is_equivalent = session.world().leader() == leader(session).map(|(node, _)| node);
-    // A lesson step that asks for a crash accepts only an action that names the node.
+    // A lesson step that requires a crash accepts only an action with an explicit node ID.
     let can_omit_name = is_equivalent && !session.has_lesson();
     Some(if can_omit_name { ActionItem { action: Action::CrashLeader, ..item } } else { item })
 }

@@ -1,7 +1,7 @@
-//! Actions on messages that wait for manual delivery.
+//! Actions on messages that are waiting for manual delivery.
 //!
-//! These actions identify a message by sender, receiver and kind instead of by number, so a shared
-//! run stays readable and does not depend on the seed.
+//! These actions identify a message by sender, receiver and kind instead of by sequence number, so
+//! that the resulting script is readable and does not depend on the seed.
 
 use quorate_proto::{NodeId, Phrase, Text, Transport};
 use quorate_sim::{
@@ -22,7 +22,7 @@ pub(super) fn waiting_message_actions(flight: &InFlightMessage, world: &World) -
         ActionItem::new(Icon::Close, &actions::DROP, fault(MessageFault::Drop)),
     ];
     let is_between_nodes = !flight.id.from.is_client() && !flight.id.to.is_client();
-    // A stream never delivers a message twice.
+    // A stream transport never delivers a message twice.
     if !(is_between_nodes && world.setup().network.transport == Transport::Stream) {
         let duplicate = fault(MessageFault::Duplicate);
         items.push(ActionItem::new(Icon::Copy, &actions::DUPLICATE, duplicate));
@@ -30,8 +30,8 @@ pub(super) fn waiting_message_actions(flight: &InFlightMessage, world: &World) -
     items
 }
 
-/// Returns the actions that deliver or drop all waiting messages that match `pattern`, or nothing
-/// if no message matches.
+/// Returns the actions that deliver or drop all waiting messages that match `pattern`. The result
+/// is empty if no message matches.
 pub(crate) fn bulk_actions(
     pattern: MessagePattern,
     [deliver, drop]: [Text; 2],
@@ -49,8 +49,8 @@ pub(crate) fn bulk_actions(
     ]
 }
 
-/// Returns the actions on the waiting messages of a node or client. For each sender and kind, only
-/// the oldest incoming message is listed.
+/// Returns the actions for messages waiting to be delivered to or from a node or client. Of the
+/// incoming messages with the same sender and kind, only the oldest is listed individually.
 pub(super) fn endpoint_actions(endpoint: NodeId, world: &World) -> Vec<ActionItem> {
     let incoming = world.waiting_messages().into_iter().filter(|flight| flight.id.to == endpoint);
     let deliveries = incoming.filter_map(|flight| {

@@ -1,4 +1,5 @@
-//! Context menu contents: the actions available for the selection in the current simulation state.
+//! Builds the context menu from the actions that apply to the selected item in the current
+//! simulation state.
 
 use quorate_proto::{NodeId, Phrase, Status, Text};
 use quorate_sim::{Action, DiskMode, Host, MessageId, MessagePattern};
@@ -38,7 +39,7 @@ pub(crate) enum MenuItem {
 }
 
 impl MenuItem {
-    /// The actions that this item or its submenu applies directly.
+    /// Returns the actions that this item or its submenu applies without opening a form.
     #[cfg(test)]
     pub(crate) fn into_actions(self) -> Vec<Action> {
         match self {
@@ -67,8 +68,8 @@ impl MenuItem {
 /// Clock skews listed in the menu, in parts per million. The inspector offers a longer list.
 const RATES_IN_MENU: [i32; 3] = [-100_000, 0, 100_000];
 
-/// Returns the menu items for `target`, with common actions before submenus. Actions that do not
-/// apply or that the `limits` forbid are omitted.
+/// Returns the menu items for `target`, with common actions before submenus. Actions that are not
+/// applicable or are forbidden by `limits` are omitted.
 pub(crate) fn menu_items(
     target: MenuTarget,
     session: &Session,

@@ -49,8 +49,8 @@ impl ActionItem {
         ActionItem { icon, name, action }
     }
 
-    /// True if an exercise with these limits accepts the action. An unsafe admin command counts as
-    /// a bug, as it does in grading.
+    /// True if an exercise with these limits allows the action. As in grading, an unsafe admin
+    /// command is treated as enabling a bug.
     fn is_allowed(&self, limits: Option<&Limits>) -> bool {
         limits.is_none_or(|limits| {
             limits.allows(&self.action)
@@ -58,7 +58,8 @@ impl ActionItem {
         })
     }
 
-    /// True if the action overrides the protocol. Only such actions have the warning icon.
+    /// True if the action bypasses the protocol's safety rules. These are the only actions with a
+    /// warning icon.
     fn is_unsafe(&self) -> bool {
         self.icon == Some(Icon::Warning)
     }

@@ -1,4 +1,4 @@
-//! Actions on messages, links and the whole network.
+//! Actions on messages, network links and the whole network.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{NodeId, Ratio, Status};

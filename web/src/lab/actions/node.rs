@@ -69,8 +69,8 @@ pub(crate) fn node_link_actions(node: NodeId, world: &World) -> Vec<ActionItem> 
 
 /// Returns the actions that slow down a node's links or reset their latency.
 fn delay_actions(node: NodeId, others: &Group, world: &World) -> Vec<ActionItem> {
-    // Share links limit the number of delayed network links. Above that limit, a shared run could
-    // not be reopened.
+    // A shareable link can encode delays for only a limited number of network links. A run that
+    // exceeds the limit could not be reopened from its link.
     if others.len() > DELAYED_LINKS_MAX {
         return Vec::new();
     }
@@ -106,15 +106,15 @@ pub(crate) fn admin_actions(node: NodeId, session: &Session) -> Vec<ActionItem> 
             items.push(ActionItem::with_text(icon, name, command(None)));
         }
     }
-    // Skip the check in the grid view, because copying thousands of nodes for each command would be
-    // too slow.
+    // Skip the state-change check in the grid view, because cloning thousands of nodes for each
+    // command would be too slow.
     items.retain(|item| session.uses_grid_view() || changes_state(&item.action, node, session));
     items
 }
 
-/// Returns true if `action` changes the node's state when applied to a copy of the run. Only the
-/// protocol can decide whether an admin command is applicable, and a rejected command leaves the
-/// state unchanged. A redundant command does not count as a change.
+/// Returns true if `action` changes the node's state when applied to a copy of the run. This dry
+/// run is necessary because only the protocol can decide whether an admin command is applicable. A
+/// rejected command leaves the state unchanged, and a redundant command is not counted as a change.
 fn changes_state(action: &Action, node: NodeId, session: &Session) -> bool {
     if let Action::AdminCommand { command, .. } = *action
         && let Some(process) = session.world().processes().get(node.index())

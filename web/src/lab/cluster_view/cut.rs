@@ -5,8 +5,8 @@ use quorate_proto::NodeId;
 use quorate_scene::Point;
 use quorate_sim::{Action, Group};
 
-/// Returns the actions that cut every link crossed by `line`. A line through the whole cluster
-/// yields a single partition; a shorter line cuts individual links.
+/// Returns the actions that cut every network link crossed by `line`. A line through the whole
+/// cluster yields a single partition action. A shorter line yields one action per link.
 pub(super) fn links_crossed(nodes: &[(NodeId, Point)], line: [Point; 2]) -> Vec<Action> {
     let mut crossed = Vec::new();
     for (index, one) in nodes.iter().enumerate() {

@@ -56,9 +56,9 @@ impl ClusterViewInput {
     }
 }
 
-/// Registers the shortcuts on the document, so that they work without focusing the cluster view
-/// first. The Space key keeps its default behavior when a button has focus or the view is scrolled
-/// off screen.
+/// Registers the shortcuts on the document, so that they work even if the cluster view is not
+/// focused. The Space key keeps its default behavior when a button has focus or the cluster view is
+/// scrolled off screen.
 #[hook]
 pub(crate) fn use_shortcuts(lab: &LabContext, view_ref: &NodeRef) {
     let lab = lab.clone();

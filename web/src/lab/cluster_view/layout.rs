@@ -10,13 +10,14 @@ use crate::state::{AppState, Panel, Route, Surface};
 
 /// Height of the toolbar overlay, in pixels.
 const TOOLBAR_HEIGHT: u32 = 52;
-/// Height of the label that marks custom code, in pixels.
+/// Height of the label that indicates a custom protocol, in pixels.
 const LABEL_HEIGHT: u32 = 30;
 /// Height of the narration overlay, in pixels.
 const NARRATION_HEIGHT: u32 = 56;
 /// Margin on edges that have no overlay, in pixels.
 const MARGIN: u32 = 8;
-/// Below this width, the violation indicator wraps to its own line under the toolbar.
+/// In a view narrower than this width, the violation indicator wraps onto its own line below the
+/// toolbar.
 const NARROW_WIDTH: u32 = 560;
 const VIOLATION_HEIGHT: u32 = 36;
 
@@ -32,12 +33,13 @@ const SLIDE_LOGS_PERCENT: u32 = 52;
 /// text wraps.
 const CARD_HEIGHT: u32 = 150;
 const CARD_HEIGHT_NARROW: u32 = 196;
-/// In a view shorter than this, only `CARD_HEIGHT_SHORT` is reserved for the lesson card.
+/// If the view is shorter than this height, only `CARD_HEIGHT_SHORT` is reserved for the lesson
+/// card.
 const SHORT_VIEW_HEIGHT: u32 = 460;
 const CARD_HEIGHT_SHORT: u32 = 92;
 
 /// Returns the margins covered by overlays in a view of the given size. Space for the lesson card
-/// is reserved for the whole lesson, so that nodes do not move when the card appears.
+/// stays reserved throughout a lesson, so that nodes do not move when the card appears.
 pub(crate) fn overlay_margins(
     app: &AppState,
     session: &SessionHandle,
@@ -93,7 +95,8 @@ fn card_margins(
         let (right, bottom) = (width * SLIDE_COLUMN_PERCENT / 100, logs.unwrap_or(MARGIN));
         return OverlayMargins { top, right, bottom, left: 0 };
     }
-    // A tall card shrinks the diagram instead of covering its labels.
+    // Reserve more space for a tall card, so that the diagram shrinks and its labels remain
+    // visible.
     let below = |min_height: u32| OverlayMargins {
         top,
         bottom: min_height.max(app.card_height),
@@ -116,20 +119,21 @@ fn toolbar_height(session: &SessionHandle, view_width: u32) -> u32 {
     TOOLBAR_HEIGHT + if has_second_line { VIOLATION_HEIGHT } else { 0 }
 }
 
-/// Returns true in presentation mode if the view is wide enough for a card column.
+/// Returns true if presentation mode is active and the view is wide enough for a lesson card
+/// column.
 pub(super) fn is_projected(app: &AppState, session: &SessionHandle, width: u32) -> bool {
     let views = session.sessions().count() as u32;
     app.presentation.surface == Surface::Slide && width * views >= ONE_COLUMN_MIN_WIDTH
 }
 
-/// Returns true if the logs are shown below the view. This happens in presentation mode, which has
-/// no side panel.
+/// Returns true if the replicated logs are shown below the cluster view. This layout is used in
+/// presentation mode, which has no side panel.
 pub(crate) fn has_logs_below(app: &AppState, session: &SessionHandle) -> bool {
     app.presentation.surface == Surface::Slide && session.lesson_shows_logs()
 }
 
-/// Returns true if the log table is visible next to or below the view, in which case the view omits
-/// the logs.
+/// Returns true if the log table is visible next to or below the cluster view. In that case, the
+/// cluster view does not draw the logs itself.
 pub(super) fn has_log_table(app: &AppState, session: &SessionHandle, width: u32) -> bool {
     let is_visible = match app.presentation.surface {
         Surface::Full => app.sheet_open && app.panel == Panel::Logs,
@@ -139,9 +143,9 @@ pub(super) fn has_log_table(app: &AppState, session: &SessionHandle, width: u32)
     session.lesson_shows_logs() && is_visible
 }
 
-/// Positions a card of size `card` in a view of size `size`, with a connector line to the
-/// `subjects` nodes. All values are in pixels. During a lesson, space for the card is already
-/// reserved.
+/// Positions a lesson card in the view, with a connector line to the nodes in `subjects`. `card`
+/// and `size` are the dimensions of the card and the view. All values are in pixels. During a
+/// lesson, space for the card is already reserved.
 pub(crate) fn callout(
     lab: &LabContext,
     size: (u32, u32),

@@ -20,7 +20,7 @@ use crate::widgets::{Icon, focus_first_item, icon, menu_keyboard};
 
 /// Minimum distance between the menu and the edge of the cluster view, in pixels.
 const MARGIN: i32 = 8;
-/// Distance between the menu and the item that it belongs to, in pixels.
+/// Distance between the menu and its target, in pixels.
 const OFFSET: i32 = 44;
 
 /// Renders the open context menu, or a form opened from it.
@@ -124,8 +124,8 @@ fn use_close_on_outside_press(lab: &LabContext) {
     });
 }
 
-/// Focuses the first item if the menu was opened with the keyboard. If it was opened with a click,
-/// focuses the menu itself, so that accidentally pressing Space does not crash the node.
+/// If the menu was opened with the keyboard, focuses its first item. If it was opened with a click,
+/// focuses the menu container, so that accidentally pressing Space does not inject a node crash.
 fn take_focus(menu: &NodeRef, target: MenuTarget) {
     let Some(element) = menu.cast::<HtmlElement>() else { return };
     // If the menu is not focusable, the focus does not change.
@@ -245,7 +245,7 @@ impl MenuView<'_> {
         }
     }
 
-    /// Renders an item that opens the inspector, unless the inspector is already visible.
+    /// Renders a menu item that opens the inspector, unless the inspector is already visible.
     fn inspect(&self, target: MenuTarget, is_narrow: bool) -> Option<Html> {
         let MenuTarget::Selection(selection) = target else { return None };
         let (app, session) = (&self.lab.app, &self.lab.session);
@@ -279,8 +279,8 @@ impl MenuView<'_> {
     }
 }
 
-/// Positions the menu `offset` pixels to the right of `at`, or to the left if there is no space,
-/// and clamps it to the bounds of the cluster view.
+/// Positions the menu `offset` pixels to the right of the anchor point, or to the left if it does
+/// not fit, and clamps it to the bounds of the cluster view.
 fn position_menu(menu: &NodeRef, [x, y]: [i32; 2], offset: i32) {
     let Some(menu) = menu.cast::<HtmlElement>() else { return };
     let Some(container) = menu.parent_element() else { return };

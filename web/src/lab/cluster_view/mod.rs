@@ -36,11 +36,11 @@ use pointer::ClusterViewInput;
 /// Default position of a menu that has no anchor in the view, in pixels.
 pub(crate) const DEFAULT_MENU_POSITION: [i32; 2] = [24, 64];
 
-/// A media query for widths at which the side panel is below the cluster view and covers the
-/// narration when open. Keep it in sync with the style sheets.
+/// A media query that matches narrow screens, where the side panel is placed below the cluster view
+/// and covers the narration when open. Keep it in sync with the style sheets.
 const PANEL_IS_BELOW: &str = "(max-width: 760px)";
-/// A media query for widths at which a side-by-side lesson has no room for narration. Keep it in
-/// sync with the style sheets.
+/// A media query that matches screens too narrow to show the narration in a side-by-side lesson.
+/// Keep it in sync with the style sheets.
 const LESSON_IS_NARROW: &str = "(max-width: 779px)";
 
 /// Renders the cluster diagram and its toolbar.
@@ -124,7 +124,8 @@ pub(crate) fn view_options(
     narration_is_hidden: bool,
 ) -> ViewOptions {
     let step = session.current_step().filter(|step| step.protocol() == session.side());
-    // A question about an unreachable initial state must not highlight its answer.
+    // Hide violations in a step at time zero. If the step asks why the initial state is
+    // unreachable, highlighting them would reveal the answer.
     let is_initial_step = step.is_some() && session.now().clock == 0;
     let violations =
         if is_initial_step { Group::default() } else { session.read(nodes_with_violations) };
@@ -156,8 +157,8 @@ pub(crate) fn view_options(
     }
 }
 
-/// Returns the node arrangement. The arrangement depends only on the original scenario, so that
-/// user actions never move a node.
+/// Returns the node layout. It depends only on the original scenario, so that user actions never
+/// move a node.
 pub(crate) fn sides(session: &Session) -> Sides {
     let opened = session.opened_scenario();
     Sides::new(opened.setup.nodes, &opened.actions)

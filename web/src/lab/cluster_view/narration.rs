@@ -7,8 +7,8 @@ use crate::lab::context::use_lab;
 use crate::session::grid_narration;
 use crate::text::timeline as texts;
 
-/// Shows the narration of the last rule that fired, with a link to the rule's line in the Algorithm
-/// tab. In the grid view, shows how far the update has spread instead.
+/// Shows the narration for the last protocol rule that fired, with a link to the rule's line in the
+/// Algorithm tab. In the grid view, shows the progress of update dissemination instead.
 #[component]
 pub(crate) fn Narration() -> Html {
     let lab = use_lab();
@@ -17,7 +17,7 @@ pub(crate) fn Narration() -> Html {
             return grid_narration(session).map(|text| (text, None));
         }
         let narration = session.narration()?;
-        // If the action was rejected, show the reason instead.
+        // If the event is a rejected action, show the rejection reason instead of the narration.
         let event = session.timeline().window().find(narration.event);
         let rejection =
             event.filter(|event| event.violations.is_empty()).and_then(|event| event.rejection);

@@ -1,4 +1,4 @@
-//! Notification banners for seek progress, suspended runs and invalid share links.
+//! Notification banners for seek progress, suspended runs and invalid scenario links.
 
 use quorate_proto::Argument;
 use yew::{Callback, Html, MouseEvent, component, html, use_effect_with, use_state_eq};

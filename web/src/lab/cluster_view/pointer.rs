@@ -13,7 +13,8 @@ use crate::state::{AppAction, MenuTarget, Selection, Tool};
 /// Minimum drag length for the cut tool, in SVG units. Shorter drags are ignored.
 const CUT_LENGTH_MIN: f64 = 12.0;
 
-/// Event handlers for the cluster view. Each method is named after its DOM attribute.
+/// Event handlers for the cluster view. Each method is named after the DOM event attribute that it
+/// implements.
 pub(super) struct ClusterViewInput {
     pub(super) lab: LabContext,
     /// The element that contains the SVG.
@@ -25,7 +26,8 @@ pub(super) struct ClusterViewInput {
 }
 
 impl ClusterViewInput {
-    /// A click selects an item and opens its menu. Shift-click marks a node for a partition.
+    /// A click selects an item and opens its menu. Shift-click adds a node to the partition
+    /// selection or removes it.
     pub(super) fn onclick(&self) -> Callback<MouseEvent> {
         let (app, host) = (self.lab.app.clone(), self.host.clone());
         Callback::from(move |event: MouseEvent| {
@@ -49,7 +51,7 @@ impl ClusterViewInput {
         })
     }
 
-    /// Right-click opens the menu immediately.
+    /// A right-click selects an item and opens its menu in place of the browser's context menu.
     pub(super) fn oncontextmenu(&self) -> Callback<MouseEvent> {
         let (dispatcher, host) = (self.lab.app.dispatcher(), self.host.clone());
         Callback::from(move |event: MouseEvent| {
@@ -69,8 +71,8 @@ impl ClusterViewInput {
         Callback::from(move |event: PointerEvent| {
             if lab.app.tool == Tool::Cut && event.is_primary() {
                 if let Some(host) = host.cast::<Element>() {
-                    // Ignore errors. Without pointer capture, the line ends at the edge of the
-                    // view.
+                    // Errors can be ignored: without pointer capture, the cut line just stops at
+                    // the edge of the view.
                     let _ = host.set_pointer_capture(event.pointer_id());
                 }
                 cut_from.set(Some(svg_position(&lab, &host, &event)));
@@ -89,7 +91,7 @@ impl ClusterViewInput {
         })
     }
 
-    /// Cuts the links that the line crosses.
+    /// Ends the cut gesture and cuts the network links that the line crosses.
     pub(super) fn onpointerup(&self) -> Callback<PointerEvent> {
         let (lab, host, cut_from) = (self.lab.clone(), self.host.clone(), self.cut_from.clone());
         Callback::from(move |event: PointerEvent| {
@@ -134,7 +136,7 @@ fn event_target(event: &MouseEvent) -> Selection {
     }
 }
 
-/// Parses a link of the form `A-B` and also returns the remaining input.
+/// Parses a network link of the form `A-B`. Returns its endpoints and the remaining input.
 fn parse_link(text: &str) -> Option<(NodeId, NodeId, &str)> {
     let (from, rest) = NodeId::parse_prefix(text)?;
     let (to, rest) = NodeId::parse_prefix(rest.strip_prefix('-')?)?;

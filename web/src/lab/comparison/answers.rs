@@ -46,8 +46,8 @@ pub(super) fn Answers() -> Html {
     }
 }
 
-/// Renders a protocol's answer. Once the run has demonstrated that behavior, also renders the
-/// narration of the event, which the user can click to seek to it.
+/// Renders a protocol's answer to a design question. If the run has already demonstrated that
+/// behavior, also renders the event's narration as a button that seeks to the event.
 fn answer(lab: &LabContext, answer: &Answer) -> Html {
     let narration = lab.session.read(|session| session.latest_of_rules(answer.rules));
     let narration = narration.map(|narration| {

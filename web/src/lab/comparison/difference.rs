@@ -9,8 +9,8 @@ use crate::lab::context::LabContext;
 use crate::state::Side;
 use crate::text::{comparison as texts, incident};
 
-/// Lists the bugs and parameter values that differ from the other run. Returns an empty string if
-/// the protocols differ.
+/// Lists the enabled bugs and parameter values in which this run differs from the other run.
+/// Returns an empty string if the runs use different protocols.
 pub(crate) fn difference(lab: &LabContext) -> String {
     let Some(other_session) = lab.session.other_session() else { return String::new() };
     let [this_setup, other] = [&lab.session, &other_session]
@@ -36,7 +36,8 @@ fn parameter(lab: &LabContext, meta: &Meta, setup: &Setup, index: usize) -> Stri
     texts::WITH_VALUE.with([parameter.label.into(), value]).render(lab.language())
 }
 
-/// In a lesson about a real-world incident, returns this run's label: with the bug or with the fix.
+/// In a lesson about a real-world incident, returns a label that identifies this run as the buggy
+/// or the fixed version.
 fn incident_run_label(lab: &LabContext) -> Option<String> {
     lab.app.source()?.example().filter(|(group, _)| *group == CatalogExample::INCIDENT)?;
     let run = match lab.session.side() {

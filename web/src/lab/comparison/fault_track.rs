@@ -1,4 +1,4 @@
-//! The row that shows the injected faults, drawn between the space-time diagrams of two protocols.
+//! A timeline of the injected faults, drawn between the space-time diagrams of two protocols.
 
 use quorate_proto::{Meta, Tick};
 use quorate_scenario::describe_action;

@@ -64,8 +64,8 @@ fn side_view(lab: &LabContext) -> Html {
     }
 }
 
-/// In an exercise with two runs, shows whether this run must fail or pass, and its latest
-/// violation.
+/// In a two-run exercise, shows whether this run is required to fail or to pass, along with its
+/// most recent property violation.
 fn exercise_requirement(lab: &LabContext) -> Html {
     let is_first = lab.session.side() == Side::First;
     let violated = lab.session.read(|session| {

@@ -1,5 +1,5 @@
-//! The goal checklist, with a round slot for each required node and a square slot for each of the
-//! student's actions.
+//! The goal checklist. Progress is shown as slots: a circle for each required node and a square for
+//! each student action.
 
 use quorate_proto::{Argument, Language};
 use quorate_sim::Scheduled;
@@ -16,12 +16,13 @@ const SLOTS_MAX: usize = 7;
 /// A row of the checklist.
 struct Row<'a> {
     label: String,
-    /// The progress on the row's clause. `None` until the clause's phase of the goal begins.
+    /// The progress toward satisfying this row's goal clause. `None` until the goal phase that
+    /// contains the clause begins.
     count: Option<&'a Count>,
-    /// True if the clause's phase is over. The count then no longer reflects the current cluster
-    /// state.
+    /// True if the goal phase that contains the clause has ended. `count` then no longer reflects
+    /// the current cluster state.
     is_finished: bool,
-    /// True if the row's clause holds, but not yet for the required duration.
+    /// True if the clause is satisfied but has not yet held for the required duration.
     is_holding: bool,
 }
 
@@ -46,7 +47,7 @@ fn checklist<'a>(exercise: &Exercise, progress: &'a Progress, language: Language
     rows
 }
 
-/// Renders the goal checklist and a row for the actions used.
+/// Renders the goal checklist, followed by a row that shows how many actions the student has used.
 pub(super) fn goal_rows(
     lab: &LabContext,
     exercise: &Exercise,

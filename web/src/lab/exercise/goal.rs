@@ -1,8 +1,7 @@
 //! Tracks progress toward an exercise goal and detects when the exercise is solved.
 //!
 //! Runs are deterministic, so each list of actions is graded once, ahead of playback. The grading
-//! result determines when playback pauses. The checklist looks up its state in that result by
-//! playback time.
+//! result determines when playback pauses, and provides the checklist state for any playback time.
 
 use std::rc::Rc;
 
@@ -25,7 +24,7 @@ use crate::state::AppAction;
 use crate::text::exercise as texts;
 use crate::widgets::{Icon, icon};
 
-/// The minimum amount of simulated time that is graded ahead of playback.
+/// The minimum span of simulated time to grade beyond the current playback time.
 const LOOK_AHEAD: Tick = 5 * SECOND;
 
 #[derive(Properties, PartialEq)]
@@ -151,12 +150,12 @@ fn success_message(lab: &LabContext, exercise: &Exercise, solution: &Solution) -
     }
 }
 
-/// The reason that the current attempt does not solve the exercise.
+/// The reason why the current attempt does not solve the exercise.
 #[derive(PartialEq, Debug)]
 enum UnsolvedReason {
-    /// The goal is not reached, but further actions may reach it.
+    /// The goal has not been reached, but the student can still reach it with further actions.
     Incomplete,
-    /// The goal is not reached, and the student has used all allowed actions.
+    /// The goal has not been reached, and the student has no actions left.
     OutOfActions,
     /// The deadline has passed.
     OutOfTime,

@@ -66,8 +66,8 @@ fn open_attempt(
     );
 }
 
-/// Returns the key that identifies an assignment in saved progress and in messages to the embedding
-/// course page.
+/// Returns the key that identifies an assignment in saved progress and in messages to the host page
+/// when the app is embedded.
 fn assignment_key(assignment: &Assignment) -> String {
     assignment.id.as_deref().map_or_else(|| assignment.title().to_owned(), builtin_key)
 }

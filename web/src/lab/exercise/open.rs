@@ -1,4 +1,4 @@
-//! Loads built-in exercises, and shared lessons that contain questions, tasks or goals.
+//! Loads built-in exercises and shared lessons that contain questions, tasks or goals.
 
 use quorate_catalog::BuiltinExercise;
 use quorate_proto::{Language, Phrase};
@@ -11,10 +11,10 @@ use crate::platform::deferred::OpenedLesson;
 use crate::state::Source;
 use crate::text::exercise as texts;
 
-/// Opens a source as a lesson or an exercise. If the lesson content is invalid, opens the scenario
-/// as a plain run. Returns `None` if the source contains no lesson.
+/// Opens `source` as a lesson or an exercise. If the lesson content is invalid, opens the scenario
+/// as a plain run. Returns `None` if `source` contains no lesson.
 pub(crate) fn open_lesson(source: &Source) -> Option<OpenedLesson> {
-    // The language is irrelevant because none of the assignment's text is retained.
+    // Any language will do, because the assignment's localized text is discarded.
     let language = Language::default();
     let (scenario, note) = match source.example() {
         Some((BuiltinExercise::GROUP, id)) => (LIBRARY.builtin(id, language).ok()?.handout(), None),
@@ -56,7 +56,7 @@ pub(crate) fn open_lesson(source: &Source) -> Option<OpenedLesson> {
             scenario.second_run =
                 exercise.scenario(exercise.student_actions(&scenario.actions)).second_run;
             let opens_at = Some(end.max(Timestamp::at(exercise.start)));
-            // A digest is valid only for the end time at which it was recorded.
+            // A trace digest is valid only for the end time at which it was recorded.
             scenario.digest = scenario.digest.filter(|_| scenario.end == opens_at);
             scenario.end = opens_at;
             opened.task_start = Some(exercise.start);

@@ -9,7 +9,8 @@ use crate::lab::lesson::{Achievement, report};
 use crate::text::exercise as texts;
 use crate::widgets::{Icon, icon};
 
-/// Renders the assignment's question at `position`. Only the first answer is graded.
+/// Renders the question at index `position` in the assignment. Only the student's first answer is
+/// graded.
 pub(super) fn graded_question(lab: &LabContext, assignment: &Assignment, position: usize) -> Html {
     let Some(current_question) = assignment.lesson.questions().nth(position) else {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The lesson card content for a custom step.
+//! The content of the lesson card for a user-authored step.
 
 use quorate_story::{AuthoredStep, StepText, Task};
 use yew::{Html, component, html, use_effect_with};

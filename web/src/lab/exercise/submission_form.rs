@@ -1,4 +1,4 @@
-//! The submission form: the student's name and a link to copy.
+//! The submission form, where the student enters a name and copies the submission link.
 
 use std::rc::Rc;
 
@@ -33,7 +33,8 @@ pub(crate) struct Attempt {
     pub(crate) tick: Tick,
 }
 
-/// Shows how to submit a solved exercise: as its own link, or as part of an assignment.
+/// Renders the submission controls for a solved exercise, which is submitted either as a standalone
+/// link or as part of an assignment.
 #[component]
 pub(super) fn SolvedExercise(attempt: &Attempt) -> Html {
     let (lab, is_item) = (use_lab(), assignment_item().is_some());
@@ -49,8 +50,9 @@ pub(super) fn SolvedExercise(attempt: &Attempt) -> Html {
     }
 }
 
-/// Saves a solution without the student's name, and reports it to the embedding course page. The
-/// report is repeated when the name changes, so that the page always has the complete link.
+/// Saves the solution without the student's name. If the app is embedded, also reports the solution
+/// to the host page. The report is sent again whenever the name changes, so that the host page
+/// always has an up-to-date submission link.
 #[hook]
 fn use_solution_report(lab: &LabContext, attempt: &Attempt, is_solved: bool) {
     let Attempt { assignment, actions, tick } = attempt;
@@ -71,7 +73,8 @@ fn use_solution_report(lab: &LabContext, attempt: &Attempt, is_solved: bool) {
 fn SubmissionForm(Attempt { assignment, actions, tick }: &Attempt) -> Html {
     let lab = use_lab();
     let current = submission(&lab);
-    // The link stores the name without trailing spaces, but the input must keep them during typing.
+    // Keep the name in local state, because the link strips trailing spaces and the input field
+    // must preserve them while the user types.
     let name = use_state_eq(|| current.name.clone());
     let oninput = {
         let (lab, name) = (lab.clone(), name.setter());
@@ -110,8 +113,8 @@ pub(super) fn QuizResult(attempt: &Attempt) -> Html {
     html! { <div class="quiz-result" ref={result}>{ quiz_result(&lab, attempt, &marks) }</div> }
 }
 
-/// Offers to submit the answers to a lesson's questions. The form opens in a dialog, because the
-/// lesson card may have no room for it. The lesson's Finish button also opens the dialog.
+/// Renders a button for submitting the answers to a lesson's questions. The form opens in a dialog,
+/// because it may not fit on the lesson card. The lesson's Finish button also opens the dialog.
 #[component]
 pub(super) fn SubmitAnswers(attempt: &Attempt) -> Html {
     let lab = use_lab();
@@ -138,7 +141,8 @@ pub(super) fn SubmitAnswers(attempt: &Attempt) -> Html {
     }
 }
 
-/// Returns whether each answer is correct, and reports the quiz as solved if all of them are.
+/// Returns whether each question was answered correctly (`None` if unanswered). If all answers are
+/// correct, reports the quiz as solved.
 #[hook]
 fn use_marks(lab: &LabContext, attempt: &Attempt) -> Vec<Option<bool>> {
     let marks = submission(lab).marks(&attempt.assignment.lesson);

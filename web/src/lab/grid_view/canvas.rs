@@ -13,20 +13,21 @@ use crate::lab::rendering::OverlayMargins;
 use crate::session::Session;
 use crate::state::Theme;
 
-/// Minimum width at which cells are drawn as circles. Smaller cells are squares, which stay crisp.
+/// Minimum width at which cells are drawn as circles. Smaller cells are drawn as squares, which
+/// look sharper at that size.
 const CIRCLE_WIDTH_MIN: f64 = 8.0;
 /// Maximum pitch (distance between cell centers) at which cells are drawn without gaps.
 const GAPLESS_PITCH_MAX: f64 = 2.0;
 /// Height of the legend below the grid, in pixels.
 const LEGEND_HEIGHT: f64 = 28.0;
 
-/// A run's grid and the state of its canvas.
+/// The grid scene for a run, and the state of the canvas that displays it.
 pub(super) struct GridCanvas {
     pub(super) scene: GridScene,
     canvas: NodeRef,
     size: (u32, u32),
     context: Option<CanvasRenderingContext2d>,
-    /// The branch index and event count that the grid reflects.
+    /// The timeline branch index and event count at the last update of the grid.
     synced_to: Option<(usize, u64)>,
     theme: Option<(Theme, bool)>,
     /// True immediately after a cut gesture, so that the click event that ends the drag does not
@@ -56,8 +57,8 @@ impl GridCanvas {
         }
     }
 
-    /// Updates the grid to the current playback time. If time has only moved forward, checks only
-    /// the nodes that had events.
+    /// Updates the grid to the current playback time. If playback has moved forward on the same
+    /// branch, only nodes with new events are updated.
     pub(super) fn sync(&mut self, session: &Session) {
         let (world, timeline) = (session.world(), session.timeline());
         let now = (timeline.current(), world.events());
@@ -131,7 +132,7 @@ impl GridCanvas {
         context.fill();
     }
 
-    /// Resets the canvas to match the device pixel ratio, and reads the cell colors from the
+    /// Resizes the canvas to match the device pixel ratio, and reads the cell colors from the
     /// legend.
     fn init_context(&mut self) -> Option<CanvasRenderingContext2d> {
         let canvas = self.canvas.cast::<HtmlCanvasElement>()?;
@@ -166,8 +167,9 @@ pub(super) fn cell_width(cell: GridCell, pitch: f64) -> f64 {
     (full_width * scale).round().max(1.0)
 }
 
-/// Returns the nodes that had events after event `since`. Returns `None` if those events are no
-/// longer retained, or if one of them is an action, because an action can affect any node.
+/// Returns the nodes at which events occurred after event number `since`. Returns `None` if those
+/// events are no longer retained, or if one of them is an action, because an action can affect any
+/// node.
 fn affected_nodes(session: &Session, since: u64) -> Option<Vec<NodeId>> {
     let events = &session.timeline().window().events;
     let now = session.world().events();

@@ -1,4 +1,4 @@
-//! The form that sets the message loss rate of one link.
+//! The form that sets the message loss rate of one network link.
 
 use quorate_proto::{NodeId, Ratio};
 use quorate_sim::{Action, Group, World};

@@ -53,12 +53,14 @@ pub(crate) fn ActionForm(props: &ActionFormProps) -> Html {
     }
 }
 
-/// Renders a form as a collapsed section of a panel, if the current exercise allows it.
+/// Renders a form as a collapsible panel section. Returns `None` if the current exercise forbids
+/// all of the form's actions.
 pub(crate) fn folded_form(lab: &LabContext, kind: FormKind) -> Option<Html> {
     action_kinds(kind).iter().any(|it| lab.allows(*it)).then(|| html! { <FoldedForm {kind} /> })
 }
 
-/// The form is mounted only while it is open, because panels re-render during playback.
+/// A collapsible form. It is mounted only while expanded, because panels re-render continuously
+/// during playback.
 #[component]
 fn FoldedForm(&ActionFormProps { kind, .. }: &ActionFormProps) -> Html {
     let lab = use_lab();
@@ -66,7 +68,7 @@ fn FoldedForm(&ActionFormProps { kind, .. }: &ActionFormProps) -> Html {
     let ontoggle = is_open.setter().to_callback().reform(|event: Event| {
         event.target_dyn_into::<Element>().is_some_and(|it| it.has_attribute("open"))
     });
-    // The key resets the form when the user selects another node or link.
+    // Changing the component key resets the form when the user selects another node or link.
     let key = match kind {
         FormKind::LinkLoss(from, to) => format!("{from}-{to}"),
         FormKind::SlowDisk(node) | FormKind::NodeSettings(node) => node.to_string(),
@@ -104,7 +106,7 @@ pub(super) const fn action_kinds(kind: FormKind) -> &'static [ActionKind] {
     }
 }
 
-/// The actions that a form's input describes, or a validation message.
+/// The result of validating a form: the actions to apply, or an error message.
 type Validated = Result<Vec<Action>, &'static Phrase<0>>;
 
 /// Renders the footer of a form: a description of the action or a validation message, and the
@@ -146,8 +148,8 @@ fn footer<D: 'static>(
     }
 }
 
-/// Returns the options of a drop-down list of nodes. If `any` is given, the list starts with an
-/// option that has this label and an empty value. The list then also includes the clients.
+/// Returns the options for a node drop-down list. If `any` is given, the list also includes the
+/// clients, and starts with a wildcard option whose label is `any` and whose value is empty.
 pub(crate) fn endpoint_options(
     lab: &LabContext,
     any: Option<&'static Phrase<0>>,
@@ -160,12 +162,12 @@ pub(crate) fn endpoint_options(
     any.into_iter().chain(endpoints).collect()
 }
 
-/// Parses the value of one of the [`endpoint_options`].
+/// Parses an option value returned by [`endpoint_options`].
 pub(crate) fn parse_endpoint(value: &str) -> Option<NodeId> {
     NodeId::parse_prefix(value).map(|(id, _)| id)
 }
 
-/// Returns the value of the option for an endpoint.
+/// Returns the drop-down option value for an endpoint.
 pub(crate) fn endpoint_value(endpoint: Option<NodeId>) -> String {
     endpoint.map_or_else(String::new, |id| id.to_string())
 }

@@ -19,7 +19,8 @@ pub(super) struct PartitionFormProps {
 struct Draft(Vec<usize>);
 
 impl Draft {
-    /// Puts each node into the group of the first node that it is connected to.
+    /// Derives the groups from the current connectivity. Each node joins the first group whose
+    /// first member it can reach in both directions, or starts a new group.
     fn from_links(world: &World) -> Self {
         let mut first_members: Vec<NodeId> = Vec::new();
         let groups = (0..world.setup().nodes).map(NodeId::new).map(|node| {
@@ -32,7 +33,7 @@ impl Draft {
         Self(groups.collect())
     }
 
-    /// Returns the actions that replace the current cuts with this partition.
+    /// Returns the actions that heal any cut links and then create this partition.
     fn actions(&self, world: &World) -> Validated {
         let members = |group| {
             let nodes = (0..).map(NodeId::new).zip(&self.0);

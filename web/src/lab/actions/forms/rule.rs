@@ -1,4 +1,4 @@
-//! The form that adds a rule for future messages.
+//! The form that adds a fault injection rule, which drops, delays or duplicates future messages.
 
 use quorate_proto::{NodeId, Phrase};
 use quorate_sim::{Action, Group, MessageFault, MessagePattern, MessageRule, World, message_kinds};

@@ -11,12 +11,14 @@ use crate::lab::context::LabContext;
 use crate::text::{editor as texts, exercise};
 use crate::widgets::{NumberField, SelectField, Switch, TextBox};
 
-/// The number of recent operations per client to suggest.
+/// The maximum number of each client's recent operations to use in suggested goals.
 const OPERATIONS_MAX: usize = 3;
-/// An operation that is always suggested, for goals in which the student sends the request.
+/// An operation that is always included in the suggestions, for goals that require the student to
+/// send the request.
 const NEW_OPERATION: Operation = Operation::Set { key: Key::X, value: 8 };
 
-/// Renders the condition, action limit, hint and explanation, with advanced options collapsed.
+/// Renders the fields for the goal condition, action limit, hint and explanation. Advanced options
+/// are collapsed.
 pub(super) fn goal_form(
     lab: &LabContext,
     goal: &AuthoredGoal,
@@ -73,8 +75,8 @@ pub(super) fn goal_form(
     }
 }
 
-/// Returns the goal conditions that can be used in this run, with their labels. If a condition
-/// already holds, its label says so.
+/// Returns the goal conditions that can be used in this run, with their labels. Conditions that
+/// already hold are marked in the label.
 fn suggestions(world: &World, count: u64, language: Language) -> Vec<(String, String)> {
     let setup = world.setup();
     if setup.nodes > NODES_MAX {

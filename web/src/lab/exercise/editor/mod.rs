@@ -21,7 +21,8 @@ use crate::widgets::{CopyField, Icon, LocalLinkWarning, icon};
 use preview::Preview;
 use step_form::step_form;
 
-/// The number of link characters reserved for a student's name and actions.
+/// The number of characters of the link length limit that are reserved for the student's name and
+/// actions.
 const SOLUTION_RESERVE: usize = 1_000;
 const HEADING_ID: &str = "writer-heading";
 
@@ -134,8 +135,8 @@ fn step_item(lab: &LabContext, draft: &Draft, index: usize, onchange: &Callback<
     }
 }
 
-/// True if the step has text that a scenario cannot store, because it belongs to a question, an
-/// answer or a goal that is still blank.
+/// True if the step contains text that cannot be saved in a scenario because the associated
+/// question, answer or goal condition is still blank.
 fn has_unsaved_text(step: &AuthoredStep) -> bool {
     let is_blank = |text: &str| text.trim().is_empty();
     match &step.task {
@@ -170,8 +171,9 @@ fn student_scenario(lab: &LabContext, draft: &AuthoredLesson) -> Result<Scenario
     }
 }
 
-/// Renders a button that adds the lesson to the assignment in the composer. It includes the actions
-/// after the goal, because the composer uses them as the teacher's solution.
+/// Renders a button that adds the lesson to the assignment being edited in the assignment composer.
+/// Actions after the goal step are included, because the composer uses them as the reference
+/// solution.
 fn add_to_assignment(lab: &LabContext) -> Html {
     let (session, dispatcher) = (lab.session.clone(), lab.app.dispatcher());
     button(Icon::Plus, lab.tr(&texts::ADD_TO_ASSIGNMENT), move || {

@@ -1,4 +1,4 @@
-//! Previews the step being edited as students will see it.
+//! Shows the step being edited as it will appear to students.
 
 use quorate_proto::Argument;
 use quorate_proto::time::SECOND;

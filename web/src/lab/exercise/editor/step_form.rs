@@ -47,8 +47,8 @@ pub(super) fn step_form(
                 oninput={edit(step, onchange, |step, text| step.text = text)} />
             <SelectField label={lab.tr(&texts::HIGHLIGHT)} {options} onchange={set_target}
                 value={step.about.map(|node| node.to_string()).unwrap_or_default()} />
-            // A step with a goal ends the guided part of the lesson. From then on, the student
-            // chooses which panel to show.
+            // A step with a goal ends the guided part of the lesson. After that, the student
+            // chooses which panel to show, so this switch is omitted.
             if !matches!(step.task, Task::Goal(_)) {
                 <Switch label={lab.tr(&texts::SHOWS_LOGS)} on={step.shows_logs}
                     onchange={edit(step, onchange, |step, on| step.shows_logs = on)} />
