@@ -1,4 +1,4 @@
-//! The results of custom protocols that must be equal natively and on wasm.
+//! Runs custom protocols to produce results that must be identical natively and on wasm.
 
 use std::fmt::Write;
 
@@ -13,10 +13,11 @@ const PROTOCOLS: [(&str, &str); 2] = [
     ("flooding", include_str!("../crates/engine/script/tests/protocols/flooding.rhai")),
     ("key-value store", include_str!("../crates/engine/script/tests/protocols/raft.rhai")),
 ];
-/// One script per line. Under Node.js, they also show that the limits fit wasm's stack.
+/// Rhai programs that exceed the sandbox limits, one per line. Under Node.js, they also verify that
+/// the limits are reached before the wasm stack overflows.
 const RUNAWAY_SCRIPTS: &str = include_str!("../crates/engine/script/tests/protocols/runaway.txt");
 
-/// Returns one line per random run, model checking run, link and runaway script.
+/// Returns one line for each randomized run, model checking run, scenario link and runaway program.
 pub(crate) fn results() -> String {
     let mut lines = String::new();
     for (name, code) in PROTOCOLS {
@@ -35,7 +36,7 @@ pub(crate) fn results() -> String {
     }
     for (number, line) in (1..).zip(RUNAWAY_SCRIPTS.lines()) {
         let Some((code, _)) = line.split_once(" // ") else { continue };
-        let protocol = quorate_script::compile(code).expect("the script should compile");
+        let protocol = quorate_script::compile(code).expect("the Rhai source should compile");
         let mut run = Run::new(&Setup { nodes: 1, ..Setup::new(protocol, 1) }, &[]);
         run.run_until(Timestamp::at(2_000_000), u64::MAX, &mut Record::default());
         let mut violations = run.world().verdicts().iter().filter_map(|it| it.site?.text);

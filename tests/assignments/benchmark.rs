@@ -31,7 +31,7 @@ fn write_benchmark_classes() {
     let published = publish(&items);
     let directory = Path::new(env!("CARGO_TARGET_TMPDIR"));
     let write = |name: &str, text: &str| {
-        std::fs::write(directory.join(name), text).expect("a writable directory");
+        std::fs::write(directory.join(name), text).expect("the directory should be writable");
     };
     write("benchmark.toml", &format!("version = 1\ntitle = 'Homework'\n{items}"));
     let mut class = "Name,ID number,Link\n".to_owned();

@@ -22,7 +22,7 @@ pub(crate) const CATALOG: Catalog = Catalog {
     },
 };
 
-/// Publishes a teacher's file that consists of a header and `items`.
+/// Publishes an assignment definition that consists of a header and `items`.
 pub(crate) fn publish(items: &str) -> Published {
     let assignment = Assignment::read(&format!("version = 1\ntitle = 'Homework'\n{items}"));
     assignment.and_then(|it| it.publish(&CATALOG)).unwrap_or_else(|error| panic!("{error}"))
@@ -67,7 +67,8 @@ pub(crate) fn new_submission(published: &Published, student_id: &str, name: &str
     submission
 }
 
-/// Translates actions for the original exercise into a student's variant, and records them.
+/// Maps actions written for the original exercise to the student's variant, and stores them in the
+/// submission.
 pub(crate) fn solve(published: &Published, submission: &mut Submission, item: usize, text: &str) {
     let task = tasks(published, &submission.student_id).swap_remove(item);
     let exercise = exercise(&task);
@@ -79,12 +80,12 @@ pub(crate) fn solve(published: &Published, submission: &mut Submission, item: us
     submission.answer_mut(&task.id).solution = Some(Solution::new(exercise, &actions, 5 * SECOND));
 }
 
-/// Grades inputs that are given as pairs of a file name and text.
+/// Grades the given files. Each file is a pair of its name and its contents.
 pub(crate) fn grade_files(published: &Published, files: &[(&str, &str)]) -> Gradebook {
     grade_with_scores(published, files, None)
 }
 
-/// Like [`grade_files`], but also imports the scores in an exported gradebook.
+/// Like [`grade_files`], but also imports the scores from an exported gradebook.
 pub(crate) fn grade_with_scores(
     published: &Published,
     files: &[(&str, &str)],
@@ -110,8 +111,8 @@ pub(crate) fn grade(published: &Published, text: &str) -> Gradebook {
 /// An assignment with every type of item except labs. It is worth 13.5 points.
 pub(crate) const HOMEWORK: &str = include_str!("homework.toml");
 
-/// Publishes [`HOMEWORK`] without the solution to its custom exercise, which skips the slow search
-/// for variants.
+/// Publishes [`HOMEWORK`] without the solution to its custom exercise. Omitting the solution skips
+/// the slow search for variants.
 pub(crate) fn homework() -> Published {
     let assignment = Assignment::read(&HOMEWORK.replace("137 fire B election\n", ""));
     assignment.and_then(|it| it.publish(&CATALOG)).expect("a valid assignment")

@@ -1,4 +1,4 @@
-//! Copies are flagged, and independent solutions are not.
+//! Tests of plagiarism detection: copied solutions are flagged, and independent solutions are not.
 
 use quorate_assignment::{FlagKind, Gradebook, Response};
 use quorate_proto::Language::English;
@@ -13,7 +13,8 @@ fn flagged_rows(book: &Gradebook) -> Vec<usize> {
     (0..book.rows().len()).filter(is_flagged).collect()
 }
 
-/// Grades solutions to a single exercise, and returns the lines that each is reported to match.
+/// Grades solutions to a single exercise. For each solution, returns the line number of the
+/// solution that it is flagged as copying, if any.
 fn copies_of(solutions: &[&str]) -> Vec<Option<usize>> {
     let links = solutions.iter().enumerate().map(|(student, actions)| {
         format!(
@@ -45,8 +46,8 @@ fn single_exercises_are_flagged_only_on_evidence() {
 #[test]
 fn large_class_has_only_the_translated_copy_flagged() {
     let published = publish("[[item]]\nexercise = 'exercise/two-leaders'");
-    // Students pause after a whole number of animation frames, so individual action times often
-    // coincide.
+    // Students pause the simulation after a whole number of animation frames, so individual action
+    // times often coincide.
     let frames = |student, draw| below(Random::new(student).draw(Purpose::Choice, 0, 0, draw), 60);
     let solution = |student: u64| {
         let times = [0, 1, 2].map(|step| 300_101 + 833 * (60 * step + frames(student, step)));

@@ -1,4 +1,4 @@
-//! The teacher's file, the student's copy, saved progress and submissions.
+//! Tests of the formats for assignment definitions, student links, saved progress and submissions.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -40,7 +40,7 @@ fn graded_copy_does_not_depend_on_the_key() {
     let graded = token(&assignment);
     let content = decompress(&graded);
     assert!(content.contains("Who leads?") && !content.contains("SECRET"), "{content}");
-    assert!(!content.contains("fire B"), "the solution is in {content}");
+    assert!(!content.contains("fire B"), "the student link reveals the solution: {content}");
     let changes = [
         ("correct = [2]", "correct = [1]"),
         ("correct = [1, 3]", "correct = [4]"),
@@ -193,7 +193,7 @@ fn id_of_a_deleted_item_is_not_reused() {
     assert_eq!(ids, ["1", "2", "3", "4", "essay", "6", "8"]);
 }
 
-/// Returns a question about a run, as students receive it.
+/// Returns a question about a run, in the form that students receive.
 fn question_about(run: &str, mode: &str) -> TaskQuestion {
     let published = publish(&format!(
         "mode = '{mode}'\n[[item]]\nquestion = 'Why?'\ntype = 'text'\nrun = '''{run}'''"

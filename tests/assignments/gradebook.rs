@@ -1,4 +1,4 @@
-//! Grading a class, and exporting the result.
+//! Tests of grading a class and exporting the gradebook.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -12,8 +12,8 @@ use crate::common::{
     CATALOG, grade, grade_files, grade_with_scores, homework, new_submission, publish, solve,
 };
 
-/// Answers every item of the homework correctly. The free-text answer is worth another four points
-/// once it is scored.
+/// Returns a submission that answers every homework item correctly. The free-text answer is worth
+/// another four points once it is scored manually.
 fn correct(published: &Published, student_id: &str, name: &str) -> Submission {
     let mut submission = new_submission(published, student_id, name);
     solve(published, &mut submission, 0, "300001u cut B-ACDE");
@@ -167,7 +167,7 @@ fn scores_count_only_if_the_teacher_imports_them() {
 
     let import = |scores: &str| grade_with_scores(&published, &[], Some(scores));
     assert_eq!(summary(&import(&forged)), ["Ada|Graded|13.5"]);
-    // The ignored score does not come back through the teacher's own export.
+    // Exporting and reimporting the gradebook does not restore the ignored score.
     assert_eq!(summary(&import(&book.to_csv(CsvFormat::Full))), ["Ada|Graded|9.5"]);
     assert!(import(&ada).notes().iter().any(|note| note.contains("no scores to import")));
 }
@@ -336,7 +336,7 @@ fn on_timer(name) {
 }
 '''"#,
     );
-    // The code refers to B by its index, so no variant may rename that node.
+    // The Rhai source refers to node B by its index, so no variant may rename that node.
     let variant = |id: usize| published.student_copy().variant(0, &id.to_string(), &CATALOG);
     assert!((1..40).all(|id| variant(id).is_some_and(|it| it.rename("B") == "B")));
     assert!((1..40).any(|id| variant(id).is_some_and(|it| it.rename("A") == "C")));

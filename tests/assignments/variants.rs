@@ -1,4 +1,5 @@
-//! Checks that variants are solvable, equally hard, described correctly, and resistant to copying.
+//! Checks that exercise variants are solvable, equally hard, described correctly, and resistant to
+//! plagiarism.
 
 use std::collections::BTreeSet;
 
@@ -18,7 +19,8 @@ fn goal_ids() -> impl Iterator<Item = &'static str> {
     exercises().filter(|it| !it.is_quiz()).map(|it| it.id)
 }
 
-/// Returns a student's variant of the first item, with the translated attempt.
+/// Returns a student's variant of the first item, along with the actions of `attempt` mapped to
+/// that variant.
 fn translate(published: &Published, student: usize, attempt: &str) -> (Exercise, Vec<Scheduled>) {
     let id = (1000 + student).to_string();
     let exercise = exercise(&tasks(published, &id)[0]).clone();
@@ -32,8 +34,7 @@ fn solves(exercise: &Exercise, actions: &[Scheduled], until: Tick) -> bool {
         && exercise.judge(actions, until).solved().is_some()
 }
 
-/// For each variant of the first item, returns the number of a student who is assigned that
-/// variant.
+/// Returns one student index for each variant of the first item.
 fn one_student_per_variant(published: &Published) -> Vec<usize> {
     let mut seen = BTreeSet::new();
     let variant = |student: &usize| {
@@ -63,9 +64,9 @@ fn every_builtin_variant_accepts_the_solution_and_rejects_wrong_attempts() {
     }
 }
 
-/// Counts how many of `count` students fail if they copy from the next student. The first count is
-/// for submitting that student's answer unchanged. The second is for repeating the actions at the
-/// same offsets from the start of their own variant.
+/// Returns how many of `count` students fail if each copies from the next student, for two ways of
+/// copying. The first way is to submit the other student's answer unchanged. The second is to
+/// repeat its actions at the same time offsets from the start of the copier's own variant.
 fn failed_copies(id: &str, count: usize) -> [usize; 2] {
     let published = publish(&format!("[[item]]\nexercise = 'exercise/{id}'"));
     let class: Vec<_> =
@@ -94,7 +95,7 @@ fn copied_solutions_fail_for_most_classmates() {
     }
 }
 
-/// Prints the figures in `docs/teaching.md`.
+/// Prints the plagiarism failure rates reported in `docs/teaching.md`.
 #[test]
 #[ignore = "measurement"]
 fn measure_copy_failures() {
@@ -104,8 +105,9 @@ fn measure_copy_failures() {
     }
 }
 
-/// Prints the lines for exercises that `crates/catalog/src/exercises/variants.txt` lacks. Existing
-/// lines must not change, because submissions depend on them.
+/// Generates entries for the exercises that are missing from
+/// `crates/catalog/src/exercises/variants.txt`, and prints them. Existing entries must not change,
+/// because submissions depend on them.
 #[test]
 #[ignore = "generator"]
 fn generate_missing_variants() {
@@ -155,7 +157,7 @@ fn task_text_names_the_actual_leader_in_both_languages() {
     assert_eq!(leaders.len(), 5);
 }
 
-/// The leader of this run depends on the seed, not on a scripted action.
+/// An exercise whose leader is determined by the seed, not by a scripted action.
 const CUSTOM: &str = "[[item]]
 text = 'Start by looking at C.'
 exercise = '''

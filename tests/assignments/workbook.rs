@@ -1,4 +1,4 @@
-//! Reading .xlsx workbooks.
+//! Tests of the .xlsx parser.
 
 use quorate_assignment::{is_workbook, read_workbook};
 

@@ -29,8 +29,10 @@ pub(crate) fn workbook(rows: &[u8], shared: &str) -> Vec<u8> {
         ("xl/sharedStrings.xml", format!("<sst><si><t>{shared}</t></si></sst>").into_bytes()),
         ("xl/sheet1.xml", sheet),
     ] {
-        archive.start_file(name, SimpleFileOptions::default()).expect("a new entry");
-        archive.write_all(&content).expect("writing to memory succeeds");
+        archive
+            .start_file(name, SimpleFileOptions::default())
+            .expect("the archive entry should be created");
+        archive.write_all(&content).expect("writing to memory cannot fail");
     }
-    archive.finish().expect("writing to memory succeeds").into_inner()
+    archive.finish().expect("writing to memory cannot fail").into_inner()
 }

@@ -1,4 +1,4 @@
-//! Accuracy of the UI's statements about protocols and runs.
+//! Tests that the UI describes protocols and runs accurately.
 
 use crate::lab::{IDLE_CLUSTER, open};
 use crate::page::{Page, Visit};

@@ -13,7 +13,7 @@ use crate::sync::{CommittedLog, Repair, Synchronization};
 use crate::zxid::Zxid;
 use crate::{meta, rules};
 
-/// The state of a follower or an observer that has a leader.
+/// The state of a follower or observer after it has chosen a leader.
 #[derive(Clone, Hash, Debug)]
 pub(crate) struct Learner {
     /// The leader that this server follows.
@@ -80,7 +80,8 @@ impl Zab {
         }
     }
 
-    /// Handles LEADERINFO. Accepts the epoch unless a higher one has already been accepted.
+    /// Handles LEADERINFO. Accepts the proposed epoch unless a higher epoch has already been
+    /// accepted.
     fn on_leader_info(&mut self, epoch: u32, cx: &mut Cx<'_, Self>) {
         let accepted = accepted_epoch(cx);
         let last_zxid = self.committed_log.last();
@@ -114,8 +115,9 @@ impl Zab {
         learner.received = Some(received.clone());
     }
 
-    /// Handles NEWLEADER: persists the history, then `currentEpoch`, and then sends the ACK. This
-    /// order ensures that a crash never leaves a `currentEpoch` that is newer than the history.
+    /// Handles NEWLEADER: persists the history, then persists `currentEpoch`, and finally sends the
+    /// ACK. This order ensures that a crash never leaves a `currentEpoch` that is newer than the
+    /// history.
     fn on_new_leader(&mut self, epoch: u32, cx: &mut Cx<'_, Self>) {
         let learner = self.role.learner();
         if learner.epoch != epoch {
@@ -183,7 +185,7 @@ impl Zab {
         self.reset_state_if_needed(cx);
     }
 
-    /// Resets the state machine to the snapshot if the applied slot is outside the new log.
+    /// Resets the state machine to the snapshot if the last applied slot is outside the new log.
     pub(crate) fn reset_state_if_needed(&mut self, cx: &Cx<'_, Self>) {
         let log = &cx.durable().log;
         if !(log.snapshot.slot..=log.last_slot()).contains(&self.applied_slot) {
@@ -265,7 +267,8 @@ impl Zab {
         }
     }
 
-    /// Starts a new election after a timeout waiting for the leader or for a quorum of learners.
+    /// Starts a new election when the server times out waiting for the leader or for a quorum of
+    /// learners.
     pub(crate) fn on_timeout(&mut self, cx: &mut Cx<'_, Self>) {
         let me = cx.me;
         match &self.role {
@@ -309,7 +312,8 @@ impl Zab {
         }
     }
 
-    /// Completes a read. Everything committed before the request has now been applied locally.
+    /// Completes a read after a sync. Every transaction committed before the request has now been
+    /// applied locally.
     pub(crate) fn on_synced(&mut self, request: RequestId, cx: &mut Cx<'_, Self>) {
         let is_match = |command: &&Command| command.id == request;
         if let Some(command) = self.pending_requests.get(&request.client).filter(is_match).copied()

@@ -59,8 +59,8 @@ pub enum Message {
         /// The epoch.
         epoch: u32,
     },
-    /// UPTODATE (COMMIT-LD in the paper): a quorum has the history, so the learner can serve
-    /// clients.
+    /// UPTODATE (COMMIT-LD in the paper): a quorum has persisted the initial history, so the
+    /// learner can serve clients.
     UpToDate {
         /// The leader's last committed zxid.
         committed: Zxid,
@@ -82,7 +82,7 @@ pub enum Message {
     Inform(Transaction),
     /// REQUEST: a learner forwards a client's write to the leader.
     Request(Command),
-    /// SYNC: a learner requests a reply that is ordered after all commits so far.
+    /// SYNC: a learner asks the leader for a reply that is ordered after all earlier commits.
     Sync {
         /// The pending client read.
         request: RequestId,
@@ -123,7 +123,7 @@ pub enum ServerState {
     Leading,
 }
 
-/// A vote. Votes are compared field by field, in this order.
+/// A vote. Votes are compared field by field, in declaration order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Vote {
     /// The candidate's `currentEpoch` (`peerEpoch`).

@@ -1,4 +1,4 @@
-//! ZAB metadata: defaults, known bugs and common misconceptions.
+//! ZAB metadata: defaults, injectable bugs and common misconceptions.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Recipients, Service, Transport};
@@ -48,14 +48,14 @@ quorate_proto::bugs! {
         "Leadership2", "PrefixConsistency", "Integrity", "Agreement", "UniqueZxids"
     ] from "ZOOKEEPER-335, ZOOKEEPER-1081":
         "A server uses the epoch of its last transaction instead of a persisted acceptedEpoch.",
-        "服务器不使用持久化的 acceptedEpoch，而是用最后一个事务的 epoch 代替。";
+        "服务器用最后一个事务的 epoch 代替持久化的 acceptedEpoch。";
     IGNORES_CURRENT_EPOCH = "z2" breaks ["PrimaryIntegrity"] from "ZOOKEEPER-1082":
         "Vote comparison uses the last zxid and ignores currentEpoch.",
-        "比较选票时只看最后的 zxid，忽略 currentEpoch。";
+        "比较选票时只比较最新的 zxid，忽略 currentEpoch。";
     ACKS_BEFORE_WRITING = "z3" breaks ["CommitQuorum", "PersistBeforeSend"]
         from "ZOOKEEPER-3911, ZOOKEEPER-4646":
         "A learner acknowledges NEWLEADER while the leader's history is only in memory.",
-        "Leader 的历史还只在内存中，Learner 就确认 NEWLEADER。";
+        "Leader 发来的历史尚未落盘、只在内存中，Learner 就确认了 NEWLEADER。";
     EPOCH_BEFORE_HISTORY = "z4" breaks [
         "CommittedLogMonotonicity", "LeaderLogCompleteness", "CommittedLogDurability"
     ] from "ZOOKEEPER-4643":
@@ -73,14 +73,14 @@ quorate_proto::bugs! {
         "The leader sends NEWLEADER before the snapshot.",
         "Leader 先发送 NEWLEADER，后发送快照。";
     KEEPS_ABORTED_SNAPSHOT = "z8" breaks ["PersistBeforeSend"] from "ZOOKEEPER-3642":
-        "A server's vote reflects a snapshot that it received but never persisted.",
+        "A server votes with the zxid of a snapshot that it received but never persisted.",
         "服务器收到的快照尚未落盘，却在下一次选举中按该快照的 zxid 投票。";
     DIFF_INSTEAD_OF_TRUNC = "z9" breaks [
         "PrefixConsistency", "TotalOrder", "ProcessConsistency", "CommitQuorum"
     ] from "ZOOKEEPER-1154":
         "The leader sends DIFF instead of TRUNC, so a learner keeps a transaction that the leader \
          never had.",
-        "Leader 该发 TRUNC 时发了 DIFF，Learner 因此保留了 Leader 没有的事务。";
+        "Leader 本应发送 TRUNC，却发送了 DIFF，Learner 因此保留了 Leader 没有的事务。";
     SYNC_SKIPS_COMMITTED_LOG = "z10" breaks [
         "PrefixConsistency", "TotalOrder", "ProcessConsistency"
     ] from "ZOOKEEPER-4925":
@@ -94,8 +94,8 @@ quorate_proto::bugs! {
         "UPTODATE carries the last zxid sent to the learner instead of the last committed zxid.",
         "UPTODATE 携带的是最后发给该 Learner 的 zxid，而不是最后提交的 zxid。";
     COMMITS_OUT_OF_ORDER = "z13" breaks ["NoGap"] from "Leader.java, tryToCommit":
-        "The leader commits a transaction as soon as a quorum has it, even if an earlier one is \
-         uncommitted.",
+        "The leader commits a transaction as soon as a quorum acknowledges it, even if an earlier \
+         one is uncommitted.",
         "事务一得到 Quorum 确认，Leader 就提交，即使更早的事务尚未提交。";
     ACCEPTS_OUT_OF_ORDER = "z14" breaks [
         "PrefixConsistency", "TotalOrder", "LocalPrimaryOrder", "Monotonicity"
@@ -126,10 +126,11 @@ quorate_proto::bugs! {
     SYNC_WITHOUT_QUORUM = "z20" breaks ["FreshAfterSync"] from "ZOOKEEPER-1675, ZOOKEEPER-2136":
         "A leader responds to sync without confirming its leadership with a quorum. ZooKeeper \
          itself behaves this way.",
-        "Leader 不向 Quorum 确认身份就响应 sync。ZooKeeper 就是这样实现的。";
+        "Leader 未向 Quorum 确认自己仍是 Leader，就响应 sync 请求。ZooKeeper 本身就是这样实现的。";
     ACCEPTS_NEWER_CLIENT = "z21" breaks ["SingleSystemImage"] from "ZooKeeperServer.java":
-        "A server accepts a client that has seen a higher zxid than the server has applied.",
-        "客户端见过的 zxid 比服务器已应用的还大，服务器却仍然处理该客户端的请求。";
+        "A server accepts a client that has seen a zxid higher than the server's last applied \
+         zxid.",
+        "客户端见过的 zxid 大于服务器已应用的最大 zxid，服务器却仍然处理该客户端的请求。";
     LEADS_WITHOUT_QUORUM = "z22" breaks ["Progress", "Joining"] from "Leader.java, lead":
         "A leader does not step down when it loses its quorum.",
         "Leader 失去 Quorum 后不退位。";
@@ -140,8 +141,8 @@ quorate_proto::bugs! {
          their logs.",
         "Leader 把历史比自己新的服务器计入 Quorum，随后截断它们的日志。";
     SENDS_EMPTY_STATE = "z24" breaks ["EqualState", "SingleSystemImage"] from "ZOOKEEPER-3114":
-        "A SNAP has the correct zxid but an empty state.",
-        "SNAP 的 zxid 正确，状态却是空的。";
+        "A SNAP message carries the correct zxid but an empty state.",
+        "SNAP 消息中的 zxid 正确，但携带的状态为空。";
 }
 
 // ---- Common misconceptions
@@ -155,19 +156,21 @@ quorate_proto::misconceptions! {
     "ZAB 的所有操作都满足线性一致性。" =>
         "Only writes are linearizable. A read uses one server's local state and may be stale.",
         "只有写入满足线性一致性。读取使用单台服务器的本地状态，可能读到旧数据。";
-    "A server must have the leader's log before it can vote.",
-    "投票之前，日志必须先与 Leader 一致。" =>
-        "The election comes first and compares histories. Logs are synchronized afterward.",
-        "先选举，选举时比较历史；之后才同步日志。";
+    "A server's log must match the leader's before the server can vote.",
+    "服务器的日志必须先与 Leader 一致，才能参与投票。" =>
+        "The servers first elect a leader by comparing their histories. Logs are synchronized \
+         afterward.",
+        "服务器先通过比较历史选出 Leader，然后才同步日志。";
     "The first candidate with a majority wins.",
     "先得到多数票的候选人当选。" =>
         "That is how Raft works. In ZAB, a server switches to any better vote that it receives. \
          Even after a quorum agrees, it waits briefly in case a better vote arrives.",
         "这是 Raft 的做法。ZAB 的服务器收到更优的选票就改投，即使票数已经过半，\
          也会再等一小段时间。";
-    "A new epoch is the previous one plus one.",
-    "新的 epoch 等于上一个 epoch 加一。" =>
-        "A new epoch is higher than every acceptedEpoch in a quorum, so numbers can be skipped.",
+    "A new epoch is always the previous epoch plus one.",
+    "新的 epoch 总是等于上一个 epoch 加一。" =>
+        "A new epoch is higher than every acceptedEpoch in a quorum, so epoch numbers can be \
+         skipped.",
         "新的 epoch 要大于 Quorum 中所有的 acceptedEpoch，因此可能跳号。";
     "There is only one leader at any time.",
     "任何时刻都只有一个 Leader。" =>

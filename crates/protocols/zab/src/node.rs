@@ -1,4 +1,5 @@
-//! A ZAB server: volatile state, client requests and applying committed transactions.
+//! A ZAB server, which maintains the volatile state, handles client requests and applies committed
+//! transactions.
 //!
 //! Leader election is in [`election`](crate::election). The two sides of discovery, synchronization
 //! and broadcast are in [`leader`](crate::leader) and [`learner`](crate::learner).
@@ -118,9 +119,9 @@ impl Protocol for Zab {
             .is_quorum(connected.iter().copied().collect())
     }
 
-    /// Rejects a `finalizeWait` that is too long for `initLimit`. Servers count a quorum of votes
-    /// at different times, and each then waits for `finalizeWait`. If `initLimit` is too short, the
-    /// leader nearly always times out before its learners connect.
+    /// Rejects a `finalizeWait` that is too long for `initLimit`. Servers observe a quorum of votes
+    /// at different times, and each server then waits for `finalizeWait`. If `initLimit` is too
+    /// short, the leader nearly always times out before its learners connect.
     fn validate_settings(parameters: &Parameters, _: usize) -> Option<&'static Phrase<0>> {
         let settings = Settings::of(parameters);
         (3 * settings.final_wait > settings.tick * Tick::from(settings.init_limit))
@@ -199,7 +200,8 @@ impl Protocol for Zab {
             cx.reply(id, Outcome::Redirect(None));
             return;
         };
-        // A session may only move to a server that has applied everything the client has seen.
+        // A session may only move to a server that has applied every transaction the client has
+        // seen.
         let client_zxid = cx.context.first().copied().unwrap_or_default();
         if client_zxid > self.applied_zxid(cx.durable()).to_u64()
             && !cx.bug(meta::ACCEPTS_NEWER_CLIENT)

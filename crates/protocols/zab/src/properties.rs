@@ -2,7 +2,7 @@
 //! ZooKeeper documentation.
 //!
 //! `LocalPrimaryOrder` is checked for all pairs of transactions. The published TLA+ modules use an
-//! existential quantifier, which any transaction paired with itself satisfies, so their version
+//! existential quantifier instead. Any transaction paired with itself satisfies that formula, so it
 //! holds trivially.
 
 use quorate_proto::time::MILLISECOND;
@@ -38,7 +38,7 @@ quorate_proto::properties! {
         "应用过相同事务的服务器，状态也相同。";
     INTEGRITY = always "Integrity" from "Zab, Integrity":
         "A transaction is delivered only if the leader of its epoch proposed it.",
-        "只有所属 epoch 的 Leader 提出过的事务，才会被交付。";
+        "一个事务只有由其所属 epoch 的 Leader 提出，才会被交付。";
     AGREEMENT = always "Agreement" from "Zab, Agreement":
         "For any two servers, one has delivered every transaction that the other has delivered.",
         "任意两台服务器中，必有一台交付了另一台交付过的全部事务。";
@@ -53,16 +53,17 @@ quorate_proto::properties! {
         "Transactions from an earlier epoch are delivered before those from a later one.",
         "epoch 较小的事务先于 epoch 较大的事务交付。";
     PRIMARY_INTEGRITY = always "PrimaryIntegrity" from "Zab, Primary integrity":
-        "Before a leader proposes, it has every transaction from earlier epochs that will ever be \
-         delivered.",
+        "Before a leader proposes, its history contains every transaction from earlier epochs that \
+         will ever be delivered.",
         "Leader 发起提案前，已拥有此前各 epoch 中所有最终会被交付的事务。";
     COMMITTED_LOG_MONOTONICITY = always "CommittedLogMonotonicity"
         from "Disalg zookeeper-tla-spec, CommittedLogMonotonicity":
-        "A leader that enters the broadcast phase has every previously committed transaction.",
+        "When a leader enters the broadcast phase, its log contains every previously committed \
+         transaction.",
         "进入广播阶段的 Leader 拥有此前提交的所有事务。";
     LEADER_LOG_COMPLETENESS = always "LeaderLogCompleteness"
         from "Disalg zookeeper-tla-spec, LeaderLogCompleteness":
-        "An established leader has every transaction committed in earlier epochs.",
+        "An established leader's log contains every transaction committed in earlier epochs.",
         "已确立的 Leader 拥有此前各 epoch 中提交的所有事务。";
     COMMITTED_LOG_DURABILITY = always "CommittedLogDurability"
         from "Disalg zookeeper-tla-spec, CommittedLogDurability":
@@ -85,7 +86,7 @@ quorate_proto::properties! {
         "A proposed epoch is higher than every acceptedEpoch in the leader's quorum.",
         "新提出的 epoch 大于 Quorum 中所有的 acceptedEpoch。";
     LATEST_ROUND = always "LatestRound" from "ZOOKEEPER-1514":
-        "A server becomes leader only based on votes from its latest election round.",
+        "A server can become leader only with votes from its latest election round.",
         "服务器只依据自己最新一轮选举的选票成为 Leader。";
     NO_GAP = always "NoGap" from "Zab.tla, ProcessCOMMIT":
         "A leader sends proposals and commits to each learner in order, with no gaps.",
@@ -93,7 +94,7 @@ quorate_proto::properties! {
     PERSIST_BEFORE_SEND = always "PersistBeforeSend" from "Medeiros §3":
         "A server persists an epoch or transaction before it sends a message that reports or \
          acknowledges it.",
-        "服务器先持久化 epoch 或事务，再发送相应的确认消息。";
+        "服务器先持久化 epoch 或事务，再发送相应的通告或确认消息。";
     SINGLE_SYSTEM_IMAGE = always "SingleSystemImage"
         from "ZooKeeper Programmer's Guide, Consistency Guarantees":
         "A client never sees a state older than one it has already seen, even if it switches \
@@ -102,7 +103,7 @@ quorate_proto::properties! {
     FRESH_AFTER_SYNC = always "FreshAfterSync" from "ZooKeeper Internals, Consistency Guarantees":
         "A read after sync reflects every write that any client had observed before the read \
          began.",
-        "sync 之后的读取，能读到请求发出前任何客户端已见过的所有写入。";
+        "sync 之后的读请求，能读到该请求发出前任何客户端已观察到的所有写入。";
     LEADER_ESTABLISHED = sometimes "LeaderEstablished" from "Zab, Phase 2":
         "A leader reaches the broadcast phase.",
         "有 Leader 进入广播阶段。";
@@ -215,7 +216,7 @@ impl History {
         }
     }
 
-    /// Checks that a server in an election joins an active leader once it learns of one.
+    /// Checks that a LOOKING server joins an active leader once it learns of that leader.
     fn check_joining(&mut self, cluster: &Servers<'_>, report: &mut PropertyReport) {
         if let Some(has_unjoined_server) = self.update_has_unjoined_server(cluster) {
             report.reached_or_pending(JOINING, !has_unjoined_server);
@@ -247,8 +248,8 @@ impl History {
         ]))
     }
 
-    /// Checks that each established leader has every transaction committed in earlier epochs,
-    /// including any that an older leader commits later.
+    /// Checks that each established leader's log contains every transaction committed in earlier
+    /// epochs, including transactions that an older leader commits later.
     fn leader_log_completeness(&self, change: &Change) -> Option<Text> {
         if !change.started_synchronization && change.committed_from.is_none() {
             return None;
@@ -262,8 +263,8 @@ impl History {
         Some(missing_committed(NodeId::new(index as u16), record.committed_len + 1))
     }
 
-    /// Checks that a leader entering the broadcast phase has every previously committed
-    /// transaction.
+    /// Checks that a leader's log contains every previously committed transaction when the leader
+    /// enters the broadcast phase.
     fn committed_log_monotonicity(&self, change: &Change) -> Option<Text> {
         let record = self.servers.get(change.node.index()).filter(|_| change.started_broadcast)?;
         let committed = self.committed_before(record.led_epoch.unwrap_or_default());
@@ -271,8 +272,8 @@ impl History {
             .then(|| missing_committed(change.node, record.committed_len + 1))
     }
 
-    /// Checks that a leader has every delivered transaction from earlier epochs when it makes its
-    /// first proposal. Also checks that no transaction that the leader was missing is delivered
+    /// Checks that, at its first proposal, a leader's log contains every delivered transaction from
+    /// earlier epochs. Also checks that a transaction missing from that log is never delivered
     /// later.
     fn primary_integrity(&self, change: &Change) -> Option<Text> {
         if let Some(epoch) = change.first_proposal {
@@ -329,8 +330,8 @@ impl History {
     }
 
     /// If the server has just diverged from the committed log, compares its deliveries with those
-    /// of every other server. Each result holds the divergent slot, the other server, and both
-    /// delivery sequences, starting at the first slot where they can differ.
+    /// of every other server. Each result contains the divergent slot, the other server's ID and
+    /// both delivery sequences. The sequences start at the first slot where they can differ.
     fn compare_deliveries(&self, change: &Change) -> Vec<(u64, NodeId, [Vec<Transaction>; 2])> {
         let own_record = self.servers.get(change.node.index());
         let Some((slot, own_record)) = self.first_divergent_slot(change).zip(own_record) else {
@@ -416,7 +417,8 @@ impl History {
             let found = primary
                 .zip(position)
                 .and_then(|(primary, position)| primary.proposals.get(position));
-            // Transactions on a scenario's initial disks were proposed before the run began.
+            // Transactions in a scenario's initial durable state were proposed before the run
+            // began.
             command.id.client == NO_CLIENT || found == Some(command)
         };
         let mut new = self.committed.range(from as usize, self.committed.len());
@@ -441,7 +443,7 @@ impl History {
         (!is_quorum).then(|| texts::NO_QUORUM.with([last.zxid.into(), holders.len().into()]))
     }
 
-    /// Returns true if the state that a message reports is durable when the message is sent.
+    /// Returns true if the state reported in a message is already durable when the message is sent.
     fn is_persisted(
         &self,
         from: NodeId,
@@ -525,7 +527,7 @@ fn latest_round(change: &Change) -> Option<Text> {
 }
 
 /// Finds two adjacent transactions in `one` that violate the order of `other`: `other` contains the
-/// second transaction, but the first is missing or comes after it.
+/// second transaction, but either lacks the first or orders it after the second.
 fn out_of_order(one: &[Transaction], other: &[Transaction]) -> Option<(Zxid, Zxid)> {
     let position_of =
         |target: &Transaction| other.iter().position(|transaction| transaction == target);
@@ -543,7 +545,8 @@ fn committed_log_durability(change: &Change) -> Option<Text> {
     Some(texts::TRUNCATED_COMMITTED.with([change.node.into(), change.lost_slot?.into()]))
 }
 
-/// Checks that a learner that acknowledges NEWLEADER has a prefix of the leader's history.
+/// Checks that a learner's history is a prefix of the leader's when the learner acknowledges
+/// NEWLEADER.
 fn process_consistency(
     from: NodeId,
     to: NodeId,

@@ -19,7 +19,7 @@ pub(crate) struct Quorums {
     /// observers.
     counted_servers: usize,
     groups: usize,
-    /// The number of zero-weight servers, starting from the first.
+    /// The number of zero-weight servers. They are the servers with the lowest IDs.
     zero_weight_count: usize,
     /// The weights of the remaining servers, one decimal digit each. A server without a digit has
     /// weight 0. If this field is 0, every remaining server has weight 1.

@@ -1,9 +1,9 @@
-//! The rules that a node reports, with their narration and sources.
+//! The protocol rules that a node reports when it applies them, with their narration and sources.
 
 quorate_proto::rules! {
     STARTS(node, zxid) from "Medeiros §3, Persistent state" =
         "{node} starts and loads its log. Its last zxid is {zxid}.",
-        "{node} 启动并加载日志，最后的 zxid 是 {zxid}";
+        "{node} 启动并加载日志，最后一个事务的 zxid 是 {zxid}";
     LOOKS(node, round, epoch) from "FastLeaderElection.java, lookForLeader" =
         "{node} starts election round {round} and votes for itself with epoch {epoch}",
         "{node} 开始第 {round} 轮选举，以 epoch {epoch} 投票给自己";
@@ -11,13 +11,13 @@ quorate_proto::rules! {
         "{node} looks for a leader in round {round}. As an observer, it does not vote.",
         "{node} 在第 {round} 轮寻找 Leader；它是 Observer，不参与投票";
     IGNORES_OLD_ROUND(node, from, round) from "FastLeaderElection.java, lookForLeader" =
-        "{node} ignores {from}'s vote from old round {round} and replies with its own",
+        "{node} ignores {from}'s stale vote from round {round} and replies with its own vote",
         "{node} 忽略 {from} 在第 {round} 轮的过期选票，并回复自己的选票";
     JOINS_ROUND(node, round) from "FastLeaderElection.java, lookForLeader" =
         "{node} advances to round {round} and discards the votes from its previous round",
         "{node} 进入第 {round} 轮，并清空之前收到的选票";
     TAKES_FIRST_VOTE(node, leader) from "FastLeaderElection.java, lookForLeader" =
-        "{node} receives its first vote, for {leader}",
+        "{node} receives its first vote, which is for {leader}",
         "{node} 收到第一张选票，该票投给了 {leader}";
     CHANGES_VOTE_BY_EPOCH(node, leader, new, old)
         from "FastLeaderElection.java, totalOrderPredicate" =
@@ -34,8 +34,9 @@ quorate_proto::rules! {
          server ID than {before}",
         "{node} 改投 {leader}：历史相同，{leader} 的服务器 ID 大于 {before}";
     WAITS(node, leader, duration) from "FastLeaderElection.java, finalizeWait" =
-        "{node} counts a quorum of votes for {leader} and waits {duration} for a better vote",
-        "{node} 统计到 {leader} 的票数达到 Quorum，再等待 {duration}，看是否有更优的选票";
+        "{node} sees a quorum of votes for {leader} and waits {duration} in case a better vote \
+         arrives",
+        "{node} 发现投给 {leader} 的选票已构成 Quorum，再等待 {duration}，看是否有更优的选票";
     JOINS_LEADER(node, leader) from "FastLeaderElection.java, checkLeader" =
         "{node} learns that a quorum already follows {leader}, and follows {leader} too",
         "{node} 发现已有 Quorum 跟随 {leader}，于是直接加入";
@@ -46,11 +47,11 @@ quorate_proto::rules! {
         "{node} connects to {leader} and sends its acceptedEpoch",
         "{node} 连接 {leader}，并发送自己的 acceptedEpoch";
     HANGS_UP(node, from, leader) from "Learner.java, connectToLeader" =
-        "{node} closes the connection from {from}, because it is itself following {leader}",
+        "{node} closes the connection from {from} because {node} is already following {leader}",
         "{node} 正在跟随 {leader}，于是断开 {from} 的连接";
     PROPOSES_EPOCH(node, epoch) from "Zab, Phase 1" =
         "{node} proposes epoch {epoch}, higher than every acceptedEpoch in its quorum",
-        "{node} 提出 epoch {epoch}，大于其 Quorum 中所有的 acceptedEpoch";
+        "{node} 提出 epoch {epoch}，该值大于其 Quorum 中所有的 acceptedEpoch";
     ACCEPTS_EPOCH(node, epoch, leader) from "Zab, Phase 1" =
         "{node} accepts epoch {epoch} from {leader} and will reject any lower epoch",
         "{node} 接受 {leader} 的 epoch {epoch}，此后拒绝更小的 epoch";
@@ -64,7 +65,7 @@ quorate_proto::rules! {
          相同而 zxid 更大）";
     ADOPTS_HISTORY(node, zxid) from "Zab, Phase 1" =
         "{node} adopts the most recent history in its quorum, which ends at {zxid}",
-        "{node} 采用 Quorum 中最新的历史，最后的 zxid 是 {zxid}";
+        "{node} 采用 Quorum 中最新的历史，其最后一个事务的 zxid 是 {zxid}";
     SENDS_EMPTY_DIFF(node, learner) from "LearnerHandler.java, syncFollower" =
         "{node} sends an empty DIFF to {learner}, which is already up to date",
         "{learner} 的日志已是最新，{node} 发送空的 DIFF";
@@ -82,8 +83,8 @@ quorate_proto::rules! {
         "{node} persists the initial history of epoch {epoch} and acknowledges NEWLEADER",
         "{node} 将 epoch {epoch} 的初始历史落盘，并确认 NEWLEADER";
     LEADS(node, epoch) from "Zab, Phase 2" marks Election =
-        "{node} becomes the leader of epoch {epoch}. A quorum has its history, which is now \
-         committed.",
+        "{node} becomes the leader of epoch {epoch}. A quorum has persisted its history, which is \
+         now committed.",
         "{node} 成为 epoch {epoch} 的 Leader：Quorum 已完成同步，初始历史中的事务全部提交";
     SERVES(node, epoch) from "Zab, Phase 2" =
         "{node} receives UPTODATE and starts serving clients in epoch {epoch}",
@@ -92,8 +93,8 @@ quorate_proto::rules! {
         "{node} rejects the request because it has not reached the broadcast phase",
         "{node} 尚未进入广播阶段，拒绝客户端请求";
     IS_BEHIND_CLIENT(node, client) from "ZooKeeperServer.java, processConnectRequest" =
-        "{node} rejects {client}, which has seen a higher zxid than {node} has applied",
-        "{node} 拒绝 {client}：客户端见过的 zxid 比自己已应用的更大";
+        "{node} rejects {client}, which has seen a zxid higher than {node}'s last applied zxid",
+        "{node} 拒绝 {client}：该客户端见过的 zxid 大于 {node} 已应用的最大 zxid";
     ANSWERS_AGAIN(node, operation) from "Ongaro's thesis §6.3" =
         "{node} has already applied {operation} and returns the cached response",
         "{node} 已执行过 {operation}，直接返回缓存的结果";
@@ -110,7 +111,7 @@ quorate_proto::rules! {
     COMMITS(node, zxid) from "Zab, Phase 3" marks Commit =
         "{node} commits {zxid}: a quorum has persisted it, and all earlier transactions are \
          committed",
-        "{node} 提交 {zxid}：Quorum 已落盘，且之前的事务均已提交";
+        "{node} 提交 {zxid}：该事务已在 Quorum 上落盘，且之前的事务均已提交";
     COUNTER_IS_FULL(node, zxid) from "ZOOKEEPER-1277" =
         "{node} has exhausted the zxid counter at {zxid} and steps down to force a new epoch",
         "{node} 的 zxid 计数器在 {zxid} 用尽，于是退位以开启新的 epoch";
@@ -119,7 +120,7 @@ quorate_proto::rules! {
         "{node} 用本地状态响应 {operation}，结果可能是旧数据";
     READS_AFTER_SYNC(node, operation) from "ZooKeeper Internals, Consistency guarantees" =
         "{node} serves {operation} after applying everything that was committed before the request",
-        "{node} 已应用请求之前提交的所有事务，现在响应 {operation}";
+        "{node} 已应用该请求发出前提交的所有事务，现在响应 {operation}";
     DROPS_LEARNER(node, learner) from "Leader.java, lead" =
         "{node} times out waiting for {learner} and closes the connection",
         "{node} 等待 {learner} 超时，断开连接";

@@ -35,8 +35,8 @@ quorate_proto::settings! {
     snapshot: u64 = Parameter::count("snapshot", &texts::SNAPSHOT, 1..=100_000, 1_000);
     /// The maximum zxid counter.
     counter_max: u32 = Parameter::count("countermax", &texts::COUNTER_MAX, 2..=u32::MAX, u32::MAX);
-    /// The number of zero-weight servers, starting from A. `weights` applies to the servers after
-    /// them.
+    /// The number of zero-weight servers, starting from server A. `weights` applies to the
+    /// remaining servers.
     weightless: usize = Parameter::count("weightless", &texts::WEIGHTLESS, 0..=8, 0).fixed();
 }
 

@@ -71,9 +71,10 @@ pub(crate) enum Reason {
     Proposed,
     /// The learner's last zxid is higher than the leader's.
     Ahead,
-    /// The learner's last zxid is within the range of the in-memory log.
+    /// The learner's last zxid is within the range of the leader's in-memory log.
     InMemory,
-    /// The learner's last zxid is older, but within the range of the on-disk log.
+    /// The learner's last zxid precedes the in-memory log, but is within the range of the on-disk
+    /// log.
     OnDisk,
     /// The leader's log does not go back far enough, or shares no transaction with the learner's
     /// log.
@@ -102,7 +103,8 @@ pub(crate) struct LeaderHistory<'a> {
     pub(crate) in_memory: &'a [Zxid],
     /// The zxids on disk, in order. Empty if reading from disk is disabled.
     pub(crate) on_disk: &'a [Zxid],
-    /// Enables the bug that lets a learner keep a transaction that the leader does not have.
+    /// Enables the injectable bug that sends DIFF instead of TRUNC, so a learner keeps a
+    /// transaction that the leader does not have.
     pub(crate) diff_instead_of_trunc: bool,
 }
 
@@ -112,8 +114,8 @@ impl LeaderHistory<'_> {
     ///
     /// A reconnecting learner keeps the proposals that it received from this leader. ZooKeeper
     /// instead makes the learner truncate those proposals and then resends them. Until they arrive,
-    /// ZooKeeper's leader counts the learner's earlier ACKs for transactions that the learner no
-    /// longer has.
+    /// ZooKeeper's leader still counts the learner's earlier ACKs, even though the learner has
+    /// discarded those transactions.
     pub(crate) fn plan(&self, peer: Zxid) -> SyncPlan {
         let min_zxid = self.in_memory.first().copied().unwrap_or(self.last_processed);
         let max_zxid = self.in_memory.last().copied().unwrap_or(self.last_processed);
@@ -146,8 +148,8 @@ impl LeaderHistory<'_> {
     }
 }
 
-/// A scan over the leader's transactions (`queueCommittedProposals`). The first zxid that is not
-/// lower than the learner's last zxid decides between DIFF and TRUNC. Later transactions are queued
+/// A scan over the leader's transactions (`queueCommittedProposals`). The first zxid at or after
+/// the learner's last zxid determines whether to send DIFF or TRUNC. Later transactions are queued
 /// for sending.
 struct LogScan {
     peer: Zxid,
@@ -192,8 +194,8 @@ impl LogScan {
                     self.truncation = Some(Some(self.previous));
                 } else {
                     // The learner's last transaction is not in the leader's history, and the
-                    // leader's next one is from a later epoch. TRUNC must not cross an epoch
-                    // boundary.
+                    // leader's next transaction is from a later epoch. TRUNC must not cross an
+                    // epoch boundary.
                     break;
                 }
             }
@@ -236,7 +238,7 @@ impl CommittedLog {
         }
     }
 
-    /// Creates an empty cache that follows a snapshot.
+    /// Creates an empty cache that starts after a snapshot.
     pub(crate) fn starting_at(base: Zxid) -> Self {
         Self { base, recent: SharedVec::new() }
     }

@@ -58,7 +58,7 @@ phrases! {
     PREPARING = "prospective leader", "准 Leader";
 
     // Node view.
-    HEADLINE_LOOKING(leader) = "votes for {leader}", "投 {leader}";
+    HEADLINE_LOOKING(leader) = "votes for {leader}", "投给 {leader}";
     HEADLINE(epoch) = "epoch {epoch}", "epoch {epoch}";
     VOTES_FOR_RELATION(node) = "votes for {node}", "投票给 {node}";
     FOLLOWS_RELATION(node) = "follows {node}", "跟随 {node}";
@@ -76,13 +76,14 @@ phrases! {
         "epoch {epoch} has two leaders at once: {rival} and {node}",
         "epoch {epoch} 同时有两个 Leader：{rival} 和 {node}";
     EPOCH_HAD_OTHER_LEADER(epoch, former, node) =
-        "{node} leads epoch {epoch}, which {former} has already led",
+        "{node} leads epoch {epoch}, but {former} was already the leader of that epoch",
         "epoch {epoch} 的 Leader 曾是 {former}，现在又是 {node}";
     EPOCH_NOT_NEW(node, epoch, server) =
         "{node} proposes epoch {epoch}, which {server} has already accepted",
         "{node} 提出了 epoch {epoch}，但 {server} 已经接受过该 epoch";
     OLD_ROUND(node, round, latest) =
-        "{node} becomes leader on votes from round {round} after reaching round {latest}",
+        "{node} becomes leader with votes from round {round}, although it has already reached \
+         round {latest}",
         "{node} 已进入第 {latest} 轮，却凭第 {round} 轮的选票成为 Leader";
     LACKS_COMMITTED(node, slot) =
         "leader {node} is missing committed transaction #{slot}",
@@ -104,14 +105,14 @@ phrases! {
         "{node} delivered {after} directly after {before}, skipping the proposals in between",
         "{node} 在 {before} 之后直接交付 {after}，跳过了中间的提案";
     EPOCHS_OUT_OF_ORDER(node, after, before) =
-        "{node} delivered {after} after {before}, which is from a later epoch",
+        "{node} delivered {before} before {after}, although {before} is from a later epoch",
         "{node} 先交付了 epoch 更大的 {before}，之后才交付 {after}";
     NOT_PROPOSED(zxid) =
         "{zxid} was delivered, but the leader of its epoch never proposed that transaction",
         "{zxid} 已交付，但该 epoch 的 Leader 从未提出过这个事务";
     NO_QUORUM(zxid, count) =
         "{zxid} is committed, but the servers that persisted it ({count}) are not a quorum",
-        "{zxid} 已提交，但只有 {count} 台服务器落盘，不构成 Quorum";
+        "{zxid} 已提交，但只有 {count} 台服务器将其落盘，不构成 Quorum";
     TRUNCATED_COMMITTED(node, slot) =
         "{node} deleted committed transaction #{slot}",
         "{node} 删除了已提交的第 {slot} 个事务";
@@ -129,10 +130,10 @@ phrases! {
         "{node}'s currentEpoch decreased from {before} to {after}",
         "{node} 的 currentEpoch 从 {before} 回退到 {after}";
     EPOCH_NOT_ACCEPTED(node, current, accepted) =
-        "{node}'s currentEpoch {current} is above its acceptedEpoch {accepted}",
+        "{node}'s currentEpoch {current} exceeds its acceptedEpoch {accepted}",
         "{node} 的 currentEpoch {current} 大于 acceptedEpoch {accepted}";
     ZXIDS_OUT_OF_ORDER(node, before, after) =
-        "{node}'s log has zxid {after} after {before}",
+        "zxid {after} appears after {before} in {node}'s log",
         "{node} 的日志中 zxid {after} 排在 {before} 之后";
     SENT_WITH_GAP(from, to, after, before) =
         "{from} sends {after} to {to} directly after {before}, skipping the transactions in \
@@ -142,14 +143,16 @@ phrases! {
         "{node} sends a message about state that it has not persisted",
         "{node} 在状态落盘之前就发出了相应的消息";
     STATE_MISMATCH(node, zxid) =
-        "{node} has applied all transactions up to {zxid}, but its state does not match them",
-        "{node} 已应用到 {zxid}，但它的状态与这些事务的结果不符";
+        "{node} has applied all transactions up to {zxid}, but its state does not match their \
+         result",
+        "{node} 已应用截至 {zxid} 的所有事务，但它的状态与这些事务的执行结果不符";
     CLIENT_SAW_OLDER_STATE(client, zxid) =
         "{client} has seen zxid {zxid}, but reads a state that is older than that zxid or never \
          existed",
         "{client} 已见过 zxid {zxid}，却读到了更旧的或从未存在过的状态";
     STALE_AFTER_SYNC(client, zxid) =
-        "{client} reads a state older than {zxid}, which a client had observed before the request",
+        "{client} reads a state older than {zxid}, although some client had observed that zxid \
+         before the request",
         "{client} 读到早于 {zxid} 的状态，而请求发出前已有客户端见过 {zxid}";
 }
 
@@ -164,23 +167,24 @@ phrases! {
     TICK = "Tick length (tickTime)", "tick 时长（tickTime）";
     INIT_LIMIT = "Initial sync timeout in ticks (initLimit)", "初始同步超时的 tick 数（initLimit）";
     SYNC_LIMIT = "Heartbeat timeout in ticks (syncLimit)", "心跳超时的 tick 数（syncLimit）";
-    FINAL_WAIT = "Wait for a better vote (finalizeWait)", "等待更优选票的时间（finalizeWait）";
+    FINAL_WAIT =
+        "Time to wait for a better vote (finalizeWait)", "等待更优选票的时间（finalizeWait）";
     FINAL_WAIT_TOO_LONG =
         "a finalizeWait of at most one third of initLimit",
         "finalizeWait 不超过 initLimit 的三分之一";
     NOTIFICATION_MAX = "Maximum notification interval", "选举通知的最大间隔";
-    OBSERVERS = "Observers (the last servers)", "Observer 数量（排在最后的服务器）";
+    OBSERVERS = "Observers (highest server IDs)", "Observer 数量（ID 最大的服务器）";
     GROUPS = "Voter groups", "投票成员分组数";
     WEIGHTS =
         "Voter weights, one digit each (0: equal weights)",
         "投票权重，每个成员一位数字（0 表示权重相同）";
-    WEIGHTLESS = "Zero-weight voters (the first servers)", "零权重成员数量（排在最前的服务器）";
+    WEIGHTLESS = "Zero-weight voters (lowest server IDs)", "零权重成员数量（ID 最小的服务器）";
     HISTORY = "Initial history of an epoch", "epoch 的初始历史";
     HISTORY_ELECTED = "the leader's history (ZooKeeper)", "Leader 的历史（ZooKeeper）";
-    HISTORY_ADOPTED = "the most recent in a quorum (paper)", "Quorum 中最新的历史（论文）";
-    READS_SETTING = "Reads", "读取方式";
+    HISTORY_ADOPTED = "the latest history in a quorum (paper)", "Quorum 中最新的历史（论文）";
+    READS_SETTING = "Read mode", "读取方式";
     READS_LOCAL = "local", "本地读";
-    READS_SYNCED = "after sync with the leader", "先 sync 再读";
+    READS_SYNCED = "after syncing with the leader", "先 sync 再读";
     MEMORY = "Transactions kept in memory", "保留在内存中的事务数";
     SYNC_FROM_DISK = "Synchronize from the on-disk log", "使用磁盘日志同步";
     SNAPSHOT = "Transactions between snapshots", "两次快照之间的事务数";
@@ -223,15 +227,15 @@ phrases! {
     LEARNER_LAST_ZXID = "learner's lastZxid", "Learner 的 lastZxid";
     ACTION = "action", "同步方式";
     APPLIES_TO = "applied to", "适用于";
-    REASON_EQUAL = "equals the leader's", "与 Leader 的相同";
+    REASON_EQUAL = "equals the leader's", "等于 Leader 的 lastZxid";
     REASON_PROPOSED = "is an outstanding proposal from this leader", "是该 Leader 尚未提交的提案";
-    REASON_AHEAD = "is higher than the leader's", "比 Leader 的大";
+    REASON_AHEAD = "is higher than the leader's", "大于 Leader 的 lastZxid";
     REASON_IN_MEMORY = "is within the leader's in-memory log", "在 Leader 内存日志的范围内";
     REASON_ON_DISK = "is within the leader's on-disk log", "在 Leader 磁盘日志的范围内";
     REASON_TOO_OLD = "is older, or from a divergent epoch", "更旧，或来自已分叉的 epoch";
     ACTION_EMPTY_DIFF = "empty DIFF", "空的 DIFF";
     ACTION_DIFF_OR_TRUNC =
-        "DIFF, or TRUNC if the leader does not have it", "DIFF；若 Leader 没有该事务则 TRUNC";
+        "DIFF, or TRUNC if the leader lacks that transaction", "DIFF；若 Leader 没有该事务则 TRUNC";
     STORE = "Key-value state", "键值状态";
     BINDING = "value", "值";
 

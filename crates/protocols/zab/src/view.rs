@@ -106,8 +106,8 @@ fn disk_fields(disk: &Disk) -> Vec<Field> {
     ]
 }
 
-/// Returns the first zxid of the leader's history that a learner is still persisting. The learner
-/// updates `currentEpoch` only after that write completes.
+/// Returns the first zxid that a learner has received from the leader but is still persisting. The
+/// learner updates `currentEpoch` only after that write completes.
 fn first_unpersisted(server: &Zab, learner: &Learner, disk: &Disk) -> Option<Zxid> {
     let is_writing = learner.phase == Phase::Synchronization
         && disk.current_epoch < learner.epoch
@@ -125,7 +125,8 @@ fn log(log: &Log, applied: u64, unpersisted: Option<Zxid>) -> Strip {
     let count = log.transactions.len();
     let skipped = count.saturating_sub(ENTRIES_SHOWN_MAX);
     let base = log.zxid_at(log.snapshot.slot + skipped as u64).filter(|base| *base > Zxid::ZERO);
-    // A cell label fits three characters. If any zxid is longer, all cells show only their epoch.
+    // A cell label has room for three characters. If any zxid is longer, all cells show only their
+    // epoch.
     let is_short = |it: &Transaction| it.zxid.epoch < 10 && it.zxid.counter < 10;
     let shows_zxids = log.transactions.range(skipped, count).all(is_short);
     let cell = |(slot, transaction): (u64, &Transaction)| Cell {
@@ -303,7 +304,8 @@ fn show_leadership(view: &mut NodeView, leadership: &Leadership, quorums: &Quoru
     }
 }
 
-/// Returns a label for the quorum that the leader is waiting for, and the servers counted so far.
+/// Returns a label for the quorum that the leader is waiting for, along with the servers counted so
+/// far.
 fn pending_quorum(leadership: &Leadership) -> (Option<Text>, NodeSet) {
     let epoch = leadership.epoch.into();
     match leadership.phase {

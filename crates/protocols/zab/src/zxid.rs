@@ -4,9 +4,9 @@ use std::fmt;
 
 use quorate_proto::{Argument, Value};
 
-/// A transaction ID: the proposing leader's epoch and a counter that starts at 1 in each epoch.
-/// Counter 0 is reserved for NEWLEADER. Zxids are ordered by epoch first, so a later leader's
-/// transactions follow all of an earlier leader's.
+/// A transaction ID, which consists of the proposing leader's epoch and a counter that starts at 1
+/// in each epoch. Counter 0 is reserved for NEWLEADER. Zxids are ordered by epoch first, so all
+/// transactions of an earlier leader precede those of a later leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Zxid {
     /// The leader's epoch: the upper 32 bits.
@@ -31,7 +31,8 @@ impl Zxid {
         (self.epoch as u64) << 32 | self.counter as u64
     }
 
-    /// Returns the next zxid. The counter overflows into the epoch after `counter_max`.
+    /// Returns the next zxid. When the counter exceeds `counter_max`, it wraps to 0 and the epoch
+    /// is incremented.
     #[must_use]
     pub(crate) const fn successor(self, counter_max: u32) -> Self {
         if self.counter >= counter_max {

@@ -30,7 +30,11 @@ fn log(run: &Run, node: NodeId) -> String {
 fn election_picks_best_vote_and_resets_counter() {
     let elected = ZAB.run_example_until("election", 890);
     assert_eq!([A, B, C, D, E].map(|node| view(&elected, node).epoch), [3; 5]);
-    assert_eq!(view(&elected, D).role.id, "leading", "D has 2.1 and a higher server ID than C");
+    assert_eq!(
+        view(&elected, D).role.id,
+        "leading",
+        "D has zxid 2.1 and a higher server ID than C"
+    );
     let end = ZAB.run_example("election");
     assert_eq!(view(&end, E).role.id, "leading");
     assert_eq!(log(&end, E), "1.1:SET x 1! 2.1:SET x 2! 3.1:SET x 7! 4.1:SET x 8!");
@@ -71,7 +75,8 @@ fn synchronization_uses_diff_trunc_and_snap() {
     assert_eq!(log(&run, C), "..2.2 3.1:SET x 9!", "a snapshot replaces the earlier transactions");
 }
 
-/// The paper's leader adopts C's extra transaction. ZooKeeper's leader makes C truncate it.
+/// In the paper, the leader adopts server C's extra transaction. In ZooKeeper, the leader makes C
+/// truncate it.
 #[test]
 fn initial_history_setting_decides_surviving_log() {
     let mut scenario = ZAB.example("adopted-history");
@@ -111,7 +116,7 @@ fn prefix_of_proposals_survives_leader_crash() {
     }
 }
 
-/// A counts a quorum for B and then receives a vote for C.
+/// Server A sees a quorum of votes for B and then receives a vote for C.
 #[test]
 fn better_vote_restarts_final_wait() {
     let script = "zab n3 c0 d10 k1
@@ -125,7 +130,8 @@ fn better_vote_restarts_final_wait() {
     );
 }
 
-/// C has committed a write when it connects to B, a prospective leader that does not have it.
+/// Server C has already committed a write when it connects to B, a prospective leader that lacks
+/// the write.
 #[test]
 fn server_ahead_of_leader_keeps_its_log() {
     let bug = ZAB.0.meta().bugs.iter().find(|bug| bug.id == "z23").expect("the bug should exist");
@@ -134,7 +140,7 @@ fn server_ahead_of_leader_keeps_its_log() {
     assert_eq!(log(&run, C), "1.1:SET x 4!");
 }
 
-/// A reports the latest zxid, but its state is empty, so clients read wrong values from it.
+/// Server A reports the latest zxid, but its state is empty, so clients read wrong values from it.
 #[test]
 fn empty_snapshot_is_detected_by_reads() {
     let bug = ZAB.0.meta().bugs.iter().find(|bug| bug.id == "z24").expect("the bug should exist");
@@ -236,7 +242,7 @@ fn writes_are_linearizable_and_reads_sequentially_consistent() {
     assert!(decided > 30, "too many inconclusive checks: only {decided} of 60 were decided");
 }
 
-/// A truncates 1.2 and 1.3, which no other server has, and then restarts.
+/// Server A truncates transactions 1.2 and 1.3, which no other server has, and then restarts.
 #[test]
 fn truncated_tail_reappears_on_faulty_disk() {
     for (mode, length) in [("ok", 1), ("keeptail", 3)] {
@@ -254,7 +260,8 @@ fn truncated_tail_reappears_on_faulty_disk() {
     }
 }
 
-/// A truncates its log and appends 3.1. After a restart, the stale tail reappears after 3.1.
+/// Server A truncates its log and appends transaction 3.1. After a restart, the truncated tail
+/// reappears after that transaction.
 #[test]
 fn out_of_order_log_does_not_panic() {
     let is_out_of_order = |seed: &u64| {

@@ -17,7 +17,7 @@ use quorate_proto::random::{Purpose, Random, below};
 const MAX_INPUT_BYTES: u64 = 4_096;
 
 /// Defines a fuzz target. A test run replays the corpus in `__fuzz__/NAME/corpus`, next to the
-/// source file, followed by `inputs` generated inputs.
+/// source file, and then runs generated inputs. `inputs` is the number of inputs to generate.
 #[cfg(not(fuzzing))]
 #[macro_export]
 macro_rules! check {
@@ -50,7 +50,7 @@ impl FixedInputs {
         Self { corpus: source_file.with_file_name("__fuzz__").join(name).join("corpus"), generated }
     }
 
-    /// Each input with a label for error messages.
+    /// Returns all inputs, each with a label for error messages.
     fn inputs(&self) -> impl Iterator<Item = (String, Vec<u8>)> {
         // Use only files tracked by Git. A target may have no corpus.
         let git = Command::new("git").args(["ls-files", "-z"]).current_dir(&self.corpus).output();

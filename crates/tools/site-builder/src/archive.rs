@@ -1,4 +1,4 @@
-//! The site as a zip file.
+//! Packages the site as a zip archive.
 
 use std::io::{Cursor, Write};
 

@@ -1,4 +1,4 @@
-//! Assembles the production site from Trunk's output and the split program.
+//! Assembles the production site from Trunk's output and the split wasm binary.
 //!
 //! Files are added in dependency order, so that each hash covers the final bytes of a file,
 //! including the names of the files that it refers to.
@@ -17,10 +17,11 @@ const LOADER: &str = include_str!("../../../../web/static/parts.js");
 const BOOT: &str = "boot.js";
 const WORKER: &str = "worker.js";
 const SERVICE_WORKER: &str = "service-worker.js";
-/// The home page's protocol, which the loader requests if the URL does not specify one.
+/// The protocol shown on the home page. The loader requests it if the URL does not specify a
+/// protocol.
 const DEFAULT_PROTOCOL: &str = "raft"; // tidy: a browser test compares it with the catalog
-/// The last style sheet that the home page or the lab's preview needs. The style sheets that follow
-/// it in `index.html` are deferred until the first tier of panels loads.
+/// The last style sheet needed by the home page or by the simulator page's preview. The style
+/// sheets that follow it in `index.html` are deferred until the first chunk of panels loads.
 const LAST_INITIAL_SHEET: &str = "story.css";
 
 /// Assembles the site. `site` is the output of `trunk build --filehash false`.
@@ -34,7 +35,7 @@ pub(crate) fn assemble(mut site: Site, program: Program, notices: String) -> Res
     let icon = site.take("icon.svg")?;
     index = replace(&index, "icon.svg", &site.add_hashed("icon", ".svg", icon))?;
 
-    // These two scripts keep their names and carry the hash in the query string. A cached
+    // These two scripts keep their file names, and their hash goes in the query string. A cached
     // index.html must still find `boot.js` after an update, because that script reloads stale
     // pages.
     let scripts = hash([site.text(BOOT)?, site.text(WORKER)?].map(str::as_bytes));
@@ -62,12 +63,12 @@ fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, String)> 
         let mut rules = String::new();
         for link in links {
             let href = link.split('"').find(|value| value.ends_with(".css"));
-            let href = href.ok_or_eyre(format!("no file in {link}"))?;
+            let href = href.ok_or_eyre(format!("no .css file name in {link}"))?;
             rules += &site.take_text(href.trim_start_matches("./"))?;
         }
         Ok(site.add_hashed(stem, ".css", minify::style_sheet(&rules).into_bytes()))
     };
-    // The single-file build inlines the two files in the order of their names.
+    // The single-file build inlines the two files in alphabetical order.
     let initial = merge("styles", &links[..=last])?;
     let deferred = merge("styles_deferred", &links[last + 1..])?;
     let link = format!(r#"<link rel="stylesheet" href="./{initial}">"#);
@@ -76,7 +77,7 @@ fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, String)> 
     Ok((index, deferred))
 }
 
-/// Replaces Trunk's single wasm file with the split parts.
+/// Replaces Trunk's single wasm file with the main module and its chunks.
 fn replace_program(site: &mut Site, index: &str, program: Program, styles: &str) -> Result<String> {
     site.take("web.js")?;
     site.take("web_bg.wasm")?;
@@ -113,8 +114,8 @@ fn link_loader(bindings: &str, manifest: &str) -> Result<String> {
     Ok(format!("{LOADER}\nconst partLoaders = createLoaders({manifest}, initSync);\n{script}"))
 }
 
-/// Writes the list of files to cache into the service worker. Any change to the site changes the
-/// script, so browsers reinstall it.
+/// Writes the list of files to be cached into the service worker script. Any change to the site
+/// changes the script, so browsers reinstall it.
 fn configure_service_worker(site: &Site, worker: &str, scripts: &str) -> Result<String> {
     let files: Vec<&str> = site.files().map(|(name, _)| name).filter(|it| *it != INDEX).collect();
     let id = hash(site.files().map(|(_, bytes)| bytes));

@@ -1,8 +1,8 @@
-//! Generates the license notices that must accompany copies of a program, for Quorate and its
-//! dependencies.
+//! Generates the license notices for Quorate and its dependencies. The notices must accompany every
+//! distributed binary.
 //!
-//! The texts come from the license files in each package. `tests/tidy.rs` checks that the licenses
-//! allow redistribution.
+//! The license texts come from the license files in each package. `tests/tidy.rs` checks that the
+//! licenses allow redistribution.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -23,8 +23,8 @@ License notices
 
 Quorate is available under the MIT license or the Apache License 2.0, at your option. It includes
 the Rust standard library (copyright The Rust Project Contributors, under the same two licenses)
-and the packages listed below. A text that several packages share is printed once. The packages are
-unmodified, and the source code of each is available at https://crates.io under its name.
+and the packages listed below. License texts shared by several packages appear only once. The
+packages are unmodified, and their source code is available at https://crates.io.
 ";
 
 /// Returns the notices for a workspace package when it is compiled for `target`.
@@ -39,7 +39,8 @@ pub(crate) fn notices(package: &str, target: &str) -> Result<String> {
     let metadata =
         cargo(&format!("metadata --format-version 1 --all-features --filter-platform {target}"))?;
     let metadata: Value = serde_json::from_str(&metadata)?;
-    let packages = metadata["packages"].as_array().ok_or_eyre("cargo lists no packages")?;
+    let packages =
+        metadata["packages"].as_array().ok_or_eyre("`cargo metadata` returned no packages")?;
 
     let mut packages_by_text: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for package in packages.iter().filter(|package| !package["source"].is_null()) {
@@ -51,7 +52,7 @@ pub(crate) fn notices(package: &str, target: &str) -> Result<String> {
             }
         }
     }
-    ensure!(!packages_by_text.is_empty(), "found no dependency of {package}");
+    ensure!(!packages_by_text.is_empty(), "found no dependencies of {package}");
 
     let mut sections = vec![("Quorate".to_owned(), MIT), ("Quorate".to_owned(), APACHE)];
     let mut others: Vec<(String, &str)> = packages_by_text
@@ -70,7 +71,9 @@ pub(crate) fn notices(package: &str, target: &str) -> Result<String> {
 }
 
 fn license_texts(package: &Value) -> Result<Vec<String>> {
-    let directory = Path::new(field(package, "manifest_path")).parent().ok_or_eyre("no path")?;
+    let directory = Path::new(field(package, "manifest_path"))
+        .parent()
+        .ok_or_eyre("the manifest path has no parent directory")?;
     let mut texts = Vec::new();
     for entry in fs::read_dir(directory)? {
         let path = entry?.path();
@@ -85,7 +88,7 @@ fn license_texts(package: &Value) -> Result<Vec<String>> {
     Ok(texts)
 }
 
-/// The standard MIT text, for a package that offers this license but ships no license file.
+/// Returns the standard MIT license text for an MIT-licensed package that ships no license file.
 fn mit_notice(package: &Value) -> Result<String> {
     let (name, license) = (field(package, "name"), field(package, "license"));
     let offers_mit = license.split([' ', '/']).any(|it| it == "MIT") && !license.contains("AND");
@@ -95,7 +98,9 @@ fn mit_notice(package: &Value) -> Result<String> {
     if authors.is_empty() {
         authors = format!("the authors of {name}");
     }
-    let terms = MIT.find("Permission is hereby granted").ok_or_eyre("LICENSE-MIT has no terms")?;
+    let terms = MIT
+        .find("Permission is hereby granted")
+        .ok_or_eyre("LICENSE-MIT does not contain the permission notice")?;
     Ok(format!("MIT License\n\nCopyright (c) {authors}\n\n{}", &MIT[terms..]))
 }
 
@@ -123,7 +128,7 @@ mod tests {
     fn notices_list_only_linked_packages() -> Result<()> {
         let notices = notices("quorate-web", "wasm32-unknown-unknown")?;
         for expected in [MIT.trim_end(), "\nyew v", "\nlibm v", "\nqrcodegen v", "Danny Guo"] {
-            assert!(notices.contains(expected), "no {expected}");
+            assert!(notices.contains(expected), "the notices should contain {expected}");
         }
         assert!(!notices.contains("\nwalrus v") && !notices.contains("\nbolero v"));
         Ok(())

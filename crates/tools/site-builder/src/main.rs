@@ -1,6 +1,8 @@
-//! Turns Trunk's output into the production site and its downloads. `cargo xtask` runs it.
+//! Builds the production site and its downloadable packages from Trunk's output. `cargo xtask` runs
+//! this tool.
 //!
-//! It is separate from `xtask` so that `cargo xtask serve` does not compile its dependencies.
+//! It is a separate crate so that `cargo xtask serve` does not have to compile this tool's
+//! dependencies.
 
 mod archive;
 mod assemble;
@@ -23,7 +25,7 @@ const USAGE: &str = "\
 site-builder build TRUNK_OUTPUT WASM WORK_DIR SITE   split the wasm file and assemble the site
 site-builder pack SITE OUT_DIR                       write quorate-site.zip and quorate.html
 site-builder size SITE                               check the size budgets
-site-builder licenses PACKAGE TARGET                 print the license notices of a program";
+site-builder licenses PACKAGE TARGET                 print the license notices for a package";
 
 fn main() -> Result<()> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();

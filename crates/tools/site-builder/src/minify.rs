@@ -1,5 +1,5 @@
 //! Removes comments, indentation and blank lines from the files that must load before the first
-//! frame.
+//! paint.
 //!
 //! The minifier does not parse its input. It assumes that string literals contain no line breaks,
 //! and that strings in style sheets contain no comment markers.

@@ -1,8 +1,8 @@
-//! Packs the modules of the split program into one file per part. A part is a protocol or a tier,
-//! which is a group of panels that load together.
+//! Packs the modules of the split wasm binary into one file per chunk. A chunk contains a protocol,
+//! a group of panels that load together, or an on-demand feature.
 //!
 //! The splitter writes a module for every set of split points that share code. This yields hundreds
-//! of modules, and requesting each one would cost a round trip. A part's modules are therefore
+//! of modules, and requesting each one would cost a round trip. A chunk's modules are therefore
 //! stored as custom sections of an otherwise empty wasm module. Using the wasm format ensures that
 //! servers compress the file and browsers detect truncation. `web/static/parts.js` reads these
 //! files.
@@ -13,43 +13,43 @@ use std::collections::{BTreeMap, BTreeSet};
 use eyre::{Result, ensure};
 use wasm_encoder::{CustomSection, Module};
 
-/// The tiers of the web app in loading order, as in `web/src/tiers.rs`. A split point is a protocol
+/// The UI chunks in loading order, as in `web/src/tiers.rs`. A split point is treated as a protocol
 /// unless it is listed here, in [`ON_DEMAND`] or in [`AFTER_CATALOG`].
 pub(crate) const TIERS: [&str; 6] = [LAB, "details", "tools", CATALOG, "rest", EDITOR];
-/// The tier that makes the panels usable.
+/// The chunk that makes the panels of the simulator page interactive.
 pub(crate) const LAB: &str = "lab";
-/// The first tier that needs all protocols.
+/// The first UI chunk that depends on all protocols.
 pub(crate) const CATALOG: &str = "catalog";
-/// The protocols' Rust source, for the Algorithm tab.
+/// The chunk with the Rust source of the protocols, for the Algorithm tab.
 pub(crate) const SOURCES: &str = "sources";
-/// The tier with the protocol editor, which loads after [`INTERPRETER`].
+/// The chunk with the protocol editor, which loads after [`INTERPRETER`].
 pub(crate) const EDITOR: &str = "editor";
-/// The interpreter for custom protocols.
+/// The chunk with the interpreter for custom protocols.
 pub(crate) const INTERPRETER: &str = "interpreter";
-/// Parts that only some visits need: lesson steps, two-run comparisons, source code and the
-/// interpreter.
+/// Chunks that load on demand: seeking to a lesson step, side-by-side comparisons, source code and
+/// the interpreter.
 const ON_DEMAND: [&str; 4] = ["stop", "comparisons", SOURCES, INTERPRETER];
 
-/// The pages for assignments.
+/// The chunk with the assignment pages.
 pub(crate) const ASSIGNMENTS: &str = "assignments";
-/// The .xlsx reader.
+/// The chunk with the .xlsx parser.
 pub(crate) const WORKBOOK: &str = "workbook";
-/// On-demand parts that only the catalog tier or a later part can request.
+/// On-demand chunks that are requested only after the catalog chunk has loaded.
 const AFTER_CATALOG: [&str; 2] = [ASSIGNMENTS, WORKBOOK];
 
-/// The names of the modules that each part needs.
+/// Maps each chunk to the names of the modules that it needs.
 pub(crate) type Dependencies = BTreeMap<String, Vec<String>>;
 
 pub(crate) fn is_protocol(part: &str) -> bool {
     !TIERS.contains(&part) && !ON_DEMAND.contains(&part) && !AFTER_CATALOG.contains(&part)
 }
 
-/// True if `earlier` is always loaded before `part`.
+/// Returns true if the first chunk is always loaded before the second.
 fn precedes(earlier: &str, part: &str) -> bool {
     if AFTER_CATALOG.contains(&part) {
         return earlier == CATALOG || precedes(earlier, CATALOG);
     }
-    let tier = |name: &str| TIERS.iter().position(|tier| *tier == name);
+    let tier = |name: &str| TIERS.iter().position(|it| *it == name);
     match tier(earlier) {
         Some(_) => tier(earlier) < tier(part),
         None if earlier == INTERPRETER => part == EDITOR,
@@ -57,20 +57,20 @@ fn precedes(earlier: &str, part: &str) -> bool {
     }
 }
 
-/// The modules that a part needs and that no earlier part has loaded.
+/// Returns the modules that a chunk needs, excluding those already loaded by an earlier chunk.
 fn modules_to_pack<'a>(needs: &'a Dependencies, part: &str) -> Vec<&'a String> {
     let earlier = needs.iter().filter(|(other, _)| precedes(other, part));
     let loaded: BTreeSet<&String> = earlier.flat_map(|(_, modules)| modules).collect();
     needs[part].iter().filter(|module| !loaded.contains(module)).collect()
 }
 
-/// Builds the file of each part.
+/// Builds one file per chunk.
 pub(crate) fn pack(
     needs: &Dependencies,
     read_module: impl Fn(&str) -> Result<Vec<u8>>,
 ) -> Result<BTreeMap<String, Vec<u8>>> {
     for part in TIERS.into_iter().chain(ON_DEMAND).chain(AFTER_CATALOG) {
-        ensure!(needs.contains_key(part), "the program has no split point `{part}`");
+        ensure!(needs.contains_key(part), "the wasm binary has no split point `{part}`");
     }
     let names: BTreeSet<&String> = needs.values().flatten().collect();
     // A module can be in several files. Each module gets a unique number, so that the loader
@@ -125,7 +125,7 @@ mod tests {
     #[test]
     fn a_renamed_tier_fails_the_build() {
         let error = pack(&needs(&[("lab", &[])]), |_| Ok(Vec::new()))
-            .expect_err("missing tiers should be an error");
+            .expect_err("missing chunks should be an error");
         assert!(error.to_string().contains("`details`"), "{error}");
     }
 }

@@ -1,4 +1,5 @@
-//! The whole site as one HTML file, which opens from a USB stick or a file share without a server.
+//! Packages the whole site as one HTML file, which can be opened from a USB drive or a file share
+//! without a server.
 
 use std::fmt::Write;
 
@@ -34,10 +35,10 @@ pub(crate) fn document(site: &Site) -> Result<String> {
     Ok(html)
 }
 
-/// The static markup of the home page, which the app expects to find in the document.
+/// Extracts the static markup of the home page, which the app expects to find in the document.
 fn home_page(index: &str) -> Result<&str> {
     const END: &str = "</div>";
     let range = index.find(r#"<div id="static-home""#).zip(index.rfind(END));
     let markup = range.and_then(|(start, end)| index.get(start..end + END.len()));
-    markup.ok_or_eyre(format!("{INDEX} has no home page"))
+    markup.ok_or_eyre(format!("{INDEX} does not contain the home page markup"))
 }

@@ -1,4 +1,4 @@
-//! The files of a site, in memory.
+//! An in-memory representation of a site's files.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -63,13 +63,13 @@ impl Site {
     }
 }
 
-/// The first 16 hexadecimal digits of the SHA-256 hash.
+/// Returns the first 16 hexadecimal digits of the SHA-256 hash.
 pub(crate) fn hash<'a>(chunks: impl IntoIterator<Item = &'a [u8]>) -> String {
     let hasher = chunks.into_iter().fold(Sha256::new(), Sha256::chain_update);
     format!("{:x}", hasher.finalize())[..16].to_owned()
 }
 
-/// The Subresource Integrity value of a text.
+/// Returns the Subresource Integrity hash of `text`.
 pub(crate) fn integrity(text: &str) -> String {
     format!("sha256-{}", BASE64_STANDARD.encode(Sha256::digest(text)))
 }

@@ -1,7 +1,7 @@
 //! Size budgets for the site, in gzipped kilobytes.
 //!
 //! Each budget was set 5% to 10% above the measured size, to catch code that accidentally moves
-//! into an early download. `cargo xtask bench` measures the actual load time.
+//! into a chunk that loads earlier. `cargo xtask bench` measures the actual load time.
 
 use std::io::Write;
 
@@ -12,24 +12,24 @@ use flate2::write::GzEncoder;
 use crate::parts::{ASSIGNMENTS, CATALOG, EDITOR, INTERPRETER, LAB, SOURCES, TIERS, WORKBOOK};
 use crate::site::{INDEX, Site};
 
-/// The initial download, which includes no protocols.
+/// The budget for the initial download, which includes no protocols.
 const INITIAL_DOWNLOAD_BUDGET: f64 = 320.0;
-/// Each protocol or other on-demand part.
+/// The budget for each protocol chunk, and for any on-demand chunk without its own budget.
 const PROTOCOL_BUDGET: f64 = 98.0;
-/// The protocols' Rust source.
+/// The budget for the Rust source of the protocols.
 const SOURCES_BUDGET: f64 = 170.0;
-/// The interpreter for custom protocols.
+/// The budget for the custom protocol interpreter.
 const INTERPRETER_BUDGET: f64 = 410.0;
-/// The protocol editor, with the templates and guided labs.
+/// The budget for the protocol editor, including the templates and guided labs.
 const EDITOR_BUDGET: f64 = 185.0;
-/// The tier that makes the panels usable.
+/// The budget for the chunk that makes the panels of the simulator page interactive.
 const LAB_BUDGET: f64 = 280.0;
-/// The pages for assignments, with the TOML parser and compression.
+/// The budget for the assignment pages, including the TOML parser and the compression library.
 const ASSIGNMENTS_BUDGET: f64 = 430.0;
-/// The .xlsx reader.
+/// The budget for the .xlsx parser.
 const WORKBOOK_BUDGET: f64 = 160.0;
-/// Each tier between the lab and the catalog. A tier that accidentally references all protocols
-/// would far exceed this budget.
+/// The budget for each UI chunk that loads between the simulator chunk and the catalog chunk. A
+/// chunk that accidentally references all protocols would far exceed this budget.
 const TIER_BUDGET: f64 = 335.0;
 
 /// Prints the size of every file, and fails if a budget is exceeded.
@@ -58,7 +58,7 @@ pub(crate) fn check(site: &Site) -> Result<()> {
 
 fn budget(file: &str) -> Option<f64> {
     let (_, part) = file.strip_suffix(".wasm")?.split_once('_')?;
-    let tier = |name: &str| TIERS.iter().position(|tier| *tier == name);
+    let tier = |name: &str| TIERS.iter().position(|it| *it == name);
     match (part, tier(part)) {
         ("bg", _) => None,
         (ASSIGNMENTS, _) => Some(ASSIGNMENTS_BUDGET),

@@ -12,7 +12,7 @@ use wasm_split_cli_support::{Options, transform};
 use crate::parts;
 use crate::site::create_empty_directory;
 
-/// The module from which the wasm file imports the functions that load its parts.
+/// The JavaScript module from which the wasm file imports its chunk loaders.
 pub(crate) const LOADER_MODULE: &str = "./__wasm_split.js";
 
 /// The web app after splitting.
@@ -21,7 +21,7 @@ pub(crate) struct Program {
     pub(crate) main: Vec<u8>,
     /// The JavaScript bindings that wasm-bindgen generated for the main module.
     pub(crate) bindings: String,
-    /// The file of each part, by the name of its split point.
+    /// The contents of each chunk file, keyed by the name of its split point.
     pub(crate) parts: BTreeMap<String, Vec<u8>>,
 }
 

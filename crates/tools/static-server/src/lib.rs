@@ -29,13 +29,13 @@ use tower_http::set_header::SetResponseHeaderLayer;
 pub struct Site {
     /// The directory to serve.
     pub folder: PathBuf,
-    /// The path at which the folder is served: `/`, or a path such as `/courses/consensus`.
+    /// The URL path at which the directory is served, such as `/` or `/courses/consensus`.
     pub path: String,
-    /// Additional HTML pages by path, which tests use to embed the web app.
+    /// Additional HTML pages, keyed by URL path. Tests use them to embed the web app.
     pub pages: BTreeMap<String, String>,
     /// True if any origin may read the files.
     pub allows_any_origin: bool,
-    /// True if files are compressed.
+    /// True if responses are compressed.
     pub compresses: bool,
     /// The faults to inject.
     pub faults: Vec<Fault>,
@@ -46,11 +46,11 @@ pub struct Site {
 /// A failure of the server or the network that affects every request.
 #[derive(Clone, Copy, Debug)]
 pub enum Outage {
-    /// Connections are accepted, but no response follows.
+    /// The server accepts connections but never responds.
     NoResponse,
-    /// The headers arrive, but the body does not.
+    /// The server sends the headers but never the body.
     NoBody,
-    /// The response has status 503.
+    /// The server responds with status 503.
     Unavailable,
 }
 

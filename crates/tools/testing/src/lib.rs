@@ -6,10 +6,10 @@
 //! [`ProtocolHarness::assert_no_violations_under_faults`] runs randomized tests with heavy faults
 //! across cluster sizes and settings. Set the `SEEDS` environment variable to run more seeds.
 //!
-//! Rules that affect only latency or message count cannot violate a property, so they are tested on
-//! a single node ([`Solo`]).
+//! A mistake in a rule that affects only latency or message count violates no property, so such
+//! rules are tested on a single node ([`Solo`]).
 //!
-//! `quorate-catalog` tests that every known bug violates its declared property, and that the
+//! `quorate-catalog` tests that every injectable bug violates its declared property, and that the
 //! property holds without the bug. The [`manual`] module checks the documentation against the code.
 //!
 //! All helpers panic on failure.
@@ -46,7 +46,7 @@ pub const F: NodeId = NodeId::new(5);
 /// The seventh node.
 pub const G: NodeId = NodeId::new(6);
 
-/// An upper bound on the events in a test run.
+/// An upper bound on the number of events in a test run.
 const EVENTS_MAX: u64 = 5_000_000;
 
 /// A protocol under test.
@@ -57,7 +57,7 @@ impl ProtocolHarness {
     /// Parses a script and asserts that it produces no warnings.
     #[must_use]
     pub fn scenario(self, script: &str) -> Scenario {
-        let decoded = decode(script, &[self.0]).expect("a valid script");
+        let decoded = decode(script, &[self.0]).expect("the script should be valid");
         assert_eq!(decoded.warnings, [], "{script}");
         decoded.scenario
     }
@@ -68,11 +68,13 @@ impl ProtocolHarness {
         play(&self.scenario(script))
     }
 
-    /// One of the protocol's examples.
+    /// Returns the scenario of one of the protocol's examples.
     #[must_use]
     pub fn example(self, id: &str) -> Scenario {
         let mut examples = self.0.meta().examples.iter();
-        self.scenario(examples.find(|example| example.id == id).expect("the example exists").script)
+        self.scenario(
+            examples.find(|example| example.id == id).expect("the example should exist").script,
+        )
     }
 
     /// Runs an example to completion.
@@ -165,7 +167,7 @@ pub fn play_and_record(scenario: &Scenario) -> (Run, Record) {
 
 fn play_into(scenario: &Scenario, record: &mut Record) -> Run {
     let mut run = Run::new(&scenario.setup, &scenario.actions);
-    let end = scenario.end.expect("the script has an end time");
+    let end = scenario.end.expect("the script should have an end time");
     assert!(run.run_until(end, EVENTS_MAX, record), "the run exceeded the event limit");
     run
 }
@@ -190,7 +192,8 @@ pub fn violations(run: &Run) -> Vec<&'static str> {
     violations.into_iter().map(|verdict| verdict.property.id).collect()
 }
 
-/// True if a property holds. A reachability or liveness property must have been reached.
+/// Returns true if a property holds. A reachability or liveness property counts only once it has
+/// been satisfied.
 #[must_use]
 pub fn holds(run: &Run, property: &str) -> bool {
     let mut verdicts = run.world().verdicts().iter();
@@ -198,13 +201,13 @@ pub fn holds(run: &Run, property: &str) -> bool {
     verdict.expect("the property should exist").status == PropertyStatus::Holds
 }
 
-/// True if any node halted on a failed assertion.
+/// Returns true if any node halted on a failed assertion.
 #[must_use]
 pub fn any_node_halted(run: &Run) -> bool {
     run.world().processes().iter().any(|process| process.status == Status::Halted)
 }
 
-/// The view of a node.
+/// Returns a node's state as shown in the inspector.
 #[must_use]
 pub fn view(run: &Run, node: NodeId) -> NodeView {
     let process = run.world().processes().get(node.index()).expect("the node should exist");

@@ -12,7 +12,8 @@ use quorate_sim::Setup;
 
 use crate::ProtocolHarness;
 
-/// One node and the effects of its latest input. Messages to itself are delivered immediately.
+/// A single node and the effects of its latest input. Messages that the node sends to itself are
+/// delivered immediately.
 pub struct Solo<P: Protocol> {
     /// The node's clock.
     pub clock: Tick,
@@ -22,7 +23,7 @@ pub struct Solo<P: Protocol> {
     pub effects: Vec<Effect>,
     /// The messages sent in response to the latest input, with their recipients.
     pub sent: Vec<(NodeId, P::Message)>,
-    /// The number of writes that the latest input caused.
+    /// The number of disk writes caused by the latest input.
     pub writes: usize,
     me: NodeId,
     setup: Setup,
@@ -38,7 +39,7 @@ impl Choices for FixedChoice {
     }
 }
 
-/// Returns a request from the first client that sets `x` to the sequence number.
+/// Returns a write request from the first client. The request sets `x` to its sequence number.
 #[must_use]
 pub fn write(sequence: u32) -> Command {
     let id = RequestId { client: NodeId::client(0), sequence };
@@ -46,7 +47,7 @@ pub fn write(sequence: u32) -> Command {
 }
 
 impl<P: Protocol> Solo<P> {
-    /// Boots a node with script header options, such as `n3 Pwindow-1`.
+    /// Boots a node. `options` uses the syntax of a script header, such as `n3 Pwindow-1`.
     #[must_use]
     pub fn boot(me: NodeId, options: &str) -> Self {
         let setup =
@@ -79,7 +80,7 @@ impl<P: Protocol> Solo<P> {
     /// Fires a running timer without advancing the clock.
     #[track_caller]
     pub fn fire(&mut self, timer: P::Timer) -> &mut Self {
-        self.deadlines.remove(&timer.code()).expect("the timer is set");
+        self.deadlines.remove(&timer.code()).expect("the timer should be set");
         self.input(Input::Timer(timer.code()))
     }
 
@@ -94,7 +95,7 @@ impl<P: Protocol> Solo<P> {
             .admin_commands
             .iter()
             .position(|admin_command| admin_command.id == id)
-            .expect("the admin command exists");
+            .expect("the admin command should exist");
         self.input(Input::AdminCommand(AdminCommand { kind: kind as u8, subject }))
     }
 
@@ -121,10 +122,10 @@ impl<P: Protocol> Solo<P> {
             choices: &mut FixedChoice(self.choice),
             effects: &mut self.effects,
         };
-        let node = Rc::get_mut(&mut self.node).expect("the node is not shared");
+        let node = Rc::get_mut(&mut self.node).expect("the node should not be shared");
         self.writes += usize::from(node.step(input, &mut env));
         let typed = |message: &AnyMessage| {
-            message.downcast::<P>().expect("the protocol's message type").clone()
+            message.downcast::<P>().expect("the message should belong to the protocol").clone()
         };
         for effect in &self.effects[first..] {
             match effect {
@@ -156,7 +157,7 @@ impl<P: Protocol> Solo<P> {
         self.sent.iter().filter(|(_, message)| filter(message)).map(|(to, _)| *to).collect()
     }
 
-    /// The first client response to the latest input.
+    /// Returns the first response that the node sent to a client while handling the latest input.
     #[must_use]
     pub fn reply(&self) -> Option<Outcome> {
         self.effects.iter().find_map(|effect| match effect {
@@ -165,7 +166,7 @@ impl<P: Protocol> Solo<P> {
         })
     }
 
-    /// True if the latest input fired this rule.
+    /// Returns true if the latest input triggered the given rule.
     #[must_use]
     pub fn fired(&self, rule: &str) -> bool {
         self.effects.iter().any(|effect| matches!(effect, Effect::Rule(it) if it.rule.id == rule))
@@ -179,7 +180,7 @@ impl<P: Protocol> Solo<P> {
     /// The node's volatile state.
     #[must_use]
     pub fn state(&self) -> &P {
-        self.typed().volatile().expect("the node is up")
+        self.typed().volatile().expect("the node should be running")
     }
 
     /// The node's durable state.
@@ -195,6 +196,6 @@ impl<P: Protocol> Solo<P> {
     }
 
     fn typed(&self) -> &Node<P> {
-        self.node.as_any().downcast_ref().expect("the protocol's node type")
+        self.node.as_any().downcast_ref().expect("the node should belong to the protocol")
     }
 }

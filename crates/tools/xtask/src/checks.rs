@@ -19,7 +19,8 @@ pub(crate) const WORKSPACE_ARGS: [&str; 3] = ["--workspace", "--features", "quor
 
 /// Runs all checks.
 pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
-    // Install before the parallel jobs start, because rustup cannot modify a toolchain in use.
+    // Install the target before the parallel jobs start, because rustup cannot modify a toolchain
+    // that is in use.
     install::wasm_target(repository)?;
     // Run two jobs at once, because each leaves a core idle at times, especially while linking.
     run_concurrently(
@@ -85,7 +86,7 @@ pub(crate) fn readme_picture(repository: &Repository) -> Result<(), Failure> {
 }
 
 /// Runs every protocol in a browser for `seconds` of simulated time, and checks that frame time and
-/// memory usage do not degrade.
+/// memory usage do not grow.
 pub(crate) fn soak(repository: &Repository, seconds: u32) -> Result<(), Failure> {
     build(repository)?;
     install::browser(repository)?;
@@ -113,7 +114,8 @@ pub(crate) fn bench(repository: &Repository) -> Result<(), Failure> {
     step("frame time and load time", || end_to_end_command(repository, &frames).run())
 }
 
-/// Checks all published state counts, natively and in WebAssembly.
+/// Checks the model checker's state counts against all published figures, natively and in
+/// WebAssembly.
 pub(crate) fn models(repository: &Repository) -> Result<(), Failure> {
     install::wasm_target(repository)?;
     install::bindgen(repository)?;

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::shell::{Failure, Program, Repository};
 
-/// The URL of Trunk's release for this machine, if there is one.
+/// Returns the URL of the Trunk release for this platform, if one exists.
 pub(crate) fn trunk(version: &str) -> Option<String> {
     let file = match (OS, ARCH) {
         ("linux", "x86_64" | "aarch64") => format!("{ARCH}-unknown-linux-musl.tar.gz"),
@@ -18,7 +18,7 @@ pub(crate) fn trunk(version: &str) -> Option<String> {
     Some(release_url("trunk-rs/trunk", &format!("v{version}/trunk-{file}")))
 }
 
-/// The URL of the wasm-bindgen release, which includes the test runner.
+/// Returns the URL of the wasm-bindgen release, which includes the test runner.
 pub(crate) fn wasm_bindgen(version: &str) -> Option<String> {
     let platform = match (OS, ARCH) {
         ("linux", "x86_64") => "unknown-linux-musl",
@@ -31,7 +31,7 @@ pub(crate) fn wasm_bindgen(version: &str) -> Option<String> {
     Some(release_url("wasm-bindgen/wasm-bindgen", &file))
 }
 
-/// The URL of the actionlint release.
+/// Returns the URL of the actionlint release.
 pub(crate) fn actionlint(version: &str) -> Option<String> {
     let platform = match (OS, ARCH) {
         ("linux", "x86_64") => "linux_amd64.tar.gz",
@@ -57,7 +57,7 @@ pub(crate) fn tar(repository: &Repository) -> Program {
     }
 }
 
-/// Downloads an archive and moves the named programs from it into `bin`.
+/// Downloads an archive and extracts the named executables into `bin`.
 pub(crate) fn install_programs(
     repository: &Repository,
     url: &str,

@@ -128,8 +128,8 @@ fn fuzz_one(
         format!("-rss_limit_mb={MEMORY_LIMIT_MIB}"),
         format!("-artifact_prefix={}/", findings.display()),
         "-print_final_stats=1".to_owned(),
-        // Recipes need long inputs. If there is no corpus to supply them, disable libFuzzer's
-        // gradual increase of the input length.
+        // Recipes need long inputs. If there is no corpus that contains long inputs, disable
+        // libFuzzer's gradual increase of the input length.
         format!("-len_control={}", if corpus.exists() { 100 } else { 0 }),
     ]);
     repository

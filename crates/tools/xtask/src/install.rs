@@ -1,8 +1,8 @@
 //! Installs the tools that a command needs.
 //!
 //! If the required version of a tool is on the `PATH`, it is used. Otherwise the tool is installed
-//! into `target/tools/`. The sources are tried in order: conda-forge (if `micromamba` is
-//! installed), the upstream release, and a build from source.
+//! into `target/tools/`. The installation methods are tried in this order: conda-forge (if
+//! `micromamba` is installed), the upstream release, and a build from source.
 
 use std::env;
 use std::fs;
@@ -84,7 +84,7 @@ fn trunk(repository: &Repository) -> Result<(), Failure> {
             .arg(repository.target("tools"))
             .arg("--target-dir")
             .arg(&work_dir)
-            // Optimizing Trunk would take more time than it saves.
+            // Compiling Trunk with optimizations would take more time than it saves.
             .env("CARGO_PROFILE_RELEASE_LTO", "off")
             .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
             .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "256")
@@ -94,8 +94,8 @@ fn trunk(repository: &Repository) -> Result<(), Failure> {
     })
 }
 
-/// Trunk's lock file pins a libdeflate whose AVX-512 code uses a target attribute that GCC 16
-/// rejects. These macros leave that code out.
+/// Trunk's lock file pins a version of libdeflate whose AVX-512 code does not compile with GCC 16,
+/// which rejects one of its target attributes. These macros exclude that code.
 const WITHOUT_AVX512: &str = "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI \
     -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ";
 
@@ -108,7 +108,9 @@ pub(crate) fn actionlint(repository: &Repository) -> Result<(), Failure> {
     {
         return Ok(());
     }
-    Err(Failure::new(format!("cannot download {program} {version}; install it on the PATH")))
+    Err(Failure::new(format!(
+        "cannot download {program} {version}; install it manually and add it to the PATH"
+    )))
 }
 
 fn has_version(repository: &Repository, program: &str, version: &str) -> bool {
@@ -152,7 +154,7 @@ fn install_from_conda_forge(repository: &Repository, program: &str, version: &st
         && has_version(repository, program, version)
 }
 
-/// Installs Chromium, ChromeDriver and the fonts needed for Chinese screenshots.
+/// Installs Chromium, ChromeDriver and the fonts needed to render Chinese text in screenshots.
 pub(crate) fn browser(repository: &Repository) -> Result<(), Failure> {
     let driver = env::var_os("CHROMEDRIVER").unwrap_or_else(|| "chromedriver".into());
     let has_driver = repository.program(driver).arg("--version").output().is_some();
@@ -206,7 +208,7 @@ pub(crate) fn axe(repository: &Repository) -> Result<(), Failure> {
     })
 }
 
-/// Installs Debian packages, if the process has permission.
+/// Installs Debian packages, if the process runs as root or can use `sudo` without a password.
 fn install_system_packages(repository: &Repository, packages: &[&str]) -> Result<(), Failure> {
     if packages.is_empty() {
         return Ok(());

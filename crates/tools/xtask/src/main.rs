@@ -23,15 +23,16 @@ cargo xtask size               check the files in dist/ against their size budge
 cargo xtask bench              run the benchmarks: natively, as wasm and in a browser
 cargo xtask models             count the states of all models, natively and as wasm
 cargo xtask fuzz SECONDS [TARGET]
-                               fuzz each parser for this long, or only one
+                               run each fuzz target, or only TARGET, for SECONDS
 cargo xtask fuzz --list        print the fuzz targets as JSON
-cargo xtask soak [SECONDS]     play every protocol in a browser for this much simulated time (3600)
+cargo xtask soak [SECONDS]     run every protocol in a browser for SECONDS of simulated time
+                               (default: 3600)
 cargo xtask readme-picture     regenerate .github/picture.png
 
 Each command installs the tools that it needs into target/tools/.";
 
 const DEFAULT_PORT: u16 = 8080;
-/// The default duration of the soak test, which is the maximum length of a run.
+/// The default duration of the soak test, equal to the maximum duration of a simulation.
 const DEFAULT_SOAK_SECONDS: u32 = 3_600;
 
 fn main() -> ExitCode {

@@ -65,7 +65,8 @@ impl Repository {
         self.root.join(relative)
     }
 
-    /// Creates a command that runs in the repository root, with our tools first on the `PATH`.
+    /// Creates a command that runs in the repository root, with the locally installed tools first
+    /// on the `PATH`.
     pub(crate) fn program(&self, name: impl AsRef<OsStr>) -> Program {
         let tool_dirs = ["", "bin", "conda/bin"].map(|folder| self.target("tools").join(folder));
         let inherited_path = env::var_os("PATH").unwrap_or_default();
@@ -76,7 +77,7 @@ impl Repository {
         command.current_dir(&self.root).env("PATH", path);
         // Pass an absolute path, because the working directory changes.
         command.env("CARGO_TARGET_DIR", &self.target);
-        // Child programs handle this variable inconsistently, and some reject it.
+        // Child processes handle this variable inconsistently, and some reject it.
         command.env_remove("NO_COLOR");
         Program(command)
     }
@@ -116,8 +117,8 @@ impl Program {
         let line = self.line();
         match self.0.status() {
             Ok(status) if status.success() => Ok(()),
-            Ok(status) => Err(Failure(format!("{status} from: {line}"))),
-            Err(error) => Err(Failure(format!("cannot start ({error}): {line}"))),
+            Ok(status) => Err(Failure(format!("`{line}` failed ({status})"))),
+            Err(error) => Err(Failure(format!("cannot run `{line}`: {error}"))),
         }
     }
 

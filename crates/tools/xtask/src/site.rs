@@ -1,7 +1,8 @@
 //! Builds and serves the web app.
 //!
-//! The development build is plain Trunk: one wasm file in the dev profile. The production build
-//! passes Trunk's output to `crates/tools/site-builder`, which splits it by protocol and panel.
+//! The development build uses only Trunk, which produces one wasm file with the dev profile. The
+//! production build passes Trunk's output to `crates/tools/site-builder`, which splits it into
+//! chunks by protocol and panel.
 
 use std::env::consts::EXE_SUFFIX;
 use std::net::{Ipv4Addr, TcpListener};
@@ -19,7 +20,7 @@ pub(crate) fn serve(repository: &Repository, port: u16) -> Result<(), Failure> {
     trunk(repository, "serve").args(["--port", &port.to_string(), "--dist"]).arg(out).run()
 }
 
-/// Builds the production site and serves it, compressed as a real host would.
+/// Builds the production site and serves it with compression, as a production host would.
 pub(crate) fn serve_release(repository: &Repository, port: u16) -> Result<(), Failure> {
     ensure_port_is_free(port)?;
     build(repository)?;
@@ -70,7 +71,7 @@ fn trunk(repository: &Repository, command: &str) -> Program {
     repository.program("trunk").args([command, "--locked", "--skip-version-check"])
 }
 
-/// Builds a workspace binary. It uses the same features as the tests, to avoid recompilation.
+/// Builds a workspace binary with the same features as the tests, to avoid recompilation.
 fn tool(repository: &Repository, name: &str) -> Result<Program, Failure> {
     repository.cargo(["build", "--bin", name]).args(WORKSPACE_ARGS).run()?;
     Ok(repository.program(repository.target(format!("debug/{name}{EXE_SUFFIX}"))))

@@ -55,7 +55,8 @@ fn followers_from_other_rounds_count_toward_quorum() {
     assert_eq!(servers.leader_and_phase(C), Some((E, Phase::Discovery)));
 }
 
-/// E reports LEADING, then reports LOOKING in an old round after the others have advanced.
+/// Server E reports LEADING, then reports LOOKING in an old round after the other servers have
+/// advanced.
 #[test]
 fn looking_vote_clears_stale_leading_state() {
     let mut servers = five_looking_servers();
@@ -81,7 +82,8 @@ fn looking_vote_clears_stale_following_state() {
     assert_eq!(servers.leader_and_phase(C), Some((E, Phase::Discovery)));
 }
 
-/// B wrongly connects to A as its leader, either before or after A starts following C.
+/// Server B mistakes A for the leader and connects to it, either before or after A starts following
+/// C.
 #[test]
 fn learner_rejected_by_follower_finds_leader() {
     for connects_first in [true, false] {

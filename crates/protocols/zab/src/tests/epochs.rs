@@ -19,7 +19,7 @@ fn transaction(epoch: u32, counter: u32) -> Transaction {
     Transaction { zxid: zxid(epoch, counter), command: Command { id, operation } }
 }
 
-/// Returns three servers, of which A has just sent FOLLOWERINFO to C.
+/// Returns a three-server cluster in which server A has just sent FOLLOWERINFO to C.
 fn cluster_with_learner(disk: &str, settings: &[(&str, u32)]) -> Servers {
     let mut servers = Servers::with_disks(&[disk, "", ""], settings);
     servers.cluster.queue.clear();
@@ -128,7 +128,7 @@ fn leader_needs_responsive_synced_quorum() {
     assert!(!servers.is_leader(C), "A should not count until it is synchronized again");
 }
 
-/// Only A follows C, but B also acknowledges C's proposal.
+/// Only server A follows C, but B also acknowledges C's proposal.
 #[test]
 fn ack_from_unconnected_server_is_ignored() {
     let mut servers = Servers::new(3);
@@ -155,7 +155,8 @@ fn outstanding_request_is_not_proposed_again() {
     servers.assert_no_violations();
 }
 
-/// A persists a proposal just before its connection fails, and B never receives the proposal.
+/// Server A persists a proposal just before its connection fails, and B never receives the
+/// proposal.
 #[test]
 fn reconnecting_learner_implicitly_acks_its_log() {
     let mut servers = Servers::new(3);
@@ -170,7 +171,7 @@ fn reconnecting_learner_implicitly_acks_its_log() {
     servers.assert_no_violations();
 }
 
-/// The reply to `sync` follows all earlier proposals, including those not yet committed.
+/// The reply to `sync` is ordered after all earlier proposals, including those not yet committed.
 #[test]
 fn read_after_sync_waits_for_earlier_proposals() {
     let mut servers = Servers::with_disks(&["", "", ""], &[("reads", Reads::Synced as u32)]);
@@ -257,7 +258,7 @@ fn learner_that_pings_but_never_acks_is_dropped() {
     };
     servers.cluster.queue.retain(|queued| !is_proposal(queued));
     let mut pings = 0;
-    // The learner is dropped, reconnects and is synchronized.
+    // The learner is dropped, then reconnects and resynchronizes.
     while servers.disk(A).log.last() == Zxid::ZERO {
         servers.fire(C, Timer::Ping);
         // Drop COMMIT messages, which would reveal the missing proposal to the learner.
@@ -282,7 +283,7 @@ fn synchronized_follower_wins_next_election() {
     servers.fire(A, Timer::Timeout);
     servers.fire(B, Timer::Notification);
     servers.elect(&[A, B]);
-    assert!(servers.is_leader(A), "A has the higher currentEpoch");
+    assert!(servers.is_leader(A), "server A has the higher currentEpoch");
     for server in [A, B] {
         assert_eq!(servers.zxids(server), [zxid(1, 1), zxid(1, 2), zxid(1, 3)]);
     }

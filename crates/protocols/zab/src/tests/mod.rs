@@ -26,7 +26,7 @@ const E: NodeId = NodeId::new(4);
 /// An upper bound on the number of messages in any test.
 const MAX_MESSAGES: u64 = 10_000;
 
-/// A test cluster with all properties checked.
+/// A test cluster that checks all properties.
 struct Servers {
     cluster: ManualCluster,
 }
@@ -37,7 +37,7 @@ impl Servers {
         Self::with_disks(&vec![""; usize::from(nodes)], &[])
     }
 
-    /// Starts servers with the given disks and settings.
+    /// Starts servers with the given initial durable state and settings.
     fn with_disks(disks: &[&str], settings: &[(&str, u32)]) -> Self {
         Self::with_bugs(disks, settings, Bugs::default())
     }
@@ -154,7 +154,8 @@ impl Servers {
     }
 }
 
-/// Builds a notification. `zxid` and `epoch` describe the candidate, `leader`.
+/// Builds a notification that votes for `leader`. `zxid` and `epoch` are that candidate's last zxid
+/// and epoch.
 const fn ballot(state: ServerState, leader: NodeId, zxid: Zxid, round: u32, epoch: u32) -> Message {
     let vote = Vote { epoch, zxid, leader: Some(leader) };
     Message::Notification(Ballot { state, round, vote })

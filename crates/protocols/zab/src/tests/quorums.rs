@@ -84,12 +84,12 @@ fn min_quorum_size_accounts_for_groups_and_weights() {
     assert_eq!(
         three_groups.min_quorum_size(set(&[1, 4, 7])),
         5,
-        "the server in the third group does not help"
+        "the server in the third group does not reduce the number of servers needed"
     );
     assert_eq!(
         three_groups.min_quorum_size(set(&[1, 2, 3, 4, 5])),
         4,
-        "four of the five are enough"
+        "four of the five servers form a quorum"
     );
     assert_eq!(quorums(5, &[]).min_quorum_size(set(&[1, 2, 3, 4])), 3);
     assert_eq!(quorums(5, &[]).min_quorum_size(set(&[5])), 3);

@@ -1,4 +1,4 @@
-//! Single-server tests. A, B and C are voters, and D is an observer.
+//! Single-server tests. Servers A, B and C are voters, and D is an observer.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Command, Effect, Input, Key, NodeId, Operation, Outcome};
@@ -26,14 +26,14 @@ const fn ack(counter: u32) -> Message {
     Message::Ack { zxid: Zxid::new(1, counter) }
 }
 
-/// Returns C after it has proposed epoch 1 to B.
+/// Returns server C after it has proposed epoch 1 to B.
 fn prospective_leader(options: &str) -> Solo<Zab> {
     let mut server = boot(C, options);
     server.deliver(B, VOTE_FOR_C).fire(Timer::FinalWait).deliver(B, FOLLOWER_INFO);
     server
 }
 
-/// Returns C after it has committed three writes with B.
+/// Returns server C after it has committed three writes, each acknowledged by B.
 fn leader(options: &str) -> Solo<Zab> {
     let mut server = prospective_leader(options);
     server.deliver(B, ack_epoch(Zxid::ZERO)).deliver(B, ack(0));
@@ -43,7 +43,7 @@ fn leader(options: &str) -> Solo<Zab> {
     server
 }
 
-/// Returns A after it has received an empty DIFF from C.
+/// Returns server A after it has received an empty DIFF from C.
 fn learner() -> Solo<Zab> {
     let mut server = boot(A, "");
     server
@@ -55,7 +55,7 @@ fn learner() -> Solo<Zab> {
     server
 }
 
-/// Returns A as a follower of C in the broadcast phase.
+/// Returns server A as a follower of C in the broadcast phase.
 fn follower() -> Solo<Zab> {
     let mut server = learner();
     server
@@ -95,7 +95,8 @@ fn final_wait_is_canceled_when_quorum_is_lost() {
 fn joining_newer_round_reports_vote_change_only_if_vote_is_adopted() {
     for (candidate, is_adopted) in [(A, false), (B, false), (C, true)] {
         let mut server = boot(B, "");
-        // B first votes for A, which has a higher zxid, so the new round resets its vote.
+        // Server B first votes for A, which has a higher zxid, so that the new round has a vote to
+        // reset.
         server.deliver(A, ballot(Looking, A, Zxid::new(0, 1), 1, 0));
         assert_eq!(server.state().vote.leader, Some(A));
 
@@ -137,8 +138,8 @@ fn synchronization_begins_once() {
     assert!(leader.deliver(C, Message::Persisted { epoch: 1 }).effects.is_empty());
 }
 
-/// The leader sends proposals without waiting for its own disk. If the DIFF waited for the disk,
-/// later proposals would overtake it.
+/// The leader sends proposals without waiting for its own disk write. If it delayed the DIFF until
+/// that write completed, later proposals would overtake the DIFF.
 #[test]
 fn late_learner_sync_does_not_wait_for_disk() {
     let mut leader = leader("");

@@ -1,4 +1,4 @@
-//! `wasm-bindgen`, which Trunk calls.
+//! The `wasm-bindgen` CLI, which Trunk invokes.
 
 fn main() {
     if let Err(error) = wasm_bindgen_cli::wasm_bindgen::run_cli_with_args(std::env::args_os()) {
