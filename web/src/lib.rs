@@ -8,13 +8,13 @@
 //!
 //! | Module | Contents |
 //! |---|---|
-//! | `tiers` | The assignment of components to code-split chunks |
+//! | `tiers` | The mapping from components to lazily loaded chunks |
 //! | `app` | The root component and the header |
 //! | `script_api` | `window.quorate` and iframe messages |
-//! | `pages` | The home page, the lab, the gallery, the experiments and the protocol editor |
+//! | `pages` | The home, simulator, gallery, experiment, assignment and editor pages |
 //! | `lab` | The components that show and control a running simulation |
 //! | `navigation` | The address bar and the browser history |
-//! | `drafts` | The protocol code that the user has written, in local storage |
+//! | `drafts` | The Rhai source of custom protocols, saved in local storage |
 //! | `jobs` | Randomized testing, model checking and experiments, run in a worker |
 //! | `session` | The running simulation and the playback position |
 //! | `widgets` | Form fields, dialogs, icons and other shared components |

@@ -24,11 +24,11 @@ use crate::text::shell;
 pub(crate) const STORAGE_KEY: &str = "quorate";
 pub(crate) const REDUCED_MOTION: &str = "(prefers-reduced-motion: reduce)";
 
-/// The URL parameter that marks a run as an item of an assignment.
+/// The URL parameter that identifies the assignment item to which a run belongs.
 pub(crate) const ITEM_PARAMETER: &str = "item";
 
 thread_local! {
-    /// A link or the text of a file that the next assignment page should open.
+    /// A link or file contents, to be opened by the next assignment page.
     static PENDING_DOCUMENT: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn initial_state() -> AppState {
     }
 }
 
-/// The current route, derived from the URL and the history state.
+/// Returns the current route, derived from the URL and the browser's history state.
 pub(crate) fn current_route() -> Route {
     match Route::parse(&browser::fragment(), &browser::query()) {
         Route::Lab(Source::NewRun(None)) => {
@@ -86,8 +86,8 @@ pub(crate) fn use_url_routing(dispatcher: Dispatcher) {
     });
 }
 
-/// The URL's `clocks` option. Other options are read only at startup, but this option is also read
-/// when the user follows a link within the app.
+/// Returns the `clocks` option from the URL. Other options are read only at startup, but this
+/// option is also read when the user follows a link within the app.
 fn clocks_in_url() -> Option<ClockKind> {
     let (query, fragment) = (browser::query(), browser::fragment());
     let options = settings(&query).chain(fragment_settings(&fragment));
@@ -102,7 +102,7 @@ pub(crate) fn set_clocks(clocks: Option<ClockKind>, dispatcher: &Dispatcher) {
     dispatcher.dispatch(AppAction::SetClocks(clocks));
 }
 
-/// Returns a "not found" notice if the URL names an unknown page.
+/// Returns a "not found" notice if the URL refers to an unknown page.
 pub(crate) fn url_notice() -> Option<Notice> {
     let is_unknown = current_route().is_fallback_for(&browser::fragment());
     is_unknown.then(|| Notice::Text(shell::UNKNOWN_PAGE.text()))
@@ -142,7 +142,7 @@ pub(crate) fn write_url(route: &Route, adds_entry: bool) {
     write(&route.fragment_with_options(&browser::fragment()), oversized_script(route));
 }
 
-/// The route's script, if the run is too long for a URL.
+/// Returns the route's script if the run is too long for a URL.
 pub(crate) fn oversized_script(route: &Route) -> Option<&str> {
     match route {
         Route::Lab(Source::Script(script)) => Some(script),
@@ -150,7 +150,7 @@ pub(crate) fn oversized_script(route: &Route) -> Option<&str> {
     }
 }
 
-/// The route that opens a scenario at its end time.
+/// Returns the route that opens a scenario at its end time.
 pub(crate) fn route_to(scenario: &Scenario) -> Route {
     let line = link(scenario);
     if line.len() > limits::LINK_CHARACTERS_MAX {
@@ -166,8 +166,9 @@ pub(crate) fn route_to(scenario: &Scenario) -> Route {
     Route::Lab(Source::Link(link))
 }
 
-/// The route that resumes the active lesson, either at its latest step or with the user's changes
-/// to the run. `source` identifies the run that was originally opened.
+/// Returns the route that resumes the active lesson. The route points to the latest step reached
+/// or, if the user has changed the run, encodes the modified run. `source` identifies the run that
+/// was originally opened.
 pub(crate) fn route_to_lesson(session: &SessionHandle, source: &Source) -> Option<Route> {
     route_to_lesson_with(session, source, |scenario| scenario)
 }
@@ -201,7 +202,7 @@ fn route_to_custom_lesson(
     session: &SessionHandle,
     edit: fn(Scenario) -> Scenario,
 ) -> Option<Route> {
-    // The user's actions must not become part of the exercise at the end of the lesson.
+    // The user's actions must not become part of the starting state of the lesson's final exercise.
     let has_lesson = session.read(|session| session.opened_scenario().has_lesson());
     let scenario = if has_lesson { session.unchanged_scenario() } else { session.scenario() };
     let Route::Lab(Source::Link(link)) = route_to(&edit(scenario)) else { return None };
@@ -214,7 +215,7 @@ fn route_to_custom_lesson(
     })))
 }
 
-/// The route to the start of an example. For an incident, this is its report page.
+/// Returns the route to the start of an example or, for an incident replay, to its report page.
 pub(crate) fn route_to_example(example: CatalogExample) -> Route {
     if example.group == CatalogExample::INCIDENT {
         return GalleryPage::Incident(example.example.id).route();
@@ -222,12 +223,12 @@ pub(crate) fn route_to_example(example: CatalogExample) -> Route {
     Route::Lab(Source::Example(example.group.to_owned(), example.example.id.to_owned()))
 }
 
-/// The route to a step of an example. Steps are numbered from 1.
+/// Returns the route to a step of a lesson. Steps are numbered from 1.
 pub(crate) fn route_to_step(example: CatalogExample, step_number: usize) -> Route {
     Route::Lab(Source::Step(example.group.to_owned(), example.example.id.to_owned(), step_number))
 }
 
-/// The route that opens a scenario shortly before its first marked event.
+/// Returns the route that opens a scenario shortly before its first marked event.
 pub(crate) fn route_to_replay(scenario: &Scenario) -> Route {
     match route_to(scenario) {
         Route::Lab(Source::Link(link)) => Route::Lab(Source::Replay(link)),
@@ -235,7 +236,8 @@ pub(crate) fn route_to_replay(scenario: &Scenario) -> Route {
     }
 }
 
-/// Identifies the assignment and the item, if the current run was opened from an assignment.
+/// Returns the URL parameter that identifies the assignment and the item, if the current run was
+/// opened from an assignment.
 pub(crate) fn assignment_item() -> Option<String> {
     let fragment = browser::fragment();
     fragment_settings(&fragment).find(|(name, _)| *name == ITEM_PARAMETER).map(|(_, item)| item)
@@ -247,12 +249,13 @@ pub(crate) fn navigate_with_document(route: Route, text: String, dispatcher: &Di
     navigate(route, dispatcher);
 }
 
-/// Opens an assignment, a submission or saved progress. The landing page selects the right page.
+/// Opens an assignment, a submission or saved progress. The landing page redirects to the page for
+/// that document type.
 pub(crate) fn open_assignment_document(text: String, dispatcher: &Dispatcher) {
     navigate_with_document(AssignmentPage::Start.route(String::new()), text, dispatcher);
 }
 
-/// Takes the document that was passed to the current page, if any.
+/// Removes and returns the document that was passed to the current page, if any.
 pub(crate) fn take_pending_document() -> Option<String> {
     PENDING_DOCUMENT.take()
 }

@@ -1,4 +1,4 @@
-//! The hooks that play a run, follow its playback position and drive its seeks.
+//! Hooks that play a run, track the playback position and drive long seeks.
 
 use std::cell::Cell;
 

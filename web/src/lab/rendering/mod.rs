@@ -25,7 +25,7 @@ pub(crate) struct ClusterSvg {
     drawing: ClusterDrawing,
     frame: Frame,
     scene_key: Option<SceneKey>,
-    /// The line drawn by the cut tool.
+    /// The line that the user is drawing with the partition tool.
     cut_line: Option<Shape>,
 }
 

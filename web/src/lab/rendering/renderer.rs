@@ -50,7 +50,7 @@ type DrawGrid = Rc<dyn Fn(&Session)>;
 
 struct Inner {
     svg: RefCell<Option<ClusterSvg>>,
-    /// The grid view's draw callback, set while the grid view is mounted.
+    /// The callback that draws the grid view. It is set while that view is mounted.
     draw_grid: RefCell<Option<DrawGrid>>,
     view: RefCell<ViewOptions>,
     published_ms: Cell<f64>,
@@ -78,7 +78,7 @@ impl ClusterRenderer {
         *self.0.view.borrow_mut() = view;
     }
 
-    /// Sets or clears the grid view's draw callback.
+    /// Sets or clears the draw callback of the grid view.
     pub(crate) fn set_grid_renderer(&self, draw: Option<DrawGrid>) {
         *self.0.draw_grid.borrow_mut() = draw;
     }
@@ -98,7 +98,7 @@ impl ClusterRenderer {
         }
     }
 
-    /// Draws the cut tool's line, or removes it if `line` is `None`.
+    /// Draws the line of the partition tool, or removes it if `line` is `None`.
     pub(crate) fn draw_cut_line(&self, line: Option<[Point; 2]>) {
         if let Some(svg) = &mut *self.0.svg.borrow_mut() {
             svg.cut_line = line.map(|[from, to]| Shape::line("cut-line", from, to));
@@ -132,7 +132,7 @@ impl ClusterRenderer {
     }
 }
 
-/// Returns the prefix for the DOM IDs in one side's cluster view.
+/// Returns the DOM ID prefix for the cluster view on `side`.
 pub(crate) const fn id_prefix(side: Side) -> &'static str {
     match side {
         Side::First => "",

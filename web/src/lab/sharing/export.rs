@@ -22,7 +22,7 @@ const LEAD_IN: Tick = 400 * MILLISECOND;
 /// Maximum number of events in a trace.
 pub(crate) const TRACE_EVENTS_MAX: u64 = 50_000;
 
-/// Returns the theme's styles for inlining in exported images.
+/// Returns the styles of a theme, to be inlined in exported images.
 pub(crate) fn export_style(theme: Theme) -> Style<'static> {
     let sheets =
         [include_str!("../../../styles/tokens.css"), include_str!("../../../styles/picture.css")];
@@ -57,8 +57,8 @@ impl Export {
         matches!(self, Self::ClusterSvg | Self::ClusterPng | Self::Diagram)
     }
 
-    /// Saves the file, using the UI's language and theme. The title comes from `shared`, which is
-    /// also the scenario that a script export contains.
+    /// Saves the export as a file, using the UI language and theme. `shared` provides the title
+    /// and, for a script export, the scenario.
     pub(super) fn save(
         self,
         session: &SessionHandle,
@@ -95,7 +95,7 @@ impl Export {
 }
 
 /// Replays the excerpt, starting slightly earlier. The earlier events are needed to determine each
-/// node's initial role and to match responses to heartbeats.
+/// node's initial role and to recognize heartbeat responses.
 fn record(session: &Session, excerpt: &Excerpt) -> (World, Record) {
     let (from, to) = excerpt.window;
     session.timeline().replay_range(from.saturating_sub(LEAD_IN), to, DIAGRAM_EVENTS_MAX)

@@ -35,7 +35,8 @@ pub(super) enum Outcome {
     Imported(Text),
     /// A file could not be read or imported.
     Failed(Text),
-    /// The text is not a valid scenario. Includes the text before, at and after the error.
+    /// The text is not a valid scenario. Includes the offending token and the text on either side
+    /// of it.
     Malformed(ScenarioError, Option<[String; 3]>),
 }
 
@@ -122,7 +123,7 @@ pub(crate) fn OpenForm() -> Html {
     }
 }
 
-/// Renders each protocol's script syntax for a node's initial durable state.
+/// Renders the script syntax that sets a node's initial durable state, for each protocol.
 fn initial_disks(language: Language) -> Html {
     let notations = PROTOCOLS.iter().filter_map(|protocol| {
         let notation = protocol.disk_notation()?;
@@ -188,8 +189,8 @@ pub(super) async fn open_file(
     }
 }
 
-/// Opens the source code of a custom protocol in the lab. If the user is in the editor or the code
-/// has an error, opens it in the editor as a new draft.
+/// Opens the Rhai source of a custom protocol on the simulator page. If the user is in the editor
+/// or the source has an error, it is opened in the editor as a new draft instead.
 async fn open_source(code: &str, dispatcher: &Dispatcher) -> Outcome {
     let is_editing = matches!(current_route(), Route::Editor(_));
     if is_editing || open(code, dispatcher).await.is_error() {
@@ -210,7 +211,8 @@ fn note(outcome: &Outcome, language: Language) -> Option<Html> {
     })
 }
 
-/// Returns the text before, at and after an error location.
+/// Splits the text around an error location into the preceding text, the offending token and the
+/// following text.
 fn context(text: &str, error_position: Position) -> Option<[String; 3]> {
     let (line, column) = match error_position {
         Position::Line { line, column } => {
@@ -229,7 +231,8 @@ fn context(text: &str, error_position: Position) -> Option<[String; 3]> {
     Some([cut(first, offset - first), token, cut(offset + length, CONTEXT_CHARACTERS)])
 }
 
-/// Extracts the scenario from a URL, or returns the text unchanged if it has no `s` parameter.
+/// Extracts the encoded scenario from a URL, or returns the text unchanged if it has no `s`
+/// parameter.
 fn extract_scenario(text: &str) -> &str {
     let parts = text.split(['?', '#', '&']);
     parts.filter_map(|part| part.strip_prefix("s=")).next().unwrap_or(text)

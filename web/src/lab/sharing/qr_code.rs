@@ -11,9 +11,10 @@ use crate::state::use_app;
 use crate::text::share as texts;
 use crate::widgets::Dialog;
 
-/// Maximum text length for which a phone can still scan the code from a screen.
+/// Maximum text length, in characters. A phone cannot reliably scan a denser code from a screen.
 const CHARACTERS_MAX: usize = 400;
-/// Maximum text length on paper. Such a code has 105 modules per side, each about 0.4 mm wide.
+/// Maximum text length for a printed code, in bytes. At this length, the code has 105 modules per
+/// side, each about 0.4 mm wide.
 const PRINTED_BYTES_MAX: usize = 1_000;
 /// Width of the blank border around a code, in modules (ISO/IEC 18004).
 const QUIET_ZONE: i32 = 4;
@@ -102,8 +103,8 @@ impl QrSvg {
         }
     }
 
-    /// Renders the code as a standalone SVG with a white background, so that it scans on any
-    /// surface.
+    /// Renders the code as a standalone SVG with a white background, so that it can be scanned
+    /// against any page color.
     fn to_svg(&self) -> String {
         let Self { side, path } = self;
         let size = side * UNITS_PER_MODULE;
@@ -123,7 +124,7 @@ fn code(text: &str) -> Option<QrSvg> {
     encode(text, QrCodeEcc::Medium)
 }
 
-/// Renders a QR code for paper. Returns `None` if the text is too long.
+/// Renders a QR code for printing. Returns `None` if the text is too long.
 pub(crate) fn printed_qr_code(text: &str, language: Language) -> Option<Html> {
     let code = (text.len() <= PRINTED_BYTES_MAX).then(|| encode(text, QrCodeEcc::Low))??;
     Some(html! { <div class="qr">{ code.to_html(language) }</div> })

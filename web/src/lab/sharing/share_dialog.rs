@@ -58,8 +58,8 @@ pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
             title.set(text.chars().take(limits::TITLE_CHARACTERS_MAX).collect());
         })
     };
-    // Only links include a digest of the run. Scripts are meant to be edited, which would
-    // invalidate the digest.
+    // Only links include the trace digest. Scripts are meant to be edited, which would invalidate
+    // the digest.
     let linked = lab.session.with_digests(scenario.clone());
     let fits = link(&linked).chars().count() <= limits::LINK_CHARACTERS_MAX;
     let too_long = texts::LINK_TOO_LONG.with([limits::LINK_CHARACTERS_MAX.into()]);
@@ -124,8 +124,8 @@ fn links(lab: &LabContext, scenario: &Scenario) -> Html {
     }
 }
 
-/// Returns a URL without a fragment, for chat apps that truncate links at `#`. Returns `None` if it
-/// would be too long.
+/// Returns a URL without a fragment, for chat apps that truncate URLs at `#`. Returns `None` if the
+/// result would be too long.
 fn without_fragment(address: &str) -> Option<String> {
     let address = address.replacen("#/lab?", "?", 1);
     (address.len() <= QUERY_CHARACTERS_MAX).then_some(address)
@@ -177,14 +177,14 @@ fn escape_attribute(text: &str) -> String {
     text.replace('>', "&gt;").replace('"', "&quot;")
 }
 
-/// Returns the active side's session, from which images and traces are exported.
+/// Returns the session of the active side. Images and traces are exported from this session.
 fn active_session(lab: &LabContext) -> SessionHandle {
     let session = lab.session.sessions().find(|session| session.side() == lab.app.side);
     session.unwrap_or_else(|| lab.session.clone())
 }
 
 fn files(lab: &LabContext, scenario: &Scenario, excerpt: &UseStateHandle<Excerpt>) -> Html {
-    // Images that draw thousands of individual nodes would be unreadable.
+    // An image of thousands of individual nodes would be unreadable.
     let is_grid = lab.session.read(Session::uses_grid_view);
     let files = FILES.iter().filter(|(export, _)| !is_grid || !export.is_image());
     let buttons = files.map(|(export, label)| {

@@ -17,7 +17,8 @@ pub(super) fn has_submission(session: &SessionHandle) -> bool {
     Submission::read(&session.remarks()) != Submission::default()
 }
 
-/// Returns the start time of the current exercise if the run contains an attempt at its goal.
+/// Returns the start time of the current exercise if the user has applied any action since that
+/// time.
 pub(super) fn attempt_start(session: &SessionHandle) -> Option<Timestamp> {
     // Skip quizzes, which start at time 0 and have no goal.
     let start = Timestamp::at(session.task_start().filter(|start| *start > 0)?);

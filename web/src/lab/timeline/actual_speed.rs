@@ -11,8 +11,8 @@ use crate::text::timeline as texts;
 
 /// The measurement interval, in wall-clock milliseconds.
 const INTERVAL_MS: f64 = 1_000.0;
-/// Measurements that took longer than this are discarded, because the tab was probably in the
-/// background.
+/// A measurement is discarded if its interval exceeds this limit, because the tab was probably in
+/// the background.
 const INTERVAL_MS_MAX: f64 = 4_000.0;
 
 /// Shows the actual speed next to the speed selector.
@@ -52,8 +52,8 @@ fn use_actual_speed(lab: &LabContext) -> Option<Argument> {
     *actual
 }
 
-/// Returns the ratio of simulated to wall-clock time to one decimal place, if it is below 80% of
-/// `speed`.
+/// Returns the ratio of simulated time to wall-clock time, truncated to one decimal place. Returns
+/// `None` unless the ratio is below 80% of `speed`.
 fn lagging_speed(speed: Speed, ticks: Tick, real_ms: f64) -> Option<Argument> {
     let ratio = ticks as f64 / MILLISECOND as f64 / real_ms;
     let tenths = ((ratio * 10.0) as u64).max(1);

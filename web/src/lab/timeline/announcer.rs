@@ -18,7 +18,7 @@ const INTERVAL_MS: f64 = 2_000.0;
 
 #[derive(Default)]
 struct AnnouncerState {
-    /// The number of the last event processed.
+    /// The sequence number of the last event processed.
     event: Cell<u64>,
     at_ms: Cell<f64>,
     /// The number of lines so far, used to generate unique keys.
@@ -26,8 +26,8 @@ struct AnnouncerState {
     lines: RefCell<Vec<(usize, String)>>,
 }
 
-/// A visually hidden log of marked events. It is silent during fast playback, and announces the
-/// time when playback pauses.
+/// A visually hidden log of the events that are marked on the timeline. It is silent during fast
+/// playback, and announces the simulated time when playback pauses.
 #[component]
 pub(crate) fn Announcer() -> Html {
     let lab = use_lab();
@@ -66,8 +66,9 @@ pub(crate) fn Announcer() -> Html {
     }
 }
 
-/// Returns the number and narration of the latest marked event, if it is later than event
-/// `last_announced`. In the grid view, describes how far the update has spread instead.
+/// Returns the sequence number and narration of the latest marked event, if it is later than event
+/// `last_announced`. In the grid view, the narration describes how far the gossip update has
+/// spread.
 fn latest_announcement(
     session: &Session,
     last_announced: u64,

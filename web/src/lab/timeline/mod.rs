@@ -71,7 +71,7 @@ fn pause_and(lab: &LabContext, change: fn(&SessionHandle)) -> Callback<MouseEven
     })
 }
 
-/// Renders a playback button. `shortcut` is the equivalent key, shown in the tooltip.
+/// Renders a playback button. `shortcut` is its keyboard shortcut, which is shown in the tooltip.
 fn button(
     symbol: Icon,
     class: &'static str,

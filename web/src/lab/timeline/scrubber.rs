@@ -104,8 +104,8 @@ fn recorded(session: &SessionHandle) -> Tick {
     session.sessions().map(|session| session.read(frontier)).max().unwrap_or(0)
 }
 
-/// Returns the time at the end of the track. It is rounded up past the recorded time so that the
-/// scale rarely changes.
+/// Returns the time at the end of the track. It is a round number greater than the latest recorded
+/// time, so that the scale rarely changes.
 fn track_end(recorded: Tick) -> Tick {
     let min_end = recorded.saturating_add(recorded / 20).max(LENGTH_MIN);
     let mut power: Tick = 1;

@@ -1,4 +1,4 @@
-//! The toolbar's switch for manual delivery, and playback in that mode.
+//! The toolbar toggle for manual message delivery, and the playback behavior in that mode.
 
 use quorate_sim::Action;
 use yew::{Html, component, html, use_effect_with, use_mut_ref};
@@ -9,7 +9,7 @@ use crate::state::{AppAction, Notice, Panel};
 use crate::text::scenario as texts;
 use crate::widgets::{Icon, icon};
 
-/// Switches manual delivery on or off. Switching it on opens the list of waiting messages.
+/// Turns manual delivery on or off. Turning it on opens the list of undelivered messages.
 #[component]
 pub(crate) fn ManualButton() -> Html {
     let lab = use_lab();
@@ -37,9 +37,9 @@ pub(crate) fn ManualButton() -> Html {
     }
 }
 
-/// Publishes the delivery mode to the app state, and pauses playback when only the user can cause
-/// the next event. Lessons and exercises keep playing, because their next step or goal may depend
-/// on time alone.
+/// Publishes the delivery mode to the app state, and pauses playback when no event can occur
+/// without user input. Lessons and exercises keep playing, because reaching their next step or goal
+/// may only require time to pass.
 #[component]
 pub(crate) fn ManualPlayback() -> Html {
     let lab = use_lab();

@@ -85,8 +85,8 @@ pub(crate) fn Toolbar() -> Html {
 }
 
 /// Renders the button that crashes the leader. The button stays visible during an election, so that
-/// it keeps the focus and the other buttons do not shift. A comparison has no such button, because
-/// each run has its own leader.
+/// it retains keyboard focus and the other buttons do not shift. It is omitted in a comparison,
+/// because each run has its own leader.
 fn crash_leader_button(lab: &LabContext) -> Option<Html> {
     let label = crash_leader_label(lab.session.read(Session::meta))
         .filter(|_| lab.allows(ActionKind::Crash) && lab.session.other_session().is_none())?;
@@ -132,7 +132,7 @@ fn menu_button(
     }
 }
 
-/// Renders the controls that partition the marked nodes from the rest.
+/// Renders the controls that partition the selected nodes from the rest of the cluster.
 fn partition_tools(lab: &LabContext) -> Html {
     let marked = lab.app.partition.clone();
     if marked.is_empty() || !lab.allows(ActionKind::Cut) {

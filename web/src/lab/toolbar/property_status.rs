@@ -30,7 +30,8 @@ pub(super) fn PropertyIndicator() -> Html {
             dispatcher.dispatch(AppAction::ShowPanel(Panel::Properties));
         })
     };
-    // Property IDs are in English, so the Chinese UI also shows the translated statement.
+    // Property IDs are in English, so the Chinese UI also shows the property's description in
+    // Chinese.
     let statement = violated.as_ref().filter(|_| lab.language() == Language::Chinese);
     let statement = statement.map(|(_, verdict)| lab.tr(verdict.property.statement));
     let (symbol, class, text) = match violated {

@@ -1,7 +1,7 @@
 //! The guided labs, as items of an assignment.
 //!
-//! The code editor saves a student's code in `drafts`, and does not know about assignments. The
-//! student's page copies that code into the answers.
+//! The code editor saves a student's code in `drafts` and is independent of assignments. The
+//! student page copies that code into the student's answers.
 
 use quorate_assignment::{Activity, Answer, LabStep, Progress, Task};
 use quorate_labs::find_step;
@@ -21,8 +21,8 @@ fn step_name(task: &Task) -> Option<&str> {
     Some(name)
 }
 
-/// Builds the answer to a lab task from the code in the editor. If a version has passed the tests,
-/// that version is used instead of later edits.
+/// Builds the answer to a lab task from the code in the editor. If an earlier version of the code
+/// passed the tests, that version takes precedence over later edits.
 pub(super) fn answer_in_editor(task: &Task) -> Option<Answer> {
     let work = drafts::step_work(step_name(task)?)?;
     let finished = work.passing_source.is_some();
@@ -33,7 +33,7 @@ pub(super) fn answer_in_editor(task: &Task) -> Option<Answer> {
     })
 }
 
-/// Replaces the editor's code with the code in the answers, after an import or a reset.
+/// Restores the code in the editor from the student's answers after an import or a reset.
 pub(super) fn restore_editor(Progress { copy, submission }: &Progress) {
     for task in copy.tasks("", &CATALOG, Language::default()).unwrap_or_default() {
         let answer = submission.answers.get(&task.id).filter(|answer| !answer.is_empty());

@@ -1,8 +1,8 @@
-//! Assignments: the teacher's composer and gradebook, and the student's page.
+//! Assignments: the composer and gradebook for teachers, and the student page.
 //!
-//! The formats and all grading rules are in `quorate_assignment`. These pages keep their state in
-//! the `store`, so that it survives navigation and reloads. Apart from [`AssignmentChunk`], this
-//! module is in a chunk that loads on demand.
+//! The file formats and all grading rules are in `quorate_assignment`. These pages keep their state
+//! in the `store` module, so that the state survives navigation and reloads. Apart from
+//! [`AssignmentChunk`], this module is in a chunk that loads on demand.
 
 mod composer;
 mod documents;

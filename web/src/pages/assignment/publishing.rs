@@ -26,14 +26,14 @@ pub(super) struct Slices {
 }
 
 impl Slices {
-    /// Returns the slices, and a function that cancels the task.
+    /// Returns the time slicer and a function that cancels the task.
     pub(super) fn new() -> (Self, impl FnOnce()) {
         let is_canceled = Rc::new(Cell::new(false));
         (Self { is_canceled: is_canceled.clone(), deadline_ms: 0.0 }, move || is_canceled.set(true))
     }
 
-    /// If the current slice is over, calls `report` and yields to the browser. Returns `None` if
-    /// the task has been canceled.
+    /// If the current time slice has expired, calls `report` and yields to the browser. Returns
+    /// `None` if the task has been canceled.
     pub(super) async fn checkpoint(&mut self, report: impl FnOnce()) -> Option<()> {
         if !self.is_canceled.get() && browser::now_ms() >= self.deadline_ms {
             report();
@@ -44,7 +44,8 @@ impl Slices {
     }
 }
 
-/// The state of publishing, which includes a search for the variants of custom exercises.
+/// The state of publishing an assignment. Publishing includes searching for per-student variants of
+/// custom exercises.
 #[derive(Clone)]
 pub(super) enum Publishing {
     /// The number of finished steps and the total number of steps.
@@ -78,7 +79,7 @@ pub(super) fn progress(label: &str, (done, total): (usize, usize)) -> Html {
     }
 }
 
-/// True if the content has a custom protocol.
+/// Returns true if the content uses a custom protocol.
 pub(super) fn needs_interpreter(content: &Content) -> bool {
     match content {
         Content::Lesson { source } | Content::Exercise { source, .. } => {

@@ -11,7 +11,7 @@ use crate::platform::browser;
 use crate::state::AssignmentPage;
 use crate::text::handout as texts;
 
-/// Renders the sheet. It shows the original of each exercise instead of a variant.
+/// Renders the handout. It shows the original version of each exercise, not a per-student variant.
 pub(super) fn sheet(published: &Published, audience: Audience, language: Language) -> Html {
     let copy = published.student_copy();
     let source = if audience == Audience::Teacher { published.with_key() } else { copy };
@@ -77,7 +77,8 @@ fn item(task: &Task, audience: Audience, language: Language) -> Html {
 
 fn question(task_question: &TaskQuestion, audience: Audience, language: Language) -> Html {
     let TaskQuestion { question, key, .. } = task_question;
-    // In practice mode, the student's copy also has the key.
+    // In practice mode, the student copy also contains the answer key, which must not be printed
+    // for students.
     let key = key.clone().filter(|_| audience == Audience::Teacher).unwrap_or_default();
     let options = question.choices.iter().enumerate().map(|(index, text)| {
         (&**text, key.correct.contains(&index), key.feedback.get(index).map_or("", String::as_str))
@@ -104,7 +105,7 @@ fn question(task_question: &TaskQuestion, audience: Audience, language: Language
     }
 }
 
-/// Formats the answer to a number question, with its tolerance and unit.
+/// Formats the answer to a numeric question, with its tolerance and unit.
 pub(super) fn correct_number(key: &AnswerKey, unit: &str) -> String {
     let tolerance = (key.tolerance > 0.0).then(|| format!("± {}", key.tolerance));
     let parts = [key.number.map(|number| number.to_string()), tolerance, Some(unit.to_owned())];

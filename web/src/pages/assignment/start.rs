@@ -1,4 +1,4 @@
-//! The landing page, and the page that a submission link opens.
+//! The landing page for assignments, and the page that displays a submission link.
 
 use quorate_assignment::Submission;
 use quorate_assignment::limits::DOCUMENT_BYTES_MAX;
@@ -99,7 +99,8 @@ pub(super) struct SubmissionPageProps {
     pub(super) query: String,
 }
 
-/// Summarizes a submission, so that a student can check a link and a teacher can grade it.
+/// Summarizes a submission, so that a student can verify the submission link and a teacher can add
+/// it to the gradebook.
 #[component]
 pub(super) fn SubmissionPage(SubmissionPageProps { query }: &SubmissionPageProps) -> Html {
     let app = use_app();

@@ -18,10 +18,11 @@ use yew::{hook, use_effect_with, use_force_update};
 
 use crate::platform::browser;
 
-/// The event for changes in this tab. The browser's `storage` event covers only other tabs.
+/// The name of the event that signals changes made in this tab. The browser's `storage` event
+/// reports only changes made in other tabs.
 const CHANGED: &str = "quorate-store-changed";
 
-/// A value with a text form.
+/// A value that can be serialized to a string.
 pub(super) trait Stored: Clone + 'static {
     fn encode(&self) -> String;
     fn decode(text: &str) -> Option<Self>;
@@ -70,7 +71,7 @@ thread_local! {
     static CACHE: RefCell<BTreeMap<String, Cached>> = RefCell::default();
 }
 
-/// A handle to the value with one storage key.
+/// A handle to the value stored under one key.
 #[derive(Clone, PartialEq)]
 pub(super) struct Slot<T> {
     key: String,
@@ -82,7 +83,7 @@ impl<T: Stored> Slot<T> {
         Self { key: key.into(), value: PhantomData }
     }
 
-    /// The latest value. The same `Rc` is returned until the value changes.
+    /// Returns the latest value. The same `Rc` is returned until the value changes.
     pub(super) fn get(&self) -> Option<Rc<T>> {
         let text = browser::load_from_storage(&self.key);
         CACHE.with_borrow_mut(|cache| {
@@ -118,7 +119,7 @@ impl<T: Stored> Slot<T> {
         self.remember(None, None);
     }
 
-    /// False if a reload would lose the value.
+    /// Returns false if the value would be lost on a page reload.
     pub(super) fn is_saved(&self) -> bool {
         CACHE.with_borrow(|cache| cache.get(&self.key).is_none_or(|cached| cached.is_saved))
     }
@@ -145,13 +146,13 @@ pub(super) fn use_store() {
             let update = update.clone();
             EventListener::new(&gloo::utils::window(), event, move |_| update.force_update())
         });
-        // An effect of a child component may already have changed a value.
+        // A child component's effect may have changed a value before the listeners were registered.
         update.force_update();
         move || drop(listeners)
     });
 }
 
-/// A short, stable fingerprint of a text (64-bit FNV-1a).
+/// Returns a short, stable fingerprint of a string (64-bit FNV-1a).
 pub(super) fn fingerprint(text: &str) -> String {
     let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, step))

@@ -1,4 +1,4 @@
-//! Small pieces of markup that the assignment pages share.
+//! Markup helpers shared by the assignment pages.
 
 use std::rc::Rc;
 
@@ -11,7 +11,7 @@ use crate::state::AssignmentPage;
 use crate::text::{assignment as texts, exercise};
 use crate::widgets::{Icon, icon};
 
-/// Renders a button. `class` is added to the basic button style.
+/// Renders a button. `class` is added to the default CSS class.
 pub(super) fn button(class: &'static str, label: &str, act: impl Fn() + 'static) -> Html {
     let onclick = move |_: MouseEvent| act();
     html! { <button type="button" class={classes!("button", class)} {onclick}>{ label }</button> }
@@ -37,7 +37,7 @@ pub(super) fn warning(message: impl Into<String>) -> Html {
     html! { <p class="callout is-warning">{ icon(Icon::Warning) }{ message.into() }</p> }
 }
 
-/// Renders text that a user wrote, with its line breaks.
+/// Renders user-written text, preserving its line breaks.
 pub(super) fn user_text(text: &str) -> Html {
     html! { if !text.trim().is_empty() { <p class="user-text">{ text.trim() }</p> } }
 }
@@ -60,7 +60,7 @@ pub(super) fn points_label(points: Points, language: Language) -> String {
     format!("{points} {}", unit.as_str(language))
 }
 
-/// The name of a task's type.
+/// Returns the label for a task's type.
 pub(super) fn kind_label(task: &Task) -> &'static Phrase<0> {
     match (&task.activity, &task.questions[..]) {
         (Some(Activity::Example(_) | Activity::Lesson(_)), _) => &texts::LESSON,

@@ -1,4 +1,4 @@
-//! The API reference, which is a section of the manual's page on custom protocols.
+//! The API reference, which is extracted from the manual page on custom protocols.
 
 use quorate_proto::Language;
 use web_sys::Element;
@@ -11,7 +11,7 @@ use crate::widgets::{Dialog, Icon, icon};
 /// The name of the manual page.
 const PAGE: &str = "custom-protocols";
 
-/// The HTML of the section whose heading is the reference's title.
+/// Returns the HTML of the manual's API reference section.
 fn section(language: Language) -> Option<&'static str> {
     let page = match language {
         Language::English => include_str!(concat!(env!("OUT_DIR"), "/custom-protocols.en.html")),
@@ -21,7 +21,7 @@ fn section(language: Language) -> Option<&'static str> {
     page.split_once(&heading)?.1.split("<h2>").next()
 }
 
-/// The HTML of a function's signature and description, from its row in the reference.
+/// Returns a function's signature and description as HTML, extracted from the reference table.
 pub(super) fn function_row(name: &str, language: Language) -> Option<(&'static str, &'static str)> {
     let calls = [format!("<code>{name}("), format!(".{name}(")];
     let rows = section(language)?.split("<tr><td>").skip(1);
@@ -46,7 +46,8 @@ pub(super) fn ApiReferenceButton(props: &ApiReferenceProps) -> Html {
         false
     });
     let onmanual = open_manual.reform(|_| ());
-    // Relative links point into the manual, and would otherwise leave the editor.
+    // Relative links point into the manual. Intercept them so that they do not navigate away from
+    // the editor.
     let onclick = move |event: MouseEvent| {
         let target = event.target_dyn_into::<Element>();
         if target.and_then(|it| it.closest("a:not([href^='https:'])").ok()?).is_some() {

@@ -1,8 +1,8 @@
-//! The text area in which the user types.
+//! The text area of the code editor.
 //!
-//! Its text is transparent, and lies exactly over a highlighted copy. The browser therefore handles
-//! selection, undo, input methods and screen readers. Yew never sets the text area's value, because
-//! that would clear the undo history.
+//! Its text is transparent and exactly overlays a syntax-highlighted copy. The browser therefore
+//! handles selection, undo, input methods and screen readers. Yew never sets the text area's value,
+//! because that would clear the undo history.
 
 use std::cell::Cell;
 use std::ops::Range;
@@ -23,7 +23,8 @@ use crate::text::code_editor as texts;
 
 #[wasm_bindgen]
 extern "C" {
-    /// This API is deprecated, but no other one edits a text area and keeps its undo history.
+    /// This API is deprecated, but it is the only way to edit a text area while preserving its undo
+    /// history.
     #[wasm_bindgen(js_namespace = document, js_name = execCommand, catch)]
     fn exec_command(command: &str, shows_ui: bool, value: &str) -> Result<bool, JsValue>;
 }
@@ -43,8 +44,8 @@ pub(super) fn CodeArea(props: &CodeAreaProps) -> Html {
     let language = use_app().language();
     let (text_area, code) = (props.text_area.clone(), Rc::clone(&props.code));
     use_effect_with((), move |()| drop(set_text(&text_area, &code)));
-    // Tab indents only after the user has clicked or typed in the text area, and not after Escape.
-    // Users who only pass through with Tab are therefore never stopped.
+    // Tab indents only after the user has clicked or typed in the text area, and Escape turns this
+    // behavior off again. Users who tab through the page are therefore never trapped in the editor.
     let captures_tab = use_memo((), |()| Cell::new(false));
     let capture = |captures| {
         let captures_tab = Rc::clone(&captures_tab);
@@ -85,7 +86,8 @@ pub(super) fn CodeArea(props: &CodeAreaProps) -> Html {
 }
 
 fn edit_for_key(event: &KeyboardEvent, area: &HtmlTextAreaElement) -> Option<Edit> {
-    // Safari sends the key that ends a composition with this code, and without `isComposing`.
+    // Safari reports this key code, without setting `isComposing`, for the key that ends an IME
+    // composition.
     const COMPOSITION_KEY_CODE: u32 = 229;
     if event.is_composing() || event.key_code() == COMPOSITION_KEY_CODE {
         return None;
@@ -107,7 +109,7 @@ fn edit_for_key(event: &KeyboardEvent, area: &HtmlTextAreaElement) -> Option<Edi
     }
 }
 
-/// Makes an edit as if the user had typed it, so that it can be undone.
+/// Applies an edit as if the user had typed it, so that it can be undone.
 fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
     let code = area.value();
     if code[edit.range.clone()] == edit.text {
@@ -140,8 +142,8 @@ fn byte_offset(code: &str, units: u32) -> usize {
     found.map_or(code.len(), |(offset, _)| offset)
 }
 
-/// The text area scrolls if the text grows before the highlighted copy does. Scrolling their
-/// container instead keeps the two aligned.
+/// Scrolls the container instead of the text area, to keep the text aligned with the highlighted
+/// copy. The text area itself scrolls only when its text grows before the copy is updated.
 fn scroll_parent(event: Event) {
     let Some(area) = event.target_dyn_into::<Element>() else { return };
     if let Ok(Some(scroller)) = area.closest(".source-scroller") {
@@ -150,7 +152,7 @@ fn scroll_parent(event: Event) {
     area.set_scroll_top(0);
 }
 
-/// Replaces the text, and returns it with the line endings that the text area has normalized.
+/// Replaces the text. Returns the new text after the text area has normalized its line endings.
 pub(super) fn set_text(text_area: &NodeRef, code: &str) -> String {
     let Some(area) = text_area.cast::<HtmlTextAreaElement>() else { return code.to_owned() };
     area.set_value(code);
@@ -167,12 +169,12 @@ pub(super) fn move_cursor(text_area: &NodeRef, line: u32, column: u32) {
     let before = text.chars().take((column as usize).saturating_sub(1)).map(char::len_utf8);
     let cursor = start + before.sum::<usize>().max(text.len() - text.trim_start().len());
     select(&area, &code, &(cursor..cursor));
-    // The text area is visible and enabled, so it can take the focus.
+    // The text area is visible and enabled, so it can receive focus.
     let _ = area.focus();
     scroll_to_line(&area, line);
 }
 
-/// Scrolls the listing that contains `inside` until a line is visible.
+/// Scrolls the code listing that contains the given element until `line` is visible.
 pub(super) fn scroll_to_line(inside: &Element, line: u32) {
     let Ok(Some(scroller)) = inside.closest(".source-scroller") else { return };
     let selector = format!(".source-line:nth-child({line})");

@@ -1,4 +1,4 @@
-//! The code, with the Run and Test buttons above it and its status below it.
+//! The code pane: the Run and Test buttons, the source code and a status line.
 
 use quorate_script::Diagnostic;
 use web_sys::Element;

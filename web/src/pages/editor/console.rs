@@ -20,13 +20,14 @@ use crate::widgets::Select;
 
 /// The maximum number of lines shown before the playback position.
 const PAST_LINES_MAX: usize = 150;
-/// The maximum number of lines shown after it, which exist once the user has rewound.
+/// The maximum number of lines shown after the playback position. Such lines exist only if the user
+/// has rewound.
 const FUTURE_LINES_MAX: usize = 50;
 
 /// A line that a node printed.
 struct Entry {
     event: u64,
-    /// The position among the event's lines.
+    /// The index of this line among the lines printed during the event.
     index: usize,
     time: Tick,
     node: NodeId,
@@ -88,7 +89,7 @@ pub(super) fn OutputPanel() -> Html {
 
 #[derive(Properties, PartialEq)]
 struct ConsoleProps {
-    /// The only node whose output is shown.
+    /// If set, only this node's output is shown.
     node: Option<NodeId>,
 }
 
@@ -114,7 +115,7 @@ fn Console(props: &ConsoleProps) -> Html {
     }
 }
 
-/// The printed lines before and after the playback position.
+/// Returns the lines printed before and after the playback position.
 fn entries(session: &Session, node: Option<NodeId>) -> (Vec<Entry>, Vec<Entry>) {
     let (now, events) = (session.world().events(), &session.timeline().window().events);
     let events = events.iter().filter(|event| node.is_none() || event.location == node);
@@ -133,7 +134,8 @@ fn output(event: &Event) -> impl DoubleEndedIterator<Item = Entry> {
     })
 }
 
-/// Renders a line. Without a workspace, the line number is outdated and is omitted.
+/// Renders a console line. `workspace` is `None` if the code has changed since the run, in which
+/// case the outdated source line number is omitted.
 fn row(
     lab: &LabContext,
     workspace: Option<&Workspace>,

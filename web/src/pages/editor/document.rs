@@ -1,4 +1,4 @@
-//! The code that the editor has open, and how it is loaded and saved.
+//! Loads and saves the document that is open in the editor.
 
 use quorate_labs::templates::{TEMPLATES, Template};
 use quorate_labs::{Step, find_step};
@@ -13,12 +13,12 @@ use crate::text::code_editor as texts;
 
 /// The seed of a draft's first run.
 const SEED: u64 = 1;
-/// The time of the client request that a run without a workload starts with.
+/// The time of the initial client request, which is scheduled if the run has no workload.
 const FIRST_REQUEST: Tick = 40_000;
 /// The maximum length of a draft's name in menus and file names.
 const NAME_CHARACTERS_MAX: usize = 40;
 
-/// A text in the editor.
+/// A document that can be opened in the editor.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Document {
     /// The draft with this number.
@@ -30,7 +30,7 @@ pub(super) enum Document {
 }
 
 impl Document {
-    /// The document that a route names, or `None` if it does not exist.
+    /// Returns the document that a route refers to, or `None` if it does not exist.
     pub(super) fn find(route: &Route) -> Option<Self> {
         match EditorPage::from_route(route)? {
             EditorPage::Latest | EditorPage::Labs => Some(Self::latest()),
@@ -46,7 +46,7 @@ impl Document {
         Self::Template(0)
     }
 
-    /// The draft that was edited last, or the default template.
+    /// Returns the most recently edited draft, or the default template if there are no drafts.
     pub(super) fn latest() -> Self {
         drafts::numbers().first().map_or(Self::default_template(), |number| Self::Draft(*number))
     }
@@ -67,7 +67,7 @@ impl Document {
         if let Self::Template(index) = self { TEMPLATES.get(index) } else { None }
     }
 
-    /// The code that the user has saved, if any.
+    /// Returns the code that the user has saved, if any.
     pub(super) fn saved_code(self) -> Option<String> {
         match self {
             Self::Draft(number) => drafts::load(number),
@@ -76,7 +76,7 @@ impl Document {
         }
     }
 
-    /// The code to show when the document opens.
+    /// Returns the code to show when the document opens.
     pub(super) fn initial_code(self, language: Language) -> String {
         self.saved_code().unwrap_or_else(|| match self {
             Self::Draft(_) => String::new(),
@@ -85,8 +85,8 @@ impl Document {
         })
     }
 
-    /// Saves the code and returns the document that now holds it. A template is never changed, so
-    /// its code goes into a new draft.
+    /// Saves the code and returns the document that now contains it. Templates are read-only, so an
+    /// edited template is saved as a new draft.
     pub(super) fn save(self, code: &str) -> Self {
         match self {
             Self::Draft(number) => drafts::save(number, code),
@@ -110,7 +110,7 @@ impl Document {
         Ok(scenario)
     }
 
-    /// The scenario whose seed and actions the first run repeats.
+    /// Returns the scenario that provides the seed and actions for the document's first run.
     pub(super) fn initial_run(self, language: Language) -> Option<Scenario> {
         match self {
             Self::Draft(number) => Some(decode(&drafts::load_run(number)?, &[]).ok()?.scenario),
@@ -119,7 +119,7 @@ impl Document {
         }
     }
 
-    /// The name under which the code is downloaded.
+    /// Returns the file name for downloading the code.
     pub(super) fn file_name(self, code: &str) -> String {
         let stem = match self {
             Self::Draft(_) => declared_name(code).unwrap_or_default().to_lowercase(),
@@ -132,13 +132,14 @@ impl Document {
     }
 }
 
-/// The user's code from the previous step, with which a new step starts. The starter code of a step
-/// contains the solution to the steps before it, so older code is not carried over.
+/// Returns the user's code from the previous step, as the starting point for `step`. Code from
+/// earlier steps is not carried over, because the starter code already contains the solutions to
+/// those steps.
 pub(super) fn carried_code(step: Step) -> Option<String> {
     Document::Step(step.previous()?).saved_code()
 }
 
-/// The code of a new draft.
+/// Returns the initial code for a new draft.
 pub(super) fn blank_code(language: Language) -> String {
     let comments = [&texts::ON_START, &texts::ON_MESSAGE, &texts::ON_TIMER, &texts::INVARIANT];
     let [on_start, on_message, on_timer, invariant] = comments.map(|it| it.as_str(language));
@@ -154,14 +155,15 @@ pub(super) fn blank_code(language: Language) -> String {
     )
 }
 
-/// The label of a draft in the menu.
+/// Returns the menu label of a draft.
 pub(super) fn draft_label(number: u32, language: Language) -> String {
     let label = texts::DRAFT.with([number.into()]).render(language);
     let name = drafts::load(number).and_then(|code| declared_name(&code));
     name.map_or(label.clone(), |name| format!("{label} · {name}"))
 }
 
-/// The `name` in the code's declarations. This reads tokens, because a draft may not compile.
+/// Returns the `name` field of the `PROTOCOL` declaration. It is found by scanning tokens, because
+/// a draft may not compile.
 fn declared_name(code: &str) -> Option<String> {
     let tokens = tokenize(code).into_iter().map(|token| (token.kind, &code[token.range]));
     let mut declarations =

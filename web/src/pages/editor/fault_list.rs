@@ -1,4 +1,4 @@
-//! The numbered list of the current run's faults, which the Run button repeats.
+//! The numbered list of faults in the current run. The Run button injects the same faults again.
 
 use quorate_proto::Argument;
 use quorate_scenario::describe_action;
@@ -39,7 +39,8 @@ pub(super) fn FaultList() -> Html {
 
 fn run_without_faults(workspace: &Workspace) {
     let document = workspace.document();
-    // A failing test may also have changed the network and the number of nodes.
+    // The run may come from a failing test, which can also change the network settings and the
+    // number of nodes.
     let fresh = document.step().and_then(|_| document.scenario(&workspace.code()).ok());
     workspace.run_with(|scenario| match fresh {
         Some(fresh) => *scenario = fresh,

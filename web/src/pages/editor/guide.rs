@@ -1,4 +1,4 @@
-//! The instructions, tests and hints of a guided lab's step.
+//! The instructions, tests and hints for one step of a guided lab.
 
 use quorate_labs::{Prose, Step};
 use quorate_proto::Language;
@@ -23,7 +23,7 @@ pub(super) struct GuideProps {
 #[component]
 pub(super) fn Guide(&GuideProps { step }: &GuideProps) -> Html {
     let language = use_app().language();
-    // The progress bar changes when the tests pass.
+    // Subscribe to the workspace, so that the progress bar is updated when the tests pass.
     let _workspace = use_workspace();
     let is_carried = use_memo((), |()| {
         Document::Step(step).saved_code().is_none() && carried_code(step).is_some()
@@ -70,7 +70,7 @@ fn api_list(step: Step, language: Language) -> Html {
             || format!("<li><code>{name}</code></li>"),
             |(signature, description)| format!("<li>{signature}<p>{description}</p></li>"),
         );
-        // Some functions share a row.
+        // Some functions share a row in the API reference, so skip duplicates.
         if !items.contains(&item) {
             items.push(item);
         }

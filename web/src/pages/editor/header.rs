@@ -19,7 +19,8 @@ pub(super) fn HeaderItems() -> Html {
     let set_sharing = is_sharing.setter().to_callback();
     let onclose = set_sharing.reform(|()| false);
     let dispatcher = app.dispatcher();
-    // The link must contain the code in the editor, not that of an earlier run.
+    // The link must contain the code that is currently in the editor, which may have changed since
+    // the last run.
     let onshare = workspace.command(move |workspace| {
         if workspace.is_run_current() || workspace.run() {
             dispatcher.dispatch(AppAction::SetPlaying(false));

@@ -5,15 +5,15 @@ use std::rc::Rc;
 use quorate_script::{TokenKind, tokenize};
 use yew::{AttrValue, Html, Properties, classes, component, html, use_memo};
 
-/// Longer code is shown as plain text, because the page would respond slowly. This is well above
-/// the size limit for a protocol.
+/// Code that exceeds this size is shown as plain text, because highlighting it would make the page
+/// sluggish. The limit is well above the maximum size of a custom protocol.
 const HIGHLIGHTED_BYTES_MAX: usize = 96 << 10;
 const HIGHLIGHTED_LINES_MAX: usize = 5_000;
 
 /// The CSS class and text of each token in a line.
 type Spans = Rc<[(&'static str, AttrValue)]>;
 
-/// A line that stands out.
+/// A visual marker on a source line.
 #[derive(Clone, PartialEq)]
 pub(super) struct LineMark {
     /// The line number, starting at 1.
@@ -34,7 +34,7 @@ const fn class(kind: TokenKind) -> &'static str {
     }
 }
 
-/// Splits code into lines of tokens, and joins neighbors that have the same class.
+/// Splits code into lines of tokens, and merges adjacent tokens that have the same CSS class.
 fn lines(code: &str) -> Vec<Spans> {
     let finish = |line: &mut Vec<(&'static str, String)>| -> Spans {
         line.drain(..).map(|(class, text)| (class, text.into())).collect()
@@ -64,7 +64,7 @@ fn render(spans: &Spans) -> Html {
     html! { <>{ for spans }</> }
 }
 
-/// Highlights a value that is written in Rhai syntax, shortening it if it is long.
+/// Highlights a value that is written in Rhai syntax, truncating it if it is long.
 pub(super) fn value(text: &str) -> Html {
     const CHARACTERS_MAX: usize = 600;
     let shown: String = text.chars().take(CHARACTERS_MAX).collect();
@@ -119,7 +119,7 @@ pub(super) fn code_spans(message: &str) -> Html {
     html! { <>{ for parts }</> }
 }
 
-/// One line. As a component, it is rendered again only when it changes.
+/// One source line. It is a separate component so that it re-renders only when it changes.
 #[component]
 fn Line(props: &LineProps) -> Html {
     let mark = props.mark.as_ref();

@@ -8,11 +8,11 @@ use crate::text::history_file as texts;
 
 /// File extensions that are used for histories but not for scenario scripts.
 const EXTENSIONS: [&str; 8] = ["edn", "json", "ndjson", "jsonl", "csv", "tsv", "log", "gz"];
-/// The number of leading bytes that are searched for an operation if the extension is not
-/// recognized.
+/// If the extension is not recognized, this many bytes at the start of the file are searched for an
+/// operation.
 const PREFIX_BYTES: i32 = 16 << 10;
 
-/// True if a file should be opened as a history instead of a scenario.
+/// Returns true if a file should be opened as a history instead of a scenario.
 pub(in crate::lab::sharing) async fn is_history(file: &File) -> bool {
     looks_like_history(&file.name(), &read_prefix(file, PREFIX_BYTES).await)
 }

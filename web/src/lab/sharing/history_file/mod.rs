@@ -37,7 +37,7 @@ impl<T: ?Sized> PartialEq for Shared<T> {
     }
 }
 
-/// Reads the opened file and shows its verdict.
+/// Reads the opened file and shows whether its history is linearizable.
 #[component]
 pub(crate) fn HistoryDialog() -> Html {
     let opened: OpenedHistory = use_context().expect("the component is inside <HistoryFile>");
@@ -71,7 +71,8 @@ struct HistoryFormProps {
     text: Shared<str>,
 }
 
-/// Shows the model and initial value fields, followed by the verdict or the parse error.
+/// Shows the inputs for the model and the initial value, followed by the verdict or the parse
+/// error.
 #[component]
 fn HistoryForm(props: &HistoryFormProps) -> Html {
     let language = use_app().language();

@@ -1,4 +1,4 @@
-//! The verdict on a history file, with a timeline of each failure.
+//! The linearizability verdict for a history file, with a timeline of each violation.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,7 +21,8 @@ use crate::state::use_app;
 use crate::text::history_file as texts;
 use crate::widgets::{Icon, Picture, SelectField, icon};
 
-/// The search bounds. They are lower than the CLI's, because phones have less memory.
+/// The search bounds. They are lower than in the CLI, because the app may run on a phone with
+/// little memory.
 const BOUNDS: Bounds = Bounds { steps: 10_000_000, memory: 128 << 20, explanation_steps: 100_000 };
 /// The maximum time that the search runs before yielding to the browser.
 const SLICE_MS: f64 = 25.0;
@@ -184,7 +185,8 @@ struct TimelineProps {
     timeline: OperationTimeline,
 }
 
-/// Shows a timeline, scrolled horizontally to the violation, and a button that saves it.
+/// Shows the operation timeline, scrolled horizontally to the violation, and a button that saves
+/// the timeline as an SVG.
 #[component]
 fn Timeline(props: &TimelineProps) -> Html {
     let app = use_app();

@@ -1,5 +1,5 @@
-//! Logical clocks in the space-time diagram: a layer of timestamps, and a bar that shows the
-//! selected event's clock in full.
+//! Logical clocks in the space-time diagram: a timestamp overlay, and a status bar with the full
+//! timestamp of the selected event.
 
 use std::cell::RefCell;
 
@@ -27,7 +27,7 @@ const EVENTS_PER_SLICE: u64 = 5_000;
 /// The shortest time span that the automatic zoom shows.
 const DURATION_MIN: Tick = 40 * MILLISECOND;
 
-/// Draws the timestamps over the enclosing diagram, along with their controls.
+/// Draws the timestamps over the enclosing diagram and renders the status bar.
 #[component]
 pub(crate) fn Clocks() -> Html {
     let view: DiagramView = use_context().expect("the component is inside a diagram");
@@ -120,7 +120,8 @@ fn hint(view: &DiagramView, text: &'static Phrase<0>) -> Html {
     html! { <span class="clock-hint">{ view.lab.tr(text) }</span> }
 }
 
-/// Explains how to read the labels while no event is selected.
+/// Renders the hint that explains how to read the timestamps. It is shown while no event is
+/// selected.
 fn rule(view: &DiagramView, diagram: &Diagram, kind: ClockKind) -> Html {
     let lab = &view.lab;
     let participants: Vec<String> = diagram.lanes.iter().map(|lane| lane.id.to_string()).collect();

@@ -27,7 +27,7 @@ pub(crate) use clocks::Clocks;
 use pointer::PointerInput;
 use window::{LENGTH_COMPARISON, LENGTH_INITIAL, Window};
 
-/// One protocol's diagram as currently laid out. Input handlers and the clock layer share it.
+/// The current diagram layout for one protocol. The input handlers and the clock overlay share it.
 #[derive(Clone, PartialEq)]
 struct DiagramView {
     lab: LabContext,
@@ -77,8 +77,8 @@ impl DiagramView {
     }
 }
 
-/// Shows the space-time diagram. A comparison stacks two diagrams with the fault track between
-/// them.
+/// Shows the space-time diagram. In a comparison, two diagrams are stacked, with the timeline of
+/// shared faults between them.
 #[component]
 pub(crate) fn Diagram() -> Html {
     let lab = use_lab();
@@ -114,7 +114,7 @@ struct LanesProps {
     window: UseStateHandle<Window>,
 }
 
-/// Shows one protocol's lanes. In a comparison, only the first diagram has buttons.
+/// Shows the lanes for one protocol. In a comparison, only the first diagram has buttons.
 #[component]
 fn Lanes(props: &LanesProps) -> Html {
     let lab = use_lab();
@@ -190,8 +190,8 @@ fn lay_out(
     options: &DiagramOptions,
 ) -> quorate_scene::Diagram {
     let events = &session.timeline().window().events;
-    // Include a margin of events around the window. Earlier events determine the nodes' roles, and
-    // later events deliver messages that were sent inside the window.
+    // Include some events on either side of the window. Earlier events determine the nodes' roles,
+    // and later events show when messages sent inside the window were delivered.
     let (start, end) = options.window;
     let margin = end.saturating_sub(start).max(LENGTH_INITIAL);
     let first = events.partition_point(|event| event.timestamp.tick < start.saturating_sub(margin));

@@ -76,8 +76,7 @@ impl PointerInput {
             let lab = &view.lab;
             match diagram.event_near(Point::new(x, y), CLICK_DISTANCE_MAX) {
                 Some(number) => view.select(number),
-                // While logical clocks are shown, a tap that hits no event must not move the
-                // diagram.
+                // While logical clocks are shown, a tap on empty space must not move the diagram.
                 None if lab.app.presentation.clocks.is_some() => view.clear_selection(),
                 None => {
                     lab.app.dispatch(AppAction::SetPlaying(false));

@@ -1,7 +1,7 @@
 //! Computes the logical timestamps of the events that the timeline retains.
 //!
-//! Logical clocks count from the start of the run, but the timeline keeps only a window of events
-//! and skips others when it seeks. The run is therefore replayed separately, in small batches.
+//! Logical clocks count from the start of the run, but the timeline retains only a window of
+//! events, and a seek skips events. The run is therefore replayed separately, in small batches.
 
 use quorate_scene::EventTimestamps;
 use quorate_sim::{Detail, Record, Run, Timeline};
@@ -24,8 +24,8 @@ impl ClockReplay {
         Self { timestamps: EventTimestamps::new(run.world()), run, first: 0 }
     }
 
-    /// Replays up to `events_max` events. Returns true if all events in the timeline's window now
-    /// have their timestamps.
+    /// Replays up to `events_max` events. Returns true if every event in the timeline's window now
+    /// has a timestamp.
     pub(super) fn catch_up(&mut self, timeline: &Timeline, events_max: u64) -> bool {
         let window = &timeline.window().events;
         let (Some(first), Some(last)) = (window.front(), window.back()) else { return true };
@@ -58,7 +58,8 @@ mod tests {
 
     use super::*;
 
-    /// Compares the replay with timestamps that are computed in one pass and never discarded.
+    /// Compares the replay's timestamps with reference timestamps that are computed in a single
+    /// pass.
     fn assert_exact(replay: &mut ClockReplay, timeline: &Timeline) {
         while !replay.catch_up(timeline, 5_000) {}
         let window = &timeline.window().events;

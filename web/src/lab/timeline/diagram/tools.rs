@@ -46,7 +46,7 @@ pub(super) fn clock_buttons(lab: &LabContext) -> Html {
     }
 }
 
-/// The buttons that zoom the diagram and make it follow playback.
+/// Renders the buttons that zoom the diagram and make it follow playback.
 pub(super) fn zoom_buttons(view: &DiagramView) -> Html {
     let lab = &view.lab;
     let on_click = |action: fn(&DiagramView)| {

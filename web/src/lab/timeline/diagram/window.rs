@@ -12,11 +12,13 @@ pub(super) struct Window {
 }
 
 pub(super) const LENGTH_INITIAL: Tick = 600 * MILLISECOND;
-/// The initial length in a comparison, which is longer so that the shared faults are visible.
+/// The initial window length when two protocols are compared. It is longer than usual so that the
+/// shared faults are visible.
 pub(super) const LENGTH_COMPARISON: Tick = 1_500 * MILLISECOND;
 const LENGTH_MIN: Tick = 5 * MILLISECOND;
 const LENGTH_MAX: Tick = 60 * SECOND;
-/// The position of the playhead while the window follows playback, as a percentage.
+/// The position of the playhead while the window follows playback, as a percentage of the window's
+/// length.
 const NOW_PERCENT: Tick = 82;
 
 impl Window {

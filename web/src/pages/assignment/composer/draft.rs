@@ -13,18 +13,19 @@ pub(in crate::pages::assignment) fn slot() -> Slot<Assignment> {
     Slot::new("quorate-assignment-draft")
 }
 
-/// Holds the fingerprint of the teacher file that was last saved or opened.
+/// Returns the storage slot for the fingerprint of the most recently saved or opened assignment
+/// definition.
 fn file_slot() -> Slot<Vec<String>> {
     Slot::new("quorate-assignment-file-v1")
 }
 
-/// Creates an assignment without items. Its random ID distinguishes it from other assignments.
+/// Creates an empty assignment with a random ID.
 pub(super) fn empty() -> Assignment {
     let id = format!("{:08x}{:08x}", browser::random_seed(), browser::random_seed());
     Assignment { id, ..Assignment::default() }
 }
 
-/// The current draft, which is created if necessary.
+/// Returns the current draft, creating it if necessary.
 pub(super) fn get() -> Rc<Assignment> {
     slot().get().unwrap_or_else(|| {
         slot().set(empty());
@@ -38,14 +39,14 @@ pub(super) fn replace(assignment: Assignment) {
     slot().set(assignment);
 }
 
-/// True if the draft has content that has not been saved to a teacher file.
+/// Returns true if the draft has content that has not been saved to a file.
 pub(super) fn has_unsaved_changes() -> bool {
     let draft = get();
     let is_blank = draft.items.is_empty() && draft.instructions.is_empty();
     !is_blank && !file_slot().get().is_some_and(|it| it.contains(&fingerprint(&draft.to_file())))
 }
 
-/// Downloads the teacher file.
+/// Downloads the draft as an assignment definition.
 pub(super) fn save_file() {
     let draft = get();
     let text = draft.to_file();

@@ -1,4 +1,4 @@
-//! The composer's buttons for starting, opening and saving an assignment.
+//! The buttons for creating, opening and saving an assignment in the composer.
 
 use quorate_assignment::{Assignment, Content, Document};
 use quorate_proto::Language;
@@ -52,7 +52,7 @@ pub(super) fn FileButtons(props: &FileButtonsProps) -> Html {
     }
 }
 
-/// Opens a teacher file, or adds a script as an item.
+/// Opens an assignment definition, or adds a script to the draft as an item.
 fn open(text: &str, onadd: &Callback<Content>, language: Language) -> Result<State, String> {
     let content = Document::detect(text).is_none().then(|| Content::from_source(text, &CATALOG));
     if let Some(Ok(content)) = content {
@@ -60,7 +60,7 @@ fn open(text: &str, onadd: &Callback<Content>, language: Language) -> Result<Sta
         return Ok(State::Idle);
     }
     let assignment = Assignment::read(text).map_err(|error| error.render(language))?;
-    // The list needs unique IDs to tell its items apart.
+    // The item list requires unique IDs.
     let items = &assignment.items;
     if (1..items.len()).any(|index| items[..index].iter().any(|it| it.id == items[index].id)) {
         return Err(texts::DUPLICATE_IDS.as_str(language).to_owned());

@@ -27,7 +27,7 @@ pub(super) struct PublishProps {
     pub(super) onclose: Callback<()>,
 }
 
-/// Shows the progress of publishing, and then opens the student's page.
+/// Shows a progress bar while the draft is being published, and then opens the student page.
 #[component]
 pub(super) fn PreviewDialog(props: &PublishProps) -> Html {
     let app = use_app();
@@ -47,7 +47,8 @@ pub(super) fn PreviewDialog(props: &PublishProps) -> Html {
     }
 }
 
-/// Guides the teacher through saving the teacher file, sharing the link and printing.
+/// Guides the teacher through saving the assignment definition, sharing the student link and
+/// printing the handout.
 #[component]
 pub(super) fn HandOutDialog(props: &PublishProps) -> Html {
     let language = use_app().language();
@@ -112,7 +113,7 @@ fn steps(draft: &Rc<Assignment>, published: &Rc<Published>, language: Language) 
     }
 }
 
-/// Describes how well the variants of each exercise prevent copying.
+/// Renders a note for each exercise on how well its per-student variants prevent plagiarism.
 fn variant_notes(draft: &Assignment, published: &Published, language: Language) -> Html {
     let items = draft.items.iter().enumerate().filter(|_| draft.variants);
     let exercises = items.filter(|(_, item)| matches!(item.content, Content::Exercise { .. }));

@@ -23,7 +23,7 @@ use crate::widgets::{Icon, TextBox, ValidatedField, icon};
 /// A change to the list of items.
 pub(super) enum ItemAction {
     SetExpanded(bool),
-    /// Moves the item, and keeps the focus on the button with this element ID.
+    /// Moves the item. `button` is the element ID of the button that should retain keyboard focus.
     Move {
         position: usize,
         button: String,
@@ -35,7 +35,7 @@ pub(super) enum ItemAction {
     Delete,
 }
 
-/// The element ID of the first field in an item's form.
+/// Returns the element ID of the first field in an item's form.
 pub(super) fn first_field(item_id: &str) -> String {
     format!("field-{item_id}")
 }
@@ -49,7 +49,8 @@ pub(super) struct ItemEditorProps {
     pub(super) mode: Mode,
     pub(super) variants: bool,
     pub(super) is_expanded: bool,
-    /// Whether to show a validation error in the open form. A collapsed item always shows it.
+    /// Whether to show a validation error while the item is expanded. A collapsed item always shows
+    /// its error.
     pub(super) shows_errors: bool,
     /// Called with the item's ID and an action.
     pub(super) act: Callback<(String, ItemAction)>,
@@ -69,7 +70,7 @@ pub(super) fn ItemEditor(props: &ItemEditorProps) -> Html {
     let id = item.id.clone();
     let act = props.act.reform(move |action| (id.clone(), action));
     let ondragstart = act.reform(|event: DragEvent| {
-        // Firefox starts a drag only if it has data.
+        // Firefox starts a drag only if drag data has been set.
         let _ = event.data_transfer().map(|transfer| transfer.set_data("text/plain", ""));
         ItemAction::StartDrag
     });
@@ -184,7 +185,8 @@ fn controls(props: &ItemEditorProps, act: &Callback<ItemAction>, language: Langu
         let onclick = position.map(|position| {
             act.reform(move |_: MouseEvent| ItemAction::Move { position, button: button.clone() })
         });
-        // A disabled button would lose the focus when the item reaches the end of the list.
+        // Use `aria-disabled`, because a disabled button would lose focus when the item reaches
+        // either end of the list.
         html! {
             <button type="button" class="button is-quiet is-icon" {id} {onclick} title={label(name)}
                 aria-label={label(name)} aria-disabled={position.is_none().to_string()}>

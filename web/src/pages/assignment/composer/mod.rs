@@ -38,7 +38,8 @@ enum Modal {
     HandOut,
 }
 
-/// A deleted item can be restored until the draft changes again.
+/// The draft before and after an item was deleted. The deletion can be undone until the draft
+/// changes again.
 struct Deletion {
     before: Rc<Assignment>,
     after: Rc<Assignment>,
@@ -184,7 +185,7 @@ fn ItemList(props: &ItemListProps) -> Html {
     }
 }
 
-/// Inserts a copy of an item after it, and returns the ID of the copy.
+/// Inserts a copy of an item directly after the original, and returns the ID of the copy.
 fn duplicate(id: &str) -> Option<String> {
     let draft = draft::get();
     let index = draft.items.iter().position(|item| item.id == id)?;

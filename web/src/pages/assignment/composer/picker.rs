@@ -31,16 +31,16 @@ const KINDS: [&Phrase<0>; 4] =
 /// A built-in item.
 struct Entry {
     content: Content,
-    /// The name of its type, in the UI language.
+    /// The name of the item type, in the UI language.
     kind: &'static str,
     title: String,
-    /// The name of its protocol, if it has one.
+    /// The name of the item's protocol, or an empty string if the item has no protocol.
     group: &'static str,
     description: &'static str,
 }
 
 impl Entry {
-    /// True if every word of the query occurs in the entry.
+    /// Returns true if every word of the query occurs in the entry.
     fn matches(&self, query: &str) -> bool {
         let text = [self.kind, &self.title, self.group, self.description].join(" ").to_lowercase();
         query.to_lowercase().split_whitespace().all(|word| text.contains(word))
@@ -79,7 +79,8 @@ pub(super) struct PickerProps {
     pub(super) onclose: Callback<()>,
 }
 
-/// A searchable list of all built-in items. Checking an item adds it to the assignment.
+/// A searchable list of all built-in items. Selecting an item's checkbox adds the item to the
+/// assignment.
 #[component]
 pub(super) fn Picker(props: &PickerProps) -> Html {
     let language = use_app().language();

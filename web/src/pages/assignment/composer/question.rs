@@ -13,7 +13,8 @@ use crate::pages::assignment::view::{button, icon_button};
 use crate::text::{assignment, composer as texts, editor};
 use crate::widgets::{Icon, SelectField, Switch, TextBox, ValidatedField};
 
-/// Renders the form for the item with this ID. `labels` are the fields that every item has.
+/// Renders the question form for the item with the given ID. `labels` contains the title and
+/// description fields that are common to all items.
 pub(super) fn question_form(
     id: &str,
     question: &Question,
@@ -117,7 +118,7 @@ fn choices(id: &str, question: &Question, key: &AnswerKey, language: Language) -
     }
 }
 
-/// Removes a choice, and keeps the key aligned with the remaining choices.
+/// Removes a choice, and updates the answer key to match the remaining choices.
 fn remove_choice(question: &mut Question, key: &mut AnswerKey, index: usize) {
     for list in [&mut question.choices, &mut key.feedback] {
         if index < list.len() {

@@ -14,12 +14,12 @@ use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::publishing::Slices;
 use crate::pages::assignment::store::{Slot, fingerprint, notify};
 
-/// The teacher's scores, oldest first. Each has the key of an answer, and the points as text. Empty
-/// text means that the score was cleared.
+/// The teacher's manual scores, oldest first. Each entry consists of the storage key of an answer
+/// and the points as a string. An empty string means that the score was cleared.
 type Scores = Vec<(String, String)>;
 
-/// The results of lab tests, which are slow to repeat. Each has the key of a program, and the
-/// reason if it failed.
+/// Cached results of the lab tests, which are slow to rerun. Each entry consists of the storage key
+/// of a program and, if the program failed, the reason.
 type LabResults = Vec<(String, Option<String>)>;
 
 fn scores_slot(assignment_key: &str) -> Slot<Scores> {
@@ -36,7 +36,8 @@ pub(super) fn clear(assignment_key: &str) {
     lab_results_slot(assignment_key).remove();
 }
 
-/// Identifies a program. The key includes the app's version, because the tests may change.
+/// Returns the storage key of a submitted program. The key includes the app version, because the
+/// tests may change between releases.
 fn lab_key(job: &LabJob) -> String {
     fingerprint(&[env!("CARGO_PKG_VERSION"), &job.name, &job.source].join("\n"))
 }
@@ -62,7 +63,8 @@ impl Book {
         self.gradebook.borrow()
     }
 
-    /// Identifies a free-text answer. A score survives a resubmission unless the answer changes.
+    /// Returns the storage key of a free-text answer. The key depends on the answer's text, so a
+    /// score survives a resubmission unless the answer changes.
     fn answer_key(&self, row: usize, item: usize) -> Option<String> {
         let gradebook = self.read();
         let Row { student_id, marks, .. } = gradebook.rows().get(row)?;
@@ -70,14 +72,14 @@ impl Book {
         Some(fingerprint(&format!("{}\n{item}\n{text}", student_id.to_lowercase())))
     }
 
-    /// The teacher's score for a free-text answer.
+    /// Returns the teacher's score for a free-text answer.
     pub(super) fn score(&self, row: usize, item: usize) -> Option<Points> {
         let gradebook = self.read();
         let mark = gradebook.rows().get(row)?.marks.get(item)?;
         (mark.status == MarkStatus::Scored).then_some(mark.points)
     }
 
-    /// Sets or clears a score and saves it. A score above the item's points is ignored.
+    /// Sets or clears a score and saves it. A score above the item's maximum is ignored.
     pub(super) fn set_score(&self, row: usize, item: usize, score: Option<Points>) {
         let result = self.gradebook.borrow_mut().set_score(row, item, score);
         if let (Ok(()), Some(key)) = (result, self.answer_key(row, item)) {
@@ -101,7 +103,8 @@ impl Book {
         self.lab_results.set(results);
     }
 
-    /// Leaves a program untested after its worker has crashed. Reloading the page retries it.
+    /// Leaves a program untested after its worker has crashed. The tests run again when the page is
+    /// reloaded.
     pub(super) fn skip_lab(&self, job: usize) {
         self.pending_labs.borrow_mut().remove(&job);
         notify();
@@ -118,19 +121,20 @@ impl Book {
         }
     }
 
-    /// False if a reload would lose the scores.
+    /// Returns false if the scores would be lost on a page reload.
     pub(super) fn is_saved(&self) -> bool {
         self.scores.is_saved()
     }
 
-    /// Applies the saved scores, which take precedence over those in an imported export.
+    /// Applies the saved scores, which take precedence over scores imported from a gradebook file.
     async fn restore_scores(&self, slices: &mut Slices) -> Option<()> {
         let scores = self.scores.get().map(Rc::unwrap_or_clone).unwrap_or_default();
         let scores = BTreeMap::from_iter(scores);
         let (rows, items) = (self.read().rows().len(), self.read().items().len());
         for (row, item) in (0..rows).flat_map(|row| (0..items).map(move |item| (row, item))) {
             if let Some(score) = self.answer_key(row, item).and_then(|key| scores.get(&key)) {
-                // This fails if the item is now worth less, and the answer then needs a new score.
+                // This fails if the item's maximum has been lowered below the score. The answer
+                // must then be scored again.
                 let _ = self.gradebook.borrow_mut().set_score(row, item, Points::parse(score));
                 slices.checkpoint(|| ()).await?;
             }

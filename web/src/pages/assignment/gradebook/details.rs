@@ -1,4 +1,4 @@
-//! The dialog with one student's answers.
+//! The dialog that shows one student's answers.
 
 use quorate_assignment::{Answer, MarkStatus, Response, Task};
 use quorate_proto::Language;
@@ -101,7 +101,7 @@ fn responses(task: &Task, answer: &Answer, status: MarkStatus, language: Languag
     }
 }
 
-/// Renders a link to the student's run of an exercise, if there is one.
+/// Renders a link that replays the student's attempt at an exercise, if an attempt was submitted.
 fn replay_link(props: &DetailsProps, item: usize, app: &AppContext) -> Option<Html> {
     let route = route_to(&props.book.read().replay(props.row, item)?);
     let (label, dispatcher) = (texts::REPLAY.as_str(app.language()), app.dispatcher());

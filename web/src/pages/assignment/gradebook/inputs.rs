@@ -1,4 +1,5 @@
-//! Collects the teacher file and the submissions: by paste, by file picker or by drag and drop.
+//! Collects the assignment definition and the submissions from pasted text, a file picker or
+//! dropped files.
 
 use std::rc::Rc;
 
@@ -22,11 +23,13 @@ use crate::state::use_app;
 use crate::text::{assignment, composer, gradebook as texts};
 use crate::widgets::{Dialog, FileButton, Icon};
 
-/// The inputs in the order in which they were added. Each has a file name, which is empty for
-/// pasted text, its content, and whether the teacher added it with "Import scores".
+/// The inputs in the order in which they were added. Each entry consists of the file name (empty
+/// for pasted text), the content, and a flag that is set if the teacher added the file with "Import
+/// scores".
 pub(super) type Sources = Vec<(String, Spreadsheet, bool)>;
 
-/// Identifies an assignment in storage keys. Its corrected versions have the same key.
+/// Returns the string that identifies an assignment in storage keys. All revisions of an assignment
+/// share this string.
 pub(super) fn storage_key(id: &str) -> String {
     fingerprint(id.trim())
 }
@@ -39,12 +42,13 @@ pub(super) fn slot(assignment: &Assignment) -> Slot<Sources> {
     Slot::new(format!("quorate-submissions-v1:{}", key_of(assignment)))
 }
 
-/// Holds the inputs that arrive before the teacher has chosen an assignment.
+/// Returns the storage slot for inputs that are added before the teacher has chosen an assignment.
 fn waiting_slot() -> Slot<Sources> {
     Slot::new("quorate-submissions-v1:waiting")
 }
 
-/// Adds inputs to the current assignment, including those that arrived before it was chosen.
+/// Adds inputs to the current assignment, along with any inputs that were added before the
+/// assignment was chosen.
 fn add(new: Sources) {
     let waiting = waiting_slot().get().map(Rc::unwrap_or_clone).unwrap_or_default();
     if new.is_empty() && waiting.is_empty() {
@@ -102,7 +106,8 @@ pub(super) fn use_importer() -> Importer {
     }
 }
 
-/// Reads teacher files and submissions, and returns a message for each file that is unreadable.
+/// Reads assignment definitions and submissions, and returns an error message for each unreadable
+/// file.
 async fn import(mut files: Vec<File>, language: Language) -> Vec<String> {
     files.sort_by_cached_key(File::name);
     let (mut sources, mut errors) = (Vec::new(), Vec::new());
@@ -128,7 +133,8 @@ async fn import(mut files: Vec<File>, language: Language) -> Vec<String> {
     errors
 }
 
-/// Adds an exported gradebook with its scores. Returns a message if the file is unreadable.
+/// Imports a previously exported gradebook, including its scores. Returns an error message if the
+/// file is unreadable.
 async fn add_scores(file: File, language: Language) -> Vec<String> {
     let name = file.name();
     match Spreadsheet::read(&file, language).await {
@@ -140,8 +146,8 @@ async fn add_scores(file: File, language: Language) -> Vec<String> {
     }
 }
 
-/// Makes an assignment the current one. A file in a batch may come from a student, so it must not
-/// replace the answer key of the current assignment.
+/// Selects the assignment to grade. A file in a multi-file import may come from a student, so it
+/// must not replace the answer key of the current assignment.
 fn open_assignment(new: Assignment, is_batch: bool, language: Language) -> Result<(), String> {
     let current = assignment_slot().get();
     if is_batch && current.is_some_and(|it| key_of(&it) == key_of(&new) && *it != new) {

@@ -1,4 +1,4 @@
-//! Runs the tests of the submitted lab code in workers.
+//! Tests the submitted lab solutions in web workers.
 
 use quorate_assignment::LabJob;
 use quorate_labs::TestReport;
@@ -11,7 +11,8 @@ use crate::pages::assignment::publishing::progress;
 use crate::state::use_app;
 use crate::text::gradebook as texts;
 
-/// The maximum number of workers. Each one loads the whole app, so more would need too much memory.
+/// The maximum number of workers. Each worker loads the whole app, so more workers would use too
+/// much memory.
 const WORKERS_MAX: usize = 4;
 
 /// Tests the next few programs, and shows the progress.
@@ -57,7 +58,7 @@ fn Worker(props: &WorkerProps) -> Html {
     Html::default()
 }
 
-/// The test result, if the job produced one. An error describes the first failure.
+/// Returns the test result, if the job produced a result. An `Err` describes the first failure.
 fn outcome(state: &JobState, language: Language) -> Option<Result<(), String>> {
     let failure = |report: &TestReport| {
         report

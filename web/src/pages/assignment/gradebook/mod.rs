@@ -24,8 +24,8 @@ use book::{Grading, use_grading};
 use inputs::{Importer, Sources, use_importer};
 use results::Results;
 
-/// Holds the assignment that is being graded. It is separate from the composer's draft, so that the
-/// teacher can prepare the next assignment in the meantime.
+/// Returns the storage slot for the assignment that is being graded. This slot is separate from the
+/// composer's draft, so that the teacher can prepare the next assignment in the meantime.
 pub(super) fn assignment_slot() -> Slot<Assignment> {
     Slot::new("quorate-gradebook-assignment")
 }

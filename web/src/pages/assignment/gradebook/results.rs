@@ -1,4 +1,5 @@
-//! The results: a summary, the export buttons, and either the table or the free-text answers.
+//! The grading results: a summary, the export buttons, and either the score table or the free-text
+//! answers.
 
 use quorate_assignment::{CsvFormat, Gradebook, MarkStatus, Row, RowStatus};
 use quorate_proto::{Language, Phrase};
@@ -55,10 +56,10 @@ impl Filter {
     }
 }
 
-/// The part of the results that is on screen.
+/// The selected tab, filter, search query and page.
 #[derive(Clone, PartialEq)]
 struct View {
-    /// The free-text item to score, or `None` for the table.
+    /// The index of the free-text item being scored, or `None` if the score table is shown.
     scored_item: Option<usize>,
     filter: Filter,
     query: String,
@@ -66,7 +67,7 @@ struct View {
 }
 
 impl View {
-    /// The indexes of the matching rows on all pages.
+    /// Returns the indexes of the matching rows on all pages.
     fn rows(&self, gradebook: &Gradebook) -> Vec<usize> {
         let query = self.query.trim().to_lowercase();
         let is_found = |row: &Row| {
@@ -197,7 +198,7 @@ fn toggle(label: String, current: &View, target: View, set_view: &Callback<View>
     }
 }
 
-/// Renders a button for the table and one for each item that has free-text answers.
+/// Renders one tab for the score table and one for each item with free-text answers.
 fn tabs(gradebook: &Gradebook, view: &View, set_view: &Callback<View>, language: Language) -> Html {
     let has_text = |item: &usize| {
         gradebook.rows().iter().any(|row| row.marks.get(*item).is_some_and(|it| it.text.is_some()))

@@ -12,7 +12,7 @@ use crate::state::use_app;
 use crate::text::gradebook as texts;
 use crate::widgets::TextBox;
 
-/// Renders a question and the answers in the rows with these indexes.
+/// Renders a free-text question and the answers from the given gradebook rows.
 pub(super) fn answers(book: &Book, item: usize, rows: &[usize], language: Language) -> Html {
     let gradebook = book.read();
     let Some(task) = gradebook.items().get(item) else { return Html::default() };

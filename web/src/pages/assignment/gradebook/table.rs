@@ -7,7 +7,7 @@ use yew::{Callback, Html, classes, html};
 use crate::text::{class, gradebook as texts};
 use crate::widgets::{Icon, icon};
 
-/// Renders the rows with these indexes. A click on a student calls `select`.
+/// Renders the given gradebook rows. Clicking a student's name calls `select` with the row index.
 pub(super) fn table(
     gradebook: &Gradebook,
     rows: &[usize],
@@ -49,7 +49,7 @@ pub(super) fn table(
     }
 }
 
-/// The student's name, or another label for the row if the name is missing.
+/// Returns the student's name, or a fallback label if the name is missing.
 pub(super) fn student_name(row: &Row, language: Language) -> &str {
     let names = [&row.name, &row.student_id, &row.origin];
     names
@@ -106,7 +106,7 @@ fn cell(mark: &Mark, language: Language) -> Html {
     }
 }
 
-/// Renders a row's flags and, if the row does not count, the reason.
+/// Renders a row's flags and, if the row was not graded, the reason.
 pub(super) fn notes(row: &Row, language: Language) -> Html {
     let flags = row.flags.iter().map(|flag| {
         let class = if flag.kind == FlagKind::LikelyCopy { "is-wrong" } else { "is-pending" };

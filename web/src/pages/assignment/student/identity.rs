@@ -18,11 +18,12 @@ pub(super) const STUDENT_ID_FIELD: &str = "student-id";
 pub(super) struct IdentityProps {
     pub(super) work: Work,
     pub(super) progress: Rc<Progress>,
-    /// True if the student has tried to do something that needs an ID.
+    /// True if the student has attempted an action that requires a student ID.
     pub(super) requires_id: bool,
 }
 
-/// Saves the ID as it is typed. If that would discard solutions, asks for confirmation first.
+/// Saves the student ID as it is typed. Asks for confirmation first if changing the ID would
+/// discard saved solutions.
 #[component]
 pub(super) fn Identity(props: &IdentityProps) -> Html {
     let language = use_app().language();

@@ -1,4 +1,4 @@
-//! Moves a student's progress between devices, and resets it.
+//! Exports, imports and resets a student's progress, so that work can continue on another device.
 
 use quorate_assignment::{Document, Progress, Submission};
 use quorate_proto::Language;
@@ -28,7 +28,7 @@ pub(super) struct ProgressFilesProps {
     pub(super) work: Work,
 }
 
-/// The buttons that save, open and reset the progress.
+/// The buttons that save, open and reset the student's progress.
 #[component]
 pub(super) fn ProgressFiles(ProgressFilesProps { work }: &ProgressFilesProps) -> Html {
     let app = use_app();
@@ -109,7 +109,7 @@ fn is_other_student(local: &Submission, imported: &Submission) -> bool {
     !ids[0].eq_ignore_ascii_case(ids[1]) && ids.iter().all(|id| !id.is_empty())
 }
 
-/// True if [`merge`] would discard any local work.
+/// Returns true if [`merge`] would discard any local work.
 fn overwrites(local: &Submission, imported: &Submission) -> bool {
     local.answers.iter().filter(|(_, answer)| !answer.is_empty()).any(|(item, answer)| {
         is_other_student(local, imported)
@@ -117,7 +117,8 @@ fn overwrites(local: &Submission, imported: &Submission) -> bool {
     })
 }
 
-/// Adds imported answers to the local ones. Another student's answers replace all local work.
+/// Merges imported answers into the local answers. If the imported answers belong to another
+/// student, they replace all local work.
 fn merge(local: &mut Submission, imported: &Submission) {
     if is_other_student(local, imported) {
         return local.clone_from(imported);

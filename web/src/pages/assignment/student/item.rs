@@ -1,4 +1,4 @@
-//! One item on the student's page.
+//! One assignment item on the student page.
 
 use std::rc::Rc;
 
@@ -16,12 +16,12 @@ use crate::state::{EditorPage, Route, Source, use_app};
 use crate::text::{assignment as texts, exercise};
 use crate::widgets::{Icon, icon};
 
-/// The element ID of an item's heading.
+/// Returns the element ID of an item's heading.
 pub(super) fn id(index: usize) -> String {
     format!("item-{}", index + 1)
 }
 
-/// The CSS class and the name of a status.
+/// Returns the CSS class and the label for a task status.
 pub(super) const fn status_style(status: TaskStatus) -> (&'static str, &'static Phrase<0>) {
     match status {
         TaskStatus::NotStarted => ("", &texts::NOT_STARTED),
@@ -36,7 +36,8 @@ pub(super) struct ItemCardProps {
     pub(super) index: usize,
     pub(super) task: Rc<Task>,
     pub(super) answer: Answer,
-    /// Called instead of opening an exercise if its variant depends on a missing student ID.
+    /// Called instead of opening an exercise if the student has not entered an ID, which is needed
+    /// to select the exercise variant.
     pub(super) require_id: Callback<()>,
 }
 
@@ -129,7 +130,7 @@ fn activity(
     }
 }
 
-/// The route that starts an activity, or resumes the student's latest attempt.
+/// Returns the route that starts an activity or resumes the student's latest attempt.
 fn route(activity: &Activity, answer: &Answer) -> Option<Route> {
     Some(match activity {
         Activity::Example(name) => {

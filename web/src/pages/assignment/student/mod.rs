@@ -1,4 +1,5 @@
-//! The student's page: the items of an assignment, the progress and the submission.
+//! The student page, which shows the items of an assignment, the student's progress and the submit
+//! button.
 
 mod identity;
 mod import;
@@ -36,7 +37,8 @@ use submit::SubmitDialog;
 pub(super) use work::{PREVIEW_OPTION, Work, saved_assignments};
 
 thread_local! {
-    /// The index of the item that the student opened last. It gets the focus when they return.
+    /// The index of the most recently opened item. That item receives focus when the student
+    /// returns to this page.
     static OPENED_ITEM: Cell<Option<usize>> = const { Cell::new(None) };
 }
 
@@ -45,7 +47,7 @@ pub(super) struct StudentPageProps {
     pub(super) query: String,
 }
 
-/// The page for the assignment in the URL.
+/// The student page for the assignment that is encoded in the URL.
 #[component]
 pub(super) fn StudentPage(StudentPageProps { query }: &StudentPageProps) -> Html {
     let language = use_app().language();
@@ -132,8 +134,8 @@ fn Overview(props: &WorkProps) -> Html {
     }
 }
 
-/// Returns the student's tasks, or `None` while they are loading. Also keeps the answers to labs up
-/// to date, since the student may be editing their code in another tab.
+/// Returns the student's tasks, or `None` while they are loading. Also keeps the lab answers up to
+/// date, since the student may be editing their code in another tab.
 #[hook]
 fn use_tasks(
     work: &Work,

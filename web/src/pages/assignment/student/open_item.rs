@@ -1,4 +1,4 @@
-//! Records a student's work on an item that is open in the lab.
+//! Records a student's work on an item that is open on the simulator page.
 
 use std::rc::Rc;
 
@@ -27,7 +27,7 @@ struct Item {
     id: String,
     /// The student's variant of the activity.
     activity: Option<Activity>,
-    /// The URL fragment of the student's page.
+    /// The URL fragment of the student page.
     way_back: String,
 }
 
@@ -44,8 +44,8 @@ impl Item {
         })
     }
 
-    /// The student's variant of the exercise, or `None` if the run has a different start. That can
-    /// happen if the student ID was changed in another tab.
+    /// Returns the student's variant of the exercise, or `None` if the run does not begin with that
+    /// variant's scenario. This can happen if the student ID was changed in another tab.
     fn exercise_for(&self, run: &Scenario) -> Option<&Exercise> {
         let Activity::Exercise(material) = self.activity.as_ref()? else { return None };
         material.exercise.as_ref().filter(|exercise| exercise.is_start_of(run))
@@ -71,7 +71,8 @@ fn way_back(item: Option<&Item>) -> String {
     item.map_or_else(|| AssignmentPage::Start.fragment(), |item| item.way_back.clone())
 }
 
-/// Records a finished lesson or an unfinished attempt, and links back to the assignment.
+/// Records the completion of a lesson or an unfinished attempt at an exercise, and links back to
+/// the assignment.
 #[component]
 pub(in crate::pages::assignment) fn OpenItem() -> Html {
     let (lab, item) = (use_lab(), use_item());
@@ -80,7 +81,8 @@ pub(in crate::pages::assignment) fn OpenItem() -> Html {
     html! { <ReturnLink /> }
 }
 
-/// The link in the header that leads back to the assignment. A lesson's Finish button follows it.
+/// The link in the header that leads back to the assignment. The Finish button of a lesson also
+/// follows this link.
 #[component]
 pub(in crate::pages::assignment) fn ReturnLink() -> Html {
     let (app, item) = (use_app(), use_item());
@@ -117,7 +119,8 @@ fn use_lesson_completion(lab: &LabContext, item: Option<Rc<Item>>) {
     });
 }
 
-/// Saves the actions so far, so that the student can resume. A finished solution is never replaced.
+/// Saves the student's actions so far, so that the attempt can be resumed. A finished solution is
+/// never replaced.
 #[hook]
 fn use_unfinished_attempt(lab: &LabContext, item: Option<Rc<Item>>) {
     let actions = lab.session.read(|session| session.timeline().branch().actions().to_vec());
@@ -135,7 +138,7 @@ fn use_unfinished_attempt(lab: &LabContext, item: Option<Rc<Item>>) {
     });
 }
 
-/// Saves the solution of an exercise, and confirms it in the task panel.
+/// Saves the solution to an exercise, and shows a confirmation in the task panel.
 #[component]
 pub(in crate::pages::assignment) fn SavedSolution() -> Html {
     let (lab, item) = (use_lab(), use_item());

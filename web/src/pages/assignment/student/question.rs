@@ -18,14 +18,14 @@ use crate::widgets::TextBox;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct QuestionFormProps {
-    /// A name that is unique on the page.
+    /// The `name` attribute of the inputs. It must be unique on the page.
     pub(super) name: String,
     pub(super) question: TaskQuestion,
     /// False if the previous question already shows the same run.
     pub(super) shows_run: bool,
     pub(super) response: Response,
     pub(super) onchange: Callback<Response>,
-    /// Opens the question's run in the lab.
+    /// Opens the question's run on the simulator page.
     pub(super) open: Callback<Route>,
 }
 
@@ -36,7 +36,7 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     let run = run.clone().filter(|_| props.shows_run);
     let diagram =
         use_memo((run.clone(), language), |(run, _)| run.as_ref().map(|it| picture(it, language)));
-    // The response that the student last asked to check.
+    // The response as it was when the student last requested feedback.
     let checked = use_state_eq(|| None::<Response>);
     let revealed = key.as_ref().filter(|_| checked.as_ref() == Some(&props.response));
     // Track the latest response, because two clicks can arrive before the next render.
@@ -84,7 +84,7 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     }
 }
 
-/// Returns the response after a click on a choice.
+/// Returns the response that results from clicking a choice.
 fn toggled(response: &Response, kind: QuestionKind, choice: usize) -> Response {
     let mut selected = match (response, kind) {
         (Response::Choices(selected), QuestionKind::Multiple) => selected.clone(),
@@ -171,7 +171,7 @@ fn feedback(props: &QuestionFormProps, key: &AnswerKey, language: Language) -> H
     }
 }
 
-/// Formats the correct answer to a question that is not free text.
+/// Formats the correct answer to a multiple-choice or numeric question.
 pub(in crate::pages::assignment) fn correct_answer(
     question: &TaskQuestion,
     key: &AnswerKey,
@@ -182,7 +182,7 @@ pub(in crate::pages::assignment) fn correct_answer(
     choice_list(question, &key.correct)
 }
 
-/// Joins the texts of the choices with these indexes.
+/// Joins the labels of the given choices into one string.
 pub(in crate::pages::assignment) fn choice_list(
     question: &TaskQuestion,
     indexes: &[usize],

@@ -1,4 +1,4 @@
-//! The dialog that gives the student a link and a file to submit.
+//! The dialog that provides the student's submission as a link and as a file.
 
 use std::rc::Rc;
 

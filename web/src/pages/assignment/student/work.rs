@@ -12,9 +12,9 @@ use crate::platform::browser;
 use crate::state::{AppAction, Dispatcher, Route};
 
 const KEY_PREFIX: &str = "quorate-work-v1:";
-/// Keeps a teacher's preview separate from real work in the same browser.
+/// Keeps a teacher's preview separate from student work in the same browser.
 const PREVIEW_SUFFIX: &str = "-preview";
-/// The query parameter of a teacher's preview.
+/// The query parameter that marks a page as a teacher's preview.
 pub(in crate::pages::assignment) const PREVIEW_OPTION: &str = "&preview=1";
 
 /// A handle to the saved work on an assignment.
@@ -28,7 +28,7 @@ impl Work {
         Self { key: copy.storage_key() + if is_preview { PREVIEW_SUFFIX } else { "" } }
     }
 
-    /// The work and the item ID that the current URL refers to.
+    /// Returns the saved work and the item ID that the current URL refers to.
     pub(super) fn from_url() -> Option<(Self, String)> {
         let parameter = assignment_item()?;
         let (key, item) = parameter.split_once('.')?;
@@ -43,7 +43,7 @@ impl Work {
         Slot::new(format!("{KEY_PREFIX}{}", self.key))
     }
 
-    /// Creates the saved progress, or updates it to this version of the assignment.
+    /// Initializes the saved progress, or migrates it to this version of the assignment.
     pub(super) fn open(&self, copy: &StudentCopy) {
         match self.slot().get() {
             Some(progress) if progress.copy == *copy => {}
@@ -60,7 +60,7 @@ impl Work {
         self.slot().update(|progress| change(progress.submission.answer_mut(item)));
     }
 
-    /// Copies the student's code from the editor into the answers to the labs.
+    /// Copies the student's code from the editor into the lab answers.
     pub(super) fn collect_lab_code(&self) {
         let Some(progress) = self.slot().get() else { return };
         for task in progress.copy.tasks("", &CATALOG, Language::default()).unwrap_or_default() {
@@ -71,12 +71,13 @@ impl Work {
         }
     }
 
-    /// The URL fragment of the student's page.
+    /// Returns the URL fragment of the student page.
     pub(super) fn fragment(&self, copy: &StudentCopy) -> String {
         copy.link("") + if self.is_preview() { PREVIEW_OPTION } else { "" }
     }
 
-    /// Opens a route for an item. The URL names the item, so the return link survives a reload.
+    /// Navigates to the route for an item. The URL includes the item ID, so the return link
+    /// survives a reload.
     pub(super) fn open_item(&self, item: &str, route: Route, dispatcher: &Dispatcher) {
         let item = js_sys::encode_uri_component(item);
         let options = format!("?{ITEM_PARAMETER}={}.{item}", self.key);
@@ -85,7 +86,7 @@ impl Work {
     }
 }
 
-/// The assignments that have been opened in this browser, in order of title.
+/// Returns the assignments that have been opened in this browser, sorted by title.
 pub(in crate::pages::assignment) fn saved_assignments() -> Vec<Rc<Progress>> {
     let keys = browser::storage_keys().into_iter();
     let keys = keys.filter(|key| key.starts_with(KEY_PREFIX) && !key.ends_with(PREVIEW_SUFFIX));
