@@ -1,7 +1,8 @@
 //! Lazy loading of code-split chunks.
 //!
 //! A release build splits the wasm module. The main chunk contains the simulator and the cluster
-//! view. Each protocol and each [`Tier`] has its own chunk; `tiers` defines the tier contents.
+//! view. Each protocol has its own chunk, and the UI is divided into the chunks listed in [`Tier`].
+//! The `tiers` module defines their contents.
 
 use std::cell::{Cell, RefCell};
 use std::pin::Pin;
@@ -23,43 +24,43 @@ use crate::state::Source;
 
 /// The polling interval while waiting for a run's protocols to load.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
-/// The initial delay before retrying a failed chunk. It doubles after each failure.
+/// The initial delay before retrying a failed chunk download. It doubles after each failure.
 const RETRY_AFTER: Duration = Duration::from_secs(2);
 const RETRY_AFTER_MAX: Duration = Duration::from_secs(60);
 /// Events for `boot.js`, which shows an error if a chunk fails to load.
 const PART_FAILED: &str = "quorate-part-failed";
 const PART_LOADED: &str = "quorate-part-loaded";
-/// The event that tells `boot.js` that the high-priority chunks have loaded and that it can start
+/// The event that notifies `boot.js` that the high-priority chunks have loaded. It can then start
 /// filling the offline cache.
 const CATALOG_LOADED: &str = "quorate-catalog-loaded";
 
-/// The chunks after the main one, in load order. Each depends on all earlier tiers.
+/// The UI chunks, in load order. Each depends on the main chunk and on all earlier UI chunks.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Tier {
-    /// yew, and the controls and panels that are visible when a run opens.
+    /// The yew framework, and the controls and panels that are visible when a run opens.
     Lab,
-    /// The menus and panels that open on a click in the cluster view.
+    /// The menus and panels that open when the user clicks in the cluster view.
     Details,
     /// The remaining panels and views.
     Tools,
     /// All protocols, and the components that list them.
     Catalog,
-    /// Model checking, randomized testing, experiments, the manual and the study reference.
+    /// Model checking, randomized testing, experiments, the manual and the reference pages.
     Rest,
-    /// The protocol editor, templates and guided labs. It loads only when one of them is used.
+    /// The protocol editor, templates and guided labs. This chunk is loaded only on demand.
     Editor,
 }
 
 const TIERS: [Tier; 6] =
     [Tier::Lab, Tier::Details, Tier::Tools, Tier::Catalog, Tier::Rest, Tier::Editor];
 
-/// The contents of a tier.
+/// The contents of a UI chunk.
 #[derive(Clone, Copy)]
 pub(crate) struct Chunk {
-    /// Renders a component, or returns `None` if it belongs to another tier.
+    /// Renders a component, or returns `None` if it belongs to another chunk.
     pub(crate) render: fn(DeferredPart) -> Option<Html>,
     pub(crate) catalog: Option<Catalog>,
-    /// Mounts the app. Only the first tier sets this.
+    /// Mounts the app. Only the first UI chunk sets this.
     pub(crate) mount: Option<fn()>,
 }
 
@@ -69,7 +70,7 @@ pub(crate) struct Chunk {
 pub(crate) struct Catalog {
     pub(crate) protocols: &'static [&'static dyn AnyProtocol],
     pub(crate) comparison: FindComparison,
-    /// Parses an exercise, or a link whose steps contain more than plain text.
+    /// Parses an exercise, or a link whose lesson steps contain more than plain text.
     pub(crate) lesson: fn(&Source) -> Option<OpenedLesson>,
 }
 
@@ -79,7 +80,8 @@ pub(crate) type FindComparison = fn(&str, &[&dyn AnyProtocol]) -> Option<&'stati
 /// Access to comparisons and incidents that does not pull in any protocol.
 #[derive(Clone, Copy)]
 pub(crate) struct Comparisons {
-    /// Given an example's group and ID, returns a string that names the protocols it needs.
+    /// Given an example's group and ID, returns a string that contains the IDs of the required
+    /// protocols.
     pub(crate) protocols: fn(&str, &str) -> Option<&'static str>,
     find: FindComparison,
 }
@@ -110,7 +112,7 @@ macro_rules! enter {
 }
 pub(crate) use enter;
 
-/// Loads a tier. This is a function pointer to avoid a dependency cycle with `tiers`.
+/// Loads a UI chunk. This is a function pointer to avoid a dependency cycle with `tiers`.
 pub(crate) type Loader = fn(Tier) -> Pin<Box<dyn Future<Output = Option<Chunk>>>>;
 
 thread_local! {
@@ -119,11 +121,11 @@ thread_local! {
     static HAS_INTERPRETER: Cell<bool> = const { Cell::new(false) };
     static COMPARISONS: Cell<Option<Comparisons>> = const { Cell::new(None) };
     static LOADED: RefCell<Vec<Chunk>> = const { RefCell::new(Vec::new()) };
-    /// Resolves when the next tier has loaded. All callers share the same attempt.
+    /// Resolves when the next UI chunk has loaded. All callers share the same attempt.
     static LOADING: RefCell<Option<Promise>> = const { RefCell::new(None) };
 }
 
-/// Sets the tier loader. No tier can load until this is called.
+/// Sets the loader for UI chunks. None of them can load until this is called.
 pub(crate) fn set_loader(loader: Loader) {
     LOADER.set(Some(loader));
 }
@@ -139,7 +141,7 @@ async fn try_load_next() -> Option<Tier> {
     Some(tier)
 }
 
-/// Loads a tier and all earlier tiers. Stops at the first failure and returns false.
+/// Loads a UI chunk and all earlier ones. Stops at the first failure and returns false.
 pub(crate) async fn try_load(tier: Tier) -> bool {
     while next_tier().is_some_and(|next| next <= tier) {
         if try_load_next().await.is_none() {
@@ -149,7 +151,7 @@ pub(crate) async fn try_load(tier: Tier) -> bool {
     true
 }
 
-/// Loads a tier and all earlier tiers, retrying until it succeeds.
+/// Loads a UI chunk and all earlier ones, retrying until it succeeds.
 pub(crate) async fn load(tier: Tier) {
     while next_tier().is_some_and(|next| next <= tier) {
         let loading = LOADING.with_borrow_mut(|loading| {
@@ -161,8 +163,8 @@ pub(crate) async fn load(tier: Tier) {
 }
 
 async fn load_next() -> Result<JsValue, JsValue> {
-    // The lab requests its protocol's chunk in the same event loop turn. Let that download finish
-    // first, because on a slow connection it would compete with the tier's download.
+    // The simulator page requests the protocol chunk in the same event loop turn. Let that download
+    // finish first, because on a slow connection it would compete with the UI chunk for bandwidth.
     sleep(Duration::ZERO).await;
     while PROTOCOL_IS_LOADING.get() {
         sleep(POLL_INTERVAL).await;
@@ -181,9 +183,9 @@ async fn load_next() -> Result<JsValue, JsValue> {
     Ok(JsValue::UNDEFINED)
 }
 
-/// Loads the protocols named in a link or script.
+/// Loads the protocols that a link or script uses.
 pub(crate) async fn load_protocols(text: &str) -> Vec<&'static dyn AnyProtocol> {
-    /// The scenario header, which names the protocols, fits within this many words.
+    /// The scenario header, which specifies the protocols, fits within this many words.
     const WORDS_MAX: usize = 200;
     PROTOCOL_IS_LOADING.set(true);
     if uses_custom_protocol(text) {
@@ -263,13 +265,14 @@ pub(crate) async fn load_comparisons() -> Option<Comparisons> {
     COMPARISONS.get()
 }
 
-/// Looks up a comparison or incident, if either their chunk or the catalog is loaded.
+/// Looks up a comparison or incident. Requires either the comparisons chunk or the catalog to be
+/// loaded.
 pub(crate) fn comparison(name: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'static Example> {
     let find = COMPARISONS.get().map(|it| it.find).or_else(|| Some(catalog()?.comparison))?;
     find(name, protocols)
 }
 
-/// Replaces the document's content with the app, if the first tier is loaded.
+/// Replaces the document's content with the app, if the first UI chunk is loaded.
 pub(crate) fn mount() {
     if let Some(mount) = LOADED.with_borrow(|loaded| loaded.first()?.mount) {
         mount();
@@ -296,7 +299,8 @@ pub(crate) async fn load_catalog() -> Catalog {
     }
 }
 
-/// While `is_missing` is true, loads one tier at a time and re-renders the component after each.
+/// While `is_missing` is true, loads one UI chunk at a time and re-renders the component after
+/// each.
 #[hook]
 pub(crate) fn use_next_tier(is_missing: bool) {
     let update = use_force_update();
@@ -337,7 +341,7 @@ pub(crate) enum DeferredPart {
     PageTools,
     /// The help dialog and the manual.
     Help,
-    /// The protocol menu and the lab's header buttons.
+    /// The protocol menu and the header buttons of the simulator page.
     LabTools,
     /// Screen reader announcements, URL sync and the document title.
     LabInterfaces,
@@ -357,9 +361,9 @@ pub(crate) enum DeferredPart {
     MessagesPanel,
     /// The grid view's node counts by state.
     GridSummary,
-    /// The grid view's chart of node states over time.
+    /// The grid view's time-series chart of node states.
     OverTime,
-    /// The track of actions in a comparison, for the given tick range.
+    /// The timeline track that shows a comparison's actions in the given tick range.
     FaultTrack((Tick, Tick)),
     /// The logical clocks in the space-time diagram.
     Clocks,
@@ -381,7 +385,7 @@ pub(crate) enum DeferredPart {
     InitialState,
     /// The panel that shows the run as a script.
     ScriptPanel,
-    /// The toolbar's switch for manual delivery.
+    /// The toolbar toggle for manual message delivery.
     ManualButton,
     /// The protocol's calculator.
     Calculator,
@@ -414,7 +418,8 @@ pub(crate) enum DeferredPart {
 pub(crate) enum AssignmentPart {
     /// The page for the current route.
     Page,
-    /// Records the work on an item that is open in the lab, and links back to the assignment.
+    /// Records the student's work on an assignment item that is open on the simulator page, and
+    /// links back to the assignment.
     OpenItem,
     /// Links back to the assignment from the code editor.
     ReturnLink,
@@ -431,10 +436,10 @@ pub(crate) struct DeferredProps {
     pub(crate) fallback: Html,
 }
 
-/// Renders a component as soon as its tier has loaded.
+/// Renders a component as soon as its chunk has loaded.
 ///
 /// This does not use yew's `<Suspense>`, which runs a component's first effects before the
-/// component is in the document. A menu could then neither measure itself nor take the focus.
+/// component is in the document. A menu could then neither measure itself nor receive focus.
 #[component]
 pub(crate) fn Deferred(props: &DeferredProps) -> Html {
     let rendered =

@@ -13,7 +13,7 @@ use crate::text::class as texts;
 
 /// The file types that a file picker should offer.
 pub(crate) const FILE_TYPES: &str = ".csv,.tsv,.txt,.xlsx,.html,text/*";
-/// The number of bytes that identify a file's format.
+/// The length of the file signature that identifies the format, in bytes.
 const SIGNATURE_BYTES: i32 = 8;
 
 type ReadWorkbook = fn(&[u8]) -> Result<Table, Error>;
@@ -28,7 +28,7 @@ fn workbook() -> Loaded<ReadWorkbook> {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Spreadsheet {
     Text(String),
-    /// The number and the cells of each row in a worksheet.
+    /// The row number and cells of each worksheet row.
     Rows(Vec<(usize, Vec<String>)>),
 }
 

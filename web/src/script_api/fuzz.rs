@@ -30,7 +30,7 @@ fn check_message(message: &Message) {
     }
 }
 
-/// Generates a message. The `u8` fields are indexes that wrap around.
+/// The fuzzer input from which a message is built. The `u8` fields are indexes that wrap around.
 #[derive(Clone, Debug, TypeGenerator)]
 struct Recipe {
     kind: u8,

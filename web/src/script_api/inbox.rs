@@ -56,7 +56,7 @@ impl Inbox {
             match page.execute(command) {
                 Ok(value) if value.is_undefined() => self.in_progress.set(Some(reply)),
                 answer => {
-                    // A `load` command that fails replaces nothing.
+                    // A failed `load` command leaves the current session in place.
                     self.replaced_session.take();
                     reply(answer);
                 }

@@ -1,13 +1,13 @@
 //! The scripting API.
 //!
-//! Scripts on the page, or on a same-origin host page, call methods on `window.quorate`. A call
+//! JavaScript on the page, or on a same-origin host page, calls methods on `window.quorate`. A call
 //! that fails throws an error.
 //!
 //! Cross-origin host pages post messages to the iframe, such as `{ ns: "quorate", v: 1, id: 7,
-//! type: "seek", t: 350 }`. The response has the same `id`, and is `done`, the requested value, or
-//! an `error` with a code and a description. Only messages from the parent window are accepted. If
-//! the URL has an `origin` parameter, the sender's origin must match it. If that parameter is
-//! invalid, every message gets an error response.
+//! type: "seek", t: 350 }`. The response carries the same `id`. It is either `done`, the requested
+//! value, or an `error` with a code and a description. Only messages from the parent window are
+//! accepted. If the URL has an `origin` parameter, the sender's origin must match it. If that
+//! parameter is invalid, every message gets an error response.
 //!
 //! Loading and seeking can take time. Messages are therefore processed in order, and each response
 //! is sent on completion. The `load` and `seek` methods return promises.
@@ -90,7 +90,8 @@ struct Page {
     reported_state: Rc<RefCell<[Option<ReportedState>; 2]>>,
 }
 
-/// Compares only the session, because the inbox and dispatcher live as long as the lab.
+/// Compares only the session, because the command queue and the dispatcher live as long as the
+/// simulator page.
 impl PartialEq for Page {
     fn eq(&self, other: &Self) -> bool {
         self.session == other.session

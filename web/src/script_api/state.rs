@@ -59,7 +59,8 @@ struct Message<S> {
 struct Property {
     id: &'static str,
     standing: &'static str,
-    /// The time at which the property was violated or first reached.
+    /// The time at which the property was violated or, for a reachability property, first
+    /// satisfied.
     at: Option<f64>,
     /// The pending liveness obligation, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -84,7 +85,8 @@ pub(super) struct ReportedState {
 }
 
 impl State {
-    /// Builds the state, omitting the nodes and messages that were already reported for each run.
+    /// Builds the state, omitting the nodes and messages that were already reported. Each side of a
+    /// comparison is tracked separately.
     pub(super) fn since(
         session: &SessionHandle,
         [first, second]: &mut [Option<ReportedState>; 2],
@@ -163,8 +165,8 @@ fn update_cache(cached: &mut Vec<Process>, present: &[Process]) -> Vec<NodeId> {
     changed
 }
 
-/// Serializes a string that many nodes share. Enum variant names are converted to JavaScript
-/// strings only once.
+/// Serializes a string that many nodes share as an enum variant name, because the serializer
+/// converts each variant name to a JavaScript string only once.
 fn interned<S: Serializer>(word: &&'static str, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_unit_variant("", 0, word)
 }

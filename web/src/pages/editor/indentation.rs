@@ -1,4 +1,4 @@
-//! The edits that keys make to the code: indenting, outdenting and commenting out lines.
+//! Editing commands that are bound to keys: indenting, outdenting and commenting out lines.
 //!
 //! All positions are byte offsets.
 
@@ -11,7 +11,7 @@ const INDENT: &str = "    ";
 pub(super) struct Edit {
     pub(super) range: Range<usize>,
     pub(super) text: String,
-    /// The selection in the edited text.
+    /// The selection after the edit is applied.
     pub(super) selection: Range<usize>,
 }
 
@@ -47,11 +47,13 @@ pub(super) fn new_line(code: &str, selection: Range<usize>) -> Edit {
     edit
 }
 
-/// Types a closing bracket one level further left, if the cursor is in a line's indentation.
+/// Inserts a closing bracket and outdents the line by one level, if only whitespace precedes the
+/// cursor.
 pub(super) fn closing_bracket(code: &str, selection: Range<usize>, bracket: &str) -> Option<Edit> {
     let start = line_start(code, selection.start);
     let before = &code[start..selection.start];
-    // The line is already outdented if it is left of the previous line, or level with an opening.
+    // The line is already outdented if it is indented less than the previous line, or no deeper
+    // than a previous line that opens a block.
     let previous = code[..start].lines().rfind(|line| !line.trim().is_empty())?;
     let opens = previous.trim_end().ends_with(['{', '[', '(']);
     let body = indentation(previous).len() + if opens { INDENT.len() } else { 0 };
@@ -92,7 +94,8 @@ pub(super) fn toggle_comment(code: &str, selection: Range<usize>) -> Edit {
     })
 }
 
-/// Extends a selection to whole lines. It excludes a line at whose start the selection ends.
+/// Extends a selection to whole lines. If the selection ends at the start of a line, that line is
+/// excluded.
 fn selected_lines(code: &str, selection: &Range<usize>) -> Range<usize> {
     let last = selection.end - usize::from(code[selection.clone()].ends_with('\n'));
     let end = code[last..].find('\n').map_or(code.len(), |index| last + index);
@@ -117,7 +120,7 @@ fn edit_lines(code: &str, selection: Range<usize>, edit: impl Fn(&str) -> String
 mod tests {
     use super::*;
 
-    /// Applies a key to text in which `|` marks the cursor, or both ends of the selection.
+    /// Simulates a key press. In `marked`, `|` marks the cursor or both ends of the selection.
     fn press(marked: &str, key: impl Fn(&str, Range<usize>) -> Edit) -> String {
         let start = marked.find('|').expect("the text should have a cursor");
         let end = marked[start + 1..].find('|').map_or(start, |length| start + length);

@@ -1,4 +1,4 @@
-//! The editor's inspector: a node's state under the user's names, the properties and the seed.
+//! The editor's inspector, which shows a node's state variables, the properties and the seed.
 
 use std::rc::Rc;
 
@@ -25,7 +25,8 @@ use crate::widgets::{Icon, NumberField, icon};
 
 const PROPERTIES_ID: &str = "editor-properties";
 
-/// True if a client, message, link or event is selected, which the lab's inspector describes.
+/// True if a client, message, link or event is selected. These selections reuse the inspector from
+/// the simulator page.
 fn needs_lab_inspector(lab: &LabContext) -> bool {
     match lab.selection() {
         Selection::Nothing => false,
@@ -78,7 +79,8 @@ pub(super) fn StepInspector() -> Html {
 #[component]
 pub(super) fn Inspector() -> Html {
     let (lab, workspace) = (use_lab(), use_workspace());
-    // The property indicator in the cluster view asks for the lab's Properties tab.
+    // Clicking the property indicator in the cluster view requests the Properties tab. The editor
+    // has no such tab, so focus the property list instead.
     let app = lab.app.clone();
     use_effect_with(lab.app.panel == Panel::Properties, move |is_requested| {
         if *is_requested {
@@ -213,7 +215,7 @@ fn run_settings(lab: &LabContext, workspace: &Workspace) -> Html {
     let onnodes = move |nodes: u64| {
         for_nodes.run_with(|scenario| {
             scenario.setup.nodes = nodes as u16;
-            // The actions may name a node that no longer exists.
+            // Existing actions may refer to a node that has been removed.
             if scenario.unmet_requirement().is_some() {
                 scenario.actions.clear();
             }

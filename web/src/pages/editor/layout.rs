@@ -79,7 +79,8 @@ fn violation_banner(lab: &LabContext) -> Option<Html> {
     let (_, verdict) = lab.session.first_violation()?;
     let title = texts::VIOLATED.with([verdict.property.id.into()]).render(lab.language());
     let details = verdict.site.and_then(|site| site.text).map(|text| text.render(lab.language()));
-    // The text of a liveness violation does not say what failed to happen.
+    // The message for a liveness violation does not say what failed to happen, so also show the
+    // property's statement.
     let is_safety = matches!(verdict.property.expectation, Expectation::Always);
     let statement = (details.is_none() || !is_safety).then(|| lab.tr(verdict.property.statement));
     Some(html! {

@@ -1,8 +1,8 @@
 //! The protocol editor and the guided labs.
 //!
-//! A [`Document`] is the code being edited: a draft, a template or a step of a guided lab.
-//! `workspace` holds its text and its current run, and `layout` arranges the components. The run is
-//! an ordinary session, which the lab's cluster view and timeline display.
+//! A [`Document`] is the code being edited: a draft, a template or a guided lab step. `workspace`
+//! stores the document's text and its current run, and `layout` arranges the components. The run is
+//! an ordinary session, displayed with the same cluster view and timeline as on the simulator page.
 
 mod api_reference;
 mod code_area;
@@ -45,11 +45,13 @@ pub(crate) fn Editor() -> Html {
     let app = use_app();
     let found = *use_memo(app.route.clone(), Document::find);
     let document = found.unwrap_or_else(Document::default_template);
-    // The first edit turns a template into a draft. The workspace records that in the cell before
-    // it changes the route, so its key stays the same and the text area keeps its undo history.
+    // The first edit turns a template into a draft. The workspace updates the cell before it
+    // changes the route, so the component key stays the same and the text area keeps its undo
+    // history.
     let opened = use_mut_ref(|| (Rc::new(Cell::new(document)), 0_u32));
     let mut opened = opened.borrow_mut();
-    // Templates and starter code have translated comments.
+    // Templates and starter code have translated comments, so reload them when the language
+    // changes.
     let language = use_mut_ref(|| app.language()).replace(app.language());
     if opened.0.get() != document || (language != app.language() && document.saved_code().is_none())
     {

@@ -1,4 +1,4 @@
-//! The progress and result of the Test button, outside guided labs.
+//! The progress and result of randomized testing, which the Test button starts outside guided labs.
 
 use quorate_proto::{Argument, Language};
 use yew::{Html, component, html};
@@ -54,7 +54,8 @@ fn failure(report: &HuntReport, workspace: &Workspace, language: Language) -> Op
         _ if workspace.tests.state().is_busy() => texts::MINIMIZING.with([seed]),
         _ => texts::NOT_MINIMIZED.with([seed]),
     };
-    // A phrase cannot take an argument that comes from a worker.
+    // A phrase argument cannot be a runtime string from the worker, so render a placeholder and
+    // replace it with the property name.
     let title = texts::TEST_FAILED.with(["\0".into()]).render(language);
     let script = violation.script.clone();
     Some(html! {

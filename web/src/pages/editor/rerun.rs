@@ -7,13 +7,13 @@ use quorate_sim::{Record, Run, Setup, Timestamp};
 
 /// The maximum number of events to simulate when looking for the first message.
 const LOOKAHEAD_EVENTS: usize = 64;
-/// How long before the first message playback starts.
+/// The interval between the start of playback and the first message.
 const LEAD_IN: Tick = 10_000;
 
 /// Applies the settings and actions of `previous` to the protocol of `fresh`.
 ///
 /// If the edit changed a declared setting, such as the number of nodes, or removed a message type
-/// that an action names, only the seed is kept.
+/// that an action refers to, only the seed is kept.
 pub(super) fn repeat(previous: &Scenario, fresh: Scenario) -> Scenario {
     let (old, new) = (previous.setup.protocol, fresh.setup.protocol);
     let has_same_defaults = Setup::new(old, 0) == Setup { protocol: old, ..Setup::new(new, 0) };
@@ -23,8 +23,9 @@ pub(super) fn repeat(previous: &Scenario, fresh: Scenario) -> Scenario {
     scenario
 }
 
-/// Actions refer to message types and timers by index, and an edit can reorder them. A script
-/// refers to them by name, so the code is replaced in the script.
+/// Replaces the protocol's source code by editing the scenario's script. Parsed actions refer to
+/// message types and timers by index, and an edit can change those indexes. A script refers to them
+/// by name.
 fn replace_code(previous: &Scenario, fresh: &Scenario) -> Option<Scenario> {
     let mut plain = Scenario::new(previous.setup);
     plain.actions.clone_from(&previous.actions);
@@ -34,7 +35,7 @@ fn replace_code(previous: &Scenario, fresh: &Scenario) -> Option<Scenario> {
     Some(decode(&format!("{schedule}{CODE_MARKER}{code}"), &[]).ok()?.scenario)
 }
 
-/// Makes a scenario open shortly before its first message, so that something happens at once.
+/// Starts playback shortly before the first message, so that the user sees activity immediately.
 pub(super) fn skip_idle_start(mut scenario: Scenario) -> Scenario {
     let (mut run, mut record) = (Run::new(&scenario.setup, &scenario.actions), Record::default());
     let has_message =

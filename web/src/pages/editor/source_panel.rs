@@ -1,4 +1,5 @@
-//! The lab's Code tab, which shows the source of a custom protocol and offers to edit it.
+//! The Code tab on the simulator page, which shows a custom protocol's source and a button for
+//! editing a copy.
 
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
-//! Records how the state of each node changed before the playback position.
+//! Records each node's state changes up to the playback position.
 //!
-//! The timeline stores events but not states, so a second copy of the run follows playback and
-//! compares a node's state after each event.
+//! The timeline stores events but not states, so a second copy of the run is kept in step with
+//! playback, and node states are compared after each event.
 
 use std::cell::RefCell;
 use std::collections::VecDeque;
@@ -16,12 +16,12 @@ use crate::lab::context::LabContext;
 use crate::platform::browser::now_ms;
 use crate::session::Session;
 
-/// How many events before the playback position the log starts, when paused and when playing.
+/// The number of past events that the log covers, when paused and when playing.
 const LOOKBACK_PAUSED: u64 = 1_500;
 const LOOKBACK_PLAYING: u64 = 100;
 /// The maximum number of states kept per node.
 const STATES_MAX: usize = 64;
-/// The log stops following after this many milliseconds, so that slow code cannot block the page.
+/// The time budget for one update in milliseconds, so that slow user code cannot block the page.
 const UPDATE_MS_MAX: f64 = 400.0;
 
 /// A node's state after an event that changed it.
@@ -30,7 +30,7 @@ pub(super) struct NodeState {
     pub(super) event: Option<Event>,
     pub(super) status: Status,
     pub(super) fields: Vec<StateField>,
-    /// The lines that the event executed.
+    /// The source lines that the event handler executed.
     lines: Vec<u32>,
 }
 
@@ -57,8 +57,8 @@ impl NodeState {
             && self.fields.iter().all(|field| other.value(field) == Some(&field.value))
     }
 
-    /// The executed line that most likely wrote a field: the last one that assigns to it, or else
-    /// the last one that mentions it.
+    /// The executed line that most likely modified a field: the last line that assigns to the field
+    /// or, if there is none, the last line that mentions it.
     pub(super) fn writing_line(&self, code: &str, field: &StateField) -> Option<u32> {
         let (lines, access) = (code.lines().collect::<Vec<_>>(), format!(".{}", field.name));
         let rank = |number: &u32| {
@@ -88,9 +88,10 @@ fn is_assignment(rest: &str) -> bool {
 /// The recent states of all nodes.
 pub(super) struct StateLog {
     run: Run,
-    /// The number of events at which the log starts.
+    /// The event number at which the log starts.
     start: u64,
-    /// The earliest position for which no state has been discarded.
+    /// The earliest playback position that the log can still display, because older states have
+    /// been discarded.
     floor: u64,
     states: Vec<VecDeque<Rc<NodeState>>>,
 }
@@ -105,7 +106,7 @@ impl StateLog {
         Self { run, start, floor: start, states }
     }
 
-    /// True if continuing this log is as good as starting a new one at `wanted_start`.
+    /// True if this log can be extended instead of being rebuilt from `wanted_start`.
     fn can_follow(&self, session: &Session, wanted_start: u64) -> bool {
         let position = self.run.world().events();
         self.floor <= session.world().events()
@@ -145,7 +146,7 @@ impl StateLog {
     }
 
     /// The states of each node up to the playback position, oldest first. The result is empty if
-    /// the code is too slow to follow.
+    /// the update exceeds its time budget.
     fn update(log: &mut Option<Self>, session: &Session, lookback: u64) -> Vec<Vec<Rc<NodeState>>> {
         let now = session.world().events();
         let start = now.saturating_sub(lookback);

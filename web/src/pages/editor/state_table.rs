@@ -41,11 +41,12 @@ pub(super) fn node_buttons(lab: &LabContext, shown: NodeId) -> Html {
 pub(super) fn StateTable() -> Html {
     let (lab, workspace) = (use_lab(), use_workspace());
     let log = use_state_log(&lab);
-    // A violation after a restart is usually caused by state that the restarted node lost.
+    // A violation after a restart is usually caused by state that was lost in the crash.
     let suspect = restarted_node(&log).filter(|_| lab.session.first_violation().is_some());
     let node = selected_node(&lab).or(suspect).unwrap_or_else(|| followed_node(&lab));
     let states = log.get(node.index()).map_or(&[][..], Vec::as_slice);
-    // Each column is a state and its predecessor. The newest comes first, so it is always visible.
+    // Each column compares a state with its predecessor. The newest state comes first, so it is
+    // always visible.
     let columns: Vec<&[Rc<NodeState>]> = states.windows(2).rev().take(COLUMNS_MAX).collect();
     let mut fields: Vec<&StateField> = columns.iter().flat_map(|pair| &pair[1].fields).collect();
     fields.sort_by_key(|field| (!field.durable, &field.name));
@@ -86,7 +87,7 @@ pub(super) fn StateTable() -> Html {
     }
 }
 
-/// The node that restarted last.
+/// The most recently restarted node.
 fn restarted_node(log: &[Vec<Rc<NodeState>>]) -> Option<NodeId> {
     let restart = |states: &Vec<Rc<NodeState>>| {
         let crashes = states.windows(2).filter(|pair| pair[0].status == Status::Crashed);

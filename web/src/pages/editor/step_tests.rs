@@ -1,4 +1,4 @@
-//! The tests of a guided lab's step, with their progress and failures.
+//! The test list for a guided lab step, with progress and failure details.
 
 use quorate_labs::{Failure, Step, Test, TestReport, TestResult, TestStatus};
 use quorate_proto::{Argument, Language};
@@ -18,9 +18,9 @@ use crate::widgets::{Icon, icon};
 #[derive(Properties, PartialEq)]
 pub(super) struct StepTestsProps {
     pub(super) step: Step,
-    /// Shows the next hint. It is `None` once all hints are shown.
+    /// Shows the next hint. `None` once all hints have been revealed.
     pub(super) onhint: Option<Callback<()>>,
-    /// The hints that are shown.
+    /// The hints revealed so far.
     pub(super) children: Html,
 }
 
@@ -83,7 +83,8 @@ pub(super) fn StepTests(props: &StepTestsProps) -> Html {
     }
 }
 
-/// Scrolls `frame` just far enough to show `target`, or at least its top.
+/// Scrolls `frame` by the minimum distance that reveals `target`, or its top edge if it does not
+/// fit.
 fn scroll_within(frame: &Element, target: &Element) {
     let (target, area) = (target.get_bounding_client_rect(), frame.get_bounding_client_rect());
     let distance = (target.bottom() - area.bottom()).max(0.0).min(target.top() - area.top());

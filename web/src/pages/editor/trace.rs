@@ -1,4 +1,4 @@
-//! Relates the playback position to lines of the source code.
+//! Maps the playback position to source lines.
 
 use quorate_proto::{Argument, NodeId, Tick};
 use quorate_script::{Diagnostic, execution};
@@ -10,7 +10,7 @@ use crate::session::Session;
 use crate::state::Selection;
 use crate::text::code_editor as texts;
 
-/// The latest handler call of a node.
+/// The most recent handler call on a node.
 #[derive(Clone, PartialEq)]
 pub(super) struct Trace {
     pub(super) node: NodeId,
@@ -22,7 +22,8 @@ pub(super) struct Trace {
     pub(super) error: Option<Diagnostic>,
 }
 
-/// The latest event before the playback position that called a handler of `node`, or of any node.
+/// The most recent event, up to the playback position, that invoked a handler on `node`, or on any
+/// node if `node` is `None`.
 pub(super) fn last_call(session: &Session, node: Option<NodeId>) -> Option<&Event> {
     let now = session.world().events();
     let events = session.timeline().window().events.iter().rev();
@@ -48,15 +49,16 @@ pub(super) fn selected_node(lab: &LabContext) -> Option<NodeId> {
     }
 }
 
-/// The node whose state is shown: the selected node, or else the node that ran last. During
-/// playback that node would change too fast to read, so the first node is shown instead.
+/// The node whose state is shown: the selected node, or else the node that handled the latest
+/// event. During playback, that node would change too often for the user to follow, so the first
+/// node is shown instead.
 pub(super) fn followed_node(lab: &LabContext) -> NodeId {
     let latest = lab.session.read(|session| last_call(session, None)?.location);
     selected_node(lab).or(latest.filter(|_| !lab.app.playing)).unwrap_or(NodeId::new(0))
 }
 
 impl Trace {
-    /// The latest handler call of the followed node.
+    /// The most recent handler call on the displayed node.
     pub(super) fn current(lab: &LabContext) -> Option<Self> {
         let node = followed_node(lab);
         lab.session.read(|session| {
@@ -68,9 +70,10 @@ impl Trace {
         })
     }
 
-    /// Marks the line that ran last and the other lines of the call.
+    /// Highlights the lines that the call executed, and emphasizes the last one.
     pub(super) fn marks(&self, lab: &LabContext) -> Vec<LineMark> {
-        // The line that ran last before a violation is rarely its cause, so only errors are red.
+        // The last line executed before a violation is rarely its cause, so only runtime errors are
+        // shown in red.
         let has_failed = self.error.is_some();
         let label = if has_failed { &texts::HALTED_HERE } else { &texts::RAN_LAST };
         let last = LineMark {
@@ -82,7 +85,7 @@ impl Trace {
         [last].into_iter().chain(self.lines.iter().map(executed)).collect()
     }
 
-    /// Says on which node and when the line ran.
+    /// Describes when and on which node the line was executed.
     pub(super) fn summary(&self, lab: &LabContext) -> String {
         let phrase = if self.error.is_some() { &texts::HALTED_AT } else { &texts::RAN_AT };
         phrase.with([self.node.into(), Argument::Duration(self.time)]).render(lab.language())

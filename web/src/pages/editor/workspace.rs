@@ -43,10 +43,10 @@ pub(super) struct Workspace {
     app: AppContext,
     document: Rc<Cell<Document>>,
     code: UseStateHandle<Rc<str>>,
-    /// The reason why the code does not compile.
+    /// The compile error, if any.
     error: UseStateHandle<Option<Diagnostic>>,
     session: UseStateHandle<Option<SessionHandle>>,
-    /// The code of the latest test.
+    /// The source code at the time of the latest test run.
     tested_code: UseStateHandle<Rc<str>>,
     pub(super) tests: JobHandle,
     pub(super) text_area: NodeRef,
@@ -71,13 +71,14 @@ impl Workspace {
         self.error.as_ref()
     }
 
-    /// True if the current run uses the code in the editor, so that its line numbers are valid.
+    /// True if the current run uses the code that is in the editor, so that its line numbers are
+    /// valid.
     pub(super) fn is_run_current(&self) -> bool {
         let source = self.session.as_ref().and_then(|it| it.read(Session::custom_source));
         source.is_some_and(|source| source.code.trim_end() == self.code.trim_end())
     }
 
-    /// True if the latest test used the code in the editor.
+    /// True if the code has not changed since the latest test run.
     pub(super) fn is_test_current(&self) -> bool {
         *self.tested_code == *self.code
     }
@@ -119,7 +120,7 @@ impl Workspace {
         }
     }
 
-    /// Compiles the code. On an error, shows it and moves the cursor there.
+    /// Compiles the code. If that fails, shows the error and moves the cursor to its position.
     fn compile(&self) -> Option<Scenario> {
         let result = self.document().scenario(&self.code);
         if let Some(error) = result.as_ref().err().filter(|error| !error.in_checker) {
@@ -129,8 +130,8 @@ impl Workspace {
         result.ok()
     }
 
-    /// Restarts the run with the current code, and the same seed and actions. Returns false if the
-    /// code does not compile.
+    /// Restarts the run with the current code, keeping the seed and the actions. Returns false if
+    /// the code does not compile.
     pub(super) fn run(&self) -> bool {
         self.run_with(|_| {})
     }
@@ -148,7 +149,7 @@ impl Workspace {
         true
     }
 
-    /// Replays a failing run, which pauses at its violation.
+    /// Replays a failing run. Playback pauses at the violation.
     pub(super) fn watch(&self, script: &str) {
         let Ok(decoded) = decode(script, &[]) else { return };
         let plays = self.app.animates();
@@ -168,7 +169,8 @@ impl Workspace {
         reveal(".workspace-view");
     }
 
-    /// Starts the tests of the guided lab's step, or else randomized testing.
+    /// Runs the tests for the current guided lab step. Outside guided labs, starts randomized
+    /// testing.
     pub(super) fn test(&self) {
         let Some(scenario) = self.compile() else { return };
         let code = self.code();
@@ -206,7 +208,7 @@ fn reveal(selector: &str) {
 #[derive(Properties, PartialEq)]
 pub(super) struct WorkspaceProps {
     pub(super) document: Rc<Cell<Document>>,
-    /// True if the URL names a document that does not exist.
+    /// True if the document specified in the URL does not exist.
     pub(super) is_fallback: bool,
     pub(super) children: Html,
 }
@@ -287,8 +289,8 @@ fn use_live_check(workspace: &Workspace) {
     });
 }
 
-/// Shows the edits that another tab makes to the same document, so that the next keystroke in this
-/// tab does not overwrite them.
+/// Applies edits made to the same document in another tab, so that the next keystroke in this tab
+/// does not overwrite them.
 #[hook]
 fn use_changes_from_other_tabs(workspace: &Workspace) {
     let workspace = workspace.clone();

@@ -42,7 +42,7 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
     let host = use_node_ref();
     let width = f64::from(use_element_size(&host).map_or(WIDTH_INITIAL, |(width, _)| width.max(1)));
     let hidden = use_state_eq(SortedSet::new);
-    // The series and index of the selected point.
+    // The series index and point index of the selected point.
     let read = use_state_eq(|| None::<(usize, usize)>);
     let mut chart = props.chart.clone();
     chart.series.retain(|series| !hidden.contains(&series.group));
@@ -94,8 +94,8 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
     }
 }
 
-/// Returns the point that a key selects. Left and right move along a series; up and down switch
-/// series.
+/// Returns the point to select after a key press. The left and right arrow keys move along a
+/// series; the up and down arrow keys switch between series.
 fn next_point(plot: &Plot, read: Option<(usize, usize)>, key: &str) -> Option<(usize, usize)> {
     let nonempty_series: Vec<usize> =
         (0..plot.legend.len()).filter(|series| plot.points(*series) > 0).collect();

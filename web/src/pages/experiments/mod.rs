@@ -14,7 +14,7 @@ use crate::text::experiment as texts;
 use crate::widgets::experiment_links;
 use experiment::Experiment;
 
-/// Shows the experiment named in the URL, or the first one by default.
+/// Shows the experiment specified in the URL, or the first experiment by default.
 #[component]
 pub(crate) fn Experiments() -> Html {
     let app = use_app();

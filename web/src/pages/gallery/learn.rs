@@ -9,7 +9,7 @@ use crate::platform::browser::load_from_storage;
 use crate::state::{CompletedLessons, GalleryPage, Route, Source, use_app};
 use crate::text::gallery as texts;
 
-/// Shows one protocol expanded with its lessons, and the others collapsed to one row each.
+/// Shows the lessons of one expanded protocol. The other protocols are collapsed to one row each.
 #[component]
 pub(super) fn Learn() -> Html {
     let app = use_app();
@@ -36,7 +36,7 @@ pub(super) fn Learn() -> Html {
     }
 }
 
-/// A protocol's lessons, the next one to take, and the number completed.
+/// A protocol's lessons, the index of the next lesson, and the number of completed lessons.
 pub(super) struct Progress {
     examples: Vec<(CatalogExample, bool)>,
     next: usize,

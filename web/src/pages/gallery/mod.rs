@@ -1,5 +1,5 @@
-//! The gallery: examples by category, incident pages and the study reference.
-#![allow(clippy::disallowed_macros, reason = "`html!` uses one for dynamic tags")]
+//! The gallery: examples by category, incident pages and reference pages.
+#![allow(clippy::disallowed_macros, reason = "`html!` uses a disallowed macro for dynamic tags")]
 
 mod card;
 mod class;
@@ -83,7 +83,7 @@ pub(crate) fn title(route: &Route) -> &'static Phrase<0> {
     title.unwrap_or(&shell::GALLERY)
 }
 
-/// Scrolls to the top of the page, or to the bug named in the URL. Changing the fragment alone
+/// Scrolls to the top of the page, or to the bug specified in the URL. Changing the fragment alone
 /// would not reset the focus or the scroll position.
 fn move_focus(route: &Route) {
     match GalleryPage::from_route(route) {

@@ -40,7 +40,7 @@ pub(super) fn all_bugs(app: &AppContext) -> Html {
 }
 
 /// Lists the bugs for which `is_listed` returns true. Each bug has a button that plays its
-/// counterexample. The lab then offers a link back to this list.
+/// counterexample. The simulator page then shows a link back to this list.
 pub(super) fn bug_list(
     protocol: &'static dyn AnyProtocol,
     is_listed: impl Fn(&Bug) -> bool,

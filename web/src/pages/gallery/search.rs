@@ -26,7 +26,7 @@ struct SearchResult {
     rank: usize,
     /// The matching step and its 1-based number, if the match is only in a step.
     step: Option<(usize, &'static LessonStep)>,
-    /// The topic whose title or keywords match, if the example's own title does not.
+    /// The topic whose title or keywords match, if the example's own title does not match.
     topic: Option<&'static Topic>,
 }
 
@@ -82,7 +82,7 @@ fn protocol_links(query: &str, language: Language) -> impl Iterator<Item = Html>
     )
 }
 
-/// The name of the protocol that an example belongs to.
+/// The name of an example's protocol.
 fn protocol_of(example: &CatalogExample) -> Option<&'static Phrase<0>> {
     quorate_catalog::find(example.group).map(|protocol| protocol.meta().title)
 }
@@ -189,7 +189,7 @@ fn match_exact(example: CatalogExample, search_terms: &[String]) -> Option<Searc
     let in_summary =
         contains_all(&(title + both_languages(example.example.summary).as_str()), search_terms);
     // Rank a protocol's own lessons first, because they introduce the terms that incidents and
-    // comparisons take for granted.
+    // comparisons use without explanation.
     let is_lesson = protocol.is_some();
     let found = |rank, step| Some(SearchResult { example, rank, step, topic });
     match (in_summary, topic.is_some()) {

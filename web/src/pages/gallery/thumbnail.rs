@@ -14,7 +14,7 @@ use crate::lab::rendering::static_svg;
 use crate::platform::browser::use_is_in_view;
 
 const SIZE: Size = Size::new(490.0, 315.0);
-/// The factor by which a side-by-side thumbnail is rendered larger than it is displayed.
+/// Side-by-side thumbnails are rendered at this multiple of their display size.
 const PAIR_SCALE: f64 = 1.4;
 /// The maximum number of events to simulate for a thumbnail.
 const EVENTS_MAX: u64 = 12_000;

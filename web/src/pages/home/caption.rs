@@ -1,4 +1,4 @@
-//! The sentence below the home page's cluster, derived from the state of its nodes.
+//! The caption below the cluster on the home page, derived from the node states.
 
 use quorate_proto::{Argument, Cell, Operation, Text, Value};
 
@@ -59,7 +59,7 @@ impl Cluster<'_> {
         self.nodes.iter().filter(|node| node.has_entry(entry)).count()
     }
 
-    /// Describes a leader's latest write, unless it is committed.
+    /// Describes the leader's latest write, unless it is already committed.
     fn replication(&self, leader: &Node) -> Option<Caption> {
         let Write { entry, key, value } = last_write(leader).filter(|it| !it.entry.committed)?;
         let replica_count = self.replica_count(entry);
@@ -73,7 +73,8 @@ impl Cluster<'_> {
         Some(Caption { text, tally: Some(replica_count) })
     }
 
-    /// Describes the candidate with the most votes in the highest term, among those that can win.
+    /// Among the candidates that can reach a majority, describes the one with the highest term and
+    /// then the most votes.
     fn election(&self) -> Option<Caption> {
         let votes = |node: &Node| node.view.meter.as_ref().map_or(1, |meter| meter.counted.len());
         let candidates = self.with_role("candidate").filter(|node| self.reaches_majority(node));
@@ -83,7 +84,8 @@ impl Cluster<'_> {
         Some(Caption { text, tally: Some(votes(node)) })
     }
 
-    /// Describes a stale leader from an earlier term. A write on the new leader takes precedence.
+    /// Describes a stale leader from an earlier term. Returns `None` if a write on the new leader
+    /// should be described instead.
     fn stale_leader(&self, leader: &Node) -> Option<Caption> {
         let stale = self.with_role("leader").find(|node| node.id != leader.id)?;
         let term = leader.view.epoch.into();
@@ -162,7 +164,7 @@ mod tests {
             session.seek(session.now().clock + MILLISECOND);
         }
         seen_captions.dedup();
-        panic!("{:?} is missing in {seen_captions:#?}", expected.peek());
+        panic!("{:?} was not found in {seen_captions:#?}", expected.peek());
     }
 
     fn press(session: &mut Session, button: fn(&Session) -> Action) {

@@ -1,4 +1,4 @@
-//! The state of the home page's cluster, and the actions that its three buttons trigger.
+//! The state of the cluster on the home page, and the actions that its three buttons trigger.
 
 use quorate_proto::{Cell, Key, NodeId, NodeView, Operation, Status, majority};
 use quorate_sim::{Action, Group, World};
@@ -42,7 +42,7 @@ impl<'a> Cluster<'a> {
         majority(self.nodes.len())
     }
 
-    /// The running nodes that have a role.
+    /// The running nodes with the given role.
     pub(super) fn with_role(&self, role: &'static str) -> impl Iterator<Item = &Node> {
         self.nodes.iter().filter(move |node| node.is_up && node.view.role.id == role)
     }
@@ -52,7 +52,7 @@ impl<'a> Cluster<'a> {
         self.with_role("leader").max_by_key(|node| node.view.epoch)
     }
 
-    /// The running nodes on the same side of the partition as `from`, including itself.
+    /// The running nodes on the same side of the partition as `from`, including `from` itself.
     pub(super) fn reachable(&self, from: NodeId) -> impl Iterator<Item = &Node> {
         self.nodes.iter().filter(move |node| node.is_up && !self.world.is_cut(from, node.id))
     }

@@ -1,6 +1,6 @@
-//! The home page's card with a running cluster, a caption and three buttons.
+//! The home page card that contains a running cluster, a caption and three buttons.
 //!
-//! Its layout must match the placeholder in `index.html`, which it replaces.
+//! Its layout must match the placeholder that it replaces in `index.html`.
 
 use quorate_proto::Text;
 use quorate_sim::Action;
@@ -122,7 +122,8 @@ fn caption(lab: &LabContext, cluster: &Cluster<'_>, is_announced: bool) -> Html 
     }
 }
 
-/// Renders the three buttons. While a fault is active, its button reverts the fault.
+/// Renders the three buttons. While a fault is active, the button that injected it repairs it
+/// instead.
 fn buttons(lab: &LabContext, cluster: &Cluster<'_>) -> Html {
     let button = |class, symbol, label: Text, is_enabled: bool, action| {
         html! {

@@ -1,4 +1,4 @@
-//! Checks the static home page in `index.html` against the catalog. The page hard-codes this data.
+//! Checks that the data hard-coded in the static home page (`index.html`) matches the catalog.
 
 use quorate_catalog::{PROTOCOLS, example, exercises, find, incident, incidents};
 use quorate_proto::Language;

@@ -15,7 +15,8 @@ use live_cluster::LiveCluster;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct HomePageProps {
-    /// True once the demo run has opened. Until then, the cluster's card is a placeholder.
+    /// True once the demo run has loaded. Until then, a placeholder is shown instead of the
+    /// cluster.
     pub(crate) is_live: bool,
 }
 

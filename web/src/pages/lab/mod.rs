@@ -1,9 +1,9 @@
-//! The lab: the cluster view of a running simulation, and its controls.
+//! The simulator page: the cluster view of a running simulation, and its controls.
 //!
-//! On a click, a component calls `lab.session.act(action)`, and the session publishes its new
-//! playback position. [`Lab`] stores the position in the [`LabContext`], so every component that
-//! uses the context re-renders from the session. The [`ClusterRenderer`] draws the cluster view.
-//! During playback it draws every frame, while components update only a few times per second.
+//! When the user clicks a control, its component calls `lab.session.act(action)`, and the session
+//! publishes its new playback position. [`Lab`] stores the position in the [`LabContext`], which
+//! re-renders every component that uses the context. The [`ClusterRenderer`] draws the cluster
+//! view. During playback it draws every frame, while components update only a few times per second.
 
 pub(crate) mod preview;
 mod url_sync;
@@ -32,10 +32,11 @@ use crate::state::{AppAction, Notice, Side, Source, Speed, use_app};
 use crate::text::shell;
 pub(crate) use url_sync::UrlSync;
 
-/// The lab for the run in the URL. The previous run stays visible until the new one has loaded.
+/// The simulator page for the run specified in the URL. The previous run stays visible until the
+/// new one has loaded.
 ///
-/// The home page's run is also opened here, so that `window.quorate` stays available when a script
-/// on the home page loads another run.
+/// This component also opens the home page's demo run, so that `window.quorate` stays available
+/// when JavaScript on the home page loads another run.
 #[component]
 pub(crate) fn Lab() -> Html {
     let app = use_app();
@@ -175,7 +176,7 @@ fn LabLayout() -> Html {
     }
 }
 
-/// The CSS classes of the lab.
+/// The CSS classes for the simulator page.
 fn lab_classes(lab: &LabContext) -> Classes {
     classes!(
         "lab",

@@ -1,7 +1,8 @@
-//! A bare cluster view that plays while yew and the components are still loading.
+//! A minimal cluster view that plays while yew and the components are still loading.
 //!
-//! It is placed in a skeleton of the lab's layout, and the lab takes over its session, so neither
-//! the layout nor the playback position jumps. On the home page, `index.html` is the skeleton.
+//! It is placed in a skeleton layout of the simulator page. The real page later takes over its
+//! session, so neither the layout nor the playback position jumps. On the home page, `index.html`
+//! serves as the skeleton.
 
 use std::cell::{Cell, RefCell};
 
@@ -24,7 +25,7 @@ use crate::text::shell;
 const SEEK_SLICES_MAX: u32 = 8;
 
 thread_local! {
-    /// The previewed run, until the lab takes it over.
+    /// The previewed run, until the simulator page takes it over.
     static PREVIEW_RUN: RefCell<Option<(Source, OpenedSession)>> = const { RefCell::new(None) };
 }
 
@@ -90,7 +91,7 @@ fn needs_lab(session: &SessionHandle) -> bool {
         || session.is_seeking()
 }
 
-/// The CSS classes for the lab's lesson layout.
+/// The CSS classes that the simulator page uses during a lesson.
 pub(crate) fn lesson_classes(app: &AppState, session: &SessionHandle) -> &'static str {
     match (session.has_active_lesson(), session.lesson_shows_logs() && app.panel == Panel::Logs) {
         (false, _) => "",
@@ -103,7 +104,7 @@ fn div(class: &str, content: &str) -> String {
     format!("<div class='{class}'>{content}</div>")
 }
 
-/// Wraps the lab skeleton in the page skeleton. The markup contains no user input.
+/// Wraps the simulator skeleton in the page skeleton. The markup contains no user input.
 fn page(app: &AppState, logo: &str, lab: &str) -> String {
     let header = match app.presentation.surface {
         Surface::Full => div("topbar", logo),

@@ -9,13 +9,15 @@ use crate::platform::browser;
 use crate::session::{Session, SessionHandle};
 use crate::state::{Route, Source};
 
-/// The debounce delay for URL updates. Browsers rate-limit them; Safari allows 100 in 30 seconds.
+/// The debounce delay for URL updates. Browsers rate-limit these updates; Safari allows 100 in 30
+/// seconds.
 const DEBOUNCE_MS: u32 = 400;
 
-/// Writes the run to the URL while playback is paused, and after each user action during playback.
+/// Encodes the run in the URL while playback is paused, and after each user action during playback.
 ///
-/// This adds no history entry unless the URL holds a link that failed to open, which the back
-/// button should still reach. An embed keeps the URL that its host page set.
+/// This normally adds no history entry. The exception is a link that failed to open, which should
+/// remain reachable with the back button. When embedded, the app keeps the URL that the host page
+/// set.
 #[component]
 pub(crate) fn UrlSync() -> Html {
     let lab = use_lab();

@@ -84,8 +84,8 @@ pub(crate) async fn read_text(file: &File, bytes_max: usize) -> Result<String, T
     String::from_utf8(bytes).map_err(|_| texts::FILE_NOT_TEXT.text())
 }
 
-/// The maximum size of a submission list or a history: about a thousand links of maximum length,
-/// or 50,000 operations.
+/// The maximum size of an imported submission list or history file. This fits about 1,000
+/// maximum-length links, or 50,000 operations.
 pub(crate) const IMPORT_BYTES_MAX: usize = 8 << 20;
 
 /// Reads a text or CSV file, detecting the encodings that spreadsheet apps use.
@@ -95,7 +95,8 @@ pub(crate) async fn read_text_any_encoding(file: &File) -> Option<String> {
     (!text.contains('\0')).then_some(text)
 }
 
-/// Reads up to `count` bytes from the start of a file. A file that cannot be read appears empty.
+/// Reads up to `count` bytes from the start of a file. Returns an empty vector if the file cannot
+/// be read.
 pub(crate) async fn read_prefix(file: &File, count: i32) -> Vec<u8> {
     let Ok(start) = file.slice_with_i32_and_i32(0, count) else { return Vec::new() };
     let buffer = JsFuture::from(start.array_buffer()).await;

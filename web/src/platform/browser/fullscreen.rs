@@ -8,7 +8,7 @@ use wasm_bindgen_futures::JsFuture;
 use yew::platform::spawn_local;
 use yew::{Callback, hook, use_effect_with};
 
-/// Requests full screen. If the browser denies it, the app stays in its window.
+/// Requests full-screen mode. If the browser denies the request, the app stays in its window.
 pub(crate) fn enter_fullscreen() {
     if let Some(root) = document().document_element() {
         call_ignoring_rejection(&root, "requestFullscreen");
@@ -22,8 +22,8 @@ pub(crate) fn exit_fullscreen() {
     }
 }
 
-/// Calls a method that returns a promise and ignores a rejection, which would otherwise be logged
-/// to the console.
+/// Calls a method that returns a promise. Any rejection is caught, so that it is not logged to the
+/// console.
 fn call_ignoring_rejection(target: &JsValue, method: &str) {
     let method = Reflect::get(target, &method.into()).ok();
     let method = method.and_then(|method| method.dyn_into::<Function>().ok());

@@ -15,7 +15,7 @@ pub(crate) struct HomeMarkup {
     pub(crate) intro: Element,
     /// The live cluster's card, with disabled controls.
     pub(crate) placeholder: Element,
-    /// The protocol families and the entry points.
+    /// The sections that list the protocol families and link to the main features.
     pub(crate) sections: Element,
     pub(crate) footer: Element,
 }

@@ -35,7 +35,7 @@ pub(crate) use use_file_drop::{files_in, use_file_drop};
 pub(crate) use use_media_query::use_media_query;
 pub(crate) use use_visibility::{use_is_in_view, use_page_is_visible};
 
-/// A random seed, short enough for a link.
+/// A random seed, limited to 32 bits to keep links short.
 pub(crate) fn random_seed() -> u64 {
     let mut bytes = [0; 4];
     match getrandom::fill(&mut bytes) {

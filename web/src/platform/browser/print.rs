@@ -11,8 +11,8 @@ use yew::Callback;
 /// How long to wait for `beforeprint`, which some browsers fire only after `print()` has returned.
 const GRACE_MS: u32 = 1_000;
 
-/// Opens the print dialog. Calls `on_blocked` with true if printing does not start within the grace
-/// period, and with false when it starts. Dropping the returned value cancels these calls.
+/// Opens the print dialog. Calls `on_blocked(true)` if printing does not start within the grace
+/// period, and `on_blocked(false)` when it starts. Dropping the returned value cancels both calls.
 pub(crate) fn print(on_blocked: Callback<bool>) -> (EventListener, Timeout) {
     let has_started = Rc::new(Cell::new(false));
     let listener = {
@@ -22,7 +22,7 @@ pub(crate) fn print(on_blocked: Callback<bool>) -> (EventListener, Timeout) {
             on_blocked.emit(false);
         })
     };
-    // An error is handled the same way as an ignored call.
+    // An error is treated like a print request that the browser ignored.
     let _ = window().print();
     (listener, Timeout::new(GRACE_MS, move || on_blocked.emit(!has_started.get())))
 }

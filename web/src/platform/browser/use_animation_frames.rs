@@ -6,8 +6,8 @@ use std::rc::Rc;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use yew::{Callback, hook, use_effect_with};
 
-/// The maximum frame duration to report, so that a tab returning from the background does not jump
-/// ahead.
+/// The maximum frame duration to report, so that playback does not jump ahead when a background tab
+/// becomes visible again.
 const FRAME_MS_MAX: f64 = 100.0;
 
 struct FrameLoop {

@@ -33,7 +33,7 @@ pub(crate) fn use_file_drop(on_drop: Callback<Vec<File>>) -> bool {
     *is_over
 }
 
-/// Copies the files out of a list.
+/// Converts a `FileList` to a vector.
 pub(crate) fn files_in(list: Option<FileList>) -> Vec<File> {
     list.iter().flat_map(|list| (0..list.length()).filter_map(|index| list.get(index))).collect()
 }

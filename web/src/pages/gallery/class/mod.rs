@@ -32,7 +32,7 @@ const SLICE_MS: f64 = 100.0;
 /// The progress of grading a list of submissions.
 #[derive(Clone, Default)]
 struct GradingProgress {
-    /// The grades that the table shows. During grading, there may be fewer than `graded_count`.
+    /// The grades shown in the table. During grading, this list can be shorter than `graded_count`.
     grades: Rc<[Rc<Grade>]>,
     /// The number of entries graded so far.
     graded_count: usize,
@@ -52,7 +52,8 @@ pub(crate) fn ClassPage() -> Html {
     let list = use_state_eq(|| Rc::new(Spreadsheet::Text(String::new())));
     let (original, file_error) = (use_state_eq(String::new), use_state_eq(|| None::<String>));
     let reference = reference(original.trim(), language);
-    // Links to a custom protocol can be in any cell, and all of them contain its ID.
+    // Any cell may contain a link that uses a custom protocol. All such links contain
+    // `ProtocolSource::ID`.
     let is_ready =
         use_interpreter(original.contains(ProtocolSource::ID) || list.contains(ProtocolSource::ID));
     let error = reference.as_ref().err().filter(|_| is_ready).or(file_error.as_ref()).cloned();
@@ -106,8 +107,9 @@ struct GradingProps {
     language: Language,
 }
 
-/// Shows the progress or total, input warnings and results. This is a separate component so that
-/// progress updates do not re-render the text area, which may contain megabytes.
+/// Shows the grading progress or the solved count, any input warnings, and the results. This is a
+/// separate component so that progress updates do not re-render the text area, which may contain
+/// megabytes of text.
 #[component]
 fn Grading(props: &GradingProps) -> Html {
     let GradingProgress { grades, graded_count, count, columns, description, warnings } =
@@ -168,8 +170,8 @@ fn reference(text: &str, language: Language) -> Result<Option<Assignment>, Strin
     assignment.map(Some).ok_or_else(|| texts::NO_TASK.as_str(language).to_owned())
 }
 
-/// Grades a list in time slices, yielding to the browser in between. Changing the input cancels the
-/// remaining work.
+/// Grades the submissions in time slices, yielding to the browser in between. Changing the input
+/// cancels the remaining work.
 #[hook]
 fn use_grades(input: GradingProps) -> GradingProgress {
     let state = use_state(GradingProgress::default);

@@ -63,8 +63,8 @@ struct Chart {
 }
 
 impl Chart {
-    /// Adds a row that is `lines` lines tall. Within the row, `y = 0` is the middle of the first
-    /// line.
+    /// Adds a row that spans the given number of text lines. Within the row, `y = 0` is the middle
+    /// of the first line.
     fn add(&mut self, lines: usize, row: Shape) {
         self.rows.push(row.at(Point::new(0.0, self.top + ROW / 2.0)));
         self.top += ROW * lines as f64;

@@ -68,7 +68,8 @@ pub(super) fn IncidentPage(props: &IncidentPageProps) -> Html {
     }
 }
 
-/// Lists the steps numbered in the chart, each linked to that point in the lesson.
+/// Lists the lesson steps that are numbered in the chart, each with a link that opens the lesson at
+/// that step.
 fn step_list(recording: &Recording, language: Language) -> Html {
     let step_list = recording.example.example.steps.iter().zip(&recording.lesson_steps);
     let items = step_list.map(|(step, coming)| {

@@ -25,7 +25,7 @@ pub(super) struct Recording {
 pub(super) struct Trace {
     /// The successive states of each node.
     pub(super) nodes: Vec<Vec<Span>>,
-    /// The responses that clients received, followed by unanswered requests at the end of the run.
+    /// The responses that clients received. Unanswered requests are placed at the end of the run.
     pub(super) answers: Vec<Label>,
 }
 
@@ -147,8 +147,8 @@ impl Trace {
     }
 }
 
-/// If the event applied one of the rules that the incident highlights, returns the node and the
-/// rule's narration.
+/// If the event triggered one of the incident's highlighted rules, returns the node and the rule's
+/// narration.
 fn rule_in_focus(event: &Event, focus: Focus) -> Option<(NodeId, Text)> {
     let Focus::Rules(rules) = focus else { return None };
     let fired = event.rules.iter().rfind(|fired| rules.contains(&fired.rule.id))?;

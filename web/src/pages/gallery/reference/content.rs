@@ -28,7 +28,7 @@ pub(super) struct Reference {
     pub(super) protocol: &'static str,
     /// The ID of the example that shows the normal case.
     pub(super) example: &'static str,
-    /// The time range of that example to draw, in milliseconds.
+    /// The time range of the example that the diagram shows, in milliseconds.
     pub(super) window_ms: (u64, u64),
     pub(super) sections: &'static [Section],
 }
@@ -41,7 +41,7 @@ impl Reference {
 
 /// A section of a protocol's reference text.
 pub(super) struct Section {
-    /// The ID in URLs, derived from the English title.
+    /// The ID used in URLs, derived from the English title.
     pub(super) id: &'static str,
     /// True for a subsection.
     pub(super) is_nested: bool,
@@ -51,13 +51,13 @@ pub(super) struct Section {
     pub(super) after_diagram: Option<Localized>,
 }
 
-/// A concept's entry. The definition, explanation and source are HTML.
+/// The reference entry for a concept. The definition, explanation and source are HTML.
 pub(super) struct Concept {
     pub(super) id: &'static str,
     pub(super) title: Localized,
     pub(super) definition: Localized,
     pub(super) explanation: Localized,
-    /// The link and caption of each run that shows the concept.
+    /// The link and caption of each run that demonstrates the concept.
     pub(super) runs: &'static [(&'static str, Localized)],
     pub(super) source: Localized,
 }
@@ -82,7 +82,7 @@ pub(super) fn paragraphs(html: &str) -> Vec<String> {
     paragraphs
 }
 
-/// Reverses the escaping of the Markdown renderer.
+/// Decodes the HTML entities that the Markdown renderer produces.
 pub(super) fn unescape(html: &str) -> String {
     let entities = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&amp;", "&")];
     entities.iter().fold(html.to_owned(), |text, (entity, plain)| text.replace(entity, plain))

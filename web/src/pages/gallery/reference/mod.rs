@@ -1,7 +1,7 @@
-//! The study reference: protocol pages, the comparison table and the concepts.
+//! The reference pages: protocol descriptions, the comparison table and the concepts.
 //!
-//! The texts are large, so this module loads in the last tier. Earlier tiers reach it only through
-//! [`DeferredPart`](crate::platform::deferred::DeferredPart).
+//! The content is large, so this module is in a chunk that loads late. Earlier chunks access it
+//! only through [`DeferredPart`](crate::platform::deferred::DeferredPart).
 
 mod concepts;
 mod content;
@@ -26,7 +26,7 @@ pub(crate) use search::ReferenceResults;
 pub(super) use search::reference_results;
 use table::ComparisonTable;
 
-/// The reference page that the URL names.
+/// Renders the reference page for the current route.
 #[component]
 pub(crate) fn ReferencePage() -> Html {
     let app = use_app();
@@ -43,14 +43,14 @@ pub(crate) fn ReferencePage() -> Html {
     page.unwrap_or_else(|| not_found(app.language()))
 }
 
-/// A concept's title. Titles are stored apart from the entries, because the code that sets the
+/// A concept's title. Titles are stored separately from the entries, because the code that sets the
 /// document title loads before this module.
 pub(super) fn concept_title(id: &str) -> Option<&'static Phrase<0>> {
     static TITLES: &[(&str, &Phrase<0>)] = include!(concat!(env!("OUT_DIR"), "/concept_titles.rs"));
     TITLES.iter().find(|(concept, _)| *concept == id).map(|(_, title)| *title)
 }
 
-/// Scrolls to the section or bug named in the URL, or else to the top of the page.
+/// Scrolls to the section or bug specified in the URL, or else to the top of the page.
 fn move_focus(route: &Route) {
     browser::focus(HEADING);
     gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);

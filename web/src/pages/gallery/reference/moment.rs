@@ -1,4 +1,4 @@
-//! Resolves a link to a point in a run, and renders a thumbnail of the cluster at that point.
+//! Resolves a lesson step link, and renders a thumbnail of the cluster at that step.
 
 use quorate_catalog::{PROTOCOLS, example};
 use quorate_proto::{Example, Language};
@@ -14,7 +14,7 @@ use crate::text::reference as texts;
 
 const THUMBNAIL_SIZE: Size = Size::new(490.0, 315.0);
 
-/// A lesson step, and the simulator state at the time that the step triggers.
+/// A lesson step, and the simulator state when the step is triggered.
 pub(super) struct Moment {
     /// The built-in example, or `None` if the link contains its own scenario.
     pub(super) example: Option<&'static Example>,
@@ -24,7 +24,7 @@ pub(super) struct Moment {
 }
 
 impl Moment {
-    /// Follows a link to a lesson step. Returns `None` if the run never reaches that step.
+    /// Resolves a lesson step link. Returns `None` if the run never reaches that step.
     pub(super) fn from_link(link: &str) -> Option<Self> {
         let source = Route::parse(link, "").source()?;
         let (example, text) = match &source {
@@ -45,7 +45,7 @@ impl Moment {
         Some(Self { example, scenario, step, world })
     }
 
-    /// Names the protocol and the lesson step.
+    /// A label with the protocol name and the lesson step.
     pub(super) fn location(&self, language: Language) -> String {
         let protocol = self.scenario.setup.protocol.meta().title.into();
         let text = match self.example {

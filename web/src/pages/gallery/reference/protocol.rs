@@ -20,8 +20,8 @@ use crate::widgets::listing::pseudocode;
 pub(super) const INCIDENTS: &str = "incidents";
 /// The ID of the section that lists common misconceptions.
 pub(super) const MISCONCEPTIONS: &str = "misconceptions";
-/// The ID of the correctness section. The pseudocode is inserted before this section, which refers
-/// to it.
+/// The ID of the correctness section. This section refers to the pseudocode, so the pseudocode is
+/// inserted before it.
 pub(super) const CORRECTNESS: &str = "why-it-is-correct";
 
 /// A section of the page, with an entry in the table of contents.
@@ -75,7 +75,8 @@ fn heading_id(section: &str) -> String {
 fn contents(meta: &Meta, chapters: &[Chapter], language: Language) -> Html {
     let entries = chapters.iter().map(|&Chapter { id, title, is_nested, .. }| {
         let href = GalleryPage::Section { protocol: meta.id, section: id }.fragment();
-        // The route does not change if the URL already names this section.
+        // Scroll explicitly, because the route does not change if the URL already points to this
+        // section.
         let onclick = move |_: MouseEvent| scroll_to(id);
         let class = is_nested.then_some("is-nested");
         html! { <li {class}><a {href} {onclick}>{ title }</a></li> }
@@ -239,7 +240,7 @@ fn settings(meta: &Meta, language: Language) -> Vec<Html> {
     items.collect()
 }
 
-/// The references, linked if they contain a URL.
+/// The bibliography. An entry that contains a URL is rendered as a link.
 fn sources(meta: &Meta) -> Vec<Html> {
     let items = meta.sources.iter().map(|source| {
         let address = source.split([' ', ',']).find(|word| word.starts_with("https://"));

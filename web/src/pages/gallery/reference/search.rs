@@ -1,7 +1,7 @@
-//! Search in the concepts, the protocol references and the comparison table.
+//! Full-text search over the concepts, the protocol references and the comparison table.
 //!
-//! Users type questions, so a result need not contain every word. Each result quotes its best
-//! paragraph, which often answers the question.
+//! Queries are often full questions, so a result need not contain every word. Each result quotes
+//! the best-matching paragraph, which often answers the question.
 
 use std::cmp::Reverse;
 use std::rc::Rc;
@@ -24,7 +24,7 @@ const RESULTS_MAX: usize = 3;
 #[derive(Clone, PartialEq)]
 struct Keywords(Rc<[String]>);
 
-/// Renders the results as soon as the texts have loaded.
+/// Renders the results as soon as the reference content has loaded.
 pub(in crate::pages::gallery) fn reference_results(keywords: Vec<String>) -> Html {
     html! {
         <ContextProvider<Keywords> context={Keywords(keywords.into())}>
@@ -103,7 +103,8 @@ impl Document {
         sections.chain([new(MISCONCEPTIONS, title, facts.collect())])
     }
 
-    /// The score and the index of the best paragraph, if the document contains most of the tokens.
+    /// The score and the index of the best-matching paragraph, if the document contains most of the
+    /// tokens.
     fn score_tokens(&self, tokens: &[String]) -> Option<(usize, usize)> {
         let (in_names, others): (Vec<_>, Vec<_>) =
             tokens.iter().partition(|token| contains(&self.names, token));
@@ -141,7 +142,8 @@ impl Index {
         }))
     }
 
-    /// Searches both languages, and returns the best documents in `language`, each with an excerpt.
+    /// Searches both languages, and returns the top-ranked documents in `language`, each with an
+    /// excerpt.
     fn find(&self, keywords: &[String], language: Language) -> Vec<(&Document, &str)> {
         let tokens = tokens(keywords);
         let scored_documents =
@@ -162,7 +164,7 @@ impl Index {
     }
 }
 
-/// Splits keywords into English word stems and pairs of Chinese characters.
+/// Splits keywords into English word stems and two-character Chinese tokens.
 fn tokens(keywords: &[String]) -> Vec<String> {
     const STOP_WORDS: &str = "and for from get gets in it of on s to when with";
     const CHINESE_STOP_WORDS: &str = "的了和与是时在中哪些什么会被";

@@ -1,4 +1,4 @@
-//! Follows every link in the reference texts and in the comparison table.
+//! Checks the structure of the reference pages, and every link in them and in the comparison table.
 
 use quorate_catalog::{
     PROTOCOLS, TABLE_COLUMNS, TABLE_ROWS, TableAnswers, example, find, incident, incidents,
@@ -103,7 +103,7 @@ fn markup_is_fully_rendered() {
 fn every_link_resolves() {
     let mut all: Vec<String> =
         all_html().into_iter().flat_map(|(_, html)| links(html.get(English))).collect();
-    assert!(all.len() > 100, "the links were not found");
+    assert!(all.len() > 100, "too few links were extracted");
     for concept in CONCEPTS {
         assert!(
             concept.runs.iter().all(|(link, _)| Moment::from_link(link).is_some()),
@@ -128,7 +128,7 @@ fn every_diagram_shows_a_readable_number_of_messages() {
     }
 }
 
-/// True if `condition` holds after the event at which the moment's step triggers.
+/// True if `condition` holds after the event that triggers the lesson step.
 fn holds_at(moment: &Moment, condition: &str) -> bool {
     let setup = &moment.scenario.setup;
     let mut run = Run::new(setup, &moment.scenario.actions);

@@ -19,7 +19,8 @@ pub(crate) struct Cell {
     pub(super) answer: Html,
     pub(super) note: String,
     pub(crate) link: Rc<str>,
-    /// The link to the run shown in the preview. Differs from `link` if `link` opens a run list.
+    /// The link to the run shown in the preview. Differs from `link` if `link` opens the incident
+    /// list.
     pub(crate) preview: Rc<str>,
 }
 

@@ -19,7 +19,7 @@ fn subject(protocol: &str) -> Option<&'static Subject> {
     SUBJECTS.iter().find(|subject| subject.protocol == protocol)
 }
 
-/// Renders the message count of one write, with one square per message.
+/// Renders the number of messages per write, with one square per message.
 pub(super) fn messages_cell(protocol: &str, language: Language) -> Option<Cell> {
     let subject = subject(protocol)?;
     let (run, messages) = subject.write(subject.baseline.write_seed)?;
@@ -55,7 +55,8 @@ pub(super) fn messages_cell(protocol: &str, language: Language) -> Option<Cell> 
     ))
 }
 
-/// The median and p99 failover time as a bar, or `None` if the protocol has no failover.
+/// Renders the median and p99 failover times as a bar. Returns `None` if the protocol has no
+/// failover.
 pub(super) fn failover_cell(protocol: &str, language: Language) -> Option<Cell> {
     let subject = subject(protocol)?;
     let Baseline { failover_seed, failover_p99_ms, .. } = subject.baseline;

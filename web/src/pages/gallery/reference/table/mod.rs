@@ -107,7 +107,7 @@ struct PreviewProps {
     language: Language,
 }
 
-/// Shows a preview of the point in a run that a cell links to.
+/// Previews the simulation state that a cell links to.
 #[component]
 fn Preview(PreviewProps { link, language }: &PreviewProps) -> Html {
     let (moment, language) = (use_memo(Rc::clone(link), |link| Moment::from_link(link)), *language);
