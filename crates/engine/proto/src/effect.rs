@@ -52,11 +52,11 @@ pub enum Effect {
         /// The context for the client's next request.
         context: Context,
     },
-    /// Reports a delivery to the checkers.
+    /// Reports a delivery to the property checkers.
     Deliver(Delivery),
     /// Records that a rule fired.
     Rule(Box<RuleFired>),
-    /// Reports that the node declined the input.
+    /// Reports that the node does not accept the input in its current state.
     Declined,
     /// Halts the node. The text gives the reason, such as a violated invariant.
     Halt(Box<Text>),
@@ -77,8 +77,8 @@ impl Effect {
         }
     }
 
-    /// Removes the effects that wait for the disk. This is called if the node halts in the step
-    /// that recorded the effects.
+    /// Removes the effects that wait for a durable write. Called when the node halts in the same
+    /// step that recorded them.
     pub(crate) fn discard_outgoing(effects: &mut Vec<Self>) {
         effects.retain(|effect| !effect.waits_for_disk());
     }
@@ -117,7 +117,7 @@ pub struct RuleFired {
 /// A host implements the primitive operations. The provided methods decide which effects wait for
 /// the disk, so the simulator, the model checker and the tests all behave the same way.
 pub trait Executor {
-    /// The node that caused the effects.
+    /// The node that produced the effects.
     fn node(&self) -> NodeId;
     /// The size of the cluster.
     fn nodes(&self) -> usize;
@@ -139,7 +139,8 @@ pub trait Executor {
     /// Records that a rule fired.
     fn rule_fired(&mut self, _fired: &RuleFired) {}
 
-    /// The effects that wait for the node's latest write. `None` if all its writes are durable.
+    /// The effects that are held back until the node's latest write completes, or `None` if all its
+    /// writes are durable.
     fn held(&mut self) -> Option<&mut Vec<Effect>> {
         None
     }
@@ -151,7 +152,8 @@ pub trait Executor {
         }
     }
 
-    /// Executes the effects of one step in order, holding back those that wait for a pending write.
+    /// Executes the effects of one step in order. Effects that depend on a pending write are held
+    /// back.
     fn execute(&mut self, effects: &mut Vec<Effect>) {
         if let Some(held) = self.held() {
             held.extend(effects.extract_if(.., |effect| effect.waits_for_disk()));
@@ -164,7 +166,8 @@ pub trait Executor {
     fn execute_now(&mut self, effects: &[Effect]) {
         for effect in effects {
             match *effect {
-                // An initial disk or an admin command may refer to a node that does not exist.
+                // A node's initial durable state or an admin command may refer to a node that does
+                // not exist.
                 Effect::Send { to, .. } if to.is_client() || to.index() >= self.nodes() => {}
                 Effect::Send { to, ref message, .. } => self.send(to, message.clone()),
                 Effect::Broadcast { ref message, .. } => self.broadcast(message),

@@ -1,7 +1,7 @@
 //! The SIR epidemic model, for visualizing how an update spreads among thousands of nodes.
 //!
 //! At that scale, the web app shows the number of nodes in each state instead of individual
-//! messages. To support this view, a protocol provides an [`Epidemic`] description, and its history
+//! messages. To support this view, a protocol provides an [`Epidemic`] description, and its monitor
 //! exposes the [`Propagation`] of the latest update.
 
 use crate::NodeId;
@@ -30,7 +30,7 @@ impl Compartment {
 /// The fraction of nodes in each compartment.
 pub type Fractions = [f64; Compartment::ALL.len()];
 
-/// The description of a protocol as an epidemic.
+/// A protocol's epidemic model.
 #[derive(Debug)]
 pub struct Epidemic {
     /// The display name of each compartment.
@@ -48,7 +48,7 @@ pub struct Epidemic {
 pub struct Trajectory {
     /// The time between consecutive samples.
     pub step: Tick,
-    /// The fractions after each step, until no node is infective.
+    /// The fractions at each time step, up to the point where no infective nodes remain.
     pub fractions: Vec<Fractions>,
 }
 
@@ -63,7 +63,7 @@ pub struct Transmission {
     pub at: Tick,
 }
 
-/// The first time that a node received the update.
+/// The first arrival of the update at a node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Arrival {
     /// The node.
@@ -74,7 +74,7 @@ pub struct Arrival {
     pub at: Tick,
 }
 
-/// The spread of the latest update, as recorded by the history.
+/// The spread of the latest update, as recorded by the monitor.
 pub trait Propagation {
     /// The first arrival at each node, in chronological order.
     fn arrivals(&self) -> &SharedVec<Arrival>;

@@ -48,7 +48,7 @@ pub trait Choices {
     fn choose(&mut self, count: u32) -> u32;
 }
 
-/// Selects the fired rules to record. Recording takes time, and many hosts do not need the rules.
+/// Selects which rule firings are recorded. Recording has a cost, and many hosts do not need it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RuleLogging {
     /// No rules.
@@ -61,7 +61,7 @@ pub enum RuleLogging {
 
 /// The environment that a host provides to a handler.
 pub struct Env<'a> {
-    /// The node whose handler runs.
+    /// The node that is running the handler.
     pub me: NodeId,
     /// The size of the cluster.
     pub nodes: usize,
@@ -71,7 +71,7 @@ pub struct Env<'a> {
     pub parameters: &'a Parameters,
     /// The enabled bugs.
     pub bugs: Bugs,
-    /// Selects the fired rules to record.
+    /// Selects which rule firings are recorded.
     pub rule_logging: RuleLogging,
     /// The source of nondeterministic choices.
     pub choices: &'a mut dyn Choices,
@@ -201,11 +201,11 @@ pub trait AnyProtocol: Sync {
     fn epidemic(&self) -> Option<&'static Epidemic>;
     /// Creates a node that has never run, with an empty disk.
     fn spawn(&self) -> Rc<dyn AnyNode>;
-    /// Creates an empty history.
+    /// Creates a monitor in its initial state.
     fn history(&self) -> Rc<dyn AnyHistory>;
     /// See [`Protocol::DISK_NOTATION`].
     fn disk_notation(&self) -> Option<&'static DiskNotation>;
-    /// Parses the initial disk contents given in a scenario.
+    /// Parses a node's initial disk contents from a scenario.
     fn initial_disk(&self, text: &str) -> Option<Rc<dyn Any>>;
     /// See [`Protocol::can_progress`].
     fn can_progress(&self, cluster: AnyCluster<'_>, component: &[NodeId]) -> bool;
@@ -229,7 +229,7 @@ pub trait AnyProtocol: Sync {
     fn is_success(&self, observation: AnyObservation<'_>, cluster: AnyCluster<'_>) -> bool;
     /// See [`Protocol::model_requests`].
     fn model_requests(&self, nodes: usize) -> Vec<ModelRequest>;
-    /// The disk after a crash during a write from `before` to `after`.
+    /// Returns the disk contents after a torn write. See [`Durable::torn`].
     fn torn(&self, before: &dyn Any, after: &dyn Any, parts: u32) -> Rc<dyn Any>;
     /// See [`Durable::with_tail_of`].
     fn with_tail(&self, before: &dyn Any, after: Rc<dyn Any>) -> Rc<dyn Any>;
@@ -391,7 +391,8 @@ impl<P: Protocol> AnyHistory for ErasedHistory<P> {
         cluster: AnyCluster<'_>,
         report: &mut PropertyReport,
     ) {
-        // One call per variant lets the optimizer remove the match in an inlined `observe`.
+        // A separate call for each variant lets the optimizer eliminate the `match` inside
+        // `observe` after inlining it.
         let (history, cluster) = (&mut self.0, &Cluster::new(cluster));
         match observation {
             AnyObservation::Started(node) => {

@@ -2,7 +2,7 @@
 
 use crate::Phrase;
 
-/// A built-in scenario, optionally with a lesson.
+/// A built-in scenario. An example with narrated steps is a lesson.
 #[derive(Debug)]
 pub struct Example {
     /// The ID, unique within the protocol, such as `partition`.
@@ -13,7 +13,7 @@ pub struct Example {
     pub summary: &'static Phrase<0>,
     /// The scenario in script form.
     pub script: &'static str,
-    /// The playback speed, as simulated time over real time. `None` selects the default.
+    /// The playback speed, as the ratio of simulated time to real time. `None` selects the default.
     pub speed: Option<(u32, u32)>,
     /// True if the example opens with the log panel next to the cluster view.
     pub shows_logs: bool,
@@ -39,8 +39,8 @@ pub struct LessonStep {
 }
 
 impl LessonStep {
-    /// True if `text` contains a write command surrounded by spaces. The macros call this at
-    /// compile time, because the web app draws the cluster view before the lesson text has loaded.
+    /// True if `text` contains a write command surrounded by spaces. The macros evaluate this at
+    /// compile time, because the cluster view needs the result before the lesson text has loaded.
     #[doc(hidden)]
     #[must_use]
     pub const fn has_command(text: &str) -> bool {
@@ -99,13 +99,13 @@ impl LessonPrompt {
 
 /// Declares a protocol's examples and lists them in `EXAMPLES`. Use it at most once per module.
 ///
-/// Each example has an ID, a title, an optional playback speed (`at`), an optional `with logs`
-/// flag, a summary, and optional lesson steps and takeaway. Its script is loaded from
+/// Each example has an ID, a title, an optional playback speed (`at`), an optional `with logs` flag
+/// and a summary. A lesson also has steps and a takeaway. The example's script is loaded from
 /// `scripts/ID.script`, relative to the source file.
 ///
-/// Each step has a condition, a heading and an explanation. It may also have a question (`asks`,
-/// with the number of the correct option) or a task (`lets`). All text is given in English and
-/// Chinese.
+/// Each step has a trigger condition, a heading and an explanation. It may also have a question
+/// (`asks`, with the number of the correct option) or a task (`lets`). All text is written in both
+/// English and Chinese.
 ///
 /// ```text
 /// quorate_proto::examples! {
@@ -115,8 +115,8 @@ impl LessonPrompt {
 ///         "B LEADS": "B times out", "B 超时" => "B wins the election.", "B 赢得选举。"
 ///             asks "Will the followers notice?", "Follower 会发现吗？": 2 of
 ///                 "No", "不会" | "Yes, after a timeout", "会，超时后就会发现";
-///     } takeaway "Followers detect a failed leader by a timeout.",
-///         "Follower 靠超时发现 Leader 故障。";
+///     } takeaway "Followers use a timeout to detect a failed leader.",
+///         "Follower 通过超时检测 Leader 故障。";
 /// }
 /// ```
 #[macro_export]

@@ -5,8 +5,8 @@ use std::fmt;
 /// Identifies a cluster node or a client. Both are indexed from 0.
 ///
 /// Nodes are displayed as `A` … `W`, then `A1` … `W1` and so on. Clients are displayed as `X`, `Y`,
-/// `Z`, `X1` and so on, so a name alone shows whether it refers to a node or a client. `L` is
-/// skipped because scenarios use it for the current leader.
+/// `Z`, `X1` and so on, so node names and client names never overlap. `L` is skipped because
+/// scenarios use it for the current leader.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(u16);
 
@@ -18,13 +18,13 @@ const NODE_LETTERS: &[u8; 22] = b"ABCDEFGHIJKMNOPQRSTUVW";
 const CLIENT_LETTERS: &[u8; 3] = b"XYZ";
 
 impl NodeId {
-    /// The node with this index, counted from 0. Indices at or above 2^15 wrap.
+    /// Creates a node ID from a zero-based index. Indexes of 2^15 and above wrap around.
     #[must_use]
     pub const fn new(index: u16) -> Self {
         Self(index & !CLIENT_BIT)
     }
 
-    /// The client with this index, counted from 0.
+    /// Creates a client ID from a zero-based index.
     #[must_use]
     pub const fn client(index: u16) -> Self {
         Self(index | CLIENT_BIT)
@@ -36,13 +36,13 @@ impl NodeId {
         self.0 & CLIENT_BIT != 0
     }
 
-    /// The index among the nodes, or among the clients.
+    /// The zero-based node index or client index.
     #[must_use]
     pub const fn index(self) -> usize {
         (self.0 & !CLIENT_BIT) as usize
     }
 
-    /// The identifier as a number: clients have the highest bit set.
+    /// The numeric representation of the ID. The highest bit is set for clients.
     #[must_use]
     pub const fn code(self) -> u16 {
         self.0
@@ -66,7 +66,7 @@ impl NodeId {
         Some((node.or_else(|| index(CLIENT_LETTERS).map(Self::client))?, rest))
     }
 
-    /// The other nodes of a cluster of this size, in order.
+    /// Iterates over all other nodes in a cluster of size `nodes`, in ID order.
     pub fn peers(self, nodes: usize) -> impl Iterator<Item = Self> {
         (0..nodes as u16).map(Self::new).filter(move |node| *node != self)
     }
@@ -124,7 +124,7 @@ impl NodeSet {
         self.0 == 0
     }
 
-    /// Returns the union of both sets.
+    /// Returns the union of the two sets.
     #[must_use]
     pub const fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
@@ -179,7 +179,7 @@ impl fmt::Debug for NodeSet {
     }
 }
 
-/// The smallest number of nodes that is more than half of `nodes`.
+/// The size of the smallest majority in a cluster of size `nodes`.
 #[must_use]
 pub const fn majority(nodes: usize) -> usize {
     nodes / 2 + 1

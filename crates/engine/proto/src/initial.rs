@@ -1,6 +1,6 @@
-//! Support for initial disk contents. This module has parsing helpers for
-//! [`Protocol::initial_disk`](crate::Protocol::initial_disk), types that explain why a state is
-//! unreachable, and the metadata from which the initial state editor is generated.
+//! Support for initial disk contents. This module provides parsing helpers for
+//! [`Protocol::initial_disk`](crate::Protocol::initial_disk), diagnostics for unreachable states,
+//! and the metadata that drives the initial state editor.
 
 use crate::{Argument, Command, Key, NO_CLIENT, NodeId, Operation, Phrase, RequestId, Text};
 
@@ -8,7 +8,7 @@ use crate::{Argument, Command, Key, NO_CLIENT, NodeId, Operation, Phrase, Reques
 pub const ENTRIES_MAX: usize = 512;
 /// The highest term, ballot or epoch in a [`Log`].
 pub const NUMBER_MAX: u32 = 1_000_000;
-/// A suffix of the disk notation that lets the run start from an unreachable state.
+/// A suffix in the disk notation that allows a run to start from an unreachable state.
 pub const UNCHECKED: &str = ".unchecked";
 
 /// A reason why no run of the protocol could have produced the initial disks.
@@ -18,15 +18,15 @@ pub struct DiskProblem {
     pub node: NodeId,
     /// The affected part of the disk.
     pub location: DiskLocation,
-    /// The explanation, which names the node and the entry.
+    /// The explanation, which identifies the node and the entry.
     pub text: Text,
-    /// True if the scenario is accepted anyway, because links from earlier releases contain such
-    /// states.
+    /// True if the scenario is accepted despite the problem, for compatibility with links from
+    /// earlier releases.
     pub is_warning: bool,
 }
 
 impl DiskProblem {
-    /// Creates an error. The first argument of `phrase` is the node, followed by `details`.
+    /// Creates an error. The arguments of `phrase` are `node` followed by `details`.
     #[must_use]
     pub fn new<const N: usize>(
         node: NodeId,
@@ -56,9 +56,9 @@ pub enum DiskLocation {
     Field(&'static str),
 }
 
-/// The structure of a protocol's disk notation, from which an editor is generated.
+/// The structure of a protocol's disk notation, used to generate the editor form.
 ///
-/// The notation starts with the log entries, separated by `-`. Each field that has a value follows,
+/// The notation starts with the log entries, separated by `-`. The nonempty fields follow,
 /// separated by `_`. The catalog lists the forms separately from the protocols, so that the web app
 /// downloads the forms only when the editor opens.
 #[derive(Debug)]
@@ -72,21 +72,21 @@ pub struct DiskForm {
 /// The labels of the log in a [`DiskForm`].
 #[derive(Debug)]
 pub struct LogForm {
-    /// The name of a position in the log, such as "Index" or "Slot".
+    /// The protocol's term for a log position, such as "Index" or "Slot".
     pub position: &'static Phrase<0>,
-    /// Explains the number in each entry.
+    /// Help text that explains what the number in each entry means.
     pub help: &'static Phrase<0>,
 }
 
 /// A field of a [`DiskForm`].
 #[derive(Debug)]
 pub struct DiskField {
-    /// The letter that precedes the value in the notation. A field without a letter continues the
-    /// previous field. Either both fields have a value, or neither does.
+    /// The letter that precedes the value in the notation. An empty prefix pairs this field with
+    /// the previous field: either both have a value, or neither does.
     pub prefix: &'static str,
     /// The display name.
     pub label: &'static Phrase<0>,
-    /// Explains the field and its default.
+    /// Help text that explains the field and its default.
     pub help: &'static Phrase<0>,
     /// The syntax of the value.
     pub kind: FieldKind,
@@ -119,13 +119,13 @@ pub fn by_node<D>(disks: &[D]) -> impl Iterator<Item = (NodeId, &D)> + Clone {
     (0..u16::MAX).map(NodeId::new).zip(disks)
 }
 
-/// A log in the notation `1-1-2_p5_c2`: one number per entry, followed by fields that each consist
-/// of a letter and a number.
+/// A log in the notation `1-1-2_p5_c2`: one number per entry, followed by the fields. Each field is
+/// a letter and a number.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Log {
     /// The term, ballot or epoch of each entry.
     pub entries: Vec<u32>,
-    /// The fields, in the order in which they are written.
+    /// The fields, in input order.
     pub fields: Vec<(char, u32)>,
 }
 

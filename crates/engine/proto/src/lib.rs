@@ -6,11 +6,11 @@
 //! register it in the catalog.
 //!
 //! **Protocols are sans-IO state machines.** [`Protocol`] has handlers for startup, messages,
-//! timeouts and client requests. A handler updates the node's state and records effects through
-//! [`Cx`], such as sending a message, setting a timer or responding to a client. The host executes
+//! timeouts and client requests. A handler updates the node's state and uses [`Cx`] to record
+//! effects, such as sending a message, setting a timer or responding to a client. The host executes
 //! the effects. The same protocol code therefore runs in every host, both natively and in the
-//! browser. The simulator can pause and rewind a run, and the model checker explores every order of
-//! events.
+//! browser. The simulator can pause and rewind a run, and the model checker explores every
+//! interleaving of events.
 //!
 //! **Runs are deterministic.** Handlers cannot access the wall clock or a random number generator.
 //! They read time from the node's local clock ([`Cx::clock`]), which may drift. The only sources of
@@ -24,13 +24,14 @@
 //! separate event.
 //!
 //! **Properties are checked after every event.** Each protocol declares its [`Property`] list,
-//! using the names from the literature. The protocol's [`History`] observes every event and reports
-//! violations. To show that these checks can fail, each protocol also declares [`Bug`]s. Each bug
-//! disables one rule and names the properties that are then violated.
+//! using the names from the literature. The protocol's monitor ([`History`]) observes every event
+//! and reports violations. To show that these checks can fail, each protocol also declares
+//! injectable [`Bug`]s. Each bug disables one rule and lists the properties that are violated as a
+//! result.
 //!
-//! **Text is data.** A handler explains each event by citing a [`Rule`], which names the paper and
-//! section that define it. Every string is declared in all languages at once, and a missing
-//! translation is a compile error (see [`text`]).
+//! **Narration is structured and localized.** A handler explains each event by citing a [`Rule`],
+//! which references a section of a paper. Every string is declared together with all its
+//! translations, and a missing translation is a compile error (see [`text`]).
 //!
 //! **Types are erased at the crate boundary.** [`erase`] wraps a typed protocol in trait objects,
 //! so the rest of the engine is compiled once, regardless of the number of protocols.

@@ -6,12 +6,12 @@
 //! through a scenario from a paper. Benchmarks use it to measure a protocol without simulator
 //! overhead, and experiments use it to apply their own network model.
 //!
-//! The methods panic if they are given a node that does not exist. Experiments also run in the web
-//! app, so they must validate node IDs that come from user input.
+//! The methods panic on an unknown node ID. Experiments also run in the web app, so they must
+//! validate node IDs that come from user input.
 //!
-//! [`ManualCluster::new`] keeps neither a history nor disk images, so only the protocol uses CPU
-//! time. [`ManualCluster::checked`] keeps both: properties are checked after every event, and
-//! [`ManualCluster::crash`] discards state that a bug failed to persist.
+//! [`ManualCluster::new`] creates no monitor and keeps no disk images, so the protocol accounts for
+//! all the CPU time. [`ManualCluster::checked`] enables both: properties are checked after every
+//! event, and [`ManualCluster::crash`] discards any state that a buggy node failed to persist.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -52,7 +52,7 @@ pub struct ManualCluster {
     pub deliveries: Vec<Vec<Delivery>>,
     /// The rules that fired, in order, filtered by [`ManualCluster::rule_logging`].
     pub rules: Vec<(NodeId, Text)>,
-    /// Selects the rules to record. Defaults to none.
+    /// Selects which rule firings are recorded. Recording is off by default.
     pub rule_logging: RuleLogging,
     /// The number of messages delivered so far.
     pub delivered_count: u64,

@@ -12,7 +12,7 @@ pub enum Status {
     Up,
     /// The node is suspended. It keeps its volatile state, and its inputs are queued.
     Paused,
-    /// The node is down. Only its disk remains.
+    /// The node is down. Only its durable state remains.
     Crashed,
     /// The node stopped after violating one of its own invariants.
     Halted,
@@ -65,7 +65,7 @@ impl Process {
 /// [`Rc::make_mut`] for trait objects.
 ///
 /// # Panics
-/// If `fork` returns a shared copy.
+/// If `fork` returns an `Rc` that is not unique.
 pub fn make_mut<T: ?Sized>(shared: &mut Rc<T>, fork: impl FnOnce(&T) -> Rc<T>) -> &mut T {
     if Rc::get_mut(shared).is_none() {
         *shared = fork(shared);

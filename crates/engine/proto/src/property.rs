@@ -1,7 +1,7 @@
 //! Safety, liveness and reachability properties.
 //!
-//! A [`History`] receives every observation along with the state of all nodes, so it can report a
-//! violation at the event that caused it.
+//! A monitor ([`History`]) receives every observation along with the state of all nodes, so it can
+//! report a violation at the event that caused it.
 
 use std::any::Any;
 use std::hash::Hash;
@@ -20,7 +20,7 @@ use crate::{Command, Delivery, NodeId, Outcome, Protocol, Ratio, RequestId};
 /// A property that is checked in every run. Declared by [`properties!`](crate::properties).
 #[derive(Clone, Copy, Debug)]
 pub struct Property {
-    /// The name that the literature uses, such as `ElectionSafety`.
+    /// The standard name from the literature, such as `ElectionSafety`.
     pub id: &'static str,
     /// A one-sentence statement of the property.
     pub statement: &'static Phrase<0>,
@@ -104,12 +104,12 @@ macro_rules! expectation {
 pub enum Expectation {
     /// A safety property, which must never be violated.
     Always,
-    /// A reachability property, which at least one run must satisfy. It shows that the tests reach
-    /// the situation that the property describes.
+    /// A reachability property, which at least one run must satisfy. It shows that the tests cover
+    /// a particular situation.
     Sometimes,
-    /// A bounded liveness property. If it is pending while enough nodes are up, connected and free
-    /// of faults ([`Protocol::can_progress`]), [`Finding::Reached`] must follow within a time
-    /// limit.
+    /// A bounded liveness property. Once it is pending, [`Finding::Reached`] must be reported
+    /// within a time limit, provided that enough nodes are up, connected and fault-free
+    /// ([`Protocol::can_progress`]).
     Eventually {
         /// Determines when the property is pending.
         pending: PendingTrigger,
@@ -121,11 +121,12 @@ pub enum Expectation {
 /// Determines when a liveness property is pending.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PendingTrigger {
-    /// Pending while a client that can reach the cluster waits for a response. Each client has its
-    /// own deadline, which responses to other clients do not extend.
+    /// Pending while a client is connected to the cluster and waiting for a response. Each client
+    /// has its own deadline, so responses to other clients do not extend it.
     ClientRequest,
-    /// Pending from [`Finding::Pending`] until [`Finding::Reached`]. Use this for goals that no
-    /// client waits for, such as electing a leader, repairing a replica or circulating a token.
+    /// Pending from [`Finding::Pending`] until [`Finding::Reached`]. Use this for goals that are
+    /// not tied to a client request, such as electing a leader, repairing a replica or circulating
+    /// a token.
     AsReported,
 }
 
@@ -199,12 +200,12 @@ impl PropertyReport {
     }
 }
 
-/// An observer that checks a protocol's properties. It sees every event, survives crashes, and is
+/// A monitor that checks a protocol's properties. It observes every event, survives crashes, and is
 /// invisible to the protocol.
 ///
-/// The history is cloned for every snapshot, so cloning must be cheap. The model checker uses the
-/// history's digest to distinguish states, so `Hash` must cover everything that later findings
-/// depend on. Wrap other fields in [`Unhashed`](crate::Unhashed). Use a unit struct if the
+/// The monitor is cloned for every snapshot, so cloning must be cheap. The model checker uses the
+/// monitor's digest to distinguish states, so `Hash` must cover every field that can affect later
+/// findings. Wrap other fields in [`Unhashed`](crate::Unhashed). Use a unit struct if the
 /// properties depend only on the current state.
 pub trait History<P: Protocol>: Clone + Default + Hash + 'static {
     /// Processes an observation and adds any findings to `report`.
@@ -238,14 +239,14 @@ pub trait History<P: Protocol>: Clone + Default + Hash + 'static {
     }
 }
 
-/// The history of a protocol without properties.
+/// The monitor for a protocol without properties.
 impl<P: Protocol> History<P> for () {
     fn observe(&mut self, _: &Observation<'_, P>, _: &Cluster<'_, P>, _: &mut PropertyReport) {}
 }
 
 /// An event that a [`History`] can observe.
 pub enum Observation<'a, P: Protocol> {
-    /// A node started or restarted from its disk.
+    /// A node started, or restarted from its durable state.
     Started {
         /// The node.
         node: NodeId,
@@ -277,7 +278,7 @@ pub enum Observation<'a, P: Protocol> {
         /// The delivery.
         delivery: &'a Delivery,
     },
-    /// A client issued a request. Retries are not observed.
+    /// A client issued a request. Retries do not produce this observation.
     Requested {
         /// The command.
         command: &'a Command,
@@ -320,12 +321,12 @@ pub struct Cluster<'a, P: Protocol> {
     processes: &'a [Process],
     /// The settings.
     pub parameters: &'a Parameters,
-    /// The enabled bugs. Properties must count quorums correctly even when a bug makes the protocol
-    /// miscount them.
+    /// The enabled bugs. The monitor must compute quorums correctly even when a bug makes the
+    /// protocol miscount votes.
     pub bugs: Bugs,
-    /// The global time, which nodes cannot read. Use it for detection latency, staleness or lease
-    /// overlap. It is always 0 in the model checker. A history must store this time in an
-    /// [`Unhashed`](crate::Unhashed), so that histories that differ only in timing have the same
+    /// The global time, which nodes cannot read. Use it to measure detection latency, staleness or
+    /// lease overlap. It is always 0 in the model checker. A monitor must store this time in an
+    /// [`Unhashed`](crate::Unhashed), so that states that differ only in timing have the same
     /// digest.
     pub now: Tick,
     marker: std::marker::PhantomData<P>,
@@ -413,7 +414,7 @@ pub enum AnyObservation<'a> {
     Crashed(NodeId),
 }
 
-/// A [`History`] of any protocol.
+/// A type-erased monitor ([`History`]).
 pub trait AnyHistory {
     /// See [`History::observe`].
     fn observe(
@@ -438,10 +439,10 @@ pub trait AnyHistory {
     /// Returns an independent copy.
     fn fork(&self) -> Rc<dyn AnyHistory>;
 
-    /// The digest of the history's state.
+    /// The digest of the monitor's state.
     fn digest(&self) -> u64;
 
-    /// True if the history has state. Otherwise, the protocol's properties depend only on the
+    /// True if the monitor has state. Otherwise, the protocol's properties depend only on the
     /// cluster's current state.
     fn is_stateful(&self) -> bool;
 }

@@ -29,13 +29,13 @@ pub struct DiskNotation {
 /// A request that a client can send during model checking. Each client accesses a single key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ModelRequest {
-    /// Sets the key to a value that no other request writes.
+    /// Sets the key to a unique value.
     Write,
     /// Reads the key.
     Read,
     /// Deletes the key.
     Delete,
-    /// Adds this amount to the key.
+    /// Adds this amount to the key's value.
     Add(i64),
 }
 
@@ -56,16 +56,16 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + Hash + 'static {
     type Timer: TimerKind;
     /// The state that survives a crash. It is cloned on every write, so cloning must be cheap.
     type Durable: Durable;
-    /// The observer that checks the properties.
+    /// The monitor that checks the properties.
     type History: History<Self>;
 
     /// The protocol's metadata.
     const META: &'static Meta;
     /// The properties to check.
     const PROPERTIES: &'static [Property];
-    /// The epidemic model, for protocols that support the view for thousands of nodes.
+    /// The epidemic model, for protocols that support the grid view for large clusters.
     const EPIDEMIC: Option<&'static Epidemic> = None;
-    /// The notation that [`initial_disk`](Self::initial_disk) reads, if any.
+    /// The notation that [`initial_disk`](Self::initial_disk) parses, if any.
     const DISK_NOTATION: Option<&'static DiskNotation> = None;
     /// A description of the success case that [`is_success`](Self::is_success) detects.
     const SUCCESS: &'static Phrase<0> =
@@ -91,9 +91,9 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + Hash + 'static {
     /// direction are lost. The next send reconnects.
     fn on_disconnect(&mut self, _peer: NodeId, _cx: &mut Cx<'_, Self>) {}
 
-    /// True if these running, mutually connected nodes are enough to make progress. Liveness
-    /// properties are checked only while such a set of nodes exists. Protocols with dynamic
-    /// membership can read the current configuration from `cluster`.
+    /// True if the nodes in `component`, which are running and mutually connected, are enough to
+    /// make progress. Liveness properties are checked only while such a set of nodes exists.
+    /// Protocols with dynamic membership can read the current configuration from `cluster`.
     fn can_progress(cluster: &Cluster<'_, Self>, component: &[NodeId]) -> bool {
         component.len() >= majority(cluster.len())
     }
@@ -105,36 +105,37 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + Hash + 'static {
         true
     }
 
-    /// Returns the requirement that the settings violate, or `None` if they are valid. A cluster
-    /// cannot start with invalid settings or switch to them.
+    /// Returns the constraint that the settings violate, or `None` if they are valid. Invalid
+    /// settings are rejected both at startup and during a run.
     fn validate_settings(_parameters: &Parameters, _nodes: usize) -> Option<&'static Phrase<0>> {
         None
     }
 
-    /// A warning about settings that are valid but give up a guarantee, such as liveness.
+    /// Returns a warning if the settings are valid but sacrifice a guarantee, such as liveness.
     fn settings_warning(_parameters: &Parameters) -> Option<&'static Phrase<0>> {
         None
     }
 
-    /// Takes the initial disk of each node, and returns the reasons why the protocol could never
-    /// have produced these disks. The checks are necessary conditions, so an empty result does not
-    /// prove reachability.
+    /// Checks the initial disks, one per node, and returns the reasons why the state is
+    /// unreachable. Only necessary conditions are checked, so an empty result does not prove
+    /// reachability.
     fn validate_disks(_disks: &[&Self::Durable], _parameters: &Parameters) -> Vec<DiskProblem> {
         Vec::new()
     }
 
-    /// Infers the fields that a figure usually omits, and adds them to the notation of each node's
-    /// initial disk. This function is called only if the disks are invalid as written.
+    /// Infers the fields that figures in papers usually omit, and adds them to the notation of each
+    /// node's initial disk. This function is called only if the disks are invalid as written.
     fn complete_disks(_texts: &mut [String], _parameters: &Parameters) {}
 
-    /// True if this observation is a successful outcome of the protocol. An idle cluster satisfies
-    /// every safety property, so the model checker reports whether it reached a success.
+    /// True if this observation is a successful outcome of the protocol. An idle cluster trivially
+    /// satisfies every safety property, so the model checker also reports whether a successful
+    /// outcome is reachable.
     fn is_success(observation: AnyObservation<'_>, _cluster: &Cluster<'_, Self>) -> bool {
         matches!(observation, AnyObservation::Replied(_, _, Outcome::Done(_), _))
     }
 
-    /// The requests that a client chooses from in the model checker. Code paths that these requests
-    /// do not exercise are not checked.
+    /// The requests that a client can issue during model checking. Only the code paths that these
+    /// requests exercise are checked.
     fn model_requests(_nodes: usize) -> Vec<ModelRequest> {
         match Self::META.service {
             Service::RequestResponse => vec![ModelRequest::Write, ModelRequest::Read],
@@ -147,14 +148,15 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + Hash + 'static {
         None
     }
 
-    /// Parses the initial disk contents given in a scenario, such as the log terms `1-1-2`. This
-    /// function checks only the syntax. The handlers must not panic on any disk that it accepts.
+    /// Parses a node's initial disk contents from a scenario, such as the log terms `1-1-2`. This
+    /// function checks only the syntax, so the handlers must not panic on any syntactically valid
+    /// disk.
     fn initial_disk(_text: &str) -> Option<Self::Durable> {
         None
     }
 }
 
-/// Presents the state of a node whose durable state has type `D`.
+/// Builds the display representation of a node. `D` is the type of the node's durable state.
 pub trait Inspect<D> {
     /// Returns the node's role and epoch. Called after every event, so it must be cheap.
     fn summary(&self, durable: &D) -> Summary;
@@ -209,7 +211,8 @@ impl Message for Infallible {
 /// Durable state.
 pub trait Durable: Clone + Default + Hash + Debug + 'static {
     /// Returns the disk contents after a torn write. The write was replacing `before` with `self`,
-    /// and a crash interrupted it after its first `parts` parts. By default, writes are atomic.
+    /// and the node crashed after only `parts` of its parts had reached the disk. By default,
+    /// writes are atomic.
     #[must_use]
     fn torn(&self, before: &Self, _parts: u32) -> Self {
         before.clone()
@@ -248,13 +251,13 @@ impl TimerKind for Infallible {
 /// The handler context. It provides a handler's inputs and records its effects for the host to
 /// execute.
 pub struct Cx<'a, P: Protocol> {
-    /// The node whose handler runs.
+    /// The node that is running the handler.
     pub me: NodeId,
     /// The size of the cluster.
     pub nodes: usize,
     /// The node's local time. Clocks are not synchronized, so never compare times across nodes.
     pub clock: Tick,
-    /// In [`Protocol::on_request`], the context that the client last received from
+    /// In [`Protocol::on_request`], the session context that the client last received through
     /// [`Cx::reply_with_context`]. Empty in other handlers.
     pub context: &'a [u64],
     pub(crate) durable: &'a mut P::Durable,
@@ -276,13 +279,14 @@ impl<P: Protocol> Cx<'_, P> {
         self.env.parameters
     }
 
-    /// The value of parameter `index` of [`Meta::parameters`].
+    /// The value of the parameter at `index` in [`Meta::parameters`].
     #[must_use]
     pub fn parameter(&self, index: usize) -> u32 {
         self.env.parameters.get(index)
     }
 
-    /// True if bug `index` of [`Meta::bugs`] is enabled. Check each bug at exactly one call site.
+    /// True if the bug at `index` in [`Meta::bugs`] is enabled. Check each bug at exactly one call
+    /// site.
     #[must_use]
     pub const fn bug(&self, index: usize) -> bool {
         self.env.bugs.contains(index)
@@ -319,9 +323,9 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Sends a message without waiting for this node's pending writes. The message must not promise
-    /// anything that a crash could undo. Examples are heartbeats, and entries that peers write in
-    /// parallel with the sender. For each use, declare a property that would detect an unsafe
-    /// message.
+    /// anything that a crash could undo. Typical uses are heartbeats, and replicating log entries
+    /// in parallel with the local write. For each use, declare a property that would detect an
+    /// unsafe message.
     pub fn send_unsynced(&mut self, to: NodeId, message: P::Message) {
         self.push_send(to, message, false);
     }
@@ -373,12 +377,14 @@ impl<P: Protocol> Cx<'_, P> {
         self.env.effects.push(Effect::Reply { request, outcome, context });
     }
 
-    /// Reports to the checkers that the node decided a value, or applied or delivered a command.
+    /// Reports to the property checkers that the node decided a value, or applied or delivered a
+    /// command.
     pub fn deliver(&mut self, delivery: Delivery) {
         self.env.effects.push(Effect::Deliver(delivery));
     }
 
-    /// Returns a nondeterministic choice from `0..count`. This is a handler's only random input.
+    /// Returns a nondeterministic choice from `0..count`. This is a handler's only source of
+    /// randomness.
     pub fn choose(&mut self, count: u32) -> u32 {
         if count <= 1 { 0 } else { self.env.choices.choose(count).min(count - 1) }
     }

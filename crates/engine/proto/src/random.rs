@@ -1,15 +1,16 @@
 //! Keyed (counter-based) random numbers.
 //!
-//! With a sequential generator, skipping one draw changes all later ones. Here a draw depends only
-//! on its seed, purpose, subject and index. Dropping one message therefore leaves the delays of all
-//! other messages unchanged, so the user sees the effect of that one change. The mixing function is
-//! the SplitMix64 finalizer (Steele, Lea and Flood, OOPSLA 2014). Shared links depend on its
-//! output, which the golden tests below pin.
+//! With a sequential generator, skipping one draw changes all later draws. Here, a draw depends
+//! only on the seed, its purpose, its subject (such as a node or a link) and its index. Dropping
+//! one message therefore leaves the delays of all other messages unchanged, so the user sees the
+//! effect of that change in isolation. The mixing function is the SplitMix64 finalizer (Steele, Lea
+//! and Flood, OOPSLA 2014). Shared links depend on its output, which is pinned by the golden tests
+//! below.
 
 use crate::NodeId;
 use crate::time::Tick;
 
-/// The purpose of a draw. Recorded runs depend on these numbers, so never change them.
+/// The purpose of a draw. Recorded runs depend on the discriminants, so never change them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[repr(u8)]
 pub enum Purpose {
@@ -74,7 +75,7 @@ impl Random {
         Series(mix(self.keys[purpose as usize] ^ subject))
     }
 
-    /// Returns a draw whose subject is a directed link.
+    /// Returns a draw for the directed link from `from` to `to`.
     #[must_use]
     pub const fn on_link(
         &self,
@@ -99,7 +100,7 @@ impl Series {
     }
 }
 
-/// SplitMix64: add the golden gamma, then avalanche.
+/// The SplitMix64 mixing function: adds the golden gamma constant, then applies the finalizer.
 #[must_use]
 pub(crate) const fn mix(word: u64) -> u64 {
     let mut word = word.wrapping_add(0x9e37_79b9_7f4a_7c15);
@@ -111,7 +112,7 @@ pub(crate) const fn mix(word: u64) -> u64 {
 /// Maps a uniform draw to `0..count`. Returns 0 if the range is empty.
 ///
 /// This uses multiply-and-shift, whose bias is below `count / 2^64`. Rejection sampling would
-/// consume extra draws and shift the later indexes.
+/// consume extra draws and shift the indexes of all later draws.
 #[must_use]
 pub const fn below(draw: u64, count: u64) -> u64 {
     high_half(draw, count)

@@ -2,8 +2,8 @@
 
 /// Includes a script file at compile time, omitting lines that start with `#`.
 ///
-/// Comments do not affect the scenario, and users never see the source of a built-in script, so
-/// stripping the comments reduces the download size without losing anything.
+/// Comments do not affect the scenario, and users never see the source file of a built-in script.
+/// Stripping the comments reduces the download size.
 #[macro_export]
 macro_rules! script {
     ($path:expr) => {{

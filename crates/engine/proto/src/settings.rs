@@ -1,8 +1,8 @@
 //! Typed settings: a protocol's parameters as the fields of a struct.
 
-/// The type of a field that [`settings!`](crate::settings!) declares.
+/// A field type supported by [`settings!`](crate::settings!).
 pub trait Setting {
-    /// Converts a value that lies within its parameter's range.
+    /// Converts a raw value, which must be within the parameter's range.
     fn from_value(value: u64) -> Self;
 }
 

@@ -17,7 +17,7 @@ use std::rc::Rc;
 
 use crate::spine::Spine;
 
-/// Items per chunk: `2^BITS`.
+/// Each chunk holds `2^BITS` items.
 const BITS: u32 = 5;
 const WIDTH: usize = 1 << BITS;
 const MASK: usize = WIDTH - 1;
@@ -125,7 +125,7 @@ impl<T: Clone + 'static> SharedVec<T> {
         Items { vector: self, indexes: start..end.min(self.length), slots: &[] }
     }
 
-    /// True if both vectors share all their storage, which implies that they are equal.
+    /// True if the two vectors share all their storage, which implies that they are equal.
     #[must_use]
     pub fn shares_with(&self, other: &Self) -> bool {
         self.length == other.length
@@ -151,7 +151,8 @@ impl<T: Clone + 'static> SharedVec<T> {
         self.chunks.len() << BITS
     }
 
-    /// Allocates a new tail because the current one is full or a clone has used its next slot.
+    /// Allocates a new tail. This is needed when the tail is full or a clone has already filled the
+    /// next slot.
     fn reallocate_tail(&mut self) {
         let mut retained = self.length - self.tail_start();
         if retained == WIDTH
@@ -169,7 +170,7 @@ impl<T: Clone + 'static> SharedVec<T> {
 struct Items<'a, T> {
     vector: &'a SharedVec<T>,
     indexes: Range<usize>,
-    /// The rest of the chunk that is being read.
+    /// The remaining slots of the current chunk.
     slots: &'a [OnceCell<T>],
 }
 
@@ -250,8 +251,8 @@ mod tests {
     use super::*;
     use crate::random::{Purpose, Random, below};
 
-    /// Compares against a `Vec` while switching between clones, which must never see each other's
-    /// writes.
+    /// Compares the vector against a `Vec` while switching between clones, which must never see
+    /// each other's writes.
     #[test]
     fn matches_vec_under_random_operations() {
         let random = Random::new(7);

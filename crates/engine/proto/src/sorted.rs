@@ -1,9 +1,10 @@
-//! Maps and sets backed by sorted vectors, for small collections or increasing keys.
+//! Maps and sets backed by sorted vectors, for small collections or keys inserted in ascending
+//! order.
 //!
 //! `BTreeMap` adds 3 to 6 KB of code for each pair of key and value types. Most maps in the
-//! protocols and the web app hold a few clients, keys or ballots, or have increasing keys. For
-//! these, a sorted vector is at least as fast, clones with one allocation, and needs only a few
-//! hundred bytes of code.
+//! protocols and the web app hold only a few clients, keys or ballots, or receive their keys in
+//! ascending order. In these cases, a sorted vector is at least as fast, clones with one
+//! allocation, and needs only a few hundred bytes of code.
 //!
 //! Inserting in the middle takes linear time. For thousands of keys in arbitrary order, use a
 //! `BTreeMap` or a dedicated table.
@@ -50,7 +51,7 @@ impl<K, V> SortedMap<K, V> {
         self.entries.iter()
     }
 
-    /// The keys.
+    /// Iterates over the keys in ascending order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.entries.iter().map(|(key, _)| key)
     }
@@ -242,7 +243,7 @@ impl<T> SortedSet<T> {
         self.items.is_empty()
     }
 
-    /// The items.
+    /// Iterates over the items in ascending order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator + Clone {
         self.items.keys()
     }

@@ -6,7 +6,7 @@
 use std::any::Any;
 use std::rc::Rc;
 
-/// Children per node: `2^BITS`.
+/// Each node has up to `2^BITS` children.
 const BITS: u32 = 5;
 const WIDTH: usize = 1 << BITS;
 const MASK: usize = WIDTH - 1;
@@ -16,7 +16,7 @@ const MASK: usize = WIDTH - 1;
 pub(crate) struct Spine {
     root: Rc<Node>,
     length: usize,
-    /// Levels of nodes below the root.
+    /// The number of levels below the root.
     height: u32,
 }
 
@@ -85,7 +85,7 @@ impl Spine {
         self.collapse_root();
     }
 
-    /// True if both sequences share the same tree.
+    /// True if the two sequences share the same tree.
     pub(crate) fn shares_with(&self, other: &Self) -> bool {
         self.length == other.length && Rc::ptr_eq(&self.root, &other.root)
     }

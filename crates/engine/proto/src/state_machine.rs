@@ -8,15 +8,15 @@ use std::collections::VecDeque;
 
 use crate::{Command, KeyValue, NodeId, OperationResult, RequestId, SortedMap};
 
-/// The placeholder client ID for commands on an initial disk. This client has no session and never
-/// waits for a response.
+/// The placeholder client ID for commands in a node's initial log. This client has no session and
+/// never waits for a response.
 pub const NO_CLIENT: NodeId = NodeId::client(0x7fff);
 
 /// The number of recent results that a session caches. A client normally has one outstanding
 /// request, but a scenario may make it send requests to two servers at once.
 const CACHED_RESULTS_MAX: usize = 8;
 
-/// State built by applying a committed log from its start.
+/// The state that results from applying the committed log entries in order.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct StateMachine {
     store: KeyValue,

@@ -1,8 +1,8 @@
 //! Strings that custom protocols create at run time, such as printed lines.
 //!
 //! [`Text`](crate::Text) is `Copy`, so it cannot own a string. Leaking each string would let a
-//! custom protocol exhaust memory. Instead, a text holds the string's digest, and a bounded pool
-//! holds the most recent strings. The pool affects only what is displayed, never the events of a
+//! custom protocol exhaust memory. Instead, a `Text` stores the string's digest, and a bounded pool
+//! keeps the most recent strings. The pool affects only what is displayed, never the events of a
 //! run.
 
 use std::collections::BTreeMap;

@@ -48,7 +48,7 @@ impl Language {
 ///
 /// It is stored as one string with NUL-separated parts: the comma-terminated placeholder names in
 /// argument order, then the translations in the order of [`Language::ALL`]. The web app has about a
-/// thousand phrases and pointers compress poorly, so each phrase uses only one pointer.
+/// thousand phrases, and pointers compress poorly. This encoding needs only one pointer per phrase.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Template(&'static str);
 
@@ -193,8 +193,8 @@ pub fn format_duration(duration: Tick) -> String {
 }
 
 /// Formats a number with a fixed number of decimal places. This avoids the standard library's float
-/// formatting, whose tables are larger than a protocol's code. Charts and tables never need the
-/// range or precision of the standard formatting.
+/// formatting, whose lookup tables take more space in the binary than an entire protocol. The
+/// charts and tables in the UI do not need its range or precision.
 #[must_use]
 pub fn format_decimal(number: f64, decimals: usize) -> String {
     if !number.is_finite() {

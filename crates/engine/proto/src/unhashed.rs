@@ -3,8 +3,8 @@
 use std::hash::{Hash, Hasher};
 use std::ops::{Deref, DerefMut};
 
-/// A value that hashing and equality ignore. Use it in a history for timestamps and for scratch
-/// data that the next observation overwrites.
+/// A value that is ignored by hashing and equality. Use it in a monitor for timestamps, and for
+/// scratch data that the next observation overwrites.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Unhashed<T>(pub T);
 

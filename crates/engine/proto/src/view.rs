@@ -1,11 +1,13 @@
 //! View models for nodes and messages, independent of colors and layout.
 //!
-//! To show more state in the inspector, add a [`Field`] to the list rather than a trait method.
+//! To show more state in the inspector, add a [`Field`] to the view instead of adding a trait
+//! method.
 //!
 //! The cluster view uses the same six elements for every protocol. The *headline* shows a node's
 //! current state. A [`Strip`] shows the node's log or another sequence, and a [`Meter`] shows its
 //! progress toward a quorum. A [`Relation`] connects the node to another node, and a [`NodeGroup`]
-//! shows the group that it belongs to. The narration of the last rule explains what just happened.
+//! shows the group that it belongs to. The narration of the most recently fired rule explains what
+//! just happened.
 
 use std::ops::Range;
 
@@ -15,7 +17,7 @@ use crate::meta::{Role, Tone};
 use crate::text::{Argument, Language, Phrase, Text};
 use crate::time::Tick;
 
-/// The maximum number of entries to show from a growing list. Views show the most recent ones.
+/// The maximum number of entries to show from a growing list. Views show the most recent entries.
 pub const ENTRIES_SHOWN_MAX: usize = 200;
 
 /// A node's role and epoch. Computed after every event for the diagrams, so it must be cheap.
@@ -42,10 +44,10 @@ pub struct NodeView {
     pub fields: Vec<Field>,
     /// Sequences, such as the log or the received votes. The cluster view shows only the first.
     pub strips: Vec<Strip>,
-    /// The progress toward a quorum, if the node is collecting one.
+    /// The progress toward a quorum, if the node is waiting for responses.
     pub meter: Option<Meter>,
-    /// One meter per quorum if a decision needs several, as in a joint configuration. The cluster
-    /// view shows these meters instead of [`Self::meter`].
+    /// One meter per quorum, for decisions that need several quorums, as in joint consensus. The
+    /// cluster view shows these meters instead of [`Self::meter`].
     pub joint_meters: Vec<Meter>,
     /// The leader's lease, if reads rely on one.
     pub lease: Option<Lease>,
@@ -110,8 +112,8 @@ impl Field {
 /// A sequence of cells, such as a log, that is ordered the same way on every node.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Strip {
-    /// The title, such as "Log". Strips of different nodes with the same title are shown one below
-    /// the other, with cells of the same position in one column.
+    /// The title, such as "Log". Strips with the same title are stacked across nodes, with their
+    /// cells aligned by position.
     pub title: &'static Phrase<0>,
     /// The label for [`Cell::position`], such as "index", "zxid" or "from".
     pub position: &'static Phrase<0>,
@@ -122,8 +124,8 @@ pub struct Strip {
     pub value: &'static Phrase<0>,
     /// The rule for comparing cells across nodes.
     pub equality: CellEquality,
-    /// The last position that is not shown as a cell. Entries are omitted if they are in a snapshot
-    /// or precede the last [`ENTRIES_SHOWN_MAX`] entries.
+    /// The position just before the first visible cell. Entries are omitted if they are in a
+    /// snapshot or precede the last [`ENTRIES_SHOWN_MAX`] entries.
     pub base: Option<Position>,
     /// The cells, sorted by position. An omitted position means that the node has no such entry.
     pub cells: Vec<Cell>,
@@ -135,7 +137,8 @@ pub struct Strip {
 pub enum CellEquality {
     /// Both the epoch and the value must be equal, as for log entries.
     EpochAndValue,
-    /// Only the value must be equal, because a later ballot may accept the same value.
+    /// Only the value must be equal, because the same value may be accepted again in a later
+    /// ballot.
     Value,
     /// Cells always match, because the data is local to each node, such as its received votes.
     Always,
@@ -154,7 +157,7 @@ pub enum Position {
     Request(u32, NodeId),
     /// A key in the store.
     Key(Key),
-    /// A key in one node's or client's own key space.
+    /// A key in the private key space of a node or client.
     KeyOf(NodeId, Key),
 }
 
@@ -186,7 +189,8 @@ pub struct Cell {
     pub position: Position,
     /// The term, ballot or version, which determines the tint. 0 for no tint.
     pub epoch: u64,
-    /// The value. [`Value::Nothing`] marks a gap: an entry that the node knows it is missing.
+    /// The value. [`Value::Nothing`] marks a gap: an entry that is known to be missing on this
+    /// node.
     pub value: Value,
     /// The label for a small cell, at most three characters long. Defaults to the epoch, or to the
     /// value if there is no epoch.
@@ -195,8 +199,8 @@ pub struct Cell {
     pub committed: bool,
     /// True if the entry would survive a crash.
     pub durable: bool,
-    /// The highlight: [`Tone::Repair`] if just repaired, [`Tone::Refuse`] if lost or dropped, and
-    /// [`Tone::Agree`] if counted.
+    /// The highlight: [`Tone::Repair`] for a newly repaired entry, [`Tone::Refuse`] for a lost or
+    /// dropped entry, and [`Tone::Agree`] for an entry that was counted, such as a matching vote.
     pub tone: Tone,
     /// The legend text for the tone, such as "matching vote" or "lost in transit".
     pub legend: Option<&'static Phrase<0>>,
@@ -218,7 +222,7 @@ impl Cell {
         }
     }
 
-    /// Creates a gap: an entry that the node knows it is missing.
+    /// Creates a gap: an entry that is known to be missing on this node.
     #[must_use]
     pub fn gap(position: Position) -> Self {
         Self { committed: false, ..Self::new(position, 0, Value::Nothing) }
@@ -238,9 +242,9 @@ pub struct Meter {
     pub label: Text,
     /// The nodes counted so far.
     pub counted: Vec<NodeId>,
-    /// The number needed.
+    /// The number of nodes required.
     pub needed: usize,
-    /// The nodes that can be counted. Empty if all nodes can.
+    /// The nodes that count toward the threshold. Empty if all nodes are eligible.
     pub eligible: Vec<NodeId>,
 }
 
@@ -261,7 +265,7 @@ impl Meter {
 /// The time during which a leader may serve reads without contacting a quorum.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lease {
-    /// The readings of the leader's own clock at which the lease is valid. May be empty.
+    /// The validity interval, measured on the leader's local clock. May be empty.
     pub valid: Range<Tick>,
     /// The lease duration that the leader requests.
     pub duration: Tick,
@@ -285,10 +289,10 @@ pub struct Table {
     pub columns: Vec<&'static Phrase<0>>,
     /// The rows, each with one value per column.
     pub rows: Vec<Row>,
-    /// If the table explains a decision, the row or column that decided it. Later rows or columns
-    /// were not evaluated.
+    /// If the table explains a decision, the row or column that determined the outcome. Later rows
+    /// or columns were not evaluated.
     pub decided: Option<Decided>,
-    /// A sentence below the table.
+    /// A note shown below the table.
     pub note: Option<Text>,
 }
 
@@ -304,7 +308,7 @@ impl Table {
     }
 }
 
-/// The index of the row or column that decided the outcome shown in a [`Table`].
+/// The index of the row or column that determined the outcome shown in a [`Table`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Decided {
     /// A row, such as the first rule that matched.
@@ -316,11 +320,11 @@ pub enum Decided {
 /// A row of a [`Table`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Row {
-    /// A value per column.
+    /// One value per column.
     pub values: Vec<Value>,
     /// True if the row's content is committed.
     pub committed: bool,
-    /// The depth if the rows form a tree. 0 for a root and in flat tables.
+    /// The nesting depth, if the rows form a tree. It is 0 for root rows and in flat tables.
     pub depth: u8,
 }
 
@@ -331,7 +335,7 @@ pub struct Relation {
     pub to: NodeId,
     /// The description.
     pub text: Text,
-    /// The tone.
+    /// The semantic color.
     pub tone: Tone,
     /// True if the cluster view draws an arrow, in addition to the text in the inspector. Use this
     /// for structural relations, such as votes, suspicions or ring order.
@@ -366,9 +370,9 @@ pub enum Value {
     Nodes(Vec<NodeId>),
     /// Progress toward a quorum: the nodes counted so far, and the number required.
     Quorum {
-        /// The members.
+        /// The nodes counted so far.
         members: Vec<NodeId>,
-        /// The number needed.
+        /// The number of nodes required.
         needed: usize,
     },
     /// A duration.

@@ -31,7 +31,7 @@ fn agreement_detects_conflicting_slot() {
     assert_eq!((found.first.1, found.second.1), (Delivered::NoOp, Delivered::Command(command(5))));
 }
 
-/// Each Totem ring numbers its slots from 1.
+/// For example, each Totem ring has its own log, with slots numbered from 1.
 #[test]
 fn slots_in_different_logs_are_independent() {
     let [(one, first), (other, second)] = deliveries(&[(0, 5, 7), (1, 5, 8)])[..] else {

@@ -45,7 +45,7 @@ pub(crate) fn extract(text: &str) -> Result<Content, BoxedError> {
     }
     let content = match extract_innermost(line, NESTING_MAX)? {
         Some(content) => content,
-        // Some services percent-encode the whole URL and embed it in their own.
+        // Some services percent-encode the whole URL and embed it in a redirect URL.
         None if is_url(line) => match parameters(&try_unescape(line)?)? {
             Some(content) => content,
             None => {
@@ -61,8 +61,9 @@ pub(crate) fn extract(text: &str) -> Result<Content, BoxedError> {
     Ok(content)
 }
 
-/// Extracts the scenario from a URL or its redirect target. Mail scanners and social networks wrap
-/// links, sometimes repeatedly, and some use their own `s` parameter.
+/// Extracts the scenario from a URL or its redirect target. Email scanners and social networks wrap
+/// URLs in redirects, sometimes several layers deep, and some of them have an `s` parameter of
+/// their own.
 fn extract_innermost(url: &str, layers: usize) -> Result<Option<Content>, BoxedError> {
     let direct_content = parameters(url)?;
     if layers == 0
@@ -73,7 +74,7 @@ fn extract_innermost(url: &str, layers: usize) -> Result<Option<Content>, BoxedE
         return Ok(direct_content);
     }
     for (_, value) in url.split(['?', '#', '&']).filter_map(|piece| piece.split_once('=')) {
-        // Version 2 of Proofpoint's URL Defense writes `-` for `%` and `_` for `/`.
+        // Version 2 of Proofpoint's URL Defense encodes `%` as `-` and `/` as `_`.
         let target = if value.starts_with("https-3A") || value.starts_with("http-3A") {
             unescape(&value.replace('-', "%").replace('_', "/"))
         } else {
@@ -104,7 +105,7 @@ fn rejoin_lines(text: &str) -> Cow<'_, str> {
     Cow::Owned(address)
 }
 
-/// The maximum depth of escaping or nesting around a URL.
+/// The maximum number of percent-encoding or redirect layers to unwrap.
 const NESTING_MAX: usize = 4;
 
 /// Extracts the scenario from a parameter value, which may itself be a URL.
@@ -128,7 +129,7 @@ fn parse_scenario_parameter(value: &str) -> Result<Content, BoxedError> {
     Ok(Content { text: text.to_owned(), title: None, is_truncated })
 }
 
-/// Sanitizes a title: a single line without control or bidirectional formatting characters.
+/// Sanitizes a title to a single line without control or bidirectional formatting characters.
 pub(crate) fn title(text: &str) -> Option<String> {
     line(text, TITLE_CHARACTERS_MAX)
 }
@@ -143,14 +144,14 @@ pub(crate) fn line(text: &str, characters_max: usize) -> Option<String> {
     };
     // XML forbids these two noncharacters, so they would break SVG export.
     let characters = text.chars().filter(|it| !matches!(it, '\u{fffe}' | '\u{ffff}'));
-    let line: String = characters.map(plain).collect();
-    let short: String = line.trim().chars().take(characters_max).collect();
+    let short: String =
+        characters.map(plain).collect::<String>().trim().chars().take(characters_max).collect();
     let short = short.trim_end();
     (!short.is_empty()).then(|| short.to_owned())
 }
 
-/// The URL length limit. It allows for the host and for a percent-encoded link and title of maximum
-/// length.
+/// The maximum URL length. It leaves room for the host name and for a maximum-length link and title
+/// after percent-encoding.
 const URL_CHARACTERS_MAX: usize = 2 * LINK_CHARACTERS_MAX;
 
 /// Parses the `s` and `t` parameters, or returns `None` if `s` is absent. The fragment takes
@@ -226,7 +227,7 @@ fn bytes(text: &str) -> Vec<u8> {
     bytes
 }
 
-/// Builds an error that gives the position of the first invalid UTF-8 byte and quotes it in
+/// Builds an error that reports the position of the first invalid UTF-8 byte and quotes the byte in
 /// percent-encoded form.
 fn invalid_utf8(error: &FromUtf8Error) -> BoxedError {
     let (before, rest) = error.as_bytes().split_at(error.utf8_error().valid_up_to());
@@ -255,10 +256,10 @@ quorate_proto::phrases! {
     TOO_LONG = "the scenario is too long", "场景过长";
     CHARACTERS(max) =
         "a link can have at most {max} characters, so use a script instead",
-        "链接至多 {max} 个字符，请改用脚本";
-    BYTES(max) = "a script can have at most {max} bytes", "脚本至多 {max} 字节";
+        "链接最多只能包含 {max} 个字符，请改用脚本";
+    BYTES(max) = "a script can have at most {max} bytes", "脚本大小不能超过 {max} 字节";
     NOT_UTF_8 = "invalid UTF-8 byte", "无效的 UTF-8 字节";
-    COPY_AGAIN = "copy the link again from its source", "请从来源处重新复制链接";
+    COPY_AGAIN = "copy the link again from its source", "请回到原处重新复制链接";
     NO_SCENARIO = "this URL contains no scenario", "此 URL 不包含场景";
     COPY_WHOLE_URL = "copy the whole link, including “s=…”", "请复制完整的链接，包括“s=…”部分";
 }

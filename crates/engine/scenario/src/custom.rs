@@ -28,7 +28,7 @@ static COMPILER: OnceLock<Compiler> = OnceLock::new();
 /// The functions that turn source code into a protocol.
 #[derive(Clone, Copy)]
 pub struct Compiler {
-    /// Compiles a protocol's code and its checker, which may be empty.
+    /// Compiles the source of a protocol and of its checker. The checker source may be empty.
     pub compile: fn(&str, &str) -> CompileResult,
     /// Compiles [`ProtocolSource::packed`].
     pub compile_packed: fn(&str) -> CompileResult,
@@ -40,17 +40,18 @@ pub type CompileResult = Result<&'static dyn AnyProtocol, CompileError>;
 /// An error in the source of a custom protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct CompileError {
-    /// The line, or 0 if it is unknown.
+    /// The line number, or 0 if unknown.
     pub line: u32,
-    /// The column, or 0 if it is unknown.
+    /// The column number, or 0 if unknown.
     pub column: u32,
-    /// True if the position is in the checker.
+    /// True if the error is in the checker source.
     pub in_checker: bool,
     /// The error message.
     pub message: PooledString,
 }
 
-/// Lets [`decode`](crate::decode) read custom protocols. Only the first call has an effect.
+/// Installs the compiler that [`decode`](crate::decode) uses for custom protocols. Only the first
+/// call has an effect.
 pub fn set_compiler(compiler: Compiler) {
     COMPILER.get_or_init(|| compiler);
 }
@@ -66,7 +67,7 @@ pub fn uses_custom_protocol(text: &str) -> bool {
     Sections::split(text).is_some() || scenario_text(text).is_some_and(has_packed_name)
 }
 
-/// The parts of a file that includes a protocol's code.
+/// The sections of a file that contains the source of a custom protocol.
 pub(crate) struct Sections<'a> {
     /// The text before the code.
     pub(crate) scenario: &'a str,
@@ -155,7 +156,8 @@ pub fn link_name(protocol: &dyn AnyProtocol) -> Cow<'static, str> {
     }
 }
 
-/// Replaces the first compressed source in a link or script with the name `custom`.
+/// Replaces the first `custom-…` name in a link or script with plain `custom`, dropping the
+/// compressed source.
 #[must_use]
 pub fn without_source(text: &str) -> Cow<'_, str> {
     let is_packed = |it: char| it.is_ascii_alphanumeric() || it == '-' || it == '_';
@@ -168,9 +170,9 @@ pub fn without_source(text: &str) -> Cow<'_, str> {
         .into()
 }
 
-/// True if [`decode`](crate::decode) accepts a link of this length. Compressed source code is
-/// excluded from the character limit, so that any run can be passed between programs as a link. A
-/// link that a user shares should not exceed [`LINK_CHARACTERS_MAX`] in total.
+/// True if [`decode`](crate::decode) accepts a link of this length. Compressed source code does not
+/// count toward the character limit, so that any run can be passed between programs as a link.
+/// Links that users share should not exceed [`LINK_CHARACTERS_MAX`] in total.
 #[must_use]
 pub fn is_decodable_length(link: &str) -> bool {
     link.len() <= SCRIPT_BYTES_MAX && without_source(link).chars().count() <= LINK_CHARACTERS_MAX
@@ -192,8 +194,8 @@ quorate_proto::phrases! {
     MESSAGE_AT_LINE(line, message) = "line {line}: {message}", "第 {line} 行：{message}";
     CUSTOM_CODE = "the scenario uses a custom protocol", "该场景使用了自定义协议";
     NO_INTERPRETER = "the interpreter is not loaded", "解释器尚未加载";
-    MISSING_CODE = "the code of the custom protocol is missing", "缺少自定义协议的代码";
+    MISSING_CODE = "the custom protocol's source code is missing", "缺少自定义协议的代码";
     ADD_CODE(marker) =
-        "add it at the end of the script, after a line “{marker}”",
-        "请在脚本末尾加一行“{marker}”，再写上代码";
+        "add the line “{marker}” at the end of the script, followed by the code",
+        "请在脚本末尾添加一行“{marker}”，并在其后附上代码";
 }

@@ -39,7 +39,7 @@ impl Position {
 pub struct ScenarioError {
     /// The position.
     pub position: Position,
-    /// The cause and the fix.
+    /// The cause and the suggested fix.
     pub problem: Problem,
     /// The offending input, truncated. Empty if the input ended unexpectedly.
     pub found: String,
@@ -77,7 +77,7 @@ impl ScenarioError {
         Box::new(Self { position, problem, found })
     }
 
-    /// Formats the error on one line: position, cause and fix.
+    /// Formats the error on one line: position, cause and suggested fix.
     #[must_use]
     pub fn render(&self, language: Language) -> String {
         let colon = COLON.as_str(language);
@@ -92,7 +92,7 @@ impl ParseWarning {
         Self { position: token.position, text, found: truncate(token.text) }
     }
 
-    /// Creates a warning that single-line input appears truncated.
+    /// Creates a warning for single-line input that appears to be truncated.
     pub(crate) fn truncated(text: &str) -> Self {
         let count = text.chars().count();
         let last = text.chars().skip(count.saturating_sub(FOUND_CHARACTERS_MAX)).collect();
@@ -126,7 +126,7 @@ quorate_proto::phrases! {
     AT_LINE(line, column) = "line {line}, column {column}", "第 {line} 行第 {column} 列";
     AT_CHARACTER(character) = "character {character}", "第 {character} 个字符";
     TRUNCATED =
-        "the link appears to be truncated; some actions may be missing after",
-        "链接似乎被截断，后面的操作可能已丢失";
+        "the link appears to be truncated, so some actions may be missing; it ends with",
+        "链接似乎被截断，部分操作可能已丢失；链接末尾为";
     COLON = ": ", "：";
 }

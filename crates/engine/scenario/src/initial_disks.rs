@@ -10,14 +10,13 @@ use crate::scenario::Scenario;
 use crate::token::Entry;
 
 impl Scenario {
-    /// Returns the reason why the initial state is unreachable, if the problem prevents the run
-    /// from starting.
+    /// Returns the error that prevents the run from starting, if the initial state is unreachable.
     #[must_use]
     pub fn initial_state_error(&self) -> Option<Problem> {
         first_error(self).map(|error| Problem::stated(&UNREACHABLE, error.text))
     }
 
-    /// Returns the reason why the initial state is unreachable, if the problem is only a warning.
+    /// Returns a warning if the initial state is unreachable but still allowed.
     /// [`decode`](crate::decode) omits this warning, so that links from earlier releases still open
     /// without a notice.
     #[must_use]
@@ -30,14 +29,15 @@ impl Scenario {
     }
 }
 
-/// Replaces the actions that set initial disks. The new actions come first, because a node that has
-/// crashed or started ignores its initial disk.
+/// Replaces the actions that set initial disks. The new actions are placed first, because they have
+/// no effect once a node has started or crashed.
 pub fn replace_initial_disks(actions: &mut Vec<Scheduled>, mut disks: Vec<Scheduled>) {
     disks.extend(actions.drain(..).filter(|it| !matches!(it.action, Action::InitialDisk { .. })));
     *actions = disks;
 }
 
-/// Writes the inferred fields into the scenario's actions, so that its link states them explicitly.
+/// Writes the inferred fields into the scenario's actions, so that they appear explicitly in the
+/// link.
 pub(crate) fn complete(scenario: &mut Scenario) {
     let complete_run = |setup: &Setup, actions: &mut Vec<Scheduled>| {
         let mut disks = disks_of(setup, actions);
@@ -82,7 +82,7 @@ fn runs(scenario: &Scenario) -> impl Iterator<Item = (&Setup, &[Scheduled])> {
 
 quorate_proto::phrases! {
     UNREACHABLE =
-        "unreachable initial state (to show it anyway, add “unchecked” after the disk)",
-        "初始状态不可达（如仍要显示，请在磁盘内容后加上 unchecked）";
+        "unreachable initial state (to use it anyway, add “unchecked” after the disk contents)",
+        "初始状态不可达（如仍要使用，请在磁盘内容后加上 unchecked）";
     UNREACHABLE_WARNING = "unreachable initial state", "初始状态不可达";
 }

@@ -1,5 +1,5 @@
-//! The model behind the initial state editor: a table with one row per node, which converts to and
-//! from the protocol's disk notation.
+//! The data model of the initial state editor: a table with one row per node. The table converts to
+//! and from the protocol's disk notation.
 
 use quorate_proto::initial::{
     DiskField, DiskForm, DiskLocation, DiskProblem, ENTRIES_MAX, FieldKind, NUMBER_MAX, by_node,
@@ -34,7 +34,8 @@ pub struct DiskRow {
 pub struct StateCheck {
     /// The rows, with the inferred fields filled in.
     pub completed: Vec<DiskRow>,
-    /// The syntax errors in the cells. If there are none, the reasons why the state is unreachable.
+    /// The syntax errors in the cells or, if the syntax is valid, the reasons why the state is
+    /// unreachable.
     pub problems: Vec<DiskProblem>,
     /// True if a cell is malformed.
     pub is_malformed: bool,
@@ -86,9 +87,9 @@ impl InitialState {
 }
 
 impl DiskRow {
-    /// Fills the entries from the 0-based position `start` with a list such as `1 1 4`, `1,1,4` or
-    /// `1-1-4`. A list that is too long is truncated to one entry more than the limit, so that
-    /// [`InitialState::check`] reports the error.
+    /// Pastes a list such as `1 1 4`, `1,1,4` or `1-1-4` into the log, starting at the 0-based
+    /// position `start`. An oversized list is truncated to one entry past the limit, so that
+    /// [`InitialState::check`] still reports the error.
     pub fn paste(&mut self, start: usize, text: &str) {
         let is_separator = |it: char| it.is_whitespace() || ",;-|，、".contains(it);
         let cells = text.split(is_separator).filter(|cell| !cell.is_empty());
@@ -121,8 +122,8 @@ impl DiskRow {
         row
     }
 
-    /// Returns a copy of the row with whitespace and trailing empty entries removed, 0 in each gap,
-    /// and exactly one cell per field.
+    /// Returns a normalized copy of the row. Whitespace and trailing empty entries are removed,
+    /// gaps are filled with 0, and each field has exactly one cell.
     fn normalized(&self, form: &DiskForm) -> Self {
         let last = self.entries.iter().rposition(|cell| !cell.trim().is_empty());
         let count = last.filter(|_| form.log.is_some()).map_or(0, |last| last + 1);
@@ -213,14 +214,14 @@ fn expected_syntax(
 
 quorate_proto::phrases! {
     TOO_LONG(node, max) =
-        "{node}'s log has more than {max} entries", "{node} 的日志超过了 {max} 条";
+        "{node}'s log has more than {max} entries", "{node} 的日志条目数超过了 {max}";
     INVALID_ENTRY(node, position, max) =
         "{node}'s entry {position} must be a whole number up to {max}",
         "{node} 的第 {position} 个条目必须是不超过 {max} 的整数";
     INVALID_FIELD(node, field, expected) =
         "{node}'s field “{field}” must be {expected}", "{node} 的“{field}”必须是{expected}";
     MISSING_FIELD(node, field, given) =
-        "{node}'s field “{field}” is required together with “{given}”",
+        "{node}'s field “{field}” is required when “{given}” is set",
         "{node} 的“{field}”和“{given}”必须同时填写";
     NUMBER = "a whole number up to 1000000", "不超过 1000000 的整数";
     POSITIVE_NUMBER = "a whole number from 1 to 1000000", "不超过 1000000 的正整数";

@@ -24,15 +24,15 @@ macro_rules! keywords {
 }
 
 keywords! {
-    /// The heading of a step.
+    /// The heading of a lesson step.
     Heading = "heading",
-    /// The text of a step.
+    /// The narration of a lesson step.
     Say = "say",
-    /// The node or client that a step points to.
+    /// The node or client that a step highlights.
     About = "about",
-    /// A condition that triggers a step. It replaces the step's time.
+    /// A condition that triggers a step, used instead of the step's timestamp.
     When = "when",
-    /// The view that a lesson opens: `logs`.
+    /// The panel to open when the lesson starts. The only value is `logs`.
     Show = "show",
     /// A scripted action for the user to perform.
     Do = "do",
@@ -44,7 +44,7 @@ keywords! {
     Wrong = "wrong",
     /// The explanation for the preceding answer, action or goal.
     Because = "because",
-    /// The condition that solves an exercise.
+    /// An exercise's success condition.
     Goal = "goal",
     /// The label for the next goal clause.
     Label = "label",
@@ -63,8 +63,8 @@ keywords! {
 }
 
 impl Keyword {
-    /// Returns the keyword of an entry that starts with these two words. A keyword must follow a
-    /// time: in `set limit 3`, `limit` is a parameter name.
+    /// Returns the annotation keyword of an entry, given its first two words. A keyword must follow
+    /// a timestamp. For example, `limit` in `set limit 3` is a parameter name.
     pub(crate) fn of_entry(first: &str, second: &str) -> Option<Self> {
         let keyword = Self::ALL.iter().copied().find(|keyword| keyword.id() == second);
         keyword.filter(|_| first.starts_with(char::is_numeric))

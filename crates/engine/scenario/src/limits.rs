@@ -1,4 +1,4 @@
-//! Scenario size limits, which keep any input from freezing the web app.
+//! Scenario size limits, which prevent oversized input from freezing the web app.
 
 use quorate_proto::time::SECOND;
 use quorate_proto::{AnyProtocol, Tick};
@@ -30,7 +30,7 @@ pub const ANNOTATIONS_MAX: usize = 50;
 pub const ANNOTATION_CHARACTERS_MAX: usize = 300;
 
 /// Returns the maximum cluster size for a protocol. Epidemic protocols can exceed [`NODES_MAX`]
-/// because they have an aggregate view.
+/// because they support the grid view for large clusters.
 #[must_use]
 pub fn nodes_max(protocol: &dyn AnyProtocol) -> u16 {
     let max = *protocol.meta().nodes.end();

@@ -1,4 +1,4 @@
-//! The cause of a parse error and the advice on fixing it.
+//! The cause of a parse error and its suggested fix.
 
 use quorate_proto::{Language, Phrase, Text};
 
@@ -13,9 +13,9 @@ pub struct Problem {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Cause {
-    /// A value of this kind is malformed or missing.
+    /// A malformed or missing value. The phrase is the kind of value.
     Invalid(&'static Phrase<0>),
-    /// A name of this kind is unknown or missing.
+    /// An unknown or missing name. The phrase is the kind of name.
     Unknown(&'static Phrase<0>),
     /// A description that is followed by the offending input.
     Quoting(&'static Phrase<0>),
@@ -26,26 +26,28 @@ enum Cause {
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Help {
     Text(Box<Text>),
-    /// A noun phrase for a requirement that the setup must meet.
+    /// A requirement that the configuration must meet, written as a noun phrase.
     Requirement(Box<Text>),
     /// The name that was given, and the valid names.
     Choices(String, Vec<&'static str>),
 }
 
 impl Problem {
-    /// A malformed or missing value. `noun` names its kind, such as "time".
+    /// Creates a problem for a malformed or missing value. `noun` is the kind of value, such as
+    /// "time".
     #[must_use]
     pub fn invalid(noun: &'static Phrase<0>, help: Text) -> Self {
         Self::new(Cause::Invalid(noun), help)
     }
 
-    /// An unknown or missing name. `noun` names its kind, such as "node".
+    /// Creates a problem for an unknown or missing name. `noun` is the kind of name, such as
+    /// "node".
     #[must_use]
     pub fn unknown(noun: &'static Phrase<0>, help: Text) -> Self {
         Self::new(Cause::Unknown(noun), help)
     }
 
-    /// A name that is not among `choices`. The help text suggests similar names.
+    /// Creates a problem for a name that is not in `choices`. The help text suggests similar names.
     #[must_use]
     pub fn not_among(
         noun: &'static Phrase<0>,
@@ -58,19 +60,20 @@ impl Problem {
         }
     }
 
-    /// A problem whose description is followed by the offending input.
+    /// Creates a problem whose description is followed by the offending input.
     #[must_use]
     pub fn quoting(cause: &'static Phrase<0>, help: Text) -> Self {
         Self::new(Cause::Quoting(cause), help)
     }
 
-    /// A problem whose description does not need the offending input.
+    /// Creates a problem whose description does not quote the input.
     #[must_use]
     pub fn stated(cause: &'static Phrase<0>, help: Text) -> Self {
         Self::new(Cause::Stated(cause), help)
     }
 
-    /// Settings or initial disks that do not meet a requirement, such as "W no larger than N".
+    /// Creates a problem for settings or initial disks that violate a requirement, such as "W no
+    /// larger than N".
     #[must_use]
     pub fn unmet(requirement: Text) -> Self {
         Self {
@@ -83,7 +86,8 @@ impl Problem {
         Self { cause, help: Help::Text(Box::new(help)) }
     }
 
-    /// Describes the cause. `input` is the offending text, or empty if it is missing.
+    /// Describes the cause. `input` is the offending text, or an empty string if the expected input
+    /// is missing.
     #[must_use]
     pub fn cause(&self, input: &str, language: Language) -> String {
         let text = match self.cause {
@@ -98,7 +102,7 @@ impl Problem {
         format!("{}“{input}”", text.render(language))
     }
 
-    /// Describes the fix.
+    /// Describes the suggested fix.
     #[must_use]
     pub fn help(&self, language: Language) -> String {
         match &self.help {

@@ -1,4 +1,4 @@
-//! How roles and messages are drawn.
+//! The visual styles of roles and messages.
 
 use crate::text::Phrase;
 
@@ -28,7 +28,8 @@ pub enum Tone {
 pub enum Shape {
     /// One plain ring.
     Ring,
-    /// A heavy ring. With [`Tone::Lead`], the solid, crowned disc of a leader or coordinator.
+    /// A thick ring. With [`Tone::Lead`], it is drawn as a solid disc with a crown, to mark a
+    /// leader or coordinator.
     DoubleRing,
     /// A dashed ring.
     DashedRing,

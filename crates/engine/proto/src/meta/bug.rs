@@ -1,8 +1,8 @@
-//! Known bugs that a scenario can enable.
+//! Injectable bugs that a scenario can enable.
 
 use crate::text::Phrase;
 
-/// A known implementation mistake that disables one rule at one call site.
+/// An injectable bug: a common implementation mistake that disables one rule at a single call site.
 #[derive(Debug)]
 pub struct Bug {
     /// The ID used in links and the CLI, such as `r1`.
@@ -11,16 +11,16 @@ pub struct Bug {
     pub description: &'static Phrase<0>,
     /// The IDs of the properties that the bug violates.
     pub breaks: &'static [&'static str],
-    /// A script that triggers the violation. With the bug disabled, the same script violates no
-    /// property.
+    /// A script that triggers the violation. With the bug disabled, the same script satisfies all
+    /// properties.
     pub script: &'static str,
-    /// Where the bug was found or described.
+    /// The source that reported or described the bug.
     pub source: &'static str,
 }
 
 /// Declares a protocol's bugs and lists them in `BUGS`. Use it at most once per module.
 ///
-/// Each entry has a constant for its index, an ID, the violated properties, a source, and a
+/// Each entry consists of an index constant, an ID, the violated properties, a source, and a
 /// description in English and Chinese. The script that triggers the bug is loaded from
 /// `scripts/ID.script`, relative to the source file.
 ///

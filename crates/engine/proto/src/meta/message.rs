@@ -80,7 +80,7 @@ macro_rules! kinds {
 pub struct Heartbeat {
     /// The kind ID of the heartbeat.
     pub kind: &'static str,
-    /// The kind ID of the response to a heartbeat. The protocol may also use this kind to respond
-    /// to other messages.
+    /// The kind ID of the heartbeat response. The protocol may also use this kind for responses to
+    /// other messages.
     pub response: &'static str,
 }

@@ -26,7 +26,7 @@ pub struct Meta {
     pub id: &'static str,
     /// The display name.
     pub title: &'static Phrase<0>,
-    /// The protocol family, which is also the crate that contains the protocol.
+    /// The protocol family, which is also the name of the protocol's crate.
     pub family: &'static str,
     /// The protocol's purpose, in one or two sentences.
     pub summary: &'static Phrase<0>,
@@ -46,11 +46,12 @@ pub struct Meta {
     pub parameters: &'static [Parameter],
     /// The message kinds, indexed by [`Message::kind`](crate::Message::kind). Append-only.
     pub kinds: &'static [Kind],
-    /// The message kinds that form heartbeat and response pairs.
+    /// The pairs of heartbeat and heartbeat response message kinds.
     pub heartbeats: &'static [Heartbeat],
     /// The timer kinds, indexed by [`TimerCode::kind`]. Append-only.
     pub timers: &'static [TimerInfo],
-    /// The notice kinds, indexed by [`Delivered::Notice`](crate::Delivered::Notice). Append-only.
+    /// The kinds of protocol notification, indexed by
+    /// [`Delivered::Notice`](crate::Delivered::Notice). Append-only.
     pub notices: &'static [NoticeInfo],
     /// The admin commands, indexed by [`AdminCommand`](crate::AdminCommand). Append-only.
     pub admin_commands: &'static [AdminCommandInfo],
@@ -58,7 +59,7 @@ pub struct Meta {
     pub roles: &'static [&'static Role],
     /// The rules that handlers may cite.
     pub rules: &'static [&'static RuleInfo],
-    /// The known bugs, each of which disables one rule. Append-only.
+    /// The injectable bugs, each of which disables one rule. Append-only.
     pub bugs: &'static [Bug],
     /// The built-in examples.
     pub examples: &'static [Example],
@@ -86,8 +87,8 @@ pub enum Transport {
     /// A reliable FIFO connection. When it breaks, messages in flight are lost and both ends are
     /// notified. The next send reconnects, or reports a failure to the sender.
     Stream,
-    /// A shared medium. A broadcast reaches all nodes simultaneously, but each node may lose it
-    /// independently.
+    /// A shared medium. A broadcast reaches all nodes simultaneously, but loss is independent for
+    /// each receiver.
     Broadcast,
 }
 
@@ -96,7 +97,7 @@ pub enum Transport {
 pub enum Service {
     /// Every request gets a response. The client retries until it receives one.
     RequestResponse,
-    /// The run decides a single value, which every client receives as its response.
+    /// The cluster decides a single value, which every client receives as its response.
     SingleDecision,
     /// Requests are fire-and-forget.
     FireAndForget,
@@ -111,7 +112,7 @@ pub enum Recipients {
     All,
 }
 
-/// The metadata of a notice kind.
+/// The metadata of a kind of protocol notification.
 #[derive(Debug)]
 pub struct NoticeInfo {
     /// The ID used in traces.
@@ -129,7 +130,7 @@ pub struct AdminCommandInfo {
     pub label: &'static Phrase<0>,
     /// True if the command takes a node as its argument.
     pub takes_node: bool,
-    /// True if the command overrides the protocol and can violate its safety properties.
+    /// True if the command bypasses the protocol's checks and can violate its safety properties.
     pub is_unsafe: bool,
 }
 

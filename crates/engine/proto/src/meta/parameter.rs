@@ -26,7 +26,7 @@ pub struct Parameter {
 }
 
 impl Parameter {
-    /// Marks the parameter as unchangeable during a run.
+    /// Marks the parameter as fixed for the duration of a run.
     #[must_use]
     pub const fn fixed(mut self) -> Self {
         self.is_fixed = true;

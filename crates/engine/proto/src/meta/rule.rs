@@ -6,7 +6,7 @@ use crate::text::{Argument, Phrase, Template, Text};
 /// A named protocol rule and its source.
 #[derive(PartialEq, Eq, Debug)]
 pub struct RuleInfo {
-    /// The name of the rule's static, which is also its ID in traces.
+    /// The name of the rule's `static` item, which is also its ID in traces.
     pub id: &'static str,
     /// The paper and section that define the rule.
     pub source: &'static str,
@@ -56,7 +56,7 @@ impl<const N: usize> Rule<N> {
 pub enum Mark {
     /// A node became leader.
     Election,
-    /// A node became leader while another node still considers itself the leader.
+    /// A node became leader while another node still considered itself the leader.
     TwoLeaders,
     /// A value was committed.
     Commit,
@@ -64,7 +64,7 @@ pub enum Mark {
     Rollback,
     /// A fault or another user action.
     Fault,
-    /// A loop started or completed an iteration.
+    /// An iteration of a cycle in a liveness counterexample started or ended.
     Iteration,
     /// A property was violated.
     Violation,

@@ -88,6 +88,6 @@ macro_rules! timers {
 pub struct TimerCode {
     /// Index into [`Meta::timers`](crate::Meta::timers).
     pub kind: u8,
-    /// The peer or slot, or 0 if the kind has only one timer.
+    /// The index of the peer or slot, or 0 if there is only one timer of this kind.
     pub subject: u16,
 }

@@ -1,4 +1,4 @@
-//! Describes the actions that identify messages by a pattern.
+//! Describes the actions that select messages by pattern.
 
 use quorate_proto::{Argument, Phrase, Text};
 use quorate_sim::{MessageFault, MessagePattern, MessageRule, MessageSelector, Selection};
@@ -79,16 +79,16 @@ quorate_proto::phrases! {
         "Delay {which} ({kind}) from {from} to {to} by {duration}",
         "将 {from} 发给 {to} 的{which}（{kind}）延迟 {duration}";
     DELIVER_NTH(position, kind, from, to) =
-        "Deliver the message at position {position} ({kind}) from {from} to {to}",
+        "Deliver in-flight message #{position} ({kind}) from {from} to {to}",
         "投递 {from} 发给 {to} 的第 {position} 条在途消息（{kind}）";
     DROP_NTH(position, kind, from, to) =
-        "Drop the message at position {position} ({kind}) from {from} to {to}",
+        "Drop in-flight message #{position} ({kind}) from {from} to {to}",
         "丢弃 {from} 发给 {to} 的第 {position} 条在途消息（{kind}）";
     DUPLICATE_NTH(position, kind, from, to) =
-        "Duplicate the message at position {position} ({kind}) from {from} to {to}",
+        "Duplicate in-flight message #{position} ({kind}) from {from} to {to}",
         "复制 {from} 发给 {to} 的第 {position} 条在途消息（{kind}）";
     DELAY_NTH(position, kind, from, to, duration) =
-        "Delay the message at position {position} ({kind}) from {from} to {to} by {duration}",
+        "Delay in-flight message #{position} ({kind}) from {from} to {to} by {duration}",
         "将 {from} 发给 {to} 的第 {position} 条在途消息（{kind}）延迟 {duration}";
     DROP_NEXT(count, kind, from, to) =
         "Drop the next {count} messages ({kind}) from {from} to {to}",

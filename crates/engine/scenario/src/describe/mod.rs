@@ -201,7 +201,7 @@ fn bug(index: usize, meta: &Meta) -> Argument {
     Argument::Literal(meta.bugs.get(index).map_or("", |bug| bug.id))
 }
 
-/// Formats a parameter value for display, with its unit or by name.
+/// Formats a parameter value for display, as a number with its unit or as the name of a choice.
 #[must_use]
 pub fn parameter_value(parameter: &Parameter, value: u32) -> Argument {
     let chosen = value.saturating_sub(*parameter.range.start());
@@ -278,13 +278,13 @@ quorate_proto::phrases! {
         "{left} 与 {right} 之间的丢包率变为 {rate}";
     ONE_WAY_LOSS(left, right, rate) =
         "{rate} of the messages from {left} to {right} are now lost",
-        "{left} 发往 {right} 的丢包率变为 {rate}";
+        "从 {left} 到 {right} 的丢包率变为 {rate}";
     LINK_LOSS_RESET(left, right) =
         "The loss rate between {left} and {right} returns to normal",
         "{left} 与 {right} 之间的丢包率恢复正常";
     ONE_WAY_LOSS_RESET(left, right) =
         "The loss rate from {left} to {right} returns to normal",
-        "{left} 发往 {right} 的丢包率恢复正常";
+        "从 {left} 到 {right} 的丢包率恢复正常";
     MANUAL =
         "Manual delivery is on: messages wait and timers are suspended",
         "开启手动投递：消息等待投递，定时器暂停";
@@ -339,7 +339,8 @@ quorate_proto::phrases! {
     DELAYS(min, max) = "Messages now take {min} to {max}", "消息延迟变为 {min} 至 {max}";
     LOSS(share) = "Message loss is now {share}", "丢包率变为 {share}";
     DUPLICATION(share) = "{share} of messages are now duplicated", "消息重复率变为 {share}";
-    TAIL(share) = "{share} of messages are now slow", "长尾延迟的消息占比变为 {share}";
+    TAIL(share) =
+        "{share} of messages now have high tail latency", "长尾延迟的消息占比变为 {share}";
     ORDERED_LINKS = "Links now deliver messages in order", "链路改为按序送达消息";
     UNORDERED_LINKS = "Messages can now be reordered", "消息现在可能乱序到达";
     DATAGRAMS = "The network switches to the datagram transport", "传输方式改为数据报";
@@ -351,7 +352,7 @@ quorate_proto::phrases! {
     CLOCK_AHEAD(node, span) =
         "{node}'s clock jumps forward by {span}", "{node} 的时钟向前跳变 {span}";
     CLOCK_BACK(node, span) = "{node}'s clock jumps back by {span}", "{node} 的时钟回拨 {span}";
-    DISK_HEALTHY(node) = "{node}'s disk works normally", "{node} 的磁盘恢复正常";
+    DISK_HEALTHY(node) = "{node}'s disk returns to normal", "{node} 的磁盘恢复正常";
     DISK_LOSES_WRITES(node) = "{node}'s disk now acknowledges writes without persisting them",
         "{node} 的磁盘现在会谎报写入已落盘";
     DISK_STALLED(node) = "{node}'s disk stalls", "{node} 的磁盘卡住，写入无法完成";
@@ -368,5 +369,5 @@ quorate_proto::phrases! {
         "{node} starts with the given durable state", "{node} 以给定的持久化状态启动";
     CHOICE(node, choice) = "{node}'s next random choice returns {choice}",
         "{node} 的下一次随机选择结果固定为 {choice}";
-    LOOP_START = "A loop without progress begins", "开始一段没有进展的循环";
+    LOOP_START = "A non-progress cycle begins", "系统进入无法取得进展的循环";
 }

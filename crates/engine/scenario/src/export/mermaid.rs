@@ -12,8 +12,8 @@ quorate_proto::phrases! {
     MORE(count) = "… and {count} more messages", "……还有 {count} 条消息";
 }
 
-/// The maximum diagram length in UTF-16 code units. Mermaid rejects diagrams longer than 50,000,
-/// and the last 200 are reserved for the final note.
+/// The maximum diagram length in UTF-16 code units. Mermaid's limit is 50,000, of which 200 are
+/// reserved for the final note.
 const LENGTH_MAX: usize = 49_800;
 
 /// Options for a sequence diagram.
@@ -23,7 +23,7 @@ pub struct SequenceOptions {
     pub from: Tick,
     /// The maximum number of messages.
     pub messages_max: usize,
-    /// The message kinds to omit, as for [`MessageFilter`].
+    /// The message kinds to omit, as a bit mask (see [`MessageFilter`]).
     pub hidden_kinds: u64,
     /// The language of the labels.
     pub language: Language,
@@ -72,7 +72,7 @@ struct Diagram<'a> {
     hidden: MessageFilter,
     participants: SortedSet<NodeId>,
     lines: Vec<Line>,
-    /// The length so far, or [`LENGTH_MAX`] once a line has failed to fit.
+    /// The length so far. It is set to [`LENGTH_MAX`] as soon as a line does not fit.
     length: usize,
     messages: usize,
 }

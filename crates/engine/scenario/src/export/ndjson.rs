@@ -1,9 +1,9 @@
-//! Exports a trace as NDJSON, one event per line, for scripts and graders.
+//! Exports a trace as NDJSON, one event per line, for external tools and autograders.
 //!
 //! Every line has `t` (microseconds), `seq` (the 1-based event number), `node` (or null) and
-//! `kind`. `cause` is the number of the event that caused this one. The other keys depend on
-//! `kind`. `arrives` is null for a message that waits for manual delivery. Keys may be added
-//! but are never renamed.
+//! `kind`. `cause` is the `seq` of the event that caused this event. The other keys depend on
+//! `kind`. `arrives` is null for a message that is awaiting manual delivery. Keys may be added but
+//! are never renamed.
 
 use quorate_proto::{Delivered, Delivery, Language, Meta, Property, Subject, Tick};
 use quorate_sim::{Event, EventKind, Lost, MessageId, Packet, Sent};

@@ -1,4 +1,4 @@
-//! Parses the entries after the header, each a time followed by an action.
+//! Parses the entries after the header. Each entry is a timestamp followed by an action.
 
 use quorate_proto::{AdminCommand, AnyProtocol, Key, NodeId, Operation, Phrase};
 use quorate_sim::{Action, DiskMode, Group, NetworkChange, Scheduled, Setup, Timestamp};
@@ -21,7 +21,7 @@ use crate::token::{Token, tokens};
 enum Verb {
     /// Takes one group of nodes.
     Nodes(fn(Group) -> Action),
-    /// Takes messages in flight, or a rule for future messages.
+    /// Takes a selection of in-flight messages, or a rule for future messages.
     Message(MessageVerb),
     Crash,
     Cut,
@@ -47,7 +47,7 @@ enum Verb {
     Init,
 }
 
-/// All action verbs. A client name or `end` can also follow a time.
+/// All action verbs. A timestamp can also be followed by a client name or `end`.
 const VERBS: [(&str, Verb); 30] = [
     ("crash", Verb::Crash),
     ("start", Verb::Nodes(Action::Start)),
@@ -107,13 +107,13 @@ pub(crate) const DISKS: [(&str, DiskMode); 5] = [
     ("keeptail", DiskMode::KeepsTail),
 ];
 
-/// Parses the entries for one run or for both runs of a comparison.
+/// Parses the entries of a single run, or of both runs in a comparison.
 pub(super) struct EntryParser {
     first: ActionParser,
     second: Option<ActionParser>,
 }
 
-/// `first` and `second` prefix an action that applies to only one run.
+/// The prefixes `first` and `second` restrict an action to one run of a comparison.
 pub(crate) const FIRST: &str = "first";
 pub(crate) const SECOND: &str = "second";
 
@@ -177,7 +177,7 @@ impl EntryParser {
     }
 }
 
-/// Parses a single action, without a time, for the given setup.
+/// Parses a single action, without a timestamp, for the given setup.
 ///
 /// # Errors
 /// Returns the first parse error.
@@ -195,7 +195,7 @@ pub(super) struct ActionParser {
 }
 
 impl ActionParser {
-    /// Parses the rest of an entry after its time.
+    /// Parses the rest of an entry after its timestamp.
     fn read(
         &self,
         time: Token<'_>,
@@ -307,7 +307,8 @@ impl ActionParser {
         Ok(Action::Partition(groups))
     }
 
-    /// Parses two groups, for an action that stores a value for each link between them.
+    /// Parses the two groups of a per-link action, and enforces the limit on the number of links
+    /// between them.
     fn links(&self, words: &mut Cursor<'_, '_>) -> Result<(Group, Group), BoxedError> {
         let links = words.peek();
         let (left, right) = self.sides(words, |left, right| (left, right))?;
@@ -332,7 +333,7 @@ impl ActionParser {
         Ok(Action::LinkLoss { left, right, one_way: words.next_if("oneway").is_some(), loss })
     }
 
-    /// Parses a node's timer or a client's timeout.
+    /// Parses the arguments of `fire`: a node's timer or a client's timeout.
     fn fire(&self, words: &mut Cursor<'_, '_>) -> Result<Action, BoxedError> {
         let client = words.peek().map(|token| self.participant(token, ParticipantKind::Clients));
         if let Some(Ok(client)) = client {
@@ -607,7 +608,7 @@ fn network(words: &mut Cursor<'_, '_>) -> Result<Action, BoxedError> {
     Ok(Action::SetNetwork(change))
 }
 
-/// Returns the error for an invalid initial disk, with an example of the valid notation.
+/// Returns the error for an invalid initial disk, with an example of valid notation.
 fn invalid_disk(protocol: &dyn AnyProtocol) -> Problem {
     let notation = protocol.disk_notation();
     notation.map_or_else(
@@ -639,7 +640,7 @@ fn unknown_disk_mode(word: &str) -> Problem {
     )
 }
 
-/// Parses `on` or `off`. `noun` names the switch in error messages.
+/// Parses `on` or `off`. `noun` describes the setting in error messages.
 fn switch(words: &mut Cursor<'_, '_>, noun: &'static Phrase<0>) -> Result<bool, BoxedError> {
     let invalid = || Problem::invalid(noun, ON_OR_OFF.text());
     let state = words.next(&invalid)?;
@@ -663,9 +664,10 @@ quorate_proto::phrases! {
         "write “first” or “second” after the time to apply the action to one run",
         "在时刻之后加上 first 或 second，可让操作只作用于其中一组模拟";
     TOO_MANY = "too many actions", "操作过多";
-    ACTIONS(max) = "a scenario can have at most {max} actions", "一个场景至多 {max} 个操作";
+    ACTIONS(max) = "a scenario can have at most {max} actions", "一个场景最多只能包含 {max} 个操作";
     TOO_MANY_LINKS = "the action affects too many links", "操作涉及的链路过多";
-    LINK_LIMIT(max) = "it can affect at most {max}", "至多只能涉及 {max} 条链路";
+    LINK_LIMIT(max) =
+        "an action can affect at most {max} links", "一个操作最多只能涉及 {max} 条链路";
     TOO_MANY_GROUPS = "the partition has too many groups", "网络分区的分组过多";
     GROUP_LIMIT(max) = "use at most {max} groups", "至多只能有 {max} 个分组";
     IN_TWO_GROUPS(node) = "{node} is in more than one group", "{node} 出现在多个分组中";
@@ -702,7 +704,7 @@ quorate_proto::phrases! {
     NETWORK_SETTING = "network setting", "网络设置";
     INITIAL_DISK = "initial disk", "初始磁盘";
     DISK_HELP(example, notation) =
-        "write it like {example} ({notation})", "写法如 {example}（{notation}）";
+        "for example, write {example} ({notation})", "写法如 {example}（{notation}）";
     NO_INITIAL_DISKS = "this protocol does not support initial disks", "该协议不支持初始磁盘";
     REMOVE_INIT = "remove the “init” action", "请删除 init 操作";
 }

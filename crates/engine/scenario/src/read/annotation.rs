@@ -1,7 +1,8 @@
 //! Annotations: free text embedded in a scenario.
 //!
-//! An annotation can contain any character, but links allow only a few, and scripts reserve `#` and
-//! `~`. Both syntaxes therefore escape a byte as `_` followed by two hexadecimal digits.
+//! An annotation can contain any character, but links allow only a small character set, and scripts
+//! reserve `#` and `~`. Both syntaxes therefore escape a byte as `_` followed by two hexadecimal
+//! digits.
 
 use quorate_sim::Timestamp;
 
@@ -83,11 +84,12 @@ fn unescaped(token: Token<'_>) -> Result<String, BoxedError> {
 
 quorate_proto::phrases! {
     TEXT = "annotation text", "注释文本";
-    ADD_TEXT = "write the text after the keyword", "请在关键字之后写上文本";
+    ADD_TEXT = "write the text after the keyword", "请在关键字之后添加文本";
     TOO_MANY = "too many annotations", "注释过多";
-    ANNOTATIONS(max) = "use at most {max} of this kind", "此类注释至多 {max} 条";
+    ANNOTATIONS(max) =
+        "use at most {max} annotations with this keyword", "同一关键字的注释不能超过 {max} 条";
     TOO_LONG = "the annotation is too long", "注释过长";
-    CHARACTERS(max) = "use at most {max} characters", "至多 {max} 个字符";
+    CHARACTERS(max) = "use at most {max} characters", "长度不能超过 {max} 个字符";
     UTF_8 =
         "escapes such as _e9 must form valid UTF-8, and a literal underscore is _5f",
         "_e9 之类的转义必须构成有效的 UTF-8，下划线本身请写作 _5f";

@@ -69,7 +69,7 @@ pub(super) struct Header {
 }
 
 impl Header {
-    /// Parses the protocol name and starts a header.
+    /// Parses the protocol name and creates a header with default options.
     fn parse(
         words: &mut Cursor<'_, '_>,
         protocols: &[&'static dyn AnyProtocol],
@@ -120,8 +120,8 @@ impl Header {
         let position = parameter(token, id, meta)?;
         if let Some(parameter) = meta.parameters.get(position) {
             let value = parameter_value(token, text, parameter)?;
-            // Some parameters use one digit per node. Warn about a leading zero, because dropping
-            // it assigns the other digits to different nodes.
+            // Some parameters encode one digit per node. Warn about a leading zero, because
+            // dropping it shifts the remaining digits to different nodes.
             if value > 0 && text.starts_with('0') && !text.contains('.') {
                 warnings.push(ParseWarning::at(token, LEADING_ZERO.with([value.into()])));
             }
@@ -216,7 +216,7 @@ fn intended_setting(token: Token<'_>, meta: &'static Meta) -> Option<[Argument; 
     }
 }
 
-/// The headers for one run or for both runs of a comparison.
+/// The header of a single run, or the headers of both runs in a comparison.
 pub(super) struct Headers {
     first: Header,
     second: Option<Header>,
@@ -243,7 +243,7 @@ impl Headers {
             if token.text != VERSUS {
                 let header = self.second.as_mut().unwrap_or(&mut self.first);
                 // A misspelled option such as `heartbeat-40` is parsed as the one-letter option `h`
-                // and fails. Report the likely intent instead of that error.
+                // and fails. Suggest the intended option instead of reporting that error.
                 header.option(token, warnings).map_err(|error| {
                     let setting = intended_setting(token, header.setup.protocol.meta());
                     match (setting, intent::missing_time(first_word)) {

@@ -3,7 +3,7 @@
 use super::action::{END, FIRST, SECOND, is_verb, verbs};
 use crate::problem::Problem;
 
-/// The names that other tools use for an action, and an example of that action in a script.
+/// Common synonyms for each action, paired with an example of the action in script syntax.
 const SYNONYMS: [(&str, &str); 14] = [
     ("kill stop down fail shutdown die", "crash A"),
     ("restart recover revive reboot boot up", "start A"),
@@ -39,7 +39,7 @@ pub(super) fn unknown_action(word: &str) -> Problem {
     }
 }
 
-/// Returns a "missing time" error if the first word of a line is an action.
+/// Returns a "missing time" error if `word`, the first word of a line, is an action.
 pub(super) fn missing_time(word: &str) -> Option<Problem> {
     let example = example(word).unwrap_or("crash A");
     is_action(word).then(|| Problem::quoting(&NO_TIME, ADD_TIME.with([example.into()])))

@@ -1,5 +1,5 @@
-//! Parses actions on messages. Such an action either selects messages in flight, by number or by
-//! pattern, or adds a rule for future messages.
+//! Parses actions on messages. Such an action either selects in-flight messages by sequence number
+//! or by pattern, or adds a rule for future messages.
 
 use quorate_sim::{
     Action, Group, MessageFault, MessageId, MessagePattern, MessageRule, MessageSelector,
@@ -44,7 +44,7 @@ impl MessageVerb {
     }
 }
 
-/// True if the next word introduces a rule.
+/// True if the next word starts a rule for future messages (`next` or `every`).
 pub(super) fn starts_rule(words: &Cursor<'_, '_>) -> bool {
     words.peek().is_some_and(|token| matches!(token.text, "next" | "every"))
 }
@@ -111,7 +111,7 @@ impl ActionParser {
         value::message(words.next(&value::invalid_message)?, from?, to?)
     }
 
-    /// Parses the senders, the receivers and an optional kind.
+    /// Parses the senders, the receivers and an optional message kind.
     fn pattern(&self, words: &mut Cursor<'_, '_>) -> Result<MessagePattern, BoxedError> {
         let ends = link(words)?;
         let group = |end: Token<'_>| match end.text {
@@ -159,7 +159,7 @@ fn selection(word: &str) -> Option<Selection> {
     }
 }
 
-/// Splits the next word into its sender and its receiver.
+/// Splits the next word, such as `A-B`, into a sender and a receiver.
 fn link<'a>(words: &mut Cursor<'_, 'a>) -> Result<[Token<'a>; 2], BoxedError> {
     let invalid = || Problem::invalid(&LINK, LINK_HELP.text());
     let link = words.next(&invalid)?;

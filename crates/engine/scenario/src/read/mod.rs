@@ -30,7 +30,7 @@ pub use value::{parse_duration, parse_duration_with_unit, parse_stamp};
 
 /// The supported grammar version.
 pub(crate) const VERSION: &str = "1";
-/// The optional first word of a script, followed by the version.
+/// The optional first word of a script. It is followed by the version number.
 pub(crate) const NAME: &str = "quorate";
 
 /// Parses a script or link that has no surrounding URL.
@@ -93,7 +93,7 @@ fn version(words: &mut Cursor<'_, '_>) -> Result<(), BoxedError> {
 }
 
 /// True if the entry continues the header. Options can span several lines, up to the first entry
-/// that starts with a time.
+/// that starts with a timestamp.
 fn is_header_entry(entry: &Entry<'_>) -> bool {
     entry.tokens.first().is_some_and(|token| {
         !token.text.starts_with(|first: char| first.is_ascii_digit()) && !is_verb(token.text)
@@ -105,8 +105,9 @@ quorate_proto::phrases! {
         "the title was shortened to {max} characters", "标题已截短为 {max} 个字符";
     FORMAT_VERSION = "format version", "格式版本";
     VERSION_1 =
-        "this release reads version 1, so the scenario may need a newer Quorate",
-        "当前仅支持版本 1，该场景可能需要更新的 Quorate";
+        "this release supports only version 1, so the scenario may need a newer Quorate release",
+        "当前仅支持格式版本 1，该场景可能需要更高版本的 Quorate";
     COMPRESSED = "compressed links (z…) are not supported", "不支持压缩链接（z…）";
-    NEEDS_NEWER_RELEASE = "the scenario may need a newer Quorate", "该场景可能需要更新的 Quorate";
+    NEEDS_NEWER_RELEASE =
+        "the scenario may need a newer Quorate release", "该场景可能需要更高版本的 Quorate";
 }

@@ -28,7 +28,7 @@ pub fn parse_duration_with_unit(text: &str) -> Option<Tick> {
     parse_decimal(number.trim_end(), unit).filter(|span| *span <= TIME_MAX)
 }
 
-/// Splits a duration into its number and its unit, in ticks.
+/// Splits a duration into its numeric part and the length of its unit in ticks.
 fn split_unit(text: &str) -> Option<(&str, Tick)> {
     let units = [("ms", MILLISECOND), ("us", 1), ("µs", 1), ("s", SECOND), ("min", 60 * SECOND)];
     units.iter().find_map(|(name, unit)| Some((text.strip_suffix(name)?, *unit)))
@@ -120,7 +120,7 @@ pub(super) fn invalid_range() -> Problem {
     Problem::invalid(&RANGE, RANGE_HELP.text())
 }
 
-/// Parses a rate, given per thousand or as a percentage.
+/// Parses a rate, written either in parts per thousand or as a percentage.
 pub(super) fn per_mille(token: Token<'_>, text: &str) -> Result<Ratio, BoxedError> {
     let share =
         text.strip_suffix('%').map_or_else(|| parse_unsigned(text), |it| parse_decimal(it, 10));
@@ -181,7 +181,7 @@ pub(super) fn operation(token: Token<'_>, key: Key) -> Result<Operation, BoxedEr
     read().ok_or_else(|| ScenarioError::at(token, invalid_operation()))
 }
 
-/// The range of valid choice indices.
+/// The range of valid choice indexes.
 const CHOICES: RangeInclusive<u64> = 0..=65_535;
 
 /// Parses the option index of a `choose` action.
@@ -271,7 +271,7 @@ pub(super) fn unknown_bug(id: &str, meta: &'static Meta) -> Problem {
     Problem::not_among(&BUG, id, &mut meta.bugs.iter().map(|bug| bug.id))
 }
 
-/// Parses a timer ID and its optional subject.
+/// Parses a timer ID, optionally followed by a peer or slot index.
 pub(super) fn timer(token: Token<'_>, meta: &'static Meta) -> Result<TimerCode, BoxedError> {
     let kind = |id: &str| {
         let position = meta.timers.iter().position(|candidate| candidate.id == id)?;
@@ -311,16 +311,16 @@ quorate_proto::phrases! {
     NUMBER(min, max) = "use an integer from {min} to {max}", "请使用 {min} 到 {max} 之间的整数";
     TIME = "time", "时刻";
     RATE_HELP =
-        "write a percentage such as 5% or 0.5%, or a rate per thousand from 0 to 1000",
-        "请写百分数（如 5%、0.5%）或 0 到 1000 之间的千分数";
+        "write a percentage such as 5% or 0.5%, or parts per thousand from 0 to 1000",
+        "请使用百分数（如 5%、0.5%）或 0 到 1000 之间的千分数";
     TIME_HELP =
         "write a time such as 400ms, 2s or 1500us, up to one hour",
-        "请写 400ms、2s 或 1500us 这样的时间，不超过一小时";
+        "请使用 400ms、2s、1500us 这样的格式，且不能超过一小时";
     DURATION = "duration", "时长";
     RANGE = "duration range", "时长区间";
     RANGE_HELP =
         "write a minimum and a maximum, such as 10ms-20ms, up to one hour",
-        "请写最小值和最大值（如 10ms-20ms），不超过一小时";
+        "请给出最小值和最大值（如 10ms-20ms），且不能超过一小时";
     OPERATION = "operation", "操作";
     OPERATION_HELP =
         "use S5 (set), A2 (add), G (get), D (delete) or C5_8 (compare-and-set from 5 to 8)",
@@ -328,7 +328,7 @@ quorate_proto::phrases! {
     KEY = "key", "键";
     KEY_HELP =
         "use a lowercase letter followed by up to seven lowercase letters or digits",
-        "键以小写字母开头，其后至多七个小写字母或数字";
+        "键必须以小写字母开头，后面最多跟七个小写字母或数字";
     MESSAGE = "message number", "消息序号";
     MESSAGE_HELP = "messages on each link are numbered from 1", "每条链路上的消息从 1 开始编号";
     PARAMETER = "parameter", "参数";
