@@ -10,7 +10,7 @@ use crate::meta::{TIMERS, model_meta, size_parameter};
 
 quorate_proto::phrases! {
     TITLE = "alternating bit protocol", "交替位协议";
-    DATA = "data values", "可发送的值";
+    DATA = "data values", "不同数据值的个数";
     MESSAGES = "maximum messages in flight", "传输中的消息数上限";
     ACKS = "maximum acknowledgments in flight", "传输中的确认数上限";
 }
@@ -50,7 +50,7 @@ impl Spec for AlternatingBit {
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
 
-    /// One initial state for each combination of the bit and two data values.
+    /// There is one initial state for each combination of the initial bit and two data values.
     fn initial_state_count(size: &dyn Fn(usize) -> u32) -> u32 {
         2 * size(0).pow(2)
     }

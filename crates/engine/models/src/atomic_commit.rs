@@ -3,10 +3,11 @@
 //! of the TLA+ examples.
 //!
 //! The coordinator commits if all participants vote yes. Any process may crash permanently. With
-//! *simple* broadcast ([`Simple`]), the coordinator notifies participants one at a time, so a crash
-//! can leave the rest blocked. With *reliable* broadcast ([`NonBlocking`]), each participant
-//! forwards the decision to all others before applying it. A participant may then abort if no
-//! surviving participant can receive a decision.
+//! simple broadcast ([`Simple`]), the coordinator notifies participants one at a time, so a
+//! coordinator crash can leave the remaining participants blocked. With reliable broadcast
+//! ([`NonBlocking`]), each participant forwards the decision to all other participants before
+//! applying it. A participant can then safely abort if no surviving participant can receive a
+//! decision.
 
 use quorate_proto::{Meta, Property, PropertyReport};
 
@@ -16,7 +17,7 @@ use crate::meta::{TIMERS, model_meta, require, size_parameter};
 quorate_proto::phrases! {
     SIMPLE = "atomic commitment, simple broadcast", "原子提交（简单广播）";
     NON_BLOCKING = "atomic commitment, reliable broadcast", "原子提交（可靠广播）";
-    PARTICIPANTS = "participants", "参与者";
+    PARTICIPANTS = "participants", "参与者数";
 }
 
 quorate_proto::properties! {
@@ -24,11 +25,11 @@ quorate_proto::properties! {
         "no two participants decide differently",
         "不会有两个参与者作出不同决定";
     AC2 = always "AC2" from "ACP_SB":
-        "if any participant commits, all voted yes",
+        "if any participant commits, all participants voted yes",
         "只要有参与者提交，所有参与者就都投了赞成票";
     AC3 = always "AC3" from "ACP_SB":
         "if any participant aborts, some participant voted no or a process crashed",
-        "只要有参与者中止，就一定有反对票或进程宕机";
+        "只要有参与者中止，就一定有参与者投了反对票，或有进程宕机";
 }
 
 /// The outcome of the transaction.
@@ -46,8 +47,8 @@ struct Participant {
     alive: bool,
     decision: Option<Decision>,
     vote_sent: bool,
-    /// At this participant's own index, the decision that it received. At every other index, the
-    /// decision that it forwarded to that participant.
+    /// Indexed by participant. This participant's own element is the decision that it received.
+    /// Every other element is the decision that it forwarded to the corresponding participant.
     forward: Vec<Option<Decision>>,
 }
 
@@ -99,7 +100,7 @@ impl<const RELIABLE: bool> Spec for AtomicCommit<RELIABLE> {
     const META: &'static Meta = if RELIABLE { &NON_BLOCKING_META } else { &SIMPLE_META };
     const PROPERTIES: &'static [Property] = PROPERTIES;
 
-    /// One initial state for each combination of votes.
+    /// There is one initial state for each combination of votes.
     fn initial_state_count(size: &dyn Fn(usize) -> u32) -> u32 {
         1 << size(0)
     }
@@ -253,7 +254,7 @@ impl<const RELIABLE: bool> AtomicCommit<RELIABLE> {
         }
     }
 
-    /// True if no live participant was sent a decision by the coordinator or by a crashed
+    /// True if neither the coordinator nor a crashed participant has sent a decision to a live
     /// participant.
     fn no_decision_deliverable(&self) -> bool {
         let is_alive = |index: usize| self.participants[index].alive;

@@ -1,11 +1,12 @@
 //! Runs a global-state specification as a single node.
 //!
 //! Many specifications have guards that read every participant's state, which a real node cannot
-//! do. Such a specification runs as one node that holds the entire state. The node's timer handler
+//! do. Such a specification runs as one node that stores the entire state. The node's timer handler
 //! chooses a successor state nondeterministically, and the model checker explores every choice.
 //!
 //! Symmetry reduction works by permuting nodes. Each interchangeable participant or value in the
-//! specification (a [`Name`]) is therefore represented by an additional passive node.
+//! specification (called a *name*; see [`Name`]) is therefore represented by an additional passive
+//! node.
 
 use std::cell::Cell;
 use std::convert::Infallible;
@@ -26,8 +27,8 @@ pub trait Spec: Clone + Hash + Debug + 'static {
     const META: &'static Meta;
     /// The model's invariants.
     const PROPERTIES: &'static [Property];
-    /// The number of initial states, one by default. In all methods, `size` returns the value of
-    /// the model parameter with a given index.
+    /// The number of initial states. Defaults to 1. In every method of this trait, `size(i)`
+    /// returns the value of the model parameter at index `i`.
     #[must_use]
     fn initial_state_count(_: &dyn Fn(usize) -> u32) -> u32 {
         1
@@ -36,7 +37,8 @@ pub trait Spec: Clone + Hash + Debug + 'static {
     fn initial_state(state_index: u32, size: &dyn Fn(usize) -> u32) -> Self;
     /// Returns one successor per enabled action.
     fn next(&self, size: &dyn Fn(usize) -> u32) -> Vec<Self>;
-    /// Reports the properties that the state violates or reaches. Does nothing by default.
+    /// Reports the invariants that the state violates and the reachability properties that it
+    /// satisfies. Does nothing by default.
     fn check(&self, _: &dyn Fn(usize) -> u32, _: &mut PropertyReport) {}
     /// Returns the symmetry class of each name. Names in one class are interchangeable. Empty by
     /// default.
@@ -44,9 +46,9 @@ pub trait Spec: Clone + Hash + Debug + 'static {
     fn names(_: &dyn Fn(usize) -> u32) -> Vec<u8> {
         Vec::new()
     }
-    /// Returns the state with the given mapping applied to every name. Any data that is stored per
-    /// name must include that name, so that a permutation yields a different state. The mapping
-    /// need not be injective.
+    /// Returns the state with the given mapping applied to every name. Per-name data must include
+    /// the name itself, so that a permutation yields a different state. The mapping need not be
+    /// injective.
     #[must_use]
     fn renamed(&self, _: &dyn Fn(Name) -> Name) -> Self {
         self.clone()
@@ -56,17 +58,17 @@ pub trait Spec: Clone + Hash + Debug + 'static {
 /// The index of a symmetric participant or value.
 pub type Name = u8;
 
-/// A node of a specification.
+/// A node in the single-node encoding of a specification.
 #[derive(Clone, Hash, Debug)]
 pub enum SpecNode<S> {
-    /// The first node holds the state.
+    /// The first node, which stores the state.
     State(Rc<S>, SuccessorCache<S>),
     /// Every other node represents one name. The field is the name's symmetry class.
     Name(u8),
 }
 
 impl<S: Spec> SpecNode<S> {
-    /// The state, if this node holds it.
+    /// Returns the specification's state, or `None` for a passive node.
     pub fn state(&self) -> Option<&S> {
         match self {
             Self::State(state, _) => Some(state),
@@ -110,7 +112,7 @@ impl TimerKind for Next {
     }
 }
 
-/// Returns the number of nodes: one that holds the state, and one per name.
+/// Returns the number of nodes: the state node, plus one passive node per name.
 #[must_use]
 pub fn nodes<S: Spec>(parameters: &Parameters) -> u16 {
     1 + S::names(&|index| parameters.get(index)).len() as u16

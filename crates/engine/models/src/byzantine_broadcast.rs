@@ -3,10 +3,10 @@
 //! module `bcastByz` of the TLA+ examples.
 //!
 //! Messages are unsigned, so faulty processes can equivocate. If fewer than a third of the
-//! processes are faulty (`n > 3t`), counting echoes can replace signatures. A process echoes when
-//! it receives the broadcast or `n - 2t` echoes, at least one of which must come from a correct
-//! process. It accepts after `n - t` echoes, which ensures that all correct processes eventually
-//! accept. Faulty processes alone cannot reach either threshold.
+//! processes are faulty (`n > 3t`), counting echoes can replace signatures. A process sends an echo
+//! when it receives the broadcast or `n - 2t` echoes, at least one of which must come from a
+//! correct process. It accepts the broadcast after receiving `n - t` echoes, which ensures that all
+//! correct processes eventually accept it. Faulty processes alone cannot reach either threshold.
 //!
 //! The broadcaster is not modeled: the initial state determines which processes received its
 //! message. Faulty processes take no steps, and their echoes can be received at any time.
@@ -18,7 +18,7 @@ use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
 quorate_proto::phrases! {
     TITLE = "Byzantine reliable broadcast", "拜占庭可靠广播";
-    PROCESSES = "processes", "进程";
+    PROCESSES = "processes", "进程数";
     FAULTY_MAX = "maximum faulty processes tolerated", "可容忍的故障进程数";
     FAULTY = "actual faulty processes", "实际的故障进程数";
     BROADCAST_SENT = "processes may have received the broadcast", "进程可能已收到广播";
@@ -26,10 +26,10 @@ quorate_proto::phrases! {
 
 quorate_proto::properties! {
     UNFORG = always "Unforg" from "bcastByz":
-        "without a broadcast, no correct process accepts",
-        "没有广播时，正确进程都不会接受消息";
+        "if no message was broadcast, no correct process accepts one",
+        "如果没有发生广播，任何正确进程都不会接受消息";
     ACCEPTED = sometimes "Accepted" from "bcastByz: CorrLtl":
-        "all correct processes accept",
+        "all correct processes accept the message",
         "所有正确进程都接受了消息";
 }
 
@@ -78,7 +78,7 @@ impl Spec for ByzantineBroadcast {
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
 
-    /// One initial state for each choice of faulty processes and initial recipients.
+    /// There is one initial state for each choice of faulty processes and initial recipients.
     fn initial_state_count(size: &dyn Fn(usize) -> u32) -> u32 {
         honest(size).count() as u32 * recipient_set_count(size)
     }
@@ -136,7 +136,8 @@ impl ByzantineBroadcast {
         self.honest >> process & 1 == 1
     }
 
-    /// Adds the steps in which a process receives a subset of the available echoes and reacts.
+    /// Adds the transitions in which a process receives a subset of the available echoes and
+    /// updates its state.
     fn receive_echoes(
         &self,
         process: usize,
@@ -173,7 +174,7 @@ impl ByzantineBroadcast {
     }
 }
 
-/// Returns all subsets, including the empty and the full set.
+/// Returns all subsets of `all`, including the empty set and `all` itself.
 fn subsets(all: Processes) -> impl Iterator<Item = Processes> {
     let mut next = Some(0);
     std::iter::from_fn(move || {

@@ -14,8 +14,8 @@ use crate::board::Next;
 use crate::meta::{SUMMARY, TIMERS, model_meta, placeholder_view, require, size_parameter};
 
 quorate_proto::phrases! {
-    TITLE = "ring leader election", "环形选举";
-    NODE_COUNT = "nodes", "节点";
+    TITLE = "ring leader election", "环上的 Leader 选举";
+    NODE_COUNT = "nodes", "节点数";
     IDENTITY = "ID", "ID";
 }
 

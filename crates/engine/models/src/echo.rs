@@ -18,7 +18,7 @@ use crate::meta::{SUMMARY, TIMERS, model_meta, placeholder_view, require, size_p
 
 quorate_proto::phrases! {
     TITLE = "echo algorithm", "回声算法";
-    NODE_COUNT = "nodes", "节点";
+    NODE_COUNT = "nodes", "节点数";
     WAVE = "wave", "探测消息";
     CHILD = "child", "子节点";
 }
@@ -26,7 +26,7 @@ quorate_proto::phrases! {
 quorate_proto::properties! {
     PARENT_CHILD = always "ParentChild" from "Echo":
         "parent and child pointers are consistent",
-        "父子节点的记录相互一致";
+        "父节点指针与子节点指针相互一致";
 }
 
 /// A message.

@@ -1,9 +1,10 @@
 //! # Reference models
 //!
-//! These models validate the model checker against published results. Each was specified elsewhere,
-//! checked with TLC or another tool (some also by a second, independent search), and published with
-//! its state count and search depth. Quorate must reproduce those numbers exactly, at every size,
-//! both natively and in WebAssembly. Any difference is a bug in the checker or the model.
+//! These models validate the model checker against published results. Each one is a third-party
+//! specification that was checked with TLC or another tool and published with its state count and
+//! search depth. Some results were also confirmed by a second, independent search. Quorate must
+//! reproduce those numbers exactly, at every model size, both natively and in WebAssembly. Any
+//! difference is a bug in the checker or the model.
 //!
 //! A specification is encoded in one of two ways. If participants read only their own state and
 //! messages, they become nodes and their spontaneous actions become timers ([`two_phase`],
@@ -13,11 +14,11 @@
 //! Some published counts use symmetry reduction. The checker permutes nodes, so interchangeable
 //! participants and values are represented as nodes even in the single-node encoding. Some
 //! specifications are finite only under a state constraint. As in the original specifications,
-//! states outside the constraint are neither counted nor expanded.
+//! states that violate the constraint are neither counted nor expanded.
 //!
-//! An action whose guard is false is not a transition. So that the number of generated states also
-//! matches, nodes *decline* ([`Cx::decline`](quorate_proto::Cx::decline)) any input for which the
-//! specification enables no action.
+//! An action whose guard is false is not a transition. Nodes therefore decline
+//! ([`Cx::decline`](quorate_proto::Cx::decline)) any input for which the specification enables no
+//! action. This makes the number of generated states match as well.
 //!
 //! The models are not implementations, so they do not appear in the protocol catalog.
 
@@ -46,9 +47,9 @@ use quorate_proto::{AnyProtocol, Parameters, Protocol, entry};
 use board::{Spec, SpecNode};
 use register::Register;
 
-/// A model that can be explored.
+/// A reference model for the model checker.
 pub struct Model {
-    /// The model as a protocol. The protocol ID is also the model ID.
+    /// The protocol that encodes the model. The protocol ID is also the model ID.
     pub protocol: &'static dyn AnyProtocol,
     /// The number of nodes.
     pub nodes: fn(&Parameters) -> u16,
@@ -56,7 +57,7 @@ pub struct Model {
     pub network: fn(&Parameters) -> Network,
     /// True if deliveries that have no effect are pruned on an unordered network.
     pub pruned: bool,
-    /// The default depth limit, for infinite models.
+    /// The default depth limit, for models with an infinite state space.
     pub depth: Option<u32>,
     /// False if states with different successors can share a fingerprint, which makes the counts
     /// depend on search order.

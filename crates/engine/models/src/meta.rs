@@ -8,12 +8,12 @@ use quorate_proto::{
 quorate_proto::phrases! {
     NODE = "node", "节点";
     NEXT = "next step", "下一步";
-    STEP = "step", "步";
+    STEP = "step", "步骤";
     VIOLATED = "a reachable state violates the property", "存在违反该性质的可达状态";
     MODEL_SUMMARY = "a model from the literature", "文献中的模型";
 }
 
-/// The only role in a model.
+/// The role of every model node.
 pub(crate) static ROLE: Role =
     Role { id: "node", label: &NODE, shape: Shape::Ring, tone: Tone::Neutral };
 
@@ -72,7 +72,7 @@ pub(crate) const fn model_meta(
 pub(crate) const SUMMARY: Summary = Summary { role: &ROLE, epoch: 0 };
 
 /// Reports a violation unless `holds` is true. The message is the same for all properties, because
-/// the counterexample trace gives the details.
+/// the counterexample trace shows the details.
 pub(crate) fn require(property: usize, holds: bool, report: &mut PropertyReport) {
     if !holds {
         report.violated(property, VIOLATED.text());

@@ -2,14 +2,14 @@
 //! module `MultiPaxos` of the TLA+ examples. It models a log of commands that read or write one
 //! key, and the requests and responses that clients observe.
 //!
-//! Messages are never removed from the network. A replica becomes leader with an unused ballot.
-//! Other replicas follow a higher ballot and report their vote for each slot. With promises from a
-//! majority, the leader re-proposes the highest-ballot vote in each slot and fills later slots with
-//! pending commands. Slots commit in order once a majority accepts, and each response carries the
-//! key's previous value.
+//! Messages are never removed from the network. A replica becomes leader by choosing an unused
+//! ballot. Other replicas adopt any higher ballot and report their latest vote for each slot. Once
+//! a majority has promised, the leader re-proposes the highest-ballot command in each slot and
+//! fills later slots with pending commands. Slots commit in order once a majority accepts them, and
+//! each response contains the key's previous value.
 //!
 //! Commands are submitted in a fixed order, writes first, because other orders are symmetric or
-//! less informative. The published state count uses symmetry reduction over replicas.
+//! exercise fewer behaviors. The published state count uses symmetry reduction over replicas.
 
 use std::collections::BTreeSet;
 
@@ -26,17 +26,17 @@ use replica::{Message, Replica, Status, Vote};
 
 quorate_proto::phrases! {
     TITLE = "Multi-Paxos state machine replication", "Multi-Paxos 状态机复制";
-    REPLICAS = "replicas", "副本";
-    WRITES = "write commands", "写命令";
-    READS = "read commands", "读命令";
-    BALLOTS = "ballots (numbered from 1)", "提案编号数量（从 1 开始）";
+    REPLICAS = "replicas", "副本数";
+    WRITES = "write commands", "写命令数";
+    READS = "read commands", "读命令数";
+    BALLOTS = "number of ballots (starting at 1)", "提案编号的个数（编号从 1 开始）";
     QUORUM = "quorum size (0 for a majority)", "Quorum 大小（0 表示多数派）";
 }
 
 quorate_proto::properties! {
     LINEARIZABILITY = always "Linearizability" from "MultiPaxos_MC":
-        "the completed history is linearizable",
-        "完整的操作历史满足线性一致性";
+        "the history is linearizable once all commands have completed",
+        "所有命令完成后，操作历史满足线性一致性";
     TERMINATION = sometimes "Termination" from "MultiPaxos":
         "all commands complete",
         "所有命令都得到响应";
@@ -67,7 +67,7 @@ struct Constants {
 /// The state of the specification.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct MultiPaxos {
-    /// Indexed by replica name.
+    /// The replicas, indexed by ID.
     replicas: Vec<Replica>,
     messages: BTreeSet<Message>,
     /// Commands that have no response yet.
@@ -195,7 +195,7 @@ impl MultiPaxos {
         }
     }
 
-    /// Makes a replica leader with `ballot`, unless that ballot was already used.
+    /// Makes a replica the leader for `ballot`, unless that ballot has already been used.
     fn become_leader(&self, replica: &Replica, ballot: Ballot) -> Option<Self> {
         let uses_ballot = |message: &Message| match *message {
             Message::Prepare { ballot: used, .. } => used == ballot,
@@ -208,7 +208,7 @@ impl MultiPaxos {
         (!self.messages.iter().any(uses_ballot)).then(|| self.after(leader_state, outgoing))
     }
 
-    /// With a quorum of promises, re-proposes the highest-ballot vote in each slot.
+    /// Once a quorum has promised, re-proposes the highest-ballot command in each slot.
     fn prepare(&self, replica: &Replica, constants: Constants) -> Option<Self> {
         let promises = self.messages.iter().filter_map(|message| match message {
             Message::Promise { ballot, votes, .. } if *ballot == replica.max_ballot => Some(votes),
@@ -237,7 +237,8 @@ impl MultiPaxos {
         Some(self.after(leader_state, outgoing))
     }
 
-    /// Proposes the first pending command that is not in the log, in the first empty slot.
+    /// Takes the first pending command that is not yet in the log and proposes it for the first
+    /// empty slot.
     fn propose(&self, replica: &Replica, constants: Constants) -> Option<Self> {
         let slots = replica.log.iter().take(constants.commands.into());
         let index = slots.clone().position(|entry| entry.status == Status::Empty)?;

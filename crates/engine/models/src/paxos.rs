@@ -14,18 +14,18 @@ use crate::meta::{TIMERS, model_meta, require, size_parameter};
 quorate_proto::phrases! {
     TITLE = "Paxos (specification)", "Paxos（规约）";
     ACCEPTORS = "acceptors", "Acceptor 数量";
-    VALUES = "values", "取值";
-    BALLOTS = "ballots (numbered from 0)", "提案编号数量（从 0 开始）";
+    VALUES = "values", "候选值个数";
+    BALLOTS = "number of ballots (starting at 0)", "提案编号的个数（编号从 0 开始）";
     QUORUM = "quorum size (0 for a majority)", "Quorum 大小（0 表示多数派）";
 }
 
 quorate_proto::properties! {
     AGREEMENT = always "Agreement" from "Paxos":
         "at most one value is chosen",
-        "不会选定两个不同的值";
+        "至多有一个值被选定";
 }
 
-/// A message. A ballot of -1 stands for none.
+/// A message. Ballot -1 means no ballot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 enum Message {
     Phase1a { ballot: i8 },
@@ -49,7 +49,7 @@ pub struct Paxos {
     messages: BTreeSet<Message>,
 }
 
-/// No value.
+/// A sentinel for the absence of a value.
 const NONE: u8 = u8::MAX;
 
 static META: Meta = model_meta(
@@ -141,7 +141,7 @@ impl Paxos {
         sets.any(|set| set.count_ones() as usize == quorum && allows(set))
     }
 
-    /// Phases 1b and 2b.
+    /// Adds an acceptor's phase 1b and phase 2b actions.
     fn acceptor_actions(&self, index: usize, next: &mut Vec<Self>) {
         let Acceptor { max_ballot, voted, value } = self.acceptors[index];
         let acceptor = index as u8;

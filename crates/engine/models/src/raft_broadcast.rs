@@ -3,14 +3,14 @@
 //! fire at any time, and a minority of servers can crash and lose all state.
 //!
 //! Unlike real Raft, this model does not persist terms and votes, so it guarantees nothing once
-//! crashes are enabled. Its purpose is to reproduce a published state count. That count comes from
-//! state fingerprints that:
+//! crashes are enabled. Its purpose is to reproduce a published state count. That count was
+//! computed with lossy state fingerprints:
 //!
-//! - omit the messages that a server buffers until it knows a leader;
-//! - concatenate all servers' timers without separators, so different sets of timers can collide.
+//! - They omit the messages that a server buffers while the leader is unknown.
+//! - They concatenate all servers' timers without separators, so different timer sets can collide.
 //!
-//! The published search merges states that differ only in these respects and expands only the
-//! first, so it finds 4,461 of the 5,332 states at depth 6. Unless `exact` is set, this model
+//! The published search merges states that differ only in these respects and expands only the first
+//! one found, so it finds 4,461 of the 5,332 states at depth 6. Unless `exact` is set, this model
 //! merges the same states and generates actions in the same order: deliveries, timeouts, crashes
 //! and recoveries, each sorted by content. The counts apply to single-threaded BFS.
 
@@ -29,18 +29,18 @@ use server::{Message, Name, Outbox, Role, Server, Timer};
 
 quorate_proto::phrases! {
     TITLE = "Raft as total order broadcast", "Raft 全序广播";
-    SERVERS = "servers", "服务器";
-    DOWN = "maximum servers down at once", "同时宕机的服务器上限";
+    SERVERS = "servers", "服务器数";
+    DOWN = "maximum servers down at once", "同时宕机的服务器数上限";
     EXACT = "fingerprint the complete state", "按完整状态计算指纹";
 }
 
 quorate_proto::properties! {
     ELECTION_SAFETY = always "ElectionSafety" from "Raft, Figure 3":
-        "without state loss, each term has at most one leader",
+        "if no server loses its state, each term has at most one leader",
         "只要服务器不丢失状态，每个任期至多有一个 Leader";
     STATE_MACHINE_SAFETY = always "StateMachineSafety" from "Raft, Figure 3":
-        "without state loss, all servers deliver the same messages in the same order",
-        "只要不丢失状态，各服务器就按相同顺序交付相同的消息";
+        "if no server loses its state, all servers deliver the same messages in the same order",
+        "只要服务器不丢失状态，各服务器就按相同顺序交付相同的消息";
     ELECTION_LIVENESS = sometimes "ElectionLiveness" from "crate stateright 0.31":
         "a leader is elected",
         "选出了 Leader";

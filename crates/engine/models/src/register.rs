@@ -1,7 +1,8 @@
 //! Register models from the `stateright` examples: a single server ([`single`]), a replicated
-//! register ([`shared`]) and a write-once Paxos register ([`paxos`]). To reproduce stateright's
-//! state counts, the models record the same history as its linearizability tester: each client's
-//! operations, and for each operation, the operations that completed before it began.
+//! register ([`shared`]) and a write-once Paxos register ([`paxos`]). To reproduce the published
+//! state counts, the models record the same history as the `stateright` linearizability tester.
+//! That history lists each client's operations, together with the operations that completed before
+//! each one began.
 //!
 //! Each client writes a unique value to one server, then reads from the next server. Clients never
 //! retry.
@@ -27,8 +28,8 @@ pub use history::History;
 use history::Operation;
 
 quorate_proto::phrases! {
-    CLIENTS = "clients", "客户端";
-    SERVERS = "servers", "服务器";
+    CLIENTS = "clients", "客户端数";
+    SERVERS = "servers", "服务器数";
     IN_ORDER = "FIFO links", "链路保序";
     REQUEST = "request", "请求";
     RESPONSE = "response", "响应";

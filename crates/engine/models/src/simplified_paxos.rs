@@ -2,11 +2,11 @@
 //! examples. The Fast Paxos model ([`fast`]) extends it.
 //!
 //! As in [`paxos`](crate::paxos), messages are never removed and any ballot may start at any time.
-//! Ballot 0 means no ballot. The decision is part of the state, and can be set repeatedly whenever
-//! a quorum has voted in one ballot.
+//! Ballot 0 means no ballot. The decided value is part of the state. It can be assigned again
+//! whenever a quorum has voted in the same ballot.
 //!
-//! The published state count uses symmetry reduction over both replicas and values. Value names are
-//! numbered after replica names.
+//! The published state count uses symmetry reduction over both replicas and values. The two share
+//! one ID space, in which the replicas come first.
 
 use std::collections::BTreeSet;
 
@@ -19,22 +19,24 @@ pub mod fast;
 
 quorate_proto::phrases! {
     TITLE = "Paxos without proposers", "不含 Proposer 的 Paxos";
-    REPLICAS = "replicas", "副本";
-    VALUES = "values", "取值";
-    BALLOTS = "ballots (numbered from 0, which means none)", "提案编号数量（从 0 开始，0 表示无）";
+    REPLICAS = "replicas", "副本数";
+    VALUES = "values", "候选值个数";
+    BALLOTS =
+        "number of ballots (including ballot 0, which means no ballot)",
+        "提案编号的个数（从 0 开始，0 表示没有提案）";
     QUORUM = "quorum size (0 for a majority)", "Quorum 大小（0 表示多数派）";
 }
 
 quorate_proto::properties! {
     CONSISTENCY = always "Consistency" from "SimplifiedFastPaxos: PaxosConsistency":
-        "the decision never changes",
-        "决定不会改变";
+        "the decided value never changes",
+        "已选定的值不会改变";
     NONTRIVIALITY = always "Nontriviality" from "SimplifiedFastPaxos: PaxosNontriviality":
         "the decided value was proposed, and every reported vote includes its ballot",
         "选定的值一定被提议过，且报告的每张选票都带有提案编号";
 }
 
-/// No value.
+/// A sentinel for the absence of a value.
 const NONE: Name = Name::MAX;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -57,7 +59,7 @@ struct Replica {
 /// The state of the specification.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct SimplifiedPaxos {
-    /// Indexed by replica name.
+    /// The replicas, indexed by ID.
     replicas: Vec<Replica>,
     messages: BTreeSet<Message>,
     decision: Name,
@@ -189,7 +191,7 @@ impl SimplifiedPaxos {
         responders == quorum && (latest.1 == NONE || latest.1 == value)
     }
 
-    /// Phases 1b and 2b.
+    /// Adds a replica's phase 1b and phase 2b actions.
     fn acceptor_actions(&self, index: usize, next: &mut Vec<Self>) {
         let Replica { name, max_ballot, voted, value } = self.replicas[index];
         for message in &self.messages {

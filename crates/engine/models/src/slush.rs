@@ -2,9 +2,10 @@
 //! 2018). Follows module `Slush` of the TLA+ examples.
 //!
 //! Nodes try to agree on a color. Clients assign colors to uncolored nodes. In each round, a
-//! colored node queries a random sample and adopts any color that reaches a threshold. An uncolored
-//! node adopts the color of the first query that it handles. Sampling amplifies small majorities,
-//! so agreement is likely but not guaranteed. The model checker does not model probabilities.
+//! colored node queries a random sample of nodes, and adopts a color if the number of responses
+//! with that color reaches a threshold. An uncolored node adopts the color of the first query that
+//! it handles. Sampling amplifies small majorities, so agreement is likely but not guaranteed. The
+//! model checker does not model probabilities.
 //!
 //! Each node runs a query process and a response process. Every step of the specification is
 //! modeled, including those that only advance the program counter.
@@ -18,7 +19,7 @@ use crate::meta::{TIMERS, model_meta, size_parameter};
 
 quorate_proto::phrases! {
     TITLE = "Slush", "Slush";
-    NODES = "nodes", "节点";
+    NODES = "nodes", "节点数";
     ROUNDS = "query rounds", "查询轮数";
     SAMPLE = "sample size", "每轮采样的节点数";
     THRESHOLD = "responses needed to change color", "改变颜色所需的响应数";
@@ -27,7 +28,7 @@ quorate_proto::phrases! {
 quorate_proto::properties! {
     TERMINATION = sometimes "Termination" from "Slush":
         "all processes terminate",
-        "所有进程都结束";
+        "所有进程都已终止";
     AGREEMENT = sometimes "Agreement" from "Snowflake to Avalanche":
         "all nodes terminate with the same color",
         "结束时所有节点颜色相同";
@@ -164,7 +165,7 @@ impl Slush {
         self.clients == Clients::Done && self.nodes.iter().all(done)
     }
 
-    /// True if the network contains only a termination message from each node.
+    /// True if the network contains one termination message from each node and nothing else.
     fn all_have_ended(&self) -> bool {
         self.messages.len() == self.nodes.len()
             && self.messages.iter().all(|it| matches!(it, Message::Ended { .. }))
@@ -265,7 +266,7 @@ impl Slush {
         }
     }
 
-    /// Tallies the responses once the whole sample has responded.
+    /// Tallies the responses once every sampled node has responded.
     fn tally(&self, index: usize, threshold: u32) -> Option<Self> {
         let sample = self.nodes[index].sample;
         let sampled_response = |message: &Message| match *message {

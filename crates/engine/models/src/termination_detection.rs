@@ -3,15 +3,17 @@
 //!
 //! Active nodes send messages and may become passive at any time. Receiving a message activates a
 //! node. The computation has terminated when all nodes are passive and no messages are in flight.
-//! Each node keeps a count of messages sent minus messages received. A token travels around the
-//! ring and sums the counts, and a node passes it on only while passive.
+//! Each node keeps a counter of messages sent minus messages received. A token travels around the
+//! ring and sums the counters, and a node forwards the token only while passive.
 //!
-//! A zero sum is not enough, because a message can reactivate a node that the token has passed. A
-//! node therefore turns black when it receives a message, and a black node colors the token black.
-//! Termination is detected when a white token returns to a white initiator and the total is zero.
+//! A zero sum is not enough, because a message can reactivate a node that the token has already
+//! visited. A node therefore turns black when it receives a message, and a black node colors the
+//! token black. Termination is detected when a white token returns to a white initiator and the
+//! total is zero.
 //!
-//! With `blackens` set to 0, the model checker finds a run in which termination is detected too
-//! early. The counts are unbounded, so states in which a count exceeds `ahead` are excluded.
+//! If the `blackens` parameter is 0, the model checker finds a run in which termination is detected
+//! too early. The counters are unbounded, so states in which a counter exceeds the `ahead`
+//! parameter are excluded.
 
 use quorate_proto::{Meta, Property, PropertyReport};
 
@@ -20,19 +22,20 @@ use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
 quorate_proto::phrases! {
     TITLE = "termination detection on a ring", "环上的终止检测";
-    NODES = "nodes", "节点";
-    AHEAD = "maximum sent-minus-received count per node", "每个节点收发消息数之差的上限";
-    BLACKENS = "receiving a message turns a node black", "收到消息使节点变黑";
+    NODES = "nodes", "节点数";
+    AHEAD = "maximum sent-minus-received count per node", "每个节点发送与接收的消息数之差的上限";
+    BLACKENS = "receiving a message turns a node black", "节点收到消息后变为黑色";
 }
 
 quorate_proto::properties! {
     TERMINATION_DETECTION = always "TerminationDetection" from "EWD998":
-        "termination is never detected falsely",
+        "termination is never detected prematurely",
         "不会误判计算已终止";
     INV = always "Inv" from "EWD998":
-        "the counts sum to the number of messages in flight, and the token's sum is exact, too low \
-         or marked unreliable",
-        "所有计数之和等于传输中的消息数，且令牌的累计值准确、偏小或已标记为不可信";
+        "the message counters sum to the number of messages in flight, and the token's sum is \
+         exact, too low or marked unreliable",
+        "各节点的消息计数之和等于传输中的消息数，且令牌的累计值要么准确，要么偏小，\
+         要么已被标记为不可信";
     DETECTED = sometimes "Detected" from "EWD998: Liveness":
         "termination is detected",
         "检测到计算终止";
@@ -152,7 +155,7 @@ impl TerminationDetection {
         Some(Self { token: token?, ..self.with_node(index, |node| node.black = false) })
     }
 
-    /// True if the first node has detected termination.
+    /// True if the initiator has detected termination.
     fn is_detected(&self) -> bool {
         let initiator = &self.nodes[0];
         let white = !self.token.black && !initiator.black;

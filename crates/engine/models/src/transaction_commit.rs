@@ -1,7 +1,8 @@
 //! The abstract specification of transaction commit: all participants commit, or all abort.
 //!
 //! From Gray and Lamport, *Consensus on Transaction Commit*, TODS 2006, module `TCommit`. A
-//! participant may commit once all are prepared, and may abort as long as none has committed.
+//! participant may commit once all participants are prepared, and may abort as long as no
+//! participant has committed.
 
 use quorate_proto::{Meta, Property, PropertyReport};
 
@@ -10,7 +11,7 @@ use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
 quorate_proto::phrases! {
     TITLE = "transaction commit", "事务提交";
-    RMS = "resource managers", "资源管理器";
+    RMS = "resource managers", "资源管理器数量";
 }
 
 quorate_proto::properties! {

@@ -2,9 +2,9 @@
 //! TODS 2006). This is the main reference model: TLC and two independent implementations report the
 //! same state counts.
 //!
-//! Node 0 is the transaction manager and the others are resource managers. Messages stay in the
-//! network and can be delivered repeatedly. The manager accepts `Prepared` messages until it
-//! decides, and participants always accept the decision.
+//! Node 0 is the transaction manager, and the other nodes are resource managers (participants).
+//! Messages stay in the network and can be delivered repeatedly. The transaction manager accepts
+//! `Prepared` messages until it decides, and participants always accept the decision.
 
 use quorate_proto::{
     Cluster, Command, Cx, History, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
@@ -16,7 +16,7 @@ use crate::meta::{SUMMARY, model_meta, placeholder_view, require, size_parameter
 
 quorate_proto::phrases! {
     TITLE = "two-phase commit (specification)", "两阶段提交（规约）";
-    RMS = "resource managers", "资源管理器";
+    RMS = "resource managers", "资源管理器数量";
     PREPARED = "prepared", "已准备";
     COMMIT = "commit", "提交";
     ABORT = "abort", "中止";
@@ -71,9 +71,9 @@ pub enum Timer {
     Prepare,
     /// A participant that is not prepared aborts.
     AbortUnilaterally,
-    /// The manager commits after all participants have prepared.
+    /// The transaction manager commits after all participants have prepared.
     DecideCommit,
-    /// The manager aborts.
+    /// The transaction manager aborts.
     DecideAbort,
 }
 
@@ -131,7 +131,7 @@ static META: Meta = model_meta(
     &["Gray, Lamport: Consensus on Transaction Commit, TODS 2006: module TwoPhase"],
 );
 
-/// The node count: one manager plus the participants.
+/// The node count: the transaction manager plus the participants.
 #[must_use]
 pub fn nodes(parameters: &Parameters) -> u16 {
     parameters.get(0) as u16 + 1

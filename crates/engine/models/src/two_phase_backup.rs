@@ -1,10 +1,10 @@
 //! Two-phase commit with a backup transaction manager.
 //!
-//! Follows module `2PCwithBTM` of the TLA+ examples. Participants and managers read each other's
-//! state directly. If the manager fails, its state becomes `Hidden` and the backup decides. The
-//! specification is known to allow inconsistent decisions under some failure settings, so no
-//! invariant is checked. With both participant and manager failures enabled, the state count
-//! matches the published one.
+//! Follows module `2PCwithBTM` of the TLA+ examples. Participants and transaction managers read
+//! each other's state directly. If the primary manager fails, its state becomes `Hidden` and the
+//! backup decides. The specification is known to allow inconsistent decisions under some failure
+//! settings, so no invariant is checked. With both participant and manager failures enabled, the
+//! state count matches the published count.
 
 use quorate_proto::{Meta, Property};
 
@@ -12,10 +12,10 @@ use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, size_parameter};
 
 quorate_proto::phrases! {
-    TITLE = "two-phase commit with a backup manager", "带备用事务管理器的两阶段提交";
-    RMS = "resource managers", "资源管理器";
+    TITLE = "two-phase commit with a backup transaction manager", "带备用事务管理器的两阶段提交";
+    RMS = "resource managers", "资源管理器数量";
     PARTICIPANTS_FAIL = "one participant may fail", "允许一个参与者宕机";
-    MANAGER_FAILS = "the manager may fail", "允许事务管理器宕机";
+    MANAGER_FAILS = "the transaction manager may fail", "允许事务管理器宕机";
 }
 
 /// The state of a participant.

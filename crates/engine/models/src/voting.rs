@@ -2,10 +2,11 @@
 //! Award*: an abstraction of Paxos without messages.
 //!
 //! Each acceptor votes at most once per ballot, and all votes in a ballot are for the same value. A
-//! value is chosen once a quorum votes for it in one ballot. An acceptor votes only for a value
-//! that some quorum *shows to be safe*: no member will vote in an earlier ballot, and the members'
-//! most recent vote, if any, was for this value. Paxos refines this specification: it collects the
-//! quorum's state through promise messages.
+//! value is chosen once a quorum votes for it in one ballot. An acceptor votes for a value only if
+//! some quorum *shows that the value is safe*. This means that no member of the quorum will vote in
+//! an earlier ballot, and that the most recent vote cast by any member, if there is one, was for
+//! this value. Paxos refines this specification by collecting the quorum's state through promise
+//! messages.
 
 use quorate_proto::{Meta, Property, PropertyReport, majority};
 
@@ -15,18 +16,18 @@ use crate::meta::{TIMERS, model_meta, require, size_parameter};
 quorate_proto::phrases! {
     TITLE = "voting (specification)", "投票（规约）";
     ACCEPTORS = "acceptors", "Acceptor 数量";
-    VALUES = "values", "取值";
-    BALLOTS = "ballots (numbered from 0)", "提案编号数量（从 0 开始）";
+    VALUES = "values", "候选值个数";
+    BALLOTS = "number of ballots (starting at 0)", "提案编号的个数（编号从 0 开始）";
     QUORUM = "quorum size (0 for a majority)", "Quorum 大小（0 表示多数派）";
 }
 
 quorate_proto::properties! {
     CONSENSUS = always "Consensus" from "Voting: C!Spec":
         "at most one value is chosen",
-        "不会选定两个不同的值";
+        "至多有一个值被选定";
     VOTES_SAFE = always "VotesSafe" from "Voting: Inv":
-        "an acceptor votes for a value only if no earlier ballot can choose a different value",
-        "只有在更早的轮次都不可能选定其他值时，才会投票给某个值";
+        "an acceptor votes for a value only if no other value can be chosen in an earlier ballot",
+        "只有在更早的轮次都不可能选定其他值时，Acceptor 才会投票给某个值";
     ONE_VALUE_PER_BALLOT = always "OneValuePerBallot" from "Voting: Inv":
         "all votes in a ballot are for the same value",
         "同一轮次的选票都投给同一个值";
@@ -39,7 +40,7 @@ type Value = u8;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct Acceptor {
     max_ballot: Ballot,
-    /// Indexed by ballot.
+    /// The acceptor's votes, indexed by ballot.
     votes: Vec<Option<Value>>,
 }
 
@@ -129,7 +130,7 @@ impl Voting {
             && self.is_shown_safe(ballot, value, quorum)
     }
 
-    /// True if some quorum shows that no earlier ballot can choose another value.
+    /// True if some quorum shows that no other value can be chosen in an earlier ballot.
     fn is_shown_safe(&self, ballot: Ballot, value: Value, quorum: usize) -> bool {
         let shows_safe = |set: u32| {
             let members = self.0.iter().enumerate().filter(|(index, _)| set >> index & 1 == 1);
@@ -144,7 +145,7 @@ impl Voting {
     }
 
     /// True if no other value can be chosen in this ballot, because every member of some quorum has
-    /// voted for this value or moved past the ballot.
+    /// either voted for this value or advanced to a higher ballot without voting.
     fn no_other_choosable(&self, ballot: usize, value: Value, quorum: usize) -> bool {
         let settled = self.0.iter().filter(|it| match it.votes[ballot] {
             Some(vote) => vote == value,

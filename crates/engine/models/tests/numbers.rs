@@ -1,7 +1,7 @@
 //! Checks state counts against published results, natively and in WebAssembly.
 //!
-//! `cargo test` covers the small sizes. The nightly `cargo xtask models` covers all sizes, both
-//! natively and under Node.js.
+//! `cargo test` covers the small model sizes. The nightly `cargo xtask models` job covers all
+//! sizes, both natively and under Node.js.
 
 use quorate_explore::{Bound, Exploration, Limits, Progress, Search, Status};
 use quorate_models::Model;
@@ -39,7 +39,8 @@ fn start_exploration(model: &str, sizes: &[(&str, u32)], limits: Limits) -> Expl
     Exploration::new(model.space(parameters), limits)
 }
 
-/// Returns the numbers of distinct and generated states and the depth, with no memory limit.
+/// Explores a model with no memory limit, and returns the distinct state count, the generated state
+/// count and the depth.
 fn state_counts(model: &str, sizes: &[(&str, u32)]) -> (u64, u64, u32) {
     let limits = Limits { bytes: u64::MAX, ..Limits::default() };
     let found = explore(model, sizes, limits);
@@ -89,8 +90,8 @@ fn transaction_commit() {
     }
 }
 
-/// Returns the number of distinct states and the depth. Used for models whose number of generated
-/// states differs between tools.
+/// Returns the distinct state count and the depth. Used for models whose generated state count
+/// differs between tools.
 fn states_and_depth(model: &str, sizes: &[(&str, u32)]) -> (u64, u32) {
     let (distinct, _, depth) = state_counts(model, sizes);
     (distinct, depth)
@@ -173,8 +174,8 @@ fn broadcast_counts(depth: u32, exact: u32) -> (u64, u64) {
     (found.distinct, found.generated)
 }
 
-/// The expected counts for `exact` come from running the `stateright` example with full state
-/// comparison instead of fingerprints.
+/// The expected counts with `exact` enabled were obtained by running the `stateright` example with
+/// full state comparison instead of fingerprints.
 #[test]
 fn raft_broadcast() {
     assert_eq!(broadcast_counts(3, 0), (80, 139));
@@ -219,7 +220,7 @@ fn termination_is_falsely_detected_without_coloring() {
     assert_eq!(first_violated("termination-detection", &sizes), Some("TerminationDetection"));
 }
 
-/// These sizes are slow in a debug build, but take seconds with optimizations.
+/// These model sizes are slow in a debug build, but take only seconds with optimizations.
 #[test]
 #[ignore = "large"]
 fn large_sizes() {

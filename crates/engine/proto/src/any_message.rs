@@ -14,8 +14,8 @@ use crate::view::MessageView;
 pub struct AnyMessage(Rc<dyn Payload>);
 
 struct Envelope<M> {
-    /// The cached digest, or 0 if not computed yet. Computed lazily because not every host needs
-    /// it.
+    /// The cached digest, or 0 if it has not been computed yet. It is computed lazily, because not
+    /// every runtime needs it.
     digest: Cell<u64>,
     message: M,
 }
@@ -26,7 +26,7 @@ impl<M> Envelope<M> {
     }
 }
 
-/// The dyn-compatible subset of [`Message`] that hosts use.
+/// The dyn-compatible subset of [`Message`] that runtimes such as the simulator use.
 trait Payload: Any {
     fn digest(&self) -> u64;
     fn kind(&self) -> usize;

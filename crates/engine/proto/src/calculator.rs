@@ -24,9 +24,9 @@ pub struct Matrix {
     pub title: Text,
     /// The column headings.
     pub columns: Vec<Text>,
-    /// The rows. Empty if there are too many to list.
+    /// The rows. Empty if the table would be too large to display.
     pub rows: Vec<MatrixRow>,
-    /// Notes shown below the table. They also describe the highlighted cell in text.
+    /// Notes shown below the table. They also provide a text description of the highlighted cell.
     pub notes: Vec<Text>,
 }
 
@@ -44,7 +44,7 @@ pub struct MatrixRow {
 pub struct MatrixCell {
     /// The result.
     pub text: Text,
-    /// [`Tone::Agree`] for a good result, [`Tone::Refuse`] for a bad one.
+    /// [`Tone::Agree`] for a favorable result, or [`Tone::Refuse`] for an unfavorable one.
     pub tone: Tone,
     /// True if the current run uses this combination.
     pub is_current: bool,

@@ -54,7 +54,7 @@ pub struct Series {
     pub points: Vec<(f64, f64)>,
 }
 
-/// The source of a series' data.
+/// The data source of a series.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Origin {
     /// Measured by Quorate.
@@ -68,7 +68,7 @@ pub enum Origin {
 /// The line style of a series.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Stroke {
-    /// A step function: each value holds until the next point.
+    /// A step function: each value stays constant until the next point.
     Steps,
     /// Straight lines between points.
     Straight,

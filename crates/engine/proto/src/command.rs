@@ -14,7 +14,7 @@ use crate::{NodeId, NodeSet, SortedMap};
 pub struct Key([u8; 8]);
 
 impl Key {
-    /// The key that examples use.
+    /// The key used in the built-in examples.
     pub const X: Self = Self(*b"x\0\0\0\0\0\0\0");
 
     /// Creates a key. Returns `None` if the name is invalid.
@@ -172,14 +172,13 @@ pub enum OperationResult {
 pub enum Outcome {
     /// The operation took effect with this result.
     Done(OperationResult),
-    /// The client should retry at another node. Contains that node, if the responding node knows
-    /// it.
+    /// The client should retry at another node. Contains the ID of that node, if known.
     Redirect(Option<NodeId>),
     /// The request was rejected: this attempt has not taken effect and never will.
     Rejected,
 }
 
-/// A report that a node decided a value, or applied or delivered a command. All checkers consume
+/// A record that a node decided a value, or applied or delivered a command. All checkers consume
 /// this type.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Delivery {
@@ -206,7 +205,7 @@ pub enum Delivered {
     Notice {
         /// An index into [`Meta::notices`](crate::Meta::notices).
         kind: u8,
-        /// The subject.
+        /// The subject of the notice.
         subject: Subject,
     },
 }
@@ -247,8 +246,8 @@ impl Delivery {
     }
 }
 
-/// Opaque session state that a client copies from each response to its next request, such as the
-/// last seen transaction ID or a version vector.
+/// Opaque session state, such as the last seen transaction ID or a version vector. A client copies
+/// it from each response to its next request.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Context(Option<Rc<[u64]>>);
 

@@ -1,13 +1,14 @@
 //! The source code and the tolerated faults of a custom (user-written) protocol.
 
-/// The source code of a custom protocol.
+/// The Rhai source of a custom protocol.
 #[derive(PartialEq, Eq, Debug)]
 pub struct ProtocolSource {
     /// The user's code.
     pub code: &'static str,
-    /// The code of a guided lab's checker, or an empty string.
+    /// The source of the guided lab's checker, or an empty string if there is none.
     pub checker: &'static str,
-    /// The user's code and the checker, in the compressed, URL-safe form that links use.
+    /// The user's code and the checker, in the compressed, URL-safe encoding used in shareable
+    /// links.
     pub packed: &'static str,
 }
 

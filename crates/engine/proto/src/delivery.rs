@@ -1,7 +1,8 @@
 //! Checks for agreement, total order and convergence of delivered commands.
 //!
-//! Each function takes (node, delivery) pairs in each node's delivery order. A node may redeliver
-//! commands after a restart; only the first delivery counts toward its order.
+//! Each function takes (node, delivery) pairs, listed in the order in which each node delivered
+//! them. A node may redeliver commands after a restart; only the first delivery counts toward that
+//! node's order.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -14,9 +15,9 @@ pub struct Disagreement {
     pub log: u64,
     /// The slot.
     pub slot: u64,
-    /// The first delivery for the slot, with its node.
+    /// The first delivery for the slot, and the node that made it.
     pub first: (NodeId, Delivered),
-    /// The conflicting delivery, with its node.
+    /// The conflicting delivery, and the node that made it.
     pub second: (NodeId, Delivered),
 }
 
@@ -34,8 +35,8 @@ pub fn agreement(deliveries: impl IntoIterator<Item = (NodeId, Delivery)>) -> Op
 }
 
 /// A cycle in the delivery order, which proves that no total order exists. Each command is paired
-/// with a node that delivered it before the next command. The last command was delivered before the
-/// first.
+/// with a node that delivered it before the next command in the cycle. The last command wraps
+/// around to the first.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Cycle(pub Vec<(Command, NodeId)>);
 
@@ -43,7 +44,8 @@ pub struct Cycle(pub Vec<(Command, NodeId)>);
 /// short cycle if they are not.
 #[must_use]
 pub fn total_order(deliveries: impl IntoIterator<Item = (NodeId, Delivery)>) -> Option<Cycle> {
-    // Maps each command to its immediate successors, and a node that delivered them in that order.
+    // Maps each command to its immediate successors. Each successor is paired with a node that
+    // delivered the two commands in that order.
     let mut next: BTreeMap<Command, BTreeMap<Command, NodeId>> = BTreeMap::new();
     let mut last: BTreeMap<NodeId, Command> = BTreeMap::new();
     let mut seen: BTreeSet<(NodeId, Command)> = BTreeSet::new();
@@ -64,8 +66,8 @@ pub fn total_order(deliveries: impl IntoIterator<Item = (NodeId, Delivery)>) -> 
 /// The maximum number of cycles to compare when looking for the shortest.
 const CYCLES_MAX: usize = 64;
 
-/// The commands left after repeatedly removing those without a predecessor, then those without a
-/// successor.
+/// Returns the commands that remain after repeatedly removing commands with no predecessor, and
+/// then commands with no successor.
 fn cycle_candidates(next: &BTreeMap<Command, BTreeMap<Command, NodeId>>) -> BTreeSet<Command> {
     let edges = |(before, after): (&Command, &BTreeMap<Command, NodeId>)| {
         after.keys().map(|after| (*before, *after)).collect::<Vec<_>>()
@@ -150,7 +152,7 @@ pub struct Missing {
 }
 
 /// Checks that `nodes` delivered the same set of commands, and returns the first command that some
-/// node is missing. Call this only after the cluster is quiescent.
+/// node did not deliver. Call this only after the cluster is quiescent.
 #[must_use]
 pub fn convergence(
     nodes: impl IntoIterator<Item = NodeId>,

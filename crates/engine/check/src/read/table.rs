@@ -15,15 +15,15 @@ pub(super) struct Table<'a> {
     delimiter: u8,
     /// The names of the columns, in lowercase.
     columns: Vec<String>,
-    /// The line of the header, and the number of rows up to and including it.
+    /// The line number of the header, and the number of rows up to and including the header.
     header_line: usize,
     header_rows: usize,
 }
 
 impl<'a> Table<'a> {
     /// Finds the header, which is the row near the top with the most known column names (at least
-    /// two). Besides commas, it tries semicolons and tabs as delimiters, because spreadsheets use
-    /// those in locales with a decimal comma.
+    /// two). Tries semicolons and tabs as delimiters in addition to commas, because spreadsheets
+    /// use them in locales with a decimal comma.
     pub(super) fn detect(text: &'a str) -> Option<Self> {
         let candidates = [b',', b';', b'\t'].into_iter().flat_map(|delimiter| {
             let rows = rows(text, delimiter).take(ROWS_ABOVE_MAX + 1).enumerate();
@@ -43,7 +43,7 @@ impl<'a> Table<'a> {
         self.columns.iter().any(|column| column == name)
     }
 
-    /// The operations, each with its line.
+    /// Returns each operation with its line number.
     pub(super) fn records(
         &self,
     ) -> Result<impl Iterator<Item = Result<(usize, Value<'static>), ReadError>>, ReadError> {
@@ -98,7 +98,7 @@ impl<'a> Table<'a> {
     }
 }
 
-/// The rows of a text, each with the line on which it begins.
+/// Returns each row of `text` with its starting line number.
 fn rows(
     text: &str,
     delimiter: u8,
@@ -111,7 +111,7 @@ fn rows(
         // This cannot fail, because row lengths are flexible and the input is valid UTF-8.
         reader.read_record(&mut row).ok().filter(|found| *found)?;
         let source = text.get(start.byte() as usize..reader.position().byte() as usize)?;
-        // The reader's position can be before blank lines or the line feed of a CRLF. Skip those to
+        // The reader may be positioned before blank lines or before the LF of a CRLF. Skip them to
         // find the line on which the row starts.
         let skipped = &source[..source.len() - source.trim_start_matches(['\r', '\n']).len()];
         let line = start.line() as usize + skipped.matches('\n').count();
@@ -132,7 +132,7 @@ fn decimal(cell: &str, marks: &[char]) -> Option<Value<'static>> {
     cell.contains(marks).then(|| Value::parse_number(&cell.replace(marks, "."))).flatten()
 }
 
-/// The value of a cell: a number, a constant, a JSON string or collection, or else plain text.
+/// Parses a cell as a number, a constant, or a JSON string or collection. Falls back to plain text.
 fn value(cell: &str) -> Value<'static> {
     // Spreadsheets capitalize Booleans.
     let boolean = ["true", "false"].into_iter().find(|word| cell.eq_ignore_ascii_case(word));
@@ -148,7 +148,8 @@ fn value(cell: &str) -> Value<'static> {
     parsed.unwrap_or_else(|| Value::Text(cell.to_owned().into()))
 }
 
-/// True if a mark could separate thousands: `400.000` is 400 or 400,000, depending on the locale.
+/// True if `mark` could be a thousands separator: `400.000` is 400 or 400,000, depending on the
+/// locale.
 fn may_be_thousands(cell: &str, mark: char) -> bool {
     let is_digits = |group: &str| group.bytes().all(|byte| byte.is_ascii_digit());
     cell.trim_start_matches('-').split_once(mark).is_some_and(|(first, second)| {

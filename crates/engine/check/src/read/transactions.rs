@@ -1,10 +1,11 @@
-//! Transactions over registers.
+//! Parses transactions over multiple registers.
 
 use super::names::Names;
 use super::value::Value;
 use crate::model::{Access, ReadResults, Registers, Symbols, Transaction};
 
-/// The registers that transactions access, grouped by shared transactions.
+/// The registers that transactions access. Registers accessed by the same transaction belong to the
+/// same group.
 #[derive(Default)]
 pub(super) struct Transactions {
     names: Names,
@@ -75,13 +76,13 @@ impl Transactions {
     }
 }
 
-/// The name and the value of each step, if the value is a transaction.
+/// Returns the name and value of each step, if `value` is a transaction.
 fn steps<'b, 'a>(value: &'b Value<'a>) -> impl Iterator<Item = (&'b str, Option<&'b Value<'a>>)> {
     let steps = value.list().unwrap_or_default().iter().filter_map(Value::list);
     steps.filter_map(|step| Some((step.first()?.name()?, step.get(2))))
 }
 
-/// The value of each read step, where one is given.
+/// Returns the value of each read step, or `None` for a step that omits it.
 fn reads<'b, 'a>(value: &'b Value<'a>) -> impl Iterator<Item = Option<&'b Value<'a>>> {
     steps(value).filter(|(name, _)| ["r", "read"].contains(name)).map(|(_, value)| value)
 }

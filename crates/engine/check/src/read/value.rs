@@ -69,13 +69,14 @@ impl<'a> Value<'a> {
         }
     }
 
-    /// The codes of the elements of a collection. As in Clojure, nil counts as an empty one.
+    /// Returns the integer code of each element of a collection. As in Clojure, nil counts as an
+    /// empty collection.
     pub(super) fn codes<C: FromIterator<i64>>(&self, symbols: &mut Symbols) -> Option<C> {
         let elements = if self.is_nil() { &[] } else { self.list()? };
         elements.iter().map(|element| element.code(symbols)).collect()
     }
 
-    /// The names and values of the fields of a map.
+    /// Iterates over a map's field names and values.
     pub(super) fn fields(&self) -> impl Iterator<Item = (String, &Self)> {
         let pairs = if let Self::Map(pairs) = self { pairs.as_slice() } else { &[] };
         pairs.iter().map(|(name, value)| (name.label(), value))
@@ -183,7 +184,7 @@ impl<'a> Reader<'a> {
         Self { rest: text, line, is_json: false, likely_unclosed: None }
     }
 
-    /// Parses a text that contains exactly one value.
+    /// Parses a string that contains exactly one value.
     pub(super) fn parse_single(text: &'a str, line: usize) -> Result<Value<'a>, ReadError> {
         let mut reader = Self::new(text, line);
         let value = reader.value()?;
@@ -412,7 +413,8 @@ fn unicode_escape(chars: &mut std::str::CharIndices<'_>) -> char {
     number.and_then(char::from_u32).unwrap_or(char::REPLACEMENT_CHARACTER)
 }
 
-/// Iterates over top-level maps, optionally wrapped in one list, with their starting line numbers.
+/// Iterates over the top-level maps, which may be wrapped in a single list. Yields each map with
+/// its starting line number.
 pub(super) struct Records<'a> {
     reader: Reader<'a>,
     /// The closing bracket of the enclosing list.
@@ -439,7 +441,7 @@ impl<'a> Records<'a> {
         begins.is_ok() && (empty || reader.rest.trim_start().starts_with('{'))
     }
 
-    /// Enters the list around all records, if there is one.
+    /// Consumes the opening bracket of the enclosing list, if there is one.
     fn begin(&mut self) -> Result<(), ReadError> {
         self.started = true;
         self.reader.skip_whitespace(0)?;

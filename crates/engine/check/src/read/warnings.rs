@@ -7,12 +7,13 @@ use super::{IgnoredField, Missing, ParsedHistory, printable};
 quorate_proto::phrases! {
     IGNORED_FIELD(line) = "line {line}: ignored the field", "第 {line} 行：已忽略字段";
     RENAME_OR_REMOVE_FIELD(data, field) =
-        ", which may hold the missing {data}; if so, rename it to \"{field}\", otherwise remove it",
+        ", which may contain the missing {data}; if so, rename it to \"{field}\", otherwise remove \
+         it",
         "，该字段可能包含缺失的{data}；若是，请将其改名为 \"{field}\"，否则请删除";
     RESULT = "result", "返回值";
     COMPLETION_TIME = "completion time", "完成时间";
     OUTCOME = "outcome", "执行状态";
-    MORE_FIELDS(count) = "other ignored fields: {count}", "另有 {count} 个字段被忽略";
+    MORE_FIELDS(count) = "additional ignored fields: {count}", "另有 {count} 个字段被忽略";
     RESULTS_IN_VALUE(count) =
         "used \"value\" as the result of reads that have no \"answer\" ({count} in total)",
         "{count} 个读操作没有 \"answer\"，已将 \"value\" 作为其返回值";
@@ -20,7 +21,7 @@ quorate_proto::phrases! {
         "skipped completed reads that have no result ({count} in total)",
         "{count} 个已完成的读操作没有返回值，未参与检查";
     MISSING_TIMES(count) =
-        "ignored the result of operations that have \"answer\" but no \"returned\" ({count} in \
+        "ignored the results of operations that have \"answer\" but no \"returned\" ({count} in \
          total)",
         "{count} 个操作有 \"answer\" 但没有 \"returned\"，其返回值未参与检查";
     STRING_AMONG_NUMBERS(line) =
@@ -29,10 +30,10 @@ quorate_proto::phrases! {
         "第 {line} 行的值是字符串，而其他值是数字；字符串与数字永不相等";
     NOTHING_SUCCEEDED =
         "no operation succeeded, so the history provides no evidence that the system is correct",
-        "没有任何操作成功，该历史不能说明系统是正确的";
+        "没有任何操作成功，因此这段操作历史无法证明系统正确";
 }
 
-/// The maximum number of ignored fields that get a warning of their own.
+/// The maximum number of ignored fields that are reported individually.
 const FIELDS_MAX: usize = 10;
 
 impl ParsedHistory {
@@ -41,7 +42,7 @@ impl ParsedHistory {
     pub fn warnings(&self, language: Language) -> Vec<String> {
         let summary = &self.summary;
         let mut fields: Vec<&IgnoredField> = summary.ignored_fields.iter().collect();
-        // Sort fields that affect the verdict first, so that the limit does not hide them.
+        // List the fields that affect the verdict first, so that truncation does not hide them.
         fields.sort_by_key(|field| field.suspected_data.is_none());
         let mut warnings: Vec<String> =
             fields.iter().take(FIELDS_MAX).map(|field| ignored_field(field, language)).collect();

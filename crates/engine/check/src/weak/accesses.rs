@@ -19,8 +19,8 @@ const BOUNDS: Bounds = Bounds { steps: 20_000, memory: 16 << 20, explanation_ste
 pub(super) struct Access {
     pub(super) call: usize,
     pub(super) key: Key,
-    /// The value read. If an add returned its own increment, the key was previously either unset or
-    /// 0.
+    /// The value that was read. If an add returned its own increment, the key was previously either
+    /// unset or zero.
     pub(super) read: Option<ReadValue>,
     pub(super) write: Option<Written>,
     /// Whether the access definitely took effect. A compare-and-set without a result may have
@@ -53,13 +53,13 @@ pub(super) enum Source {
     Write(usize),
 }
 
-/// A partial reads-from relation: the source of each access's read, where decided.
+/// A partial reads-from relation: the source of each read, or `None` if the source is undecided.
 pub(super) type ReadsFrom = Vec<Option<Source>>;
 
 /// The accesses of a history, in invocation order.
 pub(super) struct Accesses {
     pub(super) all: Vec<Access>,
-    /// The possible sources of each access's read.
+    /// The candidate sources of each read, indexed by access.
     sources: Vec<Vec<Source>>,
     /// Whether any read may have observed a write with an unknown value.
     has_unknown_source: bool,
@@ -140,7 +140,7 @@ impl Accesses {
                 }
             }
             if unknown_source {
-                // Mark the source as unknown.
+                // Two `Initial` entries are the sentinel for an unknown source.
                 self.has_unknown_source = true;
                 sources = vec![Source::Initial; 2];
                 self.sources.push(sources);
@@ -220,8 +220,8 @@ fn is_unknown(sources: &[Source]) -> bool {
     sources == [Source::Initial; 2]
 }
 
-/// Returns the values that an operation read and wrote. An operation without a result may have
-/// written.
+/// Returns the values that an operation read and wrote. An update without a result may still have
+/// taken effect.
 fn effects(
     operation: &Operation,
     result: Option<&OperationResult>,

@@ -1,15 +1,16 @@
 //! Causal consistency: a process that observes an effect also observes its causes.
 //!
 //! *Causal order* is the transitive closure of program order and the reads-from relation. Processes
-//! may observe concurrent operations in different orders. The definitions and bad patterns follow
-//! Bouajjani, Enea, Guerraoui and Hamza, "On Verifying Causal Consistency" (POPL 2017), which
-//! assumes distinct written values. A read-modify-write counts as both a read and a write, and need
-//! not be atomic. Real time is ignored, and sequential consistency implies causal convergence.
+//! may observe concurrent operations in different orders. The definitions and violation patterns
+//! follow Bouajjani, Enea, Guerraoui and Hamza, "On Verifying Causal Consistency" (POPL 2017),
+//! which assumes distinct written values. A read-modify-write counts as both a read and a write,
+//! and need not be atomic. Real-time order is ignored. Sequential consistency implies causal
+//! convergence.
 //!
 //! The check is exact if the reads-from relation can be determined. When values repeat, it tries up
-//! to 256 candidate relations. The verdict is `Unknown` if there are more candidates, if an add has
-//! an unknown result, or if there are more than 4,096 operations, unless a short search proves the
-//! history linearizable. There are no false positives.
+//! to 256 candidate relations. If there are more candidates, an add with an unknown result, or more
+//! than 4,096 operations, the verdict is `Unknown` unless a bounded search proves the history
+//! linearizable. There are no false positives.
 
 use super::ConsistencyResult;
 use super::accesses::{Access, Accesses, ReadsFrom, Source};
@@ -40,7 +41,7 @@ pub enum CausalViolation {
     Overwritten {
         /// The read.
         read: usize,
-        /// The write that it observed.
+        /// The write that the read observed.
         old: usize,
         /// The later write that causally precedes the read.
         new: usize,
@@ -51,7 +52,7 @@ pub enum CausalViolation {
         read: usize,
         /// The first write.
         first: usize,
-        /// The second write, which other operations order before the first.
+        /// The second write. Other operations require it to precede `first`.
         second: usize,
     },
 }
@@ -63,8 +64,8 @@ pub fn consistent(history: &ClientHistory) -> ConsistencyResult<CausalViolation>
     check_causal(history, false)
 }
 
-/// Checks causal convergence (CCv): causal consistency plus one total order of writes, so reads
-/// with the same causal past return the same value.
+/// Checks causal convergence (CCv): causal consistency plus a single total order of writes, so that
+/// reads with the same causal past return the same value.
 #[must_use]
 pub fn convergent(history: &ClientHistory) -> ConsistencyResult<CausalViolation> {
     check_causal(history, true)
@@ -103,7 +104,8 @@ fn causal_order(
     Ok(order)
 }
 
-/// Yields each read and its source, paired with every other write to that key in its causal past.
+/// Yields a `(read, source, write)` triple for every other write to the same key in each read's
+/// causal past.
 fn preceding_writes<'a>(
     all: &'a [Access],
     reads_from: &'a ReadsFrom,

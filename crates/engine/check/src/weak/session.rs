@@ -1,14 +1,14 @@
 //! Session guarantees (Terry et al., 1994).
 //!
-//! These properties need a version order on the writes to each key. A write is older than any write
-//! invoked after it returned, and older than any read-modify-write that observed it. Concurrent
-//! writes are ordered as the clients observe them, and all clients must observe the same order. A
-//! property is violated if no such order satisfies it.
+//! These properties are defined in terms of a version order on the writes to each key. A write is
+//! older than any write invoked after it returned, and older than any read-modify-write that
+//! observed it. Concurrent writes are ordered as the clients observe them, and all clients must
+//! observe the same order. A property is violated if no such order satisfies it.
 //!
 //! The check is exact if the reads-from relation can be determined. When values repeat, it tries up
-//! to 256 candidate relations. The verdict is `Unknown` if there are more candidates, if an add has
-//! an unknown result, or if there are more than 4,096 operations, unless a short search proves the
-//! history linearizable. There are no false positives.
+//! to 256 candidate relations. If there are more candidates, an add with an unknown result, or more
+//! than 4,096 operations, the verdict is `Unknown` unless a bounded search proves the history
+//! linearizable. There are no false positives.
 
 use super::ConsistencyResult;
 use super::accesses::{Access, Accesses, ReadsFrom, Source};
@@ -23,7 +23,7 @@ pub enum SessionViolation {
         /// The read.
         read: usize,
     },
-    /// A read returned an older version than the same client had already read or written.
+    /// A read returned a version older than one that the same client had already read or written.
     StaleRead {
         /// The earlier operation.
         before: usize,
@@ -32,13 +32,13 @@ pub enum SessionViolation {
     },
 }
 
-/// Checks monotonic reads: a client never reads an older version than it has already read.
+/// Checks monotonic reads: a client never reads a version older than one that it has already read.
 #[must_use]
 pub fn monotonic_reads(history: &ClientHistory) -> ConsistencyResult<SessionViolation> {
     check_session(history, |access, source| source.filter(|_| access.read.is_some()))
 }
 
-/// Checks read-your-writes: a client never reads an older version than it has written.
+/// Checks read-your-writes: a client never reads a version older than its own latest write.
 #[must_use]
 pub fn read_your_writes(history: &ClientHistory) -> ConsistencyResult<SessionViolation> {
     check_session(history, |access, _| {
@@ -73,7 +73,7 @@ fn check_session(
                             read: access.call,
                         });
                     }
-                    // Earlier operations were already compared with this one.
+                    // Any operations before `earlier` have already been checked against it.
                     break;
                 }
                 before = it.after;
@@ -111,7 +111,8 @@ impl Versions {
         Self(if order.is_cyclic() { real_time } else { order })
     }
 
-    /// Returns true if `then` must be older than `first`. Otherwise, records that `then` is newer.
+    /// Returns true if `second` must be older than `first`. Otherwise, records that `second` is
+    /// newer.
     fn older(&mut self, first: Source, then: Source) -> bool {
         match (first, then) {
             (Source::Initial, _) => false,

@@ -14,12 +14,13 @@ pub(crate) struct Plan<I, O> {
     /// The delays before the invocation, the linearization point and the response.
     pub(crate) delays: (u64, u64, u64),
     pub(crate) input: I,
-    /// A wrong result to return.
+    /// An incorrect result to return instead of the model's result.
     pub(crate) wrong_output: Option<O>,
-    /// Whether the operation never returns, and whether it returns with an unknown result.
+    /// True if the operation never returns. `unknown_output` is true if it returns with an unknown
+    /// result.
     pub(crate) open: bool,
     pub(crate) unknown_output: bool,
-    /// Whether an open operation never takes effect.
+    /// True if the operation never takes effect. Applies only to operations that never return.
     pub(crate) lost: bool,
 }
 
@@ -181,7 +182,7 @@ pub(crate) fn brute_force<M: Model>(model: &M, history: &HistoryOf<M>) -> bool {
     })
 }
 
-/// Like `brute_force`, for an arbitrary precedence relation.
+/// Like `brute_force`, but for an arbitrary precedence relation.
 pub(crate) fn has_valid_order<M: Model>(
     model: &M,
     history: &HistoryOf<M>,

@@ -1,4 +1,4 @@
-//! Tests of the explanations for history files.
+//! Tests for the violation diagnostics reported for history files.
 
 use std::fmt::Write;
 use std::rc::Rc;

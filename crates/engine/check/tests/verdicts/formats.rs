@@ -14,7 +14,7 @@ impl HistoryVisitor for VerdictVisitor {
     }
 }
 
-/// Returns the violating key and its conflicting operations.
+/// Returns the key that violates linearizability, and its conflicting operations.
 pub(crate) struct ConflictVisitor;
 
 impl HistoryVisitor for ConflictVisitor {
@@ -37,7 +37,7 @@ pub(crate) fn verdict(text: &str, kind: ModelKind) -> Verdict {
     parse(text, kind).history.accept(VerdictVisitor)
 }
 
-/// The error message for a history that is rejected.
+/// Returns the parse error message for an invalid history.
 pub(crate) fn rejection(text: &str, kind: ModelKind) -> String {
     error_message(&read(text, Format::Quorate, kind).expect_err(text))
 }
@@ -46,7 +46,8 @@ fn error_message(error: &ReadError) -> String {
     error.message(Language::English)
 }
 
-/// Covers every layout of `history.edn`, with the extra content that real tests produce.
+/// Covers every layout of `history.edn`, including the extra content that real Jepsen tests
+/// produce.
 #[test]
 fn edn_maps_may_be_top_level_or_in_a_list() {
     let maps = [
@@ -277,7 +278,6 @@ fn json_allows_extra_fields_and_arrays() {
     );
 }
 
-/// Ambiguous input is rejected.
 #[test]
 fn ambiguous_input_is_rejected() {
     let log = "w 0\t:invoke\t:write\t3\nw 0\t:ok\t:write\t3\nw 1\t:invoke\t:read\tnil\n";

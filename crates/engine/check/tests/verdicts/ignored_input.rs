@@ -15,7 +15,7 @@ fn suspects(summary: &Summary) -> Vec<(&str, usize, Missing)> {
     fields.filter_map(|it| Some((it.name.as_str(), it.line, it.suspected_data?))).collect()
 }
 
-/// Writes of 1 and 2, followed by an operation with these fields.
+/// Builds a history that writes 1, writes 2, and ends with an operation that has the given fields.
 fn after_two_writes(fields: &str) -> String {
     format!(
         r#"{{"client":"a","call":"write","value":1,"invoked":0,"returned":10}}

@@ -1,4 +1,5 @@
-//! Both algorithms agree with brute force, and their witnesses can be verified.
+//! Tests that the offline and online linearizability checkers agree with brute force, and that
+//! their witnesses are valid.
 
 use std::cell::Cell;
 
@@ -66,7 +67,10 @@ fn assert_valid_order<M: Model>(model: &M, history: &HistoryOf<M>, order: &[Poin
         let (after, output) = model.apply(state, &call.input);
         *state = after;
         let seen = call.output.as_ref().filter(|_| !call.is_open());
-        assert!(seen.is_none_or(|seen| *seen == output), "{call:?} saw {output:?}");
+        assert!(
+            seen.is_none_or(|seen| *seen == output),
+            "{call:?} does not match the model's result {output:?}"
+        );
     }
     if whole {
         for (position, call) in calls.iter().enumerate() {
@@ -81,8 +85,8 @@ fn assert_valid_order<M: Model>(model: &M, history: &HistoryOf<M>, order: &[Poin
 }
 
 /// Asserts that an explanation is valid. The prefix must be linearizable. The operations in the
-/// minimal set must conflict when all other operations are relaxed, and must stop conflicting when
-/// any one of them is also relaxed.
+/// minimal set must conflict when all other operations are relaxed (treated as never having
+/// returned), and must stop conflicting when any member of the set is also relaxed.
 fn assert_valid_explanation<M: Model>(
     model: &M,
     history: &HistoryOf<M>,
@@ -163,8 +167,8 @@ fn longer_queues() {
     assert_checkers_agree(&Queue, queues(16), 300, false);
 }
 
-/// Two enqueues of 0 never return. The first is invoked at the timestamp at which the same process
-/// completes an enqueue of 1, so only the second can be linearized before the enqueue of 1.
+/// Two enqueues of 0 never return. The first is invoked at the same timestamp at which its process
+/// completes an enqueue of 1. Therefore, only the second can be linearized before the enqueue of 1.
 #[test]
 fn later_of_two_identical_open_calls_may_go_first() {
     let call = |process, invoked, returned, input, output| Call {
@@ -248,7 +252,7 @@ fn online_checker_discards_rejected_calls() {
     assert_eq!(other.history().len(), 1);
 }
 
-/// The verdict and step count do not depend on how the work is sliced.
+/// The verdict and step count do not depend on the step budget of each `advance` call.
 #[test]
 fn slice_size_does_not_affect_report() {
     let config = Config { cases: 200, failure_persistence: None, ..Config::default() };
@@ -267,7 +271,7 @@ fn slice_size_does_not_affect_report() {
     verdict.expect("slicing does not affect the report");
 }
 
-/// Reaching a limit gives `Unknown`, never a wrong verdict.
+/// Reaching a limit results in `Unknown`, never in an incorrect verdict.
 #[test]
 fn step_limit_is_respected() {
     let config = Config { cases: 300, failure_persistence: None, ..Config::default() };

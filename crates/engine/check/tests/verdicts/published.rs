@@ -6,12 +6,13 @@ use quorate_check::{
 };
 use quorate_proto::Language;
 
-/// Randomly generated histories. All are linearizable, except for one read in `ONE_BAD`.
+/// Randomly generated histories. All are linearizable, except for one read in the invalid
+/// single-client history.
 const ONE_OK: &str = include_str!("../histories/kv-1-client-ok.txt");
 const ONE_BAD: &str = include_str!("../histories/kv-1-client-bad.txt");
 const TEN_OK: &str = include_str!("../histories/kv-10-clients-ok.txt");
 
-/// Runs both algorithms and asserts that they agree.
+/// Runs the offline and online checkers and asserts that they agree.
 fn check_both<M: Model>(model: &M, history: &HistoryOf<M>) -> ConsistencyReport<M::Key> {
     let report = check(model.clone(), history, Bounds::default());
     let calls: Vec<usize> = (0..history.len()).collect();
@@ -25,7 +26,7 @@ fn text_history(parsed: &ParsedHistory) -> &HistoryOf<TextStore> {
     history
 }
 
-/// The verdict of both algorithms.
+/// A visitor that returns the verdict on which both checkers agree.
 struct BothCheckers;
 
 impl HistoryVisitor for BothCheckers {
@@ -91,7 +92,8 @@ fn jepsen_register() {
     assert_eq!(registers(&[write, unset].concat()), Verdict::No);
 }
 
-/// The log does not say whether a compare-and-set failed on a mismatch or a network error.
+/// A Jepsen log does not record whether a compare-and-set failed because of a value mismatch or a
+/// network error.
 #[test]
 fn failed_operations_have_no_effect() {
     let write = ["0 :invoke :write 1", "0 :ok :write 1"];

@@ -10,7 +10,7 @@ use quorate_check::{
     check, sequential,
 };
 
-/// True if one process made the two calls in this order.
+/// True if the same process made both calls, and `first` precedes `second`.
 fn program_order(history: &HistoryOf<Store>, first: usize, second: usize) -> bool {
     let calls = history.calls();
     calls[first].process == calls[second].process && history.precedes(first, second)
@@ -43,8 +43,8 @@ fn tiny_histories() {
     assert!(counts.iter().all(|count| *count > 0), "every outcome must occur: {counts:?}");
 }
 
-/// A read returns 1 after writes of 1 and 2 have completed. This is stale, but sequentially
-/// consistent if the writes can be reordered.
+/// A read returns 1 after writes of 1 and 2 have completed. The read is stale, but the history is
+/// sequentially consistent if the writes can be reordered.
 #[test]
 fn allows_stale_reads_but_not_non_monotonic_reads() {
     let write = |process, invoked, value| Call {
@@ -73,6 +73,6 @@ fn allows_stale_reads_but_not_non_monotonic_reads() {
     let back = verdicts(vec![write(0, 0, 1), write(0, 2, 2), read(2, 4, 2), read(2, 6, 1)]);
     assert_eq!((back.0, back.1.verdict), (Verdict::No, Verdict::No));
     let contradiction = back.1.contradiction.expect("violation is explained");
-    // The write of 2 follows the write of 1 in program order, even when it is relaxed.
+    // The write of 2 follows the write of 1 in program order, even if its response is ignored.
     assert_eq!(contradiction.smallest, [0, 2, 3]);
 }

@@ -119,7 +119,7 @@ fn checks_read_your_writes() {
 
 #[test]
 fn repeated_values_try_every_source() {
-    // The second read of 1 may come from the third write.
+    // The second read of 1 may have observed the third write.
     let steps = [
         (0, X, W, Some(1)),
         (0, X, W, Some(2)),
@@ -210,8 +210,8 @@ fn permutations(items: &[usize]) -> Vec<Vec<usize>> {
     items.iter().enumerate().flat_map(with).collect()
 }
 
-/// A brute-force implementation of the definitions, for histories that contain only sets and gets
-/// and never write the same value twice.
+/// A brute-force implementation of the consistency definitions. It supports only histories of `Set`
+/// and `Get` operations that never write the same value twice.
 struct Definitions<'a> {
     history: &'a ClientHistory,
     /// The write that each read observed, or `None` for the initial state.
@@ -279,7 +279,8 @@ impl<'a> Definitions<'a> {
         (0..self.history.len()).any(|call| self.past(call).contains(&call))
     }
 
-    /// Returns true if a read observes the last write in `order` that is in its causal past.
+    /// Returns true if, among the writes in its causal past, the read observes the one that comes
+    /// last in `order`.
     fn reads_last(&self, read: usize, order: &[usize]) -> bool {
         let past = self.past(read);
         order.iter().rev().find(|write| past.contains(write)).copied() == self.from[read]

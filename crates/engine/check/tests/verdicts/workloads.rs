@@ -1,4 +1,4 @@
-//! Jepsen's set and queue workloads, the `:key` field, and workloads that have no model.
+//! Tests for Jepsen's set and queue workloads, the `:key` field, and unsupported workloads.
 
 use quorate_check::Verdict::{No, Yes};
 use quorate_check::read::{Format, ModelKind};
@@ -26,7 +26,7 @@ fn a_set_read_returns_exactly_the_added_elements() {
     assert_eq!(verdict(&keyed("[1 #{}]"), ModelKind::Set), No);
 }
 
-/// Backtracking over the subsets of the timed-out adds would exceed any bound.
+/// Backtracking over all subsets of the timed-out adds would exceed any practical step limit.
 #[test]
 fn a_set_with_many_timed_out_adds_gets_a_verdict() {
     let (mut history, mut present) = (String::new(), Vec::new());

@@ -30,9 +30,9 @@ impl Event {
     }
 }
 
-/// True if some order of the commands respects real time, and each command's result is the value of
-/// the latest write before it in that order. The first `writes` commands are writes. All commands
-/// must have completed.
+/// True if there is an order of the commands that respects real time and in which each command
+/// returns the value of the latest preceding write. The first `writes` commands are writes. All
+/// commands must have completed.
 pub(super) fn is_linearizable(history: &[Event], writes: Command, commands: u8) -> bool {
     can_complete(history, writes, commands, NONE, 0)
 }

@@ -20,7 +20,7 @@ pub(super) struct Vote {
     pub(super) command: Command,
 }
 
-/// A replica's entry for a slot.
+/// The log entry for one slot.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(super) struct Entry {
     pub(super) status: Status,
@@ -84,7 +84,7 @@ impl Replica {
         self.log.map(|entry| entry.voted)
     }
 
-    /// Returns the replica after it adopts a higher ballot.
+    /// Returns the replica's state after it adopts a higher ballot.
     pub(super) fn with_leader(&self, leader: Name, ballot: Ballot) -> Self {
         let mut updated = Self { leader, max_ballot: ballot, ..*self };
         for entry in &mut updated.log {
@@ -102,7 +102,7 @@ impl Replica {
         (accepting && self.committed < slots).then_some(self.committed)
     }
 
-    /// Returns the replica after it commits and applies a slot.
+    /// Returns the replica's state after it commits and applies a slot.
     pub(super) fn with_commit(&self, slot: Slot, writes: Command) -> Self {
         let mut updated = Self { committed: slot + 1, ..*self };
         let entry = &mut updated.log[usize::from(slot)];

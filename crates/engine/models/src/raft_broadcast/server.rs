@@ -1,4 +1,4 @@
-//! One server: its state, and its handlers for messages and timers.
+//! A Raft server: its state, and its message and timer handlers.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use quorate_proto::majority;
 /// A server's ID.
 pub(super) type Name = u8;
 
-/// A value to broadcast. Each server has one, equal to its ID.
+/// A value to broadcast. Each server broadcasts its own ID.
 pub(super) type Payload = u8;
 
 /// A log entry.
@@ -43,7 +43,7 @@ pub(super) enum Role {
     Leader,
 }
 
-/// The timers, in the order of their codes.
+/// The timers, ordered by timer code.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(super) enum Timer {
     Replication,
@@ -71,7 +71,7 @@ pub(super) struct ServerState {
     pub(super) role: Role,
     leader: Option<Name>,
     votes: BTreeSet<Name>,
-    /// For each server, the length of the log prefix that was sent to it. `acknowledged` holds the
+    /// For each server, the length of the log prefix that was sent to it. `acknowledged` is the
     /// length that each server has acknowledged.
     sent: Vec<u32>,
     acknowledged: Vec<u32>,
@@ -224,7 +224,7 @@ impl Server {
         }
     }
 
-    /// Follows a leader of the current or a higher term.
+    /// Becomes a follower of `leader`, unless `term` is older than the current term.
     fn follow_leader(&mut self, leader: Name, term: u32) {
         if term > self.state.term {
             (self.state.term, self.state.voted_for) = (term, None);
@@ -268,7 +268,8 @@ impl Server {
         }
     }
 
-    /// Commits the longest prefix replicated on a majority, if it ends in the current term.
+    /// Commits the longest log prefix that is replicated on a majority, if its last entry is from
+    /// the current term.
     fn commit(&mut self) {
         let servers = self.state.sent.len();
         let has_majority = |length: &u32| {

@@ -6,7 +6,7 @@ use quorate_proto::NodeId;
 
 use super::Value;
 
-/// An operation of one client.
+/// A client operation.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(super) enum Operation {
     Write(Value),
@@ -14,7 +14,7 @@ pub(super) enum Operation {
     Read(Option<Value>),
 }
 
-/// The index of each other client's last completed operation.
+/// For every other client, the index of its last completed operation.
 type Predecessors = BTreeMap<NodeId, usize>;
 
 /// The history of all clients.
@@ -45,8 +45,8 @@ impl History {
         self.can_complete(&mut done, 0)
     }
 
-    /// True if a partial linearization can be completed. `done` holds the number of operations
-    /// linearized so far for each client, and `value` is the register value after them.
+    /// True if a partial linearization can be completed. `done` is the number of operations
+    /// linearized so far for each client, and `value` is the resulting register value.
     fn can_complete(&self, done: &mut BTreeMap<NodeId, usize>, value: Value) -> bool {
         let is_complete = done.iter().all(|(client, count)| {
             self.completed.get(client).is_none_or(|completed| *count >= completed.len())

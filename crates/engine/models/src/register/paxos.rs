@@ -16,10 +16,10 @@ use super::{
 use crate::meta::{TIMERS, model_meta, size_parameter};
 
 quorate_proto::phrases! {
-    TITLE = "write-once Paxos register", "Paxos 一次写入寄存器";
+    TITLE = "write-once Paxos register", "基于 Paxos 的一次写入寄存器";
 }
 
-/// A round number and its leader.
+/// A round number and the ID of that round's leader.
 type Ballot = (u32, NodeId);
 /// A write's request ID, client and value.
 type Proposal = (RequestNumber, NodeId, Value);

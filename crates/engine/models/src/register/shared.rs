@@ -24,11 +24,11 @@ type Timestamp = (u32, u16);
 pub enum Internal {
     /// Requests a replica's timestamp and value.
     Query(RequestNumber),
-    /// A server's timestamp and value.
+    /// Responds to a query with the replica's timestamp and value.
     AckQuery(RequestNumber, Timestamp, Value),
     /// Requests that a replica store a value.
     Record(RequestNumber, Timestamp, Value),
-    /// The replica stores this value or a newer one.
+    /// Acknowledges that the replica has stored the value or a newer one.
     AckRecord(RequestNumber),
 }
 
@@ -49,7 +49,7 @@ enum Phase {
     },
 }
 
-/// A server of the shared register.
+/// A replica of the register.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Replica {
     timestamp: Timestamp,

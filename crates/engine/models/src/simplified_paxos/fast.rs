@@ -16,19 +16,20 @@ use crate::meta::{TIMERS, model_meta, require, size_parameter};
 quorate_proto::phrases! {
     TITLE = "Fast Paxos with one coordinator", "单协调者的 Fast Paxos";
     BALLOTS =
-        "ballots (numbered from 0; odd ballots are fast)",
-        "提案编号数量（从 0 开始，奇数为快速轮）";
+        "number of ballots (starting at 0; odd ballots are fast)",
+        "提案编号的个数（从 0 开始，奇数编号为快速轮）";
     FAST_QUORUM =
-        "fast quorum size (0 for the minimum safe size)", "快速 Quorum 大小（0 表示安全的最小值）";
+        "fast quorum size (0 for the minimum safe size)",
+        "快速 Quorum 大小（0 表示取保证安全性的最小值）";
 }
 
 quorate_proto::properties! {
     CONSISTENCY = always "Consistency" from "SimplifiedFastPaxos: PaxosConsistency":
-        "the decision never changes",
-        "决定不会改变";
+        "the decided value never changes",
+        "已选定的值不会改变";
     NONTRIVIALITY = always "Nontriviality" from "SimplifiedFastPaxos: FastNontriviality":
         "the decided value received a vote in a fast ballot",
-        "所决定的值曾在快速轮中得票";
+        "选定的值曾在快速轮中得票";
 }
 
 /// The special proposal that lets a replica vote for any value.
@@ -38,7 +39,7 @@ const ANY: Name = NONE - 1;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct FastPaxos {
     paxos: SimplifiedPaxos,
-    /// The coordinator's choice after a collision.
+    /// The value that the coordinator proposed after a collision.
     chosen: Name,
 }
 
