@@ -17,16 +17,15 @@ pub struct Scenario {
     pub setup: Setup,
     /// The actions, in time order.
     pub actions: Vec<Scheduled>,
-    /// The end time. The CLI stops the run at this time, and the web app opens the run at this
-    /// time.
+    /// The end time. The CLI stops the run here, and the web app initially seeks to this time.
     pub end: Option<Timestamp>,
     /// The title.
     pub title: Option<String>,
     /// The annotations, in time order.
     pub annotations: Vec<Annotation>,
-    /// The engine version that recorded the run.
+    /// The version of the engine that recorded the run.
     pub engine: Option<u32>,
-    /// The final trace digest when the run was recorded.
+    /// The trace digest at the end of the recorded run.
     pub digest: Option<u64>,
     /// A second run to compare with the first.
     pub second_run: Option<Box<SecondRun>>,
@@ -74,7 +73,7 @@ impl Scenario {
         }
     }
 
-    /// Returns the first requirement that the settings or initial disks do not meet, or `None` if
+    /// Returns the first validation error in the settings or initial durable state, or `None` if
     /// the scenario is valid.
     #[must_use]
     pub fn unmet_requirement(&self) -> Option<Text> {
@@ -89,7 +88,8 @@ impl Scenario {
         })
     }
 
-    /// True if any annotation has a keyword other than `say`.
+    /// True if the scenario contains a lesson, that is, an annotation with a keyword other than
+    /// `say`.
     #[must_use]
     pub fn has_lesson(&self) -> bool {
         self.annotations.iter().any(|annotation| annotation.keyword != Keyword::Say)
@@ -132,7 +132,7 @@ pub struct Decoded {
     pub warnings: Vec<ParseWarning>,
 }
 
-/// Parses a scenario from a script, a link, or a URL that contains one.
+/// Parses a scenario from a script, a link, or a URL that contains a link.
 ///
 /// # Errors
 /// Returns the first parse error.
@@ -175,5 +175,5 @@ quorate_proto::phrases! {
         "the run stops at “end”, before this action", "运行在“end”处停止，不会执行到此操作";
     COMPARISON_NODE_LIMIT(max) =
         "at most {max} nodes in a side-by-side comparison",
-        "对比两个协议时节点不超过 {max} 个";
+        "并排对比时节点数不超过 {max}";
 }

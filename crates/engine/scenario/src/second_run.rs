@@ -15,14 +15,15 @@ pub struct SecondRun {
     pub setup: Setup,
     /// The run's actions, in time order.
     pub actions: Vec<Scheduled>,
-    /// The final trace digest when the run was recorded.
+    /// The trace digest at the end of the recorded run.
     pub digest: Option<u64>,
 }
 
 impl Scenario {
-    /// Adds a second run of `protocol` with the same nodes, clients, disks, links and seed, and
-    /// every action for which [`applies_to_both`] is true. A larger cluster than `NODES_MAX` is
-    /// reduced to that size, and actions on the removed nodes are dropped.
+    /// Adds a second run that uses `protocol`. It has the same nodes, clients, disks, network
+    /// settings and seed as the first run, and inherits every action for which [`applies_to_both`]
+    /// is true. A cluster with more than `NODES_MAX` nodes is reduced to that size, and actions on
+    /// the removed nodes are dropped.
     #[must_use]
     pub fn compared_with(mut self, protocol: &'static dyn AnyProtocol) -> Self {
         if self.setup.nodes > NODES_MAX {
@@ -51,9 +52,9 @@ impl Scenario {
     }
 }
 
-/// Derives the default setup of a second run from the first. Parameters, bugs and transport are
-/// protocol-specific and are not copied, except that two runs of the same protocol share their
-/// parameters.
+/// Derives the second run's default setup from the first run. Parameters, injected bugs and the
+/// transport are protocol-specific and are not copied, except that two runs of the same protocol
+/// share their parameters.
 pub(crate) fn same_cluster(first: &Setup, protocol: &'static dyn AnyProtocol) -> Setup {
     let defaults = Setup::new(protocol, first.seed);
     let is_same = first.protocol.meta().id == protocol.meta().id

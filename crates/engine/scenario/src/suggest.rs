@@ -4,13 +4,14 @@ use quorate_proto::Language;
 
 /// The maximum number of names in a suggestion.
 const SUGGESTIONS_MAX: usize = 4;
-/// The length in bytes at which a list of valid names is cut off.
+/// The length in bytes at which the list of valid names is truncated.
 const LIST_BYTES_MAX: usize = 240;
 
-/// Returns the candidates that the user may have meant by `word`, or none if nothing is close.
+/// Returns the candidates that the user may have meant by `word`. The result is empty if no
+/// candidate is similar.
 ///
-/// It tries, in order: other capitalization or punctuation, an abbreviation (`2pl` for
-/// `two-phase-locking`), one part of a compound name, a typo, and a prefix.
+/// The following matches are tried in order: the same name ignoring case and punctuation, an
+/// abbreviation (`2pl` for `two-phase-locking`), one part of a compound name, a typo, and a prefix.
 #[must_use]
 pub fn similar<'a>(word: &str, candidates: &[&'a str]) -> Vec<&'a str> {
     // Truncating the word bounds the running time.

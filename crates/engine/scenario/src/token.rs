@@ -11,10 +11,10 @@ pub(crate) struct Token<'a> {
     pub(crate) position: Position,
 }
 
-/// The tokens on one script line or between two tildes.
+/// The tokens on one line of a script, or between two tildes in a link.
 #[derive(Clone, Debug)]
 pub(crate) struct Entry<'a> {
-    /// Never empty.
+    /// The tokens. An entry always has at least one.
     pub(crate) tokens: Vec<Token<'a>>,
     /// The end of the entry.
     pub(crate) end: Position,

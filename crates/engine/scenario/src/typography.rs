@@ -1,5 +1,5 @@
-//! Normalizes characters that phones, word processors and chat apps substitute in a link or append
-//! to it.
+//! Cleans up links and scripts in which phones, word processors or chat apps have replaced or
+//! appended characters.
 
 use std::borrow::Cow;
 
@@ -40,7 +40,7 @@ pub(crate) fn plain(text: &str) -> Cow<'_, str> {
 
 fn to_ascii(character: char) -> Option<char> {
     match character {
-        // The soft hyphen and the two zero-width joiners are invisible.
+        // The soft hyphen, zero-width non-joiner and zero-width joiner are invisible.
         '\u{ad}' | '\u{200c}' | '\u{200d}' => None,
         '\u{2010}'..='\u{2013}' | '\u{2212}' => Some('-'),
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(character) - 0xfee0),
@@ -52,7 +52,7 @@ fn is_annotation(entry: &str) -> bool {
     let is_separator = |character: char| is_blank(character) || character == '.';
     let mut words = entry.split(is_separator).filter(|word| !word.is_empty());
     let time = words.next();
-    // The split above divides a time such as `1.5s` into two words, so skip the second one.
+    // The split above divides a time such as `1.5s` into two words, so skip the fractional part.
     let word = words.find(|word| !word.starts_with(|first: char| first.is_ascii_digit()));
     time.zip(word).is_some_and(|(time, word)| Keyword::of_entry(time, word).is_some())
 }
@@ -66,8 +66,8 @@ pub(crate) struct Line<'a> {
     pub(crate) is_truncated: bool,
 }
 
-/// True if byte `at` of an entry is the `=` of a setting or the `%` of a rate. Elsewhere, these
-/// characters are remnants of email or URL encoding.
+/// True if the character at byte offset `at` is the `=` in a setting or the `%` in a rate.
+/// Elsewhere in an entry, these characters are remnants of email or URL encoding.
 fn is_readable_syntax(entry: &str, at: usize) -> bool {
     let (before, rest) = entry.split_at(at);
     if let Some(value) = rest.strip_prefix('=') {
@@ -81,8 +81,8 @@ fn is_readable_syntax(entry: &str, at: usize) -> bool {
         && !rest[1..].starts_with(|first: char| first.is_ascii_alphanumeric())
 }
 
-/// Strips trailing prose, such as a closing parenthesis or period, from single-line input. Without
-/// an `end` entry, trailing words could be part of the scenario, so only punctuation is stripped.
+/// Strips trailing punctuation and prose from single-line input. If there is no `end` entry,
+/// trailing words could be part of the scenario, so only punctuation is stripped.
 pub(crate) fn strip_trailing(text: &str) -> Line<'_> {
     let is_link_character = |character: char| {
         character.is_ascii_alphanumeric() || "._-~#".contains(character) || is_blank(character)

@@ -1,4 +1,4 @@
-//! Tests which settings and actions the two runs of a comparison share.
+//! Tests for the settings and actions that are shared between the two runs of a comparison.
 
 mod common;
 

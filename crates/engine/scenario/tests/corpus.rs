@@ -1,4 +1,4 @@
-//! Checks a golden corpus of inputs against their expected parses and errors.
+//! Parses a golden corpus of inputs and checks the results and error messages.
 
 mod common;
 

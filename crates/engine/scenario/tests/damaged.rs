@@ -1,4 +1,5 @@
-//! Tests links and scripts mangled by chat apps, email clients, typesetting and word processors.
+//! Tests for links and scripts that were mangled by chat apps, email clients, typesetting or word
+//! processors.
 
 mod common;
 

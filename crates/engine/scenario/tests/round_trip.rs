@@ -1,4 +1,5 @@
-//! Every scenario round-trips through both syntaxes, and no input makes the parser panic.
+//! Property tests: every scenario round-trips through both the link and the script syntax, and no
+//! input makes the parser panic.
 
 mod common;
 
@@ -251,7 +252,7 @@ const MODES: &[DiskMode] = &[
     DiskMode::KeepsTail,
 ];
 
-/// The minimum cluster size of every generated setup.
+/// The minimum cluster size of a generated setup.
 const NODES: u16 = 5;
 const CLIENTS: u16 = 2;
 

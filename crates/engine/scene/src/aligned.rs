@@ -10,7 +10,7 @@ use quorate_proto::{
 use crate::cluster::EntryText;
 use crate::strip::CellVisual;
 
-/// A comparison of all nodes' strips that share a title.
+/// A comparison of one strip, identified by its title, across all nodes.
 #[derive(Clone, PartialEq, Debug)]
 pub struct AlignedStrips {
     /// The title of the strips.
@@ -19,19 +19,19 @@ pub struct AlignedStrips {
     pub position: &'static Phrase<0>,
     /// True if cells show their epoch next to their value.
     pub shows_epoch: bool,
-    /// The node that the others are compared with: the leader, if there is exactly one. Without
-    /// such a leader, each cell is compared with the committed value in its node's group, or with
-    /// the most common value if none is committed.
+    /// The reference node for the comparison: the leader, if there is exactly one. Otherwise, each
+    /// cell is compared with the value committed in the node's group, or with the most common value
+    /// if no value is committed.
     pub leader: Option<NodeId>,
     /// The number of earlier positions that are omitted.
     pub hidden: usize,
-    /// The latest positions, in ascending order.
+    /// The columns for the latest positions, in ascending order.
     pub columns: Vec<AlignedColumn>,
     /// One row for each node that has this strip, in node order.
     pub rows: Vec<AlignedRow>,
 }
 
-/// A position at which cells are compared.
+/// A table column, which corresponds to one strip position.
 #[derive(Clone, PartialEq, Debug)]
 pub struct AlignedColumn {
     /// The formatted position.
@@ -66,8 +66,8 @@ pub enum AlignedCell {
 }
 
 impl AlignedStrips {
-    /// Builds one comparison per strip title, in order of first appearance. Each shows at most the
-    /// last `columns_max` positions.
+    /// Builds one comparison per strip title, in order of first appearance. Each comparison shows
+    /// at most the last `columns_max` positions.
     #[must_use]
     pub fn from_views<'a>(
         views: &'a [(NodeId, NodeView)],
@@ -183,8 +183,8 @@ fn is_same(equality: CellEquality, one: &Cell, other: &Cell) -> bool {
 }
 
 /// Returns the reference cell for a position, which is normally the leader's cell. If there is no
-/// leader, or the leader has compacted the position, the reference is the group's committed cell,
-/// or else its most common cell. Returns `None` on a tie.
+/// leader, or the leader has compacted the position, the reference is a cell committed in the group
+/// or, failing that, the group's most common cell. Returns `None` on a tie.
 fn reference_cell<'a>(
     members: &[Member<'a>],
     position: Position,

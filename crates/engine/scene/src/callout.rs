@@ -24,7 +24,7 @@ const CONNECTOR_GAP: f64 = 4.0;
 const CORNER_MARGIN: f64 = 18.0;
 /// The vertical distance between candidate card positions.
 const STEP: f64 = 12.0;
-/// The penalty for crossing a participant, expressed as a connector length.
+/// The penalty for each element that a connector crosses, in units of connector length.
 const CROSSING_COST: f64 = 10_000.0;
 /// The maximum number of subjects for which a connector is drawn. With more subjects, pointing at
 /// just one of them would be misleading.
@@ -99,7 +99,8 @@ impl Layout {
             let [one, other] = ends.map(|it| a.direction(b).right().dot(it.relative_to(a)));
             one * other < 0.0
         };
-        // A connector that enters the cluster has to cross a link between neighbors.
+        // A connector that passes through the ring of nodes must cross a link between adjacent
+        // nodes.
         let links = self.nodes.iter().zip(self.nodes.iter().cycle().skip(1));
         let links =
             links.filter(|(a, b)| splits(from, to, [**a, **b]) && splits(**a, **b, [from, to]));

@@ -24,13 +24,14 @@ pub enum CausalRelation {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CausalCone {
     participants: Participants,
-    /// The number of the selected event.
+    /// The sequence number of the selected event.
     pub(crate) event: u64,
     pub(crate) lanes: Vec<Boundaries>,
 }
 
-/// The number and time of a lane's last event in the causal past, and of its first event in the
-/// causal future. On the selected event's own lane, both boundaries are the selected event.
+/// The sequence number and time of two events on a lane: the last event in the causal past and the
+/// first event in the causal future. On the selected event's own lane, both boundaries are the
+/// selected event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Boundaries {
     pub(crate) past: Option<(u64, Tick)>,
@@ -38,8 +39,8 @@ pub(crate) struct Boundaries {
 }
 
 impl CausalCone {
-    /// Computes the cone of an event within a record of consecutive events. Returns `None` if the
-    /// event is not recorded or does not occur at a participant.
+    /// Computes the causal cone of event `number` from a record of consecutive events. Returns
+    /// `None` if the event is not recorded or does not occur at a participant.
     #[must_use]
     pub fn new(world: &World, record: &Record, number: u64) -> Option<Self> {
         let participants = Participants::new(world);
@@ -52,7 +53,7 @@ impl CausalCone {
             let Some(lane) = participants.index_of_event(event) else { continue };
             let vector = &timestamps.get(event.number)?.vector;
             let position = (event.number, event.timestamp.tick);
-            // An event a on process p happens before b exactly if V(a)[p] <= V(b)[p].
+            // Event a on process p happens before event b if and only if V(a)[p] <= V(b)[p].
             if vector[lane] <= selected[lane] {
                 lanes[lane].past = Some(position);
             }
@@ -86,7 +87,7 @@ impl CausalCone {
         })
     }
 
-    /// True if the selected event had influenced this participant by the end of event `number`.
+    /// True if the causal future includes an event at `participant` no later than event `number`.
     pub(crate) fn has_reached(&self, participant: NodeId, number: u64) -> bool {
         let lane = self.participants.index(participant).and_then(|lane| self.lanes.get(lane));
         lane.and_then(|lane| lane.future).is_some_and(|(first, _)| first <= number)

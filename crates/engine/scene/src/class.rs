@@ -111,7 +111,7 @@ pub fn cell(cell: &CellVisual) -> String {
     classes
 }
 
-/// The class for a data source: measured, published or formula.
+/// The class for the origin of a data series: measured, published or computed from a formula.
 #[must_use]
 pub const fn origin(origin: Origin) -> &'static str {
     match origin {

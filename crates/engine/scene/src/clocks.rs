@@ -32,7 +32,7 @@ impl ClockKind {
         }
     }
 
-    /// The kind with this [`id`](Self::id), ignoring case.
+    /// Looks up a clock kind by its [`id`](Self::id), ignoring case.
     #[must_use]
     pub fn parse(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.id().eq_ignore_ascii_case(id))
@@ -69,7 +69,7 @@ pub struct LogicalClocks {
 }
 
 impl LogicalClocks {
-    /// Creates clocks that are all zero.
+    /// Creates one clock per process, initialized to zero.
     #[must_use]
     pub fn new(processes: usize) -> Self {
         let zero = Timestamp { lamport: 0, vector: vec![0; processes].into() };
@@ -93,7 +93,8 @@ impl LogicalClocks {
     }
 }
 
-/// Numbers the participants of a run as the diagram does: first the nodes, then the clients.
+/// Maps the participants of a run to indices, in the same order as the space-time diagram: nodes
+/// first, then clients.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Participants {
     pub(crate) nodes: usize,
@@ -138,7 +139,7 @@ impl Participants {
 pub struct EventTimestamps {
     participants: Participants,
     clocks: LogicalClocks,
-    /// The timestamp that each message in flight carries.
+    /// The timestamp carried by each in-flight message.
     in_flight: SortedMap<MessageId, Timestamp>,
     /// Event numbers and their timestamps, in order.
     events: VecDeque<(u64, Timestamp)>,
@@ -193,7 +194,8 @@ impl EventTimestamps {
         self.events.get(index).map(|(_, timestamp)| timestamp)
     }
 
-    /// Frees the timestamps of the events before `number`. Later timestamps are not affected.
+    /// Discards the timestamps of all events before event `number`. Later timestamps are not
+    /// affected.
     pub fn discard_before(&mut self, number: u64) {
         let count = self.events.partition_point(|(event_number, _)| *event_number < number);
         self.events.drain(..count);

@@ -26,10 +26,10 @@ pub struct ClusterOptions {
     pub sides: Sides,
     /// The language of the labels.
     pub language: Language,
-    /// The text on log entries.
+    /// The text shown on log entries.
     pub entries: EntryText,
     /// The maximum number of messages drawn individually. If more are in flight, they are merged
-    /// into one path per tone.
+    /// into one SVG path per tone.
     pub dots_max: usize,
     /// True to include messages that are waiting for their sender's disk write.
     pub has_unsent: bool,
@@ -60,14 +60,14 @@ pub enum EntryText {
     Command,
 }
 
-/// How messages are drawn, depending on how many are in flight.
+/// The rendering mode for messages, which depends on the number of messages in flight.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Density {
     /// One arrowhead and trail per message, with a pill (a rounded label) where there is space.
     Pills,
     /// One arrowhead per message.
     Dots,
-    /// One combined path per tone.
+    /// One combined SVG path per tone.
     Crowd,
 }
 
@@ -93,7 +93,7 @@ pub struct ClusterScene {
     pub group_backgrounds: Vec<GroupBackground>,
     /// The in-flight messages, sorted by ID.
     pub messages: Vec<MessageVisual>,
-    /// How the messages are drawn.
+    /// The rendering mode for messages.
     pub density: Density,
     /// The number of events so far.
     pub events: u64,
@@ -102,7 +102,7 @@ pub struct ClusterScene {
     pub(crate) meta: &'static Meta,
     sources: Vec<NodeSource>,
     parameters: Parameters,
-    /// A counter that assigns revisions to changed nodes.
+    /// The counter from which changed nodes get their revision numbers.
     revision: u64,
 }
 
@@ -110,9 +110,9 @@ pub struct ClusterScene {
 /// messages, these arrows do not move.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct RelationPaths {
-    /// The lines.
+    /// The SVG path of the arrow shafts.
     pub lines: String,
-    /// The filled arrowheads.
+    /// The SVG path of the filled arrowheads.
     pub heads: String,
 }
 
@@ -123,13 +123,13 @@ pub struct ClientVisual {
     pub id: NodeId,
     /// The center of the client.
     pub at: Point,
-    /// The pending operation, or an empty string.
+    /// The pending operation, or an empty string if there is none.
     pub pending: String,
     /// The position of the node that the pending operation was sent to.
     pub server: Option<Point>,
-    /// The latest operation and its response, if it has completed.
+    /// The latest operation and its response, if the operation has completed.
     pub last_completed: Option<[String; 2]>,
-    /// The name for screen readers.
+    /// The accessible name.
     pub name: String,
 }
 
@@ -138,7 +138,7 @@ pub struct ClientVisual {
 pub struct LinkVisual {
     /// One endpoint. For a one-way cut, this is the sender.
     pub from: NodeId,
-    /// The other end.
+    /// The other endpoint.
     pub to: NodeId,
     /// The start of the line.
     pub start: Point,
@@ -150,7 +150,7 @@ pub struct LinkVisual {
     pub state: LinkState,
     /// The direction from `start` to `end`, in degrees clockwise from the positive x axis.
     pub angle: f64,
-    /// The name for screen readers.
+    /// The accessible name.
     pub name: String,
 }
 
@@ -159,13 +159,13 @@ pub struct LinkVisual {
 pub enum LinkState {
     /// Both directions work.
     Intact,
-    /// At least one direction has its own loss rate.
+    /// At least one direction has a link-specific loss rate.
     Lossy,
     /// Both directions are cut.
     Cut,
     /// Messages from [`LinkVisual::from`] are lost; the reverse direction works.
     CutOneWay,
-    /// Both directions are cut by a network partition. The partition's wall is drawn instead of a
+    /// Both directions are cut by a network partition. The partition boundary is drawn instead of a
     /// cut icon.
     Walled,
 }
@@ -175,18 +175,19 @@ pub enum LinkState {
 const RELATION_OFFSET: f64 = 4.0;
 /// The gap between a node and the end of a relation arrow.
 const RELATION_GAP: f64 = 5.0;
-/// The length and half the width of a relation's arrowhead.
+/// The length and half-width of a relation arrowhead.
 const RELATION_HEAD: (f64, f64) = (9.0, 5.0);
 /// The approximate area of a message with its label.
 const PILL_AREA: f64 = 80.0 * PILL_HEIGHT;
 /// The maximum fraction of the view that pills may cover. If they would cover more, messages are
 /// drawn without pills or trails.
 const PILL_COVERAGE_MAX: f64 = 0.2;
-/// Candidate positions for the cut icon, as fractions of the link, in order of preference.
+/// Candidate positions for the cut icon, as fractions of the link length, in order of preference.
 const CUT_ICON_POSITIONS: [f64; 7] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 /// The size of the cut icon.
 const CUT_ICON_SIZE: f64 = 13.0;
-/// The largest cluster for which all links are drawn. Larger clusters show only cut links.
+/// The largest cluster size at which all links are drawn. Larger clusters show only cut and lossy
+/// links.
 const MESH_NODES_MAX: usize = 12;
 /// The maximum number of cut links drawn.
 const CUTS_MAX: usize = 400;
@@ -247,8 +248,8 @@ impl ClusterScene {
         self.messages = MessageBuilder { scene: self, world, cuts: &cuts }.update(before);
     }
 
-    /// Chooses how to draw messages. Pills are used only if they would cover a small part of the
-    /// view.
+    /// Chooses the rendering mode for messages. Pills are used only if they would cover no more
+    /// than a small fraction of the view.
     fn density_of(&self, in_flight: usize) -> Density {
         let Size { width, height } = self.options.size;
         let insets = self.options.insets;

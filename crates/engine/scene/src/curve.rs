@@ -35,7 +35,7 @@ pub fn curve(series: &[(Tick, Ratio)], from: Tick, to: Tick, top: Ratio, size: S
     path
 }
 
-/// A round upper bound for a series: 1, 2 or 5 times a power of ten.
+/// Returns an upper bound for a series, rounded up to 1, 2 or 5 times a power of ten.
 #[must_use]
 pub fn round_upper_bound(series: &[(Tick, Ratio)]) -> Ratio {
     let max = series.iter().map(|(_, ratio)| ratio.numerator.div_ceil(ratio.denominator.max(1)));

@@ -85,7 +85,7 @@ pub struct Diagram {
     pub lines: Vec<MessageLines>,
     /// The message labels.
     pub labels: Vec<LineLabel>,
-    /// A single path with a cross for each lost message.
+    /// A single SVG path that draws a cross for each lost message.
     pub crosses: String,
     /// Markers for notable events.
     pub marks: Vec<EventMarker>,
@@ -110,7 +110,7 @@ pub struct Lane {
     pub y: f64,
 }
 
-/// A period during which a node has one role.
+/// A bar that marks a period during which a node's role does not change.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Bar {
     /// The node.
@@ -163,13 +163,13 @@ pub struct EventMarker {
     pub tick: Tick,
     /// The position: on the participant's lane, or above all lanes for a cluster-wide event.
     pub at: Point,
-    /// The kind of mark.
+    /// The kind of marker.
     pub mark: Mark,
     /// A description of the event.
     pub name: String,
 }
 
-/// The causal past and future of the selected event, as paths.
+/// The causal past and future of the selected event, as SVG paths.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ConePaths {
     /// The selected event, if it is inside the window.
@@ -217,15 +217,17 @@ pub(crate) const LABEL_FONT: Font = Font::regular(10.0);
 const LABEL_SPACE: f64 = 4.0;
 /// The fraction of its path that a message travels before it is shown as lost.
 const LOSS_FRACTION: f64 = 0.6;
-/// The fraction of the distance between two lanes that is drawn for a waiting message.
+/// The length of the line for a message that awaits manual delivery, as a fraction of the distance
+/// between the two lanes.
 const WAITING_FRACTION: f64 = 0.2;
 
 impl Diagram {
     /// The x coordinate where lanes start. Lane names are to its left.
     pub const LANES_LEFT: f64 = 34.0;
 
-    /// Lays out the time window in `options`. `events` must be in order. Events that have not yet
-    /// happened in `world` are skipped, unless `cone` includes a causal future.
+    /// Lays out the diagram for the time window specified in `options`. `events` must be in
+    /// chronological order. Events that have not yet happened in `world` are skipped, unless `cone`
+    /// includes a causal future.
     #[must_use]
     pub fn new<'a>(
         world: &World,
@@ -264,7 +266,7 @@ impl Diagram {
         Scale::new(&self.options).tick(x)
     }
 
-    /// The event nearest to a point, if it is within `reach`.
+    /// The event nearest to a point, if that event is no farther away than `reach`.
     #[must_use]
     pub fn event_near(&self, at: Point, reach: f64) -> Option<u64> {
         let near = self.points.iter().map(|point| (point.at.distance(at), point.number));
@@ -274,7 +276,7 @@ impl Diagram {
 }
 
 impl Bar {
-    /// Describes the bar, for its tooltip.
+    /// Returns the bar's tooltip text.
     #[must_use]
     pub fn describe(&self, language: Language) -> String {
         let node = labels::NODE.with([self.id.into()]).render(language);
@@ -341,7 +343,8 @@ struct RawLine {
 }
 
 impl RawLine {
-    /// A key that is equal for lines that can be merged at this resolution.
+    /// The merge key. Lines with equal keys are indistinguishable at a resolution of `step` and can
+    /// be merged.
     fn key(&self, step: f64) -> (usize, usize, usize, bool, i64, i64) {
         let (start, end) = ((self.start / step) as i64, (self.end / step) as i64);
         (self.from, self.to, tone_index(self.tone), self.lost, start, end)
@@ -467,7 +470,7 @@ impl<'a> DiagramBuilder<'a> {
             | LossReason::Disconnected => LOSS_FRACTION,
         };
         // If a message is dropped by an action or reaches a crashed node, its line ends at the time
-        // of the event. The lines of other lost messages end earlier.
+        // of the loss event. The lines of other lost messages end earlier.
         let end = match lost.reason {
             LossReason::Down | LossReason::Dropped => tick,
             LossReason::Network | LossReason::Cut | LossReason::Disconnected => {

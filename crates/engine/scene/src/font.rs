@@ -12,7 +12,7 @@ pub struct Font {
     pub is_bold: bool,
 }
 
-/// The widths of the characters from space to tilde, in hundredths of the font size.
+/// The widths of the printable ASCII characters, in hundredths of the font size.
 const WIDTHS: [u8; 95] = [
     32, 41, 46, 84, 64, 96, 78, 28, 40, 40, 51, 84, 32, 37, 32, 34, 64, 64, 64, 64, 64, 64, 64, 64,
     64, 64, 34, 34, 84, 84, 84, 54, 101, 69, 69, 70, 78, 64, 58, 78, 76, 30, 30, 66, 56, 87, 75,

@@ -11,7 +11,7 @@ use crate::geometry::{Point, elapsed_fraction};
 use crate::message::MessageVisual;
 use crate::number::push_integer;
 
-/// The positions of messages and timers at one time.
+/// The positions of messages and timers at one instant.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Frame {
     /// The time.
@@ -22,7 +22,8 @@ pub struct Frame {
     /// The remaining fraction of each node's next timer, or 0 if it has none, in the order of
     /// [`ClusterScene::nodes`].
     pub timers: Vec<f64>,
-    /// At [`Density::Crowd`], one path of messages per tone, in the order of [`TONES`].
+    /// At [`Density::Crowd`], one SVG path per tone that draws all messages with that tone, in the
+    /// order of [`TONES`].
     pub crowds: [String; TONES.len()],
 }
 
@@ -41,7 +42,8 @@ pub struct MessagePosition {
     pub is_waiting: bool,
 }
 
-/// Messages are offset to the right of their link, so that opposite directions do not overlap.
+/// Messages are offset to the right of their link, so that messages traveling in opposite
+/// directions do not overlap.
 const PILL_LATERAL_OFFSET: f64 = 3.0;
 const DOT_LATERAL_OFFSET: f64 = 3.0;
 /// The lateral distance between messages that are at the same point of the same link.
@@ -51,7 +53,7 @@ const STEP_DOT: f64 = 6.0;
 const OVERLAP_DISTANCE: f64 = 44.0;
 /// The number of preceding messages that are checked for overlap.
 const OVERLAP_WINDOW: usize = 3;
-/// The fraction of its path at which a message is shown in reduced-motion mode.
+/// The position of a message in reduced-motion mode, as a fraction of its path.
 const REDUCED_MOTION_PROGRESS: f64 = 0.62;
 /// The fraction of its path over which a lost message fades out.
 const FADE_FRACTION: f64 = 0.15;
@@ -171,8 +173,8 @@ fn position(message: &MessageVisual, time: Tick) -> MessagePosition {
     let opacity = if time < message.sent {
         0.0
     } else if message.hits_wall {
-        // The message stays at the partition wall until its scheduled arrival, so that the user can
-        // see what blocked it.
+        // The message stays at the partition boundary until its scheduled arrival time, so that the
+        // user can see what blocked it.
         if progress < 1.0 { 1.0 } else { 0.0 }
     } else if message.delivery.is_lost() {
         ((end - progress) / FADE_FRACTION).clamp(0.0, 1.0)

@@ -34,7 +34,7 @@ impl Point {
         (across * across + down * down).sqrt()
     }
 
-    /// The direction to another point. Defaults to the right if the points coincide.
+    /// The direction to another point. If the points coincide, returns the positive x direction.
     pub(crate) fn direction(self, other: Self) -> Direction {
         let distance = self.distance(other);
         if distance < 1e-9 {
@@ -43,7 +43,7 @@ impl Point {
         Direction::new((other.x - self.x) / distance, (other.y - self.y) / distance)
     }
 
-    /// The point moved by a length in a direction.
+    /// The point translated by `length` along `direction`.
     pub(crate) fn moved(self, direction: Direction, length: f64) -> Self {
         Self::new(self.x + direction.across * length, self.y + direction.down * length)
     }
@@ -77,7 +77,7 @@ impl Direction {
         Self { across, down }
     }
 
-    /// The direction after a quarter turn clockwise.
+    /// This direction rotated 90 degrees clockwise.
     pub(crate) const fn right(self) -> Self {
         Self::new(-self.down, self.across)
     }

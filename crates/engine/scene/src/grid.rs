@@ -1,9 +1,9 @@
 //! The grid view, which draws thousands of nodes as cells and shows a rumor spreading as a wave.
 //!
-//! When any node can contact any other, a node's position means nothing to the protocol, so the
-//! grid uses position to show when the node was informed. Each newly informed node takes the next
-//! free slot outward from the center. The area of the wave is therefore proportional to the number
-//! of informed nodes.
+//! When any node can contact any other, a node's position is irrelevant to the protocol, so the
+//! grid uses position to show when the node was informed. Each newly informed node moves to the
+//! free slot closest to the center. The area of the wave is therefore proportional to the number of
+//! informed nodes.
 //!
 //! The grid is divided into sectors by node ID. A cut through the center thus splits the nodes into
 //! contiguous ID ranges, and the wave advances independently in each range.
@@ -129,8 +129,8 @@ impl GridScene {
         }
     }
 
-    /// Updates the grid from the simulator state. If the run has only moved forward since the last
-    /// call, pass the affected nodes as `touched`, so that the other nodes are skipped.
+    /// Updates the grid from the simulator state. If the simulation has only advanced since the
+    /// last call, pass the affected nodes as `touched`, so that the other nodes can be skipped.
     pub fn update(&mut self, world: &World, touched: Option<&[NodeId]>) {
         let propagation = world.history().and_then(|history| history.propagation());
         let arrivals = propagation.map_or(0, |propagation| propagation.arrivals().len());
@@ -170,7 +170,7 @@ impl GridScene {
         self.arrivals = 0;
     }
 
-    /// Swaps a newly informed node into the next outward slot of its sector. If `with_cells` is
+    /// Swaps a newly informed node into the innermost free slot of its sector. If `with_cells` is
     /// true, the cell states of the two slots are swapped as well.
     fn mark_informed(&mut self, node: NodeId, with_cells: bool) {
         let sector = self.sector_of(node.index());
@@ -324,7 +324,7 @@ impl GridScene {
         self.node_at.get(place).map(|node| NodeId::new(*node))
     }
 
-    /// The radii of the wave when this fraction of the nodes is informed.
+    /// The radii of the wave when the given fraction of nodes is informed.
     #[must_use]
     pub fn wave(&self, fraction: f64) -> Size {
         let radius = fraction.clamp(0.0, 1.0).sqrt();
@@ -366,7 +366,7 @@ impl GridScene {
         [from, self.center, to]
     }
 
-    /// The nodes on both sides of a cut.
+    /// The nodes on each side of a cut.
     #[must_use]
     pub fn sides(&self, cut: GridCut) -> [Group; 2] {
         let [from, to] = cut.edges.map(|edge| self.sectors.get(edge).copied().unwrap_or(0));

@@ -17,7 +17,8 @@ pub struct GroupBackground {
     pub label: String,
     /// The group's nodes, in order.
     pub members: Vec<NodeId>,
-    /// A path through the members' centers, which a wide, round stroke turns into a smooth region.
+    /// An SVG path through the members' centers. Drawn with a wide, rounded stroke, it forms a
+    /// smooth region.
     pub path: String,
     /// Thin lines that join the members. They are used when a single region would cover a
     /// non-member.
@@ -61,9 +62,9 @@ fn free_tint(id: u64, taken: &[&str]) -> &'static str {
     tints.find(|tint| !taken.contains(tint)).unwrap_or(class::epoch(id))
 }
 
-/// Returns the paths of a group's region and of its connecting lines. The region is normally the
-/// convex hull of the members. If the hull would cover a non-member, the region is one point per
-/// member, and lines connect the points.
+/// Returns the SVG paths of a group's region and of its connecting lines. The region is normally
+/// the convex hull of the members. If the hull would cover a non-member, each member gets its own
+/// disk, and lines connect the disks.
 fn outline(members: &[Point], others: &[Point], layout: &Layout) -> (String, String) {
     let hull = if members.len() > 1 { convex_hull(members.to_vec()) } else { Vec::new() };
     let (mut path, mut bridges) = (String::new(), String::new());
@@ -84,7 +85,7 @@ fn push_polygon(path: &mut String, corners: &[Point]) {
     path.push('Z');
 }
 
-/// The signed distance of a point to the right of a directed line.
+/// The signed distance from a directed line to a point, positive on the right side.
 fn signed_distance(from: Point, to: Point, place: Point) -> f64 {
     from.direction(to).right().dot(place.relative_to(from))
 }

@@ -34,7 +34,8 @@ pub struct OperationVerdict {
 pub enum Anomaly {
     /// The operation is part of a minimal non-linearizable subset.
     Conflicting,
-    /// The operation must come next after the longest linearizable prefix, but is not valid there.
+    /// The operation would have to follow the longest linearizable prefix directly, but is not
+    /// valid at that point.
     Stuck,
 }
 
@@ -68,7 +69,7 @@ pub struct HistoryOptions {
     pub width: f64,
     /// The language of the labels.
     pub language: Language,
-    /// The maximum number of operations shown. For the rest, only a count is shown.
+    /// The maximum number of operations shown. Omitted operations are only counted.
     pub operations_max: usize,
     /// The checker's result for each operation.
     pub verdicts: SortedMap<RequestId, OperationVerdict>,
@@ -83,10 +84,10 @@ impl Default for HistoryOptions {
     }
 }
 
-/// One operation.
+/// The bar that represents one operation.
 #[derive(Clone, PartialEq, Debug)]
 pub struct HistoryBar {
-    /// The request.
+    /// The request ID.
     pub id: RequestId,
     /// The invocation time.
     pub invoked: Tick,
@@ -115,13 +116,13 @@ pub struct HistoryDiagram {
     pub language: Language,
     /// The size of the diagram.
     pub size: Size,
-    /// The center x coordinate and client of each column.
+    /// The x coordinate of each column's center, and the column's client.
     pub columns: Vec<(f64, NodeId)>,
     /// The operations, in invocation order.
     pub bars: Vec<HistoryBar>,
     /// The y coordinate and text of each time label.
     pub times: Vec<(f64, String)>,
-    /// The path through the linearization points.
+    /// The SVG path through the linearization points.
     pub order: String,
     /// The numbers of earlier and later operations that are omitted.
     pub hidden: (usize, usize),
@@ -189,8 +190,8 @@ impl HistoryDiagram {
 }
 
 /// Selects the operations to show, in invocation order, and counts the earlier and later operations
-/// that are omitted. The latest operations are selected or, if there is a violation, the operations
-/// leading up to it.
+/// that are omitted. The selection is normally the latest operations. If there is a violation, it
+/// is the operations that lead up to the violation.
 fn visible_operations(
     world: &World,
     options: &HistoryOptions,
@@ -216,8 +217,8 @@ struct Rows {
     rows: Vec<Row>,
 }
 
-/// The row of an invocation or response. Within a tick, invocations sort before responses, so
-/// operations that meet at the same tick are drawn as overlapping.
+/// The row of an invocation or response. Within a tick, invocations sort before responses, so an
+/// operation that starts at the tick at which another ends is drawn as overlapping it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Row {
     tick: Tick,
@@ -250,7 +251,7 @@ impl Rows {
         TOP + ROW * self.rows.partition_point(|other| *other < row) as f64
     }
 
-    /// The top of the first row after a time, if there is one.
+    /// The top of the first row after time `now`, if there is such a row.
     fn after(&self, now: Tick) -> Option<f64> {
         let row = self.rows.partition_point(|Row { tick, .. }| *tick <= now);
         (row < self.rows.len()).then_some(TOP + ROW * row as f64)
@@ -337,7 +338,7 @@ fn place_points(bars: &mut [HistoryBar]) -> String {
         placed.filter_map(|(index, bar)| Some((bar.verdict.rank?, index))).collect();
     placed.sort();
     let margin = HistoryDiagram::POINT_RADIUS + 1.5;
-    // Compute the lowest position of each point that leaves space for all later points.
+    // For each point, compute the lowest position that still leaves space for all later points.
     let mut latest = f64::INFINITY;
     let mut limits: Vec<f64> = Vec::with_capacity(placed.len());
     for (_, index) in placed.iter().rev() {
@@ -364,7 +365,7 @@ impl HistoryBar {
         self.corner.y + self.size.height
     }
 
-    /// The center of the baseline of a line of text.
+    /// The midpoint of the baseline of text line `line`.
     #[must_use]
     pub fn line_at(&self, line: usize) -> Point {
         let middle = self.corner.x + (MARKER_WIDTH + self.size.width) / 2.0;

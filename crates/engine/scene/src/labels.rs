@@ -1,10 +1,10 @@
-//! Localized labels that do not come from a protocol.
+//! Localized labels that are not specific to a protocol.
 
 quorate_proto::phrases! {
     NODE(node) = "Node {node}", "节点 {node}";
     CLIENT(client) = "Client {client}", "客户端 {client}";
     WAITING_FOR(operation, node) =
-        "waiting for {node} to complete {operation}", "正等待 {node} 完成 {operation}";
+        "waiting for {node} to complete {operation}", "正在等待 {node} 完成 {operation}";
     IDLE = "idle", "空闲";
     ENTRIES(count) = "entries {count}", "条目 {count}";
     SNAPSHOT = "snapshot of all entries up to this index", "快照：包含此位置及之前的所有条目";
@@ -18,7 +18,7 @@ quorate_proto::phrases! {
     HALTED = "halted", "已停机";
     FROM_TO(from, to) = "from {from} to {to}", "从 {from} 到 {to}";
     WILL_BE_LOST = "will not arrive", "不会送达";
-    UNSENT = "sent after the disk write completes", "落盘后发出";
+    UNSENT = "will be sent after the disk write completes", "落盘后发出";
     WAITING = "waiting for manual delivery", "等待手动投递";
     TIMERS_SUSPENDED = "timers suspended", "定时器已暂停";
     NO_VALUE = "no value", "无值";
@@ -44,7 +44,7 @@ quorate_proto::phrases! {
     NO_RESPONSE = "no response", "无响应";
     LINEARIZATION_INDEX(position) =
         "position {position} in the linearization", "线性化顺序中的第 {position} 个";
-    CONFLICTING_OPERATION = "conflicts with the other marked operations", "与其他标出的操作矛盾";
+    CONFLICTING_OPERATION = "conflicts with the other marked operations", "与其他已标记的操作冲突";
     NOT_LINEARIZABLE = "cannot be linearized", "无法线性化";
     HISTORY_DESCRIPTION(clients, operations) =
         "Client history, with one column per client and time running downward. Clients: {clients}, \

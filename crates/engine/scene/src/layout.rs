@@ -67,7 +67,7 @@ pub struct Layout {
     slots: Vec<Slot>,
 }
 
-/// A range of node sizes, and the space that such nodes need.
+/// A range of node radii, and the space required by nodes in that range.
 struct Tier {
     /// The largest and the smallest radius.
     radii: (u32, u32),
@@ -88,7 +88,7 @@ const TIERS: [Tier; 7] = [
     Tier { radii: (15, 5), caption: Size::new(0.0, 0.0), spacing: 2.9, nodes_max: 64 },
 ];
 
-/// The maximum number of nodes that are always placed on a single ellipse.
+/// The largest cluster size at which all nodes are always placed on a single ellipse.
 pub(crate) const CIRCLE_NODES_MAX: usize = 12;
 /// The minimum caption height for a strip.
 const STRIP_CAPTION_HEIGHT: f64 = 40.0;
@@ -96,14 +96,14 @@ const STRIP_CAPTION_HEIGHT: f64 = 40.0;
 /// the corners.
 const SCALES: [(f64, f64); 6] =
     [(1.0, 1.0), (1.0, 0.86), (0.84, 1.0), (1.0, 0.72), (0.7, 1.0), (0.55, 1.0)];
-/// The space above the nodes for partition region titles. It is reserved only if the view is tall
-/// enough.
+/// The space above the nodes for the titles of partition regions. It is reserved only if the view
+/// is tall enough.
 const TITLE_HEIGHT: f64 = 44.0;
-/// The minimum gap between neighbors.
+/// The minimum gap between adjacent elements.
 const GAP: f64 = 3.0;
 /// The maximum aspect ratio of the ellipse.
 const ASPECT_MAX: f64 = 1.7;
-/// The minimum width of the ellipse. In a view of low height, it takes precedence over the aspect
+/// The minimum width of the ellipse. In a short view, this minimum takes precedence over the aspect
 /// ratio limit, so that the nodes are not crowded together.
 const WIDTH_MIN: f64 = 340.0;
 
@@ -154,8 +154,8 @@ impl Layout {
         layout
     }
 
-    /// Scales the unit positions to fill as much of `inner` as possible while leaving space for
-    /// every caption. Returns false if the nodes do not fit.
+    /// Scales the normalized positions in `unit` to fill as much of `inner` as possible while
+    /// leaving space for every caption. Returns false if the nodes do not fit.
     fn fit(&mut self, unit: &[Point], mut spacing: f64, inner: &Area) -> bool {
         let (ring, Size { width, height }) = (self.timer_radius() + GAP, self.caption);
         let sideways =
@@ -323,8 +323,8 @@ fn unit_rings(nodes: usize, rings: usize, sides: Sides) -> Vec<Point> {
 }
 
 /// The angle of a node, in turns clockwise from the top. If the scenario has a network partition,
-/// each side is centered on its own half of the circle. The nodes keep their cyclic order where
-/// possible.
+/// each side of the partition is centered on its own half of the circle. The nodes keep their
+/// cyclic order where possible.
 fn turns(node: usize, count: usize, sides: Sides) -> f64 {
     if sides.left == 0 {
         return node as f64 / count as f64 - if count == 2 { 0.25 } else { 0.0 };

@@ -28,11 +28,12 @@ pub struct MessageVisual {
     pub kind: &'static str,
     /// The short label. Empty at [`Density::Crowd`].
     pub label: String,
-    /// The name for screen readers. Empty at [`Density::Crowd`].
+    /// The accessible name. Empty at [`Density::Crowd`].
     pub name: String,
     /// The point at which the message's trail leaves the sender.
     pub origin: Point,
-    /// The start of the arrowhead's path, far enough from the sender for a pill to fit behind it.
+    /// The start of the arrowhead's path. It is far enough from the sender for a pill to fit behind
+    /// the arrowhead.
     pub start: Point,
     /// The end of the message's path.
     pub end: Point,
@@ -40,26 +41,26 @@ pub struct MessageVisual {
     pub angle: f64,
     /// The fraction of its path that the message visibly travels.
     pub fraction_traveled: f64,
-    /// True if the message ends at the wall of a partition.
+    /// True if the message stops at a partition boundary.
     pub hits_wall: bool,
-    /// The number of the event that sent the message.
+    /// The sequence number of the event in which the message was sent.
     pub cause: u64,
     /// True if the receiver is paused, so the message waits at the end of its path.
     pub(crate) is_receiver_paused: bool,
-    /// The fraction of its path at which the message waits for manual delivery, if it does.
+    /// If the message is awaiting manual delivery, its position as a fraction of its path.
     pub(crate) waits_at: Option<f64>,
     /// A hash of the payload.
     pub(crate) payload_hash: u64,
 }
 
 impl MessageVisual {
-    /// True if the message waits for manual delivery.
+    /// True if the message is awaiting manual delivery.
     #[must_use]
     pub const fn is_waiting(&self) -> bool {
         self.waits_at.is_some()
     }
 
-    /// Moves a waiting message behind the previous one, if that waits on the same link.
+    /// Moves a waiting message behind `previous`, if both messages are waiting on the same link.
     fn queue_behind(&mut self, previous: Option<&Self>) {
         let link = (self.id.from, self.id.to);
         let previous = previous.filter(|it| (it.id.from, it.id.to) == link && self.is_waiting());
@@ -77,7 +78,7 @@ impl MessageVisual {
     }
 }
 
-/// The expected outcome of a message, if no further fault occurs.
+/// The expected outcome of a message, assuming that no further fault occurs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Delivery {
     /// The message is delivered.
@@ -86,7 +87,7 @@ pub enum Delivery {
     LostByNetwork,
     /// The link was cut when the message was sent.
     CutWhenSent,
-    /// The link is cut when the message would arrive.
+    /// The link will be cut at the message's arrival time.
     CutOnArrival,
     /// The receiver is down.
     ReceiverDown,
@@ -125,16 +126,16 @@ const UNSENT: u32 = 0;
 /// The maximum fraction of a link by which the arrowhead's start is advanced to make room for the
 /// pill behind it.
 const HEAD_START_MAX: f64 = 0.45;
-/// The fraction of its path at which the oldest waiting message of a link is drawn.
+/// The position of the oldest waiting message on a link, as a fraction of its path.
 const QUEUE_FRONT: f64 = 0.2;
-/// The distance between the waiting messages of a link.
+/// The distance between waiting messages on the same link.
 const QUEUE_SPACING: f64 = 14.0;
 const LABEL_CHARACTERS_MAX: usize = 28;
 /// The maximum number of messages drawn. Drawing more would take longer and make no visible
 /// difference.
 const CROWD_MAX: usize = 4_000;
 
-/// The in-flight messages, sampled per link if there are too many to draw.
+/// The in-flight messages. If there are too many to draw, returns a sample from each link.
 pub(crate) fn visible_messages(world: &World) -> impl Iterator<Item = &InFlightMessage> {
     let stride = (world.in_flight_count() / CROWD_MAX + 1) as u32;
     world.in_flight().filter(move |in_flight| in_flight.id.number.is_multiple_of(stride))

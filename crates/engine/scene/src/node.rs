@@ -37,15 +37,14 @@ pub struct NodeVisual {
     pub is_stale: bool,
     /// True if the node's epoch is comparable with those of other nodes.
     pub(crate) has_epochs: bool,
-    /// The text below the node's name. A node with a log shows its term or ballot here, and its
-    /// state machine in the badge. Other nodes show their state machine here, and their term or
-    /// ballot in the badge.
+    /// The text below the node's name. A node with a log shows its term or ballot here, and a
+    /// summary of its state machine in the badge. For other nodes, the two are swapped.
     pub headline: String,
     /// The first line of the caption: the node's role, or its status if it is not running.
     pub label: String,
     /// Extra text next to the label. May be empty.
     pub badge: String,
-    /// Term, ballot or epoch.
+    /// The term, ballot or epoch.
     pub epoch: u64,
     /// The tail of the node's strip.
     pub strip: Option<StripVisual>,
@@ -67,9 +66,9 @@ pub struct NodeVisual {
     pub timers_total: usize,
     /// The number of writes that are not yet durable.
     pub writes_pending: usize,
-    /// Descriptions of active disk and clock faults, and of settings that only this node has.
+    /// Descriptions of active disk and clock faults, and of per-node setting overrides.
     pub faults: Vec<&'static str>,
-    /// The name for screen readers.
+    /// The accessible name.
     pub name: String,
 }
 
@@ -84,7 +83,7 @@ pub struct TimerVisual {
     pub started: Tick,
     /// The time at which the timer expires.
     pub deadline: Tick,
-    /// Under manual delivery, the time at which it stopped counting down.
+    /// In manual delivery mode, the time at which the timer stopped counting down.
     pub suspended_at: Option<Tick>,
 }
 
@@ -200,7 +199,7 @@ impl NodeVisual {
         is_down(self.status)
     }
 
-    /// True if the node is drawn filled and with a crown icon.
+    /// True if the node is drawn with a solid fill and a crown icon.
     #[must_use]
     pub const fn is_crowned(&self) -> bool {
         self.is_leader || self.holds_token
@@ -215,8 +214,8 @@ impl NodeVisual {
         Some((if valid.contains(&now) { valid.end - now } else { 0 }, *duration))
     }
 
-    /// True if the headline is worth showing, that is, it is not empty, a placeholder or the same
-    /// as the role label.
+    /// True if the headline is informative: not empty, not a placeholder, and different from the
+    /// role label.
     pub(crate) fn has_headline(&self) -> bool {
         !["", "–", &self.label].contains(&self.headline.as_str())
     }
@@ -326,7 +325,7 @@ fn timer_visual(timer: &Timer, meta: &Meta, language: Language) -> TimerVisual {
     }
 }
 
-/// The ways in which a node is configured differently from the rest of the cluster.
+/// Labels for the node's configuration overrides.
 fn overrides(host: &Host) -> impl Iterator<Item = &'static Phrase<0>> {
     let slow_disk = host.disk_latency().map(|_| &labels::DISK_SLOW);
     slow_disk.into_iter().chain(host.has_own_settings().then_some(&labels::OWN_SETTINGS))

@@ -4,7 +4,7 @@ use std::fmt::{self, Display};
 
 use crate::geometry::Point;
 
-/// Displays a coordinate with one decimal.
+/// Displays a coordinate with one decimal place.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Coordinate(pub f64);
 
@@ -24,7 +24,7 @@ pub(crate) fn push_integer(text: &mut String, value: i64) {
     push_digits(text, value.unsigned_abs());
 }
 
-/// Appends a coordinate with one decimal. NaN is written as 0.
+/// Appends a coordinate with one decimal place. NaN is written as 0.
 pub(crate) fn push_coordinate(text: &mut String, value: f64) {
     let tenths = (value * 10.0).round() as i64;
     if tenths < 0 {

@@ -35,13 +35,13 @@ pub fn link(scenario: &Scenario) -> String {
     format!("{VERSION}.{}", with_annotations(scenario, entries, annotations).join("~"))
 }
 
-/// Serializes a scenario as a script, with the same spellings as a link.
+/// Serializes a scenario as a script, using the same short syntax as a link.
 #[must_use]
 pub fn script(scenario: &Scenario) -> String {
     script_in(scenario, Style::Short)
 }
 
-/// Serializes a scenario as a script with readable spellings, such as `nodes=5` and `400ms`.
+/// Serializes a scenario as a script, using long-form syntax such as `nodes=5` and `400ms`.
 #[must_use]
 pub fn readable_script(scenario: &Scenario) -> String {
     script_in(scenario, Style::Readable)
@@ -115,7 +115,7 @@ pub fn action(action: &Action, meta: &Meta) -> String {
     Style::Short.action(action, meta).replace(' ', ".")
 }
 
-/// Returns the header, actions and end in script syntax.
+/// Returns the header, the actions and the `end` entry in script syntax.
 fn entries(scenario: &Scenario, style: Style) -> Vec<String> {
     let actions = format_actions(&scenario.actions, &scenario.setup, style);
     let mut entries = vec![header(scenario, style)];
@@ -130,7 +130,7 @@ fn entries(scenario: &Scenario, style: Style) -> Vec<String> {
     entries
 }
 
-/// Returns the actions in time order.
+/// Formats the actions and returns them in time order.
 fn format_actions(
     actions: &[Scheduled],
     setup: &Setup,
@@ -229,8 +229,8 @@ impl Header {
             let value = setup.parameters.get(position);
             if value != defaults.parameters.get(position) {
                 let (id, value) = self.style.parameter(position, value, meta);
-                // Some one-letter parameter names collide with settings. For consistency, all of
-                // them use the `P` form.
+                // Some one-letter parameter names collide with setting names. For consistency, all
+                // one-letter parameters are written with the `P` prefix.
                 if self.style == Style::Readable && id.len() > 1 && has_readable_name(id) {
                     let _ = write!(self.text, " {id}={value}");
                 } else {

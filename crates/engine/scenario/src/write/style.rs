@@ -1,4 +1,4 @@
-//! Formats values in the short or the readable spelling.
+//! Formats values in short or long-form syntax.
 
 use quorate_proto::time::{MILLISECOND, SECOND};
 use quorate_proto::{Meta, Ratio, Tick, Transport, Unit};
@@ -10,12 +10,12 @@ use crate::read::TRANSPORTS;
 /// A placeholder for a value that has no name. The parser rejects it.
 pub(super) const UNKNOWN: &str = "unknown";
 
-/// The spelling of settings, durations and rates.
+/// The syntax used for settings, durations and rates.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Style {
-    /// URL-safe spellings, such as `n5` and `400`.
+    /// Short, URL-safe syntax, such as `n5` and `400`.
     Short,
-    /// Spellings with names and units, such as `nodes=5` and `400ms`.
+    /// Long-form syntax with parameter names and units, such as `nodes=5` and `400ms`.
     Readable,
 }
 

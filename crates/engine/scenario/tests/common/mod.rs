@@ -1,4 +1,4 @@
-//! A no-op protocol that declares every kind of item that a scenario can name.
+//! A no-op protocol that declares every kind of item that a scenario can reference.
 
 use std::convert::Infallible;
 

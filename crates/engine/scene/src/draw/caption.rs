@@ -1,8 +1,8 @@
-//! A participant's caption: the rows next to it that show its role, its strip (such as a log) and
-//! its quorum meter.
+//! A participant's caption: the rows of adjacent labels that show its role, strip (such as a log)
+//! and quorum meter.
 //!
-//! All captions are extended in rounds, by one [`Detail`] per round, so that every node shows its
-//! role before any node gets a long strip.
+//! Captions grow in rounds. Each round adds one [`Detail`] to every caption, so that all nodes show
+//! their roles before any node gets a long strip.
 
 use quorate_proto::Tone;
 
@@ -131,11 +131,11 @@ pub(super) struct Caption {
     owner: Owner,
     /// The participant's bounding box.
     pub(super) body: Area,
-    /// The position that the layout reserved.
+    /// The caption position reserved by the layout.
     slot: Slot,
-    /// True if the caption may take another position when it outgrows the reserved one.
+    /// True if the caption may be moved when it outgrows its reserved position.
     may_move: bool,
-    /// The latest detail that was tried.
+    /// The last detail that the caption tried to add.
     tried: Option<Detail>,
     rows: [Option<Label>; ROWS],
     /// The bounding box of each row that is present.
@@ -186,7 +186,7 @@ impl Caption {
         self.rows[detail.row()] = before;
     }
 
-    /// Lays out the rows within a block, each as close to the participant as possible.
+    /// Lays out the rows inside `block`, each as close to the participant as possible.
     fn areas_in(&self, block: Area, slot: Slot) -> Vec<Area> {
         let (mut areas, mut used) = (Vec::new(), 0.0);
         for Label { size, .. } in self.rows.iter().flatten() {
@@ -206,7 +206,7 @@ impl Caption {
         self.areas.get(self.rows[..detail.row()].iter().flatten().count()).copied()
     }
 
-    /// Adds the rows to the participant's group.
+    /// Adds the rows to the participant's shape group.
     pub(super) fn draw(&self, group: &mut Shape) {
         let origin = group.offset().unwrap_or_default();
         for (row, area) in self.rows.iter().flatten().zip(&self.areas) {

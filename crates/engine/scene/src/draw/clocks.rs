@@ -66,8 +66,8 @@ impl Diagram {
         (left <= right).then(|| Area::around(center, Size::new(width, LABEL_HEIGHT)))
     }
 
-    /// Renders a dot for every event, and the labels from [`Self::clock_labels`]. The result has
-    /// the size of the diagram and is meant to be laid over it.
+    /// Renders a dot for every event, along with the labels from [`Self::clock_labels`]. The result
+    /// is an overlay of the same size as the diagram.
     #[must_use]
     pub fn clocks_shape(&self, timestamps: &EventTimestamps, kind: ClockKind) -> Shape {
         let labels = self.clock_labels(timestamps, kind);

@@ -20,12 +20,13 @@ use crate::placement::{Owner, Placement};
 use crate::shape::Shape;
 use crate::slot::Slot;
 
-/// The minimum caption height for showing log positions, and for showing two lines per cell.
+/// The minimum caption heights for showing log positions and for showing two lines per cell,
+/// respectively.
 const POSITIONS_HEIGHT_MIN: f64 = 70.0;
 const TWO_LINES_HEIGHT_MIN: f64 = 80.0;
 
-/// Caches the shapes of a [`ClusterScene`] that do not change between events. All frames share
-/// them.
+/// Caches those shapes of a [`ClusterScene`] that do not change between events, so that all frames
+/// can share them.
 #[derive(Default)]
 pub struct ClusterDrawing {
     highlights: Highlights,
@@ -188,8 +189,8 @@ impl ClusterDrawing {
         }
     }
 
-    /// Draws the participants, reserves their areas in a new label placement, and returns an empty
-    /// caption for each participant.
+    /// Draws the participants, starts a new label placement with their areas reserved, and returns
+    /// an empty caption for each participant.
     fn draw_bodies(&mut self, scene: &ClusterScene) -> Vec<Caption> {
         let (layout, highlights) = (&scene.layout, &self.highlights);
         self.placement =
@@ -228,7 +229,8 @@ impl ClusterDrawing {
         captions
     }
 
-    /// Tries to add each detail to every node, starting with the lesson step's subjects.
+    /// Tries to add each detail to every node's caption, starting with the nodes that the current
+    /// lesson step highlights.
     fn grow_all(&mut self, scene: &ClusterScene, captions: &mut [Caption], details: &[Detail]) {
         for detail in details {
             for is_subject in [true, false] {

@@ -8,7 +8,7 @@ use crate::shape::Shape;
 /// An element that the user can select.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Selection {
-    /// Nothing.
+    /// Nothing is selected.
     #[default]
     Nothing,
     /// A node or a client.
@@ -17,7 +17,7 @@ pub enum Selection {
     Message(MessageId),
     /// The links between two nodes in both directions, with the lower node ID first.
     Link(NodeId, NodeId),
-    /// An event, by its number.
+    /// An event, identified by its sequence number.
     Event(u64),
 }
 
@@ -56,23 +56,25 @@ pub struct Highlights {
     pub selection: Selection,
     /// The element with keyboard focus.
     pub focus: Selection,
-    /// The nodes chosen for a partition.
+    /// The nodes that the user has selected for one side of a new partition.
     pub partition: Group,
     /// The nodes at which properties were violated.
     pub violations: Group,
-    /// True for a static view: a lesson step or an export. A static view places labels wherever
-    /// they fit. This is disabled during playback, because the labels would jump around.
+    /// True for a static view, that is, a lesson step or an exported image. A static view places
+    /// labels wherever they fit. Playback uses fixed positions instead, because the labels would
+    /// otherwise jump around.
     pub is_static: bool,
     /// True if logs are shown in a separate table and should be omitted from the cluster view.
     pub has_log_table: bool,
     /// Messages to hide, unless a node in `subjects` has just sent them.
     pub hidden_messages: SortedSet<MessageId>,
-    /// The participants that the current lesson step is about. Each is drawn with a frame.
+    /// The participants that the current lesson step describes. Each is framed with corner
+    /// brackets.
     pub subjects: Group,
 }
 
 impl Highlights {
-    /// Creates the group for a selectable element, adding highlight classes to `class`.
+    /// Creates the shape group for a selectable element, adding highlight classes to `class`.
     pub(super) fn group(&self, target: Selection, class: &str) -> Shape {
         let is_in = |group: &Group| target.node().is_some_and(|node| group.contains(node));
         let mut classes = class.to_owned();

@@ -10,7 +10,7 @@ use crate::strip::{CellVisual, MeterVisual, StripVisual};
 /// The line height, and the offset from a line's center to its baseline.
 pub(super) const LINE_HEIGHT: f64 = 14.0;
 pub(super) const BASELINE: f64 = 4.2;
-/// The height of a cell in a small layout, in a large layout, and with two lines of text.
+/// The cell heights for a small layout, a large layout, and a cell with two lines of text.
 const CELL_HEIGHTS: [f64; 3] = [18.0, 22.0, 36.0];
 /// The horizontal padding inside a cell, and the gap between cells.
 const CELL_PADDING: f64 = 4.0;
@@ -20,7 +20,8 @@ const EARLIER: &str = "…";
 /// The spacing and radius of a meter's dots.
 const DOT_STEP: f64 = 9.5;
 const DOT_RADIUS: f64 = 3.4;
-/// The maximum number of dots in a meter. With more nodes, only the text is shown.
+/// The maximum number of dots in a meter. If more nodes are eligible, only the meter's text is
+/// shown.
 const DOTS_MAX: usize = 9;
 
 /// A shape centered on the origin, and its size.
@@ -186,7 +187,7 @@ impl Label {
         Self { shape, size }
     }
 
-    /// Returns a line of text aligned with the left or right edge of `area`.
+    /// Returns this single-line text label, aligned with the left or right edge of `area`.
     pub(super) fn aligned(&self, area: Area, is_left: bool) -> Shape {
         let (anchor, x) = if is_left { ("start", area.left) } else { ("end", area.right) };
         self.shape.clone().set("text-anchor", anchor).at(Point::new(x, area.center().y))

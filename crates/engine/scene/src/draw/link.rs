@@ -1,4 +1,4 @@
-//! The lines between participants: links and relations.
+//! Renders the lines between participants: network links and relation arrows.
 
 use quorate_proto::NodeId;
 
@@ -26,7 +26,8 @@ pub(super) fn links(scene: &ClusterScene, highlights: &Highlights) -> Shape {
     layer
 }
 
-/// Renders a dotted line from each waiting client to its node, leaving gaps for labels.
+/// Renders a dotted line from each waiting client to the node that it sent its request to, leaving
+/// gaps for labels.
 pub(super) fn requests(scene: &ClusterScene, placement: &Placement) -> Shape {
     let mut dots = String::new();
     for (from, to) in scene.clients.iter().filter_map(|it| Some((it.at, it.server?))) {

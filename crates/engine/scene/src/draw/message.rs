@@ -22,8 +22,9 @@ const WAITING_LABELS_MAX: usize = 20;
 /// direction.
 const STEP: f64 = 12.0;
 const STEPS: i32 = 20;
-/// Candidate offsets of a pill to the right of its link. Most labels try only the first
-/// [`NEAR_OFFSETS`]; labels that are important to the lesson step try all of them.
+/// Candidate lateral offsets of a pill from its link (positive is to the right). Most labels try
+/// only the first [`NEAR_OFFSETS`] offsets; labels that are important to the lesson step try all of
+/// them.
 const OFFSETS: [f64; 11] = [0.0, 13.0, -13.0, 26.0, -26.0, 44.0, -44.0, 62.0, -62.0, 80.0, -80.0];
 const NEAR_OFFSETS: usize = 3;
 /// An arrowhead with its tip at the origin.
@@ -31,17 +32,17 @@ const HEAD: &str = "M0 0L-12 5.5L-10 0L-12-5.5Z";
 /// The disk icon, a cylinder.
 const DISK: &str = "M-4 -3a4 2 0 0 0 8 0a4 2 0 0 0-8 0v6a4 2 0 0 0 8 0v-6";
 
-/// The shapes of the messages. In most frames only their positions change.
+/// The cached message shapes. In most frames, only their positions change.
 #[derive(Default)]
 pub(super) struct MessageDrawing {
-    /// One entry per message of the scene.
+    /// One entry per message in the scene.
     cached: Vec<CachedMessage>,
     has_pills: bool,
 }
 
 struct CachedMessage {
     visual: MessageVisual,
-    /// The arrowhead alone.
+    /// The arrowhead without a pill.
     bare: Shape,
     /// The pill with the full label, followed by a pill with only the message name if that is
     /// shorter.
@@ -103,8 +104,8 @@ impl CachedMessage {
     /// Returns the message with a pill directly behind its arrowhead, or `None` if that space is
     /// occupied.
     fn with_pill(&self, at: Point, owner: Owner, placement: &mut Placement) -> Option<Shape> {
-        // Use the short pill only on links that are too short for the full pill. Switching pills
-        // while the message is in flight would cause flicker.
+        // Use the short pill only on links that are too short for the full pill. The choice depends
+        // only on the link, because switching pills in flight would cause flicker.
         let length = self.visual.origin.distance(self.visual.end) * self.visual.fraction_traveled;
         let pill = self
             .pills
@@ -126,8 +127,7 @@ impl CachedMessage {
         points.filter(move |point| range.contains(&forward.dot(*point)))
     }
 
-    /// Slides the message along its path until there is space for a pill, on the path or next to
-    /// it.
+    /// Slides the message along its path until a pill fits on or next to the path.
     fn slide(
         &self,
         at: &mut Point,
@@ -165,7 +165,7 @@ fn has_pills(scene: &ClusterScene, highlights: &Highlights) -> bool {
         || highlights.is_static && scene.layout.detail >= DetailLevel::Headline
 }
 
-/// The class suffix for a message that will be lost or that waits for manual delivery.
+/// The class suffix for a message that will be lost or is awaiting manual delivery.
 const fn state_class(message: &MessageVisual) -> &'static str {
     match (message.delivery.is_lost(), message.is_waiting()) {
         (true, _) => " is-lost",
@@ -255,7 +255,8 @@ fn add_pills(
     highlights: &Highlights,
     placement: &mut Placement,
 ) {
-    // In a static view, a message that is blocked by a partition is drawn at the wall.
+    // In a static view, a message that is blocked by a partition is drawn at the partition
+    // boundary.
     for (CachedMessage { visual, .. }, position, _) in shown.iter_mut() {
         if highlights.is_static && visual.hits_wall {
             position.at = visual.start.lerp(visual.end, visual.fraction_traveled);
@@ -266,7 +267,7 @@ fn add_pills(
     for priority in LabelPriority::ALL {
         for (index, (message, position, shape)) in shown.iter_mut().enumerate() {
             let (visual, owner) = (&message.visual, Owner::Message(index));
-            // The user picks among the waiting messages, so each needs a label if there is space.
+            // The user chooses which waiting message to deliver, so label as many of them as fit.
             let max = if visual.is_waiting() { WAITING_LABELS_MAX } else { LABELS_MAX };
             if labeled.len() >= max || LabelPriority::of(visual, scene, highlights) != priority {
                 continue;
@@ -292,8 +293,8 @@ fn add_pills(
     }
 }
 
-/// True if the message is drawn. A static view hides routine messages, unless a subject of the
-/// lesson step has just sent them.
+/// True if the message is drawn. A static view hides routine messages, unless they were just sent
+/// by a participant that the lesson step highlights.
 fn is_shown(message: &MessageVisual, scene: &ClusterScene, highlights: &Highlights) -> bool {
     let is_routine = highlights.hidden_messages.contains(&message.id) && !message.hits_wall;
     !highlights.is_static
@@ -302,13 +303,13 @@ fn is_shown(message: &MessageVisual, scene: &ClusterScene, highlights: &Highligh
         || !(message.is_unsent() || is_routine)
 }
 
-/// True if a subject of the lesson step sent the message in the current tick. A tick may contain
-/// several events.
+/// True if the message was sent in the current tick by a participant that the lesson step
+/// highlights. A tick may contain several events.
 fn is_subject(message: &MessageVisual, scene: &ClusterScene, highlights: &Highlights) -> bool {
     message.sent == scene.now && highlights.subjects.contains(message.id.from)
 }
 
-/// A message's priority for getting a label, highest first.
+/// The priority with which a message is labeled, from highest to lowest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum LabelPriority {
     /// The selected message, or a response that a client is about to receive.

@@ -30,8 +30,8 @@ const PAUSE: &str = "M-3-4V4M3-4V4";
 const PROMPT: &str = "M-13-11L-6-5L-13 1M-2 3H8";
 const ICON_RADIUS: f64 = 40.0;
 pub(super) const LEASE_SIZE: Size = Size::new(96.0, 17.0);
-/// The maximum number of lesson step subjects that get a frame. With more subjects, the frames
-/// would not stand out.
+/// The maximum number of participants that a lesson step can frame with brackets. With more, the
+/// brackets would no longer stand out.
 const FRAMED_SUBJECTS_MAX: usize = 3;
 
 fn group(id: NodeId, class: &str, name: &str, highlights: &Highlights) -> Shape {
@@ -46,7 +46,7 @@ fn icon(class: &str, path: &str, scale: f64, at: Point) -> Shape {
     Shape::group("").with(Shape::path(class, path).set("transform", &scale)).at(at)
 }
 
-/// Draws corner brackets around a participant that is a subject of the lesson step.
+/// Draws corner brackets around a participant that the lesson step highlights.
 fn brackets(id: NodeId, area: Area, highlights: &Highlights) -> Shape {
     let mut path = String::new();
     if highlights.subjects.contains(id) && highlights.subjects.len() <= FRAMED_SUBJECTS_MAX {
@@ -75,8 +75,8 @@ pub(super) fn client(client: &ClientVisual, size: Size, highlights: &Highlights)
 }
 
 /// The variants of a client's caption, in priority order. The caption shows the client's name and
-/// its pending operation. If no operation is pending, it shows the latest operation and the
-/// response.
+/// its pending operation. If no operation is pending, the caption shows the last completed
+/// operation and its response.
 pub(super) fn client_labels(client: &ClientVisual, language: Language) -> Vec<(Detail, Label)> {
     let name = |text: &str| Label::text("name", Font::LABEL_BOLD, text);
     let text = |class, text: &str| Label::text(class, Font::LABEL, text);
@@ -138,7 +138,7 @@ pub(super) fn node(node: &NodeVisual, scene: &ClusterScene, highlights: &Highlig
     let letter = node.id.to_string();
     let has_letter =
         layout.detail >= DetailLevel::Letter && font.width(&letter) <= 2.0 * layout.timer_radius();
-    // The icon goes above the letter or, on a small node, at its edge.
+    // The icon is drawn above the node's letter or, if the node is small, at the node's edge.
     let is_stacked = layout.detail >= DetailLevel::Headline;
     if let Some((class, path)) = mark.filter(|_| is_stacked || node.status != Status::Up) {
         let at = match (is_stacked, has_letter) {

@@ -1,4 +1,5 @@
-//! Renders a network partition as walls between tinted, labeled regions.
+//! Renders a network partition. Each side is a tinted, labeled region, and each boundary between
+//! regions is drawn as a brick wall.
 
 use super::label::Label;
 use crate::cluster::ClusterScene;
@@ -37,7 +38,7 @@ pub(super) fn walls(partition: &Partition, placement: &mut Placement) -> Shape {
     layer
 }
 
-/// Renders two layers: the regions, and the titles of the regions and walls.
+/// Renders two layers: one for the regions, and one for the region titles and wall labels.
 pub(super) fn regions(scene: &ClusterScene, placement: &mut Placement) -> (Shape, Shape) {
     let (mut regions, mut titles) = (Shape::group("regions"), Shape::group("region-titles"));
     for (index, region) in scene.partition.regions.iter().enumerate() {
@@ -69,7 +70,7 @@ pub(super) fn regions(scene: &ClusterScene, placement: &mut Placement) -> (Shape
     (regions, titles)
 }
 
-/// Places the largest variant of a region's title that fits along its top or bottom edge.
+/// Places the largest variant of a region's title that fits along the region's top or bottom edge.
 fn title(
     region: &Region,
     owner: Owner,

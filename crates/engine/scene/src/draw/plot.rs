@@ -14,7 +14,7 @@ const TICK_FONT: Font = Font::regular(11.0);
 const DOT_RADIUS: f64 = 4.0;
 
 impl Plot {
-    /// Renders the chart, with a ring around the inspected point.
+    /// Renders the chart, with a ring around the data point that the user is inspecting.
     #[must_use]
     pub fn shape(&self, reading: Option<&Reading>) -> Shape {
         let mut root = Shape::root("plot", self.options.size)
@@ -104,7 +104,7 @@ impl Plot {
         badges.fold(Shape::group("badges"), Shape::with)
     }
 
-    /// The classes for one part of a series.
+    /// The CSS classes for one element of a series, such as its line or dots.
     fn class_of(&self, series: usize, part: &str) -> String {
         self.legend.get(series).map_or_else(String::new, |entry| {
             format!("{part} {} {}", class::group(entry.group), class::origin(entry.origin))
