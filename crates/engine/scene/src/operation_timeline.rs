@@ -53,7 +53,7 @@ pub struct TimelineOperation {
     pub process: String,
     /// The call and its result.
     pub call: String,
-    /// The position in the file.
+    /// The operation's location in the history file, such as "line 12".
     pub location: String,
     /// The logical time of the invocation.
     pub invoked: u64,
@@ -83,7 +83,7 @@ pub struct OperationTimeline {
     pub bars: Vec<(TimelineOperation, Area)>,
     /// The process of each row. A process with overlapping operations has several rows.
     rows: Vec<String>,
-    /// The x coordinates between which bars are drawn.
+    /// The left and right x coordinates of the area that contains the bars.
     left: f64,
     right: f64,
 }
@@ -95,7 +95,7 @@ impl OperationTimeline {
         let names = operations.iter().map(|operation| Font::LABEL.width(&operation.process));
         let left = names.fold(0.0, f64::max) + 2.0 * MARGIN;
         let (spans, right) = spans(&operations, left);
-        // Each row's process, and the right end of its last bar.
+        // For each row, the process name and the right edge of the last bar.
         let mut rows: Vec<(String, f64)> = Vec::new();
         let mut bars = Vec::with_capacity(operations.len());
         for (operation, (start, end)) in operations.into_iter().zip(spans) {
@@ -199,7 +199,7 @@ impl OperationTimeline {
     }
 }
 
-/// The left and right end of each bar, and the right end of the whole timeline.
+/// Returns the left and right edges of each bar, and the right edge of the whole timeline.
 fn spans(operations: &[TimelineOperation], left: f64) -> (Vec<(f64, f64)>, f64) {
     // At equal times, invocations sort before responses, because the operations are concurrent. The
     // exception is an invocation that follows a response in the same process.
@@ -252,7 +252,7 @@ fn bar(operation: &TimelineOperation, area: Area) -> Shape {
         .with_all(mark.map(|mark| mark.at(Point::new(area.right - 6.0, area.top - 1.0))))
 }
 
-/// A number or symbol in a pill that grows with it.
+/// Renders a number or symbol as a pill-shaped badge that is sized to fit.
 fn badge(class: &str, label: &str) -> Shape {
     let font = Font::regular(9.5);
     let size = Size::new((font.width(label) + 6.0).max(15.0), 15.0);

@@ -9,13 +9,13 @@ use crate::layout::Layout;
 use crate::node::is_leader;
 use crate::sides::components;
 
-/// The walls (dividing lines) and regions of a partition. Both lists are empty if the network is
-/// connected, or if straight lines cannot separate the sides.
+/// The boundary lines (`walls`) and regions that depict a network partition. Both lists are empty
+/// if the network is connected, or if straight lines cannot separate the sides.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Partition {
-    /// The ends of each wall.
+    /// The endpoints of each boundary line.
     pub walls: Vec<[Point; 2]>,
-    /// The sides.
+    /// One region for each side of the partition.
     pub regions: Vec<Region>,
 }
 
@@ -24,24 +24,24 @@ pub struct Partition {
 pub struct Region {
     /// The nodes on this side.
     pub members: Vec<NodeId>,
-    /// The corners of the convex outline.
+    /// The vertices of the region's convex outline.
     pub outline: Vec<Point>,
-    /// The size of the side, such as "minority: 2 of 5".
+    /// A label that states the size of the side, such as "minority: 2 of 5".
     pub title: String,
     /// A description of whether this side can make progress.
     pub ability: &'static str,
-    /// The tint.
+    /// The tone that determines the background color.
     pub tone: Tone,
 }
 
-/// The distance from the center line of a wall to the regions.
+/// The gap between a boundary line and the regions on either side.
 pub(crate) const WALL_MARGIN: f64 = 9.0;
-/// The number of wall directions that are tried.
+/// The number of candidate directions for a boundary line.
 const DIRECTIONS: u32 = 48;
-/// The score bonus for a vertical or horizontal wall. A wall's base score is its clearance in
-/// pixels.
+/// The score bonus for a vertical or horizontal boundary line. The base score of a line is its
+/// clearance in pixels.
 const AXIS_ALIGNED_BONUS: f64 = 40.0;
-/// The score penalty for each client that a wall crosses.
+/// The score penalty for each client that a boundary line crosses.
 const CLIENT_PENALTY: f64 = 120.0;
 const NODES_MAX: usize = 64;
 
@@ -70,14 +70,14 @@ impl Partition {
         partition
     }
 
-    /// True if a wall separates two nodes. Clients are not affected by walls.
+    /// True if two nodes are on different sides of the partition. Always false for clients.
     #[must_use]
     pub fn separates(&self, one: NodeId, other: NodeId) -> bool {
         let side = |node| self.regions.iter().position(|it| it.members.contains(&node));
         side(one).zip(side(other)).is_some_and(|(one, other)| one != other)
     }
 
-    /// The fraction of a path that lies in the region of its sender.
+    /// Returns the fraction of a message's path that lies inside the sender's region.
     pub(crate) fn fraction_inside(&self, sender: NodeId, from: Point, to: Point) -> f64 {
         let region = self.regions.iter().find(|it| it.members.contains(&sender));
         let corners = region.map_or(&[][..], |it| &it.outline);
@@ -103,7 +103,7 @@ impl Region {
         };
         let first = |count| (0..count as u16).map(NodeId::new).collect::<Vec<_>>();
         let (total, quorum) = (processes.len(), majority(processes.len()));
-        // With non-majority quorums or a bug enabled, a minority may still be able to commit.
+        // With non-majority quorums, or with a bug enabled, a minority may still be able to commit.
         let needs_majority = bugs == Bugs::default()
             && can_progress(&first(quorum))
             && !can_progress(&first(quorum - 1));
@@ -144,8 +144,8 @@ fn separator(
         let turns = f64::from(step) / f64::from(DIRECTIONS);
         let unit = Point::default().on_ellipse(Size::new(1.0, 1.0), turns);
         let normal = Direction::new(unit.x, unit.y);
-        // How far this side and the remaining nodes extend toward each other. `bodies` counts only
-        // the nodes, and `captions` also counts their captions.
+        // How far this side and the remaining nodes extend toward each other. `bodies` measures
+        // only the node shapes, while `captions` also includes their captions.
         let (mut bodies, mut captions) = ([f64::MIN; 2], [f64::MIN; 2]);
         for (index, side) in sides.iter().enumerate() {
             let (group, sign) = if index == side_index { (0, 1.0) } else { (1, -1.0) };
@@ -161,7 +161,7 @@ fn separator(
         let (min, max) = (bodies[0], -bodies[1]);
         let slack = (max - min) / 4.0;
         let offset = ((captions[0] - captions[1]) / 2.0).max(min + slack).min(max - slack);
-        // A client's caption is below the client.
+        // Shift the center down to include the caption, which is drawn below the client.
         let is_hit = |at: &&Point| {
             let center = Point::new(at.x, at.y + layout.client.height / 2.0);
             (normal.dot(center) - offset).abs() < layout.client.width

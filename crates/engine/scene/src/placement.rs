@@ -1,6 +1,6 @@
 //! Greedy label placement, as used in cartography. Labels are placed in priority order. Each label
-//! takes its first free candidate position, or is omitted if none is free. Labels therefore never
-//! overlap, regardless of the text that a protocol supplies.
+//! is placed at its first free candidate position, or omitted if none is free. Labels therefore
+//! never overlap, regardless of the text that a protocol supplies.
 
 use crate::geometry::{Area, Point, Size};
 use crate::slot::Slot;
@@ -56,8 +56,8 @@ impl Placement {
         true
     }
 
-    /// Claims the first free area around a participant's `body` that is not crossed by a link to
-    /// `peers`.
+    /// Claims the first free area next to a node or client (`body`), skipping areas that are
+    /// crossed by a link to one of `peers`.
     pub(crate) fn claim_around(
         &mut self,
         owner: Owner,
@@ -71,13 +71,13 @@ impl Placement {
         areas.find(|area| is_clear(area, body.center(), peers) && self.claim(owner, &[*area]))
     }
 
-    /// True if nothing occupies any part of an area.
+    /// True if `area` does not overlap any occupied area.
     pub(crate) fn is_free(&self, area: &Area) -> bool {
         !self.taken.iter().any(|(_, taken)| taken.overlaps(area))
     }
 }
 
-/// True if no link from `node` to one of its peers touches an area.
+/// True if `area` is not crossed by any link from `node` to one of its peers.
 pub(crate) fn is_clear(area: &Area, node: Point, peers: &[Point]) -> bool {
     !peers.iter().any(|peer| area.expanded(2.0).is_crossed_by(node, *peer))
 }

@@ -1,5 +1,5 @@
-//! The SVG element tree shared by both outputs: [`svg`](crate::svg) serializes it, and the web app
-//! writes it to the DOM.
+//! An SVG element tree. The [`svg`](crate::svg) module serializes it to text, and the web app
+//! renders it to the DOM.
 
 use std::fmt::{self, Display};
 use std::rc::Rc;
@@ -8,13 +8,13 @@ use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::number::Coordinate;
 
-/// An SVG element and its children. Clones are copy-on-write, so a writer can skip unchanged
+/// An SVG element and its children. Clones are copy-on-write, so a renderer can skip unchanged
 /// subtrees with [`Shape::is_shared_with`].
 #[derive(Clone, PartialEq, Debug)]
 pub struct Shape {
     parts: Rc<Parts>,
-    /// The translation is stored outside the shared parts, so that moving a shape does not copy
-    /// them.
+    /// The translation is stored outside the shared data, so that moving a shape does not trigger a
+    /// copy.
     offset: Option<Point>,
 }
 
@@ -27,10 +27,11 @@ struct Parts {
     children: Vec<Shape>,
 }
 
-/// The value of an attribute. Numbers are formatted only when they are written.
+/// The value of an attribute. Numbers are formatted lazily, on output.
 #[derive(Clone, PartialEq, Debug)]
 pub enum AttributeValue {
-    /// A number in tenths. Rounding avoids DOM updates for smaller changes.
+    /// A fixed-point number with one decimal place, stored in tenths. The rounding avoids DOM
+    /// updates for changes smaller than 0.1.
     Tenths(i32),
     /// A string.
     Text(Rc<str>),
@@ -126,7 +127,7 @@ impl Shape {
         Self::new("g", class)
     }
 
-    /// A circle around the origin.
+    /// A circle centered at the origin.
     #[must_use]
     pub fn circle(class: &str, radius: f64) -> Self {
         Self::new("circle", class).number("r", radius)
@@ -214,20 +215,20 @@ impl Shape {
         self.with(Self::new("title", "").with_content(text))
     }
 
-    /// Adds a child above the others.
+    /// Appends a child, which is painted on top of the existing children.
     #[must_use]
     pub fn with(mut self, child: Self) -> Self {
         self.push(child);
         self
     }
 
-    /// Adds children above the others.
+    /// Appends children, which are painted on top of the existing children.
     #[must_use]
     pub fn with_all(self, children: impl IntoIterator<Item = Self>) -> Self {
         children.into_iter().fold(self, Self::with)
     }
 
-    /// Adds a child above the others, unless it is an empty text or path.
+    /// Appends a child, unless it is an empty text or path element.
     pub fn push(&mut self, child: Self) {
         let is_empty = match child.tag() {
             "path" => {
@@ -241,7 +242,7 @@ impl Shape {
         }
     }
 
-    /// Inserts a child at index `count` in the painting order.
+    /// Inserts a child at the given index in the painting order.
     pub(crate) fn with_child_at(mut self, count: usize, child: Self) -> Self {
         let children = &mut self.parts_mut().children;
         children.insert(count.min(children.len()), child);

@@ -6,18 +6,18 @@ use quorate_sim::{Action, Scheduled};
 
 use crate::layout::CIRCLE_NODES_MAX;
 
-/// The side of the view on which each participant is placed. The sides are chosen so that a
-/// vertical line can show the scenario's first partition. By default, the nodes are placed on a
-/// circle in ID order.
+/// Assigns nodes and clients to the left or right side of the cluster view, so that the scenario's
+/// first partition can be drawn as a vertical line. By default, the nodes are placed on a circle in
+/// ID order.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Sides {
     /// A bit mask of the nodes on the left.
     pub(crate) left: u16,
-    /// For the first two clients, whether they are on the left.
+    /// Whether each of the first two clients is on the left, or `None` if it has no assigned side.
     pub(crate) clients: [Option<bool>; 2],
 }
 
-/// The maximum number of cuts that are examined when searching for a partition.
+/// The maximum number of link cuts to examine when searching for a partition.
 const CUTS_MAX: usize = 32;
 
 impl Sides {

@@ -1,11 +1,11 @@
-//! The positions that a caption can take around its participant.
+//! Candidate positions for the caption of a node or client (a participant).
 
 use crate::geometry::{Area, Point, Size};
 
 /// The gap between a participant and its caption.
 const GAP: f64 = 4.0;
 
-/// A caption position relative to its participant. Positive values mean right and down.
+/// A caption position relative to its participant. Positive values point right and down.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Slot {
     across: f64,
@@ -17,8 +17,8 @@ pub(crate) struct Slot {
 impl Slot {
     pub(crate) const BELOW: Self = Self { across: 0.0, down: 1.0, is_beside: false };
 
-    /// The candidate positions, best first, for a participant at `offset` from the center of the
-    /// cluster.
+    /// Returns the candidate positions in order of preference, for a participant at `offset` from
+    /// the center of the cluster.
     pub(crate) fn candidates(offset: Point) -> [Self; 8] {
         let across = if offset.x < -1.0 { -1.0 } else { 1.0 };
         let down = if offset.y < -1.0 { -1.0 } else { 1.0 };
@@ -39,7 +39,8 @@ impl Slot {
         !self.is_beside && self.down < 0.0
     }
 
-    /// The area of a caption in this position, shifted along the participant to stay in bounds.
+    /// Returns the area of a caption in this position. If necessary, the caption slides along the
+    /// participant's edge to stay in bounds.
     pub(crate) fn area(self, body: Area, size: Size, bounds: &Area) -> Area {
         let Point { x, y } = body.center();
         let inside = |at: f64, length: f64, min: f64, max: f64| {

@@ -13,8 +13,8 @@ use quorate_sim::{Action, Branch, World};
 pub struct PropagationTrace {
     /// The chain of arrivals that ends at this node. Empty if the node is uninformed.
     pub path: Vec<Arrival>,
-    /// The node's transmissions. The flag is true if this node was the first to inform the
-    /// receiver, and `None` while the receiver is uninformed.
+    /// The node's transmissions, each with a flag that indicates whether this node was the first to
+    /// inform the receiver. The flag is `None` while the receiver is uninformed.
     pub sends: Vec<(Transmission, Option<bool>)>,
 }
 
@@ -54,7 +54,7 @@ const PREDICTION_START_FRACTION: f64 = 0.01;
 /// The time axis ends at a multiple of this duration.
 const END_STEP: Tick = 500 * MILLISECOND;
 
-/// A run's measured compartment fractions over time, and the formula's prediction.
+/// The measured and predicted fractions of nodes in each compartment over the course of a run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SpreadCurves {
     /// The end of the time axis.
@@ -66,8 +66,8 @@ pub struct SpreadCurves {
 }
 
 impl SpreadCurves {
-    /// Collects the fractions from a branch. A prediction is included only for a fault-free run: a
-    /// reliable network, no bugs, and no actions other than requests.
+    /// Collects the measured fractions from a timeline branch. A prediction is included only for a
+    /// fault-free run: a reliable network, no bugs, and no actions other than requests.
     #[must_use]
     pub fn new(world: &World, branch: &Branch) -> Self {
         let setup = world.setup();
@@ -157,8 +157,7 @@ impl SpreadCurves {
 }
 
 /// Restarts the prediction from the measured state once enough nodes are informed. The state is
-/// taken at the end of the round in which that happens, because messages are still in flight during
-/// a round.
+/// sampled at the end of that round, because messages are still in flight during the round.
 fn restart_prediction(
     measured: &[(Tick, Fractions)],
     first_arrival: Tick,

@@ -1,4 +1,5 @@
-//! The rows below a node in the cluster view: the tail of its strip and its quorum meter.
+//! The rows below a node in the cluster view: the last cells of its strip (a row of cells, such as
+//! log entries or votes) and its progress toward a quorum.
 
 use std::borrow::Cow;
 
@@ -9,16 +10,16 @@ use quorate_proto::{
 use crate::cluster::{ClusterOptions, EntryText};
 use crate::labels;
 
-/// The tail of a node's strip.
+/// The visible cells at the end of a node's strip.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StripVisual {
     /// The last cells, oldest first.
     pub cells: Vec<CellVisual>,
-    /// The number of earlier cells.
+    /// The number of earlier cells that are not shown.
     pub hidden: usize,
     /// True if there is one cell per node, labeled with the node's letter.
     pub is_by_node: bool,
-    /// The protocol's word for an epoch, such as "term". `None` unless the strip is a replicated
+    /// The protocol's name for an epoch, such as "term". `None` unless the strip is a replicated
     /// log.
     pub epoch_name: Option<&'static str>,
 }
@@ -26,23 +27,23 @@ pub struct StripVisual {
 /// One cell of a node's strip.
 #[derive(Clone, PartialEq, Debug)]
 pub struct CellVisual {
-    /// The position: its index, zxid or sender.
+    /// The cell's formatted position: a log index, a zxid or a sender.
     pub position: String,
-    /// The term, ballot or version, which determines the tint.
+    /// The term, ballot or version, which determines the cell's color.
     pub epoch: u64,
     /// The short text shown in the cell.
     pub text: String,
-    /// The command, abbreviated for a large cell.
+    /// The command, abbreviated to fit in a wide cell.
     pub command: String,
     /// The full formatted value.
     pub value: String,
-    /// An explanation of the cell's tone. May be empty.
+    /// An explanation of why the cell is highlighted. May be empty.
     pub remark: &'static str,
     /// True if the cell is committed. Uncommitted cells are drawn dashed.
     pub committed: bool,
     /// True if the cell would survive a crash.
     pub durable: bool,
-    /// The tone, which is neutral unless the cell is highlighted.
+    /// The semantic color, which is neutral unless the cell is highlighted.
     pub tone: Tone,
     /// True if the cell is a placeholder for a missing entry.
     pub is_gap: bool,
@@ -63,16 +64,16 @@ pub struct MeterVisual {
     pub eligible: usize,
 }
 
-/// The maximum number of cells shown for a log strip, and for a per-node strip.
+/// The maximum number of cells shown in a log strip and in a per-node strip, respectively.
 const CELLS_MAX: usize = 13;
 const CELLS_BY_NODE_MAX: usize = 8;
-/// The maximum text length of a regular cell, and of a cell that shows a command.
+/// The maximum text length in a regular cell and in a cell that shows a command, respectively.
 const CELL_CHARACTERS_MAX: usize = 3;
 const COMMAND_CHARACTERS_MAX: usize = 9;
 
 impl StripVisual {
-    /// Builds the tail of a node's first strip. Returns `None` if the strip is empty or has too
-    /// many per-node cells.
+    /// Lays out the last cells of a node's first strip. Returns `None` if the strip is empty or has
+    /// too many per-node cells.
     pub(crate) fn new(view: &NodeView, nodes: usize, options: &ClusterOptions) -> Option<Self> {
         let strip =
             view.strips.first().filter(|strip| !strip.cells.is_empty() || strip.base.is_some())?;
@@ -120,7 +121,7 @@ fn with_gaps(cells: &[Cell], meter: Option<&Meter>, nodes: usize) -> Vec<Cell> {
     all
 }
 
-/// The text on a cell.
+/// Returns the abbreviated text to show in a cell.
 fn short_text(cell: &Cell, language: Language, entries: EntryText) -> String {
     let is_log_entry = matches!(cell.position, Position::Number(_) | Position::Pair(..));
     let shows_command = entries == EntryText::Command && (is_log_entry || cell.label.is_none());
@@ -140,7 +141,7 @@ fn short_text(cell: &Cell, language: Language, entries: EntryText) -> String {
     truncated(&text, CELL_CHARACTERS_MAX)
 }
 
-/// Formats a command as lessons do, omitting the default key `x`.
+/// Formats a command in the notation that lessons use, which omits the default key `x`.
 fn command(operation: &Operation) -> String {
     let key = Key::X.to_string();
     let command = operation.to_string();
@@ -188,7 +189,7 @@ impl MeterVisual {
     }
 }
 
-/// Formats a meter, such as "2 of 3 votes".
+/// Formats the progress toward a quorum, such as "2 of 3 votes".
 pub(crate) fn meter_text(meter: &Meter, language: Language) -> String {
     let (counted, label) = (meter.counted.len(), meter.label.render(language));
     let count =

@@ -89,7 +89,7 @@ fn parse_rules<'a>(sheet: &'a str, rules: &mut Vec<Rule<'a>>) {
     }
 }
 
-/// The declarations of a block.
+/// Parses the declarations in a block.
 fn declarations(mut block: &str) -> impl Iterator<Item = Declaration<'_>> {
     std::iter::from_fn(move || {
         let rest = skip_comments(block);
@@ -130,8 +130,8 @@ fn find_closing_bracket(text: &str, open: char, close: char) -> usize {
 #[derive(Debug)]
 pub(crate) struct StyleResolver<'a> {
     style: &'a Style<'a>,
-    /// One entry per distinct combination of parent, tag and classes. Even a large tree has few
-    /// such combinations.
+    /// One entry per distinct combination of parent, tag and classes. Even a large tree has only a
+    /// few such combinations.
     elements: Vec<StyledElement<'a>>,
     cached: BTreeMap<(usize, &'static str, String), usize>,
     /// The stack of open elements.
@@ -212,7 +212,7 @@ impl<'a> StyleResolver<'a> {
         attributes.collect()
     }
 
-    /// Resolves `var()` and `color-mix()` in a value. Returns `None` if either cannot be resolved.
+    /// Resolves `var()` and `color-mix()` in a value. Returns `None` if resolution fails.
     fn value(&self, element: usize, text: &str) -> Option<String> {
         let (mut value, mut rest) = (String::new(), text);
         while let Some((before, call)) = rest.split_once("var(") {

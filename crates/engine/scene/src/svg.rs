@@ -22,8 +22,8 @@ use crate::style::{Style, StyleResolver};
 pub struct DocumentOptions<'a> {
     /// The title, for screen readers.
     pub title: &'a str,
-    /// The style sheet to inline, which also adds a background. `None` if the embedding page
-    /// provides the styles.
+    /// The style sheet to inline, or `None` if the embedding page provides the styles. A document
+    /// with inlined styles also gets an opaque background.
     pub style: Option<&'a Style<'a>>,
 }
 

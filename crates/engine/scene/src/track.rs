@@ -3,7 +3,7 @@
 use quorate_proto::{NodeId, Role, Status, Tick};
 use quorate_sim::{Action, Event, EventKind, Group, World};
 
-/// The roles of all nodes over time. Only changes are kept.
+/// The roles of all nodes over time. Only changes are stored.
 pub(crate) struct RoleTrack {
     lanes: Vec<Vec<RoleChange>>,
 }
@@ -17,7 +17,7 @@ struct RoleChange {
     status: Status,
 }
 
-/// A span of time in which a node kept its role, epoch and status.
+/// A time interval during which a node's role, epoch and status did not change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct RoleSpan {
     pub(crate) from: Tick,
@@ -55,8 +55,8 @@ impl RoleTrack {
         }
     }
 
-    /// If no role change was recorded for a node, assumes that the node had its current role for
-    /// the whole run.
+    /// Fills in the nodes that have no recorded role change, assuming that each had its current
+    /// role for the whole run.
     pub(crate) fn complete(&mut self, world: &World) {
         let nodes = (0..).map(NodeId::new).zip(world.processes());
         for (lane, (node, process)) in self.lanes.iter_mut().zip(nodes) {
@@ -105,13 +105,13 @@ impl RoleTrack {
     }
 }
 
-/// The nodes that an action starts or stops, and their new status.
+/// Returns the nodes whose status an action changes, and their new status.
 fn status_change(action: &Action) -> Option<(&Group, Status)> {
     match action {
         Action::Crash(group) => Some((group, Status::Crashed)),
         Action::Pause(group) => Some((group, Status::Paused)),
         Action::Start(group) | Action::Resume(group) => Some((group, Status::Up)),
-        // `CrashLeader` is recorded at the node that it crashes, along with the new status.
+        // A `CrashLeader` event already records the crashed node and its new status.
         _ => None,
     }
 }

@@ -112,7 +112,7 @@ fn message_position_is_interpolated_over_time() {
     let place = |time| frame_of(&scene, time).messages[index];
     let middle = message.start.lerp(message.end, 0.5);
     let half = message.sent + (message.arrives - message.sent) / 2;
-    // Allow for the lateral offset from the link, which grows when messages overlap.
+    // Allow for the message's sideways offset from the link, which increases when messages overlap.
     let tolerance = 60.0;
     assert!(place(message.sent).at.distance(message.start) < tolerance);
     assert!(place(half).at.distance(middle) < tolerance);

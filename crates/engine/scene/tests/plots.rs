@@ -17,12 +17,12 @@ quorate_proto::phrases! {
     POTS(litres) = "{litres} litres & more", "{litres} 升 <及以上>";
 }
 
-/// A chart with a logarithmic axis, two distributions of 200 values each, published points for the
-/// first distribution, and a formula.
+/// A chart with a logarithmic axis, two distributions of 200 values each, published data points for
+/// the first distribution, and a curve computed from a formula.
 fn chart() -> Chart {
     let values = |scale: f64| -> Vec<f64> {
         let quantiles = (0..200).map(|index| (f64::from(index) + 0.5) / 200.0);
-        // A bimodal distribution, as if slow samples needed a second attempt.
+        // A bimodal distribution, in which the slow mode models a retry.
         let steps =
             quantiles.map(|share| if share < 0.6 { 60.0 + 90.0 * share } else { 500.0 * share });
         steps.map(|value| value * scale).collect()

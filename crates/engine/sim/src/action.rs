@@ -1,7 +1,8 @@
 //! Actions that a user, a script or a random fault schedule applies to a simulation.
 //!
-//! Actions use stable identifiers, such as the k-th message on a link or a node's timer, rather
-//! than list positions. An action therefore keeps its meaning when earlier events change.
+//! Actions refer to messages and timers by stable identifiers, such as "the k-th message on this
+//! link", rather than by list position. An action therefore keeps its meaning when earlier events
+//! change.
 
 use std::any::Any;
 use std::fmt;
@@ -165,7 +166,8 @@ pub enum DiskMode {
     Stalled,
     /// A crash during a write persists only a prefix of it.
     Torn,
-    /// The log is overwritten but never truncated, so truncated entries reappear after a crash.
+    /// Log entries are overwritten, but the log is never truncated on disk, so deleted entries
+    /// reappear after a crash.
     KeepsTail,
 }
 
@@ -189,7 +191,7 @@ pub enum NetworkChange {
     Loss(Ratio),
     /// The fraction of messages that are duplicated.
     Duplication(Ratio),
-    /// The fraction of messages that take up to ten times as long.
+    /// The fraction of messages that take up to ten times the maximum delay.
     Tail(Ratio),
     /// True if links deliver in FIFO order.
     Fifo(bool),
@@ -200,7 +202,8 @@ pub enum NetworkChange {
 /// An external input to a simulation, such as a fault or a client request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
-    /// Issues a client request. If `to` is set, the client never retries at another node.
+    /// Issues a client request. If `to` is set, the request is pinned to that node, and the client
+    /// never tries another node.
     Request {
         /// The client.
         client: NodeId,
@@ -209,7 +212,7 @@ pub enum Action {
         /// The operation.
         operation: Operation,
     },
-    /// Issues a client request to a specific node first. The client then follows redirects, and
+    /// Issues a client request, starting with a specific node. The client follows redirects, and
     /// tries other nodes after a timeout.
     RequestVia {
         /// The client.
@@ -224,8 +227,8 @@ pub enum Action {
     Retry {
         /// The client.
         client: NodeId,
-        /// The target node. Defaults to the node that the client would try next, or to the
-        /// request's pinned node.
+        /// The target node. Defaults to the node that the client would try next. For a pinned
+        /// request, defaults to the node that it is pinned to.
         to: Option<NodeId>,
     },
     /// Crashes nodes, discarding their volatile state and unsynced writes.
@@ -281,7 +284,7 @@ pub enum Action {
     Skew {
         /// The node.
         node: NodeId,
-        /// The drift in parts per million. A negative value makes the clock slow.
+        /// The drift in parts per million. A negative value makes the clock run slow.
         rate_ppm: i32,
     },
     /// Makes a node's clock jump.
@@ -298,7 +301,7 @@ pub enum Action {
         /// The new mode.
         mode: DiskMode,
     },
-    /// Erases a node's disk. The node is affected only when it restarts.
+    /// Erases a node's disk. This takes effect when the node next restarts.
     Wipe(NodeId),
     /// Delivers a message immediately.
     DeliverNow(MessageId),
@@ -321,17 +324,17 @@ pub enum Action {
     SetBug(usize, bool),
     /// Changes the network settings.
     SetNetwork(NetworkChange),
-    /// Forces the result of a node's next random choice. Forced choices are used in order. A forced
-    /// choice that is out of range is replaced by a random draw.
+    /// Forces the result of a node's next random choice. Multiple forced results are consumed in
+    /// order. If a forced result is out of range, the node chooses at random instead.
     Choose {
         /// The node.
         node: NodeId,
         /// The zero-based index of the option.
         choice: u32,
     },
-    /// Marks the start of a loop or the end of an iteration. The action does not change the
-    /// cluster. Its recorded event shows whether every node has returned to the state that it had
-    /// at the start of the loop.
+    /// Marks the start of a loop in a liveness counterexample, or the end of an iteration. The
+    /// action does not change the cluster. The recorded event reports whether every node is in the
+    /// same state as at the start of the loop.
     LoopMarker,
     /// Sets a node's initial disk contents. Has no effect after the node's first start.
     InitialDisk {
@@ -349,7 +352,8 @@ pub enum Action {
     FaultMatching(MessageFault, Box<MessageSelector>),
     /// Makes a client's pending request time out immediately.
     ExpireRequest(NodeId),
-    /// Adds a rule for future messages. If several rules match a message, the oldest applies.
+    /// Adds a fault injection rule for future messages. If several rules match a message, the
+    /// oldest rule applies.
     AddRule(Box<MessageRule>),
     /// Removes every rule whose pattern is equal to or narrower than this pattern.
     ClearRules(Box<MessagePattern>),
@@ -368,7 +372,7 @@ pub enum Action {
         /// The fraction of messages that are lost. `None` restores the global setting.
         loss: Option<Ratio>,
     },
-    /// Overrides the write latency of a node's disk, until its mode is set to healthy.
+    /// Overrides the write latency of a node's disk until the disk's mode is reset to healthy.
     SlowDisk {
         /// The node.
         node: NodeId,

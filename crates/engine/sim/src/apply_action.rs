@@ -1,8 +1,8 @@
 //! Validates and applies actions.
 //!
-//! Actions come from links and scripts, so they can contain arbitrary IDs. This is the only place
-//! where node, client and message IDs are validated. The rest of the simulator assumes that the IDs
-//! are valid.
+//! Actions come from shared links and scripts, so they can contain arbitrary IDs. This is the only
+//! place where node, client and message IDs are validated. The rest of the simulator assumes that
+//! the IDs are valid.
 
 use quorate_proto::{AnyObservation, Input, NodeId, Status, Text, Tick, TimerCode};
 
@@ -32,7 +32,8 @@ impl World {
         }
     }
 
-    /// Applies an action now. An invalid action has no effect, and the reason is recorded.
+    /// Applies an action immediately. If the action is invalid, it has no effect, and the reason is
+    /// recorded.
     pub(crate) fn apply_action(&mut self, action: &Action, record: &mut Record) {
         self.kernel.count_event();
         self.kernel.digest.word(u64::from(self.kernel.index) << 32 | u64::MAX >> 40);
@@ -268,7 +269,7 @@ impl World {
     fn restart(&mut self, node: NodeId, record: &mut Record) {
         let (process, host) = self.nodes.get_mut(node);
         if matches!(process.status, Status::Crashed | Status::Halted) {
-            // Reload the durable state: a halted node still holds volatile state, and a crashed
+            // Reload the durable state: a halted node still has its volatile state, and a crashed
             // node's disk may have been wiped.
             process.crash();
             host.halted_by = None;

@@ -3,7 +3,7 @@
 use quorate_proto::{Ratio, Tick};
 
 const MILLION: u64 = 1_000_000;
-/// A clock runs at between half and double speed.
+/// The drift limits, which correspond to half speed and double speed.
 const RATE_PPM_MIN: i32 = -500_000;
 const RATE_PPM_MAX: i32 = 1_000_000;
 
@@ -16,13 +16,13 @@ pub struct Clock {
 }
 
 impl Clock {
-    /// Returns the local time at `now`, clamped to 0.
+    /// Returns the local time at simulated time `now`. Negative readings are clamped to 0.
     #[must_use]
     pub fn read(&self, now: Tick) -> Tick {
         Tick::try_from(self.unclamped_reading(now).max(0)).unwrap_or(Tick::MAX)
     }
 
-    /// Converts a duration on this clock to simulated time.
+    /// Converts a duration from local time to simulated time.
     #[must_use]
     pub fn global_duration(&self, duration: Tick) -> Tick {
         if self.rate_ppm == 0 {
@@ -32,7 +32,7 @@ impl Clock {
         }
     }
 
-    /// Converts a duration in simulated time to this clock.
+    /// Converts a duration from simulated time to local time.
     #[must_use]
     pub fn local_duration(&self, duration: Tick) -> Tick {
         Ratio::new(self.ticks_per_million(), MILLION).of(duration)
@@ -49,8 +49,8 @@ impl Clock {
         self.rate_ppm
     }
 
-    /// Returns the clock with a new drift rate from `now` on, clamped to between half and double
-    /// speed.
+    /// Returns a clock that drifts at the new rate from `now` on. The rate is clamped, so the clock
+    /// runs no slower than half speed and no faster than double speed.
     #[must_use]
     pub fn with_rate(&self, now: Tick, rate_ppm: i32) -> Self {
         let rate_ppm = rate_ppm.clamp(RATE_PPM_MIN, RATE_PPM_MAX);
@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     proptest! {
-        /// Compares against 128-bit arithmetic.
+        /// Compares the conversions with a reference implementation that uses 128-bit arithmetic.
         #[test]
         fn matches_i128_arithmetic(
             rate in RATE_PPM_MIN..=RATE_PPM_MAX,

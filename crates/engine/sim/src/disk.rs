@@ -1,5 +1,5 @@
-//! A node's disk: a queue of pending writes. Each write holds back the effects that must wait until
-//! it is durable.
+//! A node's disk, modeled as a queue of pending writes. Effects that depend on a write are held
+//! back until the write is durable.
 
 use std::any::Any;
 use std::rc::Rc;
@@ -11,10 +11,11 @@ use crate::action::DiskMode;
 use crate::kernel::Kernel;
 use crate::queue::PendingEvent;
 
-/// The maximum number of parts of a torn write that are persisted.
+/// The maximum number of parts of a torn write that reach the disk.
 const TORN_PARTS_MAX: u64 = 8;
 
-/// A node's disk. The durable contents are in [`Process::image`], where properties can read them.
+/// A node's disk. The durable contents are stored in [`Process::image`], where property checks can
+/// read them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Disk {
     pub(crate) mode: DiskMode,
@@ -22,7 +23,7 @@ pub(crate) struct Disk {
     pub(crate) latency: Option<(Tick, Tick)>,
     /// The pending writes, in completion order (oldest first).
     pub(crate) writes: Vec<Write>,
-    /// The number of writes ever issued.
+    /// The total number of writes issued so far.
     issued: u64,
     /// The time at which the latest write becomes durable.
     busy_until: Tick,
@@ -74,8 +75,9 @@ impl Disk {
         false
     }
 
-    /// True if the write with this sequence number can complete now. While the node is paused, the
-    /// earlier writes are deferred too, so any pending write qualifies.
+    /// True if the write with this sequence number can complete now. Normally, only the oldest
+    /// write can. While the node is paused, earlier writes are deferred too, so any pending write
+    /// qualifies.
     pub(crate) fn is_due(&self, sequence: u64, paused: bool) -> bool {
         let index = self.writes.iter().position(|write| write.sequence == sequence);
         self.mode != DiskMode::Stalled && index.is_some_and(|index| paused || index == 0)
@@ -121,7 +123,7 @@ impl Disk {
         }
     }
 
-    /// Discards the held effects addressed to a peer whose connection has closed.
+    /// Discards the held-back effects that are addressed to a peer whose connection has closed.
     pub(crate) fn discard_held_for(&mut self, node: NodeId, peer: NodeId, cluster_size: usize) {
         for write in &mut self.writes {
             Effect::discard_for(&mut write.held, node, peer, cluster_size);

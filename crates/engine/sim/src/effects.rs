@@ -1,4 +1,4 @@
-//! Executes handler effects in the simulator.
+//! Executes the effects that protocol handlers return.
 
 use quorate_proto::{
     AnyMessage, AnyObservation, Context, Delivery, Digest, Effect, Executor, NodeId, Outcome,
@@ -17,8 +17,8 @@ pub(crate) struct NodeExecutor<'a> {
 }
 
 impl NodeExecutor<'_> {
-    /// Sends a protocol message. On a shared medium, `broadcast` is the sequence number of the
-    /// broadcast that the message belongs to.
+    /// Sends a protocol message. If the message is part of a broadcast on a shared medium,
+    /// `broadcast` is that broadcast's sequence number.
     fn transmit(&mut self, to: NodeId, message: AnyMessage, broadcast: Option<u32>) {
         self.world.observe(AnyObservation::Sent(self.node, to, &message), self.record);
         self.send_packet(to, Packet::Message(message), broadcast);
@@ -71,7 +71,8 @@ impl Executor for NodeExecutor<'_> {
     }
 
     fn reply(&mut self, request: RequestId, outcome: Outcome, context: Context) {
-        // Commands that were preloaded on an initial disk have no client to reply to.
+        // Commands that were preloaded as part of a node's initial state have no client to reply
+        // to.
         if self.world.client(request.client).is_none() {
             return;
         }

@@ -40,7 +40,7 @@ pub(crate) struct KeyedChoices {
     pub(crate) series: Series,
     /// The number of choices made so far.
     draw_count: u64,
-    /// Upcoming choices that actions have forced.
+    /// Results that actions have forced for the upcoming choices.
     pub(crate) forced: Vec<u32>,
 }
 
@@ -94,12 +94,13 @@ impl Host {
         self.disk.writes.len()
     }
 
-    /// The pending writes, oldest first, each as a disk image and the effects that it holds back.
+    /// The pending writes, oldest first. Each is a disk image paired with the effects that are
+    /// waiting for the write.
     pub fn writes(&self) -> impl Iterator<Item = (&Rc<dyn Any>, &[Effect])> {
         self.disk.writes.iter().map(|write| (&write.image, write.held.as_slice()))
     }
 
-    /// Discards the timers, pending writes and held effects.
+    /// Discards the timers, the pending writes and the effects that are waiting for those writes.
     pub(crate) fn crash(&mut self) {
         self.timers.cancel_all();
         self.disk.discard_writes();

@@ -37,7 +37,7 @@ impl Kernel {
         Timestamp { tick: self.now, index: self.index }
     }
 
-    /// Moves the clock forward. A tick in the past leaves it unchanged.
+    /// Advances the clock to `tick`. Does nothing if `tick` is in the past.
     pub(crate) const fn advance_to(&mut self, tick: Tick) {
         if tick > self.now {
             (self.now, self.index) = (tick, 0);

@@ -2,52 +2,54 @@
 //!
 //! A deterministic discrete-event simulator for distributed protocols. It can delay, drop and
 //! duplicate messages, crash nodes in the middle of a write, and skew clocks. It runs any
-//! [`quorate_proto::Protocol`] and does not depend on a specific one.
+//! [`quorate_proto::Protocol`] and contains no protocol-specific code.
 //!
 //! **There is a single event queue**, ordered by (tick, sequence number). The main loop pops and
 //! handles the first entry ([`World::step`]). There are no threads and no wall clock, so a run can
 //! be paused between any two events and does not depend on the speed of the machine.
 //!
 //! **The setup and actions determine the run.** A [`Setup`] specifies the protocol, settings,
-//! network, disks and seed. Scheduled [`Action`]s specify faults and requests. Randomness is keyed:
-//! the delay of the fifth message from A to B depends only on the seed and that message's ID.
-//! Dropping a message therefore leaves all other delays unchanged, and any difference between the
-//! two runs is caused by the drop. [`World::digest`] is the same natively and in every browser.
+//! network, disks and seed. Scheduled [`Action`]s specify faults and requests. Random values are
+//! derived from stable keys: the delay of the fifth message from A to B depends only on the seed
+//! and that message's ID. Dropping a message therefore leaves all other delays unchanged, and any
+//! difference from the original run is caused by the drop. The trace digest ([`World::digest`]) is
+//! identical in native builds and in every browser.
 //!
-//! **Arrival times are decided at send time.** An [`InFlightMessage`] stores both times, so a
-//! message's position can be interpolated for any instant. Pausing, slow motion and rewinding need
-//! no animation state.
+//! **Arrival times are decided at send time.** An [`InFlightMessage`] stores its send and arrival
+//! times, so its position can be interpolated for any instant. Pausing, slow motion and rewinding
+//! need no animation state.
 //!
-//! **Disk writes take time.** A step that modifies durable state issues a write. Its messages,
-//! responses and deliveries are held until the write is durable, and the node's later output queues
-//! behind them. A crash can occur between issuing a write and completing it. Disks can also lose
-//! acknowledged writes, stall, tear writes or be wiped ([`DiskMode`]), without any support from the
-//! protocol.
+//! **Disk writes take time.** A step that modifies durable state issues a write. The step's
+//! messages, responses and deliveries are held back until the write is durable, and any later
+//! output from the node is queued behind them. A crash can occur between issuing a write and
+//! completing it. Disks can also lose acknowledged writes, stall, tear writes or be wiped
+//! ([`DiskMode`]), without any support from the protocol.
 //!
 //! **There are three transports** ([`quorate_proto::Transport`]). Datagrams can be lost, duplicated
-//! and reordered. Streams deliver in order until they break, and then notify both ends, so they
-//! never lose a message silently. A broadcast medium delivers a message to all nodes at once.
+//! and reordered. A stream delivers messages in order. If it breaks, both ends are notified, so it
+//! never loses a message silently. A broadcast medium delivers a message to all nodes at once.
 //!
-//! **Delivery can be manual** ([`Setup::is_manual`]). Messages then wait and timers are suspended
-//! until an action selects them, so the outcome does not depend on the seed. Actions can identify
-//! messages by sender, receiver and kind ([`MessagePattern`]), even before they are sent
+//! **Delivery can be manual** ([`Setup::is_manual`]). Messages are then delivered and timers fire
+//! only when an action triggers them, so the outcome does not depend on the seed. Actions can
+//! identify messages by sender, receiver and kind ([`MessagePattern`]), even before they are sent
 //! ([`MessageRule`]).
 //!
 //! **Clients are simulated** ([`Client`]). They send requests, follow redirects, and retry with the
-//! same request ID after a timeout or an [`Action::Retry`]. They also record the history that the
-//! checkers read.
+//! same request ID after a timeout or an [`Action::Retry`]. They also record the operation history
+//! for the consistency checkers.
 //!
-//! **Properties are checked after every observation** ([`Verdict`]), using the protocol's history.
+//! **Properties are checked after every observation** ([`Verdict`]) by the protocol's monitor.
 //! Liveness is bounded: while enough nodes are up, connected and free of faults, each pending goal
-//! must be reached within the protocol's time limit. A deadline can be missed even if no further
-//! event occurs.
+//! must be reached within the protocol's time limit. A missed deadline is detected even if no
+//! further event occurs.
 //!
 //! **The past is replayed from snapshots** ([`Timeline`]). Snapshots are taken at regular intervals
-//! and thinned out as the run grows. They are cheap because nodes, messages and histories are
+//! and thinned out as the run grows. They are cheap because nodes, messages and monitors are
 //! copy-on-write. Applying an action in the past creates a branch.
 //!
-//! **Random runs use swarm testing** ([`generate_trial`]). Each run picks a subset of fault kinds,
-//! injects them for a while, then heals enough nodes and requires progress.
+//! **Random runs use swarm testing** ([`generate_trial`]). Each run picks a subset of fault kinds
+//! and injects them for a fixed period. It then restores enough nodes for the protocol to make
+//! progress, and checks that it does.
 
 mod action;
 mod apply_action;

@@ -2,10 +2,11 @@
 //!
 //! A liveness counterexample is an infinite loop, and its replay shows the first few iterations.
 //! Markers in the scenario show where each iteration ends, and whether the cluster has returned to
-//! the state that it had at the start of the loop.
+//! its state at the start of the loop.
 //!
 //! If terms, ballots or counters keep growing, the behavior repeats but no state repeats exactly.
-//! States are therefore also compared by an abstract digest that ignores those numbers.
+//! States are therefore also compared by an abstract digest, which is a hash that ignores those
+//! numbers.
 
 use quorate_proto::{Digest, Tick};
 
@@ -32,7 +33,7 @@ quorate_proto::rules! {
 /// The state of the current loop.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Loop {
-    /// The digest of all nodes at the start of the loop.
+    /// The hash of all node states at the start of the loop.
     start_digest: u64,
     /// The abstract digest at the start of the loop.
     start_abstract_digest: u64,
@@ -96,7 +97,7 @@ impl World {
         std::hash::Hasher::finish(&digest)
     }
 
-    /// The digest of all nodes' volatile and durable state.
+    /// Returns a hash of the volatile and durable state of all nodes.
     #[must_use]
     pub fn digest_of_nodes(&self) -> u64 {
         let protocol = self.kernel.setup.protocol;

@@ -2,8 +2,8 @@
 //!
 //! Messages wait in the network until an action delivers or drops them. Timers and client timeouts
 //! are suspended until an action fires them, and clients generate no requests. To keep the run
-//! independent of the seed, the network injects no random faults, disk writes complete at once, and
-//! a client that knows of no leader tries the first node.
+//! independent of the seed, the network injects no random faults, disk writes complete immediately,
+//! and a client with no known leader tries the first node.
 //!
 //! Time still advances, because actions have timestamps. Nodes can read their clocks as usual.
 

@@ -1,11 +1,11 @@
-//! Filters messages from event logs and diagrams.
+//! Hides selected kinds of messages in event logs and diagrams.
 
 use quorate_proto::{Meta, Tone};
 
 use crate::network::flight::Packet;
 use crate::record::{Event, EventKind};
 
-/// A message filter that hides the selected kinds, and the responses to hidden heartbeats. A
+/// A filter that hides the selected message kinds, as well as the responses to hidden heartbeats. A
 /// heartbeat response may have the same kind as other responses, so the filter identifies it by the
 /// event that sent it.
 #[derive(Clone, Debug)]
@@ -14,7 +14,7 @@ pub struct MessageFilter {
     /// Bit masks of the hidden heartbeat kinds and their response kinds.
     heartbeats: u64,
     responses: u64,
-    /// The sorted numbers of the events that sent heartbeat responses.
+    /// The numbers of the events that sent heartbeat responses, in ascending order.
     response_events: Vec<u64>,
 }
 
@@ -52,7 +52,7 @@ impl MessageFilter {
         }
     }
 
-    /// True if the packet, sent in event number `cause`, is hidden.
+    /// True if the filter hides a packet. `cause` is the number of the event that sent the packet.
     #[must_use]
     pub fn hides(&self, packet: &Packet, cause: u64) -> bool {
         packet.has_kind_in(self.kinds)

@@ -1,4 +1,4 @@
-//! The property monitor, which checks safety after every observation and enforces liveness
+//! Property checking: checks safety properties after every observation and enforces liveness
 //! deadlines.
 
 use std::rc::Rc;
@@ -33,7 +33,7 @@ pub struct Verdict {
     pub property: Property,
     /// The property's status.
     pub status: PropertyStatus,
-    /// The event at which the property was violated or first reached.
+    /// The event at which the property was violated, or at which its goal was first reached.
     pub site: Option<ViolationSite>,
 }
 
@@ -61,7 +61,7 @@ impl PropertyStatus {
     }
 }
 
-/// The event at which a property was violated or first reached.
+/// The event at which a property was violated, or at which its goal was first reached.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ViolationSite {
     /// The event number.
@@ -75,7 +75,7 @@ pub struct ViolationSite {
 /// The pending goal of a liveness property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LivenessObligation {
-    /// The time since which the goal has been pending.
+    /// The time at which the goal became pending.
     pub since: Tick,
     /// The deadline, or `None` while a fault such as a partition prevents progress.
     pub deadline: Option<Tick>,
@@ -100,7 +100,8 @@ pub(crate) struct Monitor {
     verdicts: Vec<Verdict>,
     report: PropertyReport,
     liveness: Vec<Liveness>,
-    /// The time since which enough nodes have been up, connected and free of faults.
+    /// The time at which the cluster became stable, meaning that enough nodes are up, connected and
+    /// free of faults.
     stable_since: Option<Tick>,
     /// The earliest time at which a liveness deadline can expire. This also accounts for goals that
     /// are not pending yet.
@@ -113,7 +114,7 @@ struct Liveness {
     index: usize,
     trigger: PendingTrigger,
     time_limit: fn(&Parameters, usize) -> Tick,
-    /// The time since which the history has reported the goal as pending.
+    /// The time at which the protocol's monitor reported that the goal became pending.
     pending_since: Option<Tick>,
     last_reached: Tick,
     /// The time at which the time limit last restarted. A response to one client counts as
@@ -169,7 +170,7 @@ impl Monitor {
         found.map_or(0, |liveness| liveness.last_reached)
     }
 
-    /// The indexes of the liveness properties that the history has reported as pending.
+    /// The indexes of the liveness properties that the protocol's monitor has reported as pending.
     pub(crate) fn pending_properties(&self) -> impl Iterator<Item = usize> + '_ {
         let pending = self.liveness.iter().filter(|liveness| {
             liveness.trigger == PendingTrigger::AsReported && liveness.pending_since.is_some()
@@ -216,7 +217,7 @@ impl Monitor {
         self.report = report;
     }
 
-    /// Applies one finding. Returns true if it violates the property for the first time.
+    /// Applies one finding. Returns true if it is the property's first violation.
     fn apply_finding(
         &mut self,
         index: usize,
@@ -251,7 +252,7 @@ impl Monitor {
 }
 
 impl World {
-    /// Returns the view of the cluster that properties check.
+    /// Returns the cluster state against which properties are checked.
     pub(crate) const fn cluster(&self) -> AnyCluster<'_> {
         AnyCluster {
             processes: self.nodes.processes(),
@@ -261,7 +262,7 @@ impl World {
         }
     }
 
-    /// Passes an observation to the history, if properties are checked.
+    /// Passes an observation to the protocol's monitor, if property checking is enabled.
     pub(crate) fn observe(&mut self, observation: AnyObservation<'_>, record: &mut Record) {
         let Some(monitor) = &mut self.monitor else { return };
         let history = make_mut(&mut monitor.history, AnyHistory::fork);
@@ -360,9 +361,9 @@ impl World {
         Some(LivenessObligation { since, deadline: None })
     }
 
-    /// Returns true if the goal currently holds although no observation reported it. In that case,
-    /// also restarts the time limit, because the goal may later stop holding without an
-    /// observation.
+    /// Returns true if the goal currently holds, even though no observation has reported it as
+    /// reached. In that case, also restarts the time limit, because the goal may later stop holding
+    /// without any observation.
     fn restart_if_satisfied(&mut self, index: usize) -> bool {
         let (cluster, now) = (self.cluster(), self.kernel.now);
         let is_satisfied =
@@ -419,13 +420,14 @@ impl World {
         }
     }
 
-    /// True if properties are checked and the cluster is required to respond to this client.
+    /// True if property checking is enabled and the cluster is required to respond to this client.
     pub(crate) fn expects_response(&self, client: NodeId) -> bool {
         let stable_since = self.monitor.as_ref().and_then(|monitor| monitor.stable_since);
         stable_since.is_some_and(|since| since <= self.kernel.now) && self.reaches_cluster(client)
     }
 
-    /// True if a client has a running deadline but cannot reach the current members.
+    /// True if a client's liveness time limit is running, but the client cannot reach the current
+    /// cluster members.
     fn has_unreachable_client(&self) -> bool {
         let pending = self.clients.iter().filter_map(|client| client.pending);
         let mut tracked_requests =
@@ -474,7 +476,7 @@ impl World {
             && self.has_live_group(&|_| true)
     }
 
-    /// True if `accepts` holds for a connected group of working nodes that can make progress.
+    /// True if some connected group of healthy nodes can make progress and satisfies `accepts`.
     fn has_live_group(&self, accepts: &dyn Fn(&[NodeId]) -> bool) -> bool {
         let is_working =
             |node: &NodeId| self.nodes.is_up(*node) && self.nodes.host(*node).disk.is_healthy();
@@ -503,7 +505,7 @@ impl World {
         self.all_parameters().all(|it| setup.protocol.is_timely(it, self.nodes.len(), delay, disk))
     }
 
-    /// True if the cuts split the nodes into fully isolated groups, as when a shared medium is
+    /// True if the link cuts split the nodes into fully isolated groups, as when a shared medium is
     /// severed. With partial connectivity, membership is undefined, so a broadcast protocol is not
     /// required to make progress.
     fn is_cleanly_partitioned(&self, up: &[NodeId]) -> bool {

@@ -57,7 +57,7 @@ quorate_proto::phrases! {
     UNKNOWN_TIMER = "unknown", "未知";
 }
 
-/// The no-op check is skipped for actions that affect more links than this.
+/// The no-op check is skipped for actions that affect more than this many links.
 const LINKS_MAX: usize = 4_096;
 
 impl World {
@@ -133,7 +133,7 @@ impl World {
         }
     }
 
-    /// Returns a reason if the action would leave all of its links as they are.
+    /// Returns a reason if the action would not change any link.
     fn unchanged_links_reason(&self, action: &Action) -> Option<Text> {
         match action {
             Action::Cut { left, right, one_way } => {
@@ -229,7 +229,7 @@ impl World {
         }
     }
 
-    /// Returns a reason if the action would set something to its current value.
+    /// Returns a reason if the action would leave a setting at its current value.
     fn unchanged_reason(&self, action: &Action) -> Option<Text> {
         let host = |node: &NodeId| self.nodes.host(*node);
         let is_same = match action {
@@ -275,7 +275,7 @@ impl World {
         is_same.then(|| ALREADY_SET.text())
     }
 
-    /// Returns `text` if the action applies to no member of the group.
+    /// Returns `text` if the action does not apply to any member of the group.
     fn unaffected_reason(
         &self,
         group: &Group,

@@ -1,4 +1,5 @@
-//! Changes to parameters and bugs during a run, for all nodes or for individual ones.
+//! Changes parameters and toggles injectable bugs during a run, on all nodes or on individual
+//! nodes.
 
 use std::rc::Rc;
 
@@ -16,7 +17,7 @@ quorate_proto::phrases! {
         "The protocol requires {requirement}", "设置须满足：{requirement}";
 }
 
-/// The parameters and bugs that a node runs with.
+/// A node's parameters and enabled bugs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct NodeSettings {
     pub(crate) parameters: Parameters,
@@ -40,15 +41,16 @@ impl World {
         self.hosts().get(node.index()).filter(|_| !node.is_client())?.settings.as_deref()
     }
 
-    /// The cluster's parameters, followed by those of each node that has its own.
+    /// The cluster-wide parameters, followed by the parameters of each node that overrides them.
     pub(crate) fn all_parameters(&self) -> impl Iterator<Item = &Parameters> {
         let count = if self.nodes.has_overrides { self.nodes.len() } else { 0 };
         let own = self.hosts().iter().take(count).filter_map(|host| host.settings.as_deref());
         std::iter::once(&self.kernel.setup.parameters).chain(own.map(|own| &own.parameters))
     }
 
-    /// Changes a parameter on a group of nodes, or on all nodes if `group` is `None`. Rejects a
-    /// parameter that is fixed for the run, and a value that conflicts with other parameters.
+    /// Changes a parameter on a group of nodes, or on all nodes if `group` is `None`. Rejects the
+    /// change if the parameter is fixed for the run, or if the value conflicts with other
+    /// parameters.
     pub(crate) fn set_parameter(
         &mut self,
         group: Option<&Group>,

@@ -8,15 +8,15 @@ use quorate_proto::{AnyProtocol, NodeId, Process, Status};
 use crate::host::Host;
 use crate::shared_items::SharedItems;
 
-/// All nodes, stored as a struct of arrays. The processes are contiguous because properties read
-/// them as a slice after every event. The hosts are stored separately so that snapshots of large
-/// clusters can share them.
+/// All nodes, stored as a struct of arrays. The processes are contiguous because property checks
+/// read them as a slice after every event. The hosts are stored separately so that snapshots of
+/// large clusters can share them.
 #[derive(Clone)]
 pub(crate) struct Nodes {
     processes: Vec<Process>,
     hosts: SharedItems<Host>,
-    /// False if no node has ever had its own settings or disk latency. This avoids scanning the
-    /// hosts in most runs.
+    /// True if any node has ever overridden the cluster's settings or disk latency. In most runs
+    /// this is false, which avoids scanning the hosts.
     pub(crate) has_overrides: bool,
 }
 

@@ -8,7 +8,8 @@ use quorate_proto::{Argument, Meta, NodeId, Tick};
 use crate::action::{Group, MessageId};
 use crate::network::flight::{Packet, REPLY_KIND, REQUEST_KIND};
 
-/// A set of messages. The default pattern matches every message.
+/// A pattern that matches messages by sender, receiver and kind. The default pattern matches every
+/// message.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct MessagePattern {
     /// The senders. An empty group matches any sender.
@@ -95,7 +96,7 @@ quorate_proto::phrases! {
     ANY_RECEIVER = "any receiver", "任意接收方";
 }
 
-/// Chooses among the matching messages, which are ordered by send time.
+/// Specifies which of the matching messages to select. The messages are ordered by send time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Selection {
     /// The message at this position, where 1 is the oldest.
@@ -127,14 +128,15 @@ pub enum MessageFault {
     Delay(Tick),
 }
 
-/// Injects a fault into future messages. If the pattern lists several senders or receivers, each
-/// pair is counted separately.
+/// A rule that injects a fault into future messages. If the pattern lists several senders or
+/// receivers, `count` applies to each sender-receiver pair separately.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MessageRule {
     /// The messages that the rule applies to.
     pub pattern: MessagePattern,
     /// The fault.
     pub fault: MessageFault,
-    /// The number of messages to affect, or `None` to affect all until the rule is cleared.
+    /// The number of messages to affect, or `None` to affect every matching message until the rule
+    /// is cleared.
     pub count: Option<u32>,
 }

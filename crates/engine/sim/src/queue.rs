@@ -10,9 +10,9 @@ use quorate_proto::{NodeId, Tick, TimerCode};
 pub(crate) enum PendingEvent {
     /// The message in this slot arrives.
     Delivery(u32),
-    /// A timer of a node expires.
+    /// A node's timer expires.
     Timer(NodeId, TimerCode),
-    /// The oldest write of a node becomes durable.
+    /// A node's oldest pending write becomes durable.
     Write(NodeId),
     /// A node starts for the first time.
     Boot(NodeId),
@@ -24,7 +24,7 @@ pub(crate) enum PendingEvent {
     Disconnect(NodeId, NodeId),
 }
 
-/// An entry of the queue.
+/// A queue entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Entry {
     pub(crate) tick: Tick,
@@ -53,8 +53,8 @@ impl Ord for Entry {
 }
 
 /// All pending events, earliest first. A canceled event stays in the queue until it reaches the
-/// front. The component that scheduled the event then detects from the sequence number that it is
-/// stale.
+/// front. The component that scheduled the event then uses the sequence number to detect that the
+/// entry is stale.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Queue {
     entries: BinaryHeap<Entry>,
@@ -112,7 +112,7 @@ impl Queue {
 pub(crate) struct Wakeup(Option<(Tick, u64)>);
 
 impl Wakeup {
-    /// Ensures that the queue has an entry no later than `tick`.
+    /// Ensures that the timeout has a queue entry at or before `tick`.
     pub(crate) fn schedule(
         &mut self,
         tick: Tick,

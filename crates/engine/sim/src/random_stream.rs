@@ -24,7 +24,7 @@ pub enum StreamId {
     Shrink = 3,
     /// The keys that the clients of a random run use.
     Keys = 4,
-    /// The decision whether clients stop sending requests after the safety phase.
+    /// Whether clients stop sending requests after the safety phase.
     StopRequests = 5,
     /// The cluster size and settings of a random run.
     Variation = 6,
@@ -68,7 +68,7 @@ impl RandomStream {
         self.below(100) < percent
     }
 
-    /// Returns an index into a list of this length, or 0 if it is empty.
+    /// Returns a random index into a list of this length, or 0 if the list is empty.
     pub fn index(&mut self, length: usize) -> usize {
         self.below(length as u64) as usize
     }

@@ -19,19 +19,19 @@ pub struct Event {
     pub timestamp: Timestamp,
     /// The node or client where the event occurred, or `None` for a cluster-wide event.
     pub location: Option<NodeId>,
-    /// The kind.
+    /// The kind of event.
     pub kind: EventKind,
     /// The number of the event that caused this one, or 0 if there is none.
     pub cause: u64,
-    /// Rules that fired, in order.
+    /// The protocol rules that fired, in order.
     pub rules: Vec<RuleFired>,
     /// The messages sent.
     pub sent: Vec<Sent>,
     /// The message that an action dropped, if any.
     pub lost: Option<Lost>,
-    /// The deliveries.
+    /// The values that the node decided, and the commands that it applied or delivered.
     pub delivered: Vec<Delivery>,
-    /// For an action that had no effect, the reason as a complete sentence.
+    /// If the event is an action that had no effect, a complete sentence that explains why.
     pub rejection: Option<Text>,
     /// The violated properties, each as an index and a description.
     pub violations: Vec<(usize, Text)>,
@@ -66,7 +66,7 @@ pub enum EventKind {
     Lost(Lost),
     /// A timer expired.
     Fired(TimerCode),
-    /// A write became durable, which released the effects that it held.
+    /// A write became durable, which released the effects that were waiting for it.
     Written,
     /// A client issued a workload request.
     WorkloadRequest,
@@ -127,16 +127,17 @@ pub enum Detail {
     Off,
     /// Only actions.
     Actions,
-    /// Only events with a timeline marker: marked rules, faults and violations.
+    /// Only events with a timeline marker: faults, violations, and rule firings that declare a
+    /// marker.
     Marks,
-    /// All events, but only the rules that have a timeline marker.
+    /// All events, but only the rule firings that have a timeline marker.
     Steps,
-    /// All events and all rules.
+    /// All events and all rule firings.
     All,
 }
 
 impl Detail {
-    /// The rules that handlers must record at this level.
+    /// Which rule firings the handlers must record at this level.
     pub(crate) const fn rule_logging(self) -> RuleLogging {
         match self {
             Self::Off | Self::Actions => RuleLogging::Off,
@@ -208,8 +209,8 @@ impl Record {
         }
     }
 
-    /// Records a rule that the simulator itself fires, such as a client giving up. Does nothing
-    /// below [`Detail::All`].
+    /// Records a rule that the simulator itself fires, for example when a client gives up. Does
+    /// nothing unless the level of detail is [`Detail::All`].
     pub(crate) fn record_rule(&mut self, fired: impl FnOnce() -> RuleFired) {
         if self.detail == Detail::All {
             self.update_current(|event| event.rules.push(fired()));

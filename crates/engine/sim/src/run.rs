@@ -19,7 +19,8 @@ pub struct Run {
 }
 
 impl Run {
-    /// Creates a run. The actions are sorted by time, and ties keep their order.
+    /// Creates a run. The actions are sorted by time, and simultaneous actions keep their relative
+    /// order.
     #[must_use]
     pub fn new(setup: &Setup, actions: &[Scheduled]) -> Self {
         Self::with_actions(World::new(setup), actions)
@@ -47,7 +48,7 @@ impl Run {
     }
 
     /// Returns a copy of this run with a different schedule. Returns `None` if the new schedule
-    /// changes the applied actions or adds one in the past.
+    /// changes an action that was already applied, or adds an action in the past.
     #[must_use]
     pub fn with_schedule(&self, actions: &[Scheduled]) -> Option<Self> {
         let mut actions = actions.to_vec();
@@ -94,8 +95,9 @@ impl Run {
         self.actions = actions;
     }
 
-    /// Schedules an action at `at`, ahead of all remaining actions. No event may be due before
-    /// then. Of the remaining actions, only those that match `keep` are retained.
+    /// Schedules an action at time `at`, ahead of all remaining actions. The caller must ensure
+    /// that no event is due earlier. Remaining actions are retained only if `keep` returns true for
+    /// them.
     pub fn schedule_next(
         &mut self,
         at: Timestamp,
@@ -110,7 +112,7 @@ impl Run {
         self.actions = actions.into();
     }
 
-    /// Advances time to `tick`. No event may be due before then.
+    /// Advances time to `tick`. The caller must ensure that no event is due earlier.
     pub(crate) fn wait_until(&mut self, tick: Tick) {
         self.world.wait_until(tick);
     }

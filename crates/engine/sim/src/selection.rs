@@ -1,4 +1,4 @@
-//! Finds the messages in flight that a selector refers to, and applies actions to them.
+//! Finds the in-flight messages that match a selector, and applies actions to them.
 
 use quorate_proto::Status;
 
@@ -9,8 +9,9 @@ use crate::pattern::{MessageFault, MessagePattern, MessageSelector, Selection};
 use crate::record::{LossReason, Record};
 use crate::world::World;
 
-/// The limit on messages in flight after an action duplicates several messages. Each `copy all`
-/// doubles their number, so without a limit, a short script could exhaust memory.
+/// The maximum number of messages that may be in flight after an action duplicates several
+/// messages. Each `copy all` doubles the number of messages, so without a limit, a short script
+/// could exhaust memory.
 const IN_FLIGHT_AFTER_COPIES_MAX: usize = 8_192;
 
 quorate_proto::phrases! {
@@ -20,7 +21,7 @@ quorate_proto::phrases! {
 }
 
 impl World {
-    /// The messages that wait for manual delivery, oldest first.
+    /// The messages that are waiting for manual delivery, oldest first.
     #[must_use]
     pub fn waiting_messages(&self) -> Vec<&InFlightMessage> {
         let slots = self.network.in_flight.oldest_first(&InFlightMessage::is_waiting);

@@ -27,7 +27,7 @@ pub struct Setup {
     pub parameters: Parameters,
     /// The enabled bugs.
     pub bugs: Bugs,
-    /// The network.
+    /// The network settings.
     pub network: Network,
     /// The minimum and maximum disk write latency. (0, 0) makes writes instantaneous.
     pub disk: (Tick, Tick),
@@ -37,8 +37,8 @@ pub struct Setup {
     pub keys: u8,
     /// The accuracy of timers.
     pub timer_accuracy: TimerAccuracy,
-    /// True if delivery is manual: messages wait and timers are suspended until an action delivers
-    /// or fires them.
+    /// True if delivery is manual: messages are delivered and timers fire only when an action
+    /// triggers them.
     pub is_manual: bool,
 }
 
@@ -121,7 +121,8 @@ impl TimerAccuracy {
         multiples.saturating_mul(self.granularity)
     }
 
-    /// Returns the range of actual delays for a timer that is set to between `min` and `max`.
+    /// Returns the range of actual delays for a timer whose requested duration is between `min` and
+    /// `max`.
     #[must_use]
     pub const fn actual_range(&self, min: Tick, max: Tick) -> (Tick, Tick) {
         (self.rounded(min), self.rounded(max).saturating_add(self.jitter))

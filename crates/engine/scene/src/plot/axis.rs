@@ -28,7 +28,8 @@ pub(crate) struct AxisScale {
 const TICKS_MAX: usize = 8;
 
 impl AxisScale {
-    /// Fits an axis to the values. Its bounds are rounded outward, unless `axis` specifies them.
+    /// Fits an axis to the values. The bounds are rounded outward, unless `axis` specifies explicit
+    /// bounds.
     pub(crate) fn new(axis: &Axis, numbers: impl Iterator<Item = f64>, from: f64, to: f64) -> Self {
         let scale = axis.scale;
         let fits = |number: &f64| number.is_finite() && (scale == Scale::Linear || *number > 0.0);
@@ -113,14 +114,14 @@ fn magnitude(number: f64) -> f64 {
     (libm::log10(number.abs()) + 1e-9).floor()
 }
 
-/// Ten to an integer power, clamped to the range of `f64`.
+/// Returns 10 raised to an integer power, clamped to the range of `f64`.
 fn power_of_ten(power: f64) -> f64 {
     let power = power.clamp(-307.0, 308.0);
     let size = (0..power.abs() as u32).fold(1.0, |product, _| product * 10.0);
     if power < 0.0 { 1.0 / size } else { size }
 }
 
-/// A round tick interval: 1, 2 or 5 times a power of ten.
+/// Chooses a round tick interval for `span`: 1, 2 or 5 times a power of ten.
 fn round_step(span: f64) -> f64 {
     let power = power_of_ten(magnitude(span / TICKS_MAX as f64));
     let steps = [1.0, 2.0, 5.0, 10.0].map(|factor| factor * power);

@@ -1,8 +1,7 @@
 //! Line and scatter charts.
 //!
-//! Measurements are drawn as solid lines, formulas as dashed lines, and published values as rings.
-//! The three can therefore be distinguished without color. Color only indicates which series are
-//! related.
+//! Measurements are drawn as solid lines, formulas as dashed lines, and published values as rings,
+//! so they can be distinguished without color. Color only indicates which series are related.
 
 mod axis;
 
@@ -50,11 +49,11 @@ pub struct Plot {
     pub grid: String,
     /// The curves, in drawing order.
     pub lines: Vec<PlotLine>,
-    /// Single points, to be drawn above the curves.
+    /// The scatter points, which are drawn on top of the curves.
     pub dots: Vec<PlotDot>,
     /// One legend entry per series, in order.
     pub legend: Vec<LegendEntry>,
-    /// The points that can be inspected, ordered by series.
+    /// The visible data points, ordered by series.
     readings: Vec<PlotPoint>,
 }
 
@@ -88,7 +87,7 @@ pub struct PlotLine {
     pub path: String,
 }
 
-/// A point.
+/// A scatter point.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PlotDot {
     /// The series index.
@@ -102,9 +101,9 @@ pub struct PlotDot {
 /// A legend entry: the name and style of a series.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LegendEntry {
-    /// The name.
+    /// The series name.
     pub name: String,
-    /// The group index. Series in the same group have the same tint.
+    /// The group index. Series in the same group share a color.
     pub group: usize,
     /// The data source.
     pub origin: Origin,
@@ -112,7 +111,7 @@ pub struct LegendEntry {
     pub stroke: Stroke,
 }
 
-/// An inspected data point.
+/// A data point and its formatted values, for display when the user selects the point.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reading {
     /// The series index.
@@ -133,8 +132,8 @@ const BOTTOM: f64 = 42.0;
 /// The bottom margin of a compact chart.
 const COMPACT_BOTTOM: f64 = 20.0;
 
-/// A point that is closer than this to the previous point is skipped, so that long series render
-/// quickly.
+/// The minimum distance between consecutive points of a curve. Closer points are skipped, so that
+/// long series render quickly.
 const POINT_DISTANCE_MIN: f64 = 0.5;
 
 impl Plot {
@@ -219,7 +218,7 @@ impl Plot {
         }
     }
 
-    /// The point nearest to a position, if it is within `reach`.
+    /// Returns the data point nearest to `position`, unless it is farther away than `reach`.
     #[must_use]
     pub fn nearest(&self, chart: &Chart, position: Point, reach: f64) -> Option<Reading> {
         let distance = |reading: &PlotPoint| reading.at.distance(position);
@@ -238,7 +237,7 @@ impl Plot {
         self.points_of(series).len()
     }
 
-    /// Inspects a point of a series by index.
+    /// Returns the visible point at index `position` in a series.
     #[must_use]
     pub fn read(&self, chart: &Chart, series: usize, position: usize) -> Option<Reading> {
         let PlotPoint { at, values, .. } = *self.points_of(series).get(position)?;
@@ -253,7 +252,7 @@ impl Plot {
     }
 }
 
-/// The points of a series that are within both axes, with their coordinates.
+/// Returns the points of a series that are within the range of both axes, with their coordinates.
 fn placed(index: usize, series: &Series, x_axis: &AxisScale, y_axis: &AxisScale) -> Vec<PlotPoint> {
     let inside = series.points.iter().filter(|(x, y)| x_axis.contains(*x) && y_axis.contains(*y));
     let placed = inside.filter_map(|(x, y)| {

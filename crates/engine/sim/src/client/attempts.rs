@@ -4,10 +4,10 @@
 //! These two rules can cause a redirect loop: a deposed leader does not respond, and one of its
 //! followers redirects the client back to it, so the client never reaches the majority.
 //!
-//! Returning to a node once is normal during elections and message loss. A *round* is the sequence
-//! of attempts between two timeouts at the same node. The client assumes a loop only after two
-//! rounds of equal length that both skipped the same node. From then on, it tries the least
-//! recently used node after each timeout.
+//! Returning to a node once is normal during an election or after message loss. A *round* is the
+//! sequence of attempts between two timeouts at the same node. The client concludes that it is in a
+//! loop only after two rounds of equal length that both skipped the same node. From then on, it
+//! tries the least recently used node after each timeout.
 
 use quorate_proto::NodeId;
 
@@ -15,7 +15,7 @@ use quorate_proto::NodeId;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Attempts {
     count: u64,
-    /// Indexed by node.
+    /// The attempts at each node, indexed by node ID.
     nodes: Vec<NodeAttempts>,
     has_looped: bool,
 }

@@ -24,7 +24,8 @@ impl World {
         }
     }
 
-    /// Sends requests from the backlog until one needs a response or none is left.
+    /// Sends requests from the backlog until the backlog is empty or the client must wait for a
+    /// response.
     fn start_requests(&mut self, id: NodeId, record: &mut Record) {
         while let Some((command, to)) = self.clients[id.index()].start_request(&self.kernel) {
             let context = self.clients[id.index()].context.clone();
@@ -45,8 +46,8 @@ impl World {
         self.send_request(command, to, record);
     }
 
-    /// Sends a request to `to`, or to all nodes if the protocol requires that and the scenario did
-    /// not choose a node.
+    /// Sends a request to `to`. If the protocol's clients broadcast their requests and the scenario
+    /// did not specify a node, sends it to all nodes instead.
     fn send_request(&mut self, command: Command, to: NodeId, record: &mut Record) {
         let client = &self.clients[command.id.client.index()];
         let is_unicast = client.pending.is_some_and(|pending| pending.is_unicast);

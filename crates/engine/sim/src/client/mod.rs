@@ -44,7 +44,7 @@ quorate_proto::rules! {
 /// The generated workload starts after this delay, which gives the cluster time to initialize.
 const WORKLOAD_START: Tick = 400 * MILLISECOND;
 
-/// A request times out after this long, plus ten times the maximum network delay.
+/// The base request timeout. The actual timeout adds ten times the maximum network delay.
 const BASE_TIMEOUT: Tick = 500 * MILLISECOND;
 
 /// One operation from the client's point of view. History checkers take these as input.
@@ -75,7 +75,7 @@ pub struct Client {
     /// The requests queued behind the pending one.
     backlog: Vec<(RequestTarget, Operation)>,
     operations: SharedVec<ClientOperation>,
-    /// The context from the latest response.
+    /// The session context from the latest response, which is sent with the next request.
     context: Context,
     timeout: Wakeup,
     /// The number of random draws so far.
@@ -98,16 +98,16 @@ pub(crate) enum RequestTarget {
 pub(crate) struct PendingRequest {
     pub(crate) command: Command,
     to: NodeId,
-    /// True if the client may not try other nodes.
+    /// True if the request is pinned to one node, so the client must not try other nodes.
     pub(crate) pinned: bool,
     /// True if the request goes to a single node even if the protocol's clients normally broadcast.
     is_unicast: bool,
-    /// The index in the client's list of operations.
+    /// The request's index in the client's list of operations.
     operation_index: usize,
-    /// The time from which the liveness deadline is measured. This is the time of the first attempt
-    /// made while the cluster was stable and reachable.
+    /// The start of the request's liveness time limit: the time of the first attempt made while the
+    /// cluster was stable and reachable.
     pub(crate) liveness_start: Option<Tick>,
-    /// The tick and sequence number of the timeout.
+    /// The tick and queue sequence number of the timeout event.
     deadline: (Tick, u64),
 }
 
@@ -277,7 +277,7 @@ impl Client {
         Some((command, to))
     }
 
-    /// Records an attempt at `to` and restarts the timeout. Returns the command to send.
+    /// Records an attempt to reach node `to` and restarts the timeout. Returns the command to send.
     fn start_attempt(
         &mut self,
         to: NodeId,
@@ -311,7 +311,7 @@ impl Client {
         }
     }
 
-    /// Suspends or restarts the timeout and the workload after manual delivery was switched on or
+    /// Suspends or restarts the timeout and the workload when manual delivery is switched on or
     /// off.
     pub(crate) fn on_mode_change(&mut self, kernel: &mut Kernel) {
         // If a request is pending, the next workload request is scheduled when it completes.
@@ -355,7 +355,8 @@ fn timeout_from_now(kernel: &Kernel) -> Tick {
     kernel.now.saturating_add(timeout)
 }
 
-/// Generates a workload operation on one of `keys` keys: mostly writes, with some adds and reads.
+/// Generates a random workload operation on one of `keys` keys. Most operations are writes, and the
+/// rest are increments and reads.
 fn random_operation(draw: u64, keys: u8) -> Operation {
     let index = below(draw.rotate_left(16), u64::from(keys)) as usize;
     let key = Key::WORKLOAD.get(index).copied().unwrap_or(Key::X);

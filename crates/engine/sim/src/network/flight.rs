@@ -33,7 +33,7 @@ pub enum Packet {
 pub struct Request {
     /// The command.
     pub command: Command,
-    /// The client's context.
+    /// The client's session context.
     pub context: Context,
 }
 
@@ -44,7 +44,7 @@ pub struct Reply {
     pub request: RequestId,
     /// The outcome.
     pub outcome: Outcome,
-    /// The context for the client's next request.
+    /// The session context for the client's next request.
     pub context: Context,
 }
 
@@ -61,7 +61,7 @@ impl Packet {
         Self::Reply(Rc::new(Reply { request, outcome, context }))
     }
 
-    /// The ID of the packet's kind: one from [`Meta::kinds`], `request` or `reply`.
+    /// The ID of the packet's kind: `request`, `reply`, or an ID from [`Meta::kinds`].
     #[must_use]
     pub fn kind_id(&self, meta: &Meta) -> &'static str {
         match self {
@@ -83,7 +83,7 @@ impl Packet {
         }
     }
 
-    /// The digest of the packet's contents.
+    /// A hash of the packet's contents.
     #[must_use]
     pub fn digest(&self) -> u64 {
         match self {
@@ -105,7 +105,7 @@ pub struct InFlightMessage {
     pub sent_at: Tick,
     /// The scheduled arrival time, or `Tick::MAX` if the message waits for manual delivery.
     pub arrives_at: Tick,
-    /// The reason why the message will be lost, if it will.
+    /// If the message will be lost, the reason for the loss.
     pub loss: Option<LossReason>,
     /// The number of the event that sent the message.
     pub cause: u64,

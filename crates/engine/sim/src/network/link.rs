@@ -16,8 +16,8 @@ const TAIL_FACTOR: Tick = 10;
 /// The maximum number of links to cut individually. Larger cuts use [`Partitions`].
 const SINGLE_CUTS_MAX: usize = 4_096;
 
-/// The largest cluster in which messages are numbered per link. A thousand nodes would need a
-/// million counters.
+/// The largest cluster size for which messages are numbered per link. A cluster of 1,000 nodes
+/// would need a million counters.
 const PER_LINK_COUNTERS_MAX: usize = 64;
 
 /// The state of one sender's links.
@@ -46,11 +46,12 @@ pub(crate) struct Links {
     losses: SortedMap<(NodeId, NodeId), Ratio>,
 }
 
-/// The arrival, loss and duplication of one message, decided when it is sent.
+/// The outcome of sending one message: its arrival time, and whether it is lost or duplicated. This
+/// is decided at send time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Route {
     pub(crate) arrives_at: Tick,
-    /// The reason why the message will be lost, if it will.
+    /// If the message will be lost, the reason for the loss.
     pub(crate) loss: Option<LossReason>,
     /// The arrival time of the duplicate, if there is one.
     pub(crate) copy_arrives_at: Option<Tick>,
@@ -94,7 +95,7 @@ impl Links {
         pairs.filter(move |(from, to)| from != to && exists(*from) && exists(*to))
     }
 
-    /// The number of items that a clone shares.
+    /// The number of items that a clone shares with the original instead of copying.
     pub(crate) const fn shared(&self) -> usize {
         self.rows.shared_count()
     }
@@ -124,8 +125,9 @@ impl Links {
         self.cut.iter().copied().filter(move |_| !is_partitioned).chain(partitioned)
     }
 
-    /// Cuts or heals all links between two groups as one partition, if the groups are large or such
-    /// a partition already exists. Returns false if the caller must handle the links individually.
+    /// Records a cut or heal between two groups as a single entry in [`Partitions`]. This happens
+    /// only if the groups are large or such an entry already exists. Returns false if the caller
+    /// must update the links individually.
     pub(crate) fn partition(
         &mut self,
         left: &Group,
@@ -164,7 +166,8 @@ impl Links {
         self.cut.retain(|(from, to)| !is_between(*from, *to) && !is_between(*to, *from));
     }
 
-    /// Sets the delay between two groups, in both directions. `None` restores the network's delay.
+    /// Overrides the delay between two groups, in both directions. `None` restores the global
+    /// setting.
     pub(crate) fn set_delay(&mut self, left: &Group, right: &Group, delay: Option<(Tick, Tick)>) {
         for link in self.between(left, right).flat_map(|(from, to)| [(from, to), (to, from)]) {
             match delay {
@@ -179,7 +182,7 @@ impl Links {
         if self.delays.is_empty() { None } else { self.delays.get(&(from, to)).copied() }
     }
 
-    /// Sets the loss rate from one group to another. `None` restores the network's rate.
+    /// Overrides the loss rate from one group to another. `None` restores the global setting.
     pub(crate) fn set_loss(&mut self, from: &Group, to: &Group, loss: Option<Ratio>) {
         for link in self.between(from, to) {
             match loss {
@@ -227,8 +230,9 @@ impl Links {
 
     /// Decides when a message arrives, and whether it is lost or duplicated.
     ///
-    /// `broadcast` is the number of the broadcast, if the message is sent over a shared medium. The
-    /// delay is then derived from that number, so all recipients get the same delay.
+    /// If the message is part of a broadcast on a shared medium, `broadcast` is that broadcast's
+    /// sequence number. The delay is then derived from that number, so all recipients get the same
+    /// delay.
     pub(crate) fn route(
         &mut self,
         id: MessageId,

@@ -28,7 +28,7 @@ pub(crate) struct NetworkState {
     pub(crate) streams: Streams,
     pub(crate) in_flight: InFlightMessages,
     pub(crate) rules: Rules,
-    /// The slots of the messages that arrive before any other event or action.
+    /// The slots of the expedited messages, which are delivered before any other event or action.
     pub(crate) expedited: VecDeque<u32>,
 }
 
@@ -43,8 +43,8 @@ impl NetworkState {
         }
     }
 
-    /// Sends a packet. `broadcast` is the broadcast number if the packet is sent over a shared
-    /// medium.
+    /// Sends a packet. If the packet is part of a broadcast on a shared medium, `broadcast` is that
+    /// broadcast's sequence number.
     pub(crate) fn send(
         &mut self,
         (from, to): (NodeId, NodeId),
@@ -147,7 +147,7 @@ impl NetworkState {
         }
     }
 
-    /// Makes a message arrive before any other event or action.
+    /// Schedules a message to arrive before any other event or action.
     pub(crate) fn expedite(&mut self, slot: u32, kernel: &mut Kernel) {
         if !self.expedited.contains(&slot) {
             let flight = &mut self.in_flight[slot];
@@ -183,7 +183,7 @@ impl NetworkState {
         }
     }
 
-    /// Delivers a message now. On a stream, the messages before it are delivered first.
+    /// Delivers a message immediately. On a stream, earlier messages are delivered first.
     pub(crate) fn deliver_now(&mut self, slot: u32, kernel: &mut Kernel) {
         let id = self.in_flight[slot].id;
         if kernel.setup.is_manual {
@@ -198,7 +198,7 @@ impl NetworkState {
         }
     }
 
-    /// Delays a message. On a stream, the messages after it wait too.
+    /// Delays a message. On a stream, later messages are delayed too.
     pub(crate) fn hold(&mut self, slot: u32, delay: Tick, kernel: &mut Kernel) {
         if kernel.setup.is_manual {
             return;
@@ -226,7 +226,7 @@ impl NetworkState {
         flight
     }
 
-    /// Sends a duplicate that takes twice as long as the original.
+    /// Sends a duplicate of a message, with twice the delay of the original.
     pub(crate) fn duplicate(&mut self, slot: u32, kernel: &mut Kernel, record: &mut Record) {
         let InFlightMessage { id, packet, sent_at, arrives_at, .. } = self.in_flight[slot].clone();
         let ids = self.in_flight.iter().map(|flight| flight.id);

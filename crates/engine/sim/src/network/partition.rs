@@ -7,7 +7,8 @@ use quorate_proto::NodeId;
 
 use crate::action::Group;
 
-/// Cuts and heals in chronological order. The latest entry that covers a link determines its state.
+/// A chronological list of the cuts and heals between groups of nodes. The latest entry that covers
+/// a link determines the link's state.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Partitions(Rc<Vec<Partition>>);
 
@@ -21,7 +22,7 @@ struct Partition {
     cut: bool,
 }
 
-/// Bit sets of nodes and of clients.
+/// One side of a partition, stored as two bit sets: one for nodes and one for clients.
 #[derive(Clone, Debug)]
 struct Side([Vec<u64>; 2]);
 
@@ -36,8 +37,8 @@ impl Partitions {
         partition.map(|partition| partition.cut)
     }
 
-    /// Cuts or heals all links between two groups. Entries that the new one fully covers are
-    /// removed, so healing a cut leaves the list empty.
+    /// Cuts or heals all links between two groups. Older entries that the new entry fully covers
+    /// are removed, so healing the only cut leaves the list empty.
     pub(crate) fn apply(&mut self, left: &Group, right: &Group, one_way: bool, cut: bool) {
         let partition = Partition {
             left: Side::from_group(left),

@@ -13,7 +13,7 @@ use crate::kernel::Kernel;
 use crate::pattern::{MessageFault, MessagePattern, MessageRule};
 use crate::record::{LossReason, Record};
 
-/// The maximum number of active rules. Every message is compared with each of them.
+/// The maximum number of active rules. Every message is matched against every rule.
 pub const RULES_MAX: usize = 256;
 
 quorate_proto::rules! {
@@ -56,7 +56,7 @@ impl Rules {
         fits
     }
 
-    /// Removes the rules that `pattern` covers.
+    /// Removes every rule whose pattern is equal to or narrower than `pattern`.
     pub(crate) fn clear(&mut self, pattern: &MessagePattern) {
         Rc::make_mut(&mut self.active).retain(|rule| !pattern.covers(&rule.pattern));
     }
@@ -66,8 +66,8 @@ impl Rules {
         self.active.iter().any(|rule| rule.count.is_none() && rule.fault != MessageFault::Duplicate)
     }
 
-    /// Returns the fault of the oldest rule that applies to a message, and decrements that rule's
-    /// count.
+    /// Finds the oldest rule that applies to a message, decrements the rule's remaining count, and
+    /// returns its fault.
     fn take(&mut self, id: MessageId, packet: &Packet, kernel: &Kernel) -> Option<MessageFault> {
         let index = self.active.iter().position(|rule| {
             let is_possible = match rule.fault {
@@ -88,7 +88,8 @@ impl Rules {
 }
 
 impl NetworkState {
-    /// Changes the route of a new message if a rule applies to it.
+    /// If a rule applies to a new message, updates the message's arrival time, loss or duplication
+    /// accordingly.
     #[cold]
     pub(super) fn apply_rules(
         &mut self,

@@ -15,7 +15,8 @@ use crate::nodes::Nodes;
 use crate::queue::{PendingEvent, Queue};
 use crate::record::LossReason;
 
-/// The connection state of each pair that has ever connected, keyed with the lower node first.
+/// The connection state of each pair of nodes that has ever connected. The lower node ID comes
+/// first in the key.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Streams(SortedMap<(NodeId, NodeId), Connection>);
 
@@ -31,7 +32,8 @@ impl Streams {
         self.0.get_or_insert_with(key(one, other), Connection::default)
     }
 
-    /// True if this event is the node's pending disconnect notification for `peer`.
+    /// True if the event with this sequence number is the node's pending disconnect notification
+    /// for `peer`.
     pub(crate) fn is_notification_pending(
         &self,
         node: NodeId,
@@ -54,7 +56,7 @@ impl Streams {
         })
     }
 
-    /// The pairs of nodes with an open stream, the lower node first.
+    /// The pairs of nodes with an open connection. The lower node ID comes first in each pair.
     pub(crate) fn open(&self) -> impl Iterator<Item = (NodeId, NodeId)> + '_ {
         self.0.iter().filter(|(_, connection)| connection.open).map(|(ends, _)| *ends)
     }
