@@ -74,7 +74,7 @@ fn invalid_condition_reports_expected_input() {
         ("2 king", "unknown role “king”; use one of: "),
         ("2 leaders", "did you mean “leader”?"),
         ("X answered two", "end it with a number"),
-        ("X told much", "write a number or “nothing”"),
+        ("X told much", "specify a number or “nothing”"),
         ("Peace violated", "unknown property “Peace”"),
         ("at noon", "a time in milliseconds"),
         ("C SINGS", "unknown rule “SINGS”"),

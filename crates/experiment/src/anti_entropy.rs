@@ -1,4 +1,4 @@
-//! Convergence time of push, pull and push-pull anti-entropy (CSL-89-1 §1.3).
+//! Convergence time of push, pull and push-pull anti-entropy (Demers et al. §1.3).
 //!
 //! A client writes one update to the first site. In each cycle, every site synchronizes with a
 //! random peer, using the state that both had at the start of the cycle. Times are measured in
@@ -56,8 +56,7 @@ pub(crate) static ANTI_ENTROPY: Experiment = Experiment {
 
 /// The `mode` value that selects all three modes.
 const ALL: &str = "all";
-/// For each mode: its value in the experiment's settings, its value as a protocol parameter, and
-/// its label.
+/// The exchange modes, as (experiment setting value, protocol parameter value, label).
 const MODES: [(&str, &str, &Phrase<0>); 3] = [
     ("push", "push", &texts::PUSH),
     ("pull", "pull", &texts::PULL),

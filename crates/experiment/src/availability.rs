@@ -1,11 +1,11 @@
-//! Election time over a WAN (Ongaro's thesis, §9.4).
+//! Raft leader election time over a WAN (Ongaro's thesis, §9.4).
 //!
 //! The message delay is 30 to 40 ms, the election timeout is 300 to 600 ms, and disk writes are
 //! instantaneous. Up to two of the five servers have failed; with three failures there would be no
-//! majority. All election timers start together. The previous leader counts as one of the failed
-//! servers, so with one failure, four servers take part in the election. As in the thesis's
-//! simulator, an election ends when the winner obtains its majority, provided that it then remains
-//! leader.
+//! majority. All election timers start simultaneously. The previous leader counts as one of the
+//! failed servers, so with one failure, four servers take part in the election. As in Ongaro's
+//! simulator, an election ends when a candidate receives a majority of the votes, provided that it
+//! then remains leader.
 
 use quorate_proto::{Axis, Chart, NodeId, Origin, Scale, Series, Stroke, Tick, majority};
 use quorate_sim::{Action, Group, Run, Scheduled, TimerAccuracy, Timestamp};
@@ -64,8 +64,8 @@ pub(crate) static AVAILABILITY: Experiment = Experiment {
     plan: |settings| Box::new(Availability::new(settings)),
 };
 
-/// The thesis's approximate results for five servers: the number of failed servers, and the mean
-/// and 99.9th percentile of the election time.
+/// The approximate results that the thesis reports for five servers, as (failed servers, mean
+/// election time, 99.9th percentile).
 const PUBLISHED: [(u16, f64, f64); 2] = [(1, 475.0, 1_500.0), (2, 650.0, 3_000.0)];
 
 /// The experiment plan, with one case per number of failed servers.

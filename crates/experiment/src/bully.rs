@@ -1,10 +1,11 @@
 //! Message complexity of a bully election among n nodes, after the node with the highest ID
 //! crashes.
 //!
-//! If the lowest node detects the crash first, every node sends Election to all higher nodes. The
-//! election then takes n (n − 1) / 2 Election messages, an Answer for each one not addressed to the
-//! crashed node, and n − 2 Coordinator messages, or n² − n − 1 in total. If the highest surviving
-//! node detects the crash first, it sends one unanswered Election and n − 2 Coordinator messages.
+//! If the node with the lowest ID detects the crash first, every node sends Election to all
+//! higher-ID nodes. The election then requires n (n − 1) / 2 Election messages, an Answer to each
+//! one that reaches a live node, and n − 2 Coordinator messages, or n² − n − 1 in total. If the
+//! surviving node with the highest ID detects the crash first, it sends one unanswered Election and
+//! n − 2 Coordinator messages.
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
@@ -38,12 +39,12 @@ pub(crate) static BULLY: Experiment = Experiment {
     plan: |settings| Box::new(Elections::new(settings)),
 };
 
-/// The time at which the highest node crashes. It is the coordinator by then.
+/// The time at which the node with the highest ID crashes. It has become the coordinator by then.
 const CRASH: Tick = 500 * MILLISECOND;
 /// The time at which the experiment fires the initiator's timer, before any timer would expire on
 /// its own.
 const DETECTION: Tick = 505 * MILLISECOND;
-/// The end of the run. Every node has learned the new coordinator by then.
+/// The end of the run. By then, every node knows which node is the new coordinator.
 const END: Tick = 1_000 * MILLISECOND;
 const DELAY: Tick = 10 * MILLISECOND;
 

@@ -68,7 +68,8 @@ pub(crate) fn timing_parameters(min: u64, max: u64) -> [(&'static str, u32); 3] 
     ]
 }
 
-/// Gives each server a log of a different length, with the longest on the first server.
+/// Returns actions that initialize the servers with logs of different lengths. The first server has
+/// the longest log.
 pub(crate) fn different_logs(nodes: u16) -> impl Iterator<Item = Scheduled> {
     (0..nodes).map(move |index| {
         let text = vec!["1"; usize::from(nodes - index)].join("-");

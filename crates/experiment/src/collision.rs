@@ -1,8 +1,8 @@
 //! The cost of one command in several protocols, with and without a collision between two clients.
 //!
-//! The method is the same as in [`delays`]. Every message takes the same time and there is no other
-//! traffic, so the elapsed time gives the number of message delays. To add a protocol, add an entry
-//! to [`CASES`]. Protocols that are not in the catalog are skipped.
+//! The method is the same as in [`delays`]. Every message has the same delay and there is no other
+//! traffic, so the number of message delays follows from the elapsed time. To add a protocol, add
+//! an entry to [`CASES`]. Protocols that are not in the catalog are skipped.
 
 use quorate_proto::{AnyProtocol, Chart, Phrase};
 use quorate_sim::Setup;
@@ -43,11 +43,11 @@ struct Case {
     collision: Option<Collision>,
 }
 
-/// A collision: two clients send requests concurrently, and the two halves of the cluster receive
-/// different requests first.
+/// A collision: two clients send requests concurrently, and each half of the cluster receives a
+/// different request first.
 struct Collision {
     name: &'static Phrase<0>,
-    /// The ID and index of the recovery strategy among the choices of the `recovery` parameter.
+    /// The recovery strategy, as its ID and its index in the choices of the `recovery` parameter.
     recovery: (&'static str, u32),
     /// The number of additional message delays until the decision.
     extra_delays: u64,
@@ -78,7 +78,7 @@ impl Case {
     }
 }
 
-/// The experiment plan: every case at every cluster size.
+/// The experiment plan, which runs every case at every cluster size.
 struct Collisions {
     cases: Vec<(&'static Case, &'static dyn AnyProtocol, u16)>,
 }

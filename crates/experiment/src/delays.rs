@@ -47,7 +47,8 @@ pub(crate) static DELAYS: Experiment = Experiment {
     plan: |settings| Box::new(Delays::new(settings)),
 };
 
-/// The theoretical cost of a protocol's normal case, until a learner learns the command.
+/// The theoretical cost of one command in the normal case, measured until a learner learns that the
+/// command was chosen.
 pub(crate) struct Theory {
     protocol: &'static str,
     pub(crate) delays: u64,
@@ -83,8 +84,8 @@ pub(crate) fn theory(protocol: &str) -> Option<&'static Theory> {
     THEORY.iter().find(|theory| theory.protocol == protocol)
 }
 
-/// The message delay and the write latency. They differ by enough that a total latency can be split
-/// unambiguously into a number of delays and a number of writes.
+/// The message delay and the disk write latency. The delay is so much larger that a total latency
+/// can be split unambiguously into a number of delays and a number of writes.
 const MESSAGE: Tick = 1_000;
 const WRITE: Tick = 1;
 /// The warm-up time, long enough for any cluster to elect a leader.
@@ -100,8 +101,8 @@ pub(crate) const WRITES: usize = 1;
 pub(crate) const RESPONDED: usize = 2;
 pub(crate) const MESSAGES: usize = 3;
 
-/// The experiment plan, with one case for each protocol that responds to clients and each cluster
-/// size that the protocol supports.
+/// The experiment plan, with one case per protocol and supported cluster size. Protocols that never
+/// respond to clients are excluded.
 struct Delays {
     cases: Vec<(&'static dyn AnyProtocol, u16)>,
 }
@@ -259,8 +260,8 @@ fn send_request(run: &mut Run, client: NodeId, record: &mut Record) {
     run.apply_action(Action::Request { client, to: None, operation }, record);
 }
 
-/// Drops requests in flight so that the first half of the servers receives only the first client's
-/// request, and the second half only the second client's.
+/// Drops requests in flight so that half of the servers receive only the first client's request,
+/// and the other half receive only the second client's request.
 fn split_requests(run: &mut Run, record: &mut Record) {
     let half = run.world().processes().len().div_ceil(2);
     let requests = run.world().in_flight().filter(|flight| flight.id.from.is_client());

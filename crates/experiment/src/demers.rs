@@ -1,4 +1,4 @@
-//! Rumor mongering: Tables 1 to 3 of Demers et al. (CSL-89-1).
+//! Rumor mongering: Tables 1 to 3 of Demers et al.
 //!
 //! A client writes one update to the first site, and the simulation runs until no site is
 //! infective. The metrics come from the protocol itself; this module contains no gossip logic.
@@ -89,7 +89,7 @@ struct Published {
     t_last: f64,
 }
 
-/// Table 1: push, feedback and counter, 1000 sites.
+/// Table 1: push with feedback and a counter, on 1,000 sites.
 const TABLE_1: [Published; 5] = [
     Published { k: 1, residue: 0.18, traffic: 1.7, t_ave: 11.0, t_last: 16.8 },
     Published { k: 2, residue: 0.037, traffic: 3.3, t_ave: 12.1, t_last: 16.9 },
@@ -98,7 +98,7 @@ const TABLE_1: [Published; 5] = [
     Published { k: 5, residue: 0.0012, traffic: 6.7, t_ave: 12.8, t_last: 17.7 },
 ];
 
-/// Table 2: push, blind and coin, 1000 sites.
+/// Table 2: blind push with a coin flip, on 1,000 sites.
 const TABLE_2: [Published; 5] = [
     Published { k: 1, residue: 0.96, traffic: 0.04, t_ave: 19.0, t_last: 38.0 },
     Published { k: 2, residue: 0.20, traffic: 1.6, t_ave: 17.0, t_last: 33.0 },
@@ -107,7 +107,7 @@ const TABLE_2: [Published; 5] = [
     Published { k: 5, residue: 0.008, traffic: 4.9, t_ave: 13.8, t_last: 32.0 },
 ];
 
-/// Table 3: pull, feedback and counter, 1000 sites.
+/// Table 3: pull with feedback and a counter, on 1,000 sites.
 const TABLE_3: [Published; 3] = [
     Published { k: 1, residue: 3.1e-2, traffic: 2.70, t_ave: 9.97, t_last: 17.63 },
     Published { k: 2, residue: 5.8e-4, traffic: 4.49, t_ave: 10.07, t_last: 15.39 },
@@ -180,7 +180,7 @@ impl Demers {
         Some(Setup { nodes, clients: 1, parameters, network, disk: (0, 0), workload: 0, ..setup })
     }
 
-    /// Returns the published results for `k`, if the settings match the paper's.
+    /// Returns the published results for `k`, if the settings match those in the paper.
     fn published(&self, k: u64) -> Option<&'static Published> {
         let table: &[Published] = match self.variant {
             "push-feedback-counter" => &TABLE_1,
@@ -311,7 +311,7 @@ fn measure(setup: &Setup) -> Option<Sample> {
     let period = u64::from(setup.parameters.get(parameter_index(meta, "period"))) * MILLISECOND;
     let mut run = Run::new(setup, &[one_update()]);
     let mut record = Record::default();
-    // In pull mode, sites poll forever and the run never becomes idle. It therefore ends when no
+    // In pull mode, sites poll forever and the simulation never becomes idle, so stop as soon as no
     // site is infective.
     for cycle in 1..CYCLES_MAX {
         run.run_until(Timestamp::at(cycle * period), u64::MAX, &mut record);
@@ -372,7 +372,7 @@ mod tests {
         }
     }
 
-    /// CSL-89-1, Table 1: push, feedback and counter, 1000 sites.
+    /// Demers et al., Table 1: push with feedback and a counter, on 1,000 sites.
     #[test]
     fn table_1_is_reproduced() {
         let found = row("push-feedback-counter", 1, 1_000, 60, 0);
@@ -405,7 +405,7 @@ mod tests {
         }
     }
 
-    /// CSL-89-1, Table 3: pull, feedback and counter, 1000 sites.
+    /// Demers et al., Table 3: pull with feedback and a counter, on 1,000 sites.
     #[test]
     fn table_3_is_reproduced() {
         let found = row("pull-feedback-counter", 1, 1_000, 40, 0);
@@ -414,8 +414,8 @@ mod tests {
         assert!(found.is_near("t_ave", 0.5), "{found:?}");
     }
 
-    /// CSL-89-1 §1.4: counter minimization gives the smallest residue. The test uses k = 2, because
-    /// with k = 1 all counters are equal.
+    /// Demers et al. §1.4: counter minimization yields the smallest residue. The test uses k = 2,
+    /// because with k = 1 all counters are equal.
     #[test]
     fn minimization_reduces_residue() {
         let residue = |variant| row(variant, 2, 300, 300, 0).get("residue");
@@ -423,8 +423,8 @@ mod tests {
         assert!(minimized < residue("push-pull-feedback-counter") * 0.5);
     }
 
-    /// CSL-89-1 §1.4: with a connection limit, push achieves a lower residue for the same traffic,
-    /// whereas the residue of pull increases.
+    /// Demers et al. §1.4: a connection limit lowers the residue of push for the same traffic, but
+    /// raises the residue of pull.
     #[test]
     fn a_connection_limit_helps_push_and_hurts_pull() {
         let push = |limit| row("push-feedback-counter", 3, 300, 30, limit);

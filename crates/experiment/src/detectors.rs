@@ -43,7 +43,7 @@ pub(crate) static DETECTORS: Experiment = Experiment {
     plan: |settings| Box::new(Detectors::new(settings)),
 };
 
-/// For each detector, its ID in the protocol's `detector` parameter and its label.
+/// The detectors, as (value of the protocol's `detector` parameter, label).
 const DETECTOR_KINDS: [(&str, &Phrase<0>); 4] = [
     ("fixed", &texts::DETECTOR_FIXED),
     ("random", &texts::DETECTOR_RANDOM),
@@ -59,10 +59,10 @@ const MONITOR: usize = 3;
 const INTERVAL: u32 = 100;
 /// The message delay.
 const DELAY: u32 = 10;
-/// The fixed timeout, and the range of the random one.
+/// The fixed timeout, and the range of the randomized timeout.
 const TIMEOUT: u32 = 350;
 const RANDOM: (u32, u32) = (250, 450);
-/// The lifetime of a failure report. The monitor waits for half of this time for other nodes to
+/// The lifetime of a failure report. The `monitor` detector waits half this long for other nodes to
 /// respond.
 const REPORT_LIFETIME: u32 = 200;
 /// The threshold Φ, and the number of standard deviations by which an interval must exceed the mean
@@ -96,9 +96,9 @@ struct TimeoutModel {
 }
 
 impl TimeoutModel {
-    /// The expected detection time in seconds. The last heartbeat that arrived was sent up to Δ
-    /// before the crash, and another Δ earlier for each heartbeat that was lost after it. A node
-    /// that is already suspected has a detection time of zero.
+    /// The expected detection time in seconds. The last heartbeat received was sent up to Δ before
+    /// the crash, plus one Δ for each later heartbeat that was lost. A node that is already
+    /// suspected has a detection time of zero.
     fn detection(self) -> f64 {
         let interval = f64::from(INTERVAL);
         let mut probability = 1.0 - self.loss;
@@ -113,8 +113,8 @@ impl TimeoutModel {
         sum / 1_000.0
     }
 
-    /// Mistakes per minute. A mistake occurs when a heartbeat arrives and all those due within the
-    /// next timeout are lost.
+    /// The expected number of mistakes per minute. A mistake occurs when one heartbeat arrives and
+    /// all heartbeats due within the following timeout period are lost.
     fn mistakes(self) -> f64 {
         let due = libm::floor(self.timeout / f64::from(INTERVAL));
         let sent = 60_000.0 / f64::from(INTERVAL);
@@ -139,7 +139,7 @@ impl Case {
                 (RANDOM.0..RANDOM.1).map(|timeout| model(f64::from(timeout) + 0.5)).collect()
             }
             Some(("accrual", _)) => {
-                // Intervals are multiples of Δ, with a geometric distribution.
+                // Inter-arrival times are multiples of Δ and follow a geometric distribution.
                 let mean = f64::from(INTERVAL) / (1.0 - loss);
                 let deviation = (mean * libm::sqrt(loss)).max(f64::from(DEVIATION_MIN));
                 vec![model(mean + DEVIATIONS * deviation)]
@@ -258,7 +258,8 @@ impl Plan for Detectors {
         run.run_until(Timestamp::at(BEFORE_CRASH + AFTER_CRASH), u64::MAX, &mut record);
         let [detection, mistakes, accuracy] =
             ["detection", "mistakes", "accuracy"].map(|id| metric(run.world(), id));
-        // The third metric is the number of seconds per minute spent in a false suspicion.
+        // The third metric is the number of seconds per minute during which a live node is falsely
+        // suspected.
         Some([detection, mistakes, 60.0 * (1.0 - accuracy), 0.0])
     }
 

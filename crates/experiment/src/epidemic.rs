@@ -13,7 +13,8 @@ pub(crate) fn one_update() -> Scheduled {
     Scheduled { at: Timestamp::at(1), action }
 }
 
-/// Returns the value of a parameter's named choice, or the default if there is no such choice.
+/// Returns the numeric value of the choice `id` for the parameter at `index`, or the parameter's
+/// default if there is no such choice.
 pub(crate) fn choice(meta: &Meta, index: usize, id: &str) -> u32 {
     meta.parameters.get(index).map_or(0, |parameter| {
         let choices = parameter.choices.iter().zip(parameter.range.clone());

@@ -54,7 +54,7 @@ impl<T: Clone> SharedItems<T> {
         (0..self.len()).map(|index| &self[index])
     }
 
-    /// The number of items that a clone shares.
+    /// The number of items that a clone shares with the original.
     pub(crate) const fn shared_count(&self) -> usize {
         match &self.0 {
             Items::Copied(_) => 0,

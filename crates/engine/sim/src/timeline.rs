@@ -19,8 +19,8 @@ use crate::world::World;
 /// The initial number of events between snapshots. It doubles whenever the snapshots exceed their
 /// count or size limit.
 const INITIAL_SPACING: u64 = 128;
-/// The number of temporary snapshots per regular snapshot interval. They make short rewinds fast.
-/// Each temporary snapshot is replaced by the next snapshot.
+/// The number of temporary snapshots taken between two regular snapshots. They make short rewinds
+/// fast. Each temporary snapshot is discarded when the next snapshot is taken.
 const RECENT_SNAPSHOTS: u64 = 8;
 /// The maximum number of snapshots per branch.
 const SNAPSHOTS_MAX: usize = 512;
@@ -35,8 +35,8 @@ const SHARED_ITEM_BYTES: usize = 256;
 const REPLAYED_FOR_DETAILS_MAX: u64 = 20_000;
 /// The maximum number of events in the event window.
 const WINDOW_EVENTS_MAX: usize = 12_000;
-/// The maximum total number of events, messages, rules and deliveries in the event window. The
-/// event limit alone is not enough, because one event may send thousands of messages.
+/// The maximum total number of events, messages, fired rules and deliveries in the event window.
+/// The event limit alone is not enough, because one event may send thousands of messages.
 const WINDOW_DETAILS_MAX: usize = 80_000;
 /// The initial interval between metric samples. It doubles whenever there are more than
 /// [`SAMPLES_MAX`] samples.
@@ -47,8 +47,7 @@ const SAMPLES_MAX: usize = 4_096;
 /// the older half is dropped.
 const MARKS_MAX: usize = 8_192;
 
-/// A run that can be rewound and branched. It keeps the past and the already simulated future of
-/// every branch.
+/// A run that can be rewound and branched. Rewinding does not discard the later part of a branch.
 #[derive(Clone)]
 pub struct Timeline {
     branches: Vec<Branch>,
@@ -63,7 +62,7 @@ pub struct Timeline {
     scratch: Record,
 }
 
-/// One alternative history of a run.
+/// One alternative execution of a scenario.
 #[derive(Clone)]
 pub struct Branch {
     /// The parent branch and the fork time, or `None` for the first branch.
@@ -93,7 +92,7 @@ struct Snapshot {
 /// The furthest point to which a branch has been simulated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Frontier {
-    /// The number of events.
+    /// The number of events simulated.
     pub events: u64,
     /// The displayed time.
     pub tick: Tick,
@@ -174,8 +173,8 @@ impl Timeline {
         if self.clock > timestamp.tick { Timestamp::at(self.clock) } else { timestamp }
     }
 
-    /// A window of consecutive events around the current time, oldest first. Events numbered above
-    /// [`World::events`] are in the already simulated future.
+    /// A window of consecutive events around the current time, oldest first. Events whose number
+    /// exceeds [`World::events`] were simulated before a rewind and lie after the current position.
     #[must_use]
     pub const fn window(&self) -> &Record {
         &self.window
@@ -218,8 +217,8 @@ impl Timeline {
         true
     }
 
-    /// Advances to a future point, excluding any action scheduled exactly there. Returns false if
-    /// it stopped early after `events_max` events.
+    /// Advances to `at` without applying any action scheduled at exactly that timestamp. Returns
+    /// false if it stopped early after `events_max` events.
     pub fn advance_before(&mut self, at: Timestamp, events_max: u64) -> bool {
         let limit = self.world().events().saturating_add(events_max);
         while self.run.next_timestamp().is_some_and(|next| next < at) {
@@ -286,9 +285,9 @@ impl Timeline {
         self.set_clock(clock);
     }
 
-    /// Applies an action now, and returns true if this created a branch. An action in the past
-    /// creates a branch unless the same action is already scheduled there. Later actions are
-    /// retained only if they match `keep`.
+    /// Applies an action at the current position, and returns true if this created a branch. After
+    /// a rewind, applying an action creates a branch unless the same action is already scheduled at
+    /// that position. Later actions are retained only if they match `keep`.
     pub fn apply_action(&mut self, action: Action, keep: impl Fn(&Scheduled) -> bool) -> bool {
         self.finish_deliveries();
         let at = self.timestamp();
@@ -308,7 +307,7 @@ impl Timeline {
         creates_branch
     }
 
-    /// Like [`Self::apply_action`], for one step under manual delivery. Advances to the next
+    /// Like [`Self::apply_action`], but for one step in manual delivery mode. Advances to the next
     /// multiple of [`MANUAL_STEP`], applies the action, and then delivers the messages that the
     /// action selected.
     pub fn apply_manual_step(&mut self, action: Action, keep: impl Fn(&Scheduled) -> bool) -> bool {
@@ -345,7 +344,8 @@ impl Timeline {
         run
     }
 
-    /// Returns the run at the displayed time, which may be later than its latest event.
+    /// Returns a copy of the run, advanced to the displayed time, which may be later than its
+    /// latest event.
     #[must_use]
     pub fn run_from_now(&self) -> Run {
         let mut run = self.run.clone();
@@ -354,7 +354,7 @@ impl Timeline {
     }
 
     /// Returns a lightweight copy of the timeline that can be restored later. The copy shares the
-    /// snapshots and omits the event window, which uses the most memory.
+    /// snapshots and omits the event window, which accounts for most of the memory usage.
     #[must_use]
     pub fn checkpoint(&self) -> Self {
         Self {
@@ -492,8 +492,8 @@ impl Timeline {
         }
     }
 
-    /// Restores a snapshot that matches `is_usable`. Prefers the second-latest match, so that the
-    /// replay also refills the event window before the target.
+    /// Restores a snapshot that matches `is_usable`. Prefers the second most recent match, so that
+    /// the replay also refills the event window before the target.
     fn restore(&mut self, is_usable: impl Fn(u64, &Run) -> bool) {
         let branch = &self.branches[self.current];
         let usable_count = branch.snapshots.partition_point(|it| is_usable(it.events, &it.run));
@@ -561,8 +561,7 @@ impl Branch {
         self.frontier
     }
 
-    /// Takes a snapshot, unless its cost is too high for the number of events since the previous
-    /// one.
+    /// Takes a snapshot, unless its cost per event since the previous snapshot exceeds the limit.
     fn take_snapshot(&mut self, run: &Run) {
         let (events, bytes) = (run.world().events(), run.world().cloned_bytes());
         let since = events - self.snapshots.last().map_or(0, |latest| latest.events);
@@ -611,7 +610,8 @@ impl Branch {
     }
 }
 
-/// Counts an event and its messages, rules and deliveries.
+/// Returns the size of an event: one for the event itself, plus one per message, fired rule and
+/// delivery.
 fn detail_count(event: &Event) -> usize {
     1 + event.sent.len() + event.rules.len() + event.delivered.len()
 }

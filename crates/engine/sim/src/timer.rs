@@ -11,13 +11,13 @@ use crate::queue::{Entry, PendingEvent, Queue, Wakeup};
 /// how many times it has been set.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Timer {
-    /// The timer's code in the protocol.
+    /// The code that identifies the timer within the protocol.
     pub code: TimerCode,
     /// The time when the timer was set.
     pub started: Tick,
     /// The expiry time.
     pub deadline: Tick,
-    /// Under manual delivery, the time at which the timer was suspended.
+    /// The time at which the timer was suspended, in manual delivery mode.
     pub suspended_at: Option<Tick>,
     pub(crate) running: bool,
     /// The sequence number that orders the expiry among the events of the same tick.
@@ -71,7 +71,7 @@ impl Timer {
         self.wakeup.poll(front, self.running.then_some((self.deadline, self.sequence)), queue)
     }
 
-    /// Queues the expiry, or suspends the timer under manual delivery.
+    /// Queues the expiry event, or suspends the timer in manual delivery mode.
     fn schedule(&mut self, node: NodeId, kernel: &mut Kernel) {
         self.suspended_at = kernel.setup.is_manual.then_some(kernel.now);
         if kernel.setup.is_manual {
@@ -118,8 +118,8 @@ impl Timers {
         &mut self.timers[index]
     }
 
-    /// Moves the deadlines after a change of clock rate, so that each timer keeps its remaining
-    /// time on the node's own clock.
+    /// Adjusts the deadlines after a change of clock rate, so that each timer's remaining time
+    /// stays the same on the node's local clock.
     pub(crate) fn rescale(&mut self, node: NodeId, old: &Clock, new: &Clock, kernel: &mut Kernel) {
         for timer in self.timers.iter_mut().filter(|timer| timer.running) {
             let remaining = old.local_duration(timer.remaining(kernel.now));

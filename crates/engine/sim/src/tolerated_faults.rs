@@ -42,7 +42,7 @@ impl Trial {
         }
     }
 
-    /// Keeps a crash only if the remaining nodes can still make progress.
+    /// Removes each crash that would leave the surviving nodes unable to make progress.
     fn limit_permanent_crashes(&mut self) {
         let world = World::unchecked(&self.setup);
         let protocol = self.setup.protocol;

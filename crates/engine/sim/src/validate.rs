@@ -7,8 +7,8 @@ use crate::action::{Action, Scheduled, Timestamp};
 use crate::setup::Setup;
 
 impl Setup {
-    /// Returns the requirement that the settings or the initial disks in `actions` violate, or
-    /// `None` if they are valid.
+    /// Validates the settings and the initial durable state that `actions` set. Returns the first
+    /// unmet requirement, or `None` if both are valid.
     #[must_use]
     pub fn validate<'a>(&self, actions: impl IntoIterator<Item = &'a Action>) -> Option<Text> {
         let (protocol, parameters) = (self.protocol, &self.parameters);
@@ -19,7 +19,7 @@ impl Setup {
         Some(DISKS.with([error.node.into()]))
     }
 
-    /// Collects the initial disks that `actions` set.
+    /// Collects the initial disk contents specified by `actions`.
     #[must_use]
     pub fn initial_disks<'a>(&self, actions: impl IntoIterator<Item = &'a Action>) -> InitialDisks {
         let mut disks = InitialDisks::default();
@@ -36,11 +36,11 @@ impl Setup {
     }
 }
 
-/// The initial disks of a run, in the protocol's notation.
+/// The initial durable state of all nodes, in the protocol's text syntax.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct InitialDisks {
-    /// The disk contents of each node. An empty string is an empty disk. The list is empty if the
-    /// run has no initial disks.
+    /// The disk contents of each node. An empty string denotes an empty disk. The list is empty if
+    /// the scenario specifies no initial state.
     pub texts: Vec<String>,
     /// True if the run may start from an unreachable state.
     pub is_unchecked: bool,
@@ -65,7 +65,8 @@ impl InitialDisks {
         self.problems(setup).into_iter().find(|problem| !problem.is_warning && !self.is_unchecked)
     }
 
-    /// Infers omitted fields if the disks are invalid as written. Returns true if it added any.
+    /// Infers omitted fields if the initial state is invalid without them. Returns true if any
+    /// field was added.
     pub fn complete(&mut self, setup: &Setup) -> bool {
         if self.problems(setup).iter().all(|problem| problem.is_warning) {
             return false;
@@ -75,7 +76,7 @@ impl InitialDisks {
         self.texts != written
     }
 
-    /// Returns the actions that set the disks.
+    /// Returns the actions that initialize the disks.
     #[must_use]
     pub fn actions(&self) -> Vec<Scheduled> {
         let mut actions = Vec::new();

@@ -9,13 +9,13 @@ use crate::setup::Setup;
 
 /// The cluster sizes to draw from, clamped to the protocol's supported range.
 const NODES: RangeInclusive<u16> = 3..=9;
-/// The probability that a numeric setting is randomized, in percent. If all were randomized, the
-/// timeouts would rarely be long enough for liveness to be checked.
+/// The probability that a numeric setting is randomized, in percent. If every setting were
+/// randomized, the timeouts would rarely be long enough for liveness to be checked.
 const NUMBER_PERCENT: u64 = 30;
 /// The maximum ratio between a random value and its default.
 const FACTOR: u64 = 4;
-/// The random upper bound for a count is at least this value. This also exercises features that a
-/// default of 0 disables.
+/// The minimum upper bound for a randomized count. It ensures that features disabled by a default
+/// of 0 are also tested.
 const SMALL_COUNT: u64 = 8;
 /// The base value, in milliseconds, for durations that default to 0. This tests features that are
 /// disabled by default.

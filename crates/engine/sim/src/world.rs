@@ -26,7 +26,7 @@ use crate::shared_items::SharedItems;
 
 /// The complete state of a simulation: nodes, network, clients and pending events.
 ///
-/// Cloning is cheap because nodes, messages and histories are copy-on-write. Clones evolve
+/// Cloning is cheap because nodes, messages and protocol monitors are copy-on-write. Clones evolve
 /// independently.
 #[derive(Clone)]
 pub struct World {
@@ -76,7 +76,7 @@ impl World {
         }
     }
 
-    /// The setup, with the changes made since the start.
+    /// The current setup, including any changes made during the run.
     #[must_use]
     pub const fn setup(&self) -> &Setup {
         &self.kernel.setup
@@ -100,13 +100,13 @@ impl World {
         self.kernel.events
     }
 
-    /// The digest of all events so far.
+    /// A hash of all events so far (the trace digest).
     #[must_use]
     pub fn digest(&self) -> u64 {
         std::hash::Hasher::finish(&self.kernel.digest)
     }
 
-    /// The nodes.
+    /// The process of each node.
     #[must_use]
     pub fn processes(&self) -> &[Process] {
         self.nodes.processes()
@@ -158,8 +158,8 @@ impl World {
         self.network.links.lossy_links()
     }
 
-    /// The active message rules, oldest first, with one rule per sender-receiver pair. A rule's
-    /// `count` is the number of messages that it will still affect.
+    /// The active message fault rules, oldest first, with one rule per sender-receiver pair. A
+    /// rule's `count` is the number of messages that it has yet to affect.
     #[must_use]
     pub fn message_rules(&self) -> &[MessageRule] {
         self.network.rules.active()
@@ -201,7 +201,8 @@ impl World {
         self.network.streams.pending_notifications()
     }
 
-    /// The pairs of nodes with an open connection, the lower node first.
+    /// The pairs of nodes with an open connection. In each pair, the node with the lower ID comes
+    /// first.
     pub fn open_streams(&self) -> impl Iterator<Item = (NodeId, NodeId)> + '_ {
         self.network.streams.open()
     }
@@ -212,20 +213,20 @@ impl World {
         self.monitor.as_ref().map_or(&[], Monitor::verdicts)
     }
 
-    /// The time when a liveness property's goal was last reached. Returns 0 if it never was, or if
-    /// properties are not checked.
+    /// The time when a liveness property's goal was last reached. Returns 0 if the goal was never
+    /// reached, or if properties are not checked.
     #[must_use]
     pub fn last_reached(&self, property: &str) -> Tick {
         self.monitor.as_ref().map_or(0, |monitor| monitor.last_reached(property))
     }
 
-    /// The indexes of the liveness properties that the history has reported as pending
+    /// The indexes of the liveness properties that the protocol's monitor has reported as pending
     /// ([`quorate_proto::PendingTrigger::AsReported`]).
     pub fn pending_properties(&self) -> impl Iterator<Item = usize> + '_ {
         self.monitor.iter().flat_map(Monitor::pending_properties)
     }
 
-    /// The run's history, if properties are checked.
+    /// The protocol's monitor, if properties are checked.
     #[must_use]
     pub fn history(&self) -> Option<&Rc<dyn AnyHistory>> {
         self.monitor.as_ref().map(Monitor::history)
@@ -237,8 +238,8 @@ impl World {
         self.monitor.as_ref().map_or_else(Vec::new, |monitor| monitor.measure(self.cluster()))
     }
 
-    /// The approximate number of bytes that a clone copies. Node states, messages and histories are
-    /// copy-on-write and are not counted.
+    /// The approximate number of bytes that a clone copies. Node states, messages and protocol
+    /// monitors are copy-on-write and are not counted.
     pub(crate) fn cloned_bytes(&self) -> usize {
         let network = self.network.in_flight.cloned_bytes() + self.network.links.cloned_bytes();
         network + self.kernel.queue.cloned_bytes() + self.nodes.cloned_bytes()
@@ -306,7 +307,8 @@ impl World {
         self.run_before(Timestamp { tick: Tick::MAX, index: u32::MAX }, 1, record) > 0
     }
 
-    /// True if a message must arrive before any other event or action.
+    /// True if an expedited message is waiting. Such a message is delivered before any other event
+    /// or action.
     pub(crate) fn has_expedited(&self) -> bool {
         !self.network.expedited.is_empty()
     }
@@ -345,7 +347,7 @@ impl World {
         steps_max
     }
 
-    /// Defers an event if its node is paused. Returns true if it did.
+    /// Defers an event if its node is paused. Returns true if the event was deferred.
     fn defer_if_paused(&mut self, entry: Entry) -> bool {
         let node = match entry.event {
             PendingEvent::Delivery(slot) => self.network.in_flight[slot].id.to,
@@ -368,8 +370,8 @@ impl World {
         false
     }
 
-    /// True if the event delivers a message that an action or a rule dropped. Such a message never
-    /// reaches its receiver.
+    /// True if the event is the arrival of a message dropped by an action or a fault rule. Such a
+    /// message never reaches its receiver.
     fn is_dropped(&self, event: PendingEvent) -> bool {
         matches!(event, PendingEvent::Delivery(slot)
             if self.network.in_flight[slot].loss == Some(LossReason::Dropped))
@@ -467,7 +469,7 @@ impl World {
         }
     }
 
-    /// Finishes the current event and its record.
+    /// Finishes the current event and records the node's resulting state.
     pub(crate) fn finish_event(&mut self, record: &mut Record) {
         if self.network.rules.has_interfered {
             self.network.rules.has_interfered = false;
@@ -475,7 +477,7 @@ impl World {
         }
         if record.detail >= Detail::Steps {
             record.update_current(|event| {
-                // A rejected action may name a node that does not exist.
+                // A rejected action may refer to a node that does not exist.
                 let node = event.location.filter(|location| self.nodes.contains(*location));
                 let process = node.map(|node| self.nodes.process(node));
                 event.after = process

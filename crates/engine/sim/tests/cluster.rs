@@ -46,7 +46,7 @@ const fn time_limit(_: &Parameters, _: usize) -> Tick {
     3_000_000
 }
 
-/// The removed members.
+/// A message that lists the removed members.
 #[derive(Clone, Hash, Debug)]
 struct Removed(NodeSet);
 

@@ -53,7 +53,7 @@ fn marker_reports_whether_state_repeats() {
 
 #[test]
 fn marker_detects_repetition_up_to_counters() {
-    // Every node broadcasts its count every 20 ms, and the messages take 1 ms.
+    // Every node broadcasts its counter every 20 ms, and the message delay is 1 ms.
     let mut setup = Setup::new(BEATS, 7);
     setup.timer_accuracy.granularity = 20_000;
     setup.network.delay = (1_000, 1_000);
@@ -86,7 +86,7 @@ fn marker_appears_on_timeline_without_changing_run() {
     let marks = timeline.branch().marks().iter();
     let markers = marks.filter(|point| point.mark == Mark::Iteration).map(|point| point.tick);
     assert_eq!(markers.collect::<Vec<_>>(), [1_000, 90_000]);
-    // Rewinding and replaying produces the same digest.
+    // Rewinding and replaying produces the same trace digest.
     assert!(timeline.seek(50_000, u64::MAX) && timeline.seek(300_000, u64::MAX));
     assert_eq!(timeline.world().digest(), {
         let mut run = Run::new(&Setup::new(BEATS, 7), &[marker(1_000), marker(90_000)]);

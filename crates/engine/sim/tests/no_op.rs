@@ -1,4 +1,4 @@
-//! Tests that an action either has an effect or records why it has none.
+//! Tests that every action either affects the run or is recorded with a rejection reason.
 
 mod common;
 
@@ -30,7 +30,7 @@ fn cut(left: NodeId, right: NodeId) -> Action {
 /// An event's time and location, and whether it was a message loss.
 type EventSummary = (Tick, Option<NodeId>, bool);
 
-/// Applies all actions at the same time. Returns the other events and each action's rejection
+/// Applies all actions at the same time. Returns the non-action events and each action's rejection
 /// reason.
 fn run(actions: &[Action]) -> (Vec<EventSummary>, Vec<Option<String>>) {
     let setup = Setup { clients: 1, ..Setup::new(BEATS, 7) };

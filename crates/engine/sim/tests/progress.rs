@@ -98,7 +98,7 @@ impl Inspect<()> for Token {
     }
 }
 
-/// Requires a node that receives the token to forward it.
+/// Checks that each node forwards the token after receiving it.
 #[derive(Clone, Default, Hash)]
 struct TokenChecker;
 
@@ -117,7 +117,8 @@ impl History<Token> for TokenChecker {
     }
 }
 
-/// Runs to each of `pauses` in turn. Returns the verdicts and the time of the last event.
+/// Runs the simulation, stopping at each time in `pauses`. Returns the verdicts and the time of the
+/// last event.
 fn verdicts(actions: &[Scheduled], pauses: &[Tick]) -> ([Verdict; 2], Tick) {
     let (run, last_event) = run(actions, pauses);
     let [token, responses] = run.world().verdicts() else { panic!("expected two properties") };
@@ -154,7 +155,7 @@ fn stall_is_detected_without_further_events() {
     }
 }
 
-/// New client requests do not restart the time limit of earlier ones.
+/// New client requests do not extend the deadlines of earlier requests.
 #[test]
 fn new_requests_do_not_extend_deadline() {
     let request = |second: u64| {
@@ -168,7 +169,7 @@ fn new_requests_do_not_extend_deadline() {
     assert_eq!(responses.status, PropertyStatus::Violated);
 }
 
-/// A pending goal reports its start time and deadline before it is violated.
+/// A liveness obligation reports its start time and deadline while it is pending.
 #[test]
 fn pending_goal_reports_its_deadline() {
     let operation = Operation::Get { key: quorate_proto::Key::X };
@@ -186,9 +187,9 @@ fn pending_goal_reports_its_deadline() {
     assert_eq!(response, obligation_since(1_000_000));
     let ([_, _], last_event_time) = obligations(&[], 1_500_000);
     assert_eq!(token, obligation_since(last_event_time));
-    // An overdue goal is a violation and is no longer pending.
+    // An overdue obligation is a violation and is no longer pending.
     assert_eq!(obligations(std::slice::from_ref(&request), 9_000_000).0, [None, None]);
-    // While too few nodes are up, the goal is pending but has no deadline.
+    // While too few nodes are up, the obligation is pending but has no deadline.
     let crash = Action::Crash(quorate_sim::Group::new([NodeId::new(0), NodeId::new(1)]));
     let crash = Scheduled { at: Timestamp::at(1_200_000), action: crash };
     let ([token, response], _) = obligations(&[request, crash], 9_000_000);

@@ -19,7 +19,7 @@ quorate_proto::phrases! { NOTHING = "nothing", "无"; }
 
 static META: Meta = Meta { id: "leader", ..common::META };
 
-/// A protocol in which A responds to requests and all other nodes redirect to A.
+/// A protocol in which node A responds to requests and all other nodes redirect clients to it.
 #[derive(Clone, Hash, Default)]
 struct FixedLeader;
 
@@ -65,7 +65,7 @@ impl Inspect<()> for FixedLeader {
     }
 }
 
-/// Returns the nodes that X contacted, whether it got a response, and the narration.
+/// Returns the nodes that client X contacted, whether it received a response, and the narration.
 fn run_request(action: Action, before: &[Action]) -> (Vec<NodeId>, bool, Vec<String>) {
     let at = |(tick, action): (Tick, Action)| Scheduled { at: Timestamp::at(tick), action };
     let before = before.iter().map(|action| (1, action.clone()));
@@ -88,7 +88,7 @@ const GET: Operation = Operation::Get { key: Key::X };
 fn client_follows_redirect_to_leader() {
     let first = Action::RequestVia { client: X, to: C, operation: GET };
     assert_eq!(run_request(first.clone(), &[]), (vec![C, A], true, Vec::new()));
-    // C is down, so the client times out and tries the next node, A.
+    // Node C is down, so the client times out and tries the next node, A.
     let crash = Action::Crash(quorate_sim::Group::one(C));
     assert_eq!(run_request(first, &[crash]), (vec![C, A], true, Vec::new()));
 }

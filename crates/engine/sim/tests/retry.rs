@@ -18,7 +18,7 @@ fn at(tick: Tick, action: Action) -> Scheduled {
     Scheduled { at: Timestamp::at(tick), action }
 }
 
-/// X sends a request at 10 ms, on a network with a 200 ms delay.
+/// Returns actions that set the network delay to 200 ms and make client X send a request at 10 ms.
 fn slow_request(to: Option<NodeId>) -> [Scheduled; 2] {
     let slow = Action::SetNetwork(NetworkChange::Delay(200_000, 200_000));
     let operation = Operation::Set { key: Key::X, value: 1 };
@@ -36,7 +36,7 @@ fn run(actions: &[Scheduled], end: Tick) -> (Run, Record) {
     (run, record)
 }
 
-/// Returns X's requests as (send time, recipient, sequence number).
+/// Returns the requests sent by client X as (send time, recipient, sequence number).
 fn requests_sent(record: &Record) -> Vec<(Tick, NodeId, u32)> {
     let requests_in = |event: &Event| {
         let tick = event.timestamp.tick;

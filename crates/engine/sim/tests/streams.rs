@@ -1,4 +1,5 @@
-//! Tests that streams deliver each message once and in order, or report a disconnect.
+//! Tests that a stream connection either delivers each message exactly once and in order, or
+//! reports a disconnect.
 
 mod common;
 
@@ -143,7 +144,7 @@ fn message_actions_preserve_stream_order() {
     assert_no_gap(&copied);
     assert!(
         copied.iter().any(|event| event.rejection.is_some()),
-        "the record has a rejection reason"
+        "duplicating a stream message should be rejected"
     );
 }
 

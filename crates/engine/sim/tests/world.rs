@@ -318,8 +318,8 @@ fn timers_respect_granularity_and_jitter() {
     assert!(jitter.iter().all(|late| *late <= 300), "{jitter:?}");
     let spread = jitter.iter().max().zip(jitter.iter().min());
     assert!(spread.is_some_and(|(max, min)| max - min > 150), "{jitter:?}");
-    // If the granularity exceeds every timeout, the timeouts are rounded up rather than down to
-    // zero.
+    // If the granularity exceeds every timeout, each timeout is rounded up to the granularity, not
+    // down to zero.
     let coarse = timer_intervals(TimerAccuracy { granularity: 50_000, jitter: 0 });
     assert!(coarse.len() > 5 && coarse.iter().all(|interval| *interval == 50_000), "{coarse:?}");
     let extreme = timer_intervals(TimerAccuracy { granularity: Tick::MAX, jitter: Tick::MAX });
@@ -395,7 +395,7 @@ fn action_runs_at_exact_index_within_tick() {
     );
 }
 
-/// Replacing the remaining schedule gives the same run as using that schedule from the start.
+/// Replacing the remaining schedule produces the same run as using that schedule from the start.
 #[test]
 fn rescheduled_run_matches_fresh_run() {
     let b = || Group::one(B);
@@ -406,7 +406,7 @@ fn rescheduled_run_matches_fresh_run() {
         assert!(run.run_until(Timestamp::at(400_000), 1_000_000, &mut Record::default()));
         (run.world().digest(), run.world().events())
     };
-    // Remove the second action, move it earlier, move it later, and add another.
+    // The cases remove the second action, move it earlier, move it later, and add a third action.
     let again = at(200_000, Action::Crash(b()));
     let remainders =
         [vec![], vec![start(100_000)], vec![start(300_000)], vec![again, start(120_000)]];
@@ -415,7 +415,7 @@ fn rescheduled_run_matches_fresh_run() {
         let rescheduled = run.with_schedule(&actions).expect("the applied actions are unchanged");
         assert_eq!(digest(rescheduled), digest(Run::new(&setup(), &actions)));
     }
-    // Applied actions cannot be removed, and new ones cannot be in the past.
+    // Applied actions cannot be removed, and new actions cannot be scheduled in the past.
     assert!(run.with_schedule(&[]).is_none() && run.with_schedule(&[start(150_000)]).is_none());
     assert!(run.with_schedule(&[crash, start(99_999)]).is_none());
 }

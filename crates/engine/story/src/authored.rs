@@ -23,15 +23,15 @@ pub struct AuthoredLesson {
 /// A user-authored step. Omitted text fields are empty.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct AuthoredStep {
-    /// The time.
+    /// The time at which the step is triggered.
     pub at: Timestamp,
     /// The heading.
     pub heading: String,
-    /// The text.
+    /// The body text.
     pub text: String,
-    /// The node or client to point to.
+    /// The node or client to highlight.
     pub about: Option<NodeId>,
-    /// A condition that triggers the step instead of its time.
+    /// An optional trigger condition, which takes precedence over the time.
     pub when: String,
     /// True if the lesson shows the logs side by side.
     pub shows_logs: bool,
@@ -51,7 +51,7 @@ pub enum Task {
     Act {
         /// The action, in script syntax.
         action: String,
-        /// The text shown afterward.
+        /// The explanation shown after the action.
         explanation: String,
     },
     /// Reach a goal.
@@ -63,11 +63,11 @@ pub enum Task {
 pub struct Question {
     /// The question.
     pub text: String,
-    /// The answers.
+    /// The answer choices.
     pub choices: Vec<Choice>,
 }
 
-/// An answer to a question.
+/// An answer choice in a multiple-choice question.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Choice {
     /// The answer.
@@ -81,9 +81,9 @@ pub struct Choice {
 /// A goal with its limits, hint and explanation.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct AuthoredGoal {
-    /// The text of the [`Goal`](crate::Goal).
+    /// The source text of the [`Goal`](crate::Goal).
     pub condition: String,
-    /// Labels for the goal's clauses, in order. Later clauses may have none.
+    /// Labels for the goal's clauses, in order. There may be fewer labels than clauses.
     pub labels: Vec<String>,
     /// The restrictions on a solution.
     pub limits: Limits,
@@ -114,10 +114,10 @@ impl AuthoredLesson {
         Ok(Self { steps })
     }
 
-    /// Checks that every text fits in an annotation.
+    /// Checks that no text field exceeds the annotation length limit.
     ///
     /// # Errors
-    /// Returns the first text that is too long.
+    /// Returns an error for the first field that is too long.
     pub fn check_lengths(&self) -> Result<(), ConditionError> {
         let mut result = Ok(());
         for step in &self.steps {
@@ -132,8 +132,8 @@ impl AuthoredLesson {
         result
     }
 
-    /// Serializes the lesson as annotations. Call [`Self::check_lengths`] first, because an
-    /// annotation cannot hold longer text.
+    /// Serializes the lesson as annotations. Call [`Self::check_lengths`] first, because
+    /// annotations have a length limit.
     #[must_use]
     pub fn annotations(&self) -> Vec<Annotation> {
         let mut annotations = Vec::new();
@@ -187,8 +187,8 @@ impl AuthoredStep {
         Self { at, ..Self::default() }
     }
 
-    /// False if the annotation starts a new step, because its time differs or its field is already
-    /// set.
+    /// True if the annotation belongs to this step. An annotation starts a new step if its time
+    /// differs or the corresponding field is already set.
     fn accepts(&self, annotation: &Annotation) -> bool {
         self.at == annotation.at
             && match annotation.keyword {
@@ -290,14 +290,14 @@ fn participant(name: &str, setup: &Setup) -> Option<NodeId> {
 quorate_proto::phrases! {
     QUESTION = "question", "问题";
     CHOICES =
-        "give it two to nine answers, at least one of them correct",
-        "请提供二至九个选项，且至少一个正确";
+        "provide two to nine choices, at least one of them correct",
+        "请提供 2 到 9 个选项，其中至少有一个正确选项";
     MISPLACED_GOAL = "misplaced goal", "目标位置有误：";
     GOAL_LAST =
         "put the goal in the last step, at a fixed time",
         "请把目标放在最后一个步骤，并使用固定时刻";
     ANNOTATION = "annotation", "注释";
-    PARTICIPANT = "name a node or client of this run", "请指定本次运行中的节点或客户端";
+    PARTICIPANT = "specify a node or client in this scenario", "请指定该场景中的节点或客户端";
     MISPLACED_ANNOTATION =
         "put it after the question, answer or goal that it belongs to, with the same time",
         "请把它写在所属的问题、选项或目标之后，并使用相同的时刻";
@@ -305,5 +305,5 @@ quorate_proto::phrases! {
     SHORTEN(length, max) =
         "it has {length} characters, but the limit is {max}", "共 {length} 个字符，上限为 {max} 个";
     VIEW = "the only view is “logs”", "目前只有 logs 视图";
-    NUMBER = "write the number of actions", "请填写操作次数";
+    NUMBER = "specify the number of actions", "请填写操作次数";
 }

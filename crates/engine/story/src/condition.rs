@@ -34,14 +34,16 @@ enum Clause {
     LinkDelayed(NodeId, NodeId),
     /// The selected nodes have this role.
     InRole(NodeSelector, &'static str),
-    /// The selected nodes have an operation in their logs, optionally committed.
+    /// The selected nodes have the operation in their logs. If `committed` is set, the entry must
+    /// also be committed.
     Has { selector: NodeSelector, operation: Operation, committed: bool },
-    /// A node's progress meter (votes, replicas and so on) has reached this count.
+    /// A node's progress counter (of votes, replicas and so on) has reached this value.
     MeterReaches(NodeId, usize),
-    /// The event's node reports a table of the fields that it compared to make a decision.
+    /// The node that handled the event made a decision by comparing fields, and reports them in a
+    /// table.
     Compares,
-    /// At least this many nodes have the latest update. This is read from the history, because
-    /// inspecting thousands of nodes would be too slow.
+    /// At least this many nodes have received the latest update. The count comes from the
+    /// protocol's monitor, because inspecting thousands of nodes would be too slow.
     Informed(usize),
     /// A client has received at least this many responses.
     ResponseCount(NodeId, usize),
@@ -65,7 +67,7 @@ enum NodeSelector {
 pub struct ConditionError {
     /// The offending text.
     pub clause: String,
-    /// The cause and the fix.
+    /// The cause of the error and a suggested fix.
     pub problem: Problem,
 }
 
@@ -74,7 +76,7 @@ impl ConditionError {
         Self { clause: clause.to_owned(), problem }
     }
 
-    /// Formats the cause and the fix on one line.
+    /// Formats the cause and the suggested fix on one line.
     #[must_use]
     pub fn render(&self, language: Language) -> String {
         self.problem.describe(&self.clause, language)
@@ -99,8 +101,8 @@ impl Condition {
         Ok(Self { clauses: clauses.collect::<Result<_, _>>()? })
     }
 
-    /// Returns the nodes that satisfy the condition right after an event, or `None` if it does not
-    /// hold.
+    /// Evaluates the condition right after an event. Returns the nodes that satisfy it, or `None`
+    /// if it does not hold.
     #[must_use]
     pub fn witnesses(&self, world: &World, event: &Event) -> Option<Vec<NodeId>> {
         self.witnesses_in(world, event, &mut ViewCache::default())
@@ -210,8 +212,8 @@ impl Clause {
             }
             (Some(selector), _) if !selector.is_client() => Err(invalid(CLAUSE.text())),
             _ => parse_action(text, setup).map(Self::ActionApplied).map_err(|error| {
-                // If node names follow the first word, it is probably a misspelled verb, so report
-                // the action error with its suggestion.
+                // If the first word is followed by node names, it is probably a misspelled action
+                // verb, so report the action parser's error and suggestion.
                 let has_nodes = rest.first().is_some_and(|it| it.starts_with(char::is_uppercase));
                 if selector.is_some() || has_nodes || verbs().any(|verb| verb == *first) {
                     ConditionError::new(error.problem, &error.found)
@@ -222,7 +224,7 @@ impl Clause {
         }
     }
 
-    /// Parses a rule or role after a node selector.
+    /// Parses the rule ID or role ID that follows a node selector.
     fn parse_rule_or_role(
         selector: NodeSelector,
         name: &str,
@@ -241,7 +243,7 @@ impl Clause {
         }
     }
 
-    /// Parses a link such as `A-B`.
+    /// Parses a network link such as `A-B`.
     fn link_delayed(link: &str, setup: &Setup) -> Option<Self> {
         let participant = |name: &str| match selector(name).filter(|it| it.is_valid(setup))? {
             NodeSelector::Node(node) => Some(node),
@@ -327,7 +329,8 @@ impl NodeSelector {
         matches!(self, Self::Node(node) if node.is_client())
     }
 
-    /// True if the setup has this participant, or at least this many nodes.
+    /// True if the selected node or client exists, or if the cluster has at least the selected
+    /// number of nodes.
     fn is_valid(self, setup: &Setup) -> bool {
         match self {
             Self::Node(client) if client.is_client() => client.index() < usize::from(setup.clients),
@@ -348,7 +351,8 @@ impl NodeSelector {
         }
     }
 
-    /// Returns the nodes that pass `test`, if they satisfy the selector.
+    /// Returns the nodes that match the predicate `test`, or `None` if they do not satisfy the
+    /// selector.
     fn select(self, world: &World, mut test: impl FnMut(NodeId) -> bool) -> Option<Vec<NodeId>> {
         match self {
             Self::Node(node) => test(node).then(|| vec![node]),
@@ -368,7 +372,7 @@ pub(crate) fn decision(world: &World, node: NodeId) -> Option<Table> {
     tables.into_iter().find(|table| table.decided.is_some())
 }
 
-/// The error for a name that is not among `choices`.
+/// Returns the error for a name that is not in `choices`.
 pub(crate) fn not_among(
     noun: &'static Phrase<0>,
     name: &str,
@@ -447,19 +451,19 @@ quorate_proto::phrases! {
     NODES(last) = "the nodes are A to {last}", "节点为 A 到 {last}";
     CLIENT = "client", "客户端";
     CLIENTS(count) =
-        "clients are named from X, and this run has {count}",
-        "客户端从 X 开始命名，本次运行共有 {count} 个";
+        "client names start at X, and the client count is {count}",
+        "客户端从 X 开始命名，该场景共有 {count} 个客户端";
     NODE_COUNT = "node count", "节点数";
     COUNT_RANGE(nodes) =
         "use a number from 1 to {nodes} (in a goal, “not 1 …” means none)",
         "请使用 1 到 {nodes} 之间的数（在目标中，“一个也没有”写作“not 1 …”）";
-    TIME = "write a time in milliseconds after “at”", "请在 at 之后写出时刻（毫秒）";
+    TIME = "specify a time in milliseconds after “at”", "请在 at 之后指定时刻（毫秒）";
     LINK =
-        "write a link such as A-B before “delayed”", "请在 delayed 之前写出一条链路，如 A-B";
+        "specify a link such as A-B before “delayed”", "请在 delayed 之前指定一条链路，如 A-B";
     RULE = "rule", "规则";
     ROLE = "role", "角色";
     PROPERTY = "property", "性质";
     OPERATION = "end it with an operation such as SET x 3", "请以操作结尾，如 SET x 3";
     COUNT = "end it with a number", "请以数字结尾";
-    RESULT = "write a number or “nothing” after “told”", "请在 told 之后写数字或 nothing";
+    RESULT = "specify a number or “nothing” after “told”", "请在 told 之后填写数字或 nothing";
 }

@@ -25,9 +25,9 @@ struct PlannedStep {
 /// The trigger of a step.
 #[derive(Clone, Debug)]
 enum Trigger {
-    /// A fixed time, regardless of events, and the node to point to.
+    /// Triggers at a fixed time, regardless of events. The optional node is highlighted.
     Time(Timestamp, Option<NodeId>),
-    /// A condition on one of the runs.
+    /// Triggers when a condition holds in the specified run.
     Event(RunSide, Condition),
 }
 
@@ -40,11 +40,12 @@ pub enum StepText {
     Annotation(Rc<str>),
     /// The step at this index of an [`AuthoredLesson`].
     Authored(usize),
-    /// The result of the action requested by the step at this index of an [`AuthoredLesson`].
+    /// The explanation shown after the user performs the action for the step at this index of an
+    /// [`AuthoredLesson`].
     ActionResult(usize),
 }
 
-/// One of two side-by-side runs. A single run is `First`.
+/// Identifies one of two side-by-side runs. Without a comparison, the only run is `First`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum RunSide {
     /// The first or only run.
@@ -65,7 +66,7 @@ pub struct TriggeredStep {
     pub nodes: Vec<NodeId>,
 }
 
-/// The prefix of a condition on the second run.
+/// The prefix that makes a condition apply to the second run.
 const SECOND: &str = "second ";
 
 static ACTION_PROMPT: LessonPrompt = LessonPrompt::Task(&YOUR_TURN);
@@ -176,8 +177,8 @@ impl Lesson {
         })
     }
 
-    /// Returns the compared fields if the step concerns a decision. `world` must be the state at
-    /// that step.
+    /// Returns the table of compared fields if the step explains a node's decision. `world` must be
+    /// the state at that step.
     #[must_use]
     pub fn decision(&self, step: &TriggeredStep, world: &World) -> Option<Table> {
         match &self.steps.get(step.position)?.trigger {
@@ -222,7 +223,7 @@ impl Lesson {
         Some((at, TriggeredStep { position, side: RunSide::First, nodes }))
     }
 
-    /// Returns the run that the step at this index waits on.
+    /// Returns the run whose events can trigger the step at this index.
     #[must_use]
     pub fn side(&self, position: usize) -> RunSide {
         match self.steps.get(position).map(|step| &step.trigger) {

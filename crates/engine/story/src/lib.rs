@@ -1,16 +1,16 @@
 //! # Lessons
 //!
-//! A *lesson* is a scenario with steps. At each step, the simulation pauses and a sentence or two
-//! next to the relevant nodes explains what just happened.
+//! A *lesson* is a scenario with narrated steps. At each step, the simulation pauses, and a short
+//! caption next to the relevant nodes explains what just happened.
 //!
-//! Steps are triggered by events rather than by the clock: "a second server is leader", "SET 3 is
-//! in three logs". A step therefore stays accurate if the user cuts a link or crashes a node; it
-//! just triggers later, or never.
+//! Steps are triggered by events rather than by the clock, such as "a second server becomes leader"
+//! or "SET 3 is in three logs". A step therefore stays accurate if the user cuts a link or crashes
+//! a node; it just triggers later, or never.
 //!
 //! A trigger is written as a [`Condition`] in a small language, documented under `run` in
 //! `docs/command.md`. Rules, roles and actions have the same names as in traces, links and scripts.
-//! `A at 400` triggers at a fixed time and points to A. A condition that is invalid or can never
-//! hold is an error that states what was expected.
+//! For example, `A at 400` triggers at a fixed time and highlights node A. If a condition is
+//! invalid or can never hold, the parser returns an error that describes the expected input.
 //!
 //! Before a step, the lesson can ask the user to predict what happens next or to perform the
 //! triggering action. Predicting an outcome helps learners remember it.

@@ -9,7 +9,7 @@ use crate::{Lesson, RunSide, TriggeredStep};
 
 /// The event limit. It is high enough for every built-in example.
 const EVENTS_MAX: u64 = 200_000;
-/// The default end of a scenario.
+/// The end time used if the scenario does not specify one.
 const DEFAULT_END: Timestamp = Timestamp::at(10 * SECOND);
 
 /// An iterator that runs the simulation and yields each step as it triggers.
@@ -19,10 +19,11 @@ pub struct LessonPlayer<'a> {
     position: usize,
     /// The lesson's run and the optional second run, on a shared clock.
     runs: Vec<Run>,
-    /// The run that had the latest event. One event can trigger several steps.
+    /// The run in which the latest event occurred. One event can trigger several steps.
     latest: Option<RunSide>,
     record: Record,
-    /// Whether to perform the actions that the lesson asks of the user.
+    /// Whether the player automatically performs the actions that the lesson asks the user to
+    /// perform.
     performs_actions: bool,
     /// The time of the latest step, which may be after the latest event.
     clock: Tick,
@@ -36,7 +37,7 @@ pub struct LessonPlayer<'a> {
 pub struct TimedStep {
     /// The step.
     pub step: TriggeredStep,
-    /// The time.
+    /// The time at which the step was triggered.
     pub tick: Tick,
     /// The number of events so far in the run that triggered the step.
     pub events: u64,
@@ -85,7 +86,7 @@ impl<'a> LessonPlayer<'a> {
     }
 
     /// Creates a player that starts at step `position` and performs the requested actions. `latest`
-    /// must be an event from the run whose events trigger this step.
+    /// must come from the run that can trigger this step.
     #[must_use]
     pub fn from_now(
         lesson: &'a Lesson,
@@ -110,7 +111,7 @@ impl<'a> LessonPlayer<'a> {
         }
     }
 
-    /// The index of the next step, or the step count after the last one.
+    /// The index of the next step, or the number of steps if the lesson has finished.
     #[must_use]
     pub const fn position(&self) -> usize {
         self.position
@@ -140,7 +141,8 @@ impl<'a> LessonPlayer<'a> {
         self.runs.get_mut(usize::from(side == RunSide::Second))
     }
 
-    /// Performs the action requested before the next step, and removes its scheduled duplicate.
+    /// Performs the action that the next step asks for, and removes the same action from the
+    /// schedule so that it does not run twice.
     fn perform_requested_action(&mut self) {
         let Some(action) = self.lesson.requested_action(self.position).cloned() else { return };
         let side = self.lesson.side(self.position);
@@ -164,7 +166,7 @@ impl<'a> LessonPlayer<'a> {
         Some(TimedStep { step, tick: world.now(), events: world.events() })
     }
 
-    /// Executes the next event, or returns the next step if it is a timed step that is due first.
+    /// Processes the next event. If a time-triggered step is due first, returns that step instead.
     fn step(&mut self) -> Option<Result<(), TimedStep>> {
         let next = self.runs.iter_mut().zip([RunSide::First, RunSide::Second]);
         let next = next.filter_map(|(run, side)| Some((run.next_timestamp()?, side)));

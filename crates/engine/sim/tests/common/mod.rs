@@ -1,5 +1,5 @@
 //! A test protocol. Each node periodically increments a durable counter and broadcasts it. A client
-//! request also increments the counter, and gets a response once the write is durable.
+//! request also increments the counter, and the node responds once the write is durable.
 #![allow(dead_code, reason = "each test file uses only part of this module")]
 
 use quorate_proto::{
@@ -56,15 +56,16 @@ pub(crate) const META: Meta = Meta {
 
 static BEATS_META: Meta = META;
 
-/// The summary of a node without a distinctive role.
+/// Returns the summary of a node in the default role.
 pub(crate) fn running_summary() -> Summary {
     Summary { role: &RUNNING_ROLE, epoch: 0 }
 }
 
-/// The catalog entry.
+/// The catalog entry of the test protocol.
 pub(crate) static BEATS: &dyn AnyProtocol = entry::<Beats>();
 
-/// The volatile state: the received counts in order, and the number of disconnects.
+/// A node's volatile state: the counter values received, in arrival order, and the number of
+/// disconnects.
 #[derive(Clone, Hash, Default)]
 pub(crate) struct Beats {
     pub(crate) received: Vec<(NodeId, u32)>,
@@ -80,7 +81,7 @@ impl Durable for Count {
     }
 }
 
-/// A message with the sender's current count.
+/// A heartbeat that carries the sender's counter value.
 #[derive(Clone, Hash, Debug)]
 pub(crate) struct Beat(pub(crate) u32);
 
@@ -168,7 +169,7 @@ impl Inspect<Count> for Beats {
     }
 }
 
-/// Checks that a node sends a count only after it is durable.
+/// Checks that a node sends a counter value only after that value is durable.
 #[derive(Clone, Default, Hash)]
 pub(crate) struct DurabilityChecker;
 

@@ -34,7 +34,7 @@ impl Count {
 }
 
 impl Condition {
-    /// Returns the progress right after an event.
+    /// Returns the progress toward this condition right after an event.
     pub(crate) fn count(&self, world: &World, event: &Event, views: &mut ViewCache) -> Count {
         let any_nodes = NodeSelector::Count(0);
         let (counting, needed) = match *self.clauses.as_slice() {
@@ -113,7 +113,7 @@ impl Condition {
     }
 }
 
-/// Returns a rule's event log text, with an ellipsis for each argument.
+/// Returns a rule's event log message, with each placeholder replaced by an ellipsis.
 fn rule_label(rule: &RuleInfo, node: Option<NodeId>, language: Language) -> String {
     let pieces = rule.template.as_str(language).split(['{', '}']).step_by(2);
     let sentence = pieces.collect::<Vec<_>>().join("…");

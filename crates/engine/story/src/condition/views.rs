@@ -8,7 +8,7 @@ use quorate_sim::{Event, EventKind, World};
 #[derive(Default)]
 pub(crate) struct ViewCache {
     nodes: SortedMap<NodeId, CachedView>,
-    /// The world's event count when the cache was last validated.
+    /// The simulation's event count when the cache was last validated.
     events: u64,
     /// The number of log entries and table rows in all views built so far.
     cost: u64,
@@ -45,7 +45,8 @@ impl ViewCache {
         self.cached(world, node).map(|cached| &cached.view)
     }
 
-    /// True if an operation is in one of a node's logs, and committed if that is required.
+    /// True if one of the node's logs contains the operation. If `committed` is set, the entry must
+    /// also be committed.
     pub(super) fn has(
         &mut self,
         world: &World,

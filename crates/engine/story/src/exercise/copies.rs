@@ -1,10 +1,10 @@
-//! Detects solutions that are too similar to be independent.
+//! Plagiarism detection: finds solutions that are too similar to be independent.
 //!
 //! Identical actions prove nothing, because most exercises have few solutions. Timing is better
 //! evidence, because two students rarely pause a running simulation at the same microsecond. Each
-//! matching action is assigned a conservative probability of matching by chance. A solution is
-//! reported if the product of these probabilities is so small that such a pair is unlikely in a
-//! class of this size.
+//! matching action is assigned a conservative probability of matching by chance. A pair of
+//! solutions is flagged if the product of these probabilities makes a coincidence unlikely for the
+//! size of the class.
 //!
 //! Each solution is compared with a bounded number of candidates from an index, so the number of
 //! comparisons grows linearly with the size of the class.
@@ -18,21 +18,21 @@ use quorate_sim::Scheduled;
 
 use super::judge::Exercise;
 
-/// The target probability of at least one false report for an exercise, if all solutions are
+/// The target probability of at least one false positive per exercise, if all solutions are
 /// independent.
 const FALSE_POSITIVE_RATE: f64 = 0.01;
-/// The largest difference between two times that count as close.
+/// The maximum difference between two timestamps that count as a near match.
 const TOLERANCE: Tick = 100;
 /// The minimum time by which playback advances the clock before a user can pause it again.
 const PLAYBACK_MIN: Tick = 20;
-/// The interval between the actions of a user who delivers messages manually.
+/// The interval between consecutive actions in manual delivery mode.
 const MANUAL_STEP: Tick = 10 * MILLISECOND;
 /// The maximum number of solutions that the index stores per key.
 const CANDIDATES_MAX: usize = 6;
-/// The maximum number of actions that are compared.
+/// The maximum number of actions compared per solution.
 const ACTIONS_MAX: usize = 32;
 
-/// How the time of an action was probably chosen.
+/// How the student probably chose the time of an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Timing {
     /// The student acted at the start or directly after the previous action.
@@ -48,8 +48,8 @@ pub enum Timing {
 }
 
 impl Timing {
-    /// Classifies an action at `tick`. For the first action, `last_action` is the start of the
-    /// exercise.
+    /// Classifies the timing of an action at `tick`. For the first action, `last_action` is the
+    /// start of the exercise.
     pub(super) const fn classify(tick: Tick, last_action: Tick, last_event: Tick) -> Self {
         let since_action = tick.saturating_sub(last_action);
         let is_whole = tick.is_multiple_of(MILLISECOND);
@@ -73,8 +73,8 @@ impl Timing {
             (Self::Immediate, 0..=TOLERANCE) => Some(1.0),
             (Self::AtEvent, 0) => Some(0.5),
             (Self::Typed, 0) => Some(0.1),
-            // The clock advances by whole animation frames, so far fewer times are possible than
-            // the resolution of one microsecond suggests.
+            // The clock advances once per animation frame, so there are far fewer distinct
+            // timestamps than the microsecond resolution suggests.
             (Self::Paused, 0) => Some(0.002),
             (Self::Paused, 1..=TOLERANCE) => Some(0.02),
             (Self::Edited, 0..=TOLERANCE) => Some(1e-8),
@@ -117,17 +117,17 @@ impl Attempt {
     }
 }
 
-/// The attempts of a class.
+/// Finds likely plagiarism among the attempts of a class.
 #[derive(Default)]
 pub struct CopyDetector {
     attempts: BTreeMap<usize, Attempt>,
-    /// The index of candidates. Each key is a hash of either one action and its time interval, or a
-    /// whole attempt. It maps to the first few attempts with that hash.
+    /// The index of candidates. A key is the hash of either an action and its time bucket, or a
+    /// whole attempt. Each key maps to the IDs of the first few attempts with that hash.
     index: BTreeMap<u64, Vec<usize>>,
 }
 
 impl CopyDetector {
-    /// Adds an attempt under a number that the caller chooses.
+    /// Adds an attempt. `number` is an ID chosen by the caller.
     pub fn add(&mut self, number: usize, attempt: Attempt) {
         let keys = attempt.actions.iter().map(|(action, tick)| hash(&(action, tick / TOLERANCE)));
         for key in keys.chain([hash(&attempt.actions)]) {
@@ -139,9 +139,9 @@ impl CopyDetector {
         self.attempts.insert(number, attempt);
     }
 
-    /// Returns the number of another student's attempt that is too similar to this one to be
-    /// independent. `timings` come from the attempt's [`Judgment`](super::Judgment). The result
-    /// does not show which of the two students copied.
+    /// Returns the ID of another student's attempt that is too similar to attempt `number` to be
+    /// independent. `timings` must come from the attempt's [`Judgment`](super::Judgment). The
+    /// result does not show which of the two students copied.
     #[must_use]
     pub fn find_match(&self, number: usize, timings: &[Timing]) -> Option<usize> {
         let attempt = self.attempts.get(&number)?;

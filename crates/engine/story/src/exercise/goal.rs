@@ -1,4 +1,4 @@
-//! Goals: conditions with negation, repetition, duration and order.
+//! Goals: conditions extended with negation, repetition, duration and sequencing.
 
 use quorate_proto::{Argument, Expectation, Language, Phrase, Tick};
 use quorate_scenario::{Problem, parse_duration};
@@ -29,7 +29,7 @@ struct Term {
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Test {
     Holds(Condition),
-    /// An event has occurred this many times since the phase began.
+    /// A matching event has occurred at least this many times since the phase began.
     Times(Condition, usize),
     /// The *sometimes* property at this index has been reached.
     Reached(usize),
@@ -40,9 +40,9 @@ enum Test {
 pub struct Progress {
     /// The counts for the clauses of the finished phases and the current one, in order.
     pub counts: Vec<Count>,
-    /// The number of clauses in finished phases. Their counts are frozen at the end of their phase.
+    /// The number of clauses in finished phases. A clause's count is frozen when its phase ends.
     pub finished: usize,
-    /// The time at which the current phase ends if its clauses keep holding.
+    /// The time at which the current phase will end if its clauses continue to hold.
     pub due: Option<Tick>,
 }
 
@@ -197,7 +197,7 @@ pub struct GoalMonitor<'a> {
 }
 
 impl GoalMonitor<'_> {
-    /// The time at which the last phase ended, if it has.
+    /// The time at which the goal was reached, or `None` if a phase is still unfinished.
     #[must_use]
     pub const fn reached(&self) -> Option<Tick> {
         self.reached
@@ -209,7 +209,7 @@ impl GoalMonitor<'_> {
         &self.progress
     }
 
-    /// The number of log entries and table rows that the goal has read so far.
+    /// The number of log entries and table rows read so far to evaluate the goal.
     pub(super) const fn entries_read(&self) -> u64 {
         self.views.cost()
     }
@@ -266,7 +266,7 @@ fn invalid(help: &'static Phrase<0>, clause: &str) -> ConditionError {
     ConditionError::new(Problem::invalid(&CONDITION, help.text()), clause)
 }
 
-/// An event that no clause matches.
+/// Returns a dummy event that matches no event clause.
 fn placeholder_event(world: &World) -> Event {
     Event {
         number: 0,
@@ -287,13 +287,14 @@ fn placeholder_event(world: &World) -> Event {
 quorate_proto::phrases! {
     CONDITION = "condition", "条件";
     ONE_NOT = "use at most one “not”", "至多使用一个 not";
-    DURATION_HELP = "write a duration in milliseconds after “for”", "请在 for 之后写出时长（毫秒）";
+    DURATION_HELP =
+        "specify a duration in milliseconds after “for”", "请在 for 之后指定时长（毫秒）";
     STATE =
         "“for” applies only to states, and this is an event", "for 只适用于状态，而这是一个事件";
     SOMETIMES = "“reached” needs a “sometimes” property", "reached 只适用于 sometimes 类的性质";
     TIMES =
-        "write a rule or action, a positive number and then “times”",
-        "请依次写规则或操作、正整数和 times";
+        "specify a rule or action, followed by a positive integer and “times”",
+        "请依次填写规则或操作、一个正整数和 times";
     FOR(span) = ", for {span}", "，持续 {span}";
     FEWER(bound) = ": fewer than {bound}", "：少于 {bound}";
     NOT = "Not: ", "不成立：";

@@ -21,7 +21,8 @@ pub enum Outcome {
     Solved,
     /// The submission was graded and failed.
     NotSolved,
-    /// The link is missing, malformed or for a different exercise.
+    /// The submission cannot be graded, for example because the link is missing, malformed or for a
+    /// different exercise.
     #[default]
     Unclear,
 }
@@ -44,9 +45,9 @@ pub struct Grade {
     /// The 1-based line number in the class list.
     pub line: usize,
     /// The student's name, taken from the name columns, the link or the text next to the link, in
-    /// that order.
+    /// that order of preference.
     pub name: String,
-    /// The name in the link.
+    /// The student name embedded in the link.
     pub name_in_link: String,
     /// The ID of a built-in exercise, or the title of a custom one.
     pub exercise: String,
@@ -54,7 +55,7 @@ pub struct Grade {
     pub outcome: Outcome,
     /// The reason for failure, or empty if the exercise was solved.
     pub reason: String,
-    /// The number of the student's actions, if a run was judged.
+    /// The number of actions that the student performed, if the submission was replayed.
     pub actions: Option<usize>,
     /// The number of actions in the shortest known solution.
     pub best_action_count: Option<u16>,
@@ -64,10 +65,11 @@ pub struct Grade {
     pub correct: usize,
     /// The number of questions.
     pub questions: usize,
-    /// The first line with an identical solution. This is not evidence of copying, because many
-    /// students find the same short solution.
+    /// The line number of the first identical solution. This is not evidence of plagiarism, because
+    /// many students find the same short solution.
     pub same_as: Option<usize>,
-    /// The line of another solution that is too similar to this one to be a coincidence.
+    /// The line number of another solution whose similarity to this one is unlikely to be a
+    /// coincidence.
     pub copy_of: Option<usize>,
     /// The submitted scenario, if the link parses.
     pub scenario: Option<Scenario>,
@@ -78,7 +80,8 @@ pub struct Grade {
 }
 
 impl Grade {
-    /// Returns 1 if the exercise is solved and 0 if it is not, or `None` if the result is unclear.
+    /// Returns 1 if the exercise is solved and 0 if it is not, or `None` if the submission cannot
+    /// be graded.
     #[must_use]
     pub const fn score(&self) -> Option<u8> {
         match self.outcome {
@@ -92,21 +95,22 @@ impl Grade {
 /// An iterator that grades one entry of a class list at a time.
 pub struct Grader {
     entries: Enumerate<std::vec::IntoIter<SheetEntry>>,
-    /// The line of each entry.
+    /// The line number of each entry.
     lines: Vec<usize>,
-    /// The solutions of all entries, by entry index.
+    /// The plagiarism detector, which identifies each solution by its entry index.
     copies: CopyDetector,
     library: Library,
     language: Language,
     /// The instructor's reference assignment.
     reference: Option<Assignment>,
-    /// The custom assignments found in the list. Used only if there is no reference.
+    /// The custom assignments found in the class list. Used only if there is no reference
+    /// assignment.
     versions: Versions,
-    /// Maps the digest of each solution to the first line that had it.
+    /// Maps the trace digest of each solution to the line on which it first occurs.
     solutions: BTreeMap<u64, usize>,
 }
 
-/// The distinct custom assignments in a list.
+/// The distinct custom assignments in a class list.
 #[derive(Default)]
 struct Versions {
     /// The number of links that contain each assignment.
@@ -134,7 +138,8 @@ impl Versions {
 }
 
 impl Grader {
-    /// Creates a grader. If there is a reference, only solutions to that assignment are accepted.
+    /// Creates a grader. If `reference` is provided, only solutions to that assignment are
+    /// accepted.
     #[must_use]
     pub fn new(
         entries: Vec<SheetEntry>,
@@ -185,8 +190,8 @@ impl Grader {
                 .is_some_and(|other_version| links.get(other_version) >= Some(link_count))
     }
 
-    /// Fills in as much of the grade as the link allows, and returns the timings of the student's
-    /// actions. The error explains why the result is unclear.
+    /// Grades a link, filling in as many fields of `grade` as possible. Returns the timings of the
+    /// student's actions, or the reason that the link cannot be graded.
     fn fill(&self, link: &str, grade: &mut Grade) -> Result<Vec<Timing>, String> {
         let language = self.language;
         let unclear = |reason: &Phrase<0>| Err(reason.as_str(language).to_owned());
@@ -283,11 +288,11 @@ quorate_proto::phrases! {
     NO_LINK = "This line has no link.", "这一行没有链接。";
     UNREADABLE = "Invalid link: ", "链接无效：";
     TRUNCATED = "The link is truncated.", "链接的结尾被截断了。";
-    NO_EXERCISE = "The link contains a run but no exercise.", "链接中只有场景，没有练习。";
+    NO_EXERCISE = "The link contains a run but no exercise.", "链接中只有场景，不包含练习。";
     OTHER_EXERCISE = "The link belongs to another exercise.", "这个链接属于另一道练习。";
     EDITED =
-        "The start, goal, limits or questions in the link were changed.",
-        "链接中的起点、目标、限制或问题被改动过。";
+        "The initial state, goal, limits or questions in the link were changed.",
+        "链接中的初始状态、目标、限制或问题被改动过。";
     AMBIGUOUS =
         "Another exercise has the same title. Provide the original link to tell them apart.",
         "另有一道同名的练习。请提供原始链接以便判定。";

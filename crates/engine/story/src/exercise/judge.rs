@@ -14,12 +14,13 @@ use super::limits::ActionKind;
 use crate::authored::AuthoredGoal;
 use crate::condition::ConditionError;
 
-/// The work budget for a replay, in events times nodes, because a goal may inspect every node after
-/// every event. The additional seeds share a second budget of this size.
+/// The work budget for a replay. Work is the event count multiplied by the node count, because a
+/// goal may inspect every node after every event. The additional seeds share a second budget of
+/// this size.
 const WORK_MAX: u64 = 400_000;
 /// The minimum share of the budget for each additional seed.
 const WORK_PER_SEED: u64 = 10_000;
-/// The number of log entries that a goal can read for one unit of work.
+/// The number of log entries that can be read per unit of work when evaluating a goal.
 const ENTRIES_PER_WORK: u64 = 25;
 /// How long the control run and the additional seeds continue after the goal is reached. If the
 /// correct protocol also fails within this time, the bug was not the cause.
@@ -28,7 +29,7 @@ const GRACE_PERIOD: Tick = 2 * SECOND;
 /// The initial part of a run, and a goal to reach from there.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Exercise {
-    /// The goal as its author wrote it.
+    /// The goal as specified by the author.
     pub authored: AuthoredGoal,
     /// The first tick at which the student may act.
     pub start: Tick,
@@ -50,7 +51,7 @@ pub struct Judgment {
     pub actions: Vec<Scheduled>,
     /// How the time of each action was probably chosen.
     pub timings: Vec<Timing>,
-    /// The world at the end of the replay.
+    /// The simulation state at the end of the replay.
     pub world: World,
     /// Each progress update, with its time.
     changes: Vec<(Tick, Progress)>,
@@ -75,7 +76,7 @@ pub enum Rejection {
     ControlReaches,
     /// The control run violates this property.
     ControlViolates(&'static str),
-    /// Only this many of the additional seeds reach the goal.
+    /// Too few of the additional seeds reach the goal. The value is the number that do.
     TooFewSeeds(u16),
 }
 
@@ -93,7 +94,7 @@ impl Judgment {
         self.changes.get(past.saturating_sub(1)).map(|(_, it)| it.clone()).unwrap_or_default()
     }
 
-    /// The progress that came closest to the goal.
+    /// Returns the progress snapshot that came closest to the goal.
     fn closest(&self) -> Option<&Progress> {
         self.changes.iter().map(|(_, progress)| progress).max_by_key(|progress| {
             let found = progress.counts.iter().map(|count| count.found.min(count.needed));
@@ -142,7 +143,8 @@ impl Exercise {
         })
     }
 
-    /// Returns the student's actions from a list in time order.
+    /// Returns the student's actions, which follow the exercise's initial actions. `all` must be
+    /// sorted by time.
     #[must_use]
     pub fn student_actions<'a>(&self, all: &'a [Scheduled]) -> &'a [Scheduled] {
         all.split_at(all.partition_point(|it| it.at.tick < self.start)).1
@@ -208,8 +210,8 @@ impl Exercise {
     #[must_use]
     pub fn allows(&self, action: &Action) -> bool {
         let limits = &self.authored.limits;
-        // An unsafe admin command can violate safety, so it is allowed only if enabling bugs is
-        // allowed.
+        // An unsafe admin command can violate safety, so it is permitted only in exercises that
+        // allow bug injection.
         let commands = self.setup.protocol.meta().admin_commands;
         let is_unsafe = matches!(action, Action::AdminCommand { command, .. }
             if commands.get(usize::from(command.kind)).is_some_and(|it| it.is_unsafe));
@@ -359,15 +361,16 @@ impl Exercise {
 quorate_proto::phrases! {
     TOO_LARGE = "the exercise is too large to grade", "练习规模过大，无法评分";
     SMALL_RUN =
-        "set the goal within the first hour, and use a cluster small enough for the per-node view",
-        "目标须在一小时以内，且集群规模不超过可逐个显示节点的上限";
+        "set the goal within the first hour of simulated time, and use a cluster small enough for \
+         the per-node view",
+        "请把目标设在模拟时间的第一个小时内，并减少节点数，使集群视图能逐个显示节点";
     RUNS_DIFFER = "the two runs of the exercise differ", "练习的两组运行不一致";
     SAME_PROTOCOL =
         "use the same protocol, nodes and clients in both", "两者的协议、节点数和客户端数必须相同";
     TOO_LONG = "The run has too many events to grade.", "本次运行的事件过多，无法评分。";
     TOO_MANY_SEEDS(seeds) =
-        "Repeating this run with {seeds} seeds would take too long. The exercise needs a lower \
-         seed limit, or a goal that is reached sooner.",
+        "Repeating this run with {seeds} seeds would take too long. The exercise needs fewer \
+         seeds, or a goal that is reached sooner.",
         "用 {seeds} 个随机种子重复这次运行耗时过长。请减少练习的种子数，或改用能更早达成的目标。";
     FORBIDDEN = "Not allowed in this exercise: ", "本练习不允许：";
     TOO_MANY(taken, max) =
@@ -379,11 +382,12 @@ quorate_proto::phrases! {
         "These actions violate {property} even in the correct protocol.",
         "即使协议正确，这些操作也会违反 {property}。";
     FEW_SEEDS(reached, seeds) =
-        "The solution works for only {reached} of {seeds} other seeds; 95% are required.",
-        "在另外 {seeds} 个种子中只有 {reached} 个成功，需要达到 95%。";
+        "The solution works for only {reached} of {seeds} other seeds; it must work for at least \
+         95%.",
+        "该解法在另外 {seeds} 个随机种子下只成功了 {reached} 次，成功率须达到 95%。";
     AT_BEST(found, needed, end) =
         ": at best {found} of {needed} by {end}.",
-        "：到 {end} 为止最多达到 {found}，需要 {needed}。";
+        "：截至 {end} 最多达到 {found}，目标为 {needed}。";
     MISSING(end) = "Not reached by {end}: ", "截至 {end} 仍未满足：";
-    TOO_SHORT = "The goal held, but not for long enough.", "目标曾经成立，但持续得不够久。";
+    TOO_SHORT = "The goal held, but not for long enough.", "目标条件曾经成立，但持续时间不足。";
 }

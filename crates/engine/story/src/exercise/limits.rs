@@ -11,7 +11,7 @@ const SEEDS_MAX: u16 = 200;
 
 macro_rules! kinds {
     ($($name:ident = $id:literal, $english:literal, $chinese:literal;)*) => {
-        /// A group of actions that a limit allows or forbids together.
+        /// A category of actions that an exercise can allow or forbid.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         pub enum ActionKind {
             $(#[doc = $english] $name,)*
@@ -117,7 +117,8 @@ pub struct Limits {
     pub actions: Option<u16>,
     /// The kinds of actions allowed, in the order of [`ActionKind::ALL`].
     pub allowed: Vec<ActionKind>,
-    /// True if an action may delay, drop or duplicate messages on only one link.
+    /// True if each action that delays, drops or duplicates messages must target a single network
+    /// link.
     pub is_per_link: bool,
     /// The time limit for reaching the goal, measured from the start.
     pub within: Option<Tick>,
@@ -125,8 +126,8 @@ pub struct Limits {
     pub seeds: u16,
 }
 
-/// Disk faults, settings and bugs change the protocol or its assumptions and would make most
-/// exercises trivial, so they must be allowed explicitly.
+/// Disk faults, setting changes and bug injection alter the protocol or its assumptions and would
+/// make most exercises trivial, so they must be allowed explicitly.
 impl Default for Limits {
     fn default() -> Self {
         use ActionKind::{Bug, Disk, Set};
@@ -153,7 +154,7 @@ impl Limits {
             }
             _ => false,
         };
-        // Manual delivery holds back every message, so it must not replace a forbidden delay.
+        // Manual delivery holds back every message, so it could be used to bypass a ban on delays.
         let is_forbidden_delay =
             matches!(action, Action::SetManual(true)) && !self.allowed.contains(&ActionKind::Delay);
         self.allowed.contains(&ActionKind::of(action))

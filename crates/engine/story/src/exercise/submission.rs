@@ -12,7 +12,7 @@ use crate::lesson::Lesson;
 /// The protocols and built-in exercises that links can refer to.
 #[derive(Clone, Copy)]
 pub struct Library {
-    /// The protocols.
+    /// The available protocols.
     pub protocols: &'static [&'static dyn AnyProtocol],
     /// Looks up the script of a built-in exercise by ID.
     pub script: fn(&str, Language) -> Option<String>,
@@ -23,14 +23,14 @@ pub struct Library {
 pub struct Assignment {
     /// The ID, if this is a built-in exercise.
     pub id: Option<String>,
-    /// The steps.
+    /// The lesson that contains the instructions and questions.
     pub lesson: AuthoredLesson,
     /// The exercise, if the last step has a goal.
     pub exercise: Option<Exercise>,
     scenario: Scenario,
 }
 
-/// The parts of an assignment that determine its solutions.
+/// The parts of an assignment that determine which solutions are accepted.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Identity {
     /// The choices for each question, and whether each is correct.
@@ -92,7 +92,8 @@ impl Assignment {
         self.exercise.is_some() || self.lesson.questions().next().is_some()
     }
 
-    /// Returns the goal's heading, or else the first text that can serve as a title.
+    /// Returns the heading of the goal step, falling back to the first non-empty text that can
+    /// serve as a title.
     #[must_use]
     pub fn title(&self) -> &str {
         let goal = self.lesson.goal().into_iter();
@@ -102,8 +103,8 @@ impl Assignment {
         texts.find(|text| !text.is_empty()).map_or("", String::as_str)
     }
 
-    /// Returns a key that is equal for assignments with the same solutions. Editing a heading, hint
-    /// or explanation does not invalidate submitted links.
+    /// Returns a key that is equal for assignments that accept the same solutions. The key excludes
+    /// headings, hints and explanations, so editing them does not invalidate submitted links.
     pub(super) fn identity(&self) -> Identity {
         let questions = self.lesson.questions().map(|question| question.choices.iter());
         let choices = questions.map(|it| it.map(|it| (it.text.clone(), it.is_correct)).collect());
@@ -119,9 +120,9 @@ impl Assignment {
         self.with_submission(&Submission::default(), &[], 0)
     }
 
-    /// Builds the scenario to submit, with the student's name, answers and actions. It ends after
-    /// `tick`, but not before the last step. A built-in exercise is referenced by ID to keep the
-    /// link short.
+    /// Builds the scenario to submit, with the student's name, answers and actions. The scenario
+    /// ends after `tick`, but not before the last step. A built-in exercise is referenced by ID to
+    /// keep the link short.
     #[must_use]
     pub fn with_submission(
         &self,
@@ -181,7 +182,8 @@ impl Submission {
         *self.answers.get(question)?
     }
 
-    /// Returns whether each question was answered correctly, or `None` if it is unanswered.
+    /// Returns, for each question, whether it was answered correctly, or `None` if it is
+    /// unanswered.
     #[must_use]
     pub fn marks(&self, lesson: &AuthoredLesson) -> Vec<Option<bool>> {
         let questions = lesson.questions().enumerate();

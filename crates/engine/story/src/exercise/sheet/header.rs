@@ -1,23 +1,23 @@
-//! Finds the header row of a class list, and its name columns.
+//! Detects the header row and the student name columns of a class list.
 
 use super::links_in;
 use super::rows::TableRow;
 
-/// Complete titles of name columns, in lowercase and without spaces.
+/// Column titles that identify a name column by exact match, in lowercase and without spaces.
 const NAME_TITLES: &str = "name fullname yourname firstname givenname lastname familyname \
                            surname student studentname 姓名 学生姓名 学生 名字 姓氏 姓 名";
-/// Terms that mark a longer title as that of a name column.
+/// Keywords that identify a name column when they occur in a longer title.
 const NAME_TERMS: &str = "name nom nombre nome naam имя фио 姓名 全名 名字 氏名 名前 이름 성명";
-/// Terms that mark a column as holding one part of a name.
+/// Keywords that identify a column containing part of a name, such as the surname.
 const NAME_PART_TERMS: &str = "surname forename firstname lastname vorname nachname prénom \
                                apellido apellidos cognome sobrenome voornaam achternaam фамилия";
-/// Qualifiers that mark a name column as holding one part of a name.
+/// Qualifiers, such as "first", which indicate that a name column contains only part of a name.
 const PART_TERMS: &str = "first last given family middle";
-/// Terms showing that a column names something other than the student.
+/// Keywords which indicate that a column contains some other name, such as a file or team name.
 const OTHER_TERMS: &str = "user login file group team course section exercise assignment quiz \
                            teacher instructor tutor partner node protocol utilisateur usuario \
                            utente 用户 文件 小组 课程 教师 老师 节点";
-/// Substrings of the titles of link columns.
+/// Substrings that identify the title of a link column.
 const LINK_TERMS: &str = "link url answer response solution submission text 链接 网址 答案 作业";
 
 /// Returns the index of the header row, which cannot come after the first submission.
@@ -27,16 +27,16 @@ pub(super) fn find_header(rows: &[TableRow]) -> Option<usize> {
             Some((index, row.cells.iter().position(|cell| links_in(cell).any(predicate))?))
         })
     };
-    // Forms use the question as the column title, and a question may contain any URL.
+    // Online forms export each question as a column title, and a question may contain any URL.
     let (first, column) = first_row_with(has_scenario).or_else(|| first_row_with(|_| true))?;
     let has_name_title = |row: &TableRow| row.cells.iter().any(|cell| is_name_title(cell));
     let is_header = |(index, row): (usize, &TableRow)| {
         let title = row.cells.get(column).map_or(String::new(), |cell| cell.to_lowercase());
         let has_names = !name_columns(&row.cells).is_empty();
         if index == first {
-            // A header may contain a link if the form's question quotes the exercise's link. To
-            // tell it from a data row with a label such as "Name: Ada", check that the next row has
-            // no such label.
+            // A header may contain a link if the form's question quotes the student link. To
+            // distinguish such a header from a data row with a label such as "Name: Ada", check
+            // that the next row has no such label.
             let next_row_has_no_names =
                 rows.get(index + 1).is_some_and(|it| name_columns(&it.cells).is_empty());
             has_names && next_row_has_no_names && title.contains(char::is_whitespace)
@@ -48,7 +48,7 @@ pub(super) fn find_header(rows: &[TableRow]) -> Option<usize> {
     exact.or_else(|| rows.iter().take(first + 1).enumerate().position(is_header))
 }
 
-/// Returns the positions of the columns that together hold a student's name.
+/// Returns the indexes of the columns that make up a student's name.
 #[must_use]
 pub fn name_columns(titles: &[String]) -> Vec<usize> {
     let columns = |predicate: fn(&str) -> bool| -> Vec<usize> {
@@ -58,8 +58,8 @@ pub fn name_columns(titles: &[String]) -> Vec<usize> {
     if !exact.is_empty() {
         return exact;
     }
-    // Several column titles may mention a name. Combine them only if they hold parts of it, such as
-    // the first and last name.
+    // Several column titles may mention a name. Combine the columns only if they contain parts of
+    // one name, such as the first and last name.
     let mut similar = columns(mentions_name);
     let has_parts =
         similar.iter().take(2).filter_map(|index| titles.get(*index)).any(|it| is_part(it));
@@ -72,7 +72,7 @@ fn is_name_title(title: &str) -> bool {
     NAME_TITLES.split(' ').any(|it| it == letters) && !is_numbered_student(title)
 }
 
-/// True for "Student 7", which is an anonymized name and not a title.
+/// True for text such as "Student 7", which is an anonymized name rather than a column title.
 fn is_numbered_student(title: &str) -> bool {
     title.ends_with(|it: char| it.is_ascii_digit()) && !has_term(title, NAME_TERMS)
 }
@@ -89,7 +89,8 @@ fn is_part(title: &str) -> bool {
     has_term(title, NAME_PART_TERMS) || has_term(title, PART_TERMS)
 }
 
-/// Matches whole words, except in East Asian scripts, which do not separate their words.
+/// True if the title contains one of the terms. Matches whole words, except in East Asian writing
+/// systems, which have no spaces between words.
 fn has_term(title: &str, terms: &str) -> bool {
     let title = title.to_lowercase();
     terms.split(' ').any(|term| {
@@ -101,7 +102,8 @@ fn has_term(title: &str, terms: &str) -> bool {
     })
 }
 
-/// True if a link seems to hold a scenario, even escaped inside another URL.
+/// True if a URL appears to contain an encoded scenario, even if it is percent-encoded inside
+/// another URL.
 fn has_scenario(link: &str) -> bool {
     link.starts_with("1.") || ["?s=", "&s=", "3D1.", "3d1."].iter().any(|it| link.contains(it))
 }

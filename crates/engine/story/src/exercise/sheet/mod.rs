@@ -1,4 +1,5 @@
-//! Class lists: pasted links, or CSV as forms and spreadsheets export it.
+//! Parses class lists, which are either pasted links or CSV exports from online forms and
+//! spreadsheets.
 
 mod header;
 mod rows;
@@ -22,12 +23,12 @@ const UNTITLED_COLUMNS_MAX: usize = 64;
 /// A parsed class list.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Sheet {
-    /// The title of each column, or empty if it has none. A list that contains only links has no
-    /// columns.
+    /// The title of each column, or an empty string for an untitled column. A class list that
+    /// contains only links has no columns.
     pub columns: Vec<String>,
-    /// The line of the header, if there is one.
+    /// The line number of the header row, if there is one.
     pub header_line: Option<usize>,
-    /// The titles of the columns that the names were taken from.
+    /// The titles of the student name columns.
     pub name_columns: Vec<String>,
     /// One entry per link, and one per row without a link.
     pub entries: Vec<SheetEntry>,
@@ -35,18 +36,18 @@ pub struct Sheet {
     pub warnings: Vec<SheetWarning>,
 }
 
-/// A link in a list, or a line that lacks one.
+/// A submitted link in a class list, or a row without a link.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SheetEntry {
     /// The 1-based line number.
     pub line: usize,
     /// The text of the name columns.
     pub name: String,
-    /// The text on the line other than links.
+    /// The rest of the line's text, excluding links.
     pub other_text: String,
     /// The link; empty if the line has none.
     pub link: String,
-    /// The cells of the row. There may be fewer than [`Sheet::columns`].
+    /// The cells of the row. There may be fewer cells than [`Sheet::columns`].
     pub cells: Rc<[String]>,
 }
 
@@ -58,7 +59,7 @@ pub enum SheetWarning {
         /// The line of the quotation mark.
         line: usize,
     },
-    /// A quoted cell spans several lines that look like rows of their own.
+    /// A quoted cell spans several lines that appear to be separate rows.
     MergedLines {
         /// The first line of the cell.
         first: usize,
@@ -103,7 +104,7 @@ impl Sheet {
         sheet.name_columns =
             names.iter().map(|index| join_cell_text(titles.get(*index).into_iter())).collect();
         let mut width = titles.len();
-        // Concatenated exports repeat their header.
+        // Skip repeated header rows, which occur when several exports are concatenated.
         for mut row in rows.into_iter().filter(|row| row.cells != titles) {
             let name = join_cell_text(names.iter().filter_map(|index| row.cells.get(*index)));
             let other_text = join_cell_text(row.cells.iter());
@@ -149,9 +150,9 @@ impl Sheet {
     }
 }
 
-/// Guesses the WHATWG label of a file's encoding. Spreadsheets save in the system code page without
-/// declaring it. Bytes above 127 mostly occur in pairs in Chinese text, but singly in Western
-/// names.
+/// Guesses a file's encoding and returns its WHATWG label. Spreadsheet applications save files in
+/// the system code page without declaring it. Bytes above 127 mostly occur in pairs in Chinese
+/// text, but singly in Western names.
 #[must_use]
 pub fn detect_encoding(bytes: &[u8]) -> &'static str {
     match bytes {
@@ -167,7 +168,7 @@ pub fn detect_encoding(bytes: &[u8]) -> &'static str {
     }
 }
 
-/// Reads a list with a link on each line, or a CSV file with columns of links.
+/// Parses a class list: either one link per line, or a CSV file with one or more link columns.
 #[must_use]
 pub fn read_sheet(text: &str) -> Sheet {
     Sheet::from_table(Table::parse(text))

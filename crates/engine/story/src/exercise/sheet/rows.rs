@@ -1,7 +1,7 @@
 //! Splits CSV text into rows, and recovers from stray quotation marks.
 //!
-//! The `csv` crate reads an unclosed quote as one cell that extends to the end of the file, and
-//! reports nothing. In a pasted or edited class list, that would drop every later student.
+//! The `csv` crate silently treats everything from an unclosed quote to the end of the file as one
+//! cell. In a pasted or edited class list, that would drop all subsequent rows.
 
 use super::SheetWarning;
 
@@ -106,8 +106,8 @@ impl<'a> Parser<'a> {
             return None;
         }
         // Two stray quotes can merge several rows into one valid CSV cell. Warn about such a cell
-        // but do not split it, or a student could inject rows into an export through a multi-line
-        // answer.
+        // but do not split it, because splitting would let a student inject rows into an export
+        // through a multi-line answer.
         if line_breaks > 0 && self.has_link_column(&cell) {
             let (first, last) = (self.line, self.line + line_breaks);
             self.warn(SheetWarning::MergedLines { first, last });

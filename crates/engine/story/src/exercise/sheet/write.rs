@@ -1,4 +1,4 @@
-//! Writes the results as CSV, together with the columns of the input.
+//! Exports the grading results as CSV, together with the input columns.
 
 use csv::{QuoteStyle, WriterBuilder};
 use quorate_proto::Language;
@@ -47,8 +47,8 @@ pub fn write_sheet<'a>(
     String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
 }
 
-/// Returns the title of an input column, made distinct from the titles of the result columns.
-/// Programs that look up columns by title then still find the results.
+/// Returns the title of an input column, disambiguated from the result column titles so that
+/// programs can still look up the results by title.
 fn input_title(number: usize, title: &str, language: Language) -> String {
     if title.is_empty() {
         COLUMN.with([number.into()]).render(language)
@@ -69,8 +69,9 @@ fn escape_as_text(text: &str) -> String {
 /// Escapes formulas with a leading apostrophe. IDs and dates stay unchanged so that a gradebook can
 /// import them.
 ///
-/// Text after a semicolon is escaped too, and line breaks are replaced. A spreadsheet that expects
-/// semicolons as delimiters ignores the quotes and starts a new cell at either character.
+/// Text after a semicolon is also escaped, and line breaks are replaced with spaces. This is
+/// necessary because a spreadsheet that expects semicolon delimiters ignores the quotes and starts
+/// a new cell at every semicolon or line break.
 #[must_use]
 pub fn escape_formulas(text: &str) -> String {
     let is_formula = |piece: &str| {
@@ -89,7 +90,7 @@ quorate_proto::phrases! {
         "Line,Name,Exercise,Result,Reason,Actions,Solved at (ms),Right answers,Questions,\
          Same run as line,Signed,Link",
         "行号,姓名,练习,结果,原因,操作次数,完成时刻（毫秒）,答对题数,题数,与哪一行相同,署名,链接";
-    // These follow the input columns, whose positions must not change.
+    // These columns come last so that the positions of the input columns do not change.
     LAST_COLUMNS = "Exercise score,Likely copy of line", "练习得分,疑似与哪一行雷同";
     COLUMN(number) = "Column {number}", "第 {number} 列";
     FROM_INPUT = " (input)", "（原表）";
