@@ -25,7 +25,7 @@ impl Payload for Content {
     }
 }
 
-/// A death certificate (CSL-89-1 §2): a tombstone that records the deletion of an item.
+/// A death certificate (Demers et al. §2): a tombstone that records the deletion of an item.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Certificate {
     /// The time of the latest activation, on the activating site's clock. The certificate expires

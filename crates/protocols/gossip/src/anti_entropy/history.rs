@@ -557,8 +557,8 @@ const BILLION: u64 = 1_000_000_000;
 /// is effectively zero.
 const MAX_CYCLES: u64 = 60;
 
-/// Returns the expected fraction of sites still missing an update, in billionths (CSL-89-1 §1.3).
-/// With pull, a site stays susceptible if its peer is also susceptible. With push, it stays
+/// Returns the expected fraction of sites still missing an update, in billionths (Demers et al.
+/// §1.3). With pull, a site stays susceptible if its peer is also susceptible. With push, it stays
 /// susceptible if no site with the update contacts it.
 fn expected_susceptible(settings: &Settings, nodes: u64, cycles: u64) -> u64 {
     let others = nodes.saturating_sub(1).max(1);

@@ -56,17 +56,17 @@ const METRICS: &[Metric] = &[
 ];
 
 quorate_proto::bugs! {
-    NO_CERTIFICATE = "g1" breaks ["NoResurrection"] from "CSL-89-1 §2":
+    NO_CERTIFICATE = "g1" breaks ["NoResurrection"] from "Demers et al. §2":
         "A node deletes a key without leaving a death certificate. Any node with an old copy of \
          the key then restores the key.",
         "节点删除键时不保留死亡证明，任何存有旧值的节点都会把这个键重新同步回来。";
-    NO_RETENTION = "g2" breaks ["NoResurrection"] from "CSL-89-1 §2.1, dormant certificates":
+    NO_RETENTION = "g2" breaks ["NoResurrection"] from "Demers et al. §2.1, dormant certificates":
         "All nodes discard a death certificate when it expires. A node that is down until after \
          the certificate expires then resurrects the deleted key.",
         "死亡证明一到期，所有节点都将其清理。如果某个宕机的节点在此之后才恢复，\
          已删除的键就会复活。";
     REACTIVATES_WITH_NEW_TIMESTAMP = "g3" breaks ["NoLostReinstatement"]
-        from "CSL-89-1 §2.2, activation timestamps":
+        from "Demers et al. §2.2, activation timestamps":
         "A reactivated death certificate gets a new timestamp, so it deletes values written after \
          the original deletion.",
         "重新激活的死亡证明使用新的时间戳，导致在原删除操作之后写入的值也被删掉。";
@@ -75,17 +75,18 @@ quorate_proto::bugs! {
          can get a lower timestamp than the value that it should replace.",
         "时间戳直接取自物理时钟。在时钟偏慢的节点上，新写入的时间戳可能比旧值还小，\
          因而无法覆盖旧值。";
-    NO_BACKUP = "g5" breaks ["Convergence"] from "CSL-89-1 §1.5, backing up a complex epidemic":
+    NO_BACKUP = "g5" breaks ["Convergence"]
+        from "Demers et al. §1.5, backing up a complex epidemic":
         "Nodes rely on rumors or direct mail alone and never run anti-entropy as a backup.",
         "节点只依赖谣言传播或直接邮寄，不运行反熵兜底。";
-    STUCK_COUNTER = "g6" breaks ["Quiescence"] from "CSL-89-1 §1.4, Counter vs. Coin":
+    STUCK_COUNTER = "g6" breaks ["Quiescence"] from "Demers et al. §1.4, Counter vs. Coin":
         "Nodes do not count unnecessary contacts, so they spread a rumor forever.",
         "节点遇到已知该谣言的对端时不增加计数，谣言永远不会停止传播。";
-    SHORT_WINDOW = "g7" breaks ["RecentFirst"] from "CSL-89-1 §1.3, recent update lists":
+    SHORT_WINDOW = "g7" breaks ["RecentFirst"] from "Demers et al. §1.3, recent update lists":
         "The recent update window is shorter than the propagation time, so most comparisons fall \
          back to a full exchange.",
         "近期更新窗口短于更新的传播时间，多数比对都退化为全量交换。";
-    CHECKSUMS_VALUES_ONLY = "g8" breaks ["EqualChecksum"] from "CSL-89-1 §1.3, checksums":
+    CHECKSUMS_VALUES_ONLY = "g8" breaks ["EqualChecksum"] from "Demers et al. §1.3, checksums":
         "The checksum is the XOR of the values and ignores keys and timestamps. Two stores with \
          swapped values appear identical.",
         "校验和只对值做异或，不含键和时间戳。值互换的两个副本会被误判为一致。";

@@ -10,31 +10,31 @@ use super::settings::Settings;
 use crate::cycle::max_round_duration;
 
 quorate_proto::properties! {
-    CONVERGENCE = eventually "Convergence" from "CSL-89-1 §1.3"
+    CONVERGENCE = eventually "Convergence" from "Demers et al. §1.3"
         pending AsReported within convergence_deadline:
         "While all nodes are up and connected, every update (or a newer one for the same key) \
          reaches every node within a bounded time.",
         "只要所有节点在线且互通，每条更新（或同一个键的更高版本）都会在有限时间内到达所有节点。";
-    NO_RESURRECTION = eventually "NoResurrection" from "CSL-89-1 §2"
+    NO_RESURRECTION = eventually "NoResurrection" from "Demers et al. §2"
         pending AsReported within resurrection_deadline:
         "During a death certificate's retention period, the deleted value is eventually removed \
          from every node, even if an old copy reappears.",
         "在死亡证明的保留期内，被删除的值最终会从所有节点消失，即使旧副本再次出现也是如此。";
-    QUIESCENCE = eventually "Quiescence" from "CSL-89-1 §1.4"
+    QUIESCENCE = eventually "Quiescence" from "Demers et al. §1.4"
         pending AsReported within quiescence_deadline:
         "Once every node has a rumor, all nodes stop spreading it within a bounded time.",
         "所有节点都收到谣言后，传播会在有限时间内停止。";
-    NO_LOST_REINSTATEMENT = always "NoLostReinstatement" from "CSL-89-1 §2.2":
+    NO_LOST_REINSTATEMENT = always "NoLostReinstatement" from "Demers et al. §2.2":
         "A deletion never removes a value that was written after it.",
         "删除操作不会删掉在它之后写入的值。";
-    LATER_WRITE_WINS = always "LaterWriteWins" from "CSL-89-1 §1.1; Kulkarni et al. 2014":
+    LATER_WRITE_WINS = always "LaterWriteWins" from "Demers et al. §1.1; Kulkarni et al. 2014":
         "When a node accepts an update, that update supersedes every version of the key that the \
          node has seen.",
         "节点接受的更新，总能覆盖它此前见过的同一个键的所有版本。";
-    EQUAL_CHECKSUM = always "EqualChecksum" from "CSL-89-1 §1.3":
+    EQUAL_CHECKSUM = always "EqualChecksum" from "Demers et al. §1.3":
         "Stores with equal checksums have equal contents.",
         "两个副本的校验和相同，内容就一定相同。";
-    RECENT_FIRST = always "RecentFirst" from "CSL-89-1 §1.3":
+    RECENT_FIRST = always "RecentFirst" from "Demers et al. §1.3":
         "With the recent-updates method, two nodes fall back to a full exchange in only two \
          cases: they differ in an older update or a deletion, or either store changed during the \
          exchange.",

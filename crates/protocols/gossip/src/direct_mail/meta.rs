@@ -50,7 +50,7 @@ pub static META: Meta = Meta {
 // ---- Injectable bugs
 
 quorate_proto::bugs! {
-    SILENT_LOSS = "g24" breaks ["LostMailIsListed"] from "CSL-89-1 §1.2":
+    SILENT_LOSS = "g24" breaks ["LostMailIsListed"] from "Demers et al. §1.2":
         "A node drops the oldest message from a full queue without recording the loss.",
         "队列已满时，节点丢弃最早的消息，但不作记录。";
     CUMULATIVE_ACKS = "g25" breaks ["LostMailIsListed"]
@@ -58,14 +58,14 @@ quorate_proto::bugs! {
         "The sender treats an Ack as cumulative and dequeues all earlier messages for that node, \
          even though some may have been lost.",
         "发送方把 Ack 当作累积确认，将发给该节点的更早消息一并出队，而其中可能有消息已经丢失。";
-    ACKNOWLEDGES_EARLY = "g26" breaks ["ReceivedIsStored"] from "CSL-89-1 §1.2":
+    ACKNOWLEDGES_EARLY = "g26" breaks ["ReceivedIsStored"] from "Demers et al. §1.2":
         "A node acknowledges an update before persisting it. If the node then crashes, the update \
          is lost and the sender never retransmits it.",
         "节点在更新落盘前就回复 Ack。若随后宕机，更新就会丢失，发送方也不再重传。";
-    LAST_ARRIVAL_WINS = "g27" breaks ["LaterUpdateWins"] from "CSL-89-1 §1.1":
+    LAST_ARRIVAL_WINS = "g27" breaks ["LaterUpdateWins"] from "Demers et al. §1.1":
         "A node keeps the update that arrives last instead of the one with the highest timestamp.",
         "节点保留最后到达的更新，而不是时间戳最大的更新。";
-    NEVER_RETRANSMITS = "g28" breaks ["MailArrives"] from "CSL-89-1 §1.2":
+    NEVER_RETRANSMITS = "g28" breaks ["MailArrives"] from "Demers et al. §1.2":
         "A node never retransmits. A lost message stays in the queue, unacknowledged.",
         "节点从不重传。消息丢失后会一直留在队列中，得不到确认。";
 }

@@ -12,17 +12,17 @@ use crate::mail::QueuedMail;
 use crate::obligation::Obligation;
 
 quorate_proto::properties! {
-    LOST_MAIL_IS_LISTED = always "LostMailIsListed" from "CSL-89-1 §1.2":
+    LOST_MAIL_IS_LISTED = always "LostMailIsListed" from "Demers et al. §1.2":
         "A message leaves its queue only after it is acknowledged or recorded as dropped.",
         "消息只有在得到确认或被记录为已丢弃之后才会出队。";
-    RECEIVED_IS_STORED = always "ReceivedIsStored" from "CSL-89-1 §1.2":
+    RECEIVED_IS_STORED = always "ReceivedIsStored" from "Demers et al. §1.2":
         "A node acknowledges an update only after it has persisted that update or a newer one for \
          the same key.",
         "节点回复 Ack 时，该更新（或同一个键的更高版本）必须已经落盘。";
-    LATER_UPDATE_WINS = always "LaterUpdateWins" from "CSL-89-1 §1.1":
+    LATER_UPDATE_WINS = always "LaterUpdateWins" from "Demers et al. §1.1":
         "A node never replaces an update with an older one.",
         "节点不会用旧版本覆盖新版本。";
-    MAIL_ARRIVES = eventually "MailArrives" from "CSL-89-1 §1.2"
+    MAIL_ARRIVES = eventually "MailArrives" from "Demers et al. §1.2"
         pending AsReported within delivery_deadline:
         "While all nodes are up and connected, every queued message leaves its queue within a \
          bounded time.",

@@ -4,10 +4,10 @@
 //! susceptible site equals the fraction of susceptible sites. The model therefore tracks only
 //! fractions. It groups infective sites by their counter and by the phase of their next round.
 //!
-//! For asynchronous push with *k* = 1, the model is a discrete version of the equation in CSL-89-1
-//! §1.4. There, the residue *s* solves *s* = e^−2(1−*s*) and is about 20%. With synchronous cycles
-//! the residue is slightly lower, because two pushes to the same susceptible site both count as
-//! necessary. The paper's tables use synchronous cycles.
+//! For asynchronous push with *k* = 1, the model is a discrete version of the equation in §1.4 of
+//! Demers et al. There, the residue *s* solves *s* = e^−2(1−*s*) and is about 20%. With synchronous
+//! cycles the residue is slightly lower, because two pushes to the same susceptible site both count
+//! as necessary. The paper's tables use synchronous cycles.
 //!
 //! With synchronous pull, each site contacts one peer per cycle, so the probability that a site
 //! receives no request in a cycle is 1/*e*. The pull model reproduces Table 3 of the paper.
@@ -248,7 +248,7 @@ mod tests {
         }
     }
 
-    /// Checks CSL-89-1 Tables 1 and 3 (push and pull with feedback and a counter) and Table 2
+    /// Checks Demers et al., Tables 1 and 3 (push and pull with feedback and a counter) and Table 2
     /// (blind push with a coin).
     #[test]
     fn model_matches_published_residues() {
@@ -271,7 +271,7 @@ mod tests {
         }
     }
 
-    /// CSL-89-1 §1.4: the residue solves s = e^-(k+1)(1-s), regardless of message delay.
+    /// Demers et al. §1.4: the residue solves s = e^-(k+1)(1-s), regardless of message delay.
     #[test]
     fn asynchronous_residue_matches_equation() {
         for delay in [0, 40 * MILLISECOND] {

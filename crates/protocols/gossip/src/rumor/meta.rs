@@ -61,26 +61,26 @@ const METRICS: &[Metric] = &[
 
 quorate_proto::bugs! {
     CONFIRMS_DELIVERY = "g5" breaks ["ConfirmedDelivery"]
-        from "CSL-89-1 §1.4: rumor mongering has an explicit probability of failure":
+        from "Demers et al. §1.4: rumor mongering has an explicit probability of failure":
         "When the originating node stops spreading an update, it reports to the client that every \
          node has received the update. In fact, it knows only that a few peers have received it.",
         "源节点一停止传播，就告诉客户端更新已送达所有节点，\
          而实际上它只能确认少数几个对端收到了更新。";
-    STUCK_COUNTER = "g6" breaks ["Quiescence"] from "CSL-89-1 §1.4, Counter vs. Coin":
+    STUCK_COUNTER = "g6" breaks ["Quiescence"] from "Demers et al. §1.4, Counter vs. Coin":
         "Nodes never increment the counter of unnecessary contacts, so they spread a rumor \
          forever.",
         "节点遇到已知该谣言的对端时不增加计数，谣言永远不会停止传播。";
     FORWARDS_WITHOUT_STORING = "g21" breaks ["KnowsExact"]
-        from "CSL-89-1 §1.4: susceptible, infective, removed":
+        from "Demers et al. §1.4: susceptible, infective, removed":
         "A node forwards a rumor without storing it. When it stops spreading the rumor, it becomes \
          susceptible again.",
         "节点转发谣言却不保存，停止传播后又回到易感状态。";
     COUNTS_CONTACTS = "g22" breaks ["TrafficExact"]
-        from "CSL-89-1 §1.4, criteria for a good epidemic: traffic":
+        from "Demers et al. §1.4, criteria for a good epidemic: traffic":
         "A node counts contacts instead of updates sent, so it underreports its traffic.",
         "节点统计的是接触次数而不是发出的更新数，导致流量被低估。";
     CHANGES_RUMOR_ID = "g23" breaks ["ResidueFrozen"]
-        from "CSL-89-1 §1.4, criteria for a good epidemic: residue":
+        from "Demers et al. §1.4, criteria for a good epidemic: residue":
         "A node assigns a new ID to a rumor before storing and forwarding it, so other nodes no \
          longer recognize it as the same rumor.",
         "节点在保存和转发前给谣言换了 ID，同一条谣言因此被当成不同的谣言。";

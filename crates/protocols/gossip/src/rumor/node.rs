@@ -189,7 +189,7 @@ impl RumorMongering {
                 CycleFeedback::Pending => true,
                 CycleFeedback::Needed => {
                     // The counter tracks consecutive unnecessary contacts, so a necessary one
-                    // resets it (CSL-89-1 §1.4, Counter vs. Coin, and footnote 4).
+                    // resets it (Demers et al. §1.4, Counter vs. Coin, and footnote 4).
                     rumor.counter = 0;
                     true
                 }

@@ -14,28 +14,28 @@ use super::settings::{Settings, StopRule};
 use super::{CycleFeedback, Disk, HotRumor, Message, RumorMongering, StoredRumor, texts};
 
 quorate_proto::properties! {
-    KNOWS_EXACT = always "KnowsExact" from "CSL-89-1 §1.4":
+    KNOWS_EXACT = always "KnowsExact" from "Demers et al. §1.4":
         "For each rumor, every node is susceptible, infective or removed. A node has stored the \
          rumor if and only if it is infective or removed.",
         "对每条谣言，节点只能处于易感、感染、免疫三种状态之一；感染节点和免疫节点都存有该谣言，\
          易感节点则没有。";
     TRAFFIC_EXACT = always "TrafficExact"
-        from "CSL-89-1 §1.4, criteria for a good epidemic: traffic":
+        from "Demers et al. §1.4, criteria for a good epidemic: traffic":
         "The number of updates that a node reports having sent equals the number it actually sent.",
         "节点统计的更新发送数等于实际发出的更新数。";
-    QUIESCENCE = always "Quiescence" from "CSL-89-1 §1.4, Counter vs. Coin":
+    QUIESCENCE = always "Quiescence" from "Demers et al. §1.4, Counter vs. Coin":
         "Only infective nodes send updates. With the counter stopping rule, no node stays \
          infective after k consecutive cycles of unnecessary contacts.",
         "只有感染节点才会发送更新；停止规则为计数器时，连续 k 轮都只有无效接触的节点必须停止传播。";
     RESIDUE_FROZEN = always "ResidueFrozen"
-        from "CSL-89-1 §1.4, criteria for a good epidemic: residue":
+        from "Demers et al. §1.4, criteria for a good epidemic: residue":
         "The residue cannot change once no node is infective, because a node receives a rumor only \
          from a client or an infective node.",
         "节点只能从客户端或感染节点收到谣言，因此没有感染节点后，残留率不再变化。";
-    CONFIRMED_DELIVERY = always "ConfirmedDelivery" from "CSL-89-1 §1.4":
+    CONFIRMED_DELIVERY = always "ConfirmedDelivery" from "Demers et al. §1.4":
         "If a node confirms delivery to a client, every node must have stored the update.",
         "节点一旦向客户端确认更新已送达，所有节点就必须都已保存该更新。";
-    SPREAD = sometimes "Spread" from "CSL-89-1 §1.4":
+    SPREAD = sometimes "Spread" from "Demers et al. §1.4":
         "A rumor reaches every node.",
         "某条谣言传遍所有节点。";
 }

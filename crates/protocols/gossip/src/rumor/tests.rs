@@ -269,7 +269,7 @@ const PUSH_PULL: (&str, u32) = ("mode", 2);
 const BLIND: (&str, u32) = ("feedback", 1);
 const COIN: (&str, u32) = ("stop", 1);
 
-/// Reproduces Table 1 of Demers et al. (CSL-89-1): push with feedback and a counter on 1,000 sites.
+/// Reproduces Table 1 of Demers et al.: push with feedback and a counter on 1,000 sites.
 #[test]
 fn push_residue_matches_table_1() {
     let measured = measure_averages(60, 1_000, &[("k", 1)]);
