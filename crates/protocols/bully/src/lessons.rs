@@ -20,7 +20,8 @@ quorate_proto::examples! {
         "GIVES_WAY": "A node with a higher ID responds", "编号更大的节点应答" =>
             "A single Answer message proves that a node with a higher ID is alive. The candidate \
              withdraws and waits for the result.",
-            "收到一条 Answer 就说明有编号更大的节点存活。候选者退出选举，等待结果。";
+            "只要收到一条 Answer，就说明有编号更大的节点存活。发起选举的节点随即退出，\
+             等待选举结果。";
         "D LEADS": "D wins the election", "D 当选" =>
             "D sent Election only to E and received no Answer before the timeout. D assumes that E \
              has crashed and becomes the coordinator.",
@@ -52,7 +53,7 @@ quorate_proto::examples! {
              Bully（霸道）算法正是得名于这种抢占行为。"
             lets "Restart E.", "重启 E。";
         "D FOLLOWS": "D steps down", "D 退位" =>
-            "Until D received E's Coordinator message, there were two coordinators, although no \
+            "Until D received E's Coordinator message, there were two coordinators, even though no \
              message was late or lost. The original 1982 algorithm avoids this overlap, as the \
              next lesson shows.",
             "即使没有消息延误或丢失，在 D 收到 Coordinator 消息之前，集群中也同时存在两个协调者。\
@@ -73,7 +74,7 @@ quorate_proto::examples! {
     "halting" = "The Halt phase", "Halt 阶段":
         "The original 1982 algorithm prevents two nodes from acting as coordinator at the same \
          time. E recovers, but takes over only after it has halted the other nodes.",
-        "1982 年的原始算法能避免两个协调者并存。E 恢复后，先暂停其他节点再接任。" {
+        "1982 年的原始算法能避免两个协调者并存。E 恢复后，先让其他节点暂停，然后才接任协调者。" {
         "D at 1190": "D is the coordinator", "D 是协调者" =>
             "E is down. The other nodes have accepted D and are in the Normal state.",
             "E 已宕机。其他节点都已接受 D，处于 Normal 状态。";
@@ -110,7 +111,7 @@ quorate_proto::examples! {
         "网络变慢就足以产生两个协调者。没有节点宕机，也没有丢包。" {
         "E at 450": "The algorithm assumes bounded delay", "该算法假设延迟有上界" =>
             "In a synchronous system, message delay has a known upper bound, which is 20 ms here. \
-             A node that has not replied after 50 ms must have crashed.",
+             Under this assumption, a node that has not replied within 50 ms must have crashed.",
             "在同步系统中，消息延迟有已知上界，这里是 20 毫秒。因此，50 \
              毫秒内没有应答的节点一定已经宕机。";
         "delay E-ABCD 300": "The delay exceeds the bound", "延迟超出上界" =>
@@ -119,8 +120,8 @@ quorate_proto::examples! {
             lets "Delay all messages to and from E by 300 ms.",
                 "把 E 收发消息的延迟设为 300 毫秒。";
         "D LEADS and E coordinator": "Two coordinators", "两个协调者" =>
-            "D received no Answer within 50 ms and took over, but E is still the coordinator too. \
-             Having two active leaders is called split brain.",
+            "D received no Answer within 50 ms and took over, but E is still acting as \
+             coordinator. A state with two active leaders is called split brain.",
             "D 在 50 毫秒内没收到 Answer，于是接任协调者，而 E 并未退位。两个 Leader \
              同时存在的现象称为脑裂。"
             asks "D sends Election to E. What will D conclude?",
@@ -138,8 +139,8 @@ quorate_proto::examples! {
         "只有当消息延迟存在上界时，Bully 算法才是安全的，\
          因为把响应慢的节点误判为宕机就可能导致脑裂。";
     "cost" = "Message complexity", "消息复杂度":
-        "The election after a crash can take as few as 4 messages or as many as 19, depending on \
-         which node detects the crash first.",
+        "The election after a crash can require as few as 4 messages or as many as 19, depending \
+         on which node detects the crash first.",
         "同样是协调者宕机，选举可能只要 4 条消息，也可能要 19 条，取决于哪个节点先发现故障。" {
         "A MISSES": "The node with the lowest ID times out first", "编号最小的节点先超时" =>
             "Node A sends Election to all four nodes with higher IDs. Each live node replies with \

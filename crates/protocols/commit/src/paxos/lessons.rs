@@ -2,18 +2,20 @@
 
 quorate_proto::examples! {
     "transfer" = "Replicating the votes", "把投票复制到多个节点":
-        "The votes are no longer stored on a single node. Here the participants are also the \
-         acceptors, and each acceptor stores every vote.",
-        "投票不再只保存在一个节点上。这里参与者兼任 Acceptor，每个 Acceptor 都保存全部投票。" {
+        "Paxos Commit stores the votes on several nodes, called acceptors, instead of only on the \
+         coordinator. Here the participants are also the acceptors, and each acceptor stores every \
+         vote.",
+        "Paxos Commit 把投票保存在多个 Acceptor 上，而不是只保存在协调者上。这里参与者兼任 \
+         Acceptor，每个 Acceptor 都保存全部投票。" {
         "3 prepared and at 125": "Votes go to the acceptors", "投票发给 Acceptor" =>
             "An acceptor is a node that stores votes durably. Each participant sends its Yes vote \
              to the acceptors B, C and D instead of to the coordinator.",
             "Acceptor 是负责持久化投票的节点。每个参与者都把赞成票（Yes）发给 B、C、D 这三个 \
              Acceptor，而不是发给协调者。";
         "A DECIDES": "A majority stores every vote", "多数派保存了全部投票" =>
-            "Two of the three acceptors have reported all three votes in Phase2b, so A commits. \
-             Every majority includes at least one of these two acceptors, so a new leader would \
-             find the votes.",
+            "Two of the three acceptors have reported all three votes in Phase2b messages, so the \
+             coordinator commits. Every majority includes at least one of these two acceptors, so \
+             a new leader would find the votes.",
             "三个 Acceptor 中已有两个通过 Phase2b 报告了全部三票，A 因此提交。\
              任何多数派都至少包含这两个 Acceptor 中的一个，所以新 Leader 一定能查到这些投票。"
             asks "At a minimum, what must be stored before the transaction can commit?",
@@ -43,7 +45,7 @@ quorate_proto::examples! {
              majority. Neither has stored D's vote, and both have promised to reject it if it \
              arrives later. B can therefore safely propose Abort on D's behalf.",
             "一张票被过半的 Acceptor 保存后，才算被选定。B 和 C 构成多数派，它们都没有收到 D \
-             的投票，并且都已承诺不再接受这张票。因此 B 可以安全地替 D 提议中止。"
+             的投票，并且都已承诺：即使这张票随后到达，也不予接受。因此 B 可以安全地替 D 提议中止。"
             asks "What can B and C do?", "B 和 C 能怎么办？": 2 of
                 "Commit", "提交" | "Abort", "中止" | "Wait for D", "只能等待 D";
         "D LEARNS": "D learns the decision", "D 得知结果" =>
@@ -54,11 +56,12 @@ quorate_proto::examples! {
         "Any node that can reach a majority of the acceptors can finish the transaction.",
         "任何节点只要能与过半的 Acceptor 通信，就能结束事务。";
     "one-acceptor" = "Two-phase commit as a special case", "两阶段提交是一个特例":
-        "With a fault tolerance of F = 0, the coordinator is the only acceptor. The first transfer \
-         succeeds, but the coordinator crashes during the second.",
+        "With the fault tolerance set to F = 0, the coordinator is the only acceptor. The first \
+         transfer succeeds, but the coordinator crashes during the second.",
         "可容忍的故障数 F = 0 时，协调者是唯一的 Acceptor。第一笔转账成功，\
          第二笔进行到一半时协调者宕机。" {
-        "3 committed": "The same 9 messages as two-phase commit", "与两阶段提交一样是 9 条消息" =>
+        "3 committed":
+            "The same 9 messages as two-phase commit", "与两阶段提交一样，只需 9 条消息" =>
             "Tolerating F failures requires 2F + 1 acceptors, so with F = 0 the only acceptor is \
              A. The messages are Prepare, Yes and Commit, as in two-phase commit.",
             "容忍 F 个故障需要 2F + 1 个 Acceptor，所以 F = 0 时只有 A 是 Acceptor。消息依次是 \
@@ -67,8 +70,8 @@ quorate_proto::examples! {
             "All three participants have voted Yes on a second transfer.",
             "三个参与者都已对第二笔转账投了赞成票。";
         "3 blocked": "The participants block", "参与者阻塞" =>
-            "A new leader needs a majority of the acceptors, not of the nodes. The only acceptor \
-             is A, which is down.",
+            "A new leader needs a majority of the acceptors, not a majority of the nodes. The only \
+             acceptor is node A, which is down.",
             "新 Leader 需要的是 Acceptor 的多数派，而不是节点的多数派。唯一的 Acceptor 是 A，\
              它已经宕机。"
             asks "Three of the four nodes are running. Can they finish the transfer?",

@@ -2,9 +2,9 @@
 
 quorate_proto::examples! {
     "transfer" = "The precommit phase", "预提交阶段":
-        "An extra phase tells the participants the result of the vote before the coordinator \
-         commits.",
-        "新增的阶段用于通知投票结果。协调者提交之前，参与者就已知道全票通过。" {
+        "Three-phase commit adds a phase in which the participants learn the result of the vote \
+         before the coordinator commits.",
+        "三阶段提交增加了一个通知投票结果的阶段。协调者提交之前，参与者就已知道事务获得全票通过。" {
         "A PRECOMMITS": "All participants vote Yes", "所有参与者都投赞成票" =>
             "In two-phase commit, the coordinator A would commit now. In three-phase commit (3PC), \
              it logs a precommit record and sends PreCommit to all participants. Its own record \
@@ -28,8 +28,8 @@ quorate_proto::examples! {
          the transaction may have committed.",
         "预提交阶段增加了一次消息往返，但存活节点可以据此判断事务是否可能已经提交。";
     "timeouts" = "Timeout-based termination", "基于超时的终止":
-        "A common simplification of the protocol works in this run, but only by luck. The \
-         coordinator crashes, and each participant decides based only on its local state.",
+        "The coordinator crashes, and each participant decides based only on its local state. This \
+         common simplification of the protocol works here, but only by luck.",
         "协调者宕机后，每个参与者只根据本地状态作决定。这是一种常见的简化做法，\
          这次没有出错纯属侥幸。" {
         "crash A": "Node A crashes after sending PreCommit", "A 发出 PreCommit 后宕机" =>
@@ -68,7 +68,7 @@ quorate_proto::examples! {
         "3 aborted": "The other side aborts", "另一侧中止" =>
             "C, D and E never precommitted, so they abort and their accounts are not debited. \
              Atomicity is violated: the total balance is $370 instead of $340. In two-phase \
-             commit, they would have waited.",
+             commit, these nodes would have waited.",
             "C、D、E 没有预提交，超时后中止，没有扣款。原子性被破坏：总额从 340 元变成了 370 元。\
              换作两阶段提交，它们会继续等待。"
             asks "C, D and E voted Yes. What will they do?",
@@ -84,26 +84,27 @@ quorate_proto::examples! {
         "如果每个决定都需要多数派同意，网络分区就不会破坏原子性：多数派一侧作出决定，\
          少数派一侧等待。" {
         "B precommitted": "Only A and B precommit", "只有 A 和 B 预提交" =>
-            "This time, a node that times out sends StateRequest to the other nodes. It must \
-             collect the states of a quorum, which here means any three of the five nodes.",
-            "这一次，超时的节点会向其他节点发送 StateRequest，查询它们的状态。\
-             已知状态的节点数必须达到 Quorum，这里是五个节点中的任意三个。";
+            "Here a node that times out does not decide alone. It sends StateRequest to the other \
+             nodes and must learn the states of a quorum, which is any three of the five nodes.",
+            "这里，超时的节点不再独自决定，而是向其他节点发送 StateRequest。它必须收集到一个 \
+             Quorum（五个节点中的任意三个）的状态，才能继续。";
         "C PREABORTS and D prepared and E prepared":
             "No node in the majority has precommitted", "多数派中没有节点预提交" =>
             "Committing requires three precommitted nodes. C, D and E have not precommitted, so no \
              node can have committed. C therefore sends PreAbort.",
-            "提交需要三个节点完成预提交。C、D、E 都没有预提交，所以不可能有节点已经提交。C 发送 \
-             PreAbort。"
+            "至少要有三个节点完成预提交，事务才能提交。C、D、E 都没有预提交，\
+             所以不可能有节点已经提交。于是 C 发送 PreAbort。"
             asks "How will the transfer end?", "这笔转账最终会怎样？": 2 of
                 "Committed everywhere", "全部提交" | "Aborted everywhere", "全部中止" |
                 "Committed on one side only", "只有一侧提交";
         "2 blocked": "The minority blocks", "少数派阻塞" =>
             "The majority has aborted. Nodes A and B cannot form a quorum, so they block and B's \
              account stays locked.",
-            "多数派已经中止。A 和 B 凑不齐 Quorum，只能阻塞，B 的账户仍被锁住。";
+            "多数派已经中止事务。A 和 B 无法构成 Quorum，只能阻塞，B 的账户仍处于锁定状态。";
         "4 aborted": "A precommitted node can still abort", "预提交之后仍可能中止" =>
-            "The partition has healed, and B has learned the decision. All balances are unchanged.",
-            "网络分区已恢复，B 得知了结果。所有余额都没有变化。";
+            "The partition has healed, and B has learned that the transfer was aborted. All \
+             balances are unchanged.",
+            "网络分区已恢复，B 得知转账已中止。所有余额都没有变化。";
     } takeaway
         "Requiring a quorum preserves atomicity during a partition, at the cost of blocking the \
          minority side.",

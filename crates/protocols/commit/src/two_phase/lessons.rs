@@ -21,7 +21,8 @@ quorate_proto::examples! {
         "A COMMITS": "Phase 2: the coordinator decides", "第二阶段：协调者作出决定" =>
             "The coordinator has received all three Yes votes and logs a commit record. This is \
              the commit point: once the record is durable, no crash can undo the transfer.",
-            "A 收齐三票，写入提交记录。这就是提交点：记录一旦落盘，任何宕机都无法撤销这笔转账。"
+            "协调者 A 收齐三张赞成票，写入提交记录。这就是提交点：记录一旦落盘，无论哪个节点宕机，\
+             这笔转账都不会被撤销。"
             asks "At what point is the transfer guaranteed to commit?",
                 "从何时起，这笔转账必定生效？": 2 of
                 "When all participants have voted Yes", "所有参与者都投赞成票时" |
@@ -50,9 +51,9 @@ quorate_proto::examples! {
                 "三票中有两票赞成。A 会如何决定？": 2 of
                 "Commit", "提交" | "Abort", "中止" | "Commit at B and C only", "只在 B 和 C 提交";
         "3 aborted": "Presumed abort", "推定中止（Presumed Abort）" =>
-            "With presumed abort, a transaction without a commit record is treated as aborted. The \
-             coordinator therefore sends Abort without waiting for a disk write, and the \
-             participants send no Ack.",
+            "Under the presumed abort rule, a transaction without a commit record is treated as \
+             aborted. The coordinator therefore sends Abort without waiting for a disk write, and \
+             the participants send no Ack.",
             "推定中止是指：没有提交记录的事务一律视为中止。因此 A 无需等待日志落盘就可以发送 \
              Abort，参与者也不必回复 Ack。"
             asks "How many acknowledgments does an abort need?", "中止事务需要几条确认消息？": 1 of
@@ -63,7 +64,7 @@ quorate_proto::examples! {
         "两阶段提交需要全票赞成，一张反对票就会中止事务。";
     "blocked" = "Blocking on a coordinator crash", "协调者宕机导致阻塞":
         "Who waits when the coordinator crashes? If all participants have already voted Yes, they \
-         all must wait.",
+         must all wait.",
         "一个节点宕机就可能阻塞所有参与者。这里，所有参与者都投出赞成票之后，协调者宕机了。" {
         "crash A": "Node A crashes with the votes in flight", "投票尚在传输中，A 宕机" =>
             "B, C and D have voted Yes and locked their accounts. They are uncertain: they cannot \
@@ -130,9 +131,10 @@ quorate_proto::examples! {
             "B 超时后向所有节点发送 DecisionRequest，D 回复了 Commit。结果一旦确定就不会改变，\
              所以任何知道结果的节点都可以把它转告其他节点。"
             asks "Whose reply does B need in order to commit?", "B 需要谁的答复才能提交？": 3 of
-                "The coordinator's reply", "协调者" | "Replies from a majority", "多数派" |
-                "A reply from any node that knows the decision", "任何知道结果的节点";
-        "3 committed": "All participants commit without A", "A 宕机，参与者仍全部提交" =>
+                "The coordinator's reply", "协调者的答复" | "Replies from a majority",
+                "多数派的答复" |
+                "A reply from any node that knows the decision", "任何一个知道结果的节点的答复";
+        "3 committed": "All participants commit without A", "A 宕机后，参与者仍全部完成提交" =>
             "Requesting the decision from the other participants is called cooperative \
              termination. It works only if one of them knows the decision or has not voted yet.",
             "向其他参与者查询结果的做法称为协作终止。只有当某个参与者已知道结果或尚未投票时，\

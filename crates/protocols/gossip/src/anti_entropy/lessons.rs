@@ -15,12 +15,12 @@ quorate_proto::examples! {
             "The two nodes first compare checksums. A checksum is a single number computed from \
              all of a node's data. Here the checksums differ, so the nodes then exchange their \
              data.",
-            "两个节点先比较校验和，即由全部数据算出的一个数。这里两边的校验和不同，\
+            "两个节点先比较校验和，即根据节点的全部数据算出的一个数值。这里双方的校验和不同，\
              所以接下来要交换数据。"
             asks "Two nodes start a comparison. What is sent first?",
                 "两个节点开始比较时，先发送什么？": 2 of
                 "All their data", "全部数据"
-                | "One number", "一个数"
+                | "A single number", "一个数值"
                 | "The latest update", "最新的更新";
         "10 have SET x 5": "Half of the nodes have the update", "一半节点已收到更新" =>
             "A node receives the update as soon as it reconciles with a peer that already has it.",
@@ -45,8 +45,8 @@ quorate_proto::examples! {
              消息直接发送，无需事先比对数据。";
         "LOSES_INTEREST": "A node stops spreading the rumor", "有节点停止传播" =>
             "This node sent the rumor to a peer that already had the update. A node stops \
-             spreading a rumor after k such contacts, and k is 1 here. The rumor eventually dies \
-             out, whether or not it has reached every node.",
+             spreading a rumor after this has happened k times (here k = 1). The rumor eventually \
+             dies out, whether or not it has reached every node.",
             "这个节点把谣言发给了一个已收到该更新的对端。这种情况出现 k 次后，节点就停止传播，这里 \
              k = 1。因此，无论是否已传遍所有节点，谣言最终都会消亡。";
         "20 have SET x 5": "Every node gets the update", "所有节点都收到了更新" =>
@@ -63,13 +63,14 @@ quorate_proto::examples! {
          two messages for E, so the queue overflows.",
         "反熵可以补回直接邮寄丢失的更新。E 已宕机，而 A 最多为它缓存两条消息，于是队列溢出。" {
         "A MAILS": "Node A mails the update", "A 直接邮寄更新" =>
-            "With direct mail, A sends a Mail message to every node at once. E is down, so the \
-             message for E stays in A's queue.",
-            "A 同时向所有节点发送 Mail，这就是直接邮寄。E 已宕机，发给它的消息留在 A 的队列中。";
+            "With direct mail, node A immediately sends the update to every other node in a Mail \
+             message. E is down, so the message for E stays in A's queue.",
+            "A 用 Mail 消息把更新直接发给其他所有节点，这就是直接邮寄。E 已宕机，发给它的消息留在 \
+             A 的队列中。";
         "A OVERFLOWS": "The queue overflows", "队列溢出" =>
             "Node A drops the oldest message for E. With direct mail alone, E would never receive \
              x = 1.",
-            "A 丢弃发给 E 的最早一条消息。如果只有直接邮寄，E 永远收不到 x = 1。";
+            "A 丢弃了队列中最早的一条发往 E 的消息。如果只使用直接邮寄，E 将永远收不到 x = 1。";
         "start E": "E restarts", "E 重启" =>
             "E will receive the two queued messages and resume anti-entropy.",
             "E 将收到队列中的两条消息，并重新参与反熵。";
@@ -88,7 +89,7 @@ quorate_proto::examples! {
         "有了反熵，发送方没送到的更新可以由任意副本补上。";
     "resurrection" = "Deletion and death certificates", "删除与死亡证明":
         "A deleted key can reappear. Node A deletes x twice, first by simply removing it and then \
-         with a death certificate. Only the second deletion is permanent.",
+         by writing a death certificate. Only the second deletion is permanent.",
         "已删除的键可能复活。A 两次删除 x：第一次直接移除，第二次留下死亡证明。\
          只有第二次删除是永久的。" {
         "5 have SET x 5": "Every node has x", "所有节点都有 x" =>
@@ -118,8 +119,8 @@ quorate_proto::examples! {
             "No copy of the old value remains. However, death certificates are eventually \
              discarded. After that, a node that recovers from a long outage could resurrect a \
              deleted value.",
-            "所有节点上的旧值都已删除。不过死亡证明最终也要清理，此后长期宕机的节点一旦恢复，\
-             就可能把已删除的值带回来。";
+            "所有节点上的旧值都已删除。不过，死亡证明最终也会被清理。清理之后，\
+             如果有长期宕机的节点恢复运行，已删除的值仍可能复活。";
     } takeaway
         "A deletion must leave a death certificate, or another replica will restore the key.",
         "删除时必须留下死亡证明，否则被删的键会从其他副本同步回来。";
@@ -128,7 +129,7 @@ quorate_proto::examples! {
          certificate, but two designated nodes, called retention sites, still have it.",
         "一个节点重启后，仍存有早已删除的键。多数节点已清理死亡证明，\
          只有两个指定的保留节点（retention site）仍保存着它。" {
-        "crash E": "E crashes while it still stores x", "存有 x 的 E 宕机" =>
+        "crash E": "E crashes before x is deleted", "E 宕机时仍存有 x" =>
             "The other nodes will delete x while E is down.",
             "其他节点将在 E 宕机期间删除 x。";
         "KEEPS_DORMANT": "The certificate becomes dormant", "死亡证明进入休眠" =>
@@ -136,7 +137,7 @@ quorate_proto::examples! {
              retention sites keep a dormant copy, which they do not spread. The other nodes \
              discard the certificate.",
             "记录这次删除的死亡证明到期了。少数随机选出的保留节点继续保存它，但不再传播，\
-             这称为休眠。其他节点则直接将它清理掉。";
+             这种状态称为休眠。其他节点则直接将它清理掉。";
         "start E": "E restarts", "E 重启" =>
             "To a node without the certificate, E's old value of x looks like a new update.",
             "在没有死亡证明的节点看来，E 上的旧值就是一条新数据。";
@@ -149,7 +150,7 @@ quorate_proto::examples! {
             asks
                 "Two nodes have discarded the certificate. Will E's old value of x come back \
                  permanently?",
-                "两个节点已清理死亡证明。x 会就此复活吗？": 2 of
+                "两个节点已清理死亡证明。E 上的旧值会让 x 永久复活吗？": 2 of
                 "Yes, the majority decides", "会，以多数节点为准"
                 | "No, one certificate is enough", "不会，一份死亡证明就够了";
         "5 have DEL x": "The key is deleted again", "x 再次被删除" =>
@@ -157,8 +158,8 @@ quorate_proto::examples! {
              again cost only some extra messages.",
             "所有节点都重新收到了死亡证明。x 只是短暂复活，代价不过是一些额外流量。";
     } takeaway
-        "A few dormant certificates are enough to stop an old replica from undoing a deletion.",
-        "只需少数几份休眠的死亡证明，就能防止旧副本让数据复活。";
+        "A few dormant certificates are enough to stop a stale replica from undoing a deletion.",
+        "只需少数几份休眠的死亡证明，就能防止过时的副本让已删除的数据复活。";
     "merkle" = "Merkle trees", "Merkle 树":
         "Two nodes find the one key that changed without transferring the unchanged keys. They \
          compare hash trees, starting at the root, and descend only into branches that differ. \
@@ -187,5 +188,5 @@ quorate_proto::examples! {
             "同步的开销主要取决于有多少个键不一致，而不是数据总量。";
     } takeaway
         "Merkle trees locate differences without transferring the data that already matches.",
-        "Merkle 树无需传输一致的数据，就能定位差异。";
+        "借助 Merkle 树，无需传输双方已经一致的数据，就能定位差异。";
 }

@@ -6,11 +6,11 @@ quorate_proto::examples! {
          detectors on the same heartbeats.",
         "同一次宕机，四种检测器发现的时间各不相同。每个节点都基于同样的心跳运行这四种检测器。" {
         "D at 3900": "Six healthy nodes exchange heartbeats", "六个正常节点交换心跳" =>
-            "Each node increments its heartbeat counter ten times per second and gossips all known \
-             counters. Each small cell represents a peer and shows the time since that peer's last \
-             heartbeat as a percentage of the timeout.",
+            "Each node increments its heartbeat counter ten times per second and gossips all the \
+             counters it knows. Each small cell represents a peer and shows the time since that \
+             peer's last heartbeat as a percentage of the timeout.",
             "每个节点的心跳计数每秒递增十次，节点之间通过 Gossip 传播所有计数。\
-             每个小格对应一个对端，显示距该对端上次心跳的时间占超时时间的百分比。";
+             每个小格对应一个对端，格中的百分比是该对端的心跳中断时长与超时时间之比。";
         "crash D": "D crashes", "D 宕机" =>
             "No node is notified. A failure detector must infer the crash from the fact that D's \
              counter stops increasing.",
@@ -33,11 +33,11 @@ quorate_proto::examples! {
             "The global monitor is a detector that waits until enough nodes report that D has \
              timed out. Each report is triggered by the fixed timeout, so the monitor never \
              detects a crash sooner than the fixed timeout does.",
-            "全局监控这种检测器要等足够多的节点报告 D 超时。这些报告由固定超时触发，\
-             所以全局监控不会比固定超时更早发现故障。";
+            "全局监控是另一种检测器：只有足够多的节点报告 D 超时，它才会怀疑 D。\
+             这些报告由固定超时触发，所以全局监控不会比固定超时更早发现故障。";
         "5 convinced": "All nodes declare D failed", "所有节点都判定 D 失效" =>
-            "Only the primary detector, which here is the fixed timeout, can declare a node \
-             failed. Each node therefore declares D failed independently. The Report messages \
+            "Only the primary detector can declare a node failed. Here the primary detector is the \
+             fixed timeout, so each node declares D failed independently. The Report messages \
              affect only the global monitor.",
             "节点是否失效由主检测器判定。这里的主检测器是固定超时，所以各节点独立判定 D 失效。\
              Report 消息只供全局监控使用。";
@@ -52,7 +52,8 @@ quorate_proto::examples! {
         "A GOSSIPS": "Each node sends one message per round", "每个节点每轮发送一条消息" =>
             "Node A keeps a table of the highest heartbeat counter it has seen for each member. In \
              each round, it sends the table to just one random peer, regardless of cluster size.",
-            "A 的心跳表记录每个成员的最大心跳计数。无论集群多大，A 每轮只把它发给一个随机对端。";
+            "A 的心跳表记录了它见过的各成员的最大心跳计数。无论集群多大，A \
+             每轮都只把这张表发给一个随机对端。";
         "A TAKES_IN": "Heartbeats travel indirectly", "心跳可以间接传递" =>
             "Node A discovers two nodes from one Gossip message: the sender, and a node that had \
              contacted the sender earlier.",
@@ -81,8 +82,8 @@ quorate_proto::examples! {
          0.5 秒。" {
         "A FIXED_EXPIRES": "A false positive", "一次误判" =>
             "The fixed timeout expires, and A declares B failed. This is a false positive: B is \
-             running, but its heartbeats are slow.",
-            "固定超时到期，A 判定 B 失效。这是一次误判：B 仍在运行，只是心跳来得慢。";
+             running, but its heartbeats are delayed.",
+            "固定超时到期，A 判定 B 失效。这是一次误判：B 仍在运行，只是心跳延迟较大。";
         "A TRUSTS_AGAIN": "Node A corrects its mistake", "A 纠正误判" =>
             "A higher heartbeat counter arrives, so A marks B as alive again.",
             "A 收到了更大的心跳计数，重新把 B 标记为存活。";
@@ -100,12 +101,12 @@ quorate_proto::examples! {
         "crash B": "B crashes", "B 真的宕机了" =>
             "A longer timeout causes fewer false positives, but it also delays the detection of a \
              real crash.",
-            "超时越长，误判越少，但发现真正的宕机也越晚。"
+            "超时时间越长，误判越少，但节点真正宕机时，发现得也越晚。"
             lets "Crash B.", "让 B 宕机。";
         "A PHI_EXCEEDS": "φ accrual detects the crash", "φ 累积检测器发现宕机" =>
             "Detection takes more than a second. On a link like this, no detector can be both fast \
              and accurate.",
-            "检测用了一秒多。在这样的链路上，没有检测器能既快又准。";
+            "这次检测耗时超过一秒。在这样的链路上，任何检测器都无法兼顾速度和准确性。";
     } takeaway "An adaptive timeout reduces false positives at the cost of slower detection.",
         "自适应超时减少了误判，代价是检测变慢。";
     "not-hasty" = "Confirming failures with a quorum", "用 Quorum 确认故障":
@@ -120,21 +121,21 @@ quorate_proto::examples! {
              to confirm the timeout.",
             "某个成员运行正常，但有节点未能按时收到它的心跳。该节点没有直接判定对方失效，而是广播 \
              Report 向其他节点求证。";
-        "HAS_HEARD": "A peer denies the report", "有节点否认报告" =>
-            "This node has a newer heartbeat from the reported member, so it replies with Deny. \
-             One denial is enough to stop the member from being declared failed.",
-            "这个节点保存着该成员较新的心跳，于是回复 Deny。只要有一个节点否认，\
+        "HAS_HEARD": "A peer disputes the report", "有节点否认报告" =>
+            "This node has seen a newer heartbeat from the suspected member, so it replies with \
+             Deny. A single denial prevents the member from being declared failed.",
+            "这个节点收到过被怀疑成员的较新心跳，于是回复 Deny。只要有一个节点否认，\
              该成员就不会被判定为失效。";
         "crash D": "D crashes", "D 宕机" =>
-            "Once D's last heartbeat has reached every node, no node will have a newer one, so no \
-             node can deny a report.",
+            "Once D's last heartbeat has spread to the whole cluster, no node will have a newer \
+             heartbeat from D. A report that D has timed out can then no longer be denied.",
             "等 D 的最后一次心跳传遍集群后，任何节点都不会再收到 D 的新心跳，也就无法否认报告。"
             lets "Crash D.", "让 D 宕机。";
         "ENOUGH_REPORT": "A quorum confirms the failure", "Quorum 确认故障" =>
             "The quorum is Q = 3, so the reporting node and two other nodes must all time out \
              waiting for D. All three have now timed out, and no node has denied the report.",
-            "必须有 Q = 3 个节点都认为 D 已超时，即报告方再加两个节点。现在条件已满足，\
-             也没有节点否认。"
+            "Quorum 大小为 Q = 3，即除报告方外，还要有两个节点也认为 D 已超时。\
+             现在这个条件已经满足，而且没有节点否认。"
             asks "Q is 3. How many other nodes must confirm the report?",
                 "Q 为 3。还需要几个节点确认报告？": 2 of
                 "One", "一个" | "Two", "两个" | "All", "全部";
@@ -146,15 +147,15 @@ quorate_proto::examples! {
         "如果只有少数节点观察到超时，Quorum 确认可以避免误判。";
     "remembered" = "The cleanup timeout", "清理超时":
         "A failed member that is removed too early keeps reappearing. To prevent this, nodes keep \
-         the member's entry until a cleanup timeout, T_cleanup, expires.",
-        "过早移除失效成员，它就会反复复活。把它的条目保留到清理超时 T_cleanup 到期，\
+         the member's entry until the cleanup timeout, T_cleanup, expires.",
+        "失效成员如果被过早移除，就会反复复活。把它的条目保留到清理超时 T_cleanup 到期，\
          就能避免这个问题。" {
         "crash D": "D crashes", "D 宕机" =>
             "Bug g15 is enabled, so nodes remove a member as soon as they declare it failed.",
             "这里注入了缺陷 g15：节点一旦判定成员失效，就立即移除它。";
         "C FORGETS": "C removes D", "C 移除 D" =>
-            "C is the first to time out and deletes its entry for D. The other nodes are still \
-             gossiping D's last heartbeat.",
+            "C times out first and deletes its entry for D. The other nodes are still gossiping \
+             D's last heartbeat.",
             "C 最先超时，删除了 D 的条目。其他节点仍在传播 D 的最后一次心跳。";
         "C TAKES_IN": "D is resurrected", "D 复活了" =>
             "C no longer has an entry for D, so when it receives the old heartbeat, it mistakes D \
@@ -222,17 +223,18 @@ quorate_proto::examples! {
     "akka" = "Akka's default settings", "Akka 的默认配置" at 1/1:
         "Akka Cluster tolerates about 4.5 seconds without a heartbeat. Its defaults are \
          heartbeat-interval = 1 s, threshold = 8 and acceptable-heartbeat-pause = 3 s.",
-        "心跳中断约 4.5 秒，Akka Cluster 就判定故障。默认配置为 heartbeat-interval 1 秒、\
-         threshold 8、acceptable-heartbeat-pause 3 秒。" {
+        "心跳中断约 4.5 秒后，Akka Cluster 就会判定节点故障。默认配置为 heartbeat-interval = 1 s、\
+         threshold = 8、acceptable-heartbeat-pause = 3 s。" {
         "crash C": "C crashes", "C 宕机" =>
-            "C sent its last heartbeat to all other nodes within the past second. The cells show \
-             the suspicion level φ as a percentage of the threshold.",
-            "C 在过去一秒内向其他所有节点发出了最后一次心跳。每个小格显示怀疑程度 φ \
+            "C sent its last heartbeat to all other nodes within the past second. Each small cell \
+             represents a peer and shows its suspicion level φ as a percentage of the threshold.",
+            "C 在过去一秒内向其他所有节点发出了最后一次心跳。每个小格对应一个对端，显示其怀疑程度 φ \
              占阈值的百分比。";
         "PHI_EXCEEDS":
             "φ reaches the threshold after 4.5 s of silence", "心跳中断 4.5 秒后 φ 达到阈值" =>
-            "The 4.5 seconds consist of the mean heartbeat interval (1 s), the acceptable pause (3 \
-             s) and about 0.5 s for φ to reach the threshold. Akka now marks C as unreachable.",
+            "The 4.5 seconds are the sum of the mean heartbeat interval (1 s), the acceptable \
+             pause (3 s) and about 0.5 s for φ to reach the threshold. Akka now marks C as \
+             unreachable.",
             "这 4.5 秒包括平均心跳间隔 1 秒、可接受的停顿 3 秒，以及 φ 上升到阈值所需的约 0.5 秒。\
              此时 Akka 把 C 标记为 unreachable（不可达）。";
         "5 convinced":
@@ -254,10 +256,11 @@ quorate_proto::examples! {
         "Cassandra 的阈值与 Akka 相同，检测耗时却是 Akka 的四倍。它每秒进行一轮 Gossip，\
          phi_convict_threshold 默认为 8。" {
         "crash C": "C crashes", "C 宕机" =>
-            "Each node measures the time since C's last heartbeat reached it by gossip. The cells \
-             show the suspicion level φ as a percentage of the threshold.",
-            "各节点通过 Gossip 收到 C 的最后一次心跳后开始计时。每个小格显示怀疑程度 φ \
-             占阈值的百分比。"
+            "Each node measures the time since C's last heartbeat reached it by gossip. Each small \
+             cell represents a peer and shows its suspicion level φ as a percentage of the \
+             threshold.",
+            "各节点通过 Gossip 收到 C 的最后一次心跳后开始计时。每个小格对应一个对端，显示其怀疑程度 \
+             φ 占阈值的百分比。"
             asks "Akka waits 4.5 seconds after the last heartbeat. How long does Cassandra wait?",
                 "Akka 在最后一次心跳后等待 4.5 秒。Cassandra 要等多久？": 3 of
                 "1.6 s", "1.6 秒" | "8 s", "8 秒" | "More than 18 s", "18 秒以上";
@@ -266,8 +269,8 @@ quorate_proto::examples! {
             "Cassandra assumes that heartbeat intervals follow an exponential distribution, in \
              which long gaps are more likely than in a normal distribution. As a result, φ reaches \
              8 only when the gap is 18.4 times the mean interval.",
-            "Cassandra 假设心跳间隔服从指数分布，出现长间隔的概率比正态分布高。\
-             心跳中断的时间达到平均间隔的 18.4 倍时，φ 才达到 8。";
+            "Cassandra 假设心跳间隔服从指数分布。与正态分布相比，这种分布出现长间隔的概率更高。\
+             因此，心跳中断的时间达到平均间隔的 18.4 倍时，φ 才达到 8。";
         "5 convinced":
             "The nodes detect the failure up to three seconds apart",
             "各节点发现故障的时间最多相差三秒" =>
@@ -277,5 +280,5 @@ quorate_proto::examples! {
     } takeaway
         "The effective timeout for a given φ threshold depends on the assumed distribution of \
          heartbeat intervals.",
-        "同一个 φ 阈值对应多长的超时，取决于假设心跳间隔服从什么分布。";
+        "同一个 φ 阈值对应多长的超时时间，取决于检测器对心跳间隔的分布作何假设。";
 }

@@ -6,8 +6,8 @@ quorate_proto::examples! {
          provided that every message arrives.",
         "一个节点把更新发给其他所有节点。只要消息都能送达，这就是最快的复制方式。" {
         "A waiting and at 20": "Node A sends 19 messages", "A 发出 19 条消息" =>
-            "In direct mail, the node that accepts an update, here node A, sends a Mail message to \
-             every other node. The sender needs the full membership list and sends all the \
+            "In direct mail, the node that accepts an update (here, node A) sends a Mail message \
+             to every other node. The sender needs the full membership list and sends all the \
              messages itself.",
             "所谓直接邮寄，就是接受更新的节点给其他每个节点各发一条 Mail。这里接受更新的是 A。\
              它必须知道全部成员，所有消息也都由它发送。";
@@ -33,8 +33,8 @@ quorate_proto::examples! {
         "A OVERFLOWS": "The queue for E overflows", "发往 E 的队列溢出" =>
             "Node A queues at most two messages per recipient. To make room for the third message, \
              it drops the oldest one, which carries x = 1, and records the loss.",
-            "A 为每个接收方最多缓存两条消息。为了放入第三条，A 丢弃最早的一条（x = 1），\
-             并留下丢弃记录。";
+            "A 为每个接收方最多缓存两条消息。为了给第三条消息腾出空间，A 丢弃最早的一条（x = 1），\
+             并记录这次丢弃。";
         "start E": "E restarts", "E 重启" =>
             "Two messages for E are still in A's queue.",
             "A 的队列中还有两条发给 E 的消息。";
@@ -44,15 +44,16 @@ quorate_proto::examples! {
             "E 收到了 y = 2 和 z = 3。消息不带序号，E 无从发现自己漏了一次更新。"
             asks "E will receive y and z. Will it notice that x is missing?",
                 "E 将收到 y 和 z。它会发现缺了 x 吗？": 3 of
-                "Yes, from a gap in the sequence numbers", "会，序号有缺口" |
+                "Yes, from a gap in the sequence numbers", "会，因为序号不连续" |
                 "Yes, when it contacts B",
                 "会，与 B 通信时发现"
                 | "No", "不会";
     } takeaway "Retransmission cannot recover an update that was dropped from a full queue.",
         "因队列溢出而丢弃的更新，靠重传也找不回来。";
     "unlisted" = "Incomplete membership lists", "成员列表不完整":
-        "A sender cannot update a node that it does not know about. In this run, each node's \
-         membership list omits a different node, so every update misses one replica.",
+        "A sender cannot send updates to a node that it does not know about. In this run, each \
+         node's membership list omits a different node, so every update fails to reach one \
+         replica.",
         "不在发送方成员列表里的节点收不到更新。这里每个节点的成员列表各缺一个不同的节点，\
          所以每次更新都会漏掉一个副本。" {
         "A waiting and at 20": "Node A sends three messages instead of four", "A 只发出三条消息" =>
@@ -86,9 +87,8 @@ quorate_proto::examples! {
              flight.",
             "C 保存了 x = 2。携带 x = 1 的 Mail 被延迟，仍在传输中。";
         "C KEEPS_LATER": "C ignores the older update", "C 忽略旧的更新" =>
-            "The update x = 1 has the lower timestamp, so C acknowledges it but keeps x = 2. This \
-             rule, under which the update with the highest timestamp is kept, is called last write \
-             wins (LWW).",
+            "The update x = 1 has the lower timestamp, so C acknowledges it but keeps x = 2. The \
+             rule that the highest timestamp takes precedence is called last write wins (LWW).",
             "x = 1 的时间戳更小，所以 C 只回复 Ack，仍保留 x = 2。\
              这种以时间戳最大者为准的规则称为“最后写入胜出”（LWW）。"
             asks

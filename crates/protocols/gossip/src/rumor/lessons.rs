@@ -14,8 +14,9 @@ quorate_proto::examples! {
             "A 接受客户端的更新，并把它作为谣言传播。正在传播谣言的节点处于“感染”状态，\
              尚未收到的节点处于“易感”状态。";
         "LEARNS": "The rumor infects a second node", "第二个节点被感染" =>
-            "In each cycle, every infective node sends a Rumor to one random peer. Here the peer's \
-             Feedback reply indicates that the update was new to it.",
+            "In each cycle, every infective node sends a Rumor message to one random peer. Here \
+             the peer replies with a Feedback message to report that it did not have the update \
+             yet.",
             "每一轮，每个感染节点都向一个随机对端发送 Rumor。这个对端回复 Feedback，\
              表示自己是第一次收到这条更新。";
         "WAS_KNOWN": "An unnecessary contact", "一次无效接触" =>
@@ -47,8 +48,9 @@ quorate_proto::examples! {
              it.",
             "节点只要遇到一个已收到该更新的对端，就停止传播。";
         "A LOSES_INTEREST": "Node A stops spreading the rumor", "A 停止传播" =>
-            "Node A contacted a peer that already had the update. It is now in the removed state: \
-             it keeps the update but never sends it again.",
+            "Node A contacted a peer that already had the update. Node A is now in the removed \
+             state, which corresponds to immunity in an epidemic: the node keeps the update but \
+             never sends it again.",
             "A 联系的节点已经有这条更新。A 转为“免疫”状态：保留更新，但不再发送。";
         "at 2000": "The rumor dies out", "谣言消亡" =>
             "No node is spreading the rumor, and some nodes never received it. The fraction of \
@@ -58,20 +60,20 @@ quorate_proto::examples! {
                 "其他节点也会陆续停止传播。到那时，所有节点都收到更新了吗？": 2 of
                 "Yes", "是" | "No", "否";
     } takeaway "A smaller k reduces traffic but leaves a larger residue.",
-        "k 越小，流量越少，残留率却越高。";
+        "k 越小，网络流量越少，但残留率越高。";
     "pull" = "Pull gossip", "拉模式" at 1/5:
-        "Pull starts slowly but finishes fast. Every node asks one peer for new updates in each \
-         cycle, so the rumor misses few nodes.",
+        "Pull gossip starts slowly but finishes fast. Every node asks one peer for new updates in \
+         each cycle, so the rumor misses few nodes.",
         "拉模式起步慢、收尾快。每个节点每轮都向一个对端拉取更新，所以被谣言漏掉的节点很少。" {
         "Q PULLS": "Every node polls a peer", "每个节点主动拉取" =>
-            "In pull mode, every node sends a Pull to a random peer in each cycle, even when there \
-             are no new updates.",
+            "In pull mode, every node sends a Pull request to a random peer in each cycle, even \
+             when there are no new updates.",
             "在拉模式下，无论有没有新的更新，每个节点每轮都向一个随机对端发送 Pull。";
-        "LEARNS": "A Pull reaches an infective node", "拉取请求发到了感染节点" =>
-            "The peer replies with a Rumor. Few nodes have the update at first, so most requests \
-             return nothing.",
+        "LEARNS": "A Pull reaches a node with the update", "Pull 到达已有更新的节点" =>
+            "The peer replies with a Rumor message that carries the update. Few nodes have the \
+             update at first, so most requests return nothing.",
             "对端回复了 Rumor。起初只有少数节点收到了这条更新，所以大部分请求都拉取不到更新。";
-        "12 have SET x 5": "The last nodes catch up quickly", "剩余节点很快跟上" =>
+        "12 have SET x 5": "The last nodes catch up quickly", "剩余节点很快收到更新" =>
             "Most nodes now have the update, so a node that is still missing it is likely to poll \
              a peer that has it. In this phase, pull is faster than push.",
             "多数节点已收到更新，所以其余节点很容易从随机对端拉取到它。在这个阶段，\
@@ -86,9 +88,10 @@ quorate_proto::examples! {
          finishes as fast as pull.",
         "每次通信都双向传播更新。推拉结合在起步阶段和推模式一样快，在收尾阶段和拉模式一样快。" {
         "LEARNS": "Nodes push and pull", "节点同时推和拉" =>
-            "In push-pull mode, a node sends its peer a Rumor for each update that it is \
-             spreading. It also sends a Pull to request the peer's rumors.",
-            "推拉结合时，节点用 Rumor 发送自己正在传播的更新，同时用 Pull 拉取对端的谣言。";
+            "In push-pull mode, a node sends its peer a Rumor message for each update that the \
+             node is spreading. It also sends a Pull request for the peer's rumors.",
+            "在推拉结合模式下，节点用 Rumor 消息推送自己正在传播的更新，同时用 Pull \
+             请求拉取对端的谣言。";
         "8 have SET x 5": "Half of the nodes have the update", "一半节点已收到更新" =>
             "Push is effective while most nodes are still missing the update. From now on, the \
              remaining nodes get the update faster by pulling.",
@@ -112,20 +115,20 @@ quorate_proto::examples! {
              infected nodes nearly doubles in each cycle.",
             "几乎每次推送都发给了尚未收到更新的节点，所以被感染的节点数每轮接近翻倍。";
         "32 have SET x 5": "Half of the nodes have the update", "一半节点已收到更新" =>
-            "The curve is steepest around here. From now on, most pushes reach nodes that \
+            "The curve is steepest at about this point. From now on, most pushes reach nodes that \
              already have the update.",
             "曲线在这附近最陡。此后，大部分推送都会发给已收到更新的节点。"
             asks "Will the number of infected nodes keep doubling until every node has the update?",
                 "收到更新的节点数会一直翻倍，直到覆盖所有节点吗？": 2 of
                 "Yes", "会"
-                | "No, it slows down", "不会，会变慢"
-                | "No, it speeds up", "不会，会更快";
+                | "No, the growth slows down", "不会，增长会放缓"
+                | "No, the growth speeds up", "不会，增长会加快";
         "LOSES_INTEREST": "Nodes begin to stop spreading the rumor", "节点开始停止传播" =>
             "A node stops once it has contacted too many peers that already had the update. By \
              now, most nodes have the update. Reaching this point takes about log n cycles in a \
              cluster of n nodes.",
-            "有节点的无效接触次数达到上限，于是停止传播。此时多数节点已收到更新。节点数为 n 时，\
-             达到这一阶段大约需要 log n 轮。";
+            "节点联系到已有更新的对端达到一定次数后，就会停止传播。此时多数节点已收到更新。\
+             节点数为 n 时，达到这一阶段大约需要 log n 轮。";
     } takeaway
         "A rumor spreads exponentially until about half of the nodes have it, and then slows down.",
         "谣言先按指数速度扩散，覆盖约一半节点后逐渐放缓。";
@@ -155,7 +158,7 @@ quorate_proto::examples! {
             asks
                 "Peers are chosen at random. How much does the fraction of missed nodes vary \
                  between runs?",
-                "对端是随机选择的。漏掉的节点比例在各次运行之间相差多少？": 1 of
+                "对端是随机选择的。多次运行时，被漏掉的节点所占的比例会相差多少？": 1 of
                 "1 or 2 percentage points", "一两个百分点" | "About 10 percentage points",
                 "约十个百分点"
                 | "30 percentage points or more", "三十个百分点以上";
@@ -170,24 +173,24 @@ quorate_proto::examples! {
             "Node A is in the right half. Messages to the left half are dropped.",
             "A 位于右半边，发往左半边的消息都会丢失。";
         "2000 heard": "The rumor spreads in one half", "谣言只在一半节点中传播" =>
-            "When a Rumor is lost, its sender receives no Feedback and keeps pushing. The rumor \
-             still spreads in the right half, but more slowly.",
+            "When a Rumor message is lost, its sender receives no Feedback reply and keeps \
+             pushing. The rumor still spreads in the right half, but more slowly.",
             "Rumor 丢失后，发送方收不到 Feedback，就会继续推送。谣言仍在右半边传播，\
              只是速度变慢了。";
         "at 5100": "The rumor dies out", "谣言消亡" =>
-            "The right half has stopped spreading the rumor. No node in the left half has received \
-             the update.",
+            "All nodes in the right half have stopped spreading the rumor. No node in the left \
+             half has received the update.",
             "右半边的节点都已停止传播，左半边没有任何节点收到更新。";
         "heal": "The partition heals", "分区恢复" =>
             "All nodes can communicate again.",
             "所有节点又能互相通信了。"
             lets "Heal the partition.", "恢复网络。";
-        "at 6100": "The left half stays stale", "左半边仍是旧数据" =>
+        "at 6100": "The left half stays stale", "左半边的数据仍未更新" =>
             "Every node with the update has stopped pushing, and no node pulls. This is why rumors \
              need anti-entropy as a backup. Anti-entropy compares the stored data, so it finds a \
              missing update no matter how old the update is.",
-            "收到更新的节点都已停止推送，也没有节点主动拉取。所以谣言传播需要反熵兜底：\
-             反熵直接比对数据，无论缺失的更新是多久以前写入的，都能发现。"
+            "收到更新的节点都已停止推送，也没有节点主动拉取，所以谣言传播需要反熵兜底。\
+             反熵直接比对数据，即使缺失的是很久以前的更新，也能发现。"
             asks "What could still deliver the update to the left half?",
                 "还有什么办法能把更新传到左半边？": 3 of
                 "Waiting long enough", "继续等待" | "Shorter cycles", "缩短周期"
@@ -195,5 +198,5 @@ quorate_proto::examples! {
     } takeaway
         "A rumor that dies out during a partition does not spread again after the partition heals, \
          so rumor mongering needs anti-entropy as a backup.",
-        "分区期间消亡的谣言不会恢复传播，所以需要反熵兜底。";
+        "在网络分区期间消亡的谣言，分区恢复后也不会重新传播，所以需要反熵兜底。";
 }

@@ -11,19 +11,19 @@ quorate_proto::examples! {
              keys, which no other participant can write.",
             "SET x 5 是 A 的第一次写入，版本号为 1。每个参与者都有自己的一组键，\
              其他参与者不能写入这些键。";
-        "A FINDS": "Node A compares a digest", "A 比较摘要" =>
-            "A digest lists the highest version that a node knows for each participant. The peer's \
-             digest shows version 0 for A, so A replies with a delta, which contains all of A's \
-             entries with a higher version.",
-            "摘要（digest）记录节点已同步到的各参与者的最高版本号。在对端的摘要中，A 的版本号是 0，\
-             于是 A 回复增量（delta），即该版本之后的所有条目。"
+        "A FINDS": "Node A checks a peer's digest", "A 检查对端的摘要" =>
+            "A digest lists the highest version that a node has seen from each participant. The \
+             peer's digest shows version 0 for A. Node A therefore replies with a delta, which \
+             contains all of its entries that are newer than that version.",
+            "摘要（digest）为每个参与者记录一个版本号，表示节点已同步到该参与者的哪个版本。\
+             在对端的摘要中，A 的版本号是 0，于是 A 回复增量（delta），即该版本之后的所有条目。"
             asks
                 "Suppose A had written 1,000 keys. What must a peer send to A to request only the \
                  missing keys?",
                 "假如 A 写入了一千个键，对端需要向 A 发送什么，才能补齐缺少的键？": 3 of
-                "A list of its keys", "已有键的列表" | "A version for each key", "每个键的版本"
+                "A list of its keys", "已有键的列表" | "A version for each key", "每个键的版本号"
                 | "One version number", "一个版本号";
-        "3 have SET x 5": "Every node has version 1", "所有节点都有了版本 1" =>
+        "3 have SET x 5": "Every node has version 1", "所有节点都同步到了版本 1" =>
             "Every digest now shows version 1 for A. When replicas are in sync, an exchange \
              transfers only the digests.",
             "现在所有摘要中 A 的版本都是 1。副本一致时，一次交换只需传输摘要。";
@@ -43,14 +43,14 @@ quorate_proto::examples! {
     "small-messages" = "Limited message size", "消息大小受限":
         "D has missed three writes from each of A, B and C. It needs nine entries to catch up, but \
          only three fit in a message.",
-        "D 错过了 A、B、C 各三次写入，共缺九个条目，而一条消息只能装三个。" {
+        "A、B、C 各写入了三次，D 全都没有收到，共缺九个条目，而一条消息只能容纳三个条目。" {
         "cut D-ABC": "D is isolated", "D 被隔离" =>
             "A, B and C will each write three times and gossip the entries among themselves.",
             "A、B、C 将各写入三次，并互相同步。";
         "heal": "The partition heals", "分区恢复" =>
             "D's digest shows version 0 for A, B and C, so D needs all nine entries.",
             "在 D 的摘要中，A、B、C 的版本号都是 0，所以 D 需要补齐全部九个条目。";
-        "D LEARNS": "D receives one entry per participant", "D 从每个参与者各收到一个条目" =>
+        "D LEARNS": "D receives one entry per participant", "D 收到每个参与者的一个条目" =>
             "In breadth-first order (scuttle-breadth), the sender takes one entry from each \
              participant in turn. D therefore gets the first write from each of A, B and C. Each \
              participant's entries must be sent oldest first.",
@@ -62,17 +62,17 @@ quorate_proto::examples! {
                 "The newest entry of each participant", "每个参与者最新的一条" |
                 "The oldest entry of each participant", "每个参与者最旧的一条" |
                 "All entries of one participant", "某个参与者的全部条目";
-        "D current": "D catches up", "D 追上了进度" =>
+        "D current": "D catches up", "D 完成同步" =>
             "Each delta continued where the previous delta ended, until D had all nine entries.",
             "每份增量都从上一份结束的位置开始，直到 D 补齐九个条目。";
-        "set order depth": "The order changes to depth first", "改用深度优先" =>
+        "set order depth": "Switching to depth-first order", "改用深度优先" =>
             "D is isolated again, and the other nodes each write three more times.",
             "D 再次被隔离，其他节点又各写入三次。";
         "heal": "D is missing nine entries again", "D 又缺少九个条目" =>
             "In depth-first order (scuttle-depth), the sender starts with the participant for \
              which D is missing the most entries. It sends all of those entries before moving to \
              the next participant.",
-            "采用深度优先（scuttle-depth）时，发送方先看 D 缺少哪个参与者的条目最多，\
+            "采用深度优先（scuttle-depth）时，发送方先选出 D 落后最多的那个参与者，\
              发完该参与者的全部条目后，再处理下一个参与者。";
         "D LEARNS": "D receives all entries of one participant", "D 先补齐一个参与者的条目" =>
             "D now has all the entries of one participant, but none of the new entries of the \
@@ -83,7 +83,7 @@ quorate_proto::examples! {
              participant's entries are useful only as a complete set.",
             "广度优先对所有参与者一视同仁。如果一个参与者的条目只有凑齐才有用，深度优先更合适。";
     } takeaway
-        "A delta can list participants in any order, but it must send each participant's entries \
+        "A delta can list participants in any order, but each participant's entries must be sent \
          oldest first.",
         "参与者之间的顺序可以任选，但同一参与者的条目必须从旧到新发送。";
     "newest-first" = "Why deltas are sent oldest first", "增量为什么要从旧到新发送" with logs:
@@ -93,7 +93,7 @@ quorate_proto::examples! {
          在重启之前一直缺三个值。" {
         "cut A-B": "Bug g9 is enabled", "注入缺陷 g9" =>
             "With this bug, a node sends its newest entries first when the entries do not all fit \
-             in one message. Node A will write five keys while it is partitioned from B.",
+             in one message. Node A will write five keys while it is disconnected from B.",
             "注入该缺陷后，如果一条消息装不下全部条目，节点会先发送最新的条目。A 将在与 B \
              断开期间写入五个键。";
         "A LEAVES_OUT":
@@ -106,7 +106,7 @@ quorate_proto::examples! {
             "B 的摘要显示版本 5，这本应表示更早的条目都已收到，但 B 实际上还缺三个值。"
             asks "Will later exchanges send B the other three values?",
                 "之后的交换会把其余三个值发给 B 吗？": 2 of
-                "Yes, the next exchange will", "会，下次交换就会得到" |
+                "Yes, the next exchange will", "会，下次交换时就会发送" |
                 "No, never", "不会，永远不会";
         "bug g9 off": "Fixing the bug does not repair B", "修复缺陷也补不回数据" =>
             "B's digest matches A's, so no exchange detects the missing entries. This is why a \
@@ -115,8 +115,8 @@ quorate_proto::examples! {
              增量一旦略过某个条目，就不能再携带同一参与者版本更高的条目。"
             lets "Disable bug g9.", "关闭缺陷 g9。";
         "B RETURNS": "B restarts with an empty state", "B 重启并清空状态" =>
-            "B lost all of its data in the crash. Its digest now shows version 0 for A, so the \
-             digest matches B's actual state again.",
+            "B lost all of its data in the crash. Its digest now shows version 0 for A, which once \
+             again reflects the data that B actually has.",
             "B 宕机后丢失了全部数据，摘要中 A 的版本号回到 0，摘要与实际数据重新一致。";
         "B has SET c 3 and B current": "All five values arrive", "五个值全部到达" =>
             "Node A sends two entries at a time, oldest first, and skips none.",
@@ -124,11 +124,11 @@ quorate_proto::examples! {
     } takeaway
         "A version number in a digest implies that the node has all earlier entries, so a delta \
          must never skip an entry.",
-        "摘要中的版本意味着更早的条目都已收到，所以增量不能跳过条目。";
+        "摘要中的版本号表示该版本及之前的条目都已收到，所以增量不能跳过任何条目。";
     "new-generation" = "Restarts and generations", "重启与 generation":
         "After a restart, a node's version numbers start from 0 again. The node also increments a \
          generation number, so that its peers do not mistake its new writes for stale ones.",
-        "节点重启后，版本号从 0 重新开始。节点同时会递增 generation（启动代数），\
+        "节点重启后，版本号从 0 重新开始。同时，节点会递增 generation（可理解为启动次数），\
          这样其他节点就不会把重启后的写入当成过期数据。" {
         "4 have SET x 3": "Every node has version 3 from B", "所有节点都同步到 B 的版本 3" =>
             "B has written x three times, and only the last value is kept.",
@@ -153,8 +153,8 @@ quorate_proto::examples! {
                 "其他节点存有 B 的版本 3，而 B 现在是版本 0。以哪个为准？": 2 of
                 "Version 3", "版本 3" | "Version 0", "版本 0";
         "B WRITES": "B reuses version 1", "B 再次使用版本 1" =>
-            "Without the new generation, peers would have ignored this write because they already \
-             had version 3.",
+            "If B had not incremented its generation, its peers would have ignored this write \
+             because they already had version 3.",
             "假如 B 没有递增 generation，其他节点就会因为已有版本 3 而忽略这次写入。";
         "4 have SET x 7": "Every node accepts the write", "所有节点都接受了这次写入" =>
             "Enable bug g10 to see what happens when B restarts without a new generation.",
@@ -174,7 +174,7 @@ quorate_proto::examples! {
              Any node can serve as a seed.",
             "种子节点是指地址事先写在配置中的节点，这里是 A 和 B。任何节点都可以充当种子节点。"
             lets "Start E.", "启动 E。";
-        "E MEETS": "One reply is enough", "一次回复就够了" =>
+        "E MEETS": "One reply reveals the whole cluster", "一条回复即可发现整个集群" =>
             "The seed replies with a SynAck message. The digest in this message lists every \
              participant, and the delta contains their entries.",
             "种子节点回复 SynAck：其中的摘要列出了所有参与者，增量则包含这些参与者的条目。"
@@ -188,7 +188,7 @@ quorate_proto::examples! {
         "C LEAVES": "C leaves", "C 退出" =>
             "An admin command tells C to leave. C sends a Leave message so that its peers do not \
              mistake its departure for a crash.",
-            "C 收到运维命令后发送 Leave，其他节点就不会把它的退出误判为宕机。";
+            "C 收到要求它退出的运维命令后发送 Leave，这样其他节点就不会把它的退出误判为宕机。";
         "HEARS_OF_LEAVE": "A peer records that C has left", "对端把 C 标记为已退出" =>
             "A node that misses the Leave message learns of the departure from a later digest.",
             "没收到 Leave 的节点，会从之后的摘要中得知 C 已退出。";
@@ -199,7 +199,7 @@ quorate_proto::examples! {
     } takeaway
         "Membership information spreads by gossip like any other data. Seeds are needed only as a \
          new node's first point of contact.",
-        "成员信息与普通数据一样靠 Gossip 传播，种子节点只提供最初的入口。";
+        "成员信息与普通数据一样靠 Gossip 传播，种子节点只是新节点加入集群时的入口。";
     "tombstone" = "Tombstone garbage collection", "墓碑的回收" with logs:
         "A node misses a deletion entirely. D is isolated for so long that the other nodes have \
          already purged the tombstone for x.",
@@ -226,16 +226,16 @@ quorate_proto::examples! {
         "D STARTS_OVER": "D resyncs from scratch", "D 全量同步" =>
             "The purged tombstone had version 3, but D is only at version 2, so D may have missed \
              a deletion. D therefore discards its copy of A's data and receives A's full state.",
-            "已回收的墓碑是版本 3，而 D 只同步到版本 2，可能错过了删除。因此 D 丢弃旧副本，\
-             重新接收 A 的全量状态。";
+            "已回收的墓碑版本号为 3，而 D 只同步到版本 2，可能错过了某次删除。因此 D \
+             丢弃本地保存的 A 的数据，重新接收 A 的全量状态。";
     } takeaway "Tombstones can be purged safely if replicas that missed them resync from scratch.",
         "只要错过墓碑的副本会重新进行全量同步，墓碑就可以安全回收。";
     "too-fast" = "Flow control", "流量控制":
         "A client writes faster than gossip can replicate the writes. Only one entry fits in a \
          message. Flow control delays some of A's eight writes so that the other replicas do not \
          fall far behind.",
-        "客户端写入的速度超过了 Gossip 的复制能力。每条消息只能装一个条目，流量控制会推迟 A \
-         的八次写入中的一部分，避免其他副本落后太多。" {
+        "客户端写入的速度超过了 Gossip 的复制能力，每条消息只能容纳一个条目。A 共有八次写入，\
+         流量控制会推迟其中一部分，避免其他副本落后太多。" {
         "A DELAYS": "Node A reaches its rate limit", "A 达到速率上限" =>
             "Flow control limits how many writes a participant applies per round. Node A queues \
              the writes that exceed the limit.",
@@ -245,8 +245,8 @@ quorate_proto::examples! {
              its own unused write quota to A.",
             "A 在 Syn 中带上期望的写入速率，对端把用不完的配额转让一部分给 A。";
         "A LEAVES_OUT": "A delta does not fit in one message", "增量超出消息容量" =>
-            "A delta that does not fit is a sign of congestion, so A halves its write rate. The \
-             rate grows again as long as later deltas fit.",
+            "A delta that does not fit in one message is a sign of congestion, so A halves its \
+             write rate. The rate then increases again as long as subsequent deltas fit.",
             "一条消息装不下增量，说明出现了拥塞，于是 A 把写入速率减半。\
              只要后续的增量不超出消息容量，速率就会逐步回升。"
             asks "How does A detect that it is writing too fast?",
@@ -261,5 +261,5 @@ quorate_proto::examples! {
     } takeaway
         "Flow control keeps replicas up to date by delaying writes until gossip has the capacity \
          to replicate them.",
-        "流量控制推迟来不及传播的写入，避免副本落后得越来越多。";
+        "写入超出 Gossip 的复制能力时，流量控制会推迟写入，避免副本落后得越来越多。";
 }
