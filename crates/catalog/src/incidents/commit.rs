@@ -5,7 +5,7 @@ use super::{Focus, Replay, group};
 group! {
     "Atomic commit", "原子提交";
 
-    "seata-3938" = "A rollback overtakes prepare", "回滚先于 Prepare 到达" {
+    "seata-3938" = "A rollback arrives before Prepare", "回滚先于 Prepare 到达" {
         report "Seata" "#3938", 2021, Observed,
             "https://github.com/apache/incubator-seata/issues/3938":
             "In XA mode, a global transaction could time out and roll back before a slow branch \

@@ -24,7 +24,7 @@ group! {
             "报告提出时，只有快照超出日志末尾，处理逻辑才会重置日志。未找到修复，也未能查到关闭该 \
              issue 时的讨论。";
         rule
-            "Keep the entries that follow a snapshot of a log prefix.",
+            "If a snapshot covers only a prefix of the log, keep the later entries.",
             "快照只覆盖日志前缀时，保留其后的条目。";
         differences
             "The run with the bug shows the failure that the developer suspected. It adds a \

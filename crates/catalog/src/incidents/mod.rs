@@ -85,7 +85,9 @@ impl Evidence {
             Self::Observed => None,
             Self::Reasoned => Some(phrase!("reported as possible", "报告只指出可能发生")),
             Self::Suspected => Some(phrase!("the cause is only suspected", "原因只是推测")),
-            Self::Question => Some(phrase!("a question, not a failure", "只是提问，并非实际故障")),
+            Self::Question => {
+                Some(phrase!("raised as a question; no failure reported", "只是提问，并非实际故障"))
+            }
         }
     }
 }

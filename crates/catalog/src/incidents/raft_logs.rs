@@ -87,7 +87,7 @@ group! {
             "一块故障磁盘就足以丢失已确认的写入。";
     }
 
-    "etcd-741" = "A deposed leader serves outdated values", "旧 Leader 返回过期数据" {
+    "etcd-741" = "A deposed leader serves stale reads", "旧 Leader 返回过期数据" {
         report "etcd" "#741", 2014, Observed,
             "https://github.com/etcd-io/etcd/issues/741":
             "A node that believed it was the leader served reads from its local state. Jepsen \
@@ -124,7 +124,7 @@ group! {
             "这次读取开始时，写入 8 已经完成，因此违反了线性一致性。";
     }
 
-    "etcd-7331" = "A new leader reads at an outdated commit index",
+    "etcd-7331" = "A new leader serves reads at a stale commit index",
         "新 Leader 按过期的提交索引读取" {
         report "etcd" "#7331", 2017, Reasoned,
             "https://github.com/etcd-io/etcd/issues/7331":

@@ -113,7 +113,9 @@ group! {
              been flushed. A code comment that was added later cites both issues.",
             "ZOOKEEPER-4785 的修复改为在事务日志落盘之后才更新 currentEpoch。\
              后来添加的一条代码注释同时引用了这两个 issue。";
-        rule "Persist the history before the new epoch.", "先持久化历史，再持久化新的 epoch。";
+        rule
+            "Persist the history before persisting the new epoch.",
+            "先持久化历史，再持久化新的 epoch。";
         differences
             "Disk writes take 50 ms in the replay, so that the crash falls between the two writes. \
              The replay also adds two clients that send reads.",
