@@ -41,13 +41,13 @@ pub(crate) struct GlobalOptions {
     ))]
     pub(crate) json: bool,
     #[arg(long, short, global = true, display_order = GLOBAL_DISPLAY_ORDER,
-        help = text("Print only violations and the verdict", "只输出被违反的性质和结论"))]
+        help = text("Print only violations and the verdict", "只输出被违反的性质及最终结论"))]
     pub(crate) quiet: bool,
     #[arg(long, short, global = true, display_order = GLOBAL_DISPLAY_ORDER,
         help = text("Print every event, property and violation", "输出所有事件、性质和反例"))]
     pub(crate) verbose: bool,
     #[arg(long, global = true, display_order = GLOBAL_DISPLAY_ORDER, value_name = "WHEN",
-        value_parser = one_of(COLORS), help = text("When to use color", "何时使用颜色"))]
+        value_parser = one_of(COLORS), help = text("When to use color", "何时启用彩色输出"))]
     color: Option<ColorChoice>,
     #[arg(long, global = true, display_order = GLOBAL_DISPLAY_ORDER, value_name = "URL",
         value_parser = parse_base_url, value_hint = ValueHint::Url, help = text(

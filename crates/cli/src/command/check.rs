@@ -63,12 +63,12 @@ pub(super) struct Options {
     #[arg(long, value_name = "KEY", allow_hyphen_values = true, help = text(
         "Explain and draw the violation for this key (default: the keys with the earliest \
          violations)",
-        "解释并绘制此键上的违例（默认为最早出现违例的几个键）",
+        "解释并绘制此键的反例（默认：最早违反线性一致性的几个键）",
     ))]
     explain: Option<String>,
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, help = text(
         "Write the operations around the violation as an SVG timeline",
-        "将违例前后的操作绘制为 SVG 时间线",
+        "将违反线性一致性的操作及其前后的操作绘制为 SVG 时间线",
     ))]
     svg: Option<String>,
 }

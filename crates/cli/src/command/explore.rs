@@ -30,7 +30,7 @@ use crate::{CliError, Status, input, interrupt, messages};
 pub(super) struct Options {
     #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath, help = text(
         "Scenario or model:NAME, such as model:two-phase",
-        "场景或 model:名称，例如 model:two-phase",
+        "场景或内置模型（格式为“model:名称”，如 model:two-phase）",
     ))]
     subject: String,
     #[command(flatten)]
@@ -66,7 +66,7 @@ pub(super) struct Options {
     symmetry: bool,
     #[arg(long, help = text(
         "Check liveness properties",
-        "检查活性性质",
+        "检查活性",
     ))]
     liveness: bool,
     #[arg(long, value_name = "PROPERTY", help = text(

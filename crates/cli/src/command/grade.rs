@@ -34,14 +34,14 @@ pub(super) struct Options {
     files: Vec<String>,
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, help = text(
         "Grade against this assignment definition; allows multiple input files and directories",
-        "按此作业定义文件为整份作业评分（可传入多个文件或目录）",
+        "按此作业定义文件评分（可传入多个文件或目录）",
     ))]
     assignment: Option<String>,
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, requires = "assignment",
         conflicts_with_all = ["exercise", "lab", "counterexample"], help = text(
             "Import submissions and manual scores for free-text answers from this exported \
              gradebook",
-            "从导出的成绩册中导入学生提交的作业和简答题的人工评分",
+            "从先前导出的成绩册中导入学生作业，以及简答题的人工评分",
         ))]
     scores: Option<String>,
     #[arg(long, value_name = "EXERCISE", conflicts_with = "assignment", help = text(
@@ -51,7 +51,7 @@ pub(super) struct Options {
     exercise: Vec<String>,
     #[arg(long, value_name = "STEP", conflicts_with_all = ["assignment", "exercise"], help = text(
         "Run the tests of this guided lab step (LAB/NUMBER) on each Rhai source FILE",
-        "用此编程实验步骤（实验/编号）的测试来检验每个 Rhai 源文件 FILE",
+        "对每个 Rhai 源文件 FILE 运行指定编程实验步骤（格式为“实验/编号”）的测试",
     ))]
     lab: Option<String>,
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, requires = "lab",

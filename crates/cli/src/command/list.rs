@@ -19,7 +19,7 @@ use crate::{CliError, Status};
 pub(super) struct Options {
     #[arg(value_name = "PROTOCOL|TOPIC", help = text(
         "A protocol ID, or a topic: examples, comparisons, incidents, exercises, models, actions",
-        "协议 ID 或主题（examples、comparisons、incidents、exercises、models、actions）",
+        "协议 ID 或类别（examples、comparisons、incidents、exercises、models、actions）",
     ))]
     subject: Option<String>,
 }

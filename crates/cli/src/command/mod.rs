@@ -77,8 +77,8 @@ enum Command {
     #[command(about = text("Model-check a scenario or a built-in model",
         "对场景或内置模型做模型检测"))]
     Explore(explore::Options),
-    #[command(about = text("Measure how hard each built-in bug is to find",
-        "评估每个内置缺陷被发现的难度"))]
+    #[command(about = text("Measure how hard each injectable bug is to find",
+        "评估各个可注入缺陷的检出难度"))]
     Zoo(zoo::Options),
     #[command(about = text("Check a history for linearizability",
         "检查操作历史是否满足线性一致性"))]
@@ -89,7 +89,7 @@ enum Command {
     Grade(grade::Options),
     #[command(about = text(
         "List the guided labs, or print a step's instructions or starter code",
-        "列出编程实验，或输出某个步骤的说明和初始代码",
+        "列出编程实验，或输出某个步骤的说明或初始代码",
     ))]
     Labs(labs::Options),
     #[command(about = text(

@@ -44,7 +44,7 @@ pub(super) struct Options {
     seeds: Seeds,
     #[arg(long, value_name = "S", value_parser = number(1..=u64::from(u32::MAX)),
         default_value_t = STATES_MAX, help = text(
-        "State limit when model checking for a shortest counterexample",
+        "Maximum number of states to explore when searching for a shortest counterexample",
         "模型检测搜索最短反例时的最大状态数",
     ))]
     max_states: u64,

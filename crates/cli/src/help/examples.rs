@@ -64,7 +64,7 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
         "link",
         "link homework.toml --base-url https://example.org/quorate/",
         "Print the student link for an assignment",
-        "输出发给学生的作业 URL",
+        "输出发给学生的作业链接",
     ),
     (
         "script",
@@ -81,8 +81,8 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
     (
         "sweep",
         "sweep {protocol} --vary --shard 1/4 --json > shard-1.json",
-        "Run a quarter of the seeds, with random cluster sizes and settings",
-        "只运行四分之一的种子，并随机选取集群规模和参数",
+        "Run the first of four shards, with random cluster sizes and settings",
+        "只运行四个分片中的第一个，并随机选取集群规模和参数",
     ),
     ("merge", "merge shard-*.json", "Combine the reports of a sharded sweep", "合并各分片的报告"),
     (
@@ -107,7 +107,7 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
         "zoo",
         "zoo {protocol} --seeds 0..100 --max-states 1000",
         "Run a short search for each of a protocol's bugs",
-        "快速搜索某个协议各个缺陷的反例",
+        "针对某个协议的每个缺陷快速搜索反例",
     ),
     (
         "check",
@@ -174,20 +174,20 @@ const EXAMPLES: &[(&str, &str, &str, &str)] = &[
         "grade",
         "grade class.xlsx --assignment homework.toml --lms canvas > grades.csv",
         "Grade an assignment and save the grades for Canvas",
-        "为整份作业评分，并保存为可导入 Canvas 的成绩表",
+        "为作业评分，并将成绩保存为可导入 Canvas 的格式",
     ),
     (
         "grade",
         "grade --lab {step} solution.rhai",
         "Test a solution against one step of a guided lab",
-        "用编程实验中某一步的测试用例检查代码",
+        "用某个编程实验步骤的测试用例检查代码",
     ),
-    ("labs", "labs {step}", "Read the instructions for a lab step", "阅读某个步骤的说明"),
+    ("labs", "labs {step}", "Read the instructions for a lab step", "查看某个实验步骤的说明"),
     (
         "labs",
         "labs {step} --starter > solution.rhai",
         "Save the starter code for a lab step",
-        "保存某个步骤的初始代码",
+        "保存某个实验步骤的初始代码",
     ),
     (
         "export",
