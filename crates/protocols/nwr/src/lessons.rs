@@ -59,14 +59,14 @@ quorate_proto::examples! {
     } takeaway
         "W + R > N does not guarantee linearizability: one read can see a write that is still in \
          progress, and the next read can miss it.",
-        "W + R > N 不保证线性一致性，因为未完成的写入可能先被读到，随后又读不到。";
+        "W + R > N 不保证线性一致性：前一次读取可能读到尚未完成的写入，后一次读取却读不到。";
     "write-back" = "Blocking read repair", "阻塞式读修复":
         "If a read writes its result back to the replicas before responding, later reads cannot \
          return an older value. The slow write and the two reads are the same as in the previous \
          lesson.",
         "读取时先把结果写回副本再响应，后续读取就不会返回更旧的值。\
          本例中的慢速写入和两次读取都与上一个教程相同。" {
-        "A STORES and at 60": "The same slow write", "写入同样尚未完成" =>
+        "A STORES and at 60": "The same slow write", "同样的慢速写入" =>
             "Only A stores the new value 2. Client Y is about to read x, with D as the \
              coordinator.",
             "只有 A 保存了新值 2。客户端 Y 即将读取 x，由 D 担任协调者。";
@@ -79,18 +79,19 @@ quorate_proto::examples! {
             asks "D will find the value 2 only on A. Why not return it immediately?",
                 "D 只会在 A 上读到 2。为什么不能立即返回？": 3 of
                 "X's write is not acknowledged yet", "X 的写入尚未得到确认" |
-                "Most replicas still store 1", "多数副本上是 1"
-                | "A later read might return 1", "之后可能又读到 1";
+                "Most replicas still store 1", "多数副本上的值仍是 1"
+                | "A later read might return 1", "后续读取可能返回 1";
         "D RETURNS": "D returns 2", "D 返回 2" =>
             "Both A and B now store the value 2. The write-back added a second round trip to the \
              read.",
             "现在 A 和 B 上的值都是 2。写回使这次读取增加了一次往返。";
         "C RETURNS": "The next read also returns 2", "下一次读取仍返回 2" =>
-            "B and C replied, and B returned the value 2, so this run is linearizable. With \
-             multiple writers, each write must also read the latest version number first. That \
-             rule and the write-back together form the ABD algorithm.",
-            "回复的是 B 和 C，而 B 上的值已是 2，所以这次运行满足线性一致性。如果有多个写入者，\
-             写入前还要先读取最新的版本号。这条规则加上写回，就是 ABD 算法。";
+            "This read quorum consists of B and C. B now stores the value 2, so the read returns 2 \
+             and the run is linearizable. With multiple writers, each writer must also read the \
+             latest version number first. This rule and the write-back together form the ABD \
+             algorithm.",
+            "这次的读 Quorum 由 B 和 C 构成。B 上的值已是 2，所以读取返回 2，满足线性一致性。\
+             如果有多个写入者，写入前还要先读取最新的版本号。这条规则加上写回，就是 ABD 算法。";
     } takeaway
         "If a read writes its result to a quorum before responding, no later read can return an \
          older value.",
@@ -125,8 +126,8 @@ quorate_proto::examples! {
          acknowledged write.",
         "W + R ≤ N 时延迟更低、可用性更高，但可能读不到已确认的写入。";
     "sloppy" = "Sloppy quorum and hinted handoff", "Sloppy Quorum 与 Hinted Handoff":
-        "A write succeeds although two of its three replicas are unreachable. The cost is a stale \
-         read.",
+        "A write succeeds even though two of the key's three replicas are unreachable. The cost is \
+         a stale read.",
         "三个副本中有两个不可达，写入却照样成功。代价是可能读到旧数据。" {
         "C FALLS_BACK": "A and B do not respond", "A 和 B 没有回复" =>
             "C has stored the write, but W = 2 requires a second acknowledgment. C sends the write \
@@ -169,8 +170,8 @@ quorate_proto::examples! {
             "Each value carries a version vector. For each client, the vector records the latest \
              write that the value depends on. The value 5 has the vector (X, 1), which stands for \
              X's first request.",
-            "每个值都带有版本向量，记录该值依赖的各客户端的最近一次写入。值 5 的版本向量是 (X, 1)，\
-             表示 X 的第一个请求。";
+            "每个值都带有版本向量。向量按客户端分别记录该值所依赖的最近一次写入。值 5 的版本向量是 \
+             (X, 1)，表示 X 的第一个请求。";
         "C KEEPS_SIBLINGS": "The replicas keep both values", "副本保留两个值" =>
             "The value 3 has the vector (Y, 1). Neither vector dominates the other, so the writes \
              count as concurrent even though one happened later. Concurrent versions, shown here \
@@ -208,7 +209,7 @@ quorate_proto::examples! {
             "E's clock is correct, so the value 2 gets a lower timestamp than the value 1. Each \
              replica keeps the value 1, which appears to be newer, but still acknowledges the \
              write.",
-            "E 的时钟是准确的，所以值 2 的时间戳反而比值 1 的小。各副本认为 1 才是较新的值，\
+            "E 的时钟是准确的，所以值 2 的时间戳反而小于值 1 的时间戳。各副本认为 1 才是较新的值，\
              于是保留 1，但照常回复确认。"
             asks "Now X writes 2 through E. What happens?", "现在 X 通过 E 写入 2。结果如何？": 3 of
                 "2 replaces 1", "2 取代 1" |
@@ -219,7 +220,8 @@ quorate_proto::examples! {
              problem because they do not depend on clocks.",
             "增大 W 或 R 也无济于事。版本向量和版本计数器不依赖时钟，因此没有这个问题。";
     } takeaway
-        "With last write wins, clock skew can silently discard an acknowledged write.",
+        "With last write wins, clock skew can cause an acknowledged write to be silently \
+         discarded.",
         "使用 LWW 时，时钟偏差可能导致已确认的写入被静默丢弃。";
     "tombstone" = "Tombstones and anti-entropy", "墓碑与反熵" at 1/5:
         "A replica that misses a delete could resurrect the deleted value. C is down when x is \

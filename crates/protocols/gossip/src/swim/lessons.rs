@@ -3,8 +3,8 @@
 quorate_proto::examples! {
     "crash" = "Detecting a crash", "检测节点宕机":
         "One ping per protocol period is enough to detect a crash. After D crashes, the first \
-         member that probes it marks it as suspect. The suspicion then spreads to the other \
-         members on later probe messages.",
+         member to probe D marks it as suspect. Later probe messages then carry the suspicion to \
+         the other members.",
         "每个协议周期只需一次 ping 就能发现宕机。D 宕机后，最先探测它的成员将其标记为可疑，\
          这条状态变更随后由探测消息捎带给其他成员。" {
         "IS_ANSWERED and at 1000": "Members probe each other", "成员互相探测" =>
@@ -12,15 +12,15 @@ quorate_proto::examples! {
              probes one peer per period, regardless of cluster size. The small cells on each \
              member show its membership list.",
             "这个成员发出 ping 并收到 ack，完成了一次探测。无论集群多大，\
-             每个成员每周期都只探测一个成员。各成员上的小方格表示它的成员列表。";
+             每个成员在一个协议周期内都只探测一个目标。图中各成员上的小方格表示它的成员列表。";
         "crash D": "D crashes", "D 宕机" =>
             "The other members are not notified. The only symptom is that D stops responding.",
             "其他成员不会收到通知，唯一的迹象是 D 不再响应。";
         "ASKS_HELPERS": "An indirect probe starts", "发起间接探测" =>
             "A ping to D times out, but the cause might be the network link and not D itself. The \
              probing member sends a ping-req to other members, asking them to ping D.",
-            "发给 D 的 ping 超时了，但原因也可能是链路故障，而不是 D 宕机。探测方向其他成员发送 \
-             ping-req，请它们代为探测 D。"
+            "发给 D 的 ping 超时了，但原因也可能是链路故障，而不是 D 宕机。\
+             发起探测的成员向其他成员发送 ping-req，请它们代为探测 D。"
             asks "A ping to D times out. What does the sender do first?",
                 "发给 D 的 ping 超时了。发送方首先做什么？": 3 of
                 "It declares D dead", "判定 D 死亡"
@@ -35,14 +35,14 @@ quorate_proto::examples! {
         "DECLARES_DEAD": "D is declared dead", "D 被判定死亡" =>
             "The suspicion timeout expires without a refutation. This member marks D as dead and \
              piggybacks that update on its pings and acks as well.",
-            "怀疑超时已到，D 仍没有反驳。这个成员把 D 标记为死亡，这条变更同样由 ping 和 ack \
-             捎带传播。";
+            "怀疑计时器已经超时，D 仍没有反驳。这个成员把 D 标记为死亡，这条状态变更同样由 ping 和 \
+             ack 捎带传播。";
         "5 member": "The membership lists converge", "成员列表收敛" =>
             "All five remaining members have marked D as dead.",
             "其余五个成员都已把 D 标记为死亡。";
     } takeaway
-        "SWIM detects a crash in three stages: probe, suspect and declare dead. The load per \
-         member is constant.",
+        "SWIM detects a crash in three stages: a probe fails, the member is suspected, and it is \
+         finally declared dead. The load per member is constant.",
         "SWIM 经过探测、怀疑、判定死亡三步发现宕机，每个成员的负载恒定。";
     "saved-by-a-helper" = "Indirect probes", "间接探测":
         "One failed link should not cause a healthy member to be evicted. Here, A cannot reach B, \
@@ -92,7 +92,7 @@ quorate_proto::examples! {
                 | "The member that suspected B", "提出怀疑的成员"
                 | "A majority", "多数成员";
         "TRUSTS_AGAIN": "The refutation spreads", "反驳开始传播" =>
-            "The refutation is piggybacked like any other update. The update in which B suspects F \
+            "The refutation is piggybacked on probes like any other update. B's suspicion of F \
              also spreads, so F must refute it in the same way.",
             "反驳消息与其他变更一样，由探测消息捎带传播。B 对 F 的怀疑也会传开，所以 F \
              同样需要反驳。";
@@ -138,8 +138,8 @@ quorate_proto::examples! {
              now on, updates about B's old identity are ignored.",
             "这个成员最先把 B 的新身份加入成员列表。此后，涉及旧身份的变更消息都会被忽略。";
     } takeaway
-        "If being declared dead is irreversible, a falsely evicted member must rejoin with a new \
-         identity.",
+        "If the dead state is irreversible, a member that was evicted by mistake must rejoin with \
+         a new identity.",
         "死亡判定不可撤销时，被误判的成员只能以新身份加入。";
     "back-from-the-dead" = "Rejoining after being declared dead", "被判定死亡后恢复":
         "In HashiCorp's memberlist library, a member that was declared dead can return. B pauses \
@@ -160,8 +160,8 @@ quorate_proto::examples! {
                 | "Its incarnation number", "incarnation"
                 | "Its identity", "身份";
         "TAKES_BACK": "B is alive again", "B 恢复为存活" =>
-            "Recovery is simple, but it has a risk. If B's work was reassigned in the meantime, \
-             two members may now be doing the same work.",
+            "This kind of recovery is simple, but it carries a risk. If B's work was reassigned in \
+             the meantime, two members may now be doing the same work.",
             "这种恢复方式很简单，但有风险：如果 B 的任务已被重新分配，\
              现在就可能有两个成员在执行同一项任务。";
     } takeaway
@@ -198,7 +198,7 @@ quorate_proto::examples! {
     } takeaway
         "SWIM disseminates joins and departures in the same way as failures: by piggybacking \
          updates on probes.",
-        "成员的加入和退出与故障一样，都由探测消息捎带传播。";
+        "SWIM 用同一种机制传播成员的加入、退出和故障：把状态变更捎带在探测消息中。";
     "memberlist" = "memberlist's LAN defaults", "memberlist 的局域网默认配置" at 1/1:
         "This run measures how long memberlist, the library behind Consul, takes to detect a \
          crash. DefaultLANConfig sets ProbeInterval to 1 s, ProbeTimeout to 500 ms and \
@@ -209,12 +209,13 @@ quorate_proto::examples! {
             "Each of the other five members probes one peer per second.",
             "其余五个成员每秒各发起一次探测。";
         "SUSPECTS": "D is suspected after 1.5 seconds", "1.5 秒后 D 被标记为可疑" =>
-            "A probe of D fails. The helpers' pings also time out, but their nacks arrive just \
-             after the period ends. As in memberlist, the probing member treats the missing nacks \
-             as a sign of its own poor health and lowers its probe rate.",
-            "对 D 的探测失败。协助节点等到自己的 ping 超时才回复 nack，而此时周期刚好结束。\
-             探测方没有按时收到 nack，便认为自身状况不佳，暂时降低探测频率。这与 memberlist \
-             的行为一致。"
+            "A probe of D fails. The members that were asked to probe D indirectly reply with \
+             nacks, but the nacks arrive just after the period ends. As in memberlist, the probing \
+             member treats the missing nacks as a sign of its own poor health and lowers its probe \
+             rate.",
+            "对 D 的探测失败。代为探测的成员要等自己的 ping 超时才回复 nack，而此时周期刚好结束。\
+             发起探测的成员没有按时收到 nack，便认为自身状况不佳，暂时降低探测频率。这与 \
+             memberlist 的行为一致。"
             asks "How long after the crash will D be declared dead?",
                 "D 宕机后多久会被判定死亡？": 2 of
                 "After 1.5 s", "1.5 秒" | "After 5.5 s", "5.5 秒" | "After 30 s", "30 秒";
@@ -240,9 +241,9 @@ quorate_proto::examples! {
             "其余成员每 5 秒各发起一次探测。";
         "SUSPECTS": "D is suspected after 15 seconds", "15 秒后 D 被标记为可疑" =>
             "Almost 10 seconds pass before F probes D, and the failed probe takes another 5 \
-             seconds. The helpers' nacks arrive late. As in memberlist, F treats this as a sign of \
-             its own poor health and lowers its probe rate.",
-            "将近 10 秒后 F 才开始探测 D，这次失败的探测又用了 5 秒。协助节点的 nack 没有按时到达，\
+             seconds. The nacks from the indirect probes arrive late. As in memberlist, F treats \
+             this as a sign of its own poor health and lowers its probe rate.",
+            "将近 10 秒后 F 才开始探测 D，这次失败的探测又用了 5 秒。间接探测的 nack 没有按时到达，\
              F 便认为自身状况不佳，降低了探测频率。这与 memberlist 的行为一致。";
         "DECLARES_DEAD": "D is declared dead after 66 seconds", "66 秒后 D 被判定死亡" =>
             "The suspicion timeout starts at 180 seconds and shrinks each time another member \
@@ -272,7 +273,7 @@ quorate_proto::examples! {
              (SuspicionMult × ProbeInterval). That is the minimum suspicion timeout, which applies \
              as soon as one other member confirms the suspicion.",
             "失败的探测耗时 1 秒，随后的怀疑超时为 3 秒（SuspicionMult × ProbeInterval）。\
-             只要有一个其他成员确认怀疑，超时就会缩短到这个下限。"
+             这是怀疑超时的下限，只要另有一个成员确认这一怀疑，超时就会缩短到该值。"
             asks "Is D declared dead immediately after one failed probe?",
                 "一次探测失败后，D 会立即被判定死亡吗？": 2 of
                 "Yes", "会" | "No, it takes a few more seconds", "不会，还要几秒";

@@ -20,8 +20,8 @@ quorate_proto::examples! {
              所以 A 可以提议自己的值 7。Accept 正在发往 B 和 C。";
         "A CHOSEN": "7 is chosen", "7 被选定" =>
             "A value is chosen as soon as a quorum has accepted the same proposal (the same number \
-             and value). The Accepted replies only inform A of this outcome. No other value can be \
-             chosen now.",
+             and value). The Accepted replies merely inform A of this outcome. From now on, no \
+             other value can be chosen.",
             "一旦多数派接受了同一个提案，其中的值就被选定。Accepted 回复只是把这个结果告知 A。\
              此后不可能再选定其他值。"
             asks
@@ -38,11 +38,11 @@ quorate_proto::examples! {
         "A value is chosen once a quorum of acceptors has accepted the same proposal.",
         "只要多数派接受了同一个提案，其中的值就被选定。";
     "course" = "Competing proposals", "相互竞争的提案":
-        "Two proposers race, and a third arrives late. Each proposal is written as [number, \
+        "Two proposers race, and a third, F, arrives late. Each proposal is written as [number, \
          value]. The acceptors reject [1, 3] and choose [5, 7]. F then tries to propose [9, 6] but \
          must adopt the value 7.",
-        "两个 Proposer 竞争，第三个随后加入。把提案记作 [编号, 值]：Acceptor 拒绝 [1, 3]，选定 [5, \
-         7]。之后 F 试图提出 [9, 6]，却只能沿用已选定的值 7。" {
+        "两个 Proposer 相互竞争，第三个 Proposer F 随后加入。提案记作 [编号, 值]。Acceptor 拒绝 \
+         [1, 3]，选定 [5, 7]。之后 F 试图提出 [9, 6]，却只能沿用已选定的值 7。" {
         "D LEADS": "D has a quorum of promises", "D 得到多数派的承诺" =>
             "D sends Accept for the value 3 with proposal number 1.3 (round 1, node 3, counting A \
              as node 0). Meanwhile, E has sent Prepare 5.4.",
@@ -89,10 +89,10 @@ quorate_proto::examples! {
          必须沿用它，而不能提议自己的值。" {
         "crash A": "A crashes during phase 2", "A 在第二阶段宕机" =>
             "Node A has accepted the value 1, and its Accept message to B is in flight. The other \
-             Accept messages were lost. Two of five acceptors do not form a quorum, so no value is \
-             chosen yet.",
-            "A 已接受值 1，发给 B 的 Accept 还在传输中，其余的 Accept 都已丢失。五个 Acceptor \
-             中的两个不构成 Quorum，所以还没有值被选定。";
+             Accept messages were lost. Two acceptors out of five are not enough for a quorum, so \
+             no value is chosen yet.",
+            "A 已接受值 1，发给 B 的 Accept 还在传输中，其余的 Accept 都已丢失。即使算上 B，五个 \
+             Acceptor 中也只有两个接受该值，达不到 Quorum，所以还没有值被选定。";
         "C ADOPTS": "C adopts A's value", "C 采用 A 的值" =>
             "B reports in its Promise that it accepted the value 1. C must propose that value \
              instead of its own value, 2.",
@@ -176,5 +176,5 @@ quorate_proto::examples! {
     } takeaway
         "Proposers propose values, a quorum of acceptors chooses one, and learners learn the \
          chosen value.",
-        "Proposer 提出提案，过半的 Acceptor 选定其中一个值，Learner 获知结果。";
+        "Proposer 提出提案，Acceptor 以过半票数选定一个值，Learner 获知结果。";
 }

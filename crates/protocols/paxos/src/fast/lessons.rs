@@ -2,8 +2,8 @@
 
 quorate_proto::examples! {
     "fast" = "The fast round", "快速轮":
-        "A value is chosen in two message delays. The coordinator opens a round in advance, so the \
-         client can send its value directly to the acceptors.",
+        "A value is chosen in two message delays. The coordinator opens a fast round in advance, \
+         so the client can send its value directly to the acceptors.",
         "只需两次消息延迟即可选定一个值。协调者提前开启快速轮，客户端因此可以把值直接发给 \
          Acceptor。" {
         "A OPENS": "The coordinator sends Any", "协调者发送 Any" =>
@@ -40,15 +40,15 @@ quorate_proto::examples! {
              this round will not choose a value.",
             "快速轮中投票出现分歧，称为冲突。冲突不影响安全性，但这一轮无法选定任何值。";
         "A VOTES": "The coordinator starts recovery", "协调者进行恢复" =>
-            "The votes contain the same information that the promises for the next round would. \
-             The coordinator therefore skips phase 1 and immediately sends Accept for the value 1. \
-             This is called coordinated recovery.",
-            "从这些投票中，A 已经得到了下一轮 Promise 所能提供的全部信息。因此 A 跳过第一阶段，\
-             直接发送值为 1 的 Accept，这就是协调恢复。"
+            "The votes already provide all the information that promises for the next round would \
+             contain. The coordinator therefore skips phase 1 and immediately sends Accept for the \
+             value 1. This is called coordinated recovery.",
+            "协调者 A 已从这些投票中得到下一轮 Promise 所能提供的全部信息，因此跳过第一阶段，\
+             直接发送值为 1 的 Accept。这就是协调恢复。"
             asks
                 "The coordinator will propose 1 in a new round without sending Prepare. Why is \
                  that safe?",
-                "A 将不发送 Prepare，直接在新一轮中提议 1。为什么这样做是安全的？": 3 of
+                "协调者将跳过 Prepare，直接在新一轮中提议 1。为什么这样做是安全的？": 3 of
                 "Three votes were enough to choose 1", "三票已经选定了 1"
                 | "A coordinator never needs promises", "协调者从不需要承诺"
                 | "The votes serve as promises", "投票可以充当承诺";
@@ -56,7 +56,7 @@ quorate_proto::examples! {
             "The new round is a classic round, in which only the coordinator proposes a value. A \
              simple majority (three votes) is therefore enough. The collision cost two extra \
              message delays.",
-            "新一轮是经典轮，只有协调者可以提议，所以获得多数派（三票）即可。\
+            "新一轮是经典轮，只有协调者可以提议，所以得票过半（三票）即可。\
              这次冲突增加了两次消息延迟。";
     } takeaway
         "Coordinated recovery reuses the votes as promises and costs two extra message delays.",
@@ -100,7 +100,7 @@ quorate_proto::examples! {
         "A counts 1": "Phase 1 runs again", "重新执行第一阶段" =>
             "The coordinator starts round 11, the next round number assigned to it. It sends \
              Prepare to collect the acceptors' votes, even though it has already received them.",
-            "A 发起第 11 轮，这是分配给它的下一个轮次。虽然已经收到过投票，A 仍要用 Prepare \
+            "协调者 A 发起第 11 轮，这是分配给它的下一个轮次。虽然已经收到过投票，A 仍要用 Prepare \
              重新收集一遍。";
         "A CHOSEN": "Four extra message delays", "增加四次消息延迟" =>
             "Prepare, Promise, Accept and Accepted take two round trips. This cost is acceptable \
@@ -119,7 +119,7 @@ quorate_proto::examples! {
         "A VOTES_FOR_FIRST": "The coordinator is also an acceptor", "协调者同时也是 Acceptor" =>
             "The coordinator, A, receives the value 2 first and votes for it. The other four \
              acceptors receive the value 1 first.",
-            "A 最先收到 2，于是投给 2。其他四个 Acceptor 最先收到的是 1。";
+            "协调者 A 最先收到值 2，于是投给 2。其他四个 Acceptor 最先收到的是值 1。";
         "A MUST_PICK and compares": "1 may already be chosen", "1 可能已被选定" =>
             "The coordinator has received three votes for 1, and E's vote is in flight. If E also \
              voted for 1, then 1 is already chosen. The selection rule therefore requires the \
@@ -129,7 +129,7 @@ quorate_proto::examples! {
             asks
                 "The coordinator will receive three votes for 1 while E's vote is still in flight. \
                  Which value may it propose?",
-                "A 将收到三张投给 1 的票，还有一票未到。它可以提议什么？": 1 of
+                "A 将收到三张投给 1 的票，而 E 的投票仍在传输中。A 可以提议哪个值？": 1 of
                 "Only 1", "只能是 1"
                 | "Only its own value, 2", "只能是它自己投的 2"
                 | "Either", "都可以";
@@ -156,12 +156,12 @@ quorate_proto::examples! {
             "After a timeout, the coordinator ran phase 1 of a classic round, in which only the \
              coordinator may propose. It cannot rule out that D or E also voted for 7, so it must \
              propose 7.",
-            "A 超时后发起经典轮（只有协调者可以提议），并完成了第一阶段。A 无法排除 D 或 E \
-             也投给了 7，所以必须提议 7。"
+            "协调者 A 超时后发起经典轮（只有协调者可以提议），并完成了第一阶段。A 无法排除 D 或 E \
+             也投给了 7 的可能性，所以必须提议 7。"
             asks "Can a value be chosen while D and E are down?",
                 "D 和 E 宕机期间，还能选定值吗？": 2 of
                 "No", "不能"
-                | "Yes, in another round", "能，在另一轮中"
+                | "Yes, in another round", "能，但要发起新一轮"
                 | "Yes, in this round", "能，就在本轮";
         "B CHOSEN": "Three votes are a classic quorum", "三票构成经典 Quorum" =>
             "A classic round needs only a majority, so 7 is chosen.",
@@ -173,7 +173,7 @@ quorate_proto::examples! {
     "small-quorum" = "Why fast quorums are larger", "为什么快速 Quorum 更大":
         "A majority is not enough in a fast round. This run enables a bug that treats three of \
          five acceptors as a fast quorum. As a result, two values are chosen.",
-        "快速轮中，仅有多数派是不够的。这次运行注入了一个缺陷：五个 Acceptor 中只要有三个就算快速 \
+        "在快速轮中，得票过半是不够的。本例注入了一个缺陷：五个 Acceptor 中只要有三个就算快速 \
          Quorum，结果选定了两个值。" {
         "E VOTES_FOR_FIRST": "The vote splits two to three", "两票对三票" =>
             "Acceptors A and B vote for 1, and the others vote for 2. A partial network partition \
@@ -184,16 +184,16 @@ quorate_proto::examples! {
             "The coordinator has received two votes for 1 and one for 2, but does not know how D \
              and E voted. With the bug, three votes form a fast quorum, so either value may have \
              been chosen. The coordinator has to guess and picks 1.",
-            "A 收到两张投给 1 的票和一张投给 2 的票，不知道 D、E 投给了哪个值。\
+            "协调者 A 收到两张投给 1 的票和一张投给 2 的票，但不知道 D、E 投给了哪个值。\
              注入缺陷后三票就算快速 Quorum，所以两个值都可能已被选定。A 无法判断，只好选了 1。";
         "D CHOSEN_FAST": "2 is chosen", "2 被选定" =>
             "C, D and E voted for 2. With the bug, these three votes count as a fast quorum, so \
              client Y will be told that 2 is chosen.",
-            "C、D、E 都投给了 2。由于注入了缺陷，三票已算快速 Quorum，Y 收到的结果将是 2。";
+            "C、D、E 都投给了 2。由于注入了缺陷，三票已算快速 Quorum，客户端 Y 收到的结果将是 2。";
         "A CHOSEN": "1 is also chosen", "1 也被选定" =>
-            "C votes for 1 in the higher-numbered round, so 1 is also chosen. This violates \
-             agreement. If a fast quorum required four votes, 2 would not have been chosen. \
-             Disable the bug to compare.",
+            "C votes for 1 in the coordinator's new, higher-numbered round, so 1 is also chosen. \
+             This violates agreement. If a fast quorum required four votes, 2 would not have been \
+             chosen. Disable the bug to compare the outcomes.",
             "C 在更高的轮次中投给 1，于是 1 也被选定，违反了一致性。如果快速 Quorum 需要四票，2 \
              就不会被选定。可以关闭缺陷进行对比。"
             asks "C has voted for 2. Will it now vote for A's proposal, 1?",
@@ -207,11 +207,11 @@ quorate_proto::examples! {
     "any-again" = "When Any is safe", "何时才能发送 Any":
         "The coordinator must take earlier votes into account. This run enables a bug that makes \
          it send Any even if the promises report votes. After 1 is chosen, all nodes restart.",
-        "协调者必须考虑此前的投票。这次运行注入了一个缺陷：即使 Promise 报告了此前的投票，\
-         协调者也照样发送 Any。1 被选定后，所有节点重启。" {
+        "协调者必须考虑此前的投票。本例注入了一个缺陷：即使 Promise 报告了此前的投票，\
+         协调者也照样发送 Any。值 1 被选定后，所有节点重启。" {
         "A CHOSEN_FAST": "1 is chosen", "1 被选定" =>
             "All five acceptors voted for 1, so client X will be told that 1 is chosen.",
-            "五个 Acceptor 都投给了 1，X 收到的结果将是 1。";
+            "五个 Acceptor 都投给了 1，客户端 X 收到的结果将是 1。";
         "start ABCDE": "All nodes restart", "所有节点重启" =>
             "No node remembers that 1 is chosen. The votes are durable, however, and the acceptors \
              will report them in phase 1.",

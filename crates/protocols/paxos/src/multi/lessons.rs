@@ -17,8 +17,8 @@ quorate_proto::examples! {
             "三台服务器中已有两台对编号 1 作出承诺，而且都没有接受过提案，所以 A \
              可以提议任何命令。";
         "A PROPOSES": "A goes straight to phase 2", "A 直接进入第二阶段" =>
-            "The leader sends Accept for SET 5 in slot 1. Basic Paxos would need another Prepare \
-             first.",
+            "The leader sends Accept to propose the command SET 5 for slot 1. Basic Paxos would \
+             need another Prepare first.",
             "A 发送 Accept，提议在槽位 1 写入 SET 5。如果是 Basic Paxos，还要先发一次 Prepare。";
         "A CHOSEN": "SET 5 is chosen", "SET 5 已选定" =>
             "Two of the three servers have accepted the command in the same ballot and persisted \
@@ -40,11 +40,11 @@ quorate_proto::examples! {
         "Phase 1 runs once per leader, so each command needs only one round trip.",
         "每任 Leader 只执行一次第一阶段，因此每条命令只需一次往返。";
     "hole" = "Gaps in the log", "日志空洞" with logs:
-        "A new leader fills gaps with no-ops. Leader A crashes after its proposal for slot 2 is \
-         lost and slot 3 is chosen. B re-proposes the commands that it finds in phase 1 and fills \
+        "A new leader fills gaps with no-ops. Leader A's proposal for slot 2 is lost, but slot 3 \
+         is chosen. After A crashes, B re-proposes the commands that it finds in phase 1 and fills \
          the gap.",
-        "新 Leader 用 no-op 填补空洞。A 在槽位 2 的提案丢失，槽位 3 却已选定，随后 A 宕机。B \
-         重新提议在第一阶段发现的命令，并填补空洞。" {
+        "新 Leader 用 no-op 填补空洞。Leader A 为槽位 2 发出的提案丢失了，槽位 3 却已选定。A \
+         宕机后，B 重新提议在第一阶段发现的命令，并填补空洞。" {
         "A has committed SET x 1": "Slot 1 is chosen", "槽位 1 已选定" =>
             "Two more commands are about to reach the leader, A. The leader pipelines them: it \
              proposes the second command without waiting for the first to be chosen.",
@@ -91,7 +91,8 @@ quorate_proto::examples! {
     "duel" = "Dueling leaders", "Leader 相互抢占":
         "Two servers keep preempting each other. No command is chosen until random timeouts let \
          one of them lead for long enough.",
-        "两台服务器不断相互抢占，都来不及选定命令，直到随机超时错开了双方的竞选时间。" {
+        "两台服务器不断相互抢占，导致命令迟迟无法选定。随机超时错开双方的竞选时间后，\
+         僵局才被打破。" {
         "A candidate and A counts 1": "Server A campaigns first", "A 先发起竞选" =>
             "Server A sends Prepare with ballot 1.",
             "A 以提案编号 1 发送 Prepare。";
@@ -114,8 +115,8 @@ quorate_proto::examples! {
             "A 以编号 4 成为 Leader。这样反复抢占就是活锁。在异步网络中，\
              任何确定性的共识协议都无法保证取得进展。";
         "C LEADS": "C wins", "C 胜出" =>
-            "C becomes leader with ballot 6. This time, A waits for a random election timeout, \
-             which gives C time to send heartbeats.",
+            "C becomes leader with ballot 6. This time, A's election timeout is randomized, which \
+             gives C time to send heartbeats.",
             "C 以编号 6 成为 Leader。这次 A 的选举超时是随机的，C 因此有时间发出心跳。"
             asks "What can end this duel?", "怎样才能结束相互抢占？": 1 of
                 "Random timeouts", "随机超时"
@@ -200,9 +201,9 @@ quorate_proto::examples! {
         "租约读之所以安全，是因为旧 Leader 的租约在新 Leader 选出之前就已到期。";
     "members" = "Membership changes", "成员变更":
         "Removing failed servers restores fault tolerance. Two of five servers fail permanently, \
-         and A removes them by committing membership changes to the log.",
-        "移除故障服务器可以恢复容错能力。五台服务器中有两台永久失效，A 在日志中提交成员变更命令，\
-         将它们移除。" {
+         and the leader removes them by committing membership changes to the log.",
+        "移除故障服务器可以恢复容错能力。五台服务器中有两台永久失效，Leader \
+         在日志中提交成员变更命令，将它们移除。" {
         "crash DE": "D and E crash", "D 和 E 宕机" =>
             "The three remaining servers are just enough for a majority. One more failure would \
              make the cluster unavailable.",
@@ -238,7 +239,7 @@ quorate_proto::examples! {
          命令提交更快，但选举能容忍的故障更少。" {
         "A LEADS": "Phase 1 needs four promises", "第一阶段需要四个承诺" =>
             "Server A needs promises from four of the five servers, one more than a majority.",
-            "A 需要得到五台服务器中四台的承诺，比多数派多一台。";
+            "五台服务器中必须有四台向 A 作出承诺，比多数派所需的三台多一台。";
         "A CHOSEN": "Phase 2 needs two votes", "第二阶段只需两票" =>
             "The leader needs only its own vote and one more. Every phase 1 quorum of four servers \
              includes at least one of these two voters, so every future leader will find SET 1.",
@@ -284,8 +285,8 @@ quorate_proto::examples! {
         "C ADOPTS": "C re-proposes SET 1", "C 重新提议 SET 1" =>
             "B reports in its Promise that it accepted SET 1 in ballot 1. C cannot tell whether \
              SET 1 was chosen, so it must propose the same command again.",
-            "B 在 Promise 中报告自己接受过 SET 1（编号为 1）。C 无法判断这条命令是否已被选定，\
-             所以重新提议一次。"
+            "B 在 Promise 中报告自己接受过 SET 1（提案编号为 1）。C 无法判断这条命令是否已被选定，\
+             所以必须重新提议它。"
             asks "What will C propose for slot 1?", "C 会为槽位 1 提议什么？": 2 of
                 "Its own client's command", "C 的客户端请求的命令"
                 | "The command that B reports", "B 报告的命令"
@@ -305,7 +306,7 @@ quorate_proto::examples! {
         "D has SET x 1 and A has SET x 1":
             "Only A and D accept SET 1", "只有 A 和 D 接受了 SET 1" =>
             "Server A proposed SET 1 in ballot 1, but its Accept message reached only D.",
-            "A 以编号 1 提议 SET 1，但 Accept 只送达了 D。";
+            "A 以提案编号 1 提议了 SET 1，但 Accept 只送达了 D。";
         "E has committed SET x 2": "SET 2 is chosen", "选定的是 SET 2" =>
             "Server A is down and D is partitioned. None of the promises from B, C and E reported \
              SET 1, so E proposed SET 2 in ballot 5.",
@@ -326,12 +327,12 @@ quorate_proto::examples! {
                 "假如以编号 5 选定的命令也是 SET 1，D 能否不联系 Leader，直接执行本地的命令？": 2 of
                 "Yes, it is the same command", "能，是同一条命令" | "No", "不能";
     } takeaway
-        "A commit notice applies only to proposals that were accepted in the notice's ballot.",
-        "只有提案编号与提交通知中的编号相同，该通知才对这个提案有效。";
+        "A commit notice applies to an accepted proposal only if their ballots match.",
+        "只有已接受的提案与提交通知带有相同的提案编号，才能据此认定该提案已被选定。";
     "removed" = "A removed server reconnects", "被移除的服务器重连":
         "A removed server must not disrupt the leader. D is removed during a partition and keeps \
          campaigning with ever higher ballots.",
-        "被移除的服务器不应干扰 Leader。D 在网络分区期间被移除，却仍在用越来越大的编号竞选。" {
+        "被移除的服务器不应干扰 Leader。D 在网络分区期间被移除，却仍在用越来越大的提案编号竞选。" {
         "cut D-ABCE": "D is partitioned", "D 被隔离" =>
             "The other four servers continue without D.",
             "其余四台服务器照常工作。";
@@ -368,7 +369,8 @@ quorate_proto::examples! {
     "returning" = "A rejoining member disrupts the leader", "成员重连导致 Leader 退位":
         "A healthy leader is forced to step down. C raises its ballot during a partition and \
          preempts A when it reconnects.",
-        "正常工作的 Leader 被迫退位。C 在网络分区期间不断增大编号，重连后抢占了 A。" {
+        "正常工作的 Leader 被迫退位。C 在网络分区期间不断增大提案编号，重连后抢占了 A 的 Leader \
+         地位。" {
         "cut C-AB": "C is partitioned", "C 被隔离" =>
             "Servers A and B form a majority, so A remains leader.",
             "A 和 B 构成多数派，A 继续担任 Leader。";
@@ -392,8 +394,8 @@ quorate_proto::examples! {
     "pre-vote" = "Pre-vote", "PreVote":
         "A pre-vote keeps a rejoining server from disrupting the leader. A server raises its \
          ballot only if a quorum has also lost contact with the leader.",
-        "PreVote 可以防止重连的服务器干扰 Leader。只有多数派都与 Leader 失联，\
-         服务器才会增大编号。" {
+        "PreVote 可以防止重连的服务器干扰 Leader。只有过半的服务器都与 Leader 失联时，\
+         发起竞选的服务器才会增大提案编号。" {
         "A pre-candidate": "A starts a pre-vote", "A 发起 PreVote" =>
             "Before picking a ballot, A sends PreVote to ask whether the other servers have an \
              active leader. A pre-vote does not change any server's promised ballot. There is no \
@@ -404,11 +406,11 @@ quorate_proto::examples! {
             "C is partitioned and cannot get a quorum of pre-votes, so its ballot does not change.",
             "C 被隔离，PreVote 得不到多数派的同意，所以编号保持不变。"
             asks "C is about to be partitioned and will time out. What will happen to its ballot?",
-                "C 将被隔离并超时。它的编号会怎样？": 2 of
+                "C 即将被隔离，随后会超时。它的提案编号会如何变化？": 2 of
                 "It increases each time", "每次都增大" | "It stays the same", "保持不变";
         "heal": "C reconnects", "C 恢复连接" =>
             "C has not made a promise for a higher ballot, so it will accept A's next heartbeat.",
-            "C 没有承诺过更大的编号，所以会接受 A 的下一次心跳。";
+            "C 没有对更大的提案编号作出过承诺，所以会接受 A 的下一次心跳。";
         "A has committed SET x 1 and C follower": "A remains leader", "A 继续担任 Leader" =>
             "C rejoins as a follower without an election.",
             "C 以 Follower 身份重新加入，没有触发选举。";
@@ -416,8 +418,8 @@ quorate_proto::examples! {
         "A pre-vote stops a partitioned server from raising its ballot.",
         "PreVote 让被隔离的服务器无法增大提案编号。";
     "clock-jumps" = "Clock jumps break leases", "时钟跳变破坏租约":
-        "Leases are only as reliable as the clocks. No bug is enabled, but two clocks jump forward \
-         and a client reads a stale value.",
+        "Leases depend on reliable clocks. No bug is enabled in this run, but two servers' clocks \
+         jump forward and a client reads a stale value.",
         "租约的正确性依赖时钟。本例没有注入任何缺陷，但两台服务器的时钟向前跳变，\
          客户端因此读到了旧值。" {
         "cut A-BC": "A is partitioned", "A 被隔离" =>
@@ -447,13 +449,13 @@ quorate_proto::examples! {
     "forgotten-promise" = "Why promises must be durable", "承诺为什么必须持久化":
         "If a promise is lost, two commands can be chosen in one slot. This run enables a bug that \
          keeps promises only in memory. B makes a promise, crashes and restarts.",
-        "承诺丢失可能导致同一槽位选定两条命令。这次运行注入了一个缺陷：承诺只保存在内存中。B \
+        "承诺丢失可能导致同一槽位选定两条命令。本例注入了一个缺陷：承诺只保存在内存中。B \
          作出承诺后宕机并重启。" {
         "C candidate and C counts 1": "C sends Prepare", "C 发送 Prepare" =>
             "Server A is the leader in ballot 1 and is partitioned from C. B can reach both \
              servers.",
-            "A 以编号 1 担任 Leader，与 C 不连通。B 与两者都连通。";
-        "crash B": "B promises and crashes", "B 承诺之后宕机" =>
+            "A 是 Leader，提案编号为 1。A 与 C 之间无法通信，但 B 与两者都连通。";
+        "crash B": "B makes a promise, then crashes", "B 承诺之后宕机" =>
             "B has promised C that it will reject all ballots below 3.",
             "B 已向 C 承诺，拒绝所有编号小于 3 的提案。";
         "start B": "B restarts and forgets its promise", "B 重启后丢失了承诺" =>
@@ -468,8 +470,8 @@ quorate_proto::examples! {
              disabled, only one of the two commands is chosen.",
             "槽位 1 在 A 上是 SET 3，在 C 上却是 SET 7，违反了一致性。关闭缺陷后，\
              只会有一条命令被选定。"
-            asks "C still relies on B's promise. What response will its client get?",
-                "C 仍然依赖 B 的承诺。它的客户端会得到什么响应？": 2 of
+            asks "C still relies on B's promise. What response will C's client get?",
+                "C 仍然依赖 B 的承诺。C 的客户端会得到什么响应？": 2 of
                 "The slot is taken", "槽位已被占用"
                 | "The write succeeded", "写入成功";
     } takeaway
@@ -481,19 +483,19 @@ quorate_proto::examples! {
          and then ADD 2, but ADD 2 ends up following another leader's command instead of SET 1.",
         "同一个 Leader 的两条命令，可能前一条丢失，后一条却保留下来。A 先后提议 SET 1 和 ADD 2，\
          最终 ADD 2 却排在另一个 Leader 的命令之后。" {
-        "crash A": "A crashes with two unchosen commands", "A 宕机，两条命令均未选定" =>
+        "crash A": "A crashes before either command is chosen", "A 宕机，两条命令均未选定" =>
             "SET 1 (slot 1) and ADD 2 (slot 2) are stored only on A.",
             "槽位 1 的 SET 1 和槽位 2 的 ADD 2 都只保存在 A 上。";
-        "B has SET x 10": "B proposes in slot 1", "B 在槽位 1 提议" =>
+        "B has SET x 10": "B proposes a command for slot 1", "B 为槽位 1 提议命令" =>
             "B and C report no accepted proposals in phase 1, so B may propose SET 10 in slot 1. \
              Only B accepts this proposal.",
             "B 和 C 在第一阶段都没有报告已接受的提案，所以 B 可以在槽位 1 提议 SET 10。只有 B \
              自己接受了这个提案。";
-        "A ADOPTS": "A merges both logs", "A 合并两份日志" =>
+        "A ADOPTS": "A merges the two logs", "A 合并两份日志" =>
             "In slot 1, B's proposal wins because ballot 2 is higher than ballot 1. In slot 2, \
              only A's proposal exists. Server A re-proposes both commands in ballot 4.",
-            "在槽位 1，B 的提案胜出，因为它的编号 2 大于 A 的编号 1。槽位 2 只有 A 的提案。A \
-             以编号 4 重新提议这两条命令。"
+            "在槽位 1，B 的提案胜出，因为它的提案编号（2）大于 A 的提案编号（1）。槽位 2 只有 A \
+             的提案。A 以编号 4 重新提议这两条命令。"
             asks "Server A will become leader again. Which of its two commands will survive?",
                 "A 将再次成为 Leader。它的两条命令中哪些会保留？": 3 of
                 "Both", "两条都保留"
