@@ -70,7 +70,7 @@ fn wrong_answer_shows_correct_answer() {
     page.key(Key::PageDown);
     page.find("heading", "One vote per term");
     page.key(Key::PageDown);
-    page.find("heading", "If there were several candidates, how many could win term 1?");
+    page.find("heading", "If there were several candidates, how many could be elected in term 1?");
     page.assert_accessible();
     page.press("1");
     page.find("heading", "Three of five votes win the election");

@@ -9,10 +9,10 @@ quorate_proto::examples! {
          logs on screen.",
         "看三个节点如何就一个值达成一致。本导览介绍画面中的节点、定时器、消息和日志。" {
         "A at 30": "Three servers", "三个节点" =>
-            "A, B and C are servers that must store the same data, even if one crashes. They run \
+            "Servers A, B and C must store the same data, even if one of them crashes. They run \
              Raft, a consensus protocol. The first step in Raft is to elect a leader.",
-            "A、B、C 三个节点必须保存相同的数据，即使其中一个宕机也不例外。它们运行 Raft 共识协议，\
-             该协议的第一步是选出 Leader。";
+            "A、B、C 三个节点需要保持数据一致，并且要能容忍其中一个节点宕机。它们运行 Raft \
+             共识协议，该协议的第一步是选出 Leader。";
         "A at 120": "Each server has a timer", "每个节点都有定时器" =>
             "The arc around a server is its election timer. If the timer expires before the server \
              receives a message from a leader, the server starts an election.",
@@ -42,14 +42,15 @@ quorate_proto::examples! {
              上任时写入的空条目（no-op）。";
         "2 have SET x 8": "Dashed entries are uncommitted", "虚线条目尚未提交" =>
             "Server A has sent entry #2 to B and C in AppendEntries messages. The counter next to \
-             A shows how many servers have the entry on disk. Committing the entry requires two \
-             servers, including A.",
-            "A 已通过 AppendEntries 把条目 #2 发给 B 和 C。A 旁边的计数器显示已确认的副本数。算上 \
-             A 自己，要有两个节点将条目落盘才能提交。";
+             A shows how many servers have the entry on disk. The entry can be committed once two \
+             servers, counting A, have stored it.",
+            "A 已通过 AppendEntries 把条目 #2 发给 B 和 C。A \
+             旁边的计数器显示已有几个节点将该条目落盘。算上 A 自己，这个数达到 2 时，\
+             条目才能提交。";
         "A COMMITS": "Solid entries are committed", "实线条目已经提交" =>
             "Two of three servers have the entry on disk, so A commits it. The entry will now \
              survive the loss of any one server.",
-            "三个节点中已有两个将条目落盘，于是 A 提交该条目。此后无论哪一个节点故障，\
+            "三个节点中已有两个将条目落盘，于是 A 提交该条目。此后无论哪一个节点发生故障，\
              这个条目都不会丢失。";
         "X answered 1": "The client gets its response", "客户端收到响应" =>
             "The write is complete. Now inject a fault yourself: crash a server or cut a link, and \
@@ -64,21 +65,21 @@ quorate_proto::examples! {
          and responds to the client.",
         "只有一个节点时，达成共识很简单：节点选自己为 Leader，把 SET 8 写入日志，然后响应客户端。" {
         "A STARTS_ELECTION": "A starts an election", "A 发起选举" =>
-            "A's election timeout expires, so it becomes a candidate and votes for itself. The \
-             vote counts once it is on disk.",
+            "When its election timeout expires, server A becomes a candidate and votes for itself. \
+             The vote is counted only after it has been written to disk.",
             "A 选举超时，成为 Candidate 并投票给自己。这一票落盘后才计入。";
         "A WINS_ELECTION": "One vote is a majority", "一票就是多数派" =>
             "Server A is the only voter, so it becomes the leader of term 1. It begins the term by \
              appending an empty entry (no-op) as entry #1.",
             "A 是唯一的投票成员，因此成为任期 1 的 Leader，上任后先写入空条目（no-op）#1。";
         "A APPENDS_FOR_CLIENT": "Commands go into the log first", "命令先写入日志" =>
-            "Server A appends SET 8 as entry 2. A command takes effect only when it is committed. \
+            "Server A appends SET 8 as entry #2. A command takes effect only when it is committed. \
              With a single server, the command is committed as soon as it is on disk.",
-            "A 把 SET 8 追加为条目 2。命令提交后才会生效；由于只有一个节点，A \
+            "A 把 SET 8 追加到日志中，记为条目 #2。命令提交后才会生效；由于只有一个节点，A \
              将条目落盘后即可提交。";
         "X answered 1": "No fault tolerance", "没有容错能力" =>
-            "The client has its response, but there is only one copy of the data. If this disk \
-             fails, even committed writes are lost.",
+            "The client has received its response, but there is only one copy of the data. If the \
+             server's disk fails, even committed writes are lost.",
             "客户端收到了响应，但数据只有一份。一旦磁盘损坏，已提交的写入也会丢失。"
             asks "Suppose the only disk fails after the response. Does the write survive?",
                 "假设响应客户端之后，仅有的一块磁盘坏了，这次写入还在吗？": 2 of
@@ -87,14 +88,14 @@ quorate_proto::examples! {
         "A single server needs no coordination, but it cannot tolerate any failure.",
         "单节点不需要协调，但也无法容忍任何故障。";
     "three" = "Consensus among three servers", "三节点共识":
-        "Two out of three is enough. One server wins an election, replicates a command and commits \
-         it once a majority has stored it.",
+        "Two of the three servers are enough to reach consensus. One server wins an election, \
+         replicates a command and commits it once a majority has stored it.",
         "三个节点中有两个同意即可达成共识。一个节点当选 Leader 后复制客户端的命令，\
          命令在多数派上落盘后即可提交。" {
         "A candidate and A counts 1": "A requests votes", "A 请求投票" =>
             "Server A times out first and sends RequestVote. To win, it needs votes from a \
-             majority (more than half) of the servers. Its own vote counts as one of the two that \
-             it needs.",
+             majority (more than half) of the servers. Here that means two votes, including its \
+             own.",
             "A 最先超时，发出 RequestVote。当选需要多数派（即过半节点）的选票，这里是两票，\
              其中包括 A 自己的一票。";
         "A WINS_ELECTION": "A is the leader of term 1", "A 是任期 1 的 Leader" =>
@@ -103,8 +104,8 @@ quorate_proto::examples! {
             "除了自己的一票，A 只需再得一票即可当选，不必等待第三个节点。A \
              上任后先复制空条目（no-op）#1。";
         "2 have SET x 8": "Replicated but not committed", "已复制，尚未提交" =>
-            "SET 8 is in two logs. The entry is still dashed, because no follower has acknowledged \
-             it yet.",
+            "Two servers have SET 8 in their logs. The entry is still drawn with a dashed outline, \
+             because no follower has acknowledged it yet.",
             "已有两个节点的日志包含 SET 8，但还没有 Follower 确认，所以条目仍显示为虚线。";
         "A COMMITS": "The leader commits", "Leader 提交条目" =>
             "The leader counts the acknowledgments, so it is the first to know that a majority has \
@@ -146,8 +147,8 @@ quorate_proto::examples! {
              reachable state.",
             "任意两个多数派必有公共节点，而这个节点只能投一票，所以每个任期最多一个 Leader。\
              这是一条不变式，即在所有可达状态下都成立的条件。"
-            asks "If there were several candidates, how many could win term 1?",
-                "如果有多个 Candidate，任期 1 最多能有几个当选？": 2 of
+            asks "If there were several candidates, how many could be elected in term 1?",
+                "如果有多个 Candidate 参选，其中最多有几个能在任期 1 当选？": 2 of
                 "Two", "两个"
                 | "One", "一个"
                 | "Any number", "数量不限";
@@ -178,8 +179,8 @@ quorate_proto::examples! {
             "Server A and one follower have the entry on disk, and two servers are a majority. The \
              leader therefore advances its commit index to 2. The commit index is the highest log \
              index known to be committed.",
-            "A 和一个 Follower 已将条目落盘，副本数已经过半。A \
-             把提交索引（即已确认提交的最大日志索引）推进到 2。";
+            "A 和一个 Follower 已将条目落盘，副本数已经过半，于是 A 把提交索引推进到 2。\
+             提交索引是已知已提交的条目中最大的索引。";
         "3 have ADD x 2": "Log order is execution order", "按日志顺序执行" =>
             "ADD 2 follows SET 5 in every log. Servers apply entries strictly in index order, even \
              if the network reorders messages.",
@@ -195,13 +196,13 @@ quorate_proto::examples! {
     } takeaway
         "Every server applies the same log in order, up to its commit index, and so reaches the \
          same state.",
-        "各节点按顺序应用同一份日志，直到提交索引为止，因此得到相同的状态。";
+        "各节点按顺序应用同一份日志中不超过提交索引的条目，因此得到相同的状态。";
     "re-election" = "Leader failover", "Leader 故障转移":
         "What happens when the leader crashes? A follower times out and wins the election for the \
          next term. The old leader rejoins as a follower.",
         "Leader 宕机了怎么办？某个 Follower 超时后在新任期当选，旧 Leader 重启后成为 Follower。" {
         "3 have committed SET x 5": "Normal operation", "正常运行" =>
-            "A is the leader, and SET 5 is committed on all three servers.",
+            "Server A is the leader, and SET 5 is committed on all three servers.",
             "A 是 Leader，SET 5 已在三个节点上提交。";
         "crash A": "The leader crashes", "Leader 宕机" =>
             "B and C are not notified. They can detect the failure only because the heartbeats \
@@ -240,14 +241,15 @@ quorate_proto::examples! {
     "split-vote" = "Split vote", "选票瓜分":
         "An election can end without a winner. Two candidates each get two of the four votes, and \
          randomized timeouts break the tie in the next term.",
-        "选举可能选不出 Leader。两个 Candidate 各得四票中的两票，随机超时在下一任期打破僵局。" {
+        "一轮选举可能没有胜出者。集群有四个节点，两个 Candidate 各得两票。到了下一任期，\
+         随机化的选举超时打破了僵局。" {
         "2 candidate and A counts 1 and C counts 1":
             "Two candidates at once", "两个 Candidate 同时参选" =>
-            "A and C time out at the same moment, and each votes for itself.",
+            "Servers A and C time out at the same moment, and each votes for itself.",
             "A 和 C 同时超时，各自投票给自己。";
         "A counts 2 and C counts 2": "Two votes each", "各得两票" =>
-            "A majority of four servers is three, and all votes in term 1 have been cast. This is \
-             a split vote: the term will never have a leader.",
+            "With four servers, a candidate needs three votes, but all votes in term 1 have \
+             already been cast. This is a split vote: the term will never have a leader.",
             "四个节点中要得三票才算过半，而任期 1 的票已经投完。这就是选票瓜分：该任期不会产生 \
              Leader。";
         "D candidate and D counts 1": "Randomized timeouts break the tie", "随机超时打破僵局" =>
@@ -256,10 +258,10 @@ quorate_proto::examples! {
             "每个节点都重新随机选取了超时时间。D 最先超时，发起任期 2 的选举。"
             asks "Neither candidate has three votes. What happens next?",
                 "两个 Candidate 都没有得到三票。接下来会怎样？": 2 of
-                "The vote for term 1 is repeated", "任期 1 重新投票" |
+                "The servers vote again in term 1", "各节点在任期 1 重新投票" |
                 "A server starts term 2", "某个节点发起任期 2 的选举" |
                 "The cluster is stuck forever", "集群永远卡住";
-        "D WINS_ELECTION": "D wins term 2", "D 在任期 2 当选" =>
+        "D WINS_ELECTION": "D is elected in term 2", "D 在任期 2 当选" =>
             "The split vote delayed the election, but it never put any data at risk.",
             "选票瓜分只是推迟了选举，不会危及数据。";
     } takeaway
@@ -290,8 +292,8 @@ quorate_proto::examples! {
              response.",
             "SET 3 只复制到五个节点中的两个，没有过半。B 无法提交，客户端 X 得不到响应。";
         "3 have committed SET x 8": "The majority can commit", "多数派可以提交" =>
-            "SET 8 is on three of five servers, so C has committed it and responded to client Y. \
-             Only one side can have a majority, which rules out split brain.",
+            "SET 8 has reached three of five servers, so C has committed it and responded to \
+             client Y. Only one side can have a majority, which rules out split brain.",
             "SET 8 已复制到三个节点，C 提交后向客户端 Y 返回了结果。最多只有一侧的节点数能过半，\
              所以不会发生脑裂。";
         "B STEPS_DOWN": "B steps down", "B 退位" =>
@@ -307,7 +309,7 @@ quorate_proto::examples! {
         "5 have SET x 8": "The logs converge", "日志恢复一致" =>
             "C's entries have replaced SET 3. That write was never acknowledged to its client, so \
              no guarantee is violated.",
-            "C 的条目覆盖了 SET 3。这次写入从未向客户端确认，因此没有违反任何保证。";
+            "C 的条目覆盖了 SET 3。客户端从未收到这次写入成功的响应，因此 Raft 没有违反任何保证。";
     } takeaway
         "A partition can leave two leaders in different terms, but only the side with a majority \
          can commit, so there is no split brain.",
@@ -316,8 +318,8 @@ quorate_proto::examples! {
     "log-repair" = "Log repair", "日志修复" with logs:
         "The leader's log is authoritative. The AppendEntries consistency check finds the last \
          matching entry, and the follower overwrites everything after it.",
-        "日志以 Leader 为准。AppendEntries 的一致性检查找到最后一个匹配的条目，Follower \
-         覆盖其后的内容。" {
+        "日志以 Leader 为准。Leader 通过 AppendEntries 的一致性检查找到双方最后一个匹配的条目，\
+         再覆盖 Follower 日志中位于其后的条目。" {
         "A WINS_ELECTION": "The logs conflict", "日志存在冲突" =>
             "Entry 7 is from term 3 in B's log but from term 4 in A's log. Server A is now the \
              leader, so B's log must change.",
@@ -333,7 +335,7 @@ quorate_proto::examples! {
              The consistency check now compares entry 6, where the logs match.",
             "A 把为 B 维护的 nextIndex（下一个待发送条目的索引）减为 7。这次一致性检查比较的是条目 \
              6，双方的条目 6 相同。";
-        "B CUTS_LOG": "B truncates at the conflict", "B 从冲突处截断" =>
+        "B CUTS_LOG": "B truncates its log at the conflict", "B 从冲突处截断日志" =>
             "B keeps entries 1 to 6 and replaces entry 7. The old entry cannot have been \
              committed, because a newly elected leader has every committed entry.",
             "B 保留条目 1 到 6，替换条目 7。旧条目不可能已提交，因为新当选的 Leader \
@@ -343,7 +345,7 @@ quorate_proto::examples! {
     } takeaway
         "The leader backtracks until the consistency check passes, then overwrites the \
          follower's conflicting entries.",
-        "Leader 不断回退，直到一致性检查通过，再覆盖 Follower 的冲突条目。";
+        "Leader 逐步回退 nextIndex，直到一致性检查通过，再覆盖 Follower 日志中冲突的条目。";
     "figure-7" = "Figure 7: log inconsistencies", "图 7：日志不一致" with logs:
         "The six followers all have different logs. As in Figure 7 of the Raft paper, the leader \
          of term 8 repairs logs that have missing entries, extra entries, or both.",
@@ -393,8 +395,8 @@ quorate_proto::examples! {
              3。";
         "A WAITS_FOR_OWN_TERM":
             "Replicated to a majority, but not committed", "已复制到多数派，但尚未提交" =>
-            "Entry 2 is now on A, B and C, but A does not commit it. A leader counts replicas only \
-             for entries from its current term.",
+            "Entry 2 is now stored on A, B and C, but A does not commit it. A leader counts \
+             replicas only for entries from its current term.",
             "条目 2 已复制到 A、B、C，但 A 并不提交。只有当前任期的条目，才能凭副本数过半来提交。";
         "E WINS_ELECTION": "E wins without that entry", "E 没有该条目也能当选" =>
             "Server A has crashed. E's last entry is from term 3, so its log counts as more \
@@ -417,7 +419,7 @@ quorate_proto::examples! {
             "E 的条目 2 已复制到多数派，但该条目来自任期 3，而当前任期是 5，所以 E \
              同样不能仅凭副本数提交。";
         "E COMMITS":
-            "Both entries are committed together", "随当前任期的条目一起提交" =>
+            "Both entries are committed together", "两个条目一起提交" =>
             "Entry 3, a write from term 5, is replicated to a majority. A server that lacks entry \
              3 can no longer win an election. E can therefore commit entry 3, and entry 2 is \
              committed along with it. Enable bug r1 to see what happens without this rule.",
@@ -445,10 +447,10 @@ quorate_proto::examples! {
             "C's log now matches A's. TimeoutNow tells C to start an election immediately.",
             "C 的日志已与 A 一致。TimeoutNow 让 C 立即发起选举。";
         "C WINS_ELECTION": "C becomes the leader", "C 成为 Leader" =>
-            "C still needed a majority of the votes, so a transfer is as safe as any other \
+            "C still needs a majority of the votes, so a transfer is as safe as any other \
              election. The only difference is that C does not wait for an election timeout.",
             "C 仍然需要过半选票，所以转移和普通选举一样安全，只是不必等待选举超时。"
-            asks "A has chosen C as its successor. Does C still need votes?",
+            asks "Server A has chosen C as its successor. Does C still need votes?",
                 "A 已指定 C 接任。C 还需要选票吗？": 1 of
                 "Yes, a majority", "需要过半选票" | "No", "不需要";
         "C has committed ADD x 2": "C serves the client", "C 处理客户端请求" =>
@@ -461,14 +463,14 @@ quorate_proto::examples! {
         "领导权转移就是让日志已追平的 Follower 不等超时，直接发起一次普通选举。";
     "grow-at-once" = "Unsafe membership change", "不安全的成员变更":
         "Adding two servers at once can cause split brain. With bug r18 enabled, the old and new \
-         configurations have majorities that do not overlap.",
+         configurations can form majorities that do not overlap.",
         "一次加入两个节点可能导致脑裂。注入缺陷 r18 后，新旧配置可以形成互不相交的多数派。" {
         "C COMMITS": "Three members, two spare servers", "三个成员，两个备用节点" =>
             "The configuration is the set of voting servers, currently A, B and C. The leader is \
              C. Servers D and E are not members yet.",
             "当前配置（即投票成员的集合）是 A、B、C，Leader 是 C。D 和 E 还不是成员。";
         "C APPENDS_CONFIGURATION":
-            "From three voters to five in one step", "一步从三个成员变为五个" =>
+            "From three voters to five in one step", "成员直接从三个增至五个" =>
             "C appends the new configuration as a log entry, marked ±. A partition prevents the \
              entry from reaching A and B.",
             "C 把新配置作为日志条目追加（图中标有 ±）。由于网络分区，A 和 B 收不到这个条目。";
@@ -480,25 +482,26 @@ quorate_proto::examples! {
         "A WINS_ELECTION and D leader": "A majority of the old configuration", "旧配置的多数派" =>
             "Each server uses the latest configuration in its own log. A's configuration still \
              lists three voters, so A wins with two votes. Term 2 now has two leaders.",
-            "每个节点都使用自己日志中最新的配置。A 的配置中仍只有三个投票成员，两票即过半。\
-             于是任期 2 出现了两个 Leader。"
-            asks "A is about to start an election and can reach only B. What will happen?",
+            "每个节点都使用自己日志中最新的配置。A 的配置中仍只有三个投票成员，所以 A \
+             凭两票就能当选。于是任期 2 出现了两个 Leader。"
+            asks "Server A is about to start an election and can reach only B. What will happen?",
                 "A 即将发起选举，但只能联系到 B。结果会怎样？": 3 of
                 "It loses", "落选" |
-                "It wins term 3", "在任期 3 当选" |
-                "It also wins term 2", "也在任期 2 当选";
+                "It is elected in term 3", "在任期 3 当选" |
+                "It is also elected in term 2", "也在任期 2 当选";
         "X answered 1 and Y answered 1 and 2 leader": "Split brain", "脑裂" =>
-            "The responses tell client X that x is 3 and client Y that x is 8. Both writes are \
-             committed, but the two logs conflict.",
-            "X 得到的结果是 x = 3，Y 得到的是 x = 8。两次写入都已提交，两份日志却互相矛盾。";
+            "Client X gets the result x = 3, while client Y gets x = 8. Both writes are committed, \
+             but the two logs conflict.",
+            "客户端 X 得到的结果是 x = 3，客户端 Y 得到的却是 x = 8。两次写入都已提交，\
+             但两份日志互相冲突。";
     } takeaway
         "Servers switch configurations at different times, so every majority of the old \
          configuration must overlap every majority of the new one.",
         "各节点切换配置有先有后，所以新旧配置的多数派必须相交。";
     "joint-consensus" = "Membership change: joint consensus", "成员变更：联合共识":
         "Joint consensus makes it safe to add several servers at once. During the transition, \
-         every election and commit needs separate majorities of the old voters and the new voters.",
-        "联合共识可以安全地一次加入多个节点。过渡期间，\
+         every election and commit needs separate majorities of the old and new configurations.",
+        "借助联合共识，可以安全地一次向集群加入多个节点。过渡期间，\
          选举和提交都需要新旧两组投票成员分别过半同意。" {
         "C CATCHES_UP": "New servers catch up first", "新节点先追赶日志" =>
             "An operator adds D and E while A and B are cut off. The new servers catch up on the \
@@ -515,18 +518,18 @@ quorate_proto::examples! {
                 "C is about to append the configuration entry and can reach only D and E. Can it \
                  commit the entry?",
                 "C 即将追加配置条目，但只能联系到 D 和 E。这个条目能提交吗？": 2 of
-                "Yes, it has three of five servers", "能，五个节点中已有三个确认" |
+                "Yes, three of five is a majority", "能，五个节点中已有三个确认" |
                 "No, it needs A or B", "不能，还需要 A 或 B" |
                 "No, it needs all five", "不能，需要全部五个节点";
-        "C at 560": "Only the new voters have a majority", "只有新配置达到多数派" =>
-            "C, D and E are a majority of the new voters. The counter shows acknowledgments from \
-             the old voters, and among them only C has entry 2. A and B could still elect a leader \
-             of their own, so C must wait.",
+        "C at 560": "Only the new configuration has a majority", "只有新配置的确认数过半" =>
+            "C, D and E are a majority of the new configuration. The counter shows acknowledgments \
+             from the old configuration, in which only C has entry 2. Servers A and B could still \
+             elect a leader of their own, so C must wait.",
             "C、D、E 已构成新配置的多数派。图中的计数器显示旧配置成员的确认数，这些成员中只有 C \
              持有条目 2。A 和 B 仍可能另选 Leader，所以 C 必须等待。";
-        "C APPENDS_CONFIGURATION": "Both majorities are reached", "新旧配置都达到多数派" =>
+        "C APPENDS_CONFIGURATION": "Both majorities are reached", "新旧配置的确认数都已过半" =>
             "The partition has healed, and entry 2 is committed. Only now does C append entry 3, \
-             which lists just the new voters.",
+             which contains just the new configuration.",
             "分区恢复，条目 2 已提交。这时 C 才追加只包含新配置的条目 3。";
         "5 have committed SET x 8": "A cluster of five", "五节点集群" =>
             "Any three servers now form a majority. At no point could the old and new \
@@ -545,16 +548,16 @@ quorate_proto::examples! {
             "运维人员将 D、E 加入集群。在日志同步完成之前，它们没有投票权。";
         "A APPENDS_CONFIGURATION": "D joins first", "先加入 D" =>
             "Entry 3, marked ±, makes D a voter. The new configuration takes effect as soon as it \
-             is appended, so entry 3 must be stored on three of A, B, C and D to be committed. Any \
-             such majority overlaps every majority of A, B and C.",
+             is appended, so committing entry 3 requires three of the four voters (A, B, C and D). \
+             Any such majority overlaps every majority of A, B and C.",
             "条目 3（标有 ±）把 D 加为投票成员。新配置一经追加就生效，所以提交该条目需要 A、B、C、\
              D 中的三个节点确认。这样的多数派与 A、B、C 的任何多数派都有交集。"
             asks
                 "Server A will add D first. Which majority is needed to commit that configuration \
                  entry?",
-                "A 会先把 D 加入集群。提交这个条目需要哪个多数派？": 2 of
-                "Two of ABC", "ABC 中的两个" |
-                "Three of ABCD", "ABCD 中的三个";
+                "A 会先把 D 加入集群。提交对应的配置条目需要哪些节点确认？": 2 of
+                "Two of A, B and C", "A、B、C 中的两个" |
+                "Three of A, B, C and D", "A、B、C、D 中的三个";
         "A COMMITS_CONFIGURATION": "E joins next", "再加入 E" =>
             "Only one single-server change may be in progress at a time. Now that entry 3 is \
              committed, A appends entry 4 to add E.",
@@ -592,7 +595,7 @@ quorate_proto::examples! {
              这是 Quorate 特有的规则。Raft 博士论文的做法是：节点只要最近收到过 Leader 的消息，\
              就忽略 RequestVote。"
             asks "The partition is about to heal. What will A do when D requests its vote?",
-                "分区即将恢复。D 来请求投票时，A 会怎么做？": 3 of
+                "分区即将恢复。收到 D 的投票请求时，A 会怎么做？": 3 of
                 "Vote for D", "投票给 D" |
                 "Deny the vote and step down", "拒绝并退位" |
                 "Deny the vote and remain the leader", "拒绝并继续担任 Leader";
@@ -602,7 +605,7 @@ quorate_proto::examples! {
             "变更提交前 A 仍是 Leader，但不再计入多数派，所以需要 B 和 C 都确认。";
         "A IS_REMOVED": "A steps down", "A 退位" =>
             "The change is committed, so B and C can continue without A.",
-            "变更已提交，B 和 C 不再需要 A。";
+            "变更已提交，此后 B 和 C 无需 A 参与就能继续工作。";
         "WINS_ELECTION": "A cluster of two", "两节点集群" =>
             "After an election timeout, the two remaining voters elect a new leader.",
             "选举超时后，剩下的两个投票成员选出了新 Leader。";
@@ -640,7 +643,8 @@ quorate_proto::examples! {
                 "One", "一条" |
                 "All four", "全部四条";
         "C has committed SET x 8": "Normal replication resumes", "恢复正常复制" =>
-            "SET 8 came after the snapshot, so C receives it through AppendEntries and applies it.",
+            "SET 8 is not included in the snapshot, so C receives it through AppendEntries and \
+             applies it.",
             "SET 8 不在快照里，所以 C 通过 AppendEntries 收到这条命令，再应用到状态机。";
     } takeaway
         "A snapshot replaces a committed prefix of the log. If a follower is missing those \
@@ -658,22 +662,23 @@ quorate_proto::examples! {
             "客户端 X 读取 x。A 向多数派确认自己仍是 Leader，然后返回 5。这种方法称为 ReadIndex，\
              不需要写磁盘。";
         "B has committed SET x 8 and A leader": "A is deposed", "A 已被取代" =>
-            "B is the leader of term 2 and has committed SET 8. A is cut off and still considers \
-             itself the leader.",
+            "B is the leader of term 2 and has committed SET 8. Server A is cut off and still \
+             considers itself the leader.",
             "B 是任期 2 的 Leader，已提交 SET 8。A 已被隔离，仍以为自己是 Leader。";
         "A at 840": "A cannot confirm its leadership", "A 无法确认自己仍是 Leader" =>
             "Server A cannot reach a majority, so it does not return its stale value. Client X has \
              to wait or try another server.",
             "A 联系不到多数派，所以不会返回旧值。X 只能等待，或者把请求发给其他节点。"
-            asks "X is about to read x from A again. What will it get?",
-                "X 即将再次从 A 读取 x，会得到什么结果？": 3 of
+            asks "Client X is about to read x from A again. What will it get?",
+                "客户端 X 即将再次从 A 读取 x，会得到什么结果？": 3 of
                 "The value 5", "读到 5" |
                 "The value 8", "读到 8" |
                 "No response", "没有响应";
         "A READS_LOCALLY": "Skipping the check causes a stale read", "跳过确认导致过期读" =>
             "With bug r13 enabled, A responds immediately. Client Y reads 5, although its own \
              write of 8 has completed. This stale read violates linearizability.",
-            "注入缺陷 r13 后，A 立即响应。Y 已成功写入 8，却读到了 5。这次过期读违反了线性一致性。";
+            "注入缺陷 r13 后，A 不经确认就直接响应。客户端 Y 已成功写入 8，却读到了 5。\
+             这次过期读违反了线性一致性。";
     } takeaway
         "A linearizable read needs no log entry, but the leader must first confirm that it has \
          not been replaced.",
@@ -685,16 +690,16 @@ quorate_proto::examples! {
         "租约能加快读请求，但会拖慢故障转移。投票成员每次收到心跳，都承诺 600 毫秒内不另选 Leader。\
          在此期间，Leader 处理读请求时可以省去一次网络往返。" {
         "cut A-BC": "A is cut off", "A 被隔离" =>
-            "A is the leader, and x is 5. B and C have just renewed its lease: a promise not to \
-             elect another leader for 600 ms.",
+            "Server A is the leader, and x is 5. B and C have just renewed A's lease by promising \
+             not to elect another leader for 600 ms.",
             "A 是 Leader，x 为 5。B 和 C 刚刚延长了 A 的租约，即承诺 600 毫秒内不另选 Leader。";
         "A READS_BY_LEASE": "A can still serve reads", "A 仍能处理读请求" =>
             "While the lease is valid, no other server can become the leader and change x. Server \
              A therefore serves the read immediately from its local state.",
             "租约有效期内，其他节点无法成为 Leader，也就无法修改 x。所以 A \
              直接读取本地状态并返回结果。"
-            asks "X is about to read x from A. Can A safely respond?",
-                "X 即将从 A 读取 x。A 能安全地响应吗？": 1 of
+            asks "Client X is about to read x from A. Can A safely respond?",
+                "客户端 X 即将从 A 读取 x。A 能安全地响应吗？": 1 of
                 "Yes", "能" |
                 "No, it cannot reach a majority", "不能，它联系不到多数派";
         "AWAITS_LEASE": "The lease delays the election", "租约推迟了选举" =>
@@ -702,8 +707,8 @@ quorate_proto::examples! {
              can be committed in the meantime.",
             "选举定时器已超时，但租约还没到期。B 和 C 只能等待，其间任何写入都无法提交。";
         "2 have committed SET x 8": "B takes over", "B 接任" =>
-            "After the lease expired, B won an election and committed SET 8. A's value of x is now \
-             stale.",
+            "After the lease expired, B won an election and committed SET 8. The value of x on A \
+             is now stale.",
             "租约到期后，B 当选并提交了 SET 8。A 保存的 x 已是旧值。";
         "A CONFIRMS_LEADERSHIP": "A's lease expired first", "A 的租约先到期" =>
             "To allow for clock drift, A relies on the lease for only 400 ms. If a voter's clock \

@@ -2,8 +2,9 @@
 
 quorate_proto::examples! {
     "wait-for-token" = "Total order with a token ring", "用令牌环实现全序":
-        "Only the token holder may broadcast. B and D each wait for the token. Because the token \
-         assigns the sequence numbers, all nodes deliver the two messages in the same order.",
+        "Only the token holder may broadcast. B and D each have a message to send and must wait \
+         for the token. Because the token assigns the sequence numbers, all nodes deliver the two \
+         messages in the same order.",
         "只有令牌持有者才能广播。B 和 D 都要等到令牌才能发送消息。消息的序号由令牌分配，\
          因此所有节点的交付顺序相同。" {
         "B WAITS_FOR_TOKEN": "B waits for the token", "B 等待令牌" =>
@@ -21,14 +22,15 @@ quorate_proto::examples! {
             "With agreed delivery, a node delivers a message once it has delivered all earlier \
              ones, so node A delivers #1 immediately. The label “aru 1” (all received up to) means \
              that A has received every message up to #1. Other nodes may not have received #1 yet.",
-            "Agreed 交付只要求之前的消息都已交付，所以 A 立即交付 1 号消息。标签“aru 1”表示 A \
-             已收到 1 号及之前的所有消息，但它还不知道其他节点是否也已收到。";
+            "采用 Agreed 交付时，只要之前的消息都已交付，节点就可以交付当前消息，所以 A 立即交付 1 \
+             号消息。标签“aru 1”（all received up to）表示 A 已收到 1 号及之前的所有消息。\
+             此时其他节点可能还没有收到 1 号消息。";
         "D SENDS": "D sends message #2", "D 发送 2 号消息" =>
             "D's message overwrites an existing value, so this example uses safe delivery for it. \
              A node delivers a safe message only after learning that every member has received it.",
             "D 的消息会覆盖已有的值，所以本例对它使用 Safe 交付：节点确定所有成员都已收到该消息后，\
              才会交付。";
-        "D DELIVERS_SAFE": "Safe delivery needs a token rotation", "Safe 交付要等令牌转一圈" =>
+        "D DELIVERS_SAFE": "Safe delivery waits for a token rotation", "Safe 交付要等令牌转一圈" =>
             "The token returns to D, and no node has reported a missing message. D delivers #2. \
              The other nodes deliver it when the token reaches them.",
             "令牌回到 D，没有节点报告缺少消息，于是 D 交付 2 号消息。\
@@ -72,8 +74,8 @@ quorate_proto::examples! {
             "B 向 C 重传令牌，但始终没有成功。最终某个节点等待令牌超时，于是广播 Join，再次进入 \
              Gather 阶段。";
         "E INSTALLS": "Four nodes form a new ring", "四个节点组成新环" =>
-            "C did not respond, so the other nodes mark it as failed. Nodes A, B, D and E form a \
-             new ring. Node A has the lowest ID, so it creates the new token.",
+            "C has not responded, so the other nodes mark it as failed and form a new ring without \
+             it. Node A has the lowest ID, so it creates the new token.",
             "C 没有响应，被判定为故障。A、B、D、E 组成新环，由 ID 最小的 A 生成令牌。"
             asks "The token was lost when C crashed. Which node will create a new token?",
                 "C 宕机导致令牌丢失。新令牌由哪个节点生成？": 1 of
@@ -89,7 +91,7 @@ quorate_proto::examples! {
         "任何节点都可以重传丢失的消息。D 没有收到 B 的消息，便在令牌中加入重传请求。\
          下一个令牌持有者 A 存有这条消息，于是由它重传。" {
         "B SENDS": "B broadcasts message #1", "B 广播 1 号消息" =>
-            "The copy of the message that is sent to D will be lost.",
+            "The network will drop the copy addressed to D.",
             "这条消息在发往 D 的途中会丢失。";
         "D ASKS_FOR": "D requests a retransmission", "D 请求重传" =>
             "The token's seq field is 1, but D has not received message #1. D adds #1 to the \
@@ -103,8 +105,8 @@ quorate_proto::examples! {
             "A 不是原发送者，但存有这条消息，于是先重新广播，再把令牌传给下一个节点。"
             asks "Which node will retransmit the message?", "哪个节点会重传这条消息？": 2 of
                 "The original sender, B", "原发送者 B"
-                | "The next token holder", "下一个持有令牌的成员"
-                | "Every node", "所有成员";
+                | "The next token holder", "下一个持有令牌的节点"
+                | "Every node", "所有节点";
         "D DELIVERS_SAFE": "Every node has the message", "所有节点都已收到消息" =>
             "After receiving #1, D raised the token's aru back to 1. No node lowered aru during \
              the next rotation, so the message is now safe to deliver.",
@@ -121,9 +123,9 @@ quorate_proto::examples! {
          两个环合并。" {
         "cut AB-CDE": "The network is partitioned", "发生网络分区" =>
             "The token cannot cross the partition, so it cannot complete a rotation.",
-            "令牌无法穿过分区，因此无法完成一轮传递。";
+            "令牌无法跨越网络分区，因此无法绕环一周。";
         "B INSTALLS": "The minority forms a ring", "少数派组成新环" =>
-            "A and B form a two-node ring. Totem does not require a majority.",
+            "Nodes A and B form a two-node ring. Totem does not require a majority.",
             "A 和 B 组成一个两节点的环。Totem 不要求环中的节点数过半。"
             asks "Which side will keep working?", "哪一侧能继续工作？": 3 of
                 "Neither", "都不能" | "Only the majority: C, D and E", "只有多数派 C、D、E" |
@@ -136,16 +138,16 @@ quorate_proto::examples! {
             "The nodes do not notice immediately that the network has healed. If a ring does not \
              include all nodes, it periodically broadcasts an Announce message so that other rings \
              can discover it.",
-            "节点不会立即察觉网络已经恢复。如果一个环没有包含全部节点，它会定期广播 Announce 消息，\
-             以便其他环发现自己。"
+            "节点不会立即察觉网络已经恢复。没有包含全部节点的环会定期广播 Announce 消息，\
+             以便被其他环发现。"
             lets "Heal the network.", "恢复网络。";
-        "HEARS_STRANGER": "The rings discover each other", "两个环发现对方" =>
-            "A node receives a foreign message, which is a message from outside its ring. The node \
+        "HEARS_STRANGER": "The rings discover each other", "两个环发现彼此" =>
+            "One of the nodes receives a foreign message (a message from outside its ring) and \
              starts a membership change to merge the two rings.",
             "有节点收到来自其他环的消息，于是发起成员变更，合并两个环。";
         "E INSTALLS": "The rings merge", "两个环合并" =>
-            "All nodes again deliver new messages in the same order. Totem does not reconcile the \
-             messages that each side delivered during the partition.",
+            "From now on, all nodes deliver new messages in the same order. However, Totem does \
+             not reconcile the messages that each side delivered during the partition.",
             "此后，所有节点又按相同的顺序交付新消息。不过，Totem \
              不会合并分区期间两侧各自交付的消息。";
     } takeaway
@@ -172,7 +174,7 @@ quorate_proto::examples! {
              also lost, but no node delivered it, so it causes no inconsistency.",
             "B、C、D 组成不含 A 的新环。只有 A 交付过 ADD 5。SET 6 同样丢失了，但没有节点交付过它，\
              所以不会造成不一致。"
-            asks "A has delivered ADD 5. Will the other nodes deliver it too?",
+            asks "Node A has delivered ADD 5. Will the other nodes deliver it too?",
                 "A 已交付 ADD 5。其他节点也会交付吗？": 2 of
                 "Yes, because A delivered it", "会，A 已经交付了" |
                 "No, because no other node has it",
@@ -200,8 +202,8 @@ quorate_proto::examples! {
                 | "All nodes at the same time", "所有节点同时交付";
         "A DELIVERS_SAFE": "The token returns with aru 1", "令牌返回，aru 仍为 1" =>
             "The token has visited every member, and none of them lowered aru, so they have all \
-             received #1. A safe message is delivered once the node sees an aru at or above the \
-             message's sequence number on two consecutive token visits.",
+             received #1. A node delivers a safe message once the token's aru has been at least \
+             the message's sequence number on two consecutive visits.",
             "令牌转完一圈，没有成员调低 aru，说明所有成员都收到了 1 号消息。这正是 Safe \
              交付的条件：节点连续两次收到令牌时，aru 都不小于该消息的序号。";
         "D DELIVERS_SAFE": "D delivers last", "D 最后交付" =>
@@ -229,7 +231,7 @@ quorate_proto::examples! {
              token was retransmitted four times before the timeout expired.",
             "令牌超时以 3000 毫秒为基数，从第三个节点起，每多一个节点就增加 650 毫秒。超时之前，\
              令牌被重传了四次。";
-        "B INSTALLS": "Excluding C takes another 4.38 s", "再过 4.38 秒才排除 C" =>
+        "B INSTALLS": "Excluding C takes another 4.38 s", "再过 4.38 秒才将 C 移出环" =>
             "Nodes A and B waited for C's Join message until the consensus timeout expired. In \
              total, no node could broadcast for eight seconds.",
             "A 和 B 一直等待 C 的 Join 消息，直到 consensus 超时。整个过程共八秒，\

@@ -37,7 +37,7 @@ quorate_proto::examples! {
              support of a quorum.",
             "D 通过 LEADERINFO 提出 epoch 3，它比 Quorum 中各服务器接受过的 epoch 都大。\
              一旦过半服务器接受了 epoch 3，旧 epoch 的 Leader 就无法再获得 Quorum 的支持。";
-        "D LEADS": "A quorum has D's history", "Quorum 已同步 D 的历史" =>
+        "D LEADS": "A quorum has D's history", "过半服务器已同步 D 的历史" =>
             "A quorum has persisted D's history and acknowledged NEWLEADER. Only now does D serve \
              clients.",
             "过半服务器已将 D 的历史落盘，并确认了 NEWLEADER。D 此时才开始处理客户端请求。";
@@ -63,14 +63,14 @@ quorate_proto::examples! {
         "本教程演示一次写入的提交过程。Follower 把请求转发给 Leader，Leader 发出提案，\
          提案在过半投票成员上落盘后即可提交。Observer 只接收已提交的事务。" {
         "A FORWARDS": "Any server accepts writes", "任何服务器都能接收写请求" =>
-            "A is a follower, so it forwards SET 5 to the leader, C.",
+            "Server A is a follower, so it forwards SET 5 to the leader, C.",
             "A 是 Follower，它把 SET 5 转发给 Leader C。";
         "C PROPOSES": "The leader assigns a zxid", "Leader 分配 zxid" =>
             "C assigns zxid 1.1 (epoch 1, counter 1) and sends a PROPOSAL to the followers. D \
              receives no PROPOSAL because it is an observer, a replica that does not vote.",
             "C 分配 zxid 1.1（epoch 为 1，计数器为 1），并向 Follower 发送 PROPOSAL。D 是 \
              Observer，即不参与投票的副本，不会收到 PROPOSAL。";
-        "C COMMITS": "Two of three voters acknowledge", "三个投票成员中已有两个确认" =>
+        "C COMMITS": "Two of three voters acknowledge the proposal", "三个投票成员中已有两个确认" =>
             "C commits transaction 1.1 and sends COMMIT to the followers. D instead receives an \
              INFORM message, which contains the whole transaction.",
             "C 提交事务 1.1，向 Follower 发送 COMMIT，向 D 发送携带事务内容的 INFORM。";
@@ -96,10 +96,10 @@ quorate_proto::examples! {
             "C sends SET 5 to A and B in a PROPOSAL with zxid 1.1.",
             "C 通过 PROPOSAL 把 SET 5 发给 A 和 B，zxid 为 1.1。";
         "crash C": "C crashes before it commits", "C 在提交前宕机" =>
-            "A and B have persisted transaction 1.1, but C crashes before their ACKs arrive. C \
-             never sends COMMIT.",
+            "Servers A and B have persisted transaction 1.1, but C crashes before their ACKs \
+             arrive. C never sends COMMIT.",
             "A 和 B 已将事务 1.1 落盘，但 C 在收到 ACK 之前宕机，没来得及发送 COMMIT。";
-        "B LEADS": "The new leader commits 1.1", "新 Leader 提交 1.1" =>
+        "B LEADS": "The new leader commits transaction 1.1", "新 Leader 提交事务 1.1" =>
             "B's history contains transaction 1.1. As soon as a quorum has synchronized with the \
              new leader, the leader commits its entire history.",
             "B 的历史中包含事务 1.1。过半服务器完成同步后，新 Leader 会提交自己历史中的全部事务。"
@@ -129,7 +129,8 @@ quorate_proto::examples! {
             "An update can depend on an uncommitted one", "新的更新依赖未提交的结果" =>
             "SET x 6 is not committed yet, but C already uses its result. Client Y requests ADD 2, \
              so C broadcasts SET x 8.",
-            "SET x 6 尚未提交，C 就已经基于这个结果继续计算：客户端 Y 请求加 2，得到 SET x 8。";
+            "SET x 6 尚未提交，C 就已经基于这个结果继续计算：客户端 Y 请求加 2，于是 C 广播 SET x \
+             8。";
         "crash C": "C crashes", "C 宕机" =>
             "Servers A and B have received SET x 6 and SET x 8. The third update, SET x 12, was \
              lost in flight.",
@@ -155,14 +156,14 @@ quorate_proto::examples! {
         "状态更新依赖之前的更新，所以 ZAB 保证保留下来的更新总是 Leader 提案序列的一个前缀。";
     "synchronize-first" = "Why ZAB syncs before broadcasting", "ZAB 为什么先同步再广播" with logs:
         "New updates depend on the leader's history. When C is elected, it is the only server that \
-         has transaction 1.2, and a client immediately tries to write.",
+         has transaction 1.2. A client sends a write immediately after the election.",
         "新的更新依赖 Leader 的历史。C 当选时，事务 1.2 只存在于 C 上，而客户端随即发来了写请求。" {
-        "C SENDS_DIFF": "Synchronization comes first", "先同步" =>
+        "C SENDS_DIFF": "Synchronization comes first", "先进入同步阶段" =>
             "Only C has transaction 1.2 (SET x 2), so the transaction could still be lost if C \
              crashes. In the synchronization phase, C copies its history to the followers with \
              DIFF and NEWLEADER.",
-            "只有 C 有事务 1.2（SET x 2），如果 C 此时宕机，该事务就可能丢失。在同步阶段，C 通过 \
-             DIFF 和 NEWLEADER 把自己的历史复制给 Follower。";
+            "事务 1.2（SET x 2）只存在于 C 上，如果 C 此时宕机，该事务就可能丢失。在同步阶段，C \
+             通过 DIFF 和 NEWLEADER 把自己的历史复制给 Follower。";
         "C REFUSES_CLIENT": "C does not accept writes yet", "C 暂不接受写入" =>
             "C computes updates from its own state. For example, it would turn ADD 1 into SET x 3, \
              which would be wrong if transaction 1.2 were later lost. C therefore rejects every \
@@ -170,12 +171,12 @@ quorate_proto::examples! {
             "C 根据自己的状态计算更新，例如把 ADD 1 转换为 SET x 3。如果事务 1.2 随后丢失，\
              这个结果就是错的。所以在 1.2 复制到过半服务器之前，C 拒绝所有请求，包括 X 的 SET 7。"
             asks
-                "X's write will arrive before a quorum acknowledges transaction 1.2. What will C \
-                 do with the write?",
+                "A write from client X will arrive before a quorum acknowledges transaction 1.2. \
+                 What will C do with the write?",
                 "X 的写请求到达时，事务 1.2 还没有得到 Quorum 确认。C 会如何处理这个请求？": 3 of
-                "Proposes it after 1.2", "排在 1.2 之后发起提案"
-                | "Queues it", "放入队列" | "Rejects it", "拒绝请求";
-        "C LEADS": "A quorum has C's history", "Quorum 已同步 C 的历史" =>
+                "Propose it after 1.2", "排在 1.2 之后发起提案"
+                | "Queue it", "放入队列" | "Reject it", "拒绝请求";
+        "C LEADS": "A quorum has C's history", "过半服务器已同步 C 的历史" =>
             "A quorum has acknowledged NEWLEADER, so transaction 1.2 is committed. Every future \
              leader will have this transaction, so C can safely compute new updates from it.",
             "过半服务器已确认 NEWLEADER，事务 1.2 随之提交。今后的每一任 Leader 都会拥有这个事务，\
@@ -193,15 +194,16 @@ quorate_proto::examples! {
     "synchronization" = "DIFF, TRUNC and SNAP", "DIFF、TRUNC 与 SNAP" with logs:
         "There are three ways to synchronize a follower. One follower is slightly behind, one has \
          been down for a long time, and one has a transaction that was never committed.",
-        "同步 Follower 有三种方式。一个 Follower 略有落后，一个宕机已久，\
-         还有一个的日志中留有从未提交的事务。" {
+        "同步 Follower 有三种方式。本例中，一个 Follower 略有落后，另一个宕机已久，\
+         第三个则留有从未提交的事务。" {
         "E SENDS_DIFF": "DIFF sends missing transactions", "DIFF：补发缺少的事务" =>
             "Server A is one transaction behind, so E sends the missing transaction in a DIFF.",
             "A 只落后一个事务，E 通过 DIFF 补发即可。";
         "start C": "C restarts", "C 重启" =>
             "C has only transaction 1.1 and is three transactions behind. E keeps only its last \
              two transactions in memory, so it cannot send a DIFF.",
-            "C 只有事务 1.1，落后三个事务。E 的内存中只保留了最近的两个事务，不足以生成 DIFF。";
+            "C 的日志中只有事务 1.1，比 Leader 落后三个事务。E 的内存中只保留了最近的两个事务，\
+             不足以生成 DIFF。";
         "E SENDS_SNAP": "SNAP sends a snapshot", "SNAP：发送快照" =>
             "E sends its current state, x = 4, instead of the transactions that produced it.",
             "E 不再逐个发送事务，而是直接发送当前状态：x = 4。";
@@ -219,7 +221,8 @@ quorate_proto::examples! {
                 "B deletes it", "被 B 删除"
                 | "It is copied to all servers", "复制到所有服务器";
         "5 have SET x 9": "All histories match", "历史已经一致" =>
-            "All five servers now have the same history, and append the same new transaction.",
+            "All five servers now have the same history and have appended the same new \
+             transaction.",
             "五台服务器的历史已经一致，并追加了同一个新事务。";
     } takeaway
         "The leader uses a follower's last zxid to choose between DIFF, TRUNC and SNAP.",
@@ -237,7 +240,8 @@ quorate_proto::examples! {
              because the result does not reflect a write that has already completed.",
             "A 直接读取本地状态，不联系 Leader，因此读不到已经完成的写入。这就是过期读（stale \
              read）。"
-            asks "Y reads x from A. What will A return?", "Y 从 A 读取 x。A 会返回什么？": 1 of
+            asks "Client Y reads x from A. What will A return?",
+                "客户端 Y 从 A 读取 x。A 会返回什么？": 1 of
                 "1, the old value", "1，旧值" | "2, the new value", "2，新值";
         "Y answered 2": "A catches up", "A 追上进度" =>
             "The next read returns 2. A client may see stale data, but never data older than what \
@@ -247,11 +251,11 @@ quorate_proto::examples! {
         "ZooKeeper's writes are linearizable, but local reads can be stale.",
         "ZooKeeper 的写入满足线性一致性，但本地读可能读到旧数据。";
     "sync-read" = "Reads after sync", "先 sync 再读":
-        "Up-to-date reads have to involve the leader. Server A sends SYNC before it serves a read, \
-         and the leader confirms its leadership with a quorum. The link is FIFO, so the leader's \
+        "An up-to-date read must involve the leader. Server A sends SYNC before it serves a read, \
+         and the leader confirms its leadership with a quorum. Links are FIFO, so the leader's \
          reply arrives after all earlier COMMIT messages. The read therefore cannot be stale.",
         "要读到最新数据，就需要 Leader 参与。A 在读取前发送 SYNC，Leader 先向 Quorum 确认自己仍是 \
-         Leader，再返回响应。链路是 FIFO 的，该响应一定在此前的 COMMIT 之后到达，因此 A \
+         Leader，再返回响应。链路是 FIFO 的，先前发出的 COMMIT 一定比该响应先到达，因此 A \
          不会读到旧数据。" {
         "X answered 2": "SET 2 is committed", "SET 2 已提交" =>
             "The link from C to A is slow, so A has not applied SET 2 yet.",
@@ -261,15 +265,15 @@ quorate_proto::examples! {
              The read returns the latest value, but it is delayed by the slow link.",
             "A 向 Leader 发送了 SYNC，响应在 SET 2 的 COMMIT 之后到达。这次读请求得到了最新值，\
              代价是要承受慢速链路的延迟。"
-            asks "Y reads from A after a sync. What will it get?",
-                "Y 先执行 sync，再从 A 读取，会得到什么结果？": 2 of
+            asks "Client Y reads from A after a sync. What will it get?",
+                "客户端 Y 先执行 sync，再从 A 读取数据，会得到什么结果？": 2 of
                 "The old value, immediately", "立即得到旧值"
                 | "The new value, after a delay", "稍后得到新值";
     } takeaway
         "A sync before a read brings the server up to date, at the cost of a round trip to the \
          leader and a leadership check.",
-        "先 sync 再读可以读到最新数据，代价是与 Leader 的一次往返，以及 Leader 向 Quorum \
-         确认身份的开销。";
+        "先 sync 再读可以读到最新数据，代价是服务器与 Leader 之间多一次网络往返，而且 Leader \
+         还要向 Quorum 确认自己的身份。";
     "accepted-epoch" = "Why acceptedEpoch is persisted", "acceptedEpoch 为什么要持久化":
         "An epoch must never be reused. C writes SET 1 to its log in epoch 1 and crashes before \
          any follower receives the proposal. Enable bug z1 to see two transactions get the same \
@@ -285,7 +289,7 @@ quorate_proto::examples! {
              has accepted, so the new epoch must be higher than 1.",
             "A 和 B 的日志中没有 epoch 1 的事务，但两者都持久化了 acceptedEpoch = 1（接受过的最大 \
              epoch），所以新的 epoch 必须大于 1。"
-            asks "A and B have no transactions from epoch 1. Can they reuse that epoch?",
+            asks "Servers A and B have no transactions from epoch 1. Can they reuse that epoch?",
                 "A 和 B 都没有 epoch 1 的事务，可以重用这个 epoch 吗？": 2 of
                 "Yes", "可以" | "No", "不可以";
         "B SENDS_SNAP": "C discards its write", "C 丢弃自己的写入" =>
@@ -300,17 +304,17 @@ quorate_proto::examples! {
     "history-first" =
         "Persisting history before currentEpoch", "先持久化历史，再更新 currentEpoch" with logs:
         "The order of two disk writes matters. Server A crashes while synchronizing with the \
-         leader of epoch 3. Enable bug z4 to reverse the order of the writes and see a committed \
-         transaction get lost.",
+         leader of epoch 3. Enable bug z4 to reverse the order of the writes and see how a \
+         committed transaction is lost.",
         "两次写盘的顺序很重要。A 在与 epoch 3 的 Leader 同步时宕机。注入缺陷 z4 会颠倒写盘顺序，\
          导致已提交的事务丢失。" {
-        "C SENDS_DIFF": "C sends 1.2 to A", "C 把 1.2 发给 A" =>
+        "C SENDS_DIFF": "C sends transaction 1.2 to A", "C 把事务 1.2 发给 A" =>
             "B and C have committed transaction 1.2. Server A will first persist this transaction \
              and then update currentEpoch, which records the epoch of the last leader that A \
              synchronized with.",
             "B 和 C 已提交事务 1.2。A 会先将这个事务落盘，再更新 currentEpoch（最近一次与 Leader \
              完成同步时的 epoch）。";
-        "crash AC": "A crashes between the writes", "A 在两次写盘之间宕机" =>
+        "crash AC": "A crashes between the two disk writes", "A 在两次写盘之间宕机" =>
             "Server A has persisted transaction 1.2 but has not yet updated currentEpoch. C also \
              crashes.",
             "A 已将事务 1.2 落盘，但还没有更新 currentEpoch。C 也宕机了。";
@@ -323,12 +327,12 @@ quorate_proto::examples! {
             asks
                 "Server A will restart, and then A and B will hold an election. Which server will \
                  win?",
-                "A 将重启并与 B 进行选举。谁会当选？": 2 of
+                "A 重启后将与 B 一起选举 Leader。哪台服务器会当选？": 2 of
                 "A, which was synchronizing", "刚才正在同步的 A"
                 | "B, which missed epoch 3", "没有参与 epoch 3 的 B";
     } takeaway
-        "Elections compare currentEpoch first, so a server must persist the history before the \
-         epoch.",
+        "Elections compare currentEpoch first, so a server must persist the history before it \
+         updates currentEpoch.",
         "选举时首先比较 currentEpoch，所以服务器必须先持久化历史，再更新 currentEpoch。";
     "adopted-history" = "Choosing the initial history", "选择初始历史" with logs:
         "The ZAB paper and ZooKeeper choose the initial history of a new epoch differently. C has \
@@ -337,7 +341,7 @@ quorate_proto::examples! {
          history.",
         "ZAB 论文和 ZooKeeper 选择初始历史的方式不同。C 比 B 多一个事务，但 B 在 C 宕机期间当选。\
          论文中的 Leader 采用 Quorum 中最新的历史，ZooKeeper 的 Leader 则保留自己的历史。" {
-        "start C": "C restarts with 1.3", "C 重启，日志中有 1.3" =>
+        "start C": "C restarts with transaction 1.3", "C 重启，日志中有事务 1.3" =>
             "B is elected and needs a quorum to accept its epoch. The link to A is slow, so C will \
              respond first.",
             "B 已当选，还需要过半服务器接受新的 epoch。通往 A 的链路很慢，所以 C 会先响应。";
@@ -349,9 +353,10 @@ quorate_proto::examples! {
             asks
                 "C has transaction 1.3, but the leader, B, does not. According to the ZAB paper, \
                  what happens to this transaction?",
-                "C 有事务 1.3，Leader B 却没有。按照 ZAB 论文的规则，这个事务会怎样？": 1 of
+                "C 的日志中有事务 1.3，Leader B 的日志中却没有。按照 ZAB 论文的规则，\
+                 这个事务会怎样？": 1 of
                 "B adopts it", "被 B 采用" | "C deletes it", "被 C 删除";
-        "B SENDS_DIFF": "B sends 1.3 to A", "B 把 1.3 发给 A" =>
+        "B SENDS_DIFF": "B sends transaction 1.3 to A", "B 把事务 1.3 发给 A" =>
             "Under the paper's rule, transaction 1.3 is committed. In ZooKeeper, B would wait \
              until it could form a quorum with A, and then force C to delete 1.3. Both outcomes \
              are safe, because 1.3 had not been replicated to a quorum.",
@@ -377,10 +382,10 @@ quorate_proto::examples! {
         "A LOSES_LEADER": "A times out after five ticks", "五个 tick 后 A 超时" =>
             "Server A times out ten seconds (syncLimit × tickTime) after C's last message. If the \
              connection had closed, A would have detected the failure immediately.",
-            "A 在收到 C 的最后一条消息十秒（syncLimit × tickTime）后超时。如果连接已经断开，A \
-             就能立即发现故障。";
+            "收到 C 的最后一条消息后，A 等待了十秒（syncLimit × tickTime）才超时。\
+             假如连接当时就断开了，A 会立即发现故障。";
         "B LEADS": "B becomes the leader", "B 成为 Leader" =>
-            "A and B can serve clients again.",
+            "Servers A and B can handle client requests again.",
             "A 和 B 恢复对外服务。";
     } takeaway
         "Followers need syncLimit × tickTime to detect a hung leader, and this delay accounts for \
