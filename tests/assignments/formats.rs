@@ -1,4 +1,4 @@
-//! The teacher's file, the student's copy, saved progress and submissions.
+//! Tests of the formats for assignment definitions, student links, saved progress and submissions.
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -40,7 +40,7 @@ fn graded_copy_does_not_depend_on_the_key() {
     let graded = token(&assignment);
     let content = decompress(&graded);
     assert!(content.contains("Who leads?") && !content.contains("SECRET"), "{content}");
-    assert!(!content.contains("fire B"), "the solution is in {content}");
+    assert!(!content.contains("fire B"), "the student link reveals the solution: {content}");
     let changes = [
         ("correct = [2]", "correct = [1]"),
         ("correct = [1, 3]", "correct = [4]"),
@@ -94,7 +94,7 @@ fn invalid_files_get_a_reason() {
     let goal = "[[item]]\nexercise = 'raft~100 fire B election~300 goal 2 leader'\n";
     for (items, expected) in [
         (String::new(), "needs 1 to 100 items"),
-        (format!("{question}type = 'text'\npionts = 2"), "Line 6 of the teacher's file"),
+        (format!("{question}type = 'text'\npionts = 2"), "Line 6 of the assignment definition"),
         (format!("{question}type = 'text'\npoints = -1"), "points must be from 0"),
         (question.to_owned(), "Item 1: A question needs a “type”"),
         (format!("{question}type = 'number'"), "Enter the correct number"),
@@ -102,10 +102,10 @@ fn invalid_files_get_a_reason() {
         (format!("{question}type = 'single'\nchoices = ['a', 'b']\ncorrect = [0]"), "from 1"),
         (format!("{question}type = 'single'\nchoices = ['a', 'b']\ncorrect = [3]"), "not exist"),
         (format!("{question}type = 'text'\ntitle = '{}'", "长".repeat(201)), "201 characters"),
-        (format!("{question}lesson = 'raft/tour'"), "different types of item"),
-        (format!("{goal}{goal}id = '1'"), "Item 2: Another item also has the ID"),
+        (format!("{question}lesson = 'raft/tour'"), "different item types"),
+        (format!("{goal}{goal}id = '1'"), "Item 2: The ID “1” is already used"),
         (format!("{goal}solution = '350 crash A'"), "does not solve the exercise"),
-        (format!("{goal}solution = 'zab~350 crash A'"), "starts from a different run"),
+        (format!("{goal}solution = 'zab~350 crash A'"), "start from different states"),
         ("[[item]]\nlesson = 'raft/none'".to_owned(), "no built-in lesson"),
         ("[[item]]\nlesson = 'raft n3'".to_owned(), "no steps"),
         ("[[item]]\nlab = 'none/1'".to_owned(), "no lab step"),
@@ -115,7 +115,7 @@ fn invalid_files_get_a_reason() {
         assert!(error.to_string().contains(expected), "{expected}: {error}");
     }
     let error = Assignment::read("version = 2\nnew_key = 1").expect_err("a later version");
-    assert!(error.to_string().contains("has version 2"), "{error}");
+    assert!(error.to_string().contains("format version 2"), "{error}");
 }
 
 #[test]
@@ -132,7 +132,7 @@ fn links_survive_wrapping_and_damage_is_detected() {
         (link[..link.len() - 9].to_owned(), "incomplete"),
         (format!("{}{}", &link[..80], &link[84..]), "damaged"),
         (link.replace("quorate-s1", "quorate-s2"), "newer version"),
-        (published.student_copy().token(), "This is a link for students, not a submission."),
+        (published.student_copy().token(), "This is a student link, not a submission."),
         (format!("quorate-s1.{}.end", URL_SAFE_NO_PAD.encode(bomb)), "larger than 4 MB"),
     ] {
         let error = Submission::read(&text).expect_err(expected).to_string();
@@ -193,7 +193,7 @@ fn id_of_a_deleted_item_is_not_reused() {
     assert_eq!(ids, ["1", "2", "3", "4", "essay", "6", "8"]);
 }
 
-/// Returns a question about a run, as students receive it.
+/// Returns a question about a run, in the form that students receive.
 fn question_about(run: &str, mode: &str) -> TaskQuestion {
     let published = publish(&format!(
         "mode = '{mode}'\n[[item]]\nquestion = 'Why?'\ntype = 'text'\nrun = '''{run}'''"

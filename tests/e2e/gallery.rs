@@ -9,8 +9,8 @@ use crate::preferences::OVERFLOWING_ELEMENTS;
 /// Advances a lesson without questions to its last step.
 pub(crate) fn advance_to_last_step(page: &Page) {
     page.find("button", "Continue");
-    // Use a single script so that the button cannot become "Finish" between the check and the
-    // click.
+    // Check and click in one JavaScript call, so that the label cannot change to "Finish" in
+    // between.
     page.wait_until(
         "the last step",
         "const button = document.querySelector('.story-on');
@@ -29,7 +29,7 @@ fn search_finds_consensus_answers() {
             "Why promises must be durable",
             "which violates agreement",
         ),
-        ("ZooKeeper synchronises before it broadcasts", "Why ZAB syncs", "which is wrong if 1.2"),
+        ("ZooKeeper synchronises before it broadcasts", "Why ZAB syncs", "which would be wrong"),
         (
             "what safe delivery waits for",
             "Safe delivery and aru",
@@ -67,7 +67,7 @@ fn search_finds_quorum_election_and_commit_answers() {
         ),
         (
             "what happens when the highest node comes back",
-            "Recovery of the highest node",
+            "Recovery of the highest-ID node",
             "to all other nodes right away",
         ),
         (
@@ -106,7 +106,7 @@ fn bug_demo_links_back_to_lesson() {
     page.find("link", "Back to previous view").click();
     page.find("heading", &step);
 
-    // The last step names the bug.
+    // The last step links to a demo of the bug.
     page.evaluate("location.hash = '#/lab?preset=raft/figure-8&stop=99'");
     page.select(".story-next button").click();
     advance_to_last_step(&page);

@@ -12,11 +12,11 @@ use quorate_sim::{
 };
 use quorate_testing::violations;
 
-/// The logs of Figure 7 of the Raft paper, which shows no current terms.
+/// The logs from Figure 7 of the Raft paper. The figure does not show the servers' current terms.
 const FIGURE_7: &str = "1-1-1-4-4-5-5-6-6-6 1-1-1-4-4-5-5-6-6 1-1-1-4 1-1-1-4-4-5-5-6-6-6-6 \
                         1-1-1-4-4-5-5-6-6-6-7-7 1-1-1-4-4-4-4 1-1-1-2-2-2-3-3-3-3-3";
 
-/// Builds a script from the space-separated durable state of each node, where `.` stands for an
+/// Builds a script from a space-separated list of durable states, one per node. A `.` stands for an
 /// empty disk.
 fn script(protocol: &str, disks: &str, suffix: &str) -> String {
     let disks: Vec<&str> = disks.split_whitespace().collect();
@@ -103,8 +103,8 @@ fn omitted_fields_are_inferred_only_if_needed() {
     }
 }
 
-/// Each case has the protocol, the nodes' durable state, the cell that the editor should mark, and
-/// part of the expected explanation.
+/// Each case lists the protocol, the nodes' durable state, the cell that the editor should
+/// highlight, and part of the expected explanation.
 const UNREACHABLE: &[(&str, &str, &str, &str)] = &[
     ("raft", "1-1-3-2 . .", "A 4", "A's entry 4 has term 2 after term 3"),
     ("raft", "1 1-0-1 1", "B 2", "cannot have gaps"),
@@ -116,33 +116,33 @@ const UNREACHABLE: &[(&str, &str, &str, &str)] = &[
     ("raft", "1-2_t2_vA 1_t2_vB 1_t2_vC", "A 2", "no candidate has a majority"),
     ("raft", "1_t2_vB 1_t1 1_t1", "A v", "B was not a candidate"),
     ("raft", "1_t2_vB 1_t2_vC 1_t2", "A v", "B was not a candidate"),
-    ("multi-paxos", "5_p4 . .", "A p", "its promise cannot be lower"),
+    ("multi-paxos", "5_p4 . .", "A p", "its promised ballot cannot be lower"),
     ("multi-paxos", "1 _p0 _p0", "A 1", "no quorum has promised"),
-    ("multi-paxos", "_p0 1 1", "B p", "its owner A"),
+    ("multi-paxos", "_p0 1 1", "B p", "owner, A,"),
     ("multi-paxos", "1 1 3", "C 1", "would have reported an earlier command"),
     ("multi-paxos", "1_c1 _p1 .", "A 1", "no quorum has accepted"),
     ("multi-paxos", "0-1_c1 . .", "A c", "has no proposal in it"),
-    ("zab", "2-1 . .", "A 2", "epoch 1 after epoch 2"),
+    ("zab", "2-1 . .", "A 2", "epoch 1 and follows a transaction with epoch 2"),
     ("zab", "1-0-1 . .", "A 2", "cannot have gaps"),
     ("zab", "1-2_a1 . .", "A a", "acceptedEpoch is only 1"),
-    ("zab", "1-2 1-1-2 .", "B 3", "earlier transactions must be identical"),
+    ("zab", "1-2 1-1-2 .", "B 3", "the two histories must be identical"),
     ("zab", "1-1_c3 1-2_c3 .", "B 2", "synchronized with the leader of epoch 3"),
     ("zab", "1-2 1_a1 1_a1", "A 2", "no quorum has an acceptedEpoch of at least 2"),
     ("basic-paxos", "p5_t4 . .", "A p", "A has not used number 5"),
-    ("basic-paxos", "p1_a5_3 p5 p5", "A p", "its promise cannot be lower"),
+    ("basic-paxos", "p1_a5_3 p5 p5", "A p", "its promised number cannot be lower"),
     ("basic-paxos", "a2_3 p1 p1", "A a", "no majority has promised"),
     ("basic-paxos", "a1_3 a1_4 .", "B ", "different values for proposal 1A"),
     ("basic-paxos", "a1_3 a1_3_p2 a2_4", "C ", "must have the value that A accepted"),
     ("basic-paxos Playout-separate", "t1 t1 t1 t1 p1", "E p", "not an acceptor"),
     ("fast-paxos", "p3 p3_t1 . . .", "A p", "coordinator B has not started"),
-    ("fast-paxos", "p1_v5_3 . . . .", "A p", "its promise cannot be lower"),
+    ("fast-paxos", "p1_v5_3 . . . .", "A p", "its promised round cannot be lower"),
     ("fast-paxos", "v1f_1 p1f p1f . .", "A v", "no quorum has promised"),
     ("fast-paxos", "v1_1 v1f_1 p1f p1f .", "A v", "whether round 1 is a fast round"),
     ("fast-paxos", "v1_1 v1_2 p1 . .", "A ", "allows only one value"),
     ("fast-paxos", "v3_2 v1f_1_p3 v1f_1_p3 v1f_1 v1f_1", "A ", "may be chosen"),
 ];
 
-/// Unreachable states that earlier releases accepted, in the same format.
+/// Unreachable states that earlier releases accepted, in the same format as `UNREACHABLE`.
 const ACCEPTED_WITH_WARNING: &[(&str, &str, &str, &str)] = &[
     ("raft", "1-2_t3 1-2_t3 1-3_t3", "C 2", "log was too old"),
     ("zab", "1-1-2 1-1_a2 1", "A 3", "no quorum has a currentEpoch of at least 2"),
@@ -151,7 +151,8 @@ const ACCEPTED_WITH_WARNING: &[(&str, &str, &str, &str)] = &[
     ("basic-paxos", "p2_a1B_3_t2 p2 p2", "A a", "B has not used number 1"),
 ];
 
-/// Returns the first cell that the editor marks, as the node and the entry or field.
+/// Returns the first cell that the editor highlights, formatted as a node name followed by an entry
+/// index or a field prefix.
 fn marked_cell(result: &StateCheck) -> String {
     result.problems.first().map_or_else(String::new, |problem| match problem.location {
         DiskLocation::Entry(position) => format!("{} {position}", problem.node),
@@ -232,10 +233,10 @@ fn editor_preserves_the_run_of_every_example() {
         assert_eq!(digest(&edited), digest(&scenario), "{}", example.name());
         count += 1;
     }
-    assert!(count >= 8, "only {count} examples have initial disks");
+    assert!(count >= 8, "only {count} examples have an initial durable state");
 }
 
-/// Returns a function that draws a random number less than its argument.
+/// Returns a generator of random numbers below a given bound.
 fn draws(seed: u64) -> impl FnMut(u64) -> u64 {
     let (random, mut count) = (Random::new(seed), 0);
     move |bound| {
@@ -244,7 +245,7 @@ fn draws(seed: u64) -> impl FnMut(u64) -> u64 {
     }
 }
 
-/// Generates a disk that has valid syntax and arbitrary contents.
+/// Generates a syntactically valid durable state with arbitrary contents.
 fn random_disk(protocol: &str, draw: &mut dyn FnMut(u64) -> u64) -> String {
     // Sort most logs by term, because unsorted logs are rejected immediately.
     let mut log: Vec<u64> = (0..draw(5)).map(|_| 1 + draw(2) * draw(4)).collect();
@@ -288,8 +289,8 @@ fn unchecked_states_never_panic() {
     }
 }
 
-/// The reachability checks may be incomplete. This test searches for states that pass them but lead
-/// to a violation.
+/// The reachability checks may be incomplete. This test searches for states that pass the checks
+/// but still lead to a violation.
 #[test]
 fn states_without_problems_violate_no_property() {
     for protocol in PROTOCOLS.iter().map(|it| it.meta().id).filter(|it| disk_form(it).is_some()) {

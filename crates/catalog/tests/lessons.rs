@@ -36,7 +36,7 @@ fn check(name: &str, example: &'static Example, failures: &mut Failures) {
     }
     let has_question =
         example.steps.iter().any(|step| matches!(step.prompt, Some(LessonPrompt::Question { .. })));
-    failures.check(has_question, || format!("{name}: asks no question"));
+    failures.check(has_question, || format!("{name}: has no quiz question"));
     for performs_actions in [false, true] {
         let reached = LessonPlayer::from_scenario(&lesson, &scenario, performs_actions).count();
         if let Some(step) = example.steps.get(reached) {
@@ -74,7 +74,7 @@ fn invalid_condition_reports_expected_input() {
         ("2 king", "unknown role “king”; use one of: "),
         ("2 leaders", "did you mean “leader”?"),
         ("X answered two", "end it with a number"),
-        ("X told much", "write a number or “nothing”"),
+        ("X told much", "specify a number or “nothing”"),
         ("Peace violated", "unknown property “Peace”"),
         ("at noon", "a time in milliseconds"),
         ("C SINGS", "unknown rule “SINGS”"),

@@ -69,7 +69,7 @@ impl Progress {
         }
     }
 
-    /// Writes results without mixing them with the bar.
+    /// Writes results while the bar is suspended, so that the two do not interleave.
     pub(crate) fn print(&self, out: &mut Out, print: impl FnOnce(&mut Out)) {
         match &self.bar {
             Some(bar) => bar.suspend(|| {

@@ -31,7 +31,7 @@ use crate::{CliError, Status, input, interrupt, messages};
 pub(super) struct Options {
     #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath, help = text(
         "Scenario or model:NAME, such as model:two-phase",
-        "场景或 model:名称，例如 model:two-phase",
+        "场景或内置模型（格式为“model:名称”，如 model:two-phase）",
     ))]
     subject: String,
     #[command(flatten)]
@@ -43,7 +43,7 @@ pub(super) struct Options {
     from: Option<Timestamp>,
     #[arg(long, value_name = "D", value_parser = number(1..=u32::MAX), help = text(
         "Maximum search depth (default: 100 when exploring a scenario with dfs or random)",
-        "最大搜索深度（对场景使用 dfs 或 random 时默认为 100）",
+        "最大搜索深度（用 dfs 或 random 搜索场景时默认为 100）",
     ))]
     depth: Option<u32>,
     #[arg(long, value_name = "S", value_parser = number(1..=u64::MAX),
@@ -71,8 +71,8 @@ pub(super) struct Options {
     ))]
     liveness: bool,
     #[arg(long, value_name = "PROPERTY", help = text(
-        "Keep searching after this property is violated, to find the consequences",
-        "违反此性质后继续搜索，以查看其后果",
+        "Continue the search past violations of this property, to see their consequences",
+        "此性质被违反后仍继续搜索，以观察其后果",
     ))]
     past: Option<String>,
     #[arg(long, value_name = "J", value_parser = number(1..=256_u16), default_value = "1",
@@ -98,7 +98,7 @@ struct Budget {
     #[arg(long, value_name = "K", value_parser = number(0..=u16::MAX),
         help = text(
         "Maximum timer expirations per path (default: unlimited)",
-        "每条路径的最大定时器触发次数（默认不限）",
+        "每条路径上定时器的最大触发次数（默认不限）",
     ))]
     timers: Option<u16>,
     #[arg(long, value_name = "K", value_parser = number(0..=u16::MAX), default_value = "1",
@@ -123,13 +123,14 @@ struct ExploreReport {
     complete: bool,
     seconds: f64,
     verdicts: ByProperty<&'static str>,
-    /// The conclusion for each property. Unlike a verdict, a conclusion is `holds` only if the
+    /// The conclusion for each property. Unlike in `verdicts`, the value is `holds` only if the
     /// search was exhaustive.
     conclusions: ByProperty<&'static str>,
-    /// Whether the search reached a state in which the protocol makes progress. `null` for a model.
+    /// Whether the search reached a state in which the protocol has made progress. `null` for a
+    /// built-in model.
     success_case: Option<SuccessCase>,
     first_break: Option<FirstViolation>,
-    /// The probability that a fingerprint collision hid a state.
+    /// The probability that a state was missed because of a fingerprint collision.
     missed: f64,
     /// The approximate memory used for states, in bytes.
     bytes: u64,
@@ -139,7 +140,7 @@ struct ExploreReport {
 
 #[derive(Serialize)]
 struct SuccessCase {
-    /// Always in English.
+    /// A description of the success case, always in English.
     description: &'static str,
     reached: bool,
 }
@@ -148,9 +149,10 @@ struct SuccessCase {
 struct FirstViolation {
     property: &'static str,
     steps: u32,
-    /// `None` for a model, or if no run reproduces the counterexample.
+    /// A link that replays the counterexample. `None` for a built-in model, or if no simulation run
+    /// reproduces the counterexample.
     link: Option<String>,
-    /// For a liveness violation: the time at which the linked run enters the cycle, and the end
+    /// For a liveness violation: the time at which the replay enters the cycle, followed by the end
     /// time of each iteration.
     turns: Vec<Tick>,
 }
@@ -229,7 +231,7 @@ fn warn_if_vacuous(exploration: &Exploration, common: &GlobalOptions) {
 }
 
 impl Options {
-    /// The index of the property named by `--past`.
+    /// Returns the index of the property passed to `--past`.
     fn past(&self, properties: &[Property]) -> Result<Option<usize>, CliError> {
         let Some(id) = &self.past else { return Ok(None) };
         let known: Vec<_> = properties.iter().map(|property| property.id).collect();
@@ -237,7 +239,7 @@ impl Options {
         position.ok_or_else(|| CliError::unknown(&messages::PROPERTY, id, &known))
     }
 
-    /// The limits, from the options and the defaults.
+    /// Combines the command-line options with the given defaults into search limits.
     fn limits(&self, states: u64, depth: Option<u32>, ignored_property: Option<usize>) -> Limits {
         let search = match self.search {
             Search::Random { .. } => Search::Random { seed: self.seed },
@@ -314,7 +316,7 @@ fn status(exploration: &Exploration) -> Status {
         SearchStatus::Running => Status::Interrupted,
         SearchStatus::Bounded(_) => Status::Unknown,
     };
-    // A violation skipped with `--past` still counts for the exit status.
+    // A violation skipped with `--past` still affects the exit status.
     let mut statuses = exploration.verdicts().iter().map(|verdict| verdict.status);
     let is_violated =
         statuses.any(|property_status| property_status == quorate_sim::PropertyStatus::Violated);
@@ -493,7 +495,7 @@ fn print_counterexample(
     out.line("");
 }
 
-/// The reason for the verdict.
+/// Returns the explanation that is printed with the verdict.
 fn reason(exploration: &Exploration, common: &GlobalOptions) -> String {
     let mut violated = exploration.conclusions().filter(|(_, it)| *it == Conclusion::Violated);
     match (exploration.first_violation(), violated.next()) {
@@ -571,12 +573,12 @@ quorate_proto::phrases! {
         "remove it; a model always starts from its initial state",
         "请去掉该选项；模型总是从初始状态开始";
     UNIT_STATES = "states", "个状态";
-    COVERAGE = "coverage", "覆盖";
+    COVERAGE = "coverage", "覆盖情况";
     VIOLATED_AFTER(property, steps) =
         "{property} was violated after {steps}", "执行 {steps}后违反了 {property}";
     VIOLATED(property) = "{property} was violated", "违反了 {property}";
     COMPLETE(states) =
         "all reachable states explored ({states}), and none violates a property",
-        "已遍历所有可达状态（{states}），未违反任何性质";
+        "已遍历所有可达状态（{states}），未发现违反性质的情况";
     SO_FAR(states) = "no violation in the first {states}", "前 {states}均未违反任何性质";
 }

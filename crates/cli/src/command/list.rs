@@ -19,7 +19,7 @@ use crate::{CliError, Status};
 pub(super) struct Options {
     #[arg(value_name = "PROTOCOL|TOPIC", help = text(
         "A protocol ID, or a topic: examples, comparisons, incidents, exercises, models, actions",
-        "协议 ID 或主题（examples、comparisons、incidents、exercises、models、actions）",
+        "协议 ID 或类别（examples、comparisons、incidents、exercises、models、actions）",
     ))]
     subject: Option<String>,
 }
@@ -66,7 +66,8 @@ struct Protocol {
     bugs: Vec<Bug>,
     properties: Vec<Property>,
     presets: Vec<String>,
-    /// The script notation for a node's initial durable state, if the protocol has one.
+    /// The script syntax for a node's initial durable state, if the protocol supports initial
+    /// states.
     #[serde(skip_serializing_if = "Option::is_none")]
     initial_disk: Option<InitialDisk>,
 }

@@ -6,12 +6,13 @@ use quorate_check::{
 };
 use quorate_proto::Language;
 
-/// Randomly generated histories. All are linearizable, except for one read in `ONE_BAD`.
+/// Randomly generated histories. All are linearizable, except for one read in the invalid
+/// single-client history.
 const ONE_OK: &str = include_str!("../histories/kv-1-client-ok.txt");
 const ONE_BAD: &str = include_str!("../histories/kv-1-client-bad.txt");
 const TEN_OK: &str = include_str!("../histories/kv-10-clients-ok.txt");
 
-/// Runs both algorithms and asserts that they agree.
+/// Runs the offline and online checkers and asserts that they agree.
 fn check_both<M: Model>(model: &M, history: &HistoryOf<M>) -> ConsistencyReport<M::Key> {
     let report = check(model.clone(), history, Bounds::default());
     let calls: Vec<usize> = (0..history.len()).collect();
@@ -25,7 +26,7 @@ fn text_history(parsed: &ParsedHistory) -> &HistoryOf<TextStore> {
     history
 }
 
-/// The verdict of both algorithms.
+/// A visitor that returns the verdict on which both checkers agree.
 struct BothCheckers;
 
 impl HistoryVisitor for BothCheckers {
@@ -91,7 +92,8 @@ fn jepsen_register() {
     assert_eq!(registers(&[write, unset].concat()), Verdict::No);
 }
 
-/// The log does not say whether a compare-and-set failed on a mismatch or a network error.
+/// A Jepsen log does not record whether a compare-and-set failed because of a value mismatch or a
+/// network error.
 #[test]
 fn failed_operations_have_no_effect() {
     let write = ["0 :invoke :write 1", "0 :ok :write 1"];
@@ -228,7 +230,7 @@ fn invalid_jepsen_log_reports_location() {
         (CasRegister, "0 :invoke :write {}", "unsupported value in \":value\": {}"),
         (CasRegister, "0 :ok :read 1", "no pending operation to complete: 0"),
         (CasRegister, twice, "line 2: this process already has a pending operation: 0"),
-        (CasRegister, other, "line 2: the value differs from the invocation: 2"),
+        (CasRegister, other, "line 2: the value does not match the invocation: 2"),
         (CasRegister, again, "line 3: this process already has a pending operation"),
         (KeyValue, "0 :invoke :write [X [1 2]]", "[1 2]; use a number"),
     ];
@@ -261,13 +263,13 @@ fn invalid_native_history_reports_location() {
         {"client":"X","call":"add","key":"k","value":1,"invoked":9}"#;
     let cases = [
         (Set, "[7]", "not an operation: 7"),
-        (Set, pop, "unknown call: pop; this model has add, remove"),
+        (Set, pop, "unknown call: pop; this model supports add, remove"),
         (Queue, no_value, "missing field \"value\""),
         (Queue, negative_time, "invalid timestamp in \"invoked\": -1"),
         (Queue, backwards, "\"returned\" is earlier than \"invoked\": 8"),
         (KeyValue, no_key, "missing or invalid key; use a name"),
         (Decision, no_key, "use 1 to 8 characters"),
-        (KeyValue, mixed, "line 2: unknown call: add; a store of strings"),
+        (KeyValue, mixed, "line 2: unknown call: add; a string store"),
     ];
     assert_errors(Format::Quorate, &cases);
 }

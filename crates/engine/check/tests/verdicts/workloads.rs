@@ -1,4 +1,4 @@
-//! Jepsen's set and queue workloads, the `:key` field, and workloads that have no model.
+//! Tests for Jepsen's set and queue workloads, the `:key` field, and unsupported workloads.
 
 use quorate_check::Verdict::{No, Yes};
 use quorate_check::read::{Format, ModelKind};
@@ -26,7 +26,7 @@ fn a_set_read_returns_exactly_the_added_elements() {
     assert_eq!(verdict(&keyed("[1 #{}]"), ModelKind::Set), No);
 }
 
-/// Backtracking over the subsets of the timed-out adds would exceed any bound.
+/// Backtracking over all subsets of the timed-out adds would exceed any practical step limit.
 #[test]
 fn a_set_with_many_timed_out_adds_gets_a_verdict() {
     let (mut history, mut present) = (String::new(), Vec::new());
@@ -103,7 +103,7 @@ fn the_key_field_names_the_object_in_every_model() {
         assert_eq!(parse(&history("1"), kind).history.accept(ConflictVisitor).0, "1", "{kind:?}");
     }
     let moved = operation("1", write).replacen(":key 1", ":key 2", 1);
-    assert!(rejection(&moved, ModelKind::Register).starts_with("line 2: the :key differs"));
+    assert!(rejection(&moved, ModelKind::Register).starts_with("line 2: the :key does not match"));
 }
 
 #[test]

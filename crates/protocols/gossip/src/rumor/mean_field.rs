@@ -4,10 +4,10 @@
 //! susceptible site equals the fraction of susceptible sites. The model therefore tracks only
 //! fractions. It groups infective sites by their counter and by the phase of their next round.
 //!
-//! For asynchronous push with *k* = 1, the model is a discrete version of the equation in CSL-89-1
-//! §1.4. There, the residue *s* solves *s* = e^−2(1−*s*) and is about 20%. With synchronous cycles
-//! the residue is slightly lower, because two pushes to the same susceptible site both count as
-//! necessary. The paper's tables use synchronous cycles.
+//! For asynchronous push with *k* = 1, the model is a discrete version of the equation in §1.4 of
+//! Demers et al. There, the residue *s* solves *s* = e^−2(1−*s*) and is about 20%. With synchronous
+//! cycles the residue is slightly lower, because two pushes to the same susceptible site both count
+//! as necessary. The paper's tables use synchronous cycles.
 //!
 //! With synchronous pull, each site contacts one peer per cycle, so the probability that a site
 //! receives no request in a cycle is 1/*e*. The pull model reproduces Table 3 of the paper.
@@ -21,12 +21,13 @@ use crate::cycle::Timing;
 const PHASES: usize = 32;
 /// A rumor is considered extinct when the infective fraction falls below this value.
 const EXTINCTION_THRESHOLD: f64 = 1e-5;
-/// An iteration limit that no rumor should reach.
+/// An upper bound on the number of iterations. Every rumor should die out before this limit is
+/// reached.
 const MAX_STEPS: usize = 4_096;
 
-/// Predicts the spread from the fractions in `start`. Returns `None` for variants without a model:
-/// push-pull, connection limits, minimization, delays of a period or more, and pull variants other
-/// than the paper's.
+/// Predicts the spread from the initial fractions in `start`. Returns `None` for variants that have
+/// no model: push-pull, connection limits, counter minimization, message delays of a period or
+/// more, and pull variants that the paper does not analyze.
 pub(super) fn predict(
     parameters: &Parameters,
     delay: Tick,
@@ -92,7 +93,7 @@ struct PushModel {
     removed: f64,
     /// The infective sites, grouped by phase.
     groups: Vec<PhaseGroup>,
-    /// The message delay in phases.
+    /// The message delay, measured in phases.
     delay: usize,
 }
 
@@ -247,7 +248,7 @@ mod tests {
         }
     }
 
-    /// Checks CSL-89-1 Tables 1 and 3 (push and pull with feedback and a counter) and Table 2
+    /// Checks Demers et al., Tables 1 and 3 (push and pull with feedback and a counter) and Table 2
     /// (blind push with a coin).
     #[test]
     fn model_matches_published_residues() {
@@ -261,8 +262,8 @@ mod tests {
             let expected = residue(&[("mode", 1), ("k", k)], 0);
             assert!((expected - published).abs() < 0.03 * published, "k = {k}: {expected}");
         }
-        // The last residue corresponds to only eight sites in 1,000, so allow a sampling error of
-        // one site.
+        // The last published residue corresponds to only eight sites in 1,000, so allow a sampling
+        // error of one site.
         let published = [0.96, 0.20, 0.060, 0.021, 0.008];
         for (k, published) in (1..).zip(published) {
             let expected = residue(&[("feedback", 1), ("stop", 1), ("k", k)], 0);
@@ -270,7 +271,7 @@ mod tests {
         }
     }
 
-    /// CSL-89-1 §1.4: the residue solves s = e^-(k+1)(1-s), regardless of message delay.
+    /// Demers et al. §1.4: the residue solves s = e^-(k+1)(1-s), regardless of message delay.
     #[test]
     fn asynchronous_residue_matches_equation() {
         for delay in [0, 40 * MILLISECOND] {
