@@ -7,10 +7,6 @@ use quorate_sim::{Record, Run, Timestamp};
 use super::start::EVENTS_MAX;
 use super::{Session, SessionHandle};
 
-/// The maximum number of events to replay at once for a custom protocol, whose handlers can take
-/// milliseconds each.
-const CUSTOM_EVENTS_MAX: u64 = 300;
-
 impl Session {
     /// Compares digests if the timeline has just reached the end of the opened scenario.
     pub(super) fn check_digest(&mut self, reached_time: Timestamp) {
@@ -28,9 +24,7 @@ impl Session {
         let digest_differs =
             scenario.end.take().zip(scenario.digest).is_some_and(|(end, digest)| {
                 let mut run = Run::new(&scenario.setup, &scenario.actions);
-                let is_custom = scenario.setup.protocol.source().is_some();
-                let events_max = if is_custom { CUSTOM_EVENTS_MAX } else { EVENTS_MAX };
-                run.run_until(end, events_max, &mut Record::default())
+                run.run_until(end, EVENTS_MAX, &mut Record::default())
                     && run.world().digest() != digest
             });
         Self { digest_differs, ..Self::open(scenario) }

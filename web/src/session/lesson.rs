@@ -491,12 +491,14 @@ impl Session {
         if has_event_now && state.check_trigger(RunSide::Second, &self.timeline) {
             return true;
         }
+        // An expensive custom protocol must not block the page, even if it then misses a step.
+        let limit = self.custom_source().map(|_| self.world().work() + LOOK_AHEAD_EVENTS);
         loop {
             let has_arrived = self.timeline.advance(clock, 1);
             if state.check_trigger(RunSide::Second, &self.timeline) {
                 return true;
             }
-            if has_arrived {
+            if has_arrived || limit.is_some_and(|limit| self.world().work() >= limit) {
                 return false;
             }
         }

@@ -95,6 +95,11 @@ pub trait AnyNode: Any {
     fn fork(&self) -> Rc<dyn AnyNode>;
     /// The digest of the volatile and durable state.
     fn digest(&self) -> u64;
+    /// The interpreter operations that the node's handlers have cost so far. Only a custom protocol
+    /// has any.
+    fn work(&self) -> u64 {
+        0
+    }
     /// Returns the node as `Any`, for downcasting.
     fn as_any(&self) -> &dyn Any;
 }

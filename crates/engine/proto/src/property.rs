@@ -439,4 +439,10 @@ pub trait AnyHistory {
 
     /// The digest of the history's state.
     fn digest(&self) -> u64;
+
+    /// The interpreter operations that the properties have cost so far. Only a custom protocol has
+    /// any.
+    fn work(&self) -> u64 {
+        0
+    }
 }

@@ -17,7 +17,9 @@ pub const NODES_MAX: u16 = 16;
 pub const HANDLER_OPERATIONS_MAX: u64 = 100_000;
 /// The maximum number of operations in one call of a property function.
 pub const PROPERTY_OPERATIONS_MAX: u64 = 400_000;
-/// The number of values in scope that add 1 to the cost of each operation, which may copy them.
+/// The maximum number of operations of all property functions for one handler call and its effects.
+pub const EVENT_PROPERTY_OPERATIONS_MAX: u64 = 600_000;
+/// The number of values in scope that add 1 to the cost of each operation, which may scan them.
 pub const VALUES_PER_OPERATION: u64 = 500;
 /// The maximum number of nested function calls.
 pub const CALL_DEPTH_MAX: usize = 24;

@@ -27,6 +27,12 @@ use crate::view;
 pub(crate) const DISK: &str = "disk";
 /// The maximum length of a value in [`StateField`].
 const FIELD_CHARACTERS_MAX: usize = 2_000;
+/// Converting or comparing this many values takes as long as an operation.
+pub(crate) const VALUES_PER_WORK: usize = 2;
+/// Starting a function takes as long as this many operations.
+pub(crate) const WORK_PER_CALL: u64 = 10;
+/// Executing an effect takes as long as this many operations.
+const WORK_PER_EFFECT: u64 = 5;
 
 quorate_proto::rules! {
     PRINTS(node, text, line) from "" =
@@ -154,6 +160,8 @@ pub(crate) struct ScriptNode {
     state: State,
     pub(crate) is_running: bool,
     usage: Usage,
+    /// See [`AnyNode::work`].
+    work: u64,
     /// The size of the cluster, or 0 if the node has never run.
     pub(crate) nodes: usize,
     /// The values that the node has delivered, with their slots.
@@ -181,6 +189,7 @@ impl ScriptNode {
             state: state_with_disk(empty_disk()),
             is_running: false,
             usage: Usage::default(),
+            work: 0,
             nodes: 0,
             delivered: SharedVec::new(),
             last_input: LastInput::Other,
@@ -259,13 +268,16 @@ impl ScriptNode {
             parameters: *env.parameters,
         };
         let (mut choices, mut operations_used) = (Vec::new(), 0);
+        let size = self.state().measure() + arguments.iter().map(Value::measure).sum();
         loop {
+            // Each attempt converts the arguments, and either rebuilds or compares the state.
+            self.work += (size.values / VALUES_PER_WORK) as u64 + WORK_PER_CALL;
             let mut this = self.state.begin();
             let call = Call {
                 function: handler.signature().0,
                 this: &mut this,
                 arguments: arguments.iter().map(Value::to_dynamic).collect(),
-                values: self.state().size() + arguments.iter().map(Value::size).sum::<usize>(),
+                size,
                 operations_max: HANDLER_OPERATIONS_MAX,
                 operations_used,
             };
@@ -279,6 +291,7 @@ impl ScriptNode {
                 operations_used = result.operations;
                 continue;
             }
+            self.work += result.operations + WORK_PER_EFFECT * outputs.effect_count();
             self.lines = result.lines;
             let outcome = result.value.and_then(|_| {
                 let usage = self.usage.add(env.clock, result.operations, &outputs);
@@ -366,6 +379,10 @@ impl AnyNode for ScriptNode {
 
     fn digest(&self) -> u64 {
         Digest::of(&(self.is_running, self.state()))
+    }
+
+    fn work(&self) -> u64 {
+        self.work
     }
 
     fn as_any(&self) -> &dyn Any {

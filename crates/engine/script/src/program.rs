@@ -1,21 +1,21 @@
 //! A compiled script: either the user's code or a checker.
 
+use std::rc::Rc;
+
 use quorate_proto::Digest;
 use quorate_scenario::custom::{CHECKER_MARKER, CODE_MARKER};
 use rhai::{AST, ASTFlags, Dynamic, Stmt};
 
 use crate::diagnostic::{Diagnostic, localized};
 use crate::limits::{HANDLER_OPERATIONS_MAX, LINE_CHARACTERS_MAX, SOURCE_BYTES_MAX};
-use crate::sandbox::{Budget, CallResult, Caller, Constants, Sandbox, with_sandbox};
+use crate::sandbox::{Budget, CallResult, Caller, Sandbox, Script, with_sandbox};
 use crate::syntax::{Outline, instrument, line_and_column};
-use crate::value::Value;
+use crate::value::{Size, Value};
 
 /// The executable form of a script. It cannot be shared between threads.
 pub(crate) struct Program {
-    ast: AST,
-    constants: Constants,
-    /// The number of values in the constants.
-    constant_values: usize,
+    script: Rc<Script>,
+    constants_size: Size,
     digest: u64,
 }
 
@@ -24,8 +24,8 @@ pub(crate) struct Call<'a> {
     pub(crate) function: &'a str,
     pub(crate) this: &'a mut Dynamic,
     pub(crate) arguments: Vec<Dynamic>,
-    /// The number of values in `this` and the arguments.
-    pub(crate) values: usize,
+    /// The total size of `this` and the arguments.
+    pub(crate) size: Size,
     pub(crate) operations_max: u64,
     /// The operations that earlier attempts of this call have used.
     pub(crate) operations_used: u64,
@@ -45,27 +45,37 @@ impl Program {
                 outline.constants().map(super::syntax::Lexeme::syntax),
             )?;
             let digest = Digest::of(source);
-            let budget =
-                Budget { operations: HANDLER_OPERATIONS_MAX, used: 0, values: 0, seed: digest };
-            let (ast, constants) = sandbox.load(&instrumented, budget)?;
-            let constant_values = constants.values().map(Value::size).sum();
-            Ok((Self { ast, constants, constant_values, digest }, outline))
+            let budget = Budget {
+                operations: HANDLER_OPERATIONS_MAX,
+                used: 0,
+                size: Size::default(),
+                seed: digest,
+            };
+            let script = sandbox.load(instrumented, budget)?;
+            let constants_size = script.constants.values().map(Value::measure).sum();
+            Ok((Self { script, constants_size, digest }, outline))
         })
     }
 
     pub(crate) fn constant(&self, name: &str) -> Option<&Value> {
-        self.constants.get(name)
+        self.script.constants.get(name)
     }
 
-    pub(crate) fn call(&self, call: Call<'_>, caller: Caller) -> CallResult {
+    /// True if the function may change its first parameter.
+    pub(crate) fn changes_argument(&self, function: &str) -> bool {
+        self.script.instrumentation.writers.contains(function)
+    }
+
+    pub(crate) fn call(&self, mut call: Call<'_>, caller: Caller) -> CallResult {
         let budget = Budget {
             operations: call.operations_max,
             used: call.operations_used,
-            values: call.values + self.constant_values,
+            size: call.size + self.constants_size,
             seed: self.digest,
         };
-        let function = (call.function, call.this, call.arguments);
-        with_sandbox(|sandbox| sandbox.call((&self.ast, &self.constants), function, caller, budget))
+        let mut arguments: Vec<_> = [call.this].into_iter().chain(&mut call.arguments).collect();
+        let function = (call.function, &mut arguments[..]);
+        with_sandbox(|sandbox| sandbox.call(&self.script, function, caller, budget))
     }
 }
 

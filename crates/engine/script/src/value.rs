@@ -3,6 +3,8 @@
 use std::cell::Cell;
 use std::fmt::{self, Write};
 use std::hash::{Hash, Hasher};
+use std::iter::Sum;
+use std::ops::Add;
 use std::rc::Rc;
 
 use quorate_proto::{Command, Digest};
@@ -34,6 +36,31 @@ pub(crate) struct Items<T> {
     /// The number of values, including nested ones.
     size: usize,
     string_bytes: usize,
+    longest_string: usize,
+}
+
+/// The properties of data that make operations on it slow.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Size {
+    /// The number of values, including nested ones.
+    pub(crate) values: usize,
+    /// The length of the longest string, in bytes.
+    pub(crate) longest_string: usize,
+}
+
+impl Add for Size {
+    type Output = Self;
+
+    fn add(self, other: Self) -> Self {
+        let longest_string = self.longest_string.max(other.longest_string);
+        Self { values: self.values + other.values, longest_string }
+    }
+}
+
+impl Sum for Size {
+    fn sum<I: Iterator<Item = Self>>(sizes: I) -> Self {
+        sizes.fold(Self::default(), Add::add)
+    }
 }
 
 impl<T> Hash for Items<T> {
@@ -44,9 +71,10 @@ impl<T> Hash for Items<T> {
 
 impl<T: Hash> Items<T> {
     fn new(items: Vec<T>, value: fn(&T) -> &Value) -> Rc<Self> {
-        let size = items.iter().map(|item| value(item).size()).sum();
+        let Size { values: size, longest_string } =
+            items.iter().map(|item| value(item).measure()).sum();
         let string_bytes = items.iter().map(|item| value(item).string_bytes()).sum();
-        Rc::new(Self { digest: Digest::of(&items), size, string_bytes, items })
+        Rc::new(Self { digest: Digest::of(&items), size, string_bytes, longest_string, items })
     }
 }
 
@@ -68,6 +96,32 @@ impl Value {
             return Err(too_large());
         }
         Ok(updated)
+    }
+
+    /// Like [`Self::diff`], but faster if nothing has changed, which is the usual case.
+    #[inline]
+    fn diff_item(&self, value: &Dynamic, depth: usize) -> Result<Option<Self>, Localized> {
+        if self.equals(value) { Ok(None) } else { self.diff(value, depth) }
+    }
+
+    fn equals(&self, value: &Dynamic) -> bool {
+        match self {
+            Self::Unit => value.is_unit(),
+            Self::Bool(old) => value.as_bool() == Ok(*old),
+            Self::Int(old) => value.as_int() == Ok(*old),
+            Self::Char(old) => value.as_char() == Ok(*old),
+            Self::String(old) => value.as_immutable_string_ref().is_ok_and(|new| *new == *old),
+            Self::Request(old) => value.read_lock::<Command>().is_some_and(|new| *new == **old),
+            Self::Array(old) => value.as_array_ref().is_ok_and(|new| {
+                new.len() == old.items.len()
+                    && old.items.iter().zip(new.iter()).all(|(old, new)| old.equals(new))
+            }),
+            Self::Map(old) => value.as_map_ref().is_ok_and(|new| {
+                let mut pairs = old.items.iter().zip(new.iter());
+                new.len() == old.items.len()
+                    && pairs.all(|((key, old), (new_key, new))| key == new_key && old.equals(new))
+            }),
+        }
     }
 
     /// Converts `value`, or returns `None` if it equals `self`.
@@ -117,7 +171,7 @@ impl Value {
         let mut new = (!matches!(self, Self::Array(_)) || old.len() != array.len()).then(Vec::new);
         for (index, element) in array.iter().enumerate() {
             let previous = old.get(index).unwrap_or(&Self::Unit);
-            match (previous.diff(element, depth)?, &mut new) {
+            match (previous.diff_item(element, depth)?, &mut new) {
                 (Some(changed), _) => {
                     new.get_or_insert_with(|| old[..index].to_vec()).push(changed);
                 }
@@ -134,7 +188,7 @@ impl Value {
         for (index, (key, value)) in map.iter().enumerate() {
             let in_place = old.get(index).filter(|(old_key, _)| old_key == key);
             let previous = in_place.map_or_else(|| self.field(key), |(_, previous)| previous);
-            let changed = previous.diff(value, depth)?;
+            let changed = previous.diff_item(value, depth)?;
             if changed.is_some() || in_place.is_none() || new.is_some() {
                 let entry = (key.clone(), changed.unwrap_or_else(|| previous.clone()));
                 new.get_or_insert_with(|| old[..index].to_vec()).push(entry);
@@ -162,6 +216,31 @@ impl Value {
         }
     }
 
+    /// Turns `target`, which must equal `old`, into this value. Only the changed parts are rebuilt.
+    pub(crate) fn write_over(&self, old: &Self, target: &mut Dynamic) {
+        match (self, old) {
+            (Self::Array(new), Self::Array(old)) if new.digest == old.digest => {}
+            (Self::Map(new), Self::Map(old)) if new.digest == old.digest => {}
+            (Self::Array(new), Self::Array(old)) => {
+                let Ok(mut array) = target.as_array_mut() else { return };
+                array.truncate(new.items.len());
+                for ((new, old), target) in new.items.iter().zip(&old.items).zip(array.iter_mut()) {
+                    new.write_over(old, target);
+                }
+                array.extend(new.items.iter().skip(old.items.len()).map(Self::to_dynamic));
+            }
+            (Self::Map(new), Self::Map(old))
+                if new.items.iter().map(|it| &it.0).eq(old.items.iter().map(|it| &it.0)) =>
+            {
+                let Ok(mut map) = target.as_map_mut() else { return };
+                for ((new, old), target) in new.items.iter().zip(&old.items).zip(map.values_mut()) {
+                    new.1.write_over(&old.1, target);
+                }
+            }
+            _ => *target = self.to_dynamic(),
+        }
+    }
+
     /// The number of values, including this one and nested ones.
     pub(crate) fn size(&self) -> usize {
         1 + match self {
@@ -169,6 +248,25 @@ impl Value {
             Self::Map(map) => map.size,
             _ => 0,
         }
+    }
+
+    /// The digest of an array or a map, or 0 for any other value.
+    pub(crate) fn container_digest(&self) -> u64 {
+        match self {
+            Self::Array(array) => array.digest,
+            Self::Map(map) => map.digest,
+            _ => 0,
+        }
+    }
+
+    pub(crate) fn measure(&self) -> Size {
+        let longest_string = match self {
+            Self::String(string) => string.len(),
+            Self::Array(array) => array.longest_string,
+            Self::Map(map) => map.longest_string,
+            _ => 0,
+        };
+        Size { values: self.size(), longest_string }
     }
 
     fn string_bytes(&self) -> usize {

@@ -95,6 +95,10 @@ pub(crate) fn node(node: &ScriptNode) -> NodeView {
     let show = &definition.declarations.show;
     let headline = match (&show.headline, first(EPOCH_FIELDS, lookup)) {
         (Some(name), _) => first(&[name], lookup).map(|(name, value)| brief(name, value)),
+        // A Paxos node that has not proposed anything is only an acceptor.
+        (None, Some(("ballot", Value::Int(0)))) if let Some(promised) = lookup("promised") => {
+            Some(labeled("promised", promised))
+        }
         (None, Some((name, value))) => Some(labeled(name.trim_start_matches("current_"), value)),
         (None, None) => first(HEADLINE_FIELDS, lookup).map(|(name, value)| brief(name, value)),
     };

@@ -150,11 +150,11 @@ impl Run {
     }
 
     /// Processes all events before `end` and all actions up to and including `end`. Returns false
-    /// if it stopped early after `events_max` events.
+    /// if it stopped early after `events_max` events, as counted by [`World::work`].
     pub fn run_until(&mut self, end: Timestamp, events_max: u64, record: &mut Record) -> bool {
-        let limit = self.world.events().saturating_add(events_max);
+        let limit = self.world.work().saturating_add(events_max);
         while let Some(next) = self.next().filter(|next| next.is_before(end)) {
-            let remaining = limit.saturating_sub(self.world.events());
+            let remaining = limit.saturating_sub(self.world.work());
             if remaining == 0 {
                 return false;
             }
@@ -163,7 +163,7 @@ impl Run {
                     let action = self.actions.get(self.applied);
                     self.world.run_before(
                         action.map_or(end, |it| it.at.min(end)),
-                        remaining,
+                        if self.world.is_custom() { 1 } else { remaining },
                         record,
                     );
                 }

@@ -4,6 +4,8 @@
 //! timeline takes snapshots at regular intervals and thins them out as the run grows. To seek, it
 //! restores a snapshot and replays up to a few thousand events. Applying an action in the past
 //! creates a new branch and keeps the old one.
+//!
+//! Snapshot intervals and `events_max` limits are measured in [`World::work`].
 
 use std::rc::Rc;
 
@@ -85,6 +87,8 @@ pub struct Branch {
 #[derive(Clone)]
 struct Snapshot {
     events: u64,
+    /// The values of [`World::work`] before and after the last of those events.
+    work: (u64, u64),
     run: Rc<Run>,
     /// The number of bytes that the snapshot does not share with the run.
     bytes: usize,
@@ -131,7 +135,12 @@ impl Timeline {
         let branch = Branch {
             parent: None,
             actions: run.actions().into(),
-            snapshots: vec![Snapshot { events: 0, run: Rc::new(run.clone()), bytes: 0 }],
+            snapshots: vec![Snapshot {
+                events: 0,
+                work: (0, 0),
+                run: Rc::new(run.clone()),
+                bytes: 0,
+            }],
             spacing: INITIAL_SPACING,
             marks: SharedVec::new(),
             samples: SharedVec::new(),
@@ -207,9 +216,9 @@ impl Timeline {
     /// Advances to `tick`, including the events of that tick. Returns false if it stopped early
     /// after `events_max` events.
     pub fn advance(&mut self, tick: Tick, events_max: u64) -> bool {
-        let limit = self.world().events().saturating_add(events_max);
+        let limit = self.world().work().saturating_add(events_max);
         while self.next_tick().is_some_and(|next| next <= tick) {
-            if self.world().events() >= limit {
+            if self.world().work() >= limit {
                 return false;
             }
             self.step();
@@ -221,9 +230,9 @@ impl Timeline {
     /// Advances to a future point, excluding any action scheduled exactly there. Returns false if
     /// it stopped early after `events_max` events.
     pub fn advance_before(&mut self, at: Timestamp, events_max: u64) -> bool {
-        let limit = self.world().events().saturating_add(events_max);
+        let limit = self.world().work().saturating_add(events_max);
         while self.run.next_timestamp().is_some_and(|next| next < at) {
-            if self.world().events() >= limit {
+            if self.world().work() >= limit {
                 return false;
             }
             self.step();
@@ -234,11 +243,11 @@ impl Timeline {
 
     /// Processes the next event or action. Returns false if there is none.
     pub fn step(&mut self) -> bool {
-        let before = self.world().events();
+        let (before, work) = (self.world().events(), self.world().work());
         let stepped = self.run.step(&mut self.scratch);
         self.set_clock(self.world().now());
         if stepped && self.world().events() > before {
-            self.record_event();
+            self.record_event(work);
         }
         stepped
     }
@@ -268,9 +277,9 @@ impl Timeline {
     /// Returns false if it stopped early after `events_max` events; call it again to continue.
     pub fn seek_timestamp(&mut self, at: Timestamp, events_max: u64) -> bool {
         self.restore_if_closer(at < self.timestamp(), |_, run| run.world().timestamp() <= at);
-        let limit = self.world().events().saturating_add(events_max);
+        let limit = self.world().work().saturating_add(events_max);
         while self.run.has_work_before(at) {
-            if self.world().events() >= limit {
+            if self.world().work() >= limit {
                 return false;
             }
             self.step();
@@ -328,8 +337,9 @@ impl Timeline {
     /// Delivers the expedited messages, which must arrive before the next action.
     fn finish_deliveries(&mut self) {
         // The limit stops a faulty protocol that sends messages to itself forever.
+        let limit = self.world().work() + WINDOW_EVENTS_MAX as u64;
         for _ in 0..WINDOW_EVENTS_MAX {
-            if !self.world().has_expedited() {
+            if !self.world().has_expedited() || self.world().work() >= limit {
                 return;
             }
             self.step();
@@ -384,7 +394,9 @@ impl Timeline {
         let snapshot = branch.snapshots.get(before.saturating_sub(1));
         let mut run = snapshot.map_or_else(|| self.run.clone(), |it| (*it.run).clone());
         run.set_actions(Rc::clone(&branch.actions));
-        run.run_until(Timestamp::at(from), u64::MAX, &mut Record::default());
+        // The range may lie beyond the last snapshot.
+        let lead_in_max = if run.world().is_custom() { events_max } else { u64::MAX };
+        run.run_until(Timestamp::at(from), lead_in_max, &mut Record::default());
         let mut record = Record::new(Detail::All);
         run.run_until(Timestamp { tick: to, index: u32::MAX }, events_max, &mut record);
         (run.world().clone(), record)
@@ -423,13 +435,13 @@ impl Timeline {
     }
 
     /// Adds the latest event to the window.
-    fn record_event(&mut self) {
+    fn record_event(&mut self, work_before: u64) {
         let number = self.world().events();
         let Some(event) = self.scratch.events.pop_back() else { return };
         self.scratch.events.clear();
         let is_new = number > self.branch().frontier.events;
         if is_new {
-            self.extend_frontier(&event);
+            self.extend_frontier(&event, work_before);
         }
         let last = self.window.events.back().map_or(0, |last| last.number);
         if number > last + 1 {
@@ -454,7 +466,7 @@ impl Timeline {
 
     /// Updates the markers, samples and snapshots for an event that is simulated for the first
     /// time.
-    fn extend_frontier(&mut self, event: &Event) {
+    fn extend_frontier(&mut self, event: &Event, work_before: u64) {
         let world = self.run.world();
         let (number, tick) = (world.events(), world.now());
         let branch = &mut self.branches[self.current];
@@ -475,8 +487,9 @@ impl Timeline {
             branch.samples.push(Sample { tick, metrics: world.measure().into() });
             branch.thin_samples();
         }
-        if number.is_multiple_of((branch.spacing / RECENT_SNAPSHOTS).max(INITIAL_SPACING)) {
-            branch.take_snapshot(&self.run);
+        let work = (work_before, world.work());
+        if reaches_multiple(work, (branch.spacing / RECENT_SNAPSHOTS).max(INITIAL_SPACING)) {
+            branch.take_snapshot(&self.run, work);
         }
     }
 
@@ -502,7 +515,7 @@ impl Timeline {
         let nearer = branch.snapshots.get(usable_count.saturating_sub(1));
         let Snapshot { events, run, .. } = match (nearer, first_kept) {
             (Some(nearer), Some(first)) if first <= nearer.events => nearer,
-            (Some(nearer), _) if nearer.events > earlier.events + REPLAYED_FOR_DETAILS_MAX => {
+            (Some(nearer), _) if nearer.work.1 > earlier.work.1 + REPLAYED_FOR_DETAILS_MAX => {
                 nearer
             }
             _ => earlier,
@@ -563,16 +576,16 @@ impl Branch {
 
     /// Takes a snapshot, unless its cost is too high for the number of events since the previous
     /// one.
-    fn take_snapshot(&mut self, run: &Run) {
+    fn take_snapshot(&mut self, run: &Run, work: (u64, u64)) {
         let (events, bytes) = (run.world().events(), run.world().cloned_bytes());
-        let since = events - self.snapshots.last().map_or(0, |latest| latest.events);
+        let since = work.1 - self.snapshots.last().map_or(0, |latest| latest.work.1);
         let cost = bytes + run.world().shared_items() * SHARED_ITEM_BYTES;
         if cost as u64 > since.saturating_mul(SNAPSHOT_BYTES_PER_EVENT as u64) {
             return;
         }
         let spacing = self.spacing;
-        self.snapshots.pop_if(|latest| !latest.events.is_multiple_of(spacing));
-        self.snapshots.push(Snapshot { events, run: Rc::new(run.clone()), bytes });
+        self.snapshots.pop_if(|latest| !reaches_multiple(latest.work, spacing));
+        self.snapshots.push(Snapshot { events, work, run: Rc::new(run.clone()), bytes });
         let total_bytes: usize = self.snapshots.iter().map(|snapshot| snapshot.bytes).sum();
         if self.snapshots.len() > SNAPSHOTS_MAX || total_bytes > SNAPSHOTS_BYTES_MAX {
             self.thin_snapshots();
@@ -585,7 +598,7 @@ impl Branch {
         let latest = self.snapshots.last().map_or(0, |latest| latest.events);
         self.spacing = self.spacing.saturating_mul(2);
         let spacing = self.spacing;
-        self.snapshots.retain(|it| it.events.is_multiple_of(spacing) || it.events == latest);
+        self.snapshots.retain(|it| reaches_multiple(it.work, spacing) || it.events == latest);
     }
 
     /// Drops every second sample if there are too many.
@@ -609,6 +622,11 @@ impl Branch {
         self.marks =
             self.marks.iter().enumerate().filter(keep).map(|(_, marker)| *marker).collect();
     }
+}
+
+/// True if the work is zero, or has reached a multiple of `interval` since `before`.
+const fn reaches_multiple((before, after): (u64, u64), interval: u64) -> bool {
+    after == 0 || before / interval != after / interval
 }
 
 /// Counts an event and its messages, rules and deliveries.

@@ -24,6 +24,9 @@ use crate::record::{Detail, EventKind, LossReason, Lost, NodeSnapshot, Record};
 use crate::setup::{CLIENTS_MAX, Setup};
 use crate::shared_items::SharedItems;
 
+/// The number of interpreter operations that count as one event in [`World::work`].
+const OPERATIONS_PER_EVENT: u64 = 50;
+
 /// The complete state of a simulation: nodes, network, clients and pending events.
 ///
 /// Cloning is cheap because nodes, messages and histories are copy-on-write. Clones evolve
@@ -304,6 +307,23 @@ impl World {
     /// Processes the next event. Returns false if there is none.
     pub fn step(&mut self, record: &mut Record) -> bool {
         self.run_before(Timestamp { tick: Tick::MAX, index: u32::MAX }, 1, record) > 0
+    }
+
+    /// The cost of the run so far, in events. For a built-in protocol, this is the event count.
+    /// A custom protocol's code adds to it, because one of its events can take as long as thousands
+    /// of others. The result is deterministic, and every `events_max` limit is measured in it.
+    #[must_use]
+    pub fn work(&self) -> u64 {
+        if !self.is_custom() {
+            return self.events();
+        }
+        let handlers: u64 = self.processes().iter().map(|process| process.node.work()).sum();
+        let properties = self.history().map_or(0, |history| history.work());
+        self.events() + (handlers + properties) / OPERATIONS_PER_EVENT
+    }
+
+    pub(crate) fn is_custom(&self) -> bool {
+        self.setup().protocol.source().is_some()
     }
 
     /// True if a message must arrive before any other event or action.

@@ -181,7 +181,11 @@ impl<'a> LessonPlayer<'a> {
         self.events_left = self.events_left.checked_sub(1)?;
         self.record.events.clear();
         let mut record = std::mem::take(&mut self.record);
-        self.run(side)?.step(&mut record);
+        let run = self.run(side)?;
+        let before = run.world().work();
+        run.step(&mut record);
+        let extra_work = (run.world().work() - before).saturating_sub(1);
+        self.events_left = self.events_left.saturating_sub(extra_work);
         (self.record, self.latest) = (record, Some(side));
         Some(Ok(()))
     }

@@ -6,7 +6,7 @@ use quorate_proto::time::SECOND;
 use quorate_proto::{Argument, Language, NodeView, Status};
 use quorate_scenario::{Keyword, Scenario, decode, link};
 use quorate_sim::{FaultIntensity, PropertyStatus, Record, Run, Setup, Timestamp};
-use quorate_story::{AuthoredLesson, Lesson, LessonPlayer};
+use quorate_story::{AuthoredLesson, Lesson, LessonPlayer, Library, Rejection};
 
 /// The number of random runs for each template.
 const SEEDS: u64 = 24;
@@ -247,4 +247,20 @@ fn randomized_testing_finds_each_mistake() {
     };
     let missed = SUGGESTED_CHANGES.iter().chain(OTHER_MISTAKES).filter(is_missed);
     assert_eq!(missed.map(|it| (it.template, it.property)).collect::<Vec<_>>(), []);
+}
+
+#[test]
+fn exercise_with_expensive_code_is_rejected_early() {
+    quorate_script::install();
+    let script = r#"custom nodes=2
+1ms goal 2 leader
+--- protocol ---
+fn on_start() { this.role = "follower"; this.a = filled(9000, 0); set_timer("t", 1); }
+fn on_timer(name) { if now() < 0 { this.role = "leader"; } set_timer("t", 1); }"#;
+    let scenario = decode(script, &[]).expect("the script should parse").scenario;
+    let library = Library { protocols: &[], script: |_, _| None };
+    let assignment = library.assignment(&scenario, Language::English).expect("a valid goal");
+    let judgment = assignment.exercise.expect("an exercise").judge(&[], 10 * SECOND);
+    assert!(matches!(judgment.rejection, Some(Rejection::TooLong)));
+    assert!(judgment.world.events() < 2_000);
 }

@@ -1,7 +1,7 @@
 //! Exports a run to a file.
 
 use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Language, Tick};
+use quorate_proto::{Language, Text, Tick};
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
 use quorate_scenario::{Scenario, script};
 use quorate_scene::svg::{self, DocumentOptions};
@@ -12,6 +12,7 @@ use super::excerpt::Excerpt;
 use crate::platform::browser::{PREFERS_DARK, media_query, save_file, save_png};
 use crate::session::{Session, SessionHandle};
 use crate::state::{Preferences, Theme};
+use crate::text::share as texts;
 
 /// Maximum number of messages in a sequence diagram.
 const MERMAID_MESSAGES_MAX: usize = 200;
@@ -20,7 +21,23 @@ const DIAGRAM_EVENTS_MAX: u64 = 20_000;
 /// The amount of time before the excerpt that is replayed for context.
 const LEAD_IN: Tick = 400 * MILLISECOND;
 /// Maximum number of events in a trace.
-pub(crate) const TRACE_EVENTS_MAX: u64 = 50_000;
+const TRACE_EVENTS_MAX: u64 = 50_000;
+/// Replaces both limits for a custom protocol, whose code also counts as work.
+const CUSTOM_WORK_MAX: u64 = 100_000;
+
+/// Returns the limit on the work of a replay.
+fn work_max(session: &Session, events_max: u64) -> u64 {
+    if session.custom_source().is_some() { CUSTOM_WORK_MAX } else { events_max }
+}
+
+/// Returns a warning if the run is too long to export in full.
+pub(super) fn truncation_warning(session: &Session) -> Option<Text> {
+    let text = match session.custom_source() {
+        Some(_) => texts::CUSTOM_EXPORT_TRUNCATED.text(),
+        None => texts::TRACE_TRUNCATED.with([TRACE_EVENTS_MAX.into()]),
+    };
+    (session.world().work() > work_max(session, TRACE_EVENTS_MAX)).then_some(text)
+}
 
 /// Returns the theme's styles for inlining in exported images.
 pub(crate) fn export_style(theme: Theme) -> Style<'static> {
@@ -98,7 +115,8 @@ impl Export {
 /// node's initial role and to match responses to heartbeats.
 fn record(session: &Session, excerpt: &Excerpt) -> (World, Record) {
     let (from, to) = excerpt.window;
-    session.timeline().replay_range(from.saturating_sub(LEAD_IN), to, DIAGRAM_EVENTS_MAX)
+    let work_max = work_max(session, DIAGRAM_EVENTS_MAX);
+    session.timeline().replay_range(from.saturating_sub(LEAD_IN), to, work_max)
 }
 
 fn sequence(session: &Session, excerpt: &Excerpt, language: Language) -> String {
@@ -150,7 +168,7 @@ fn trace(session: &Session) -> String {
     let mut run = Run::new(&scenario.setup, &scenario.actions);
     let mut record = Record::new(Detail::All);
     if let Some(end) = scenario.end {
-        run.run_until(end, TRACE_EVENTS_MAX, &mut record);
+        run.run_until(end, work_max(session, TRACE_EVENTS_MAX), &mut record);
     }
     let (meta, properties) = (session.meta(), scenario.setup.protocol.properties());
     let mut text = String::new();

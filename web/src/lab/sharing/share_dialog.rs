@@ -5,7 +5,7 @@ use quorate_scenario::{Scenario, address, limits, link};
 use yew::{Callback, Html, MouseEvent, Properties, UseStateHandle, component, html, use_state_eq};
 
 use super::excerpt::Excerpt;
-use super::export::{Export, TRACE_EVENTS_MAX};
+use super::export::{Export, truncation_warning};
 use super::qr_code::QrCodeImage;
 use super::shared_run::{anonymize, attempt_start, has_submission, shared_scenario};
 use crate::lab::context::{LabContext, use_lab};
@@ -195,18 +195,15 @@ fn files(lab: &LabContext, scenario: &Scenario, excerpt: &UseStateHandle<Excerpt
         });
         html! { <button type="button" class="button" {onclick}>{ lab.tr(label) }</button> }
     });
-    let is_truncated = lab.session.read(|session| session.world().events()) > TRACE_EVENTS_MAX;
+    let warning = lab.session.read(truncation_warning);
     html! {
         <section class="part">
             <h3>{ lab.tr(&texts::EXPORT) }<small>{ lab.tr(&texts::EXPORT_DESCRIPTION) }</small></h3>
             <div class="buttons">{ for buttons }</div>
             <Deferred part={DeferredPart::Handout} />
             { excerpt.form(lab, &excerpt.setter().to_callback()) }
-            if is_truncated {
-                <p class="note">
-                    { texts::TRACE_TRUNCATED.with([TRACE_EVENTS_MAX.into()])
-                        .render(lab.language()) }
-                </p>
+            if let Some(warning) = warning {
+                <p class="note">{ warning.render(lab.language()) }</p>
             }
         </section>
     }

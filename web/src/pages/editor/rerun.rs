@@ -7,6 +7,8 @@ use quorate_sim::{Record, Run, Setup, Timestamp};
 
 /// The maximum number of events to simulate when looking for the first message.
 const LOOKAHEAD_EVENTS: usize = 64;
+/// The limit on the work for those events, in case they are expensive.
+const LOOKAHEAD_WORK_MAX: u64 = 5_000;
 /// How long before the first message playback starts.
 const LEAD_IN: Tick = 10_000;
 
@@ -37,8 +39,11 @@ fn replace_code(previous: &Scenario, fresh: &Scenario) -> Option<Scenario> {
 /// Makes a scenario open shortly before its first message, so that something happens at once.
 pub(super) fn skip_idle_start(mut scenario: Scenario) -> Scenario {
     let (mut run, mut record) = (Run::new(&scenario.setup, &scenario.actions), Record::default());
-    let has_message =
-        (0..LOOKAHEAD_EVENTS).any(|_| run.step(&mut record) && run.world().in_flight_count() > 0);
+    let has_message = (0..LOOKAHEAD_EVENTS).any(|_| {
+        run.world().work() < LOOKAHEAD_WORK_MAX
+            && run.step(&mut record)
+            && run.world().in_flight_count() > 0
+    });
     let start = run.world().now().saturating_sub(LEAD_IN);
     scenario.end = (has_message && start > 0).then(|| Timestamp::at(start));
     scenario

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
-use quorate_check::{OnlineChecker, OnlineStatus, Store};
+use quorate_check::{History, OnlineChecker, OnlineStatus, Store};
 use quorate_proto::{
     Argument, Command, Delivered, Digest, NodeId, Operation, OperationResult, PooledString,
     RequestId, Service, SharedVec, Text,
@@ -14,6 +14,10 @@ use crate::declarations::Check;
 use crate::definition::Definition;
 use crate::request;
 use crate::sandbox::Reply;
+
+/// The maximum number of further results of one read that are checked. Each check replays the
+/// history.
+const REREADS_MAX: usize = 8;
 
 quorate_proto::phrases! {
     NOT_PROPOSED(node, value) =
@@ -39,10 +43,21 @@ pub(super) struct ClientLog {
     pub(super) requests: SharedVec<Command>,
     pub(super) replies: SharedVec<Reply>,
     specification: Specification,
-    /// The first result of each client's latest request to a store, once it has been answered.
-    first_results: BTreeMap<NodeId, (RequestId, OperationResult)>,
+    /// Each client's latest request to a store, once it has been answered.
+    answers: BTreeMap<NodeId, Answer>,
     /// The digest of the recorded requests and replies, in order.
     digest: u64,
+}
+
+/// The replies to one request.
+#[derive(Clone)]
+struct Answer {
+    request: RequestId,
+    /// The request's call number in the checker.
+    call: usize,
+    first: OperationResult,
+    /// The other results of a read that have been checked.
+    rereads: Vec<OperationResult>,
 }
 
 /// The rule that replies must follow.
@@ -89,7 +104,7 @@ impl ClientLog {
             requests: SharedVec::new(),
             replies: SharedVec::new(),
             specification,
-            first_results: BTreeMap::new(),
+            answers: BTreeMap::new(),
             digest: 0,
         }
     }
@@ -107,7 +122,7 @@ impl ClientLog {
         if let Specification::Store { checker, pending, events } = &mut self.specification {
             *events += 1;
             let client = command.id.client;
-            self.first_results.remove(&client);
+            self.answers.remove(&client);
             let call = checker.invoke(client.index() as u32, *events, command.operation);
             if let Some((_, abandoned)) = pending.insert(client, (command.id, call)) {
                 checker.abandon(abandoned);
@@ -143,7 +158,8 @@ impl ClientLog {
                     return self.check_repeated_reply(node, id, result);
                 };
                 pending.remove(&id.client);
-                self.first_results.insert(id.client, (id, result));
+                let answer = Answer { request: id, call, first: result, rereads: Vec::new() };
+                self.answers.insert(id.client, answer);
                 *events += 1;
                 self.digest = Digest::of(&(self.digest, id, result));
                 if checker.complete(call, *events, Some(result)) != OnlineStatus::Violated(call) {
@@ -156,23 +172,40 @@ impl ClientLog {
     }
 
     /// Checks that a write has the same result in every reply, because the client may receive any
-    /// of them. A read or a failed compare-and-set has no effect, so it may be executed again.
+    /// of them. A read or a failed compare-and-set has no effect, so it may be executed again. Each
+    /// result of a read must be linearizable on its own.
     fn check_repeated_reply(
-        &self,
+        &mut self,
         node: NodeId,
         id: RequestId,
         result: OperationResult,
     ) -> Option<Text> {
-        let (answered, first) = *self.first_results.get(&id.client)?;
-        if answered != id || first == result || matches!(first, OperationResult::Mismatch(_)) {
+        let &Answer { request, call, first, .. } = self.answers.get(&id.client)?;
+        if request != id || first == result || matches!(first, OperationResult::Mismatch(_)) {
             return None;
         }
         let command = self.request(id)?;
-        if matches!(command.operation, Operation::Get { .. }) {
-            return None;
-        }
         let request = describe(&Delivered::Command(command));
+        if matches!(command.operation, Operation::Get { .. }) {
+            let rereads = &mut self.answers.get_mut(&id.client)?.rereads;
+            if rereads.contains(&result) || rereads.len() == REREADS_MAX {
+                return None;
+            }
+            rereads.push(result);
+            let arguments = [node.into(), show(result), request];
+            return (!self.can_return_now(call, result)).then(|| NOT_LINEARIZABLE.with(arguments));
+        }
         Some(CHANGED_RESULT.with([node.into(), show(result), request, show(first)]))
+    }
+
+    /// True if the history would be linearizable if the call returned only now, with this result.
+    fn can_return_now(&self, call: usize, result: OperationResult) -> bool {
+        let Specification::Store { checker, events, .. } = &self.specification else { return true };
+        let mut calls = checker.history().calls().to_vec();
+        (calls[call].returned, calls[call].output) = (Some(events + 1), Some(result));
+        let all: Vec<usize> = (0..calls.len()).collect();
+        let replayed = OnlineChecker::replay(Store::default(), &History::new(calls), &all);
+        !matches!(replayed.status(), OnlineStatus::Violated(_))
     }
 
     /// Checks that a delivered integer is the value of a request. A script cannot forge a request.

@@ -8,6 +8,7 @@ use quorate_proto::{
     SharedVec, Status, Text,
 };
 
+use crate::limits::NODES_MAX;
 use crate::node::ScriptNode;
 use crate::request;
 
@@ -40,6 +41,8 @@ struct NodeLog {
     delivered: SharedVec<Delivered>,
     /// The index of each value's first delivery.
     positions: BTreeMap<Delivered, usize>,
+    /// For each other node, the highest index in `delivered` of a value that both have delivered.
+    last_common: [usize; NODES_MAX as usize],
     /// The digest of the node's deliveries and their slots.
     digest: u64,
 }
@@ -59,9 +62,10 @@ pub(super) fn describe(delivered: &Delivered) -> Argument {
 }
 
 impl DeliveryLog {
-    /// The values that the node with this index has delivered, in order.
-    pub(super) fn of(&self, node: usize) -> impl Iterator<Item = &Delivered> {
-        self.nodes.get(node).into_iter().flat_map(|log| log.delivered.iter())
+    /// The values that the node with this index has delivered, except for the first `start`.
+    pub(super) fn since(&self, node: usize, start: usize) -> impl Iterator<Item = &Delivered> {
+        let log = self.nodes.get(node).into_iter();
+        log.flat_map(move |log| log.delivered.range(start, log.delivered.len()))
     }
 
     fn position(&self, node: usize, value: &Delivered) -> Option<usize> {
@@ -85,9 +89,19 @@ impl DeliveryLog {
             self.nodes.resize_with(node.index() + 1, NodeLog::default);
         }
         let log = &mut self.nodes[node.index()];
-        log.positions.entry(content).or_insert(log.delivered.len());
+        let position = *log.positions.entry(content).or_insert(log.delivered.len());
         log.delivered.push(content);
         log.digest = Digest::of(&(log.digest, delivery));
+        for other in (0..self.nodes.len()).filter(|_| content != Delivered::NoOp) {
+            let Some(other_position) = self.position(other, &content) else { continue };
+            for (owner, peer, position) in
+                [(node.index(), other, position), (other, node.index(), other_position)]
+            {
+                if let Some(last) = self.nodes[owner].last_common.get_mut(peer) {
+                    *last = position.max(*last);
+                }
+            }
+        }
     }
 
     /// Checks a delivery that has not been recorded yet.
@@ -111,12 +125,8 @@ impl DeliveryLog {
         }
         (0..).zip(&self.nodes).find_map(|(other, log)| {
             let position = *log.positions.get(value)?;
-            let is_inverted = |later: &&Delivered| {
-                **later != Delivered::NoOp
-                    && log.positions.get(later).is_some_and(|first| *first > position)
-                    && self.position(node.index(), later).is_some()
-            };
-            let first = log.delivered.range(position + 1, log.delivered.len()).find(is_inverted)?;
+            let last = *log.last_common.get(node.index()).filter(|last| **last > position)?;
+            let first = log.delivered.get(last)?;
             let other = NodeId::new(other).into();
             Some(DIFFERENT_ORDER.with([node.into(), describe(first), describe(value), other]))
         })

@@ -1,29 +1,28 @@
 //! Calls the functions with which a script defines properties.
 //!
-//! Copying every node's state for every event would dominate the cost of a run. A function
-//! therefore receives only the fields that it names, and is called only if one of them has changed.
+//! A function receives only the fields that it names, and runs only if one of them has changed.
 
+use std::cell::Cell;
 use std::hash::{Hash, Hasher};
 
-use quorate_proto::{AnyCluster, Digest, Expectation, Process, PropertyReport, Status, Text};
-use rhai::{Array, Dynamic, Map};
+use quorate_proto::{AnyCluster, Digest, Expectation, PropertyReport, Text};
+use rhai::Dynamic;
 
 use super::clients::ClientLog;
 use super::deliveries::DeliveryLog;
+use super::nodes::NodesArgument;
 use super::plan::{PropertyFunction, Reads};
 use crate::declarations;
 use crate::definition::{Definition, Programs};
 use crate::diagnostic::{Diagnostic, Localized, localized};
-use crate::limits::{PROPERTY_OPERATIONS_MAX, PROPERTY_OPERATIONS_PER_SECOND_MAX};
-use crate::node::{DISK, Rate, ScriptNode};
+use crate::limits::{
+    EVENT_PROPERTY_OPERATIONS_MAX, PROPERTY_OPERATIONS_MAX, PROPERTY_OPERATIONS_PER_SECOND_MAX,
+};
+use crate::node::{Rate, VALUES_PER_WORK, WORK_PER_CALL};
 use crate::program::Call;
-use crate::request::delivered_to_dynamic;
 use crate::sandbox::{Caller, Surroundings};
-use crate::value::{State, Value};
+use crate::value::{Size, State, Value};
 use crate::view;
-
-/// Copying this many values into a function's arguments counts as one operation.
-const COPIED_VALUES_PER_OPERATION: usize = 2;
 
 quorate_proto::phrases! {
     RETURNED_FALSE = "the invariant returned false", "不变式返回了 false";
@@ -37,6 +36,8 @@ pub(super) struct Inputs<'a> {
     pub(super) cluster: AnyCluster<'a>,
     pub(super) deliveries: &'a DeliveryLog,
     pub(super) clients: &'a ClientLog,
+    /// The operations that all functions have used for the current handler call and its effects.
+    pub(super) operations: &'a Cell<u64>,
 }
 
 /// The outcome of a call.
@@ -55,6 +56,7 @@ enum Verdict {
 pub(super) struct FunctionState {
     /// The value of `this`.
     memory: State,
+    nodes: NodesArgument,
     /// The digest of the last call's inputs, and its verdict.
     last_call: Option<(u64, Verdict)>,
     operations: Rate,
@@ -69,7 +71,12 @@ impl Hash for FunctionState {
 impl FunctionState {
     pub(super) fn new() -> Self {
         let memory = State::new(Value::map(Vec::new()));
-        Self { memory, last_call: None, operations: Rate::default() }
+        Self {
+            memory,
+            nodes: NodesArgument::default(),
+            last_call: None,
+            operations: Rate::default(),
+        }
     }
 
     /// Checks a function that has no `event` parameter.
@@ -79,7 +86,7 @@ impl FunctionState {
         inputs: &Inputs<'_>,
         report: &mut PropertyReport,
     ) {
-        let digest = inputs.digest(&function.reads);
+        let digest = self.digest(&function.reads, inputs);
         let verdict = match self.last_call {
             Some((_, verdict @ Verdict::Failed(_))) => verdict,
             Some((previous, verdict)) if previous == digest => verdict,
@@ -95,22 +102,35 @@ impl FunctionState {
         &mut self,
         function: &PropertyFunction,
         inputs: &Inputs<'_>,
-        event: Dynamic,
+        event: (Dynamic, Size),
         report: &mut PropertyReport,
     ) {
         let verdict = match self.last_call {
             Some((_, verdict @ Verdict::Failed(_))) => verdict,
-            _ => self.call(function, inputs, Some(event)),
+            _ => {
+                self.nodes.refresh(&function.reads, inputs.cluster);
+                self.call(function, inputs, Some(event))
+            }
         };
         self.last_call = Some((0, verdict));
         verdict.report(function, report);
+    }
+
+    /// The digest of everything that the function can read, except `this`.
+    fn digest(&mut self, reads: &Reads, inputs: &Inputs<'_>) -> u64 {
+        let mut digest = Digest::default();
+        self.nodes.refresh(reads, inputs.cluster).hash(&mut digest);
+        reads.delivered.then_some(inputs.deliveries).hash(&mut digest);
+        reads.client_history.then_some(inputs.clients).hash(&mut digest);
+        inputs.cluster.parameters.hash(&mut digest);
+        digest.finish()
     }
 
     fn call(
         &mut self,
         function: &PropertyFunction,
         inputs: &Inputs<'_>,
-        event: Option<Dynamic>,
+        event: Option<(Dynamic, Size)>,
     ) -> Verdict {
         self.try_call(function, inputs, event).unwrap_or_else(|error| {
             let reason = error.in_checker(function.in_checker).with_line().pooled();
@@ -122,18 +142,27 @@ impl FunctionState {
         &mut self,
         function: &PropertyFunction,
         inputs: &Inputs<'_>,
-        event: Option<Dynamic>,
+        event: Option<(Dynamic, Size)>,
     ) -> Result<Verdict, Diagnostic> {
         let Inputs { definition, programs, cluster, clients, .. } = *inputs;
-        let (nodes, copied) = inputs.nodes(&function.reads);
+        let at_function = |message: Localized| message.at(function.line, 0);
+        let available = EVENT_PROPERTY_OPERATIONS_MAX.saturating_sub(inputs.operations.get());
+        if available == 0 {
+            return Err(at_function(too_much_work()));
+        }
+        let program = if function.in_checker { &programs.checker } else { &programs.code };
+        let is_shared = !program.changes_argument(&function.name);
+        let (nodes, size, copied) = self.nodes.build(&function.reads, inputs, is_shared);
+        let (event, event_size) = event.unzip();
+        let compared = self.memory.value().size() + event_size.map_or(0, |it| it.values);
         let mut this = self.memory.begin();
         let call = Call {
             function: &function.name,
             this: &mut this,
-            arguments: [nodes.into()].into_iter().chain(event).collect(),
-            values: copied + self.memory.value().size(),
-            operations_max: PROPERTY_OPERATIONS_MAX,
-            operations_used: (copied / COPIED_VALUES_PER_OPERATION) as u64,
+            arguments: [nodes].into_iter().chain(event).collect(),
+            size: size + self.memory.value().measure() + event_size.unwrap_or_default(),
+            operations_max: PROPERTY_OPERATIONS_MAX.min(available),
+            operations_used: ((copied + compared) / VALUES_PER_WORK) as u64 + WORK_PER_CALL,
         };
         let surroundings = Surroundings {
             definition,
@@ -142,10 +171,12 @@ impl FunctionState {
         };
         let caller =
             Caller::Property(surroundings, clients.requests.clone(), clients.replies.clone());
-        let program = if function.in_checker { &programs.checker } else { &programs.code };
         let result = program.call(call, caller);
+        inputs.operations.set(inputs.operations.get() + result.operations);
+        if available < PROPERTY_OPERATIONS_MAX && result.operations >= available {
+            return Err(at_function(too_much_work()));
+        }
         let returned = result.value?;
-        let at_function = |message: Localized| message.at(function.line, 0);
         // Time does not advance in the model checker, so the limit per second does not apply there.
         if cluster.now > 0
             && self.operations.add(cluster.now, result.operations)
@@ -160,6 +191,14 @@ impl FunctionState {
         self.memory.commit(this).map_err(at_function)?;
         Ok(Verdict::new(function.expectation, &returned))
     }
+}
+
+fn too_much_work() -> Localized {
+    localized!(
+        "the properties together exceeded the limit of {EVENT_PROPERTY_OPERATIONS_MAX} operations \
+         per event",
+        "所有性质合计超过每个事件 {EVENT_PROPERTY_OPERATIONS_MAX} 次操作的上限",
+    )
 }
 
 impl Verdict {
@@ -186,79 +225,5 @@ impl Verdict {
             (Self::Holds, _) => report.reached(function.index),
             (Self::Unmet, _) => report.pending(function.index),
         }
-    }
-}
-
-/// The status that properties see. The host marks a node as halted only after its step is observed.
-fn status(process: &Process, node: &ScriptNode) -> Status {
-    match process.status {
-        _ if node.error.is_some() => Status::Halted,
-        _ if !node.is_running => Status::Crashed,
-        status => status,
-    }
-}
-
-/// The entries of a map whose keys are among `names`.
-fn named<'a>(map: &'a Value, names: &'a [String]) -> impl Iterator<Item = (&'a str, &'a Value)> {
-    let entries = map.entries().iter().map(|(key, value)| (key.as_str(), value));
-    entries.filter(|(key, _)| *key != DISK && names.iter().any(|name| name == key))
-}
-
-impl Inputs<'_> {
-    fn script_nodes(&self, reads: &Reads) -> impl Iterator<Item = (&ScriptNode, Status)> {
-        let processes = if reads.nodes { self.cluster.processes } else { &[] };
-        processes.iter().filter_map(|it| ScriptNode::of(it).map(|node| (node, status(it, node))))
-    }
-
-    /// The digest of everything that a function can read, except `this`.
-    fn digest(&self, reads: &Reads) -> u64 {
-        let mut digest = Digest::default();
-        for (node, status) in self.script_nodes(reads) {
-            status.hash(&mut digest);
-            named(node.state(), &reads.names).for_each(|entry| entry.hash(&mut digest));
-            reads.whole_disk.then(|| node.disk()).hash(&mut digest);
-            named(node.disk(), &reads.names).for_each(|entry| entry.hash(&mut digest));
-        }
-        reads.delivered.then_some(self.deliveries).hash(&mut digest);
-        reads.client_history.then_some(self.clients).hash(&mut digest);
-        self.cluster.parameters.hash(&mut digest);
-        digest.finish()
-    }
-
-    /// Builds the `nodes` argument, and returns it with its number of values.
-    fn nodes(&self, reads: &Reads) -> (Array, usize) {
-        let mut size = 0;
-        let mut nodes = Array::new();
-        for (index, (node, status)) in self.script_nodes(reads).enumerate() {
-            let mut copy = |(name, value): (&str, &Value)| {
-                size += value.size();
-                (name.into(), value.to_dynamic())
-            };
-            let mut map = Map::new();
-            map.extend(named(node.state(), &reads.names).map(&mut copy));
-            if reads.whole_disk {
-                map.extend([copy((DISK, node.disk()))]);
-            }
-            for name in &reads.names {
-                let value = match name.as_str() {
-                    DISK if !reads.whole_disk => {
-                        named(node.disk(), &reads.names).map(&mut copy).collect::<Map>().into()
-                    }
-                    "id" => (index as i64).into(),
-                    "status" => status.id().into(),
-                    "up" => matches!(status, Status::Up | Status::Paused).into(),
-                    _ => continue,
-                };
-                map.insert(name.into(), value);
-            }
-            if reads.delivered {
-                let delivered: Array =
-                    self.deliveries.of(index).map(delivered_to_dynamic).collect();
-                size += delivered.len();
-                map.insert("delivered".into(), delivered.into());
-            }
-            nodes.push(map.into());
-        }
-        (nodes, size)
     }
 }

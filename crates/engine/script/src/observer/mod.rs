@@ -3,8 +3,10 @@
 mod clients;
 mod deliveries;
 mod functions;
+mod nodes;
 mod plan;
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use quorate_proto::time::MILLISECOND;
@@ -25,6 +27,7 @@ use crate::definition::{Definition, Programs};
 use crate::message::ScriptMessage;
 use crate::node::{LastInput, ScriptNode};
 use crate::request;
+use crate::value::Size;
 
 quorate_proto::phrases! {
     HALTED(node, reason) = "{node} halted at {reason}", "{node} 停机，{reason}";
@@ -40,6 +43,12 @@ pub(crate) struct Observer {
     clients: ClientLog,
     /// One state for each of [`PropertyPlan::functions`].
     functions: Vec<FunctionState>,
+    /// See [`AnyHistory::work`].
+    work: u64,
+    /// The work of the node whose effects are being observed, which identifies its handler call.
+    step: u64,
+    /// The operations that the functions have used for that call and its effects.
+    step_operations: u64,
 }
 
 impl Observer {
@@ -50,6 +59,9 @@ impl Observer {
             deliveries: DeliveryLog::default(),
             clients: ClientLog::new(definition),
             functions: definition.plan.functions.iter().map(|_| FunctionState::new()).collect(),
+            work: 0,
+            step: 0,
+            step_operations: 0,
         }
     }
 
@@ -104,8 +116,10 @@ impl Observer {
         cluster: AnyCluster<'_>,
         report: &mut PropertyReport,
     ) {
-        let Self { definition, programs, deliveries, clients, functions } = self;
-        let inputs = Inputs { definition, programs, cluster, deliveries, clients };
+        self.track_step(observation, cluster);
+        let Self { definition, programs, deliveries, clients, functions, .. } = self;
+        let operations = &Cell::new(self.step_operations);
+        let inputs = Inputs { definition, programs, cluster, deliveries, clients, operations };
         let event_type = event_type(observation, cluster);
         let changes_inputs = !matches!(observation, AnyObservation::Sent(..));
         for (function, state) in definition.plan.functions.iter().zip(functions) {
@@ -113,10 +127,30 @@ impl Observer {
                 None if changes_inputs => state.check_state(function, &inputs, report),
                 Some(types) if event_type.is_some_and(|it| types.contains(&it)) => {
                     let event = event(observation, &inputs).unwrap_or_default();
-                    state.check_event(function, &inputs, event, report);
+                    let size = message_size(observation, cluster).unwrap_or_default();
+                    state.check_event(function, &inputs, (event, size), report);
                 }
                 _ => {}
             }
+        }
+        self.work += operations.get() - self.step_operations;
+        self.step_operations = operations.get();
+    }
+
+    /// Resets the functions' shared budget, unless the observation is another effect of the same
+    /// handler call. The model checker may continue a history on a different path.
+    fn track_step(&mut self, observation: AnyObservation<'_>, cluster: AnyCluster<'_>) {
+        let (node, is_effect) = match observation {
+            AnyObservation::Sent(node, ..)
+            | AnyObservation::Delivered(node, _)
+            | AnyObservation::Replied(node, ..) => (Some(node), true),
+            AnyObservation::Stepped(node) => (Some(node), false),
+            _ => (None, false),
+        };
+        let process = node.and_then(|node| cluster.processes.get(node.index()));
+        let step = process.map_or(0, |it| it.node.work());
+        if !is_effect || step != self.step {
+            (self.step, self.step_operations) = (step, 0);
         }
     }
 }
@@ -137,6 +171,19 @@ fn event_type(observation: AnyObservation<'_>, cluster: AnyCluster<'_>) -> Optio
         AnyObservation::Replied(_, _, Outcome::Done(_), _) => EventType::Reply,
         _ => return None,
     })
+}
+
+/// The size of the message that was sent or received, if any.
+fn message_size(observation: AnyObservation<'_>, cluster: AnyCluster<'_>) -> Option<Size> {
+    let message = match observation {
+        AnyObservation::Sent(.., message) => &message.downcast_ref::<ScriptMessage>()?.value,
+        AnyObservation::Stepped(node) => match &ScriptNode::in_cluster(cluster, node)?.last_input {
+            LastInput::Message(_, message) => message,
+            _ => return None,
+        },
+        _ => return None,
+    };
+    Some(message.measure())
 }
 
 /// Builds the `event` argument of a property function.
@@ -220,6 +267,10 @@ impl AnyHistory for Observer {
 
     fn digest(&self) -> u64 {
         Digest::of(&(&self.deliveries, &self.clients, &self.functions))
+    }
+
+    fn work(&self) -> u64 {
+        self.work
     }
 
     fn measure(&self, _: AnyCluster<'_>) -> Vec<Ratio> {

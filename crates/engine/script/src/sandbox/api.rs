@@ -112,6 +112,11 @@ impl HandlerCall {
         }
     }
 
+    /// The number of effects and printed lines. Each message of a broadcast counts.
+    pub(crate) fn effect_count(&self) -> u64 {
+        self.messages.max(self.effects.len() as u64) + self.prints.len() as u64
+    }
+
     fn push(&mut self, effect: Effect, messages: u64) -> Result<(), Localized> {
         if self.effects.len() as u64 >= HANDLER_EFFECTS_MAX {
             return Err(localized!(
@@ -238,6 +243,7 @@ impl Context {
     /// Sends a message to one node, or to all others.
     fn send(&self, to: Option<i64>, message: &Dynamic) -> Result<(), Localized> {
         self.handler(|surroundings, call| {
+            self.meter.charge_copy(message)?;
             let message = ScriptMessage::new(surroundings.definition, message)?;
             let weight = 1 + message.value.size() as u64 / VALUES_PER_MESSAGE;
             let (message, synced) = (AnyMessage::new(message), true);

@@ -11,8 +11,13 @@ use super::{Context, RhaiResult};
 use crate::diagnostic::{Localized, localized};
 use crate::limits::{NAME_BYTES_MAX, STRING_BYTES_MAX, TEMPORARY_DEPTH_MAX, VALUES_MAX};
 use crate::request;
-use crate::syntax::KEY_CHECK;
+use crate::syntax::{COPY, KEY_CHECK, RESULT, SIZE};
 use crate::value::{format_dynamic, too_deep, too_large};
+
+/// Formatting a value takes as long as this many copies.
+const COPIES_PER_FORMAT: u64 = 4;
+/// Building a string takes as long as this many copies.
+const COPIES_PER_STRING: u64 = 8;
 
 /// Registers a function whose error is a [`Localized`]. The body can use the [`Context`].
 macro_rules! define {
@@ -37,11 +42,25 @@ pub(super) fn run<T>(body: impl FnOnce() -> Result<T, Localized>) -> Result<T, L
 }
 
 pub(super) fn register(engine: &mut Engine, context: &Rc<Context>) {
+    register_charges(engine, context);
     register_helpers(engine, context);
     register_comparisons(engine, context);
     register_formatting(engine, context);
     register_growth(engine, context);
     register_callbacks(engine, context);
+}
+
+/// Registers the methods that instrumentation inserts.
+fn register_charges(engine: &mut Engine, context: &Rc<Context>) {
+    define!(engine, context, COPY, |value: Dynamic| {
+        context.meter.charge_copy(&value)?;
+        // Only cloning clears the read-only mark of a constant.
+        Ok(if value.is_read_only() { value.clone() } else { value })
+    });
+    define!(engine, context, RESULT, |value: &mut Dynamic| {
+        context.meter.charge_copy(value).map(|()| value.take())
+    });
+    define!(engine, context, SIZE, |value: &mut Dynamic| context.meter.charge_copy(value));
 }
 
 fn register_helpers(engine: &mut Engine, context: &Rc<Context>) {
@@ -78,10 +97,12 @@ fn register_comparisons(engine: &mut Engine, context: &Rc<Context>) {
         engine.register_fn(operator, move |_: Dynamic, _: Command| !expected);
     }
     define!(engine, context, "contains", |array: &mut Array, value: Dynamic| {
+        context.meter.charge_elements(array.len());
         Ok(index_of(array, &value)? >= 0)
     });
     // Rhai would take a string for the name of a predicate.
     define!(engine, context, "index_of", |array: &mut Array, value: ImmutableString| {
+        context.meter.charge_elements(array.len());
         index_of(array, &value.into())
     });
 }
@@ -147,10 +168,15 @@ fn common_prefix(one: &Array, other: &Array, depth: usize) -> Result<usize, Loca
 /// Rhai's default output for a custom type includes its Rust path.
 fn register_formatting(engine: &mut Engine, context: &Rc<Context>) {
     for name in ["print", "to_string", "to_debug"] {
-        define!(engine, context, name, |array: Array| format_dynamic(&array.into()));
-        define!(engine, context, name, |map: Map| format_dynamic(&map.into()));
+        define!(engine, context, name, |array: Array| format(&context, &array.into()));
+        define!(engine, context, name, |map: Map| format(&context, &map.into()));
         engine.register_fn(name, |command: Command| request::describe(&command));
     }
+}
+
+fn format(context: &Context, value: &Dynamic) -> Result<String, Localized> {
+    context.meter.charge_copies(value, COPIES_PER_FORMAT)?;
+    format_dynamic(value)
 }
 
 fn register_growth(engine: &mut Engine, context: &Rc<Context>) {
@@ -162,7 +188,9 @@ fn register_growth(engine: &mut Engine, context: &Rc<Context>) {
         check_key(key).map(|()| drop(map.insert(key.into(), value)))
     });
     define!(engine, context, "pad", |array: &mut Array, length: i64, value: Dynamic| {
-        pad_array(array, length, value)
+        let missing = (length.clamp(0, VALUES_MAX as i64) as usize).saturating_sub(array.len());
+        pad_array(array, length, value.clone())?;
+        context.meter.charge_copies(&value, missing as u64)
     });
     define!(engine, context, "pad", |text: &mut ImmutableString, length: i64, padding: &str| {
         if length > STRING_BYTES_MAX as i64 {
@@ -170,13 +198,13 @@ fn register_growth(engine: &mut Engine, context: &Rc<Context>) {
         }
         let missing = (length.max(0) as usize).saturating_sub(text.chars().count());
         *text += padding.chars().cycle().take(missing).collect::<String>();
-        Ok(())
+        context.meter.charge_copies(&text.clone().into(), COPIES_PER_STRING)
     });
     define!(engine, context, "replace", |text: &mut ImmutableString, old: &str, new: &str| {
-        replace(text, old, new)
+        replace(&context, text, old, new)
     });
     define!(engine, context, "replace", |text: &mut ImmutableString, old: char, new: &str| {
-        replace(text, &old.to_string(), new)
+        replace(&context, text, &old.to_string(), new)
     });
 }
 
@@ -198,12 +226,17 @@ fn pad_array(array: &mut Array, length: i64, value: Dynamic) -> Result<(), Local
     Ok(())
 }
 
-fn replace(text: &mut ImmutableString, old: &str, new: &str) -> Result<(), Localized> {
+fn replace(
+    context: &Context,
+    text: &mut ImmutableString,
+    old: &str,
+    new: &str,
+) -> Result<(), Localized> {
     if text.matches(old).count().saturating_mul(new.len()) > STRING_BYTES_MAX {
         return Err(too_large());
     }
     *text = text.replace(old, new).into();
-    Ok(())
+    context.meter.charge_copies(&text.clone().into(), COPIES_PER_STRING)
 }
 
 fn register_callbacks(engine: &mut Engine, context: &Rc<Context>) {

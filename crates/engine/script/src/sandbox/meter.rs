@@ -1,25 +1,42 @@
 //! Counts the work of one function call.
 //!
-//! Rhai limits the size of each value, but not its depth or the total size of all variables. It
-//! also counts copying a large array as one operation. The meter therefore measures the variables
-//! periodically, and weights operations by the result. The intervals are pseudorandom and seeded by
-//! the source, so that a script cannot simply hide its data whenever a measurement is due.
+//! Rhai counts an operation as one, however much data it handles. The meter adds two costs:
+//!
+//! - **Copies.** The instrumented source reports each value that it copies or creates, and our
+//!   built-in functions report the data that they process.
+//! - **Data in scope.** Many operations walk a variable to check its size, or scan a string. The
+//!   meter therefore measures the variables periodically, and weights operations by the result. The
+//!   intervals are pseudorandom and seeded by the source, so that a script cannot simply hide its
+//!   data whenever a measurement is due.
 
 use std::cell::{Cell, RefCell};
 
 use quorate_proto::Digest;
-use rhai::{Dynamic, EvalContext, ImmutableString};
+use rhai::{Dynamic, EvalContext};
 
 use crate::diagnostic::{Localized, localized};
 use crate::limits::{
     NESTING_COST_MAX, SCOPE_VALUES_MAX, TEMPORARY_DEPTH_MAX, VALUES_PER_OPERATION,
 };
-use crate::value::{too_deep, too_large};
+use crate::value::{Size, too_deep, too_large};
 
-/// The mean number of operations between measurements. Most handlers finish before the first one.
+/// The mean number of operations between measurements of a small scope. Most handlers finish before
+/// the first one.
 const MEASUREMENT_INTERVAL: u64 = 256;
 /// The number of bytes in a string that count as one extra value.
 const BYTES_PER_VALUE: u64 = 32;
+/// The length from which a string adds to the cost of every operation.
+const LONG_STRING_BYTES: usize = 1_024;
+/// The cost of copying an integer or a Boolean. An operation costs [`VALUES_PER_OPERATION`].
+const SCALAR_COST: u64 = VALUES_PER_OPERATION / 10;
+/// The cost of copying an array, a string or a request, excluding its contents.
+const ALLOCATION_COST: u64 = VALUES_PER_OPERATION / 3;
+/// The cost of copying a map, excluding its contents.
+const MAP_COST: u64 = VALUES_PER_OPERATION;
+/// The cost of copying a byte of a string.
+const BYTE_COST: u64 = 2;
+/// The cost that each byte of the longest string adds to every operation.
+const SCANNED_BYTE_COST: u64 = 4;
 /// The length at which the list of executed lines is deduplicated.
 const LINES_MAX: usize = 8_192;
 
@@ -30,8 +47,8 @@ pub(crate) struct Budget {
     pub(crate) operations: u64,
     /// The operations that earlier attempts of the same call have used.
     pub(crate) used: u64,
-    /// The number of values in the arguments, the constants and `this`.
-    pub(crate) values: usize,
+    /// The size of the arguments, the constants and `this`.
+    pub(crate) size: Size,
     /// The seed for the measurement intervals.
     pub(crate) seed: u64,
 }
@@ -43,6 +60,8 @@ pub(super) struct Meter {
     work_max: Cell<u64>,
     /// The largest number of values seen in scope.
     values: Cell<u64>,
+    /// The cost of scanning the longest string seen.
+    string_cost: Cell<u64>,
     /// The number of operations until the next measurement.
     countdown: Cell<u64>,
     random: Cell<u64>,
@@ -59,8 +78,10 @@ impl Meter {
     pub(super) fn start(&self, budget: Budget) {
         self.work.set(budget.used * VALUES_PER_OPERATION);
         self.work_max.set(budget.operations * VALUES_PER_OPERATION);
-        self.values.set(budget.values as u64);
-        self.countdown.set(MEASUREMENT_INTERVAL);
+        self.values.set(budget.size.values as u64);
+        self.string_cost.set(0);
+        self.note_string(budget.size.longest_string);
+        self.countdown.set(MEASUREMENT_INTERVAL + self.values.get());
         self.random.set(budget.seed);
         self.due_levels.set(0);
         self.is_stopped.set(false);
@@ -74,12 +95,15 @@ impl Meter {
     }
 
     /// Returns false if the script must stop.
+    #[inline]
     pub(super) fn count_operation(&self) -> bool {
-        self.work.set(self.work.get() + VALUES_PER_OPERATION + self.values.get());
+        self.charge(VALUES_PER_OPERATION + self.values.get() + self.string_cost.get());
         self.countdown.set(self.countdown.get() - 1);
         if self.countdown.get() == 0 {
             self.random.set(Digest::of(&self.random.get()));
-            self.countdown.set(1 + self.random.get() % (2 * MEASUREMENT_INTERVAL));
+            // A measurement takes time in proportion to the data.
+            let interval = MEASUREMENT_INTERVAL + self.values.get();
+            self.countdown.set(1 + self.random.get() % (2 * interval));
             self.due_levels.set(u64::MAX);
         }
         if self.work.get() > self.work_max.get() {
@@ -97,12 +121,50 @@ impl Meter {
         ));
     }
 
+    fn charge(&self, cost: u64) {
+        self.work.set(self.work.get() + cost);
+    }
+
+    /// Charges for a copy of the value. Fails if it is nested too deeply.
+    pub(super) fn charge_copy(&self, value: &Dynamic) -> Result<(), Localized> {
+        self.charge_copies(value, 1)
+    }
+
+    /// Charges for work that takes as long as `count` copies of the value.
+    pub(super) fn charge_copies(&self, value: &Dynamic, count: u64) -> Result<(), Localized> {
+        if value.is_int() {
+            self.charge(count * SCALAR_COST);
+            return Ok(());
+        }
+        let weight = Weight::of(value)?;
+        self.charge(count * weight.cost);
+        self.note_string(weight.longest_string);
+        self.raise_values(weight.values);
+        Ok(())
+    }
+
+    /// Charges for comparing or moving this many elements.
+    pub(super) fn charge_elements(&self, count: usize) {
+        self.charge(count as u64 * SCALAR_COST);
+    }
+
+    /// Records that the script can reach a string of this length.
+    pub(super) fn note_string(&self, bytes: usize) {
+        if bytes >= LONG_STRING_BYTES {
+            self.string_cost.set(self.string_cost.get().max(bytes as u64 * SCANNED_BYTE_COST));
+        }
+    }
+
+    fn raise_values(&self, values: u64) {
+        self.values.set(self.values.get().max(values));
+    }
+
     /// Records that a function has produced or processed this many values.
     pub(super) fn note_values(&self, values: u64) {
         let increase = values.saturating_sub(self.values.get());
-        self.values.set(self.values.get() + increase);
+        self.raise_values(values);
         // The data may have existed since the previous measurement.
-        self.work.set(self.work.get() + increase * MEASUREMENT_INTERVAL);
+        self.charge(increase * MEASUREMENT_INTERVAL);
     }
 
     /// Stops the script at its next operation. The first reason is kept.
@@ -139,6 +201,7 @@ impl Meter {
         })
     }
 
+    #[inline]
     pub(super) fn measure_if_due(
         &self,
         frame: &EvalContext<'_, '_, '_, '_, '_, '_>,
@@ -148,9 +211,16 @@ impl Meter {
             return Ok(());
         }
         self.due_levels.set(self.due_levels.get() & !level);
+        self.measure(frame)
+    }
+
+    #[cold]
+    fn measure(&self, frame: &EvalContext<'_, '_, '_, '_, '_, '_>) -> Result<(), Localized> {
         let mut values = 0;
         for variable in frame.scope().iter_raw().map(|(.., it)| it).chain(frame.this_ptr()) {
-            values += count_values(variable)?;
+            let weight = Weight::of(variable)?;
+            values += weight.values;
+            self.note_string(weight.longest_string);
         }
         self.note_values(values);
         if values > SCOPE_VALUES_MAX { Err(too_large()) } else { Ok(()) }
@@ -159,21 +229,47 @@ impl Meter {
 
 /// Counts a value and its nested values. Fails if they are nested too deeply.
 pub(super) fn count_values(value: &Dynamic) -> Result<u64, Localized> {
-    count_to_depth(value, TEMPORARY_DEPTH_MAX).ok_or_else(too_deep)
+    Weight::of(value).map(|weight| weight.values)
 }
 
-fn count_to_depth(value: &Dynamic, depth: usize) -> Option<u64> {
-    let add = |sum: u64, item: &Dynamic| Some(sum + count_to_depth(item, depth.checked_sub(1)?)?);
-    if value.is_map()
-        && let Ok(map) = value.as_map_ref()
-    {
-        return map.values().try_fold(1, add);
+/// The size of a Rhai value, and the cost of copying it.
+#[derive(Default)]
+struct Weight {
+    values: u64,
+    cost: u64,
+    longest_string: usize,
+}
+
+impl Weight {
+    fn of(value: &Dynamic) -> Result<Self, Localized> {
+        let mut weight = Self::default();
+        weight.add(value, TEMPORARY_DEPTH_MAX).map(|()| weight).ok_or_else(too_deep)
     }
-    if value.is_array()
-        && let Ok(array) = value.as_array_ref()
-    {
-        return array.iter().try_fold(1, add);
+
+    fn add(&mut self, value: &Dynamic, depth: usize) -> Option<()> {
+        self.values += 1;
+        // A failed conversion is much slower than a type test, because it builds a type name.
+        if value.is_int() {
+            self.cost += SCALAR_COST;
+        } else if value.is_map()
+            && let Ok(map) = value.as_map_ref()
+        {
+            self.cost += MAP_COST + map.len() as u64 * SCALAR_COST;
+            map.values().try_for_each(|item| self.add(item, depth.checked_sub(1)?))?;
+        } else if value.is_array()
+            && let Ok(array) = value.as_array_ref()
+        {
+            self.cost += ALLOCATION_COST;
+            array.iter().try_for_each(|item| self.add(item, depth.checked_sub(1)?))?;
+        } else if value.is_string()
+            && let Ok(text) = value.as_immutable_string_ref()
+        {
+            self.values += text.len() as u64 / BYTES_PER_VALUE;
+            self.cost += ALLOCATION_COST + text.len() as u64 * BYTE_COST;
+            self.longest_string = self.longest_string.max(text.len());
+        } else {
+            self.cost += if value.is_variant() { ALLOCATION_COST } else { SCALAR_COST };
+        }
+        Some(())
     }
-    let text = value.read_lock::<ImmutableString>();
-    Some(1 + text.map_or(0, |text| text.len() as u64 / BYTES_PER_VALUE))
 }

@@ -11,8 +11,7 @@ use std::rc::Rc;
 
 use rhai::packages::{self, Package};
 use rhai::{
-    AST, CallFnOptions, Dynamic, Engine, EvalAltResult, EvalContext, FuncArgs, OptimizationLevel,
-    Position, Scope,
+    AST, Caches, Dynamic, Engine, EvalAltResult, EvalContext, OptimizationLevel, Position, Scope,
 };
 
 pub use api::API_FUNCTIONS;
@@ -23,13 +22,23 @@ use self::meter::Meter;
 use crate::diagnostic::{Diagnostic, Localized};
 use crate::limits::{CALL_DEPTH_MAX, STRING_BYTES_MAX, SYNTAX_DEPTH_MAX, VALUES_MAX};
 use crate::request;
-use crate::syntax::{Lexeme, PROBE_PREFIX};
+use crate::syntax::{HOOK_PREFIX, Hook, Instrumentation, Lexeme, Probe};
 use crate::value::Value;
 
-/// The values of a script's top-level constants.
-pub(crate) type Constants = Rc<BTreeMap<String, Value>>;
+/// A loaded script.
+pub(crate) struct Script {
+    ast: AST,
+    pub(crate) instrumentation: Instrumentation,
+    /// The values of the top-level constants.
+    pub(crate) constants: BTreeMap<String, Value>,
+    /// The functions that earlier calls have resolved. Rhai would discard them after each call.
+    caches: RefCell<Caches>,
+}
 
 type RhaiResult<T> = Result<T, Box<EvalAltResult>>;
+
+/// The call level of the function that the host calls.
+const FIRST_CALL_LEVEL: usize = 2;
 
 /// Rhai looks up functions and `switch` cases by hash. Its default seed differs between builds.
 const HASHING_SEED: [u64; 4] = [0x7175_6f72, 0x6174_6531, 0x7268_6169, 0x7365_6564];
@@ -44,13 +53,14 @@ struct Context {
     meter: Meter,
     /// The caller of the running function. `None` while constants are evaluated.
     caller: RefCell<Option<Caller>>,
-    constants: RefCell<Constants>,
+    script: RefCell<Option<Rc<Script>>>,
     /// The tokens that the parser has read.
     lexemes: RefCell<Vec<Lexeme>>,
 }
 
 impl Context {
     /// Stops the script if `result` is an error.
+    #[inline]
     fn check<T>(&self, result: Result<T, Localized>) -> RhaiResult<T> {
         result.map_err(|message| {
             self.meter.stop(message);
@@ -58,28 +68,57 @@ impl Context {
         })
     }
 
-    /// Handles a variable access. Returns `None` for a local variable, which Rhai resolves.
+    /// Handles a variable access. `index` is the position from the end of the scope, or 0 if it is
+    /// unknown. Returns `None` for a local variable, which Rhai resolves.
     fn resolve(
         &self,
         name: &str,
-        is_local: bool,
+        index: usize,
         frame: &EvalContext<'_, '_, '_, '_, '_, '_>,
     ) -> RhaiResult<Option<Dynamic>> {
         self.check(self.meter.measure_if_due(frame))?;
-        if let Some((line, cost)) =
-            name.strip_prefix(PROBE_PREFIX).and_then(|it| it.split_once('_'))
-        {
-            self.meter.enter_line(line.parse().unwrap_or(0));
-            self.check(self.meter.enter_frame(frame.call_level(), cost.parse().unwrap_or(0)))?;
-            return Ok(Some(Dynamic::UNIT));
+        let Some(script) = &*self.script.borrow() else { return Ok(None) };
+        let Instrumentation { hooks, containers, .. } = &script.instrumentation;
+        if let Some(hook) = name.strip_prefix(HOOK_PREFIX) {
+            let index = hook.bytes().fold(0, |index, digit| 10 * index + usize::from(digit - b'0'));
+            return self.run_hook(&hooks[index], frame).map(Some);
         }
-        if is_local || frame.scope().contains(name) {
+        if index > 0 && containers.contains(name) {
+            return Ok(None);
+        }
+        let local = match index {
+            0 => frame.scope().get(name),
+            _ => frame.scope().iter_raw().nth(index - 1).map(|(.., value)| value),
+        };
+        if let Some(value) = local {
+            if !containers.contains(name) {
+                self.check(self.meter.charge_copy(value))?;
+            }
             return Ok(None);
         }
         // Rhai would turn the name of a function into a function pointer.
-        let constants = self.constants.borrow();
-        let constant = self.check(constants.get(name).ok_or_else(|| errors::undefined(name)))?;
-        Ok(Some(constant.to_dynamic()))
+        let constant = script.constants.get(name).ok_or_else(|| errors::undefined(name));
+        let constant = self.check(constant)?.to_dynamic();
+        self.check(self.meter.charge_copy(&constant))?;
+        Ok(Some(constant))
+    }
+
+    fn run_hook(
+        &self,
+        hook: &Hook,
+        frame: &EvalContext<'_, '_, '_, '_, '_, '_>,
+    ) -> RhaiResult<Dynamic> {
+        if let Some(Probe { line, nesting_cost }) = hook.probe {
+            self.meter.enter_line(line);
+            self.check(self.meter.enter_frame(frame.call_level(), nesting_cost))?;
+        }
+        let Some(value) = hook.path.as_ref().and_then(|path| path.read(frame)) else {
+            return Ok(Dynamic::UNIT);
+        };
+        self.check(self.meter.charge_copy(&value))?;
+        // Rhai marks the result as read-only. The contents of a shared value escape the mark, and
+        // Rhai unwraps every argument and element.
+        Ok(if hook.is_element { value.into_shared() } else { value })
     }
 }
 
@@ -130,9 +169,11 @@ impl Sandbox {
         builtins::register(&mut engine, &context);
         api::register(&mut engine, &context);
         let shared = Rc::clone(&context);
-        engine.on_progress(move |_| (!shared.meter.count_operation()).then_some(Dynamic::UNIT));
+        engine.on_progress(
+            move |_| if shared.meter.count_operation() { None } else { Some(Dynamic::UNIT) },
+        );
         let shared = Rc::clone(&context);
-        engine.on_var(move |name, index, frame| shared.resolve(name, index > 0, &frame));
+        engine.on_var(move |name, index, frame| shared.resolve(name, index, &frame));
 
         let mut validator = limited_engine();
         let shared = Rc::clone(&context);
@@ -141,7 +182,8 @@ impl Sandbox {
             token
         });
         // Leave room for the calls that instrumentation adds.
-        engine.set_max_expr_depths(2 * SYNTAX_DEPTH_MAX, 2 * SYNTAX_DEPTH_MAX);
+        engine.set_max_expr_depths(3 * SYNTAX_DEPTH_MAX, 3 * SYNTAX_DEPTH_MAX);
+        engine.set_max_call_levels(CALL_DEPTH_MAX + FIRST_CALL_LEVEL);
         Self { engine, validator, context }
     }
 
@@ -169,47 +211,54 @@ impl Sandbox {
     /// Compiles instrumented source, and evaluates its constants.
     pub(crate) fn load(
         &self,
-        source: &str,
+        (source, instrumentation): (String, Instrumentation),
         budget: Budget,
-    ) -> Result<(AST, Constants), Diagnostic> {
+    ) -> Result<Rc<Script>, Diagnostic> {
         let ast = self.engine.compile(source).map_err(|error| errors::syntax_error(&error, &[]))?;
+        let (constants, caches) = Default::default();
+        let mut script = Rc::new(Script { ast, instrumentation, constants, caches });
         let mut scope = Scope::new();
-        let run = || self.engine.eval_ast_with_scope(&mut scope, &ast);
-        let _: Dynamic = self.run(None, &Constants::default(), budget, run).value?;
-        let mut constants = BTreeMap::new();
+        let run = || self.engine.eval_ast_with_scope(&mut scope, &script.ast);
+        let _: Dynamic = self.run(None, &script, budget, run).value?;
+        let constants = &mut Rc::get_mut(&mut script).expect("the call has ended").constants;
         for (name, _, value) in scope.iter_raw() {
             constants
                 .insert(name.to_owned(), Value::from_dynamic(value).map_err(|it| it.at(0, 0))?);
         }
-        Ok((ast, Rc::new(constants)))
+        Ok(script)
     }
 
-    /// Calls a function of a script with `this` bound.
+    /// Calls a function of a script. The first argument is bound to `this`.
     pub(crate) fn call(
         &self,
-        (ast, constants): (&AST, &Constants),
-        (name, this, arguments): (&str, &mut Dynamic, impl FuncArgs),
+        script: &Rc<Script>,
+        (name, arguments): (&str, &mut [&mut Dynamic]),
         caller: Caller,
         budget: Budget,
     ) -> CallResult {
-        let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(this);
-        let run =
-            || self.engine.call_fn_with_options(options, &mut Scope::new(), ast, name, arguments);
-        self.run(Some(caller), constants, budget, run)
+        let run = || {
+            let (mut global, mut scope) = (self.engine.new_global_runtime_state(), Scope::new());
+            global.lib.push(Rc::clone(script.ast.shared_lib()));
+            let caches = &mut script.caches.borrow_mut();
+            let mut frame = EvalContext::new(&self.engine, &mut global, caches, &mut scope, None);
+            frame.call_fn_raw(name, true, true, arguments)
+        };
+        self.run(Some(caller), script, budget, run)
     }
 
     fn run(
         &self,
         caller: Option<Caller>,
-        constants: &Constants,
+        script: &Rc<Script>,
         budget: Budget,
         run: impl FnOnce() -> RhaiResult<Dynamic>,
     ) -> CallResult {
         let Context { meter, .. } = &*self.context;
         self.context.caller.replace(caller);
-        self.context.constants.replace(Rc::clone(constants));
+        self.context.script.replace(Some(Rc::clone(script)));
         meter.start(budget);
         let result = run();
+        self.context.script.take();
         let (failure, operations, lines) = meter.finish();
         let last_line = lines.last().copied().unwrap_or(0);
         // Some of Rhai's functions ignore errors, so the meter's failure takes precedence.

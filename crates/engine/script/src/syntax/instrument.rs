@@ -2,15 +2,19 @@
 //!
 //! Rhai's debugger could report each statement, but it copies the arguments of every call, which is
 //! too slow for state that includes a log. Instead, a *probe* is inserted before each statement. It
-//! reads a variable whose name contains the line number, which calls the sandbox's variable
-//! resolver. Insertions never add a line break, so errors keep their line numbers.
+//! reads a variable whose name refers to a [`Hook`], which calls the sandbox's variable resolver.
+//! Insertions never add a line break, so errors keep their line numbers.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::copies::{Containers, SIZE, closing_tokens};
+use super::path::Path;
 use super::{Kind, Lexeme, Outline, syntax_at};
 use crate::diagnostic::{Diagnostic, localized};
 use crate::limits::NAME_BYTES_MAX;
 
-/// The start of a probe's name. The line number and the function's nesting cost follow.
-pub(crate) const PROBE_PREFIX: &str = "__line";
+/// The start of the name of a variable that triggers a [`Hook`]. The hook's index follows.
+pub(crate) const HOOK_PREFIX: &str = "__hook";
 /// The function that wraps the index in `a[index] = value`. Rhai does not limit the size of keys.
 pub(crate) const KEY_CHECK: &str = "__key";
 
@@ -50,17 +54,62 @@ const UNAVAILABLE_FUNCTIONS: &[&str] = &[
     "to_json",
 ];
 
+/// The actions that the sandbox performs when a script reads an inserted variable.
+#[derive(Default)]
+pub(crate) struct Hook {
+    pub(crate) probe: Option<Probe>,
+    /// The source of the hook's value. If that is `()`, Rhai evaluates the original expression.
+    pub(crate) path: Option<Path>,
+    /// True if the value may be stored in an array or a map.
+    pub(crate) is_element: bool,
+}
+
+/// The start of a statement.
+#[derive(Clone, Copy)]
+pub(crate) struct Probe {
+    pub(crate) line: u32,
+    /// The stack usage of the enclosing function.
+    pub(crate) nesting_cost: u32,
+}
+
+/// The information that is needed to run instrumented source.
+pub(crate) struct Instrumentation {
+    pub(crate) hooks: Vec<Hook>,
+    /// The variables whose copies are charged by inserted calls. Any access to another variable is
+    /// charged as a copy.
+    pub(crate) containers: Containers,
+    /// The functions that may change their first parameter.
+    pub(crate) writers: BTreeSet<String>,
+}
+
 /// Validates a script that Rhai has parsed, and returns its instrumented source.
-pub(crate) fn instrument(source: &str, outline: &Outline) -> Result<String, Diagnostic> {
+pub(crate) fn instrument(
+    source: &str,
+    outline: &Outline,
+) -> Result<(String, Instrumentation), Diagnostic> {
     let lexemes = &outline.lexemes;
-    let mut scanner =
-        Scanner { outline, lexemes, groups: Vec::new(), last_closed: "", insertions: Vec::new() };
+    let mut scanner = Scanner {
+        outline,
+        lexemes,
+        closing: closing_tokens(lexemes),
+        containers: Containers::new(lexemes),
+        writers: BTreeSet::new(),
+        path_end: 0,
+        hooks: Vec::new(),
+        leading_hooks: BTreeMap::new(),
+        groups: Vec::new(),
+        last_closed: "",
+        insertions: Vec::new(),
+    };
     for index in 0..lexemes.len() {
         check_name(lexemes, index)?;
         scanner.check_closure(index)?;
+        scanner.meter_copies(index);
         scanner.track_groups(index);
     }
-    scanner.apply(source)
+    let source = scanner.apply(source)?;
+    let Scanner { hooks, containers, writers, .. } = scanner;
+    Ok((source, Instrumentation { hooks, containers, writers }))
 }
 
 fn check_name(lexemes: &[Lexeme], index: usize) -> Result<(), Diagnostic> {
@@ -104,16 +153,25 @@ enum Closure {
     Body,
 }
 
-/// Text to insert next to the single-character token at `index`.
+/// Text to insert next to the token at `index`.
 struct Insertion {
     index: usize,
     is_after: bool,
     text: String,
 }
 
-struct Scanner<'a> {
-    outline: &'a Outline,
-    lexemes: &'a [Lexeme],
+pub(super) struct Scanner<'a> {
+    pub(super) outline: &'a Outline,
+    pub(super) lexemes: &'a [Lexeme],
+    /// See [`closing_tokens`].
+    pub(super) closing: Vec<usize>,
+    pub(super) containers: Containers,
+    pub(super) writers: BTreeSet<String>,
+    /// The index after the last token of the most recent [`Path`].
+    pub(super) path_end: usize,
+    hooks: Vec<Hook>,
+    /// For the first token of a statement, the hook that runs first. It also serves as the probe.
+    leading_hooks: BTreeMap<usize, usize>,
     groups: Vec<Group>,
     /// The opening token of the group that was closed last.
     last_closed: &'a str,
@@ -121,13 +179,56 @@ struct Scanner<'a> {
 }
 
 impl<'a> Scanner<'a> {
-    fn syntax(&self, index: usize) -> &'a str {
+    pub(super) fn syntax(&self, index: usize) -> &'a str {
         syntax_at(self.lexemes, index)
     }
 
     /// The syntax of the token `distance` places before `index`.
-    fn before(&self, index: usize, distance: usize) -> &'a str {
+    pub(super) fn before(&self, index: usize, distance: usize) -> &'a str {
         self.syntax(index.wrapping_sub(distance))
+    }
+
+    /// The index of the innermost open bracket, brace or parenthesis.
+    pub(super) fn group_start(&self) -> Option<usize> {
+        self.groups.last().map(|group| group.start)
+    }
+
+    pub(super) fn is_closure_parameter(&self) -> bool {
+        self.groups.last().is_some_and(|group| group.closure == Closure::Parameters)
+    }
+
+    pub(super) fn is_in_closure(&self) -> bool {
+        self.groups.iter().any(|group| group.closure == Closure::Body)
+    }
+
+    /// Makes the tokens from `start` to `end` the fallback for a hook that reads a path.
+    pub(super) fn insert_read(&mut self, start: usize, end: usize, hook: Hook) {
+        let prefix = match [3, 2, 1].map(|distance| self.before(start, distance)) {
+            // Rhai evaluates the right operand of `in` first.
+            _ if matches!(self.syntax(end + 1), "in" | "!in") => None,
+            [.., "if" | "switch"] => Some(1),
+            [_, "if", "!"] => Some(2),
+            ["let", _, "="] => Some(3),
+            _ => None,
+        };
+        self.leading_hooks.extend(prefix.map(|length| (start - length, self.hooks.len())));
+        let hook = self.add_hook(hook);
+        self.insert(start, false, format!("({hook} ?? "));
+        self.insert(end, true, ")".to_owned());
+    }
+
+    /// Returns the name of the variable that triggers the hook.
+    fn add_hook(&mut self, hook: Hook) -> String {
+        self.hooks.push(hook);
+        format!("{HOOK_PREFIX}{}", self.hooks.len() - 1)
+    }
+
+    /// Opens a block after the parameters of a closure, and charges for its arguments.
+    fn start_closure_body(&mut self, bar: usize) {
+        let parameters = &self.lexemes[self.group_start().unwrap_or(bar)..bar];
+        let names = parameters.iter().filter(|it| it.kind == Kind::Name);
+        let charges: String = names.map(|name| format!("{}.{SIZE}(); ", name.text)).collect();
+        self.insert(bar, true, format!(" {{ {charges}"));
     }
 
     fn check_closure(&mut self, index: usize) -> Result<(), Diagnostic> {
@@ -135,7 +236,7 @@ impl<'a> Scanner<'a> {
         let current = self.groups.last().map_or(Closure::None, |group| group.closure);
         let next = match (lexeme.syntax(), current) {
             ("|", Closure::Parameters) => Closure::Body,
-            (",", Closure::Body) => Closure::None,
+            ("," | ")", Closure::Body) => Closure::None,
             (bar @ ("|" | "||"), _) if !self.follows_operand(index) => {
                 if !self.is_closure_position(index) {
                     return Err(lexeme.error(localized!(
@@ -146,7 +247,7 @@ impl<'a> Scanner<'a> {
                 }
                 if bar == "|" { Closure::Parameters } else { Closure::Body }
             }
-            ("this", _) if self.groups.iter().any(|group| group.closure == Closure::Body) => {
+            ("this", _) if self.is_in_closure() => {
                 return Err(lexeme.error(localized!(
                     "`this` is not available inside a closure; copy the field to a variable first",
                     "闭包内不能使用 `this`，请先把字段复制到变量中",
@@ -154,6 +255,11 @@ impl<'a> Scanner<'a> {
             }
             _ => return Ok(()),
         };
+        match next {
+            Closure::Body => self.start_closure_body(index),
+            Closure::None => self.insert(index, false, "}".to_owned()),
+            Closure::Parameters => {}
+        }
         if let Some(group) = self.groups.last_mut() {
             group.closure = next;
         }
@@ -161,7 +267,7 @@ impl<'a> Scanner<'a> {
     }
 
     /// True if the previous token ends an operand, so that a bar is a binary operator.
-    fn follows_operand(&self, index: usize) -> bool {
+    pub(super) fn follows_operand(&self, index: usize) -> bool {
         let Some(previous) = self.lexemes.get(index.wrapping_sub(1)) else { return false };
         match previous.kind {
             Kind::Name | Kind::String | Kind::Literal => true,
@@ -216,8 +322,14 @@ impl<'a> Scanner<'a> {
         if group.is_block {
             for boundary in group.boundaries {
                 let line = self.lexemes.get(boundary + 1).map_or(0, |next| next.line);
-                let cost = self.outline.nesting_cost_at(boundary);
-                self.insert(boundary, true, format!(" {PROBE_PREFIX}{line}_{cost}; "));
+                let nesting_cost = self.outline.nesting_cost_at(boundary);
+                let probe = Some(Probe { line, nesting_cost });
+                if let Some(hook) = self.leading_hooks.get(&(boundary + 1)) {
+                    self.hooks[*hook].probe = probe;
+                } else {
+                    let hook = self.add_hook(Hook { probe, ..Hook::default() });
+                    self.insert(boundary, true, format!(" {hook}; "));
+                }
             }
         }
         let next = self.syntax(index + 1);
@@ -235,11 +347,11 @@ impl<'a> Scanner<'a> {
         }
     }
 
-    fn insert(&mut self, index: usize, is_after: bool, text: String) {
+    pub(super) fn insert(&mut self, index: usize, is_after: bool, text: String) {
         self.insertions.push(Insertion { index, is_after, text });
     }
 
-    fn apply(mut self, source: &str) -> Result<String, Diagnostic> {
+    fn apply(&mut self, source: &str) -> Result<String, Diagnostic> {
         self.insertions.sort_by_key(|insertion| (insertion.index, insertion.is_after));
         let mut line_starts = vec![0];
         line_starts.extend(source.match_indices('\n').map(|(offset, _)| offset + 1));
@@ -259,7 +371,7 @@ impl<'a> Scanner<'a> {
     }
 }
 
-fn is_assignment(symbol: &str) -> bool {
+pub(super) fn is_assignment(symbol: &str) -> bool {
     symbol.ends_with('=') && !matches!(symbol, "==" | "!=" | "<=" | ">=" | "..=")
 }
 

@@ -1,12 +1,15 @@
 //! Analysis of a script's tokens, as Rhai's own lexer produced them.
 
+mod copies;
 mod instrument;
 mod nesting;
 mod outline;
+mod path;
 
 use rhai::{Position, Token};
 
-pub(crate) use instrument::{KEY_CHECK, PROBE_PREFIX, instrument};
+pub(crate) use copies::{COPY, RESULT, SIZE};
+pub(crate) use instrument::{HOOK_PREFIX, Hook, Instrumentation, KEY_CHECK, Probe, instrument};
 pub(crate) use outline::{Function, Outline};
 
 use crate::diagnostic::{Diagnostic, Localized};
@@ -17,6 +20,8 @@ pub(crate) struct Lexeme {
     pub(crate) kind: Kind,
     /// The source text, or the value of a string literal.
     pub(crate) text: String,
+    /// The value of an integer literal.
+    integer: Option<i64>,
     pub(crate) line: u32,
     pub(crate) column: u32,
 }
@@ -51,7 +56,8 @@ impl Lexeme {
             _ => (Kind::Symbol, token.to_string()),
         };
         let (line, column) = line_and_column(position);
-        Self { kind, text, line, column }
+        let integer = if let Token::IntegerConstant(value) = token { Some(*value) } else { None };
+        Self { kind, text, integer, line, column }
     }
 
     /// The text of a name, keyword or symbol. Empty for literals, so that they match no syntax.

@@ -21,6 +21,8 @@ pub(crate) struct Outline {
 pub(crate) struct Function {
     pub(crate) name: Lexeme,
     pub(crate) parameters: Vec<String>,
+    /// The index of the token after `fn`.
+    start: usize,
     /// The token indexes of the body.
     body: Range<usize>,
     nesting_cost: u32,
@@ -56,11 +58,32 @@ impl Outline {
         Self { lexemes, functions, constants, definitions }
     }
 
+    /// The function whose body contains a token.
+    pub(super) fn function_at(&self, index: usize) -> Option<&Function> {
+        self.next_function(index).filter(|it| it.body.contains(&index))
+    }
+
+    fn next_function(&self, index: usize) -> Option<&Function> {
+        self.functions.get(self.functions.partition_point(|it| it.body.end <= index))
+    }
+
+    /// True if a token is between `fn` and the function's body.
+    pub(super) fn is_in_signature(&self, index: usize) -> bool {
+        self.next_function(index).is_some_and(|it| (it.start..it.body.start).contains(&index))
+    }
+
     /// The stack usage of the function that contains a token, or 0 outside of functions.
     pub(super) fn nesting_cost_at(&self, index: usize) -> u32 {
-        let function =
-            self.functions.get(self.functions.partition_point(|it| it.body.end <= index));
-        function.filter(|it| it.body.contains(&index)).map_or(0, |it| it.nesting_cost)
+        self.function_at(index).map_or(0, |it| it.nesting_cost)
+    }
+
+    /// True if the script defines a function with this name and number of parameters.
+    pub(super) fn has_function(&self, name: &str, parameters: usize) -> bool {
+        let is_match = |body: &Range<usize>| {
+            self.function_at(body.start)
+                .is_some_and(|it| it.name.text == name && it.parameters.len() == parameters)
+        };
+        self.definitions.get(name).is_some_and(|bodies| bodies.iter().any(is_match))
     }
 
     /// True if a function or constant has this name.
@@ -126,6 +149,7 @@ impl Function {
         let name = names.next()?.clone();
         let parameters = names.map(|parameter| parameter.text.clone()).collect();
         let body = brace..range.end + 1;
-        Some(Self { name, parameters, nesting_cost: nesting_cost(&lexemes[body.clone()]), body })
+        let nesting_cost = nesting_cost(&lexemes[body.clone()]);
+        Some(Self { name, parameters, start: range.start, body, nesting_cost })
     }
 }

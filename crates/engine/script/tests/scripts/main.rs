@@ -3,6 +3,7 @@
 mod errors;
 mod execution;
 mod formats;
+mod metering;
 mod properties;
 
 use quorate_proto::Language;

@@ -77,6 +77,9 @@ fn retried_write_must_keep_its_result() {
     assert_eq!(check(store, "reply(request, 2)", lost_reply), [""; 0]);
     let retried_read = "0 drop next A-X~1 X A G~50 Y A S1~150 retry X A";
     assert_eq!(check(store, execute, retried_read), [""; 0]);
+    let stale_retry = "0 X A S1~50 drop next A-X~51 X A G~150 retry X B";
+    let found = check(store, execute, stale_retry).concat();
+    assert!(found.starts_with("Linearizability: B replied () to X2: GET x"), "{found}");
 }
 
 #[test]

@@ -17,6 +17,8 @@ use crate::condition::ConditionError;
 /// The work budget for a replay, in events times nodes, because a goal may inspect every node after
 /// every event. The additional seeds share a second budget of this size.
 const WORK_MAX: u64 = 400_000;
+/// The work for one event in a small cluster.
+const WORK_PER_EVENT_MIN: u64 = 4;
 /// The minimum share of the budget for each additional seed.
 const WORK_PER_SEED: u64 = 10_000;
 /// The number of log entries that a goal can read for one unit of work.
@@ -267,9 +269,12 @@ impl Exercise {
 
     /// Runs one simulation and monitors the goal, ignoring the limits.
     fn replay(&self, mut run: Run, until: Tick, work: u64) -> Judgment {
-        let work_per_event = u64::from(self.setup.nodes.max(4));
+        let work_per_event = u64::from(self.setup.nodes).max(WORK_PER_EVENT_MIN);
         let work_done = |run: &Run, watch: &GoalMonitor<'_>| {
-            (run.world().events() * work_per_event).max(watch.entries_read() / ENTRIES_PER_WORK)
+            let (events, work) = (run.world().events(), run.world().work());
+            // The code of a custom protocol costs the same in a cluster of any size.
+            let simulation = events * work_per_event + (work - events) * WORK_PER_EVENT_MIN;
+            simulation.max(watch.entries_read() / ENTRIES_PER_WORK)
         };
         let events_max = work / work_per_event;
         let before_start = Timestamp { tick: self.start - 1, index: u32::MAX };
@@ -321,6 +326,9 @@ impl Exercise {
     pub fn reason(&self, judgment: &Judgment, language: Language) -> Option<String> {
         let render = |text: Text| text.render(language);
         Some(match judgment.rejection.as_ref()? {
+            Rejection::TooLong if self.setup.protocol.source().is_some() => {
+                render(TOO_MUCH_CODE.text())
+            }
             Rejection::TooLong => render(TOO_LONG.text()),
             Rejection::TooManySeeds => {
                 render(TOO_MANY_SEEDS.with([self.authored.limits.seeds.into()]))
@@ -364,6 +372,9 @@ quorate_proto::phrases! {
     RUNS_DIFFER = "the two runs of the exercise differ", "练习的两组运行不一致";
     SAME_PROTOCOL =
         "use the same protocol, nodes and clients in both", "两者的协议、节点数和客户端数必须相同";
+    TOO_MUCH_CODE =
+        "The run executes too much of the protocol's code to be graded.",
+        "本次运行执行的协议代码过多，无法评分。";
     TOO_LONG = "The run has too many events to grade.", "本次运行的事件过多，无法评分。";
     TOO_MANY_SEEDS(seeds) =
         "Repeating this run with {seeds} seeds would take too long. The exercise needs a lower \

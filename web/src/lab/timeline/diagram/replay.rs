@@ -33,8 +33,8 @@ impl ClockReplay {
             *self = Self::new(timeline);
         }
         let mut record = Record::new(Detail::Steps);
-        let end = last.number.min(self.run.world().events() + events_max);
-        while self.run.world().events() < end {
+        let limit = self.run.world().work() + events_max;
+        while self.run.world().events() < last.number && self.run.world().work() < limit {
             if !self.run.step(&mut record) {
                 return true;
             }

@@ -1,0 +1,177 @@
+//! The `nodes` argument of a property function.
+//!
+//! Copying every node's state for every call would dominate the cost of a run. The argument is
+//! therefore kept between calls, and only the parts that have changed are rebuilt.
+
+use std::cell::Cell;
+use std::hash::{Hash, Hasher};
+
+use quorate_proto::{AnyCluster, Digest, Process, Status};
+use rhai::{Array, Dynamic, Identifier};
+
+use super::functions::Inputs;
+use super::plan::Reads;
+use crate::node::{DISK, ScriptNode};
+use crate::request::delivered_to_dynamic;
+use crate::value::{Size, Value};
+
+const DELIVERED: &str = "delivered";
+
+#[derive(Default)]
+pub(super) struct NodesArgument {
+    elements: Vec<Element>,
+    /// The argument of the last call. Results and costs must not depend on whether it is present.
+    cache: Cell<Option<Dynamic>>,
+}
+
+/// The clone takes over the cache, because hosts clone a history in order to extend the clone.
+impl Clone for NodesArgument {
+    fn clone(&self) -> Self {
+        Self { elements: self.elements.clone(), cache: Cell::new(self.cache.take()) }
+    }
+}
+
+/// The part of one node that a function can read.
+#[derive(Clone)]
+struct Element {
+    /// The digest of the node's whole state, and its status.
+    source: Option<(u64, Status)>,
+    /// The digest of the readable part.
+    digest: u64,
+    /// The value of `digest` in the last call.
+    passed_digest: Option<u64>,
+    /// The fields in the last call, with a placeholder for `delivered`.
+    passed: Value,
+    /// The number of deliveries in the last call.
+    deliveries: usize,
+}
+
+impl NodesArgument {
+    /// Looks for changes in the nodes, and returns the digest of their readable parts.
+    pub(super) fn refresh(&mut self, reads: &Reads, cluster: AnyCluster<'_>) -> u64 {
+        let count = if reads.nodes { cluster.processes.len() } else { 0 };
+        self.elements.resize_with(count, || Element {
+            source: None,
+            digest: 0,
+            passed_digest: None,
+            passed: Value::Unit,
+            deliveries: 0,
+        });
+        let mut all = Digest::default();
+        for (element, (node, status)) in self.elements.iter_mut().zip(script_nodes(cluster)) {
+            let source = Some((node.state().container_digest(), status));
+            if element.source != source {
+                (element.source, element.digest) = (source, digest(node, status, reads));
+            }
+            all.write_u64(element.digest);
+        }
+        all.finish()
+    }
+
+    /// Builds the argument after [`Self::refresh`]. Also returns its size, and the number of values
+    /// that count as copied. `is_shared` requires that the function does not change the argument.
+    pub(super) fn build(
+        &mut self,
+        reads: &Reads,
+        inputs: &Inputs<'_>,
+        is_shared: bool,
+    ) -> (Dynamic, Size, usize) {
+        let cached = self.cache.take();
+        let is_new = cached.is_none();
+        let mut argument =
+            cached.unwrap_or_else(|| Dynamic::from_array(vec![Dynamic::UNIT; self.elements.len()]));
+        let (mut size, mut changed) = (Size::default(), 0);
+        let mut array = argument.as_array_mut().expect("the argument is an array");
+        let nodes =
+            self.elements.iter_mut().zip(array.iter_mut()).zip(script_nodes(inputs.cluster));
+        for (index, ((element, target), (node, status))) in nodes.enumerate() {
+            let is_changed = element.passed_digest.replace(element.digest) != Some(element.digest);
+            let old = is_changed.then(|| {
+                std::mem::replace(&mut element.passed, fields(index, node, status, reads))
+            });
+            let mut delivered = take_delivered(target, reads);
+            match old {
+                _ if is_new => *target = element.passed.to_dynamic(),
+                Some(old) => element.passed.write_over(&old, target),
+                None => {}
+            }
+            changed += if is_changed { element.passed.size() } else { 0 };
+            if reads.delivered {
+                let new = inputs.deliveries.since(index, delivered.len());
+                delivered.extend(new.map(delivered_to_dynamic));
+                changed += delivered.len().saturating_sub(element.deliveries);
+                element.deliveries = delivered.len();
+                if let Ok(mut map) = target.as_map_mut() {
+                    map.insert(DELIVERED.into(), Dynamic::from_array(delivered));
+                }
+            }
+            size = size + element.passed.measure();
+            size.values += element.deliveries;
+        }
+        drop(array);
+        if !is_shared {
+            return (argument, size, size.values);
+        }
+        let argument = argument.into_shared();
+        self.cache.set(Some(argument.clone()));
+        (argument, size, changed)
+    }
+}
+
+/// Replaces the `delivered` field of an element with its placeholder.
+fn take_delivered(element: &mut Dynamic, reads: &Reads) -> Array {
+    let map = reads.delivered.then(|| element.as_map_mut().ok()).flatten();
+    let delivered = map.and_then(|mut map| map.get_mut(DELIVERED).map(Dynamic::take));
+    delivered.and_then(|it| it.into_array().ok()).unwrap_or_default()
+}
+
+fn script_nodes(cluster: AnyCluster<'_>) -> impl Iterator<Item = (&ScriptNode, Status)> {
+    let processes = cluster.processes.iter();
+    processes.filter_map(|it| ScriptNode::of(it).map(|node| (node, status(it, node))))
+}
+
+/// The status that properties see. The host marks a node as halted only after its step is observed.
+fn status(process: &Process, node: &ScriptNode) -> Status {
+    match process.status {
+        _ if node.error.is_some() => Status::Halted,
+        _ if !node.is_running => Status::Crashed,
+        status => status,
+    }
+}
+
+/// The entries of a map that the function names, other than `disk`.
+fn named<'a>(map: &'a Value, reads: &'a Reads) -> impl Iterator<Item = &'a (Identifier, Value)> {
+    map.entries().iter().filter(|(key, _)| {
+        let key = key.as_str();
+        reads.names.iter().any(|name| name == key) && key != DISK
+    })
+}
+
+fn digest(node: &ScriptNode, status: Status, reads: &Reads) -> u64 {
+    let mut digest = Digest::default();
+    status.hash(&mut digest);
+    named(node.state(), reads).for_each(|entry| entry.hash(&mut digest));
+    reads.whole_disk.then(|| node.disk()).hash(&mut digest);
+    named(node.disk(), reads).for_each(|entry| entry.hash(&mut digest));
+    digest.finish()
+}
+
+fn fields(index: usize, node: &ScriptNode, status: Status, reads: &Reads) -> Value {
+    let added = |name: &str| {
+        Some(match name {
+            DISK if reads.whole_disk => node.disk().clone(),
+            DISK => Value::map(named(node.disk(), reads).cloned().collect()),
+            DELIVERED => Value::Unit,
+            "id" => Value::Int(index as i64),
+            "status" => Value::String(status.id().into()),
+            "up" => Value::Bool(matches!(status, Status::Up | Status::Paused)),
+            _ => return None,
+        })
+    };
+    let added = reads.names.iter().filter_map(|name| added(name).map(|it| (name.into(), it)));
+    let mut entries: Vec<_> = added.chain(named(node.state(), reads).cloned()).collect();
+    // The sort is stable, so an added field hides a state field with the same name.
+    entries.sort_by(|one, other| one.0.cmp(&other.0));
+    entries.dedup_by(|later, earlier| later.0 == earlier.0);
+    Value::map(entries)
+}

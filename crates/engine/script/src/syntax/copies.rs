@@ -1,0 +1,295 @@
+//! Inserts calls that show the meter every value that a script copies or creates.
+//!
+//! Rhai counts one operation for an expression, even if the result is a copy of a long log.
+//!
+//! | Source | Instrumented |
+//! |---|---|
+//! | `f(this.log)` | `f(this.log.__copy())` |
+//! | `this.term > 1` | `(__hook7 ?? this.term.__copy()) > 1`, where the hook reads a [`Path`] |
+//! | `log.extract(1)` | `log.extract(1).__result()` |
+//! | `pop(log)` | `(log.__size() ?? pop(log).__result())` |
+//! | `log.all(\|x\| …)` | `log.all(\|x\| { x.__size(); … })` |
+//!
+//! Most variables are only ever used as a whole. The sandbox's variable resolver charges for those,
+//! which is faster than a call.
+
+use std::ops::Range;
+
+use super::instrument::{Hook, Scanner, is_assignment};
+use super::path::{Path, Step};
+use super::{Kind, Lexeme, syntax_at};
+
+/// The method that charges for a copy of its receiver, and returns the copy.
+pub(crate) const COPY: &str = "__copy";
+/// The method that charges for a temporary value, and returns it.
+pub(crate) const RESULT: &str = "__result";
+/// The method that charges for its receiver, and returns `()`.
+pub(crate) const SIZE: &str = "__size";
+
+/// The largest number of tokens in a literal that is not charged. Rhai can build a constant literal
+/// in one operation.
+const FREE_LITERAL_MAX: usize = 100;
+/// Built-in functions that return a small value, and neither store nor change their arguments.
+const QUERIES: &[&str] = &[
+    "contains",
+    "is_empty",
+    "len",
+    "majority",
+    "max",
+    "me",
+    "min",
+    "name",
+    "node_count",
+    "type_of",
+];
+/// Other built-in functions that return a small value.
+const COMMANDS: &[&str] = &["broadcast", "deliver", "print", "push", "send", "set_timer"];
+/// Other built-in methods that do not change their receiver.
+const READERS: &[&str] =
+    &["all", "extract", "filter", "find", "get", "index_of", "keys", "map", "some", "values"];
+const OPERATORS: &[&str] =
+    &["==", "!=", "<", "<=", ">", ">=", "+", "-", "*", "/", "%", "&&", "||", "!", "..", "..="];
+
+/// The names that are followed by a field, an index, a method or a compound assignment anywhere in
+/// the script. An access to such a variable does not always copy it.
+///
+/// The set is consulted at every access, so it is a Bloom filter. A false positive is harmless,
+/// because the instrumentation and the sandbox then both treat the name as a container.
+pub(crate) struct Containers([bool; 1 << u8::BITS]);
+
+impl Containers {
+    pub(super) fn new(lexemes: &[Lexeme]) -> Self {
+        let mut slots = [false; _];
+        for (index, lexeme) in lexemes.iter().enumerate() {
+            let next = syntax_at(lexemes, index + 1);
+            slots[Self::slot(&lexeme.text)] |= lexeme.kind == Kind::Name
+                && !is_dot(syntax_at(lexemes, index.wrapping_sub(1)))
+                && (matches!(next, "." | "?." | "[" | "?[")
+                    || (is_assignment(next) && next != "="));
+        }
+        Self(slots)
+    }
+
+    pub(crate) fn contains(&self, name: &str) -> bool {
+        self.0[Self::slot(name)]
+    }
+
+    fn slot(name: &str) -> usize {
+        name.bytes().fold(0_u8, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte)).into()
+    }
+}
+
+/// Maps the index of each opening token to that of its closing token, and any other to itself.
+pub(super) fn closing_tokens(lexemes: &[Lexeme]) -> Vec<usize> {
+    let (mut closing, mut open): (Vec<usize>, _) = ((0..lexemes.len()).collect(), Vec::new());
+    for (index, lexeme) in lexemes.iter().enumerate() {
+        match lexeme.syntax() {
+            "{" | "#{" | "(" | "[" | "?[" => open.push(index),
+            "}" | ")" | "]" => open.pop().into_iter().for_each(|start| closing[start] = index),
+            _ => {}
+        }
+    }
+    closing
+}
+
+fn is_dot(symbol: &str) -> bool {
+    matches!(symbol, "." | "?.")
+}
+
+impl Scanner<'_> {
+    /// Instruments the expression that starts at `index`.
+    pub(super) fn meter_copies(&mut self, index: usize) {
+        let (previous, next) = (self.before(index, 1), self.syntax(index + 1));
+        match self.syntax(index) {
+            "#{" => self.meter_literal(index),
+            "[" if !self.follows_operand(index) => self.meter_literal(index),
+            _ if self.lexemes[index].kind != Kind::Name || self.is_declaration(index) => {}
+            _ if matches!(next, "(" | "()") => self.meter_call(index),
+            // `f!()` runs in the scope of its caller.
+            _ if next == "!" => self.note_write(index),
+            _ if is_dot(previous) || next == ":" => {}
+            _ => self.meter_variable(index),
+        }
+    }
+
+    fn is_declaration(&self, index: usize) -> bool {
+        let is_loop_variable = match (self.before(index, 1), self.syntax(index + 1)) {
+            ("(", ",") => self.before(index, 2) == "for",
+            (",", ")") => self.before(index, 4) == "for",
+            _ => false,
+        };
+        is_loop_variable
+            || matches!(self.before(index, 1), "let" | "const" | "for")
+            || self.outline.is_in_signature(index)
+            || self.is_closure_parameter()
+    }
+
+    fn is_built_in(&self, name: &str, names: &[&str]) -> bool {
+        names.contains(&name) && !self.outline.defines(name)
+    }
+
+    fn meter_literal(&mut self, start: usize) {
+        let end = self.closing[start];
+        // The pattern of a `switch` case must remain a literal.
+        if end - start > FREE_LITERAL_MAX && !matches!(self.syntax(end + 1), "=>" | "|" | "if") {
+            self.insert(end, true, format!(".{RESULT}()"));
+        }
+    }
+
+    fn meter_call(&mut self, index: usize) {
+        let (name, end) = (self.syntax(index), self.closing[index + 1]);
+        let is_method = is_dot(self.before(index, 1));
+        let arguments = self.count_arguments(index + 1);
+        let is_small = self.is_built_in(name, QUERIES) || self.is_built_in(name, COMMANDS);
+        if !is_small && !self.outline.has_function(name, arguments) {
+            self.insert(end, true, format!(".{RESULT}()"));
+        }
+        if !is_method && self.is_passed_by_reference(index + 2) {
+            let variable = self.syntax(index + 2);
+            if variable == "this" || self.containers.contains(variable) {
+                self.insert(index, false, format!("({variable}.{SIZE}() ?? "));
+                self.insert(end, true, ")".to_owned());
+            }
+        }
+    }
+
+    fn count_arguments(&self, open: usize) -> usize {
+        let (mut index, end) = (open + 1, self.closing[open]);
+        let mut count = usize::from(index < end);
+        while index + 1 < end {
+            count += usize::from(self.syntax(index) == ",");
+            index = self.closing[index] + 1;
+        }
+        count
+    }
+
+    /// True if the token is the first argument of a built-in function that may change it, as in
+    /// `push(log, entry)`.
+    fn is_passed_by_reference(&self, index: usize) -> bool {
+        let is_name =
+            |index: usize| self.lexemes.get(index).is_some_and(|it| it.kind == Kind::Name);
+        let function = self.before(index, 2);
+        self.before(index, 1) == "("
+            && is_name(index)
+            && matches!(self.syntax(index + 1), "," | ")")
+            && is_name(index.wrapping_sub(2))
+            && !is_dot(self.before(index, 3))
+            && !self.is_built_in(function, QUERIES)
+            && !self.outline.has_function(function, self.count_arguments(index - 1))
+    }
+
+    /// Instruments a variable or `this`, together with the fields and indexes that follow it.
+    fn meter_variable(&mut self, start: usize) {
+        let (name, end) = (self.syntax(start), self.chain_end(start));
+        let (next, method) = (self.syntax(end + 1), self.syntax(end + 2));
+        let is_reference =
+            is_assignment(next) || is_dot(next) || self.is_passed_by_reference(start);
+        if is_reference {
+            let only_reads = self.is_built_in(method, QUERIES) || self.is_built_in(method, READERS);
+            let parameter = self.outline.function_at(start).and_then(|it| it.parameters.first());
+            if !(is_dot(next) && only_reads) && parameter.is_some_and(|it| it == name) {
+                self.note_write(start);
+            }
+        }
+        let is_length = is_dot(next) && self.is_length(end + 2);
+        let last = if is_length { end + 3 } else { end };
+        let is_consumed = self.is_consumed(start, last);
+        // Copying a constant also clears its read-only mark.
+        let is_constant = !is_consumed && self.outline.defines(name);
+        if !is_reference
+            && (end > start || name == "this" || is_constant || self.containers.contains(name))
+        {
+            self.insert(end, true, format!(".{COPY}()"));
+        }
+        // A closure would capture the hook like a variable.
+        let is_element = !is_consumed && self.is_element(start, last);
+        let can_read = (is_consumed || is_element)
+            && last > start
+            && start >= self.path_end
+            && !self.is_in_closure();
+        if can_read
+            && (is_length || !is_reference)
+            && let Some(path) = self.path(start..last + 1)
+        {
+            self.insert_read(start, last, Hook { probe: None, path: Some(path), is_element });
+            self.path_end = last + 1;
+        }
+    }
+
+    fn note_write(&mut self, index: usize) {
+        self.writers.extend(self.outline.function_at(index).map(|it| it.name.text.clone()));
+    }
+
+    /// The last token of the fields and indexes that follow `start`, up to the first method.
+    fn chain_end(&self, start: usize) -> usize {
+        let mut end = start;
+        loop {
+            end = match self.syntax(end + 1) {
+                "[" | "?[" => self.closing[end + 1],
+                "." | "?." if !matches!(self.syntax(end + 3), "(" | "()") => end + 2,
+                _ => return end,
+            };
+        }
+    }
+
+    /// True if `len()` starts at `index`, and ends a chain.
+    fn is_length(&self, index: usize) -> bool {
+        self.is_built_in(self.syntax(index), &["len"])
+            && self.syntax(index + 1) == "()"
+            && !matches!(self.syntax(index + 2), "." | "?." | "[" | "?[")
+    }
+
+    /// True if the value of the expression cannot end up inside an array or a map. Rhai marks the
+    /// result of a hook as read-only, and clears that mark only when it assigns the value.
+    fn is_consumed(&self, start: usize, end: usize) -> bool {
+        let (previous, next) = (self.before(start, 1), self.syntax(end + 1));
+        OPERATORS.contains(&previous)
+            || OPERATORS.contains(&next)
+            || matches!(previous, "if" | "while" | "switch" | "=")
+            || matches!(next, "in" | "!in")
+            || (previous == "[" && next == "]" && self.follows_operand(start - 1))
+            || (start > 1 && self.lexemes[start - 2].kind == Kind::Template && next == "}")
+    }
+
+    /// True if the expression is an argument of a call, or an element of an array or a map.
+    fn is_element(&self, start: usize, end: usize) -> bool {
+        let is_list = |open: usize| match self.syntax(open) {
+            "(" => self.lexemes.get(open.wrapping_sub(1)).is_some_and(|it| it.kind == Kind::Name),
+            symbol => matches!(symbol, "[" | "#{"),
+        };
+        matches!(self.before(start, 1), "(" | "[" | "," | ":")
+            && matches!(self.syntax(end + 1), ")" | "]" | "}" | ",")
+            && self.group_start().is_some_and(is_list)
+    }
+
+    /// Parses the tokens as a path.
+    fn path(&self, tokens: Range<usize>) -> Option<Path> {
+        let (root, last) = (self.lexemes.get(tokens.start)?, self.lexemes.get(tokens.end - 1)?);
+        if let (Some(offset), sign @ ("+" | "-")) = (last.integer, self.before(tokens.end, 2))
+            && tokens.len() > 2
+        {
+            let offset = if sign == "+" { offset } else { offset.checked_neg()? };
+            return Some(Path::Offset(self.path(tokens.start..tokens.end - 2)?.into(), offset));
+        }
+        let name = match root.kind {
+            Kind::Name => (root.text != "this").then(|| root.text.as_str().into()),
+            Kind::Literal if tokens.len() == 1 => return root.integer.map(Path::Integer),
+            _ => return None,
+        };
+        let (mut steps, mut index) = (Vec::new(), tokens.start + 1);
+        while index < tokens.end {
+            let (step, length) = match self.syntax(index) {
+                "." if self.is_length(index + 1) => (Step::Length, 3),
+                "." => (Step::Field(self.syntax(index + 1).into()), 2),
+                "[" => {
+                    let end = self.closing[index];
+                    (Step::Index(self.path(index + 1..end)?), end + 1 - index)
+                }
+                _ => return None,
+            };
+            steps.push(step);
+            index += length;
+        }
+        Some(Path::Chain(name, steps))
+    }
+}
