@@ -54,15 +54,15 @@ const TARGETS: &[Target] = &[
     target(TESTS, "scripts::recipes", "tests/fuzz", "scripts_recipes"),
     target(TESTS, "scripts::standard_functions", "tests/fuzz", "scripts_functions"),
     target(CLI, "command_lines", "crates/cli/tests", "command_lines"),
-    target(CLI, "command_lines_of_recipes", "crates/cli/tests", "command_lines_recipes"),
+    target(CLI, "structured_command_lines", "crates/cli/tests", "command_lines_recipes"),
     target(CLI, "reports", "crates/cli/tests", "reports"),
-    target(CLI, "reports_of_recipes", "crates/cli/tests", "reports_recipes"),
+    target(CLI, "structured_reports", "crates/cli/tests", "reports_recipes"),
     target(WEB, "state::fuzz::addresses", "web/src/state", "addresses"),
-    target(WEB, "state::fuzz::addresses_of_recipes", "web/src/state", "addresses_recipes"),
+    target(WEB, "state::fuzz::generated_urls", "web/src/state", "addresses_recipes"),
     target(WEB, "state::fuzz::preferences", "web/src/state", "preferences"),
     target(WEB, "state::fuzz::moments", "web/src/state", "moments"),
     target(WEB, "script_api::fuzz::messages", "web/src/script_api", "messages"),
-    target(WEB, "script_api::fuzz::messages_of_recipes", "web/src/script_api", "messages_recipes"),
+    target(WEB, "script_api::fuzz::generated_messages", "web/src/script_api", "messages_recipes"),
     target(WEB, "jobs::fuzz::requests", "web/src/jobs", "requests"),
 ];
 
@@ -170,6 +170,21 @@ mod tests {
         });
         let listed = TARGETS.iter().map(|target| (target.directory, target.name));
         assert_eq!(found.collect::<BTreeSet<_>>(), listed.collect());
+        Ok(())
+    }
+
+    /// `cargo test` succeeds if its filter matches no test, so a stale name would go unnoticed.
+    #[test]
+    fn every_target_names_its_test_function() -> Result<(), Failure> {
+        let repository = Repository::find()?;
+        for Target { test, directory, name, .. } in TARGETS {
+            let pattern = format!(r#"check!(name = "{name}""#);
+            // This prints the line that starts the enclosing function, and then the match.
+            let grep = ["grep", "-h", "--show-function", &pattern, directory];
+            let found = repository.program("git").args(grep).text().unwrap_or_default();
+            let function = test.rsplit("::").next().unwrap_or(test);
+            assert!(found.starts_with(&format!("fn {function}(")), "{test}: {found}");
+        }
         Ok(())
     }
 }
