@@ -5,6 +5,7 @@ use serde_json::json;
 use crate::editor::wait_for_initial_code;
 use crate::exercises::{fill, fragment_in};
 use crate::page::{Page, Visit};
+use crate::progress::drop_file;
 use crate::sharing::{CAPTURE_DOWNLOADS, download};
 
 /// Gives the composer's draft a fixed ID, because the variants depend on it.
@@ -28,14 +29,6 @@ question = "Why do majorities intersect?"
 
 fn open(target: &str) -> Page {
     Visit::to(target).with_script(CAPTURE_DOWNLOADS).open()
-}
-
-/// Drops a file on an assignment page that has rendered. The app's own listener accepts the drop
-/// and ignores it, and the page adds its listener in an effect that Yew may defer to a timer. That
-/// timer fires before the one that is set here.
-fn drop_file(page: &Page, name: &str, content: &str) {
-    page.evaluate_async("setTimeout(arguments[0], 20)");
-    crate::progress::drop_file(page, name, content);
 }
 
 /// Adds a question, and waits for its form to receive the focus.

@@ -157,8 +157,7 @@ impl Page {
         assert!(shown.is_some(), "the page does not show {text:?}:\n{}", self.text());
     }
 
-    /// Waits until the app has removed a closed dialog. The browser hides a dialog at once, but the
-    /// app learns about it from a later event.
+    /// Waits until the app has removed a closed dialog.
     pub(crate) fn wait_until_dialog_is_removed(&self) {
         self.wait_until("the dialog to be removed", "return !document.querySelector('dialog')");
     }

@@ -1,7 +1,10 @@
 //! A modal dialog. The browser traps and restores the focus, and closes the dialog on Escape.
 
 use web_sys::HtmlDialogElement;
-use yew::{Callback, Html, MouseEvent, Properties, component, html, use_effect_with, use_node_ref};
+use yew::{
+    Callback, Event, Html, MouseEvent, Properties, TargetCast, component, html, use_effect_with,
+    use_mut_ref, use_node_ref,
+};
 
 use super::{Icon, icon};
 use crate::state::use_app;
@@ -14,7 +17,7 @@ pub(crate) struct DialogProps {
     /// True if the dialog fills the screen.
     #[prop_or_default]
     pub(crate) fills_screen: bool,
-    /// Called after the dialog has closed.
+    /// Called when the user dismisses the dialog. The parent component must then unmount it.
     pub(crate) onclose: Callback<()>,
     pub(crate) children: Html,
 }
@@ -23,25 +26,38 @@ pub(crate) struct DialogProps {
 #[component]
 pub(crate) fn Dialog(props: &DialogProps) -> Html {
     let dialog = use_node_ref();
-    use_effect_with(dialog.clone(), |dialog| {
-        if let Some(dialog) = dialog.cast::<HtmlDialogElement>().filter(|it| !it.open()) {
-            // This fails only if the dialog is not in the document.
-            let _ = dialog.show_modal();
+    // A dismissed dialog stays open until it is unmounted. Otherwise, the user could click the
+    // button that opens it while the parent component still considers it open.
+    let is_dismissed = use_mut_ref(|| false);
+    use_effect_with((), {
+        let (dialog, is_dismissed) = (dialog.clone(), is_dismissed.clone());
+        move |()| {
+            let dialog = dialog.cast::<HtmlDialogElement>();
+            if let Some(dialog) = &dialog {
+                // This fails only if the dialog is not in the document.
+                let _ = dialog.show_modal();
+            }
+            // Closing the dialog restores the focus.
+            move || {
+                dialog.iter().filter(|_| *is_dismissed.borrow()).for_each(HtmlDialogElement::close)
+            }
         }
     });
-    let close = {
-        let dialog = dialog.clone();
-        Callback::from(move |_: MouseEvent| {
-            if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
-                dialog.close();
-            }
-        })
+    let dismiss = props.onclose.reform(move |()| *is_dismissed.borrow_mut() = true);
+    let close = dismiss.reform(|_: MouseEvent| ());
+    let oncancel = move |event: Event| {
+        // A file input's `cancel` event bubbles up to the dialog.
+        if event.target_dyn_into::<HtmlDialogElement>().is_some() {
+            event.prevent_default();
+            dismiss.emit(());
+        }
     };
+    // The browser can also close the dialog without a `cancel` event.
     let onclose = props.onclose.reform(|_| ());
     let class = if props.fills_screen { "dialog fills-screen" } else { "dialog" };
     let label = texts::CLOSE.as_str(use_app().language());
     html! {
-        <dialog {class} ref={dialog} {onclose} aria-label={props.title}>
+        <dialog {class} ref={dialog} {oncancel} {onclose} aria-label={props.title}>
             <div class="dialog-head">
                 <h2>{ props.title }</h2>
                 <button type="button" class="button is-quiet is-icon" onclick={close}

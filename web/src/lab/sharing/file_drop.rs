@@ -5,7 +5,7 @@ use yew::platform::spawn_local;
 use yew::{Callback, Html, component, html, use_effect_with, use_state_eq};
 
 use super::open_form::{Outcome, open_file};
-use crate::platform::browser::use_file_drop;
+use crate::platform::browser::{defer_drop, use_file_drop};
 use crate::state::{Route, use_app};
 use crate::text::share as texts;
 use crate::widgets::{Icon, icon};
@@ -27,7 +27,10 @@ pub(crate) fn FileDrop() -> Html {
     // The assignment pages open dropped files themselves.
     let (is_handled, dispatcher) = (matches!(app.route, Route::Assignment(..)), app.dispatcher());
     let is_over = use_file_drop(Callback::from(move |files: Vec<File>| {
-        let Some(file) = files.into_iter().next().filter(|_| !is_handled) else { return };
+        if is_handled {
+            return defer_drop(files);
+        }
+        let Some(file) = files.into_iter().next() else { return };
         let (dispatcher, done) = (dispatcher.clone(), set_outcome.clone());
         spawn_local(async move { done.emit(Some(open_file(&file, &dispatcher, drop).await)) });
     }));

@@ -31,7 +31,7 @@ pub(crate) use memory::{memory_used, reserve_memory};
 pub(crate) use print::print;
 pub(crate) use use_animation_frames::{AnimationFrames, use_animation_frames};
 pub(crate) use use_element_size::use_element_size;
-pub(crate) use use_file_drop::{files_in, use_file_drop};
+pub(crate) use use_file_drop::{defer_drop, files_in, use_file_drop};
 pub(crate) use use_media_query::use_media_query;
 pub(crate) use use_visibility::{use_is_in_view, use_page_is_visible};
 

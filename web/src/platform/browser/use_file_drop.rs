@@ -1,9 +1,28 @@
 //! Receives files that are dropped anywhere on the page.
 
+use std::cell::{Cell, RefCell};
+
 use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{DragEvent, File, FileList};
 use yew::{Callback, hook, use_effect_with, use_mut_ref, use_state_eq};
+
+use super::fragment;
+
+thread_local! {
+    /// The number of components that are listening for dropped files.
+    static LISTENER_COUNT: Cell<usize> = const { Cell::new(0) };
+    /// Files that were dropped on a page that was still loading, and that page's URL fragment.
+    static PENDING_DROP: RefCell<Option<(String, Vec<File>)>> = const { RefCell::new(None) };
+}
+
+/// Keeps dropped files until the current page starts listening. Does nothing if another component
+/// is already listening, because that component receives the same event.
+pub(crate) fn defer_drop(files: Vec<File>) {
+    if LISTENER_COUNT.get() == 1 {
+        PENDING_DROP.set(Some((fragment(), files)));
+    }
+}
 
 /// Calls `on_drop` with the dropped files. Returns true while files are dragged over the page.
 #[hook]
@@ -28,7 +47,15 @@ pub(crate) fn use_file_drop(on_drop: Callback<Vec<File>>) -> bool {
                 }
             })
         });
-        move || drop(listeners)
+        LISTENER_COUNT.set(LISTENER_COUNT.get() + 1);
+        if let Some((_, files)) = PENDING_DROP.take().filter(|(page, _)| *page == fragment()) {
+            let on_drop = latest.borrow().clone();
+            on_drop.emit(files);
+        }
+        move || {
+            LISTENER_COUNT.set(LISTENER_COUNT.get() - 1);
+            drop(listeners);
+        }
     });
     *is_over
 }

@@ -39,16 +39,19 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     // The response that the student last asked to check.
     let checked = use_state_eq(|| None::<Response>);
     let revealed = key.as_ref().filter(|_| checked.as_ref() == Some(&props.response));
-    // Track the latest response, because two clicks can arrive before the next render.
+    // Track the latest response, because two events can arrive before the next render.
     let latest = use_mut_ref(Response::default);
     latest.borrow_mut().clone_from(&props.response);
-    let toggle = {
-        let (latest, kind) = (latest.clone(), question.kind);
-        props.onchange.reform(move |choice| {
-            let response = toggled(&latest.borrow(), kind, choice);
+    let onchange = {
+        let latest = latest.clone();
+        props.onchange.reform(move |response: Response| {
             latest.replace(response.clone());
             response
         })
+    };
+    let toggle = {
+        let (latest, kind) = (latest.clone(), question.kind);
+        onchange.reform(move |choice| toggled(&latest.borrow(), kind, choice))
     };
     let is_text = question.kind == QuestionKind::Text;
     let check = if is_text { &texts::SHOW_MODEL_ANSWER } else { &texts::CHECK_ANSWER };
@@ -61,7 +64,7 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
                 if question.kind.has_choices() {
                     { choices(props, revealed, &toggle, language) }
                 } else {
-                    { text_answer(props, language) }
+                    { text_answer(props, &onchange, language) }
                 }
                 if can_check {
                     <div class="buttons">
@@ -130,10 +133,14 @@ fn choices(
     }
 }
 
-fn text_answer(props: &QuestionFormProps, language: Language) -> Html {
+fn text_answer(
+    props: &QuestionFormProps,
+    onchange: &Callback<Response>,
+    language: Language,
+) -> Html {
     let value =
         if let Response::Text(text) = &props.response { text.clone() } else { String::new() };
-    let (question, oninput) = (&props.question.question, props.onchange.reform(Response::Text));
+    let (question, oninput) = (&props.question.question, onchange.reform(Response::Text));
     let label = texts::YOUR_ANSWER.as_str(language);
     if question.kind == QuestionKind::Text {
         return html! { <TextBox {label} rows=5 {value} limit={TEXT_CHARACTERS_MAX} {oninput} /> };
