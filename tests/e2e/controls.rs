@@ -135,6 +135,44 @@ fn phone_controls_are_labeled_and_large() {
     assert_eq!(small_targets(&page), json!([]));
 }
 
+/// Lists the page's controls whose touch area is smaller than 44 pixels in either direction. The
+/// area includes a label or a positioned pseudo-element. Links within a sentence are exempt.
+const SMALL_TOUCH_AREAS: &str = "
+    const isInText = (it) => getComputedStyle(it).display === 'inline'
+        && [...it.parentNode.childNodes].some((node) => node.data?.trim());
+    const isSmall = (it) => {
+        const target = it.closest('label') ?? it;
+        const boxes = [target.getBoundingClientRect(), ...['::before', '::after']
+            .map((pseudo) => getComputedStyle(target, pseudo))
+            .filter((style) => style.position === 'absolute')];
+        return ['width', 'height']
+            .some((side) => !boxes.some((box) => parseFloat(box[side]) > 43.5));
+    };
+    return [...document.querySelectorAll('a[href], button, input, select, summary, [role=slider]')]
+        .filter((it) => it.checkVisibility({ visibilityProperty: true }))
+        .filter((it) => !it.closest('svg, .unseen, .skip') && !isInText(it) && isSmall(it))
+        .map((it) => it.outerHTML.slice(0, 80))";
+
+#[test]
+fn main_pages_have_large_touch_targets() {
+    let page = Visit::to("").phone().reduced_motion().open();
+    // No selector matches on the previous page.
+    for (fragment, css) in [
+        ("#/", "section.live .node"),
+        ("#/gallery", "main.gallery a"),
+        ("#/lab?preset=raft/election&stop=2", ".story-card.is-placed"),
+        ("#/experiment/raft-election", "main.gallery button"),
+        ("#/lab?s=1.raft~500.end", ".stage-tools"),
+        ("#/gallery/protocol/raft", "main.gallery a"),
+        ("#/editor", ".source-scroller"),
+        ("#/assignment", "main.assignment a"),
+    ] {
+        page.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);
+        page.select(css);
+        assert_eq!(page.evaluate(SMALL_TOUCH_AREAS), json!([]), "{fragment}");
+    }
+}
+
 #[test]
 fn clicker_reveals_answer_before_moving_on() {
     let page = Visit::to("?ui=slide#/lab?preset=raft/election&stop=2").open();
