@@ -79,6 +79,33 @@ fn lab_loads_without_layout_shift() {
 }
 
 #[test]
+fn lesson_with_logs_loads_without_layout_shift() {
+    let layout = "return [...document.querySelectorAll('.stage, .side, .stage .node')]
+        .map((it) => it.getScreenCTM?.().f ?? it.offsetHeight).map(Math.round)";
+    let open = |lesson: &str| {
+        let visit = Visit::to(&format!("?play=0#/lab?preset={lesson}")).phone();
+        visit.with_script(&delay_fetch("_lab.wasm")).open()
+    };
+    let page = open("raft/figure-8");
+    page.select(".first-picture .node");
+    let first = page.evaluate(layout);
+    page.evaluate("release()");
+    page.select(".aligned");
+    page.find_by_prefix("image", "Node A");
+    assert_eq!(page.evaluate(layout), first);
+    drop(page);
+
+    // At a step, the nodes wait for the card below them, which determines their positions.
+    let page = open("raft/figure-8&stop=3");
+    page.select(".first-picture .stage");
+    let first = page.evaluate(layout);
+    page.evaluate("release()");
+    page.select(".aligned");
+    let last = page.evaluate(layout);
+    assert_eq!(first, json!([last[0], last.as_array().and_then(|it| it.last())]));
+}
+
+#[test]
 fn lab_resumes_from_preview() {
     let url = "?play=1&speed=1#/lab?s=1.raft.n2.c0.x1.d1-200.Br2~300.crash.B~300.start.B~301.end";
     let page = Visit::to(url).with_script(&delay_fetch("_lab.wasm")).open();

@@ -14,7 +14,7 @@ use quorate_catalog::{PROTOCOLS, side_by_side_example};
 use yew::{Html, html};
 
 use crate::app::App;
-use crate::app::header::{Help, PageTitle, ProtocolMenu, RunTitle};
+use crate::app::header::{Help, PageTitle, ProtocolList, ProtocolMenu, RunTitle};
 use crate::jobs;
 use crate::lab::cluster_view::ActionMenu;
 use crate::lab::comparison::{Comparison, FaultTrack};
@@ -22,20 +22,20 @@ use crate::lab::custom_code::CustomCodeLabel;
 use crate::lab::exercise::{CustomStepCard, ExercisePanel, LessonEditor, open_lesson};
 use crate::lab::grid_view::{GridSummary, GridView, SpreadChart};
 use crate::lab::handout::HandoutButtons;
-use crate::lab::lesson::{LessonBar, LessonCard, NextLesson, PresentButton};
+use crate::lab::lesson::{LessonBar, LessonCard, NextLesson, PresentButton, UndoButtons};
 use crate::lab::panels::{
     AlgorithmPanel, CalculatorSection, Details, EventsPanel, HistoryPanel, InitialStateButton,
     MessagesPanel, NewRunForm, NodeSettings, PropertiesPanel, ScriptPanel, SettingsPanel,
-    VerifyPanel,
+    SideSwitch, VerifyPanel,
 };
 use crate::lab::sharing::{FileDrop, HistoryDialog, OpenForm, ShareButton};
-use crate::lab::timeline::{ActualSpeed, Announcer, Clocks};
-use crate::lab::toolbar::{ManualButton, ManualPlayback, Toolbar};
+use crate::lab::timeline::{ActualSpeed, Announcer, Branches, Clocks};
+use crate::lab::toolbar::{ManualButton, ManualPlayback, PartitionTools, Toolbar};
 use crate::pages::assignment::AssignmentChunk;
 use crate::pages::editor::{Editor, SourcePanel};
 use crate::pages::experiments::Experiments;
 use crate::pages::gallery::{Gallery, ReferencePage, ReferenceResults};
-use crate::pages::home::HomePage;
+use crate::pages::home::{HomePage, OpenDemo};
 use crate::pages::lab::UrlSync;
 use crate::platform::deferred::{
     Catalog, Chunk, Deferred, DeferredPart, Loaded, Tier, enter, try_load_interpreter,
@@ -121,6 +121,12 @@ fn render_details(part: DeferredPart) -> Option<Html> {
         DeferredPart::LabInterfaces => html! {
             <><UrlSync /><RunTitle /><Announcer /><ManualPlayback /></>
         },
+        DeferredPart::ProtocolList => html! { <ProtocolList /> },
+        DeferredPart::OpenDemo => html! { <OpenDemo /> },
+        DeferredPart::Branches => html! { <Branches /> },
+        DeferredPart::PartitionTools => html! { <PartitionTools /> },
+        DeferredPart::SideSwitch => html! { <SideSwitch /> },
+        DeferredPart::UndoButtons => html! { <UndoButtons /> },
         DeferredPart::ManualButton => html! { <ManualButton /> },
         DeferredPart::ActionMenu => html! { <ActionMenu /> },
         DeferredPart::Details => html! { <Details /> },

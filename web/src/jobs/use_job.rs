@@ -87,10 +87,36 @@ impl Reducible for JobState {
     }
 }
 
+/// A [`JobState`] that is compared by identity and updated by a function. The lab creates its job
+/// slots at startup, and this keeps the code that compares and updates reports out of its chunk.
+#[derive(Default)]
+struct SharedState(Rc<JobState>);
+
+impl PartialEq for SharedState {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Reducible for SharedState {
+    type Action = Box<dyn FnOnce(Rc<JobState>) -> Rc<JobState>>;
+
+    fn reduce(self: Rc<Self>, update: Self::Action) -> Rc<Self> {
+        Rc::new(Self(update(Rc::clone(&self.0))))
+    }
+}
+
+fn apply(event: JobEvent) -> <SharedState as Reducible>::Action {
+    Box::new(move |state| {
+        let next = Rc::clone(&state).reduce(event);
+        if next == state { state } else { next }
+    })
+}
+
 /// A handle for starting and stopping a job and reading its state.
 #[derive(Clone, PartialEq)]
 pub(crate) struct JobHandle {
-    state: UseReducerHandle<JobState>,
+    state: UseReducerHandle<SharedState>,
     runner: Rc<RunnerSlot>,
 }
 
@@ -107,7 +133,7 @@ impl PartialEq for RunnerSlot {
 /// Creates a slot for one job. The job is canceled when the component unmounts.
 #[hook]
 pub(crate) fn use_job() -> JobHandle {
-    let state = use_reducer_eq(JobState::default);
+    let state = use_reducer_eq(SharedState::default);
     let runner = use_memo((), |()| RunnerSlot::default());
     JobHandle { state, runner }
 }
@@ -115,7 +141,7 @@ pub(crate) fn use_job() -> JobHandle {
 impl JobHandle {
     /// The state of the job.
     pub(crate) fn state(&self) -> &JobState {
-        &self.state
+        &self.state.0
     }
 
     /// Starts a job, canceling any job that is still running.
@@ -127,12 +153,12 @@ impl JobHandle {
     pub(crate) fn start_with(&self, request: JobRequest, on_report: Callback<JobReport>) {
         let request = Rc::new(request);
         let dispatcher = self.state.dispatcher();
-        dispatcher.dispatch(JobEvent::Requested(Rc::clone(&request)));
+        dispatcher.dispatch(apply(JobEvent::Requested(Rc::clone(&request))));
         let on_event = Callback::from(move |event: JobEvent| {
             if let JobEvent::Progress(progress) | JobEvent::Done(progress) = &event {
                 on_report.emit(progress.report.clone());
             }
-            dispatcher.dispatch(event);
+            dispatcher.dispatch(apply(event));
         });
         *self.runner.0.borrow_mut() = Some(JobRunner::start(request, on_event));
     }
@@ -140,12 +166,12 @@ impl JobHandle {
     /// Stops the job and keeps its results.
     pub(crate) fn stop(&self) {
         self.runner.0.take();
-        self.state.dispatch(JobEvent::Stopped);
+        self.state.dispatch(apply(JobEvent::Stopped));
     }
 
     /// Cancels the job and discards its results.
     pub(crate) fn clear(&self) {
         self.runner.0.take();
-        self.state.dispatch(JobEvent::Cleared);
+        self.state.dispatch(apply(JobEvent::Cleared));
     }
 }

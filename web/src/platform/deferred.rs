@@ -341,6 +341,18 @@ pub(crate) enum DeferredPart {
     Help,
     /// The protocol menu and the lab's header buttons.
     LabTools,
+    /// The items of the open protocol menu.
+    ProtocolList,
+    /// Opens the home page's run in the lab.
+    OpenDemo,
+    /// The branch selector.
+    Branches,
+    /// The toolbar's controls for the nodes that are marked for a partition.
+    PartitionTools,
+    /// The buttons that select the protocol of a comparison that the panels show.
+    SideSwitch,
+    /// The undo and redo buttons.
+    UndoButtons,
     /// Screen reader announcements, URL sync and the document title.
     LabInterfaces,
     /// The card with the text of the current lesson step.

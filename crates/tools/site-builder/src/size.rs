@@ -24,7 +24,7 @@ const INTERPRETER_BUDGET: f64 = 410.0;
 /// The protocol editor, with the templates and guided labs.
 const EDITOR_BUDGET: f64 = 185.0;
 /// The tier that makes the panels usable.
-const LAB_BUDGET: f64 = 243.0;
+const LAB_BUDGET: f64 = 230.0;
 /// The pages for assignments, with the TOML parser and compression.
 const ASSIGNMENTS_BUDGET: f64 = 430.0;
 /// The .xlsx reader.

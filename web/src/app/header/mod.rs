@@ -15,7 +15,7 @@ use crate::text::shell;
 use crate::widgets::{HEADER_BUTTONS, HEADER_TITLE, Icon, icon};
 pub(crate) use help::Help;
 use navigation::Navigation;
-pub(crate) use protocol_menu::ProtocolMenu;
+pub(crate) use protocol_menu::{ProtocolList, ProtocolMenu};
 pub(crate) use title::{PageTitle, RunTitle};
 
 /// The header. An embed shows only the logo, the title and a link to the full app. In presentation

@@ -3,8 +3,8 @@
 use quorate_proto::AnyProtocol;
 use quorate_scenario::Scenario;
 use yew::{
-    Callback, Html, MouseEvent, NodeRef, component, html, use_effect_with, use_node_ref,
-    use_state_eq,
+    Callback, ContextProvider, Html, MouseEvent, component, html, use_callback, use_context,
+    use_effect_with, use_node_ref, use_state_eq,
 };
 
 use crate::lab::comparison;
@@ -12,7 +12,7 @@ use crate::lab::context::{LabContext, use_lab};
 use crate::lab::lesson::current_example;
 use crate::navigation::{navigate, route_to};
 use crate::platform::browser;
-use crate::platform::deferred::{self, use_next_tier};
+use crate::platform::deferred::{self, Deferred, DeferredPart, use_next_tier};
 use crate::session::Session;
 use crate::state::{Route, Source};
 use crate::text::{comparison as texts, shell};
@@ -20,29 +20,24 @@ use crate::widgets::{HEADER_TITLE, Icon, Portal, focus_first_item, icon, menu_ke
 
 const BUTTON_ID: &str = "protocol-menu";
 
+/// The callback that closes the menu.
+#[derive(Clone, PartialEq)]
+struct CloseMenu(Callback<()>);
+
 /// A header button that shows the current protocol and opens the menu.
 #[component]
 pub(crate) fn ProtocolMenu() -> Html {
     let lab = use_lab();
     let open = use_state_eq(|| false);
     use_next_tier(deferred::catalog().is_none());
-    let menu = use_node_ref();
-    use_effect_with((*open, menu.clone()), |(open, menu)| {
-        if *open {
-            focus_first_item(menu);
-        }
-    });
     let toggle = {
         let open = open.clone();
         Callback::from(move |_: MouseEvent| open.set(!*open))
     };
-    let close = {
-        let open = open.setter();
-        Callback::from(move |()| {
-            open.set(false);
-            browser::focus(BUTTON_ID);
-        })
-    };
+    let close = use_callback(open.setter(), |(), open| {
+        open.set(false);
+        browser::focus(BUTTON_ID);
+    });
     let title = lab.session.read(|session| session.opened_scenario().title.clone());
     // Keep the title and summary from the gallery card visible during the lesson.
     let lesson_example = current_example(&lab).filter(|_| lab.session.has_active_lesson());
@@ -65,7 +60,9 @@ pub(crate) fn ProtocolMenu() -> Html {
                 <span class="picker-title">{ title }</span>
             }
             if *open {
-                { list(&lab, &menu, &close) }
+                <ContextProvider<CloseMenu> context={CloseMenu(close)}>
+                    <Deferred part={DeferredPart::ProtocolList} />
+                </ContextProvider<CloseMenu>>
             }
         </Portal>
     }
@@ -86,7 +83,16 @@ fn cluster_size_label(lab: &LabContext) -> String {
 }
 
 /// Renders the menu: the current protocol's examples, protocols to compare with, and new runs.
-fn list(lab: &LabContext, menu: &NodeRef, close: &Callback<()>) -> Html {
+///
+/// This component is deferred because its items need the code that writes links and scripts.
+#[component]
+pub(crate) fn ProtocolList() -> Html {
+    let lab = &use_lab();
+    let close = &use_context::<CloseMenu>().map(|it| it.0).unwrap_or_default();
+    let menu = &use_node_ref();
+    // The items are recreated when the catalog loads, which drops the focus.
+    use_effect_with((menu.clone(), deferred::protocols().len()), |(it, _)| focus_first_item(it));
+    use_next_tier(deferred::catalog().is_none());
     let meta = lab.session.read(Session::meta);
     let presets = meta.examples.iter().map(|active_example| {
         let source = Source::Example(meta.id.to_owned(), active_example.id.to_owned());

@@ -109,6 +109,11 @@ fn card_margins(
     }
 }
 
+/// Returns true if a step's card is below the nodes, so that their positions depend on its height.
+pub(crate) fn has_card_below(session: &SessionHandle, width: u32) -> bool {
+    session.current_step().is_some() && width < ONE_COLUMN_MIN_WIDTH
+}
+
 fn toolbar_height(session: &SessionHandle, view_width: u32) -> u32 {
     let shows_violation =
         session.read(|session| !session.bugs().is_empty() || session.first_violation().is_some());

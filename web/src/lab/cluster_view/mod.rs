@@ -26,7 +26,7 @@ use crate::state::{AppState, Selection, Side, Tool};
 use crate::text::cluster_view as texts;
 pub(crate) use cut::partition;
 pub(crate) use keyboard::use_shortcuts;
-pub(crate) use layout::{callout, has_logs_below, overlay_margins};
+pub(crate) use layout::{callout, has_card_below, has_logs_below, overlay_margins};
 use layout::{has_custom_code_label, has_log_table, is_projected};
 pub(crate) use menu::ActionMenu;
 pub(crate) use narration::Narration;

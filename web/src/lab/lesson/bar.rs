@@ -11,10 +11,11 @@ use yew::{
 use super::keys::use_lesson_keys;
 use super::links::back_link;
 use super::presentation::FullscreenExitListener;
-use super::undo::{UndoButtons, use_undo_keys};
+use super::undo::use_undo_keys;
 use super::{exit_lesson, go_back, resume_lesson};
 use crate::lab::context::{LabContext, use_lab};
 use crate::platform::browser::{self, load_from_storage, save_to_storage};
+use crate::platform::deferred::{Deferred, DeferredPart};
 use crate::session::ShownStep;
 use crate::state::{AppAction, CompletedLessons, Source, Surface};
 use crate::text::lesson as texts;
@@ -36,7 +37,7 @@ pub(crate) fn LessonBar() -> Html {
             <footer class="story-bar">
                 <FullscreenExitListener />
                 { progress(&lab, step.as_ref()) }
-                <UndoButtons />
+                <Deferred part={DeferredPart::UndoButtons} />
             </footer>
         };
     }
@@ -73,7 +74,7 @@ pub(crate) fn LessonBar() -> Html {
             }
             <div class="story-ways">
                 if !is_blocked {
-                    <UndoButtons />
+                    <Deferred part={DeferredPart::UndoButtons} />
                 }
                 <button type="button" class="button is-icon" disabled={!can_go_back}
                     onclick={on_click(&lab, go_back)} aria-label={lab.tr(&texts::GO_BACK)}

@@ -14,10 +14,15 @@ use crate::session::Session;
 /// Renders the calculator if the protocol has one. Its code is loaded on demand.
 pub(super) fn calculator(lab: &LabContext) -> Html {
     html! {
-        if lab.session.read(calculate).is_some() {
+        if lab.session.read(has_calculator) {
             <Deferred part={DeferredPart::Calculator} />
         }
     }
+}
+
+/// Returns true if the protocol has a calculator.
+pub(crate) fn has_calculator(session: &Session) -> bool {
+    calculate(session).is_some()
 }
 
 fn calculate(session: &Session) -> Option<Calculator> {

@@ -26,7 +26,7 @@ use crate::state::{AppAction, Panel, Selection, Side};
 use crate::text::{comparison, controls, shell};
 use crate::widgets::{Icon, icon};
 pub(crate) use algorithm::AlgorithmPanel;
-pub(crate) use calculator::CalculatorSection;
+pub(crate) use calculator::{CalculatorSection, has_calculator};
 pub(crate) use event_text::describe as describe_event;
 pub(crate) use events::EventsPanel;
 pub(crate) use history::{HistoryFile, HistoryPanel, OpenedHistory};
@@ -100,11 +100,20 @@ fn content(lab: &LabContext) -> Html {
         Panel::Settings => deferred(DeferredPart::SettingsPanel),
         Panel::Script => deferred(DeferredPart::ScriptPanel),
     };
-    html! { <>{ side_switch(lab) }{ content }</> }
+    html! {
+        <>
+            if lab.session.other_session().is_some() {
+                <Deferred part={DeferredPart::SideSwitch} />
+            }
+            { content }
+        </>
+    }
 }
 
 /// Renders a button for each protocol in a comparison.
-fn side_switch(lab: &LabContext) -> Html {
+#[component]
+pub(crate) fn SideSwitch() -> Html {
+    let lab = use_lab();
     let Some(other) = lab.session.other_session() else { return Html::default() };
     let mut sides = [lab.session.clone(), other];
     sort::by_key(&mut sides, |session| session.side() == Side::Second);

@@ -10,9 +10,9 @@ use crate::state::AppAction;
 use crate::text::timeline as texts;
 use crate::widgets::{Icon, icon};
 
-/// Shows a dropdown of branches if there is more than one.
+/// Shows a dropdown of branches.
 #[component]
-pub(super) fn Branches() -> Html {
+pub(crate) fn Branches() -> Html {
     let lab = use_lab();
     let language = lab.language();
     let (current, names) = lab.session.read(|session| {
@@ -23,9 +23,6 @@ pub(super) fn Branches() -> Html {
         });
         (session.timeline().current(), names.collect::<Vec<_>>())
     });
-    if names.len() < 2 {
-        return Html::default();
-    }
     let (session, dispatcher) = (lab.session.clone(), lab.app.dispatcher());
     let onchange = Callback::from(move |event: Event| {
         let select = event.target_dyn_into::<HtmlSelectElement>();

@@ -11,13 +11,14 @@ use quorate_proto::text::format_duration;
 use yew::{Callback, Html, MouseEvent, component, html};
 
 use crate::lab::context::{LabContext, use_lab};
+use crate::platform::deferred::{Deferred, DeferredPart};
 use crate::session::SessionHandle;
 use crate::state::AppAction;
 use crate::text::timeline as texts;
 use crate::widgets::{Icon, icon};
 pub(crate) use actual_speed::ActualSpeed;
 pub(crate) use announcer::Announcer;
-use branches::Branches;
+pub(crate) use branches::Branches;
 pub(crate) use diagram::{Clocks, Diagram, diagram_class};
 use scrubber::Scrubber;
 use speed::SpeedControl;
@@ -53,7 +54,9 @@ pub(crate) fn Timeline() -> Html {
                 <output class="clock" aria-label={lab.tr(&texts::TIME)}>
                     { format_duration(lab.now.clock) }
                 </output>
-                <Branches />
+                if lab.session.read(|session| session.timeline().branches().len() > 1) {
+                    <Deferred part={DeferredPart::Branches} />
+                }
             </div>
             if !lab.app.presentation.is_embedded() || lab.app.presentation.clocks.is_some() {
                 <Diagram />

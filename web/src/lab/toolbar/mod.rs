@@ -13,7 +13,6 @@ use yew::{Callback, Html, MouseEvent, TargetCast, component, html};
 use crate::lab::actions::{crash_leader, crash_leader_label};
 use crate::lab::cluster_view::{DEFAULT_MENU_POSITION, partition};
 use crate::lab::context::{LabContext, use_lab};
-use crate::lab::lesson::UndoButtons;
 use crate::platform::deferred::{Deferred, DeferredPart};
 use crate::session::Session;
 use crate::state::{AppAction, MenuTarget, Side, Tool};
@@ -63,7 +62,7 @@ pub(crate) fn Toolbar() -> Html {
                     </button>
                 }
                 if is_free_play {
-                    <UndoButtons />
+                    <Deferred part={DeferredPart::UndoButtons} />
                 }
                 if is_free_play && !lab.app.playing && !lab.app.is_editing {
                     <button type="button" class="button tool add-step is-wide-only"
@@ -76,7 +75,9 @@ pub(crate) fn Toolbar() -> Html {
             if lab.session.other_session().is_none() {
                 { status }
             }
-            { partition_tools(&lab) }
+            if !lab.app.partition.is_empty() && lab.allows(ActionKind::Cut) {
+                <Deferred part={DeferredPart::PartitionTools} />
+            }
             if is_cutting {
                 <p class="tool-help"><span>{ lab.tr(&texts::PARTITION_TOOL_HELP) }</span></p>
             }
@@ -133,11 +134,10 @@ fn menu_button(
 }
 
 /// Renders the controls that partition the marked nodes from the rest.
-fn partition_tools(lab: &LabContext) -> Html {
+#[component]
+pub(crate) fn PartitionTools() -> Html {
+    let lab = use_lab();
     let marked = lab.app.partition.clone();
-    if marked.is_empty() || !lab.allows(ActionKind::Cut) {
-        return Html::default();
-    }
     let count = texts::SELECTED_COUNT.with([marked.iter().count().into()]).render(lab.language());
     let cut = {
         let (session, dispatcher) = (lab.session.clone(), lab.app.dispatcher());

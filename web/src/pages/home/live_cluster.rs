@@ -4,7 +4,9 @@
 
 use quorate_proto::Text;
 use quorate_sim::Action;
-use yew::{Callback, Html, MouseEvent, component, html, use_effect_with, use_node_ref};
+use yew::{
+    Callback, Html, MouseEvent, component, html, use_effect_with, use_node_ref, use_state_eq,
+};
 
 use super::caption::Caption;
 use super::cluster::Cluster;
@@ -15,6 +17,7 @@ use crate::lab::rendering::ClusterSvg;
 use crate::lab::use_simulation::use_simulation;
 use crate::navigation::{navigate, route_to};
 use crate::platform::browser::use_element_size;
+use crate::platform::deferred::{Deferred, DeferredPart};
 use crate::session::Session;
 use crate::state::AppAction;
 use crate::text::{home as texts, shell};
@@ -24,6 +27,7 @@ use crate::widgets::{Icon, icon};
 pub(super) fn LiveCluster() -> Html {
     let lab = use_lab();
     let host = use_node_ref();
+    let is_opening = use_state_eq(|| false);
     use_simulation(&lab, &host);
     let view = view_options(&lab.app, use_element_size(&host).unwrap_or_default());
     let deps = (view, lab.now, lab.session.clone(), lab.renderer.clone());
@@ -38,7 +42,10 @@ pub(super) fn LiveCluster() -> Html {
     });
     html! {
         <section class="live" aria-label={lab.tr(&texts::LIVE_CLUSTER)}>
-            { status(&lab) }
+            { status(&lab, is_opening.setter().to_callback().reform(|_| true)) }
+            if *is_opening {
+                <Deferred part={DeferredPart::OpenDemo} />
+            }
             <div class="live-view">
                 <div class="stage" ref={host}>
                     { lab.renderer.with_svg(ClusterSvg::html).unwrap_or_default() }
@@ -51,8 +58,19 @@ pub(super) fn LiveCluster() -> Html {
     }
 }
 
+/// Opens the run in the lab when mounted. This is a component so that the code that writes links
+/// can load later than the home page.
+#[component]
+pub(crate) fn OpenDemo() -> Html {
+    let lab = use_lab();
+    use_effect_with((), move |()| {
+        navigate(route_to(&lab.session.scenario()), &lab.app.dispatcher());
+    });
+    Html::default()
+}
+
 /// Renders the top row: the run's description, the property status and the playback button.
-fn status(lab: &LabContext) -> Html {
+fn status(lab: &LabContext, open: Callback<MouseEvent>) -> Html {
     let (language, is_playing) = (lab.language(), lab.app.playing);
     let (protocol, nodes, violated_property) = lab.session.read(|session| {
         let violated_property = session.first_violation().map(|verdict| verdict.property.id);
@@ -65,8 +83,6 @@ fn status(lab: &LabContext) -> Html {
     } else {
         (Icon::Play, lab.tr(&texts::PLAY), &texts::PAUSED)
     };
-    let (session, dispatcher) = (lab.session.clone(), lab.app.dispatcher());
-    let open = move |_| navigate(route_to(&session.scenario()), &dispatcher);
     html! {
         <div class={if is_playing { "live-status is-playing" } else { "live-status" }}>
             <b>{ lab.tr(state) }</b>

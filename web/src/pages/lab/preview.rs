@@ -8,9 +8,10 @@ use std::cell::{Cell, RefCell};
 use gloo::utils::{body, document_element};
 use yew::Callback;
 
-use crate::lab::cluster_view::view_options;
+use crate::lab::actions::crash_leader_label;
+use crate::lab::cluster_view::{has_card_below, view_options};
 use crate::lab::demo;
-use crate::lab::panels::tab_label;
+use crate::lab::panels::{has_calculator, tab_label};
 use crate::lab::rendering::{ClusterRenderer, run_frame};
 use crate::lab::timeline::diagram_class;
 use crate::navigation::initial_state;
@@ -62,9 +63,13 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
         body().set_inner_html(&layout(&app, &session, &logo));
     }
     let host = body().query_selector(".stage").ok()??;
+    let size = (host.client_width() as u32, host.client_height() as u32);
+    // Only the lab can measure the card, and it would then move the nodes.
+    if has_card_below(&session, size.0) {
+        return None;
+    }
     let renderer = ClusterRenderer::new(Side::First);
     renderer.with_svg(|picture| host.append_child(picture.element()))?.ok()?;
-    let size = (host.client_width() as u32, host.client_height() as u32);
     renderer.set_view(if app.shows_home() {
         demo::view_options(&app, size)
     } else {
@@ -90,13 +95,30 @@ fn needs_lab(session: &SessionHandle) -> bool {
         || session.is_seeking()
 }
 
-/// The CSS classes for the lab's lesson layout.
-pub(crate) fn lesson_classes(app: &AppState, session: &SessionHandle) -> &'static str {
-    match (session.has_active_lesson(), session.lesson_shows_logs() && app.panel == Panel::Logs) {
-        (false, _) => "",
-        (true, false) => "is-story",
-        (true, true) => "is-story has-logs",
+/// The CSS classes for the lab's lesson layout. On phones, they determine the height of the logs
+/// panel, so that the skeleton can reserve it.
+pub(crate) fn lesson_classes(app: &AppState, session: &SessionHandle) -> String {
+    if !session.has_active_lesson() {
+        return String::new();
     }
+    if !session.lesson_shows_logs() || app.panel != Panel::Logs {
+        return "is-story".to_owned();
+    }
+    let rows = match session.read(|session| session.world().processes().len()) {
+        0..=3 => " has-few-logs",
+        4..=5 => "",
+        _ => " has-many-logs",
+    };
+    // A calculator needs extra space, and so does a leaderless protocol, which has several tables.
+    let is_leaderless = crash_leader_label(session.read(Session::meta)).is_none();
+    let content = if is_leaderless || session.read(has_calculator) {
+        " has-log-tables"
+    } else if session.lesson_names_commands() {
+        " has-log-commands"
+    } else {
+        ""
+    };
+    format!("is-story has-logs{rows}{content}")
 }
 
 fn div(class: &str, content: &str) -> String {
