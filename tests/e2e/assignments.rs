@@ -5,6 +5,7 @@ use serde_json::json;
 use crate::editor::wait_for_initial_code;
 use crate::exercises::{fill, fragment_in};
 use crate::page::{Page, Visit};
+use crate::progress::drop_file;
 use crate::sharing::{CAPTURE_DOWNLOADS, download};
 
 /// Sets a fixed ID on the composer's draft, because the exercise variants are derived from the ID.
@@ -28,16 +29,6 @@ question = "Why do majorities intersect?"
 
 fn open(target: &str) -> Page {
     Visit::to(target).with_script(CAPTURE_DOWNLOADS).open()
-}
-
-/// Drops a file on an assignment page after its drop listener has been registered.
-///
-/// The app's global listener would accept the drop and ignore it. The page registers its own
-/// listener in an effect, which Yew may defer with a timer. That timer fires before the one set
-/// here.
-fn drop_file(page: &Page, name: &str, content: &str) {
-    page.evaluate_async("setTimeout(arguments[0], 20)");
-    crate::progress::drop_file(page, name, content);
 }
 
 /// Adds a question, and waits for its form to receive the focus.

@@ -159,8 +159,7 @@ impl Page {
         assert!(shown.is_some(), "the page does not show {text:?}:\n{}", self.text());
     }
 
-    /// Waits until the app has removed a closed dialog from the DOM. The browser hides the dialog
-    /// immediately, but notifies the app with a later event.
+    /// Waits until the app has removed a closed dialog.
     pub(crate) fn wait_until_dialog_is_removed(&self) {
         self.wait_until("the dialog to be removed", "return !document.querySelector('dialog')");
     }

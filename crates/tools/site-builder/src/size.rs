@@ -24,7 +24,7 @@ const INTERPRETER_BUDGET: f64 = 410.0;
 /// The budget for the protocol editor, including the templates and guided labs.
 const EDITOR_BUDGET: f64 = 185.0;
 /// The budget for the chunk that makes the panels of the simulator page interactive.
-const LAB_BUDGET: f64 = 243.0;
+const LAB_BUDGET: f64 = 230.0;
 /// The budget for the assignment pages, including the TOML parser and the compression library.
 const ASSIGNMENTS_BUDGET: f64 = 430.0;
 /// The budget for the .xlsx parser.
