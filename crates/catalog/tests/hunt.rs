@@ -54,7 +54,10 @@ fn first_violation(trial: &Trial, goal: &Goal) -> Option<PropertyViolation> {
             return Some(*found);
         }
     }
-    None
+    // A liveness deadline may pass after the last event.
+    run.run_until(trial.end, 0, &mut Record::default());
+    record_violations(run.world(), &mut breaks);
+    breaks.into_iter().find(|found| goal.properties().contains(&found.property))
 }
 
 fn to_scenario(trial: &Trial) -> Scenario {
@@ -173,7 +176,7 @@ fn all_bugs_are_found_and_minimized() {
             let search = Search::new(
                 &setup_with_bug(*protocol, bug_index),
                 FaultIntensity::Heavy,
-                0..20_000,
+                0..100_000,
             );
             let Some(counterexample) =
                 run_search(search.with_random_settings().without_coverage(), u64::MAX)
@@ -204,21 +207,42 @@ fn all_bugs_are_found_and_minimized() {
     failures.report();
 }
 
-/// Ballot reuse causes a violation only in a narrow case: a proposer restarts after a short outage,
-/// gets a request from another client, and then receives duplicates of a quorum's promises from
-/// before the crash.
+/// Faults at random times miss these bugs in 20,000 runs. Each needs several faults or requests in
+/// narrow windows. The first one is Figure 8 of the Raft paper.
 #[test]
-fn messages_to_a_restarted_node_are_found_by_fault_bursts() {
-    let protocol = PROTOCOLS.iter().find(|protocol| protocol.meta().id == "basic-paxos");
-    let protocol = protocol.expect("the protocol is in the catalog");
-    let bugs = &protocol.meta().bugs;
-    let bug = bugs.iter().position(|bug| bug.id == "p8").expect("the protocol has the bug");
-    let search = Search::new(&setup_with_bug(*protocol, bug), FaultIntensity::Heavy, 3_000..4_000);
-    let counterexample =
-        run_search(search.with_random_settings(), 50_000).expect("some seed should find the bug");
+fn aimed_faults_find_deep_bugs() {
     let mut failures = Failures::default();
-    check_counterexample("p8", &counterexample.trial, &counterexample.violation, &mut failures);
+    for (protocol, bug, seeds) in [
+        ("raft", "r1", 0..5_000),
+        ("zab", "z20", 0..3_000),
+        ("bully", "b5", 0..3_000),
+        ("anti-entropy", "g2", 0..3_000),
+    ] {
+        let protocol = PROTOCOLS.iter().find(|it| it.meta().id == protocol);
+        let protocol = *protocol.expect("the protocol is in the catalog");
+        let index = protocol.meta().bugs.iter().position(|it| it.id == bug);
+        let setup = setup_with_bug(protocol, index.expect("the protocol has the bug"));
+        let search = Search::new(&setup, FaultIntensity::Heavy, seeds);
+        match run_search(search.with_random_settings().without_coverage(), u64::MAX) {
+            Some(found) => check_counterexample(bug, &found.trial, &found.violation, &mut failures),
+            None => failures.add(format!("{bug}: not found")),
+        }
+    }
     failures.report();
+}
+
+/// The search must not know which bug it is looking for, so a seed draws the same settings for all.
+#[test]
+fn settings_do_not_depend_on_the_bug() {
+    let protocol = *PROTOCOLS.first().expect("the catalog should not be empty");
+    for seed in 0..10 {
+        let [first, second] = [0, 1].map(|bug| {
+            let search = Search::new(&setup_with_bug(protocol, bug), FaultIntensity::Heavy, SEEDS);
+            let result = search.with_random_settings().run_seed(seed, &|| false);
+            Setup { bugs: Bugs::default(), ..result.expect("the run is not canceled").trial.setup }
+        });
+        assert_eq!(first, second);
+    }
 }
 
 /// A minimized handwritten script must still trigger its bug.

@@ -233,7 +233,12 @@ fn the_zoo_shows_every_bug_of_a_protocol() {
     let found = rows.iter().all(|row| !row["seeds"].is_null());
     assert_eq!(output.status.code(), Some(if found { 0 } else { 3 }), "{report}");
     let mut again = parse_json_output(&zoo("1", "--json"), &["rows"]);
-    (report["seconds"], again["seconds"]) = (Value::Null, Value::Null);
+    for report in [&mut report, &mut again] {
+        report["seconds"] = Value::Null;
+        for row in report["rows"].as_array_mut().expect("the report has rows") {
+            assert!(row["search_seconds"].take().is_number(), "{row}");
+        }
+    }
     assert_eq!(report, again);
     let table = stdout(&zoo("2", "--format=markdown"));
     assert!(table.starts_with("# The bug zoo\n") && table.contains("#/lab?s=1."), "{table}");

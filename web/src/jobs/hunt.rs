@@ -1,7 +1,7 @@
 //! The randomized testing job.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_hunt::{Hunt, Phase};
+use quorate_hunt::{Hunt, Phase, Search};
 use quorate_proto::Language;
 use quorate_scenario::{Scenario, decode, script};
 use quorate_sim::{FaultIntensity, Setup};
@@ -27,7 +27,14 @@ impl HuntJob {
             Faults::Heavy => FaultIntensity::Heavy,
         };
         let seeds = setup.seed..setup.seed.saturating_add(request.seeds);
-        Ok(Self { hunt: Hunt::new(&setup, strength, seeds), setup })
+        let mut search = Search::new(&setup, strength, seeds);
+        // As in `quorate hunt`, a bug may need other settings, unless the user has chosen some.
+        let defaults = Setup::new(setup.protocol, setup.seed);
+        let is_default = (setup.nodes, setup.parameters) == (defaults.nodes, defaults.parameters);
+        if is_default && !setup.bugs.is_empty() {
+            search = search.with_random_settings();
+        }
+        Ok(Self { hunt: Hunt::from_search(search), setup })
     }
 
     fn violation(&self) -> Option<HuntViolation> {

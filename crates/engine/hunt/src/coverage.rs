@@ -4,35 +4,21 @@
 //! coarser features instead: a node's transition (old role, input, new role and message kinds
 //! sent), and an abstraction of the cluster (each node's role and the rank of its term).
 
-use quorate_proto::{Digest, NodeId, SortedSet, Status, Summary, Tick};
-use quorate_sim::{Event, EventKind, MessageId, NodeSnapshot, Packet};
-
-/// The maximum number of messages sampled from one run.
-const MESSAGES_MAX: usize = 256;
+use quorate_proto::{Digest, NodeId, SortedSet, Status, Summary};
+use quorate_sim::{Event, EventKind, NodeSnapshot, Packet};
 
 /// The coverage of one run.
 #[derive(Clone, Debug)]
 pub struct Coverage {
     features: SortedSet<u64>,
     nodes: Vec<Option<NodeSnapshot>>,
-    /// A sample of the messages with their send times, as targets for later mutations.
-    messages: Vec<(Tick, MessageId)>,
-    /// The sampling interval: one in every `stride` messages is kept.
-    stride: usize,
-    message_count: usize,
 }
 
 impl Coverage {
     /// Creates empty coverage for a cluster of `nodes` nodes.
     #[must_use]
     pub fn new(nodes: u16) -> Self {
-        Self {
-            features: SortedSet::new(),
-            nodes: vec![None; usize::from(nodes)],
-            messages: Vec::new(),
-            stride: 1,
-            message_count: 0,
-        }
+        Self { features: SortedSet::new(), nodes: vec![None; usize::from(nodes)] }
     }
 
     /// The hashes of the features observed.
@@ -41,15 +27,8 @@ impl Coverage {
         &self.features
     }
 
-    pub(super) fn messages(self) -> Vec<(Tick, MessageId)> {
-        self.messages
-    }
-
     /// Records the features of an event.
     pub fn observe(&mut self, event: &Event) {
-        for sent in &event.sent {
-            self.sample_message(event.timestamp.tick, sent.message);
-        }
         let (Some(node_id), Some(after)) = (event.location, event.after) else { return };
         let Some(before) = self.nodes.get(node_id.index()).copied() else { return };
         let mut digest = Digest::default();
@@ -78,23 +57,6 @@ impl Coverage {
         node_states.sort();
         Digest::of(&node_states)
     }
-
-    /// Samples messages evenly across the whole run.
-    fn sample_message(&mut self, sent_at: Tick, message: MessageId) {
-        self.message_count += 1;
-        if !self.message_count.is_multiple_of(self.stride) {
-            return;
-        }
-        if self.messages.len() >= MESSAGES_MAX {
-            let mut index = 0;
-            self.messages.retain(|_| {
-                index += 1;
-                index % 2 == 0
-            });
-            self.stride *= 2;
-        }
-        self.messages.push((sent_at, message));
-    }
 }
 
 /// Hashes a node's role and status.
@@ -115,7 +77,7 @@ fn epoch(node: Option<NodeSnapshot>) -> u64 {
 }
 
 /// Hashes an event's input.
-fn input_hash(kind: &EventKind) -> u64 {
+pub(super) fn input_hash(kind: &EventKind) -> u64 {
     match kind {
         EventKind::Booted => 1,
         EventKind::Received { packet, .. } => 0x100 | packet_kind(packet),
@@ -128,7 +90,7 @@ fn input_hash(kind: &EventKind) -> u64 {
     }
 }
 
-fn packet_kind(packet: &Packet) -> u64 {
+pub(super) fn packet_kind(packet: &Packet) -> u64 {
     match packet {
         Packet::Message(message) => message.kind() as u64,
         Packet::Request(..) => 0x80,

@@ -1,146 +1,145 @@
-//! Generates random runs using swarm testing over faults and settings.
+//! Generates the run for a seed, with either a fixed fault schedule or a nemesis.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{NodeId, Tick, Unit};
+use std::ops::RangeInclusive;
+
+use quorate_proto::time::SECOND;
+use quorate_proto::{Faults, Key, NodeId, Operation, Service, Tick, Unit};
 use quorate_sim::{
     Action, FaultIntensity, Group, NetworkChange, RandomStream, SAFETY_PHASE, Scheduled, Setup,
-    StreamId, Timestamp, Trial, generate_unrestricted_trial,
+    StreamId, Timestamp, Trial, generate_trial, generate_unrestricted_trial,
 };
 
-use super::fault_burst::add_fault_burst;
+use super::nemesis::{Limits, Nemesis, pick};
+use super::settings::randomize_setup;
+
+/// The percentage of runs in which a nemesis injects the faults.
+const NEMESIS_PERCENT: u64 = 85;
+/// The timeouts that ordinary faults rarely outlast, but that are short enough to simulate.
+const LONG_TIMEOUTS: RangeInclusive<Tick> = 2 * SECOND..=60 * SECOND;
 
 /// The options for generating a run.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct GeneratorOptions {
     /// The fault intensity.
     pub(super) intensity: FaultIntensity,
-    /// The function that randomizes cluster size and settings, if enabled.
-    pub(super) settings: Option<fn(&mut Setup, &mut RandomStream)>,
+    /// Whether the cluster size and settings are randomized.
+    pub(super) random_settings: bool,
     /// Whether runs may violate the protocol's assumptions. If so, a control run is needed to show
     /// that the bug, and not the environment, caused a violation.
     pub(super) exceed_assumptions: bool,
 }
 
-/// Generates a run from `setup`, seeded by `setup.seed`.
-pub(super) fn generate(setup: &Setup, options: GeneratorOptions) -> Trial {
+/// Generates a run from `setup`, seeded by `setup.seed`. If there is a nemesis, it adds further
+/// actions during the run.
+pub(super) fn generate(setup: &Setup, options: GeneratorOptions) -> (Trial, Option<Nemesis>) {
     let mut draws = RandomStream::new(setup.seed, StreamId::Generation);
     let mut setup = *setup;
-    if let Some(randomize) = options.settings
-        && draws.chance(60)
-    {
-        randomize(&mut setup, &mut draws);
+    if options.random_settings && draws.chance(92) {
+        randomize_setup(&mut setup, options.exceed_assumptions, &mut draws);
     }
+    if options.intensity == FaultIntensity::None || !draws.chance(NEMESIS_PERCENT) {
+        return (with_fixed_schedule(&setup, options, &mut draws), None);
+    }
+    let (mut trial, limits) = for_nemesis(&setup, options, &mut draws);
+    let nemesis = Nemesis::new(&mut trial, limits, draws);
+    (trial, Some(nemesis))
+}
+
+/// Generates a run whose faults occur at random times.
+fn with_fixed_schedule(
+    setup: &Setup,
+    options: GeneratorOptions,
+    draws: &mut RandomStream,
+) -> Trial {
     let is_fault_free = options.exceed_assumptions && draws.chance(15);
     let intensity = if is_fault_free { FaultIntensity::None } else { options.intensity };
-    let mut trial = generate_unrestricted_trial(&setup, intensity);
-    if options.intensity > FaultIntensity::None {
-        let percent = if options.intensity == FaultIntensity::Heavy { 35 } else { 15 };
-        if draws.chance(percent) {
-            swizzle(&mut trial, &mut draws);
-        }
-        if options.exceed_assumptions {
-            add_persistent_faults(&mut trial, &mut draws);
-        }
-        let percent = if options.intensity == FaultIntensity::Heavy { 30 } else { 10 };
-        if draws.chance(percent) {
-            Scheduled::sort(&mut trial.actions);
-            add_fault_burst(&mut trial, &mut draws);
-        }
+    let mut trial = generate_unrestricted_trial(setup, intensity);
+    if options.exceed_assumptions && options.intensity > FaultIntensity::None {
+        add_persistent_faults(&mut trial, draws);
     }
     Scheduled::sort(&mut trial.actions);
-    trial.restrict_faults(&setup);
+    trial.restrict_faults(setup);
     trial
 }
 
-/// The maximum random cluster size. Larger clusters are not expected to reveal additional bugs.
-const NODES_MAX: u16 = 7;
-const CLIENTS_MAX: u64 = 3;
-
-/// Randomizes the cluster size and some settings, keeping the setup valid.
-pub(super) fn randomize_setup(setup: &mut Setup, draws: &mut RandomStream) {
-    let meta = setup.protocol.meta();
-    let original = *setup;
-    if draws.chance(50) {
-        let (min, max) = (*meta.nodes.start(), *meta.nodes.end());
-        let min = min.max(2).min(max);
-        let max = max.min(NODES_MAX).max(min);
-        setup.nodes = draws.between(min.into(), max.into()) as u16;
-    }
-    if setup.clients > 0 && draws.chance(30) {
-        setup.clients = 1 + draws.below(CLIENTS_MAX) as u16;
-    }
-    if setup.workload > 0 && draws.chance(30) {
-        setup.workload = setup.workload.saturating_mul(1 + draws.below(8)) / 4;
-    }
-    for (index, parameter) in meta.parameters.iter().enumerate() {
-        if !draws.chance(30) {
-            continue;
+/// Generates a run that leaves the faults of the safety phase to a nemesis. Aimed faults need less
+/// time, so the safety phase is usually shorter.
+fn for_nemesis(
+    setup: &Setup,
+    options: GeneratorOptions,
+    draws: &mut RandomStream,
+) -> (Trial, Limits) {
+    let mut trial = generate_trial(setup, options.intensity);
+    let crashed = trial.actions.iter().filter_map(|scheduled| match &scheduled.action {
+        Action::Crash(group) => Some(group.iter()),
+        _ => None,
+    });
+    let heals = !(options.exceed_assumptions && draws.chance(15));
+    // A fault that never heals needs only a short safety phase.
+    let quarters = if heals { pick(draws, &[1, 1, 2, 2, 4]) } else { 1 };
+    let until = SAFETY_PHASE / 4 * quarters;
+    let limits = Limits {
+        until,
+        recovery: until + if draws.chance(20) { long_outage(setup, draws) } else { 0 },
+        heals,
+        // Some violations follow their cause only after a timeout.
+        settling: if draws.chance(12) { SAFETY_PHASE } else { SECOND / 2 },
+        reactions: if options.intensity == FaultIntensity::Heavy { 32 } else { 1 },
+        expendable: Group::new(crashed.flatten()),
+    };
+    trial.actions.retain_mut(|Scheduled { at, action }| {
+        if at.tick >= SAFETY_PHASE {
+            at.tick = limits.recovery;
+            return limits.heals || matches!(action, Action::SetNetwork(_));
         }
-        let (min, max) = parameter.range.clone().into_inner();
-        let is_enumerated = matches!(parameter.unit, Unit::Choice | Unit::Switch);
-        let value = if is_enumerated || (max - min < 10) {
-            draws.between(min.into(), max.into()) as u32
-        } else if parameter.default == 0 && parameter.unit == Unit::Count {
-            // Scaling a default of 0 would always leave the feature disabled.
-            draws.below(9) as u32
-        } else {
-            // Scale the default by a factor between 0 and 4.
-            let quarters = draws.below(17) as u32;
-            (parameter.default / 4).saturating_mul(quarters)
-        };
-        let before = setup.parameters;
-        setup.parameters.set(meta, index, value);
-        if setup.validate([]).is_some() {
-            setup.parameters = before;
-        }
+        matches!(action, Action::Request { .. }) && at.tick < limits.until
+            || matches!(action, Action::Disk { .. }) && at.tick == 0
+    });
+    trial.end = Timestamp::at(trial.end.tick - SAFETY_PHASE + limits.recovery);
+    // A request after the recovery shows whether the cluster makes progress. Without a response, the
+    // liveness property is about earlier writes, which a new one would supersede.
+    let is_served = setup.protocol.meta().service == Service::RequestResponse;
+    if setup.clients > 0 && (is_served || draws.chance(30)) {
+        let operation = Operation::Set { key: Key::X, value: 0 };
+        let action = Action::Request { client: NodeId::client(0), to: None, operation };
+        trial.actions.push(Scheduled { at: Timestamp::at(limits.recovery), action });
     }
-    if setup.validate([]).is_some() {
-        (setup.nodes, setup.parameters) = (original.nodes, original.parameters);
+    vary_environment(&mut trial, setup, draws);
+    Scheduled::sort(&mut trial.actions);
+    (trial, limits)
+}
+
+/// Returns a duration that exceeds one of the protocol's long timeouts, such as a retention period,
+/// or 0 if there is none.
+fn long_outage(setup: &Setup, draws: &mut RandomStream) -> Tick {
+    let parameters = setup.protocol.meta().parameters.iter().enumerate();
+    let timeouts = parameters.filter(|(_, parameter)| parameter.unit == Unit::Milliseconds);
+    let timeouts = timeouts.map(|(index, _)| setup.parameters.duration(index));
+    let timeouts: Vec<Tick> = timeouts.filter(|it| LONG_TIMEOUTS.contains(it)).collect();
+    timeouts.get(draws.index(timeouts.len())).map_or(0, |timeout| timeout + timeout / 4)
+}
+
+/// Usually restores a reliable network, because background noise breaks the sequences that the
+/// nemesis builds. The network may then be fast relative to the timeouts, or reorder many messages.
+fn vary_environment(trial: &mut Trial, base: &Setup, draws: &mut RandomStream) {
+    if draws.chance(15) {
+        return;
     }
-    if draws.chance(30) {
-        // Use a constant message delay, so that a race condition repeats instead of resolving by
-        // chance.
-        let (min, max) = setup.network.delay;
-        let delay = draws.between(min, max.saturating_mul(2)) / MILLISECOND * MILLISECOND;
-        setup.network.delay = (delay.max(MILLISECOND), delay.max(MILLISECOND));
+    trial.setup.network = base.network;
+    if !base.protocol.tolerated_faults().contains(Faults::DELAY) {
+        return;
+    }
+    let (min, max) = base.network.delay;
+    if draws.chance(20) {
+        trial.setup.network.delay = (min / 5, max.saturating_mul(4));
+    } else if draws.chance(65) {
+        trial.setup.network.delay = (min / 5, max.div_ceil(5));
+        trial.setup.disk = (base.disk.0 / 4, base.disk.1 / 4);
     }
 }
 
-/// FoundationDB's swizzle-clogging: isolates some nodes one at a time, then reconnects them in a
-/// random order.
-fn swizzle(trial: &mut Trial, draws: &mut RandomStream) {
-    let nodes = trial.setup.nodes;
-    let mut clogged: Vec<NodeId> = (0..nodes).map(NodeId::new).collect();
-    draws.shuffle(&mut clogged);
-    clogged.truncate(1 + draws.index(clogged.len()));
-    let mut time = draws.between(0, SAFETY_PHASE / 2);
-    let step = |draws: &mut RandomStream| draws.between(MILLISECOND, SECOND / 2);
-    for (count, &node) in clogged.iter().enumerate() {
-        let other_nodes = other_nodes(nodes, node, clogged.get(..count).unwrap_or_default());
-        let cut =
-            Action::Cut { left: Group::one(node), right: other_nodes, one_way: draws.chance(25) };
-        schedule(trial, time, cut);
-        time += step(draws);
-    }
-    draws.shuffle(&mut clogged);
-    while let Some(node) = clogged.pop() {
-        // Links to nodes that are still isolated stay down.
-        let heal =
-            Action::Heal { left: Group::one(node), right: other_nodes(nodes, node, &clogged) };
-        schedule(trial, time, heal);
-        time += step(draws);
-    }
-}
-
-fn other_nodes(nodes: u16, node: NodeId, excluded: &[NodeId]) -> Group {
-    let ids = (0..nodes).map(NodeId::new);
-    Group::new(ids.filter(|other| *other != node && !excluded.contains(other)))
-}
-
-pub(super) fn schedule(trial: &mut Trial, time: Tick, action: Action) {
-    if time < SAFETY_PHASE {
-        trial.actions.push(Scheduled { at: Timestamp::at(time), action });
-    }
+fn schedule(trial: &mut Trial, time: Tick, action: Action) {
+    trial.actions.push(Scheduled { at: Timestamp::at(time), action });
 }
 
 /// Adds clock faults, and lets clock skew and high latency persist into the recovery phase.

@@ -5,23 +5,20 @@
 //! a property is violated, then minimizes the counterexample.
 //!
 //! **Generation.** Each run first chooses which fault types to enable (*swarm testing*: Groce et
-//! al., 2012), then schedules the faults. It can also randomize the settings, since many bugs need
-//! a particular cluster size or option. Some runs include a *fault burst*, which targets the
-//! messages in flight just after a client request.
+//! al., 2012). It can also randomize the settings, since many bugs need a particular cluster size
+//! or option. Some runs then schedule their faults at random times. In most runs, a *nemesis*
+//! watches the events instead, and aims faults and client requests at role changes, commits, disk
+//! writes and uncommon messages. Generation is the same whichever bug is enabled.
 //!
 //! **Control runs.** With a bug enabled, a violation counts only if the same run without the bug
 //! satisfies all properties ([`Goal`]). The search can therefore inject faults beyond the
 //! protocol's assumptions and still attribute violations to the bug.
 //!
-//! **Coverage guidance.** Optionally, runs that reach new coverage are added to a corpus, and half
-//! of the later runs are mutations of corpus entries ([`Coverage`], [`Search::guided`]). This works
-//! well for fuzzing parsers, but has not helped here. We measured six bugs, with nine searches
-//! each. With guidance, five bugs needed about as many seeds as without, and one needed twice as
-//! many. The rarest bug took 11,431 seeds instead of 1,755. Swarm testing already reaches most
-//! behaviors, and a mutated run resembles its parent, which had no violation. Guidance is therefore
-//! off by default, although coverage is still counted.
+//! **Coverage guidance.** Optionally, half of the runs repeat an earlier run that reached new
+//! coverage, with different timing ([`Coverage`], [`Search::guided`]). Guidance has shown no
+//! consistent gain on the known bugs, and tracking coverage slows every run, so it is off by default.
 //!
-//! **Minimization.** Typically only about three of a run's forty actions matter. [`Shrinker`]
+//! **Minimization.** Typically only a few of a run's dozens of actions matter. [`Shrinker`]
 //! removes ever smaller blocks of actions (*delta debugging*: Zeller and Hildebrandt, 2002), then
 //! tries fewer nodes, a shorter run, a more reliable network and default settings, until no single
 //! action can be removed. If several actions remain, it takes a random walk over counterexamples of
@@ -33,12 +30,12 @@
 //! incremental ([`Hunt::advance`]), so it can run on platforms without threads or a clock.
 
 mod coverage;
-mod fault_burst;
 mod generate;
 mod goal;
-mod mutate;
+mod nemesis;
 mod probe;
 mod search;
+mod settings;
 mod shrink;
 
 use std::ops::Range;

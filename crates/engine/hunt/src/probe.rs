@@ -5,6 +5,7 @@ use quorate_sim::{Detail, PropertyStatus, Record, Run, Timestamp, Trial, World};
 
 use super::coverage::Coverage;
 use super::goal::Goal;
+use super::nemesis::Nemesis;
 
 /// The event limit for one run during a search. A run that exceeds it counts as passing.
 pub const EVENTS_MAX: u64 = 400_000;
@@ -49,13 +50,32 @@ pub(super) struct Probe {
     end: Timestamp,
     events_max: u64,
     violations: Vec<PropertyViolation>,
-    pub(super) coverage: Option<Coverage>,
+    coverage: Option<Coverage>,
+    nemesis: Option<Nemesis>,
 }
 
 impl Probe {
-    fn new(run: Run, end: Timestamp, events_max: u64, coverage: Option<Coverage>) -> Self {
-        let detail = if coverage.is_some() { Detail::Steps } else { Detail::Off };
-        Self { run, record: Record::new(detail), end, events_max, violations: Vec::new(), coverage }
+    fn new(run: Run, end: Timestamp, events_max: u64) -> Self {
+        let (record, violations) = (Record::default(), Vec::new());
+        Self { run, record, end, events_max, violations, coverage: None, nemesis: None }
+    }
+
+    /// Takes one step, and passes its event to the coverage and the nemesis.
+    fn step(&mut self) {
+        let is_observed = self.coverage.is_some()
+            || self.nemesis.as_ref().is_some_and(|it| it.is_active(&self.run));
+        self.record.detail = if is_observed { Detail::Steps } else { Detail::Off };
+        self.run.step(&mut self.record);
+        while let Some(event) = self.record.events.pop_front() {
+            if let Some(coverage) = &mut self.coverage {
+                coverage.observe(&event);
+            }
+            if let Some(nemesis) = &mut self.nemesis
+                && nemesis.is_active(&self.run)
+            {
+                nemesis.react(&event, &mut self.run);
+            }
+        }
     }
 
     /// Runs up to `budget` events, stopping at a violation accepted by `is_target`. Returns true if
@@ -70,20 +90,18 @@ impl Probe {
                 return false;
             }
             *budget -= 1;
-            self.run.step(&mut self.record);
-            if let Some(coverage) = &mut self.coverage {
-                self.record.events.drain(..).for_each(|event| coverage.observe(&event));
-            }
+            self.step();
             let previous_count = self.violations.len();
             record_violations(self.run.world(), &mut self.violations);
-            if self.violations.iter().skip(previous_count).any(is_target) {
+            if self.violations.iter().skip(previous_count).any(is_target)
+                || self.nemesis.as_ref().is_some_and(|it| it.is_run_over(self.run.world()))
+            {
                 return true;
             }
         }
-        // A custom protocol can stall with no timer set. No event would then reveal that it has
+        // A protocol can stall with no timer set. No event would then reveal that it has
         // missed a liveness deadline, so advance the clock to the end of the run.
-        let is_custom = self.run.world().setup().protocol.source().is_some();
-        if is_custom && !self.run.has_work_before(self.end) {
+        if !self.run.has_work_before(self.end) {
             self.run.run_until(self.end, 1, &mut self.record);
             record_violations(self.run.world(), &mut self.violations);
         }
@@ -108,9 +126,14 @@ pub(super) struct Attempt {
 
 impl Attempt {
     /// Creates an attempt for the search phase, optionally collecting coverage.
-    pub(super) fn for_search(trial: Trial, goal: &Goal, coverage: Option<Coverage>) -> Self {
+    pub(super) fn for_search(
+        trial: Trial,
+        nemesis: Option<Nemesis>,
+        goal: &Goal,
+        coverage: Option<Coverage>,
+    ) -> Self {
         let run = Run::new(&trial.setup, &trial.actions);
-        let probe = Probe::new(run, trial.end, EVENTS_MAX, coverage);
+        let probe = Probe { coverage, nemesis, ..Probe::new(run, trial.end, EVENTS_MAX) };
         Self {
             goal: goal.clone(),
             trial,
@@ -123,7 +146,7 @@ impl Attempt {
 
     /// Creates an attempt for minimization that resumes from `checkpoint`.
     pub(super) fn for_shrinking(trial: Trial, checkpoint: Run, goal: &Goal) -> Self {
-        let probe = Probe::new(checkpoint, trial.end, EVENTS_MAX_SHRINKING, None);
+        let probe = Probe::new(checkpoint, trial.end, EVENTS_MAX_SHRINKING);
         Self {
             goal: goal.clone(),
             trial,
@@ -146,12 +169,23 @@ impl Attempt {
             if !self.probe.advance(budget, &is_target) {
                 return false;
             }
+            if self.probe.run.actions().len() > self.trial.actions.len() {
+                // The nemesis has added actions.
+                self.trial.actions = self.probe.run.actions().to_vec();
+            }
             self.violation = self.probe.violations.iter().copied().find(is_target);
+            if let Some(violation) = self.violation {
+                // An action can name an event index that its tick never reaches. It then runs at
+                // the end of the tick, and `truncate` must not mistake it for a later action.
+                for scheduled in self.trial.actions.iter_mut().take(self.probe.run.applied()) {
+                    scheduled.at = scheduled.at.min(violation.end);
+                }
+            }
             let control = self.violation.and_then(|violation| {
                 let control = self.goal.control(&self.trial)?;
                 let end = control_end(&control, &violation);
                 let run = Run::new(&control.setup, &control.actions);
-                Some(Probe::new(run, end, self.probe.events_max, None))
+                Some(Probe::new(run, end, self.probe.events_max))
             });
             self.control = control;
         }

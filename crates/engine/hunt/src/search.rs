@@ -3,13 +3,11 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use quorate_proto::Tick;
-use quorate_sim::{FaultIntensity, MessageId, Setup, Trial};
+use quorate_sim::{FaultIntensity, RandomStream, Setup, StreamId, Trial};
 
 use super::coverage::Coverage;
-use super::generate::{GeneratorOptions, generate, randomize_setup};
+use super::generate::{GeneratorOptions, generate};
 use super::goal::Goal;
-use super::mutate::{add_to_corpus, mutate};
 use super::probe::{Attempt, PropertyViolation};
 
 /// The number of seeds per generation. Coverage feedback applies only between generations, so
@@ -18,7 +16,7 @@ const GENERATION_SIZE: u64 = 32;
 
 /// The configuration and state of a randomized search.
 ///
-/// Seeds are processed in generations. [`Search::trial`] depends only on the seed and on earlier
+/// Seeds are processed in generations. A seed's run depends only on the seed and on earlier
 /// generations, so the seeds of one generation can run in any order or in parallel. Pass their
 /// results to [`Search::finish_generation`] in seed order.
 #[derive(Clone, Debug)]
@@ -27,25 +25,11 @@ pub struct Search {
     options: GeneratorOptions,
     goal: Goal,
     seeds: Range<u64>,
-    guidance: Option<GuidanceHooks>,
+    is_guided: bool,
     tracks_coverage: bool,
     seen_features: BTreeSet<u64>,
-    corpus: Vec<CorpusEntry>,
-}
-
-/// The coverage guidance hooks. They are function pointers so that the linker can drop the mutation
-/// code from programs that never enable guidance.
-#[derive(Clone, Copy, Debug)]
-struct GuidanceHooks {
-    mutate: fn(&[CorpusEntry], u64) -> Option<Trial>,
-    add_to_corpus: fn(&mut Vec<CorpusEntry>, Trial, Coverage),
-}
-
-/// A run that reached new coverage.
-#[derive(Clone, Debug)]
-pub(super) struct CorpusEntry {
-    pub(super) trial: Trial,
-    pub(super) messages: Vec<(Tick, MessageId)>,
+    /// The seeds whose runs reached new coverage, oldest first.
+    corpus: Vec<u64>,
 }
 
 /// The result of one seed.
@@ -67,14 +51,17 @@ impl Search {
     #[must_use]
     pub fn new(setup: &Setup, intensity: FaultIntensity, seeds: Range<u64>) -> Self {
         let goal = Goal::from_setup(setup);
-        let options =
-            GeneratorOptions { intensity, settings: None, exceed_assumptions: goal.has_control() };
+        let options = GeneratorOptions {
+            intensity,
+            random_settings: false,
+            exceed_assumptions: goal.has_control(),
+        };
         Self {
             setup: *setup,
             options,
             goal,
             seeds,
-            guidance: None,
+            is_guided: false,
             tracks_coverage: true,
             seen_features: BTreeSet::new(),
             corpus: Vec::new(),
@@ -84,22 +71,21 @@ impl Search {
     /// Randomizes the cluster size and settings in some runs.
     #[must_use]
     pub const fn with_random_settings(mut self) -> Self {
-        self.options.settings = Some(randomize_setup);
+        self.options.random_settings = true;
         self
     }
 
-    /// Enables coverage guidance: half of the runs are mutations of corpus entries.
+    /// Enables coverage guidance: half of the runs repeat the settings and the fault plan of a run that reached new coverage, with different timing.
     #[must_use]
     pub const fn guided(mut self) -> Self {
-        (self.guidance, self.tracks_coverage) =
-            (Some(GuidanceHooks { mutate, add_to_corpus }), true);
+        (self.is_guided, self.tracks_coverage) = (true, true);
         self
     }
 
     /// Disables coverage tracking and guidance, which is faster.
     #[must_use]
     pub const fn without_coverage(mut self) -> Self {
-        (self.guidance, self.tracks_coverage) = (None, false);
+        (self.is_guided, self.tracks_coverage) = (false, false);
         self
     }
 
@@ -121,19 +107,25 @@ impl Search {
         self.seeds.start..self.seeds.end.min(self.seeds.start.saturating_add(GENERATION_SIZE))
     }
 
-    /// Returns the run for a seed in the current generation.
-    #[must_use]
-    pub fn trial(&self, seed: u64) -> Trial {
-        let setup = Setup { seed, ..self.setup };
-        let mutated = self.guidance.and_then(|guidance| (guidance.mutate)(&self.corpus, seed));
-        mutated.unwrap_or_else(|| generate(&setup, self.options))
+    /// Creates the attempt that evaluates a seed in the current generation.
+    pub(super) fn attempt(&self, seed: u64) -> Attempt {
+        let parent = self.parent(seed);
+        let setup = Setup { seed: parent.unwrap_or(seed), ..self.setup };
+        let (mut trial, mut nemesis) = generate(&setup, self.options);
+        trial.setup.seed = seed;
+        if let Some(nemesis) = nemesis.as_mut().filter(|_| parent.is_some()) {
+            nemesis.reseed(RandomStream::new(seed, StreamId::Generation));
+        }
+        let coverage = self.tracks_coverage.then(|| Coverage::new(trial.setup.nodes));
+        Attempt::for_search(trial, nemesis, &self.goal, coverage)
     }
 
-    /// Creates the attempt that evaluates a seed.
-    pub(super) fn attempt(&self, seed: u64) -> Attempt {
-        let trial = self.trial(seed);
-        let coverage = self.tracks_coverage.then(|| Coverage::new(trial.setup.nodes));
-        Attempt::for_search(trial, &self.goal, coverage)
+    /// Returns the corpus entry that a seed mutates, if any. The newer half of the corpus has the
+    /// rarest coverage.
+    fn parent(&self, seed: u64) -> Option<u64> {
+        let mut draws = RandomStream::new(seed, StreamId::Mutation);
+        let newer = self.corpus.get(self.corpus.len() / 2..).filter(|_| draws.chance(50))?;
+        newer.get(draws.index(newer.len())).copied()
     }
 
     /// Evaluates a seed in the current generation. Polls `is_canceled` periodically, and returns
@@ -154,16 +146,17 @@ impl Search {
     /// Records the results of the current generation, in seed order, and starts the next one.
     pub fn finish_generation(&mut self, results: Vec<SeedResult>) {
         self.seeds.start = self.generation().end;
+        let mut parents = Vec::new();
         for result in results {
             let Some(coverage) = result.coverage else { continue };
             let previous_count = self.seen_features.len();
             self.seen_features.extend(coverage.features().iter());
-            if let Some(guidance) = self.guidance
-                && self.seen_features.len() > previous_count
-            {
-                (guidance.add_to_corpus)(&mut self.corpus, result.trial, coverage);
+            let is_new = self.seen_features.len() > previous_count;
+            if self.is_guided && is_new {
+                parents.push(self.parent(result.seed).unwrap_or(result.seed));
             }
         }
+        self.corpus.extend(parents);
     }
 }
 

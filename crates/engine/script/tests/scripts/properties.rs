@@ -155,13 +155,15 @@ fn random_runs_inject_only_tolerated_faults() {
     let setup = Setup::new(compile(code).expect("valid code"), 0);
     let search = Search::new(&setup, FaultIntensity::Heavy, 0..100);
     let mut crashes_max = 0;
-    for trial in (0..100).map(|seed| search.trial(seed)) {
+    for result in (0..100).filter_map(|seed| search.run_seed(seed, &|| false)) {
+        let trial = result.trial;
         assert_eq!((trial.setup.network, trial.setup.disk), (setup.network, setup.disk));
         let mut crashed = std::collections::BTreeSet::new();
         for scheduled in &trial.actions {
             match &scheduled.action {
                 Action::Crash(group) => crashed.extend(group.iter()),
                 Action::Pause(_) | Action::Resume(_) | Action::SetNetwork(_) => {}
+                Action::Request { .. } => {}
                 other => panic!("unexpected {other:?}"),
             }
         }

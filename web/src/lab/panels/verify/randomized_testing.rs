@@ -12,7 +12,8 @@ use crate::session::Session;
 use crate::text::verification as texts;
 use crate::widgets::{NumberField, SelectField, edit};
 
-const SEEDS_INITIAL: u64 = 20_000;
+/// The same limit as in `quorate hunt`.
+const SEEDS_INITIAL: u64 = 100_000;
 const SEEDS_MAX: u64 = 1_000_000;
 
 const FAULTS: [(Faults, &Phrase<0>); 3] = [
@@ -37,9 +38,14 @@ impl Default for Options {
 
 impl Options {
     pub(super) fn request(self, target: Target, session: &Session) -> JobRequest {
+        let mut setup = target.setup(session);
+        if target != Target::CurrentRun {
+            // Start at the same seed as `quorate hunt`, so that both find the same run.
+            setup.seed = 0;
+        }
         JobRequest::Hunt(HuntRequest {
             protocol: session.protocol_key(),
-            script: script(&Scenario::new(target.setup(session))),
+            script: script(&Scenario::new(setup)),
             faults: FAULTS.get(self.faults).map_or(Faults::Heavy, |(faults, _)| *faults),
             seeds: self.seeds,
         })

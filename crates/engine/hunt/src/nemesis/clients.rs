@@ -1,0 +1,177 @@
+//! Client requests that are aimed at leader changes and at stale replicas.
+
+use quorate_proto::{Key, NodeId, Operation, Outcome, Service};
+use quorate_sim::{Action, Event, EventKind, Packet, RandomStream, Trial, World};
+
+use super::pick;
+use super::trigger::{Observation, is_leader};
+
+/// The nemesis raises the number of clients to this, so that one is usually idle.
+const CLIENTS: u16 = 5;
+
+/// The probabilities of a request after each kind of event, in percent.
+#[derive(Default)]
+pub(super) struct Clients {
+    /// A write to a new leader, which then has an entry that no other node has.
+    write_after_election: u64,
+    /// A write to a restarted node, which may have forgotten its earlier requests.
+    write_after_restart: u64,
+    /// A write just after a fault, which the affected node misses.
+    write_after_fault: u64,
+    /// A request to the leader after any event there.
+    request_at_leader: u64,
+    /// The percentage of the requests to leaders and to fault targets that are reads.
+    reads: u64,
+    /// A read from another node just after a write completes, which exposes stale reads.
+    read_after_write: u64,
+    /// A request to a node that is about to be hit by a fault.
+    request_before_fault: u64,
+    /// Whether the protocol expects the operations of the generated workload, and not only sets.
+    has_workload: bool,
+    /// The number of writes so far. Each write has a different value.
+    writes: i64,
+}
+
+impl Clients {
+    pub(super) fn new(trial: &mut Trial, draws: &mut RandomStream) -> Self {
+        let setup = &mut trial.setup;
+        if setup.clients == 0 {
+            return Self::default();
+        }
+        let meta = setup.protocol.meta();
+        let has_workload =
+            meta.service == Service::RequestResponse && meta.environment.workload > 0;
+        if draws.chance(65) {
+            setup.workload = 0;
+        }
+        setup.clients = setup.clients.max(CLIENTS);
+        Self {
+            write_after_election: pick(draws, &[0, 60, 60, 100, 100]),
+            write_after_restart: pick(draws, &[0, 50]),
+            write_after_fault: pick(draws, &[0, 50, 100]),
+            request_at_leader: pick(draws, &[0, 0, 3, 10]),
+            reads: if has_workload { pick(draws, &[0, 50, 100]) } else { 0 },
+            read_after_write: if has_workload { pick(draws, &[0, 100, 100, 100, 100]) } else { 0 },
+            request_before_fault: pick(draws, &[0, 50, 100, 100]),
+            has_workload,
+            writes: 0,
+        }
+    }
+
+    /// Returns the request to send after an event at a node, if any.
+    pub(super) fn request_after(
+        &mut self,
+        observation: &Observation<'_>,
+        world: &World,
+        draws: &mut RandomStream,
+    ) -> Option<Action> {
+        let (percent, reads) = match observation.event.kind {
+            _ if observation.becomes_leader => (self.write_after_election, 0),
+            EventKind::Action(Action::Start(_)) => (self.write_after_restart, 0),
+            _ if observation.is_at_leader => (self.request_at_leader, self.reads),
+            _ => return None,
+        };
+        self.request(observation.node, (percent, reads), world, draws)
+    }
+
+    /// Returns a request that keeps a node busy when a fault hits it, if any.
+    pub(super) fn request_before(
+        &mut self,
+        node: NodeId,
+        world: &World,
+        draws: &mut RandomStream,
+    ) -> Option<Action> {
+        self.request(node, (self.request_before_fault, self.reads), world, draws)
+    }
+
+    fn request(
+        &mut self,
+        node: NodeId,
+        (percent, reads): (u64, u64),
+        world: &World,
+        draws: &mut RandomStream,
+    ) -> Option<Action> {
+        let client = draws.chance(percent).then(|| idle_client(world, draws))??;
+        let operation = if draws.chance(reads) {
+            Operation::Get { key: Key::X }
+        } else {
+            self.write(world, draws)
+        };
+        Some(Action::Request { client, to: Some(node), operation })
+    }
+
+    /// Returns the write to send if the event is the start of a fault.
+    pub(super) fn write_after(
+        &mut self,
+        event: &Event,
+        world: &World,
+        draws: &mut RandomStream,
+    ) -> Option<Action> {
+        let is_fault = matches!(
+            event.kind,
+            EventKind::Action(Action::Crash(_) | Action::Pause(_) | Action::Cut { .. })
+        );
+        let client = (is_fault && draws.chance(self.write_after_fault))
+            .then(|| idle_client(world, draws))??;
+        Some(Action::Request { client, to: None, operation: self.write(world, draws) })
+    }
+
+    /// Draws a write. It is a delete only if the protocol's usual requests include deletes.
+    fn write(&mut self, world: &World, draws: &mut RandomStream) -> Operation {
+        let setup = world.setup();
+        let percent = match setup.protocol.meta().service {
+            Service::FireAndForget => 40,
+            Service::RequestResponse if setup.keys > 1 && self.has_workload => 20,
+            _ => 0,
+        };
+        if draws.chance(percent) {
+            return Operation::Delete { key: Key::X };
+        }
+        self.writes += 1;
+        Operation::Set { key: Key::X, value: self.writes }
+    }
+
+    /// Returns the read to send if the event completes a client's write.
+    pub(super) fn read_after(
+        &self,
+        event: &Event,
+        world: &World,
+        draws: &mut RandomStream,
+    ) -> Option<Action> {
+        let EventKind::Received { message, packet: Packet::Reply(_), .. } = &event.kind else {
+            return None;
+        };
+        let write = world.client(message.to)?.operations().last()?;
+        let (Operation::Set { key, .. } | Operation::Add { key, .. }) = write.command.operation
+        else {
+            return None;
+        };
+        let is_complete =
+            matches!(write.returned, Some((time, Outcome::Done(_))) if time == world.now());
+        if !is_complete || !draws.chance(self.read_after_write) {
+            return None;
+        }
+        let to = Some(stale_node(message.from, world, draws));
+        Some(Action::Request { client: message.to, to, operation: Operation::Get { key } })
+    }
+}
+
+/// Returns a node other than `writer` that considers itself a leader, or else a random node.
+fn stale_node(writer: NodeId, world: &World, draws: &mut RandomStream) -> NodeId {
+    let nodes = (0..world.setup().nodes).map(NodeId::new).zip(world.processes());
+    let mut leaders =
+        nodes.filter(|(_, process)| process.node.summary().is_some_and(|it| is_leader(it.role)));
+    let stale = leaders.find(|(node, _)| *node != writer);
+    stale.map_or_else(|| draws.node(world.setup().nodes), |(node, _)| node)
+}
+
+/// Returns a random client that can send a request immediately.
+fn idle_client(world: &World, draws: &mut RandomStream) -> Option<NodeId> {
+    let is_one_shot = world.setup().protocol.meta().service == Service::SingleDecision;
+    let clients = (0..).map(NodeId::client).zip(world.clients());
+    let idle = clients.filter(|(_, client)| {
+        client.pending_request().is_none() && (!is_one_shot || client.operations().is_empty())
+    });
+    let idle: Vec<NodeId> = idle.map(|(id, _)| id).collect();
+    idle.get(draws.index(idle.len())).copied()
+}

@@ -1,0 +1,202 @@
+//! The faults that the nemesis injects.
+
+use quorate_proto::{AdminCommand, Faults, NodeId, Tick};
+use quorate_sim::{
+    Action, Event, Group, MessageFault, MessageId, MessagePattern, MessageRule, RandomStream,
+    Setup, World,
+};
+
+use super::pick;
+
+/// The maximum number of actions for the messages of one event.
+const INTERCEPTED_MAX: usize = 16;
+
+/// A kind of fault.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fault {
+    Crash,
+    Pause,
+    /// Cuts all of the node's links to other nodes.
+    Isolate,
+    /// Cuts some of the node's links, or only one direction.
+    CutLinks,
+    /// Delays the messages on some of the node's links, so that later events overtake them.
+    Delay,
+    /// Delivers some of the node's next messages a second time, much later.
+    Replay,
+    Drop,
+    /// Fires a timer early.
+    Timeout,
+    /// Sends the safe admin command at this position, or a random one.
+    AdminCommand(Option<usize>),
+}
+
+/// The faults that a reaction can draw, with their weights.
+const FAULTS: [(Fault, u64); 8] = [
+    (Fault::Crash, 5),
+    (Fault::Pause, 2),
+    (Fault::Isolate, 5),
+    (Fault::CutLinks, 3),
+    (Fault::Delay, 5),
+    (Fault::Replay, 2),
+    (Fault::Drop, 1),
+    (Fault::Timeout, 2),
+];
+
+impl Fault {
+    pub(super) fn draw(setup: &Setup, draws: &mut RandomStream) -> Self {
+        let (mut chosen, mut total) = (Self::Crash, 0);
+        for (fault, weight) in FAULTS.into_iter().filter(|(fault, _)| fault.is_possible(setup)) {
+            total += weight;
+            if draws.below(total) < weight {
+                chosen = fault;
+            }
+        }
+        chosen
+    }
+
+    /// True if the protocol tolerates the fault and the transport allows it. Whether a crash is
+    /// tolerated depends on the node, so [`Injection::actions`] decides that.
+    pub(super) fn is_possible(self, setup: &Setup) -> bool {
+        setup.protocol.tolerated_faults().contains(match self {
+            Self::Crash | Self::AdminCommand(_) => Faults::NONE,
+            Self::Pause => Faults::PAUSE,
+            Self::Isolate | Self::CutLinks => Faults::PARTITION,
+            Self::Delay => Faults::DELAY,
+            Self::Replay if setup.network.is_ordered() => return false,
+            Self::Replay => Faults::DELAY.union(Faults::DUPLICATION),
+            Self::Drop => Faults::LOSS,
+            Self::Timeout => Faults::CLOCK,
+        })
+    }
+
+    /// True if the fault affects individual messages. See [`Interception`].
+    pub(super) const fn affects_messages(self) -> bool {
+        matches!(self, Self::Replay | Self::Drop)
+    }
+}
+
+/// A short period in which a fault affects some of the messages to and from one node.
+pub(super) struct Interception {
+    pub(super) fault: Fault,
+    pub(super) node: NodeId,
+    pub(super) until: Tick,
+    /// The probability that a message is affected.
+    pub(super) percent: u64,
+    pub(super) delay: Tick,
+}
+
+impl Interception {
+    /// Returns the actions for the messages that an event has sent.
+    pub(super) fn actions(&self, event: &Event, draws: &mut RandomStream) -> Vec<Action> {
+        let mut actions = Vec::new();
+        for id in event.sent.iter().filter(|sent| !sent.lost).map(|sent| sent.message) {
+            let is_between_nodes = id.from != id.to && !id.from.is_client() && !id.to.is_client();
+            let is_match =
+                is_between_nodes && id.copy == 0 && [id.from, id.to].contains(&self.node);
+            if !is_match || actions.len() >= INTERCEPTED_MAX || !draws.chance(self.percent) {
+                continue;
+            }
+            if self.fault == Fault::Drop {
+                actions.push(Action::Drop(id));
+            } else {
+                let copy = MessageId { copy: 1, ..id };
+                actions.extend([Action::Copy(id), Action::Hold(copy, self.delay)]);
+            }
+        }
+        actions
+    }
+}
+
+/// The place and duration of a fault.
+pub(super) struct Injection<'a> {
+    pub(super) world: &'a World,
+    pub(super) node: NodeId,
+    pub(super) duration: Tick,
+}
+
+impl Injection<'_> {
+    /// Returns the actions that start the fault, and the action that ends it, if one is needed.
+    pub(super) fn actions(
+        &self,
+        fault: Fault,
+        expendable: &Group,
+        draws: &mut RandomStream,
+    ) -> (Vec<Action>, Option<Action>) {
+        let node = Group::one(self.node);
+        let restarts = self.world.setup().protocol.tolerated_faults().contains(Faults::RESTART);
+        match fault {
+            Fault::Crash if restarts => {
+                // A power failure takes down several nodes at once.
+                let others = self.peers(pick(draws, &[0, 0, 60]), draws);
+                let nodes = Group::new(node.iter().chain(others.iter()));
+                (vec![Action::Crash(nodes.clone())], Some(Action::Start(nodes)))
+            }
+            Fault::Crash if expendable.contains(self.node) => (vec![Action::Crash(node)], None),
+            Fault::Crash => (Vec::new(), None),
+            Fault::Pause => (vec![Action::Pause(node.clone())], Some(Action::Resume(node))),
+            Fault::Isolate => cut(node, self.peers(100, draws), false),
+            Fault::CutLinks => match draws.below(4) {
+                0 => cut(node, self.peers(75, draws), true),
+                1 => cut(self.peers(75, draws), node, true),
+                _ => cut(node, self.peers(50, draws), false),
+            },
+            Fault::Delay => self.delay(draws),
+            Fault::Replay | Fault::Drop => (Vec::new(), None),
+            Fault::Timeout => (self.timeout(draws).into_iter().collect(), None),
+            Fault::AdminCommand(index) => {
+                (self.admin_command(index, draws).into_iter().collect(), None)
+            }
+        }
+    }
+
+    /// Returns a group that includes each other node with a probability of `percent`.
+    fn peers(&self, percent: u64, draws: &mut RandomStream) -> Group {
+        let nodes = (0..self.world.setup().nodes).map(NodeId::new);
+        Group::new(nodes.filter(|node| *node != self.node && draws.chance(percent)))
+    }
+
+    /// Uses message rules, because the liveness deadlines wait for the messages that a rule delays.
+    /// They do not wait for a held message.
+    fn delay(&self, draws: &mut RandomStream) -> (Vec<Action>, Option<Action>) {
+        let (node, peers) =
+            (Group::one(self.node), self.peers(pick(draws, &[50, 100, 100]), draws));
+        if peers.is_empty() {
+            return (Vec::new(), None);
+        }
+        let fault = MessageFault::Delay(draws.between(self.duration / 2, self.duration).max(1));
+        let count = pick(draws, &[None, None, None, None, Some(2)]);
+        let rule = |from: &Group, to: &Group| {
+            let pattern = MessagePattern { from: from.clone(), to: to.clone(), kind: None };
+            Action::AddRule(Box::new(MessageRule { pattern, fault, count }))
+        };
+        let rules = match draws.below(6) {
+            0 => vec![rule(&node, &peers)],
+            1 => vec![rule(&peers, &node)],
+            _ => vec![rule(&node, &peers), rule(&peers, &node)],
+        };
+        (rules, Some(Action::ClearRules(Box::default())))
+    }
+
+    fn timeout(&self, draws: &mut RandomStream) -> Option<Action> {
+        let timers: Vec<_> = self.world.hosts().get(self.node.index())?.timers().collect();
+        let timer = timers.get(draws.index(timers.len()))?.code;
+        Some(Action::Fire { node: self.node, timer })
+    }
+
+    fn admin_command(&self, index: Option<usize>, draws: &mut RandomStream) -> Option<Action> {
+        let setup = self.world.setup();
+        let commands: Vec<_> = setup.protocol.meta().safe_admin_commands().collect();
+        let &(kind, info) = commands.get(index.unwrap_or_else(|| draws.index(commands.len())))?;
+        let subject = info.takes_node.then(|| draws.node(setup.nodes));
+        Some(Action::AdminCommand { node: self.node, command: AdminCommand { kind, subject } })
+    }
+}
+
+fn cut(left: Group, right: Group, one_way: bool) -> (Vec<Action>, Option<Action>) {
+    if left.is_empty() || right.is_empty() {
+        return (Vec::new(), None);
+    }
+    let heal = Action::Heal { left: left.clone(), right: right.clone() };
+    (vec![Action::Cut { left, right, one_way }], Some(heal))
+}

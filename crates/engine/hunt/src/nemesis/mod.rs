@@ -1,0 +1,405 @@
+//! A nemesis that watches a run and injects faults at the moments when they matter.
+//!
+//! A fault at a uniformly random time mostly hits an idle cluster. Deep bugs need several faults in
+//! narrow windows, such as a crash between an election and the first heartbeat. Each run therefore
+//! draws a few rules of the form "after this kind of event, inject this kind of fault near the node
+//! where it occurred". A rule stays the same for the whole run, so it can hit several leaders in a
+//! row in the same way.
+//!
+//! The nemesis sees only what every protocol reports: roles, message kinds, deliveries and disk
+//! writes. It adds ordinary actions to the run, so the result replays without it.
+
+mod clients;
+mod fault;
+mod trigger;
+
+use std::collections::VecDeque;
+
+use quorate_proto::time::{MILLISECOND, SECOND};
+use quorate_proto::{Faults, NodeId, Tick};
+use quorate_sim::{
+    Action, Event, Group, RandomStream, Run, Scheduled, Setup, Timestamp, Trial, World,
+};
+
+use clients::Clients;
+use fault::{Fault, Injection, Interception};
+use trigger::{Observation, Observer, Trigger, has_leaders};
+
+/// The maximum number of rules in a run.
+const RULES_MAX: u64 = 3;
+/// The nemesis stops once the run has this many actions, so that the run fits in a link.
+const ACTIONS_MAX: usize = 250;
+
+/// The event limit per node. It ends runs whose settings cause a message storm.
+const EVENTS_PER_NODE_MAX: u64 = 4_000;
+/// The time that a waiting client gets to retry, which starts its liveness deadline.
+const RETRY_WAIT: Tick = 2 * SECOND;
+/// The number of events between two checks whether the cluster has recovered.
+const RECOVERY_CHECK_INTERVAL: u64 = 8;
+/// The maximum number of nodes whose clocks drift.
+const SKEWED_MAX: u16 = 9;
+/// The largest clock drift that protocols must tolerate, in parts per million.
+const DRIFT_MAX: i32 = 200_000;
+
+/// The limits within which a nemesis acts.
+#[derive(Clone, Debug)]
+pub(super) struct Limits {
+    /// The time at which the nemesis stops.
+    pub(super) until: Tick,
+    /// The start of the liveness phase. Faults that are active when the nemesis stops last until then.
+    pub(super) recovery: Tick,
+    /// Whether those faults end at all.
+    pub(super) heals: bool,
+    /// The minimum duration of the liveness phase.
+    pub(super) settling: Tick,
+    /// The maximum number of times that a rule injects a fault.
+    pub(super) reactions: u64,
+    /// The nodes that may crash if the protocol does not tolerate restarts.
+    pub(super) expendable: Group,
+}
+
+/// Injects faults and client requests in reaction to the events of one run.
+pub(super) struct Nemesis {
+    draws: RandomStream,
+    limits: Limits,
+    observer: Observer,
+    rules: Vec<Rule>,
+    clients: Clients,
+    interception: Option<Interception>,
+    /// The actions that end the latest faults, oldest first.
+    repairs: VecDeque<Action>,
+    /// A new fault ends the oldest one if this many are active.
+    overlap: usize,
+    /// The clock drift of each new leader. The other nodes drift in the opposite direction.
+    leader_drift: Option<i32>,
+}
+
+/// Some kinds of events, and the reaction to them.
+struct Rule {
+    triggers: Vec<Trigger>,
+    /// Whether the rule ignores events at nodes other than leaders.
+    is_for_leaders: bool,
+    /// The probability of reacting to a matching event.
+    percent: u64,
+    /// The reaction, or `None` to draw one each time.
+    reaction: Option<Reaction>,
+    /// The minimum time between two reactions.
+    cooldown: Tick,
+    /// The rule is inactive before this time.
+    active_from: Tick,
+    /// The number of reactions left.
+    remaining: u64,
+}
+
+/// A fault with its target and timing.
+#[derive(Clone, Copy)]
+struct Reaction {
+    fault: Fault,
+    target: Target,
+    /// The maximum time between the event and the fault.
+    lag: Tick,
+    /// The typical duration of the fault.
+    duration: Tick,
+    /// A second fault that hits the same node within a few round trips.
+    follow_up: Option<Fault>,
+}
+
+/// The node that a fault affects.
+#[derive(Clone, Copy)]
+enum Target {
+    /// The node where the event occurred.
+    Subject,
+    /// The leader, or the subject if there is none.
+    Leader,
+    Random,
+}
+
+impl Nemesis {
+    /// Draws the rules for a trial, and adds the clients that the nemesis uses to its setup.
+    pub(super) fn new(trial: &mut Trial, limits: Limits, mut draws: RandomStream) -> Self {
+        let clients = Clients::new(trial, &mut draws);
+        let setup = &trial.setup;
+        let mut rules: Vec<Rule> =
+            (0..=draws.below(RULES_MAX)).map(|_| Rule::draw(setup, &limits, &mut draws)).collect();
+        if setup.protocol.meta().safe_admin_commands().next().is_some() && draws.chance(45) {
+            rules.truncate(draws.index(3));
+            rules.push(Rule::for_admin_commands(setup, &mut draws));
+        }
+        if Fault::Replay.is_possible(setup) && draws.chance(25) {
+            rules.push(Rule::for_stale_messages(&mut draws));
+        }
+        let drifts = setup.protocol.tolerated_faults().contains(Faults::CLOCK) && draws.chance(40);
+        Self {
+            rules,
+            observer: Observer::new(setup.nodes),
+            clients,
+            interception: None,
+            repairs: VecDeque::new(),
+            overlap: pick(&mut draws, &[1, 1, 2, usize::MAX]),
+            leader_drift: drifts.then(|| pick(&mut draws, &[-1, -1, -1, -1, 1]) * DRIFT_MAX),
+            limits,
+            draws,
+        }
+    }
+
+    /// Keeps the rules, but makes different random decisions when applying them.
+    pub(super) const fn reseed(&mut self, draws: RandomStream) {
+        self.draws = draws;
+    }
+
+    /// True if the nemesis may add more actions.
+    pub(super) fn is_active(&self, run: &Run) -> bool {
+        run.world().now() < self.limits.until && run.actions().len() < ACTIONS_MAX
+    }
+
+    /// True if the rest of the run is not worth simulating. A cluster that has recovered from the
+    /// faults would spend the rest of the liveness phase exchanging heartbeats.
+    pub(super) fn is_run_over(&self, world: &World) -> bool {
+        if world.events() > EVENTS_PER_NODE_MAX * u64::from(world.setup().nodes) {
+            return true;
+        }
+        let elapsed = world.now().saturating_sub(self.limits.recovery);
+        if elapsed < self.limits.settling || !world.events().is_multiple_of(RECOVERY_CHECK_INTERVAL)
+        {
+            return false;
+        }
+        let is_waiting = world.clients().iter().any(|client| client.pending_request().is_some());
+        let has_deadline = |index| world.obligation(index).is_some_and(|it| it.deadline.is_some());
+        (!is_waiting || elapsed >= RETRY_WAIT) && !(0..world.verdicts().len()).any(has_deadline)
+    }
+
+    /// Reacts to the latest event of the run.
+    pub(super) fn react(&mut self, event: &Event, run: &mut Run) {
+        if let Some(request) = self.clients.read_after(event, run.world(), &mut self.draws) {
+            self.schedule(run, 0, request);
+        }
+        if let Some(request) = self.clients.write_after(event, run.world(), &mut self.draws) {
+            self.schedule(run, 0, request);
+        }
+        let Some(observation) = self.observer.observe(event, run.world()) else { return };
+        if let Some(request) =
+            self.clients.request_after(&observation, run.world(), &mut self.draws)
+        {
+            self.schedule(run, 0, request);
+        }
+        if observation.becomes_leader {
+            self.skew_clocks(observation.node, run);
+        }
+        for index in 0..self.rules.len() {
+            if let Some(reaction) =
+                self.rules[index].apply(&observation, run.world(), &mut self.draws)
+            {
+                self.execute(reaction, observation.node, run);
+            }
+        }
+        self.interception.take_if(|interception| interception.until < run.world().now());
+        if let Some(interception) = &self.interception {
+            for action in interception.actions(event, &mut self.draws) {
+                self.schedule(run, 0, action);
+            }
+        }
+    }
+
+    /// Makes the clocks of the leader and the other nodes diverge, which is the worst case for a
+    /// lease.
+    fn skew_clocks(&mut self, leader: NodeId, run: &mut Run) {
+        let Some(drift) = self.leader_drift else { return };
+        for node in (0..run.world().setup().nodes.min(SKEWED_MAX)).map(NodeId::new) {
+            let rate_ppm = if node == leader { drift } else { -drift };
+            self.schedule(run, 0, Action::Skew { node, rate_ppm });
+        }
+    }
+
+    fn execute(&mut self, reaction: Reaction, subject: NodeId, run: &mut Run) {
+        let Reaction { fault, target, lag, duration, follow_up } = reaction;
+        let node = target.select(subject, run.world(), &mut self.draws);
+        let mut lag = self.draws.between(lag / 4, lag);
+        if lag > 0
+            && let Some(request) = self.clients.request_before(node, run.world(), &mut self.draws)
+        {
+            self.schedule(run, 0, request);
+            // Wait until the request has arrived.
+            lag = round_trip(run.world().setup()) / 2 + 1;
+        }
+        let duration = self.draws.between(duration / 2, 2 * duration);
+        if let Some(repair) = self.inject(fault, node, (lag, duration), run) {
+            if self.repairs.len() >= self.overlap
+                && let Some(oldest) = self.repairs.pop_front()
+                && oldest != repair
+            {
+                self.schedule(run, lag.saturating_sub(1), oldest);
+            }
+            self.repairs.push_back(repair);
+        }
+        if let Some(second) = follow_up {
+            let round_trip = round_trip(run.world().setup());
+            let wait = self.draws.log_uniform(round_trip / 8, 2 * round_trip);
+            // The second fault must end before the delayed messages arrive.
+            let duration = if fault.affects_messages() {
+                self.draws.log_uniform(duration / 32, duration / 2)
+            } else {
+                draw_duration(&mut self.draws)
+            };
+            self.inject(second, node, (lag + wait, duration), run);
+        }
+    }
+
+    /// Schedules a fault and its end. Returns the action that ends it, if one is needed.
+    fn inject(
+        &mut self,
+        fault: Fault,
+        node: NodeId,
+        (lag, duration): (Tick, Tick),
+        run: &mut Run,
+    ) -> Option<Action> {
+        if fault.affects_messages() {
+            let window = self.draws.below(2 * round_trip(run.world().setup()));
+            let (until, percent) = (run.world().now() + window, pick(&mut self.draws, &[40, 100]));
+            self.interception = Some(Interception { fault, node, until, percent, delay: duration });
+        }
+        // A timer that a node has just restarted cannot expire at the same instant.
+        let lag = if fault == Fault::Timeout { lag.max(1) } else { lag };
+        if run.world().now() + lag + 1 >= self.limits.until {
+            return None;
+        }
+        let injection = Injection { world: run.world(), node, duration };
+        let (actions, repair) = injection.actions(fault, &self.limits.expendable, &mut self.draws);
+        for action in actions {
+            self.schedule(run, lag, action);
+        }
+        let repair = repair?;
+        if run.world().now() + lag + duration < self.limits.until {
+            self.schedule(run, lag + duration, repair.clone());
+        } else if self.limits.heals {
+            run.add(Scheduled {
+                at: Timestamp::at(self.limits.recovery - 1),
+                action: repair.clone(),
+            });
+        }
+        Some(repair)
+    }
+
+    /// Schedules an action after `delay`, but no later than the time at which the nemesis stops.
+    fn schedule(&self, run: &mut Run, delay: Tick, action: Action) {
+        let now = run.world().timestamp();
+        let tick = (now.tick + delay).min(self.limits.until - 1);
+        run.add(Scheduled { at: Timestamp::at(tick).max(now), action });
+    }
+}
+
+impl Rule {
+    fn draw(setup: &Setup, limits: &Limits, draws: &mut RandomStream) -> Self {
+        let triggers = (0..=draws.below(3)).map(|_| Trigger::draw(setup.protocol.meta(), draws));
+        Self {
+            triggers: triggers.collect(),
+            is_for_leaders: has_leaders(setup.protocol.meta()) && draws.chance(50),
+            percent: pick(draws, &[100, 70, 50, 20]),
+            reaction: draws.chance(60).then(|| Reaction::draw(setup, draws)),
+            cooldown: pick(draws, &[MILLISECOND, 30 * MILLISECOND, SECOND / 4, SECOND]),
+            active_from: if draws.chance(60) { 0 } else { draws.below(limits.until / 2) },
+            remaining: draws.log_uniform(1, limits.reactions),
+        }
+    }
+
+    /// Draws a rule that keeps sending admin commands to the leader.
+    fn for_admin_commands(setup: &Setup, draws: &mut RandomStream) -> Self {
+        let count = setup.protocol.meta().safe_admin_commands().count();
+        let fault = Fault::AdminCommand(draws.chance(50).then(|| draws.index(count)));
+        let follow_up = draws.chance(50).then(|| Fault::draw(setup, draws));
+        let target = Target::Leader;
+        Self {
+            triggers: vec![Trigger::Any],
+            is_for_leaders: false,
+            percent: 20,
+            reaction: Some(Reaction { fault, target, lag: 0, duration: 0, follow_up }),
+            cooldown: draws.log_uniform(SECOND / 8, SECOND),
+            active_from: 0,
+            remaining: u64::MAX,
+        }
+    }
+
+    /// Draws a rule that keeps replaying uncommon messages long after they were sent.
+    fn for_stale_messages(draws: &mut RandomStream) -> Self {
+        let (fault, target) = (Fault::Replay, Target::Subject);
+        let duration = draws.log_uniform(SECOND / 4, 2 * SECOND);
+        Self {
+            triggers: vec![Trigger::Recovery, Trigger::Rare],
+            is_for_leaders: false,
+            percent: 50,
+            reaction: Some(Reaction { fault, target, lag: 0, duration, follow_up: None }),
+            cooldown: SECOND / 8,
+            active_from: 0,
+            remaining: u64::MAX,
+        }
+    }
+
+    /// Returns the reaction to an event, if any.
+    fn apply(
+        &mut self,
+        observation: &Observation<'_>,
+        world: &World,
+        draws: &mut RandomStream,
+    ) -> Option<Reaction> {
+        let reacts = self.remaining > 0
+            && world.now() >= self.active_from
+            && (observation.is_at_leader || !self.is_for_leaders)
+            && self.triggers.iter().any(|trigger| trigger.matches(observation, draws))
+            && draws.chance(self.percent);
+        reacts.then(|| {
+            self.remaining -= 1;
+            self.active_from = world.now() + self.cooldown;
+            self.reaction.unwrap_or_else(|| Reaction::draw(world.setup(), draws))
+        })
+    }
+}
+
+impl Reaction {
+    fn draw(setup: &Setup, draws: &mut RandomStream) -> Self {
+        let (fault, round_trip) = (Fault::draw(setup, draws), round_trip(setup));
+        let subject = Target::Subject;
+        Self {
+            fault,
+            target: pick(
+                draws,
+                &[subject, subject, subject, subject, Target::Leader, Target::Random],
+            ),
+            lag: pick(draws, &[0, 0, round_trip / 2, round_trip / 2, 2 * round_trip]),
+            duration: draw_duration(draws),
+            // After a restart, a node receives the delayed messages of its previous incarnation.
+            follow_up: if fault.affects_messages() && draws.chance(35) {
+                Some(Fault::Crash)
+            } else {
+                draws.chance(20).then(|| Fault::draw(setup, draws))
+            },
+        }
+    }
+}
+
+impl Target {
+    fn select(self, subject: NodeId, world: &World, draws: &mut RandomStream) -> NodeId {
+        match self {
+            Self::Subject => subject,
+            Self::Leader => world.leader().unwrap_or(subject),
+            Self::Random => draws.node(world.setup().nodes),
+        }
+    }
+}
+
+/// Draws the duration of a fault. Most faults last long enough for the other nodes to notice.
+fn draw_duration(draws: &mut RandomStream) -> Tick {
+    if draws.chance(25) {
+        draws.log_uniform(MILLISECOND, SECOND / 8)
+    } else {
+        draws.log_uniform(SECOND / 4, 3 * SECOND)
+    }
+}
+
+/// The longest time for a request and its response.
+fn round_trip(setup: &Setup) -> Tick {
+    setup.network.delay.1.saturating_mul(2).min(SECOND)
+}
+
+/// Returns a random element of a nonempty array.
+pub(super) fn pick<T: Copy, const N: usize>(draws: &mut RandomStream, options: &[T; N]) -> T {
+    options[draws.index(N)]
+}

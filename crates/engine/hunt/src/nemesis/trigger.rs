@@ -1,0 +1,155 @@
+//! The kinds of events that the nemesis reacts to.
+
+use std::collections::BTreeMap;
+
+use quorate_proto::{Mark, Meta, NodeId, Role, Shape, Summary, Tone};
+use quorate_sim::{Action, Event, EventKind, Packet, RandomStream, World};
+
+use crate::coverage::{input_hash, packet_kind};
+
+/// The number of events after a role change in which a node counts as recovering.
+const RECOVERY_EVENTS: u32 = 10;
+
+/// An event at a node, with the changes that it caused.
+pub(super) struct Observation<'a> {
+    pub(super) event: &'a Event,
+    pub(super) node: NodeId,
+    /// The number of events at the node since its role changed, or `None` if it never has.
+    role_age: Option<u32>,
+    pub(super) becomes_leader: bool,
+    pub(super) is_at_leader: bool,
+    is_writing: bool,
+    /// The number of times that a similar event has occurred in this run, including this one.
+    occurrences: u64,
+}
+
+/// Compares each event with the earlier events of the run.
+pub(super) struct Observer {
+    /// Each node's role, and the number of its events since the role changed.
+    nodes: Vec<(Option<Summary>, Option<u32>)>,
+    occurrences: BTreeMap<(u64, Option<u64>, bool), u64>,
+}
+
+impl Observer {
+    pub(super) fn new(nodes: u16) -> Self {
+        Self { nodes: vec![(None, None); nodes.into()], occurrences: BTreeMap::new() }
+    }
+
+    /// Returns `None` unless a running node handled the event.
+    pub(super) fn observe<'a>(
+        &mut self,
+        event: &'a Event,
+        world: &World,
+    ) -> Option<Observation<'a>> {
+        let node = event.location.filter(|location| !location.is_client())?;
+        let after = event.after?.summary;
+        let (summary, role_age) = self.nodes.get_mut(node.index())?;
+        let before = std::mem::replace(summary, after);
+        let after = after.filter(|_| !matches!(event.kind, EventKind::Lost(_)))?;
+        let changes_role = before.is_none_or(|before| before.role.id != after.role.id);
+        let restarts_age = changes_role && !matches!(event.kind, EventKind::Booted);
+        *role_age = if restarts_age { Some(0) } else { role_age.map(|age| age + 1) };
+        let output = event.sent.first().map(|sent| packet_kind(&sent.packet));
+        let is_writing = world.hosts().get(node.index())?.writes_pending() > 0;
+        let key = (input_hash(&event.kind), output, is_writing);
+        let occurrences = self.occurrences.entry(key).or_default();
+        *occurrences += 1;
+        Some(Observation {
+            event,
+            node,
+            role_age: *role_age,
+            becomes_leader: changes_role && is_leader(after.role),
+            is_at_leader: is_leader(after.role),
+            is_writing,
+            occurrences: *occurrences,
+        })
+    }
+}
+
+/// True if a node in this role considers itself a leader, although it may have been replaced.
+pub(super) fn is_leader(role: &Role) -> bool {
+    role.shape == Shape::DoubleRing && role.tone == Tone::Lead
+}
+
+/// True if the protocol has a leader role.
+pub(super) fn has_leaders(meta: &Meta) -> bool {
+    meta.roles.iter().any(|role| is_leader(role))
+}
+
+/// A kind of event.
+#[derive(Clone, Copy)]
+pub(super) enum Trigger {
+    Any,
+    RoleChange,
+    /// One of the first events at a node after a role change or a restart.
+    Recovery,
+    Election,
+    /// A node commits or delivers a value.
+    Commit,
+    /// A node starts or completes a disk write.
+    DiskWrite,
+    /// A disk write shortly after a role change or a restart.
+    RecoveryWrite,
+    /// A node receives a client request or an admin command.
+    Request,
+    /// A node sends a message of this kind.
+    Send(u64),
+    /// A node receives a message of this kind.
+    Receive(u64),
+    /// Any event, with a probability inversely proportional to how often it has occurred. This
+    /// favors the steps of a recovery over heartbeats.
+    Rare,
+}
+
+impl Trigger {
+    pub(super) fn draw(meta: &Meta, draws: &mut RandomStream) -> Self {
+        let kind = draws.below(meta.kinds.len() as u64);
+        let election = if has_leaders(meta) { Self::Election } else { Self::Rare };
+        let triggers = [
+            Self::RoleChange,
+            Self::Recovery,
+            Self::Recovery,
+            election,
+            election,
+            Self::Commit,
+            Self::Commit,
+            Self::DiskWrite,
+            Self::RecoveryWrite,
+            Self::Request,
+            Self::Request,
+            Self::Send(kind),
+            Self::Receive(kind),
+            Self::Rare,
+        ];
+        super::pick(draws, &triggers)
+    }
+
+    pub(super) fn matches(self, observation: &Observation<'_>, draws: &mut RandomStream) -> bool {
+        let event = observation.event;
+        let is_recovering = observation.role_age.is_some_and(|age| age < RECOVERY_EVENTS);
+        let is_write = observation.is_writing || matches!(event.kind, EventKind::Written);
+        let is_kind = |packet: &Packet, kind| packet_kind(packet) == kind;
+        match self {
+            Self::Any => true,
+            Self::RoleChange => observation.role_age == Some(0),
+            Self::Recovery => is_recovering && draws.chance(25),
+            Self::Election => observation.becomes_leader,
+            Self::Commit => {
+                !event.delivered.is_empty()
+                    || event.rules.iter().any(|fired| fired.rule.mark == Some(Mark::Commit))
+            }
+            Self::DiskWrite => is_write,
+            Self::RecoveryWrite => is_recovering && is_write && draws.chance(40),
+            Self::Request => matches!(
+                event.kind,
+                EventKind::Received { packet: Packet::Request(_), .. }
+                    | EventKind::Action(Action::AdminCommand { .. })
+            ),
+            Self::Send(kind) => event.sent.iter().any(|sent| is_kind(&sent.packet, kind)),
+            Self::Receive(kind) => {
+                matches!(&event.kind, EventKind::Received { packet, .. } if is_kind(packet, kind))
+            }
+            Self::Rare => draws.below(2 * observation.occurrences) == 0,
+        }
+    }
+}

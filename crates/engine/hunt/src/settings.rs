@@ -1,0 +1,87 @@
+//! Swarm testing over the cluster size and the settings.
+
+use quorate_proto::time::MILLISECOND;
+use quorate_proto::{Parameter, Transport, Unit};
+use quorate_sim::{RandomStream, Setup};
+
+use super::nemesis::pick;
+
+/// The cluster sizes to draw from. Most bugs need only three nodes, and small clusters are both
+/// faster to simulate and easier to steer into a specific state.
+const NODES: [u16; 20] = [2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 5, 6, 7];
+const CLIENTS_MAX: u64 = 3;
+/// The extreme value for a duration, in milliseconds. Shorter intervals only flood the network.
+const SHORT_DURATION: u64 = 10;
+
+/// Randomizes the cluster size and some settings, keeping the setup valid.
+pub(super) fn randomize_setup(
+    setup: &mut Setup,
+    exceed_assumptions: bool,
+    draws: &mut RandomStream,
+) {
+    let meta = setup.protocol.meta();
+    let original = *setup;
+    if draws.chance(95) {
+        setup.nodes = pick(draws, &NODES).clamp(*meta.nodes.start(), *meta.nodes.end());
+    }
+    if setup.clients > 0 && draws.chance(30) {
+        setup.clients = 1 + draws.below(CLIENTS_MAX) as u16;
+    }
+    if setup.workload > 0 && draws.chance(30) {
+        setup.workload = setup.workload.saturating_mul(1 + draws.below(8)) / 4;
+    }
+    // Change only one or two counts in a run, because unusual counts often prevent all progress.
+    let counts = meta.parameters.iter().filter(|parameter| parameter.unit == Unit::Count).count();
+    let count_percent = (pick(draws, &[40, 150, 250]) / counts.max(1) as u64).min(50);
+    let duration_percent = pick(draws, &[0, 30, 60]);
+    for (index, parameter) in meta.parameters.iter().enumerate() {
+        let percent = match parameter.unit {
+            Unit::Choice | Unit::Switch => 85,
+            Unit::Count => count_percent,
+            Unit::Milliseconds => duration_percent,
+        };
+        if draws.chance(percent) {
+            let before = setup.parameters;
+            setup.parameters.set(meta, index, draw_value(parameter, draws));
+            if setup.validate([]).is_some() {
+                setup.parameters = before;
+            }
+        }
+    }
+    if setup.validate([]).is_some() {
+        (setup.nodes, setup.parameters) = (original.nodes, original.parameters);
+    }
+    if draws.chance(25) {
+        // Use a constant message delay, so that a race condition repeats instead of resolving by
+        // chance.
+        let (min, max) = setup.network.delay;
+        let delay = draws.between(min, max.saturating_mul(2)) / MILLISECOND * MILLISECOND;
+        setup.network.delay = (delay.max(MILLISECOND), delay.max(MILLISECOND));
+    }
+    if exceed_assumptions && setup.network.transport == Transport::Stream && draws.chance(6) {
+        // Some rules matter only if messages can be lost or reordered. Such runs are rare, because the
+        // protocol may also fail for other reasons, and the control run may pass by chance.
+        (setup.network.transport, setup.network.fifo) = (Transport::Datagram, false);
+    }
+}
+
+fn draw_value(parameter: &Parameter, draws: &mut RandomStream) -> u32 {
+    let (min, max) = (u64::from(*parameter.range.start()), u64::from(*parameter.range.end()));
+    let default = u64::from(parameter.default);
+    let value = match parameter.unit {
+        _ if max - min < 10 => draws.between(min, max),
+        Unit::Choice | Unit::Switch => draws.between(min, max),
+        // Edge cases occur at small counts, such as a batch of one entry.
+        Unit::Count if default == 0 || draws.chance(60) => draws.log_uniform(1, 8),
+        Unit::Count if draws.chance(40) => default * 16,
+        Unit::Milliseconds if draws.chance(5) => {
+            if min == 0 {
+                0
+            } else {
+                SHORT_DURATION
+            }
+        }
+        Unit::Count | Unit::Milliseconds => draws.log_uniform(default / 4, default * 4),
+    };
+    value.clamp(min, max) as u32
+}
