@@ -58,10 +58,10 @@ pub(super) fn randomize_setup(
         let delay = draws.between(min, max.saturating_mul(2)) / MILLISECOND * MILLISECOND;
         setup.network.delay = (delay.max(MILLISECOND), delay.max(MILLISECOND));
     }
-    if exceed_assumptions && setup.network.transport == Transport::Stream && draws.chance(6) {
-        // Some rules matter only if messages can be lost or reordered. Such runs are rare, because the
-        // protocol may also fail for other reasons, and the control run may pass by chance.
-        (setup.network.transport, setup.network.fifo) = (Transport::Datagram, false);
+    if exceed_assumptions && setup.network.transport == Transport::Stream && draws.chance(30) {
+        // Some rules matter only if messages are lost silently, or reordered. Reordering is rare,
+        // because the protocol may then fail for other reasons while the control run passes by chance.
+        (setup.network.transport, setup.network.fifo) = (Transport::Datagram, draws.chance(80));
     }
 }
 

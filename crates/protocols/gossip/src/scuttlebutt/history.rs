@@ -113,6 +113,9 @@ impl quorate_proto::History<Scuttlebutt> for History {
                 if let Some(participant) = self.participants.get_mut(node.index()) {
                     participant.reset();
                     participant.drop_unannounced_writes();
+                    // The dropped writes can never reach the other participants.
+                    let announced = participant.announced_generation;
+                    self.target.retain(|it| it.0 != node || it.1 <= announced);
                 }
                 node
             }
