@@ -50,6 +50,23 @@ fn counterexample_replays_with_edited_code() {
     assert!(stdout(&explore).contains("twice"), "{}", stdout(&explore));
 }
 
+/// Both messages lead to the same node state, but the invariant must see each of them.
+#[test]
+fn model_checker_reports_every_event_to_invariants() {
+    let code = r#"
+        const PROTOCOL = #{ nodes: 2 };
+        fn on_start() { this.n = 0; if me() == 0 { set_timer("send", 100000); } }
+        fn on_timer(name) { send(1, #{ type: "First" }); send(1, #{ type: "Second" }); }
+        fn on_message(from, msg) { this.n = 1; }
+        fn invariant_rejects(nodes, event) { event.type != "receive" || event.msg.type != "TYPE" }
+    "#;
+    for kind in ["First", "Second"] {
+        let path = file(&format!("rejects-{kind}.rhai"), &code.replace("TYPE", kind));
+        let output = quorate(&["explore", &path]);
+        assert!(stdout(&output).contains("the invariant returned false"), "{}", stdout(&output));
+    }
+}
+
 #[test]
 fn errors_point_into_the_file() {
     for (name, code, expected) in [

@@ -110,7 +110,7 @@ pub enum Bound {
     States,
     /// The memory limit was reached.
     Bytes,
-    /// A node had more nondeterministic choices than the search enumerates.
+    /// A node had more choices, or a state more transitions, than the search enumerates.
     Choices,
     /// The step limit was reached. Random walks are never exhaustive.
     Walks,

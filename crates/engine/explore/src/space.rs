@@ -52,7 +52,7 @@ pub(crate) struct InitialCluster {
 const EVENTS_MAX: u64 = 20_000_000;
 
 /// Returns the size limit of the transition cache. Compiled handlers are so fast that a small cache,
-/// which stays in the CPU cache, works best. Interpreted handlers are worth much more memory.
+/// which stays in the CPU cache, works best. Rhai handlers are slow, so they get more.
 fn cache_bytes(protocol: &dyn AnyProtocol) -> u64 {
     if protocol.source().is_some() { 128 << 20 } else { 4 << 20 }
 }

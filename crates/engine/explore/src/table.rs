@@ -37,7 +37,7 @@ impl<V: Copy> Index<V> {
     }
 
     pub(crate) fn clear(&mut self) {
-        self.0.clear();
+        *self = Self(HashTable::with_capacity(self.0.len() / 2));
     }
 
     pub(crate) fn keys(&self) -> impl Iterator<Item = u64> {

@@ -6,7 +6,6 @@
 //! handler call, a copy and a hash.
 
 use std::ops::Range;
-use std::rc::Rc;
 
 use quorate_proto::{AnyMessage, Command, NodeId, RequestId};
 
@@ -123,7 +122,7 @@ pub(crate) struct TransitionCache {
 }
 
 impl TransitionCache {
-    /// Frees all entries, which invalidates all IDs.
+    /// Removes all node states, messages and outcomes, which invalidates their IDs.
     pub(crate) fn clear(&mut self) {
         self.node_states.clear();
         self.messages.clear();
@@ -238,8 +237,9 @@ impl TransitionCache {
         before: u64,
         result: InputResult,
     ) {
-        let mut observed = result.observed;
-        let node_copy = Rc::clone(&result.node_state.process.node);
+        // The observations keep their own copy of the node. The interned copy has the same digest,
+        // but a monitor may read unhashed fields, such as the input that the node just handled.
+        let observed = result.observed;
         let from = result.node_state.node;
         let to_number = |(to, message): (NodeId, Option<AnyMessage>)| {
             let content = message.map_or(Content::Disconnected, Content::Message);
@@ -254,14 +254,6 @@ impl TransitionCache {
         let node_state = self.intern_node_state(config, result.node_state);
         let cached = self.node_states.get(node_state as usize);
         let after = cached.map_or(0, |node_state| node_state.digest);
-        // Share the interned node instead of keeping an identical copy.
-        for observation in &mut observed {
-            if let (Observed::StateChanged(process), Some(node_state)) = (observation, cached)
-                && Rc::ptr_eq(&process.node, &node_copy)
-            {
-                process.clone_from(&node_state.state.process);
-            }
-        }
         let has_no_output =
             observed.iter().all(|it| matches!(it, Observed::StateChanged(_) | Observed::Stepped));
         let is_noop = before == after

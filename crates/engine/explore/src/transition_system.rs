@@ -46,7 +46,7 @@ impl TransitionSystem {
         system
     }
 
-    /// True if the transition cache has outgrown its limit and can safely be cleared.
+    /// True if the transition cache exceeds its size limit and can safely be cleared.
     pub(crate) fn is_cache_full(&self) -> bool {
         self.config.has_exact_fingerprints && self.cache.bytes() > self.config.cache_bytes
     }

@@ -22,7 +22,7 @@ const WORKLOADS: [Workload; 4] = [
     ("Basic Paxos", || explore_protocol(PROTOCOLS[0].0, PROTOCOLS[0].1, 1).distinct),
     ("Raft", || explore_protocol(PROTOCOLS[1].0, PROTOCOLS[1].1, 1).distinct),
     ("two-phase commit model", || explore_two_phase(MANAGERS).distinct),
-    ("the same in stateright 0.31", || {
+    ("two-phase commit, stateright", || {
         let checker = TwoPhase { managers: MANAGERS as usize }.checker().threads(1);
         checker.spawn_bfs().join().unique_state_count() as u64
     }),
@@ -41,7 +41,7 @@ pub(crate) fn explore() {
     for ((seconds, states), (name, _)) in best.into_iter().zip(WORKLOADS) {
         let rate = states as f64 / seconds;
         let bytes = peak_kilobytes_of(name).unwrap_or(0.0) * 1_024.0 / states as f64;
-        println!("  {name:28} {states:>8} states {rate:>9.0} states/s {bytes:>4.0} bytes each");
+        println!("  {name:28} {states:>8} states {rate:>9.0} states/s {bytes:>4.0} bytes/state");
     }
 }
 

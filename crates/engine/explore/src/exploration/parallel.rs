@@ -16,7 +16,7 @@ use crate::limits::{Bound, Limits, Progress, Search, Status};
 use crate::predecessors::Predecessors;
 use crate::space::Space;
 
-/// The approximate range of the number of transitions per batch. A smaller batch is not worth
+/// The minimum and maximum number of transitions in a batch. A smaller batch is not worth
 /// sending to another thread. Large batches keep the workers from computing the same transitions,
 /// because consecutive states share many node states.
 const BATCH_TRANSITIONS: [usize; 2] = [1_024, 16_384];
