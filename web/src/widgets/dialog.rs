@@ -39,7 +39,7 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
             }
             // Closing the dialog restores the focus.
             move || {
-                dialog.iter().filter(|_| *is_dismissed.borrow()).for_each(HtmlDialogElement::close)
+                dialog.iter().filter(|_| *is_dismissed.borrow()).for_each(HtmlDialogElement::close);
             }
         }
     });

@@ -101,7 +101,7 @@ impl Exploration {
             }
             match self.limits.search {
                 _ if self.bytes() > self.limits.bytes => {
-                    self.status = Status::Bounded(Bound::Bytes)
+                    self.status = Status::Bounded(Bound::Bytes);
                 }
                 Search::Random { seed } => self.walk_one_step(seed),
                 Search::BreadthFirst | Search::DepthFirst => self.expand_next(),

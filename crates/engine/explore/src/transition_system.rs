@@ -5,7 +5,7 @@ use crate::config::SearchConfig;
 use crate::limits::Limits;
 use crate::moves::{Candidate, Transition, apply, generate_candidates, insert_message};
 use crate::space::{InitialCluster, Space};
-use crate::state::State;
+use crate::state::{History, State};
 use crate::symmetry::SymmetryReducer;
 use crate::transition_cache::{InputKey, TransitionCache};
 
@@ -133,6 +133,6 @@ impl TransitionSystem {
             Some(symmetry) => symmetry.canonical_fingerprint(&self.config, &self.cache, state),
             None => state.cluster_digest(&self.cache, self.config.network),
         };
-        cluster.wrapping_add(state.history.as_ref().map_or(0, |history| history.digest()))
+        cluster.wrapping_add(state.history.as_ref().map_or(0, History::digest))
     }
 }
