@@ -340,14 +340,21 @@ fn minimization_removes_no_op_actions() {
     }
 }
 
-/// The search found this false alarm. B loses a write together with a generation number that it has
-/// not persisted yet, so the other nodes cannot be expected to receive the write.
+/// Runs of correct protocols in which the search once reported a liveness violation.
 #[test]
-fn convergence_ignores_a_write_from_a_lost_generation() {
-    let link = "1.scuttlebutt.n3.c1.x1.k31-31.w0~0.crash.AC~0.X.B.S42~30.start.AC~30.crash.B\
-                ~30.start.B~10000.end";
-    let scenario = decode(link, PROTOCOLS).expect("valid link").scenario;
-    assert!(play(&scenario).violated.is_empty());
+fn unreachable_goals_are_not_violations() {
+    for link in [
+        // B loses a write together with a generation number that it has not persisted yet.
+        "1.scuttlebutt.n3.c1.x1.k31-31.w0~0.crash.AC~0.X.B.S42~30.start.AC~30.crash.B~30.start.B\
+         ~10000.end",
+        // The sites keep different dormant certificates for the same key.
+        "1.anti-entropy.n2.c2.x1.w0~0.Y.B.D~300.X.L.D~400.crash.B~37420.start.B~45000.end",
+        // No node is running.
+        "1.detectors.n2.c0.x4~100.crash.AB~7000.end",
+    ] {
+        let scenario = decode(link, PROTOCOLS).expect("valid link").scenario;
+        assert!(play(&scenario).violated.is_empty(), "{link}");
+    }
 }
 
 /// With no bug enabled, the search finds no violation.

@@ -96,8 +96,8 @@ fn for_nemesis(
             || matches!(action, Action::Disk { .. }) && at.tick == 0
     });
     trial.end = Timestamp::at(trial.end.tick - SAFETY_PHASE + limits.recovery);
-    // A request after the recovery shows whether the cluster makes progress. Without a response, the
-    // liveness property is about earlier writes, which a new one would supersede.
+    // A request after the recovery shows whether the cluster makes progress. Without a response,
+    // the liveness property is about earlier writes, which a new one would supersede.
     let is_served = setup.protocol.meta().service == Service::RequestResponse;
     if setup.clients > 0 && (is_served || draws.chance(30)) {
         let operation = Operation::Set { key: Key::X, value: 0 };

@@ -16,7 +16,7 @@
 //!
 //! **Coverage guidance.** Optionally, half of the runs repeat an earlier run that reached new
 //! coverage, with different timing ([`Coverage`], [`Search::guided`]). Guidance has shown no
-//! consistent gain on the known bugs, and tracking coverage slows every run, so it is off by default.
+//! gain on the known bugs, and tracking coverage slows every run, so it is off by default.
 //!
 //! **Minimization.** Typically only a few of a run's dozens of actions matter. [`Shrinker`]
 //! removes ever smaller blocks of actions (*delta debugging*: Zeller and Hildebrandt, 2002), then

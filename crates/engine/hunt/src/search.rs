@@ -75,7 +75,8 @@ impl Search {
         self
     }
 
-    /// Enables coverage guidance: half of the runs repeat the settings and the fault plan of a run that reached new coverage, with different timing.
+    /// Enables coverage guidance: half of the runs repeat the settings and the fault plan of a run
+    /// that reached new coverage, with different timing.
     #[must_use]
     pub const fn guided(mut self) -> Self {
         (self.is_guided, self.tracks_coverage) = (true, true);

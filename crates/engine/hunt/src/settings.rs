@@ -60,7 +60,8 @@ pub(super) fn randomize_setup(
     }
     if exceed_assumptions && setup.network.transport == Transport::Stream && draws.chance(30) {
         // Some rules matter only if messages are lost silently, or reordered. Reordering is rare,
-        // because the protocol may then fail for other reasons while the control run passes by chance.
+        // because the protocol may then fail for other reasons while the control run passes by
+        // chance.
         (setup.network.transport, setup.network.fifo) = (Transport::Datagram, draws.chance(80));
     }
 }

@@ -480,7 +480,8 @@ impl World {
             |node: &NodeId| self.nodes.is_up(*node) && self.nodes.host(*node).disk.is_healthy();
         let up: Vec<NodeId> = self.nodes.ids().filter(is_working).collect();
         let protocol = self.kernel.setup.protocol;
-        let can_progress = |group: &[NodeId]| protocol.can_progress(self.cluster(), group);
+        let can_progress =
+            |group: &[NodeId]| !group.is_empty() && protocol.can_progress(self.cluster(), group);
         if !can_progress(&up) || !self.network.links.any_cut() {
             return can_progress(&up) && accepts(&up);
         }

@@ -46,7 +46,8 @@ const DRIFT_MAX: i32 = 200_000;
 pub(super) struct Limits {
     /// The time at which the nemesis stops.
     pub(super) until: Tick,
-    /// The start of the liveness phase. Faults that are active when the nemesis stops last until then.
+    /// The start of the liveness phase. Faults that are active when the nemesis stops last until
+    /// then.
     pub(super) recovery: Tick,
     /// Whether those faults end at all.
     pub(super) heals: bool,

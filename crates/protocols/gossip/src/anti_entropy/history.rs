@@ -440,7 +440,11 @@ impl History {
     /// item was written.
     fn has_item(&self, site: &Site, item: &Item) -> bool {
         match site.items.get(&item.key) {
-            Some(local) => local.version() >= item.version(),
+            Some(local) => {
+                // Dormant certificates do not spread, so sites may keep different ones for a key.
+                let is_dormant = local.certificate().is_some_and(|it| it.dormant);
+                local.version() >= item.version() || is_dormant && item.value().is_none()
+            }
             None => {
                 let deleted = self.deleted.get(&item.key);
                 item.value().is_none() || deleted.is_some_and(|it| *it >= item.timestamp)
