@@ -1,7 +1,7 @@
 //! # Pseudocode and source listings
 //!
-//! This crate presents a protocol's handlers in two forms: as [`pseudocode`], and as the actual Rust
-//! source ([`rust_files`]). Both are a [`Listing`], whose lines are linked to the
+//! This crate presents a protocol's handlers in two forms: as [`pseudocode`], and as the actual
+//! Rust source ([`rust_files`]). Both are a [`Listing`], whose lines are linked to the
 //! protocol's rules and bugs. A front end can therefore highlight the line that just ran, set a
 //! breakpoint on it, or inject its bug, in either form.
 //!

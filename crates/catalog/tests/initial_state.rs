@@ -106,7 +106,7 @@ fn omitted_fields_are_inferred_only_if_needed() {
 /// Each case lists the protocol, the nodes' durable state, the cell that the editor should
 /// highlight, and part of the expected explanation.
 const UNREACHABLE: &[(&str, &str, &str, &str)] = &[
-    ("raft", "1-1-3-2 . .", "A 4", "A's entry 4 has term 2 after term 3"),
+    ("raft", "1-1-3-2 . .", "A 4", "A's entry 4 has term 2 and follows"),
     ("raft", "1 1-0-1 1", "B 2", "cannot have gaps"),
     ("raft", "1-3_t2 1 1", "A t", "current term 2 is lower than term 3"),
     ("raft", "1-2 1-1-2 .", "B 3", "start at index 3 and A's at index 2"),
@@ -144,7 +144,7 @@ const UNREACHABLE: &[(&str, &str, &str, &str)] = &[
 
 /// Unreachable states that earlier releases accepted, in the same format as `UNREACHABLE`.
 const ACCEPTED_WITH_WARNING: &[(&str, &str, &str, &str)] = &[
-    ("raft", "1-2_t3 1-2_t3 1-3_t3", "C 2", "log was too old"),
+    ("raft", "1-2_t3 1-2_t3 1-3_t3", "C 2", "log was too out of date"),
     ("zab", "1-1-2 1-1_a2 1", "A 3", "no quorum has a currentEpoch of at least 2"),
     ("zab", "1-1-2 1-3 1-3", "B 2", "without A's transaction 2"),
     ("zab", "1-2 1-2_a3 1-1-1_a3_c3", "C 2", "which was discarded"),

@@ -102,8 +102,7 @@ mod tests {
     use super::*;
 
     const ELECTION: &str = "1.raft.n5.c0.x1~100.fire.B.election~100.end"; // tidy: names its rules
-    // tidy: names its rules
-    const COMPARISON: &str = "1.raft.n3.c0~vs.raft~100.fire.B.election~100.end";
+    const COMPARISON: &str = "1.raft.n3.c0~vs.raft~100.fire.B.election~100.end"; // tidy: same rules
     const VOTE: &[&str] = &["GRANTS_VOTE"];
 
     fn open(link: &str) -> SessionHandle {

@@ -40,8 +40,7 @@ correct_rules! {
         "g4" = "A write gets a timestamp later than that of the value it replaces.",
             "写入的时间戳必须晚于被它覆盖的值。";
         "g5" =
-            "Anti-entropy runs in the background and delivers the updates that rumor mongering or \
-             direct mail missed.",
+            "Anti-entropy delivers the updates that rumor mongering or direct mail missed.",
             "后台运行反熵，修复谣言传播或直接邮寄遗漏的更新。";
         "g6" =
             "A node counts its contacts with peers that already have the update, and eventually \

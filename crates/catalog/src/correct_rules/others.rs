@@ -40,8 +40,7 @@ correct_rules! {
         "c7" = "The coordinator counts a vote only toward the transaction it was cast for.",
             "协调者只把投票计入它所属的事务。";
         "c8" =
-            "A participant keeps its commit record as long as other participants may ask for the \
-             outcome.",
+            "A participant keeps its commit record while others may ask for the outcome.",
             "只要其他参与者还可能询问结果，就必须保留提交记录。";
         "c9" = "A new leader must propose the highest-ballot votes that the acceptors report.",
             "新 Leader 必须沿用 Acceptor 报告的、提案编号最大的投票。";

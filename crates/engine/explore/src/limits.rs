@@ -6,8 +6,9 @@ pub enum Search {
     /// Breadth-first search. The first counterexample found is a shortest one.
     #[default]
     BreadthFirst,
-    /// Depth-first search. Reaches deep states sooner, but finds longer counterexamples. With a depth bound,
-    /// it may miss states, because a state that is first reached at the bound is never expanded.
+    /// Depth-first search. Reaches deep states sooner, but finds longer counterexamples. With a
+    /// depth bound, it may miss states, because a state that is first reached at the bound is never
+    /// expanded.
     DepthFirst,
     /// Random walks from an initial state to the depth bound.
     Random {

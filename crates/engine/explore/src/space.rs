@@ -51,8 +51,8 @@ pub(crate) struct InitialCluster {
 /// The maximum number of events simulated to reach the starting point.
 const EVENTS_MAX: u64 = 20_000_000;
 
-/// Returns the size limit of the transition cache. Compiled handlers are so fast that a small cache,
-/// which stays in the CPU cache, works best. Rhai handlers are slow, so they get more.
+/// Returns the size limit of the transition cache. Compiled handlers are so fast that a small
+/// cache, which stays in the CPU cache, works best. Rhai handlers are slow, so they get more.
 fn cache_bytes(protocol: &dyn AnyProtocol) -> u64 {
     if protocol.source().is_some() { 128 << 20 } else { 4 << 20 }
 }

@@ -306,8 +306,8 @@ fn simplified_fast_paxos() {
     assert_eq!((found.distinct, found.generated, found.depth), (25_617, 320_053, 22));
 }
 
-/// The Paxos register has pruned deliveries, two-phase commit uses symmetry reduction, and the counts
-/// of the Raft model depend on which of two states with the same fingerprint is seen first.
+/// The Paxos register has pruned deliveries, two-phase commit uses symmetry reduction, and the
+/// counts of the Raft model depend on which of two states with the same fingerprint is seen first.
 #[cfg(not(target_arch = "wasm32"))]
 #[test]
 fn counts_do_not_depend_on_threads_or_cache_size() {

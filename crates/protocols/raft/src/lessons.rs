@@ -90,8 +90,8 @@ quorate_proto::examples! {
     "three" = "Consensus among three servers", "三节点共识":
         "Two of the three servers are enough to reach consensus. One server wins an election, \
          replicates a command and commits it once a majority has stored it.",
-        "三个节点中有两个同意即可达成共识。一个节点当选 Leader 后复制客户端的命令，\
-         命令在多数派上落盘后即可提交。" {
+        "三个节点中只要过半（两个）同意，即可达成共识。\
+         一个节点当选 Leader 后复制客户端的命令，命令在多数派上落盘后即可提交。" {
         "A candidate and A counts 1": "A requests votes", "A 请求投票" =>
             "Server A times out first and sends RequestVote. To win, it needs votes from a \
              majority (more than half) of the servers. Here that means two votes, including its \

@@ -97,7 +97,7 @@ fn strings_are_rejected_where_they_would_cause_a_false_alarm() {
         assert!(rejection(&text, ModelKind::KeyValue).starts_with("line 3: add is not supported"));
     }
     let acknowledged = format!("{header}\na,set,k,1,1,2,OK");
-    assert!(rejection(&acknowledged, ModelKind::KeyValue).contains("the value after the update"));
+    assert!(rejection(&acknowledged, ModelKind::KeyValue).contains("specify the updated value"));
 }
 
 #[test]
