@@ -87,7 +87,7 @@ fn lesson_with_logs_loads_without_layout_shift() {
         visit.with_script(&delay_fetch("_lab.wasm")).open()
     };
     let page = open("raft/figure-8");
-    page.select(".first-picture .node");
+    page.wait_until("the nodes", "return !!document.querySelector('.first-picture .node')");
     let first = page.evaluate(layout);
     page.evaluate("release()");
     page.select(".aligned");
@@ -97,7 +97,7 @@ fn lesson_with_logs_loads_without_layout_shift() {
 
     // At a step, the nodes wait for the card below them, which determines their positions.
     let page = open("raft/figure-8&stop=3");
-    page.select(".first-picture .stage");
+    page.wait_until("the preview", "return !!document.querySelector('.first-picture .stage')");
     let first = page.evaluate(layout);
     page.evaluate("release()");
     page.select(".aligned");

@@ -30,7 +30,7 @@ quorate_proto::examples! {
              A node delivers a safe message only after learning that every member has received it.",
             "D 的消息会覆盖已有的值，所以本例对它使用 Safe 交付：节点确定所有成员都已收到该消息后，\
              才会交付。";
-        "D DELIVERS_SAFE": "Safe delivery waits for a token rotation", "Safe 交付要等令牌转一圈" =>
+        "D DELIVERS_SAFE": "Safe delivery takes a token rotation", "Safe 交付要等令牌转一圈" =>
             "The token returns to D, and no node has reported a missing message. D delivers #2. \
              The other nodes deliver it when the token reaches them.",
             "令牌回到 D，没有节点报告缺少消息，于是 D 交付 2 号消息。\

@@ -12,7 +12,7 @@ pub struct Ring {
     pub id: RingId,
     /// The members. The token circulates in ID order.
     pub members: NodeSet,
-    /// The messages after `discarded_seq`, indexed by sequence number, with `None` for gaps.
+    /// The messages after `discarded`, indexed by sequence number, with `None` for gaps.
     received: Vec<Option<Content>>,
     /// The highest sequence number that has been removed from the buffer. Every member has all
     /// messages up to this number.
