@@ -23,7 +23,7 @@ use crate::{meta, rules};
 pub(crate) struct Leadership {
     /// The current phase.
     pub(crate) phase: Phase,
-    /// The proposed epoch, which is higher than every epoch in `accepted_epochs`.
+    /// The proposed epoch, which is higher than every epoch in `accepted`.
     pub(crate) epoch: u32,
     /// The `acceptedEpoch` of each connected server, including the leader (`connectingFollowers`).
     pub(crate) accepted: SortedMap<NodeId, u32>,
