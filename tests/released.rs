@@ -1,7 +1,7 @@
 //! Checks that links from earlier releases still parse and violate the same properties.
 //!
 //! Each line of `released/links.txt` contains a name, a link and the violated properties. Before a
-//! release, run `UPDATE=1 cargo test -p quorate-tests --test released` to append new links.
+//! release, run `UPDATE=1 cargo test -p quorate-tests --test workspace released` to append new links.
 //!
 //! `released/digests.txt` lists the digests of the same runs in the same order, so that a
 //! refactoring cannot change a run unnoticed. `UPDATE=1` only appends to this file. If you correct

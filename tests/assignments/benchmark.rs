@@ -1,7 +1,7 @@
 //! Generates the input for the grading benchmark.
 //!
 //! ```text
-//! cargo test -p quorate-tests --test assignments write_benchmark -- --ignored
+//! cargo test -p quorate-tests --test workspace write_benchmark -- --ignored
 //! time quorate grade target/tmp/class-300.csv --assignment target/tmp/benchmark.toml
 //! time quorate grade target/tmp/class-3000.csv --assignment target/tmp/benchmark.toml
 //! ```
@@ -11,7 +11,7 @@ use std::path::Path;
 
 use quorate_assignment::Response;
 
-use crate::common::{attempts, new_submission, publish, solve};
+use super::common::{attempts, new_submission, publish, solve};
 
 const EXERCISES: [&str; 6] =
     ["two-leaders", "unanswered", "late-commit", "figure-8", "late-accept", "block-everybody"];

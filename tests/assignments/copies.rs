@@ -5,7 +5,7 @@ use quorate_proto::Language::English;
 use quorate_proto::random::{Purpose, Random, below};
 use quorate_story::{Grader, read_sheet};
 
-use crate::common::{LIBRARY, grade, new_submission, publish, solve};
+use super::common::{LIBRARY, grade, new_submission, publish, solve};
 
 fn flagged_rows(book: &Gradebook) -> Vec<usize> {
     let is_flagged = |row: &usize| {

@@ -9,7 +9,7 @@ use quorate_assignment::{
 use quorate_catalog::exercises;
 use quorate_proto::Language::{Chinese, English};
 
-use crate::common::{CATALOG, HOMEWORK, homework, new_submission, publish, solve, tasks};
+use super::common::{CATALOG, HOMEWORK, homework, new_submission, publish, solve, tasks};
 
 fn decompress(token: &str) -> String {
     let data = URL_SAFE_NO_PAD.decode(token.split('.').nth(1).expect("data")).expect("Base64");

@@ -8,7 +8,7 @@ use quorate_assignment::{
     StudentCopy, Submission, Table,
 };
 
-use crate::common::{
+use super::common::{
     CATALOG, grade, grade_files, grade_with_scores, homework, new_submission, publish, solve,
 };
 

@@ -11,7 +11,7 @@ use quorate_proto::{NodeId, Tick};
 use quorate_sim::{Record, Run, ScheduledAction, Timestamp};
 use quorate_story::Exercise;
 
-use crate::common::{
+use super::common::{
     CATALOG, LIBRARY, actions, attempts, builtin_variants, exercise, publish, tasks,
 };
 

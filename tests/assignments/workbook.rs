@@ -2,7 +2,7 @@
 
 use quorate_assignment::{is_workbook, read_workbook};
 
-use crate::xlsx::workbook;
+use super::xlsx::workbook;
 
 #[test]
 fn cells_keep_their_positions_and_ids_stay_integers() {

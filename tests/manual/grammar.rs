@@ -9,7 +9,7 @@ use quorate_testing::manual::{
     assert_up_to_date, code_blocks, first_column, read, replace_section,
 };
 
-use crate::manual_dir;
+use super::manual_dir;
 
 const PAGE: &str = "links-and-scripts.md";
 

@@ -9,7 +9,7 @@ use quorate_sim::Timestamp;
 use quorate_testing::manual::{code_blocks, read};
 use quorate_testing::{A, B, C, D, E, play, play_and_record, view, violations};
 
-use crate::manual_dir;
+use super::manual_dir;
 
 /// Returns the manual's example of manual message delivery for `protocol`. Asserts that the English
 /// and Chinese versions are the same.

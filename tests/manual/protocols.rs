@@ -6,7 +6,7 @@ use quorate_catalog::{PROTOCOLS, TOPICS, incidents};
 use quorate_proto::{AnyProtocol, Language, Parameter, Phrase, PropertyKind, Transport, Unit};
 use quorate_testing::manual::{assert_up_to_date, replace_section};
 
-use crate::manual_dir;
+use super::manual_dir;
 
 #[test]
 fn the_manual_lists_all_protocols() {

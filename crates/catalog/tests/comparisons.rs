@@ -1,9 +1,6 @@
 //! Checks that each comparison runs its declared protocols, and that the answers to comparison
 //! questions cite existing rules.
 
-mod common;
-mod incidents;
-
 use quorate_catalog::{PROTOCOLS, QUESTIONS, comparisons, find};
 use quorate_scenario::decode;
 use quorate_sim::{Record, Run};

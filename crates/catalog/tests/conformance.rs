@@ -1,10 +1,7 @@
 //! The conformance suite that every protocol must pass.
 
-mod common;
-
 use std::collections::BTreeSet;
 
-use common::{Failures, end_time, run_scenario, scenario};
 use proptest::prelude::*;
 use quorate_catalog::PROTOCOLS;
 use quorate_proto::{
@@ -17,6 +14,8 @@ use quorate_sim::{
     Action, Detail, FaultIntensity, Group, Record, Run, ScheduledAction, Setup, Timestamp, World,
     generate_trial,
 };
+
+use crate::common::{Failures, end_time, run_scenario, scenario};
 
 #[test]
 fn bugs_violate_exactly_their_declared_properties() {

@@ -1,11 +1,8 @@
 //! Checks that randomized testing finds the injectable bugs of every protocol, and that the
 //! minimized counterexamples are about as short as handwritten ones.
 
-mod common;
-
 use std::ops::Range;
 
-use common::{Failures, run_scenario, scenario};
 use quorate_catalog::PROTOCOLS;
 use quorate_hunt::{
     Counterexample, Goal, Hunt, Phase, PropertyViolation, Search, Shrinker, record_violations,
@@ -15,6 +12,8 @@ use quorate_scenario::{Scenario, decode, link};
 use quorate_sim::{
     Action, FaultIntensity, Group, Record, Run, ScheduledAction, Setup, Timestamp, Trial,
 };
+
+use crate::common::{Failures, run_scenario, scenario};
 
 /// Runs with these seeds trigger most bugs. The remaining bugs are tested with their handwritten
 /// scripts. `quorate zoo` measures how many seeds each bug requires.

@@ -1,15 +1,12 @@
 //! Checks that every example has a lesson and that every step of the lesson is reached, whether or
 //! not the user performs the actions that it asks for.
 
-mod cluster_view;
-mod common;
-mod exercises;
-
-use common::{Failures, scenario};
 use quorate_catalog::examples;
 use quorate_proto::{Example, Language, LessonPrompt};
 use quorate_sim::Setup;
 use quorate_story::{Condition, Lesson, LessonPlayer};
+
+use crate::common::{Failures, scenario};
 
 #[test]
 fn every_lesson_step_triggers() {

@@ -3,15 +3,12 @@
 //! detect at least one bug, either in the bug's reproduction script or under random faults.
 //!
 //! The results are recorded in `golden/mutations.md`. If a protocol change alters the table, review
-//! the diff and run `UPDATE=1 cargo test -p quorate-catalog --test mutation`.
-
-mod common;
+//! the diff and run `UPDATE=1 cargo test -p quorate-catalog mutation::`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::Path;
 
-use common::{Failures, run_scenario, scenario};
 use quorate_catalog::PROTOCOLS;
 use quorate_proto::{AnyProtocol, NodeId, Property, PropertyKind};
 use quorate_scenario::Scenario;
@@ -19,6 +16,9 @@ use quorate_sim::{
     Action, FaultIntensity, Group, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
     generate_trial,
 };
+
+use crate::common;
+use crate::common::{Failures, run_scenario, scenario};
 
 /// The number of random runs per bug.
 const TRIALS: u64 = 16;

@@ -4,14 +4,13 @@
 //! Set `UPDATE=1` to append missing examples and bug scripts. Existing lines are never changed,
 //! because users may have saved these links.
 
-mod common;
-
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use common::{Failures, end_time, run_scenario, scenario};
 use quorate_catalog::PROTOCOLS;
 use quorate_scenario::{Scenario, link};
+
+use crate::common::{Failures, end_time, run_scenario, scenario};
 
 #[test]
 fn old_links_replay() {

@@ -2,16 +2,15 @@
 //! hold for any settings, initial durable state and network delays, even if the settings change
 //! during the run.
 //!
-//! For a longer search, run `RUNS=20000 cargo test --release -p quorate-catalog --test settings`.
+//! For a longer search, run `RUNS=20000 cargo test --release -p quorate-catalog settings::`.
 
-mod common;
-
-use common::{Failures, run_scenario};
 use quorate_catalog::PROTOCOLS;
 use quorate_proto::random::{Purpose, Random, between};
 use quorate_proto::{AnyProtocol, NodeId, Parameter, Unit};
 use quorate_scenario::{Scenario, link};
 use quorate_sim::{Action, FaultIntensity, ScheduledAction, Setup, Timestamp, generate_trial};
+
+use crate::common::{Failures, run_scenario};
 
 /// The number of random runs per protocol.
 const RUNS: u64 = 150;

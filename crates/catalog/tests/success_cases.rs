@@ -1,13 +1,12 @@
 //! Checks that the model checker reaches each protocol's success case, a state in which the
 //! protocol has made progress. A search that never reaches such a state passes vacuously.
 
-mod common;
-
-use common::{Failures, scenario};
 use quorate_catalog::PROTOCOLS;
 use quorate_explore::{Exploration, Limits, Progress, Search, StateSpace, Status};
 use quorate_sim::{Record, Run, Setup, Timestamp};
 use quorate_testing::violations;
+
+use crate::common::{Failures, scenario};
 
 /// Runs the model checker from the script's final state until the search ends or `is_done` returns
 /// true.

@@ -1,10 +1,9 @@
 //! Tests of help, man pages and shell completions.
 
-mod common;
-
 use std::process::Command;
 
-use common::quorate;
+use crate::common;
+use crate::common::quorate;
 
 fn successful_output(arguments: &[&str]) -> String {
     let output = quorate(arguments);

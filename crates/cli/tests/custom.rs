@@ -1,10 +1,8 @@
 //! Tests of CLI commands with custom protocols.
 
-mod common;
-
 use std::path::Path;
 
-use common::{parse_json_output, quorate, run_with_stdin, stderr, stdout, string};
+use crate::common::{parse_json_output, quorate, run_with_stdin, stderr, stdout, string};
 
 const CODE: &str = r#"
 const PROTOCOL = #{ nodes: 2, faults: ["duplication"], checks: ["integrity"] };

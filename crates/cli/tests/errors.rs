@@ -1,8 +1,6 @@
 //! Tests that error messages state the cause and suggest a fix.
 
-mod common;
-
-use common::{command, quorate, run_with_stdin, stderr, stdout};
+use crate::common::{command, quorate, run_with_stdin, stderr, stdout};
 
 /// Each case consists of the arguments (separated by `|`), the expected cause, and a substring of
 /// the expected help message.

@@ -1,12 +1,11 @@
 //! Tests of `quorate grade` with class lists exported from forms and gradebooks, or written by
 //! hand.
 
-mod common;
-
 use std::path::Path;
 
-use common::{array, parse_json_output, quorate, run_with_stdin, stderr, stdout, string};
 use serde_json::{Value, json};
+
+use crate::common::{array, parse_json_output, quorate, run_with_stdin, stderr, stdout, string};
 
 const SOLUTION_LINK: &str =
     "1.raft.n5.c1.x1.w0~100.fire.B.election~350.cut.B-ACDE~0.exercise.two-leaders~0.by.xyz~900.end";

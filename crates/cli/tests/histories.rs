@@ -1,11 +1,9 @@
 //! Tests of `check` and `export` on client histories.
 
-mod common;
-
 use std::io::{Read, Write};
 use std::process::{Output, Stdio};
 
-use common::{array, command, list, parse_json_output, quorate, stderr, stdout, string};
+use crate::common::{array, command, list, parse_json_output, quorate, stderr, stdout, string};
 
 /// Runs `check` with the history on standard input.
 fn check(history: &(impl AsRef<[u8]> + ?Sized), options: &[&str]) -> Output {

@@ -1,18 +1,17 @@
 //! Tests of the CLI's stable interface: JSON keys, exit statuses and errors.
 
-mod common;
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
-use common::{
-    array, assert_keys, command, first_example, list, parse_json_output, quorate, stderr, stdout,
-    string,
-};
 use quorate_catalog::PROTOCOLS;
 use quorate_proto::{Meta, Service};
 use serde_json::Value;
+
+use crate::common::{
+    array, assert_keys, command, first_example, list, parse_json_output, quorate, stderr, stdout,
+    string,
+};
 
 /// A bug and a property that it violates.
 struct FoundBug {

@@ -1,7 +1,7 @@
 //! Checks the CLI manual against the actual output. To regenerate the manual, run:
 //!
 //! ```text
-//! UPDATE=1 cargo test -p quorate-cli --test manual
+//! UPDATE=1 cargo test -p quorate-cli manual::
 //! ```
 //!
 //! If an `sh` block is followed by a `text` or `json` block, the test runs the `sh` block in a
@@ -33,7 +33,7 @@ const PAGES: [(&str, &str); 4] = [
 /// Runs a shell script in which `quorate` invokes the binary under test. Each test has its own
 /// working directory.
 fn run(script: &str, locale: &str) -> Output {
-    let test = thread::current().name().unwrap_or_default().to_owned();
+    let test = thread::current().name().unwrap_or_default().replace("::", "-");
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(test);
     fs::create_dir_all(&folder).expect("a folder");
     let mut shell = Command::new("sh");

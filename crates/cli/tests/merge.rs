@@ -1,8 +1,6 @@
 //! Tests of `quorate merge` with reports from different versions.
 
-mod common;
-
-use common::{array, parse_json_output, quorate, run_with_stdin, stderr, stdout, string};
+use crate::common::{array, parse_json_output, quorate, run_with_stdin, stderr, stdout, string};
 
 /// A report for seeds 0..38, produced by an earlier release. It has no version field, and the same
 /// seeds now produce different runs.

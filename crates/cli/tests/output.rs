@@ -1,9 +1,8 @@
 //! Tests of human-readable output: order, width, color and links.
 
-mod common;
-
-use common::{command, parse_json_output, quorate, stderr, stdout};
 use textwrap::core::display_width;
+
+use crate::common::{command, parse_json_output, quorate, stderr, stdout};
 
 /// A run in which a server votes twice.
 const VIOLATION: &str = "1.raft.n2.c0.x1.d1-200.Br2~300.crash.B~300.start.B~335.end";

@@ -3,7 +3,7 @@
 //!
 //! `released/commands.txt` has one block per invocation, which lists the arguments, the exit
 //! status, and the JSON keys or CSV columns. Before a release, add each new invocation as a `$ …`
-//! line and run `UPDATE=1 cargo test -p quorate-cli --test released` to record its result. Existing
+//! line and run `UPDATE=1 cargo test -p quorate-cli released::` to record its result. Existing
 //! blocks are preserved.
 
 use std::collections::BTreeSet;

@@ -1,11 +1,10 @@
 //! Tests of what `quorate run` reports, such as pending properties and actions that had no effect.
 
-mod common;
-
 use std::process::Output;
 
-use common::quorate;
 use serde_json::{Value, json};
+
+use crate::common::quorate;
 
 fn text(output: &Output) -> String {
     assert_eq!(output.stderr, b"", "{}", String::from_utf8_lossy(&output.stderr));

@@ -1,12 +1,11 @@
 //! Tests for `sweep --vary` and for the warnings about unsafe settings.
 
-mod common;
-
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use common::{array, list, parse_json_output, quorate, stderr, string};
 use serde_json::Value;
+
+use crate::common::{array, list, parse_json_output, quorate, stderr, string};
 
 fn sweep(arguments: &str) -> Value {
     let arguments: Vec<&str> =

@@ -1,9 +1,8 @@
 //! Control characters in input files must not reach the terminal.
 
-mod common;
-
-use common::{parse_json_output, run_with_stdin, stderr, stdout};
 use serde_json::json;
+
+use crate::common::{parse_json_output, run_with_stdin, stderr, stdout};
 
 /// Text with characters that could overwrite or forge a line of output: ESC, the C1 control
 /// sequence introducer, a bidirectional override and line breaks.

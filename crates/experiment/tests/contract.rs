@@ -1,12 +1,11 @@
 //! Tests that apply to every experiment.
 
-mod common;
-
 use std::collections::BTreeSet;
 
-use common::start_experiment;
 use quorate_experiment::{Domain, EXPERIMENTS, Experiment, ExperimentRun, METRICS_MAX, TRIALS_MAX};
 use quorate_proto::{Language, Origin, Phrase};
+
+use crate::common::start_experiment;
 
 /// Overrides that make each experiment fast. Other settings keep their defaults.
 const FAST_SETTINGS: &[(&str, &str)] = &[

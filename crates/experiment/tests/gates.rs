@@ -4,10 +4,9 @@
 //! so other seeds would pass too. The ignored tests run nightly and use as many trials as the
 //! papers.
 
-mod common;
-
-use common::start_experiment;
 use quorate_experiment::{Cell, Row};
+
+use crate::common::start_experiment;
 
 /// A finished experiment.
 struct Table {

@@ -29,7 +29,6 @@ impl Failures {
 }
 
 /// The result of a run.
-#[allow(dead_code, reason = "not every test runs a whole scenario")]
 pub(crate) struct RunResult {
     pub(crate) digest: u64,
     pub(crate) events: u64,
@@ -40,7 +39,6 @@ pub(crate) struct RunResult {
 }
 
 /// Parses a built-in script. Any warning is recorded as a failure.
-#[allow(dead_code, reason = "not every test reads scripts")]
 pub(crate) fn scenario(name: &str, text: &str, failures: &mut Failures) -> Option<Scenario> {
     match decode(text, PROTOCOLS) {
         Ok(decoded) => {
@@ -61,7 +59,6 @@ pub(crate) fn end_time(scenario: &Scenario) -> Timestamp {
 }
 
 /// Runs a scenario to its end.
-#[allow(dead_code, reason = "not every test runs a whole scenario")]
 pub(crate) fn run_scenario(scenario: &Scenario) -> RunResult {
     let mut run = Run::new(&scenario.setup, &scenario.actions);
     run.run_until(end_time(scenario), 2_000_000, &mut Record::default());

@@ -1,5 +1,4 @@
 //! Helpers that run the CLI and parse its output.
-#![allow(dead_code, reason = "each test binary uses only some helpers")]
 
 use std::io::Write;
 use std::process::{Command, Output, Stdio};

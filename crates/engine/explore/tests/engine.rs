@@ -1,7 +1,5 @@
 //! Tests the model checker with a toy protocol: a guest knocks, and a door admits or rejects it.
 
-mod common;
-
 use quorate_explore::{Exploration, Limits, Move, Network, Replay, Search, StateSpace, Status};
 use quorate_proto::{
     AnyProtocol, Cluster, Command, Cx, Durable, Environment, History, Inspect, KindCode,
@@ -10,7 +8,7 @@ use quorate_proto::{
 };
 use quorate_sim::{Action, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp};
 
-use common::{BASE_META, assert_three_iterations, mode, parameters, summary, view};
+use crate::common::{BASE_META, assert_three_iterations, mode, parameters, summary, view};
 
 quorate_proto::phrases! {
     TITLE = "knocking", "敲门";

@@ -2,8 +2,6 @@
 //! greet another, and the greeted node must eventually respond. The nodes communicate over streams,
 //! which can disconnect.
 
-mod common;
-
 use std::convert::Infallible;
 
 use quorate_explore::{Content, Counterexample, Exploration, Limits, Move, StateSpace, Status};
@@ -15,7 +13,7 @@ use quorate_proto::{
 use quorate_scenario::{Scenario, decode, link};
 use quorate_sim::{Action, PropertyStatus, Record, Run, Setup, Timestamp};
 
-use common::{BASE_META, assert_three_iterations, mode, parameters, summary, view};
+use crate::common::{BASE_META, assert_three_iterations, mode, parameters, summary, view};
 
 quorate_proto::phrases! {
     TITLE = "greeting", "问候";

@@ -1,8 +1,6 @@
 //! Tests client retries with a toy protocol: proxies forward requests to a server, which grants
 //! them or replies that it is busy.
 
-mod common;
-
 use std::convert::Infallible;
 
 use quorate_explore::{Counterexample, Exploration, Limits, Move, Replay, StateSpace, Status};
@@ -16,7 +14,7 @@ use quorate_sim::{
     Action, Detail, EventKind, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
 };
 
-use common::{BASE_META, assert_three_iterations, mode, parameters, summary, view};
+use crate::common::{BASE_META, assert_three_iterations, mode, parameters, summary, view};
 
 quorate_proto::phrases! {
     TITLE = "request forwarding", "请求转发";

@@ -1,10 +1,9 @@
 //! Tests for the settings and actions that are shared between the two runs of a comparison.
 
-mod common;
-
-use common::PROTOCOLS;
 use quorate_scenario::{Scenario, applies_to_both, decode, link};
 use quorate_sim::Setup;
+
+use crate::common::PROTOCOLS;
 
 fn read(text: &str) -> Scenario {
     decode(text, PROTOCOLS).expect("valid script").scenario

@@ -1,10 +1,9 @@
 //! Parses a golden corpus of inputs and checks the results and error messages.
 
-mod common;
-
-use common::PROTOCOLS;
 use quorate_proto::Language;
 use quorate_scenario::{address, decode, link, readable_script, script};
+
+use crate::common::PROTOCOLS;
 
 #[test]
 fn golden_corpus_parses_unchanged() {

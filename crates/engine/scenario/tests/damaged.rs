@@ -1,11 +1,10 @@
 //! Tests for links and scripts that were mangled by chat apps, email clients, typesetting or word
 //! processors.
 
-mod common;
-
-use common::PROTOCOLS;
 use quorate_proto::Language;
 use quorate_scenario::{Decoded, decode, link};
+
+use crate::common::PROTOCOLS;
 
 const LINK: &str = "1.still.n5.c2.x7~400.X.L.S5~1000.cut.AB-CDE~2400.heal~3200.end";
 const URL_PREFIX: &str = "https://example.org/q/#/lab?s=";

@@ -1,9 +1,6 @@
 //! Property tests: every scenario round-trips through both the link and the script syntax, and no
 //! input makes the parser panic.
 
-mod common;
-
-use common::PROTOCOLS;
 use proptest::prelude::*;
 use quorate_proto::{
     AdminCommand, Bugs, Key, NodeId, Operation, Ratio, Tick, TimerCode, Transport,
@@ -16,6 +13,8 @@ use quorate_sim::{
     Action, DiskMode, Group, MessageFault, MessageId, MessagePattern, MessageRule, MessageSelector,
     NetworkChange, ScheduledAction, Selection, Setup, Timestamp,
 };
+
+use crate::common::PROTOCOLS;
 
 const HOUR: Tick = 3_600_000_000;
 

@@ -1,7 +1,5 @@
 //! Compares logical clocks and causal cones with the definition of happens-before.
 
-mod relay;
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use quorate_proto::time::MILLISECOND;
@@ -11,6 +9,8 @@ use quorate_scene::{
     Size,
 };
 use quorate_sim::{Action, Event, EventKind, Group, MessageId, Record, Setup, Timeline};
+
+use crate::relay;
 
 /// A run with lost, dropped and duplicated messages, a crash, a pause and a rejected action.
 fn faulty_run(seed: u64) -> Timeline {

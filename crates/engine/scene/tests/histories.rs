@@ -1,9 +1,5 @@
 //! Tests of the client history diagram, using a small test protocol.
 
-mod plain;
-#[allow(dead_code, reason = "other test binaries use the remaining items")]
-mod relay;
-
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -11,6 +7,9 @@ use quorate_proto::time::{MILLISECOND, SECOND};
 use quorate_proto::{Key, Language, NodeId, Operation, RequestId, SortedMap, Tick};
 use quorate_scene::{Anomaly, HistoryDiagram, HistoryOptions, OperationVerdict, svg};
 use quorate_sim::{Action, ClientOperation, ScheduledAction, Setup, Timeline, Timestamp};
+
+use crate::plain;
+use crate::relay;
 
 /// A run in which three clients send requests, some of which do not succeed.
 fn run() -> Timeline {

@@ -1,9 +1,6 @@
 //! Tests of the cluster view and the space-time diagram, using a small protocol that exercises
 //! every visual element.
 
-mod plain;
-mod relay;
-
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -14,6 +11,9 @@ use quorate_scene::{
     DiagramOptions, Frame, Highlights, Insets, LinkState, Point, Shape, Size, svg,
 };
 use quorate_sim::{Action, Group, Record, ScheduledAction, Setup, Timeline, Timestamp, World};
+
+use crate::plain;
+use crate::relay;
 
 const EVENTS_MAX: u64 = 1_000_000;
 

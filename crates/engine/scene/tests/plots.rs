@@ -1,14 +1,14 @@
 //! Golden tests for charts in both languages. Set `UPDATE=1` to regenerate the files, then review
 //! them.
 
-mod plain;
-
 use std::collections::BTreeSet;
 use std::path::Path;
 
 use quorate_proto::chart::empirical_cdf;
 use quorate_proto::{Axis, Chart, Language, Origin, Scale, Series, Stroke};
 use quorate_scene::{Plot, PlotOptions, Style, svg};
+
+use crate::plain;
 
 quorate_proto::phrases! {
     TITLE = "How long a watched pot takes", "盯着的水壶多久才开";

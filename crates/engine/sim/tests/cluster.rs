@@ -1,10 +1,7 @@
 //! Tests for admin commands, membership changes, broadcast requests and client contexts.
 
-mod common;
-
 use std::convert::Infallible;
 
-use common::running_summary;
 use quorate_proto::erase::Node;
 use quorate_proto::{
     AdminCommand, AdminCommandInfo, Cluster, Command, Cx, DeliveredContent, Delivery, Inspect, Key,
@@ -16,6 +13,9 @@ use quorate_sim::{
     Action, Detail, FaultIntensity, Group, PropertyStatus, Record, Run, ScheduledAction, Setup,
     Timestamp, generate_trial,
 };
+
+use crate::common;
+use crate::common::running_summary;
 
 quorate_proto::phrases! {
     MEMBERS = "members", "成员";

@@ -1,12 +1,11 @@
 //! Tests for loop markers.
 
-mod common;
-
-use common::BEATS;
 use quorate_proto::{Language, Mark, NodeId, Tick};
 use quorate_sim::{
     Action, Detail, EventKind, Group, Record, Run, ScheduledAction, Setup, Timeline, Timestamp,
 };
+
+use crate::common::BEATS;
 
 fn marker(tick: Tick) -> ScheduledAction {
     ScheduledAction { at: Timestamp::at(tick), action: Action::LoopMarker }

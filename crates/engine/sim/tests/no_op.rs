@@ -1,13 +1,12 @@
 //! Tests that every action either affects the run or is recorded with a rejection reason.
 
-mod common;
-
-use common::BEATS;
 use quorate_proto::{AdminCommand, Key, Language, NodeId, Operation, Ratio, Tick, TimerCode};
 use quorate_sim::{
     Action, Detail, DiskMode, Event, EventKind, Group, MessageId, NetworkChange, Record, Run,
     ScheduledAction, Setup, Timestamp,
 };
+
+use crate::common::BEATS;
 
 const A: NodeId = NodeId::new(0);
 const B: NodeId = NodeId::new(1);

@@ -1,10 +1,7 @@
 //! Tests for liveness checking, with and without clients.
 
-mod common;
-
 use std::convert::Infallible;
 
-use common::running_summary;
 use quorate_proto::{
     Cluster, Command, Cx, History, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
     Observation, Operation, Parameters, Property, PropertyReport, Protocol, Summary, Tick, entry,
@@ -13,6 +10,9 @@ use quorate_sim::{
     Action, LivenessObligation, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
     Verdict,
 };
+
+use crate::common;
+use crate::common::running_summary;
 
 /// The time limit of both liveness properties.
 const TIME_LIMIT: Tick = 3_000_000;

@@ -1,15 +1,15 @@
 //! Tests for client redirects.
 
-mod common;
-
 use std::convert::Infallible;
 
-use common::running_summary;
 use quorate_proto::{
     Command, Cx, Inspect, Key, Language, Meta, NodeId, NodeView, Operation, OperationResult,
     Outcome, Parameters, Property, Protocol, Summary, Tick, entry,
 };
 use quorate_sim::{Action, Detail, Packet, Record, Run, ScheduledAction, Setup, Timestamp};
+
+use crate::common;
+use crate::common::running_summary;
 
 const A: NodeId = NodeId::new(0);
 const C: NodeId = NodeId::new(2);

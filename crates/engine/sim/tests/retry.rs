@@ -1,13 +1,12 @@
 //! Tests for client retries.
 
-mod common;
-
-use common::BEATS;
 use quorate_proto::{Key, Language, NodeId, Operation, Tick};
 use quorate_sim::{
     Action, Detail, Event, EventKind, Group, MessageId, NetworkChange, Packet, Record, Run,
     ScheduledAction, Setup, Timeline, Timestamp,
 };
+
+use crate::common::BEATS;
 
 const A: NodeId = NodeId::new(0);
 const B: NodeId = NodeId::new(1);

@@ -1,17 +1,16 @@
 //! Tests that a stream connection either delivers each message exactly once and in order, or
 //! reports a disconnect.
 
-mod common;
-
 use std::collections::BTreeMap;
 
-use common::BEATS;
 use proptest::prelude::*;
 use quorate_proto::{Key, NodeId, Operation, Tick, Transport};
 use quorate_sim::{
     Action, Detail, Event, EventKind, Group, MessageId, Packet, Record, Run, ScheduledAction,
     Setup, Timestamp,
 };
+
+use crate::common::BEATS;
 
 const A: NodeId = NodeId::new(0);
 const B: NodeId = NodeId::new(1);

@@ -1,8 +1,5 @@
 //! Tests for the simulator's guarantees.
 
-mod common;
-
-use common::{BEATS, Beats};
 use proptest::prelude::*;
 use quorate_proto::erase::Node;
 use quorate_proto::{Key, NodeId, Operation, Ratio, Status, Tick, TimerCode, Transport};
@@ -11,6 +8,8 @@ use quorate_sim::{
     NetworkChange, Packet, PropertyStatus, Record, Run, ScheduledAction, Setup, Timeline,
     TimerAccuracy, Timestamp, World, generate_trial,
 };
+
+use crate::common::{BEATS, Beats};
 
 const A: NodeId = NodeId::new(0);
 const B: NodeId = NodeId::new(1);

@@ -1,6 +1,5 @@
 //! A test protocol. Each node periodically increments a durable counter and broadcasts it. A client
 //! request also increments the counter, and the node responds once the write is durable.
-#![allow(dead_code, reason = "each test file uses only part of this module")]
 
 use quorate_proto::{
     AnyProtocol, Cluster, Command, Cx, Durable, Environment, History, Inspect, KindCode, Message,

@@ -1,5 +1,4 @@
 //! Tests of assignments with the built-in protocols and exercises.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod benchmark;
 mod common;

@@ -1,0 +1,20 @@
+//! The integration tests. They share one binary, so that they are compiled and linked once.
+
+mod cluster_view;
+mod common;
+mod comparisons;
+mod conformance;
+mod counterexamples;
+mod exercises;
+mod heartbeats;
+mod hunt;
+mod incidents;
+mod index;
+mod initial_state;
+mod lessons;
+mod livelocks;
+mod mutation;
+mod replays;
+mod scenario_actions;
+mod settings;
+mod success_cases;

@@ -1,0 +1,20 @@
+//! The integration tests. They share one binary, so that they are compiled and linked once.
+
+mod arguments;
+mod common;
+mod custom;
+mod errors;
+mod explore;
+mod goals;
+mod grade;
+mod histories;
+mod interface;
+mod manual;
+mod merge;
+mod output;
+mod recipe;
+mod released;
+mod run;
+mod streams;
+mod sweep;
+mod terminal;

@@ -1,0 +1,6 @@
+//! The integration tests. They share one binary, so that they are compiled and linked once.
+
+mod common;
+mod engine;
+mod greeting;
+mod retries;

@@ -1,0 +1,7 @@
+//! The integration tests. They share one binary, so that they are compiled and linked once.
+
+mod beside;
+mod common;
+mod corpus;
+mod damaged;
+mod round_trip;

@@ -1,0 +1,11 @@
+//! The integration tests. They share one binary, so that they are compiled and linked once.
+
+mod cluster;
+mod common;
+mod loops;
+mod no_op;
+mod progress;
+mod redirect;
+mod retry;
+mod streams;
+mod world;

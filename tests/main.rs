@@ -1,0 +1,6 @@
+//! The tests that span several packages and need no browser.
+
+mod assignments;
+mod manual;
+mod released;
+mod tidy;
