@@ -61,7 +61,6 @@ mod ratio;
 pub mod script;
 mod settings;
 mod shared_vec;
-pub mod sort;
 mod sorted;
 mod spine;
 mod state_machine;

@@ -15,7 +15,7 @@ use crate::meta::{Bugs, Parameters};
 use crate::process::{Process, Status};
 use crate::text::{Phrase, Text};
 use crate::time::Tick;
-use crate::{Command, Delivery, NodeId, Outcome, Protocol, Ratio, RequestId, sort};
+use crate::{Command, Delivery, NodeId, Outcome, Protocol, Ratio, RequestId};
 
 /// A property that is checked in every run. Declared by [`properties!`](crate::properties).
 #[derive(Clone, Copy, Debug)]
@@ -195,7 +195,7 @@ impl PropertyReport {
 
     /// Removes and returns the findings, sorted by property index.
     pub fn drain(&mut self) -> impl Iterator<Item = (usize, Finding)> + '_ {
-        sort::by_key(&mut self.0, |(property, _)| *property);
+        self.0.sort_by_key(|(property, _)| *property);
         self.0.drain(..)
     }
 }

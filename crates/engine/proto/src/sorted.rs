@@ -16,8 +16,6 @@ use std::borrow::Borrow;
 use std::fmt;
 use std::{slice, vec};
 
-use crate::sort;
-
 /// A map backed by a vector of entries sorted by key.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SortedMap<K, V> {
@@ -191,7 +189,7 @@ impl<K: Ord, V> FromIterator<(K, V)> for SortedMap<K, V> {
         if entries.is_sorted_by(|one, other| one.0 < other.0) {
             return Self { entries };
         }
-        sort::by(&mut entries, |one, other| one.0.cmp(&other.0));
+        entries.sort_by(|one, other| one.0.cmp(&other.0));
         entries.dedup_by(|later, kept| {
             let is_duplicate = later.0 == kept.0;
             if is_duplicate {

@@ -1,6 +1,6 @@
 //! The [`Scenario`] type and its decoder.
 
-use quorate_proto::{AnyProtocol, Example, Text, sort};
+use quorate_proto::{AnyProtocol, Example, Text};
 use quorate_sim::{ScheduledAction, Setup, Timestamp};
 
 use crate::custom::Sections;
@@ -117,7 +117,7 @@ impl Scenario {
     /// Stably sorts the actions and annotations by time.
     pub fn sort(&mut self) {
         ScheduledAction::sort(&mut self.actions);
-        sort::by_key(&mut self.annotations, |annotation| annotation.at);
+        self.annotations.sort_by_key(|annotation| annotation.at);
         if let Some(second_run) = &mut self.second_run {
             ScheduledAction::sort(&mut second_run.actions);
         }

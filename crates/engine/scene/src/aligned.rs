@@ -4,7 +4,7 @@
 //! The table highlights gaps, lagging replicas and divergent suffixes.
 
 use quorate_proto::{
-    Cell, CellEquality, CellRow, Language, NodeId, NodeView, Phrase, Position, Tone, sort,
+    Cell, CellEquality, CellRow, Language, NodeId, NodeView, Phrase, Position, Tone,
 };
 
 use crate::cell_row::CellVisual;
@@ -104,7 +104,7 @@ impl AlignedRows {
         let CellRow { title, position, epoch, equality, .. } = members.first()?.cell_row;
         let cells = members.iter().flat_map(|member| &member.cell_row.cells);
         let mut positions: Vec<Position> = cells.map(|cell| cell.position).collect();
-        sort::by(&mut positions, Ord::cmp);
+        positions.sort();
         positions.dedup();
         let omitted_positions = positions.len().saturating_sub(columns_max);
         positions.drain(..omitted_positions);

@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use quorate_proto::{
-    Cell, Key, Language, Meter, NodeId, NodeView, Operation, Position, Tone, Value, sort,
+    Cell, Key, Language, Meter, NodeId, NodeView, Operation, Position, Tone, Value,
 };
 
 use crate::cluster::{ClusterOptions, EntryText};
@@ -119,7 +119,7 @@ fn with_gaps(cells: &[Cell], meter: Option<&Meter>, nodes: usize) -> Vec<Cell> {
     let has_cell = |position: Position| cells.iter().any(|cell| cell.position == position);
     let missing = senders.map(Position::Node).filter(|position| !has_cell(*position));
     let mut all: Vec<Cell> = cells.iter().cloned().chain(missing.map(Cell::gap)).collect();
-    sort::by_key(&mut all, |cell| cell.position);
+    all.sort_by_key(|cell| cell.position);
     all
 }
 

@@ -5,7 +5,7 @@
 //! long runs render quickly. If too many lines remain, nearby lines are merged as well.
 
 use quorate_proto::text::format_duration;
-use quorate_proto::{Language, Mark, Meta, NodeId, Role, Status, Tick, Tone, sort};
+use quorate_proto::{Language, Mark, Meta, NodeId, Role, Status, Tick, Tone};
 use quorate_sim::{
     Event, EventKind, InFlightMessage, LossReason, Lost, MANUAL_STEP, MessageFilter, MessageId,
     Packet, World,
@@ -568,7 +568,7 @@ impl<'a> DiagramBuilder<'a> {
     fn merge_lines(&mut self) {
         let mut step = 1.0;
         loop {
-            sort::by_key(&mut self.lines, |line| line.key(step));
+            self.lines.sort_by_key(|line| line.key(step));
             self.lines.dedup_by_key(|line| line.key(step));
             if self.lines.len() <= self.options.lines_max || step > self.options.size.width {
                 return;

@@ -2,7 +2,6 @@
 
 use quorate_proto::{
     Effect, Language, Meta, NodeId, OperationResult, Outcome, SortedSet, Status, Text, Tick, Tone,
-    sort,
 };
 use quorate_sim::{DiskMode, InFlightMessage, MessageId, Packet, World};
 
@@ -191,7 +190,7 @@ impl MessageBuilder<'_> {
         let mut sources: Vec<_> =
             visible_messages(self.world).map(|it| (it.id, &it.packet, Some(it))).collect();
         sources.extend(unsent_packets.iter().map(|(id, packet)| (*id, packet, None)));
-        sort::by_key(&mut sources, |(id, ..)| *id);
+        sources.sort_by_key(|(id, ..)| *id);
         let mut visuals: Vec<MessageVisual> = Vec::with_capacity(sources.len());
         for source @ (id, ..) in sources {
             let cached = previous_visuals.binary_search_by_key(&id, |cached| cached.id).ok();

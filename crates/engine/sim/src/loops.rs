@@ -8,7 +8,7 @@
 //! States are therefore also compared by an abstract digest, which is a hash that ignores those
 //! numbers.
 
-use quorate_proto::{Digest, Tick, sort};
+use quorate_proto::{Digest, Tick};
 
 use crate::network::flight::{InFlightMessage, Packet};
 use crate::record::Record;
@@ -78,7 +78,7 @@ impl World {
             digest.word(process.status as u64);
             digest.word(Digest::of(&process.node.summary().map(|summary| summary.role.id)));
             let mut timers: Vec<_> = host.timers().map(|it| (it.code, it.deadline)).collect();
-            sort::by(&mut timers, Ord::cmp);
+            timers.sort();
             for (code, deadline) in &timers {
                 digest.word(u64::from(code.kind) << 16 | u64::from(code.subject));
                 digest.word(deadline.saturating_sub(since));
@@ -88,7 +88,7 @@ impl World {
         }
         let mut messages: Vec<_> =
             self.in_flight().filter_map(|it| Some((it.arrives_at, message_hash(it)?))).collect();
-        sort::by(&mut messages, Ord::cmp);
+        messages.sort();
         for (arrives, hash) in &messages {
             digest.word(arrives.saturating_sub(since));
             digest.word(*hash);

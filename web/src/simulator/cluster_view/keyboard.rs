@@ -2,7 +2,7 @@
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
-use quorate_proto::{NodeId, sort};
+use quorate_proto::NodeId;
 use quorate_story::ActionKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlBodyElement};
@@ -141,7 +141,7 @@ fn focusable_rows(session: &Session) -> FocusRows {
     let nodes = (0..count).map(NodeId::new);
     let clients = (0..world.clients().len()).map(|index| NodeId::client(index as u16));
     let mut messages: Vec<_> = world.in_flight().map(|flight| flight.id).collect();
-    sort::by(&mut messages, Ord::cmp);
+    messages.sort();
     let links = (0..count).flat_map(|one| {
         (one + 1..count).map(move |other| Selection::link(NodeId::new(one), NodeId::new(other)))
     });

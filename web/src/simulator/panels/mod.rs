@@ -16,7 +16,7 @@ mod settings;
 mod tabs;
 mod verify;
 
-use quorate_proto::{Phrase, sort};
+use quorate_proto::Phrase;
 use yew::{Html, classes, component, html};
 
 use crate::platform::deferred::{Deferred, DeferredComponent};
@@ -116,7 +116,7 @@ pub(crate) fn SideSwitch() -> Html {
     let sim = use_simulator();
     let Some(other) = sim.session.other_session() else { return Html::default() };
     let mut sides = [sim.session.clone(), other];
-    sort::by_key(&mut sides, |session| session.side() == Side::Second);
+    sides.sort_by_key(|session| session.side() == Side::Second);
     let buttons = sides.map(|session| {
         let side = session.side();
         let onclick = sim.dispatch_on_click(AppAction::SetSide(side));

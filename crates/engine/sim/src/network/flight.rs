@@ -4,7 +4,7 @@
 use std::ops::{Index, IndexMut};
 use std::rc::Rc;
 
-use quorate_proto::{AnyMessage, Command, Context, Digest, Meta, Outcome, RequestId, Tick, sort};
+use quorate_proto::{AnyMessage, Command, Context, Digest, Meta, Outcome, RequestId, Tick};
 
 use crate::action::MessageId;
 use crate::record::LossReason;
@@ -178,7 +178,7 @@ impl InFlightMessages {
     pub(crate) fn oldest_first(&self, predicate: &dyn Fn(&InFlightMessage) -> bool) -> Vec<u32> {
         let mut slots: Vec<u32> = self.slots_where(|_| true).collect();
         slots.retain(|slot| predicate(&self[*slot]));
-        sort::by_key(&mut slots, |slot| (self[*slot].cause, self[*slot].id));
+        slots.sort_by_key(|slot| (self[*slot].cause, self[*slot].id));
         slots
     }
 

@@ -8,7 +8,7 @@ pub(crate) mod stream;
 
 use std::collections::VecDeque;
 
-use quorate_proto::{NodeId, Tick, sort};
+use quorate_proto::{NodeId, Tick};
 
 use self::flight::{InFlightMessage, InFlightMessages, NEVER, Packet};
 use self::link::Links;
@@ -253,7 +253,7 @@ impl NetworkState {
             (other.from, other.to) == (id.from, id.to) && predicate(other.number)
         };
         let mut slots: Vec<u32> = self.in_flight.slots_where(matches).collect();
-        sort::by_key(&mut slots, |slot| self.in_flight[*slot].id.number);
+        slots.sort_by_key(|slot| self.in_flight[*slot].id.number);
         slots
     }
 }
