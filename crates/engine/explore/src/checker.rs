@@ -139,6 +139,7 @@ impl PropertyChecker {
                     findings.reached |= bit;
                     history.pending &= !bit;
                 }
+                Finding::NotChecked(_) => {}
                 Finding::Violated(_) if findings.violated & bit != 0 => {}
                 Finding::Violated(text) => {
                     findings.violated |= bit;

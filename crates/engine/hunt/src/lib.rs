@@ -175,6 +175,12 @@ impl Hunt {
         })
     }
 
+    /// The search that chooses the runs.
+    #[must_use]
+    pub const fn search(&self) -> &Search {
+        &self.search
+    }
+
     /// Returns the current phase.
     #[must_use]
     pub fn phase(&self) -> Phase {

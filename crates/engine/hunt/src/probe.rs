@@ -1,14 +1,14 @@
 //! Runs a trial incrementally and detects violations.
 
-use quorate_proto::{PropertyKind, Tick};
+use quorate_proto::{PropertyKind, Text, Tick};
 use quorate_sim::{Detail, PropertyStatus, Record, Run, Timestamp, Trial, World};
 
 use super::coverage::Coverage;
 use super::goal::Goal;
 use super::nemesis::Nemesis;
 
-/// The event limit for one run during a search. A run passes if it reaches the limit without a
-/// violation.
+/// The event limit for one run during a search. At the limit, the search moves on to the next
+/// seed.
 pub const EVENTS_MAX: u64 = 400_000;
 /// The event limit for one run during minimization. It exceeds [`EVENTS_MAX`] because a user may
 /// have observed the violation late in a long run.
@@ -206,6 +206,11 @@ impl Attempt {
 
     pub(super) fn events(&self) -> u64 {
         self.runner.events() + self.control.as_ref().map_or(0, TrialRunner::events)
+    }
+
+    /// See [`World::not_checked`].
+    pub(super) fn not_checked(&self) -> Vec<(&'static str, Text)> {
+        self.runner.run.world().not_checked().collect()
     }
 
     /// Returns the trial, the confirmed violation if any, and the coverage.

@@ -1,8 +1,9 @@
 //! Chooses the run for each seed and accumulates coverage.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use quorate_proto::Text;
 use quorate_sim::{FaultIntensity, RandomStream, Setup, StreamId, Trial};
 
 use super::coverage::Coverage;
@@ -30,6 +31,7 @@ pub struct Search {
     seen_features: BTreeSet<u64>,
     /// The seeds whose runs increased coverage, oldest first.
     corpus: Vec<u64>,
+    not_checked: BTreeMap<&'static str, Text>,
 }
 
 /// The result of one seed.
@@ -43,6 +45,7 @@ pub struct SeedResult {
     pub trial: Trial,
     /// The violation of a target property, if any.
     pub violation: Option<PropertyViolation>,
+    not_checked: Vec<(&'static str, Text)>,
     coverage: Option<Coverage>,
 }
 
@@ -65,6 +68,7 @@ impl Search {
             tracks_coverage: true,
             seen_features: BTreeSet::new(),
             corpus: Vec::new(),
+            not_checked: BTreeMap::new(),
         }
     }
 
@@ -100,6 +104,13 @@ impl Search {
     #[must_use]
     pub fn coverage(&self) -> usize {
         self.seen_features.len()
+    }
+
+    /// The IDs of the properties that were not checked in some run of a finished generation, each
+    /// with the reason from the first such run.
+    #[must_use]
+    pub const fn not_checked(&self) -> &BTreeMap<&'static str, Text> {
+        &self.not_checked
     }
 
     /// The seeds of the current generation. The range is empty when the search is exhausted.
@@ -150,6 +161,9 @@ impl Search {
         self.seeds.start = self.generation().end;
         let mut parents = Vec::new();
         for result in results {
+            for (property, reason) in result.not_checked {
+                self.not_checked.entry(property).or_insert(reason);
+            }
             let Some(coverage) = result.coverage else { continue };
             let previous_count = self.seen_features.len();
             self.seen_features.extend(coverage.features().iter());
@@ -168,7 +182,8 @@ const CANCEL_CHECK_INTERVAL: u64 = 4_096;
 impl SeedResult {
     pub(super) fn from_attempt(seed: u64, attempt: Attempt) -> Self {
         let events = attempt.events();
+        let not_checked = attempt.not_checked();
         let (trial, violation, coverage) = attempt.finish();
-        Self { seed, events, trial, violation, coverage }
+        Self { seed, events, trial, violation, not_checked, coverage }
     }
 }

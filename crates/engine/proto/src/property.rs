@@ -152,6 +152,8 @@ pub enum Finding {
     Reached,
     /// The property was violated. The text describes the violation.
     Violated(Text),
+    /// The monitor skipped a check, so it may have missed a violation. The text gives the reason.
+    NotChecked(Text),
 }
 
 /// Collects the findings for one observation. Properties are identified by their index in
@@ -163,6 +165,12 @@ impl PropertyReport {
     /// Reports a violation with its description.
     pub fn violated(&mut self, property: usize, description: Text) {
         self.0.push((property, Finding::Violated(description)));
+    }
+
+    /// Reports that a check was skipped, because it does not apply or has reached a limit. The
+    /// property can still be violated later in the run, but it can no longer hold.
+    pub fn not_checked(&mut self, property: usize, reason: Text) {
+        self.0.push((property, Finding::NotChecked(reason)));
     }
 
     /// Reports a violation if `violation` is `Some`.

@@ -71,6 +71,7 @@ mod pattern;
 mod queue;
 mod random_stream;
 mod record;
+mod results;
 mod run;
 mod selection;
 mod setup;

@@ -33,12 +33,12 @@ pub struct Verdict {
     pub property: Property,
     /// The property's status.
     pub status: PropertyStatus,
-    /// The event at which the property was violated, or at which its goal was first reached.
+    /// The event at which the property was violated, first reached its goal or was first skipped.
     pub site: Option<ViolationSite>,
 }
 
 /// The status of a property.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PropertyStatus {
     /// A safety property has held so far, or the goal of a reachability or liveness property was
     /// reached.
@@ -47,6 +47,11 @@ pub enum PropertyStatus {
     Violated,
     /// The goal of a reachability or liveness property has not been reached yet.
     Unreached,
+    /// The goal of a liveness property is outstanding, and its deadline has not passed. Only
+    /// [`World::results`] reports this status.
+    Pending(LivenessObligation),
+    /// A check was skipped for the given reason. Only a violation replaces this status.
+    NotChecked(Text),
 }
 
 impl PropertyStatus {
@@ -57,7 +62,15 @@ impl PropertyStatus {
             Self::Holds => "holds",
             Self::Violated => "broken",
             Self::Unreached => "unreached",
+            Self::Pending(_) => "owed",
+            Self::NotChecked(_) => "not_checked",
         }
+    }
+
+    /// The reason why the property was not checked, or `None` if it was checked.
+    #[must_use]
+    pub const fn not_checked_reason(self) -> Option<Text> {
+        if let Self::NotChecked(reason) = self { Some(reason) } else { None }
     }
 }
 
@@ -241,9 +254,15 @@ impl Monitor {
                 (PropertyStatus::Holds, None)
             }
             Finding::Violated(text) => (PropertyStatus::Violated, Some(text)),
+            Finding::NotChecked(reason) => (PropertyStatus::NotChecked(reason), None),
         };
         let verdict = &mut self.verdicts[index];
-        if verdict.status == PropertyStatus::Violated || verdict.status == status {
+        let is_unchanged = match verdict.status {
+            PropertyStatus::Violated => true,
+            PropertyStatus::NotChecked(_) => status != PropertyStatus::Violated,
+            current => current == status,
+        };
+        if is_unchanged {
             return false;
         }
         verdict.status = status;

@@ -211,6 +211,7 @@ impl World {
     }
 
     /// The verdict for each property, in declaration order. Empty if properties are not checked.
+    /// Use it to detect violations, and use [`World::results`] to report that a property holds.
     #[must_use]
     pub fn verdicts(&self) -> &[Verdict] {
         self.monitor.as_ref().map_or(&[], Monitor::verdicts)

@@ -58,6 +58,8 @@ pub struct ClientOperation {
     pub invoked: Tick,
     /// The response time and outcome, or `None` if the outcome is unknown.
     pub returned: Option<(Tick, Outcome)>,
+    /// True if an action issued the request, rather than the background workload.
+    pub is_scripted: bool,
 }
 
 /// A client of the cluster.
@@ -74,8 +76,8 @@ pub struct Client {
     last_timed_out: Option<NodeId>,
     /// The nodes tried for the pending request.
     attempts: Attempts,
-    /// The requests queued behind the pending one.
-    backlog: Vec<(RequestTarget, Operation)>,
+    /// The requests queued behind the pending one. The flag is [`ClientOperation::is_scripted`].
+    backlog: Vec<(RequestTarget, Operation, bool)>,
     operations: SharedVec<ClientOperation>,
     /// The session context from the latest response. The client sends it with the next request.
     context: Context,
@@ -160,16 +162,27 @@ impl Client {
         self.leader_hint
     }
 
-    /// Queues a request behind the pending one.
+    /// The number of requests that are queued behind the pending one and have not been sent.
+    #[must_use]
+    pub const fn queued_requests(&self) -> usize {
+        self.backlog.len()
+    }
+
+    /// Queues a scripted request behind the pending one.
     pub(crate) fn enqueue(&mut self, to: RequestTarget, operation: Operation) -> ClientAction {
-        self.backlog.push((to, operation));
+        self.backlog.push((to, operation, true));
+        self.start_if_idle()
+    }
+
+    const fn start_if_idle(&self) -> ClientAction {
         if self.pending.is_some() { ClientAction::Wait } else { ClientAction::StartRequest }
     }
 
     /// Queues a random request.
     pub(crate) fn on_workload(&mut self, kernel: &Kernel) -> ClientAction {
         let operation = random_operation(self.draw(kernel), kernel.setup.keys);
-        self.enqueue(RequestTarget::Leader, operation)
+        self.backlog.push((RequestTarget::Leader, operation, false));
+        self.start_if_idle()
     }
 
     /// Tries the next node, or gives up if the request is pinned.
@@ -252,7 +265,7 @@ impl Client {
     /// Dequeues the next request from the backlog and picks the first node to try.
     fn start_request(&mut self, kernel: &Kernel) -> Option<(Command, NodeId)> {
         debug_assert!(self.pending.is_none(), "a client has one pending request at a time");
-        let (target, operation) = take_first(&mut self.backlog)?;
+        let (target, operation, is_scripted) = take_first(&mut self.backlog)?;
         self.sequence += 1;
         let command =
             Command { id: RequestId { client: self.id, sequence: self.sequence }, operation };
@@ -276,7 +289,12 @@ impl Client {
                 deadline: (0, 0),
             });
         }
-        self.operations.push(ClientOperation { command, invoked: kernel.now, returned: None });
+        self.operations.push(ClientOperation {
+            command,
+            invoked: kernel.now,
+            returned: None,
+            is_scripted,
+        });
         Some((command, to))
     }
 

@@ -222,6 +222,7 @@ impl SyncCluster {
             let id = RumorMongering::PROPERTIES[index].id;
             match finding {
                 Finding::Pending => {}
+                Finding::NotChecked(_) => panic!("{id} was not checked"),
                 Finding::Reached => self.reached.push(id),
                 Finding::Violated(_) => self.violated.push(id),
             }
