@@ -204,9 +204,11 @@ quorate_proto::examples! {
         "Only entries from the leader's current term can be committed by counting replicas.",
         "只有条目属于当前任期，Leader 才能按副本数直接提交。";
     "paxos-fast" = "Basic Paxos vs. Fast Paxos", "Basic Paxos 与 Fast Paxos 对比":
-        "Five message delays or two? In Fast Paxos, the client bypasses the proposer and sends its \
-         command directly to the acceptors.",
-        "五次消息延迟，还是两次？Fast Paxos 的客户端绕过 Proposer，把命令直接发给 Acceptor。" {
+        "In Fast Paxos, the client sends its command directly to the acceptors. Fast Paxos also \
+         has a head start here: it completes phase 1 before the request, whereas Basic Paxos does \
+         not.",
+        "Fast Paxos 的客户端把命令直接发给 Acceptor。本例中它还提前完成了第一阶段，\
+         而 Basic Paxos 收到请求后才开始。" {
         "second VOTES_FOR_FIRST": "One message delay", "一次消息延迟" =>
             "In Fast Paxos, client X sent its command directly to the acceptors, which are already \
              voting on it. In Basic Paxos, the command has only reached a proposer.",
@@ -218,14 +220,17 @@ quorate_proto::examples! {
             "Fast Paxos 凑齐快速 Quorum（五票中的四票），选定了值 7。Basic Paxos 还在等 Promise。";
         "CHOSEN": "Five message delays", "五次消息延迟" =>
             "Basic Paxos chooses the same value three message delays later, but needs only three \
-             of five acceptors.",
-            "Basic Paxos 选定同一个值要多经过三次消息传递，但只需要五个 Acceptor 中的三个。"
-            asks "Fast Paxos took two message delays. How many will Basic Paxos take?",
-                "Fast Paxos 经过两次消息延迟就选定了值。Basic Paxos 需要几次？": 2 of
+             of five acceptors. Phase 1 accounts for two of those delays.",
+            "Basic Paxos 选定同一个值要多经过三次消息传递，其中两次用于第一阶段；\
+             但它只需要五个 Acceptor 中的三个。"
+            asks "Fast Paxos took two message delays. How many will Basic Paxos take, including \
+                  phase 1?",
+                "Fast Paxos 经过两次消息延迟就选定了值。算上第一阶段，Basic Paxos 需要几次？": 2 of
                 "Three", "三次" | "Five", "五次" | "Eight", "八次";
     } takeaway
-        "Fast Paxos saves message delays at the cost of a larger quorum.",
-        "Fast Paxos 用更大的 Quorum 换取更少的消息延迟。";
+        "If both protocols run phase 1 in advance, Fast Paxos takes two message delays instead of \
+         three. The cost is a quorum of four out of five.",
+        "如果两者都提前完成第一阶段，Fast Paxos 把三次消息延迟减为两次，代价是五票中须得四票。";
     "fast-rule" = "Fast quorums: majority vs. supermajority", "快速 Quorum：过半为什么不够":
         "A majority is too small for a fast round. Two clients' commands collide. The buggy run \
          treats three of five votes as a quorum and chooses two values.",
@@ -249,9 +254,10 @@ quorate_proto::examples! {
                 | "Both values are chosen", "两个值都被选定"
                 | "Another round decides", "由下一轮来决定";
     } takeaway
-        "A fast quorum must be larger than a majority, so that after a collision the coordinator \
-         can determine which value may have been chosen.",
-        "快速轮的 Quorum 必须比多数派更大，发生冲突后协调者才能判断哪个值可能已被选定。";
+        "If classic quorums are majorities, a fast quorum needs ⌈3N/4⌉ of the N acceptors, so \
+         that after a collision the coordinator can determine which value may have been chosen.",
+        "经典 Quorum 取多数派时，快速 Quorum 须包含 N 个 Acceptor 中的 ⌈3N/4⌉ 个，\
+         发生冲突后协调者才能判断哪个值可能已被选定。";
     "mail-entropy" = "Direct mail vs. anti-entropy", "直接邮寄与反熵对比":
         "How does a node get an update it missed? E restarts while the node that originated the \
          update is down. Direct mail must wait for that node; anti-entropy can use any replica.",

@@ -263,9 +263,10 @@ quorate_proto::phrases! {
         "任何获得多数派承诺的 Proposer，但编号更大的提案可以抢占它。";
     FAST_LEADS =
         "A coordinator opens the fast round, and clients then contact the acceptors directly. The \
-         coordinator is needed again only after a collision.",
-        "协调者开启快速轮之后，客户端直接把命令发给 Acceptor。只有发生冲突时，\
-         才需要协调者再次介入。";
+         coordinator starts a classic round if no fast quorum is reachable, or if the acceptors \
+         do not resolve a collision themselves.",
+        "协调者开启快速轮之后，客户端直接把命令发给 Acceptor。如果凑不齐快速 Quorum，\
+         或 Acceptor 未能自行解决冲突，协调者就发起经典轮。";
     BULLY_LEADS =
         "The reachable node with the highest ID. There is no voting, so each side of a partition \
          has its own leader.",
@@ -395,9 +396,10 @@ quorate_proto::phrases! {
         "Leader。它可以通过日志处理读请求，也可以先向多数派确认自己仍是 Leader，\
          或在租约有效期内直接读取本地数据。";
     ZAB_READS =
-        "Any server, from its local state, so reads can be stale. A read after sync sees all \
-         writes that preceded the sync.",
-        "任意节点都直接读本地数据，因此可能读到旧值。先执行 sync，就能读到 sync 之前的写入。";
+        "Any server, from its local state, so reads can be stale. In Quorate, a read after sync \
+         sees all earlier writes. ZooKeeper's sync does not guarantee this during a leader change.",
+        "任意节点都直接读本地数据，因此可能读到旧值。在 Quorate 中，\
+         先执行 sync 就能读到此前的写入；ZooKeeper 的 sync 在 Leader 切换期间不保证这一点。";
     PAXOS_READS =
         "Any node that has learned the chosen value. The value never changes, so it cannot be \
          stale.",
@@ -479,9 +481,9 @@ quorate_proto::phrases! {
         "One message per node, all from the same sender.",
         "每个节点一条消息，全部由源节点发出。";
     ENTROPY_COSTS =
-        "Little extra traffic, because nodes compare their data periodically whether or not there \
-         is an update.",
-        "几乎没有额外开销，因为不论有没有更新，节点都会定期比对。";
+        "By default, two nodes exchange their whole databases whenever their checksums differ, \
+         until the update has reached every node.",
+        "默认情况下，两个节点只要校验和不一致就交换整个数据库，直到更新传遍所有节点。";
     RUMOR_COSTS =
         "A few messages per node. Most messages sent in the later rounds are redundant.",
         "平均每个节点需要几条消息，传播后期的消息大多是冗余的。";

@@ -163,7 +163,7 @@ static ORDERING: [TableClaim; 5] = [
         "term, index", "term, index" =>
         "The log has no gaps.", "日志没有空洞。"),
     claim!("hole" 3 "A CHOSEN and B has SET y 3":
-        "ballot, slot", "ballot, slot" =>
+        "slot", "slot" =>
         "Slots can be chosen in any order.", "各槽位可以乱序选定。"),
     claim!("broadcast" 2 "C PROPOSES":
         "epoch, counter", "epoch, counter" =>

@@ -16,8 +16,9 @@ pub struct Timestamp {
 const MAX_TIME: Tick = 1 << 62;
 
 impl Timestamp {
-    /// Creates a timestamp from the local clock, advanced past `latest` if necessary (a hybrid
-    /// logical clock; Kulkarni et al. 2014).
+    /// Creates a timestamp from the local clock, advanced past `latest` if necessary. This is a
+    /// Lamport clock that never falls behind physical time. Unlike a hybrid logical clock, it can
+    /// run ahead without bound (Kulkarni et al. 2014, §3.2).
     pub(crate) fn new(clock: Tick, latest: Tick, site: NodeId) -> Self {
         Self { time: clock.min(MAX_TIME).max(latest.saturating_add(1)), site }
     }

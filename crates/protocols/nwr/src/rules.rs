@@ -12,7 +12,7 @@ quorate_proto::rules! {
         "{node} reads the current version from {r} of the replicas {replicas} before executing \
          {operation}",
         "{node} 先读取 {replicas} 中的 {r} 个副本，获取执行 {operation} 所需的当前版本";
-    REFUSES(node, operation) from "Dynamo §4.1" =
+    REFUSES(node, operation) from "Quorate; not part of Dynamo" =
         "{node} rejects {operation} because compare-and-set requires consensus",
         "{node} 拒绝 {operation}：CAS 操作需要共识";
     STORES(node, key, value) from "Dynamo §4.4" =

@@ -7,7 +7,7 @@
 //!   This is guaranteed only for candidates that win the election.
 //! - A server has persisted every entry that it knows to be committed. In fact, a leader may commit
 //!   an entry while its own write is still pending.
-//! - `VotesGrantedInv` from raft.tla.
+//! - `VotesGrantedInv` from etcdraft.tla.
 //!
 //! `LogInv` (committed prefixes agree) is not checked separately. A server commits and applies an
 //! entry in the same step, so `StateMachineSafety` is equivalent.
@@ -54,7 +54,7 @@ quorate_proto::properties! {
     COMMIT_QUORUM = always "CommitQuorum" from "Raft §5.3":
         "A leader commits an entry only when a majority has it on disk.",
         "条目在多数派节点上落盘后，Leader 才能提交它。";
-    QUORUM_LOG = always "QuorumLog" from "raft.tla, QuorumLogInv":
+    QUORUM_LOG = always "QuorumLog" from "etcdraft.tla, QuorumLogInv":
         "Every majority includes a server that has all committed entries on disk.",
         "任何多数派中都至少有一个节点持久化了全部已提交的条目。";
     ORDER = always "Order" from "Raft Figure 2":
@@ -85,7 +85,7 @@ quorate_proto::properties! {
          has caught up. The target skips PreVote.",
         "领导权转移期间，Leader 不追加条目；目标节点收到 TimeoutNow 时已有 Leader 的完整日志，\
          并跳过 PreVote。";
-    ELECTION_SAFETY_INV = always "ElectionSafetyInv" from "raft.tla, ElectionSafetyInv":
+    ELECTION_SAFETY_INV = always "ElectionSafetyInv" from "etcdraft.tla, ElectionSafetyInv":
         "Entries from a leader's term never extend past the end of that leader's log on any \
          server.",
         "在任何节点上，某一任期的条目都不会超出该任期 Leader 的日志末尾。";

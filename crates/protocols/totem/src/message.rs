@@ -25,7 +25,7 @@ pub struct RingId {
 }
 
 /// The ring number increment. A new ring's number is the highest ring number known to any member
-/// plus this value (§6.2.1).
+/// plus this value (§6.2.2).
 pub(crate) const RING_STEP: u64 = 4;
 
 impl RingId {

@@ -144,7 +144,7 @@ quorate_proto::bugs! {
     REDELIVERS_ON_INSTALL = "t17" breaks ["DeliveredOnce"] from "Totem §7.2":
         "During a ring change, a node redelivers every message still in its buffer.",
         "切换到新环时，节点把缓冲区中的消息全部重新交付一遍。";
-    ACCEPTS_ANY_COMMIT_TOKEN = "t18" breaks ["Consensus"] from "Totem §6.2.1, commit token":
+    ACCEPTS_ANY_COMMIT_TOKEN = "t18" breaks ["Consensus"] from "Totem §6.2.2, gather state":
         "A node accepts a commit token whose member list differs from the agreed membership.",
         "即使 Commit Token 中的成员列表与已商定的不符，节点也照样接受。";
 }
@@ -169,11 +169,13 @@ quorate_proto::misconceptions! {
          成员互相重传旧环的消息，并依次安装过渡配置和常规配置。";
     "When a node leaves, the ring always stalls until a timeout.",
     "只要有节点退出，环就会停顿到超时为止。" =>
-        "A node that leaves gracefully sends a leave message, and the others form a new ring \
-         immediately. They wait for a timeout only if a node stops responding, and they retransmit \
-         the token in the meantime.",
-        "主动退出的节点会发出通知，其他节点立即重新组环。只有节点失去响应时才需要等待超时，\
-         等待期间会重传令牌。";
+        "In Corosync and Quorate, a node that leaves gracefully sends a leave message, and the \
+         others form a new ring immediately. They wait for a timeout only if a node stops \
+         responding, and they retransmit the token in the meantime. The paper has no leave \
+         message, so its ring does stall.",
+        "在 Corosync 和 Quorate 中，主动退出的节点会发出通知，其他节点立即重新组环。\
+         只有节点失去响应时才需要等待超时，等待期间会重传令牌。论文中没有退出消息，\
+         环确实会停顿到超时。";
     "Totem is strongly consistent.",
     "Totem 是强一致的。" =>
         "Totem orders messages only within a ring. During a network partition, each side keeps \

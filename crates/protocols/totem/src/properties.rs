@@ -85,7 +85,7 @@ quorate_proto::properties! {
         pending Explicit within formation_deadline:
         "Within a bounded time, every node joins a ring, and all members of that ring install it.",
         "在有限时间内，每个节点都会加入某个环，且所有成员都会安装该环。";
-    PROGRESS = eventually "Progress" from "Totem §4.1"
+    PROGRESS = eventually "Progress" from "Totem §4.2"
         pending Explicit within delivery_deadline:
         "Every queued message is delivered within a bounded time, on each side of any partition.",
         "在每个网络分区内，待发送的消息都会在有限时间内交付。";

@@ -53,7 +53,7 @@ quorate_proto::rules! {
     LETS_GO(node, peer) from "corosync, leave message" =
         "{node} receives a leave message and removes {peer} without waiting for a timeout",
         "{node} 收到 {peer} 的退出消息，不等超时就将其移除";
-    CONSIDERS_FAILED(node, failed) from "Totem §6.2.1, consensus timeout" marks Fault =
+    CONSIDERS_FAILED(node, failed) from "Totem §6.2.2, gather state" marks Fault =
         "{node}'s consensus timeout expires. No matching Join has arrived from {failed}, so {node} \
          marks {failed} as failed.",
         "{node} 的 consensus 定时器超时；{failed} 没有发来内容一致的 Join，被判定为故障";
@@ -65,21 +65,21 @@ quorate_proto::rules! {
         "{members} agree on the membership. {node} has the lowest ID and sends the commit token \
          for ring {ring}.",
         "{members} 就成员列表达成一致，ID 最小的 {node} 发出环 {ring} 的 Commit Token";
-    REFUSES_RING(node, ring) from "Totem §6.2.1, commit token" =
+    REFUSES_RING(node, ring) from "Totem §6.2.2, gather state" =
         "{node} discards the commit token for ring {ring}: the membership does not match, or the \
          ring number is stale",
         "{node} 丢弃环 {ring} 的 Commit Token：成员列表不符，或环号已过期";
-    COMMITS_ITSELF(node, ring, members) from "Totem §6.2.1, commit state" =
+    COMMITS_ITSELF(node, ring, members) from "Totem §6.2.2, commit state" =
         "{node} commits to joining ring {ring} with members {members} and adds its old ring ID and \
          aru to the commit token",
         "{node} 确认加入由 {members} 组成的环 {ring}，并在 Commit Token 中写入旧环 ID 和 aru";
-    GIVES_UP_ATTEMPT(node, peer) from "Totem §6.2.1" =
+    GIVES_UP_ATTEMPT(node, peer) from "Totem §6.2.2" =
         "{node} abandons the new ring because {peer} has returned to the gather phase",
         "{peer} 回到了 Gather 阶段，{node} 放弃正在组建的环";
     LEAVES(node) from "corosync, leave message" marks Fault =
         "{node} broadcasts a leave message and forms a single-node ring",
         "{node} 广播退出消息，并组成单节点环";
-    COMES_BACK(node) from "Totem §6.2.1" =
+    COMES_BACK(node) from "Quorate; cf. Totem §6.2.2" =
         "{node} enters the gather phase to rejoin the cluster",
         "{node} 进入 Gather 阶段，重新加入集群";
     RECOVERS(node, members, aru, count) from "Totem §7.2" =
@@ -87,7 +87,7 @@ quorate_proto::rules! {
          messages up to #{aru}. Messages to retransmit: {count}.",
         "{node} 进入 Recovery 阶段：{members} 来自同一旧环，且都已收到 {aru} 号及之前的消息；\
          待重传的消息有 {count} 条";
-    STARTS_TOKEN(node, ring) from "Totem §6.2.1, recovery state" =
+    STARTS_TOKEN(node, ring) from "Totem §6.2.2, recovery state" =
         "{node} creates the token for ring {ring} after the commit token's second rotation",
         "Commit Token 已传递两圈，{node} 生成环 {ring} 的令牌";
     HANDS_ON(node, number, ring) from "Totem §7.2" =

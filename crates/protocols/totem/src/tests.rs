@@ -312,7 +312,7 @@ fn join_is_accepted_merged_or_ignored() {
     }
 }
 
-/// Totem §6.2.1: a commit token must have the agreed membership and a higher ring number.
+/// Totem §6.2.2: a commit token must have the agreed membership and a higher ring number.
 #[test]
 fn mismatched_commit_token_is_rejected() {
     let cases = [

@@ -116,9 +116,10 @@ quorate_proto::examples! {
                 "Yes, a quorum has it", "会，它已在过半服务器上落盘" | "No, it is lost with C",
                 "不会，随 C 宕机而丢失";
         "X answered 1": "The client gets its response", "客户端收到响应" =>
-            "Client X retries the request. The server detects the duplicate, so SET 5 is not \
-             applied twice.",
-            "客户端 X 重新发送请求。服务器识别出这是重复请求，所以 SET 5 不会执行两次。";
+            "Client X retries the request. Quorate adds duplicate detection, so SET 5 is not \
+             applied twice. ZooKeeper would treat the retry as a new write.",
+            "客户端 X 重新发送请求。Quorate 增加了请求去重，所以 SET 5 不会执行两次；\
+             ZooKeeper 则会把重试当作新的写入。";
     } takeaway
         "A write persisted by a quorum survives a leader crash, even if no COMMIT was sent.",
         "写入只要已在过半服务器上落盘，即使没有发出 COMMIT，Leader 宕机后也不会丢失。";
@@ -268,13 +269,13 @@ quorate_proto::examples! {
         "ZooKeeper's writes are linearizable, but local reads can be stale.",
         "ZooKeeper 的写入满足线性一致性，但本地读可能读到旧数据。";
     "sync-read" = "Reads after sync", "先 sync 再读":
-        "An up-to-date read must involve the leader. Before it serves a read, server A sends SYNC \
-         to the leader, which confirms its leadership with a quorum and then replies. Links are \
-         FIFO, so the leader's reply arrives after all earlier COMMIT messages. The read \
-         therefore cannot be stale.",
-        "要读到最新数据，就需要 Leader 参与。A 在读取前发送 SYNC，Leader \
-         先向过半服务器确认自己仍是 Leader，再返回响应。链路按 FIFO 顺序传输消息，先前发出的 \
-         COMMIT 一定比该响应先到达，因此 A 不会读到旧数据。" {
+        "Before it serves a read, server A sends SYNC to the leader, which confirms its \
+         leadership with a quorum and then replies. Links are FIFO, so the leader's reply arrives \
+         after all earlier COMMIT messages. The read is therefore up to date. ZooKeeper omits the \
+         leadership check, so its reads can still be stale.",
+        "A 在读取前发送 SYNC，Leader 先向过半服务器确认自己仍是 Leader，再返回响应。\
+         链路按 FIFO 顺序传输消息，先前发出的 COMMIT 一定比该响应先到达，因此 A 不会读到旧数据。\
+         ZooKeeper 不做这次确认，所以仍可能读到旧数据。" {
         "X answered 2": "SET 2 is committed", "SET 2 已提交" =>
             "The link from leader C to A is slow, so A has not applied SET 2 yet.",
             "从 Leader C 到 A 的链路很慢，A 还没有应用 SET 2。";
@@ -288,10 +289,10 @@ quorate_proto::examples! {
                 "The old value, immediately", "立即得到旧值"
                 | "The new value, after a delay", "稍后得到新值";
     } takeaway
-        "A sync before a read brings the server up to date, at the cost of a round trip to the \
-         leader and a leadership check.",
-        "先 sync 再读可以读到最新数据，代价是服务器与 Leader 之间多一次网络往返，而且 Leader \
-         还要向过半服务器确认自己仍是 Leader。";
+        "A read after sync is guaranteed to be up to date only if the leader confirms its \
+         leadership with a quorum. Quorate does this; ZooKeeper does not.",
+        "只有 Leader 向过半服务器确认了身份，先 sync 再读才能保证读到最新数据。\
+         Quorate 会做这次确认，ZooKeeper 不会。";
     "accepted-epoch" = "Why acceptedEpoch is persisted", "acceptedEpoch 为什么要持久化":
         "An epoch must never be reused. The leader, C, writes SET 1 to its log in epoch 1 and \
          crashes before any follower receives the proposal. Enable bug z1 to see two transactions \

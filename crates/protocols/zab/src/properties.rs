@@ -102,7 +102,7 @@ quorate_proto::properties! {
         "A client never sees a state older than one it has already seen, even if it switches \
          servers.",
         "即使切换服务器，客户端也不会看到比之前更旧的状态。";
-    FRESH_AFTER_SYNC = always "FreshAfterSync" from "ZooKeeper Internals, Consistency Guarantees":
+    FRESH_AFTER_SYNC = always "FreshAfterSync" from "Quorate; cf. Hunt et al. §4.4":
         "A read after sync reflects every write that any client had observed before the read \
          began.",
         "sync 之后的读请求，一定能读到请求发出前各客户端已见过的所有写入。";

@@ -87,7 +87,7 @@ quorate_proto::rules! {
         "{node} becomes the leader of epoch {epoch}. A quorum has persisted its history, which is \
          now committed.",
         "{node} 成为 epoch {epoch} 的 Leader：其历史已在过半服务器上落盘，其中的事务随之提交";
-    SERVES(node, epoch) from "Zab, Phase 2" =
+    SERVES(node, epoch) from "Learner.java, syncWithLeader" =
         "{node} receives UPTODATE and starts serving clients in epoch {epoch}",
         "{node} 收到 UPTODATE，开始在 epoch {epoch} 中处理客户端请求";
     REFUSES_CLIENT(node) from "ZooKeeper Internals, Leader activation" =
@@ -96,10 +96,10 @@ quorate_proto::rules! {
     IS_BEHIND_CLIENT(node, client) from "ZooKeeperServer.java, processConnectRequest" =
         "{node} rejects {client}, which has seen a zxid higher than {node}'s last applied zxid",
         "{node} 拒绝 {client}：该客户端见过的 zxid 大于 {node} 已应用的最大 zxid";
-    ANSWERS_AGAIN(node, operation) from "Ongaro's thesis §6.3" =
+    ANSWERS_AGAIN(node, operation) from "Quorate; cf. Ongaro's thesis §6.3" =
         "{node} has already applied {operation} and returns the cached response",
         "{node} 已执行过 {operation}，直接返回缓存的结果";
-    FORWARDS(node, operation, leader) from "ZooKeeper Internals, Active messaging" =
+    FORWARDS(node, operation, leader) from "Hunt et al. §4.2" =
         "{node} forwards {operation} to {leader}",
         "{node} 把 {operation} 转发给 {leader}";
     WORKS_OUT_CHANGE(node, operation, change) from "PrepRequestProcessor.java" =
@@ -119,7 +119,7 @@ quorate_proto::rules! {
     READS(node, operation) from "ZooKeeper Internals, Consistency guarantees" =
         "{node} serves {operation} from its local state, which may be stale",
         "{node} 用本地状态响应 {operation}，结果可能是旧数据";
-    READS_AFTER_SYNC(node, operation) from "ZooKeeper Internals, Consistency guarantees" =
+    READS_AFTER_SYNC(node, operation) from "Quorate; cf. Hunt et al. §4.4" =
         "{node} serves {operation} after applying everything that was committed before the request",
         "{node} 已应用该请求发出前提交的所有事务，现在响应 {operation}";
     DROPS_LEARNER(node, learner) from "Leader.java, lead" =

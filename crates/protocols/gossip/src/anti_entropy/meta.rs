@@ -98,19 +98,22 @@ quorate_proto::bugs! {
 quorate_proto::misconceptions! {
     "Anti-entropy means that nodes exchange all their data.",
     "反熵就是节点之间交换自己的所有数据。" =>
-        "Only a naive implementation sends everything. With checksums, recent update lists or \
-         Merkle trees, nodes send little more than the items that differ. The choice of push, pull \
-         or push-pull mainly affects how quickly the last few nodes receive an update.",
-        "只有最朴素的实现才这样。借助校验和、近期更新列表或 Merkle 树，\
-         节点基本上只需传输不一致的数据。选择推、拉还是推拉结合，\
-         主要影响最后少数节点收到更新的速度。";
+        "The basic method does, and a checksum avoids that only if the replicas are identical. \
+         With recent update lists, peel back or Merkle trees, nodes usually send only the recent \
+         or differing items. The choice of push, pull or push-pull mainly affects how quickly the \
+         last few nodes receive an update.",
+        "最基本的做法确实如此，校验和也只能在副本完全一致时省去全量交换。\
+         借助近期更新列表、peel back 或 Merkle 树，节点通常只需传输近期更新或不一致的数据。\
+         选择推、拉还是推拉结合，主要影响最后少数节点收到更新的速度。";
     "Anti-entropy is unsuitable for large clusters or changing membership.",
     "节点太多或成员经常变化时，反熵不适用。" =>
-        "The cost of a comparison depends on how far the replicas have diverged, not on the \
-         cluster size, and an update spreads in about log n cycles. Membership changes can spread \
-         the same way.",
-        "一次比对的开销取决于副本之间的差异大小，与节点数无关；一条更新大约经过 log n \
-         轮就能传遍集群。成员变更也可以这样传播。";
+        "Updates, including membership changes, spread in about log n cycles. Checksums alone do \
+         scale poorly: larger clusters have more mismatches, and each one transfers the whole \
+         database. With peel back or Merkle trees, the cost depends on how far the replicas have \
+         diverged.",
+        "更新大约经过 log n 轮就能传遍集群，成员变更也是如此。只用校验和确实难以扩展：集群越大，\
+         校验和越容易不一致，而每次不一致都要传输整个数据库。改用 peel back 或 Merkle 树后，\
+         开销取决于副本之间的差异程度。";
     "There are no theoretical bounds on how long the replicas take to converge.",
     "副本的收敛时间在理论上没有上界。" =>
         "The convergence time is random, but its distribution is known. There is no deterministic \

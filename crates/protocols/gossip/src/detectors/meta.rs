@@ -103,11 +103,12 @@ quorate_proto::bugs! {
         "A node does not detect its own pause, so it declares its peers failed as soon as it \
          resumes.",
         "节点不检测自身是否暂停过，恢复运行后立即误判其他节点失效。";
-    COUNTS_DUPLICATE_REPORTS = "g34" breaks ["EnoughReports"] from "Lifeguard, LHA-Suspicion":
+    COUNTS_DUPLICATE_REPORTS = "g34" breaks ["EnoughReports"]
+        from "Quorate; cf. Lifeguard, LHA-Suspicion":
         "The quorum detector counts timeout reports instead of distinct senders, so repeated \
          reports from one node can form a quorum.",
         "Quorum 检测器统计超时报告时不按节点去重，同一个节点重复报告就能达到 Quorum。";
-    IGNORES_DENIALS = "g35" breaks ["EnoughReports"] from "Lifeguard, LHA-Suspicion":
+    IGNORES_DENIALS = "g35" breaks ["EnoughReports"] from "Quorate; cf. Lifeguard, LHA-Suspicion":
         "The quorum detector suspects a member even if another node has a newer heartbeat from \
          that member and denies the timeout report.",
         "即使其他节点收到过某成员的较新心跳并否认了超时报告，Quorum 检测器仍然怀疑该成员。";
@@ -148,8 +149,10 @@ quorate_proto::misconceptions! {
     "A φ threshold of 8 is right for every system.",
     "φ 阈值取 8，对任何系统都合适。" =>
         "The resulting timeout depends on the implementation. With one heartbeat per second, φ \
-         reaches 8 after 1.6 s in the original model of Hayashibara et al., 4.5 s in Akka, 8 s in \
-         chitchat and 18.4 s in Cassandra.",
-        "同样的阈值在不同实现中对应不同的超时时间。若每秒一次心跳，按 Hayashibara 等人的原始模型，\
-         φ 在 1.6 秒后达到 8；Akka 需要 4.5 秒，chitchat 需要 8 秒，Cassandra 则需要 18.4 秒。";
+         reaches 8 after 1.6 s in the normal model of Hayashibara et al. (the mean plus 5.6σ, for \
+         a standard deviation σ of 100 ms), 4.5 s in Akka, 8 s in chitchat and 18.4 s in \
+         Cassandra.",
+        "同样的阈值在不同实现中对应不同的超时时间。若每秒一次心跳，按 Hayashibara 等人的正态模型，\
+         标准差取 100 毫秒时，φ 在 1.6 秒（均值加 5.6 倍标准差）后达到 8；Akka 需要 4.5 秒，\
+         chitchat 需要 8 秒，Cassandra 则需要 18.4 秒。";
 }

@@ -54,7 +54,7 @@ quorate_proto::properties! {
          a row, unless the range of timeouts is narrower than 10 ms.",
         "随机超时的时长每次都重新选取：只要取值范围的宽度不小于 10 ms，\
          就不会连续三次取到最小值。";
-    ENOUGH_REPORTS = always "EnoughReports" from "Lifeguard, LHA-Suspicion":
+    ENOUGH_REPORTS = always "EnoughReports" from "Quorate; cf. Lifeguard, LHA-Suspicion":
         "The quorum detector suspects a member only if a quorum of distinct nodes have timed out \
          waiting for it and no node has reported a newer heartbeat.",
         "Quorum 检测器怀疑某个成员，须同时满足两个条件：报告该成员超时的节点数达到 \

@@ -23,17 +23,17 @@ quorate_proto::rules! {
     PHI_EXCEEDS(node, member, silence) from "Hayashibara et al. 2004, φ > Φ" =
         "{node}'s φ for {member} reaches the threshold after {silence} without a new heartbeat",
         "{node} 已有 {silence} 没收到 {member} 的新心跳，φ 达到阈值";
-    REPORTS(node, member) from "Lifeguard, LHA-Suspicion" =
+    REPORTS(node, member) from "Quorate; cf. Lifeguard, LHA-Suspicion" =
         "{node} reports that {member} has timed out and asks the other nodes to confirm",
         "{node} 报告 {member} 超时，请其他节点确认";
-    HAS_HEARD(node, member, reporter) from "Lifeguard, LHA-Suspicion" =
+    HAS_HEARD(node, member, reporter) from "Quorate; cf. Lifeguard, LHA-Suspicion" =
         "{node} has a newer heartbeat from {member} and denies {reporter}'s timeout report",
         "{node} 收到过 {member} 的较新心跳，因此否认 {reporter} 的超时报告";
-    WAITS_ON(node, member, denier) from "Lifeguard, LHA-Suspicion" =
+    WAITS_ON(node, member, denier) from "Quorate; cf. Lifeguard, LHA-Suspicion" =
         "{denier} denied the timeout report for {member}, so {node} resends it instead of \
          suspecting {member}",
         "{denier} 否认了关于 {member} 的超时报告，{node} 暂不判定失效，并重新发送报告";
-    ENOUGH_REPORT(node, member, silence) from "Lifeguard, LHA-Suspicion" =
+    ENOUGH_REPORT(node, member, silence) from "Quorate; cf. Lifeguard, LHA-Suspicion" =
         "A quorum confirms the timeout, so {node}'s quorum detector suspects {member} after \
          {silence} without a new heartbeat",
         "{node} 已有 {silence} 没收到 {member} 的新心跳，且确认超时的节点已足够多，Quorum \
@@ -48,7 +48,7 @@ quorate_proto::rules! {
         "{node} receives a new heartbeat from {member} and marks it as alive again, correcting a \
          false positive",
         "{node} 收到 {member} 的新心跳，纠正误判，重新将其标记为存活";
-    RETURNS(node, member) from "van Renesse et al. 1998, §2" =
+    RETURNS(node, member) from "Apache Cassandra, Gossiper: generation" =
         "{node} detects that {member} has restarted and marks it as alive",
         "{node} 发现 {member} 已重启，将其标记为存活";
     FORGETS(node, member) from "van Renesse et al. 1998, §2, T_cleanup" =

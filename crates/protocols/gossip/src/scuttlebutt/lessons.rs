@@ -249,9 +249,10 @@ quorate_proto::examples! {
             "A 在发起交换的 Syn 消息中带上期望的写入速率。对端的写入配额有剩余，于是转让一部分给 \
              A。";
         "A LEAVES_OUT": "A delta does not fit in one message", "增量超出消息容量" =>
-            "A delta that does not fit in one message is a sign of congestion, so A halves its \
-             write rate. The rate then increases again as long as subsequent deltas fit.",
-            "一条消息装不下增量，说明出现了拥塞，于是 A 把写入速率减半。\
+            "A delta that does not fit in one message is a sign of congestion, so A lowers its \
+             write rate (by half, in Quorate). The rate then increases again as long as \
+             subsequent deltas fit.",
+            "一条消息装不下增量，说明出现了拥塞，于是 A 降低写入速率（Quorate 的做法是减半）。\
              只要后续的增量不超出消息容量，速率就会逐步回升。"
             asks "How does A detect that it is writing too fast?",
                 "A 如何发现自己写得太快？": 2 of

@@ -18,9 +18,9 @@ const RATE_INCREMENT: u32 = ONE_WRITE / 10;
 /// The rates of one participant, in thousandths of a write per round.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Rate {
-    /// The maximum allowed rate, ρ.
+    /// The maximum allowed rate.
     pub max: u32,
-    /// The desired rate, τ.
+    /// The desired rate.
     pub desired: u32,
 }
 

@@ -56,8 +56,8 @@ quorate_proto::phrases! {
     BADGE_GENERATION(number) = "generation {number}", "generation {number}";
     GENERATION = "Generation", "generation";
     LOCAL_WRITES = "Local writes", "本地写入次数";
-    RATE = "Maximum rate ρ (writes per 1,000 rounds)", "最大速率 ρ（每千轮写入次数）";
-    DESIRED_RATE = "Desired rate τ", "期望速率 τ";
+    RATE = "Maximum rate (writes per 1,000 rounds)", "最大速率（每千轮写入次数）";
+    DESIRED_RATE = "Desired rate", "期望速率";
     VERSIONS = "Versions", "版本";
     VERSION = "Version", "版本";
     KEYS = "Keys", "键";

@@ -211,12 +211,12 @@ quorate_proto::examples! {
             "其余五个成员每秒各发起一次探测。";
         "SUSPECTS": "D is suspected after 1.5 seconds", "1.5 秒后 D 被标记为可疑" =>
             "A probe of D fails. The members that were asked to ping D also time out and reply \
-             with negative acknowledgments (nacks), which arrive just after the period ends. As in \
-             memberlist, the probing member treats the late nacks as a sign that the problem may \
-             be local and lowers its probe rate.",
+             with negative acknowledgments (nacks), which arrive just after the period ends. As \
+             in the Lifeguard paper, the probing member assumes a local problem and lowers its \
+             probe rate. In memberlist, only unanswered probes would take longer.",
             "对 D 的探测失败。代为探测的成员在 ping 超时后回复 nack（否定确认），但 nack 到达时，\
              本周期刚刚结束。发起探测的成员没有按时收到 nack，便判断可能是自身出了问题，\
-             于是降低探测频率。这与 memberlist 的行为一致。"
+             于是按 Lifeguard 论文的做法降低探测频率。memberlist 则只延长无响应探测的等待时间。"
             asks "How long after the crash will D be declared dead?",
                 "D 宕机后多久会被判定死亡？": 2 of
                 "After 1.5 s", "1.5 秒" | "After 5.5 s", "5.5 秒" | "After 30 s", "30 秒";
@@ -245,11 +245,12 @@ quorate_proto::examples! {
         "SUSPECTS": "D is suspected after 15 seconds", "15 秒后 D 被标记为可疑" =>
             "Almost 10 seconds pass before F probes D, and the failed probe takes another 5 \
              seconds. The indirect probes also fail, but their negative acknowledgments (nacks) \
-             arrive late. As in memberlist, F treats the delay as a sign that the problem may be \
-             local and lowers its probe rate.",
-            "D 宕机将近 10 秒后，F 才开始探测它，这次失败的探测又用了 5 秒。代为探测的成员用 \
-             nack（否定确认）报告失败，但 F 没有按时收到，便判断可能是自身出了问题，\
-             于是降低了探测频率。这与 memberlist 的行为一致。";
+             arrive late. As in the Lifeguard paper, F assumes a local problem and lowers its \
+             probe rate. In memberlist, only unanswered probes would take longer.",
+            "D 宕机将近 10 秒后，F 才开始探测它，这次失败的探测又用了 5 秒。\
+             代为探测的成员用 nack（否定确认）报告失败，但 F 没有按时收到，\
+             便判断可能是自身出了问题，于是按 Lifeguard 论文的做法降低探测频率。\
+             memberlist 则只延长无响应探测的等待时间。";
         "DECLARES_DEAD": "D is declared dead after 66 seconds", "66 秒后 D 被判定死亡" =>
             "The suspicion timeout starts at 180 seconds and shrinks each time another member \
              fails to reach D and confirms the suspicion. F has received three confirmations, \

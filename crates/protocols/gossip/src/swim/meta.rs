@@ -100,7 +100,7 @@ quorate_proto::bugs! {
         "An Alive update with the same incarnation number clears a suspicion, even though the \
          member has not refuted it.",
         "被怀疑的成员并未反驳，节点却因为一条 incarnation 相同的 Alive 消息解除了怀疑。";
-    DOES_NOT_REFUTE = "g13" breaks ["Accuracy"] from "SWIM §4.2":
+    DOES_NOT_REFUTE = "g13" breaks ["Accuracy"] from "SWIM §4.2; memberlist, refute":
         "A member does not refute updates that mark it as suspect or dead.",
         "节点得知自己被怀疑或被判定死亡，却不声明自己仍然存活。";
     NO_INDIRECT_PROBES = "g14" breaks ["IndirectProbes"] from "SWIM §3.1, ping-req":

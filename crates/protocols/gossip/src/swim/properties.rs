@@ -26,7 +26,7 @@ quorate_proto::properties! {
          without gossip.",
         "只要所有成员互通且延迟有界，即使没有 Gossip，每个成员也能发现宕机或退出的成员，\
          耗时不超过两轮完整探测加上两次怀疑超时。";
-    ACCURACY = eventually "Accuracy" from "SWIM §4.2"
+    ACCURACY = eventually "Accuracy" from "Quorate; cf. memberlist, refute"
         pending Explicit within accuracy_deadline:
         "While all members are connected with bounded delay and push-pull is enabled, a member \
          that was wrongly marked dead is marked alive again within a bounded time.",

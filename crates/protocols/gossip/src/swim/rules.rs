@@ -7,7 +7,7 @@ quorate_proto::rules! {
     JOINS(node, seed) from "SWIM §3.2" =
         "{node} has no peers and requests the membership list from seed {seed}",
         "{node} 处于孤立状态，向种子节点 {seed} 请求成员列表";
-    PINGS(node, target) from "SWIM §3.1" =
+    PINGS(node, target) from "SWIM §3.1, §4.3" =
         "{node} pings {target}, the next member in its probe order",
         "{node} 按探测顺序向 {target} 发送 ping";
     IS_ANSWERED(target, node) from "SWIM §3.1" =
@@ -62,7 +62,7 @@ quorate_proto::rules! {
         "{node} ignores an update with a higher incarnation for {member}, because the dead state \
          is final",
         "死亡判定不可撤销，即使 {member} 的这条变更 incarnation 更大，{node} 也将其忽略";
-    TAKES_BACK(node, member) from "SWIM §3.2" =
+    TAKES_BACK(node, member) from "memberlist, aliveNode" =
         "{node} marks {member} as alive again",
         "{node} 重新把 {member} 标记为存活";
     TAKES_IN(node, member) from "SWIM §3.2" =
@@ -71,7 +71,7 @@ quorate_proto::rules! {
     LEAVES(node) from "SWIM §3.2" =
         "{node} announces its departure to a few members and stops",
         "{node} 向少数几个成员宣布退出，然后停止运行";
-    COMES_BACK(node, number) from "SWIM §3.2" =
+    COMES_BACK(node, number) from "memberlist, aliveNode" =
         "{node} rejoins with incarnation {number}",
         "{node} 以 incarnation {number} 重新加入";
     HEARS_OF_LEAVE(node, member) from "SWIM §3.2" =

@@ -118,8 +118,8 @@ quorate_proto::misconceptions! {
         "Acceptor 也会接受编号更大的提案，只有编号小于已承诺编号时才会拒绝。";
     "Learners forward the chosen value to acceptors that missed it.",
     "Learner 会把选定的值同步给尚未接受它的 Acceptor。" =>
-        "Learners are passive. Acceptors do not need to know which value was chosen.",
-        "Learner 只是被动获知结果，Acceptor 无需知道选定了哪个值。";
+        "Acceptors do not need to know which value was chosen.",
+        "Acceptor 无需知道选定了哪个值。";
     "Once a value is chosen, no acceptor can accept a different value.",
     "一旦某个值被选定，Acceptor 就不会再接受其他值。" =>
         "A minority of acceptors can still accept an older proposal with a different value. The \

@@ -94,6 +94,7 @@ quorate_proto::misconceptions! {
         "客户端才是 Proposer，它们把值直接发给 Acceptor。协调者只负责开启新一轮和解决冲突。";
     "A value is chosen as soon as more than half of the acceptors have accepted it.",
     "一个值只要得到过半 Acceptor 接受，就算选定。" =>
-        "A fast round needs a larger quorum, such as four of five acceptors.",
-        "快速轮需要更大的 Quorum，例如五个 Acceptor 中须有四个接受。";
+        "If classic quorums are majorities, a fast round needs ⌈3N/4⌉ of the N acceptors, such as \
+         four of five.",
+        "经典 Quorum 取多数派时，快速轮需要 N 个 Acceptor 中的 ⌈3N/4⌉ 个接受，例如五个中的四个。";
 }

@@ -75,7 +75,7 @@ quorate_proto::bugs! {
         "A server executes chosen slots without waiting for earlier gaps to be filled.",
         "服务器跳过尚未选定的槽位，直接执行后面已选定的槽位。";
     SKIPS_PHASE_1 = "m2" breaks ["R1", "A5"]
-        from "Paxos Made Simple §3; Paxos Made Moderately Complex §2.3":
+        from "Paxos Made Simple §3; Paxos Made Moderately Complex §2.4":
         "A new leader skips phase 1 and starts proposing immediately.",
         "新 Leader 跳过第一阶段，直接开始提议。";
     EXECUTES_STALE_PROPOSAL = "m3" breaks ["R1"] from "TLA+ examples, MultiPaxos-SMR":
@@ -110,14 +110,14 @@ quorate_proto::bugs! {
     INSTALLS_STALE_SNAPSHOT = "m12" breaks ["R1", "R4", "A5", "GCsafe"] from "Paxos Made Live §5.5":
         "A server installs every snapshot it receives, even one older than its own state.",
         "服务器收到快照就安装，即使快照比本地状态还旧。";
-    HALF_IS_A_QUORUM = "m13" breaks ["R1", "R2", "QuorumsMeet"] from "Flexible Paxos §4":
+    HALF_IS_A_QUORUM = "m13" breaks ["R1", "R2", "QuorumsMeet"] from "Flexible Paxos §3":
         "A set of exactly half of the servers counts as a quorum.",
         "恰好半数的服务器也算构成 Quorum。";
     LEAVES_GAPS = "m14" breaks ["Progress"] from "Paxos Made Simple §3":
         "A new leader does not fill gaps in the log with no-ops.",
         "新 Leader 不用 no-op 填补日志空洞。";
     IGNORES_MEMBERSHIP = "m15" breaks ["LedByMember"]
-        from "Paxos Made Simple §3; Ongaro, Consensus, 2014, §4.2.3":
+        from "Quorate; cf. Ongaro, Consensus, 2014, §4.2.3":
         "A removed server keeps campaigning, and the remaining members still respond to it.",
         "被移除的服务器继续竞选，其他成员也照常响应它。";
 }

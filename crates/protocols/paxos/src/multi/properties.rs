@@ -45,14 +45,14 @@ quorate_proto::properties! {
     C1 = always "C1" from "Paxos Made Moderately Complex §2.3, C1":
         "A leader proposes at most one command per slot and ballot.",
         "Leader 在同一槽位、同一提案编号下至多提议一条命令。";
-    QUORUMS_INTERSECT = always "QuorumsMeet" from "Flexible Paxos §4":
+    QUORUMS_INTERSECT = always "QuorumsMeet" from "Flexible Paxos §3":
         "Every phase 1 quorum intersects every phase 2 quorum.",
         "第一阶段的任意 Quorum 与第二阶段的任意 Quorum 都相交。";
     GCSAFE = always "GCsafe" from "Paxos Made Moderately Complex §4.2":
         "A server discards a slot only if the slot is covered by the local snapshot or has been \
          executed by every server.",
         "只有本地快照已包含某槽位，或所有服务器都已执行它，服务器才会丢弃该槽位。";
-    LED_BY_MEMBER = always "LedByMember" from "Paxos Made Simple §3":
+    LED_BY_MEMBER = always "LedByMember" from "Quorate; cf. Paxos Made Simple §3":
         "A server that knows it is not a member never becomes leader.",
         "服务器一旦得知自己不是成员，就不会成为 Leader。";
     READ_FRESH = always "ReadFresh" from "Paxos Made Live §5.2":

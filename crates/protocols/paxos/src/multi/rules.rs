@@ -51,16 +51,16 @@ quorate_proto::rules! {
     REPEATS(node, slot, peer) from "Paxos Made Simple §3" =
         "{node} resends unacknowledged proposals to {peer}, starting at slot {slot}",
         "{node} 从槽位 {slot} 起，向 {peer} 重发未确认的提案";
-    IS_PREEMPTED(node, promised) from "Paxos Made Moderately Complex §2.3" =
+    IS_PREEMPTED(node, promised) from "Paxos Made Moderately Complex §2.4" =
         "{node} is preempted by ballot {promised}",
         "出现了更大的提案编号 {promised}，{node} 被抢占";
-    IGNORES_REFUSAL(node, peer) from "Paxos Made Simple §3" =
+    IGNORES_REFUSAL(node, peer) from "Quorate; cf. Paxos Made Simple §3" =
         "{node} ignores the Nack from non-member {peer}",
         "{node} 忽略非成员 {peer} 的 Nack";
-    TURNS_AWAY(node, candidate) from "Paxos Made Simple §3" =
+    TURNS_AWAY(node, candidate) from "Quorate; cf. Paxos Made Simple §3" =
         "{node} rejects candidate {candidate}, which is no longer a member",
         "{candidate} 已不是成员，{node} 拒绝其竞选请求";
-    TELLS_MEMBERS(node) from "Paxos Made Simple §3" =
+    TELLS_MEMBERS(node) from "Quorate; cf. Paxos Made Simple §3" =
         "{node} times out but is not a member, so it broadcasts the chosen commands instead of \
          campaigning",
         "{node} 选举超时，但它不是成员，因此不竞选，只广播已选定的命令";
@@ -73,7 +73,7 @@ quorate_proto::rules! {
     DENIES_PRE_VOTE(node, candidate, leader) from "Ongaro, Consensus, 2014, §9.6" =
         "{node} denies {candidate} a pre-vote because leader {leader} is active",
         "Leader {leader} 仍然活跃，{node} 拒绝 {candidate} 的 PreVote";
-    STEPS_DOWN(node) from "Paxos Made Moderately Complex §2.3" =
+    STEPS_DOWN(node) from "Paxos Made Moderately Complex §2.4" =
         "{node} steps down as leader",
         "{node} 不再担任 Leader";
     LEARNS(node, slot) from "Paxos Made Moderately Complex §4.2" =
@@ -98,7 +98,7 @@ quorate_proto::rules! {
     REDIRECTS(node) from "Paxos Made Moderately Complex §4.4" =
         "{node} is not the leader and redirects the client",
         "{node} 不是 Leader，向客户端返回重定向";
-    IGNORES_ORDER(node) from "Paxos Made Simple §3" =
+    IGNORES_ORDER(node) from "Quorate; cf. Paxos Made Simple §3" =
         "{node} is not the leader and ignores the membership change",
         "{node} 不是 Leader，忽略成员变更命令";
     ANSWERS_AGAIN(node, operation) from "Paxos Made Moderately Complex §2.1" =
@@ -116,7 +116,7 @@ quorate_proto::rules! {
     READS_BY_QUORUM(node, operation) from "Ongaro, Consensus, 2014, §6.4" =
         "{node} serves {operation} after a quorum confirms its leadership",
         "{node} 已向法定数量的服务器确认自己仍是 Leader，于是响应 {operation}";
-    DISTRUSTS_CLOCK(node, peer) from "Paxos Made Live §5.2" =
+    DISTRUSTS_CLOCK(node, peer) from "Quorate; cf. Paxos Made Live §5.2" =
         "{node} stops relying on leases granted by {peer}, whose clock runs too fast",
         "{peer} 的时钟过快，{node} 不再依赖该节点授予的租约";
 }
