@@ -448,6 +448,12 @@ pub trait AnyHistory {
     /// The digest of the monitor's state.
     fn digest(&self) -> u64;
 
+    /// True if a property can observe an input that leaves the node unchanged. The model checker
+    /// must not prune such inputs.
+    fn observes_ignored_inputs(&self) -> bool {
+        false
+    }
+
     /// The number of interpreter operations that property checks have executed so far. Always 0 for
     /// a built-in protocol.
     fn operation_count(&self) -> u64 {

@@ -26,7 +26,7 @@ pub struct DiskNotation {
     pub example: &'static str,
 }
 
-/// A request that a client can send during model checking. Each client accesses a single key.
+/// A request that a client can send during model checking.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ModelRequest {
     /// Sets the key to a unique value.
@@ -393,10 +393,19 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Records the rule that explains the current step, for the event log.
     pub fn rule<const N: usize>(&mut self, rule: &'static Rule<N>, arguments: [Argument; N]) {
+        self.rule_with(rule, || arguments);
+    }
+
+    /// Like [`rule`](Self::rule), but computes the arguments only if the rule is recorded.
+    pub fn rule_with<const N: usize>(
+        &mut self,
+        rule: &'static Rule<N>,
+        arguments: impl FnOnce() -> [Argument; N],
+    ) {
         if self.env.rule_logging == RuleLogging::All
             || (self.env.rule_logging == RuleLogging::Marks && rule.info().mark.is_some())
         {
-            record_rule(rule.info(), &arguments, self.env.effects);
+            record_rule(rule.info(), &arguments(), self.env.effects);
         }
     }
 

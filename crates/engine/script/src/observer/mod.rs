@@ -271,6 +271,12 @@ impl AnyHistory for Observer {
         Digest::of(&(&self.deliveries, &self.clients, &self.functions))
     }
 
+    fn observes_ignored_inputs(&self) -> bool {
+        let functions = self.definition.plan.functions.iter();
+        let mut events = functions.flat_map(|function| function.events.iter().flatten());
+        events.any(|event| matches!(event, EventType::Receive | EventType::Arrive))
+    }
+
     fn operation_count(&self) -> u64 {
         self.work
     }
