@@ -146,6 +146,28 @@ fn lesson_step_can_be_embedded() {
     course.select("[aria-label=Play]");
 }
 
+#[test]
+fn lesson_card_covers_no_node() {
+    const VISIBLE_NODES: &str = "
+        const card = document.querySelector('.story-card').getBoundingClientRect();
+        return [...document.querySelectorAll('.stage .node')]
+            .map((node) => node.getBoundingClientRect())
+            .filter((node) => node.right <= card.left || node.left >= card.right
+                || node.bottom <= card.top || node.top >= card.bottom).length";
+    for (query, width, height) in
+        [("", 1920, 1080), ("", 1280, 800), ("", 390, 844), ("?ui=slide", 1920, 1080)]
+    {
+        let url = format!("{query}#/lab?preset=raft/partition&stop=3");
+        let page = PageBuilder::new(&url).size(width, height).reduced_motion().open();
+        page.select(".story-card.is-placed");
+        page.state();
+        page.wait_until(
+            &format!("five uncovered nodes in {url} at {width} px"),
+            &format!("{VISIBLE_NODES} === 5"),
+        );
+    }
+}
+
 /// Waits until the lesson card shows this text.
 fn wait_for_card(page: &Page, text: &str) {
     let script = format!("return document.querySelector('.story-card')?.innerText === '{text}'");

@@ -32,14 +32,14 @@ const SUBJECTS_MAX: usize = 2;
 
 impl Layout {
     /// Places a card in the left or right inset (margin), as close as possible to the participants
-    /// in `subjects`. If neither inset is wide enough, the card is placed below the cluster.
+    /// in `subjects`. If both insets are zero, the card is placed below the cluster.
     #[must_use]
     pub fn callout(&self, size: Size, insets: &Insets, card: Size, subjects: &[NodeId]) -> Callout {
         let subjects = if subjects.len() > SUBJECTS_MAX { &[] } else { subjects };
-        let is_wide_enough = |inset: f64| inset >= card.width + EDGE_MARGIN;
-        let right =
-            is_wide_enough(insets.right).then(|| size.width - (insets.right + card.width) / 2.0);
-        let left = is_wide_enough(insets.left).then(|| (insets.left - card.width) / 2.0);
+        // Use a reserved column however tight it is, because no other space is free of nodes.
+        let margin = |inset: f64| (inset > 0.0).then(|| (inset - card.width).max(0.0) / 2.0);
+        let right = margin(insets.right).map(|margin| size.width - margin - card.width);
+        let left = margin(insets.left);
         let columns: Vec<f64> = right.into_iter().chain(left).collect();
         if columns.is_empty() {
             // Omit the connector, because it would cross the labels of the nodes above the card.
@@ -138,6 +138,19 @@ mod tests {
                 nodes > 7 || 2 * connectors >= nodes,
                 "only {connectors} of {nodes} nodes have a connector"
             );
+        }
+    }
+
+    /// A large view is scaled up but the card is not, so its column has less room to spare.
+    #[test]
+    fn card_stays_in_its_column_at_every_scale() {
+        let size = Size::new(1280.0, 640.0);
+        for scale in [1.0, 1.25, 1.5, 2.5] {
+            let insets = Insets { right: f64::floor(324.0 / scale), ..Insets::default() };
+            let layout = Layout::new(5, 2, size, &insets, Default::default());
+            let card = Size::new(CARD.width / scale, CARD.height / scale);
+            let area = Area::at(layout.callout(size, &insets, card, &[]).at, card);
+            assert!(area.left >= size.width - insets.right && area.right <= size.width, "{scale}");
         }
     }
 
