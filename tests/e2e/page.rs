@@ -260,6 +260,9 @@ impl Page {
     fn emulate(&self, builder: &PageBuilder) {
         let (width, height) = builder.size;
         self.resize(width, height);
+        // Unlike the headless shell, full Chromium opens a new tab without focus, and an unfocused
+        // page receives no focus events.
+        self.devtools("Emulation.setFocusEmulationEnabled", json!({ "enabled": true }));
         self.devtools(
             "Emulation.setEmulatedMedia",
             json!({ "features": [
