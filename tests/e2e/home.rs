@@ -144,7 +144,7 @@ fn controls_stay_in_place_while_chunks_load() {
         for (url, chunk, ready_selector, button_name) in [
             ("?play=0", "_bg.wasm", "h1", "Play"),
             ("#/lab?preset=raft/three&stop=1", "_lab.wasm", "body > .first-picture", "Share"),
-            ("#/lab?preset=raft/three&stop=1", "_details.wasm", ".picker", "Share"),
+            ("#/lab?preset=raft/three&stop=1", "_tools.wasm", ".picker", "Share"),
         ] {
             let page =
                 PageBuilder::new(url).size(width, height).with_script(&delay_fetch(chunk)).open();

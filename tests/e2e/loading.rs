@@ -44,7 +44,7 @@ fn lesson_loads_only_its_protocol() {
         page.navigate(&format!("{base}?{0}#/lab?preset={0}/{1}&stop=1", meta.id, example.id));
         page.select("#story-title");
         let chunks = "return requested.filter((part) => part &&
-            !['bg', 'stop', 'lab', 'details', 'tools'].includes(part))";
+            !['bg', 'lab', 'tools'].includes(part))";
         assert_eq!(page.evaluate(chunks), json!([meta.id.replace('-', "_")]));
     }
 }
@@ -57,7 +57,7 @@ fn incident_loads_only_its_protocol() {
     let chunks = page.evaluate("return requested.slice(0, requested.indexOf('tools'))");
     let chunks =
         chunks.as_array().expect("expected an array").iter().filter_map(|chunk| chunk.as_str());
-    let expected = ["bg", "comparisons", "details", "lab", "stop", "zab"];
+    let expected = ["bg", "comparisons", "lab", "zab"];
     assert_eq!(chunks.collect::<BTreeSet<_>>(), expected.into());
 }
 
@@ -132,7 +132,7 @@ fn simulator_resumes_from_preview() {
 fn language_can_be_switched_while_loading() {
     let summary = |language| PROTOCOLS[0].meta().summary.as_str(language);
     let builder = PageBuilder::new("?lang=zh#/lab?s=1.raft~500.end");
-    let page = builder.with_script(&delay_fetch("_details.wasm")).open();
+    let page = builder.with_script(&delay_fetch("_tools.wasm")).open();
     assert_eq!(page.select(".inspector > p").text(), summary(Language::Chinese));
     page.find("button", "English").click();
     page.find("button", "中文");
@@ -180,6 +180,9 @@ fn seconds_to_load(url: &str, slowdown: u32) -> [f64; 2] {
     })
 }
 
+/// The time allowed until the animation starts and until the controls work, without CPU throttling.
+const BUDGET_SECONDS: [f64; 2] = [3.0, 4.5];
+
 /// A blank page, used to set up throttling before the app loads.
 const BLANK: &str = "<!doctype html><link rel=icon href=data:,>";
 
@@ -192,10 +195,15 @@ fn first_visits_over_a_slow_connection() {
         .filter(|meta| families.insert(meta.family))
         .map(|meta| format!("#/lab?s=1.{}~500.end", meta.id));
     println!("seconds over slow 4G (with 4x CPU throttling): animation, panels");
+    let mut over_budget = Vec::new();
     for url in ["#/".to_owned()].into_iter().chain(links) {
         let [unthrottled, throttled] = [1, 4].map(|slowdown| seconds_to_load(&url, slowdown));
         let cells =
             [0, 1].map(|index| format!("{:.2} ({:.2})", unthrottled[index], throttled[index]));
         println!("{url:<40} {}", cells.join("  "));
+        if unthrottled.iter().zip(BUDGET_SECONDS).any(|(seconds, budget)| *seconds > budget) {
+            over_budget.push(url);
+        }
     }
+    assert!(over_budget.is_empty(), "over the budgets of {BUDGET_SECONDS:?} s: {over_budget:?}");
 }

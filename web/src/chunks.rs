@@ -17,40 +17,36 @@ use quorate_catalog::{PROTOCOLS, side_by_side_example};
 use yew::{Html, html};
 
 use crate::app::App;
-use crate::app::header::{Help, PageTitle, ProtocolList, ProtocolMenu, RunTitle};
+use crate::app::header::{Help, PageTitle, ProtocolMenu, RunTitle};
 use crate::jobs;
 use crate::pages::assignment::AssignmentChunk;
 use crate::pages::editor::{Editor, SourcePanel};
 use crate::pages::experiments::Experiments;
 use crate::pages::gallery::{Gallery, ReferencePage, ReferenceResults};
-use crate::pages::home::{HomePage, OpenDemo};
-use crate::pages::simulator::UrlSync;
+use crate::pages::home::HomePage;
 use crate::platform::deferred::{
     Catalog, Chunk, Deferred, DeferredComponent, Loaded, UiChunk, enter, try_load_interpreter,
 };
 use crate::script_api::ScriptApi;
-use crate::simulator::cluster_view::ActionMenu;
 use crate::simulator::comparison::{Comparison, FaultTrack};
 use crate::simulator::custom_code::CustomCodeLabel;
 use crate::simulator::exercise::{CustomStepCard, ExercisePanel, LessonEditor, open_lesson};
 use crate::simulator::grid_view::{GridSummary, GridView, SpreadChart};
 use crate::simulator::handout::HandoutButtons;
-use crate::simulator::lesson::{LessonBar, LessonCard, NextLesson, PresentButton, UndoButtons};
+use crate::simulator::lesson::{NextLesson, PresentButton};
 use crate::simulator::panels::{
-    AlgorithmPanel, CalculatorSection, Details, EventsPanel, HistoryPanel, InitialStateButton,
-    MessagesPanel, NewRunForm, NodeSettings, PropertiesPanel, ScriptPanel, SettingsPanel,
-    SideSwitch, VerifyPanel,
+    AlgorithmPanel, CalculatorSection, EventsPanel, HistoryPanel, InitialStateButton, NewRunForm,
+    NodeSettings, PropertiesPanel, ScriptPanel, SettingsPanel, VerifyPanel,
 };
 use crate::simulator::sharing::{FileDrop, HistoryDialog, OpenForm, ShareButton};
-use crate::simulator::timeline::{ActualSpeed, Announcer, Branches, Clocks};
-use crate::simulator::toolbar::{ManualButton, ManualPlayback, PartitionTools, Toolbar};
+use crate::simulator::timeline::Clocks;
+use crate::simulator::toolbar::Toolbar;
 
 /// Loads one chunk.
 pub(crate) fn load(chunk: UiChunk) -> Pin<Box<dyn Future<Output = Option<Chunk>>>> {
     Box::pin(async move {
         match chunk {
             UiChunk::Lab => enter!(lab),
-            UiChunk::Details => enter!(details),
             UiChunk::Tools => enter!(tools),
             UiChunk::Catalog => enter!(catalog),
             UiChunk::Rest => enter!(rest),
@@ -80,11 +76,6 @@ fn lab() -> Loaded {
     Ok(LAB)
 }
 
-#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(details, fallible))]
-fn details() -> Loaded {
-    Ok(Chunk { render: render_details, ..LAB })
-}
-
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(tools, fallible))]
 fn tools() -> Loaded {
     Ok(Chunk { render: render_tools, ..LAB })
@@ -107,37 +98,17 @@ fn editor() -> Loaded {
     Ok(Chunk { render: render_editor, ..CATALOG })
 }
 
+/// These components are always loaded. They are listed here so that lower layers can show them.
 fn render_lab(part: DeferredComponent) -> Option<Html> {
     Some(match part {
         DeferredComponent::SimulatorTools => html! {
             <><ProtocolMenu /><PresentButton /><Deferred part={DeferredComponent::Share} /></>
         },
         DeferredComponent::Home { is_live } => html! { <HomePage {is_live} /> },
-        DeferredComponent::LessonCard => html! { <LessonCard /> },
-        DeferredComponent::LessonBar => html! { <LessonBar /> },
+        DeferredComponent::RunTitle => html! { <RunTitle /> },
         DeferredComponent::Toolbar => html! { <Toolbar /> },
-        _ => return None,
-    })
-}
-
-fn render_details(part: DeferredComponent) -> Option<Html> {
-    Some(match part {
-        DeferredComponent::SimulatorInterfaces => html! {
-            <><UrlSync /><RunTitle /><Announcer /><ManualPlayback /></>
-        },
-        DeferredComponent::ProtocolList => html! { <ProtocolList /> },
-        DeferredComponent::OpenDemo => html! { <OpenDemo /> },
-        DeferredComponent::Branches => html! { <Branches /> },
-        DeferredComponent::PartitionTools => html! { <PartitionTools /> },
-        DeferredComponent::SideSwitch => html! { <SideSwitch /> },
-        DeferredComponent::UndoButtons => html! { <UndoButtons /> },
-        DeferredComponent::ManualButton => html! { <ManualButton /> },
-        DeferredComponent::ActionMenu => html! { <ActionMenu /> },
-        DeferredComponent::Details => html! { <Details /> },
-        DeferredComponent::MessagesPanel => html! { <MessagesPanel /> },
         DeferredComponent::CustomCodeLabel => html! { <CustomCodeLabel /> },
-        DeferredComponent::ActualSpeed => html! { <ActualSpeed /> },
-        _ => return render_lab(part),
+        _ => return None,
     })
 }
 
@@ -158,7 +129,7 @@ fn render_tools(part: DeferredComponent) -> Option<Html> {
         DeferredComponent::InitialState => html! { <InitialStateButton /> },
         DeferredComponent::Calculator => html! { <CalculatorSection /> },
         DeferredComponent::Share => html! { <ShareButton /> },
-        _ => return render_details(part),
+        _ => return render_lab(part),
     })
 }
 

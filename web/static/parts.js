@@ -73,7 +73,6 @@ function createLoaders(manifest, getExports) {
   const isCustom = words.some((word) => word.startsWith("custom_"));
   const protocol = isCustom ? "interpreter" : words.find((it) => manifest.protocols.includes(it));
   download(isComparison ? "comparisons" : (protocol ?? manifest.defaultProtocol));
-  if (words.includes("stop")) download("stop");
 
   // Request the panels' chunk shortly before the main module finishes downloading. An earlier
   // request would delay the animation, and a later one would leave the connection idle for a round

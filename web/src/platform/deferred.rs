@@ -38,10 +38,8 @@ const CATALOG_LOADED: &str = "quorate-catalog-loaded";
 /// before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum UiChunk {
-    /// The yew framework, and the controls and panels that are visible when a run opens.
+    /// The yew framework, and the simulator page's controls, menus and inspector.
     Lab,
-    /// The menus and panels that open when the user clicks in the cluster view.
-    Details,
     /// The remaining panels and views.
     Tools,
     /// All protocols, and the components that list them.
@@ -52,14 +50,8 @@ pub(crate) enum UiChunk {
     Editor,
 }
 
-const UI_CHUNKS: [UiChunk; 6] = [
-    UiChunk::Lab,
-    UiChunk::Details,
-    UiChunk::Tools,
-    UiChunk::Catalog,
-    UiChunk::Rest,
-    UiChunk::Editor,
-];
+const UI_CHUNKS: [UiChunk; 5] =
+    [UiChunk::Lab, UiChunk::Tools, UiChunk::Catalog, UiChunk::Rest, UiChunk::Editor];
 
 /// The contents of a UI chunk and all earlier ones.
 #[derive(Clone, Copy)]
@@ -354,34 +346,12 @@ pub(crate) enum DeferredComponent {
     Help,
     /// The protocol menu and the header buttons of the simulator page.
     SimulatorTools,
-    /// The items of the open protocol menu.
-    ProtocolList,
-    /// Opens the home page's run on the simulator page.
-    OpenDemo,
-    /// The branch selector.
-    Branches,
-    /// The toolbar's controls for the nodes that are selected for a partition.
-    PartitionTools,
-    /// The buttons that switch the panels between the two protocols of a comparison.
-    SideSwitch,
-    /// The undo and redo buttons.
-    UndoButtons,
-    /// Screen reader announcements, URL sync and the document title.
-    SimulatorInterfaces,
-    /// The card with the text of the current lesson step.
-    LessonCard,
-    /// The lesson navigation bar.
-    LessonBar,
+    /// The document title of the simulator page.
+    RunTitle,
     /// The cluster view's toolbar.
     Toolbar,
-    /// The context menu in the cluster view.
-    ActionMenu,
-    /// The inspector for the current selection.
-    Details,
     /// The pseudocode and source panel.
     AlgorithmPanel,
-    /// The panel of in-flight messages.
-    MessagesPanel,
     /// The grid view's node counts by state.
     GridSummary,
     /// The grid view's time-series chart of node states.
@@ -408,8 +378,6 @@ pub(crate) enum DeferredComponent {
     InitialState,
     /// The panel that shows the run as a script.
     ScriptPanel,
-    /// The toolbar toggle for manual message delivery.
-    ManualButton,
     /// The protocol's calculator.
     Calculator,
     /// The form for settings that require a new run.
@@ -432,8 +400,6 @@ pub(crate) enum DeferredComponent {
     Assignment(AssignmentPart),
     /// The scripting API.
     ScriptApi,
-    /// The actual playback speed, shown if it is lower than the selected speed.
-    ActualSpeed,
 }
 
 /// A component from the on-demand chunk for assignments.

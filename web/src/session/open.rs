@@ -8,7 +8,7 @@ use quorate_story::Lesson;
 
 use super::{Session, SessionHandle};
 use crate::platform::browser;
-use crate::platform::deferred::{self, Catalog, FindComparison, Loaded, OpenedLesson, enter};
+use crate::platform::deferred::{self, Catalog, FindComparison, OpenedLesson};
 use crate::state::{AppAction, Notice, Source, Speed};
 use crate::text::shell;
 
@@ -71,18 +71,8 @@ pub(crate) async fn open_without_catalog(source: &Source) -> Option<OpenedSessio
     let opened = open_at_start(source, &protocols, deferred::comparison).ok();
     let opened =
         opened.filter(|it| !it.session.read(|session| session.opened_scenario().has_lesson()))?;
-    if source.step_number().is_some() {
-        enter!(stop)?(&opened.session, source);
-    }
+    go_to_requested_step(&opened.session, source);
     Some(opened)
-}
-
-/// Loads the function that jumps to a lesson step. The function has its own chunk because it
-/// applies actions, which previews do not otherwise need. `parts.js` prefetches the chunk when the
-/// URL has a `stop` parameter.
-#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(stop, fallible))]
-fn stop() -> Loaded<fn(&SessionHandle, &Source)> {
-    Ok(go_to_requested_step)
 }
 
 /// Opens a source using the given protocols, and jumps to the requested lesson step, if any.

@@ -15,11 +15,9 @@ use wasm_encoder::{CustomSection, Module};
 
 /// The UI chunks in load order, as in `web/src/chunks.rs`. A chunk is assumed to contain a protocol
 /// unless it is listed here, in [`ON_DEMAND`] or in [`AFTER_CATALOG`].
-pub(crate) const UI_CHUNKS: [&str; 6] = [SIMULATOR, DETAILS, "tools", CATALOG, "rest", EDITOR];
+pub(crate) const UI_CHUNKS: [&str; 5] = [SIMULATOR, "tools", CATALOG, "rest", EDITOR];
 /// The chunk that makes the panels of the simulator page interactive.
 pub(crate) const SIMULATOR: &str = "lab";
-/// The chunk with the menus and panels that are initially closed.
-pub(crate) const DETAILS: &str = "details";
 /// The first UI chunk that depends on all protocols.
 pub(crate) const CATALOG: &str = "catalog";
 /// The chunk with the Rust source of the protocols, for the Algorithm tab.
@@ -28,9 +26,8 @@ pub(crate) const SOURCES: &str = "sources";
 pub(crate) const EDITOR: &str = "editor";
 /// The chunk with the interpreter for custom protocols.
 pub(crate) const INTERPRETER: &str = "interpreter";
-/// The on-demand chunks for lesson step navigation, side-by-side comparisons, source code and the
-/// interpreter.
-const ON_DEMAND: [&str; 4] = ["stop", "comparisons", SOURCES, INTERPRETER];
+/// The on-demand chunks for side-by-side comparisons, source code and the interpreter.
+const ON_DEMAND: [&str; 3] = ["comparisons", SOURCES, INTERPRETER];
 
 /// The chunk with the assignment pages.
 pub(crate) const ASSIGNMENTS: &str = "assignments";
@@ -129,6 +126,6 @@ mod tests {
     fn a_renamed_chunk_fails_the_build() {
         let error = pack(&needs(&[("lab", &[])]), |_| Ok(Vec::new()))
             .expect_err("missing chunks should be an error");
-        assert!(error.to_string().contains("`details`"), "{error}");
+        assert!(error.to_string().contains("`tools`"), "{error}");
     }
 }

@@ -16,7 +16,7 @@ use crate::text::shell;
 use crate::widgets::{HEADER_BUTTONS, HEADER_TITLE, Icon, icon};
 pub(crate) use help::Help;
 use navigation::Navigation;
-pub(crate) use protocol_menu::{ProtocolList, ProtocolMenu};
+pub(crate) use protocol_menu::ProtocolMenu;
 pub(crate) use title::{PageTitle, RunTitle};
 
 /// The page header. When the app is embedded, the header shows only the logo, the title and a link

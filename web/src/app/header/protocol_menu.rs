@@ -3,13 +3,13 @@
 use quorate_proto::AnyProtocol;
 use quorate_scenario::Scenario;
 use yew::{
-    Callback, ContextProvider, Html, MouseEvent, component, html, use_callback, use_context,
-    use_effect_with, use_node_ref, use_state_eq,
+    Callback, Html, MouseEvent, Properties, component, html, use_callback, use_effect_with,
+    use_node_ref, use_state_eq,
 };
 
 use crate::navigation::{navigate, route_to};
 use crate::platform::browser;
-use crate::platform::deferred::{self, Deferred, DeferredComponent, use_next_chunk};
+use crate::platform::deferred::{self, use_next_chunk};
 use crate::session::Session;
 use crate::simulator::comparison;
 use crate::simulator::context::{SimulatorContext, use_simulator};
@@ -19,10 +19,6 @@ use crate::text::{comparison as texts, shell};
 use crate::widgets::{HEADER_TITLE, Icon, Portal, focus_first_item, icon, menu_keyboard};
 
 const BUTTON_ID: &str = "protocol-menu";
-
-/// The callback that closes the menu.
-#[derive(Clone, PartialEq)]
-struct CloseMenu(Callback<()>);
 
 /// A header button that shows the current protocol and opens the menu.
 #[component]
@@ -60,9 +56,7 @@ pub(crate) fn ProtocolMenu() -> Html {
                 <span class="picker-title">{ title }</span>
             }
             if *open {
-                <ContextProvider<CloseMenu> context={CloseMenu(close)}>
-                    <Deferred part={DeferredComponent::ProtocolList} />
-                </ContextProvider<CloseMenu>>
+                <ProtocolList {close} />
             }
         </Portal>
     }
@@ -82,14 +76,16 @@ fn cluster_size_label(sim: &SimulatorContext) -> String {
     [nodes, clients].map(|text| text.render(sim.language())).join(" · ")
 }
 
+#[derive(Properties, PartialEq)]
+struct ProtocolListProps {
+    close: Callback<()>,
+}
+
 /// Renders the menu. It lists the current protocol's examples, followed by items that start a
 /// comparison or a new run.
-///
-/// This component is loaded lazily because its items depend on the link and script encoders.
 #[component]
-pub(crate) fn ProtocolList() -> Html {
+fn ProtocolList(ProtocolListProps { close }: &ProtocolListProps) -> Html {
     let sim = &use_simulator();
-    let close = &use_context::<CloseMenu>().map(|it| it.0).unwrap_or_default();
     let menu = &use_node_ref();
     // Restore the focus after the catalog loads, because the items are recreated.
     use_effect_with((menu.clone(), deferred::protocols().len()), |(it, _)| focus_first_item(it));

@@ -12,7 +12,6 @@ use super::caption::Caption;
 use super::cluster::Cluster;
 use crate::navigation::{navigate, route_to};
 use crate::platform::browser::use_element_size;
-use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::Session;
 use crate::simulator::cluster_view::NoticeBar;
 use crate::simulator::context::{SimulatorContext, use_simulator};
@@ -44,7 +43,7 @@ pub(super) fn LiveCluster() -> Html {
         <section class="live" aria-label={sim.tr(&texts::LIVE_CLUSTER)}>
             { status_bar(&sim, is_opening.setter().to_callback().reform(|_| true)) }
             if *is_opening {
-                <Deferred part={DeferredComponent::OpenDemo} />
+                <OpenDemo />
             }
             <div class="live-view">
                 <div class="stage" ref={host}>
@@ -61,7 +60,7 @@ pub(super) fn LiveCluster() -> Html {
 /// Opens the run on the simulator page when mounted. This is a separate component so that the link
 /// encoder can be loaded lazily.
 #[component]
-pub(crate) fn OpenDemo() -> Html {
+fn OpenDemo() -> Html {
     let sim = use_simulator();
     use_effect_with((), move |()| {
         navigate(route_to(&sim.session.scenario()), &sim.app.dispatcher());

@@ -12,7 +12,6 @@ use yew::{Html, MouseEvent, Properties, TargetCast, component, html, use_effect_
 use crate::platform::browser::{self, HomeMarkup};
 use crate::state::{AppAction, HelpPage, use_app};
 use live_cluster::LiveCluster;
-pub(crate) use live_cluster::OpenDemo;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct HomePageProps {

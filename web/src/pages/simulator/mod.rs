@@ -25,13 +25,15 @@ use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
 use crate::session::{OpenedSession, Session, SessionHandle, open};
 use crate::simulator::cluster_view::{ClusterView, Narration, NoticeBar, has_logs_below};
 use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::simulator::lesson::{LessonBar, LessonCard};
 use crate::simulator::panels::{LogsPanel, SidePanel};
 use crate::simulator::rendering::ClusterRenderer;
-use crate::simulator::timeline::Timeline;
+use crate::simulator::timeline::{Announcer, Timeline};
+use crate::simulator::toolbar::ManualPlayback;
 use crate::simulator::use_simulation::{use_now, use_pending_seek, use_simulation};
 use crate::state::{AppAction, Notice, Side, Source, Speed, use_app};
 use crate::text::shell;
-pub(crate) use url_sync::UrlSync;
+use url_sync::UrlSync;
 
 /// The simulator page for the run specified in the URL. The previous run stays visible until the
 /// new one has loaded.
@@ -148,7 +150,6 @@ fn SimulatorLayout() -> Html {
     let has_lesson = sim.session.has_active_lesson();
     let main_view = main_view(&sim);
     let active_side = sim.sides().find(|sim| sim.is_active()).unwrap_or(&sim).clone();
-    let lesson_bar_placeholder = html! { if has_lesson { <div class="story-bar" /> } };
     let (class, task_panel) = (page_classes(&sim), task_panel(&sim));
     html! {
         <main {class} ref={main}>
@@ -156,7 +157,7 @@ fn SimulatorLayout() -> Html {
             if is_comparison {
                 <Deferred part={DeferredComponent::Comparison} />
                 if has_lesson {
-                    <Deferred part={DeferredComponent::LessonCard} />
+                    <LessonCard />
                 }
                 <NoticeBar />
             } else {
@@ -169,8 +170,11 @@ fn SimulatorLayout() -> Html {
                 <Deferred part={DeferredComponent::SimulatorTools} />
             }
             <Timeline />
-            <Deferred part={DeferredComponent::LessonBar} fallback={lesson_bar_placeholder} />
-            <Deferred part={DeferredComponent::SimulatorInterfaces} />
+            <LessonBar />
+            <UrlSync />
+            <Deferred part={DeferredComponent::RunTitle} />
+            <Announcer />
+            <ManualPlayback />
             if assignment_item().is_some() {
                 <Deferred part={DeferredComponent::Assignment(AssignmentPart::OpenItem)} />
             }
@@ -213,7 +217,7 @@ fn main_view(sim: &SimulatorContext) -> Html {
                 <div class="side-body slide-logs"><LogsPanel /></div>
             }
             if sim.session.has_active_lesson() {
-                <Deferred part={DeferredComponent::LessonCard} />
+                <LessonCard />
             } else {
                 <Narration />
             }

@@ -97,7 +97,7 @@ pub(crate) fn ClusterView() -> Html {
                 <p id="stage-help" class="visually-hidden">{ sim.tr(&texts::CLUSTER_VIEW_HELP) }</p>
             }
             if sim.app.menu.is_some() && sim.is_active() {
-                <Deferred part={DeferredComponent::ActionMenu} />
+                <ActionMenu />
             }
         </>
     }

@@ -22,7 +22,7 @@ use yew::{Html, component, html, use_effect_with, use_memo, use_node_ref, use_st
 use crate::platform::browser::{PREFERS_DARK, use_element_size, use_media_query};
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::Session;
-use crate::simulator::cluster_view::{overlay_margins, shows_toolbar, use_shortcuts};
+use crate::simulator::cluster_view::{ActionMenu, overlay_margins, shows_toolbar, use_shortcuts};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::Tool;
 use crate::text::grid_view as texts;
@@ -99,7 +99,7 @@ pub(crate) fn GridView() -> Html {
             </div>
             <p id="stage-help" class="visually-hidden">{ sim.tr(&texts::HELP) }</p>
             if sim.app.menu.is_some() {
-                <Deferred part={DeferredComponent::ActionMenu} />
+                <ActionMenu />
             }
         </>
     }

@@ -11,10 +11,9 @@ use yew::{
 use super::keys::use_lesson_keys;
 use super::links::back_link;
 use super::presentation::FullscreenExitListener;
-use super::undo::use_undo_keys;
+use super::undo::{UndoButtons, use_undo_keys};
 use super::{exit_lesson, go_back, resume_lesson};
 use crate::platform::browser::{self, load_from_storage, save_to_storage};
-use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::ShownStep;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, CompletedLessons, DisplayMode, Source};
@@ -37,7 +36,7 @@ pub(crate) fn LessonBar() -> Html {
             <footer class="story-bar">
                 <FullscreenExitListener />
                 { progress(&sim, step.as_ref()) }
-                <Deferred part={DeferredComponent::UndoButtons} />
+                <UndoButtons />
             </footer>
         };
     }
@@ -74,7 +73,7 @@ pub(crate) fn LessonBar() -> Html {
             }
             <div class="story-nav">
                 if !is_blocked {
-                    <Deferred part={DeferredComponent::UndoButtons} />
+                    <UndoButtons />
                 }
                 <button type="button" class="button is-icon" disabled={!can_go_back}
                     onclick={on_click(&sim, go_back)} aria-label={sim.tr(&texts::GO_BACK)}

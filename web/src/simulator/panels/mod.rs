@@ -79,7 +79,7 @@ fn deferred(part: DeferredComponent) -> Html {
 fn content(sim: &SimulatorContext) -> Html {
     let content = match sim.app.panel {
         Panel::Inspector if sim.app.selection == Selection::Nothing => inspector::overview(sim),
-        Panel::Inspector => deferred(DeferredComponent::Details),
+        Panel::Inspector => html! { <Details /> },
         Panel::Algorithm if sim.session.read(Session::custom_source).is_some() => {
             deferred(DeferredComponent::SourcePanel)
         }
@@ -92,7 +92,7 @@ fn content(sim: &SimulatorContext) -> Html {
                 }
             </>
         },
-        Panel::Messages => deferred(DeferredComponent::MessagesPanel),
+        Panel::Messages => html! { <MessagesPanel /> },
         Panel::Properties => deferred(DeferredComponent::PropertiesPanel),
         Panel::Verify => deferred(DeferredComponent::VerifyPanel),
         Panel::History => deferred(DeferredComponent::HistoryPanel),
@@ -103,7 +103,7 @@ fn content(sim: &SimulatorContext) -> Html {
     html! {
         <>
             if sim.session.other_session().is_some() {
-                <Deferred part={DeferredComponent::SideSwitch} />
+                <SideSwitch />
             }
             { content }
         </>
@@ -112,7 +112,7 @@ fn content(sim: &SimulatorContext) -> Html {
 
 /// Renders a button for each protocol in a comparison.
 #[component]
-pub(crate) fn SideSwitch() -> Html {
+fn SideSwitch() -> Html {
     let sim = use_simulator();
     let Some(other) = sim.session.other_session() else { return Html::default() };
     let mut sides = [sim.session.clone(), other];

@@ -10,15 +10,13 @@ mod speed;
 use quorate_proto::text::format_duration;
 use yew::{Callback, Html, MouseEvent, component, html};
 
-use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::SessionHandle;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::AppAction;
 use crate::text::timeline as texts;
 use crate::widgets::{Icon, icon};
-pub(crate) use actual_speed::ActualSpeed;
 pub(crate) use announcer::Announcer;
-pub(crate) use branches::Branches;
+use branches::Branches;
 pub(crate) use diagram::{Clocks, Diagram, diagram_class};
 use scrubber::Scrubber;
 use speed::SpeedControl;
@@ -55,7 +53,7 @@ pub(crate) fn Timeline() -> Html {
                     { format_duration(sim.now.clock) }
                 </output>
                 if sim.session.read(|session| session.timeline().branches().len() > 1) {
-                    <Deferred part={DeferredComponent::Branches} />
+                    <Branches />
                 }
             </div>
             if !sim.app.presentation.is_embedded() || sim.app.presentation.clocks.is_some() {

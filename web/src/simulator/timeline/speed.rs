@@ -3,7 +3,7 @@
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, component, html};
 
-use crate::platform::deferred::{Deferred, DeferredComponent};
+use super::actual_speed::ActualSpeed;
 use crate::simulator::context::use_simulator;
 use crate::state::{AppAction, Speed};
 use crate::text::timeline as texts;
@@ -44,7 +44,7 @@ pub(super) fn SpeedControl() -> Html {
                 { for Speed::all().map(option) }
             </select>
             { step_button(&texts::FASTER, Icon::Plus, speed.faster()) }
-            <Deferred part={DeferredComponent::ActualSpeed} />
+            <ActualSpeed />
         </div>
     }
 }

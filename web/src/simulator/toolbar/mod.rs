@@ -10,11 +10,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, Html, MouseEvent, TargetCast, component, html};
 
-use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::Session;
 use crate::simulator::actions::{crash_leader, crash_leader_label};
 use crate::simulator::cluster_view::{DEFAULT_MENU_POSITION, partition};
 use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::simulator::lesson::UndoButtons;
 use crate::state::{AppAction, MenuTarget, Side, Tool};
 use crate::text::{cluster_view as texts, controls, lesson};
 use crate::widgets::{Icon, icon};
@@ -55,7 +55,7 @@ pub(crate) fn Toolbar() -> Html {
                     { menu_button(&sim, Icon::Request, &texts::REQUEST, MenuTarget::Request(None)) }
                 }
                 { menu_button(&sim, Icon::Fault, &texts::FAULTS, MenuTarget::Cluster) }
-                <Deferred part={DeferredComponent::ManualButton} />
+                <ManualButton />
                 if has_cut_links && sim.allows(ActionKind::Cut) {
                     <button type="button" class="button tool" aria-label={sim.tr(&texts::HEAL)}
                         onclick={sim.act_on_click(Action::HealAll)}>
@@ -63,7 +63,7 @@ pub(crate) fn Toolbar() -> Html {
                     </button>
                 }
                 if is_free_play {
-                    <Deferred part={DeferredComponent::UndoButtons} />
+                    <UndoButtons />
                 }
                 if is_free_play && !sim.app.playing && !sim.app.is_editing {
                     <button type="button" class="button tool add-step is-wide-only"
@@ -77,7 +77,7 @@ pub(crate) fn Toolbar() -> Html {
                 { status }
             }
             if !sim.app.partition.is_empty() && sim.allows(ActionKind::Cut) {
-                <Deferred part={DeferredComponent::PartitionTools} />
+                <PartitionTools />
             }
             if is_partitioning {
                 <p class="tool-help"><span>{ sim.tr(&texts::PARTITION_TOOL_HELP) }</span></p>
@@ -136,7 +136,7 @@ fn menu_button(
 
 /// Renders the controls that partition the selected nodes from the rest of the cluster.
 #[component]
-pub(crate) fn PartitionTools() -> Html {
+fn PartitionTools() -> Html {
     let sim = use_simulator();
     let selected_nodes = sim.app.partition.clone();
     let count =
