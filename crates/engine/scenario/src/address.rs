@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::string::FromUtf8Error;
 
+use percent_encoding::percent_decode_str;
 use quorate_proto::Phrase;
 
 use crate::custom::{Sections, is_decodable_length};
@@ -213,24 +214,11 @@ fn try_unescape(text: &str) -> Result<String, BoxedError> {
 
 /// True if the text contains a percent-encoded byte.
 fn has_escapes(text: &str) -> bool {
-    let mut parts = text.split('%').skip(1);
-    parts.any(
-        |part| matches!(part.as_bytes(), [high, low, ..] if parse_hex_byte(*high, *low).is_some()),
-    )
+    percent_decode_str(text).count() < text.len()
 }
 
 fn bytes(text: &str) -> Vec<u8> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let [first, after @ ..] = rest {
-        let escaped = match (first, after) {
-            (b'%', [high, low, ..]) => parse_hex_byte(*high, *low),
-            _ => None,
-        };
-        bytes.push(escaped.unwrap_or(if *first == b'+' { b' ' } else { *first }));
-        rest = escaped.and_then(|_| after.get(2..)).unwrap_or(after);
-    }
-    bytes
+    percent_decode_str(&text.replace('+', " ")).collect()
 }
 
 /// Builds an error for the first invalid UTF-8 byte. The error includes the byte's position and its
@@ -241,11 +229,6 @@ fn invalid_utf8(error: &FromUtf8Error) -> BoxedError {
     let position = Position::Character(u32::try_from(characters + 1).unwrap_or(u32::MAX));
     let found = rest.first().map_or_else(String::new, |byte| format!("%{byte:02x}"));
     ScenarioError::new(position, ErrorDetail::with_input(&NOT_UTF_8, COPY_AGAIN.text()), found)
-}
-
-fn parse_hex_byte(high: u8, low: u8) -> Option<u8> {
-    let digit = |byte: u8| char::from(byte).to_digit(16).and_then(|digit| u8::try_from(digit).ok());
-    Some(digit(high)? << 4 | digit(low)?)
 }
 
 fn check_length(length: usize, max: usize, help: &'static Phrase<1>) -> Result<(), BoxedError> {

@@ -1,6 +1,5 @@
 //! Exports recorded events to external formats.
 
-mod json;
 mod mermaid;
 mod ndjson;
 

@@ -7,80 +7,102 @@
 
 use quorate_proto::{DeliveredContent, Delivery, Language, Meta, Property, Subject, Tick};
 use quorate_sim::{Event, EventKind, Lost, MessageId, Packet, SentMessage};
+use serde::{Serialize, Serializer};
+use serde_json::Value;
 
-use super::json::Object;
 use super::{packet_text, reason_id, timer_id};
 use crate::write::action;
+
+/// A line of the trace. Its keys are written in the order of the fields.
+#[derive(Serialize)]
+struct Line {
+    #[serde(flatten)]
+    event: Object,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    rules: Vec<Object>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    sent: Vec<Object>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    delivered: Vec<Object>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    refused: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    broken: Vec<Object>,
+}
+
+/// A JSON object that keeps its keys in insertion order.
+#[derive(Default)]
+struct Object(Vec<(&'static str, Value)>);
+
+impl Object {
+    fn with(mut self, key: &'static str, value: impl Into<Value>) -> Self {
+        self.0.push((key, value.into()));
+        self
+    }
+}
+
+impl Serialize for Object {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map(self.0.iter().map(|(key, value)| (key, value)))
+    }
+}
 
 /// Formats an event as one line of JSON, without a trailing newline.
 #[must_use]
 pub fn ndjson_line(event: &Event, meta: &'static Meta, properties: &[Property]) -> String {
-    let mut line = Object::new().raw("t", event.timestamp.tick).raw("seq", event.number);
-    line = match event.location {
-        Some(node) => line.string("node", &node.to_string()),
-        None => line.raw("node", "null"),
-    };
+    let mut line = Object::default()
+        .with("t", event.timestamp.tick)
+        .with("seq", event.number)
+        .with("node", event.location.map(|node| node.to_string()));
     line = add_kind_fields(line, event, meta);
     if event.cause > 0 {
-        line = line.raw("cause", event.cause);
+        line = line.with("cause", event.cause);
     }
     if let Some(summary) = event.after.and_then(|after| after.summary) {
-        line = line.string("role", summary.role.id).raw("epoch", summary.epoch);
+        line = line.with("role", summary.role.id).with("epoch", summary.epoch);
     }
     if let (Some(loss), false) = (&event.lost, matches!(event.kind, EventKind::Lost(_))) {
         line = lost(line, loss, meta);
     }
-    if !event.rules.is_empty() {
-        line = line.list(
-            "rules",
-            event.rules.iter().map(|fired| {
-                let rule = Object::new().string("rule", fired.rule.id);
-                let rule = rule.string("source", fired.rule.source);
-                rule.string("text", &fired.text.render(Language::English)).finish()
-            }),
-        );
-    }
-    if !event.sent.is_empty() {
-        line = line.list("sent", event.sent.iter().map(|sent| sent_message(sent, meta)));
-    }
-    if !event.delivered.is_empty() {
-        line = line.list("delivered", event.delivered.iter().map(|it| delivery(it, meta)));
-    }
-    if let Some(rejection) = event.rejection {
-        line = line.string("refused", &rejection.render(Language::English));
-    }
-    if !event.violations.is_empty() {
-        line = line.list(
-            "broken",
-            event.violations.iter().map(|(position, text)| {
-                let id = properties.get(*position).map_or("unknown", |property| property.id);
-                let text = text.render(Language::English);
-                Object::new().string("property", id).string("text", &text).finish()
-            }),
-        );
-    }
-    line.finish()
+    let rules = event.rules.iter().map(|fired| {
+        let rule = Object::default().with("rule", fired.rule.id).with("source", fired.rule.source);
+        rule.with("text", fired.text.render(Language::English))
+    });
+    let violations = event.violations.iter().map(|(position, text)| {
+        let id = properties.get(*position).map_or("unknown", |property| property.id);
+        Object::default().with("property", id).with("text", text.render(Language::English))
+    });
+    let line = Line {
+        event: line,
+        rules: rules.collect(),
+        sent: event.sent.iter().map(|sent| sent_message(sent, meta)).collect(),
+        delivered: event.delivered.iter().map(|it| delivery(it, meta)).collect(),
+        refused: event.rejection.map(|rejection| rejection.render(Language::English)),
+        broken: violations.collect(),
+    };
+    // Serialization cannot fail, because every key is a string.
+    serde_json::to_string(&line).unwrap_or_default()
 }
 
 fn add_kind_fields(line: Object, event: &Event, meta: &'static Meta) -> Object {
     match &event.kind {
-        EventKind::Booted => line.string("kind", "boot"),
+        EventKind::Booted => line.with("kind", "boot"),
         EventKind::Received { message, packet, sent_at } => {
-            self::message(line.string("kind", "receive"), *message, packet, *sent_at, meta)
+            self::message(line.with("kind", "receive"), *message, packet, *sent_at, meta)
         }
-        EventKind::Lost(loss) => lost(line.string("kind", "lost"), loss, meta),
+        EventKind::Lost(loss) => lost(line.with("kind", "lost"), loss, meta),
         EventKind::Fired(code) => {
-            let line = line.string("kind", "timer").string("timer", timer_id(*code, meta));
-            line.raw("subject", code.subject)
+            let line = line.with("kind", "timer").with("timer", timer_id(*code, meta));
+            line.with("subject", code.subject)
         }
-        EventKind::Written => line.string("kind", "write"),
-        EventKind::WorkloadRequest => line.string("kind", "ask"),
-        EventKind::ClientTimeout => line.string("kind", "retry"),
+        EventKind::Written => line.with("kind", "write"),
+        EventKind::WorkloadRequest => line.with("kind", "ask"),
+        EventKind::ClientTimeout => line.with("kind", "retry"),
         EventKind::Disconnected(peer) => {
-            line.string("kind", "disconnect").string("peer", &peer.to_string())
+            line.with("kind", "disconnect").with("peer", peer.to_string())
         }
         EventKind::Action(applied_action) => {
-            line.string("kind", "action").string("action", &action(applied_action, meta))
+            line.with("kind", "action").with("action", action(applied_action, meta))
         }
     }
 }
@@ -92,59 +114,58 @@ fn message(
     sent_at: Tick,
     meta: &'static Meta,
 ) -> Object {
-    add_message_fields(line, id, packet, meta).raw("sent_at", sent_at)
+    add_message_fields(line, id, packet, meta).with("sent_at", sent_at)
 }
 
 fn add_message_fields(line: Object, id: MessageId, packet: &Packet, meta: &'static Meta) -> Object {
-    line.string("message", &id.to_string())
-        .string("from", &id.from.to_string())
-        .string("to", &id.to.to_string())
-        .string("type", packet.kind_id(meta))
-        .string("text", &packet_text(packet, Language::English))
-        .with(|line| match packet {
-            Packet::Request(request) => line.raw("request", request.command.id.sequence),
-            Packet::Reply(reply) => line.raw("request", reply.request.sequence),
-            Packet::Message(_) => line,
-        })
+    let line = line
+        .with("message", id.to_string())
+        .with("from", id.from.to_string())
+        .with("to", id.to.to_string())
+        .with("type", packet.kind_id(meta))
+        .with("text", packet_text(packet, Language::English));
+    match packet {
+        Packet::Request(request) => line.with("request", request.command.id.sequence),
+        Packet::Reply(reply) => line.with("request", reply.request.sequence),
+        Packet::Message(_) => line,
+    }
 }
 
 fn lost(line: Object, lost: &Lost, meta: &'static Meta) -> Object {
     let line = message(line, lost.message, &lost.packet, lost.sent_at, meta);
-    line.string("reason", reason_id(lost.reason))
+    line.with("reason", reason_id(lost.reason))
 }
 
-fn sent_message(sent: &SentMessage, meta: &'static Meta) -> String {
-    let line = add_message_fields(Object::new(), sent.message, &sent.packet, meta);
+fn sent_message(sent: &SentMessage, meta: &'static Meta) -> Object {
+    let line = add_message_fields(Object::default(), sent.message, &sent.packet, meta);
     let line = match sent.arrives_at {
-        Tick::MAX => line.raw("arrives", "null"),
-        arrives_at => line.raw("arrives", arrives_at),
+        Tick::MAX => line.with("arrives", Value::Null),
+        arrives_at => line.with("arrives", arrives_at),
     };
-    line.raw("lost", sent.lost).finish()
+    line.with("lost", sent.lost)
 }
 
-fn delivery(delivery: &Delivery, meta: &'static Meta) -> String {
-    let line = Object::new().raw("slot", delivery.slot).raw("epoch", delivery.epoch);
-    let line = if delivery.log > 0 { line.raw("log", delivery.log) } else { line };
+fn delivery(delivery: &Delivery, meta: &'static Meta) -> Object {
+    let line = Object::default().with("slot", delivery.slot).with("epoch", delivery.epoch);
+    let line = if delivery.log > 0 { line.with("log", delivery.log) } else { line };
     match delivery.content {
         DeliveredContent::Command(command) => line
-            .string("client", &command.id.client.to_string())
-            .raw("request", command.id.sequence)
-            .string("operation", &command.operation.to_string())
-            .finish(),
-        DeliveredContent::NoOp => line.raw("client", "null").finish(),
+            .with("client", command.id.client.to_string())
+            .with("request", command.id.sequence)
+            .with("operation", command.operation.to_string()),
+        DeliveredContent::NoOp => line.with("client", Value::Null),
         DeliveredContent::Notice { kind, subject } => {
             let notice = meta.notices.get(usize::from(kind));
-            let line = line.string("notice", notice.map_or("unknown", |notice| notice.id));
+            let line = line.with("notice", notice.map_or("unknown", |notice| notice.id));
             match subject {
                 Subject::Cluster => line,
-                Subject::Node(node) => line.string("node", &node.to_string()),
-                Subject::Nodes(nodes) => line.string("nodes", &nodes.to_string()),
+                Subject::Node(node) => line.with("node", node.to_string()),
+                Subject::Nodes(nodes) => line.with("nodes", nodes.to_string()),
                 Subject::Request(id) => {
-                    line.string("client", &id.client.to_string()).raw("request", id.sequence)
+                    line.with("client", id.client.to_string()).with("request", id.sequence)
                 }
-                Subject::Number(number) => line.raw("number", number),
+                Subject::Number(number) => line.with("number", number),
             }
-            .finish()
         }
     }
 }
