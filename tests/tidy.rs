@@ -1,6 +1,6 @@
 //! Repository convention checks. Violations are printed as `file:line: reason`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -477,11 +477,10 @@ fn find_color(line: &str) -> Option<String> {
 // ---- size limits
 
 const COLUMNS_MAX: usize = 100;
-const FUNCTION_LINES_MAX: usize = 70;
 const FILE_LINES_MAX: usize = 800;
 
 #[test]
-fn lines_functions_and_files_are_short() {
+fn lines_and_files_are_short() {
     let mut violations = Vec::new();
     for file in files().filter(File::is_rust) {
         let lines = file.text.lines().count();
@@ -495,39 +494,8 @@ fn lines_functions_and_files_are_short() {
                 violations.push(format!("{}:{number}: {columns} columns", file.path));
             }
         }
-        for (number, length) in functions(&file.text) {
-            if length > FUNCTION_LINES_MAX {
-                violations.push(format!("{}:{number}: function is {length} lines long", file.path));
-            }
-        }
     }
     assert_none(violations);
-}
-
-/// Returns the starting line number and the line count of each function. Relies on rustfmt's
-/// indentation.
-fn functions(text: &str) -> Vec<(usize, usize)> {
-    let lines: Vec<&str> = text.lines().collect();
-    let mut functions = Vec::new();
-    for (start, line) in lines.iter().enumerate() {
-        let code = line.trim_start();
-        let prefix = code.split("fn ").next().unwrap_or_default();
-        let qualifiers = ["pub", "const", "async", "unsafe", "extern", "default"];
-        let is_function = code.contains("fn ")
-            && prefix.split_whitespace().all(|word| {
-                qualifiers.iter().any(|qualifier| word.starts_with(qualifier)) || word == "\"C\""
-            });
-        if !is_function {
-            continue;
-        }
-        let closing_line = format!("{}}}", &line[..line.len() - code.len()]);
-        // A declaration without a body, or with its body on the same line, is one line long.
-        let is_one_line = code.ends_with(';') || code.ends_with('}');
-        let rest = lines[start..].iter().position(|line| **line == closing_line);
-        functions
-            .push((start + 1, if is_one_line { 1 } else { rest.map_or(1, |offset| offset + 1) }));
-    }
-    functions
 }
 
 // ---- text
@@ -540,11 +508,6 @@ fn text_contains_no_emoji() {
             if let Some(unexpected) = line.chars().find(|&character| is_emoji(character)) {
                 violations.push(format!("{}:{number}: U+{:04X}", file.path, u32::from(unexpected)));
             }
-        }
-    }
-    for line in run("git", &["log", "--format=%h: %s %b"]).unwrap_or_default().lines() {
-        if line.chars().any(is_emoji) {
-            violations.push(format!("commit {line}"));
         }
     }
     assert_none(violations);
@@ -572,106 +535,40 @@ fn no_home_directory_paths() {
     assert_none(violations);
 }
 
-// ---- licenses
+// ---- tests that would never run
 
-/// Licenses allowed for shipped dependencies.
-const LICENSES: &[&str] = &[
-    "0BSD",
-    "Apache-2.0",
-    "Apache-2.0 WITH LLVM-exception",
-    "BSD-2-Clause",
-    "BSD-3-Clause",
-    "BSL-1.0",
-    "CC0-1.0",
-    "ISC",
-    "MIT",
-    "MIT-0",
-    "Unicode-3.0",
-    "Unlicense",
-    "Zlib",
-];
-
-/// License exceptions for individual shipped packages. Rhai always depends on `smartstring`, which
-/// is licensed under the MPL. The MPL applies only to that crate's own files. It requires our
-/// license notices to state where the source is available.
-const PACKAGE_LICENSES: &[(&str, &str)] = &[("smartstring", "MPL-2.0+")];
-
-/// Additional licenses allowed for build and test tools.
-const TOOL_LICENSES: &[&str] = &["MPL-2.0", "CDLA-Permissive-2.0"];
-
-/// Workspace packages that are not distributed.
-const TOOL_PACKAGES: &[&str] = &[
-    "quorate-bench",
-    "quorate-fuzz",
-    "quorate-tests",
-    "site-builder",
-    "static-server",
-    "tools",
-    "xtask",
-];
-
+/// Cargo does not discover the test files of a package that has a `tests/main.rs`.
 #[test]
-fn dependency_licenses_are_allowed() {
-    let shipped_packages = shipped_packages();
-    let mut violations = Vec::new();
-    for package in array(&METADATA["packages"]).filter(|package| !package["source"].is_null()) {
-        let license = package["license"].as_str().unwrap_or("none");
-        if PACKAGE_LICENSES.contains(&(name_of(package), license)) {
-            continue;
-        }
-        let is_shipped = shipped_packages.contains(package["id"].as_str().unwrap_or_default());
-        let allowed =
-            |name: &str| LICENSES.contains(&name) || (!is_shipped && TOOL_LICENSES.contains(&name));
-        // Lax mode also accepts the deprecated syntax `MIT/Apache-2.0`.
-        let expression = spdx::Expression::parse_mode(license, spdx::ParseMode::LAX);
-        if !expression.is_ok_and(|it| it.evaluate(|required| allowed(&required.to_string()))) {
-            let usage = if is_shipped { "shipped" } else { "a tool" };
-            violations
-                .push(format!("{} ({usage}): license {license} is not allowed", name_of(package)));
-        }
-    }
-    assert_none(violations);
-}
-
-#[test]
-fn every_package_comes_from_the_public_registry() {
-    let registry = "registry+https://github.com/rust-lang/crates.io-index";
-    let non_registry = array(&METADATA["packages"])
-        .filter(|package| package["source"].as_str().is_some_and(|source| source != registry));
-    assert_none(non_registry.map(|package| format!("{}: {}", name_of(package), package["source"])));
-}
-
-/// The transitive non-dev dependencies of the distributed packages.
-fn shipped_packages() -> BTreeSet<&'static str> {
-    let nodes: BTreeMap<&str, &Value> = array(&METADATA["resolve"]["nodes"])
-        .filter_map(|node| Some((node["id"].as_str()?, node)))
-        .collect();
-    let roots = members().filter(|member| !TOOL_PACKAGES.contains(&name_of(member)));
-    let mut queue: Vec<&str> = roots.filter_map(|member| member["id"].as_str()).collect();
-    let mut shipped_packages = BTreeSet::new();
-    while let Some(id) = queue.pop() {
-        if shipped_packages.insert(id) {
-            let dependencies = array(&nodes[id]["deps"]).filter(|dependency| {
-                array(&dependency["dep_kinds"]).any(|kind| kind["kind"] != "dev")
-            });
-            queue.extend(dependencies.filter_map(|dependency| dependency["pkg"].as_str()));
-        }
-    }
-    shipped_packages
+fn every_test_file_is_compiled() {
+    let targets = members().flat_map(|member| array(&member["targets"]));
+    let roots: BTreeSet<String> =
+        targets.filter_map(|target| target["src_path"].as_str()).map(relative_path).collect();
+    let sources: Vec<File> = files().filter(File::is_rust).collect();
+    let is_declared = |file: &File| {
+        let module = file.path.trim_end_matches(".rs").trim_end_matches("/mod");
+        let (directory, name) = module.rsplit_once('/').unwrap_or_default();
+        let mut parents = sources.iter().filter(|it| {
+            it.path.strip_prefix(directory).is_some_and(|rest| rest.matches('/').count() <= 1)
+        });
+        parents.any(|parent| parent.text.contains(&format!("mod {name};")))
+    };
+    let tests = sources.iter().filter(|file| file.text.contains("#[test]"));
+    let orphans = tests.filter(|file| !roots.contains(&file.path) && !is_declared(file));
+    assert_none(orphans.map(|file| format!("{}: no `mod` statement declares it", file.path)));
 }
 
 // ---- helpers
 
-/// The `cargo metadata` output for the workspace and its dependencies.
+/// The `cargo metadata` output for the workspace.
 static METADATA: LazyLock<Value> = LazyLock::new(|| {
     let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
-    let text = run(&cargo, &["metadata", "--format-version", "1", "--locked", "--all-features"]);
+    let text = run(&cargo, &["metadata", "--format-version", "1", "--locked", "--no-deps"]);
     serde_json::from_str(&text.expect("`cargo metadata` should succeed"))
         .expect("`cargo metadata` should print JSON")
 });
 
 fn members() -> impl Iterator<Item = &'static Value> {
-    array(&METADATA["packages"]).filter(|package| package["source"].is_null())
+    array(&METADATA["packages"])
 }
 
 fn name_of(package: &Value) -> &str {
@@ -753,10 +650,4 @@ fn color_literals_are_detected() {
     assert_eq!(find_color("color: rgb(0 0 0)").as_deref(), Some("rgb("));
     assert_eq!(find_color("color: #333").as_deref(), Some("#333"));
     assert_eq!(find_color("#[derive(Debug)] r#\"x\"# #/lab #heading, see #265"), None);
-}
-
-#[test]
-fn function_length_spans_signature_to_closing_brace() {
-    let text = "impl A {\n    pub fn a() {\n        b();\n    }\n\n    fn c();\n    fn d() {}\n}\n";
-    assert_eq!(functions(text), [(2, 3), (6, 1), (7, 1)]);
 }

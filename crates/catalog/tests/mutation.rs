@@ -7,8 +7,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
-use std::path::Path;
 
+use expect_test::expect_file;
 use quorate_catalog::PROTOCOLS;
 use quorate_proto::{AnyProtocol, NodeId, Property, PropertyKind};
 use quorate_scenario::Scenario;
@@ -53,17 +53,8 @@ fn every_property_is_violated_by_some_bug() {
             write_row(&mut table, *protocol, property, violations);
         }
     }
-    println!("{table}");
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/mutations.md");
-    if std::env::var_os("UPDATE").is_some() {
-        std::fs::write(&path, &table).expect("golden table is writable");
-    }
-    let golden = std::fs::read_to_string(&path).expect("golden table exists");
-    for (found, golden) in table.lines().zip(golden.lines()) {
-        failures.check(found == golden, || format!("was: {golden}\nnow: {found}"));
-    }
-    failures.check(table.len() == golden.len(), || "the table length differs".to_owned());
     failures.report();
+    expect_file!["golden/mutations.md"].assert_eq(&table);
 }
 
 /// Enables each bug in turn and records the violations.

@@ -1,8 +1,8 @@
 //! Tests of the client history diagram, using a small test protocol.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 
+use expect_test::expect_file;
 use quorate_proto::time::{MILLISECOND, SECOND};
 use quorate_proto::{Key, Language, NodeId, Operation, RequestId, SortedMap, Tick};
 use quorate_scene::{Anomaly, HistoryDiagram, HistoryOptions, OperationVerdict, svg};
@@ -71,13 +71,7 @@ fn history_matches_golden_files() {
         let history = history(&timeline, language);
         let text = svg::history(&history, &svg::DocumentOptions { title: "Relay", style: None });
         plain::assert_portable_svg(|document_options| svg::history(&history, document_options));
-        let name = format!("history-{}.svg", language.tag());
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(&name);
-        if std::env::var_os("UPDATE").is_some() {
-            std::fs::write(&path, &text).expect("the golden file is writable");
-        }
-        let golden = std::fs::read_to_string(&path).unwrap_or_default();
-        assert!(golden == text, "{name} differs; regenerate it with UPDATE=1 and review the diff");
+        expect_file![format!("golden/history-{}.svg", language.tag())].assert_eq(&text);
     }
 }
 

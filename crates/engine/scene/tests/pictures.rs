@@ -2,8 +2,8 @@
 //! every visual element.
 
 use std::collections::BTreeSet;
-use std::path::Path;
 
+use expect_test::expect_file;
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Language, NodeId, Ratio, Status, Tick};
 use quorate_scene::{
@@ -82,14 +82,8 @@ fn output_matches_golden_files() {
     }
 }
 
-/// Compares text with a golden file. Set `UPDATE=1` to regenerate the file.
 fn assert_golden(name: &str, text: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(name);
-    if std::env::var_os("UPDATE").is_some() {
-        std::fs::write(&path, text).expect("the golden file is writable");
-    }
-    let golden = std::fs::read_to_string(&path).unwrap_or_default();
-    assert!(golden == text, "{name} differs; regenerate it with UPDATE=1 and review the diff");
+    expect_file![format!("golden/{name}")].assert_eq(text);
 }
 
 fn diagram(timeline: &Timeline, language: Language, cone: Option<&CausalCone>) -> Diagram {

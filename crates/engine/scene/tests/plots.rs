@@ -2,8 +2,8 @@
 //! them.
 
 use std::collections::BTreeSet;
-use std::path::Path;
 
+use expect_test::expect_file;
 use quorate_proto::chart::empirical_cdf;
 use quorate_proto::{Axis, Chart, Language, Origin, Scale, Series, Stroke};
 use quorate_scene::{Plot, PlotOptions, Style, svg};
@@ -80,12 +80,6 @@ fn chart_matches_golden_files() {
         let options = svg::DocumentOptions { title: &plot.title, style: None };
         let text = svg::plot(&plot, &options);
         plain::assert_portable_svg(|options| svg::plot(&plot, options));
-        let name = format!("plot-{}.svg", language.tag());
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(&name);
-        if std::env::var_os("UPDATE").is_some() {
-            std::fs::write(&path, &text).expect("the golden file is writable");
-        }
-        let golden = std::fs::read_to_string(&path).unwrap_or_default();
-        assert!(golden == text, "{name} differs; regenerate it with UPDATE=1 and review the diff");
+        expect_file![format!("golden/plot-{}.svg", language.tag())].assert_eq(&text);
     }
 }

@@ -1,7 +1,7 @@
 //! Generates the license notices for Quorate and its dependencies. The notices must accompany every
 //! distributed binary.
 //!
-//! The license texts come from the license files in each package. `tests/tidy.rs` checks that the
+//! The license texts come from the license files in each package. `cargo deny` checks that the
 //! licenses allow redistribution.
 
 use std::collections::{BTreeMap, BTreeSet};
