@@ -2,7 +2,7 @@
 //! comments, indentation and blank lines, and shortens generated names.
 //!
 //! The minifier does not parse JavaScript or CSS. It assumes that string literals contain no line
-//! breaks, and that strings in style sheets contain no comment markers.
+//! breaks.
 
 use eyre::Result;
 use walrus::Module;
@@ -10,10 +10,25 @@ use walrus::Module;
 use crate::site::replace;
 
 pub(crate) fn style_sheet(rules: &str) -> String {
-    let mut chunks = rules.split("/*");
-    let first = chunks.next().unwrap_or_default();
-    let after_comments = chunks.filter_map(|chunk| Some(chunk.split_once("*/")?.1));
-    let code: String = [first].into_iter().chain(after_comments).collect();
+    let mut code = String::new();
+    let mut quote = None;
+    let mut rest = rules.chars();
+    while let Some(character) = rest.next() {
+        if quote.is_none()
+            && character == '/'
+            && let Some(comment) = rest.as_str().strip_prefix('*')
+        {
+            rest = comment.split_once("*/").unwrap_or_default().1.chars();
+            continue;
+        }
+        code.push(character);
+        match character {
+            '\\' => code.extend(rest.next()),
+            '"' | '\'' if quote.is_none() => quote = Some(character),
+            _ if quote == Some(character) => quote = None,
+            _ => {}
+        }
+    }
     keep_lines(&code, |_| true)
 }
 
@@ -47,6 +62,12 @@ mod tests {
     fn style_sheet_keeps_empty_values() {
         let rules = "/* One\n * two. */\n\n:root {\n  --dark: ; /* unset */\n}\n";
         assert_eq!(style_sheet(rules), ":root {\n--dark: ;\n}");
+    }
+
+    #[test]
+    fn style_sheet_keeps_comment_markers_in_strings() {
+        let rules = r#"[accept="text/*"] { content: '\'/*'; }"#;
+        assert_eq!(style_sheet(&format!("/* It's one. */{rules}/* Two. */")), rules);
     }
 
     #[test]
