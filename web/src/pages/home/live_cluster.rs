@@ -4,9 +4,7 @@
 
 use quorate_proto::Text;
 use quorate_sim::Action;
-use yew::{
-    Callback, Html, MouseEvent, component, html, use_effect_with, use_node_ref, use_state_eq,
-};
+use yew::{Callback, Html, MouseEvent, component, html, use_effect_with, use_node_ref};
 
 use super::caption::Caption;
 use super::cluster::Cluster;
@@ -26,7 +24,10 @@ use crate::widgets::{Icon, icon};
 pub(super) fn LiveCluster() -> Html {
     let sim = use_simulator();
     let host = use_node_ref();
-    let is_opening = use_state_eq(|| false);
+    let open = {
+        let sim = sim.clone();
+        Callback::from(move |_| navigate(route_to(&sim.session.scenario()), &sim.app.dispatcher()))
+    };
     use_simulation(&sim, &host);
     let view = view_options(&sim.app, use_element_size(&host).unwrap_or_default());
     let deps = (view, sim.now, sim.session.clone(), sim.renderer.clone());
@@ -41,10 +42,7 @@ pub(super) fn LiveCluster() -> Html {
     });
     html! {
         <section class="live" aria-label={sim.tr(&texts::LIVE_CLUSTER)}>
-            { status_bar(&sim, is_opening.setter().to_callback().reform(|_| true)) }
-            if *is_opening {
-                <OpenDemo />
-            }
+            { status_bar(&sim, open) }
             <div class="live-view">
                 <div class="stage" ref={host}>
                     { sim.renderer.with_svg(ClusterSvg::html).unwrap_or_default() }
@@ -55,17 +53,6 @@ pub(super) fn LiveCluster() -> Html {
             { buttons }
         </section>
     }
-}
-
-/// Opens the run on the simulator page when mounted. This is a separate component so that the link
-/// encoder can be loaded lazily.
-#[component]
-fn OpenDemo() -> Html {
-    let sim = use_simulator();
-    use_effect_with((), move |()| {
-        navigate(route_to(&sim.session.scenario()), &sim.app.dispatcher());
-    });
-    Html::default()
 }
 
 /// Renders the top row: the run's description, the property status and the playback button.
