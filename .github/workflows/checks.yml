@@ -1,15 +1,15 @@
 name: checks
 
+# The `pages` workflow calls this one for each push to `main`, and `release` for each tag.
 on:
-  push:
-    branches: [main]
+  workflow_call:
   pull_request:
 
 permissions:
   contents: read
 
 concurrency:
-  group: checks-${{ github.ref }}
+  group: checks-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -18,8 +18,6 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0 # the tidy tests also check commit messages
       - uses: actions/cache@v5
         with:
           path: |
@@ -34,3 +32,25 @@ jobs:
           name: pictures
           path: target/e2e
           if-no-files-found: ignore
+
+  # The job above runs the same tests on Linux.
+  platforms:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v6
+      - run: cargo xtask test --platform
+        shell: bash # the manual's examples need `sh` on the PATH
+
+  # Advisories are checked nightly, because they can appear without a commit.
+  dependencies:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+      - run: cargo install --locked cargo-deny@0.19.0
+      - run: cargo deny check licenses sources

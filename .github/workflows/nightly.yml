@@ -89,7 +89,7 @@ jobs:
             echo "PROPTEST_RNG_SEED=$PROPTEST_RNG_SEED"
             cargo test --locked --release --quiet \
               -p quorate-check -p quorate-proto -p quorate-scenario -p quorate-sim
-            cargo test --locked --release --quiet -p quorate-catalog --test conformance
+            cargo test --locked --release --quiet -p quorate-catalog conformance::
           done
 
   # Runs each protocol in a browser for one hour at 10x speed.
@@ -100,13 +100,27 @@ jobs:
       - uses: actions/checkout@v6
       - run: cargo xtask soak
 
+  ignored-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v6
+      - run: cargo xtask test --ignored
+
+  advisories:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v6
+      - run: cargo install --locked cargo-deny@0.19.0
+      - run: cargo deny check advisories
+
   # Reproduces published measurements with the original trial counts.
   experiments:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6
-      - run: cargo test --locked --release -p quorate-experiment -- --ignored
       - run: cargo run --locked --release -p quorate-cli -- experiment raft-election
 
   # Checks published state counts, including large models, natively and on wasm.
@@ -125,7 +139,6 @@ jobs:
       contents: write
     steps:
       - uses: actions/checkout@v6
-      - run: cargo test --locked --release -p quorate-catalog -- --ignored
       # Status 3 means that a bug was reproduced only by its script, not by any seed.
       - run: |
           cargo run --locked --release -p quorate-cli -- \

@@ -1,7 +1,11 @@
 name: release
 
 # Push a tag such as v0.2.0 to publish the site, the single-file page and the CLI.
+# A manual or nightly run is a rehearsal: it builds and checks everything, but publishes nothing.
 on:
+  workflow_dispatch:
+  schedule:
+    - cron: "47 3 * * *"
   push:
     tags: ["v*"]
 
@@ -9,6 +13,9 @@ permissions:
   contents: read
 
 jobs:
+  checks:
+    uses: ./.github/workflows/checks.yml
+
   site:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -17,7 +24,7 @@ jobs:
       - run: cargo xtask dist
       - uses: actions/upload-artifact@v6
         with:
-          name: site
+          name: release-site
           path: target/dist/*
           if-no-files-found: error
 
@@ -25,43 +32,27 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     strategy:
+      fail-fast: false
+      # Each runner must be able to run the binary that it builds.
       matrix:
         include:
           # Use musl so that the binary runs on any Linux distribution.
           - { os: ubuntu-latest, target: x86_64-unknown-linux-musl }
           - { os: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
           - { os: macos-latest, target: aarch64-apple-darwin }
-          - { os: macos-latest, target: x86_64-apple-darwin }
-          - { os: windows-latest, target: x86_64-pc-windows-msvc, suffix: .exe }
-    defaults:
-      run:
-        shell: bash
-    env:
-      TARGET: ${{ matrix.target }}
-      SUFFIX: ${{ matrix.suffix }}
+          - { os: macos-15-intel, target: x86_64-apple-darwin }
+          - { os: windows-latest, target: x86_64-pc-windows-msvc }
     steps:
       - uses: actions/checkout@v6
-      - run: rustup target add "$TARGET"
-      - run: cargo build --locked --release --package quorate-cli --target "$TARGET"
-      - name: Package the binary with its license notices
-        run: |
-          name="quorate-$TARGET"
-          mkdir "$name" out
-          cp "target/$TARGET/release/quorate$SUFFIX" "$name"
-          cargo run --locked --package site-builder -- licenses quorate-cli "$TARGET" > "$name/licenses.txt"
-          if [ "$RUNNER_OS" = Windows ]; then
-            7z a "out/$name.zip" "$name"
-          else
-            tar -czf "out/$name.tar.gz" "$name"
-          fi
+      - run: cargo xtask package ${{ matrix.target }}
       - uses: actions/upload-artifact@v6
         with:
-          name: ${{ matrix.target }}
-          path: out/*
+          name: release-${{ matrix.target }}
+          path: target/package/*
           if-no-files-found: error
 
   publish:
-    needs: [site, cli]
+    needs: [checks, site, cli]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
@@ -72,10 +63,12 @@ jobs:
     steps:
       - uses: actions/download-artifact@v6
         with:
+          pattern: release-*
           merge-multiple: true
       - run: sha256sum quorate* > SHA256SUMS
       # The release already exists if the tag was created in GitHub's web interface.
-      - run: |
+      - if: github.event_name == 'push'
+        run: |
           gh release view "$GITHUB_REF_NAME" ||
             gh release create "$GITHUB_REF_NAME" --verify-tag --notes "CHANGELOG.md lists the changes."
           gh release upload "$GITHUB_REF_NAME" --clobber quorate* SHA256SUMS

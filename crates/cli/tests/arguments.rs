@@ -74,28 +74,24 @@ fn shells_complete_commands_options_and_values() {
     }
 }
 
-/// Runs the completion script in Bash. Skipped if Bash is not installed.
+/// Runs the completion script in Bash.
 #[cfg(unix)]
 #[test]
 fn bash_completions_work() {
     const COMPLETE: &str = r#"
-        source /dev/stdin <<<"$("$0" completions bash)"
+        eval "$("$0" completions bash)"
         COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1))
         _quorate quorate "${@: -1}" "${@: -2:1}"
         echo "${COMPREPLY[@]}""#;
     let complete = |words: &[&str]| {
         let mut bash = Command::new("bash");
         bash.args(["--norc", "-c", COMPLETE, env!("CARGO_BIN_EXE_quorate"), "quorate"]);
-        let output = bash.args(words).env("LC_ALL", "C.UTF-8").output().ok()?;
-        Some(String::from_utf8_lossy(&output.stdout).trim_end().to_owned())
+        let output = bash.args(words).env("LC_ALL", "C.UTF-8").output().expect("Bash is installed");
+        String::from_utf8_lossy(&output.stdout).trim_end().to_owned()
     };
-    let Some(command) = complete(&["swe"]) else {
-        eprintln!("skipped: bash is not installed");
-        return;
-    };
-    assert_eq!(command, "sweep");
-    assert_eq!(complete(&["sweep", "--fau"]).as_deref(), Some("--faults"));
-    assert_eq!(complete(&["sweep", "--faults", "h"]).as_deref(), Some("heavy"));
-    assert_eq!(complete(&["run", "raft/parti"]).as_deref(), Some("raft/partition"));
-    assert_eq!(complete(&["list", "incid"]).as_deref(), Some("incidents"));
+    assert_eq!(complete(&["swe"]), "sweep");
+    assert_eq!(complete(&["sweep", "--fau"]), "--faults");
+    assert_eq!(complete(&["sweep", "--faults", "h"]), "heavy");
+    assert_eq!(complete(&["run", "raft/parti"]), "raft/partition");
+    assert_eq!(complete(&["list", "incid"]), "incidents");
 }

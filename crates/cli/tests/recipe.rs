@@ -3,6 +3,7 @@
 #![cfg(unix)]
 
 use std::fs;
+use std::io::Write;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
@@ -120,15 +121,17 @@ fn killed_worker_is_rerun_and_counted_once() {
     kill_and_rerun("local", None);
 }
 
-/// Skipped unless GNU parallel is installed. The special login `:` runs jobs on the local machine
-/// without SSH.
+/// Without GNU parallel, this test fails in CI and is skipped elsewhere. The special login `:` runs
+/// jobs on the local machine without SSH.
 #[test]
 fn killed_worker_is_rerun_with_gnu_parallel() {
     let version = Command::new("parallel").arg("--version").output();
     if version.is_ok_and(|it| String::from_utf8_lossy(&it.stdout).starts_with("GNU parallel")) {
         kill_and_rerun("parallel", Some("3/:"));
     } else {
-        eprintln!("skipped: GNU parallel is not installed");
+        assert!(std::env::var_os("CI").is_none(), "GNU parallel is not installed");
+        // The test harness would hide the output of `eprintln!`.
+        let _ = writeln!(std::io::stderr(), "skipped: GNU parallel is not installed");
     }
 }
 

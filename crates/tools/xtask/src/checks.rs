@@ -18,11 +18,14 @@ const NATIVE_ONLY: &[&str] = &[
 /// recompilation.
 pub(crate) const WORKSPACE_ARGS: [&str; 3] = ["--workspace", "--features", "quorate-tests/e2e"];
 
+const BROWSER_BENCHMARKS: [&str; 2] = ["rendering_cost::", "loading::"];
+const SOAK_TEST: &str = "soak::playback_does_not_degrade";
+
 /// Runs all checks.
 pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
     // Install the target before the parallel jobs start, because rustup cannot modify a toolchain
     // that is in use.
-    install::wasm_target(repository)?;
+    install::target(repository, WASM)?;
     // Run two jobs concurrently, because a single job leaves a core idle at times, especially while
     // linking.
     run_concurrently(
@@ -32,6 +35,7 @@ pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
             step("lint the workflows", || lint_workflows(repository))?;
             install::web_tools(repository)?;
             install::browser(repository)?;
+            install::parallel(repository)?;
             install::axe(repository)
         },
     )?;
@@ -58,7 +62,7 @@ pub(crate) fn fast(repository: &Repository) -> Result<(), Failure> {
 
 /// Runs the static checks.
 fn static_checks(repository: &Repository) -> Result<(), Failure> {
-    install::wasm_target(repository)?;
+    install::target(repository, WASM)?;
     step("format", || {
         // `cargo fmt` does not accept `--locked`.
         repository.program("cargo").args(["fmt", "--all", "--check"]).run()
@@ -80,6 +84,44 @@ fn tests(repository: &Repository) -> Result<(), Failure> {
     step("tests", || repository.cargo(["test"]).args(WORKSPACE_ARGS).run())
 }
 
+/// Runs the CLI's tests and replays the released links. CI does this on every operating system.
+pub(crate) fn platform(repository: &Repository) -> Result<(), Failure> {
+    install::parallel(repository)?;
+    let test = |name| {
+        repository.cargo([
+            "test",
+            "--package",
+            "quorate-cli",
+            "--package",
+            "quorate-tests",
+            "--test",
+            name,
+        ])
+    };
+    step("CLI tests", || test("cli").run())?;
+    step("released links", || test("workspace").arg("released").run())
+}
+
+/// Runs every ignored test, except those that `models`, `bench` and `soak` run. The selection only
+/// excludes, so a new ignored test runs here.
+pub(crate) fn ignored(repository: &Repository) -> Result<(), Failure> {
+    let native = step("ignored tests", || {
+        repository
+            .cargo(["test", "--release", "--workspace", "--exclude", "quorate-models"])
+            .args(["--tests", "--no-fail-fast", "--", "--ignored"])
+            // Link-time optimization would take minutes for each test binary.
+            .env("CARGO_PROFILE_RELEASE_LTO", "off")
+            .env("CARGO_PROFILE_RELEASE_DEBUG_ASSERTIONS", "true")
+            .run()
+    });
+    build(repository)?;
+    install::browser(repository)?;
+    install::axe(repository)?;
+    let skipped = BROWSER_BENCHMARKS.into_iter().chain([SOAK_TEST]).flat_map(|it| ["--skip", it]);
+    let test = end_to_end_command(repository, &["--ignored"]).args(skipped);
+    native.and(step("ignored browser tests", || test.run()))
+}
+
 /// Regenerates the README screenshot from the web app.
 pub(crate) fn readme_screenshot(repository: &Repository) -> Result<(), Failure> {
     build(repository)?;
@@ -92,14 +134,14 @@ pub(crate) fn readme_screenshot(repository: &Repository) -> Result<(), Failure> 
 pub(crate) fn soak(repository: &Repository, seconds: u32) -> Result<(), Failure> {
     build(repository)?;
     install::browser(repository)?;
-    let test = ["--ignored", "--exact", "soak::playback_does_not_degrade", "--nocapture"];
+    let test = ["--ignored", "--exact", SOAK_TEST, "--nocapture"];
     let test = end_to_end_command(repository, &test);
     step("soak test", || test.env("SOAK_SECONDS", seconds.to_string()).run())
 }
 
 /// Runs the native, WebAssembly and browser benchmarks.
 pub(crate) fn bench(repository: &Repository) -> Result<(), Failure> {
-    install::wasm_target(repository)?;
+    install::target(repository, WASM)?;
     install::bindgen(repository)?;
     let package = ["--package", "quorate-bench"];
     step("native benchmarks", || {
@@ -112,15 +154,14 @@ pub(crate) fn bench(repository: &Repository) -> Result<(), Failure> {
     })?;
     build(repository)?;
     install::browser(repository)?;
-    let browser_arguments =
-        ["--ignored", "rendering_cost::", "loading::", "--nocapture", "--test-threads", "1"];
-    step("frame time and load time", || end_to_end_command(repository, &browser_arguments).run())
+    let test = end_to_end_command(repository, &["--ignored", "--nocapture", "--test-threads", "1"]);
+    step("frame time and load time", || test.args(BROWSER_BENCHMARKS).run())
 }
 
 /// Checks the model checker's state counts against all published figures, natively and in
 /// WebAssembly.
 pub(crate) fn models(repository: &Repository) -> Result<(), Failure> {
-    install::wasm_target(repository)?;
+    install::target(repository, WASM)?;
     install::bindgen(repository)?;
     let package = ["--release", "--package", "quorate-models", "--test", "numbers"];
     let all = ["--", "--include-ignored"];
@@ -155,7 +196,7 @@ fn wasm_tests(repository: &Repository) -> Result<(), Failure> {
     // Do not pass `--quiet`: Cargo forwards it to the test runner, which rejects it.
     repository
         .cargo(["test", "--target", WASM, "--package", "quorate-tests"])
-        .args(["--test", "wasm_parity"])
+        .args(["--package", "quorate-experiment", "--test", "wasm_parity"])
         .run()
 }
 

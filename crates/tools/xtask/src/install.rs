@@ -16,21 +16,26 @@ const AXE_VERSION: &str = "4.14.1";
 const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 const TRUNK_VERSION: &str = "0.21.14";
 
-/// Installs the wasm target.
-pub(crate) fn wasm_target(repository: &Repository) -> Result<(), Failure> {
+/// Installs the standard library for a target, and the C compiler that mimalloc needs on musl.
+pub(crate) fn target(repository: &Repository, target: &str) -> Result<(), Failure> {
+    if target.ends_with("-musl")
+        && repository.program("musl-gcc").arg("--version").output().is_none()
+    {
+        install_system_packages(repository, &["musl-tools"])?;
+    }
     let libdir_command =
-        || repository.program("rustc").args(["--print", "target-libdir", "--target", WASM]);
+        || repository.program("rustc").args(["--print", "target-libdir", "--target", target]);
     if libdir_command().text().is_some_and(|folder| fs::exists(folder).unwrap_or(false)) {
         return Ok(());
     }
-    step("install the wasm target", || {
-        repository.program("rustup").args(["target", "add", WASM]).run()
+    step(&format!("install the {target} target"), || {
+        repository.program("rustup").args(["target", "add", target]).run()
     })
 }
 
 /// Installs the tools needed to build the web app.
 pub(crate) fn web_tools(repository: &Repository) -> Result<(), Failure> {
-    wasm_target(repository)?;
+    target(repository, WASM)?;
     bindgen(repository)?;
     trunk(repository)
 }
@@ -180,6 +185,21 @@ pub(crate) fn browser(repository: &Repository) -> Result<(), Failure> {
         let _ = install_system_packages(repository, &["chromium-headless-shell"]);
     }
     Ok(())
+}
+
+/// Installs GNU parallel, which a test of the CLI's cluster recipe uses.
+pub(crate) fn parallel(repository: &Repository) -> Result<(), Failure> {
+    let version = repository.program("parallel").arg("--version").text().unwrap_or_default();
+    if cfg!(windows) || version.starts_with("GNU parallel") {
+        return Ok(());
+    }
+    let result = if cfg!(target_os = "macos") {
+        repository.program("brew").args(["install", "parallel"]).run()
+    } else {
+        install_system_packages(repository, &["parallel"])
+    };
+    // Outside CI, the test reports that it was skipped.
+    if env::var_os("CI").is_some() { result } else { Ok(()) }
 }
 
 /// Installs axe-core for accessibility tests.

@@ -4,6 +4,7 @@ mod checks;
 mod download;
 mod fuzz;
 mod install;
+mod package;
 mod shell;
 mod site;
 
@@ -16,9 +17,13 @@ const USAGE: &str = "\
 cargo xtask serve [--release] [--port N]
                                serve the web app on port 8080 and rebuild it when a file changes;
                                --release serves the production build instead
-cargo xtask test [--fast]      run every check; --fast skips those that need a browser
+cargo xtask test               run every check
+cargo xtask test --fast        run only rustfmt, Clippy and the native tests
+cargo xtask test --platform    run only the CLI's tests, and replay the released links
+cargo xtask test --ignored     run the slow tests and generators that no other command runs
 cargo xtask build              write the production site to dist/
 cargo xtask dist               write the site as a zip and as a single HTML file to target/dist/
+cargo xtask package TARGET     build the CLI for TARGET, run it, and archive it in target/package/
 cargo xtask size               check the files in dist/ against their size budgets
 cargo xtask bench              run the benchmarks: natively, as wasm and in a browser
 cargo xtask models             count the states of all models, natively and as wasm
@@ -60,6 +65,9 @@ fn run(arguments: &[&str]) -> Result<(), Failure> {
         }
         ["test"] => checks::all(repository),
         ["test", "--fast"] => checks::fast(repository),
+        ["test", "--platform"] => checks::platform(repository),
+        ["test", "--ignored"] => checks::ignored(repository),
+        ["package", target] => package::package(repository, target),
         ["build"] => site::build(repository),
         ["dist"] => site::build(repository).and_then(|()| site::pack(repository)),
         ["size"] => site::check_size(repository),
