@@ -15,8 +15,7 @@ use quorate_sim::{
 
 use crate::common::{Failures, run_scenario, scenario};
 
-/// Runs with these seeds trigger most bugs. The remaining bugs are tested with their handwritten
-/// scripts. `quorate zoo` measures how many seeds each bug requires.
+/// Runs with these seeds trigger most bugs. `hunt_exceptions.txt` lists the others.
 const SEEDS: Range<u64> = 0..40;
 
 fn hunt(setup: &Setup, batch_size: u64) -> Option<Counterexample> {
@@ -110,101 +109,96 @@ fn check_counterexample(
     }
 }
 
+/// The limits within which the search must find and minimize a bug.
+struct Expectation {
+    is_rare: bool,
+    seeds: u64,
+    /// The maximum length of the counterexample, if minimization ends in a local minimum.
+    actions: Option<usize>,
+}
+
+/// Returns the words of each line in `hunt_exceptions.txt`.
+fn exceptions() -> impl Iterator<Item = Vec<&'static str>> {
+    let lines = include_str!("hunt_exceptions.txt").lines();
+    lines.filter(|line| !line.starts_with('#')).map(|line| line.split(' ').collect())
+}
+
+fn expectation(protocol: &dyn AnyProtocol, bug: &Bug) -> Expectation {
+    let mut expectation = Expectation { is_rare: false, seeds: SEEDS.end, actions: None };
+    let words = exceptions().find(|words| words.starts_with(&[protocol.meta().id, bug.id]));
+    for word in words.into_iter().flatten().skip(2) {
+        match word.split_once('=') {
+            None if word == "rare" => expectation.is_rare = true,
+            Some(("seeds", seeds)) => expectation.seeds = seeds.parse().expect(word),
+            Some(("actions", actions)) => expectation.actions = Some(actions.parse().expect(word)),
+            _ => panic!("{}: unknown exception {word}", bug.id),
+        }
+    }
+    expectation
+}
+
+#[test]
+fn exceptions_name_existing_bugs() {
+    for words in exceptions() {
+        let protocol = PROTOCOLS.iter().find(|protocol| protocol.meta().id == words[0]);
+        let bugs = protocol.map(|protocol| protocol.meta().bugs).unwrap_or_default();
+        assert!(bugs.iter().any(|bug| bug.id == words[1]), "{words:?}");
+    }
+}
+
 #[test]
 fn common_bugs_are_found_and_minimized() {
-    let mut failures = Failures::default();
-    let (mut found, mut bugs, mut too_long) = (0, 0, Vec::new());
-    for protocol in PROTOCOLS {
-        for (bug_index, bug) in protocol.meta().bugs.iter().enumerate() {
-            bugs += 1;
-            let name = format!("{}, bug {}", protocol.meta().id, bug.id);
-            if is_rare(*protocol, bug) {
-                continue;
-            }
-            let Some(counterexample) = hunt(&setup_with_bug(*protocol, bug_index), 50_000) else {
-                continue;
-            };
-            found += 1;
-            let property =
-                protocol.properties().get(counterexample.violation.property).map(|it| it.id);
-            failures.check(property.is_some_and(|id| bug.breaks.contains(&id)), || {
-                format!("{name}: {property:?} is not a declared violation")
-            });
-            check_counterexample(
-                &name,
-                &counterexample.trial,
-                &counterexample.violation,
-                &mut failures,
-            );
-            let Some(script) = scenario(&name, bug.script, &mut failures) else { continue };
-            // A script with no actions triggers the bug through its settings alone. A random run
-            // may need a few actions to achieve the same effect.
-            let script_actions = script.actions.len().max(2);
-            if 2 * counterexample.trial.actions.len() > 3 * script_actions {
-                too_long.push(link(&to_scenario(&counterexample.trial)));
-            }
-        }
-    }
-    assert!(2 * found > bugs, "{found} of {bugs} bugs were found");
-    // Minimization occasionally ends in a local minimum.
-    assert!(50 * too_long.len() <= found, "much longer than their scripts: {too_long:#?}");
-    failures.report();
+    check_searches(|expectation| !expectation.is_rare);
 }
 
-/// Returns a bug's row in `ZOO.md`. A new bug has no row until the nightly job has run.
-fn zoo_table_row(protocol: &dyn AnyProtocol, bug: &Bug) -> Option<&'static str> {
-    let start = format!("| {} | [{}]", protocol.meta().id, bug.id);
-    include_str!("../ZOO.md").lines().find(|line| line.starts_with(&start))
-}
-
-/// True if `ZOO.md` reports that no seed in [`SEEDS`] finds the bug. The fast tests skip such bugs.
-fn is_rare(protocol: &dyn AnyProtocol, bug: &Bug) -> bool {
-    let seeds = zoo_table_row(protocol, bug).and_then(|row| row.split('|').nth(4));
-    seeds.is_some_and(|seeds| !seeds.trim().parse().is_ok_and(|seeds: u64| seeds <= SEEDS.end))
-}
-
-/// Unlike the test above, this test includes rare bugs. The search must still find every bug that
-/// `ZOO.md` lists as found. Minimization can end in a local minimum, so up to one counterexample in
-/// 15 may have over 1.5 times as many actions as the minimized handwritten script.
 #[test]
 #[ignore = "takes minutes without optimization"]
-fn all_bugs_are_found_and_minimized() {
+fn rare_bugs_are_found_and_minimized() {
+    check_searches(|expectation| expectation.is_rare);
+}
+
+fn check_searches(is_selected: fn(&Expectation) -> bool) {
     let mut failures = Failures::default();
-    let (mut found, mut too_long) = (0, Vec::new());
     for protocol in PROTOCOLS {
         for (bug_index, bug) in protocol.meta().bugs.iter().enumerate() {
-            let name = format!("{}, bug {}", protocol.meta().id, bug.id);
-            let search = Search::new(
-                &setup_with_bug(*protocol, bug_index),
-                FaultIntensity::Heavy,
-                0..100_000,
-            );
-            let Some(counterexample) =
-                run_search(search.with_random_settings().without_coverage(), u64::MAX)
-            else {
-                let is_expected_miss =
-                    zoo_table_row(*protocol, bug).is_none_or(|row| row.contains("none of"));
-                failures.check(is_expected_miss, || format!("{name}: no longer found by any seed"));
-                continue;
-            };
-            check_counterexample(
-                &name,
-                &counterexample.trial,
-                &counterexample.violation,
-                &mut failures,
-            );
-            let Some(script) = minimize_script(&name, bug_index, bug, &mut failures) else {
-                continue;
-            };
-            let script_actions = script.0.actions.len().max(1);
-            found += 1;
-            if 2 * counterexample.trial.actions.len() > 3 * script_actions {
-                too_long.push(link(&to_scenario(&counterexample.trial)));
+            let expected = expectation(*protocol, bug);
+            if is_selected(&expected) {
+                check_search(*protocol, bug_index, &expected, &mut failures);
             }
         }
     }
     failures.report();
-    assert!(15 * too_long.len() <= found, "much longer than their scripts: {too_long:#?}");
+}
+
+fn check_search(
+    protocol: &'static dyn AnyProtocol,
+    bug_index: usize,
+    expected: &Expectation,
+    failures: &mut Failures,
+) {
+    let bug = &protocol.meta().bugs[bug_index];
+    let name = format!("{} {}", protocol.meta().id, bug.id);
+    let setup = setup_with_bug(protocol, bug_index);
+    let search = Search::new(&setup, FaultIntensity::Heavy, 0..expected.seeds);
+    let Some(found) = run_search(search.with_random_settings().without_coverage(), 50_000) else {
+        return failures.add(format!("{name}: not found within {} seeds", expected.seeds));
+    };
+    let property = protocol.properties()[found.violation.property].id;
+    failures.check(bug.breaks.contains(&property), || {
+        format!("{name}: {property} is not a declared violation")
+    });
+    check_counterexample(&name, &found.trial, &found.violation, failures);
+
+    let Some((script, ..)) = minimize_script(&name, bug_index, bug, failures) else { return };
+    let usual_limit = 3 * script.actions.len().max(1) / 2;
+    let limit = expected.actions.unwrap_or(usual_limit);
+    let actions = found.trial.actions.len();
+    failures.check(actions <= limit, || {
+        format!("{name}: {actions} actions exceed {limit}: {}", link(&to_scenario(&found.trial)))
+    });
+    failures.check(expected.actions.is_none() || actions > usual_limit, || {
+        format!("{name}: the exception for its length is no longer needed")
+    });
 }
 
 /// A protocol can fail with no bug enabled if it runs on a transport that it was not designed for.
@@ -310,10 +304,11 @@ fn minimize(trial: &Trial, batch_size: u64) -> Option<(Trial, PropertyViolation,
 fn result_is_independent_of_batch_size() {
     for protocol in PROTOCOLS {
         let bugs = protocol.meta().bugs.iter().enumerate();
-        let found = bugs.filter(|(_, bug)| !is_rare(*protocol, bug)).find_map(|(bug, _)| {
-            let setup = setup_with_bug(*protocol, bug);
-            Some((setup, hunt(&setup, u64::MAX)?))
-        });
+        let found =
+            bugs.filter(|(_, bug)| !expectation(*protocol, bug).is_rare).find_map(|(bug, _)| {
+                let setup = setup_with_bug(*protocol, bug);
+                Some((setup, hunt(&setup, u64::MAX)?))
+            });
         let (setup, unbatched) = found.expect("at least one bug is found in each protocol");
         let guided =
             Search::new(&setup, FaultIntensity::Heavy, SEEDS).with_random_settings().guided();
