@@ -4,16 +4,6 @@ use crate::install::{self, WASM};
 use crate::shell::{Failure, Program, Repository, run_concurrently, step};
 use crate::site::{self, build};
 
-/// Packages that are not built for wasm.
-const NATIVE_ONLY: &[&str] = &[
-    "quorate-cli",
-    "quorate-fuzz",
-    "quorate-tests",
-    "site-builder",
-    "static-server",
-    "tools",
-    "xtask",
-];
 /// The Cargo arguments for native builds. Using the same packages and features everywhere avoids
 /// recompilation.
 pub(crate) const WORKSPACE_ARGS: [&str; 3] = ["--workspace", "--features", "quorate-tests/e2e"];
@@ -29,7 +19,7 @@ pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
     // Run two jobs concurrently, because a single job leaves a core idle at times, especially while
     // linking.
     run_concurrently(
-        || static_checks(repository),
+        || static_checks(repository).and_then(|()| documentation(repository)),
         || {
             install::actionlint(repository)?;
             step("lint the workflows", || lint_workflows(repository))?;
@@ -54,21 +44,22 @@ pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
     step("browser tests", || end_to_end(repository, &["--test-threads", &threads.to_string()]))
 }
 
-/// Runs the checks that need no browser or extra tools.
+/// Runs the checks that are worth repeating after every edit.
 pub(crate) fn fast(repository: &Repository) -> Result<(), Failure> {
     static_checks(repository)?;
     tests(repository)
 }
 
-/// Runs the static checks.
+/// Checks formatting and lints. The web app also compiles natively, so one Clippy pass covers it.
 fn static_checks(repository: &Repository) -> Result<(), Failure> {
-    install::target(repository, WASM)?;
     step("format", || {
         // `cargo fmt` does not accept `--locked`.
         repository.program("cargo").args(["fmt", "--all", "--check"]).run()
     })?;
-    step("lint", || lint(repository))?;
-    step("lint for wasm", || lint_for_wasm(repository))?;
+    step("lint", || lint(repository))
+}
+
+fn documentation(repository: &Repository) -> Result<(), Failure> {
     step("documentation", || {
         // With `--examples`, Cargo reuses the dependencies that the lint step built.
         repository
@@ -81,7 +72,7 @@ fn static_checks(repository: &Repository) -> Result<(), Failure> {
 }
 
 fn tests(repository: &Repository) -> Result<(), Failure> {
-    step("tests", || repository.cargo(["test"]).args(WORKSPACE_ARGS).run())
+    step("tests", || repository.cargo(["test", "--no-fail-fast"]).args(WORKSPACE_ARGS).run())
 }
 
 /// Runs the CLI's tests and replays the released links. CI does this on every operating system.
@@ -175,14 +166,6 @@ fn lint(repository: &Repository) -> Result<(), Failure> {
     repository
         .cargo(["clippy", "--lib", "--bins", "--examples", "--tests", "--test", "*"])
         .args(WORKSPACE_ARGS)
-        .args(["--", "-D", "warnings"])
-        .run()
-}
-
-fn lint_for_wasm(repository: &Repository) -> Result<(), Failure> {
-    repository
-        .cargo(["clippy", "--target", WASM, "--workspace"])
-        .args(NATIVE_ONLY.iter().flat_map(|package| ["--exclude", package]))
         .args(["--", "-D", "warnings"])
         .run()
 }
