@@ -3,4 +3,5 @@
 mod assignments;
 mod manual;
 mod released;
+mod simulator;
 mod tidy;

@@ -357,7 +357,7 @@ fn node_settings_apply_until_the_cluster_setting_changes() {
     let (cluster_wide_run, record) =
         run(start, "5 set heartbeat 80 ~ 6 set prevote 0 ~ 6 bug r2 off ~ 7 end");
     assert_eq!(rejections(&record), [""; 0]);
-    assert!(cluster_wide_run.world().hosts().iter().all(|host| !host.has_own_settings()));
+    assert!(cluster_wide_run.world().processes().iter().all(|it| it.settings.is_none()));
     assert_eq!(
         cluster_wide_run.world().parameters_of(A).get(parameter_index(meta, "heartbeat")),
         80

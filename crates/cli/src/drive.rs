@@ -55,7 +55,8 @@ pub(crate) fn drive(
     let mut finished = true;
     while run.has_work_before(end) {
         let events = run.world().events();
-        if events >= EVENTS_MAX || (events.is_multiple_of(INTERRUPT_CHECK_INTERVAL) && stop()) {
+        let is_endless = events >= EVENTS_MAX || run.world().stall_reason().is_some();
+        if is_endless || (events.is_multiple_of(INTERRUPT_CHECK_INTERVAL) && stop()) {
             finished = false;
             break;
         }

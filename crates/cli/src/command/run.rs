@@ -476,7 +476,8 @@ fn warn(report: &RunReport, outcome: &RunOutcome, globals: &GlobalOptions) {
         warning(&globals.render(messages::DIGEST_MISMATCH.text()));
     }
     if !interrupt::is_requested() && !outcome.finished {
-        warning(&globals.render(messages::EVENT_LIMIT_REACHED.text()));
+        let reason = outcome.world.stall_reason();
+        warning(&globals.render(reason.unwrap_or_else(|| messages::EVENT_LIMIT_REACHED.text())));
     }
 }
 

@@ -73,7 +73,7 @@ impl StateSpace {
             let image = node.image();
             NodeState {
                 node: NodeId::new(index),
-                process: Process { node, image, status: Status::Crashed },
+                process: Process { node, image, status: Status::Crashed, settings: None },
                 timers: Vec::new(),
                 writes: Vec::new(),
                 disk: quorate_sim::DiskMode::Healthy,

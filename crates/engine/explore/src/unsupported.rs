@@ -1,7 +1,7 @@
 //! The simulator features that the model checker cannot represent.
 
 use quorate_proto::Text;
-use quorate_sim::{Host, World};
+use quorate_sim::World;
 
 /// Returns the reason why the model checker cannot start from this state, or `None` if the state is
 /// supported.
@@ -11,7 +11,7 @@ pub fn unsupported_reason(world: &World) -> Option<Text> {
     let features = [
         (world.setup().is_manual, &MANUAL),
         (!world.message_rules().is_empty(), &RULES),
-        (hosts().any(Host::has_own_settings), &NODE_SETTINGS),
+        (world.processes().iter().any(|it| it.settings.is_some()), &NODE_SETTINGS),
         (world.lossy_links().next().is_some(), &LINK_LOSS),
         (hosts().any(|host| host.disk_latency().is_some()), &SLOW_DISK),
     ];

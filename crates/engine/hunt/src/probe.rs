@@ -21,7 +21,7 @@ pub struct PropertyViolation {
     pub property: usize,
     /// The time of the violation.
     pub time: Tick,
-    /// The timestamp immediately after the violating event.
+    /// The timestamp immediately after the violating event or the missed deadline.
     pub end: Timestamp,
 }
 
@@ -35,13 +35,12 @@ pub fn record_violations(world: &World, violations: &mut Vec<PropertyViolation>)
     for (property, verdict) in world.verdicts().iter().enumerate() {
         let is_recorded = violations.iter().any(|recorded| recorded.property == property);
         if verdict.status == PropertyStatus::Violated && !is_recorded {
-            violations.push(PropertyViolation {
-                property,
-                time: world.now(),
-                end: world.timestamp(),
-            });
+            let missed_deadline = verdict.site.filter(|site| site.is_missed_deadline);
+            let end = missed_deadline.map_or_else(|| world.timestamp(), |site| site.timestamp);
+            violations.push(PropertyViolation { property, time: end.tick, end });
         }
     }
+    violations.sort_by_key(|violation| violation.end);
 }
 
 /// A run with an end time, an event limit and violation tracking.
@@ -180,7 +179,8 @@ impl Attempt {
                 // A timestamp is a tick plus an event index. If the index exceeds the number of
                 // events in that tick, the action runs at the end of the tick, earlier than its
                 // timestamp says. Clamp the timestamp so that `truncate` keeps the action.
-                for scheduled in self.trial.actions.iter_mut().take(self.runner.run.applied()) {
+                let applied = self.trial.actions.iter_mut().take(self.runner.run.applied());
+                for scheduled in applied.filter(|it| it.at.tick == violation.end.tick) {
                     scheduled.at = scheduled.at.min(violation.end);
                 }
             }

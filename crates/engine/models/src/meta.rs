@@ -14,8 +14,7 @@ quorate_proto::phrases! {
 }
 
 /// The role of every model node.
-pub(crate) static ROLE: Role =
-    Role { id: "node", label: &NODE, shape: Shape::Ring, tone: Tone::Neutral };
+pub(crate) static ROLE: Role = Role::new("node", &NODE, Shape::Ring, Tone::Neutral);
 
 static ROLES: &[&Role] = &[&ROLE];
 

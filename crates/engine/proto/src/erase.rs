@@ -16,7 +16,8 @@ use crate::epidemic::{Epidemic, Propagation};
 use crate::initial::{DiskProblem, UNCHECKED_SUFFIX};
 use crate::meta::{Bugs, Meta, Parameters, TimerCode};
 use crate::property::{
-    AnyCluster, AnyHistory, AnyObservation, Cluster, History, Observation, Property, PropertyReport,
+    AnyCluster, AnyHistory, AnyObservation, Cluster, Connectivity, History, Observation, Property,
+    PropertyReport,
 };
 use crate::protocol::{Cx, DiskNotation, Durable, ModelRequest, Protocol, TimerKind};
 use crate::text::Phrase;
@@ -91,6 +92,10 @@ pub trait AnyNode: Any {
     fn image(&self) -> Rc<dyn Any>;
     /// The node's role and epoch, or `None` if it is down.
     fn summary(&self) -> Option<Summary>;
+    /// See [`Inspect::is_inactive_leader`](crate::Inspect::is_inactive_leader).
+    fn is_inactive_leader(&self) -> bool {
+        false
+    }
     /// The node's state, for display.
     fn view(&self, parameters: &Parameters) -> NodeView;
     /// Returns an independent copy.
@@ -175,6 +180,10 @@ impl<P: Protocol> AnyNode for Node<P> {
 
     fn summary(&self) -> Option<Summary> {
         Some(self.volatile.as_ref()?.summary(&self.durable))
+    }
+
+    fn is_inactive_leader(&self) -> bool {
+        self.volatile.as_ref().is_some_and(|node| node.is_inactive_leader(&self.durable))
     }
 
     fn view(&self, parameters: &Parameters) -> NodeView {
@@ -435,6 +444,15 @@ impl<P: Protocol> AnyHistory for ErasedHistory<P> {
 
     fn is_satisfied(&self, property: usize, cluster: AnyCluster<'_>) -> bool {
         self.0.is_satisfied(property, &Cluster::new(cluster))
+    }
+
+    fn is_obstructed(
+        &self,
+        property: usize,
+        cluster: AnyCluster<'_>,
+        are_connected: Connectivity<'_>,
+    ) -> bool {
+        self.0.is_obstructed(property, &Cluster::new(cluster), are_connected)
     }
 
     fn measure(&self, cluster: AnyCluster<'_>) -> Vec<Ratio> {

@@ -91,10 +91,10 @@ pub use meta::{
     Metric, MetricUnit, Misconception, NoticeInfo, Parameter, Parameters, Recipients, Role, Rule,
     RuleInfo, Service, Shape, TimerCode, TimerInfo, Tone, Transport, Unit,
 };
-pub use process::{Process, Status, make_mut};
+pub use process::{NodeSettings, Process, Status, make_mut};
 pub use property::{
-    AnyCluster, AnyHistory, AnyObservation, Cluster, Finding, History, Observation, PendingTrigger,
-    Property, PropertyKind, PropertyReport,
+    AnyCluster, AnyHistory, AnyObservation, Cluster, Connectivity, Finding, History, Observation,
+    PendingTrigger, Property, PropertyKind, PropertyReport,
 };
 pub use protocol::{
     Cx, DiskNotation, Durable, Inspect, Message, ModelRequest, Protocol, Rename, Symmetry,

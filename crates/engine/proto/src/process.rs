@@ -4,6 +4,7 @@ use std::any::Any;
 use std::rc::Rc;
 
 use crate::erase::{AnyNode, AnyProtocol, Env, Input};
+use crate::meta::{Bugs, Parameters};
 
 /// The status of a node.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -31,6 +32,15 @@ impl Status {
     }
 }
 
+/// A node's parameters and enabled bugs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct NodeSettings {
+    /// The protocol's settings.
+    pub parameters: Parameters,
+    /// The enabled bugs.
+    pub bugs: Bugs,
+}
+
 /// A node, together with the disk image that would survive a crash.
 #[derive(Clone)]
 pub struct Process {
@@ -40,6 +50,8 @@ pub struct Process {
     pub image: Rc<dyn Any>,
     /// The node's status.
     pub status: Status,
+    /// The node's settings, if they differ from those of the cluster.
+    pub settings: Option<Rc<NodeSettings>>,
 }
 
 impl Process {
@@ -47,7 +59,7 @@ impl Process {
     #[must_use]
     pub fn new(protocol: &dyn AnyProtocol) -> Self {
         let node = protocol.spawn();
-        Self { image: node.image(), node, status: Status::Crashed }
+        Self { image: node.image(), node, status: Status::Crashed, settings: None }
     }
 
     /// Runs one handler. Returns true if it changed durable state.

@@ -12,7 +12,7 @@ use crate::calculator::Calculator;
 use crate::epidemic::Propagation;
 use crate::erase::Node;
 use crate::meta::{Bugs, Parameters};
-use crate::process::{Process, Status};
+use crate::process::{NodeSettings, Process, Status};
 use crate::text::{Phrase, Text};
 use crate::time::Tick;
 use crate::{Command, Delivery, NodeId, Outcome, Protocol, Ratio, RequestId};
@@ -230,6 +230,17 @@ pub trait History<P: Protocol>: Clone + Default + Hash + 'static {
         false
     }
 
+    /// True if a fault keeps the goal of a liveness property out of reach, although the cluster as
+    /// a whole [can make progress](Protocol::can_progress). The goal then has no deadline.
+    fn is_obstructed(
+        &self,
+        _property: usize,
+        _cluster: &Cluster<'_, P>,
+        _are_connected: Connectivity<'_>,
+    ) -> bool {
+        false
+    }
+
     /// Returns the current value of each metric in [`Meta::metrics`](crate::Meta::metrics).
     fn measure(&self, _cluster: &Cluster<'_, P>) -> Vec<Ratio> {
         Vec::new()
@@ -245,6 +256,9 @@ pub trait History<P: Protocol>: Clone + Default + Hash + 'static {
         None
     }
 }
+
+/// Returns true if two nodes are both running, have working disks and can exchange messages.
+pub type Connectivity<'a> = &'a dyn Fn(NodeId, NodeId) -> bool;
 
 /// The monitor for a protocol without properties.
 impl<P: Protocol> History<P> for () {
@@ -326,7 +340,8 @@ pub struct AnyCluster<'a> {
 /// A read-only view of the cluster's current state, for checking properties.
 pub struct Cluster<'a, P: Protocol> {
     processes: &'a [Process],
-    /// The settings.
+    /// The cluster-wide settings. Nodes can override any parameter that is not fixed, so read such
+    /// a parameter with [`Self::parameters_of`].
     pub parameters: &'a Parameters,
     /// The enabled bugs. They must not affect how the monitor computes quorums, even if a bug makes
     /// the protocol miscount votes.
@@ -365,6 +380,22 @@ impl<'a, P: Protocol> Cluster<'a, P> {
     #[must_use]
     pub fn status(&self, node: NodeId) -> Status {
         self.processes.get(node.index()).map_or(Status::Crashed, |process| process.status)
+    }
+
+    /// The parameters in effect on a node.
+    #[must_use]
+    pub fn parameters_of(&self, node: NodeId) -> &'a Parameters {
+        self.own_settings(node).map_or(self.parameters, |settings| &settings.parameters)
+    }
+
+    /// The bugs that are enabled on a node.
+    #[must_use]
+    pub fn bugs_of(&self, node: NodeId) -> Bugs {
+        self.own_settings(node).map_or(self.bugs, |settings| settings.bugs)
+    }
+
+    fn own_settings(&self, node: NodeId) -> Option<&'a NodeSettings> {
+        self.processes.get(node.index())?.settings.as_deref()
     }
 
     /// A node's volatile state, or `None` if the node is down.
@@ -432,6 +463,16 @@ pub trait AnyHistory {
 
     /// See [`History::is_satisfied`].
     fn is_satisfied(&self, property: usize, cluster: AnyCluster<'_>) -> bool;
+
+    /// See [`History::is_obstructed`].
+    fn is_obstructed(
+        &self,
+        _property: usize,
+        _cluster: AnyCluster<'_>,
+        _are_connected: Connectivity<'_>,
+    ) -> bool {
+        false
+    }
 
     /// See [`History::measure`].
     fn measure(&self, cluster: AnyCluster<'_>) -> Vec<Ratio>;

@@ -162,6 +162,13 @@ pub trait Inspect<D> {
     /// Returns the node's role and epoch. Called after every event, so it must be cheap.
     fn summary(&self, durable: &D) -> Summary;
 
+    /// True if the node is the leader or coordinator but cannot serve requests at the moment, so
+    /// its role is not a [leading](crate::Role::leading) one. `crash leader` selects such a node if
+    /// no node has a leading role.
+    fn is_inactive_leader(&self, _durable: &D) -> bool {
+        false
+    }
+
     /// Returns the node's state for display. Truncate unbounded lists to their last
     /// [`ENTRIES_SHOWN_MAX`](crate::ENTRIES_SHOWN_MAX) entries.
     fn inspect(&self, durable: &D, parameters: &Parameters) -> NodeView;

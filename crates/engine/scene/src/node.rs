@@ -114,7 +114,7 @@ impl NodeSource {
             disk: host.disk_mode(),
             clock: *host.clock(),
             is_disk_slow: host.disk_latency().is_some(),
-            parameter_overrides: host.has_own_settings().then(|| Box::new(*parameters)),
+            parameter_overrides: process.settings.is_some().then(|| Box::new(*parameters)),
             timer: next_timer(host)
                 .map(|it| (it.code, it.started_at, it.deadline, it.suspended_at)),
             timers_total: host.timers().count(),
@@ -159,7 +159,7 @@ impl NodeVisual {
             state => (headline, state),
         };
         let badge = secondary_text.into_iter().chain(badge(view, cell_row.as_ref(), language));
-        let badge = badge.chain(overrides(host).map(|it| it.as_str(language).to_owned()));
+        let badge = badge.chain(overrides(process, host).map(|it| it.as_str(language).to_owned()));
         let badge = badge.collect::<Vec<_>>().join(" · ");
         let separate_meter = view
             .meter
@@ -191,7 +191,7 @@ impl NodeVisual {
             timer: next_timer(host).map(|timer| timer_visual(timer, meta, language)),
             timers_total: host.timers().count(),
             writes_pending: host.writes_pending(),
-            faults: faults(host, language),
+            faults: faults(process, host, language),
             name: String::new(),
         };
         visual.name = visual.accessible_name(view, host, language);
@@ -331,12 +331,12 @@ fn timer_visual(timer: &Timer, meta: &Meta, language: Language) -> TimerVisual {
 }
 
 /// Labels for the node's configuration overrides.
-fn overrides(host: &Host) -> impl Iterator<Item = &'static Phrase<0>> {
+fn overrides(process: &Process, host: &Host) -> impl Iterator<Item = &'static Phrase<0>> {
     let slow_disk = host.disk_latency().map(|_| &labels::DISK_SLOW);
-    slow_disk.into_iter().chain(host.has_own_settings().then_some(&labels::OWN_SETTINGS))
+    slow_disk.into_iter().chain(process.settings.is_some().then_some(&labels::OWN_SETTINGS))
 }
 
-fn faults(host: &Host, language: Language) -> Vec<&'static str> {
+fn faults(process: &Process, host: &Host, language: Language) -> Vec<&'static str> {
     let disk = match host.disk_mode() {
         DiskMode::Healthy => None,
         DiskMode::LosesWrites => Some(&labels::DISK_LOSES_WRITES),
@@ -352,7 +352,7 @@ fn faults(host: &Host, language: Language) -> Vec<&'static str> {
     [disk, clock]
         .into_iter()
         .flatten()
-        .chain(overrides(host))
+        .chain(overrides(process, host))
         .map(|phrase| phrase.as_str(language))
         .collect()
 }

@@ -124,10 +124,8 @@ mod tests {
     use super::*;
 
     quorate_proto::phrases! { NAME = "role", "角色"; }
-    static FOLLOWER: Role =
-        Role { id: "follower", label: &NAME, shape: Shape::Ring, tone: Tone::Neutral };
-    static LEADER: Role =
-        Role { id: "leader", label: &NAME, shape: Shape::Disc, tone: Tone::Leader };
+    static FOLLOWER: Role = Role::new("follower", &NAME, Shape::Ring, Tone::Neutral);
+    static LEADER: Role = Role::new("leader", &NAME, Shape::Disc, Tone::Leader);
 
     #[test]
     fn only_changes_are_stored_and_spans_fill_the_window() {

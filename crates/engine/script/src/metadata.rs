@@ -20,9 +20,12 @@ pub(crate) static DEFAULT_ROLE: Role =
 
 static NOTICES: &[NoticeInfo] = &[NoticeInfo { id: "value", label: phrase!("value", "值") }];
 
+/// The role names with which a script declares that a node leads.
+const LEADER_ROLES: &[&str] = &["leader", "primary", "coordinator", "head", "holder"];
+
 /// Maps well-known role names to a shape and a tone.
 const ROLE_STYLES: &[(&[&str], Shape, Tone)] = &[
-    (&["leader", "primary", "coordinator", "head", "holder"], Shape::DoubleRing, Tone::Leader),
+    (LEADER_ROLES, Shape::DoubleRing, Tone::Leader),
     (&["candidate", "proposer", "waiting"], Shape::DashedRing, Tone::Request),
     (&["decided", "done"], Shape::Disc, Tone::Success),
 ];
@@ -128,7 +131,8 @@ fn leak_role(name: &str, label: &'static Phrase<0>) -> &'static Role {
     let id = kebab_case(name).unwrap_or_else(|| DEFAULT_ROLE.id.to_owned());
     let style = ROLE_STYLES.iter().find(|(names, ..)| names.contains(&id.as_str()));
     let (shape, tone) = style.map_or((Shape::Ring, Tone::Neutral), |it| (it.1, it.2));
-    Box::leak(Box::new(Role::new(id.leak(), label, shape, tone)))
+    let is_leader = LEADER_ROLES.contains(&id.as_str());
+    Box::leak(Box::new(Role { id: id.leak(), label, shape, tone, is_leader }))
 }
 
 /// Converts `RequestVote` or `request_vote` to `request-vote`. Returns `None` unless the result

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use quorate_proto::{
     AnyCluster, AnyNode, Argument, Command, DeliveredContent, Digest, Effect, Env, Input, Language,
     NodeId, NodeView, Parameters, PooledString, Process, Role, RuleFired, RuleLogging, SharedVec,
-    Summary, Tone,
+    Summary,
 };
 use rhai::Dynamic;
 
@@ -264,7 +264,7 @@ impl ScriptNode {
 
     fn log_role_change(&self, previous: &'static Role, env: &mut Env<'_>) {
         let role = view::summary(self).role;
-        let is_leader = role.tone == Tone::Leader;
+        let is_leader = role.is_leader;
         if role != previous && (is_leader || env.rule_logging == RuleLogging::All) {
             let rule = if is_leader { &BECOMES_LEADER } else { &CHANGES_ROLE };
             env.effects

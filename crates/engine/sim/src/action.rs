@@ -313,7 +313,8 @@ pub enum Action {
     Drop(MessageId),
     /// Delays a message by an additional duration.
     DelayMessage(MessageId, Tick),
-    /// Duplicates a message. The copy arrives one message delay after the original.
+    /// Duplicates a message. The copy arrives one message delay after the original, or right
+    /// after it on an ordered link.
     Duplicate(MessageId),
     /// Delivers a pending disconnect notification immediately.
     NotifyDisconnect {

@@ -4,7 +4,7 @@
 //! message IDs are validated only in this module. The rest of the simulator assumes that the IDs
 //! are valid.
 
-use quorate_proto::{AnyObservation, Input, NodeId, Status, Text, Tick, TimerCode};
+use quorate_proto::{AnyObservation, Input, NodeId, Status, Text, TimerCode};
 
 use crate::action::{Action, Group, MessageId};
 use crate::client::RequestTarget;
@@ -12,6 +12,7 @@ use crate::network::flight::InFlightMessage;
 use crate::network::rules::RULES_MAX;
 use crate::network::stream::is_stream;
 use crate::no_op::CANNOT_DUPLICATE;
+use crate::pattern::MessageFault;
 use crate::record::{LossReason, Lost, Record};
 use crate::world::World;
 
@@ -23,15 +24,6 @@ quorate_proto::phrases! {
 }
 
 impl World {
-    /// Advances time to `tick` without processing an event, and checks liveness deadlines. Does
-    /// nothing if `tick` is in the past.
-    pub(crate) fn wait_until(&mut self, tick: Tick) {
-        if tick > self.kernel.now {
-            self.kernel.advance_to(tick);
-            self.check_liveness_while_idle();
-        }
-    }
-
     /// Applies an action immediately. If the action is invalid, it has no effect, and the reason is
     /// recorded.
     pub(crate) fn apply_action(&mut self, action: &Action, record: &mut Record) {
@@ -39,25 +31,36 @@ impl World {
         self.kernel.digest.word(u64::from(self.kernel.index) << 32 | u64::MAX >> 40);
         let target = if *action == Action::CrashLeader { self.leader() } else { target_of(action) };
         record.begin_action(&self.kernel, target, action);
-        if let Some(reason) = self.unknown_participant(action) {
+        if let Some(reason) = self.unknown_participant(action).or_else(|| self.refusal(action)) {
             record.reject(reason);
         } else {
-            record.update_current(|event| event.rejection = self.no_op_reason(action));
+            let no_op_reason = self.no_op_reason(action);
+            let changes_environment = no_op_reason.is_none() && self.changes_environment(action);
+            record.update_current(|event| event.rejection = no_op_reason);
             self.apply(action, record);
-        }
-        // Liveness time limits run from the time at which the cluster became stable. Client
-        // requests and loop markers do not reset that time.
-        let preserves_stability = matches!(
-            action,
-            Action::Request { .. }
-                | Action::RequestVia { .. }
-                | Action::Retry { .. }
-                | Action::LoopMarker
-        );
-        if !preserves_stability {
-            self.update_stable_since();
+            if changes_environment {
+                self.network.restore_order(&self.nodes, &mut self.kernel);
+                self.update_stable_since();
+            }
         }
         self.finish_event(record);
+    }
+
+    /// Returns the reason why an action must not be applied in the current state, if any.
+    fn refusal(&self, action: &Action) -> Option<Text> {
+        match action {
+            Action::SetParameter(index, value) => self.parameter_error(None, *index, *value),
+            Action::SetNodeParameter { nodes, index, value } => {
+                self.parameter_error(Some(nodes), *index, *value)
+            }
+            Action::Duplicate(id) if is_stream(id.from, id.to, &self.kernel) => {
+                Some(CANNOT_DUPLICATE.text())
+            }
+            Action::FaultMatching(MessageFault::Duplicate, selector) => {
+                self.copy_limit_error(selector)
+            }
+            _ => None,
+        }
     }
 
     /// Returns an error if the action targets a client or node that does not exist. Unknown members
@@ -99,10 +102,10 @@ impl World {
                 }
             }
             Action::SetParameter(index, value) => {
-                self.set_parameter(None, (*index, *value), record);
+                self.set_parameter(None, *index, *value);
             }
             Action::SetNodeParameter { nodes, index, value } => {
-                self.set_parameter(Some(nodes), (*index, *value), record);
+                self.set_parameter(Some(nodes), *index, *value);
             }
             Action::SetBug(index, enabled) => self.set_bug(None, *index, *enabled),
             Action::SetNodeBug { nodes, index, enabled } => {
@@ -180,9 +183,7 @@ impl World {
                 nodes.has_overrides = true;
                 nodes.host_mut(*node).disk.latency = Some((*min, *max.max(min)));
             }
-            Action::Wipe(node) => {
-                nodes.get_mut(*node).0.image = kernel.setup.protocol.spawn().image();
-            }
+            Action::Wipe(node) => self.wipe(*node),
             Action::Choose { node, choice } => nodes.host_mut(*node).choices.forced.push(*choice),
             Action::InitialDisk { node, text } => self.set_initial_disk(*node, text),
             _ => debug_assert!(false, "{action:?} is not an action on nodes"),
@@ -229,24 +230,19 @@ impl World {
     }
 
     fn apply_to_message(&mut self, action: &Action, message: MessageId, record: &mut Record) {
+        // If the message cannot be selected, `no_op_reason` has already reported why.
+        let Some(slot) = self.select_by_id(message) else { return };
         let Self { kernel, network, .. } = self;
-        let slot = network.in_flight.slots_where(|id| id == message).next();
-        match (action, slot) {
-            (Action::Duplicate(_), _) if is_stream(message.from, message.to, kernel) => {
-                record.reject(CANNOT_DUPLICATE.text());
-            }
-            (Action::Duplicate(_), Some(slot)) => network.duplicate(slot, kernel, record),
-            (Action::DeliverNow(_), Some(slot)) => network.deliver_now(slot, kernel),
-            (Action::DelayMessage(_, delay), Some(slot)) => {
-                network.delay_message(slot, *delay, kernel);
-            }
-            (Action::Drop(_), Some(slot)) => {
+        match action {
+            Action::Duplicate(_) => network.duplicate(slot, kernel, record),
+            Action::DeliverNow(_) => network.deliver_now(slot, kernel),
+            Action::DelayMessage(_, delay) => network.delay_messages(&[slot], *delay, kernel),
+            Action::Drop(_) => {
                 let InFlightMessage { packet, sent_at, .. } = network.drop_message(slot, kernel);
                 let lost = Lost { message, packet, sent_at, reason: LossReason::Dropped };
                 record.update_current(|event| event.lost = Some(lost));
             }
-            // The message is not in flight. `no_op_reason` has already reported this.
-            _ => debug_assert_eq!(slot, None, "{action:?} is not an action on a message"),
+            _ => debug_assert!(false, "{action:?} is not an action on a message"),
         }
     }
 
@@ -264,9 +260,8 @@ impl World {
         // A node that has not booted yet stays down until it is started explicitly.
         host.booted = true;
         if process.status != Status::Crashed {
-            host.disk.tear(node, process, &self.kernel);
+            host.disk.crash(node, process, &mut host.choices, &self.kernel);
             host.crash();
-            process.crash();
             self.requeue_deferred(node);
             self.observe(AnyObservation::Crashed(node), record);
         }
@@ -278,9 +273,22 @@ impl World {
         if matches!(process.status, Status::Crashed | Status::Halted) {
             // Reload the durable state: a halted node still has its volatile state, and a crashed
             // node's disk may have been wiped.
-            process.crash();
+            host.disk.crash(node, process, &mut host.choices, &self.kernel);
             host.halt_reason = None;
             self.start(node, record);
+        }
+    }
+
+    fn wipe(&mut self, node: NodeId) {
+        let (process, host) = self.nodes.get_mut(node);
+        if process.status == Status::Crashed {
+            process.image = self.kernel.setup.protocol.spawn().image();
+            // A node that has not booted yet would otherwise start from its initial state.
+            if !host.booted {
+                process.crash();
+            }
+        } else {
+            host.disk.is_wipe_pending = true;
         }
     }
 

@@ -8,11 +8,9 @@ use quorate_proto::random::{Purpose, below, between};
 use quorate_proto::{Effect, NodeId, Process, Tick};
 
 use crate::action::DiskMode;
+use crate::host::RandomChoices;
 use crate::kernel::Kernel;
 use crate::queue::PendingEvent;
-
-/// A torn write persists at most this many of its parts.
-const TORN_PARTS_MAX: u64 = 8;
 
 /// A node's disk. The durable contents are stored in [`Process::image`], where property checks can
 /// read them.
@@ -23,6 +21,9 @@ pub(crate) struct Disk {
     pub(crate) latency: Option<(Tick, Tick)>,
     /// The pending writes, in completion order (oldest first).
     pub(crate) writes: Vec<Write>,
+    /// True if the disk was wiped while the node was running. The wipe waits for the next crash,
+    /// because each write stores the node's whole durable state, which would restore the data.
+    pub(crate) is_wipe_pending: bool,
     /// The total number of writes issued so far.
     write_count: u64,
     /// The time at which the latest write becomes durable.
@@ -96,9 +97,14 @@ impl Disk {
         (write.cause, write.held_effects)
     }
 
-    /// Changes the mode. When a stall ends, all pending writes complete at once.
+    /// Changes the mode. When a stall or a slowdown ends, all pending writes complete at once.
     pub(crate) fn set_mode(&mut self, node: NodeId, mode: DiskMode, kernel: &mut Kernel) {
-        if self.mode == DiskMode::Stalled && mode != DiskMode::Stalled {
+        if mode == DiskMode::Healthy {
+            self.latency = None;
+        }
+        let ends_stall = self.mode == DiskMode::Stalled && mode != DiskMode::Stalled;
+        let ends_slowdown = mode == DiskMode::Healthy && self.backlog_until(kernel).is_some();
+        if ends_stall || ends_slowdown {
             self.busy_until = kernel.now;
             for write in &self.writes {
                 kernel.queue.push_with_sequence(
@@ -108,20 +114,34 @@ impl Disk {
                 );
             }
         }
-        if mode == DiskMode::Healthy {
-            self.latency = None;
-        }
         self.mode = mode;
     }
 
-    /// Simulates a power loss. In [`DiskMode::Torn`], part of the oldest write becomes durable.
-    pub(crate) fn tear(&self, node: NodeId, process: &mut Process, kernel: &Kernel) {
-        if let (DiskMode::Torn, Some(write)) = (self.mode, self.writes.first()) {
-            let draw = kernel.random.draw(Purpose::Disk, node.code().into(), 1, self.write_count);
-            let parts = below(draw, TORN_PARTS_MAX + 1) as u32;
-            process.image =
-                kernel.setup.protocol.after_torn_write(&*process.image, &*write.image, parts);
+    /// Crashes the process, and leaves it with the disk contents that survive. A `choose` action
+    /// can select the outcome of a torn write, so that a counterexample can be replayed.
+    pub(crate) fn crash(
+        &mut self,
+        node: NodeId,
+        process: &mut Process,
+        choices: &mut RandomChoices,
+        kernel: &Kernel,
+    ) {
+        let protocol = kernel.setup.protocol;
+        if std::mem::take(&mut self.is_wipe_pending) {
+            self.discard_writes();
+            process.image = protocol.spawn().image();
         }
+        let oldest_write = self.writes.first().map(|write| &*write.image);
+        self.mode.crash(protocol, process, oldest_write, |count| {
+            let draw = kernel.random.draw(Purpose::Disk, node.code().into(), 1, self.write_count);
+            choices.take_forced(count).unwrap_or_else(|| below(draw, count.into()) as u32)
+        });
+    }
+
+    /// The completion time of the pending writes, if it exceeds the disk's current latency.
+    pub(crate) fn backlog_until(&self, kernel: &Kernel) -> Option<Tick> {
+        let (_, max) = self.latency.unwrap_or(kernel.setup.disk);
+        (self.busy_until > kernel.now.saturating_add(max)).then_some(self.busy_until)
     }
 
     /// Discards the held-back effects that are addressed to a peer whose connection has closed.

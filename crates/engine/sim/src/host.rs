@@ -10,7 +10,6 @@ use quorate_proto::{Choices, Effect, Text, Tick};
 use crate::action::DiskMode;
 use crate::clock::Clock;
 use crate::disk::Disk;
-use crate::node_settings::NodeSettings;
 use crate::queue::Entry;
 use crate::timer::{Timer, Timers};
 
@@ -27,8 +26,6 @@ pub struct Host {
     pub(crate) deferred: Vec<Entry>,
     /// True if the node has ever started.
     pub(crate) booted: bool,
-    /// The node's parameters and bugs, if they differ from those of the cluster.
-    pub(crate) settings: Option<Rc<NodeSettings>>,
     /// The reason for the halt, or `None` if the node has not halted.
     pub(crate) halt_reason: Option<Box<Text>>,
 }
@@ -44,10 +41,17 @@ pub(crate) struct RandomChoices {
     pub(crate) forced: Vec<u32>,
 }
 
+impl RandomChoices {
+    /// Consumes the next override. Returns `None` if there is none, or if it is out of range.
+    pub(crate) fn take_forced(&mut self, count: u32) -> Option<u32> {
+        take_first(&mut self.forced).filter(|choice| *choice < count)
+    }
+}
+
 impl Choices for RandomChoices {
     fn choose(&mut self, count: u32) -> u32 {
         self.draw_count += 1;
-        let forced = take_first(&mut self.forced).filter(|choice| *choice < count);
+        let forced = self.take_forced(count);
         forced.unwrap_or_else(|| below(self.series.draw(self.draw_count), u64::from(count)) as u32)
     }
 }
@@ -82,10 +86,10 @@ impl Host {
         self.disk.latency
     }
 
-    /// True if the node's parameters or bugs differ from those of the cluster.
+    /// True if the disk was wiped while the node was running, so it is empty after the next crash.
     #[must_use]
-    pub const fn has_own_settings(&self) -> bool {
-        self.settings.is_some()
+    pub const fn is_wipe_pending(&self) -> bool {
+        self.disk.is_wipe_pending
     }
 
     /// The number of writes that are not yet durable.

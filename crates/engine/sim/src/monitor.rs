@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use quorate_proto::{
     AnyCluster, AnyHistory, AnyObservation, AnyProtocol, Argument, Finding, NodeId, Parameters,
-    PendingTrigger, Property, PropertyKind, PropertyReport, Ratio, Text, Tick, Transport, make_mut,
+    PendingTrigger, Property, PropertyKind, PropertyReport, Ratio, Text, Tick, make_mut,
 };
 
 use crate::action::Timestamp;
-use crate::host::Host;
+use crate::client::Client;
 use crate::kernel::Kernel;
 use crate::record::Record;
 use crate::world::World;
@@ -19,8 +19,9 @@ quorate_proto::phrases! {
         "pending since {since}, deadline at {deadline}",
         "自 {since} 起待满足，截止时间为 {deadline}";
     PENDING(since) =
-        "pending since {since}; the time limit starts once enough nodes are up and connected",
-        "自 {since} 起待满足；等到有足够多的节点在线且互通，才开始计时";
+        "pending since {since}; the time limit starts once enough nodes are up and connected, with \
+         no message loss or long delays",
+        "自 {since} 起待满足；等到有足够多的节点在线且互通，并且没有丢包和过长的延迟，才开始计时";
     NO_PROGRESS(duration) =
         "no progress for {duration}, although enough nodes were up and connected",
         "已有足够多的节点在线且互通，但 {duration} 内没有任何进展";
@@ -83,6 +84,9 @@ pub struct ViolationSite {
     pub timestamp: Timestamp,
     /// The description of a violation.
     pub text: Option<Text>,
+    /// True if a liveness deadline passed. This happens between two events, so `event` is the
+    /// preceding event, and `timestamp` is one tick after the deadline.
+    pub is_missed_deadline: bool,
 }
 
 /// The pending goal of a liveness property.
@@ -119,6 +123,8 @@ pub(crate) struct Monitor {
     /// The earliest time at which a liveness deadline can expire, including the deadlines of goals
     /// that are not pending yet.
     next_check: Tick,
+    /// The properties that have missed their deadline since the latest event.
+    unrecorded: Vec<(usize, Text)>,
 }
 
 /// The tracking state of one liveness property.
@@ -171,6 +177,7 @@ impl Monitor {
             report: PropertyReport::default(),
             stable_since: None,
             next_check: 0,
+            unrecorded: Vec::new(),
         }
     }
 
@@ -266,7 +273,7 @@ impl Monitor {
             return false;
         }
         verdict.status = status;
-        verdict.site = Some(ViolationSite { event, timestamp, text });
+        verdict.site = Some(ViolationSite { event, timestamp, text, is_missed_deadline: false });
         status == PropertyStatus::Violated
     }
 }
@@ -294,62 +301,77 @@ impl World {
         monitor.apply_report(is_response, &self.kernel, record);
     }
 
-    /// Checks the liveness deadlines after an event.
-    pub(crate) fn check_liveness(&mut self, record: &mut Record) {
-        if self.may_be_overdue() {
-            self.check_deadlines(None, record);
+    /// Advances time to `tick`, and handles each deadline that passes on the way at its own time.
+    /// The verdicts are therefore the same whether the clock advances in one step or in several.
+    /// Does nothing if `tick` is in the past.
+    pub(crate) fn wait_until(&mut self, tick: Tick) {
+        if self.monitor.as_ref().is_some_and(|monitor| tick > monitor.next_check) {
+            self.check_deadlines_before(tick);
         }
+        self.kernel.advance_to(tick);
     }
 
-    /// Checks the liveness deadlines after time has passed without an event. A violation's
-    /// timestamp is derived from its deadline, so it is the same whether the clock advances in one
-    /// step or in several.
-    pub(crate) fn check_liveness_while_idle(&mut self) {
-        if self.may_be_overdue() {
-            self.check_deadlines(Some(1), &mut Record::default());
-        }
-    }
-
-    fn may_be_overdue(&self) -> bool {
-        self.monitor.as_ref().is_some_and(|monitor| self.kernel.now > monitor.next_check)
-    }
-
-    fn check_deadlines(&mut self, detection_delay: Option<Tick>, record: &mut Record) {
-        let (mut index, mut next_check) = (0, Tick::MAX);
-        while let Some((liveness, since)) = self.pending_start(index) {
-            index += 1;
-            let time_limit = self.time_limit(&liveness);
-            let since = since.unwrap_or(self.kernel.now);
-            let deadline = since.saturating_add(time_limit);
-            if self.kernel.now <= deadline {
-                next_check = next_check.min(deadline);
-                continue;
+    #[cold]
+    fn check_deadlines_before(&mut self, tick: Tick) {
+        let next_check = loop {
+            // A goal that is not pending yet can become pending at `tick` at the earliest.
+            let trackers = (0..).map_while(|index| self.pending_start(index));
+            let deadlines = trackers.map(|(liveness, since)| {
+                (since.unwrap_or(tick).saturating_add(self.time_limit(&liveness)), liveness)
+            });
+            match deadlines.min_by_key(|(deadline, _)| *deadline) {
+                Some((deadline, liveness)) if deadline < tick => {
+                    self.kernel.advance_to(deadline + 1);
+                    self.on_deadline(&liveness, tick);
+                }
+                earliest => break earliest.map_or(Tick::MAX, |(deadline, _)| deadline),
             }
-            let now = self.kernel.now.min(
-                detection_delay
-                    .map_or(Tick::MAX, |detection_delay| deadline.saturating_add(detection_delay)),
-            );
-            let elapsed = now.saturating_sub(since);
-            // The membership may have changed, so recheck stability before reporting a violation.
-            if !self.is_stable() || self.has_unreachable_client() {
-                self.update_stable_since();
-                return;
-            }
-            if self.restart_if_satisfied(liveness.index) {
-                next_check = next_check.min(self.kernel.now.saturating_add(time_limit));
-                continue;
-            }
-            let timestamp =
-                if now < self.kernel.now { Timestamp::at(now) } else { self.timestamp() };
-            let text = NO_PROGRESS.with([Argument::Duration(elapsed)]);
-            let finding = Finding::Violated(text);
-            let monitor = self.monitor.as_mut().expect("liveness properties require a monitor");
-            if monitor.apply_finding(liveness.index, finding, self.kernel.events, timestamp) {
-                record.update_current(|event| event.violations.push((liveness.index, text)));
-            }
-        }
+        };
         if let Some(monitor) = &mut self.monitor {
             monitor.next_check = next_check;
+        }
+    }
+
+    /// Handles a deadline that has just passed. No event occurs before `idle_until`.
+    fn on_deadline(&mut self, liveness: &LivenessTracker, idle_until: Tick) {
+        // The membership may have changed, so recheck stability before reporting a violation.
+        if !self.is_stable() || self.has_unreachable_client() {
+            return self.update_stable_since();
+        }
+        let index = liveness.index;
+        let elapsed = self.time_limit(liveness) + 1;
+        let is_satisfied = self.history().is_some_and(|it| it.is_satisfied(index, self.cluster()));
+        let is_excused = is_satisfied || self.is_obstructed(index);
+        let monitor = self.monitor.as_mut().expect("liveness properties require a monitor");
+        if is_excused {
+            // The time limit restarts rather than stops, because the monitor might not be notified
+            // when the reason ends. Until the next event, it restarts each time that it expires.
+            let last_expiry = idle_until - (idle_until - self.kernel.now) % elapsed;
+            for tracker in monitor.liveness.iter_mut().filter(|it| it.index == index) {
+                tracker.restarted_at = last_expiry;
+                if is_satisfied {
+                    tracker.last_reached = last_expiry;
+                }
+            }
+            return;
+        }
+        let text = NO_PROGRESS.with([Argument::Duration(elapsed)]);
+        let verdict = &mut monitor.verdicts[index];
+        verdict.status = PropertyStatus::Violated;
+        verdict.site = Some(ViolationSite {
+            event: self.kernel.events,
+            timestamp: self.kernel.timestamp(),
+            text: Some(text),
+            is_missed_deadline: true,
+        });
+        monitor.unrecorded.push((index, text));
+    }
+
+    /// Adds the deadlines that were missed since the previous event to the current event.
+    pub(crate) fn record_missed_deadlines(&mut self, record: &mut Record) {
+        if let Some(monitor) = self.monitor.as_mut().filter(|it| !it.unrecorded.is_empty()) {
+            let missed = std::mem::take(&mut monitor.unrecorded);
+            record.update_current(|event| _ = event.violations.splice(..0, missed));
         }
     }
 
@@ -370,7 +392,7 @@ impl World {
         let mut liveness = monitor.liveness.iter();
         let index = liveness.position(|liveness| liveness.index == property)?;
         let (liveness, since) = self.pending_start(index)?;
-        if let Some(since) = since {
+        if let Some(since) = since.filter(|_| !self.is_obstructed(property)) {
             let time_limit = self.time_limit(&liveness);
             return Some(LivenessObligation {
                 since,
@@ -378,30 +400,14 @@ impl World {
             });
         }
         let is_violated = self.verdicts().get(property)?.status == PropertyStatus::Violated;
-        let since = liveness.pending_since.filter(|_| !is_violated)?;
+        let since = match liveness.trigger {
+            PendingTrigger::ClientRequest => {
+                self.clients.iter().filter_map(Client::waiting_since).min()
+            }
+            PendingTrigger::Explicit => liveness.pending_since,
+        };
+        let since = since.filter(|_| !is_violated)?;
         Some(LivenessObligation { since, deadline: None })
-    }
-
-    /// Returns true if the goal currently holds, even if no observation has reported it as reached.
-    /// In that case, the time limit is restarted rather than stopped, because the monitor might not
-    /// be notified when the goal stops holding.
-    fn restart_if_satisfied(&mut self, index: usize) -> bool {
-        let (cluster, now) = (self.cluster(), self.kernel.now);
-        let is_satisfied =
-            self.monitor.as_ref().is_some_and(|it| it.history.is_satisfied(index, cluster));
-        let monitor = self.monitor.as_mut().filter(|_| is_satisfied);
-        let tracker = monitor.and_then(|it| it.liveness.iter_mut().find(|it| it.index == index));
-        if let Some(liveness) = tracker {
-            (liveness.last_reached, liveness.restarted_at) = (now, now);
-        }
-        is_satisfied
-    }
-
-    /// Forces the deadlines to be recomputed after a settings change.
-    pub(crate) const fn invalidate_deadlines(&mut self) {
-        if let Some(monitor) = &mut self.monitor {
-            monitor.next_check = 0;
-        }
     }
 
     /// Returns the tracker at `index` in `Monitor::liveness` and the start of its time limit. The
@@ -433,9 +439,10 @@ impl World {
         let has_liveness =
             self.monitor.as_ref().is_some_and(|monitor| !monitor.liveness.is_empty());
         let stable = has_liveness && self.is_stable();
-        let since = self.kernel.now.max(self.network.rules.delayed_until);
+        let since = stable.then(|| self.kernel.now.max(self.delayed_until()));
         if let Some(monitor) = &mut self.monitor {
-            monitor.stable_since = stable.then_some(since);
+            monitor.stable_since = since;
+            monitor.next_check = 0;
         }
         for request in self.clients.iter_mut().filter_map(|client| client.pending.as_mut()) {
             request.liveness_start = None;
@@ -448,107 +455,10 @@ impl World {
         stable_since.is_some_and(|since| since <= self.kernel.now) && self.reaches_cluster(client)
     }
 
-    /// True if a client's liveness time limit is running, but the client cannot reach the current
-    /// cluster members.
-    fn has_unreachable_client(&self) -> bool {
-        let pending = self.clients.iter().filter_map(|client| client.pending);
-        let mut tracked_requests =
-            pending.filter(|request| !request.pinned && request.liveness_start.is_some());
-        tracked_requests.any(|request| !self.reaches_cluster(request.command.id.client))
-    }
-
-    /// True if a client is connected to a group of nodes that can make progress. The client must
-    /// also be connected to every running node that can reach the group, because any of those nodes
-    /// may be the leader.
-    fn reaches_cluster(&self, client: NodeId) -> bool {
-        if !self.network.links.any_cut() {
-            return true;
-        }
-        let unreachable: Vec<NodeId> = self
-            .nodes
-            .ids()
-            .filter(|node| {
-                self.nodes.is_up(*node) && !self.network.links.are_connected(client, *node)
-            })
-            .collect();
-        let is_separated = |member: &NodeId| {
-            unreachable
-                .iter()
-                .all(|node| node != member && !self.network.links.are_connected(*node, *member))
-        };
-        unreachable.is_empty() || self.has_live_group(&|group| group.iter().all(is_separated))
-    }
-
     /// Returns the earliest `liveness_start` among the pending requests that are not pinned to a
     /// node.
     fn waiting_since(&self) -> Option<Tick> {
         let pending = self.clients.iter().filter_map(|client| client.pending);
         pending.filter(|request| !request.pinned).filter_map(|it| it.liveness_start).min()
-    }
-
-    /// True if the cluster is required to make progress. Enough nodes must be up and fully
-    /// connected, and their disks must be healthy. The network must be lossless and fast enough for
-    /// the timeouts. Always false under manual delivery, where progress depends on the user.
-    fn is_stable(&self) -> bool {
-        !self.kernel.setup.is_manual
-            && self.kernel.setup.network.loss.numerator == 0
-            && self.lossy_links().next().is_none()
-            && !self.network.rules.prevents_progress()
-            && self.is_timely()
-            && self.has_live_group(&|_| true)
-    }
-
-    /// True if some connected group of healthy nodes can make progress and satisfies `accepts`.
-    fn has_live_group(&self, accepts: &dyn Fn(&[NodeId]) -> bool) -> bool {
-        let is_working =
-            |node: &NodeId| self.nodes.is_up(*node) && self.nodes.host(*node).disk.is_healthy();
-        let up: Vec<NodeId> = self.nodes.ids().filter(is_working).collect();
-        let protocol = self.kernel.setup.protocol;
-        let can_progress =
-            |group: &[NodeId]| !group.is_empty() && protocol.can_progress(self.cluster(), group);
-        if !can_progress(&up) || !self.network.links.any_cut() {
-            return can_progress(&up) && accepts(&up);
-        }
-        if self.kernel.setup.network.transport == Transport::Broadcast
-            && !self.is_cleanly_partitioned(&up)
-        {
-            return false;
-        }
-        let mut groups = up.iter().map(|center| self.clique_around(*center, &up));
-        groups.any(|group| can_progress(&group) && accepts(&group))
-    }
-
-    /// True if the timeouts are long enough for the message delay and disk latency.
-    fn is_timely(&self) -> bool {
-        let setup = &self.kernel.setup;
-        let delay = setup.network.delay.1.max(self.network.links.max_delay_override());
-        let count = if self.nodes.has_overrides { self.nodes.len() } else { 0 };
-        let slow_disks = self.hosts().iter().take(count).filter_map(Host::disk_latency);
-        let disk = slow_disks.fold(setup.disk.1, |slowest, (_, max)| slowest.max(max));
-        self.all_parameters().all(|it| setup.protocol.is_timely(it, self.nodes.len(), delay, disk))
-    }
-
-    /// True if the cut links split the nodes into fully isolated groups. In a partial partition,
-    /// the groups are not well defined, so a broadcast protocol is not required to make progress.
-    fn is_cleanly_partitioned(&self, up: &[NodeId]) -> bool {
-        up.iter().all(|center| {
-            let group = self.clique_around(*center, up);
-            let outsiders = up.iter().filter(|node| !group.contains(node));
-            outsiders.copied().all(|outsider| {
-                let is_cut = |one, other| self.network.links.is_cut(one, other);
-                group.iter().all(|node| is_cut(*node, outsider) && is_cut(outsider, *node))
-            })
-        })
-    }
-
-    /// Greedily builds a fully connected group of nodes that contains `center`.
-    fn clique_around(&self, center: NodeId, up: &[NodeId]) -> Vec<NodeId> {
-        let mut group = vec![center];
-        for node in up.iter().copied().filter(|node| *node != center) {
-            if group.iter().all(|other| self.network.links.are_connected(node, *other)) {
-                group.push(node);
-            }
-        }
-        group
     }
 }

@@ -35,6 +35,9 @@ quorate_proto::phrases! {
     NOT_IN_FLIGHT(number, from, to) =
         "Message {number} from {from} to {to} is no longer in flight",
         "{from} 发给 {to} 的第 {number} 条消息已不在传输中";
+    ALREADY_LOST(number, from, to) =
+        "Message {number} from {from} to {to} is already lost",
+        "{from} 发给 {to} 的第 {number} 条消息已经丢失";
     NO_MATCH =
         "No matching message is in flight", "没有符合条件的消息正在传输";
     NO_MATCH_YET =
@@ -254,8 +257,11 @@ impl World {
                 let protocol = self.kernel.setup.protocol;
                 let empty = protocol.spawn().image();
                 let process = self.nodes.process(*node);
-                let is_empty =
-                    protocol.disk_digest(&*process.image) == protocol.disk_digest(&*empty);
+                let is_empty = if process.status == Status::Crashed {
+                    protocol.disk_digest(&*process.image) == protocol.disk_digest(&*empty)
+                } else {
+                    host(node).is_wipe_pending()
+                };
                 return is_empty.then(|| ALREADY_EMPTY.with([node.into()]));
             }
             Action::SetParameter(index, value) => {
@@ -306,12 +312,15 @@ impl World {
         (!self.nodes.is_up(node)).then(|| NOT_RUNNING.with([node.into()]))
     }
 
-    /// Returns a reason if the message has not been sent yet or is no longer in flight.
+    /// Returns a reason if the message has not been sent yet, is lost or is no longer in flight.
     fn not_in_flight_reason(&self, message: MessageId) -> Option<Text> {
-        if self.in_flight().any(|flight| flight.id == message) {
+        if self.select_by_id(message).is_some() {
             return None;
         }
         let (from, to, number) = (message.from.into(), message.to.into(), message.number.into());
+        if self.in_flight().any(|flight| flight.id == message) {
+            return Some(ALREADY_LOST.with([number, from, to]));
+        }
         Some(match self.network.links.last_message_number(message.from, message.to) {
             0 => NOTHING_SENT.with([from, to]),
             latest if latest < message.number => NOT_SENT.with([number, from, to, latest.into()]),

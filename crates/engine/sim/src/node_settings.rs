@@ -3,10 +3,9 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Argument, Bugs, NodeId, Parameters};
+use quorate_proto::{Argument, Bugs, NodeId, NodeSettings, Parameters, Text, Unit};
 
 use crate::action::Group;
-use crate::record::Record;
 use crate::world::World;
 
 quorate_proto::phrases! {
@@ -16,13 +15,6 @@ quorate_proto::phrases! {
         "This setting must be the same on all nodes", "所有节点的此项设置必须相同";
     INVALID_SETTINGS(requirement) =
         "The protocol requires {requirement}", "设置须满足：{requirement}";
-}
-
-/// A node's parameters and enabled bugs.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct NodeSettings {
-    pub(crate) parameters: Parameters,
-    pub(crate) bugs: Bugs,
 }
 
 impl World {
@@ -40,32 +32,30 @@ impl World {
     }
 
     fn own_settings(&self, node: NodeId) -> Option<&NodeSettings> {
-        self.hosts().get(node.index()).filter(|_| !node.is_client())?.settings.as_deref()
+        self.processes().get(node.index()).filter(|_| !node.is_client())?.settings.as_deref()
     }
 
     /// The cluster-wide parameters, followed by the parameters of each node that overrides them.
     pub(crate) fn all_parameters(&self) -> impl Iterator<Item = &Parameters> {
         let count = if self.nodes.has_overrides { self.nodes.len() } else { 0 };
-        let overrides = self.hosts().iter().take(count).filter_map(|host| host.settings.as_deref());
+        let overrides = self.processes().iter().take(count).filter_map(|it| it.settings.as_deref());
         std::iter::once(&self.kernel.setup.parameters)
             .chain(overrides.map(|overrides| &overrides.parameters))
     }
 
-    /// Changes a parameter on a group of nodes, or on all nodes if `group` is `None`. Rejects the
-    /// change if the parameter is fixed for the run, or if the value conflicts with other
-    /// parameters.
-    pub(crate) fn set_parameter(
-        &mut self,
+    /// Returns an error if the parameter is fixed for the run, or if the new value conflicts with
+    /// other parameters. `group` is `None` for a change on all nodes.
+    pub(crate) fn parameter_error(
+        &self,
         group: Option<&Group>,
-        (index, value): (usize, u32),
-        record: &mut Record,
-    ) {
+        index: usize,
+        value: u32,
+    ) -> Option<Text> {
         let protocol = self.kernel.setup.protocol;
         let meta = protocol.meta();
         if meta.parameters.get(index).is_some_and(|parameter| parameter.is_fixed) {
-            return record.reject(
-                if group.is_some() { &MUST_BE_CLUSTER_WIDE } else { &FIXED_WHILE_RUNNING }.text(),
-            );
+            let error = if group.is_some() { &MUST_BE_CLUSTER_WIDE } else { &FIXED_WHILE_RUNNING };
+            return Some(error.text());
         }
         let validate = |parameters: &Parameters| {
             let mut parameters = *parameters;
@@ -76,11 +66,21 @@ impl World {
             || self.all_parameters().find_map(validate),
             |group| group.iter().find_map(|node| validate(self.parameters_of(node))),
         );
-        if let Some(requirement) = validation_error {
-            return record.reject(INVALID_SETTINGS.with([Argument::Phrase(requirement)]));
+        validation_error.map(|requirement| INVALID_SETTINGS.with([Argument::Phrase(requirement)]))
+    }
+
+    /// Changes a parameter on a group of nodes, or on all nodes if `group` is `None`.
+    pub(crate) fn set_parameter(&mut self, group: Option<&Group>, index: usize, value: u32) {
+        let meta = self.kernel.setup.protocol.meta();
+        if meta.parameters.get(index).is_some_and(|it| it.unit == Unit::Milliseconds) {
+            for node in self.nodes.ids().filter(|it| group.is_none_or(|group| group.contains(*it)))
+            {
+                if value < self.parameters_of(node).get(index) {
+                    self.nodes.host_mut(node).timers.mark_outdated();
+                }
+            }
         }
         self.change_settings(group, &|settings| settings.parameters.set(meta, index, value));
-        self.invalidate_deadlines();
     }
 
     /// Enables or disables a bug on a group of nodes, or on all nodes if `group` is `None`.
@@ -101,7 +101,7 @@ impl World {
                 let mut settings = overrides.unwrap_or(cluster_settings);
                 change(&mut settings);
                 self.nodes.has_overrides = true;
-                self.nodes.host_mut(node).settings =
+                self.nodes.get_mut(node).0.settings =
                     (settings != cluster_settings).then(|| Rc::new(settings));
             }
         }

@@ -1,6 +1,6 @@
 //! Finds the in-flight messages that match a selector, and applies actions to them.
 
-use quorate_proto::Status;
+use quorate_proto::{Status, Text};
 
 use crate::action::{Group, MessageId};
 use crate::network::flight::InFlightMessage;
@@ -57,6 +57,12 @@ impl World {
         })
     }
 
+    /// Returns the slot of a message that is in flight and not marked as lost.
+    pub(crate) fn select_by_id(&self, message: MessageId) -> Option<u32> {
+        let in_flight = &self.network.in_flight;
+        in_flight.slots_where(|id| id == message).find(|slot| in_flight[*slot].loss.is_none())
+    }
+
     /// Returns the slots of the selected messages.
     pub(crate) fn select(&self, selector: &MessageSelector) -> Vec<u32> {
         let MessageSelector { pattern, selection } = selector;
@@ -95,25 +101,26 @@ impl World {
         record: &mut Record,
     ) {
         let slots = self.select(selector);
-        if fault == MessageFault::Duplicate
-            && slots.len() > 1
-            && self.network.in_flight.len() + slots.len() > IN_FLIGHT_AFTER_COPIES_MAX
-        {
-            return record.reject(TOO_MANY_COPIES.with([IN_FLIGHT_AFTER_COPIES_MAX.into()]));
+        let Self { kernel, network, .. } = self;
+        if let MessageFault::Delay(delay) = fault {
+            return network.delay_messages(&slots, delay, kernel);
         }
         for slot in slots {
-            let Self { kernel, network, .. } = self;
             let MessageId { from, to, .. } = network.in_flight[slot].id;
-            match fault {
-                MessageFault::Drop => {
-                    network.break_stream(from, to, kernel);
-                    network.in_flight[slot].loss = Some(LossReason::Dropped);
-                    network.expedite(slot, kernel);
-                }
-                MessageFault::Duplicate if is_stream(from, to, kernel) => {}
-                MessageFault::Duplicate => network.duplicate(slot, kernel, record),
-                MessageFault::Delay(delay) => network.delay_message(slot, delay, kernel),
+            if fault == MessageFault::Drop {
+                network.break_stream(from, to, kernel);
+                network.in_flight[slot].loss = Some(LossReason::Dropped);
+                network.expedite(slot, kernel);
+            } else if !is_stream(from, to, kernel) {
+                network.duplicate(slot, kernel, record);
             }
         }
+    }
+
+    /// Returns an error if duplicating the selected messages would put too many in flight.
+    pub(crate) fn copy_limit_error(&self, selector: &MessageSelector) -> Option<Text> {
+        let copies = self.select(selector).len();
+        (copies > 1 && self.network.in_flight.len() + copies > IN_FLIGHT_AFTER_COPIES_MAX)
+            .then(|| TOO_MANY_COPIES.with([IN_FLIGHT_AFTER_COPIES_MAX.into()]))
     }
 }

@@ -174,7 +174,13 @@ impl Network {
             NetworkChange::Duplication(fraction) => self.duplication = fraction,
             NetworkChange::Tail(fraction) => self.tail = fraction,
             NetworkChange::Fifo(on) => self.fifo = on,
-            NetworkChange::Transport(transport) => self.transport = transport,
+            NetworkChange::Transport(transport) => {
+                // The ordering follows the transport, unless the scenario has overridden it.
+                if self.fifo == Self::reliable(self.transport).fifo {
+                    self.fifo = Self::reliable(transport).fifo;
+                }
+                self.transport = transport;
+            }
         }
     }
 }

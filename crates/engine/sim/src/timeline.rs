@@ -9,7 +9,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Mark, NodeId, Ratio, RuleFired, SharedVec, Status, Text, Tick, Tone};
+use quorate_proto::{Mark, NodeId, Ratio, RuleFired, SharedVec, Status, Text, Tick};
 
 use crate::action::{Action, ScheduledAction, Timestamp};
 use crate::manual::MANUAL_STEP;
@@ -659,7 +659,7 @@ fn two_leaders_warning(world: &World, event: &Event) -> Option<Text> {
     let processes = world.processes().iter().enumerate();
     let mut others = processes.map(|(index, process)| (NodeId::new(index as u16), process));
     let (old, _) = others.find(|(node, process)| {
-        let is_leader = process.node.summary().is_some_and(|it| it.role.tone == Tone::Leader);
+        let is_leader = process.node.summary().is_some_and(|it| it.role.is_leader);
         *node != new && process.status != Status::Crashed && is_leader
     })?;
     Some(TWO_LEADERS.with([new.into(), old.into()]))

@@ -90,6 +90,8 @@ impl Timer {
 pub(crate) struct Timers {
     timers: Vec<Timer>,
     indexes: SortedMap<TimerCode, usize>,
+    /// The latest expiry of the timers that were running when a timeout setting was last lowered.
+    pub(crate) outdated_until: Tick,
 }
 
 impl Timers {
@@ -141,7 +143,13 @@ impl Timers {
         }
     }
 
+    /// Records that the running timers may be longer than the current settings allow.
+    pub(crate) fn mark_outdated(&mut self) {
+        self.outdated_until = self.running().map(|timer| timer.deadline).max().unwrap_or(0);
+    }
+
     pub(crate) fn cancel_all(&mut self) {
+        self.outdated_until = 0;
         for timer in &mut self.timers {
             timer.running = false;
         }

@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use quorate_proto::random::Purpose;
 use quorate_proto::{
-    AnyHistory, AnyObservation, Bugs, Effect, Env, Executor, Input, NodeId, Process, Ratio, Shape,
-    Status, Tick, Tone,
+    AnyHistory, AnyObservation, Argument, Bugs, Effect, Env, Executor, Input, NodeId, Process,
+    Ratio, Status, Text, Tick,
 };
 
 use crate::action::Timestamp;
@@ -26,6 +26,20 @@ use crate::shared_items::SharedItems;
 
 /// The number of interpreter operations per unit of [`World::work`].
 const OPERATIONS_PER_EVENT: u64 = 50;
+
+/// The number of events in one tick after which time is considered to have stopped.
+const EVENTS_PER_TICK_MAX: usize = 100_000;
+/// The additional events that one tick may have for each node and each message in flight.
+const EVENTS_PER_TICK_AND_ITEM: usize = 100;
+
+quorate_proto::phrases! {
+    TIME_STOPPED(time, events) =
+        "simulated time stopped at {time}: {events} events occurred at that instant, because \
+         messages or timers with no delay keep triggering each other. Use a nonzero delay, such as \
+         delay=1ms",
+        "模拟时间停在了 {time}：零延迟的消息或定时器不断相互触发，该时刻已发生 {events} 个事件。\
+         请使用非零延迟，如 delay=1ms";
+}
 
 /// The complete state of a simulation: nodes, network, clients and pending events.
 ///
@@ -168,18 +182,19 @@ impl World {
         self.network.rules.active()
     }
 
-    /// The running or paused leader with the highest epoch. Any other leader is stale.
+    /// The running or paused leader with the highest epoch. A leader that is blocked or still
+    /// synchronizing is returned only if there is no active one.
     #[must_use]
     pub fn leader(&self) -> Option<NodeId> {
         let leaders = self.nodes.ids().filter_map(|node| {
             let process = self.nodes.process(node);
             let is_alive = matches!(process.status, Status::Up | Status::Paused);
             let summary = process.node.summary().filter(|_| is_alive)?;
-            let role = summary.role;
-            let is_leader = role.shape == Shape::DoubleRing && role.tone == Tone::Leader;
-            is_leader.then_some((summary.epoch, node))
+            let is_active = summary.role.is_leader;
+            let is_leader = is_active || process.node.is_inactive_leader();
+            is_leader.then_some((is_active, summary.epoch, node))
         });
-        leaders.max().map(|(_, node)| node)
+        leaders.max().map(|(.., node)| node)
     }
 
     /// True if any link is cut.
@@ -329,6 +344,15 @@ impl World {
         self.events() + (handlers + properties) / OPERATIONS_PER_EVENT
     }
 
+    /// Returns an explanation if simulated time has stopped advancing, so the run cannot end.
+    #[must_use]
+    pub fn stall_reason(&self) -> Option<Text> {
+        let events = self.kernel.index as usize;
+        let items = self.nodes.len() + self.network.in_flight.peak_len();
+        (events.saturating_sub(EVENTS_PER_TICK_MAX) / EVENTS_PER_TICK_AND_ITEM > items)
+            .then(|| TIME_STOPPED.with([Argument::Duration(self.now()), events.into()]))
+    }
+
     pub(crate) fn is_custom(&self) -> bool {
         self.setup().protocol.source().is_some()
     }
@@ -358,13 +382,12 @@ impl World {
                 let next = self.next_entry().filter(|entry| self.timestamp_at(entry.tick) < end);
                 let Some(entry) = next else { return steps };
                 self.kernel.queue.pop();
-                self.kernel.advance_to(entry.tick);
+                self.wait_until(entry.tick);
                 entry
             };
             if !self.defer_if_paused(entry) {
                 self.kernel.count_event();
                 self.handle(entry.event, record);
-                self.check_liveness(record);
                 self.kernel.index += u32::from(!is_expedited);
                 self.finish_event(record);
             }
@@ -496,6 +519,7 @@ impl World {
 
     /// Finishes the current event and records the node's resulting state.
     pub(crate) fn finish_event(&mut self, record: &mut Record) {
+        self.record_missed_deadlines(record);
         if self.network.rules.has_interfered {
             self.network.rules.has_interfered = false;
             self.update_stable_since();
@@ -535,7 +559,9 @@ impl World {
         }
         debug_assert!(self.effects.is_empty(), "effects are left over from the previous step");
         let (process, host) = self.nodes.get_mut(node);
-        let (setup, overrides) = (&self.kernel.setup, host.settings.as_deref());
+        let setup = &self.kernel.setup;
+        let overrides = process.settings.clone();
+        let overrides = overrides.as_deref();
         let mut env = Env {
             me: node,
             nodes: self.kernel.cluster_size(),

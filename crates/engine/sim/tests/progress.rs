@@ -195,5 +195,5 @@ fn pending_obligation_reports_its_deadline() {
     let crash = ScheduledAction { at: Timestamp::at(1_200_000), action: crash };
     let ([token, response], _) = obligations(&[request, crash], 9_000_000);
     assert_eq!(token, Some(LivenessObligation { since: last_event_time, deadline: None }));
-    assert_eq!(response, None);
+    assert_eq!(response, Some(LivenessObligation { since: 1_000_000, deadline: None }));
 }

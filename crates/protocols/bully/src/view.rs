@@ -17,7 +17,7 @@ pub(crate) static WAITING: Role =
 pub(crate) static FOLLOWING: Role =
     Role::new("following", &texts::FOLLOWING, Shape::Ring, Tone::Neutral);
 pub(crate) static COORDINATOR: Role =
-    Role::new("coordinator", &texts::COORDINATOR, Shape::DoubleRing, Tone::Leader);
+    Role::new("coordinator", &texts::COORDINATOR, Shape::DoubleRing, Tone::Leader).leading();
 
 /// A node's priority, starting at 1. Nodes are colored by their coordinator's priority.
 const fn priority(node: NodeId) -> u64 {

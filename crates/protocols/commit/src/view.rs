@@ -12,7 +12,7 @@ use crate::texts;
 use crate::variant::Variant;
 
 pub(crate) static COORDINATING: Role =
-    Role::new("coordinator", &texts::COORDINATOR, Shape::DoubleRing, Tone::Leader);
+    Role::new("coordinator", &texts::COORDINATOR, Shape::DoubleRing, Tone::Leader).leading();
 pub(crate) static IDLE: Role =
     Role::new("participant", &texts::PARTICIPANT, Shape::Ring, Tone::Neutral);
 pub(crate) static PREPARED: Role =
@@ -24,7 +24,7 @@ pub(crate) static COMMITTED: Role =
 pub(crate) static ABORTED: Role =
     Role::new("aborted", &texts::ABORTED, Shape::Ring, Tone::Rejection);
 pub(crate) static LEADING: Role =
-    Role::new("leader", &texts::LEADER, Shape::DoubleRing, Tone::Leader);
+    Role::new("leader", &texts::LEADER, Shape::DoubleRing, Tone::Leader).leading();
 
 impl From<Decision> for Argument {
     fn from(decision: Decision) -> Self {
@@ -62,6 +62,10 @@ impl<V: Variant> Inspect<Disk<V::Record>> for Site<V> {
             state::<V>(&disk.entry(displayed_transaction(disk)))
         };
         Summary { role, epoch: 0 }
+    }
+
+    fn is_inactive_leader(&self, disk: &Disk<V::Record>) -> bool {
+        self.is_blocked && (disk.owner == Some(COORDINATOR) || self.variant.tally().is_some())
     }
 
     fn inspect(&self, disk: &Disk<V::Record>, _: &Parameters) -> NodeView {

@@ -12,13 +12,20 @@ use crate::version::Version;
 /// Returns true if `connected` contains all running nodes and can form a read quorum and a write
 /// quorum for every key.
 pub(crate) fn can_progress(cluster: &Cluster<'_, Nwr>, connected: NodeSet) -> bool {
-    let Settings { w, r, quorum, .. } = Settings::of(cluster.parameters);
+    // Any node can coordinate a request, and it applies its own quorum settings.
     let has_quorum = |replicas| {
-        let counted_nodes =
-            if quorum == Quorum::Sloppy { connected } else { intersection(replicas, connected) };
-        counted_nodes.len() >= usize::from(w.max(r))
+        connected.iter().all(|node| {
+            let Settings { w, r, quorum, .. } = Settings::of(cluster.parameters_of(node));
+            let counted_nodes = if quorum == Quorum::Sloppy {
+                connected
+            } else {
+                intersection(replicas, connected)
+            };
+            counted_nodes.len() >= usize::from(w.max(r))
+        })
     };
-    running(cluster).is_subset(connected)
+    !connected.is_empty()
+        && running(cluster).is_subset(connected)
         && Ring::new(cluster.parameters, cluster.len()).replica_sets().all(has_quorum)
 }
 

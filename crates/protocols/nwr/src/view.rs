@@ -15,7 +15,7 @@ use crate::version::{Stamp, Version, Versions};
 
 pub(crate) static NODE: Role = Role::new("node", &texts::NODE, Shape::Ring, Tone::Neutral);
 pub(crate) static COORDINATOR: Role =
-    Role::new("coordinator", &texts::COORDINATOR, Shape::DoubleRing, Tone::Leader);
+    Role::new("coordinator", &texts::COORDINATOR, Shape::DoubleRing, Tone::Leader).leading();
 pub(crate) static FALLBACK: Role =
     Role::new("fallback", &texts::FALLBACK, Shape::DottedRing, Tone::Repair);
 

@@ -319,7 +319,7 @@ impl History {
         if term < record.term {
             change.regression = Some((&texts::TERM_DECREASED, record.term, term));
         }
-        let pre_vote = Settings::of(cluster.parameters).pre_vote;
+        let pre_vote = Settings::of(cluster.parameters_of(node)).pre_vote;
         let authorized = match server.role {
             // A follower that has voted for itself in a new term must have performed a forced
             // reconfiguration.

@@ -174,11 +174,12 @@ fn may_starve_new_voter(
     let starves_new_voter = |node: NodeId| {
         let configuration =
             cluster.volatile(node).map_or(newest, |server| server.configurations.latest);
-        configuration.all_voters().contains(node)
+        !Settings::of(cluster.parameters_of(node)).pre_vote
+            && configuration.all_voters().contains(node)
             && !configuration.is_quorum(connected)
             && !voters.difference(configuration.all_voters()).is_empty()
     };
-    !Settings::of(cluster.parameters).pre_vote && voters.iter().any(starves_new_voter)
+    voters.iter().any(starves_new_voter)
 }
 
 impl quorate_proto::History<Raft> for History {

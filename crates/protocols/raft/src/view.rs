@@ -22,7 +22,7 @@ pub(crate) static CANDIDATE: quorate_proto::Role =
     quorate_proto::Role::new("candidate", &texts::CANDIDATE, Shape::DashedRing, Tone::Request);
 
 pub(crate) static LEADER: quorate_proto::Role =
-    quorate_proto::Role::new("leader", &texts::LEADER, Shape::DoubleRing, Tone::Leader);
+    quorate_proto::Role::new("leader", &texts::LEADER, Shape::DoubleRing, Tone::Leader).leading();
 
 pub(crate) static PRE_CANDIDATE: quorate_proto::Role = quorate_proto::Role::new(
     "pre-candidate",

@@ -388,7 +388,7 @@ fn check_safe_is_everywhere(node: NodeId, cluster: &ClusterState<'_>) -> Option<
 fn check_flow_control(node: NodeId, cluster: &ClusterState<'_>) -> Option<Text> {
     let state = cluster.volatile(node)?;
     let (_, Message::Token(token)) = state.forwarded_token.as_ref()? else { return None };
-    let window = Settings::of(cluster.parameters).window;
+    let window = Settings::of(cluster.parameters_of(node)).window;
     let has_broadcast =
         state.visits.last().is_some_and(|visit| visit.sent + visit.retransmitted > 0);
     let arguments = [node.into(), token.fcc.into(), window.into()];

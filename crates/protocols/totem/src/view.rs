@@ -13,36 +13,19 @@ use crate::recovery::Recovery;
 use crate::texts;
 
 /// The ring is installed.
-pub(crate) static OPERATIONAL: Role = Role {
-    id: "operational",
-    label: &texts::ROLE_OPERATIONAL,
-    shape: Shape::Ring,
-    tone: Tone::Neutral,
-};
+pub(crate) static OPERATIONAL: Role =
+    Role::new("operational", &texts::ROLE_OPERATIONAL, Shape::Ring, Tone::Neutral);
 /// The processor is negotiating a new membership.
-pub(crate) static GATHER: Role = Role {
-    id: "gather",
-    label: &texts::ROLE_GATHER,
-    shape: Shape::DashedRing,
-    tone: Tone::Request,
-};
+pub(crate) static GATHER: Role =
+    Role::new("gather", &texts::ROLE_GATHER, Shape::DashedRing, Tone::Request);
 /// The processor has committed to joining a new ring.
-pub(crate) static COMMIT: Role = Role {
-    id: "commit",
-    label: &texts::ROLE_COMMIT,
-    shape: Shape::DottedRing,
-    tone: Tone::Success,
-};
+pub(crate) static COMMIT: Role =
+    Role::new("commit", &texts::ROLE_COMMIT, Shape::DottedRing, Tone::Success);
 /// The members of the new ring are exchanging messages from their old rings.
-pub(crate) static RECOVERY: Role = Role {
-    id: "recovery",
-    label: &texts::ROLE_RECOVERY,
-    shape: Shape::DoubleRing,
-    tone: Tone::Repair,
-};
+pub(crate) static RECOVERY: Role =
+    Role::new("recovery", &texts::ROLE_RECOVERY, Shape::DoubleRing, Tone::Repair);
 /// The processor has left the cluster in response to an admin command.
-pub(crate) static LEFT: Role =
-    Role { id: "left", label: &texts::ROLE_LEFT, shape: Shape::Disc, tone: Tone::Neutral };
+pub(crate) static LEFT: Role = Role::new("left", &texts::ROLE_LEFT, Shape::Disc, Tone::Neutral);
 
 impl Inspect<Disk> for Totem {
     fn summary(&self, _: &Disk) -> Summary {

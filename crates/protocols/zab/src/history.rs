@@ -280,19 +280,7 @@ impl History {
         &mut self,
         cluster: &Cluster<'_, Zab>,
     ) -> Option<bool> {
-        let role_of = |node: NodeId| cluster.volatile(node).map(|server| &server.role);
-        let is_active_leader = |node: NodeId| match role_of(node) {
-            Some(RoleState::Leading(leadership)) => leadership.phase == Phase::Broadcast,
-            _ => false,
-        };
-        let is_unjoined = |node: NodeId| match role_of(node) {
-            Some(RoleState::Looking(election)) => {
-                cluster.status(node) == Status::Up
-                    && election.leading_servers().any(is_active_leader)
-            }
-            _ => false,
-        };
-        let has_unjoined_server = cluster.nodes().any(is_unjoined);
+        let has_unjoined_server = unjoined_servers(cluster).next().is_some();
         (std::mem::replace(&mut self.has_unjoined_server, has_unjoined_server)
             != has_unjoined_server)
             .then_some(has_unjoined_server)
@@ -554,4 +542,22 @@ fn committed_prefix_len(log: &Log, committed: &SharedVec<Transaction>, lower_bou
         prefix_len += 1;
     }
     prefix_len
+}
+
+/// Returns each running server that is still LOOKING although it has learned of an active leader,
+/// paired with that leader.
+pub(crate) fn unjoined_servers(
+    cluster: &Cluster<'_, Zab>,
+) -> impl Iterator<Item = (NodeId, NodeId)> {
+    let role_of = move |node: NodeId| cluster.volatile(node).map(|server| &server.role);
+    let is_active_leader = move |node: &NodeId| match role_of(*node) {
+        Some(RoleState::Leading(leadership)) => leadership.phase == Phase::Broadcast,
+        _ => false,
+    };
+    cluster.nodes().filter_map(move |node| match role_of(node)? {
+        RoleState::Looking(election) if cluster.status(node) == Status::Up => {
+            Some((node, election.leading_servers().find(is_active_leader)?))
+        }
+        _ => None,
+    })
 }

@@ -7,13 +7,13 @@
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
-    Argument, Cluster, NO_CLIENT, NodeId, NodeSet, Observation, Operation, OperationResult,
-    Outcome, Parameters, PropertyReport, Text, Tick,
+    Argument, Cluster, Connectivity, NO_CLIENT, NodeId, NodeSet, Observation, Operation,
+    OperationResult, Outcome, Parameters, PropertyReport, Text, Tick,
 };
 
 use crate::disk::Transaction;
 use crate::history::{
-    ClientRecord, History, ServerChange, ServerRecord, context_zxid, is_successor,
+    ClientRecord, History, ServerChange, ServerRecord, context_zxid, is_successor, unjoined_servers,
 };
 use crate::message::{HistorySummary, Message};
 use crate::node::{RoleState, Zab};
@@ -154,12 +154,12 @@ impl quorate_proto::History<Zab> for History {
                 self.check_joining(cluster, report);
             }
             Observation::Requested { command, context } => self.record_request(command, context),
-            Observation::Replied { request, outcome: Outcome::Done(result), context, .. } => {
+            Observation::Replied { node, request, outcome: Outcome::Done(result), context } => {
                 if let Some(client) = self.record_response(request, context) {
                     let response =
                         ClientResponse { client, result, applied_zxid: context_zxid(context) };
                     report.check(SINGLE_SYSTEM_IMAGE, self.single_system_image(&response));
-                    report.check(FRESH_AFTER_SYNC, self.fresh_after_sync(&response, cluster));
+                    report.check(FRESH_AFTER_SYNC, self.fresh_after_sync(node, &response, cluster));
                 }
                 report.reached(PROGRESS);
             }
@@ -185,6 +185,33 @@ impl quorate_proto::History<Zab> for History {
             | Observation::Replied { .. } => {}
         }
     }
+
+    fn is_obstructed(
+        &self,
+        property: usize,
+        cluster: &Servers<'_>,
+        are_connected: Connectivity<'_>,
+    ) -> bool {
+        property == JOINING
+            && unjoined_servers(cluster)
+                .any(|(node, leader)| !can_join(node, leader, cluster, are_connected))
+    }
+}
+
+/// True if no fault keeps a server from joining a leader. To join, the server needs notifications
+/// from the leader and from a quorum of other servers. A partition is not to blame if the server
+/// reaches every server that the leader reaches.
+fn can_join(
+    node: NodeId,
+    leader: NodeId,
+    cluster: &Servers<'_>,
+    are_connected: Connectivity<'_>,
+) -> bool {
+    let followers: NodeSet =
+        cluster.nodes().filter(|it| *it != node && are_connected(leader, *it)).collect();
+    let reachable: NodeSet = followers.iter().filter(|it| are_connected(node, *it)).collect();
+    let quorums = Quorums::new(cluster.parameters, cluster.len());
+    reachable.contains(leader) && (reachable == followers || quorums.is_quorum(reachable))
 }
 
 /// A response to a client.
@@ -503,10 +530,15 @@ impl History {
 
     /// Checks that a read after `sync` reflects everything that any client had seen before the
     /// request.
-    fn fresh_after_sync(&self, response: &ClientResponse, cluster: &Servers<'_>) -> Option<Text> {
+    fn fresh_after_sync(
+        &self,
+        node: NodeId,
+        response: &ClientResponse,
+        cluster: &Servers<'_>,
+    ) -> Option<Text> {
         let client = &response.client;
         let is_read = matches!(client.command.operation, Operation::Get { .. });
-        let uses_sync = Settings::of(cluster.parameters).reads == ReadMode::Synced;
+        let uses_sync = Settings::of(cluster.parameters_of(node)).reads == ReadMode::Synced;
         let is_stale = is_read && uses_sync && self.is_stale_response(response, client.global_zxid);
         let arguments = [client.command.id.client.into(), unpack_zxid(client.global_zxid).into()];
         is_stale.then(|| texts::STALE_AFTER_SYNC.with(arguments))

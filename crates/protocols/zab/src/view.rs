@@ -24,7 +24,7 @@ pub(crate) static FOLLOWING: Role =
 pub(crate) static OBSERVING: Role =
     Role::new("observing", &texts::OBSERVING, Shape::DottedRing, Tone::Neutral);
 pub(crate) static LEADING: Role =
-    Role::new("leading", &texts::LEADING, Shape::DoubleRing, Tone::Leader);
+    Role::new("leading", &texts::LEADING, Shape::DoubleRing, Tone::Leader).leading();
 pub(crate) static PREPARING: Role =
     Role::new("preparing", &texts::PREPARING, Shape::Disc, Tone::Request);
 
@@ -44,6 +44,10 @@ impl Inspect<Disk> for Zab {
             RoleState::Leading(_) => (&PREPARING, disk.current_epoch),
         };
         Summary { role, epoch: epoch.into() }
+    }
+
+    fn is_inactive_leader(&self, _: &Disk) -> bool {
+        matches!(&self.role, RoleState::Leading(leadership) if leadership.phase != Phase::Broadcast)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

@@ -11,7 +11,7 @@ quorate_proto::phrases! {
     NODE = "node", "节点";
 }
 
-static ROLE: Role = Role { id: "node", label: &NODE, shape: Shape::Ring, tone: Tone::Neutral };
+static ROLE: Role = Role::new("node", &NODE, Shape::Ring, Tone::Neutral);
 
 /// Minimal metadata for a two-node protocol.
 pub(crate) const BASE_META: Meta = Meta {

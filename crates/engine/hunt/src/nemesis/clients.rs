@@ -4,12 +4,12 @@ use quorate_proto::{Key, NodeId, Operation, Outcome, Service};
 use quorate_sim::{Action, Event, EventKind, Packet, RandomStream, Trial, World};
 
 use super::pick;
-use super::trigger::{Observation, is_leader};
+use super::trigger::Observation;
 
 /// The minimum number of clients. With this many clients, at least one is usually idle.
 const CLIENTS_MIN: u16 = 5;
-/// The maximum number of requests in a run. Reads that follow a write count only if the run has a
-/// workload. Many more requests can make a correct custom protocol exceed its operation limit.
+/// The maximum number of requests in a run, not counting the reads that follow a write. Many more
+/// requests can make a correct custom protocol exceed its operation limit.
 const REQUESTS_MAX: u32 = 24;
 
 /// Generates client requests in response to events. All probabilities are in percent.
@@ -150,7 +150,7 @@ impl Clients {
 
     /// Optionally returns a read request if the event completes a client's write.
     pub(super) fn read_on_write_reply(
-        &mut self,
+        &self,
         event: &Event,
         world: &World,
         draws: &mut RandomStream,
@@ -168,14 +168,6 @@ impl Clients {
         if !is_complete || !draws.chance(self.read_after_write) {
             return None;
         }
-        // Each request also increases the rate of a client's workload, and therefore the number of
-        // writes. Without a limit, the number of reads would grow exponentially.
-        if world.setup().workload > 0 {
-            if self.requests >= REQUESTS_MAX {
-                return None;
-            }
-            self.requests += 1;
-        }
         let to = Some(stale_node(message.from, world, draws));
         // Sometimes read from a different client. A stale server may reject the writer for having
         // seen newer data, and then no stale read would occur.
@@ -189,7 +181,7 @@ impl Clients {
 fn stale_node(writer: NodeId, world: &World, draws: &mut RandomStream) -> NodeId {
     let nodes = (0..world.setup().nodes).map(NodeId::new).zip(world.processes());
     let mut leaders =
-        nodes.filter(|(_, process)| process.node.summary().is_some_and(|it| is_leader(it.role)));
+        nodes.filter(|(_, process)| process.node.summary().is_some_and(|it| it.role.is_leader));
     let stale = leaders.find(|(node, _)| *node != writer);
     stale.map_or_else(|| draws.node(world.setup().nodes), |(node, _)| node)
 }

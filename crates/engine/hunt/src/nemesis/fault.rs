@@ -168,8 +168,7 @@ impl Injection<'_> {
         Group::new(nodes.filter(|node| *node != self.node && draws.chance(percent)))
     }
 
-    /// Delays messages by adding message rules. Liveness deadlines account for delays added by a
-    /// rule, but not for delays added by [`Action::DelayMessage`].
+    /// Delays messages by adding message rules.
     fn delay(&self, draws: &mut RandomStream) -> (Vec<Action>, Option<Action>) {
         let (node, peers) =
             (Group::one(self.node), self.peers(pick(draws, &[50, 100, 100]), draws));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::{Mark, Meta, NodeId, Role, Shape, Summary, Tone};
+use quorate_proto::{Mark, Meta, NodeId, Summary};
 use quorate_sim::{Action, Event, EventKind, Packet, RandomStream, World};
 
 use crate::coverage::{input_hash, packet_kind};
@@ -59,22 +59,17 @@ impl Observer {
             event,
             node,
             role_age: *role_age,
-            becomes_leader: changes_role && is_leader(after.role),
-            is_at_leader: is_leader(after.role),
+            becomes_leader: changes_role && after.role.is_leader,
+            is_at_leader: after.role.is_leader,
             is_writing,
             occurrences: *occurrences,
         })
     }
 }
 
-/// True if a node in this role considers itself a leader, although it may have been replaced.
-pub(super) fn is_leader(role: &Role) -> bool {
-    role.shape == Shape::DoubleRing && role.tone == Tone::Leader
-}
-
 /// True if the protocol has a leader role.
 pub(super) fn has_leaders(meta: &Meta) -> bool {
-    meta.roles.iter().any(|role| is_leader(role))
+    meta.roles.iter().any(|role| role.is_leader)
 }
 
 /// A kind of event that triggers a reaction.

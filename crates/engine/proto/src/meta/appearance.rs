@@ -50,6 +50,8 @@ pub struct Role {
     pub shape: Shape,
     /// The semantic color.
     pub tone: Tone,
+    /// True if a node in this role considers itself the leader or coordinator.
+    pub is_leader: bool,
 }
 
 impl Role {
@@ -61,6 +63,13 @@ impl Role {
         shape: Shape,
         tone: Tone,
     ) -> Self {
-        Self { id, label, shape, tone }
+        Self { id, label, shape, tone, is_leader: false }
+    }
+
+    /// Marks the role as that of a leader or coordinator, which `crash leader` selects.
+    #[must_use]
+    pub const fn leading(mut self) -> Self {
+        self.is_leader = true;
+        self
     }
 }

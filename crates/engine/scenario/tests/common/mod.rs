@@ -13,7 +13,7 @@ quorate_proto::phrases! {
     NAME = "still", "静默";
 }
 
-static ROLE: Role = Role { id: "still", label: &NAME, shape: Shape::Ring, tone: Tone::Neutral };
+static ROLE: Role = Role::new("still", &NAME, Shape::Ring, Tone::Neutral);
 
 static META: Meta = Meta {
     id: "still",

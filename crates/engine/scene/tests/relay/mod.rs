@@ -36,10 +36,8 @@ rules! {
     TAKES_OVER(node) from "§1" marks Election = "{node} takes over", "{node} 接手";
 }
 
-static LEADER_ROLE: Role =
-    Role { id: "leader", label: &LEADER, shape: Shape::DoubleRing, tone: Tone::Leader };
-static FOLLOWER_ROLE: Role =
-    Role { id: "follower", label: &FOLLOWER, shape: Shape::Ring, tone: Tone::Neutral };
+static LEADER_ROLE: Role = Role::new("leader", &LEADER, Shape::DoubleRing, Tone::Leader).leading();
+static FOLLOWER_ROLE: Role = Role::new("follower", &FOLLOWER, Shape::Ring, Tone::Neutral);
 
 static META: Meta = Meta {
     id: "relay",

@@ -82,6 +82,8 @@ pub struct Client {
     /// The session context from the latest response. The client sends it with the next request.
     context: Context,
     timeout: Wakeup,
+    /// True if the next workload request is in the event queue.
+    is_workload_scheduled: bool,
     /// The number of random draws so far.
     draw_count: u64,
 }
@@ -140,6 +142,7 @@ impl Client {
             operations: SharedVec::default(),
             context: Context::default(),
             timeout: Wakeup::default(),
+            is_workload_scheduled: false,
             draw_count: 0,
         }
     }
@@ -154,6 +157,12 @@ impl Client {
     #[must_use]
     pub fn pending_request(&self) -> Option<(Command, NodeId)> {
         self.pending.map(|pending_request| (pending_request.command, pending_request.to))
+    }
+
+    /// The time of the first attempt of the pending request, unless it is pinned to a node.
+    pub(crate) fn waiting_since(&self) -> Option<Tick> {
+        let pending = self.pending.filter(|pending| !pending.pinned)?;
+        Some(self.operations.get(pending.operation_index)?.invoked)
     }
 
     /// The node that the client presumes to be the leader.
@@ -180,6 +189,7 @@ impl Client {
 
     /// Queues a random request.
     pub(crate) fn on_workload(&mut self, kernel: &Kernel) -> ClientAction {
+        self.is_workload_scheduled = false;
         let operation = random_operation(self.draw(kernel), kernel.setup.keys);
         self.backlog.push((RequestTarget::Leader, operation, false));
         self.start_if_idle()
@@ -335,6 +345,7 @@ impl Client {
     /// Suspends or restarts the timeout and the workload when manual delivery is switched on or
     /// off.
     pub(crate) fn on_mode_change(&mut self, kernel: &mut Kernel) {
+        self.is_workload_scheduled = false;
         // If a request is pending, the next workload request is scheduled when it completes.
         if self.pending.is_some() {
             self.restart_timeout(kernel);
@@ -353,7 +364,7 @@ impl Client {
         let interval = kernel.setup.workload;
         let is_one_shot = kernel.setup.protocol.meta().service == Service::SingleDecision;
         let tick = match self.operations.last() {
-            _ if interval == 0 || kernel.setup.is_manual => return,
+            _ if interval == 0 || kernel.setup.is_manual || self.is_workload_scheduled => return,
             Some(_) if is_one_shot => return,
             Some(previous) => kernel.now.max(previous.invoked.saturating_add(interval)),
             None => {
@@ -361,6 +372,7 @@ impl Client {
                 start.saturating_add(between(self.draw(kernel), 0, interval))
             }
         };
+        self.is_workload_scheduled = true;
         kernel.queue.push(tick, PendingEvent::Workload(self.id));
     }
 

@@ -161,6 +161,11 @@ impl InFlightMessages {
         self.slots.len() - self.free.len()
     }
 
+    /// The largest number of messages that were ever in flight at once.
+    pub(crate) const fn peak_len(&self) -> usize {
+        self.slots.len()
+    }
+
     /// The number of bytes that a clone copies.
     pub(crate) const fn cloned_bytes(&self) -> usize {
         self.slots.len() * size_of::<Option<InFlightMessage>>()

@@ -8,6 +8,7 @@ use super::partition::Partitions;
 use crate::action::{Group, MessageId};
 use crate::kernel::Kernel;
 use crate::record::LossReason;
+use crate::setup::Network;
 use crate::shared_items::SharedItems;
 
 /// The maximum delay multiplier for tail latency.
@@ -149,9 +150,10 @@ impl Links {
         self.cut = SortedSet::new();
     }
 
-    /// The largest delay among the per-link overrides.
-    pub(crate) fn max_delay_override(&self) -> Tick {
-        self.delays.values().map(|(_, max)| *max).max().unwrap_or(0)
+    /// The longest delay that a new message can have on any link, including tail latency.
+    pub(crate) fn max_delay(&self, network: &Network) -> Tick {
+        let max = self.delays.values().map(|(_, max)| *max).fold(network.delay.1, Tick::max);
+        if network.tail.numerator > 0 { max.saturating_mul(TAIL_FACTOR) } else { max }
     }
 
     /// Cuts one directed link. Returns false if it was already cut.
@@ -219,6 +221,18 @@ impl Links {
         *last
     }
 
+    /// Forgets each link's latest scheduled arrival if it is later than `tick`.
+    pub(crate) fn forget_arrivals_after(&mut self, tick: Tick) {
+        for sender in 0..self.rows.len() {
+            if self.rows[sender].last_arrival.values().any(|arrival| *arrival > tick) {
+                let arrivals = self.rows[sender].last_arrival.iter_mut();
+                arrivals
+                    .filter(|(_, arrival)| **arrival > tick)
+                    .for_each(|(_, arrival)| *arrival = 0);
+            }
+        }
+    }
+
     /// Allocates the ID of the next message on a link.
     pub(crate) fn next_message_id(&mut self, from: NodeId, to: NodeId) -> MessageId {
         let (sender, receiver) = (self.row(from), self.row(to));
@@ -260,7 +274,7 @@ impl Links {
         let draw = random.draw_for_link(Purpose::Delay, from, subject, u64::from(draw_index));
         let mut arrives_at = now.saturating_add(between(draw, min, max));
         let reliable = network.transport == Transport::Stream;
-        if network.fifo || reliable {
+        if network.is_ordered() {
             arrives_at = self.enforce_fifo(from, to, arrives_at);
         }
         let loss = if self.is_cut(from, to) {
@@ -273,6 +287,9 @@ impl Links {
         let is_duplicated =
             may_duplicate && occurs(network.duplication, Purpose::Duplicate, 2 * key);
         let copy_arrives_at = is_duplicated.then(|| {
+            if network.is_ordered() {
+                return arrives_at;
+            }
             let draw = random.draw_for_link(Purpose::Duplicate, from, to, 2 * key + 1);
             now.saturating_add(between(draw, min, max)).max(arrives_at)
         });

@@ -185,38 +185,84 @@ impl NetworkState {
         }
     }
 
-    /// Delivers a message immediately. On a stream, earlier messages are delivered first.
+    /// Delivers a message immediately. On an ordered link, earlier messages are delivered first.
     pub(crate) fn deliver_now(&mut self, slot: u32, kernel: &mut Kernel) {
-        let id = self.in_flight[slot].id;
         if kernel.setup.is_manual {
-            self.deliver_in_order(slot, kernel);
-        } else if stream::is_stream(id.from, id.to, kernel) {
-            for slot in self.on_same_link(id, |number| number <= id.number) {
-                self.reschedule(slot, kernel.now, &mut kernel.queue);
-            }
-        } else {
-            self.in_flight[slot].loss = None;
-            self.reschedule(slot, kernel.now, &mut kernel.queue);
+            return self.deliver_in_order(slot, kernel);
         }
+        let id = self.in_flight[slot].id;
+        if is_ordered(id, kernel) {
+            for earlier in self.on_same_link(id, |number| number < id.number) {
+                self.reschedule(earlier, kernel.now, &mut kernel.queue);
+            }
+        }
+        self.reschedule(slot, kernel.now, &mut kernel.queue);
     }
 
-    /// Delays a message. On a stream, later messages are delayed too.
-    pub(crate) fn delay_message(&mut self, slot: u32, delay: Tick, kernel: &mut Kernel) {
+    /// Adds `delay` to the arrival time of each message. On an ordered link, later messages wait
+    /// behind a delayed one.
+    pub(crate) fn delay_messages(&mut self, slots: &[u32], delay: Tick, kernel: &mut Kernel) {
         if kernel.setup.is_manual {
             return;
         }
-        let InFlightMessage { id, arrives_at, .. } = self.in_flight[slot];
-        let delayed_until = arrives_at.saturating_add(delay);
-        self.reschedule(slot, delayed_until, &mut kernel.queue);
-        if stream::is_stream(id.from, id.to, kernel) {
-            for slot in self.on_same_link(id, |number| number > id.number) {
-                self.reschedule(
-                    slot,
-                    self.in_flight[slot].arrives_at.max(delayed_until),
-                    &mut kernel.queue,
-                );
+        // Compute the new times first, or the delays of messages on one ordered link would add up.
+        let arrivals: Vec<Tick> = slots
+            .iter()
+            .map(|slot| self.in_flight[*slot].arrives_at.saturating_add(delay))
+            .collect();
+        for (slot, delayed_until) in slots.iter().zip(arrivals) {
+            let id = self.in_flight[*slot].id;
+            let mut delayed = vec![*slot];
+            if is_ordered(id, kernel) {
+                delayed.extend(self.on_same_link(id, |number| number > id.number));
+                self.links.enforce_fifo(id.from, id.to, delayed_until);
             }
-            self.links.enforce_fifo(id.from, id.to, delayed_until);
+            for slot in delayed {
+                let arrives_at = self.in_flight[slot].arrives_at.max(delayed_until);
+                self.reschedule(slot, arrives_at, &mut kernel.queue);
+            }
+        }
+    }
+
+    /// Reschedules each message that would overtake an earlier one on an ordered link. An action
+    /// can cause this by making the links ordered, or by requeuing a message behind a later one
+    /// that is due in the same tick.
+    pub(crate) fn restore_order(&mut self, nodes: &Nodes, kernel: &mut Kernel) {
+        if !kernel.setup.network.is_ordered() {
+            return;
+        }
+        let mut slots: Vec<u32> = self.in_flight.slots_where(|id| is_ordered(id, kernel)).collect();
+        slots.retain(|slot| {
+            let flight = &self.in_flight[*slot];
+            let is_receiving = flight.id.to.is_client() || nodes.is_up(flight.id.to);
+            is_receiving
+                && flight.loss.is_none()
+                && !flight.is_waiting()
+                && !self.expedited.contains(slot)
+        });
+        let now = kernel.now;
+        // A message that waited for a paused node keeps its arrival time, but is due now.
+        let due = |flight: &InFlightMessage| (flight.arrives_at.max(now), flight.sequence);
+        slots.sort_by_key(|slot| {
+            let flight = &self.in_flight[*slot];
+            (MessageId { copy: 0, ..flight.id }, due(flight))
+        });
+        let mut previous = None;
+        for slot in slots {
+            let MessageId { from, to, .. } = self.in_flight[slot].id;
+            if let Some((link, (tick, sequence))) = previous
+                && link == (from, to)
+                && due(&self.in_flight[slot]) < (tick, sequence)
+            {
+                self.reschedule(slot, tick, &mut kernel.queue);
+            }
+            previous = Some(((from, to), due(&self.in_flight[slot])));
+        }
+        // New messages wait for those in flight, but not for a held message that is gone.
+        self.links
+            .forget_arrivals_after(now.saturating_add(self.links.max_delay(&kernel.setup.network)));
+        for flight in self.in_flight.iter().filter(|it| !it.is_waiting()) {
+            self.links.enforce_fifo(flight.id.from, flight.id.to, flight.arrives_at);
         }
     }
 
@@ -228,15 +274,17 @@ impl NetworkState {
         flight
     }
 
-    /// Sends a duplicate of a message, with twice the delay of the original.
+    /// Sends a duplicate of a message.
     pub(crate) fn duplicate(&mut self, slot: u32, kernel: &mut Kernel, record: &mut Record) {
         let InFlightMessage { id, packet, sent_at, arrives_at, .. } = self.in_flight[slot].clone();
         let ids = self.in_flight.iter().map(|flight| flight.id);
         let copies = ids.filter(|other| *other == MessageId { copy: other.copy, ..id });
         let copy = copies.fold(0, |latest, other| other.copy.max(latest)).saturating_add(1);
-        let latency =
-            if kernel.setup.is_manual { NEVER } else { arrives_at.saturating_sub(sent_at) };
-        let arrives_at = arrives_at.saturating_add(latency);
+        let arrives_at = if kernel.setup.is_manual {
+            NEVER
+        } else {
+            copy_arrival(id, sent_at, arrives_at, kernel)
+        };
         self.put_in_flight(MessageId { copy, ..id }, packet, arrives_at, None, kernel, record);
     }
 
@@ -256,4 +304,16 @@ impl NetworkState {
         slots.sort_by_key(|slot| self.in_flight[*slot].id.number);
         slots
     }
+}
+
+/// True if a message travels on a link that delivers in order.
+fn is_ordered(id: MessageId, kernel: &Kernel) -> bool {
+    kernel.setup.network.is_ordered() && id.from != id.to
+}
+
+/// Returns the arrival time of a duplicate that an action or a rule creates. It takes twice as long
+/// as the original, except on an ordered link, where later messages must not overtake it.
+fn copy_arrival(id: MessageId, sent_at: Tick, arrives_at: Tick, kernel: &Kernel) -> Tick {
+    let latency = if is_ordered(id, kernel) { 0 } else { arrives_at.saturating_sub(sent_at) };
+    arrives_at.saturating_add(latency)
 }

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Argument, Tick};
+use quorate_proto::Argument;
 
-use super::NetworkState;
 use super::flight::Packet;
 use super::link::DeliveryPlan;
 use super::stream::is_stream;
+use super::{NetworkState, copy_arrival};
 use crate::action::MessageId;
 use crate::kernel::Kernel;
 use crate::pattern::{MessageFault, MessagePattern, MessageRule};
@@ -36,8 +36,8 @@ pub(crate) struct Rules {
     active: Rc<Vec<MessageRule>>,
     /// True if a rule dropped or delayed a message during the current event.
     pub(crate) has_interfered: bool,
-    /// The latest arrival time of any message delayed by a rule.
-    pub(crate) delayed_until: Tick,
+    /// The patterns of the unlimited rules that have dropped or delayed a message.
+    blocking: Rc<Vec<MessagePattern>>,
 }
 
 impl Rules {
@@ -59,11 +59,12 @@ impl Rules {
     /// Removes every rule whose pattern is equal to or narrower than `pattern`.
     pub(crate) fn clear(&mut self, pattern: &MessagePattern) {
         Rc::make_mut(&mut self.active).retain(|rule| !pattern.covers(&rule.pattern));
+        Rc::make_mut(&mut self.blocking).retain(|blocking| !pattern.covers(blocking));
     }
 
-    /// True if an active rule drops or delays an unlimited number of messages.
-    pub(crate) fn prevents_progress(&self) -> bool {
-        self.active.iter().any(|rule| rule.count.is_none() && rule.fault != MessageFault::Duplicate)
+    /// The patterns of the rules that drop or delay every matching message, and have matched one.
+    pub(crate) fn blocking(&self) -> &[MessagePattern] {
+        &self.blocking
     }
 
     /// Finds the oldest rule that applies to a message, decrements the rule's remaining count, and
@@ -84,7 +85,12 @@ impl Rules {
         })?;
         let MessageRule { fault, count, .. } = self.active[index];
         match count {
-            None => {}
+            None => {
+                let pattern = &self.active[index].pattern;
+                if fault != MessageFault::Duplicate && !self.blocking.contains(pattern) {
+                    Rc::make_mut(&mut self.blocking).push(pattern.clone());
+                }
+            }
             Some(0 | 1) => _ = Rc::make_mut(&mut self.active).remove(index),
             Some(count) => Rc::make_mut(&mut self.active)[index].count = Some(count - 1),
         }
@@ -114,9 +120,10 @@ impl NetworkState {
                 record.record_rule(|| RULE_DROPS.fired([from, to]));
             }
             MessageFault::Duplicate => {
-                let latency = plan.arrives_at.saturating_sub(kernel.now);
-                plan.copy_arrives_at =
-                    plan.loss.is_none().then(|| plan.arrives_at.saturating_add(latency));
+                plan.copy_arrives_at = plan
+                    .loss
+                    .is_none()
+                    .then(|| copy_arrival(id, kernel.now, plan.arrives_at, kernel));
                 record.record_rule(|| RULE_DUPLICATES.fired([from, to]));
             }
             MessageFault::Delay(delay) => {
@@ -125,7 +132,6 @@ impl NetworkState {
                 if kernel.setup.network.is_ordered() {
                     self.links.enforce_fifo(id.from, id.to, plan.arrives_at);
                 }
-                self.rules.delayed_until = self.rules.delayed_until.max(plan.arrives_at);
                 record.record_rule(|| RULE_DELAYS.fired([from, to, Argument::Duration(delay)]));
             }
         }

@@ -23,8 +23,7 @@ quorate_proto::properties! {
         "Every count that is sent is durable.", "发出的计数都已落盘。";
 }
 
-static RUNNING_ROLE: Role =
-    Role { id: "running", label: &RUNNING, shape: Shape::Ring, tone: Tone::Neutral };
+static RUNNING_ROLE: Role = Role::new("running", &RUNNING, Shape::Ring, Tone::Neutral);
 
 /// The metadata shared by the test protocols.
 pub(crate) const META: Meta = Meta {

@@ -136,7 +136,7 @@ impl Variant for ThreePhase {
     }
 
     fn decides_by_timeout(cluster: &Cluster<'_, Site<Self>>) -> bool {
-        cluster.bugs.contains(meta::TERMINATES_BY_TIMEOUT)
+        cluster.nodes().any(|site| cluster.bugs_of(site).contains(meta::TERMINATES_BY_TIMEOUT))
     }
 
     fn role(record: Record) -> Option<&'static Role> {

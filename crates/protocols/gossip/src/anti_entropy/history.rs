@@ -315,7 +315,7 @@ impl History {
         cluster: &View<'_>,
         report: &mut PropertyReport,
     ) {
-        let settings = Settings::of(cluster.parameters);
+        let settings = Settings::of(cluster.parameters_of(node));
         let Some(session) = site.session.filter(|_| settings.exchange == Exchange::Recent) else {
             return;
         };

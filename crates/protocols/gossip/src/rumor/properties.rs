@@ -252,7 +252,7 @@ impl History {
         cluster: &View<'_>,
         report: &mut PropertyReport,
     ) {
-        let settings = Settings::of(cluster.parameters);
+        let settings = Settings::of(cluster.parameters_of(node));
         let Some(site) = self.sites.get_mut(node.index()) else { return };
         let mut tracked_rumors = std::mem::take(&mut site.tracked_rumors);
         let mut remaining = hot_rumors.iter().peekable();

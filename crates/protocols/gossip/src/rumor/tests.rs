@@ -55,7 +55,7 @@ impl SyncCluster {
         }
         let spawn_process = || {
             let node = entry::<RumorMongering>().spawn();
-            Process { image: node.image(), node, status: Status::Up }
+            Process { image: node.image(), node, status: Status::Up, settings: None }
         };
         let mut cluster = Self {
             processes: (0..sites).map(|_| spawn_process()).collect(),

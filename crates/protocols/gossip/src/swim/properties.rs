@@ -210,7 +210,7 @@ impl History {
         cluster: &View<'_>,
         report: &mut PropertyReport,
     ) {
-        let settings = Settings::of(cluster.parameters);
+        let settings = Settings::of(cluster.parameters_of(node));
         let Some(observer) = self.observer(node) else { return };
         if observer.has_left && !member.has_left() {
             observer.reset(); // The member has rejoined.
@@ -295,7 +295,7 @@ impl History {
         }
         let limit = match message.body {
             Body::Ping { origin: None, .. } => Some(1),
-            Body::PingRequest { .. } => Some(Settings::of(cluster.parameters).helpers),
+            Body::PingRequest { .. } => Some(Settings::of(cluster.parameters_of(from)).helpers),
             _ => None,
         };
         if let Some((limit, observer)) = limit.zip(self.observer(from)) {
@@ -312,7 +312,7 @@ impl History {
             return;
         };
         if !matches!(message.body, Body::PushPull { .. }) {
-            let settings = Settings::of(cluster.parameters);
+            let settings = Settings::of(cluster.parameters_of(from));
             let required = settings.max_transmissions(member.members.member_count());
             let has_space = message.updates.len() < settings.max_piggyback;
             let omitted = self

@@ -126,9 +126,9 @@ impl Protocol for FastPaxos {
 
     fn can_progress(cluster: &Cluster<'_, Self>, connected: &[NodeId]) -> bool {
         let quorums = Quorums::new(cluster.parameters, cluster.len());
-        let coordinators = Settings::of(cluster.parameters).coordinators;
+        let coordinators = |node| Settings::of(cluster.parameters_of(node)).coordinators;
         connected.len() >= quorums.classic.into()
-            && connected.iter().any(|node| node.index() < coordinators)
+            && connected.iter().any(|node| node.index() < coordinators(*node))
     }
 
     /// True if the mean retry interval is long enough for a full round, which takes four message

@@ -20,10 +20,10 @@ pub(super) static PREPARING: Role =
     Role::new("preparing", &texts::PREPARING, Shape::DashedRing, Tone::Request);
 /// A coordinator that has sent Any.
 pub(super) static FAST_ROUND_OPEN: Role =
-    Role::new("open", &texts::OPEN, Shape::DoubleRing, Tone::Leader);
+    Role::new("open", &texts::OPEN, Shape::DoubleRing, Tone::Leader).leading();
 /// A coordinator that is in phase 2 and proposes a specific value.
 pub(super) static PROPOSING: Role =
-    Role::new("proposing", &texts::PROPOSING, Shape::DoubleRing, Tone::Leader);
+    Role::new("proposing", &texts::PROPOSING, Shape::DoubleRing, Tone::Leader).leading();
 /// A coordinator that is backing off after a rejection.
 pub(super) static BACKING_OFF: Role =
     Role::new("backing-off", &texts::BACKING_OFF, Shape::DottedRing, Tone::Rejection);

@@ -20,7 +20,7 @@ pub(super) static FOLLOWER: ViewRole =
 pub(super) static CANDIDATE: ViewRole =
     ViewRole::new("candidate", &texts::CANDIDATE, Shape::DashedRing, Tone::Request);
 pub(super) static LEADER: ViewRole =
-    ViewRole::new("leader", &texts::LEADER, Shape::DoubleRing, Tone::Leader);
+    ViewRole::new("leader", &texts::LEADER, Shape::DoubleRing, Tone::Leader).leading();
 pub(super) static PRE_CANDIDATE: ViewRole =
     ViewRole::new("pre-candidate", &texts::PRE_CANDIDATE, Shape::DottedRing, Tone::Request);
 /// A non-member, which only learns chosen slots.

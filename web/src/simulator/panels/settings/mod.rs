@@ -43,8 +43,8 @@ pub(crate) fn SettingsPanel() -> Html {
 /// Renders a button for each node that overrides the cluster-wide settings.
 fn nodes_with_overrides(sim: &SimulatorContext) -> Option<Html> {
     let nodes: Vec<NodeId> = sim.session.read(|session| {
-        let hosts = (0..).map(NodeId::new).zip(session.world().hosts().iter());
-        let nodes = hosts.filter(|(_, host)| host.has_own_settings()).map(|(node, _)| node);
+        let processes = (0..).map(NodeId::new).zip(session.world().processes());
+        let nodes = processes.filter(|(_, it)| it.settings.is_some()).map(|(node, _)| node);
         nodes.take(NODES_MAX.into()).collect()
     });
     (!nodes.is_empty()).then(|| {

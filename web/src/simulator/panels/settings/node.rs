@@ -99,6 +99,6 @@ mod tests {
         let actions = reset_actions(node, session.world());
         assert_eq!(actions.len(), 3);
         actions.into_iter().for_each(|action| session.act(action));
-        assert!(!session.world().hosts()[node.index()].has_own_settings());
+        assert!(session.world().processes()[node.index()].settings.is_none());
     }
 }

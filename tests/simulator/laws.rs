@@ -1,0 +1,288 @@
+//! Seeded property-based tests over all protocols and templates.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use quorate_catalog::PROTOCOLS;
+use quorate_labs::TEMPLATES;
+use quorate_proto::time::SECOND;
+use quorate_proto::{AnyProtocol, Language, NodeId, PropertyKind, Tick, Transport};
+use quorate_scenario::{Scenario, decode, link};
+use quorate_sim::{
+    Detail, EventKind, Network, PropertyStatus, RandomStream, Record, Run, Selection, StreamId,
+    Timestamp, World,
+};
+
+use super::generate::{FAULT_PHASE, action, at, by_number, tolerated_scenario};
+use super::{EVENTS_MAX, advance};
+
+const NIGHTLY_SEEDS: Range<u64> = 0..300;
+
+/// Checks one scenario, and returns a description of the failure, if any.
+type Law = fn(&Scenario, &mut RandomStream) -> Option<String>;
+
+#[test]
+fn longer_runs_fail_at_the_same_time() {
+    check(prefix_mismatch, random_scenarios(seeds()).chain(bug_scenarios()));
+}
+
+#[test]
+fn actions_without_effect_change_no_verdict() {
+    check(no_op_mismatch, random_scenarios(seeds()).chain(bug_scenarios()));
+}
+
+#[test]
+fn spellings_of_a_fault_give_the_same_run() {
+    check(spelling_mismatch, random_scenarios(seeds()));
+}
+
+#[test]
+fn ordered_links_stay_ordered() {
+    check(reordering, random_scenarios(seeds()));
+}
+
+#[test]
+fn tolerated_faults_violate_no_property() {
+    check(false_alarm, random_scenarios(seeds()));
+}
+
+#[test]
+#[ignore = "slow: checks hundreds of seeds for each protocol and template"]
+fn laws_hold_for_many_seeds() {
+    for law in [false_alarm, reordering, spelling_mismatch, no_op_mismatch, prefix_mismatch] {
+        check(law, random_scenarios(NIGHTLY_SEEDS));
+    }
+}
+
+/// A few seeds for each protocol, or as many as the environment variable `SEEDS` specifies.
+fn seeds() -> Range<u64> {
+    0..std::env::var("SEEDS").map_or(3, |count| count.parse().expect("SEEDS should be a number"))
+}
+
+fn check(law: Law, scenarios: impl Iterator<Item = Scenario>) {
+    let failures = scenarios.filter_map(|mut scenario| {
+        let apply =
+            |it: &Scenario| law(it, &mut RandomStream::new(it.setup.seed, StreamId::Mutation));
+        let mut failure = apply(&scenario)?;
+        for index in (0..scenario.actions.len()).rev() {
+            let mut shorter = scenario.clone();
+            shorter.actions.remove(index);
+            if let Some(description) = apply(&shorter) {
+                scenario = shorter;
+                failure = description;
+            }
+        }
+        Some(format!("{failure}: {}", link(&scenario)))
+    });
+    let failures: Vec<String> = failures.collect();
+    assert!(failures.is_empty(), "\n{}", failures.join("\n"));
+}
+
+fn random_scenarios(seeds: Range<u64>) -> impl Iterator<Item = Scenario> {
+    let templates = TEMPLATES.iter().map(|template| {
+        template.scenario(Language::English).expect("the template is valid").setup.protocol
+    });
+    let protocols: Vec<&'static dyn AnyProtocol> =
+        PROTOCOLS.iter().copied().chain(templates).collect();
+    // Each protocol gets its own seeds, so that even a few seeds cover many actions.
+    (0..).zip(protocols).flat_map(move |(index, protocol)| {
+        seeds.clone().map(move |seed| tolerated_scenario(protocol, seed * 100 + index))
+    })
+}
+
+/// Returns the script of each bug with that bug enabled, to supply runs that fail.
+fn bug_scenarios() -> impl Iterator<Item = Scenario> {
+    let bugs = PROTOCOLS.iter().flat_map(|protocol| protocol.meta().bugs.iter().enumerate());
+    bugs.map(|(index, bug)| {
+        let mut scenario = decode(bug.script, PROTOCOLS).expect("the script is valid").scenario;
+        scenario.setup.bugs = scenario.setup.bugs.with(index, true);
+        scenario
+    })
+}
+
+fn start(scenario: &Scenario) -> Run {
+    Run::new(&scenario.setup, &scenario.actions)
+}
+
+fn end(scenario: &Scenario) -> Tick {
+    scenario.end.map_or(10 * SECOND, |end| end.tick + 1)
+}
+
+/// Returns each property's status, with the time at which the property got that status.
+fn results(world: &World) -> Vec<(PropertyStatus, Option<Tick>)> {
+    world.results().map(|it| (it.status, it.site.map(|site| site.timestamp.tick))).collect()
+}
+
+/// Compares the prefixes of a run with an uninterrupted, longer run.
+fn prefix_mismatch(scenario: &Scenario, rng: &mut RandomStream) -> Option<String> {
+    let violations = |run: &Run| -> Vec<(&str, Tick)> {
+        let violated =
+            run.world().verdicts().iter().filter(|it| it.status == PropertyStatus::Violated);
+        violated.filter_map(|it| Some((it.property.id, it.site?.timestamp.tick))).collect()
+    };
+    let mut whole = start(scenario);
+    advance(&mut whole, end(scenario) + SECOND);
+    let mut times: Vec<Tick> = (0..50).map(|_| rng.below(end(scenario))).collect();
+    times
+        .extend(violations(&whole).iter().flat_map(|(_, time)| [time.saturating_sub(1), time + 1]));
+    times.retain(|time| *time < whole.world().now());
+    times.sort_unstable();
+    let mut prefix = start(scenario);
+    times.into_iter().find_map(|time| {
+        advance(&mut prefix, time);
+        let found = violations(&prefix);
+        let mut expected = violations(&whole);
+        expected.retain(|it| it.1 < time || found.contains(it));
+        (found != expected).then(|| format!("{found:?} by {time}, but later {expected:?}"))
+    })
+}
+
+/// Inserts each action that the simulator reports as having no effect, at random times.
+fn no_op_mismatch(scenario: &Scenario, rng: &mut RandomStream) -> Option<String> {
+    const CANDIDATES: &[&str] = &[
+        "heal",
+        "clear",
+        "start A",
+        "resume A",
+        "crash A",
+        "pause A",
+        "crash leader",
+        "disk A ok",
+        "skew A 0",
+        "jump A 0",
+        "net loss 0",
+        "net tail 0",
+        "manual off",
+        "drop any-A",
+        "deliver any-A",
+        "copy any-A",
+        "hold any-A 1s",
+    ];
+    let mut plain = start(scenario);
+    if !advance(&mut plain, end(scenario)) {
+        return None;
+    }
+    let mut padded = start(scenario);
+    let mut times: Vec<Tick> = (0..6).map(|_| rng.below(end(scenario))).collect();
+    times.sort_unstable();
+    for time in times {
+        advance(&mut padded, time);
+        for text in CANDIDATES {
+            let mut attempt = padded.clone();
+            let mut record = Record::new(Detail::Actions);
+            attempt.apply_action(action(text, &scenario.setup), &mut record);
+            if record.events.iter().any(|event| event.rejection.is_some()) {
+                padded = attempt;
+            }
+        }
+    }
+    assert!(padded.actions().len() > scenario.actions.len(), "no action was inserted");
+    advance(&mut padded, end(scenario));
+    (results(plain.world()) != results(padded.world())).then(|| "the verdicts differ".to_owned())
+}
+
+/// Returns pairs of action lists that mean the same in the current state.
+fn spellings(world: &World, rng: &mut RandomStream) -> Vec<[String; 2]> {
+    let mut pairs = Vec::new();
+    if world.setup().nodes >= 3 {
+        let fixed = [
+            ["cut A-B", "block A-B, block B-A"],
+            ["cut A-B-C", "cut A-B, cut AB-C"],
+            ["crash AB", "crash A, crash B"],
+            ["loss A-B 30%", "loss A-B 30% oneway, loss B-A 30% oneway"],
+            ["drop next 2 A-B", "drop next A-B, drop next A-B"],
+        ];
+        pairs.push(fixed[rng.index(fixed.len())].map(str::to_owned));
+    }
+    pairs.extend(world.leader().map(|it| ["crash leader".to_owned(), format!("crash {it}")]));
+    let message = world.in_flight().nth(rng.index(world.in_flight_count()));
+    let Some(message) = message.filter(|it| it.arrives_at > world.now()) else { return pairs };
+    for (verb, time) in [("deliver", ""), ("drop", ""), ("copy", ""), ("hold", " 300ms")] {
+        // No pattern selects a lost message, so selecting it by number must have no effect either.
+        let by_pattern = world.selector_for(message.id).map_or_else(String::new, |selector| {
+            let Selection::Nth(position) = selector.selection else {
+                unreachable!("a selector for one message is positional")
+            };
+            let kind = selector.pattern.kind.unwrap_or_default();
+            format!("{verb} {position}th {}-{} {kind}{time}", message.id.from, message.id.to)
+        });
+        pairs.push([format!("{verb} {}{time}", by_number(message)), by_pattern]);
+    }
+    pairs
+}
+
+/// Applies a list of actions, runs for a second, and returns what the nodes did. The trace digest
+/// cannot be compared, because it also covers the actions.
+fn outcome(mut run: Run, actions: &str) -> impl PartialEq + use<> {
+    let now = run.world().now();
+    for text in actions.split_terminator(", ") {
+        run.add(at(now, action(text, run.world().setup())));
+    }
+    let mut record = Record::new(Detail::Steps);
+    run.run_until(Timestamp::at(now + SECOND), EVENTS_MAX, &mut record);
+    let received = record.events.iter().filter_map(|event| match &event.kind {
+        EventKind::Received { message, packet, .. } => {
+            Some((event.timestamp.tick, *message, packet.digest()))
+        }
+        _ => None,
+    });
+    let nodes = run.world().processes().iter().map(|it| (it.status, it.node.digest()));
+    (received.collect::<Vec<_>>(), nodes.collect::<Vec<_>>(), results(run.world()))
+}
+
+fn spelling_mismatch(scenario: &Scenario, rng: &mut RandomStream) -> Option<String> {
+    // A network setting in the header means the same as an action at time 0.
+    let transports = [
+        ("datagram", Transport::Datagram),
+        ("stream", Transport::Stream),
+        ("broadcast", Transport::Broadcast),
+    ];
+    let (name, transport) = transports[rng.index(transports.len())];
+    let mut setup = scenario.setup;
+    setup.network = Network { delay: setup.network.delay, ..Network::reliable(transport) };
+    let change = format!("net transport {name}");
+    if outcome(Run::new(&setup, &[]), "") != outcome(Run::new(&scenario.setup, &[]), &change) {
+        return Some(format!("`{change}` differs from the setting"));
+    }
+    let mut run = start(scenario);
+    let time = rng.between(1, FAULT_PHASE);
+    advance(&mut run, time);
+    spellings(run.world(), rng).into_iter().find_map(|[one, other]| {
+        (outcome(run.clone(), &one) != outcome(run.clone(), &other))
+            .then(|| format!("`{one}` differs from `{other}` at {time}"))
+    })
+}
+
+/// Runs the faults on FIFO links, and looks for a message that arrives after a later one.
+fn reordering(scenario: &Scenario, _: &mut RandomStream) -> Option<String> {
+    let mut setup = scenario.setup;
+    setup.network.fifo = true;
+    let mut record = Record::new(Detail::Steps);
+    let end = Timestamp::at(FAULT_PHASE + 2 * SECOND);
+    Run::unchecked(&setup, &scenario.actions).run_until(end, EVENTS_MAX, &mut record);
+    let mut latest = BTreeMap::new();
+    record.events.iter().find_map(|event| {
+        let EventKind::Received { message, .. } = event.kind else { return None };
+        let previous = latest.insert((message.from, message.to), message.number)?;
+        (previous > message.number).then(|| format!("with fifo=1, {message} arrives late"))
+    })
+}
+
+fn false_alarm(scenario: &Scenario, _: &mut RandomStream) -> Option<String> {
+    let mut run = start(scenario);
+    advance(&mut run, end(scenario));
+    let world = run.world();
+    // Some settings come with a warning that a partial partition can prevent progress.
+    let mut parameters = (0..scenario.setup.nodes).map(|it| world.parameters_of(NodeId::new(it)));
+    let is_warned = world.has_cuts()
+        && parameters.any(|it| scenario.setup.protocol.settings_warning(it).is_some());
+    let mut promised = world
+        .verdicts()
+        .iter()
+        .filter(|it| !is_warned || matches!(it.property.expectation, PropertyKind::Always));
+    if let Some(verdict) = promised.find(|it| it.status == PropertyStatus::Violated) {
+        let text = verdict.site.and_then(|site| site.text).map(|it| it.render(Language::English));
+        return Some(format!("{} ({})", verdict.property.id, text.unwrap_or_default()));
+    }
+    world.hosts().iter().find_map(|host| Some(host.halt_reason()?.render(Language::English)))
+}
