@@ -6,6 +6,8 @@
 //! yet. Other pending calls may be linearized first. Configurations that predict a different result
 //! are discarded. If no configuration remains, the response is a violation.
 
+mod fallback;
+
 use std::hash::Hash;
 
 use quorate_proto::{SharedVec, SortedMap, SortedSet};
@@ -26,8 +28,8 @@ pub enum OnlineStatus {
     Linearizable,
     /// The response to the call at this index violates linearizability.
     Violated(usize),
-    /// There are too many configurations to track, so [`OnlineChecker::verdict`] falls back to a
-    /// search.
+    /// There are too many configurations to track, so the verdict is unknown.
+    /// [`OnlineChecker::verdict`] and [`OnlineChecker::decide`] fall back to a search.
     Overflowed,
 }
 
@@ -43,6 +45,8 @@ pub struct OnlineChecker<M: Model> {
     rejected: SortedSet<usize>,
     partitions: SortedMap<M::Key, Configurations<M>>,
     violation: Option<usize>,
+    /// See [`Self::search_steps`].
+    search_steps: u64,
 }
 
 /// The possible configurations of one key.
@@ -51,6 +55,8 @@ struct Configurations<M: Model> {
     pending: SortedMap<usize, PendingCall<M::Input>>,
     frontier: Frontier<M::State, M::Output>,
     overflowed: bool,
+    /// After an overflow, one valid linearization of the history so far, if any is known.
+    witness: Option<PartialLinearization<M::State, M::Output>>,
 }
 
 #[derive(Clone)]
@@ -129,6 +135,7 @@ impl<M: Model> OnlineChecker<M> {
             rejected: SortedSet::new(),
             partitions: SortedMap::new(),
             violation: None,
+            search_steps: 0,
         }
     }
 
@@ -154,7 +161,7 @@ impl<M: Model> OnlineChecker<M> {
             };
             let mut frontier = Frontier::new();
             frontier.insert((start, SortedSet::new()));
-            Configurations { pending: SortedMap::new(), frontier, overflowed: false }
+            Configurations { pending: SortedMap::new(), frontier, overflowed: false, witness: None }
         });
         let pending = PendingCall { input: input.clone(), after, abandoned: false };
         partition.pending.insert(number, pending);
@@ -182,8 +189,11 @@ impl<M: Model> OnlineChecker<M> {
             return self.status();
         }
         (call.returned, call.output) = (Some(time), output.clone());
-        if self.violation.is_none()
-            && !partition.overflowed
+        if partition.overflowed {
+            partition.pending.remove(&number);
+            let witness = partition.witness.take();
+            partition.witness = witness.and_then(|it| it.extend(&self.model, number, call));
+        } else if self.violation.is_none()
             && !partition.complete(&self.model, number, output.as_ref())
         {
             self.violation = Some(number);
@@ -389,6 +399,7 @@ impl<M: Model> Configurations<M> {
 
     /// Discards the configurations in which a rejected call took effect.
     fn reject(&mut self, number: usize) {
+        self.witness.take_if(|witness| witness.linearized.contains_key(&number));
         self.pending.remove(&number);
         self.change(|(partial, used)| {
             let linearized = partial.linearized.contains_key(&number) || used.contains(&number);
