@@ -11,7 +11,7 @@ use crate::declarations::Declarations;
 use crate::diagnostic::{Diagnostic, localized};
 use crate::metadata::{self, Vocabulary};
 use crate::node::Handler;
-use crate::observer::PropertyPlan;
+use crate::observer::{PropertyPlan, SkippedInput};
 use crate::packing::{pack, unpack};
 use crate::program::{Program, normalize};
 use crate::protocol::ScriptProtocol;
@@ -43,6 +43,7 @@ pub(crate) struct Definition {
     pub(crate) declarations: Declarations,
     pub(crate) vocabulary: Vocabulary,
     pub(crate) plan: PropertyPlan,
+    pub(crate) skipped: SkippedInput,
     /// The handlers that the code defines.
     pub(crate) handlers: Vec<Handler>,
 }
@@ -59,6 +60,7 @@ struct Analysis {
     outline: Outline,
     declarations: Declarations,
     plan: PropertyPlan,
+    skipped: SkippedInput,
     handlers: Vec<Handler>,
 }
 
@@ -71,10 +73,12 @@ impl Analysis {
         declarations.read(&code_program, &outline)?;
         declarations.read(&checker_program, &checker_outline).map_err(in_checker)?;
         let handlers = Handler::defined_in(&outline)?;
-        let plan =
+        let mut plan =
             PropertyPlan::new(&declarations.checks, (code, &outline), (checker, &checker_outline))?;
+        let skipped =
+            SkippedInput::find(&mut plan, declarations.service, &outline, &checker_outline);
         let programs = Programs { code: code_program, checker: checker_program };
-        Ok(Self { programs, outline, declarations, plan, handlers })
+        Ok(Self { programs, outline, declarations, plan, skipped, handlers })
     }
 }
 
@@ -106,7 +110,7 @@ pub fn compile_with_checker(
     if let Some(protocol) = registry.protocols.iter().rfind(|it| is_same(it.0.source)) {
         return Ok(*protocol);
     }
-    let Analysis { programs, outline, declarations, plan, handlers } =
+    let Analysis { programs, outline, declarations, plan, skipped, handlers } =
         Analysis::new(&code, &checker)?;
     if registry.leaked_bytes > LEAKED_BYTES_MAX {
         let message = localized!(
@@ -129,6 +133,7 @@ pub fn compile_with_checker(
         declarations,
         vocabulary,
         plan,
+        skipped,
         handlers,
     }));
     let protocol: &'static ScriptProtocol = Box::leak(Box::new(ScriptProtocol(definition)));
@@ -169,10 +174,20 @@ fn cache_programs(definition: &'static Definition, programs: Rc<Programs>) {
 /// property is built in or defined by the checker, or if the protocol is built in.
 #[must_use]
 pub fn property_line(protocol: &dyn AnyProtocol, property: usize) -> Option<u32> {
+    definition(protocol)?.plan.line(property)
+}
+
+/// Returns warnings about the parts of a custom protocol's source that have no effect.
+#[must_use]
+pub fn warnings(protocol: &dyn AnyProtocol) -> &'static [Diagnostic] {
+    definition(protocol).map_or(&[], |definition| &definition.skipped.warnings)
+}
+
+fn definition(protocol: &dyn AnyProtocol) -> Option<&'static Definition> {
     let source = protocol.source()?;
     let registry = REGISTRY.lock().unwrap_or_else(PoisonError::into_inner);
     let found = registry.protocols.iter().rfind(|it| std::ptr::eq(it.0.source, source))?;
-    found.0.plan.line(property)
+    Some(found.0)
 }
 
 /// Registers the compiler, so that [`quorate_scenario::decode`] can decode scenarios that contain a

@@ -58,7 +58,7 @@ pub(crate) fn sanitize_line(text: &str, characters_max: usize) -> String {
     line
 }
 
-/// A compile-time or run-time error in a script.
+/// A warning, or a compile-time or run-time error in a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Diagnostic {
     /// The 1-based line number, or 0 if the error applies to the whole source.

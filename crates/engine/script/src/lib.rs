@@ -37,7 +37,7 @@ mod usage;
 mod value;
 mod view;
 
-pub use definition::{check, compile, compile_with_checker, install, property_line};
+pub use definition::{check, compile, compile_with_checker, install, property_line, warnings};
 pub use diagnostic::Diagnostic;
 pub use highlight::{Token, TokenKind, tokenize};
 pub use node::{ConsoleLine, Execution, StateField, execution, printed, state};

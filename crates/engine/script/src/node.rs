@@ -50,11 +50,11 @@ pub(crate) enum Handler {
 }
 
 impl Handler {
-    const ALL: [Self; 5] =
+    pub(crate) const ALL: [Self; 5] =
         [Self::Start, Self::Message, Self::Timer, Self::Request, Self::Disconnect];
 
     /// The function's name and parameters.
-    const fn signature(self) -> (&'static str, &'static [&'static str]) {
+    pub(crate) const fn signature(self) -> (&'static str, &'static [&'static str]) {
         match self {
             Self::Start => ("on_start", &[]),
             Self::Message => ("on_message", &["from", "msg"]),

@@ -28,6 +28,9 @@ use crate::view;
 
 quorate_proto::phrases! {
     RETURNED_FALSE = "the invariant returned false", "不变式返回了 false";
+    UNEXPECTED_RESULT =
+        "the invariant returned a value that is not a Boolean, a description of a violation or ()",
+        "不变式的返回值既不是布尔值或 ()，也不是违反原因的说明";
     FAILED(reason) = "the property could not be checked: {reason}", "无法检查该性质：{reason}";
 }
 
@@ -49,6 +52,8 @@ enum Verdict {
     /// The condition of a liveness or reachability property is false.
     Unmet,
     Violated(Text),
+    /// An invariant returned a value that means neither success nor failure.
+    Unrecognized,
     /// The function failed or exceeded a limit.
     Failed(Text),
 }
@@ -212,7 +217,7 @@ impl Verdict {
             (PropertyKind::Always, Err(_)) => {
                 let value = Value::from_dynamic(returned);
                 let description = value.and_then(|value| declarations::text(&value, usize::MAX));
-                description.map_or(Self::Holds, |it| Self::Violated(view::text(it.pooled())))
+                description.map_or(Self::Unrecognized, |it| Self::Violated(view::text(it.pooled())))
             }
             _ => Self::Unmet,
         }
@@ -223,6 +228,7 @@ impl Verdict {
             (Self::Violated(text) | Self::Failed(text), _) => {
                 report.violated(function.index, *text);
             }
+            (Self::Unrecognized, _) => report.not_checked(function.index, UNEXPECTED_RESULT.text()),
             (Self::Holds, PropertyKind::Always) | (Self::Unmet, PropertyKind::Sometimes) => {}
             (Self::Holds, _) => report.reached(function.index),
             (Self::Unmet, _) => report.pending(function.index),

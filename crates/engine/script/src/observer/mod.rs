@@ -5,18 +5,21 @@ mod deliveries;
 mod functions;
 mod nodes;
 mod plan;
+mod skipped;
+mod store;
 
 use std::cell::Cell;
 use std::rc::Rc;
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{
-    AnyCluster, AnyHistory, AnyObservation, Calculator, Delivery, Digest, NodeId, Outcome,
+    AnyCluster, AnyHistory, AnyObservation, Calculator, Delivery, Digest, Finding, NodeId, Outcome,
     Parameters, Propagation, PropertyReport, Ratio, RequestId, Text,
 };
 use rhai::{Dynamic, Map};
 
 pub(crate) use plan::PropertyPlan;
+pub(crate) use skipped::SkippedInput;
 
 use self::clients::ClientLog;
 use self::deliveries::DeliveryLog;
@@ -101,11 +104,18 @@ impl Observer {
         {
             report.reached(index);
         }
-        if let Outcome::Done(result) = outcome {
-            let violation = self.clients.record_reply(node, request, result);
-            self.check(Check::Linearizability, report, || violation);
-            if self.definition.meta.service == quorate_proto::Service::SingleDecision {
-                self.check(Check::Agreement, report, || violation);
+        let finding = match outcome {
+            Outcome::Done(result) => self.clients.record_reply(node, request, result),
+            Outcome::Rejected => self.clients.store().and_then(|it| it.on_rejection(node, request)),
+            Outcome::Redirect(_) => None,
+        };
+        let is_consensus = self.definition.meta.service == quorate_proto::Service::SingleDecision;
+        let agreement = plan.index(Check::Agreement).filter(|_| is_consensus);
+        for index in plan.index(Check::Linearizability).into_iter().chain(agreement) {
+            match finding {
+                Some(Finding::Violated(cause)) => report.violated(index, cause),
+                Some(Finding::NotChecked(reason)) => report.not_checked(index, reason),
+                _ => {}
             }
         }
     }
@@ -232,13 +242,22 @@ impl AnyHistory for Observer {
         cluster: AnyCluster<'_>,
         report: &mut PropertyReport,
     ) {
+        // The model checker may start in the middle of a run, so repeat these findings.
+        for (index, reason) in &self.definition.skipped.properties {
+            report.not_checked(*index, reason.text());
+        }
         match observation {
             // Neither event affects properties: a node has no state until its first step, and
             // writes are visible to properties before they are synced.
             AnyObservation::Started(_) | AnyObservation::Durable(_) => return,
             AnyObservation::Stepped(node) => {
-                let error = ScriptNode::in_cluster(cluster, node).and_then(|it| it.error.as_ref());
-                if let Some(error) = error {
+                let state = ScriptNode::in_cluster(cluster, node);
+                if let Some(LastInput::Request(command)) = state.map(|it| &it.last_input)
+                    && let Some(store) = self.clients.store()
+                {
+                    store.reopen(command.id);
+                }
+                if let Some(error) = state.and_then(|it| it.error.as_ref()) {
                     let text = HALTED.with([node.into(), error.with_line().pooled().into()]);
                     return self.check(Check::NoErrors, report, || Some(text));
                 }
@@ -278,7 +297,7 @@ impl AnyHistory for Observer {
     }
 
     fn operation_count(&self) -> u64 {
-        self.work
+        self.work + self.clients.work()
     }
 
     fn measure(&self, _: AnyCluster<'_>) -> Vec<Ratio> {

@@ -12,7 +12,7 @@ use crate::node::DISK_FIELD;
 use crate::syntax::{Function, Kind, Lexeme, Outline};
 
 /// The name prefixes that identify property functions.
-const PREFIXES: [(&str, PropertyKind); 3] = [
+pub(super) const PREFIXES: [(&str, PropertyKind); 3] = [
     ("invariant_", PropertyKind::Always),
     ("sometimes_", PropertyKind::Sometimes),
     (
@@ -20,6 +20,9 @@ const PREFIXES: [(&str, PropertyKind); 3] = [
         PropertyKind::Eventually { pending: PendingTrigger::Explicit, within: liveness_time_limit },
     ),
 ];
+
+/// This limit keeps the total number of properties within the 64 that the model checker tracks.
+const MISNAMED_MAX: usize = 8;
 
 /// Returns the liveness time limit, which is stored as the protocol's first parameter.
 fn liveness_time_limit(parameters: &Parameters, _nodes: usize) -> Tick {
@@ -41,7 +44,7 @@ pub(super) enum EventType {
 }
 
 impl EventType {
-    const ALL: [Self; 9] = [
+    pub(super) const ALL: [Self; 9] = [
         Self::Start,
         Self::Crash,
         Self::Receive,
@@ -98,11 +101,14 @@ pub(super) struct PropertyFunction {
 }
 
 /// A protocol's properties, in this order: `NoErrors`, the property functions in a lab's checker
-/// script, those in the user's code, and the other built-in checks.
+/// script, those in the user's code, the other built-in checks, and the misnamed properties.
 pub(crate) struct PropertyPlan {
     pub(super) functions: Vec<PropertyFunction>,
     /// The built-in checks, with their indexes.
     checks: Vec<(Check, usize)>,
+    /// The functions that were meant to be properties, but lack a valid prefix. Each has a name
+    /// and, unless it is in the checker, a line number.
+    misnamed: Vec<(String, Option<u32>)>,
 }
 
 impl PropertyPlan {
@@ -146,7 +152,21 @@ impl PropertyPlan {
             }
         }
         let checks = checks.into_iter().zip(functions.len() + 1..);
-        Ok(Self { checks: [(Check::NoErrors, 0)].into_iter().chain(checks).collect(), functions })
+        Ok(Self {
+            checks: [(Check::NoErrors, 0)].into_iter().chain(checks).collect(),
+            functions,
+            misnamed: Vec::new(),
+        })
+    }
+
+    /// Lists a misnamed function as a property, so that reports can show that it was not checked.
+    /// Returns its index, or `None` if it is already listed or the list is full.
+    pub(super) fn add_misnamed(&mut self, name: &Lexeme, in_checker: bool) -> Option<usize> {
+        if self.misnamed.len() == MISNAMED_MAX || self.misnamed.iter().any(|it| it.0 == name.text) {
+            return None;
+        }
+        self.misnamed.push((name.text.clone(), (!in_checker).then_some(name.line)));
+        Some(self.checks.len() + self.functions.len() + self.misnamed.len() - 1)
     }
 
     /// Builds and leaks the engine's list of properties.
@@ -159,6 +179,12 @@ impl PropertyPlan {
             expectation: function.expectation,
         });
         properties.splice(1..1, functions);
+        properties.extend(self.misnamed.iter().map(|(name, _)| Property {
+            id: name.clone().leak(),
+            statement: phrase!("This function looks like a property.", "该函数疑似性质函数。"),
+            source: "",
+            expectation: PropertyKind::Always,
+        }));
         properties.leak()
     }
 
@@ -174,6 +200,9 @@ impl PropertyPlan {
     /// Returns the line number of a property function, or `None` if the property is not defined in
     /// user code.
     pub(crate) fn line(&self, property: usize) -> Option<u32> {
+        if let Some(index) = property.checked_sub(self.checks.len() + self.functions.len()) {
+            return self.misnamed.get(index)?.1;
+        }
         let function = self.functions.get(property.checked_sub(1)?)?;
         (!function.in_checker).then_some(function.line)
     }
@@ -304,7 +333,7 @@ fn doc_comment(source: &str, line: u32) -> Option<Localized> {
     }
 }
 
-fn built_in(check: Check) -> Property {
+pub(super) fn built_in(check: Check) -> Property {
     let (id, statement) = match check {
         Check::NoErrors => (
             "NoErrors",

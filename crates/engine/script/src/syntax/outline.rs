@@ -133,6 +133,35 @@ impl Outline {
         self.lexemes.windows(2).any(|it| it[0].token_text() == name && it[1].token_text() == "(")
     }
 
+    /// Returns the names that occur outside of function signatures.
+    pub(crate) fn used_names(&self) -> BTreeSet<&str> {
+        let names = self.lexemes.iter().enumerate().filter(|(_, it)| it.kind == Kind::Name);
+        let uses = names.filter(|(index, _)| !self.is_in_signature(*index));
+        uses.map(|(_, name)| name.token_text()).collect()
+    }
+
+    /// True if some call of this function may pass several arguments, counting the receiver of a
+    /// method call.
+    pub(crate) fn calls_with_several_arguments(&self, name: &str) -> bool {
+        let text = |index| token_text_at(&self.lexemes, index);
+        let has_comma = |parenthesis: usize| {
+            let mut depth = 0;
+            for lexeme in &self.lexemes[parenthesis..] {
+                match lexeme.token_text() {
+                    "(" => depth += 1,
+                    ")" if depth == 1 => break,
+                    ")" => depth -= 1,
+                    "," if depth == 1 => return true,
+                    _ => {}
+                }
+            }
+            false
+        };
+        let mut calls =
+            (1..self.lexemes.len()).filter(|it| text(*it) == name && text(it + 1) == "(");
+        calls.any(|call| text(call - 1) == "." || has_comma(call + 1))
+    }
+
     /// Returns the tokens of a function's body, plus those of every function and constant that it
     /// uses directly or indirectly.
     pub(crate) fn reachable_from(&self, function: &Function) -> Vec<&Lexeme> {

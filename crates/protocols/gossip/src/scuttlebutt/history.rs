@@ -329,7 +329,7 @@ impl History {
                 holder.1 = is_missing;
             }
         } else {
-            if !self.is_pending && !self.choose_target(same_members, node, cluster) {
+            if !self.is_pending && !self.choose_target(same_members, node, cluster, report) {
                 return;
             }
             let active_participants =
@@ -350,12 +350,20 @@ impl History {
 
     /// Sets the target to the current versions. Returns true if the target changed or if a
     /// participant may still be behind it.
-    fn choose_target(&mut self, same_members: bool, node: NodeId, cluster: &View<'_>) -> bool {
+    fn choose_target(
+        &mut self,
+        same_members: bool,
+        node: NodeId,
+        cluster: &View<'_>,
+        report: &mut PropertyReport,
+    ) -> bool {
         let owners = || {
             let participants = cluster.nodes().zip(self.participants.iter());
             participants.filter(|(node, _)| is_active(*node, cluster))
         };
         if owners().any(|(_, owner)| owner.latest_entries.len() > MAX_TRACKED_ENTRIES) {
+            report
+                .not_checked(CONVERGENCE, texts::TOO_MANY_KEYS.with([MAX_TRACKED_ENTRIES.into()]));
             self.target.clear();
             return false;
         }

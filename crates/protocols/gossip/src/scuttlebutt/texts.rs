@@ -2,6 +2,9 @@
 
 quorate_proto::phrases! {
     TITLE = "Scuttlebutt", "Scuttlebutt";
+    TOO_MANY_KEYS(count) =
+        "a participant has more than {count} keys, so the time limit does not apply",
+        "某个参与者的键超过 {count} 个，时限不再适用";
     SUMMARY =
         "Each participant writes only its own keys and numbers its writes, so two nodes can find \
          their differences by comparing one version number per participant. New nodes join through \

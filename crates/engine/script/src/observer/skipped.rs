@@ -1,0 +1,176 @@
+//! Finds the functions that never run and the checks that do not apply.
+//!
+//! Such code still compiles, so that existing links keep working. It produces a warning, and any
+//! property that it affects is reported as not checked.
+
+use quorate_proto::{Language, Phrase, Service};
+use quorate_scenario::{did_you_mean, similar, suggest};
+
+use super::plan::{EventType, PREFIXES, PropertyPlan, built_in};
+use crate::declarations::Check;
+use crate::diagnostic::{Diagnostic, Localized, localized};
+use crate::node::Handler;
+use crate::syntax::{Function, Kind, Outline};
+
+/// Warnings are leaked with the protocol's metadata, so their number is limited.
+const WARNINGS_MAX: usize = 20;
+
+quorate_proto::phrases! {
+    NO_HANDLERS =
+        "the code defines no handlers, such as `on_start` or `on_message`",
+        "代码没有定义任何处理函数（如 `on_start`、`on_message`）";
+    NO_REPLIES =
+        "the service is \"broadcast\", so clients expect no replies; call `reply`, and set \
+         `service` to \"store\" or \"consensus\"",
+        "服务类型为 \"broadcast\"，客户端不等待响应；请调用 `reply`，并将 `service` 设为 \
+         \"store\" 或 \"consensus\"";
+    NO_SLOTS =
+        "the deliveries have no slots to compare; use `deliver(slot, value)` or `decide(value)`",
+        "交付时未指定槽位，无法比较；请使用 `deliver(slot, value)` 或 `decide(value)`";
+    MISNAMED =
+        "a property must be named `invariant_…`, `eventually_…` or `sometimes_…`",
+        "性质函数必须命名为 `invariant_…`、`eventually_…` 或 `sometimes_…`";
+}
+
+/// The parts of a protocol's source that have no effect.
+#[derive(Default)]
+pub(crate) struct SkippedInput {
+    pub(crate) warnings: Vec<Diagnostic>,
+    /// The index of each property that cannot be checked, with the reason.
+    pub(super) properties: Vec<(usize, &'static Phrase<0>)>,
+}
+
+impl SkippedInput {
+    /// Analyzes the code and its checker, and adds any misnamed properties to `plan`.
+    pub(crate) fn find(
+        plan: &mut PropertyPlan,
+        service: Service,
+        code: &Outline,
+        checker: &Outline,
+    ) -> Self {
+        let mut skipped = Self::default();
+        if !handler_names().iter().any(|name| code.defines(name)) {
+            let [english, chinese] = Language::ALL.map(|it| NO_HANDLERS.as_str(it));
+            skipped.warnings.push(Localized::new(english, chinese).at(0, 0));
+            let no_errors = plan.index(Check::NoErrors).filter(|_| plan.functions.is_empty());
+            skipped.properties.extend(no_errors.map(|index| (index, &NO_HANDLERS)));
+        }
+        skipped.find_checks(plan, service, code);
+        skipped.find_functions(plan, code, false);
+        skipped.find_functions(plan, checker, true);
+        skipped.warnings.truncate(WARNINGS_MAX);
+        skipped.warnings.shrink_to_fit();
+        skipped
+    }
+
+    fn find_checks(&mut self, plan: &PropertyPlan, service: Service, code: &Outline) {
+        let names = code.used_names();
+        let delivers = names.contains("deliver") || names.contains("decide");
+        let has_slots = names.contains("decide") || code.calls_with_several_arguments("deliver");
+        let is_broadcast = service == Service::FireAndForget;
+        // For a consensus service, the agreement check also compares the replies.
+        let compares_replies = service == Service::SingleDecision;
+        let mut warn =
+            |message| self.warnings.push(code.error_in_constant("PROTOCOL", "checks", message));
+        for (check, is_skipped, reason) in [
+            (Check::Agreement, !has_slots && !compares_replies, &NO_SLOTS),
+            (Check::Linearizability, is_broadcast, &NO_REPLIES),
+            (Check::Progress, is_broadcast, &NO_REPLIES),
+        ] {
+            let Some(index) = plan.index(check).filter(|_| is_skipped) else { continue };
+            let id = built_in(check).id;
+            let [english, chinese] = Language::ALL.map(|it| reason.as_str(it));
+            warn(localized!("{id} is not checked: {english}", "{id} 不会被检查：{chinese}"));
+            self.properties.push((index, reason));
+        }
+        for check in [Check::Validity, Check::Integrity, Check::TotalOrder] {
+            if !delivers && plan.index(check).is_some() {
+                let id = built_in(check).id;
+                warn(localized!(
+                    "{id} holds trivially, because the code never calls `deliver` or `decide`",
+                    "代码从未调用 `deliver` 或 `decide`，因此 {id} 恒成立",
+                ));
+            }
+        }
+    }
+
+    fn find_functions(&mut self, plan: &mut PropertyPlan, outline: &Outline, in_checker: bool) {
+        let used = outline.used_names();
+        for function in &outline.functions {
+            let name = function.name.token_text();
+            if plan.functions.iter().any(|it| it.name == name && it.in_checker == in_checker) {
+                let warning = unknown_event_type(function, outline);
+                self.warnings.extend(warning.map(|it| it.in_checker(in_checker)));
+                continue;
+            }
+            if used.contains(name) || handler_names().contains(&name) {
+                continue;
+            }
+            let message = match intended_property(function) {
+                Some(intended) if intended == name => localized!(
+                    "`{name}` is ignored, because the lab defines this property",
+                    "实验已定义该性质，`{name}` 将被忽略",
+                ),
+                Some(intended) => {
+                    let index = plan.add_misnamed(&function.name, in_checker);
+                    self.properties.extend(index.map(|index| (index, &MISNAMED)));
+                    never_called(name, &[&intended])
+                }
+                // The steps of a lab share helper functions, and not every step uses all of them.
+                None if in_checker => continue,
+                None => never_called(name, &similar(name, &handler_names())),
+            };
+            self.warnings.push(function.name.error(message).in_checker(in_checker));
+        }
+    }
+}
+
+fn handler_names() -> [&'static str; 5] {
+    Handler::ALL.map(|handler| handler.signature().0)
+}
+
+/// If a function looks like a property, returns its name with the nearest valid prefix.
+fn intended_property(function: &Function) -> Option<String> {
+    /// A shorter word, as in `event_name`, often resembles a prefix by coincidence.
+    const DISTINCTIVE_LENGTH: usize = 8;
+    let name = function.name.token_text();
+    let mut letters = name.char_indices().skip(1);
+    let end = letters.find(|(_, it)| !it.is_lowercase()).map_or(name.len(), |(index, _)| index);
+    let (word, rest) = name.split_at(end);
+    if word.len() < DISTINCTIVE_LENGTH && function.parameters.first()? != "nodes" {
+        return None;
+    }
+    let prefix = *similar(word, &PREFIXES.map(|(prefix, _)| prefix)).first()?;
+    let rest = rest.strip_prefix('_').unwrap_or(rest);
+    Some(format!("{prefix}{}", if rest.contains(char::is_alphanumeric) { rest } else { "name" }))
+}
+
+fn never_called(name: &str, suggestions: &[&str]) -> Localized {
+    if suggestions.is_empty() {
+        let handlers = handler_names().join(", ");
+        return localized!(
+            "`{name}` is never called, and is neither a property nor a handler ({handlers})",
+            "`{name}` 从未被调用，也不是性质函数或处理函数（{handlers}）",
+        );
+    }
+    let [english, chinese] = Language::ALL.map(|it| did_you_mean(suggestions, it));
+    localized!("`{name}` is never called; {english}", "`{name}` 从未被调用；{chinese}")
+}
+
+/// Finds a comparison of `event.type` with a string that is not an event type.
+fn unknown_event_type(function: &Function, outline: &Outline) -> Option<Diagnostic> {
+    let event = function.parameters.get(1)?;
+    let types = EventType::ALL.map(EventType::name);
+    outline.reachable_from(function).windows(5).find_map(|tokens| {
+        let is_comparison = tokens[0].token_text() == event
+            && matches!([1, 2, 3].map(|it| tokens[it].token_text()), [".", "type", "==" | "!="]);
+        let name = tokens[4].text.as_str();
+        (is_comparison && tokens[4].kind == Kind::String && !types.contains(&name)).then(|| {
+            let [english, chinese] = Language::ALL.map(|it| suggest(name, &types, it));
+            tokens[4].error(localized!(
+                "no event has the type “{name}”; {english}",
+                "不存在类型为“{name}”的事件；{chinese}",
+            ))
+        })
+    })
+}
