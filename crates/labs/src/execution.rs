@@ -1,8 +1,9 @@
 //! Executes one test run incrementally.
 
 use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Argument, NodeId, PendingTrigger, PropertyKind, Tick};
+use quorate_proto::{Argument, Language, NodeId, PendingTrigger, PooledString, PropertyKind, Tick};
 use quorate_scenario::{Scenario, script};
+use quorate_script::property_line;
 use quorate_sim::{Detail, PropertyStatus, Record, Run, Timestamp, Trial, Verdict};
 
 use crate::report::{Counterexample, LocalizedMessage};
@@ -12,6 +13,8 @@ quorate_proto::phrases! {
         "{requirement} This did not happen within {deadline}, although a majority of nodes were \
          up and connected.",
         "{requirement}多数派节点在线且互通，但 {deadline} 内仍未满足这一要求。";
+    NOT_CHECKED(property, reason) =
+        "{property} was not checked: {reason}.", "{property} 未经检查：{reason}。";
     TOO_MANY_EVENTS(count) =
         "The run exceeded {count} events. Check for infinite message loops and very short timers.",
         "本次运行的事件数超过了 {count}。请检查消息收发是否陷入死循环，或定时器间隔是否过短。";
@@ -32,6 +35,8 @@ pub(crate) enum Outcome {
 
 pub(crate) struct Violation {
     pub(crate) property: &'static str,
+    /// True if the property was not checked, rather than violated.
+    pub(crate) is_unchecked: bool,
     pub(crate) counterexample: Counterexample,
 }
 
@@ -79,7 +84,7 @@ impl Execution {
             }
             if !has_work {
                 if !self.has_pending_liveness() || self.horizon >= self.horizon_max {
-                    return Some(Outcome::Passed);
+                    return Some(self.not_checked().map_or(Outcome::Passed, Outcome::Failed));
                 }
                 self.horizon += HORIZON_INCREMENT;
             }
@@ -111,7 +116,7 @@ impl Execution {
             return (self.events() >= EVENTS_MAX).then(|| {
                 let message = TOO_MANY_EVENTS.with([Argument::Number(EVENTS_MAX as i64)]).into();
                 let counterexample = self.counterexample(message, world.now(), None);
-                Violation { property: EVENT_LIMIT, counterexample }
+                Violation { property: EVENT_LIMIT, is_unchecked: false, counterexample }
             });
         };
         let time = verdict.site.map_or(world.now(), |site| site.timestamp.tick);
@@ -119,7 +124,26 @@ impl Execution {
         let location = self.record.events.back().and_then(|event| event.location);
         let node = location.filter(|node| is_safety && !node.is_client());
         let counterexample = self.counterexample(self.describe(verdict), time, node);
-        Some(Violation { property: verdict.property.id, counterexample })
+        Some(Violation { property: verdict.property.id, is_unchecked: false, counterexample })
+    }
+
+    /// A run passes only if all of the lab's properties were checked. Properties that the student
+    /// added are not required.
+    fn not_checked(&self) -> Option<Violation> {
+        let world = self.run.world();
+        let (property, reason) = world.results().enumerate().find_map(|(index, verdict)| {
+            let reason = verdict.status.not_checked_reason()?;
+            let is_required = property_line(self.trial.setup.protocol, index).is_none();
+            is_required.then_some((verdict.property.id, reason))
+        })?;
+        let [english, chinese] = Language::ALL.map(|language| reason.render(language));
+        let reason = PooledString::translated(&english, &chinese);
+        let message = NOT_CHECKED.with([property.into(), reason.into()]).into();
+        Some(Violation {
+            property,
+            is_unchecked: true,
+            counterexample: self.counterexample(message, world.now(), None),
+        })
     }
 
     fn describe(&self, verdict: &Verdict) -> LocalizedMessage {
@@ -145,5 +169,29 @@ impl Execution {
         let scenario = Scenario { actions, end, ..Scenario::new(self.trial.setup) };
         let node = node.map(|node| node.index() as u16);
         Counterexample { script: script(&scenario), message, time, node, faults }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use quorate_script::compile_with_checker;
+    use quorate_sim::Setup;
+
+    use super::*;
+
+    #[test]
+    fn run_passes_only_if_the_properties_of_the_lab_were_checked() {
+        let passes = |code, checker| {
+            let protocol = compile_with_checker(code, checker).expect("valid code");
+            let end = Timestamp::at(MILLISECOND);
+            let trial = Trial { setup: Setup::new(protocol, 1), actions: Vec::new(), end };
+            matches!(Execution::new(trial, 0).advance(&mut 100), Some(Outcome::Passed))
+        };
+        let checked = "fn invariant_checked(nodes) { true }";
+        for skipped in ["fn invariant_skipped(nodes) { 0 }", "fn invarient_skipped(nodes) { true }"]
+        {
+            assert!(passes(skipped, checked), "{skipped}");
+            assert!(!passes(checked, skipped), "{skipped}");
+        }
     }
 }

@@ -65,6 +65,7 @@ impl Minimizer {
             self.candidate = None;
             if let Outcome::Failed(violation) = outcome
                 && violation.property == self.violation.property
+                && violation.is_unchecked == self.violation.is_unchecked
             {
                 (self.schedule, self.violation, self.has_improved) = (schedule, violation, true);
             }

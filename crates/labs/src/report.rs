@@ -53,6 +53,9 @@ pub enum TestStatus {
 pub struct Failure {
     /// The ID of the violated property, such as `ElectionSafety`.
     pub property: String,
+    /// True if the property was not checked, rather than violated. The solution may be correct.
+    #[serde(default)]
+    pub is_unchecked: bool,
     /// The description of the violation in the original run.
     pub message: LocalizedMessage,
     /// The seed of the failing run.

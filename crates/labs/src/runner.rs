@@ -144,6 +144,7 @@ impl TestRun {
         result.status = TestStatus::Failed;
         result.failure = Some(Failure {
             property: violation.property.to_owned(),
+            is_unchecked: violation.is_unchecked,
             message: violation.counterexample.message.clone(),
             seed,
             original: violation.counterexample.clone(),

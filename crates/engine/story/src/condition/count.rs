@@ -70,9 +70,9 @@ impl Condition {
         ClauseProgress { found: nodes.len(), needed, nodes }
     }
 
-    /// True if the condition requires a property violation.
-    pub(crate) fn requires_violation(&self) -> bool {
-        matches!(self.clauses.as_slice(), [Clause::Violated(_)])
+    /// The index of the property that the condition requires to be violated, if any.
+    pub(crate) fn violated_property(&self) -> Option<usize> {
+        if let [Clause::Violated(index)] = *self.clauses { Some(index) } else { None }
     }
 
     /// True if the condition matches individual events rather than states.

@@ -1,6 +1,6 @@
 //! Goals: conditions extended with negation, repetition, duration and sequencing.
 
-use quorate_proto::{Argument, Language, Phrase, PropertyKind, Tick};
+use quorate_proto::{Argument, Language, Phrase, PropertyKind, Text, Tick};
 use quorate_scenario::{ErrorDetail, parse_duration};
 use quorate_sim::{Event, EventKind, PropertyStatus, Setup, World};
 
@@ -64,7 +64,28 @@ impl Goal {
         let mut terms = self.phases.iter().flat_map(|phase| &phase.terms);
         terms.any(|it| {
             !it.is_negated
-                && matches!(&it.predicate, Predicate::Holds(it) if it.requires_violation())
+                && matches!(&it.predicate, Predicate::Holds(it) if it.violated_property().is_some())
+        })
+    }
+
+    /// Returns a property that the goal depends on but that was not checked, with the reason. In
+    /// that case, it is unknown whether the goal was reached. Checks that were skipped after
+    /// `reached_at` do not matter.
+    #[must_use]
+    pub fn not_checked(
+        &self,
+        world: &World,
+        reached_at: Option<Tick>,
+    ) -> Option<(&'static str, Text)> {
+        self.phases.iter().flat_map(|phase| &phase.terms).find_map(|term| {
+            let index = match &term.predicate {
+                Predicate::Holds(it) | Predicate::Times(it, _) => it.violated_property()?,
+                Predicate::Reached(index) => *index,
+            };
+            let verdict = world.verdicts().get(index)?;
+            let reason = verdict.status.not_checked_reason()?;
+            let is_relevant = verdict.site?.timestamp.tick <= reached_at.unwrap_or(Tick::MAX);
+            is_relevant.then_some((verdict.property.id, reason))
         })
     }
 

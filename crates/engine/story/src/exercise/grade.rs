@@ -234,7 +234,7 @@ impl Grader {
                 let judgment =
                     exercise.judge(exercise.student_actions(&scenario.actions), end.tick);
                 let reason = exercise.rejection_message(&judgment, language);
-                if let Some(Rejection::TooLong | Rejection::TooManySeeds) = judgment.rejection {
+                if judgment.rejection.as_ref().is_some_and(Rejection::is_inconclusive) {
                     return Err(reason.unwrap_or_default());
                 }
                 grade.actions = Some(judgment.actions.len());

@@ -86,6 +86,20 @@ pub enum Rejection {
     /// The goal is reached with too few of the additional seeds. The value is the number of
     /// successful seeds.
     TooFewSeeds(u16),
+    /// The result depends on this property, which was not checked for the given reason.
+    NotChecked(&'static str, Box<Text>),
+}
+
+impl Rejection {
+    /// True if the attempt could not be judged, so it is neither correct nor incorrect.
+    #[must_use]
+    pub const fn is_inconclusive(&self) -> bool {
+        matches!(self, Self::TooLong | Self::TooManySeeds | Self::NotChecked(..))
+    }
+
+    fn not_checked((property, reason): (&'static str, Text)) -> Self {
+        Self::NotChecked(property, Box::new(reason))
+    }
 }
 
 impl Judgment {
@@ -267,14 +281,18 @@ impl Exercise {
         let control = scenario.second_run.as_ref()?;
         let control =
             self.replay(Run::new(&control.setup, &control.actions), until, WORK_MAX).await;
-        let violated = control.world.verdicts().iter().find(|verdict| {
-            verdict.status == PropertyStatus::Violated
-                && matches!(verdict.property.expectation, PropertyKind::Always)
-        });
+        let verdicts = control.world.verdicts().iter();
+        let mut safety =
+            verdicts.filter(|it| matches!(it.property.expectation, PropertyKind::Always));
+        let violated = safety.clone().find(|it| it.status == PropertyStatus::Violated);
+        let not_checked =
+            safety.find_map(|it| Some((it.property.id, it.status.not_checked_reason()?)));
         match control.rejection {
             None => Some(Rejection::ControlReachesGoal),
-            Some(Rejection::TooLong) => Some(Rejection::TooLong),
-            Some(_) => violated.map(|verdict| Rejection::ControlViolates(verdict.property.id)),
+            Some(rejection) if rejection.is_inconclusive() => Some(rejection),
+            Some(_) => violated
+                .map(|verdict| Rejection::ControlViolates(verdict.property.id))
+                .or(not_checked.map(Rejection::not_checked)),
         }
     }
 
@@ -291,6 +309,7 @@ impl Exercise {
             match judgment.rejection {
                 None => reached += 1,
                 Some(Rejection::TooLong) => return Some(Rejection::TooManySeeds),
+                Some(rejection) if rejection.is_inconclusive() => return Some(rejection),
                 Some(_) => {}
             }
         }
@@ -357,11 +376,14 @@ impl Exercise {
             is_within_budget = work_done(&run, &monitor) < work;
             self.yield_if_custom().await;
         }
-        let reached_at = monitor.reached().filter(|_| is_within_budget);
+        let not_checked = self.goal.not_checked(run.world(), monitor.reached());
+        let reached_at = monitor.reached().filter(|_| is_within_budget && not_checked.is_none());
         let failure = if is_within_budget { Rejection::NotReached } else { Rejection::TooLong };
         Judgment {
             reached_at,
-            rejection: reached_at.is_none().then_some(failure),
+            rejection: reached_at
+                .is_none()
+                .then(|| not_checked.map_or(failure, Rejection::not_checked)),
             actions: self.student_actions(run.actions().split_at(run.applied()).0).to_vec(),
             timings,
             world: run.world().clone(),
@@ -388,6 +410,9 @@ impl Exercise {
             }
             Rejection::TooManyActions(max) => {
                 render(TOO_MANY_ACTIONS.with([judgment.actions.len().into(), (*max).into()]))
+            }
+            Rejection::NotChecked(property, reason) => {
+                render(NOT_CHECKED.with([(*property).into()])) + &render(**reason)
             }
             Rejection::ControlReachesGoal => render(CONTROL_REACHES.text()),
             Rejection::ControlViolates(property) => {
@@ -438,6 +463,9 @@ quorate_proto::phrases! {
     FORBIDDEN = "Not allowed in this exercise: ", "本练习不允许：";
     TOO_MANY_ACTIONS(taken, max) =
         "Actions taken: {taken}; the limit is {max}.", "执行了 {taken} 次操作，最多允许 {max} 次。";
+    NOT_CHECKED(property) =
+        "The run cannot be graded, because {property} was not checked: ",
+        "{property} 未经检查，无法评分：";
     CONTROL_REACHES =
         "These actions reach the goal even in the correct protocol, so the bug is not the cause.",
         "即使换成正确的实现，这些操作也能达成目标，可见结果与该缺陷无关。";
