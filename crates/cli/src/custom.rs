@@ -8,13 +8,26 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Command};
 use quorate_catalog::PROTOCOLS;
 use quorate_proto::AnyProtocol;
-use quorate_scenario::custom::{link_name, without_source};
-use quorate_scenario::uses_custom_protocol;
+use quorate_scenario::custom::{CHECKER_MARKER, CODE_MARKER, link_name, without_source};
+use quorate_scenario::{Scenario, decode, scenario_text, uses_custom_protocol};
 use quorate_sim::Setup;
 
 use crate::CliError;
-use crate::arguments::GlobalOptions;
+use crate::arguments::{GlobalOptions, language};
 use crate::input;
+use crate::messages::{self, format_phrase};
+use crate::out::warning;
+
+quorate_proto::phrases! {
+    ACTIONS_IGNORED(actions) =
+        "the scenario's schedule ({actions}) is ignored, because each seed generates its own; \
+         use “quorate run” to check that schedule",
+        "每个种子都会生成各自的操作序列，场景中的 {actions}已被忽略；如需检查这些操作，\
+         请使用“quorate run”";
+    UNREADABLE_SOURCE =
+        "the code in the link cannot be read, so any checker that it contains is ignored",
+        "无法读取链接中的代码，其中的检查脚本（如有）已被忽略";
+}
 
 /// The extension of a Rhai source file.
 pub(crate) const EXTENSION: &str = ".rhai";
@@ -43,6 +56,54 @@ pub(crate) fn run_arguments(link: &str) -> String {
     }
 }
 
+/// Combines a protocol's code with the checker in a scenario's text, if there is one.
+pub(crate) fn with_checker_of(
+    text: &str,
+    protocol: &'static dyn AnyProtocol,
+) -> Result<&'static dyn AnyProtocol, CliError> {
+    let checker = checker(text).filter(|checker| !checker.trim().is_empty());
+    let Some((source, checker)) = protocol.source().zip(checker) else { return Ok(protocol) };
+    quorate_script::compile_with_checker(source.code, &checker)
+        .map_err(|error| CliError::new(error.render(language())))
+}
+
+/// Extracts the checker without parsing the actions, which may be valid only for the new code.
+fn checker(text: &str) -> Option<String> {
+    if let Some(marker) = marker_line(text, CHECKER_MARKER) {
+        return Some(text.split_inclusive('\n').skip(marker).collect());
+    }
+    let text = scenario_text(text).filter(|_| marker_line(text, CODE_MARKER).is_none())?;
+    let words = text.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it));
+    let mut names = words.filter(|word| uses_custom_protocol(word)).peekable();
+    names.peek()?;
+    let Some(decoded) = names.find_map(|name| decode(name, &[]).ok()) else {
+        warning(&format_phrase(&UNREADABLE_SOURCE, []));
+        return None;
+    };
+    Some(decoded.scenario.setup.protocol.source()?.checker.to_owned())
+}
+
+/// The 1-based number of the line that starts a section.
+fn marker_line(text: &str, marker: &str) -> Option<usize> {
+    text.lines().position(|line| line.trim() == marker).map(|index| index + 1)
+}
+
+/// Returns the warnings about a scenario's custom protocols. Line numbers in the code refer to
+/// `text`, from which the scenario was parsed.
+pub(crate) fn warnings(scenario: &Scenario, text: &str) -> Vec<String> {
+    let first = scenario.setup.protocol;
+    let second = scenario.second_run.as_ref().map(|run| run.setup.protocol);
+    let protocols = [first].into_iter().chain(second.filter(|it| it.source() != first.source()));
+    let offset = marker_line(text, CODE_MARKER).unwrap_or(0) as u32;
+    let warnings = protocols.flat_map(quorate_script::warnings).cloned().map(|mut warning| {
+        if warning.line > 0 && !warning.in_checker {
+            warning.line += offset;
+        }
+        warning.render(language())
+    });
+    warnings.collect()
+}
+
 fn shell_quote(text: &str) -> String {
     if text.chars().all(|it| it.is_alphanumeric() || "._-/".contains(it)) {
         return text.to_owned();
@@ -66,6 +127,10 @@ impl ProtocolArgument {
             Self::BuiltIn(protocol) => Ok(Setup::new(*protocol, 0)),
             Self::Custom(argument) => {
                 let scenario = input::require_single_run(input::scenario(argument, globals)?)?;
+                if !scenario.actions.is_empty() {
+                    let actions = messages::ACTIONS.count(scenario.actions.len());
+                    warning(&format_phrase(&ACTIONS_IGNORED, [&actions]));
+                }
                 Ok(Setup { seed: 0, ..scenario.setup })
             }
         }

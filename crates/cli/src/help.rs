@@ -108,8 +108,10 @@ pub(crate) fn exit_statuses(path: &str) -> Vec<(u8, &'static str)> {
     let success = text("Success", "成功");
     let no_violation = text("Success; no property was violated", "成功，未违反任何性质");
     let violation = text("A property was violated", "发现违反性质的情况");
-    let limit_reached =
-        text("Inconclusive: a resource limit was reached", "无法判定：得出结论前已达到资源上限");
+    let limit_reached = text(
+        "Inconclusive: a check did not run or reached a resource limit",
+        "无法判定：有检查未执行，或已达到资源上限",
+    );
     let [status_0, status_1, status_3] = match path.split(' ').next().unwrap_or_default() {
         "" | "run" | "sweep" | "merge" | "explore" => [no_violation, violation, limit_reached],
         "hunt" => [

@@ -82,7 +82,8 @@ impl ScenarioSource {
             return Err(CliError::with(&NO_CODE, [path]));
         }
         let scenario = scenario_with(&self.scenario, Some(protocol), globals)?;
-        if scenario.setup.protocol.source() != protocol.source() {
+        let code = |protocol: &dyn AnyProtocol| protocol.source().map(|source| source.code);
+        if code(scenario.setup.protocol) != code(protocol) {
             return Err(CliError::with(&NOT_CUSTOM, []));
         }
         Ok(scenario)
@@ -101,7 +102,7 @@ pub(crate) fn scenario(argument: &str, globals: &GlobalOptions) -> Result<Scenar
     scenario_with(argument, None, globals)
 }
 
-/// Like [`scenario`]. If `code` is given, it replaces the scenario's custom protocol.
+/// Like [`scenario`]. If `code` is given, it replaces the code of the scenario's custom protocol.
 fn scenario_with(
     argument: &str,
     code: Option<&'static dyn AnyProtocol>,
@@ -159,6 +160,7 @@ fn parse(
     text: &str,
     code: Option<&'static dyn AnyProtocol>,
 ) -> Result<Scenario, CliError> {
+    let code = code.map(|code| custom::with_checker_of(text, code)).transpose()?;
     let protocols: Vec<_> = PROTOCOLS.iter().copied().chain(code).collect();
     let text = &*if code.is_some() { without_source(text) } else { text.into() };
     let decoded =
@@ -167,6 +169,12 @@ fn parse(
     let file = file.map_or_else(String::new, |file| format!("{file}{colon}"));
     for decode_warning in &decoded.warnings {
         warning(&format!("{file}{}", decode_warning.render(language())));
+    }
+    // The warnings about replacement code were printed when its file was loaded.
+    if code.is_none() {
+        for message in custom::warnings(&decoded.scenario, text) {
+            warning(&format!("{file}{message}"));
+        }
     }
     // Do not warn about built-in lessons. They may use a simplified initial state, which the user
     // cannot change.

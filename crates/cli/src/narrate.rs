@@ -1,18 +1,20 @@
 //! Formats events as trace lines. Each line shows the time, the node or client, the event and the
 //! rules that fired.
 
-use std::collections::BTreeMap;
+mod significance;
 
 use anstyle::Style;
-use quorate_proto::{Language, Meta, NodeId, Phrase};
+use quorate_proto::text::format_duration;
+use quorate_proto::{Field, Language, Meta, Phrase};
 
 use quorate_scenario::export::packet_text;
 use quorate_scenario::{action, describe_action};
 use quorate_sim::{
-    Event, EventKind, LossReason, Lost, MessageFilter, MessageId, SentMessage, Setup,
+    Event, EventKind, LossReason, Lost, MessageFilter, MessageId, Packet, SentMessage, Setup, World,
 };
 
-use crate::messages;
+use self::significance::Significance;
+use crate::messages::{self, format_phrase};
 use crate::style::{self, Line};
 
 /// The layout of a trace line: the width of the time field, and the start columns of the event and
@@ -26,8 +28,8 @@ const WIDE_COLUMNS_MIN: usize = 130;
 /// Selects which events a trace shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum EventSelection {
-    /// Scripted actions, responses to client requests, role changes, violations, and events that
-    /// have a timeline marker.
+    /// Scripted actions and their results, role changes, violations, and events that have a
+    /// timeline marker.
     Significant,
     /// All events.
     All,
@@ -40,11 +42,9 @@ pub(crate) struct Narrator {
     selection: EventSelection,
     message_filter: MessageFilter,
     is_wide: bool,
-    has_workload: bool,
     /// The number of events shown so far.
     shown: u64,
-    /// The latest role of each node.
-    roles: BTreeMap<NodeId, &'static str>,
+    significance: Significance,
 }
 
 impl Narrator {
@@ -57,7 +57,7 @@ impl Narrator {
         columns: Option<usize>,
         language: Language,
     ) -> Self {
-        let (meta, has_workload) = (setup.protocol.meta(), setup.workload > 0);
+        let meta = setup.protocol.meta();
         let message_filter = MessageFilter::new(meta, hidden_kinds);
         let is_wide = columns.is_none_or(|columns| columns >= WIDE_COLUMNS_MIN);
         Self {
@@ -66,9 +66,8 @@ impl Narrator {
             selection,
             message_filter,
             is_wide,
-            has_workload,
             shown: 0,
-            roles: BTreeMap::new(),
+            significance: Significance::default(),
         }
     }
 
@@ -79,18 +78,27 @@ impl Narrator {
         time.pad(EVENT_COLUMN).styled(style::DIM, event)
     }
 
-    /// Returns a line that reports how many events were shown. Returns `None` unless the trace was
-    /// limited to significant events and some events were omitted.
-    pub(crate) fn footer(&self, events: u64) -> Option<Line> {
-        let text = EVENTS_SHOWN.with([self.shown.into(), events.into()]).render(self.language);
-        (self.selection == EventSelection::Significant && self.shown < events)
-            .then(|| Line::indented(EVENT_COLUMN).wrap().styled(style::DIM, &text))
+    /// Returns lines that summarize the omitted events, if only significant events were shown.
+    pub(crate) fn footer(&self, events: u64) -> Vec<Line> {
+        if self.selection == EventSelection::All || self.shown >= events {
+            return Vec::new();
+        }
+        let repeats = self.significance.repeats().map(|repeats| {
+            let last = repeats.last_text.render(self.language);
+            let time = format_duration(repeats.last_time);
+            format_phrase(&REPEATED, [&repeats.count.to_string(), &time, &last])
+        });
+        let total = EVENTS_SHOWN.with([self.shown.into(), events.into()]).render(self.language);
+        let line = |text: String| Line::indented(EVENT_COLUMN).wrap().styled(style::DIM, &text);
+        repeats.chain([total]).map(line).collect()
     }
 
     /// Formats the next event, or returns `None` if it is not shown.
-    pub(crate) fn line(&mut self, event: &Event) -> Option<Line> {
+    pub(crate) fn line(&mut self, event: &Event, world: &World) -> Option<Line> {
         self.message_filter.observe(event);
-        let is_selected = self.selection == EventSelection::All || self.is_significant(event);
+        let new_role = self.significance.role_change(event);
+        let is_selected = self.selection == EventSelection::All
+            || self.significance.selects(event, new_role.is_some(), world);
         if !is_selected || self.is_hidden(event) {
             return None;
         }
@@ -124,6 +132,10 @@ impl Narrator {
                 parts.insert(0, (style, cause));
             }
         }
+        // Without a rule, the line would not show why the event matters.
+        if let Some(role) = new_role.filter(|_| event.rules.is_empty() && !is_action) {
+            parts.push((style::PLAIN, format_phrase(&NEW_ROLE, [role.label.as_str(language)])));
+        }
         let parts = parts.iter().enumerate();
         Some(parts.fold(line.wrap(), |line, (index, (style, text))| {
             line.plain(if index == 0 { "" } else { " · " }).styled(*style, text)
@@ -139,28 +151,13 @@ impl Narrator {
         effects.extend(event.rejection.map(|reason| (style::PLAIN, reason.render(language))));
         if self.selection == EventSelection::All {
             effects.extend(self.sent_messages(event).into_iter().map(|sent| (style::DIM, sent)));
+            effects.extend(received_fields(event, language).map(|fields| (style::DIM, fields)));
         }
         let violated =
             [&messages::VIOLATED, &messages::COLON].map(|it| it.as_str(language)).concat();
         let violations = event.violations.iter().map(|(_, text)| text.render(language));
         effects.extend(violations.map(|text| (style::ERROR, format!("{violated}{text}"))));
         effects
-    }
-
-    /// True if the event is significant. Call this for every event, because it tracks role changes.
-    fn is_significant(&mut self, event: &Event) -> bool {
-        let role = event.after.and_then(|after| after.summary).map(|summary| summary.role.id);
-        let changes_role = event.location.zip(role).is_some_and(|(node, role)| {
-            self.roles.insert(node, role).is_some_and(|previous| previous != role)
-        });
-        // With a background workload, responses are too numerous to show.
-        let is_response = !self.has_workload
-            && event.location.is_some_and(NodeId::is_client)
-            && matches!(event.kind, EventKind::Received { .. });
-        changes_role
-            || is_response
-            || event.has_marker()
-            || matches!(event.kind, EventKind::Action(_))
     }
 
     /// True if an event does nothing but send or receive hidden messages.
@@ -199,6 +196,23 @@ impl Narrator {
         };
         groups.into_iter().map(format_group).collect()
     }
+}
+
+/// Formats the contents of the message that an event received, if the message has any fields.
+fn received_fields(event: &Event, language: Language) -> Option<String> {
+    let EventKind::Received { packet: Packet::Message(message), .. } = &event.kind else {
+        return None;
+    };
+    let fields: Vec<_> =
+        message.view().fields.iter().map(|it| format_field(it, language)).collect();
+    let separator = messages::SEMICOLON.as_str(language);
+    (!fields.is_empty()).then(|| format_phrase(&RECEIVED_FIELDS, [&fields.join(separator)]))
+}
+
+/// Formats a field of a node or a message.
+pub(crate) fn format_field(field: &Field, language: Language) -> String {
+    let label = [field.label, &messages::COLON].map(|it| it.as_str(language));
+    label.concat() + field.value.render(language).as_str()
 }
 
 /// Formats a message ID in script syntax. For example, `A-B 7` is message 7 from A to B.
@@ -275,5 +289,10 @@ quorate_proto::phrases! {
     EVENTS_SHOWN(shown, events) =
         "({shown} of {events} events; --verbose shows all)",
         "（共 {events} 个事件，已显示 {shown} 个；--verbose 可显示全部）";
+    REPEATED(count, time, event) =
+        "(repeated timeouts not shown: {count}; the last was at {time}: {event})",
+        "（另有 {count} 次重复的超时未显示，最后一次在 {time}：{event}）";
+    NEW_ROLE(role) = "new role: {role}", "角色变为：{role}";
+    RECEIVED_FIELDS(fields) = "received [{fields}]", "收到 [{fields}]";
     EVENT_HEADER =  "event", "事件";
 }

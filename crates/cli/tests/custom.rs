@@ -11,7 +11,7 @@ fn on_message(from, msg) { deliver(msg.request); }
 "#;
 
 /// Writes a temporary file and returns its path. Each test must use a unique name.
-fn write_temp_file(name: &str, text: &str) -> String {
+pub(crate) fn write_temp_file(name: &str, text: &str) -> String {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, text).expect("a writable directory");
     path.to_string_lossy().into_owned()

@@ -9,6 +9,7 @@ use quorate_sim::Trial;
 use serde::Serialize;
 
 use super::finding::{Explanation, Finding, detail_line, print_replay};
+use super::not_checked::NotChecked;
 use super::plan::{Plan, RandomRunOptions};
 use super::setup::{TEXT_COLUMN, changed_settings, enabled_bugs, print_changes, print_heading};
 use super::{GlobalOptions, Out};
@@ -63,6 +64,8 @@ struct HuntReport {
     /// True if the counterexample is 1-minimal: removing any single action makes the violation
     /// disappear.
     minimal: Option<bool>,
+    #[serde(skip_serializing_if = "NotChecked::is_empty")]
+    not_checked: NotChecked,
 }
 
 pub(super) fn hunt(
@@ -103,6 +106,7 @@ pub(super) struct HuntResult {
     pub(super) seeds: u64,
     pub(super) events: u64,
     coverage: Option<usize>,
+    not_checked: NotChecked,
     pub(super) counterexample: Option<Counterexample>,
 }
 
@@ -121,7 +125,13 @@ pub(super) fn search(plan: &Plan, guided: bool, progress: &mut Progress) -> Hunt
         search = search.with_random_settings();
     }
     search = if guided { search.guided() } else { search.without_coverage() };
-    let mut result = HuntResult { seeds: 0, events: 0, coverage: None, counterexample: None };
+    let mut result = HuntResult {
+        seeds: 0,
+        events: 0,
+        coverage: None,
+        not_checked: NotChecked::default(),
+        counterexample: None,
+    };
     while !search.generation().is_empty()
         && result.counterexample.is_none()
         && !interrupt::is_requested()
@@ -152,6 +162,7 @@ pub(super) fn search(plan: &Plan, guided: bool, progress: &mut Progress) -> Hunt
         result.coverage = guided.then(|| search.coverage());
         progress.update(result.seeds, || messages::EVENTS.count(result.events));
     }
+    result.not_checked = NotChecked::new(search.not_checked().clone());
     result
 }
 
@@ -195,6 +206,7 @@ fn report(plan: &Plan, result: &HuntResult, seconds: f64) -> HuntReport {
         drawn_actions: counterexample.map(|counterexample| counterexample.original_action_count),
         coverage: result.coverage,
         minimal: shrink.map(Shrinker::is_minimal),
+        not_checked: result.not_checked.clone(),
     }
 }
 
@@ -226,6 +238,7 @@ fn print(
         ];
         print_heading(meta.title.as_str(language), &details, out);
         print_changes(meta, &changed_settings(setup), setup.bugs, out);
+        report.not_checked.print(out);
         out.line("");
     }
     let (Some(trial), Some(property), Some(time), Some(link)) =
@@ -257,7 +270,7 @@ fn reason(report: &HuntReport) -> String {
         (Some(property), _, Some(actions)) => {
             format_phrase(&FOUND, [property, &messages::ACTIONS.count(actions)])
         }
-        _ => format_phrase(&NOT_FOUND, [&seeds]),
+        _ => format_phrase(&NOT_FOUND, [&seeds]) + report.not_checked.suffix().as_str(),
     }
 }
 

@@ -12,6 +12,7 @@ mod labs;
 mod list;
 mod man;
 mod merge;
+mod not_checked;
 mod plan;
 mod report;
 mod run;

@@ -16,8 +16,9 @@ use crate::parallel::Jobs;
 #[derive(Args)]
 pub(super) struct RandomRunOptions {
     #[arg(value_parser = ProtocolParser, help = text(
-        "Protocol to test: a built-in protocol, a .rhai file, or a scenario with a custom protocol",
-        "要测试的协议：内置协议、.rhai 文件，或含有自定义协议的场景",
+        "Protocol to test: a built-in protocol, a .rhai file, or a scenario (whose actions are \
+         ignored)",
+        "要测试的协议：内置协议、.rhai 文件，或场景（忽略其中的操作）",
     ))]
     protocol: ProtocolArgument,
     #[arg(long, value_name = "N", value_parser = number(1..=NODES_MAX),

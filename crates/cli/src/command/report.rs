@@ -1,12 +1,13 @@
 //! Sweep reports and the logic for merging them.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use quorate_proto::Tick;
 use quorate_scenario::{Scenario, link};
 use quorate_sim::Setup;
 use serde::{Deserialize, Serialize};
 
+use super::not_checked::NotChecked;
 use super::plan::{FAULT_INTENSITIES, Plan};
 use super::seeds::{Progression, SeedSet};
 
@@ -40,6 +41,12 @@ pub(super) struct SweepReport {
     /// The number of runs that hit a limit before finishing.
     #[serde(default)]
     pub(super) unfinished: u64,
+    /// The properties that were not checked in at least one run.
+    #[serde(default, skip_serializing_if = "NotChecked::is_empty")]
+    pub(super) not_checked: NotChecked,
+    /// For each property, the number of runs that ended while it was pending.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) owed: BTreeMap<String, u64>,
     /// The seed range of the whole sweep. A shard covers only part of it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(super) range: Vec<Progression>,
@@ -90,6 +97,8 @@ impl SweepReport {
             varied: Vec::new(),
             covers: Vec::new(),
             unfinished: 0,
+            not_checked: NotChecked::default(),
+            owed: BTreeMap::new(),
             range: vec![Progression {
                 first: plan.seeds.start,
                 last: plan.seeds.end.saturating_sub(1),
@@ -105,6 +114,11 @@ impl SweepReport {
         self.seeds = self.seeds.saturating_add(other.seeds);
         self.events = self.events.saturating_add(other.events);
         self.unfinished = self.unfinished.saturating_add(other.unfinished);
+        self.not_checked.add(other.not_checked);
+        for (property, runs) in other.owed {
+            let total = self.owed.entry(property).or_default();
+            *total = total.saturating_add(runs);
+        }
         self.violations.extend(other.violations);
         self.violations.sort();
     }
@@ -166,10 +180,13 @@ pub(super) fn merge(parts: &[SweepReport]) -> Result<Option<SweepReport>, MergeE
     let mut merged =
         SweepReport { seeds: 0, events: 0, seconds: None, unfinished: 0, ..first.clone() };
     merged.violations.clear();
+    merged.owed.clear();
     let mut seen = SeedSet::default();
     let mut merged_reports: Vec<(&SeedSet, &SweepReport)> = Vec::new();
     for (seeds, index) in &covered_seeds {
         let Some(part) = parts.get(*index) else { continue };
+        // An older report for the same seeds may not record the checks that were skipped.
+        merged.not_checked.add(part.not_checked.clone());
         if seeds.is_disjoint(&seen) {
             seen.extend(seeds);
             merged_reports.push((seeds, part));

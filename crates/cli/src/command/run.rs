@@ -1,5 +1,6 @@
 //! `quorate run`: runs a scenario and reports a verdict for each property.
 
+mod final_state;
 mod linearizability;
 mod summary;
 
@@ -7,11 +8,12 @@ use clap::Args;
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Language, Meta, Tick};
 use quorate_scenario::{ErrorDetail, Scenario};
-use quorate_sim::{Detail, Event, EventKind, Timestamp, Verdict, World};
+use quorate_sim::{Detail, Event, EventKind, PropertyStatus, Timestamp, World};
 use quorate_story::{Condition, Goal};
 use serde::{Serialize, Serializer};
 
 use super::export::{Format, SvgOptions, last_tick, write};
+use super::not_checked::NotChecked;
 use super::report::is_false;
 use super::setup::SetupOverrides;
 use super::{GlobalOptions, Out, ScenarioSource};
@@ -21,6 +23,7 @@ use crate::narrate::{EventSelection, Narrator, format_action};
 use crate::out::warning;
 use crate::progress::Progress;
 use crate::{CliError, Status, input, interrupt, messages, style};
+use final_state::RequestCounts;
 use linearizability::LinearizabilityReport;
 use summary::has_occurred;
 
@@ -76,6 +79,8 @@ struct RunReport {
     /// property has the value `owed`.
     #[serde(skip_serializing_if = "ByProperty::is_empty")]
     owed: ByProperty<PendingObligation>,
+    #[serde(skip_serializing_if = "NotChecked::is_empty")]
+    not_checked: NotChecked,
     first_break: Option<Violation>,
     /// The first violation of each property, in chronological order.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -88,6 +93,8 @@ struct RunReport {
     /// because several protocols do not guarantee linearizability.
     #[serde(skip_serializing_if = "Option::is_none")]
     history: Option<LinearizabilityReport>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    requests: Option<RequestCounts>,
     /// True if the run stopped before its end time, in which case the verdicts are provisional.
     #[serde(skip_serializing_if = "is_false")]
     unfinished: bool,
@@ -158,6 +165,9 @@ struct IneffectiveAction {
 struct ExpectedCondition {
     condition: String,
     reached: Option<Tick>,
+    /// True if the condition depends on a property that was not checked.
+    #[serde(skip_serializing_if = "is_false")]
+    unknown: bool,
 }
 
 pub(super) fn run(
@@ -265,7 +275,7 @@ impl CompletedRun {
         match &self.report.expected {
             _ if interrupt::is_requested() => Status::Interrupted,
             Some(ExpectedCondition { reached: Some(_), .. }) => Status::Success,
-            Some(_) if self.outcome.finished => Status::Violation,
+            Some(expected) if self.outcome.finished && !expected.unknown => Status::Violation,
             Some(_) => Status::Unknown,
             None => status(&self.outcome),
         }
@@ -311,7 +321,7 @@ fn parse_expected_condition(
     let condition = Condition::parse(text, &scenario.setup).ok();
     let reached =
         condition.and_then(|it| it.time()).map(|(time, _)| time).filter(|time| *time <= end);
-    Ok((goal, ExpectedCondition { condition: text.to_owned(), reached }))
+    Ok((goal, ExpectedCondition { condition: text.to_owned(), reached, unknown: false }))
 }
 
 /// For each protocol, returns a bit mask of the message kinds to hide. Each of `names` must be a
@@ -355,7 +365,7 @@ fn simulate(
         if let Some(monitor) = &mut monitor {
             monitor.observe(world, &event);
         }
-        if let Some(line) = narrator.as_mut().and_then(|narrator| narrator.line(&event)) {
+        if let Some(line) = narrator.as_mut().and_then(|narrator| narrator.line(&event, world)) {
             progress.print(out, |out| out.print(&line));
         }
         progress.update(world.now() / MILLISECOND, || messages::EVENTS.count(world.events()));
@@ -365,7 +375,9 @@ fn simulate(
     drop(progress);
     if let (Some(monitor), Some(expected)) = (&mut monitor, &mut expected) {
         monitor.advance_to(&outcome.world, outcome.world.now());
-        expected.reached = expected.reached.or(monitor.reached());
+        let reached = expected.reached.or(monitor.reached());
+        expected.unknown = goal.iter().any(|it| it.not_checked(&outcome.world, reached).is_some());
+        expected.reached = reached.filter(|_| !expected.unknown);
     }
     // With `--until`, later actions are skipped on purpose, so do not report them.
     if options.until.is_none() {
@@ -412,7 +424,7 @@ pub(super) fn status(outcome: &RunOutcome) -> Status {
         Status::Interrupted
     } else if !outcome.violations.is_empty() {
         Status::Violation
-    } else if outcome.finished {
+    } else if outcome.finished && outcome.world.not_checked().next().is_none() {
         Status::Success
     } else {
         Status::Unknown
@@ -423,16 +435,10 @@ fn report(scenario: &Scenario, outcome: &RunOutcome) -> RunReport {
     let world = &outcome.world;
     let verdicts = world.verdicts();
     let id = |position: usize| verdicts.get(position).map_or("unknown", |it| it.property.id);
-    let obligations = verdicts.iter().enumerate();
-    let obligations = obligations
-        .filter_map(|(position, it)| Some((it.property.id, world.obligation(position)?)));
-    let pending_obligations = obligations.map(|(id, obligation)| {
-        (id, PendingObligation { since: obligation.since, due: obligation.deadline })
+    let pending_obligations = world.results().filter_map(|verdict| {
+        let PropertyStatus::Pending(goal) = verdict.status else { return None };
+        Some((verdict.property.id, PendingObligation { since: goal.since, due: goal.deadline }))
     });
-    let verdict_entry = |(position, it): (usize, &Verdict)| {
-        let is_pending = world.obligation(position).is_some();
-        (it.property.id, if is_pending { "owed" } else { it.status.id() })
-    };
     let violations = outcome.violations.iter().map(|at| {
         let Replay { time, link, is_minimized } = replay(scenario, at);
         Violation { property: id(at.property), time, link, is_shortened: is_minimized }
@@ -447,12 +453,14 @@ fn report(scenario: &Scenario, outcome: &RunOutcome) -> RunReport {
         digest: format_digest(world.digest()),
         events: world.events(),
         time: last_tick(scenario, outcome),
-        verdicts: ByProperty(verdicts.iter().enumerate().map(verdict_entry).collect()),
+        verdicts: ByProperty(world.results().map(|it| (it.property.id, it.status.id())).collect()),
         owed: ByProperty(pending_obligations.collect()),
+        not_checked: NotChecked::new(world.not_checked()),
         first_break: violations.first().cloned(),
         violations,
         occurred: ByProperty(occurred.collect()),
         history: LinearizabilityReport::check_run(scenario, world),
+        requests: RequestCounts::new(world),
         unfinished: !outcome.finished,
         without_effect: Vec::new(),
         expected: None,

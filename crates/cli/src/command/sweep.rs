@@ -7,8 +7,9 @@ use std::ops::Range;
 use clap::Args;
 
 use quorate_scenario::Scenario;
-use quorate_sim::{Detail, Setup, Variation, generate_trial};
+use quorate_sim::{Detail, PropertyStatus, Setup, Variation, generate_trial};
 
+use super::not_checked::NotChecked;
 use super::plan::{Plan, RandomRunOptions};
 use super::report::{SweepReport, Violation};
 use super::seeds::SeedSet;
@@ -128,10 +129,12 @@ pub(super) fn sweep(
 pub(super) fn status(report: &SweepReport, globals: &GlobalOptions) -> Status {
     if !report.violations.is_empty() {
         Status::Violation
-    } else if report.unfinished == 0 {
+    } else if report.unfinished > 0 {
+        warning(&globals.render(messages::EVENT_LIMIT_REACHED.text()));
+        Status::Unknown
+    } else if report.not_checked.is_empty() && report.missing.is_empty() {
         Status::Success
     } else {
-        warning(&globals.render(messages::EVENT_LIMIT_REACHED.text()));
         Status::Unknown
     }
 }
@@ -168,6 +171,10 @@ fn run_shard(
             chunk_report.seeds += 1;
             chunk_report.events += result.events;
             chunk_report.unfinished += u64::from(!result.finished);
+            chunk_report.not_checked.add(result.not_checked);
+            for property in result.pending {
+                *chunk_report.owed.entry(property.to_owned()).or_default() += 1;
+            }
             chunk_report.violations.extend(result.violations);
             let violations = total_report.violations.len() + chunk_report.violations.len();
             progress.update(total_report.seeds + chunk_report.seeds, || {
@@ -201,6 +208,8 @@ fn varied_names(plan: &Plan, variation: &Variation) -> Vec<String> {
 struct SeedResult {
     events: u64,
     finished: bool,
+    not_checked: NotChecked,
+    pending: Vec<&'static str>,
     violations: Vec<Violation>,
 }
 
@@ -225,9 +234,13 @@ fn run_seed(plan: &Plan, variation: &Variation, seed: u64) -> Option<SeedResult>
             is_shortened: is_minimized,
         })
     });
+    let pending =
+        outcome.world.results().filter(|it| matches!(it.status, PropertyStatus::Pending(_)));
     Some(SeedResult {
         events: outcome.world.events(),
         finished: outcome.finished,
+        not_checked: NotChecked::new(outcome.world.not_checked()),
+        pending: pending.map(|verdict| verdict.property.id).collect(),
         violations: violations.collect(),
     })
 }

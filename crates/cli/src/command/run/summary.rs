@@ -5,10 +5,11 @@ use quorate_proto::text::format_duration;
 use quorate_proto::{Language, Phrase, PropertyKind};
 use quorate_sim::{PropertyStatus, Setup, Verdict};
 
-use super::{CompletedRun, ExpectedCondition, IneffectiveAction};
+use super::{CompletedRun, ExpectedCondition, IneffectiveAction, final_state};
 use crate::Status;
 use crate::arguments::{GlobalOptions, language};
 use crate::command::finding::{Explanation, Finding, detail_line, print_replay};
+use crate::command::not_checked::verdict_suffix;
 use crate::command::setup::{
     TEXT_COLUMN, changed_settings, enabled_bugs, print_changes, print_heading,
 };
@@ -40,7 +41,10 @@ pub(super) fn labels(first: &Setup, second: &Setup) -> [String; 2] {
 pub(super) fn print(runs: &[CompletedRun], status: Status, globals: &GlobalOptions, out: &mut Out) {
     for run in runs.iter().filter(|_| !globals.quiet) {
         print_setup(run, globals.language, out);
+        run.report.requests.iter().for_each(|counts| counts.print(globals.language, out));
+        final_state::print_nodes(&run.outcome.world, globals.language, out);
         print_properties(run, globals, out);
+        run.report.not_checked.print(out);
         print_anomalies(run, globals, out);
         out.line("");
     }
@@ -108,10 +112,8 @@ fn print_properties(run: &CompletedRun, globals: &GlobalOptions, out: &mut Out) 
     ] {
         let start_line =
             || Line::labeled(style, label.as_str(globals.language), TEXT_COLUMN).wrap();
-        let verdicts = world.verdicts().iter().enumerate().filter(|(index, verdict)| {
-            verdict.status == status && !has_occurred(verdict) && world.obligation(*index).is_none()
-        });
-        let properties: Vec<_> = verdicts.map(|(_, verdict)| verdict.property).collect();
+        let verdicts = world.results().filter(|it| it.status == status && !has_occurred(it));
+        let properties: Vec<_> = verdicts.map(|verdict| verdict.property).collect();
         if globals.verbose {
             for property in properties {
                 out.print(&append_entry(
@@ -139,9 +141,9 @@ fn print_anomalies(run: &CompletedRun, globals: &GlobalOptions, out: &mut Out) {
     let start_line = |label: &Phrase<0>| {
         Line::labeled(style::WARNING, label.as_str(language), TEXT_COLUMN).wrap()
     };
-    for (index, verdict) in world.verdicts().iter().enumerate() {
+    for verdict in world.results() {
         let id = verdict.property.id;
-        if let Some(obligation) = world.obligation(index) {
+        if let PropertyStatus::Pending(obligation) = verdict.status {
             out.print(&append_entry(
                 start_line(&messages::PENDING),
                 id,
@@ -153,7 +155,7 @@ fn print_anomalies(run: &CompletedRun, globals: &GlobalOptions, out: &mut Out) {
         if let Some((_, occurrence)) =
             report.occurred.0.iter().find(|(property, _)| *property == id)
         {
-            let Explanation { statement, cause } = Explanation::from_verdict(verdict, language);
+            let Explanation { statement, cause } = Explanation::from_verdict(&verdict, language);
             let name = format!("{id} · {}", format_duration(occurrence.time));
             out.print(&append_entry(
                 start_line(&OCCURRED),
@@ -186,7 +188,10 @@ fn reason(run: &CompletedRun) -> String {
     let report = &run.report;
     let end = format_duration(report.time);
     match (&report.expected, report.violations.as_slice()) {
-        (Some(ExpectedCondition { condition, reached: Some(time) }), _) => {
+        (Some(ExpectedCondition { condition, unknown: true, .. }), _) => {
+            format_phrase(&UNDECIDED, [condition]) + report.not_checked.suffix().as_str()
+        }
+        (Some(ExpectedCondition { condition, reached: Some(time), .. }), _) => {
             format_phrase(&REACHED, [condition, &format_duration(*time)])
         }
         (Some(ExpectedCondition { condition, .. }), _) => {
@@ -199,19 +204,22 @@ fn reason(run: &CompletedRun) -> String {
             &SEVERAL_VIOLATED,
             [&all.len().to_string(), first.property, &format_duration(first.time)],
         ),
-        (None, []) if report.unfinished => format_phrase(&STOPPED, [&end]),
-        (None, []) => {
-            let is_anomalous =
-                report.history.as_ref().is_some_and(|it| it.linearizable == Some(false));
-            let pending = report.owed.0.len();
-            let parts = [
-                Some(format_phrase(&NONE_VIOLATED, [&end])),
-                (pending > 0).then(|| format_phrase(&STILL_PENDING, [&pending.to_string()])),
-                is_anomalous.then(|| format_phrase(&NOT_LINEARIZABLE, [])),
-            ];
-            Vec::from_iter(parts.into_iter().flatten()).join(messages::SEMICOLON.as_str(language()))
-        }
+        (None, []) if report.unfinished => format_phrase(&STOPPED, [&end]) + caveats(run).as_str(),
+        (None, []) => format_phrase(&NONE_VIOLATED, [&end]) + caveats(run).as_str(),
     }
+}
+
+/// Lists the open questions of a run that violated no property, for the end of the verdict line.
+fn caveats(run: &CompletedRun) -> String {
+    let report = &run.report;
+    let mut text = report.not_checked.suffix();
+    text += &verdict_suffix(&messages::PENDING, report.owed.0.iter().map(|(id, _)| *id));
+    let history = match report.history.as_ref().map(|it| it.linearizable) {
+        Some(Some(false)) => &NOT_LINEARIZABLE,
+        Some(None) => &LINEARIZABILITY_UNKNOWN,
+        Some(Some(true)) | None => return text,
+    };
+    text + messages::SEMICOLON.as_str(language()) + history.as_str(language())
 }
 
 /// Returns a short explanation of the verdict for one run of a comparison.
@@ -219,7 +227,7 @@ fn short_reason((index, run): (usize, &CompletedRun)) -> String {
     let number = (index + 1).to_string();
     match run.report.violations.as_slice() {
         [] if run.report.unfinished => format_phrase(&RUN_STOPPED, [&number]),
-        [] => format_phrase(&RUN_PASSES, [&number]),
+        [] => format_phrase(&RUN_PASSES, [&number]) + caveats(run).as_str(),
         [only] => format_phrase(&RUN_VIOLATES, [&number, only.property]),
         all => format_phrase(&RUN_VIOLATES_SEVERAL, [&number, &all.len().to_string()]),
     }
@@ -253,7 +261,10 @@ quorate_proto::phrases! {
         "the run stopped at {time}, with no violation so far",
         "运行在 {time} 时停止，此前未违反任何性质";
     NONE_VIOLATED(time) = "no property was violated in {time}", "{time} 内未违反任何性质";
-    STILL_PENDING(count) = "pending liveness properties: {count}", "{count} 项性质待满足";
+    UNDECIDED(condition) =
+        "condition “{condition}” cannot be decided", "无法判定条件“{condition}”是否满足";
+    LINEARIZABILITY_UNKNOWN =
+        "the history's linearizability is unknown", "无法判定操作历史是否满足线性一致性";
     NOT_LINEARIZABLE = "the history is not linearizable", "操作历史不满足线性一致性";
     RUN_STOPPED(number) = "run {number} stopped early", "第 {number} 次运行提前停止";
     RUN_PASSES(number) = "run {number} violated no property", "第 {number} 次运行未违反任何性质";

@@ -9,6 +9,7 @@ use quorate_scenario::decode;
 use crate::Status;
 use crate::arguments::GlobalOptions;
 use crate::command::finding::{Explanation, Finding, print_replay};
+use crate::command::not_checked::verdict_suffix;
 use crate::command::report::{SweepReport, Violation};
 use crate::command::seeds::Progression;
 use crate::command::setup::{TEXT_COLUMN, changed_settings, print_changes, print_heading};
@@ -24,6 +25,7 @@ pub(in crate::command) fn print(
 ) {
     if !globals.quiet {
         print_setup(report, globals, out);
+        report.not_checked.print(out);
         out.line("");
     }
     let mut by_property: BTreeMap<&str, Vec<&Violation>> = BTreeMap::new();
@@ -49,7 +51,9 @@ pub(in crate::command) fn print(
             out.line("");
         }
     }
-    out.verdict(status, &reason(report));
+    let pending = report.owed.keys().filter(|_| report.violations.is_empty());
+    let pending = verdict_suffix(&PENDING, pending.map(String::as_str));
+    out.verdict(status, &[reason(report), report.not_checked.suffix(), pending].concat());
 }
 
 fn print_setup(report: &SweepReport, globals: &GlobalOptions, out: &mut Out) {
@@ -94,6 +98,7 @@ quorate_proto::phrases! {
     NONE_FAILED(seeds) = "no property was violated in {seeds}", "测试了 {seeds}，未违反任何性质";
     SOME_FAILED(failed, seeds) =
         "{failed} of {seeds} violated a property", "测试了 {seeds}，其中 {failed} 个出现反例";
+    PENDING = "pending at the end of some runs", "部分运行结束时仍待满足";
     UNFINISHED(count) = "; {count} stopped early", "；{count} 次运行提前停止";
     MISSING(count) = "; {count} not covered by any report", "；另有 {count} 个种子没有对应的报告";
 }

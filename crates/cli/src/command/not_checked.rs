@@ -1,0 +1,61 @@
+//! Reports the properties that were not checked.
+
+use std::collections::BTreeMap;
+
+use quorate_proto::{Phrase, Text};
+use serde::{Deserialize, Serialize};
+
+use super::setup::TEXT_COLUMN;
+use crate::arguments::language;
+use crate::messages;
+use crate::out::Out;
+use crate::style::{self, Line};
+
+/// Maps the ID of each property that was not checked to the reason.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(super) struct NotChecked(BTreeMap<String, String>);
+
+impl NotChecked {
+    pub(super) fn new(properties: impl IntoIterator<Item = (&'static str, Text)>) -> Self {
+        let entry = |(id, reason): (&str, Text)| (id.to_owned(), reason.render(language()));
+        Self(properties.into_iter().map(entry).collect())
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Adds the properties of other runs. The result does not depend on the order of the calls.
+    pub(super) fn add(&mut self, other: Self) {
+        for (id, reason) in other.0 {
+            if self.0.get(&id).is_none_or(|known| reason < *known) {
+                self.0.insert(id, reason);
+            }
+        }
+    }
+
+    /// Prints one line per property.
+    pub(super) fn print(&self, out: &mut Out) {
+        let label = messages::NOT_CHECKED.as_str(language());
+        for (id, reason) in &self.0 {
+            let line = Line::labeled(style::WARNING, label, TEXT_COLUMN).wrap();
+            let colon = messages::COLON.as_str(language());
+            out.print(&line.styled(style::HEADING, id).plain(colon).plain(reason));
+        }
+    }
+
+    /// Names the properties at the end of a verdict line.
+    pub(super) fn suffix(&self) -> String {
+        verdict_suffix(&messages::NOT_CHECKED, self.0.keys().map(String::as_str))
+    }
+}
+
+/// Formats a clause such as "; pending: Progress". It is empty if there are no properties.
+pub(super) fn verdict_suffix<'a>(label: &Phrase<0>, ids: impl Iterator<Item = &'a str>) -> String {
+    let ids: Vec<&str> = ids.collect();
+    if ids.is_empty() {
+        return String::new();
+    }
+    let start = [&messages::SEMICOLON, label, &messages::COLON].map(|it| it.as_str(language()));
+    start.concat() + ids.join(", ").as_str()
+}

@@ -1,0 +1,123 @@
+//! Summarizes the client requests and the state of each node at the end of a run.
+
+use quorate_proto::{Language, NodeId, NodeView, Outcome, Service, Status, Value};
+use quorate_sim::{Client, World};
+use serde::Serialize;
+
+use crate::command::finding::detail_line;
+use crate::command::setup::TEXT_COLUMN;
+use crate::narrate::format_field;
+use crate::out::Out;
+use crate::style::{self, Line};
+
+/// The size of the largest cluster whose nodes are listed.
+const LISTED_NODES_MAX: usize = 9;
+/// The number of characters after which a node's description is truncated.
+const DESCRIPTION_CHARACTERS_MAX: usize = 160;
+
+/// The number of client requests. Retries are not counted.
+#[derive(Serialize)]
+pub(super) struct RequestCounts {
+    total: usize,
+    /// `None` if the protocol's clients expect no responses.
+    #[serde(flatten)]
+    responses: Option<ResponseCounts>,
+}
+
+#[derive(Serialize)]
+struct ResponseCounts {
+    answered: usize,
+    /// The answered requests whose response was a rejection.
+    rejected: usize,
+    /// Includes the requests that are queued behind an unanswered one.
+    unanswered: usize,
+}
+
+impl RequestCounts {
+    /// Returns `None` if there were no requests.
+    pub(super) fn new(world: &World) -> Option<Self> {
+        let operations = || world.clients().iter().flat_map(|client| client.operations().iter());
+        let outcomes = || operations().filter_map(|operation| operation.returned);
+        let queued: usize = world.clients().iter().map(Client::queued_requests).sum();
+        let total = operations().count() + queued;
+        let answered = outcomes().count();
+        let rejected = outcomes().filter(|(_, outcome)| *outcome == Outcome::Rejected).count();
+        let responses = (world.setup().protocol.meta().service != Service::FireAndForget)
+            .then_some(ResponseCounts { answered, rejected, unanswered: total - answered });
+        (total > 0).then_some(Self { total, responses })
+    }
+
+    pub(super) fn print(&self, language: Language, out: &mut Out) {
+        let text = match self.responses {
+            None => SENT.with([self.total.into()]),
+            Some(ResponseCounts { answered, rejected: 0, unanswered }) => {
+                ANSWERED.with([answered.into(), unanswered.into()])
+            }
+            Some(ResponseCounts { answered, rejected, unanswered }) => {
+                SOME_REJECTED.with([answered.into(), rejected.into(), unanswered.into()])
+            }
+        };
+        out.print(&detail_line(&REQUESTS, language).wrap().plain(&text.render(language)));
+    }
+}
+
+/// Prints one line per node, unless the cluster is large.
+pub(super) fn print_nodes(world: &World, language: Language, out: &mut Out) {
+    if world.processes().len() > LISTED_NODES_MAX {
+        return;
+    }
+    for (index, process) in (0..).zip(world.processes()) {
+        let view = process.node.view(&world.setup().parameters);
+        let labels = match process.status {
+            Status::Up => vec![view.role.label],
+            Status::Paused => vec![&PAUSED, view.role.label],
+            Status::Crashed => vec![&DOWN],
+            Status::Halted => vec![&HALTED],
+        };
+        let mut parts: Vec<String> =
+            labels.iter().map(|it| it.as_str(language).to_owned()).collect();
+        parts.extend(details(&view, world.setup().protocol.source().is_some(), language));
+        parts.retain(|part| !part.is_empty());
+        let mut text = parts.join(" · ");
+        if let Some((end, _)) = text.char_indices().nth(DESCRIPTION_CHARACTERS_MAX) {
+            text.replace_range(end.., "…");
+        }
+        let line = if index == 0 {
+            detail_line(&FINAL_STATE, language)
+        } else {
+            Line::indented(TEXT_COLUMN)
+        };
+        let line = line.styled(style::HEADING, &NodeId::new(index).to_string());
+        out.print(&line.plain("  ").wrap().plain(&text));
+    }
+}
+
+/// Returns a node's captions and stored values. For a custom protocol, any field may hold the
+/// result, so all fields are listed.
+fn details(view: &NodeView, is_custom: bool, language: Language) -> Vec<String> {
+    if is_custom {
+        return view.fields.iter().map(|it| format_field(it, language)).collect();
+    }
+    let captions = [view.headline].into_iter().chain(view.badge).map(|it| it.render(language));
+    let rows = view.tables.iter().flat_map(|table| &table.rows);
+    let stored = rows.filter_map(|row| match row.values.as_slice() {
+        [binding @ Value::Binding(..)] => Some(binding.render(language)),
+        _ => None,
+    });
+    captions.chain(stored).collect()
+}
+
+quorate_proto::phrases! {
+    REQUESTS = "requests", "请求";
+    SENT(count) = "{count} sent; clients expect no responses", "已发送 {count} 个，客户端不等待响应";
+    ANSWERED(answered, unanswered) =
+        "{answered} answered · {unanswered} unanswered",
+        "{answered} 个已响应 · {unanswered} 个未响应";
+    SOME_REJECTED(answered, rejected, unanswered) =
+        "{answered} answered ({rejected} rejected) · {unanswered} unanswered",
+        "{answered} 个已响应（其中 {rejected} 个被拒绝）· {unanswered} 个未响应";
+    FINAL_STATE = "final state", "最终状态";
+    PAUSED = "paused", "已暂停";
+    DOWN = "down", "宕机";
+    HALTED = "halted", "已停机";
+}

@@ -1,0 +1,129 @@
+//! Compares the linearizability verdict of `run` with that of `check` on the exported history.
+
+use std::ops::Range;
+
+use quorate_catalog::PROTOCOLS;
+use quorate_labs::templates::TEMPLATES;
+use quorate_proto::{Language, Service};
+use quorate_sim::{RandomStream, StreamId};
+
+use crate::common::{parse_json_output, run_with_stdin, string};
+
+/// A store that holds each result for a while, so that replies are not sent in execution order.
+const STORE: &str = r#"
+const PROTOCOL = #{ nodes: 1, checks: ["linearizability"] };
+fn on_start() { this.store = #{}; this.held = []; this.count = 0; set_timer("reply", 3); }
+fn on_request(request) {
+    this.count += 1;
+    let result = this.store.execute(request);
+    MISTAKE
+    this.held.push([request, result]);
+}
+fn on_timer(name) {
+    set_timer("reply", 3);
+    if this.held.is_empty() { return; }
+    let next = this.held.remove(random(min(this.held.len(), 3)));
+    reply(next[0], next[1]);
+}"#;
+
+/// Returns the verdicts of `run` and `check`. `None` means unknown.
+fn verdicts(scenario: &str) -> [Option<bool>; 2] {
+    let report = parse_json_output(&run_with_stdin(&["run", "-", "--json"], scenario), &[]);
+    let online = match report["verdicts"].get("Linearizability").map(string) {
+        Some("not_checked") => None,
+        Some(status) => Some(status == "holds"),
+        None => report["history"]["linearizable"].as_bool(),
+    };
+    let history = run_with_stdin(&["export", "-", "--format", "history"], scenario).stdout;
+    let check = run_with_stdin(&["check", "-", "--model", "kv", "--json"], history);
+    [online, parse_json_output(&check, &["linearizable"])["linearizable"].as_bool()]
+}
+
+fn compare(seeds: Range<u64>) {
+    let stores =
+        PROTOCOLS.iter().map(|it| it.meta()).filter(|it| it.service == Service::RequestResponse);
+    let mut protocols: Vec<_> = stores.map(|meta| (meta.id, String::new())).collect();
+    let templates = TEMPLATES.iter().map(|it| it.source(Language::English));
+    let templates = templates.filter(|code| code.contains("\"linearizability\""));
+    protocols.extend(templates.map(|code| ("custom", format!("--- protocol ---\n{code}"))));
+    for seed in seeds {
+        let mut draws = RandomStream::new(seed, StreamId::Generation);
+        let clients = seed % 16 + 1;
+        let header =
+            format!("c{clients} x{seed} w{} keys={}", draws.between(1, 30), draws.between(1, 2));
+        // The online check also sees when a reply was sent, so it can catch stale results that no
+        // client can detect. This result is wrong in any order.
+        let mistake =
+            format!("if this.count == {} {{ result = -1; }}", draws.between(1, 3 * clients));
+        for (mistake, expected) in [("", true), (&*mistake, false)] {
+            let code = STORE.replace("MISTAKE", mistake);
+            let scenario = format!("custom {header}\n800 end\n--- protocol ---\n{code}");
+            assert_eq!(verdicts(&scenario), [Some(expected); 2], "{header} {mistake}");
+        }
+        let (id, code) = &protocols[(seed + seed / 16) as usize % protocols.len()];
+        let [online, offline] = verdicts(&format!("{id} {header}\n1500 end\n{code}"));
+        assert!(online.is_some() && online == offline, "{id} {header}: {online:?}, {offline:?}");
+    }
+}
+
+#[test]
+fn verdicts_agree_for_1_to_16_clients() {
+    compare(0..16);
+}
+
+#[test]
+#[ignore = "slow: compares about a thousand runs"]
+fn verdicts_agree_for_many_seeds() {
+    compare(16..336);
+}
+
+fn store_scenario(actions: &str, handler: &str) -> String {
+    format!(
+        "custom n1 c8 w0~{actions}\n--- protocol ---\n\
+         const PROTOCOL = #{{ checks: [\"linearizability\"] }};\n\
+         fn on_start() {{ this.store = #{{}}; this.count = 0; }}\n\
+         fn on_request(request) {{ this.count += 1; {handler} }}"
+    )
+}
+
+#[test]
+fn wrong_read_is_found_after_eight_concurrent_writes() {
+    let actions = "100 X A A1~100 Y A A2~100 Z A A4~100 X1 A A8~100 Y1 A A16~100 Z1 A A32~\
+        100 X2 A A64~100 Y2 A A128~500 X A G";
+    let handler = "reply(request, if this.count == 9 { 999 } else { this.store.execute(request) })";
+    assert_eq!(verdicts(&store_scenario(actions, handler)), [Some(false); 2]);
+}
+
+#[test]
+fn rejected_write_takes_effect_only_if_it_is_retried() {
+    let handler = "let result = this.store.execute(request);
+        if this.count == 1 { reject(request) } else { reply(request, result) }";
+    assert_eq!(verdicts(&store_scenario("1 X A S1~200 Y A G", handler)), [Some(false); 2]);
+    let retried = "0 drop next A-X~1 X A S1~99 retry X A~200 Y A G";
+    assert_eq!(verdicts(&store_scenario(retried, handler)), [Some(true); 2]);
+}
+
+#[test]
+fn every_result_of_a_retried_read_is_checked() {
+    let rounds = (1..=10).map(|it| format!("~{it}00 Y A S{it}~{it}50 retry X A"));
+    let actions =
+        format!("0 block A-X~1 X A G{}~1100 heal~1150 retry X A", String::from_iter(rounds));
+    for (last, expected) in [(10, true), (999, false)] {
+        let handler = format!(
+            "reply(request, if now() > 1100 {{ {last} }} else {{ this.store.execute(request) }})"
+        );
+        assert_eq!(verdicts(&store_scenario(&actions, &handler)), [Some(expected); 2]);
+    }
+}
+
+#[test]
+fn search_limit_is_not_a_success() {
+    // The read may follow any subset of 30 unanswered writes, but no subset has an odd sum.
+    let writes: String = (1..=30).map(|it| format!("1 X A A{}~", 2 * it)).collect();
+    let handler = "if request.op == \"get\" { reply(request, 333) }";
+    let scenario = store_scenario(&format!("{writes}30s Y A G"), handler);
+    let output = run_with_stdin(&["run", "-", "--json"], scenario);
+    assert_eq!(output.status.code(), Some(3));
+    let report = parse_json_output(&output, &["not_checked"]);
+    assert!(string(&report["not_checked"]["Linearizability"]).contains("limit"));
+}

@@ -1,0 +1,57 @@
+//! Tests that the default trace and the summary show the results of a scenario's actions.
+
+use serde_json::json;
+
+use crate::common::{parse_json_output, quorate, stdout};
+
+fn assert_shows(scenario: &str, expected: &[&str]) {
+    let text = stdout(&quorate(&["run", scenario]));
+    for expected in expected {
+        assert!(text.contains(expected), "no {expected:?} in\n{text}");
+    }
+}
+
+#[test]
+fn unanswered_requests_are_shown_and_counted() {
+    let scenario = "raft n3 c1 w0~10 fire B election~600 crash AC~700 X B S5~2s X L G~2s X L G";
+    assert_shows(scenario, &["X gives up", "0 answered · 3 unanswered", "A  down"]);
+    let report = parse_json_output(&quorate(&["run", scenario, "--json"]), &[]);
+    let expected = json!({ "total": 3, "answered": 0, "rejected": 0, "unanswered": 3 });
+    assert_eq!(report["requests"], expected);
+}
+
+#[test]
+fn only_scripted_requests_show_their_responses() {
+    let text = stdout(&quorate(&["run", "raft n3~1s X L S777~2s end"]));
+    let responses: Vec<_> = text.lines().filter(|line| line.contains(": ok")).collect();
+    assert!(matches!(*responses, [only] if only.ends_with("ok 777")), "{text}");
+}
+
+#[test]
+fn read_shows_its_quorum() {
+    let scenario = "nwr n3 w0 antientropy=0 repair=none quorum=strict disk=0 delay=10~10 X A S1~\
+        100 cut A-BC~100 X A S2~900 heal~900 delay A-C 50~1s Y B G~1200 Y C G~1500 end";
+    assert_shows(scenario, &["B returns x = 2", "C returns x = 1"]);
+}
+
+#[test]
+fn scripted_deliveries_show_their_effects() {
+    let scenario = "basic-paxos n5 c1 manual=1 layout=separate proposers=2 learners=0~10 X D S3~\
+        20 deliver X-any request~30 deliver D-AB prepare~40 deliver AB-D promise~\
+        50 deliver D-A accept~90 end";
+    assert_shows(scenario, &["B promises", "A accepts"]);
+}
+
+#[test]
+fn repeated_elections_are_counted() {
+    for settings in ["", "prevote=1"] {
+        let scenario = format!("raft n3 c0 {settings}~500 cut A-B-C~5s end");
+        assert_shows(&scenario, &["repeated timeouts not shown", "the last was at 4."]);
+    }
+}
+
+#[test]
+fn final_state_is_listed_only_for_a_small_cluster() {
+    assert_shows("raft/single", &["final state A  ", "term 1", "x = 8"]);
+    assert!(!stdout(&quorate(&["run", "swim n10~1 end"])).contains("final state"));
+}

@@ -1,0 +1,172 @@
+//! Tests that a check that did not run is never reported as a success.
+
+use std::process::Output;
+
+use quorate_catalog::{PROTOCOLS, exercise_script};
+use quorate_labs::templates::TEMPLATES;
+use quorate_proto::Language;
+use quorate_scenario::decode;
+use quorate_story::{Library, Rejection};
+
+use crate::common::{parse_json_output, quorate, run_with_stdin, stderr, stdout, string};
+use crate::custom::write_temp_file;
+
+const NEVER_REPLIES: &str = r#"const PROTOCOL = #{ checks: ["linearizability", "progress"] };
+    fn on_request(request) { this.last = request; }"#;
+const NO_SLOTS: &str = r#"const PROTOCOL = #{ checks: ["agreement"] };
+    fn on_start() { deliver(max(me(), 0)); }"#;
+const MISNAMED: &str = "fn on_start() { }\nfn invarient_never(nodes) { false }";
+
+fn verdict(output: &Output) -> String {
+    stdout(output).lines().last().unwrap_or_default().to_owned()
+}
+
+/// Each case has the code, the property that is not checked, and a part of the reason.
+const SKIPPED: [(&str, &str, &str); 6] = [
+    (NEVER_REPLIES, "Linearizability", "expect no replies"),
+    (NEVER_REPLIES, "Progress", "expect no replies"),
+    (NO_SLOTS, "Agreement", "no slots"),
+    (MISNAMED, "invarient_never", "must be named"),
+    ("fn invariant_list(nodes) { [1] }", "List", "not a Boolean"),
+    ("", "NoErrors", "no handlers"),
+];
+
+#[test]
+fn skipped_check_makes_the_result_unknown() {
+    for (code, property, reason) in SKIPPED {
+        let path = write_temp_file(&format!("skipped-{property}.rhai"), code);
+        for command in [&["run"][..], &["sweep", "--seeds", "0..2"], &["hunt", "--seeds", "0..2"]] {
+            let output = quorate(&[command, &[&path, "--quiet"]].concat());
+            let line = verdict(&output);
+            assert!(line.starts_with("UNKNOWN") && line.contains(property), "{command:?}: {line}");
+            let output = quorate(&[command, &[&path, "--json"]].concat());
+            assert_eq!(output.status.code(), Some(3));
+            let report = parse_json_output(&output, &["not_checked"]);
+            assert!(string(&report["not_checked"][property]).contains(reason), "{report}");
+            assert!(command != ["run"] || report["verdicts"][property] == "not_checked");
+        }
+    }
+}
+
+#[test]
+fn violation_takes_precedence_over_a_skipped_check() {
+    for code in [
+        MISNAMED.replace("{ }", "{ assert(false); }"),
+        NO_SLOTS.replace("deliver(", "deliver(1, "),
+        "fn invariant_late(nodes) { if nodes[2].up { false } else { 0 } }".to_owned(),
+    ] {
+        assert_eq!(run_with_stdin(&["run", "-"], &code).status.code(), Some(1), "{code}");
+    }
+}
+
+#[test]
+fn built_in_monitor_reports_its_limit() {
+    for (keys, status) in [('a'..='h', 0), ('a'..='i', 3)] {
+        let writes: String = keys.map(|key| format!("~10 X A S1 {key}")).collect();
+        let output = quorate(&["run", &format!("scuttlebutt n2 c1 w0 flow=0{writes}")]);
+        assert_eq!(output.status.code(), Some(status), "{}", stderr(&output));
+    }
+}
+
+#[test]
+fn merged_report_is_unknown_if_a_check_or_a_shard_is_missing() {
+    for (code, shard, status) in
+        [(MISNAMED, "1/1", 3), ("fn on_start() { }", "1/2", 3), ("fn on_start() { }", "1/1", 0)]
+    {
+        let sweep =
+            run_with_stdin(&["sweep", "-", "--seeds", "0..4", "--shard", shard, "--json"], code);
+        assert_eq!(run_with_stdin(&["merge", "-"], sweep.stdout).status.code(), Some(status));
+    }
+}
+
+#[test]
+fn pending_property_passes_and_is_named() {
+    let output =
+        run_with_stdin(&["run", "-", "--until", "1s"], "fn eventually_done(nodes) { false }");
+    assert_eq!(output.status.code(), Some(0));
+    assert!(verdict(&output).ends_with("pending: Done"), "{}", verdict(&output));
+}
+
+#[test]
+fn goal_that_depends_on_a_skipped_check_is_undecided() {
+    quorate_script::install();
+    for (goal, is_decided) in [
+        ("not violated Linearizability for 100", false),
+        ("violated Linearizability", false),
+        ("not violated NoErrors for 100", true),
+    ] {
+        let output = run_with_stdin(&["run", "-", "--expect", goal], NEVER_REPLIES);
+        assert_eq!(output.status.code(), Some(if is_decided { 0 } else { 3 }), "{goal}");
+        let text = format!("custom\n10 goal {goal}\n--- protocol ---\n{NEVER_REPLIES}");
+        let scenario = decode(&text, PROTOCOLS).expect("a scenario").scenario;
+        let library = Library { protocols: PROTOCOLS, script: exercise_script };
+        let assignment =
+            library.resolve_assignment(&scenario, Language::English).expect("an assignment");
+        match assignment.exercise.expect("a goal").judge(&[], 1_000_000).rejection {
+            None if is_decided => {}
+            Some(Rejection::NotChecked("Linearizability", _)) if !is_decided => {}
+            other => panic!("{goal}: {other:?}"),
+        }
+    }
+}
+
+#[test]
+fn ignored_code_gets_a_warning_with_the_nearest_name() {
+    let event = r#"fn invariant_quiet(nodes, event) { event.type != "recieve" }"#;
+    let shadowed = "fn invariant_a(nodes) { false }\n--- checker ---\nfn invariant_a(nodes) { }";
+    for (code, expected, status) in [
+        ("fn on_mesage(a, b) { }", "line 4: `on_mesage` is never called; did you mean “on_m", 0),
+        ("fn onTimer(name) { }", "“on_timer”", 0),
+        ("fn event_name(event) { }", "neither a property nor a handler", 0),
+        ("fn eventualy_done(nodes) { }", "“eventually_done”", 3),
+        ("fn invariant(nodes) { }", "“invariant_name”", 3),
+        (event, "“receive”", 0),
+        (shadowed, "the lab defines this property", 0),
+        (r#"const PROTOCOL = #{ checks: ["integrity"] };"#, "Integrity holds trivially", 0),
+    ] {
+        let script = format!("custom\n--- protocol ---\nfn on_start() {{ }}\n{code}");
+        let output = run_with_stdin(&["run", "-"], script);
+        assert!(stderr(&output).contains(expected), "{code}: {}", stderr(&output));
+        assert_eq!(output.status.code(), Some(status), "{code}");
+    }
+}
+
+#[test]
+fn templates_are_fully_checked_without_warnings() {
+    for template in TEMPLATES {
+        let output =
+            run_with_stdin(&["run", "-", "--until", "2s"], template.source(Language::English));
+        assert_eq!((output.status.code(), &*stderr(&output)), (Some(0), ""), "{}", template.id);
+    }
+}
+
+#[test]
+fn random_runs_warn_that_scheduled_actions_are_ignored() {
+    for command in ["sweep", "hunt"] {
+        let warnings = |script| stderr(&run_with_stdin(&[command, "-", "--seeds", "1"], script));
+        assert!(warnings("bully\n100 crash A").contains("(1 action) is ignored"));
+        assert_eq!(warnings("bully\n100 end"), "");
+    }
+}
+
+#[test]
+fn replacing_the_code_keeps_the_checker() {
+    let code = "fn on_start() { this.size = 9; }";
+    let script = format!(
+        "custom\n--- protocol ---\n{code}\n--- checker ---\nconst PROTOCOL = #{{ nodes: 2 }};\n\
+         fn invariant_small(nodes) {{ nodes[0].size != 9 }}"
+    );
+    let script = write_temp_file("with-checker.txt", &script);
+    let link = stdout(&quorate(&["link", &script, "--base-url", "https://example.org/"]));
+    let original = parse_json_output(&quorate(&["run", &script, "--json"]), &[]);
+    let same = write_temp_file("same-size.rhai", code);
+    let fixed = write_temp_file("fixed-size.rhai", &code.replace('9', "1"));
+    for scenario in [script.as_str(), link.trim()] {
+        let run =
+            |code| parse_json_output(&quorate(&["run", scenario, "--code", code, "--json"]), &[]);
+        let report = run(&same);
+        assert_eq!(report["digest"], original["digest"]);
+        assert_eq!(report["verdicts"]["Small"], "broken");
+        assert_eq!(run(&fixed)["verdicts"]["Small"], "holds");
+    }
+}
