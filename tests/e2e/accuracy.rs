@@ -52,6 +52,11 @@ fn anomaly_is_not_counted_among_properties_that_hold() {
     assert_eq!(statuses["ReadInversion"], "occurred");
     let statuses = statuses.as_object().expect("expected an object").values();
     let holding_count = statuses.filter(|it| *it == "holds" || *it == "pending").count();
+    let blocked_count = page.evaluate(
+        "return [...document.querySelectorAll('.property-detail')]
+            .filter((it) => /^pending since(?!.*deadline at)/.test(it.textContent)).length",
+    );
+    let holding_count = holding_count as u64 - blocked_count.as_u64().expect("expected a number");
     page.wait_for_panel_text(&format!("{holding_count} properties hold"));
     page.find("button", &format!("{holding_count} properties hold"));
 }

@@ -116,3 +116,17 @@ fn on_timer(name) {
     page.find("button", "1 property holds");
     assert!(page.evaluate("return window.gradingFrames").as_u64() > Some(0));
 }
+
+#[test]
+fn skipped_check_is_shown_with_its_reason() {
+    let code = format!("{COUNTER}fn invarient_never(nodes) {{ false }}");
+    let page = PageBuilder::new(&link_to(&code)).open();
+    wait_for_native_digest(&page, &code);
+    assert_eq!(page.state()["properties"][1]["standing"], "not_checked");
+    page.find("button", "1 not checked").click();
+    page.wait_for_panel_text("a property must be named");
+    assert!(page.select(".property.is-unchecked").text().contains("invarient_never"));
+    page.assert_accessible();
+    page.find("button", "Custom code").click();
+    page.wait_for_panel_text("did you mean “invariant_never”?");
+}

@@ -177,3 +177,15 @@ fn lab_step_replays_failure_and_keeps_passing_code() {
     page.reload();
     page.wait_for_text(&progress(1));
 }
+
+#[test]
+fn tests_do_not_pass_if_a_property_was_not_checked() {
+    let page = open_editor("#/editor");
+    paste(&page, "fn on_start() { }\nfn invarient_never(nodes) { false }\n");
+    page.find("button", "Run").click();
+    page.wait_for_text("did you mean “invariant_never”?");
+    page.find("button", "Test").click();
+    page.wait_for_text("invarient_never was not checked");
+    page.wait_until("the last run", "return !document.querySelector('.random-test progress')");
+    assert_eq!(page.evaluate("return !!document.querySelector('.test-passed')"), false);
+}

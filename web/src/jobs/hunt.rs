@@ -8,6 +8,7 @@ use quorate_sim::{FaultIntensity, Setup};
 
 use super::messages::HuntViolation;
 use super::{FaultLevel, HuntPhase, HuntReport, HuntRequest, Job, JobReport};
+use crate::text::verification::WAS_NOT_CHECKED;
 
 /// The number of events simulated per call to `advance`.
 const EVENTS_PER_ADVANCE: u64 = 400;
@@ -63,6 +64,10 @@ impl Job for HuntJob {
 
     fn report(&mut self) -> JobReport {
         let progress = self.hunt.progress();
+        let not_checked = self.hunt.search().not_checked().iter().map(|(property, reason)| {
+            let parts = [WAS_NOT_CHECKED.with([(*property).into()]), *reason];
+            Language::ALL.map(|language| parts.map(|part| part.render(language)).concat())
+        });
         JobReport::Hunt(HuntReport {
             phase: match progress.phase {
                 Phase::Searching => HuntPhase::Searching,
@@ -74,6 +79,7 @@ impl Job for HuntJob {
             events: progress.events,
             coverage: progress.coverage as u64,
             violation: self.violation(),
+            not_checked: not_checked.collect(),
         })
     }
 }

@@ -139,6 +139,8 @@ pub(crate) struct HuntReport {
     /// The number of distinct coverage points reached.
     pub(crate) coverage: u64,
     pub(crate) violation: Option<HuntViolation>,
+    /// For each property that some run did not check, an explanation in each language.
+    pub(crate) not_checked: Vec<[String; 2]>,
 }
 
 /// The phase of randomized testing.

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, Process};
+use quorate_proto::{Language, NodeId, Process};
 use quorate_sim::InFlightMessage;
 use serde::{Serialize, Serializer};
 
@@ -65,6 +65,9 @@ struct Property {
     /// The pending liveness obligation, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     owed: Option<Obligation>,
+    /// The reason why the property was not checked, in English.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    reason: Option<String>,
 }
 
 /// A pending liveness obligation.
@@ -133,6 +136,7 @@ impl State {
             standing: verdict.status.id(),
             at: verdict.site.map(|at| milliseconds(at.timestamp.tick)),
             owed: pending_obligation(position),
+            reason: verdict.status.not_checked_reason().map(|it| it.render(Language::English)),
         });
         Self {
             protocol: session.meta().id,
@@ -212,7 +216,13 @@ mod tests {
             branches: 1,
             nodes: vec![node],
             messages: vec![message],
-            properties: vec![Property { id: "", standing: "", at: None, owed: Some(owed) }],
+            properties: vec![Property {
+                id: "",
+                standing: "",
+                at: None,
+                owed: Some(owed),
+                reason: Some(text()),
+            }],
             beside,
         }
     }

@@ -1,30 +1,49 @@
 //! The status of the protocol's properties at the playback position.
 
-use std::borrow::Cow;
-
 use quorate_proto::PropertyKind;
-use quorate_sim::{PropertyStatus, Verdict};
+use quorate_sim::{PropertyStatus, Verdict, World};
 
 use super::Session;
 
 impl Session {
-    /// The status of each property.
+    /// Reads the simulator state that determines the verdicts.
     ///
     /// The timeline checks liveness deadlines only after events. A partly implemented custom
     /// protocol often stops producing events altogether, so its deadlines are also checked at the
     /// playback position.
-    pub(crate) fn verdicts(&self) -> Cow<'_, [Verdict]> {
+    fn read_checked_world<T>(&self, read: fn(&World) -> T) -> T {
         if self.custom_source().is_some() && self.timeline.clock() > self.world().now() {
-            return self.timeline.run_from_now().world().verdicts().to_vec().into();
+            return read(self.timeline.run_from_now().world());
         }
-        self.world().verdicts().into()
+        read(self.world())
     }
 
-    /// The number of properties that hold, excluding reachability properties and properties that
-    /// have not been exercised yet.
+    /// See [`World::verdicts`].
+    pub(crate) fn verdicts(&self) -> Vec<Verdict> {
+        self.read_checked_world(|world| world.verdicts().to_vec())
+    }
+
+    /// See [`World::results`].
+    pub(crate) fn results(&self) -> Vec<Verdict> {
+        self.read_checked_world(|world| world.results().collect())
+    }
+
+    /// The number of properties that hold, excluding reachability properties. A liveness property
+    /// that has held before still counts while its next deadline is running, so that the number
+    /// does not change with every request.
     pub(crate) fn properties_holding(&self) -> usize {
-        let verdicts = self.verdicts();
-        verdicts.iter().filter(|it| it.status == PropertyStatus::Holds && !has_occurred(it)).count()
+        self.read_checked_world(|world| {
+            let holding = world.verdicts().iter().zip(world.results()).filter(|(verdict, result)| {
+                let is_blocked = matches!(result.status, PropertyStatus::Pending(it) if it.deadline.is_none());
+                verdict.status == PropertyStatus::Holds && !has_occurred(verdict) && !is_blocked
+            });
+            holding.count()
+        })
+    }
+
+    /// The number of properties that were not checked.
+    pub(crate) fn properties_not_checked(&self) -> usize {
+        self.world().not_checked().count()
     }
 
     /// The property that was violated first.

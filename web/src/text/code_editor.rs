@@ -91,6 +91,8 @@ quorate_proto::phrases! {
     LAST_EVENT = "Last event", "最近的事件";
     PROPERTY_HOLDS = ": holds", "：成立";
     PROPERTY_VIOLATED = ": violated", "：不成立";
+    PROPERTY_NOT_CHECKED = ": not checked", "：未检查";
+    PROPERTY_UNREACHED = ": not reached", "：未发生";
     PROPERTY_PENDING = ": pending", "：待满足";
     OPEN_IN_SIMULATOR = "Open in the simulator", "在模拟器中打开";
     OPEN_IN_SIMULATOR_HELP =

@@ -50,6 +50,7 @@ quorate_proto::phrases! {
     BUG_ENABLED = "Bug enabled", "已注入缺陷";
     ENABLED_BUG_COUNT(count) = "Bugs enabled: {count}", "已注入的缺陷：{count}";
     ONE_PROPERTY_HOLDS(count) = "{count} property holds", "{count} 项检查通过";
+    NOT_CHECKED_COUNT(count) = "{count} not checked", "{count} 项未检查";
     PROPERTIES_HOLD(count) = "{count} properties hold", "{count} 项检查通过";
     PROPERTY_VIOLATED(name) = "{name} is violated", "违反了 {name}";
     SHOW_PROPERTIES = "show all properties", "查看全部性质";

@@ -44,6 +44,7 @@ quorate_proto::phrases! {
     SHOW_COUNTEREXAMPLE = "Show counterexample", "查看反例";
     LINEARIZABLE = "Linearizable", "满足线性一致性";
     NOT_LINEARIZABLE = "Not linearizable", "不满足线性一致性";
+    WAS_NOT_CHECKED(property) = "{property} was not checked: ", "{property} 未经检查：";
     HISTORY_INCONCLUSIVE = "Inconclusive: search limit reached", "无法判定：已达到搜索上限";
     LINEARIZABLE_DETAILS = "The numbers show a valid linearization order.",
         "图中编号给出了一种合法的线性化顺序。";

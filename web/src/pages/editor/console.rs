@@ -1,7 +1,7 @@
 //! The panel below the code, with the console and the results of randomized testing.
 
 use quorate_proto::{Argument, NodeId, Phrase, Tick};
-use quorate_script::printed;
+use quorate_script::{printed, warnings};
 use quorate_sim::Event;
 use web_sys::Element;
 use yew::{
@@ -107,6 +107,9 @@ fn Console(props: &ConsoleProps) -> Html {
     html! {
         <div class="output-body" ref={container} role="group" tabindex="0"
             aria-label={sim.tr(&texts::CONSOLE)}>
+            if is_current {
+                { code_warnings(&sim) }
+            }
             if past.is_empty() && future.is_empty() {
                 <p class="output-hint">{ sim.tr(&texts::CONSOLE_EMPTY) }</p>
             } else {
@@ -114,6 +117,13 @@ fn Console(props: &ConsoleProps) -> Html {
             }
         </div>
     }
+}
+
+/// Lists the parts of the running code that have no effect.
+pub(super) fn code_warnings(sim: &SimulatorContext) -> Html {
+    let protocol = sim.session.read(|session| session.world().setup().protocol);
+    let messages = warnings(protocol).iter().map(|warning| warning.render(sim.language()));
+    messages.map(|text| html! { <p class="note is-warning code-warning">{ text }</p> }).collect()
 }
 
 /// Returns the lines printed before and after the playback position.

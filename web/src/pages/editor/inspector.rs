@@ -187,21 +187,29 @@ fn last_event(sim: &SimulatorContext, node: NodeId) -> Option<Html> {
 }
 
 fn properties(sim: &SimulatorContext, workspace: &Workspace) -> Html {
-    let (protocol, verdicts) = sim
-        .session
-        .read(|session| (session.world().setup().protocol, session.verdicts().into_owned()));
+    let (protocol, verdicts) =
+        sim.session.read(|session| (session.world().setup().protocol, session.results()));
     let item = |(index, verdict): (usize, &Verdict)| {
         let (class, symbol, status) = match verdict.status {
             PropertyStatus::Holds => ("is-good", Icon::Check, &texts::PROPERTY_HOLDS),
             PropertyStatus::Violated => ("is-broken", Icon::Close, &texts::PROPERTY_VIOLATED),
-            _ => ("is-open", Icon::More, &texts::PROPERTY_PENDING),
+            PropertyStatus::Pending(_) => ("is-open", Icon::More, &texts::PROPERTY_PENDING),
+            PropertyStatus::Unreached => ("is-open", Icon::More, &texts::PROPERTY_UNREACHED),
+            PropertyStatus::NotChecked(_) => {
+                ("is-unchecked", Icon::Warning, &texts::PROPERTY_NOT_CHECKED)
+            }
         };
         let line = property_line(protocol, index).filter(|_| workspace.is_run_current());
         html! {
             <li {class} title={sim.tr(verdict.property.statement)}>
                 { icon(symbol) }
                 <span>
-                    { verdict.property.id }<span class="visually-hidden">{ sim.tr(status) }</span>
+                    { verdict.property.id }
+                    if let Some(reason) = verdict.status.not_checked_reason() {
+                        { sim.tr(status) }<small>{ reason.render(sim.language()) }</small>
+                    } else {
+                        <span class="visually-hidden">{ sim.tr(status) }</span>
+                    }
                 </span>
                 { line.map(|line| line_link(sim, workspace, line, 0)) }
             </li>

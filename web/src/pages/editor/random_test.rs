@@ -19,6 +19,9 @@ pub(super) fn RandomTest() -> Html {
         _ => None,
     };
     let runs = report.map_or(0, |report| report.runs);
+    let not_checked = report.map_or(&[][..], |report| &report.not_checked);
+    let has_passed =
+        not_checked.is_empty() && report.is_some_and(|it| it.phase == HuntPhase::NothingFound);
     let is_searching = state.is_busy() && report.is_none_or(|it| it.violation.is_none());
     let counts = [runs, TEST_RUNS].map(|count| Argument::Number(count as i64));
     let label = texts::RUNS_PASSED.with(counts).render(language);
@@ -35,7 +38,10 @@ pub(super) fn RandomTest() -> Html {
             }
             <div role="status">
                 { report.and_then(|report| failure_details(report, &workspace, language)) }
-                if report.is_some_and(|report| report.phase == HuntPhase::NothingFound) {
+                for explanation in not_checked {
+                    <p class="note is-warning">{ &explanation[language as usize] }</p>
+                }
+                if has_passed {
                     <p class="test-passed">{ icon(Icon::Check) }{ &label }</p>
                 }
                 <p class="note">{ state.status_message(language) }</p>

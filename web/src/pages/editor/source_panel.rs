@@ -8,6 +8,7 @@ use web_sys::Element;
 use yew::{Html, component, html, use_effect_with, use_memo, use_node_ref};
 
 use super::code_area::scroll_to_line;
+use super::console::code_warnings;
 use super::document::Document;
 use super::highlight::CodeLines;
 use super::trace::CallTrace;
@@ -53,6 +54,7 @@ pub(crate) fn SourcePanel() -> Html {
             if let Some(error) = error {
                 <p class="note is-error">{ error.render(sim.language()) }</p>
             }
+            { code_warnings(&sim) }
             <div class="source-scroller listing" ref={listing} role="group" tabindex="0"
                 aria-label={sim.tr(&texts::SOURCE_CODE)}>
                 <div class="source-sheet"><CodeLines {code} {marks} /></div>

@@ -10,7 +10,8 @@ use crate::text::{controls, shell as texts};
 use crate::widgets::{Icon, icon};
 
 /// Shows the first violated property or, if there is no violation, the number of properties that
-/// hold. A badge appears if any bug is enabled. In a comparison, the counts cover both protocols.
+/// were not checked or that hold. A badge appears if any bug is enabled. In a comparison, the
+/// counts cover both protocols.
 #[component]
 pub(super) fn PropertyIndicator() -> Html {
     let sim = use_simulator();
@@ -18,6 +19,7 @@ pub(super) fn PropertyIndicator() -> Html {
         sim.session.sessions().map(|session| session.read(count)).sum()
     };
     let satisfied_count = sum(Session::properties_holding);
+    let not_checked_count = sum(Session::properties_not_checked);
     let bug_count = sum(|session| session.bugs().0.count_ones() as usize);
     let violated = sim.session.first_violation();
     let onclick = {
@@ -37,6 +39,10 @@ pub(super) fn PropertyIndicator() -> Html {
         Some((_, verdict)) => {
             let name = verdict.property.id;
             (Icon::Warning, "chip is-broken", texts::PROPERTY_VIOLATED.with([name.into()]))
+        }
+        None if not_checked_count > 0 => {
+            let text = texts::NOT_CHECKED_COUNT.with([not_checked_count.into()]);
+            (Icon::Warning, "chip is-unsafe", text)
         }
         None => {
             let phrase = if satisfied_count == 1 {

@@ -4,12 +4,12 @@
 mod bugs;
 
 use quorate_proto::{Argument, Phrase, PropertyKind};
-use quorate_sim::{LivenessObligation, PropertyStatus, Verdict, ViolationSite};
+use quorate_sim::{PropertyStatus, Verdict, ViolationSite};
 use web_sys::Element;
 use yew::{Html, classes, component, html, use_effect_with, use_node_ref};
 
 use super::inspector::seek_on_click;
-use crate::session::has_occurred;
+use crate::session::{Session, has_occurred};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, Panel};
 use crate::text::{controls, panels as texts, shell};
@@ -20,25 +20,25 @@ use bugs::bugs;
 #[component]
 pub(crate) fn PropertiesPanel() -> Html {
     let sim = use_simulator();
-    let (verdicts, holding_count) = sim.session.read(|session| {
-        let world = session.world();
-        let verdicts = session.verdicts().into_owned().into_iter().enumerate();
-        let verdicts = verdicts.map(|(index, verdict)| (verdict, world.obligation(index)));
-        (verdicts.collect::<Vec<_>>(), session.properties_holding())
-    });
+    let verdicts = sim.session.read(Session::results);
+    let holding_count = sim.session.read(Session::properties_holding);
+    let not_checked_count = sim.session.read(Session::properties_not_checked);
     let (mut verdicts, other_verdicts): (Vec<_>, Vec<_>) =
-        verdicts.into_iter().partition(|(verdict, _)| verdict.status == PropertyStatus::Violated);
+        verdicts.into_iter().partition(|verdict| verdict.status == PropertyStatus::Violated);
     let violated_count = verdicts.len();
     verdicts.extend(other_verdicts);
-    let occurred_properties = verdicts.iter().filter(|(verdict, _)| has_occurred(verdict));
+    let occurred_properties = verdicts.iter().filter(|verdict| has_occurred(verdict));
     let occurred_properties: Vec<_> =
-        occurred_properties.map(|(verdict, _)| verdict.property.id).collect();
+        occurred_properties.map(|verdict| verdict.property.id).collect();
     let (class, symbol, summary) = if violated_count > 0 {
         (
             "summary is-error",
             Icon::Warning,
             texts::PROPERTIES_VIOLATED.with([violated_count.into()]),
         )
+    } else if not_checked_count > 0 {
+        let text = shell::NOT_CHECKED_COUNT.with([not_checked_count.into()]);
+        ("summary is-warning", Icon::Warning, text)
     } else {
         let phrase =
             if holding_count == 1 { &shell::ONE_PROPERTY_HOLDS } else { &shell::PROPERTIES_HOLD };
@@ -66,29 +66,26 @@ pub(crate) fn PropertiesPanel() -> Html {
                 </p>
             }
             <ul class="plain properties">
-                { for verdicts.iter().map(|(verdict, pending)| property(&sim, verdict, *pending)) }
+                { for verdicts.iter().map(|verdict| property(&sim, verdict)) }
             </ul>
             { bugs(&sim) }
         </div>
     }
 }
 
-fn property(
-    sim: &SimulatorContext,
-    verdict: &Verdict,
-    obligation: Option<LivenessObligation>,
-) -> Html {
+fn property(sim: &SimulatorContext, verdict: &Verdict) -> Html {
     let Verdict { property, status, site } = verdict;
     let class = match status {
-        _ if obligation.is_some() => "is-open",
         PropertyStatus::Violated => "is-broken",
         PropertyStatus::Holds if has_occurred(verdict) => "has-occurred",
         PropertyStatus::Holds => "is-good",
-        PropertyStatus::Unreached => "is-open",
+        PropertyStatus::Unreached | PropertyStatus::Pending(_) => "is-open",
+        PropertyStatus::NotChecked(_) => "is-unchecked",
     };
-    let status_label = match obligation {
-        Some(_) => &texts::PROPERTY_PENDING,
-        None => status_label(*status, property.expectation),
+    let status_label = status_label(*status, property.expectation);
+    let detail = match status {
+        PropertyStatus::Pending(obligation) => Some(obligation.text()),
+        _ => status.not_checked_reason(),
     };
     html! {
         <li key={property.id} class={classes!("property", class)}>
@@ -101,10 +98,10 @@ fn property(
                 { sim.tr(expectation_label(property.expectation)) }{ " · " }
                 <cite>{ property.source }</cite>
             </p>
-            if let Some(obligation) = obligation {
-                <p class="property-detail">{ obligation.text().render(sim.language()) }</p>
+            if let Some(detail) = detail {
+                <p class="property-detail">{ detail.render(sim.language()) }</p>
             }
-            if let Some(at) = site {
+            if let Some(at) = site.as_ref().filter(|_| status.not_checked_reason().is_none()) {
                 { occurrence(sim, *status, at) }
             }
         </li>
@@ -136,6 +133,8 @@ const fn status_label(status: PropertyStatus, expectation: PropertyKind) -> &'st
     match (status, expectation) {
         (PropertyStatus::Violated, _) => &texts::PROPERTY_VIOLATED,
         (PropertyStatus::Unreached, _) => &texts::PROPERTY_UNREACHED,
+        (PropertyStatus::Pending(_), _) => &texts::PROPERTY_PENDING,
+        (PropertyStatus::NotChecked(_), _) => &texts::PROPERTY_NOT_CHECKED,
         (PropertyStatus::Holds, PropertyKind::Sometimes) => &texts::PROPERTY_OCCURRED,
         (PropertyStatus::Holds, _) => &texts::PROPERTY_HOLDS,
     }

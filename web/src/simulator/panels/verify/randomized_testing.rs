@@ -122,6 +122,9 @@ fn result(sim: &SimulatorContext, state: &JobState) -> Html {
         <>
             { violation_found }
             { status(sim, state, &text) }
+            for explanation in &report.not_checked {
+                <p class="note is-warning">{ &explanation[sim.language() as usize] }</p>
+            }
             { counts(sim, progress.elapsed_ms, &stats, rate, rate_count) }
         </>
     }
