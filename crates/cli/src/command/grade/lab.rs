@@ -33,6 +33,12 @@ impl GradedSolution {
         self.report.as_ref().is_ok_and(TestReport::passed)
     }
 
+    /// True if the code does not compile or violates a property. A skipped check is inconclusive.
+    fn is_incorrect(&self) -> bool {
+        let Ok(report) = &self.report else { return true };
+        report.tests.iter().flat_map(|test| &test.failure).any(|failure| !failure.is_unchecked)
+    }
+
     fn passed_tests(&self) -> usize {
         self.report.as_ref().map_or(0, |report| report.count(TestStatus::Passed))
     }
@@ -86,7 +92,8 @@ pub(super) fn grade(
     let status = match (interrupt::is_requested(), passed == solutions.len()) {
         (true, _) => Status::Interrupted,
         (false, true) => Status::Success,
-        (false, false) => Status::Violation,
+        (false, false) if solutions.iter().any(GradedSolution::is_incorrect) => Status::Violation,
+        (false, false) => Status::Unknown,
     };
     if globals.json {
         let rows: Vec<_> = solutions.iter().map(|it| to_json(step, it, language)).collect();
@@ -138,7 +145,8 @@ fn print(step: Step, solution: &GradedSolution, globals: &GlobalOptions, out: &m
         Err(reason) => return out.print(&Line::indented(2).wrap().styled(style::ERROR, reason)),
     };
     for (test, result) in step.tests().iter().zip(&report.tests) {
-        let (style, status_label) = match result.failure {
+        let (style, status_label) = match &result.failure {
+            Some(failure) if failure.is_unchecked => (style::WARNING, &messages::UNKNOWN),
             Some(_) => (style::ERROR, &messages::FAIL),
             None if globals.quiet => continue,
             None => (style::SUCCESS, &messages::PASS),
@@ -164,6 +172,7 @@ fn to_json(step: Step, solution: &GradedSolution, language: Language) -> Value {
             let run = failure.minimized_or_original();
             json!({
                 "property": failure.property,
+                "not_checked": failure.is_unchecked,
                 "message": run.message.get(language),
                 "seed": failure.seed,
                 "time": run.time,

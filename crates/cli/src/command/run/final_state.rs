@@ -67,7 +67,7 @@ pub(super) fn print_nodes(world: &World, language: Language, out: &mut Out) {
         return;
     }
     for (index, process) in (0..).zip(world.processes()) {
-        let view = process.node.view(&world.setup().parameters);
+        let view = process.node.view(world.parameters_of(NodeId::new(index)));
         let labels = match process.status {
             Status::Up => vec![view.role.label],
             Status::Paused => vec![&PAUSED, view.role.label],
