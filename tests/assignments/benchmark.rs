@@ -5,6 +5,8 @@
 //! time quorate grade target/tmp/class-300.csv --assignment target/tmp/benchmark.toml
 //! time quorate grade target/tmp/class-3000.csv --assignment target/tmp/benchmark.toml
 //! ```
+//!
+//! To include matching in the measurement, grade `roster-N.csv` and `class-N.zip` instead.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -12,6 +14,7 @@ use std::path::Path;
 use quorate_assignment::Response;
 
 use super::common::{attempts, new_submission, publish, solve};
+use super::xlsx::archive;
 
 const EXERCISES: [&str; 6] =
     ["two-leaders", "unanswered", "late-commit", "figure-8", "late-accept", "block-everybody"];
@@ -36,6 +39,8 @@ fn write_benchmark_classes() {
     };
     write("benchmark.toml", &format!("version = 1\ntitle = 'Homework'\n{items}"));
     let mut class_csv = "Name,ID number,Link\n".to_owned();
+    let mut roster = "Name,ID number\n".to_owned();
+    let mut files = Vec::new();
     for student in 1..=3_000 {
         let mut submission = new_submission(&published, &student.to_string(), "");
         for (item, id) in EXERCISES.iter().enumerate() {
@@ -51,9 +56,15 @@ fn write_benchmark_classes() {
         ] {
             submission.answer_mut(id).set_response(0, response);
         }
+        let _ = writeln!(roster, "Student {student},{student}");
+        let folder = format!("Student {student}_{student}_assignsubmission_file_");
+        files.push((folder + "/submission.txt", submission.encode()));
         let _ = writeln!(class_csv, "Student {student},{student},{}", submission.encode());
         if [300, 3_000].contains(&student) {
             write(&format!("class-{student}.csv"), &class_csv);
+            write(&format!("roster-{student}.csv"), &roster);
+            std::fs::write(directory.join(format!("class-{student}.zip")), archive(files.clone()))
+                .expect("the directory should be writable");
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Helpers that build assignments and submissions.
 
 use quorate_assignment::{
-    Activity, Assignment, Catalog, Gradebook, Input, LabStep, PublishedAssignment, Solution,
-    Submission, Table, Task, Variant, VariantPool,
+    Activity, Assignment, Catalog, FileContent, Gradebook, Input, InputRole, LabStep,
+    PublishedAssignment, Solution, Submission, Task, Variant, VariantPool,
 };
 use quorate_catalog::{PROTOCOLS, example, exercise_script, exercise_variants};
 use quorate_proto::Language::English;
@@ -100,15 +100,17 @@ pub(crate) fn grade_with_scores(
     files: &[(&str, &str)],
     scores: Option<&str>,
 ) -> Gradebook {
-    let input = |name: &str, text: &str, imports_scores: bool| Input {
-        name: name.into(),
-        table: Table::parse(text),
-        imports_scores,
-    };
-    let inputs = files.iter().map(|&(name, text)| input(name, text, false));
-    let inputs = inputs.chain(scores.map(|text| input("", text, true)));
-    let mut book =
-        Gradebook::new(published, inputs.collect(), &CATALOG, English).expect("valid items");
+    let inputs = files.iter().map(|&(name, text)| text_input(name, text, InputRole::Selected));
+    let scores = scores.map(|text| text_input("", text, InputRole::Scores));
+    grade_inputs(published, inputs.chain(scores).collect())
+}
+
+pub(crate) fn text_input(name: &str, text: &str, role: InputRole) -> Input {
+    Input::new(name, FileContent::Text(text.into()), role)
+}
+
+pub(crate) fn grade_inputs(published: &PublishedAssignment, inputs: Vec<Input>) -> Gradebook {
+    let mut book = Gradebook::new(published, inputs, &CATALOG, English).expect("valid items");
     while book.step() {}
     book
 }

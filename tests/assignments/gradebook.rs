@@ -4,8 +4,8 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use quorate_assignment::limits::{DOCUMENT_BYTES_MAX, INPUT_CONTENT_BYTES_MAX};
 use quorate_assignment::{
-    CsvFormat, FlagKind, Gradebook, MarkStatus, Points, PublishedAssignment, Response, RowStatus,
-    StudentCopy, Submission, Table,
+    CsvFormat, Decision, FlagKind, Gradebook, LabResult, MarkStatus, Points, PublishedAssignment,
+    Response, RowStatus, StudentCopy, Submission, Table,
 };
 
 use super::common::{
@@ -120,7 +120,7 @@ fn invalid_submissions_are_rejected_without_affecting_other_rows() {
 }
 
 #[test]
-fn last_valid_submission_of_a_student_counts() {
+fn last_valid_undated_submission_counts_provisionally() {
     let published = homework();
     let (first, second) =
         (new_submission(&published, "7", "Ada"), correct_submission(&published, "7", "Ada"));
@@ -132,6 +132,7 @@ fn last_valid_submission_of_a_student_counts() {
     let book = grade(&published, &list);
     assert_eq!(summary(&book), ["Ada|Duplicate|0", "Ada|Graded|9.5", "Ada|Duplicate|0"]);
     assert_eq!(book.to_csv(CsvFormat::Moodle).lines().count(), 2);
+    assert!(book.rows()[1].needs_review());
 
     // Even without a class roster, a submission that uses a classmate's ID does not replace the
     // classmate's submission.
@@ -140,11 +141,11 @@ fn last_valid_submission_of_a_student_counts() {
         &format!("{}\n{}", link(&second), link(&new_submission(&published, "7", "Eve"))),
     );
     assert_eq!(summary(&book), ["Ada|Graded|9.5", "Eve|Graded|0"]);
-    assert_eq!(flags(&book), [(1, FlagKind::IdMismatch)]);
+    assert_eq!(flags(&book), [(0, FlagKind::PossibleOwner), (1, FlagKind::Unmatched)]);
 }
 
 #[test]
-fn file_that_replaces_a_classmates_submission_is_flagged() {
+fn file_with_a_classmates_id_is_flagged() {
     let published = homework();
     let [ada, eve] = ["Ada", "Eve"].map(|name| link(&new_submission(&published, "1001", name)));
     let roster = "Name,ID number\nAda,1001\nEve,1002";
@@ -152,7 +153,10 @@ fn file_that_replaces_a_classmates_submission_is_flagged() {
         let files = [("roster.csv", roster), ("a.txt", &*ada), ("b.txt", second)];
         flags(&grade_files(&published, &files))
     };
-    assert_eq!(flags_with(&eve), [(1, FlagKind::IdMismatch)]);
+    assert_eq!(
+        flags_with(&eve),
+        [(0, FlagKind::PossibleOwner), (1, FlagKind::PossibleOwner), (2, FlagKind::Unmatched)]
+    );
     assert!(flags_with(&ada).is_empty());
 }
 
@@ -231,10 +235,10 @@ fn corrected_answer_key_regrades_and_other_changes_are_flagged() {
 fn manual_scores_survive_export_import_and_resubmission() {
     let published = homework();
     let mut book = grade(&published, &class_csv(&published));
-    assert!(book.set_score(0, 4, Some(Points::whole(5))).is_err());
-    assert!(book.set_score(0, 0, Some(Points::whole(1))).is_err());
-    book.set_score(0, 4, Points::parse("3.25")).expect("a valid score");
-    book.set_score(1, 4, Some(Points::ZERO)).expect("a valid score");
+    book.decide(0, Decision::Score(4), "5");
+    assert_eq!(flags(&book)[0], (0, FlagKind::InvalidDecision));
+    let mut stored = book.decide(0, Decision::Score(4), "3.25");
+    stored.extend(book.decide(1, Decision::Score(4), "0"));
     let export = book.to_csv(CsvFormat::Full);
     let reimported = grade_with_scores(&published, &[], Some(&export));
     assert_eq!(reimported.to_csv(CsvFormat::Full), export);
@@ -244,7 +248,7 @@ fn manual_scores_survive_export_import_and_resubmission() {
 
     let edited = export.replace(",3.25,", ",\"4,5\",");
     let edited = grade_with_scores(&published, &[], Some(&edited));
-    assert_eq!(flags(&edited)[0], (0, FlagKind::Unreadable));
+    assert_eq!(flags(&edited)[0], (0, FlagKind::InvalidDecision));
 
     let mut changed = correct_submission(&published, "1002", "Bo");
     changed.answer_mut("essay").set_response(0, Response::Text("A new answer".into()));
@@ -257,7 +261,8 @@ fn manual_scores_survive_export_import_and_resubmission() {
     assert_eq!(totals, [(Points::parse("12.75"), false), (Points::parse("9.5"), true)]);
 
     let mut rebuilt = grade(&published, &class_csv(&published));
-    rebuilt.copy_scores_from(&book);
+    rebuilt.restore(stored);
+    while rebuilt.step() {}
     assert_eq!(summary(&rebuilt), summary(&book));
 }
 
@@ -275,7 +280,7 @@ fn exports_keep_input_columns_and_neutralize_formulas() {
         assert!(rows.iter().flat_map(|row| &row.cells).all(|cell| !cell.starts_with('=')));
     }
     assert!(full[1].cells.contains(&"'=Terms, \"says\" Ada".to_owned()), "{:?}", full[1]);
-    assert_eq!(moodle[2].cells[5..7], ["1002", "6.5"]);
+    assert_eq!(moodle[2].cells[5..7], ["1002", ""], "the essay has no score yet");
 }
 
 #[test]
@@ -287,15 +292,18 @@ fn files_are_matched_to_a_canvas_roster() {
     let bo = link(&correct_submission(&published, "1002", "bo"));
     let wrapped = format!("{}\n{}\n{}\n", &bo[..76], &bo[76..152], &bo[152..]);
     let files = [("bo.txt", &*wrapped), ("notes.txt", "Sorry\nNo time"), ("roster.csv", roster)];
-    let book = grade_files(&published, &files);
+    let mut book = grade_files(&published, &files);
     assert_eq!(summary(&book), ["|Rejected|", "King, Ada|No submission|0", "Li, Bo|Graded|9.5"]);
+    assert_eq!(summary(&grade(&published, &book.to_csv(CsvFormat::Full))), summary(&book));
+    assert!(book.rows().iter().all(|row| row.final_grade().is_none()));
+    book.decide(0, Decision::Ruling, "ignore");
+    book.decide(2, Decision::Score(4), "0");
     assert_eq!(
         book.to_csv(CsvFormat::Canvas),
         "\u{feff}Student,ID,SIS User ID,SIS Login ID,Section,Homework\r\n\
          Points Possible,,,,,13.5\r\n\
          \"King, Ada\",51,1001,ada,A,0\r\n\"Li, Bo\",52,1002,bo,A,9.5\r\n"
     );
-    assert_eq!(summary(&grade(&published, &book.to_csv(CsvFormat::Full))), summary(&book));
 }
 
 #[test]
@@ -310,8 +318,8 @@ fn labs_are_tested_once_per_distinct_program() {
     let mut book = grade(&published, &links.join("\n"));
     let sources: Vec<_> = book.lab_jobs().iter().map(|job| job.source.as_str()).collect();
     assert_eq!(sources, ["good", "bad"]);
-    book.set_lab_result(0, Ok(()));
-    book.set_lab_result(1, Err("Two leaders".into()));
+    book.set_lab_result(0, LabResult::Passed);
+    book.set_lab_result(1, LabResult::invalid("Two leaders".into()));
     assert_eq!(summary(&book), ["1|Graded|5", "2|Graded|0", "3|Graded|5", "4|Graded|0"]);
     assert_eq!(
         (&*book.rows()[1].marks[0].reason, book.rows()[3].unanswered_items()),

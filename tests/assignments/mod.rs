@@ -1,10 +1,12 @@
 //! Tests of assignments with the built-in protocols and exercises.
 
 mod benchmark;
+mod classes;
 mod common;
 mod copies;
 mod formats;
 mod gradebook;
+mod review;
 mod variants;
 mod workbook;
 mod xlsx;

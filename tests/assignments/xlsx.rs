@@ -1,4 +1,4 @@
-//! Builds minimal .xlsx workbooks.
+//! Builds minimal .xlsx workbooks and ZIP archives.
 
 use std::io::{Cursor, Write};
 
@@ -36,6 +36,17 @@ pub(crate) fn workbook(rows: &[u8], shared_string: &str) -> Vec<u8> {
             .start_file(name, SimpleFileOptions::default())
             .expect("the archive entry should be created");
         archive.write_all(&content).expect("writing to memory cannot fail");
+    }
+    archive.finish().expect("writing to memory cannot fail").into_inner()
+}
+
+/// Returns an uncompressed ZIP archive of `(path, text)` pairs.
+pub(crate) fn archive(files: impl IntoIterator<Item = (String, String)>) -> Vec<u8> {
+    let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
+    let options = SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored);
+    for (path, text) in files {
+        archive.start_file(path, options).expect("the path should be unique");
+        archive.write_all(text.as_bytes()).expect("writing to memory cannot fail");
     }
     archive.finish().expect("writing to memory cannot fail").into_inner()
 }

@@ -326,3 +326,174 @@ fn lab_code_is_submitted_and_tested_in_the_gradebook() {
     page.select("tbody tr:nth-child(2) td.is-wrong");
     assert_eq!(page.select("tbody tr:first-child td.is-correct").text(), "2");
 }
+
+fn course_file(name: &str) -> String {
+    let path = quorate_tests::repository().join("crates/cli/tests/fixtures/course").join(name);
+    path.canonicalize().expect("the fixture should exist").to_string_lossy().into_owned()
+}
+
+fn add_course_files(page: &Page, names: &[&str]) {
+    let paths: Vec<String> = names.iter().map(|name| course_file(name)).collect();
+    page.select(".gradebook-inputs input[multiple]").press(&paths.join("\n"));
+}
+
+fn canvas_grades(page: &Page) -> Vec<String> {
+    let (_, csv) = download(page, "Export for Canvas");
+    csv.lines().skip(2).filter_map(|line| line.rsplit(',').next()).map(str::to_owned).collect()
+}
+
+fn go_to(page: &Page, fragment: &str) {
+    page.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);
+}
+
+/// Exports a backup, clears the browser's storage, and returns the backup.
+fn back_up_and_clear(page: &Page) -> String {
+    go_to(page, "#/gallery/exercises");
+    let (_, backup) = download(page, "Export progress");
+    page.evaluate("localStorage.clear()");
+    page.reload();
+    backup
+}
+
+fn restore(page: &Page, backup: &str) {
+    go_to(page, "#/gallery/exercises");
+    page.find("button", "Export progress");
+    drop_file(page, "quorate-progress.txt", backup);
+    page.wait_for_text("Progress imported");
+    page.find("button", "Close").click();
+}
+
+#[test]
+fn review_decisions_reach_the_export_and_survive_a_backup() {
+    let page = open("#/assignment/grade");
+    add_course_files(&page, &["hw.toml", "roster.csv", "submissions.zip", "mistyped.txt"]);
+    page.find("heading", "Needs review: 2");
+    page.assert_accessible();
+    assert_eq!(canvas_grades(&page), ["", "10", "5"]);
+    page.find("button", "Review Ada Ash 1010").click();
+    page.assert_accessible();
+    page.find("button", "Assign to Ada Ash 1001").click();
+    page.find("heading", "3 of 3 graded");
+    page.find("button", "Cy Cedar").click();
+    page.find("textbox", "Comment for the student").press("See me");
+    page.select("dialog summary").click();
+    page.select("dialog details input").press("2.5");
+    page.wait_for_text("2.5 / 5");
+    page.reload();
+    let grades = canvas_grades(&page);
+    assert!(grades[..2] == ["10", "10"] && grades[2].ends_with(".5"), "{grades:?}");
+
+    restore(&page, &back_up_and_clear(&page));
+    go_to(&page, "#/assignment/grade");
+    assert_eq!(canvas_grades(&page), grades);
+    assert!(download(&page, "Export for Moodle").1.contains("See me"));
+}
+
+#[test]
+fn backup_merges_answers_and_keeps_conflicting_code() {
+    let link = student_link(QUESTIONS);
+    let page = open(&link);
+    let save_code = |code: &str| {
+        page.evaluate(&format!(
+            "localStorage['quorate-drafts-v1'] = '1';
+            localStorage['quorate-draft-v1:1'] = 'draft\\n{code}';
+            localStorage['quorate-lab-v1:raft/1'] = 'lab {code}';"
+        ))
+    };
+    page.select("textarea").press("Pigeonhole");
+    page.find("heading", "1 of 2 done");
+    save_code("old");
+    let backup = back_up_and_clear(&page);
+    go_to(&page, &link);
+    page.select(".number-answer input").press("3");
+    page.find("heading", "1 of 2 done");
+    save_code("new");
+    restore(&page, &backup);
+    go_to(&page, &link);
+    page.find("heading", "2 of 2 done");
+    let code = page.evaluate(
+        "return Object.values(localStorage).filter(it => /^(draft|lab)/.test(it)).sort()",
+    );
+    assert_eq!(code, json!(["draft\nnew", "draft\nold", "lab new", "lab old"]));
+}
+
+#[test]
+fn sharing_again_distinguishes_a_correction_from_a_new_assignment() {
+    let page = open("#/assignment/compose");
+    page.find("textbox", "Assignment title").press("Homework 1");
+    add_question(&page, "Single choice", "Who appends entries?");
+    add_choices(&page, "radio", ["A follow", "The leader"], &[2]);
+    let share = |choice: Option<&str>| {
+        page.find("button", "Share with students").click();
+        choice.into_iter().for_each(|choice| page.find("button", choice).click());
+        let link = url_fragment_in_field(&page, "Student link");
+        go_to(&page, &link);
+        link
+    };
+    share(None);
+    page.find("radio", "The leader").click();
+    page.find("heading", "1 of 1 done");
+
+    go_to(&page, "#/assignment/compose");
+    page.find_by_prefix("button", "Who appends").click();
+    page.find("textbox", "Choice 1").press("er");
+    let corrected = share(Some("Share as a correction"));
+    page.wait_for_text("This item changed after you worked on it");
+    page.find("heading", "1 of 1 done");
+    page.assert_accessible();
+
+    go_to(&page, "#/assignment/compose");
+    page.find("textbox", "Assignment title").press("2");
+    share(Some("Share as a new assignment"));
+    page.find("heading", "0 of 1 done");
+    page.find("radio", "A follower").click();
+    page.find("heading", "1 of 1 done");
+
+    go_to(&page, "#/assignment/compose");
+    page.find("button", "Duplicate").click();
+    page.find("button", "Discard changes").click();
+    share(None);
+    page.find("heading", "0 of 1 done");
+    go_to(&page, &corrected);
+    page.find("heading", "Homework 1");
+    assert_eq!(page.find("radio", "The leader").property("checked").as_deref(), Some("true"));
+}
+
+#[test]
+fn markdown_is_opt_in_and_has_no_active_content() {
+    let text = "`term` <img src=x> ![alt](x.png) [a](javascript:void(0)) [b](https://example.org)";
+    let item = format!("[[item]]\ntype = 'text'\nquestion = '{text}'\n");
+    let page =
+        open(&student_link(&format!("version = 1\ntitle = 'T'\n{item}{item}markdown = true")));
+    page.wait_for_text(text);
+    assert_eq!(page.select(".markdown").text(), "term <img src=x> alt a b");
+    let tags = page.evaluate(
+        "return [...document.querySelectorAll('.markdown *')].map(it => it.href ?? it.tagName)",
+    );
+    assert_eq!(tags, json!(["P", "CODE", "https://example.org/"]));
+}
+
+#[test]
+fn standalone_exercise_opens_in_the_gradebook() {
+    let page = open("#/gallery/class");
+    page.find("heading", "Grade submissions");
+    set_field(&page, "Original exercise link", "exercise/two-leaders");
+    let link = "1.raft.n5.c1.x1.w0~100.fire.B.election~350.cut.B-ACDE~0.by.Bo_20Birch~900.end";
+    set_field(&page, "Submission links", link);
+    page.find("heading", "1 of 1 solved");
+    page.find("button", "Open in the gradebook").click();
+    page.find("heading", "1 of 1 graded");
+    add_course_files(&page, &["roster.csv"]);
+    page.find("heading", "1 of 3 graded");
+    assert_eq!(canvas_grades(&page), ["0", "1", "0"]);
+}
+
+#[test]
+fn embedded_comparison_keeps_its_controls_in_view() {
+    for width in [380, 700] {
+        let page =
+            PageBuilder::new("?embed=1#/lab?preset=vs/raft-prevote").size(width, 520).open();
+        let (_, top, _, height) = page.find("button", "Continue").rectangle();
+        assert!(top + height <= 520.0, "at width {width}, the button starts at {top}");
+    }
+}

@@ -8,8 +8,8 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib;
 use quorate_assignment::{
-    Activity, Assignment, Catalog, CsvFormat, Gradebook, Input, Progress, PublishedAssignment,
-    Response, Solution, StudentCopy, Submission, Table, read_workbook,
+    Activity, Assignment, Catalog, CsvFormat, FileContent, Gradebook, Input, InputRole, Progress,
+    PublishedAssignment, Response, Solution, StudentCopy, Submission, read_archive, read_workbook,
 };
 use quorate_catalog::{PROTOCOLS, example, exercise_script, exercise_variants};
 use quorate_fuzz::check;
@@ -66,9 +66,11 @@ fn check_definition(text: &str) {
     }
 }
 
-fn check_gradebook(published: &PublishedAssignment, text: &str) {
-    let inputs =
-        vec![Input { name: String::new(), table: Table::parse(text), imports_scores: true }];
+fn check_gradebook(published: &PublishedAssignment, text: &str) -> String {
+    let inputs = vec![
+        Input::new("", FileContent::Text(text.into()), InputRole::Scores),
+        Input::new(text, FileContent::Text(text.into()), InputRole::Collected),
+    ];
     let mut gradebook = Gradebook::new(published, inputs, &CATALOG, Chinese).expect("valid items");
     while gradebook.step() {}
     assert_eq!(
@@ -80,6 +82,7 @@ fn check_gradebook(published: &PublishedAssignment, text: &str) {
         assert!(!gradebook.to_csv(format).contains("\n="), "{text:?}");
     }
     let _ = gradebook.replay(0, 0);
+    gradebook.to_csv(CsvFormat::Full)
 }
 
 #[test]
@@ -136,4 +139,28 @@ fn workbooks() {
             let _ = read_workbook(&bytes);
         },
     );
+}
+
+#[test]
+fn archives_times_and_export_records() {
+    let published = publish("version = 1\ntitle = 'T'\n[[item]]\nquestion = 'Q'\ntype = 'text'");
+    let mut submission = Submission::new(published.student_copy());
+    submission.student_id = "1001".into();
+    let link = submission.encode();
+    let form =
+        |time: &str| format!("Name,ID,Time,Link\nA,1001,1/2/26,{link}\nA,1001,{time},{link}");
+    let export = check_gradebook(&published, &form(""));
+    let record = export.split('"').find(|cell| cell.starts_with("r1.")).expect("a record");
+    check!(name = "gradebook_inputs", inputs = 40)
+        .with_type::<([(u16, u8); 2], u16, u8)>()
+        .for_each(|(edits, position, byte)| {
+            check_gradebook(&published, &form(&mutate("3 May 2026 1:02:03 PM", edits)));
+            let json = mutate(&unpack(record), &edits[..1]);
+            let mutated = URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(json.as_bytes(), 0));
+            check_gradebook(&published, &export.replace(record, &format!("r1.{mutated}")));
+            let mut bytes = xlsx::archive([(mutate("a_1_2_b/c.txt", edits), "text".into())]);
+            let position = usize::from(*position) % bytes.len();
+            bytes[position] = *byte;
+            let _ = read_archive(&bytes);
+        });
 }

@@ -262,7 +262,8 @@ fn an_assignment_is_linked_and_graded_from_a_directory() {
     let students: Vec<String> = array(&report["students"]).iter().map(summary).collect();
     assert_eq!(students, [r#"Ada 2.5 "graded""#, r#"Bo 0 "missing""#, r#" null "rejected""#]);
     assert_eq!(grade(&[]).status.code(), Some(1));
-    assert!(stdout(&grade(&["--lms", "canvas"])).ends_with("Ada,,1001,,,2.5\r\nBo,,1002,,,0\r\n"));
+    // The unreadable file may be Bo's work.
+    assert!(stdout(&grade(&["--lms", "canvas"])).ends_with("Ada,,1001,,,2.5\r\nBo,,1002,,,\r\n"));
     assert!(stderr(&quorate(&["grade", &submitted])).contains("--assignment"));
 }
 
@@ -288,6 +289,63 @@ fn free_text_scores_are_imported_only_with_the_scores_option() {
     };
     assert_eq!(status(&[&export]), "needs_scoring");
     assert_eq!(status(&["--scores", &export]), "scored");
+}
+
+/// Exports files from `fixtures/course` for Canvas. Returns the grades and the standard error.
+fn canvas_grades(files: &str, options: &[&str], stdin: &str) -> (String, String) {
+    let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures/course");
+    let files = files.split(' ').map(|it| {
+        let option = if it.ends_with(".toml") { "--assignment=" } else { "" };
+        format!("{option}{directory}/{it}")
+    });
+    let files: Vec<String> = files.collect();
+    let files: Vec<&str> = files.iter().map(String::as_str).collect();
+    let output =
+        run_with_stdin(&[&["grade", "--lms", "canvas"], &files[..], options].concat(), stdin);
+    let csv = stdout(&output);
+    let grades: Vec<_> = csv.lines().skip(2).filter_map(|line| line.rsplit(',').next()).collect();
+    (grades.join(","), stderr(&output).split_whitespace().collect::<Vec<_>>().join(" "))
+}
+
+/// The submissions come from a release that recorded neither creation times nor outlines.
+#[test]
+fn course_files_give_correct_or_blank_grades_with_warnings() {
+    for (files, expected, warning) in [
+        ("hw.toml attempts.csv", "10,10", "Superseded"),
+        ("hw.toml resubmitted", "", "may be the latest"),
+        ("hw.toml roster.csv letter.txt", "10,0,0", "Submissions: 1 "),
+        ("hw.toml roster.csv text-entry.html", "10,0,0", "Submissions: 1 "),
+        ("hw.toml roster.csv table-upload", ",,0", "different student IDs"),
+        ("hw.toml roster.csv form.csv", "10,10,0", "0 to review"),
+        ("hw.toml multiline.csv", "10,10,5", "0 to review"),
+        ("hw.toml roster.csv mistyped.txt", ",10,5", "in the roster"),
+        ("hw.toml roster.csv classmate-id.txt", "10,,", "different name"),
+        ("hw.toml unscored.txt", "", "not final: 1"),
+        ("hw.toml roster.csv truncated", ",10,0", "incomplete"),
+        ("hw.toml canvas-roster.csv links.txt", "10,10,5,EX", "excused"),
+        ("hw.toml roster.csv submissions.zip", "10,10,0", "Submissions: 2 "),
+        ("hw-choices-moved.toml links.txt", ",,", "different version"),
+        ("hw-item-removed.toml links.txt", ",,", "different version"),
+    ] {
+        let (grades, messages) = canvas_grades(files, &[], "");
+        assert_eq!(grades, expected, "{files}: {messages}");
+        assert!(messages.contains(warning), "{files}: {messages}");
+    }
+}
+
+#[test]
+fn standalone_exercise_is_matched_to_a_roster() {
+    let wrong = SOLUTION_LINK.replace("cut.B-ACDE", "crash.B");
+    let altered = SOLUTION_LINK.replace("n5", "n6");
+    let form = format!("Name,Link\nBo Birch,{wrong}\nAda Ash,{SOLUTION_LINK}\nCy Cedar,{altered}");
+    let (grades, messages) =
+        canvas_grades("roster.csv", &["-", "--exercise", "exercise/two-leaders"], &form);
+    assert_eq!(grades, "1,0,", "{messages}");
+}
+
+#[test]
+fn quoted_text_does_not_change_the_delimiter() {
+    assert_eq!(students(&grade("Name,Link,Code\nAda,@@,\"a;\nb(\"\"c\"\");\nd;\"")), ["Ada+"]);
 }
 
 #[test]

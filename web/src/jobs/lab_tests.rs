@@ -11,8 +11,8 @@ const EVENTS_PER_ADVANCE: u64 = 50;
 pub(super) fn start(request: &LabTestsRequest) -> StartResult {
     let step = find_step(&request.step).ok_or_else(|| format!("unknown step: {}", request.step))?;
     let run = TestRun::new(step, &request.code).map_err(|error| error.render(Language::English))?;
-    let run =
-        if request.is_grading { run.without_minimization().stop_at_first_failure() } else { run };
+    let run = if request.is_grading { run.without_minimization() } else { run };
+    let run = if request.runs_all_tests { run } else { run.stop_at_first_failure() };
     Ok(Box::new(LabTestsJob(run)))
 }
 

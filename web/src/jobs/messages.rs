@@ -24,8 +24,10 @@ pub(crate) struct LabTestsRequest {
     pub(crate) step: String,
     /// The student's source code.
     pub(crate) code: String,
-    /// If true, testing stops at the first failure and the counterexample is not minimized.
+    /// If true, counterexamples are not minimized.
     pub(crate) is_grading: bool,
+    /// If false, testing stops at the first failure.
+    pub(crate) runs_all_tests: bool,
 }
 
 /// Parameters for randomized testing.

@@ -1,71 +1,77 @@
-//! Reads lists of submissions from text, CSV and .xlsx files.
+//! Reads submissions from text, CSV, .xlsx and ZIP files.
 
-use quorate_assignment::limits::WORKBOOK_BYTES_MAX;
-use quorate_assignment::{Error, is_workbook, read_workbook};
+use std::cell::Cell;
+
+use quorate_assignment::limits::ARCHIVE_BYTES_MAX;
+use quorate_assignment::{Archive, Error, FileContent, is_workbook, read_archive};
 use quorate_proto::Language;
-use quorate_story::{Table, TableRow};
-use serde::{Deserialize, Serialize};
+use quorate_story::Assignment;
 use web_sys::File;
 
 use crate::platform::browser;
 use crate::platform::deferred::{Loaded, enter};
 use crate::text::class as texts;
 
-/// The file types that a file picker should offer.
+/// The file types that a file picker should offer for a table.
 pub(crate) const FILE_TYPES: &str = ".csv,.tsv,.txt,.xlsx,.html,text/*";
 /// The length of the file signature that identifies the format, in bytes.
 const SIGNATURE_BYTES: i32 = 8;
 
-type ReadWorkbook = fn(&[u8]) -> Result<Table, Error>;
+type ReadArchive = fn(&[u8]) -> Result<Archive, Error>;
 
-/// Loads the .xlsx parser. It has its own chunk because it is large and students never need it.
+/// Loads the ZIP and .xlsx parsers. They have their own chunk, because students never need them.
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(workbook, fallible))]
-fn workbook() -> Loaded<ReadWorkbook> {
-    Ok(read_workbook)
+fn workbook() -> Loaded<ReadArchive> {
+    Ok(read_archive)
 }
 
-/// The content of a file, or pasted text.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Spreadsheet {
-    Text(String),
-    /// The row number and cells of each worksheet row.
-    Rows(Vec<(usize, Vec<String>)>),
+/// The content of a file that the teacher chose.
+pub(crate) enum OpenedFile {
+    Single(FileContent),
+    /// The path and content of each file in a ZIP archive.
+    Archive(Vec<(String, FileContent)>),
 }
 
-impl Spreadsheet {
-    /// Reads a file, or returns an error message.
-    pub(crate) async fn read(file: &File, language: Language) -> Result<Self, String> {
-        if !is_workbook(&browser::read_prefix(file, SIGNATURE_BYTES).await) {
-            let text = browser::read_text_any_encoding(file).await;
-            return text
-                .map(Self::Text)
-                .ok_or_else(|| texts::FILE_UNREADABLE.as_str(language).into());
-        }
-        let bytes = browser::read_bytes(file, WORKBOOK_BYTES_MAX).await;
-        let bytes = bytes.map_err(|error| error.render(language))?;
-        let read = enter!(workbook).ok_or(texts::READER_UNAVAILABLE.as_str(language))?;
-        let table = read(&bytes).map_err(|error| error.render(language))?;
-        Ok(Self::Rows(table.rows.into_iter().map(|row| (row.line, row.cells)).collect()))
+/// Reads a file, or returns an error message.
+pub(crate) async fn open_file(file: &File, language: Language) -> Result<OpenedFile, String> {
+    let text = |text: Option<String>| {
+        text.map(FileContent::Text).ok_or(texts::FILE_UNREADABLE.as_str(language).to_owned())
+    };
+    if !is_workbook(&browser::read_prefix(file, SIGNATURE_BYTES).await) {
+        return text(browser::read_text_any_encoding(file).await).map(OpenedFile::Single);
     }
+    let bytes = browser::read_bytes(file, ARCHIVE_BYTES_MAX).await;
+    let bytes = bytes.map_err(|error| error.render(language))?;
+    let read = enter!(workbook).ok_or(texts::READER_UNAVAILABLE.as_str(language))?;
+    let files = match read(&bytes).map_err(|error| error.render(language))? {
+        Archive::Workbook(table) => return Ok(OpenedFile::Single(table.into())),
+        Archive::Files(files) => files.into_iter().map(|(path, bytes)| {
+            let bytes = bytes.map_err(|error| error.render(language));
+            let content = bytes.and_then(|bytes| text(browser::decode_text(&bytes)));
+            (path, content.unwrap_or_else(FileContent::Unreadable))
+        }),
+    };
+    Ok(OpenedFile::Archive(files.collect()))
+}
 
-    /// True if any cell contains `needle`.
-    pub(crate) fn contains(&self, needle: &str) -> bool {
-        match self {
-            Self::Text(text) => text.contains(needle),
-            Self::Rows(rows) => {
-                rows.iter().flat_map(|(_, cells)| cells).any(|cell| cell.contains(needle))
-            }
-        }
+/// Like [`open_file`], but rejects archives.
+pub(crate) async fn open_table(file: &File, language: Language) -> Result<FileContent, String> {
+    match open_file(file, language).await? {
+        OpenedFile::Single(content) => Ok(content),
+        OpenedFile::Archive(_) => Err(texts::IS_ARCHIVE.as_str(language).to_owned()),
     }
+}
 
-    /// Splits the content into rows and cells.
-    pub(crate) fn table(&self) -> Table {
-        match self {
-            Self::Text(text) => Table::parse(text),
-            Self::Rows(rows) => {
-                let rows = rows.iter().cloned().map(|(line, cells)| TableRow { line, cells });
-                Table { rows: rows.collect(), warnings: Vec::new() }
-            }
-        }
-    }
+thread_local! {
+    static HANDED_OVER: Cell<Option<(Assignment, FileContent)>> = const { Cell::new(None) };
+}
+
+/// Passes a standalone exercise and its submissions to the gradebook page.
+pub(crate) fn hand_over(exercise: Assignment, submissions: FileContent) {
+    HANDED_OVER.set(Some((exercise, submissions)));
+}
+
+/// Returns the arguments of the last call to [`hand_over`], once.
+pub(crate) fn take_handed_over() -> Option<(Assignment, FileContent)> {
+    HANDED_OVER.take()
 }

@@ -120,4 +120,9 @@ quorate_proto::phrases! {
     RESUBMIT_HELP =
         "If you change an answer later, submit a new link or file.",
         "如果之后修改了答案，需要重新提交新的链接或文件。";
+    ITEM_CHANGED =
+        "This item changed after you worked on it. Check your answer.",
+        "此题在你作答之后有改动，请检查你的答案。";
+    CHANGED_ITEMS = "These items changed after you worked on them: ", "以下题目在你作答之后有改动：";
+    KEEP_ANSWER = "Keep my answer", "保留我的答案";
 }

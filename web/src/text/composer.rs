@@ -34,9 +34,9 @@ quorate_proto::phrases! {
         "学生可以核对答案并查看解析。";
     VARIANTS = "Per-student variants", "每名学生使用不同的变体";
     VARIANTS_HELP =
-        "Node roles and values in exercises depend on the student ID, so most copied solutions \
-         fail.",
-        "练习中的节点角色和数值由学号决定，照抄的解答大多无法通过。";
+        "Node roles and values depend on the student ID. This hinders copying in some exercises, \
+         as the list of built-in items shows.",
+        "节点角色和数值由学号决定。这只对部分练习有防抄效果，详见内置题目列表。";
     TOTAL = "Total: ", "总分：";
     PUBLIC_ANSWERS =
         "The answers to built-in items are public, so students can look them up.",
@@ -125,4 +125,27 @@ quorate_proto::phrases! {
         "Each student submits one link or file. Collect them with your course site or a form.",
         "每名学生提交一个链接或文件，可通过课程平台或在线表单收集。";
     OPEN_GRADEBOOK = "Open the gradebook", "打开成绩册";
+    COPIES_FAIL(percent) =
+        "With variants, copied actions fail for about {percent}% of students.",
+        "启用变体后，照抄的操作约有 {percent}% 的概率无法通过。";
+    COPIES_WORK = "Variants do not hinder copying in this exercise.", "变体对这道练习没有防抄效果。";
+    MARKDOWN = "Format with Markdown", "使用 Markdown 排版";
+    LAB_PARTIAL_CREDIT =
+        "Give partial credit for passing more tests than the starter code",
+        "通过的测试多于初始代码时，按比例给分";
+    DUPLICATE_ASSIGNMENT = "Duplicate", "创建副本";
+    COPY_SUFFIX = " (copy)", "（副本）";
+    OPEN_RESTORED = "Open from backup: ", "打开备份中的作业：";
+    BASED_ON =
+        "This draft changes an assignment that students may already have: ",
+        "此草稿改自一份可能已经发布的作业：";
+    SHARE_NEW = "Share as a new assignment", "作为新作业发布";
+    SHARE_NEW_HELP =
+        "Students start with no answers, and the earlier assignment is not affected.",
+        "学生从头作答，原作业不受影响。";
+    SHARE_CORRECTION = "Share as a correction", "作为更正版发布";
+    SHARE_CORRECTION_HELP =
+        "It replaces the earlier assignment. Students keep their answers, and both versions share \
+         a gradebook.",
+        "更正版将取代原作业。学生的答案会保留，两个版本共用一份成绩册。";
 }

@@ -20,9 +20,9 @@ quorate_proto::phrases! {
     ADD_FILES = "Add files", "添加文件";
     IMPORT_SCORES = "Import scores", "导入得分";
     INPUT_HELP =
-        "You can add CSV and .xlsx files, a class list, or many submission files at once. They \
+        "Add a roster, CSV or .xlsx exports, submission files, or the ZIP from your LMS. They \
          stay in this browser until you clear them, and are never uploaded.",
-        "支持 CSV、.xlsx、班级名单，也可一次添加多个提交文件。数据只保存在此浏览器中，\
+        "支持 CSV、.xlsx、班级名单、提交文件和教学平台下载的 ZIP。数据只保存在此浏览器中，\
          可随时清除，不会上传。";
     INPUTS_NOT_SAVED =
         "Browser storage is disabled or full, so you must add the submissions again after a \
@@ -60,6 +60,7 @@ quorate_proto::phrases! {
     INCOMPLETE = "Missing work", "有缺交";
     FLAGGED = "Flagged", "需核查";
     REJECTED = "Rejected", "无法评分";
+    SUPERSEDED = "Superseded or ignored", "被取代或忽略";
     SEARCH = "Search by name or ID", "按姓名或学号搜索";
     STUDENT = "Student", "学生";
     TOTAL = "Total", "总分";
@@ -70,7 +71,27 @@ quorate_proto::phrases! {
     MODEL_ANSWER = "Model answer: ", "参考答案：";
     SCORE = "Score", "得分";
     INVALID_SCORE = "Enter a score in the range shown.", "请输入所示范围内的分数。";
-    SOURCE = "Source", "来源";
     CODE = "Submitted code", "提交的代码";
     REPLAY = "Replay the run", "回放运行过程";
+    ADD_FOLDER = "Add a folder", "添加文件夹";
+    TESTS_CRASHED =
+        "The tests stopped unexpectedly. Reload the page to run them again.",
+        "测试意外中断，刷新页面可重新运行。";
+
+    NEEDS_REVIEW(count) = "Needs review: {count}", "待复核：{count} 项";
+    MORE_ROWS(count) = "{count} more will appear as you resolve these.", "处理后将显示其余 {count} 项。";
+    REVIEW = "Review", "复核";
+    NOT_FINAL = "not final", "尚未确定";
+    ASSIGN_TO = "Assign to ", "改归 ";
+    OTHER_STUDENT = "Assign to another student (ID or name)", "改归其他学生（学号或姓名）";
+    REASSIGN = "Reassign", "确认改归";
+    ACCEPT = "Accept", "采用";
+    IGNORE = "Ignore", "忽略";
+    UNDO_DECISION = "Undo decision", "撤销决定";
+    ACCEPT_VERSION = "Accept all scores for this version", "采用此版本所有提交的得分";
+    REVIEW_VERSION = "Review this version again", "重新复核此版本";
+    OVERRIDE_SCORE = "Override the score", "修改得分";
+    OVERRIDE_TOTAL = "Grade override", "指定总分";
+    COMMENT = "Comment for the student", "给学生的评语";
+    LOCALE = "en", "zh-CN";
 }

@@ -1,21 +1,19 @@
 //! `quorate grade`: replays and grades student submissions.
 
+mod files;
 mod gradebook;
 mod lab;
 
-use clap::{Args, ValueHint};
-use encoding_rs::{Encoding, UTF_8};
-use quorate_assignment::{Document, is_workbook, read_workbook};
+use clap::{ArgGroup, Args, ValueHint};
+use quorate_assignment::{Document, Input, InputRole};
 use quorate_catalog::BuiltinExercise;
 use quorate_proto::Tick;
-use quorate_story::{
-    Assignment, Grade, Grader, Outcome, Sheet, Table, detect_encoding, write_sheet,
-};
+use quorate_story::{Assignment, Grade, Grader, Outcome, Sheet, write_sheet};
 use serde::Serialize;
 
 use super::{GlobalOptions, Out};
 use crate::arguments::text;
-use crate::assignment::{self, LIBRARY};
+use crate::assignment::{self, CATALOG, LIBRARY};
 use crate::messages::{self, format_phrase};
 use crate::out::{note, warning};
 use crate::progress::Progress;
@@ -24,23 +22,24 @@ use crate::{CliError, Status, input, interrupt};
 use gradebook::Lms;
 
 #[derive(Args)]
+#[command(group = ArgGroup::new("answer_key").args(["assignment", "exercise"]).multiple(true))]
 pub(super) struct Options {
     #[arg(value_name = "FILE", required_unless_present = "scores", value_hint = ValueHint::AnyPath,
         help = text(
-            "Text file with one link per line, CSV or .xlsx file with a link column, or - for \
-             standard input",
-            "每行一个链接的文本文件，或含有链接列的 CSV、.xlsx 文件；- 表示标准输入",
+            "Text file with one link per line, CSV or .xlsx file with a link column, directory, \
+             ZIP archive, or - for standard input",
+            "每行一个链接的文本文件、含链接列的 CSV 或 .xlsx 文件、目录或 ZIP 压缩包；- 表示标准输入",
         ))]
     files: Vec<String>,
     #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, help = text(
-        "Grade against this assignment definition; allows multiple input files and directories",
-        "按此作业定义文件评分（可传入多个文件或目录）",
+        "Grade against this assignment definition",
+        "按此作业定义文件评分",
     ))]
     assignment: Option<String>,
-    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, requires = "assignment",
-        conflicts_with_all = ["exercise", "lab", "counterexample"], help = text(
-            "Import an exported gradebook, including its manual scores for free-text answers",
-            "从先前导出的成绩册中导入学生作业，以及简答题的人工评分",
+    #[arg(long, value_name = "FILE", value_hint = ValueHint::FilePath, requires = "answer_key",
+        conflicts_with_all = ["lab", "counterexample"], help = text(
+            "Import an exported gradebook, including your scores and decisions",
+            "从先前导出的成绩册中导入学生作业，以及人工评分和复核结果",
         ))]
     scores: Option<String>,
     #[arg(long, value_name = "EXERCISE", conflicts_with = "assignment", help = text(
@@ -61,8 +60,8 @@ pub(super) struct Options {
     counterexample: Option<String>,
     #[arg(long, help = text("Print results as CSV", "以 CSV 格式输出结果"))]
     csv: bool,
-    #[arg(long, value_name = "LMS", requires = "assignment", help = text(
-        "Print an assignment's grades as CSV for this learning management system",
+    #[arg(long, value_name = "LMS", requires = "answer_key", help = text(
+        "Print the final grades as CSV for this learning management system",
         "以 CSV 格式输出作业成绩，以便导入指定的教学平台",
     ))]
     lms: Option<Lms>,
@@ -139,26 +138,46 @@ pub(super) fn grade(
     globals: &GlobalOptions,
     out: &mut Out,
 ) -> Result<Status, CliError> {
-    let language = globals.language;
     if options.csv && globals.json {
         return Err(CliError::conflict("--csv", "--json"));
     }
     if let Some(step) = &options.lab {
         return lab::grade(step, options, globals, out);
     }
-    if let Some(assignment) = &options.assignment {
-        return gradebook::grade(assignment, options, globals, out);
+    if options.lms.is_some() && globals.json {
+        return Err(CliError::conflict("--lms", "--json"));
     }
-    let (file, reference) = match (options.files.as_slice(), options.exercise.as_slice()) {
-        (_, [_, _, ..]) => {
-            return Err(CliError::with(&ONE_EXERCISE, []).help(format_phrase(&USE_ASSIGNMENT, [])));
-        }
-        ([file], exercise) => {
-            (file, exercise.first().map(|it| reference(it, globals)).transpose()?)
-        }
-        _ => return Err(CliError::with(&ONE_FILE, []).help(format_phrase(&PASS_ASSIGNMENT, []))),
+    let read_files = || files::read(&options.files, options.scores.as_deref());
+    if let Some(file) = &options.assignment {
+        return gradebook::grade(&assignment::publish(file)?, read_files()?, options, globals, out);
+    }
+    let needs_answer_key =
+        || CliError::with(&ONE_FILE, []).help(format_phrase(&PASS_ASSIGNMENT, []));
+    let reference = match options.exercise.as_slice() {
+        [] if options.files.len() > 1 => return Err(needs_answer_key()),
+        [] => None,
+        [exercise] => Some(reference(exercise, globals)?),
+        _ => return Err(CliError::with(&ONE_EXERCISE, []).help(format_phrase(&USE_ASSIGNMENT, []))),
     };
-    let mut sheet = read(file)?;
+    let inputs = read_files()?;
+    if let ([input @ Input { role: InputRole::Selected, .. }], None) = (&inputs[..], options.lms) {
+        return report_links(read_links(input)?, reference, options, globals, out);
+    }
+    let exercise = reference.ok_or_else(needs_answer_key)?;
+    let published = quorate_assignment::Assignment::standalone(&exercise).publish(&CATALOG);
+    let published = published.map_err(|error| assignment::error(&error, "--exercise"))?;
+    gradebook::grade(&published, inputs, options, globals, out)
+}
+
+/// Reports the result of each link to a standalone exercise, without grouping links by student.
+fn report_links(
+    mut sheet: Sheet,
+    reference: Option<Assignment>,
+    options: &Options,
+    globals: &GlobalOptions,
+    out: &mut Out,
+) -> Result<Status, CliError> {
+    let language = globals.language;
     let warnings: Vec<String> = sheet.warnings.iter().map(|it| it.render(language)).collect();
     warnings.iter().for_each(|text| warning(text));
     interrupt::install_handler();
@@ -199,30 +218,15 @@ pub(super) fn grade(
     Ok(status)
 }
 
-/// Parses a text file or an .xlsx workbook into a table.
-fn parse_table(name: &str, bytes: &[u8]) -> Result<Table, CliError> {
-    if is_workbook(bytes) {
-        return read_workbook(bytes).map_err(|error| assignment::error(&error, name));
-    }
-    let encoding = Encoding::for_label(detect_encoding(bytes).as_bytes()).unwrap_or(UTF_8);
-    let (text, ..) = encoding.decode(bytes);
-    // Other spreadsheet formats (.xls, .numbers) are binary, so they contain NUL bytes.
-    if text.contains('\0') {
-        return Err(CliError::with(&NOT_TEXT, []).at(name).help(format_phrase(&SAVE_AS_CSV, [])));
-    }
-    Ok(Table::parse(&text))
-}
-
-fn read(file: &str) -> Result<Sheet, CliError> {
-    let (name, bytes) = input::bytes(file)?;
-    let table = parse_table(&name, &bytes)?;
+fn read_links(Input { name, content, .. }: &Input) -> Result<Sheet, CliError> {
+    let table = content.table();
     let cells = || table.rows.iter().flat_map(|row| &row.cells);
     let has_submissions = cells().any(|it| Document::detect(it) == Some(Document::Submission));
     let sheet = Sheet::from_table(table);
     let is_exercise_link = |link: &str| !link.is_empty() && Document::detect(link).is_none();
     if has_submissions && !sheet.entries.iter().any(|entry| is_exercise_link(&entry.link)) {
         return Err(CliError::with(&HAS_ASSIGNMENT_SUBMISSIONS, [])
-            .at(&name)
+            .at(name)
             .help(format_phrase(&PASS_ASSIGNMENT, [])));
     }
     if sheet.entries.iter().all(|entry| entry.link.is_empty()) {
@@ -231,7 +235,7 @@ fn read(file: &str) -> Result<Sheet, CliError> {
             "" => CliError::with(&NO_LINKS, []),
             _ => CliError::with(&NO_LINKS_WITH_EXCERPT, [found]),
         };
-        return Err(error.at(&name).help(format_phrase(&USE_LINKS, [])));
+        return Err(error.at(name).help(format_phrase(&USE_LINKS, [])));
     }
     Ok(sheet)
 }
@@ -308,8 +312,6 @@ quorate_proto::phrases! {
     USE_LINKS =
         "pass one link per line, or a CSV file with a column of links",
         "请每行写一个链接，或传入带有链接列的 CSV 文件";
-    NOT_TEXT = "this is not a text file (it contains NUL bytes)", "这不是文本文件（含有 NUL 字节）";
-    SAVE_AS_CSV = "save the spreadsheet as CSV", "请把表格另存为 CSV";
     NO_TASK(name) = "“{name}” has no goal or question", "“{name}”中既没有目标，也没有题目";
     USE_EXERCISE =
         "pass the link given to students, or an exercise name from “quorate list exercises”",
@@ -327,7 +329,8 @@ quorate_proto::phrases! {
         "to grade several exercises together, give students an assignment and pass --assignment",
         "如需同时为多道练习评分，请把它们编成一份作业，并使用 --assignment";
     ONE_FILE =
-        "grading several files requires an assignment", "对多个文件评分时必须指定作业定义文件";
+        "grading several files requires --assignment or --exercise",
+        "对多个文件评分时必须指定 --assignment 或 --exercise";
     HAS_ASSIGNMENT_SUBMISSIONS =
         "the file contains submissions for an assignment, not a standalone exercise",
         "文件中是整份作业的提交链接，而非独立练习的解答";

@@ -91,6 +91,8 @@ pub enum Content {
     Lab {
         /// The step name, in the form `LAB/STEP`.
         name: String,
+        /// True if passing more tests than the starter code earns a share of the points.
+        partial_credit: bool,
     },
 }
 

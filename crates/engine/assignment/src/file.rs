@@ -50,6 +50,7 @@ struct FileItem {
     lab: Option<String>,
     question: Option<String>,
     r#type: Option<QuestionKind>,
+    markdown: Option<bool>,
     run: Option<String>,
     choices: Option<Vec<String>>,
     /// The one-based indices of the correct choices.
@@ -131,7 +132,7 @@ impl FileItem {
         } else if let Some(source) = self.exercise.take() {
             Content::Exercise { source, solution: take(&mut self.solution) }
         } else if let Some(name) = self.lab.take() {
-            Content::Lab { name }
+            Content::Lab { name, partial_credit: take(&mut self.partial_credit) }
         } else if self.question.is_some() {
             self.take_question()?
         } else {
@@ -154,6 +155,7 @@ impl FileItem {
             choices: take(&mut self.choices),
             unit: take(&mut self.unit),
             run: take(&mut self.run),
+            markdown: take(&mut self.markdown),
         };
         let correct = take(&mut self.correct).into_iter().map(|number| number.checked_sub(1));
         let key = AnswerKey {
@@ -182,10 +184,13 @@ impl From<Item> for FileItem {
             Content::Exercise { source, solution } => {
                 Self { exercise: Some(source), solution: non_default(solution), ..base_item }
             }
-            Content::Lab { name } => Self { lab: Some(name), ..base_item },
+            Content::Lab { name, partial_credit } => {
+                Self { lab: Some(name), partial_credit: non_default(partial_credit), ..base_item }
+            }
             Content::Question(question, key) => Self {
                 question: Some(question.text),
                 r#type: Some(question.kind),
+                markdown: non_default(question.markdown),
                 run: non_default(question.run),
                 choices: non_default(question.choices),
                 correct: non_default(key.correct.iter().map(|index| index + 1).collect()),

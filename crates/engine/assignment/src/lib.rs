@@ -15,26 +15,31 @@
 //! it, the [`Gradebook`] derives the student's tasks from the assignment definition and replays the
 //! student's actions.
 
+mod archive;
 mod assignment;
 mod catalog;
 mod error;
 mod file;
 mod gradebook;
 pub mod limits;
+mod outline;
 mod points;
 mod publish;
 mod question;
+mod standalone;
 mod student_copy;
 mod submission;
 mod token;
 mod variant;
 mod workbook;
 
+pub use archive::{Archive, is_hidden_file, read_archive};
 pub use assignment::{Assignment, Content, Item, Mode};
 pub use catalog::{Catalog, LabStep};
 pub use error::Error;
 pub use gradebook::{
-    CsvFormat, Flag, FlagKind, Gradebook, Input, LabJob, Mark, MarkStatus, Row, RowStatus,
+    CsvFormat, Decision, Decisions, FileContent, Flag, FlagKind, Gradebook, Input, InputRole,
+    LabJob, LabResult, Mark, MarkStatus, Row, RowStatus, Ruling, Tally,
 };
 pub use points::{Credit, Points};
 pub use publish::{PublishedAssignment, Publisher};

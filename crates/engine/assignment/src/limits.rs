@@ -26,3 +26,9 @@ pub const WORKBOOK_BYTES_MAX: usize = 32 << 20;
 pub const WORKBOOK_CONTENT_BYTES_MAX: u64 = 64 << 20;
 /// The maximum number of columns in a worksheet.
 pub const WORKBOOK_COLUMNS_MAX: usize = 1_024;
+/// The maximum size of a ZIP archive of submissions, both before and after decompression.
+pub const ARCHIVE_BYTES_MAX: usize = 256 << 20;
+/// The maximum number of files and folders in an archive.
+pub const ARCHIVE_ENTRIES_MAX: usize = 20_000;
+/// The maximum size of one file in an archive, after decompression.
+pub const ARCHIVE_ENTRY_BYTES_MAX: usize = 8 << 20;

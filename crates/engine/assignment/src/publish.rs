@@ -25,6 +25,8 @@ pub struct PublishedAssignment {
     student_copy: StudentCopy,
     with_key: StudentCopy,
     summaries: Vec<Option<VariantSummary>>,
+    /// The exercise, if students submit links to a standalone exercise.
+    pub(crate) standalone: Option<Material>,
 }
 
 impl PublishedAssignment {
@@ -60,7 +62,7 @@ impl Publisher {
     pub fn step(&mut self) -> bool {
         let Some((item, search)) = self.searches.front_mut() else { return false };
         if !search.step() {
-            let PublishedAssignment { student_copy, with_key, summaries } = &mut self.published;
+            let PublishedAssignment { student_copy, with_key, summaries, .. } = &mut self.published;
             let pool = search.pool();
             summaries[*item] = pool.summary();
             for copy in [student_copy, with_key] {
@@ -143,7 +145,12 @@ impl Assignment {
         }
         let total_steps = searches.iter().map(|(_, search)| search.remaining_steps()).sum();
         Ok(Publisher {
-            published: PublishedAssignment { student_copy, with_key, summaries },
+            published: PublishedAssignment {
+                student_copy,
+                with_key,
+                summaries,
+                standalone: self.standalone_exercise(catalog),
+            },
             searches,
             total_steps,
         })
@@ -196,7 +203,8 @@ impl Item {
                 item.questions.push(publish_question(question, key, mode, catalog)?);
                 return Ok((item, None));
             }
-            Content::Lab { name } => {
+            Content::Lab { name, partial_credit } => {
+                item.partial_credit = *partial_credit;
                 catalog.find_lab(name, Language::default())?;
                 item.activity = Some(PublishedActivity::Lab(name.clone()));
                 return Ok((item, None));
@@ -337,6 +345,7 @@ pub(crate) fn embedded_questions(material: &Material, mode: Mode) -> Vec<Publish
             choices: choices().map(|choice| choice.text.clone()).collect(),
             unit: String::new(),
             run: question_script(run, mode),
+            markdown: false,
         };
         Some(PublishedQuestion { question, key: (mode == Mode::Practice).then_some(key) })
     };

@@ -28,6 +28,9 @@ pub struct Question {
     /// name, and may be empty.
     #[serde(skip_serializing_if = "is_default")]
     pub run: String,
+    /// True if the text, choices and explanations are Markdown rather than plain text.
+    #[serde(skip_serializing_if = "is_default")]
+    pub markdown: bool,
 }
 
 /// The type of answer that a question expects.

@@ -46,6 +46,9 @@ pub(crate) struct PublishedItem {
     pub(crate) activity: Option<PublishedActivity>,
     #[serde(skip_serializing_if = "is_default")]
     pub(crate) questions: Vec<PublishedQuestion>,
+    /// True if a lab gives partial credit. Only the grader needs this, so links omit it.
+    #[serde(skip)]
+    pub(crate) partial_credit: bool,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
@@ -207,20 +210,21 @@ impl StudentCopy {
     /// Returns a student's variant of an item, or `None` if the student gets the original.
     #[must_use]
     pub fn variant(&self, item: usize, student_id: &str, catalog: &Catalog) -> Option<Variant> {
-        let mut variants = self.items.get(item)?.variants(catalog);
-        Some(variants.swap_remove(self.choose_variant(item, student_id, variants.len())?))
+        let item = self.items.get(item)?;
+        let mut variants = item.variants(catalog);
+        Some(variants.swap_remove(self.choose_variant(&item.id, student_id, variants.len())?))
     }
 
     /// Selects one of an item's `count` variants for a student, and returns its index. Existing
     /// submissions depend on this mapping, so it must never change.
     pub(crate) fn choose_variant(
         &self,
-        item: usize,
+        item_id: &str,
         student_id: &str,
         count: usize,
     ) -> Option<usize> {
         let student_id = Some(normalize_id(student_id)).filter(|id| !id.is_empty())?;
-        let hash = digest(&[&self.id, &self.items.get(item)?.id, &student_id]);
+        let hash = digest(&[self.id.as_str(), item_id, &student_id]);
         hash.checked_rem(count as u64).map(|index| index as usize)
     }
 }

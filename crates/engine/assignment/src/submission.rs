@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::error::{Error, Result, check_length, excerpt};
 use crate::is_default;
 use crate::limits::{CHOICES_MAX, ITEMS_MAX, TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
+use crate::outline::{ItemOutline, MappedAnswer, map_answers};
 use crate::question::{Response, to_half_width};
 use crate::student_copy::{StudentCopy, check_item_count, digest};
 use crate::token::Document;
@@ -21,7 +22,7 @@ use crate::token::Document;
 const ANSWERS_MAX: usize = 10 * ITEMS_MAX;
 /// The maximum number of responses per item. The limit is higher than the number of questions that
 /// a script can contain.
-const RESPONSES_MAX: usize = 100;
+pub(crate) const RESPONSES_MAX: usize = 100;
 
 /// A student's answers to an assignment.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -38,6 +39,16 @@ pub struct Submission {
     pub name: String,
     /// The answers, by item ID.
     pub answers: BTreeMap<String, Answer>,
+    /// The time at which the student created the submission, in milliseconds since 1970. Earlier
+    /// releases recorded neither this field nor the following ones.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub created: Option<u64>,
+    /// The creation time of the first submission from the same saved work.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub first_created: Option<u64>,
+    /// The items that the answers refer to.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) outline: Vec<ItemOutline>,
 }
 
 /// A student's work on one item.
@@ -68,6 +79,9 @@ pub struct Solution {
     actions: String,
     /// The time at which the replay stops.
     pub end: Tick,
+    /// The item ID that selected the variant, if the item's ID has changed since then.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) former_item: Option<String>,
 }
 
 /// An assignment together with a student's answers so far.
@@ -77,6 +91,9 @@ pub struct Progress {
     pub copy: StudentCopy,
     /// The answers.
     pub submission: Submission,
+    /// The IDs of the items that changed after the student answered them.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub changed_items: Vec<String>,
 }
 
 impl Submission {
@@ -90,6 +107,9 @@ impl Submission {
             student_id: String::new(),
             name: String::new(),
             answers: BTreeMap::new(),
+            created: None,
+            first_created: None,
+            outline: copy.outline(),
         }
     }
 
@@ -120,7 +140,10 @@ impl Submission {
         check_length(&self.name, TITLE_CHARACTERS_MAX)?;
         // Limit the list lengths. Long lists compress well, so without a limit a short link could
         // expand to tens of megabytes.
-        if self.answers.len() > ANSWERS_MAX || self.answers.values().any(Answer::is_oversized) {
+        if self.answers.len().max(self.outline.len()) > ANSWERS_MAX
+            || self.outline.iter().any(ItemOutline::is_oversized)
+            || self.answers.values().any(Answer::is_oversized)
+        {
             return Err(Error::new(&TOO_MANY_ANSWERS));
         }
         for answer in self.answers.values() {
@@ -138,6 +161,21 @@ impl Submission {
     #[must_use]
     pub fn is_for(&self, copy: &StudentCopy) -> bool {
         self.assignment == copy.id
+    }
+
+    /// Maps the answers to the version of the assignment with this revision hash and outline.
+    pub(crate) fn map_to(&self, revision: &str, outline: &[ItemOutline]) -> Vec<MappedAnswer> {
+        let is_same_version = self.revision == revision;
+        if !is_same_version && !self.outline.is_empty() {
+            return map_answers(&self.answers, &self.outline, outline);
+        }
+        let by_position = outline.iter().map(|item| MappedAnswer {
+            former_id: Some(item.id.clone()),
+            answer: self.answers.get(&item.id).cloned(),
+            is_certain: is_same_version,
+            has_changed: !is_same_version,
+        });
+        by_position.collect()
     }
 
     /// Returns the answer to an item, creating an empty one if necessary.
@@ -225,7 +263,12 @@ impl Solution {
     #[must_use]
     pub fn new(exercise: &Exercise, student_actions: &[ScheduledAction], end: Tick) -> Self {
         let actions = Self::write(student_actions, exercise.setup());
-        Self { start: start_digest(exercise), actions, end }
+        Self { start: start_digest(exercise), actions, end, former_item: None }
+    }
+
+    pub(crate) fn move_to_item(&mut self, old_id: &str, new_id: &str) {
+        let first_id = self.former_item.take().unwrap_or_else(|| old_id.to_owned());
+        self.former_item = Some(first_id).filter(|id| id != new_id);
     }
 
     fn write(actions: &[ScheduledAction], setup: &Setup) -> String {
@@ -270,7 +313,7 @@ impl Progress {
     /// Creates the initial progress for an assignment, with no answers.
     #[must_use]
     pub fn new(copy: StudentCopy) -> Self {
-        Self { submission: Submission::new(&copy), copy }
+        Self { submission: Submission::new(&copy), copy, changed_items: Vec::new() }
     }
 
     /// Parses the output of [`Self::write`].
@@ -289,26 +332,57 @@ impl Progress {
         Document::Progress.encode(self)
     }
 
-    /// Switches to another version of the assignment. If a question's choices have changed, the
-    /// student's selection is cleared, because the indexes might now refer to different choices.
-    /// All other work is kept.
-    pub fn update(&mut self, copy: StudentCopy) {
-        for item in &copy.items {
-            let old = self.copy.items.iter().find(|old| old.id == item.id);
-            let (Some(old), Some(answer)) = (old, self.submission.answers.get_mut(&item.id)) else {
-                continue;
-            };
-            let questions = old.questions.iter().zip(&item.questions);
-            for ((old, new), response) in questions.zip(&mut answer.responses) {
-                if old.question.choices != new.question.choices {
-                    *response = Response::None;
-                }
-            }
+    /// Records that the student creates a submission at `now`, in milliseconds since 1970.
+    pub fn prepare_submission(&mut self, now: u64) {
+        self.add_missing_outline();
+        // Keep the attempts in order even if the clock was set back.
+        let earliest = self.submission.created.map_or(0, |previous| previous.saturating_add(1));
+        self.submission.created = Some(now.max(earliest));
+        self.submission.first_created.get_or_insert(now);
+    }
+
+    /// Upgrades work that an earlier release saved.
+    fn add_missing_outline(&mut self) {
+        if self.submission.outline.is_empty() && self.submission.revision == self.copy.revision() {
+            self.submission.outline = self.copy.outline();
         }
-        let Submission { assignment, title, revision, .. } = Submission::new(&copy);
-        let submission = &mut self.submission;
-        (submission.assignment, submission.title, submission.revision) =
-            (assignment, title, revision);
+    }
+
+    /// Switches to another version of the assignment. Answers follow their questions and choices.
+    /// Answers to deleted items are kept, in case the items return.
+    pub fn update(&mut self, copy: StudentCopy) {
+        self.add_missing_outline();
+        let old = &mut self.submission;
+        let mut new = Submission {
+            student_id: old.student_id.clone(),
+            name: old.name.clone(),
+            created: old.created,
+            first_created: old.first_created,
+            ..Submission::new(&copy)
+        };
+        let changed_before = std::mem::take(&mut self.changed_items);
+        for (item, mapped) in copy.items.iter().zip(old.map_to(&new.revision, &new.outline)) {
+            let Some((former_id, answer)) = mapped.former_id.zip(mapped.answer) else { continue };
+            old.answers.remove(&former_id);
+            if mapped.has_changed || changed_before.contains(&former_id) {
+                self.changed_items.push(item.id.clone());
+            }
+            new.answers.insert(item.id.clone(), answer);
+        }
+        for (former_id, mut answer) in std::mem::take(&mut old.answers) {
+            let mut id = former_id.clone();
+            // An item ID cannot contain a tilde, so no item inherits this answer.
+            while new.answers.contains_key(&id) || copy.items.iter().any(|item| item.id == id) {
+                id.push('~');
+            }
+            if let Some(mut item) = old.outline.iter().find(|it| it.id == former_id).cloned() {
+                item.id.clone_from(&id);
+                new.outline.push(item);
+            }
+            answer.solution.iter_mut().for_each(|it| it.move_to_item(&former_id, &id));
+            new.answers.insert(id, answer);
+        }
+        self.submission = new;
         self.copy = copy;
     }
 }

@@ -76,6 +76,12 @@ impl Document {
                 if let Some(data) = data.filter(|_| after_version.len() < rest.len()) {
                     rest =
                         data.trim_start_matches(|it| is_base64_char(it) || char::is_whitespace(it));
+                    // A truncated token must not swallow the start of the next one.
+                    if !rest.starts_with(SUFFIX)
+                        && let Some(next) = data[..data.len() - rest.len()].rfind(self.prefix())
+                    {
+                        rest = &data[next..];
+                    }
                     rest = rest.strip_prefix(SUFFIX).unwrap_or(rest);
                     return Some(&token[..token.len() - rest.len()]);
                 }

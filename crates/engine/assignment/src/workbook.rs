@@ -115,8 +115,7 @@ fn invalid_workbook_error<E>(_: E) -> Error {
 
 quorate_proto::phrases! {
     INVALID_WORKBOOK =
-        "The file is not a valid .xlsx workbook. If it is a ZIP archive, extract its files first; \
-         otherwise, save the spreadsheet as CSV.",
-        "此文件不是有效的 .xlsx 工作簿。如果它是 ZIP 压缩包，请先解压；否则请把表格另存为 CSV。";
+        "The file is not a valid .xlsx workbook. To read it, save the spreadsheet as CSV.",
+        "此文件不是有效的 .xlsx 工作簿。请把表格另存为 CSV。";
     TOO_WIDE(max) = "The worksheet has more than {max} columns.", "工作表超过 {max} 列。";
 }

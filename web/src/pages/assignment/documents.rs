@@ -10,6 +10,7 @@ use yew::{Callback, hook, use_effect_with};
 use crate::navigation::{navigate, navigate_with_document, take_pending_document};
 use crate::platform::browser::{self, use_file_drop};
 use crate::platform::deferred::load_interpreter_for;
+use crate::simulator::lesson::{import_progress, is_progress_text};
 use crate::state::{AssignmentPage, Dispatcher, Route, use_app};
 use crate::text::assignment as texts;
 
@@ -24,6 +25,11 @@ pub(super) fn open(
     dispatcher: &Dispatcher,
     language: Language,
 ) -> Result<(), String> {
+    if is_progress_text(&text) {
+        import_progress(&text, dispatcher).map_err(|error| error.render(language))?;
+        super::store::notify();
+        return Ok(());
+    }
     let render = |error: quorate_assignment::Error| error.render(language);
     match Document::detect(&text).ok_or(texts::NOT_A_DOCUMENT.as_str(language))? {
         Document::Definition => {

@@ -7,6 +7,7 @@ use quorate_proto::Language;
 use yew::{Html, html};
 
 use super::CATALOG;
+use super::markdown::formatted;
 use super::view::{kind_label, points_label};
 use crate::platform::browser;
 use crate::simulator::handout::{
@@ -89,7 +90,8 @@ fn question(task_question: &TaskQuestion, audience: Audience, language: Language
     // not be printed on the worksheet.
     let key = key.clone().filter(|_| audience == Audience::Teacher).unwrap_or_default();
     let options = question.choices.iter().enumerate().map(|(index, text)| {
-        (&**text, key.correct.contains(&index), key.feedback.get(index).map_or("", String::as_str))
+        let feedback = key.feedback.get(index).map(|it| formatted(question, it));
+        (formatted(question, text), key.correct.contains(&index), feedback.unwrap_or_default())
     });
     let answer = match (question.kind, audience) {
         (QuestionKind::Single | QuestionKind::Multiple, _) => choices(options),
@@ -108,9 +110,14 @@ fn question(task_question: &TaskQuestion, audience: Audience, language: Language
     };
     html! {
         <>
-            <p>{ &question.text }</p>
+            <div>{ formatted(question, &question.text) }</div>
             { answer }
-            { labeled_paragraph(&texts::EXPLANATION, &key.explanation, language) }
+            if !key.explanation.is_empty() {
+                <div>
+                    <b>{ texts::EXPLANATION.as_str(language) }</b>
+                    { formatted(question, &key.explanation) }
+                </div>
+            }
         </>
     }
 }

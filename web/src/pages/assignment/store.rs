@@ -17,6 +17,7 @@ use serde::de::DeserializeOwned;
 use yew::{hook, use_effect_with, use_force_update};
 
 use crate::platform::browser;
+use crate::simulator::lesson::RESTORED_PREFIX;
 
 /// The name of the event that signals changes made in this tab. The browser's `storage` event
 /// reports only changes made in other tabs.
@@ -81,6 +82,11 @@ pub(super) struct StorageSlot<T> {
 impl<T: Storable> StorageSlot<T> {
     pub(super) fn new(key: impl Into<String>) -> Self {
         Self { key: key.into(), value: PhantomData }
+    }
+
+    /// Returns the slot for a different value that was restored from a backup.
+    pub(super) fn restored(&self) -> Self {
+        Self::new(format!("{RESTORED_PREFIX}{}", self.key))
     }
 
     /// Returns the latest value. The same `Rc` is returned until the value changes.

@@ -185,8 +185,12 @@ impl Workspace {
                 seeds: TEST_RUNS,
             }));
         };
-        let request =
-            LabTestsRequest { step: step.to_string(), code: code.to_string(), is_grading: false };
+        let request = LabTestsRequest {
+            step: step.to_string(),
+            code: code.to_string(),
+            is_grading: false,
+            runs_all_tests: true,
+        };
         let on_report = Callback::from(move |report| {
             if matches!(report, JobReport::LabTests(report) if report.passed()) {
                 drafts::save_passing_step(&step.to_string(), &code);

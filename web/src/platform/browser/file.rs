@@ -90,8 +90,12 @@ pub(crate) const IMPORT_BYTES_MAX: usize = 8 << 20;
 
 /// Reads a text or CSV file, detecting the encodings that spreadsheet apps use.
 pub(crate) async fn read_text_any_encoding(file: &File) -> Option<String> {
-    let bytes = read_bytes(file, IMPORT_BYTES_MAX).await.ok()?;
-    let text = TextDecoder::new(quorate_story::detect_encoding(&bytes)).decode(&bytes);
+    decode_text(&read_bytes(file, IMPORT_BYTES_MAX).await.ok()?)
+}
+
+/// Decodes text in its detected encoding. Returns `None` for binary data.
+pub(crate) fn decode_text(bytes: &[u8]) -> Option<String> {
+    let text = TextDecoder::new(quorate_story::detect_encoding(bytes)).decode(bytes);
     (!text.contains('\0')).then_some(text)
 }
 

@@ -83,8 +83,9 @@ pub(super) fn diagram(world: &World, tick: Tick, options: ClusterOptions) -> Htm
 
 /// Renders multiple-choice options with checkboxes. Each tuple contains the option's text, whether
 /// to mark it as correct, and a comment (possibly empty).
-pub(crate) fn choices<'a>(choices: impl Iterator<Item = (&'a str, bool, &'a str)>) -> Html {
+pub(crate) fn choices<T: Into<Html>>(choices: impl Iterator<Item = (T, bool, T)>) -> Html {
     let items = choices.map(|(text, is_correct, comment)| {
+        let [text, comment]: [Html; 2] = [text, comment].map(Into::into);
         html! {
             <li class={classes!(is_correct.then_some("is-correct"))}>
                 { text }<small>{ comment }</small>

@@ -7,6 +7,7 @@
 //! keyboard and presentation remotes. Presentation mode shows a lesson in full screen for classroom
 //! use.
 
+mod backup;
 mod bar;
 mod card;
 mod keys;
@@ -26,6 +27,7 @@ use quorate_scenario::find_example;
 use crate::platform::deferred;
 use crate::simulator::context::SimulatorContext;
 use crate::state::AppAction;
+pub(crate) use backup::RESTORED_PREFIX;
 pub(crate) use bar::LessonBar;
 pub(crate) use card::{Card, LessonCard};
 pub(crate) use links::NextLesson;

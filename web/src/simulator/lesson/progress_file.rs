@@ -1,22 +1,24 @@
 //! Exports and imports the user's progress.
 //!
 //! The file has one entry per line: a name, a tab and a result. The result is `finished` for a
-//! lesson, `right` or `wrong` for a question, and the solution link for an exercise.
+//! lesson, `right` or `wrong` for a question, and the solution link for an exercise. The other
+//! lines contain the documents of the [`backup`] module.
 
 use std::collections::BTreeSet;
 
 use quorate_proto::Text;
 use web_sys::File;
 
+use super::backup;
 use super::progress::STORAGE_KEY;
 use crate::platform::browser::{load_from_storage, read_text, save_file, save_to_storage};
 use crate::state::{AppAction, CompletedLessons, Dispatcher};
 use crate::text::exercise as texts;
 
 const FILE_STEM: &str = "quorate-progress";
-/// The maximum size of an imported file. This is roughly the browser's per-site storage quota, so
-/// no exported file can be larger.
-const FILE_BYTES_MAX: usize = 10 << 20;
+/// The maximum size of an imported file. It is well above the browser's per-site storage quota,
+/// so no exported file can be larger.
+const FILE_BYTES_MAX: usize = 64 << 20;
 
 /// The success or error message to show after an import.
 pub(crate) type ImportResult = Result<Text, Box<Text>>;
@@ -32,6 +34,7 @@ struct Progress {
 enum Entry<'a> {
     Lesson(&'a str),
     Task(&'a str),
+    Document,
 }
 
 impl<'a> Entry<'a> {
@@ -40,6 +43,7 @@ impl<'a> Entry<'a> {
         let is_word = |text: &str| !text.is_empty() && !text.contains(char::is_whitespace);
         let is_question = name.rsplit_once(" #").is_some_and(|(_, n)| n.parse::<u32>().is_ok());
         match result {
+            _ if backup::parse(line).is_some() => Some(Self::Document),
             "finished" => is_word(name).then_some(Self::Lesson(name)),
             "right" | "wrong" => is_question.then_some(Self::Task(line)),
             link => (is_word(link) && link.starts_with("1.")).then_some(Self::Task(line)),
@@ -102,9 +106,10 @@ impl Progress {
     }
 }
 
-/// Downloads the finished lessons, answers and solution links as a file.
+/// Downloads all of the user's work as a file.
 pub(crate) fn export_progress() {
-    save_file(&format!("{FILE_STEM}.txt"), "text/plain", &Progress::load().to_file());
+    let text = Progress::load().to_file() + backup::export().as_str();
+    save_file(&format!("{FILE_STEM}.txt"), "text/plain", &text);
 }
 
 /// Returns true if the file is named like an exported progress file, such as `quorate-progress
@@ -129,11 +134,12 @@ pub(crate) fn import_progress(text: &str, dispatcher: &Dispatcher) -> ImportResu
     let before = Progress::load();
     let merged = before.merged_with(text)?;
     merged.store();
+    let documents = backup::restore(&lines(text).filter_map(|it| backup::parse(it.1)).collect());
     dispatcher.dispatch(AppAction::ProgressImported);
-    if Progress::load() != merged {
+    let Some(documents) = documents.filter(|_| Progress::load() == merged) else {
         return Err(texts::IMPORT_NOT_STORED.text().into());
-    }
-    Ok(texts::IMPORTED.with([(merged.len() - before.len()).into(), entries.into()]))
+    };
+    Ok(texts::IMPORTED.with([(merged.len() - before.len() + documents).into(), entries.into()]))
 }
 
 /// Reads a file and imports it with [`import_progress`].

@@ -1,23 +1,22 @@
 //! `quorate grade --assignment`: prints the gradebook of an assignment.
 
-use std::path::{Path, PathBuf};
-
 use clap::ValueEnum;
 use quorate_assignment::{
-    CsvFormat, FlagKind, Gradebook, Input, Mark, MarkStatus, Points, Row, RowStatus,
+    CsvFormat, Decision, FlagKind, Gradebook, Input, LabJob, LabResult, Mark, MarkStatus, Points,
+    PublishedAssignment, Row, RowStatus, Tally,
 };
-use quorate_labs::find_step;
-use quorate_story::TableRow;
+use quorate_labs::{Step, TestRun, TestStatus, find_step};
+use quorate_proto::Language;
 use serde::Serialize;
 
-use super::{GlobalOptions, Options, Out, UNIT_SUBMISSIONS, parse_table};
-use crate::assignment::{self, CATALOG};
+use super::{GlobalOptions, Options, Out, UNIT_SUBMISSIONS};
+use crate::assignment::CATALOG;
 use crate::messages::{self, format_phrase};
-use crate::out::note;
+use crate::out::{note, warning};
 use crate::progress::Progress;
 use crate::style::{self, Line};
 use crate::table::Table;
-use crate::{CliError, Status, input, interrupt};
+use crate::{CliError, Status, interrupt};
 
 /// A learning management system.
 #[derive(Clone, Copy, ValueEnum)]
@@ -34,6 +33,8 @@ struct GradebookReport<'a> {
     columns: &'a [String],
     students: Vec<StudentReport<'a>>,
     notes: &'a [String],
+    submissions: Tally,
+    warnings: Vec<String>,
 }
 
 #[derive(Serialize)]
@@ -54,6 +55,9 @@ struct StudentReport<'a> {
     notes: Vec<String>,
     marks: Vec<MarkReport<'a>>,
     cells: &'a [String],
+    final_points: Option<Points>,
+    needs_review: bool,
+    comment: &'a str,
 }
 
 #[derive(Serialize)]
@@ -65,22 +69,19 @@ struct MarkReport<'a> {
 }
 
 pub(super) fn grade(
-    file: &str,
+    published: &PublishedAssignment,
+    inputs: Vec<Input>,
     options: &Options,
     globals: &GlobalOptions,
     out: &mut Out,
 ) -> Result<Status, CliError> {
     let format = match options.lms {
-        Some(_) if globals.json => return Err(CliError::conflict("--lms", "--json")),
         Some(Lms::Moodle) => Some(CsvFormat::Moodle),
         Some(Lms::Canvas) => Some(CsvFormat::Canvas),
         None => options.csv.then_some(CsvFormat::Full),
     };
-    let published = assignment::publish(file)?;
-    let mut inputs = read_inputs(&options.files, options.scores.is_some())?;
-    inputs.extend(options.scores.as_deref().map(read_scores).transpose()?);
-    let mut gradebook = Gradebook::new(&published, inputs, &CATALOG, globals.language)
-        .map_err(|error| assignment::error(&error, file))?;
+    let mut gradebook = Gradebook::new(published, inputs, &CATALOG, globals.language)
+        .map_err(|error| CliError::new(error.render(globals.language)))?;
     if gradebook.rows().is_empty() {
         return Err(CliError::with(&NO_ROWS, []));
     }
@@ -96,17 +97,32 @@ pub(super) fn grade(
         // A partial gradebook would show zeros for the students who have not been graded yet.
         return Ok(Status::Interrupted);
     }
-    let is_rejected = |row: &Row| matches!(row.status, RowStatus::Rejected(_));
+    let is_rejected =
+        |row: &Row| matches!(row.status, RowStatus::Rejected(_)) && row.total_override.is_none();
+    let tally = globals.render(Tally::of(gradebook.rows()).text());
     let status =
         if gradebook.rows().iter().any(is_rejected) { Status::Violation } else { Status::Success };
     if globals.json {
         out.json(&report(&gradebook));
     } else if let Some(format) = format {
-        gradebook.notes().iter().chain([&summary(&gradebook, globals)]).for_each(|text| note(text));
+        gradebook.notes().iter().for_each(|text| note(text));
+        warnings(&gradebook).iter().for_each(|text| warning(text));
+        note(&tally);
+        note(&summary(&gradebook, globals));
         out.text(&gradebook.to_csv(format));
     } else {
         print(&gradebook, globals, out);
-        out.verdict(status, &summary(&gradebook, globals));
+        out.paragraph(style::DIM, &tally);
+        let summary = summary(&gradebook, globals);
+        if status == Status::Success && gradebook.rows().iter().any(Row::needs_review) {
+            out.print(
+                &Line::default()
+                    .styled(style::WARNING, &format_phrase(&REVIEW, []))
+                    .plain(&summary),
+            );
+        } else {
+            out.verdict(status, &summary);
+        }
     }
     Ok(status)
 }
@@ -118,62 +134,45 @@ fn run_lab_tests(gradebook: &mut Gradebook, globals: &GlobalOptions) {
     for index in (0..count).take_while(|_| !interrupt::is_requested()) {
         let job = &gradebook.lab_jobs()[index];
         if let Some(step) = find_step(&job.name) {
-            let result = step.check_with_language(&job.source, globals.language);
+            let result = test_lab(step, job, globals.language);
             gradebook.set_lab_result(index, result);
         }
         progress.update(index as u64 + 1, String::new);
     }
 }
 
-/// Reads the exported gradebook passed to `--scores`.
-fn read_scores(file: &str) -> Result<Input, CliError> {
-    let (name, bytes) = input::bytes(file)?;
-    let table = parse_table(&name, &bytes)?;
-    Ok(Input { name, table, imports_scores: true })
+fn test_lab(step: Step, job: &LabJob, language: Language) -> LabResult {
+    let run = match TestRun::new(step, &job.source) {
+        Ok(run) => run.without_minimization(),
+        Err(error) => return LabResult::invalid(error.render(language)),
+    };
+    let report = if job.runs_all_tests { run } else { run.stop_at_first_failure() }.finish();
+    report.first_failure().map_or(LabResult::Passed, |(test, failure)| LabResult::Failed {
+        reason: failure.describe(&step.tests()[test], language),
+        passed: report.count(TestStatus::Passed),
+        total: report.tests.len(),
+        unchecked: report
+            .tests
+            .iter()
+            .flat_map(|it| &it.failure)
+            .filter(|it| it.is_unchecked)
+            .count(),
+    })
 }
 
-/// Reads the given files, expanding directories recursively. If there is more than one input
-/// (including the `--scores` file), each input is labeled with its file name.
-fn read_inputs(arguments: &[String], has_scores: bool) -> Result<Vec<Input>, CliError> {
-    let mut paths = Vec::new();
-    for argument in arguments {
-        list_files(Path::new(argument), DEPTH_MAX, &mut paths);
-    }
-    let inputs = paths.iter().map(|path| {
-        let (name, bytes) = input::bytes(&path.to_string_lossy())?;
-        let table = match parse_table(&name, &bytes) {
-            Err(error) if arguments.len() == 1 && Path::new(&arguments[0]) == path => {
-                return Err(error);
-            }
-            // Students can upload files of any type. Report an unreadable file as a rejected row
-            // and continue grading.
-            Err(_) => {
-                let rows = vec![TableRow { line: 1, cells: vec![name.clone()] }];
-                quorate_story::Table { rows, warnings: Vec::new() }
-            }
-            Ok(table) => table,
-        };
-        let name = if paths.len() > 1 || has_scores { name } else { String::new() };
-        Ok(Input { name, table, imports_scores: false })
+/// Returns every message that can affect a grade. The rows that need review come last.
+fn warnings(gradebook: &Gradebook) -> Vec<String> {
+    let mut rows: Vec<&Row> = gradebook.rows().iter().collect();
+    rows.sort_by_key(|row| row.needs_review());
+    let notes = rows.into_iter().flat_map(|row| {
+        let prefix =
+            if row.needs_review() { format_phrase(&REVIEW_PREFIX, []) } else { String::new() };
+        let label = [prefix, row.label(), format_phrase(&messages::COLON, [])].concat();
+        gradebook.row_notes(row).into_iter().map(move |text| format!("{label}{text}"))
     });
-    inputs.collect()
-}
-
-/// The maximum directory depth to search. Moodle puts each student's files in a separate directory.
-const DEPTH_MAX: usize = 3;
-
-/// Appends `path` to `files`. A directory is expanded recursively in name order, and its hidden
-/// entries are skipped.
-fn list_files(path: &Path, depth: usize, files: &mut Vec<PathBuf>) {
-    let Ok(entries) = path.read_dir() else { return files.push(path.to_owned()) };
-    let is_visible =
-        |entry: &std::fs::DirEntry| !entry.file_name().as_encoded_bytes().starts_with(b".");
-    let mut paths: Vec<PathBuf> =
-        entries.flatten().filter(is_visible).map(|it| it.path()).collect();
-    paths.sort();
-    for path in paths.iter().filter(|_| depth > 0) {
-        list_files(path, depth - 1, files);
-    }
+    let help =
+        gradebook.rows().iter().any(Row::needs_review).then(|| format_phrase(&HOW_TO_REVIEW, []));
+    notes.chain(gradebook.export_warnings()).chain(help).collect()
 }
 
 fn is_possible_plagiarism(row: &Row) -> bool {
@@ -182,13 +181,14 @@ fn is_possible_plagiarism(row: &Row) -> bool {
 
 fn report(gradebook: &Gradebook) -> GradebookReport<'_> {
     let items = gradebook.items().iter();
-    let students = gradebook.rows().iter().map(|row| StudentReport {
+    let students = gradebook.rows().iter().enumerate().map(|(index, row)| StudentReport {
         origin: &row.origin,
         id: &row.student_id,
         name: &row.name,
         status: match row.status {
             RowStatus::Graded => "graded",
             RowStatus::Superseded { .. } => "duplicate",
+            RowStatus::Ignored => "ignored",
             RowStatus::Missing => "missing",
             RowStatus::Rejected(_) => "rejected",
         },
@@ -197,6 +197,9 @@ fn report(gradebook: &Gradebook) -> GradebookReport<'_> {
         notes: gradebook.row_notes(row),
         marks: row.marks.iter().map(mark_report).collect(),
         cells: &row.cells,
+        final_points: row.final_grade(),
+        needs_review: row.needs_review(),
+        comment: gradebook.decision(index, Decision::Comment).unwrap_or_default(),
     });
     GradebookReport {
         assignment: gradebook.title(),
@@ -207,6 +210,8 @@ fn report(gradebook: &Gradebook) -> GradebookReport<'_> {
         columns: gradebook.columns(),
         students: students.collect(),
         notes: gradebook.notes(),
+        submissions: Tally::of(gradebook.rows()),
+        warnings: gradebook.export_warnings(),
     }
 }
 
@@ -238,12 +243,13 @@ fn print(gradebook: &Gradebook, globals: &GlobalOptions, out: &mut Out) {
             (1_usize..).zip(&row.marks).filter(|it| globals.verbose && !it.1.reason.is_empty());
         let reasons =
             marks.map(|(item, mark)| format_phrase(&ITEM, [&item.to_string(), &mark.reason]));
-        for text in gradebook.row_notes(row).into_iter().chain(reasons) {
+        for text in reasons {
             out.print(
                 &Line::default().wrap().styled(style::WARNING, &label).plain(colon).plain(&text),
             );
         }
     }
+    warnings(gradebook).iter().for_each(|text| out.paragraph(style::WARNING, text));
 }
 
 fn score_table(gradebook: &Gradebook) -> Table {
@@ -265,6 +271,8 @@ fn score_table(gradebook: &Gradebook) -> Table {
         });
         let name = if row.name.is_empty() { &row.origin } else { &row.name };
         let total = row.total().map_or_else(|| "-".to_owned(), |total| total.to_string());
+        let is_final = row.final_grade().is_some() || row.total().is_none();
+        let total = if is_final { total } else { total + "?" };
         let style = if row.flags.is_empty() && row.total().is_some() {
             style::PLAIN
         } else {
@@ -294,9 +302,10 @@ fn summary(gradebook: &Gradebook, globals: &GlobalOptions) -> String {
         (&MISSING, count(|row| row.status == RowStatus::Missing)),
         (&REJECTED, count(|row| row.total().is_none())),
         (&UNSCORED, count(Row::needs_scoring)),
+        (&TO_REVIEW, count(Row::needs_review)),
         (&COPIES, count(is_possible_plagiarism)),
     ];
-    let graded = (&GRADED, count(|row| row.status == RowStatus::Graded));
+    let graded = (&GRADED, count(|row| row.status == RowStatus::Graded && !row.needs_review()));
     let parts = [graded].into_iter().chain(problems.into_iter().filter(|(_, count)| *count > 0));
     let parts: Vec<_> =
         parts.map(|(phrase, count)| globals.render(phrase.with([count.into()]))).collect();
@@ -310,11 +319,17 @@ quorate_proto::phrases! {
     STUDENT_ID = "ID", "学号";
     TOTAL = "Total", "总分";
     MAXIMUM = "Maximum", "满分";
-    LEGEND = "“-” means no answer, and “?” means not scored yet.", "“-”表示未作答，“?”表示待批改。";
+    LEGEND = "“-” means no answer, and “?” means not final.", "“-”表示未作答，“?”表示尚未确定。";
     ITEM(number, reason) = "Item {number}: {reason}", "第 {number} 题：{reason}";
     GRADED(count) = "{count} graded", "已评分 {count} 人";
     MISSING(count) = "{count} without a submission", "未提交 {count} 人";
     REJECTED(count) = "{count} rejected", "无法评分 {count} 人";
     UNSCORED(count) = "{count} with unscored free-text answers", "简答题待批改 {count} 人";
     COPIES(count) = "{count} flagged for possible plagiarism", "疑似抄袭 {count} 人";
+    TO_REVIEW(count) = "{count} to review", "待复核 {count} 项";
+    REVIEW = "REVIEW: ", "待复核：";
+    REVIEW_PREFIX = "Needs review: ", "待复核：";
+    HOW_TO_REVIEW =
+        "To review, export with --csv, fill in the last columns, and pass that file to --scores.",
+        "复核方法：用 --csv 导出，填写末尾几列，再通过 --scores 导入。";
 }

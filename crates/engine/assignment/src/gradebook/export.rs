@@ -1,11 +1,14 @@
-//! Exports the gradebook as CSV, and locates the result columns when an export is reimported.
+//! Stage 6: exports the gradebook as CSV.
 
 use csv::{QuoteStyle, Terminator, WriterBuilder};
-use quorate_proto::Language;
+use quorate_proto::Phrase;
 use quorate_story::escape_formulas;
 
+use super::columns::Worksheet;
+use super::links::Work;
 use super::mark::is_free_text;
-use super::{Gradebook, Mark, MarkStatus, Row, RowStatus};
+use super::record::Record;
+use super::{Decision, Gradebook, Mark, MarkStatus, Row, RowStatus};
 use crate::error::format_phrase;
 use crate::points::Points;
 
@@ -26,40 +29,14 @@ pub enum CsvFormat {
     Canvas,
 }
 
-/// The positions of the result columns in an earlier export.
-pub(super) struct ExportedColumns {
-    /// The index of the first result column. The columns before it come from the original input.
-    pub(super) first: usize,
-    submission: Option<usize>,
-    /// The item ID and position of each score column.
-    scores: Vec<(String, usize)>,
-}
-
-impl ExportedColumns {
-    pub(super) fn find(titles: &[String]) -> Option<Self> {
-        let position = |title: &'static quorate_proto::Phrase<0>| {
-            titles.iter().rposition(|it| Language::ALL.iter().any(|to| title.as_str(*to) == it))
-        };
-        let first = position(&STATUS)?;
-        let scores = titles.iter().enumerate().skip(first).filter_map(|(position, title)| {
-            Some((title.strip_suffix(']')?.rsplit_once('[')?.1.to_owned(), position))
-        });
-        let submission = position(&SUBMISSION).filter(|position| *position > first);
-        Some(Self { first, submission, scores: scores.collect() })
-    }
-
-    pub(super) fn submission<'a>(&self, cells: &'a [String]) -> &'a str {
-        self.submission.and_then(|position| cells.get(position)).map_or("", String::as_str)
-    }
-
-    /// Returns the item ID and text of each non-empty score cell.
-    pub(super) fn scores(&self, cells: &[String]) -> Vec<(String, String)> {
-        let scores = self.scores.iter().filter_map(|(id, position)| {
-            Some((id.clone(), cells.get(*position).filter(|it| !it.is_empty())?.clone()))
-        });
-        scores.collect()
-    }
-}
+/// The columns of a full export in which the teacher can enter decisions.
+pub(super) const DECISION_COLUMNS: [(Decision, &Phrase<0>); 5] = [
+    (Decision::Student, &ASSIGN_TO),
+    (Decision::Ruling, &RULING),
+    (Decision::Version, &VERSION_RULING),
+    (Decision::Total, &TOTAL_OVERRIDE),
+    (Decision::Comment, &COMMENT),
+];
 
 impl Gradebook {
     /// Writes the gradebook as CSV, with a byte order mark so that spreadsheets detect UTF-8.
@@ -93,17 +70,76 @@ impl Gradebook {
                 .rows
                 .get(*by)
                 .map(|other| format_phrase(&SUPERSEDED, [&other.origin], self.language)),
+            RowStatus::Ignored => Some(IGNORED.as_str(self.language).to_owned()),
             RowStatus::Graded | RowStatus::Missing => None,
         };
-        status.into_iter().chain(row.flags.iter().map(|flag| flag.text.clone())).collect()
+        let grade = row.total_override.map(|_| &OVERRIDDEN).or(row.is_excused.then_some(&EXCUSED));
+        let grade = grade.map(|note| note.as_str(self.language).to_owned());
+        status
+            .into_iter()
+            .chain(grade)
+            .chain(row.flags.iter().map(|flag| flag.text.clone()))
+            .collect()
+    }
+
+    /// Returns the warnings that apply to an export for an LMS.
+    #[must_use]
+    pub fn export_warnings(&self) -> Vec<String> {
+        let is_blank = |row: &&Row| row.final_grade().is_none() && !row.is_excused;
+        let blank = self.exportable_rows().filter(is_blank).count();
+        let blank = (blank > 0).then(|| NOT_FINAL.with([blank.into()]).render(self.language));
+        let maximum = Worksheet::find(&self.columns).and_then(|worksheet| {
+            let cells = self.rows.iter().map(|row| &row.cells[worksheet.maximum]);
+            let other = cells.filter_map(|it| Points::parse(it)).find(|it| *it != self.total())?;
+            let arguments = [&*other.to_string(), &self.total().to_string()];
+            Some(format_phrase(&OTHER_MAXIMUM, arguments, self.language))
+        });
+        blank.into_iter().chain(maximum).collect()
+    }
+
+    fn decided(&self, row: &Row, decision: Decision) -> String {
+        row.keys.get(decision, &self.decisions).unwrap_or_default().to_owned()
+    }
+
+    /// Returns the last cells of a full export: the link, the final grade, the decisions and the
+    /// record.
+    fn review_cells(&self, row: &Row) -> Vec<String> {
+        let entry = row.entry.map(|entry| &self.entries[entry]);
+        let student = row.student.map(|student| &self.class.students[student]);
+        let link = entry.map(|entry| {
+            let is_in_cells = row.cells.iter().any(|cell| cell.contains(&entry.link));
+            if entry.text.is_empty() && !is_in_cells { &entry.link } else { &entry.text }
+        });
+        let scores = self.items.iter().enumerate().map(|(item, task)| {
+            (task.id.clone(), score(row.marks.get(item)), self.decided(row, Decision::Score(item)))
+        });
+        let record = Record {
+            student: student
+                .filter(|it| it.is_listed() || entry.is_none())
+                .map(|it| it.source.clone()),
+            source: entry.map(|entry| entry.source.clone()),
+            error: match entry.map(|entry| &entry.work) {
+                Some(Work::Invalid(reason)) => Some(reason.clone()),
+                _ => None,
+            },
+            keys: row.keys.clone(),
+            grade: grade(row),
+            scores: scores.collect(),
+            decisions: DECISION_COLUMNS.iter().map(|(it, _)| self.decided(row, *it)).collect(),
+        };
+        let start = [link.cloned().unwrap_or_default(), final_grade(row)];
+        [&start[..], &record.decisions, &[record.encode()]].concat()
     }
 
     /// Explains where the student lost points. The text is suitable for showing to the student.
     fn feedback(&self, row: &Row) -> String {
-        if let RowStatus::Rejected(reason) = &row.status {
-            return reason.clone();
+        let comment = Some(self.decided(row, Decision::Comment)).filter(|it| !it.trim().is_empty());
+        if row.total_override.is_some() {
+            return comment.unwrap_or_default();
         }
-        let marks = (1_usize..).zip(row.marks.iter().zip(&self.original_tasks));
+        let reason =
+            if let RowStatus::Rejected(it) = &row.status { Some(it.clone()) } else { None };
+        let marks = (1_usize..).zip(row.marks.iter().zip(&self.items));
         let deductions = marks.filter(|(_, (mark, task))| mark.points < task.points);
         let lines = deductions.map(|(number, (mark, task))| {
             let status = mark.status.label().as_str(self.language);
@@ -112,10 +148,10 @@ impl Gradebook {
                 format_phrase(&ITEM_FEEDBACK, [&number.to_string(), &score, status], self.language);
             format!("{line} {}", mark.reason).trim_end().to_owned()
         });
-        lines.collect::<Vec<_>>().join(" / ")
+        comment.into_iter().chain(reason).chain(lines).collect::<Vec<_>>().join(" / ")
     }
 
-    fn titles(&self, titles: &[&'static quorate_proto::Phrase<0>]) -> Vec<String> {
+    fn titles(&self, titles: &[&'static Phrase<0>]) -> Vec<String> {
         titles.iter().map(|title| title.as_str(self.language).to_owned()).collect()
     }
 
@@ -135,17 +171,18 @@ impl Gradebook {
     }
 
     fn full_records(&self) -> Vec<Vec<String>> {
-        let free_text =
-            || self.original_tasks.iter().enumerate().filter(|(_, task)| is_free_text(task));
+        let free_text = || self.items.iter().enumerate().filter(|(_, task)| is_free_text(task));
         let mut titles = self.titles(&[&STATUS, &STUDENT_ID, &NAME, &GRADE, &MAXIMUM]);
-        let items = (1_usize..).zip(&self.original_tasks);
+        let items = (1_usize..).zip(&self.items);
         titles
             .extend(items.map(|(number, task)| format!("{number}. {} [{}]", task.title, task.id)));
         titles.extend(self.titles(&[&MISSING_ITEMS, &NOTES, &FEEDBACK]));
         titles.extend(
             free_text().map(|(item, _)| ANSWER.with([(item + 1).into()]).render(self.language)),
         );
-        titles.extend(self.titles(&[&SUBMISSION]));
+        titles.extend(self.titles(&[&SUBMISSION, &FINAL_GRADE]));
+        titles.extend(self.titles(&DECISION_COLUMNS.map(|(_, title)| title)));
+        titles.extend(self.titles(&[&RECORD]));
         let records = self.rows.iter().map(|row| {
             let is_pending = row.needs_scoring();
             let status =
@@ -154,22 +191,34 @@ impl Gradebook {
             record.push(status.as_str(self.language).to_owned());
             record.extend([row.student_id.clone(), row.name.clone(), grade(row)]);
             record.push(self.total().to_string());
-            record.extend((0..self.original_tasks.len()).map(|item| score(row.marks.get(item))));
+            record.extend((0..self.items.len()).map(|item| score(row.marks.get(item))));
             let missing: Vec<_> =
                 row.unanswered_items().iter().map(|item| (item + 1).to_string()).collect();
             record.extend([missing.join(" "), self.row_notes(row).join(" "), self.feedback(row)]);
             let answer = |item: usize| row.marks.get(item)?.text.clone();
             record.extend(free_text().map(|(item, _)| answer(item).unwrap_or_default()));
-            record.push(row.encoded_submission.clone());
+            record.extend(self.review_cells(row));
             record
         });
         [self.header(titles)].into_iter().chain(records).collect()
     }
 
     fn moodle_records(&self) -> Vec<Vec<String>> {
+        let worksheet = Worksheet::find(&self.columns);
         let records = self.exportable_rows().map(|row| {
-            let results = [row.student_id.clone(), grade(row), self.feedback(row)];
-            [&row.cells[..], &results].concat()
+            // Feedback on provisional scores would mislead the student.
+            let is_withheld = row.needs_review() && row.submission.is_some();
+            let feedback = if is_withheld { String::new() } else { self.feedback(row) };
+            let mut record = row.cells.clone();
+            if let Some(worksheet) = &worksheet {
+                record[worksheet.grade] = final_grade(row);
+                let has_feedback = row.final_grade().is_some() && !feedback.is_empty();
+                if let Some(column) = worksheet.feedback.filter(|_| has_feedback) {
+                    record[column].clone_from(&feedback);
+                }
+            }
+            record.extend([row.student_id.clone(), final_grade(row), feedback]);
+            record
         });
         let header = self.header(self.titles(&[&STUDENT_ID, &GRADE, &FEEDBACK]));
         [header].into_iter().chain(records).collect()
@@ -186,22 +235,26 @@ impl Gradebook {
                 let input = position.and_then(|it| row.cells.get(it)).filter(|it| !it.is_empty());
                 input.into_iter().for_each(|input| cell.clone_from(input));
             }
-            record.into_iter().chain([grade(row)]).collect()
+            let is_excused = row.is_excused && row.final_grade().is_none();
+            let grade = if is_excused { "EX".to_owned() } else { final_grade(row) };
+            record.into_iter().chain([grade]).collect()
         });
         let build_record = |cells: [&str; 5], last: String| {
             cells.into_iter().map(str::to_owned).chain([last]).collect()
         };
-        let header = build_record(CANVAS_COLUMNS, self.copy.title.clone());
+        let header = build_record(CANVAS_COLUMNS, self.title().to_owned());
         let maximum = build_record(["Points Possible", "", "", "", ""], self.total().to_string());
         [header, maximum].into_iter().chain(records).collect()
     }
 
-    /// Returns the rows to export. Superseded rows and rows that identify no student are skipped.
+    /// Returns one row for each student.
     fn exportable_rows(&self) -> impl Iterator<Item = &Row> {
-        let identifies_student =
-            |row: &Row| !row.student_id.is_empty() || row.cells.iter().any(|it| !it.is_empty());
-        self.rows.iter().filter(move |row| row.counts_toward_grade() && identifies_student(row))
+        self.rows.iter().filter(|row| row.counts_toward_grade() && row.is_matched())
     }
+}
+
+fn final_grade(row: &Row) -> String {
+    row.final_grade().as_ref().map(Points::to_string).unwrap_or_default()
 }
 
 fn grade(row: &Row) -> String {
@@ -219,8 +272,7 @@ fn score(mark: Option<&Mark>) -> String {
     mark.map(|mark| mark.points.to_string()).unwrap_or_default()
 }
 
-// The importer recognizes an exported file by the STATUS and SUBMISSION column titles, so these
-// titles must never change.
+// The importer finds the columns by their titles, so the titles must never change.
 quorate_proto::phrases! {
     STATUS = "Quorate status", "Quorate 状态";
     SUBMISSION = "Submitted link", "提交的链接";
@@ -239,4 +291,22 @@ quorate_proto::phrases! {
         "以该学生的另一份提交为准（{origin}）。";
     ITEM_FEEDBACK(number, score, status) =
         "Item {number}: {score} ({status}).", "第 {number} 题：{score}（{status}）。";
+    FINAL_GRADE = "Grade for the LMS", "导入教学平台的成绩";
+    ASSIGN_TO = "Assign to student", "改归学生";
+    RULING = "Submission decision", "对提交的处理";
+    VERSION_RULING = "Version decision", "对版本的处理";
+    TOTAL_OVERRIDE = "Grade override", "指定总分";
+    COMMENT = "Comment for the student", "给学生的评语";
+    RECORD = "Quorate record", "Quorate 记录";
+    IGNORED = "You chose to ignore this submission.", "你已选择忽略这份提交。";
+    OVERRIDDEN = "You overrode the grade.", "总分由你指定。";
+    EXCUSED = "The student is excused in Canvas.", "该学生在 Canvas 中已获准免交。";
+    NOT_FINAL(count) =
+        "Grades that are not final: {count}. They are blank in the Moodle and Canvas exports.",
+        "有 {count} 人的成绩尚未确定，导出为 Moodle 或 Canvas 格式时将留空。";
+    OTHER_MAXIMUM(worksheet, assignment) =
+        "The worksheet's maximum grade is {worksheet}, but the assignment's is {assignment}. \
+         Grades are not rescaled, so change the maximum in Moodle before you upload them.",
+        "评分表的满分是 {worksheet}，而本作业的满分是 {assignment}。成绩不会自动换算，\
+         请先在 Moodle 中修改满分再上传。";
 }

@@ -1,350 +1,198 @@
-//! Parses class lists and submission files into gradebook rows.
+//! Stage 1: decides whether each file is a table, a list of links or one student's upload.
 
-use std::collections::{BTreeMap, BTreeSet};
+use quorate_story::{Table, TableRow, find_header, is_student_title};
+use serde::{Deserialize, Serialize};
 
-use quorate_proto::Language;
-use quorate_story::{Table, TableRow, name_columns};
-
-use super::export::ExportedColumns;
-use super::row::{Row, RowStatus};
-use crate::error::{excerpt, format_phrase};
-use crate::limits::{INPUT_CONTENT_BYTES_MAX, WORKBOOK_COLUMNS_MAX};
-use crate::student_copy::StudentCopy;
-use crate::submission::{Submission, normalize_id};
+use super::identity::Identity;
+use super::links::LinkReader;
+use super::record::ExportedColumns;
 use crate::token::{Document, SUFFIX, is_base64_char};
 
-/// The recognized titles of a student ID column, in lowercase and without spaces. The whole title
-/// must match.
-const ID_TITLES: [&str; 7] =
-    ["studentid", "idnumber", "studentnumber", "sisuserid", "matrikelnummer", "学号", "学生学号"];
-
-/// A class list, a submission file or an earlier export.
+/// A file or pasted text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Input {
-    /// The file name, or empty for pasted text.
+    /// The path, or empty for pasted text.
     pub name: String,
+    /// False if messages omit the name, because there is only one input.
+    pub shows_name: bool,
     /// The content.
-    pub table: Table,
-    /// True if the teacher chose to import scores from this input. Scores in other inputs are
-    /// ignored, because those inputs may come from students.
-    pub imports_scores: bool,
+    pub content: FileContent,
+    /// How the teacher supplied the input.
+    pub role: InputRole,
 }
 
-/// The rows of all inputs.
-#[derive(Default)]
-pub(super) struct Roster {
-    pub(super) columns: Vec<String>,
-    pub(super) rows: Vec<Row>,
-    pub(super) notes: Vec<String>,
+/// The content of an input. The web app keeps it in browser storage.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum FileContent {
+    /// Decoded text.
+    Text(String),
+    /// The row number and cells of each worksheet row.
+    Rows(Vec<(usize, Vec<String>)>),
+    /// The reason why the file could not be read.
+    Unreadable(String),
 }
 
-/// One input, split into its header and rows.
-struct ParsedInput {
-    name: String,
-    titles: Vec<String>,
-    rows: Vec<Row>,
+/// Determines how far an input is trusted.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum InputRole {
+    /// An earlier export. Only this role supplies scores and decisions.
+    Scores,
+    /// The teacher selected the file itself.
+    Selected,
+    /// The file was in a folder or archive, so a student may have written it.
+    Collected,
 }
 
-impl Roster {
-    pub(super) fn read(mut inputs: Vec<Input>, copy: &StudentCopy, language: Language) -> Self {
-        // Process earlier exports first. Only a student's last submission is graded, and an
-        // exported row must not supersede a resubmission.
-        inputs.sort_by_key(|input| !input.imports_scores);
-        let mut roster = Self::default();
-        let mut lists = Vec::new();
-        for input in inputs {
-            let warnings = input.table.warnings.iter().map(|it| it.render(language));
-            roster.notes.extend(warnings.map(|it| with_file_name(&input.name, &it)));
-            let imports_scores = input.imports_scores;
-            let mut list = ParsedInput::read(input, copy, language);
-            roster.notes.extend(list.filter_scores(imports_scores, language));
-            lists.push(list);
-        }
-        let submitted_ids = lists.iter().flat_map(|list| &list.rows).filter_map(Row::submitted_id);
-        let submitted_ids: BTreeSet<String> = submitted_ids.collect();
-        for mut list in lists {
-            let id_column = list.id_column(&submitted_ids);
-            roster.notes.extend(list.id_column_note(id_column, language));
-            list.assign_identities(id_column);
-            roster.append(list);
-        }
-        roster.attach_to_class_list();
-        roster
-            .rows
-            .iter_mut()
-            .for_each(|row| row.cells.resize(roster.columns.len(), String::new()));
-        roster
+/// The structure of an input.
+pub(super) enum Layout {
+    /// Rows for many students. `titles` is empty if there is no header.
+    Table {
+        titles: Vec<String>,
+        rows: Vec<TableRow>,
+    },
+    /// One link per line.
+    List(Vec<TableRow>),
+    /// One student's file. The text around the link is ignored.
+    Upload(String),
+    Unreadable(String),
+}
+
+impl From<Table> for FileContent {
+    fn from(table: Table) -> Self {
+        Self::Rows(table.rows.into_iter().map(|row| (row.line, row.cells)).collect())
     }
+}
 
-    /// Appends the rows of an input. Columns that have the same title in different inputs are
-    /// merged.
-    fn append(&mut self, list: ParsedInput) {
-        let mut unused_columns: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-        for (position, title) in self.columns.iter().enumerate().rev() {
-            unused_columns.entry(title.clone()).or_default().push(position);
-        }
-        let positions = list.titles.into_iter().map(|title| {
-            unused_columns.get_mut(&title).and_then(Vec::pop).unwrap_or_else(|| {
-                self.columns.push(title);
-                self.columns.len() - 1
-            })
-        });
-        let positions: Vec<usize> = positions.collect();
-        for mut row in list.rows {
-            let mut cells = vec![String::new(); self.columns.len()];
-            positions.iter().zip(row.cells).for_each(|(position, cell)| cells[*position] = cell);
-            row.cells = cells;
-            self.rows.push(row);
-        }
-    }
-
-    /// Matches submissions to the class list by student ID, and copies the student's cells from the
-    /// list. This applies only to rows that have no cells of their own, such as those read from
-    /// submission files.
-    fn attach_to_class_list(&mut self) {
-        let listed = self.rows.iter().enumerate().filter(|(_, row)| row.is_listed);
-        let listed: BTreeMap<String, usize> =
-            listed.map(|(index, row)| (normalize_id(&row.student_id), index)).collect();
-        let mut is_placeholder = vec![false; self.rows.len()];
-        let mut order: Vec<usize> = (0..self.rows.len()).collect();
-        for (index, position) in order.iter_mut().enumerate() {
-            let row = &self.rows[index];
-            let submitted_id =
-                row.submitted_id().filter(|_| row.cells.iter().all(String::is_empty));
-            let Some(&target) = submitted_id.and_then(|id| listed.get(&id)) else { continue };
-            let Row { cells, student_id, name, status, .. } = self.rows[target].clone();
-            let row = &mut self.rows[index];
-            (row.cells, row.student_id, row.is_listed) = (cells, student_id, true);
-            if !name.is_empty() {
-                row.name = name;
+impl FileContent {
+    /// Splits the content into rows and cells.
+    #[must_use]
+    pub fn table(&self) -> Table {
+        match self {
+            Self::Text(text) => Table::parse(text),
+            Self::Rows(rows) => {
+                let rows = rows.iter().cloned().map(|(line, cells)| TableRow { line, cells });
+                Table { rows: rows.collect(), warnings: Vec::new() }
             }
-            is_placeholder[target] = status == RowStatus::Missing;
-            *position = target;
+            Self::Unreadable(_) => Table::default(),
         }
-        let mut rows: Vec<_> = std::mem::take(&mut self.rows).into_iter().enumerate().collect();
-        rows.sort_by_key(|(index, _)| order[*index]);
-        self.rows = rows.into_iter().filter(|it| !is_placeholder[it.0]).map(|it| it.1).collect();
+    }
+
+    /// Returns the content as text, with one line for each worksheet row.
+    #[must_use]
+    pub fn text(&self) -> String {
+        match self {
+            Self::Text(text) => text.replace("\r\n", "\n").replace('\r', "\n"),
+            Self::Rows(rows) => rows.iter().map(|(_, cells)| cells.join("\t") + "\n").collect(),
+            Self::Unreadable(_) => String::new(),
+        }
     }
 }
 
-impl ParsedInput {
-    fn read(input: Input, copy: &StudentCopy, language: Language) -> Self {
-        let mut rows = rejoin_wrapped_links(input.table.without_fences_and_totals().rows);
-        let header = find_header(&rows).and_then(|index| rows.drain(..=index).next_back());
-        let mut titles = header.map(|row| row.cells).unwrap_or_default();
-        // Skip repeated headers, which appear when exports are concatenated, and the row of maximum
-        // scores that Canvas adds.
-        rows.retain(|row| row.cells != titles && !is_canvas_points_row(row));
-        let exported = ExportedColumns::find(&titles);
-        let is_link_list = titles.is_empty() && rows.iter().all(|row| row.cells.len() == 1);
-        if is_link_list && !input.name.is_empty() && !rows.iter().any(has_submission) {
-            // A file that contains no submission produces a single rejected row, instead of one row
-            // per line.
-            let text: Vec<_> = rows.drain(..).flat_map(|row| row.cells).collect();
-            rows.push(TableRow { line: 1, cells: vec![text.join(" ")] });
-        }
-        let width = match &exported {
-            Some(exported) => exported.first,
-            None if is_link_list => 0,
-            None => {
-                let widest = rows.iter().map(|row| row.cells.len()).max().unwrap_or(0);
-                widest.clamp(titles.len(), titles.len() + UNTITLED_COLUMNS_MAX)
+impl Input {
+    /// Creates an input that messages refer to by name.
+    #[must_use]
+    pub fn new(name: &str, content: FileContent, role: InputRole) -> Self {
+        Self { name: name.to_owned(), shows_name: !name.is_empty(), content, role }
+    }
+
+    /// Prefixes a message with the file name.
+    pub(super) fn label(&self, text: &str) -> String {
+        if self.shows_name { format!("{}: {text}", self.name) } else { text.to_owned() }
+    }
+
+    fn has_extension(&self, extensions: &[&str]) -> bool {
+        let extension = self.name.rsplit_once('.').map(|(_, it)| it.to_lowercase());
+        extension.is_some_and(|it| extensions.contains(&it.as_str()))
+    }
+
+    /// Determines the structure, and adds any warnings to `notes`. If the teacher has selected a
+    /// table, a spreadsheet in a folder is treated as a student's upload.
+    pub(super) fn layout(
+        &self,
+        has_selected_table: bool,
+        links: &LinkReader<'_>,
+        notes: &mut Vec<String>,
+    ) -> Layout {
+        let is_spreadsheet = match &self.content {
+            FileContent::Unreadable(reason) => return Layout::Unreadable(reason.clone()),
+            FileContent::Rows(_) => true,
+            FileContent::Text(_) => self.has_extension(&["csv", "tsv"]),
+        };
+        let is_upload = match self.role {
+            InputRole::Scores => false,
+            InputRole::Selected if is_spreadsheet => false,
+            InputRole::Collected if has_selected_table || !is_spreadsheet => true,
+            _ => {
+                self.has_extension(&["html", "htm"]) || Identity::of_uploader(&self.name).is_some()
             }
         };
-        // Every row is padded to include the columns of all inputs, so limit the number of columns
-        // that one file can add.
-        let width = width.min(WORKBOOK_COLUMNS_MAX);
-        titles.resize(width, String::new());
-        let is_single_submission = is_link_list && rows.len() == 1;
-        let mut total_bytes = 0;
-        let rows = rows.into_iter().map(|TableRow { line, mut cells }| {
-            let line = LINE.with([line.into()]).render(language);
-            let origin = match input.name.as_str() {
-                name if is_single_submission && !name.is_empty() => name.to_owned(),
-                name => with_file_name(name, &line),
-            };
-            let scores = exported.as_ref().map(|it| it.scores(&cells)).unwrap_or_default();
-            let token = exported.as_ref().map(|it| it.submission(&cells).to_owned());
-            let rest = cells.split_off(width.min(cells.len()));
-            let token = token.unwrap_or(rest.join(" "));
-            let mut row = new_row(origin, cells, token, &mut total_bytes, copy, language);
-            row.imported_scores = scores;
-            row
-        });
-        let rows = rows.collect();
-        Self { name: input.name, titles, rows }
-    }
-
-    /// Discards the scores unless `imports_scores` is set. Returns a note if scores were discarded,
-    /// or if an import was requested and the input has no scores.
-    fn filter_scores(&mut self, imports_scores: bool, language: Language) -> Option<String> {
-        let has_scores = self.rows.iter().any(|row| !row.imported_scores.is_empty());
-        let note = match (imports_scores, has_scores) {
-            (true, true) | (false, false) => return None,
-            (true, false) => &NO_SCORES,
-            (false, true) => {
-                for row in &mut self.rows {
-                    row.imported_scores.clear();
-                }
-                &SCORES_IGNORED
-            }
-        };
-        Some(with_file_name(&self.name, note.as_str(language)))
-    }
-
-    /// Finds the column that contains the student IDs used in the submissions. An export can have
-    /// several ID columns, so the choice is based on cell contents. Column titles serve only as a
-    /// tiebreaker and a fallback.
-    fn id_column(&self, submitted_ids: &BTreeSet<String>) -> Option<usize> {
-        let submissions = self.rows.iter().filter(|row| row.submission.is_some()).count();
-        let mut matches = vec![0; self.titles.len()];
-        for row in &self.rows {
-            let submitted_id = row.submitted_id();
-            // Skip long cells. They contain links rather than IDs, and would be slow to normalize.
-            for (cell, count) in row.cells.iter().zip(&mut matches).filter(|it| it.0.len() < 256) {
-                let cell = normalize_id(cell);
-                let is_match = match &submitted_id {
-                    Some(submitted_id) => cell == *submitted_id,
-                    None => submissions == 0 && submitted_ids.contains(&cell),
-                };
-                *count += usize::from(is_match);
-            }
+        if is_upload {
+            return Layout::Upload(self.content.text());
         }
-        let expected = if submissions > 0 { submissions } else { submitted_ids.len() };
-        let has_id_title = |column: usize| is_id_title(&self.titles[column]);
-        let best_column =
-            (0..matches.len()).rev().max_by_key(|it| (matches[*it], has_id_title(*it)));
-        best_column
-            .filter(|it| matches[*it] > 0 && 2 * matches[*it] >= expected.min(self.rows.len()))
-            .or_else(|| (0..self.titles.len()).find(|column| has_id_title(*column)))
+        let Table { rows, warnings } = self.content.table().without_fences_and_totals();
+        let mut rows = rejoin_wrapped_links(rows);
+        let header = header_index(&rows, links).and_then(|index| rows.drain(..=index).next_back());
+        let titles = header.map(|row| row.cells).unwrap_or_default();
+        let has_columns = !titles.is_empty() || rows.iter().any(|row| row.cells.len() > 1);
+        if !(has_columns && (is_spreadsheet || self.is_tabular(&titles, &rows, links))) {
+            return self.text_layout(links);
+        }
+        notes.extend(warnings.iter().map(|it| self.label(&it.render(links.language))));
+        // Headers repeat when exports are concatenated.
+        rows.retain(|row| row.cells != titles && !is_canvas_setting(row, links));
+        Layout::Table { titles, rows }
     }
 
-    fn id_column_note(&self, id_column: Option<usize>, language: Language) -> Option<String> {
-        let note = match id_column {
-            _ if self.titles.is_empty() => return None,
-            Some(column) => {
-                let title = Some(excerpt(&self.titles[column])).filter(|it| !it.is_empty());
-                format_phrase(&ID_COLUMN, [&title.unwrap_or((column + 1).to_string())], language)
-            }
-            None => NO_ID_COLUMN.as_str(language).to_owned(),
-        };
-        Some(with_file_name(&self.name, &note))
+    /// Distinguishes a table from prose that happens to contain commas.
+    fn is_tabular(&self, titles: &[String], rows: &[TableRow], links: &LinkReader<'_>) -> bool {
+        let is_wide = |row: &TableRow| row.cells.iter().filter(|it| !it.is_empty()).count() > 1;
+        let linked: Vec<_> = rows.iter().filter(|row| links.is_in_row(row)).collect();
+        let has_known_title = titles.iter().any(|title| is_student_title(title));
+        let is_regular = rows.iter().all(is_wide) && (!self.shows_name || titles.len() > 1);
+        if linked.is_empty() {
+            return !rows.is_empty() && (has_known_title || is_regular);
+        }
+        2 * linked.iter().filter(|row| is_wide(row)).count() > linked.len()
+            && (has_known_title || is_regular || linked.len() > 1)
     }
 
-    /// Sets each row's student ID and name from the corresponding columns, if present.
-    fn assign_identities(&mut self, id_column: Option<usize>) {
-        let mut name_columns = name_columns(&self.titles);
-        if self.titles.len() == 2 && self.titles.iter().all(String::is_empty) {
-            // A pasted list has a name or an ID next to each link.
-            name_columns.extend((0..2).filter(|column| Some(*column) != id_column));
+    fn text_layout(&self, links: &LinkReader<'_>) -> Layout {
+        let text = self.content.text();
+        let lines = text.trim_matches(['\u{feff}', '\u{1a}']).lines().map(str::trim);
+        let lines = (1..).zip(lines).filter(|(_, it)| !it.is_empty() && !it.starts_with("```"));
+        let rows = lines.map(|(line, text)| TableRow { line, cells: vec![text.to_owned()] });
+        let mut rows = rejoin_wrapped_links(rows.collect());
+        let has_link = |row: &TableRow| links.is_in_row(row) || row.cells[0].contains("#/");
+        let count = rows.iter().filter(|row| has_link(row)).count();
+        if count <= 1 && (self.shows_name || !rows.is_empty()) {
+            return Layout::Upload(text);
         }
-        for row in &mut self.rows {
-            let cell =
-                |column: &usize| row.cells.get(*column).filter(|it| !contains_submission(it));
-            let names: Vec<&str> =
-                name_columns.iter().filter_map(cell).map(String::as_str).collect();
-            let name = single_line(&names.join(" "));
-            let student_id = id_column.as_ref().and_then(cell).map(|it| single_line(it));
-            if let Some(student_id) = student_id.filter(|it| !it.is_empty()) {
-                (row.student_id, row.is_listed) = (student_id, true);
-            }
-            if !name.is_empty() {
-                row.name = name;
-            }
+        // In a list, a line without a link may be a damaged submission. In prose, it is not.
+        if 2 * count <= rows.len() {
+            rows.retain(has_link);
         }
+        Layout::List(rows)
     }
 }
 
-/// The maximum number of untitled columns. All rows are padded to the same width, so without this
-/// limit one wide row would enlarge the whole table. Cells beyond the limit are joined and searched
-/// for a submission link.
-const UNTITLED_COLUMNS_MAX: usize = 64;
-
-/// Creates a row from its cells. `encoded_submission` is any submitted text that is not in the
-/// cells. `total_bytes` accumulates the decompressed size of all links in the same input.
-fn new_row(
-    origin: String,
-    cells: Vec<String>,
-    encoded_submission: String,
-    total_bytes: &mut usize,
-    copy: &StudentCopy,
-    language: Language,
-) -> Row {
-    let (status, submission) =
-        match find_submission(&cells, &encoded_submission, total_bytes, copy, language) {
-            Some(Ok(submission)) => (RowStatus::Graded, Some(submission)),
-            Some(Err(reason)) => (RowStatus::Rejected(reason), None),
-            None => (RowStatus::Missing, None),
-        };
-    let submission_field = |field: fn(&Submission) -> &str| {
-        submission.as_ref().map(|it| single_line(field(it))).unwrap_or_default()
-    };
-    Row {
-        origin: single_line(&origin),
-        student_id: submission_field(|it| &it.student_id),
-        name: submission_field(|it| &it.name),
-        cells,
-        status,
-        marks: Vec::new(),
-        flags: Vec::new(),
-        submission,
-        is_listed: false,
-        variant_id: String::new(),
-        student_key: String::new(),
-        encoded_submission,
-        imported_scores: Vec::new(),
-    }
-}
-
-/// Returns the last valid submission in a row, or an error message if no submission is valid.
-/// Returns `None` if the student submitted nothing.
-fn find_submission(
-    cells: &[String],
-    token: &str,
-    total_bytes: &mut usize,
-    copy: &StudentCopy,
-    language: Language,
-) -> Option<Result<Submission, String>> {
-    /// The maximum number of links to decode per row. Each one can decompress to several megabytes.
-    const ATTEMPTS_MAX: usize = 8;
-    let texts = || cells.iter().map(String::as_str).chain([token]);
-    let tokens: Vec<&str> = texts().flat_map(|text| Document::Submission.tokens_in(text)).collect();
-    let mut reason = None;
-    for token in tokens.into_iter().rev().take(ATTEMPTS_MAX) {
-        if *total_bytes >= INPUT_CONTENT_BYTES_MAX {
-            let size = (INPUT_CONTENT_BYTES_MAX >> 20).to_string();
-            return Some(Err(format_phrase(&INPUT_TOO_LARGE, [&size], language)));
-        }
-        reason = reason.or(Some(match Submission::read_counted(token, total_bytes) {
-            Ok(submission) if submission.is_for(copy) => return Some(Ok(submission)),
-            Ok(other) => format_phrase(&OTHER_ASSIGNMENT, [&excerpt(&other.title)], language),
-            Err(error) => error.render(language),
-        }));
-    }
-    let is_other_link = |text: &&str| text.contains("#/") || Document::detect(text).is_some();
-    let other_text = texts().find(is_other_link).or(Some(token).filter(|it| !it.is_empty()));
-    reason
-        .or_else(|| Some(Document::Submission.not_found_error(other_text?).render(language)))
-        .map(Err)
-}
-
-/// Returns the index of the header row, which must precede the first submission.
-fn find_header(rows: &[TableRow]) -> Option<usize> {
-    let first_submission = rows.iter().position(has_submission);
-    let candidates = &rows[..first_submission.unwrap_or(rows.len())];
-    let is_header = |row: &TableRow| {
-        !name_columns(&row.cells).is_empty()
-            || row.cells.iter().any(|cell| is_id_title(cell))
-            || ExportedColumns::find(&row.cells).is_some()
-    };
-    // If no title is recognized, treat the first row as the header if it has plain text in the link
-    // column.
-    let is_title_row = || {
-        let column = rows[first_submission?].cells.iter().position(|it| contains_submission(it))?;
-        let title = candidates.first().filter(|row| row.cells.len() > 1)?.cells.get(column)?;
+fn header_index(rows: &[TableRow], links: &LinkReader<'_>) -> Option<usize> {
+    let first_link = rows.iter().enumerate().find_map(|(index, row)| {
+        Some((index, row.cells.iter().position(|cell| links.is_in(cell))?))
+    });
+    let above = &rows[..first_link.map_or(rows.len(), |(index, _)| index)];
+    // If no title is recognized, the first row is the header if it has text in the link column.
+    let unrecognized = || {
+        let title = above.first().filter(|row| row.cells.len() > 1)?.cells.get(first_link?.1)?;
         (title.contains(char::is_alphabetic) && !title.contains("://")).then_some(0)
     };
-    candidates.iter().position(is_header).or_else(is_title_row)
+    let exported = above.iter().position(|row| ExportedColumns::find(&row.cells).is_some());
+    exported.or_else(|| find_header(rows, first_link)).or_else(unrecognized)
+}
+
+/// True for the rows below a Canvas header that hold the maximum scores and the posting policy.
+fn is_canvas_setting(row: &TableRow, links: &LinkReader<'_>) -> bool {
+    let label = row.cells.iter().find(|cell| !cell.is_empty()).map(String::as_str);
+    matches!(label, Some("Points Possible" | "Manual Posting" | "Muted")) && !links.is_in_row(row)
 }
 
 /// Joins a link that was wrapped over several lines of a text file.
@@ -362,68 +210,11 @@ fn rejoin_wrapped_links(rows: Vec<TableRow>) -> Vec<TableRow> {
             cell.push_str(continuation);
             is_link_incomplete = !continuation.ends_with(SUFFIX);
         } else {
-            is_link_incomplete =
-                row.cells.last().is_some_and(|it| contains_submission(it) && !it.contains(SUFFIX));
+            is_link_incomplete = row.cells.last().is_some_and(|it| {
+                Document::Submission.tokens_in(it).next().is_some() && !it.contains(SUFFIX)
+            });
             joined.push(row);
         }
     }
     joined
-}
-
-fn contains_submission(text: &str) -> bool {
-    Document::Submission.tokens_in(text).next().is_some()
-}
-
-fn has_submission(row: &TableRow) -> bool {
-    row.cells.iter().any(|cell| contains_submission(cell))
-}
-
-fn is_canvas_points_row(row: &TableRow) -> bool {
-    row.cells.first().is_some_and(|cell| cell == "Points Possible") && !has_submission(row)
-}
-
-fn is_id_title(title: &str) -> bool {
-    let letters: String = title.to_lowercase().chars().filter(|it| it.is_alphabetic()).collect();
-    ID_TITLES.contains(&letters.as_str())
-}
-
-fn with_file_name(name: &str, text: &str) -> String {
-    if name.is_empty() { text.to_owned() } else { format!("{name}: {text}") }
-}
-
-/// Collapses whitespace, control characters and bidirectional formatting characters into single
-/// spaces.
-fn single_line(text: &str) -> String {
-    let is_separator = |it: char| {
-        it.is_control()
-            || it.is_whitespace()
-            || matches!(it, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}')
-            || matches!(it, '\u{2066}'..='\u{2069}')
-    };
-    text.split(is_separator).filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
-}
-
-quorate_proto::phrases! {
-    LINE(number) = "line {number}", "第 {number} 行";
-    ID_COLUMN(title) = "Student IDs were read from the column “{title}”.", "学号取自“{title}”列。";
-    SCORES_IGNORED =
-        "The scores in this input were ignored. If you exported it yourself, import it with \
-         “Import scores” in the web app, or with --scores in the CLI.",
-        "已忽略这份数据中的得分。如果这是你自己导出的成绩册，请在网页中选择“导入得分”，\
-         或在命令行中使用 --scores。";
-    NO_SCORES =
-        "This file has no scores to import. Use the full CSV export, not the one for Moodle or \
-         Canvas.",
-        "此文件中没有可导入的得分。请使用完整的 CSV 导出文件，而不是 Moodle 或 Canvas 格式。";
-    INPUT_TOO_LARGE(size) =
-        "This link was skipped because the input has reached the limit of {size} MB of \
-         decompressed data. Move this link to another file.",
-        "已跳过该链接：解压后的数据总量已达 {size} MB 的上限。\
-         请把该链接移到另一个文件中。";
-    NO_ID_COLUMN =
-        "No student ID column was found, so the IDs in the submissions were not checked.",
-        "没有找到学号列，因此无法核对学生自己填写的学号。";
-    OTHER_ASSIGNMENT(title) =
-        "The submission belongs to another assignment, “{title}”.",
-        "提交的内容属于另一份作业“{title}”。";
 }

@@ -1,7 +1,7 @@
 //! Scores the answer to one task.
 
 use quorate_proto::Language;
-use quorate_story::{Exercise, Timing};
+use quorate_story::{Exercise, Rejection, Timing};
 
 use super::row::{Mark, MarkStatus};
 use crate::points::{Credit, Points};
@@ -12,6 +12,11 @@ use crate::submission::{Answer, Solution};
 impl Mark {
     pub(super) const fn without_points(status: MarkStatus) -> Self {
         Self { points: Points::ZERO, status, reason: String::new(), text: None }
+    }
+
+    /// Creates the mark for an answer whose check reached no verdict.
+    pub(super) fn unchecked(reason: String) -> Self {
+        Self { reason, ..Self::without_points(MarkStatus::Untested) }
     }
 
     /// Creates the mark for an item that consists of equally weighted parts.
@@ -50,7 +55,10 @@ pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, V
         }
         Some(Activity::Exercise(material)) => match (&material.exercise, &answer.solution) {
             (Some(exercise), Some(solution)) => {
-                replay_solution(exercise, solution, &mut timings, language)
+                match replay_solution(exercise, solution, &mut timings, language) {
+                    Ok(failure) => failure,
+                    Err(reason) => return (Mark::unchecked(reason), timings),
+                }
             }
             _ => Some(NO_SOLUTION.as_str(language).to_owned()),
         },
@@ -74,24 +82,51 @@ pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, V
     (Mark::from_parts(task.points, &parts, reasons.join(" ")), timings)
 }
 
+/// Like [`mark`], but all or nothing. If there is a goal, the questions do not count.
+pub(super) fn mark_standalone(
+    task: &Task,
+    answer: &Answer,
+    language: Language,
+) -> (Mark, Vec<Timing>) {
+    let mut task = task.clone();
+    if matches!(task.activity, Some(Activity::Exercise(_))) {
+        task.questions.clear();
+    } else {
+        task.activity = None;
+        // A lesson lets the student select only one choice, even if several are correct.
+        task.questions.iter_mut().for_each(|it| it.question.kind = QuestionKind::Single);
+    }
+    match mark(&task, answer, language) {
+        (Mark { status: MarkStatus::Partial, reason, .. }, timings) => {
+            (Mark { reason, ..Mark::without_points(MarkStatus::Wrong) }, timings)
+        }
+        result => result,
+    }
+}
+
 pub(super) fn is_free_text(task: &Task) -> bool {
     matches!(&task.questions[..], [only] if only.question.kind == QuestionKind::Text)
 }
 
 /// Replays a solution. Returns the failure reason, or `None` if the solution reaches the goal.
+/// Fails if the replay reaches no verdict.
 fn replay_solution(
     exercise: &Exercise,
     solution: &Solution,
     timings: &mut Vec<Timing>,
     language: Language,
-) -> Option<String> {
+) -> Result<Option<String>, String> {
     let actions = match solution.actions(exercise) {
         Ok(actions) => actions,
-        Err(error) => return Some(error.render(language)),
+        Err(error) => return Ok(Some(error.render(language))),
     };
     let judgment = exercise.judge(&actions, solution.end);
     timings.clone_from(&judgment.timings);
-    exercise.rejection_message(&judgment, language)
+    let failure = exercise.rejection_message(&judgment, language);
+    if judgment.rejection.as_ref().is_some_and(Rejection::is_inconclusive) {
+        return Err(failure.unwrap_or_default());
+    }
+    Ok(failure)
 }
 
 quorate_proto::phrases! {

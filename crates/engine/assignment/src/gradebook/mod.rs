@@ -1,66 +1,77 @@
 //! Grades the submissions of a class.
+//!
+//! | Stage | Module | Result |
+//! |---|---|---|
+//! | 1. Read the files | [`input`] | A `Layout` for each [`Input`] |
+//! | 2. Extract the submissions | [`entry`] | An [`Entry`] for each submission or row |
+//! | 3. Match them to students | [`matching`] | A [`Class`] |
+//! | 4. Choose the attempts | [`attempts`] | A `ChosenAttempt` for each student |
+//! | 5. Score them | [`score`] | A [`ScoredAnswer`] for each item |
+//! | 6. Export | [`export`] | CSV |
+//!
+//! No stage discards a submission. A stage that is in doubt adds a [`Flag`] to the [`Row`], which
+//! then has no final grade until the teacher makes a [`Decision`].
 
+mod assemble;
+mod attempts;
+mod columns;
 mod copies;
+mod decisions;
+mod entry;
 mod export;
 mod identity;
 mod input;
+mod labs;
+mod links;
 mod mark;
+mod matching;
+mod record;
+mod review;
 mod row;
+mod score;
+mod time;
 
 use std::collections::BTreeMap;
-use std::collections::btree_map::Entry;
 
 use quorate_proto::Language;
 use quorate_scenario::Scenario;
 
-use crate::assignment::Mode;
 use crate::catalog::Catalog;
-use crate::error::{Error, Result, excerpt, format_phrase};
+use crate::error::{Result, format_phrase};
 use crate::points::Points;
 use crate::publish::PublishedAssignment;
-use crate::student_copy::{Activity, StudentCopy, Task};
+use crate::student_copy::{Activity, Task};
 use crate::submission::Answer;
-use crate::variant::Variant;
+use assemble::Assembler;
 use copies::SimilarityIndex;
+use decisions::Rulings;
+pub use decisions::{Decision, Decisions, Ruling};
+use entry::{Entry, Extraction};
 pub use export::CsvFormat;
-pub use input::Input;
-use input::Roster;
-pub use row::{Flag, FlagKind, Mark, MarkStatus, Row, RowStatus};
+pub use input::{FileContent, Input, InputRole};
+pub use labs::{LabJob, LabResult};
+use links::LinkReader;
+use matching::Class;
+pub use row::{Flag, FlagKind, Mark, MarkStatus, Row, RowStatus, Tally};
+use score::{ScoredAnswer, Scorer};
 
-/// The scores of a class, with one row per student and one column per item. Call [`Self::step`]
-/// until it returns false. Then run each job in [`Self::lab_jobs`] and record its result.
+/// The scores of a class. Call [`Self::step`] until it returns false. Then run each job in
+/// [`Self::lab_jobs`] and record its result.
 pub struct Gradebook {
-    /// The assignment, including its answer key.
-    copy: StudentCopy,
-    /// The revision hash of the student copy.
-    revision: String,
-    catalog: Catalog,
     language: Language,
-    original_tasks: Vec<Task>,
-    /// The variants of each item.
-    variants: Vec<Vec<Variant>>,
-    /// A cache of tasks, keyed by item and variant.
-    tasks: BTreeMap<(usize, usize), Task>,
+    items: Vec<Task>,
     columns: Vec<String>,
-    rows: Vec<Row>,
     notes: Vec<String>,
+    entries: Vec<Entry>,
+    class: Class,
+    rows: Vec<Row>,
     graded_rows: usize,
-    evidence: Vec<SimilarityIndex>,
-    lab_jobs: Vec<LabJob>,
-    /// Maps each lab job to the answers that it tests, as `(row, item)` indexes.
-    lab_answers: BTreeMap<LabJob, Vec<(usize, usize)>>,
-    /// Manual scores, keyed by student, item ID and answer text. Because the key includes the text,
-    /// a score survives a resubmission only if the answer is unchanged.
-    scores: BTreeMap<(String, String, String), Points>,
-}
-
-/// A request to run a lab step's tests on a student's code. Identical answers share one job.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct LabJob {
-    /// The name of the step, `LAB/STEP`.
-    pub name: String,
-    /// The student's code.
-    pub source: String,
+    scorer: Scorer,
+    /// The automatic scores, keyed by entry and by the student ID that selects the variants. They
+    /// are kept when a decision rebuilds the rows, because replays are slow.
+    scores: BTreeMap<(Option<usize>, String), Vec<ScoredAnswer>>,
+    decisions: Decisions,
+    imported_edits: Decisions,
 }
 
 impl Gradebook {
@@ -74,44 +85,58 @@ impl Gradebook {
         catalog: &Catalog,
         language: Language,
     ) -> Result<Self> {
-        let copy = published.with_key().clone();
-        let Roster { columns, mut rows, notes } = Roster::read(inputs, &copy, language);
-        identity::resolve(&mut rows, language);
-        Ok(Self {
-            revision: published.student_copy().revision(),
-            catalog: *catalog,
+        let links = LinkReader { published, catalog, language, total_bytes: 0 };
+        let Extraction { columns, entries, notes, imported } = Extraction::read(&inputs, links);
+        let mut gradebook = Self {
             language,
-            original_tasks: copy.tasks("", catalog, language)?,
-            variants: copy.items.iter().map(|item| item.variants(catalog)).collect(),
-            tasks: BTreeMap::new(),
+            items: published.with_key().tasks("", catalog, language)?,
             columns,
-            rows,
             notes,
+            entries,
+            class: Class::default(),
+            rows: Vec::new(),
             graded_rows: 0,
-            evidence: copy.items.iter().map(|_| SimilarityIndex::default()).collect(),
-            lab_jobs: Vec::new(),
-            lab_answers: BTreeMap::new(),
+            scorer: Scorer::new(published, catalog, language),
             scores: BTreeMap::new(),
-            copy,
-        })
+            imported_edits: imported.edits(),
+            decisions: imported.exported,
+        };
+        gradebook.restore(gradebook.imported_edits.clone());
+        Ok(gradebook)
+    }
+
+    /// Applies stored decisions and rebuilds the rows, which [`Self::step`] must then grade.
+    pub fn restore(&mut self, decisions: Decisions) {
+        self.decisions.extend(decisions);
+        let entries = &self.entries;
+        let rulings = entries.iter().map(|entry| Rulings::for_entry(entry.key(), &self.decisions));
+        let rulings = &rulings.collect::<Vec<_>>();
+        self.class = Class::new(entries, rulings);
+        self.rows =
+            Assembler { entries, rulings, class: &self.class, language: self.language }.rows();
+        self.graded_rows = 0;
+        let column = columns::canvas_grade_column(&self.columns, self.title());
+        for row in &mut self.rows {
+            row.is_excused = column.is_some_and(|it| row.cells[it].eq_ignore_ascii_case("EX"));
+        }
     }
 
     /// The title of the assignment.
     #[must_use]
     pub fn title(&self) -> &str {
-        &self.copy.title
+        &self.scorer.copy.title
     }
 
     /// The items with their answer keys, before any variant is applied.
     #[must_use]
     pub fn items(&self) -> &[Task] {
-        &self.original_tasks
+        &self.items
     }
 
     /// The maximum score.
     #[must_use]
     pub fn total(&self) -> Points {
-        self.copy.total()
+        self.scorer.copy.total()
     }
 
     /// The headers of the input columns. A header may be empty.
@@ -147,97 +172,58 @@ impl Gradebook {
         self.graded_rows += 1;
         if self.graded_rows == self.rows.len() {
             self.flag_plagiarism();
-            self.apply_scores();
         }
         true
     }
 
     fn grade_row(&mut self, index: usize) {
-        let Some(submission) = self.rows[index].submission.take() else { return };
-        if submission.revision != self.revision {
-            self.flag(
-                index,
-                FlagKind::OtherVersion,
-                OTHER_VERSION.as_str(self.language).to_owned(),
-            );
+        let row = &mut self.rows[index];
+        if let Some(submission) = &row.submission {
+            let scores = self.scores.entry((row.entry, row.variant_id.clone()));
+            let scores = scores.or_insert_with(|| self.scorer.score(submission, &row.variant_id));
+            row.keys.answers = scores.iter().map(|scored| scored.key).collect();
+            row.keys.versions = Some(format!("{} {}", submission.revision, self.scorer.revision));
         }
-        for item in 0..self.original_tasks.len() {
-            let mark = match submission.answers.get(&self.original_tasks[item].id) {
-                Some(answer) => self.grade_answer(index, item, answer),
-                None => Mark::without_points(MarkStatus::Missing),
-            };
-            self.rows[index].marks.push(mark);
-        }
-        self.rows[index].submission = Some(submission);
-        for (id, score) in std::mem::take(&mut self.rows[index].imported_scores) {
-            let item = self.original_tasks.iter().position(|task| task.id == id);
-            let Some(item) = item.filter(|it| self.rows[index].marks[*it].text.is_some()) else {
-                continue;
-            };
-            let points = Points::parse(&score);
-            if points.is_none() || self.store_score(index, item, points).is_err() {
-                let arguments = [&*excerpt(&score), &(item + 1).to_string()];
-                self.flag(
-                    index,
-                    FlagKind::Unreadable,
-                    format_phrase(&BAD_SCORE, arguments, self.language),
-                );
-            }
-        }
+        self.import_unrecorded_scores(index);
+        self.refresh(index);
     }
 
-    fn grade_answer(&mut self, index: usize, item: usize, answer: &Answer) -> Mark {
-        let (row, variants) = (&self.rows[index], &self.variants[item]);
-        let choice = self.copy.choose_variant(item, &row.variant_id, variants.len());
-        let variant = choice.map(|choice| &variants[choice]);
-        let task = match choice.map(|choice| self.tasks.entry((item, choice))) {
-            None => &self.original_tasks[item],
-            Some(Entry::Occupied(entry)) => entry.into_mut(),
-            Some(Entry::Vacant(entry)) => {
-                match self.copy.items[item].task(
-                    variant,
-                    Mode::Practice,
-                    &self.catalog,
-                    self.language,
-                ) {
-                    Ok(task) => entry.insert(task),
-                    Err(error) => {
-                        let reason = error.render(self.language);
-                        return Mark { reason, ..Mark::without_points(MarkStatus::Untested) };
+    /// Returns a row's automatic scores. There are none if the row has no valid submission.
+    fn scored(&self, row: usize) -> &[ScoredAnswer] {
+        let key = self.rows.get(row).map(|row| (row.entry, row.variant_id.clone()));
+        key.and_then(|key| self.scores.get(&key)).map_or(&[], Vec::as_slice)
+    }
+
+    fn similarity_index(&self, item: usize) -> SimilarityIndex {
+        let mut evidence = SimilarityIndex::default();
+        for (index, row) in self.rows.iter().enumerate() {
+            // An unmatched submission would be reported as a copy of its owner's other attempts.
+            let Some(student) = &row.keys.student else { continue };
+            let Some(scored) = self.scored(index).get(item) else { continue };
+            let author = (index, student.as_str());
+            scored.mark.text.iter().for_each(|text| evidence.add_text(author, text));
+            match scored.task.as_ref().and_then(|task| task.activity.as_ref()) {
+                Some(Activity::Exercise(material)) => {
+                    let variant = scored.variant.map(|it| &self.scorer.variants[item][it]);
+                    if let (Some(exercise), Some(solution)) =
+                        (&material.exercise, &scored.answer.solution)
+                    {
+                        let timings = scored.timings.clone();
+                        evidence.add_solution(author, (exercise, variant), solution, timings);
                     }
                 }
-            }
-        };
-        let (mark, timings) = mark::mark(task, answer, self.language);
-        let (evidence, author) = (&mut self.evidence[item], (index, row.student_key.as_str()));
-        mark.text.iter().for_each(|text| evidence.add_text(author, text));
-        match (&task.activity, &answer.solution) {
-            (Some(Activity::Exercise(material)), Some(solution)) => {
-                if let Some(exercise) = &material.exercise {
-                    evidence.add_solution(author, (exercise, variant), solution, timings);
+                Some(Activity::Lab { starter, .. }) => {
+                    evidence.add_code(author, &scored.answer.source, starter)
                 }
+                _ => {}
             }
-            (Some(Activity::Lab { name, starter }), _) if mark.status == MarkStatus::Untested => {
-                evidence.add_code(author, &answer.source, starter);
-                let job = LabJob { name: name.clone(), source: answer.source.clone() };
-                let answers = self.lab_answers.entry(job.clone()).or_default();
-                if answers.is_empty() {
-                    self.lab_jobs.push(job);
-                }
-                answers.push((index, item));
-            }
-            _ => {}
         }
-        mark
-    }
-
-    fn flag(&mut self, row: usize, kind: FlagKind, text: String) {
-        self.rows[row].flags.push(Flag { kind, item: None, other: None, text });
+        evidence
     }
 
     fn flag_plagiarism(&mut self) {
-        for (item, evidence) in std::mem::take(&mut self.evidence).iter().enumerate() {
-            for (row, other) in evidence.matches() {
+        for item in 0..self.items.len() {
+            for (row, other) in self.similarity_index(item).matches() {
                 // If the whole submission is already flagged for plagiarism, do not also flag its
                 // items.
                 let is_whole_submission_copied = |row: usize, other| {
@@ -266,88 +252,32 @@ impl Gradebook {
     /// The pending and completed lab jobs. No more jobs are added once every row is graded.
     #[must_use]
     pub fn lab_jobs(&self) -> &[LabJob] {
-        &self.lab_jobs
+        &self.scorer.labs.jobs
     }
 
-    /// Records the result of a lab job. If a test failed, `result` contains the failure message.
-    pub fn set_lab_result(&mut self, job: usize, result: std::result::Result<(), String>) {
-        let answers = self.lab_jobs.get(job).and_then(|job| self.lab_answers.get(job));
-        let (credit, reason) = (result.is_ok().into(), result.err().unwrap_or_default());
-        for &(row, item) in answers.into_iter().flatten() {
-            self.rows[row].marks[item] =
-                Mark::from_parts(self.original_tasks[item].points, &[credit], reason.clone());
-        }
-    }
-
-    /// Sets or clears the manual score of a free-text answer.
-    ///
-    /// # Errors
-    /// Fails if there is no such answer, or if the score exceeds the item's maximum.
-    pub fn set_score(&mut self, row: usize, item: usize, score: Option<Points>) -> Result<()> {
-        self.store_score(row, item, score).map(|()| self.apply_scores())
-    }
-
-    /// Copies the manual scores from an earlier gradebook for the same assignment.
-    pub fn copy_scores_from(&mut self, earlier: &Self) {
-        if earlier.copy.id == self.copy.id {
-            self.scores.extend(earlier.scores.clone());
-            // Skip an imported score if the earlier gradebook has a score for the same student and
-            // item, because the teacher may have edited that score after the import.
-            for row in self.rows.iter_mut().skip(self.graded_rows) {
-                let is_known = |id: &str| {
-                    let start = (row.student_key.clone(), id.to_owned(), String::new());
-                    let next = earlier.scores.range(start..).next();
-                    next.is_some_and(|((student, item, _), _)| {
-                        *student == row.student_key && item == id
-                    })
-                };
-                row.imported_scores.retain(|(id, _)| !is_known(id));
-            }
-            self.apply_scores();
-        }
-    }
-
-    fn store_score(&mut self, row: usize, item: usize, score: Option<Points>) -> Result<()> {
-        let answer =
-            self.rows.get(row).and_then(|it| Some((it, it.marks.get(item)?.text.clone()?)));
-        let (row, text) = answer.ok_or_else(|| Error::new(&NOT_FREE_TEXT))?;
-        let task = &self.original_tasks[item];
-        let key = (row.student_key.clone(), task.id.clone(), text);
-        match score {
-            Some(score) if score > task.points => {
-                return Err(Error::with(&SCORE_TOO_HIGH, [&task.points.to_string()]));
-            }
-            Some(score) => self.scores.insert(key, score),
-            None => self.scores.remove(&key),
-        };
-        Ok(())
-    }
-
-    fn apply_scores(&mut self) {
-        for row in &mut self.rows {
-            for (mark, task) in row.marks.iter_mut().zip(&self.original_tasks) {
-                let Some(text) = &mark.text else { continue };
-                let score =
-                    self.scores.get(&(row.student_key.clone(), task.id.clone(), text.clone()));
-                (mark.points, mark.status) = match score.filter(|it| **it <= task.points) {
-                    Some(score) => (*score, MarkStatus::Scored),
-                    None => (Points::ZERO, MarkStatus::NeedsScoring),
-                };
+    /// Records the result of a lab job.
+    pub fn set_lab_result(&mut self, job: usize, result: LabResult) {
+        self.scorer.labs.results.insert(job, result);
+        for row in 0..self.graded_rows {
+            if self.scored(row).iter().filter_map(|it| it.lab).any(|it| it.depends_on(job)) {
+                self.refresh(row);
             }
         }
+    }
+
+    /// Returns a student's answer, mapped to the current version of the item.
+    #[must_use]
+    pub fn answer(&self, row: usize, item: usize) -> Option<&Answer> {
+        Some(&self.scored(row).get(item)?.answer)
     }
 
     /// Returns a scenario that replays a student's solution to an exercise.
     #[must_use]
     pub fn replay(&self, row: usize, item: usize) -> Option<Scenario> {
-        let (row, original) = (self.rows.get(row)?, self.original_tasks.get(item)?);
-        let solution = row.submission.as_ref()?.answers.get(&original.id)?.solution.as_ref()?;
-        let task = match self.copy.choose_variant(item, &row.variant_id, self.variants[item].len())
-        {
-            Some(choice) => self.tasks.get(&(item, choice))?,
-            None => original,
-        };
-        let Some(Activity::Exercise(material)) = &task.activity else { return None };
+        let ScoredAnswer { answer, task, .. } = self.scored(row).get(item)?;
+        let row = &self.rows[row];
+        let solution = answer.solution.as_ref()?;
+        let Some(Activity::Exercise(material)) = &task.as_ref()?.activity else { return None };
         let actions = solution.actions(material.exercise.as_ref()?).ok()?;
         let signature = quorate_story::Submission { name: row.name.clone(), answers: Vec::new() };
         Some(material.with_submission(&signature, &actions, solution.end))
@@ -355,17 +285,7 @@ impl Gradebook {
 }
 
 quorate_proto::phrases! {
-    OTHER_VERSION =
-        "The student worked on a different version of the assignment. Check whether any items have \
-         changed.",
-        "学生完成的是本作业的另一个版本，请确认题目是否有改动。";
-    BAD_SCORE(score, item) =
-        "The score “{score}” for item {item} was ignored, because it is not a number between 0 and \
-         the item's maximum score.",
-        "第 {item} 题的得分“{score}”不是该题分值范围内的数字，已忽略。";
     SIMILAR_ANSWER(item, other) =
         "Item {item} may be plagiarized: it matches the answer from {other}.",
         "第 {item} 题疑似抄袭：与 {other} 的答案雷同。";
-    NOT_FREE_TEXT = "Only free-text answers can be scored manually.", "只有简答题可以手动评分。";
-    SCORE_TOO_HIGH(max) = "The score must be between 0 and {max}.", "得分必须在 0 到 {max} 之间。";
 }

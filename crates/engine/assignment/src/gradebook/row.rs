@@ -1,9 +1,13 @@
 //! The rows of a gradebook.
 
-use quorate_proto::Phrase;
+use std::rc::Rc;
 
+use quorate_proto::{Phrase, Text};
+
+use super::decisions::DecisionKeys;
+use super::identity::Identity;
 use crate::points::Points;
-use crate::submission::{Submission, normalize_id};
+use crate::submission::Submission;
 
 /// A gradebook row, which represents either a submission or a student who submitted nothing.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -20,20 +24,23 @@ pub struct Row {
     pub status: RowStatus,
     /// The result for each item. The list is empty if the submission is missing or was rejected.
     pub marks: Vec<Mark>,
-    /// Issues for the teacher to review. They never change the score.
+    /// Issues for the teacher. Some of them withhold the final grade.
     pub flags: Vec<Flag>,
     /// The submission, if it is readable and belongs to this assignment.
-    pub submission: Option<Submission>,
-    /// True if `student_id` comes from the class list.
-    pub(super) is_listed: bool,
+    pub submission: Option<Rc<Submission>>,
+    /// The grade that the teacher entered in place of the sum of the scores.
+    pub total_override: Option<Points>,
+    /// True if the Canvas roster marks the student as excused from this assignment.
+    pub is_excused: bool,
+    /// For an unmatched submission, the rows of the students to whom it may belong.
+    pub possible_owners: Vec<usize>,
+    /// The index of the entry, or `None` for a student without a submission.
+    pub(super) entry: Option<usize>,
+    /// The index of the student, or `None` for an unmatched entry.
+    pub(super) student: Option<usize>,
     /// The student ID that determines which exercise variants are used for grading.
     pub(super) variant_id: String,
-    /// A key that identifies the student across rows.
-    pub(super) student_key: String,
-    /// The encoded submission. It is empty if the submission is already in one of the cells.
-    pub(super) encoded_submission: String,
-    /// Manual scores imported from an earlier export, by item ID.
-    pub(super) imported_scores: Vec<(String, String)>,
+    pub(super) keys: DecisionKeys,
 }
 
 /// The grading status of a row.
@@ -46,6 +53,8 @@ pub enum RowStatus {
         /// The index of the row that replaces this row.
         by: usize,
     },
+    /// The teacher decided that the submission does not count.
+    Ignored,
     /// The student submitted nothing.
     Missing,
     /// The submission cannot be graded. The string is the reason.
@@ -78,9 +87,9 @@ pub enum MarkStatus {
     Missing,
     /// The teacher has not scored this free-text answer yet.
     NeedsScoring,
-    /// The teacher has scored this free-text answer.
+    /// The teacher has scored this answer.
     Scored,
-    /// The lab's tests have not run yet.
+    /// The lab's tests have not run yet, or the check reached no verdict.
     Untested,
 }
 
@@ -102,21 +111,112 @@ pub struct Flag {
 pub enum FlagKind {
     /// The answer is so similar to another student's answer that it was probably copied.
     PossiblePlagiarism,
-    /// The student ID or name in the submission conflicts with the class list or another
-    /// submission.
+    /// The student is known, but mistyped the ID.
     IdMismatch,
-    /// The student worked on a different version of the assignment.
+    /// The author of the submission is unknown or in doubt.
+    Unmatched,
+    /// The student may have submitted work that was not matched to this row.
+    PossibleOwner,
+    /// Another attempt may be the latest one.
+    UncertainAttempt,
+    /// A change to the assignment may have affected the score.
     OtherVersion,
-    /// A superseded submission or an imported score could not be read.
+    /// An exercise or lab could not be checked.
+    Unchecked,
+    /// A score or ruling that the teacher entered is invalid.
+    InvalidDecision,
+    /// An imported score was replaced by the automatic score.
+    Recalculated,
+    /// A superseded submission could not be read.
     Unreadable,
 }
 
+impl Flag {
+    pub(super) const fn new(kind: FlagKind, text: String) -> Self {
+        Self { kind, item: None, other: None, text }
+    }
+}
+
+impl FlagKind {
+    const fn withholds_grade(self) -> bool {
+        !matches!(
+            self,
+            Self::PossiblePlagiarism | Self::IdMismatch | Self::Recalculated | Self::Unreadable
+        )
+    }
+
+    /// True if the flag must be recomputed when a score changes.
+    pub(super) const fn concerns_scores(self) -> bool {
+        matches!(
+            self,
+            Self::OtherVersion | Self::Unchecked | Self::InvalidDecision | Self::Recalculated
+        )
+    }
+}
+
+/// The number of submissions with each outcome. Every submission has exactly one.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize)]
+pub struct Tally {
+    /// The submissions that count toward a grade.
+    pub graded: usize,
+    /// The submissions that were superseded or ignored.
+    pub superseded: usize,
+    /// The submissions that await a decision.
+    pub needs_review: usize,
+}
+
+impl Tally {
+    /// Counts the submissions in the rows of a gradebook.
+    #[must_use]
+    pub fn of(rows: &[Row]) -> Self {
+        let mut tally = Self::default();
+        for row in rows.iter().filter(|row| row.is_submission()) {
+            match (row.counts_toward_grade(), row.needs_review()) {
+                (false, _) => tally.superseded += 1,
+                (true, true) => tally.needs_review += 1,
+                (true, false) => tally.graded += 1,
+            }
+        }
+        tally
+    }
+
+    /// Describes the counts and their sum.
+    #[must_use]
+    pub fn text(self) -> Text {
+        let Self { graded, superseded, needs_review } = self;
+        TALLY.with(
+            [graded + superseded + needs_review, graded, superseded, needs_review].map(Into::into),
+        )
+    }
+}
+
 impl Row {
-    /// The total score. A missing submission scores zero, and a rejected one has no score.
+    pub(super) fn new(origin: &str, identity: Identity, cells: &[String]) -> Self {
+        Self {
+            origin: origin.to_owned(),
+            student_id: identity.student_id,
+            name: identity.name,
+            cells: cells.to_vec(),
+            status: RowStatus::Missing,
+            marks: Vec::new(),
+            flags: Vec::new(),
+            submission: None,
+            total_override: None,
+            is_excused: false,
+            possible_owners: Vec::new(),
+            entry: None,
+            student: None,
+            variant_id: String::new(),
+            keys: DecisionKeys::default(),
+        }
+    }
+
+    /// The score so far. A missing submission scores zero, and a rejected one has no score.
     #[must_use]
     pub fn total(&self) -> Option<Points> {
         let is_rejected = matches!(self.status, RowStatus::Rejected(_));
-        (!is_rejected).then(|| self.marks.iter().map(|mark| mark.points).sum())
+        let sum = (!is_rejected).then(|| self.marks.iter().map(|mark| mark.points).sum());
+        self.total_override.or(sum)
     }
 
     /// Returns the indexes of the unanswered items.
@@ -130,18 +230,50 @@ impl Row {
     #[must_use]
     pub fn needs_scoring(&self) -> bool {
         self.status == RowStatus::Graded
+            && self.total_override.is_none()
             && self.marks.iter().any(|mark| mark.status == MarkStatus::NeedsScoring)
     }
 
-    /// True unless the row is superseded by another row for the same student.
+    /// True unless the row is superseded or ignored.
     #[must_use]
     pub const fn counts_toward_grade(&self) -> bool {
-        !matches!(self.status, RowStatus::Superseded { .. })
+        !matches!(self.status, RowStatus::Superseded { .. } | RowStatus::Ignored)
     }
 
-    /// The normalized student ID in the submission.
-    pub(super) fn submitted_id(&self) -> Option<String> {
-        self.submission.as_ref().map(|submission| normalize_id(&submission.student_id))
+    /// False if the row only represents a student who submitted nothing.
+    #[must_use]
+    pub const fn is_submission(&self) -> bool {
+        self.entry.is_some()
+    }
+
+    /// True if the row belongs to a student in the class.
+    #[must_use]
+    pub const fn is_matched(&self) -> bool {
+        self.student.is_some()
+    }
+
+    /// Returns the text that assigns a submission to this row's student.
+    #[must_use]
+    pub fn student_key(&self) -> Option<&str> {
+        self.keys.student.as_deref()
+    }
+
+    /// True if the row awaits a decision from the teacher.
+    #[must_use]
+    pub fn needs_review(&self) -> bool {
+        let is_settled = self.is_matched() && (self.total_override.is_some() || self.is_excused);
+        let is_in_doubt =
+            self.total().is_none() || self.flags.iter().any(|flag| flag.kind.withholds_grade());
+        self.counts_toward_grade() && is_in_doubt && !is_settled
+    }
+
+    /// The grade for an LMS, or `None` if the row has no final grade.
+    #[must_use]
+    pub fn final_grade(&self) -> Option<Points> {
+        let is_scored = !self.marks.iter().any(|mark| mark.status.is_pending())
+            && self.marks.is_empty() == self.submission.is_none();
+        let grade = self.total_override.or(self.total().filter(|_| is_scored && !self.is_excused));
+        grade.filter(|_| self.counts_toward_grade() && !self.needs_review())
     }
 
     /// Returns a label that identifies the row in messages.
@@ -163,6 +295,7 @@ impl RowStatus {
         match self {
             Self::Graded => &GRADED,
             Self::Superseded { .. } => &SUPERSEDED,
+            Self::Ignored => &IGNORED,
             Self::Missing => &NO_SUBMISSION,
             Self::Rejected(_) => &REJECTED,
         }
@@ -170,6 +303,12 @@ impl RowStatus {
 }
 
 impl MarkStatus {
+    /// True if the answer has no score yet.
+    #[must_use]
+    pub const fn is_pending(self) -> bool {
+        matches!(self, Self::NeedsScoring | Self::Untested)
+    }
+
     /// The display name.
     #[must_use]
     pub fn label(self) -> &'static Phrase<0> {
@@ -196,5 +335,10 @@ quorate_proto::phrases! {
     MISSING = "No answer", "未作答";
     NEEDS_SCORING = "Needs scoring", "待批改";
     SCORED = "Scored", "已批改";
-    UNTESTED = "Not tested yet", "尚未测试";
+    UNTESTED = "Not checked", "尚未判定";
+    IGNORED = "Ignored", "已忽略";
+    TALLY(all, graded, superseded, review) =
+        "Submissions: {all} ({graded} graded, {superseded} superseded or ignored, {review} to \
+         review).",
+        "共 {all} 份提交：已评分 {graded} 份，被取代或忽略 {superseded} 份，待复核 {review} 份。";
 }

@@ -20,6 +20,7 @@ pub use judge::{Exercise, Judgment, Rejection};
 pub use limits::{ActionKind, Limits};
 pub use sheet::{
     Sheet, SheetEntry, SheetWarning, Table, TableRow, detect_encoding, escape_formulas,
-    name_columns, read_sheet, write_sheet,
+    find_header, is_id_title, is_student_title, name_columns, read_sheet, scenario_links,
+    write_sheet,
 };
 pub use submission::{Assignment, Library, Submission};

@@ -117,6 +117,12 @@ impl Assignment {
         }
     }
 
+    /// True if both assignments have the same initial state, goal, limits and choices.
+    #[must_use]
+    pub fn accepts_same_solutions(&self, other: &Self) -> bool {
+        self.identity() == other.identity()
+    }
+
     /// Returns the scenario to distribute to students.
     #[must_use]
     pub fn handout(&self) -> Scenario {

@@ -33,9 +33,19 @@ pub(super) fn get() -> Rc<Assignment> {
     })
 }
 
-/// Replaces the draft with the content of a file, or with an empty assignment.
+/// Records that an assignment exists as a file. The draft's own record is kept, because the teacher
+/// may still cancel.
+pub(super) fn mark_opened(assignment: &Assignment) {
+    let draft = (!has_unsaved_changes()).then(get);
+    let files = draft.as_deref().into_iter().chain([assignment]);
+    fingerprint_slot().set(files.map(|it| fingerprint(&it.to_file())).collect());
+}
+
+/// Replaces the draft.
 pub(super) fn replace(assignment: Assignment) {
-    fingerprint_slot().set(vec![fingerprint(&assignment.to_file())]);
+    if slot().restored().get().is_some_and(|restored| *restored == assignment) {
+        slot().restored().remove();
+    }
     slot().set(assignment);
 }
 
@@ -52,7 +62,9 @@ pub(super) fn save_file() {
     let draft = get();
     let text = draft.to_file();
     browser::save_file(&file_name(&draft.title, "teacher.toml"), "application/toml", &text);
-    fingerprint_slot().set(vec![fingerprint(&text)]);
+    // Keep the record of a file that is about to replace the draft.
+    let opened = fingerprint_slot().get().and_then(|files| files.last().cloned());
+    fingerprint_slot().set(opened.into_iter().chain([fingerprint(&text)]).collect());
 }
 
 /// Appends an item and returns its ID.

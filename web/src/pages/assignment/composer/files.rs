@@ -4,9 +4,10 @@ use quorate_assignment::{Assignment, Content, Document};
 use quorate_proto::Language;
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
-use super::draft;
+use super::{draft, sharing};
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::documents::use_documents;
+use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::{alert, button};
 use crate::state::use_app;
 use crate::text::{assignment, composer as texts};
@@ -35,10 +36,23 @@ pub(super) fn FileButtons(props: &FileButtonsProps) -> Html {
         text.and_then(|text| open(&text, &onadd, language)).unwrap_or_else(State::Failed)
     }));
     let start_new = set_state.reform(|()| replace(draft::empty()));
+    let duplicate = set_state.reform(move |()| {
+        let mut copy = sharing::duplicate(&draft::get());
+        copy.title.push_str(texts::COPY_SUFFIX.as_str(language));
+        replace(copy)
+    });
+    use_store();
+    let restored = draft::slot().restored().get().filter(|it| !it.items.is_empty()).map(|it| {
+        let label = format!("{}{}", texts::OPEN_RESTORED.as_str(language), it.title);
+        let set_state = set_state.clone();
+        button("", &label, move || set_state.emit(replace((*it).clone())))
+    });
     let onclose = set_state.reform(|()| State::Idle);
     html! {
         <>
             { button("", texts::NEW.as_str(language), move || start_new.emit(())) }
+            { button("", texts::DUPLICATE_ASSIGNMENT.as_str(language), move || duplicate.emit(())) }
+            { restored }
             <FileButton label={texts::OPEN_FILE.as_str(language)} accept=".toml,.txt,text/plain"
                 {onchoose} />
             { button("", texts::SAVE_FILE.as_str(language), draft::save_file) }
@@ -65,6 +79,7 @@ fn open(text: &str, onadd: &Callback<Content>, language: Language) -> Result<Sta
     if (1..items.len()).any(|index| items[..index].iter().any(|it| it.id == items[index].id)) {
         return Err(texts::DUPLICATE_IDS.as_str(language).to_owned());
     }
+    draft::mark_opened(&assignment);
     Ok(replace(assignment))
 }
 

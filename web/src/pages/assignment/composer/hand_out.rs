@@ -7,7 +7,7 @@ use quorate_assignment::{Assignment, Content, PublishedAssignment};
 use quorate_proto::Language;
 use yew::{Callback, Html, Properties, component, html, use_effect_with};
 
-use super::draft;
+use super::{draft, sharing};
 use crate::navigation::navigate;
 use crate::pages::assignment::publishing::{PublishingState, use_publishing};
 use crate::pages::assignment::sheet::render_handout;
@@ -55,12 +55,26 @@ pub(super) fn PreviewDialog(props: &PublishProps) -> Html {
 pub(super) fn HandOutDialog(props: &PublishProps) -> Html {
     let language = use_app().language();
     use_store();
-    let publishing = use_publishing(&props.draft);
+    let question = sharing::question(&props.draft, language);
+    use_effect_with(question.is_none().then(|| props.draft.clone()), |shared| {
+        shared.iter().for_each(|draft| sharing::mark_shared(draft));
+    });
     html! {
         <Dialog title={texts::HAND_OUT.as_str(language)} onclose={props.onclose.clone()}>
-            { publishing.view(language, |published| steps(&props.draft, published, language)) }
+            if let Some(question) = question {
+                { question }
+            } else {
+                <Steps draft={props.draft.clone()} onclose={props.onclose.clone()} />
+            }
         </Dialog>
     }
+}
+
+#[component]
+fn Steps(props: &PublishProps) -> Html {
+    let language = use_app().language();
+    use_store();
+    use_publishing(&props.draft).view(language, |it| steps(&props.draft, it, language))
 }
 
 fn steps(draft: &Rc<Assignment>, published: &Rc<PublishedAssignment>, language: Language) -> Html {

@@ -18,7 +18,7 @@ use crate::pages::assignment::{CATALOG, labs};
 use crate::platform::deferred::use_interpreter;
 use crate::state::{EditorPage, use_app};
 use crate::text::{assignment, composer as texts, exercise};
-use crate::widgets::{Icon, TextBox, ValidatedField, icon};
+use crate::widgets::{Icon, Switch, TextBox, ValidatedField, icon};
 
 /// A change to the list of items.
 pub(super) enum ItemAction {
@@ -131,7 +131,7 @@ impl ItemSummary {
                     link: None,
                 };
             }
-            Content::Lab { name } => {
+            Content::Lab { name, .. } => {
                 let title = labs::step(name, language).map_or(name.clone(), |step| step.title);
                 let link = Some(EditorPage::Step(name).fragment());
                 return Self { title, kind: &assignment::LAB, link };
@@ -225,9 +225,18 @@ fn form(props: &ItemEditorProps, summary: &ItemSummary, language: Language) -> H
     if let Content::Question(question, key) = &item.content {
         return question_form(&item.id, question, key, labels, language);
     }
+    let set_partial_credit = edit_item(&item.id, |item, on| {
+        if let Content::Lab { partial_credit, .. } = &mut item.content {
+            *partial_credit = on;
+        }
+    });
     html! {
         <>
             { labels }
+            if let Content::Lab { partial_credit, .. } = item.content {
+                <Switch label={texts::LAB_PARTIAL_CREDIT.as_str(language)} on={partial_credit}
+                    onchange={set_partial_credit} />
+            }
             if item.content.is_builtin() {
                 <p class="note">{ texts::BUILT_IN_NOTE.as_str(language) }</p>
             } else {

@@ -6,6 +6,7 @@ mod hand_out;
 mod item;
 mod picker;
 mod question;
+mod sharing;
 
 use std::rc::Rc;
 
@@ -51,6 +52,7 @@ pub(super) fn Composer() -> Html {
     use_store();
     use_title(assignment::CREATE.as_str(language));
     let draft = draft::get();
+    sharing::track(&draft);
     let (modal, expanded) = (use_state_eq(|| None::<Modal>), use_state_eq(|| None::<String>));
     let (shows_errors, focus) = (use_state_eq(|| false), use_focus());
     let set_modal = modal.setter().to_callback();
@@ -216,7 +218,7 @@ fn add_buttons(
         let add = add.clone();
         button("", kind.label().as_str(language), move || {
             let choices = vec![String::new(); if kind.has_choices() { 2 } else { 0 }];
-            let question = Question { kind, choices, ..Question::default() };
+            let question = Question { kind, choices, markdown: true, ..Question::default() };
             add.emit(Content::Question(question, AnswerKey::default()));
         })
     });

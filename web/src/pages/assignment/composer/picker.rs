@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_assignment::limits::{DOCUMENT_BYTES_MAX, ITEMS_MAX};
-use quorate_assignment::{Assignment, Content};
+use quorate_assignment::{Assignment, Content, VariantPool};
 use quorate_catalog::{examples, exercises, find};
 use quorate_labs::{LABS, Lab};
 use quorate_proto::{Language, Phrase};
@@ -37,6 +37,8 @@ struct PickerEntry {
     /// The name of the item's protocol, or an empty string if the item has no protocol.
     group: &'static str,
     description: &'static str,
+    /// How well variants hinder copying, if the item is an exercise.
+    variant_note: Option<String>,
 }
 
 impl PickerEntry {
@@ -44,6 +46,22 @@ impl PickerEntry {
     fn matches(&self, query: &str) -> bool {
         let text = [self.kind, &self.title, self.group, self.description].join(" ").to_lowercase();
         query.to_lowercase().split_whitespace().all(|word| text.contains(word))
+    }
+}
+
+fn variant_note(exercise: &str, language: Language) -> String {
+    let summary = VariantPool::parse((CATALOG.variants)(exercise)).summary();
+    match summary.map_or(0, |it| usize::from(it.copy_failure_percent)) {
+        0 => texts::COPIES_WORK.as_str(language).to_owned(),
+        percent => texts::COPIES_FAIL.with([percent.into()]).render(language),
+    }
+}
+
+/// True if both are the same built-in item, whatever their options.
+fn is_same_item(left: &Content, right: &Content) -> bool {
+    match (left, right) {
+        (Content::Lab { name, .. }, Content::Lab { name: other, .. }) => name == other,
+        _ => left == right,
     }
 }
 
@@ -55,6 +73,7 @@ fn entries(language: Language) -> Vec<PickerEntry> {
         title: it.title.as_str(language).to_owned(),
         group: protocol(it.protocol()),
         description: it.task.as_str(language),
+        variant_note: (!it.is_quiz()).then(|| variant_note(it.id, language)),
     });
     let lessons = examples().filter(|it| !it.example.steps.is_empty()).map(|it| PickerEntry {
         content: Content::Lesson { source: it.name() },
@@ -62,13 +81,15 @@ fn entries(language: Language) -> Vec<PickerEntry> {
         title: it.example.title.as_str(language).to_owned(),
         group: protocol(it.group),
         description: it.example.summary.as_str(language),
+        variant_note: None,
     });
     let labs = LABS.iter().flat_map(Lab::steps).map(|step| PickerEntry {
-        content: Content::Lab { name: step.to_string() },
+        content: Content::Lab { name: step.to_string(), partial_credit: false },
         kind: assignment::LAB.as_str(language),
         title: step.full_title(language),
         group: "",
         description: step.lab().summary(language),
+        variant_note: None,
     });
     exercises.chain(lessons).chain(labs).collect()
 }
@@ -120,11 +141,11 @@ pub(super) fn Picker(props: &PickerProps) -> Html {
 }
 
 fn row(entry: &PickerEntry, assignment: &Assignment) -> Html {
-    let checked = assignment.items.iter().any(|item| item.content == entry.content);
+    let checked = assignment.items.iter().any(|item| is_same_item(&item.content, &entry.content));
     let content = entry.content.clone();
     let onchange = draft::edit(move |draft, _: Event| {
-        match draft.items.iter().rposition(|item| item.content == content) {
-            Some(index) => _ = draft.items.remove(index),
+        match draft.items.iter().rposition(|item| is_same_item(&item.content, &content)) {
+            Some(index) => draft.remove(&draft.items[index].id.clone()),
             None => draft.push(content.clone()),
         }
     });
@@ -138,6 +159,7 @@ fn row(entry: &PickerEntry, assignment: &Assignment) -> Html {
                     <b>{ &entry.title }</b>{ " " }
                     <span class="faint">{ details.collect::<Vec<_>>().join(" · ") }</span>
                     <small>{ entry.description }</small>
+                    <small>{ entry.variant_note.as_deref().filter(|_| assignment.variants) }</small>
                 </span>
             </label>
         </li>

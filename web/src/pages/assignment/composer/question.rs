@@ -52,6 +52,8 @@ pub(super) fn question_form(
             <TextBox label={explanation.as_str(language)} rows=2 value={key.explanation.clone()}
                 limit={TEXT_CHARACTERS_MAX}
                 oninput={edit_question(id, |_, key, text| key.explanation = text)} />
+            <Switch label={texts::MARKDOWN.as_str(language)} on={question.markdown}
+                onchange={edit_question(id, |question, _, on| question.markdown = on)} />
             <details class="fold">
                 <summary>{ texts::MORE_OPTIONS.as_str(language) }</summary>
                 <div class="field-stack">

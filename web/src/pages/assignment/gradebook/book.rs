@@ -1,11 +1,12 @@
-//! Grades the submissions in the background, and saves the teacher's scores.
+//! Grades the submissions in the background, and saves the teacher's decisions.
 
 use std::cell::{Ref, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use quorate_assignment::{
-    Error, Gradebook, Input, LabJob, MarkStatus, Points, PublishedAssignment, Row,
+    Decision, Decisions, Error, Gradebook, Input, InputRole, LabJob, LabResult,
+    PublishedAssignment, Row,
 };
 use quorate_proto::Language;
 use yew::platform::spawn_local;
@@ -15,40 +16,66 @@ use super::inputs::{Sources, storage_key};
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::publishing::TimeSlicer;
 use crate::pages::assignment::store::{StorageSlot, fingerprint, notify};
+use crate::platform::browser::remove_from_storage;
 
-/// The teacher's manual scores as `(storage key, points)` pairs, oldest first. If `points` is an
-/// empty string, the score was cleared.
-type Scores = Vec<(String, String)>;
+/// Pairs of a key and the text that the teacher entered. A later pair overrides an earlier one.
+type Pairs = Vec<(String, String)>;
 
-/// Cached results of the lab tests, which are slow to rerun. Each entry is a `(storage key, failure
-/// reason)` pair. The reason is `None` if the program passed.
-type LabResults = Vec<(String, Option<String>)>;
+/// Cached results of the lab tests, which are slow to rerun, by storage key.
+type LabResults = Vec<(String, LabResult)>;
 
-fn scores_slot(assignment_key: &str) -> StorageSlot<Scores> {
+fn decisions_slot(assignment_key: &str) -> StorageSlot<Pairs> {
+    StorageSlot::new(format!("quorate-decisions-v1:{assignment_key}"))
+}
+
+/// Returns the slot in which earlier releases stored the scores of free-text answers.
+fn released_scores_slot(assignment_key: &str) -> StorageSlot<Pairs> {
     StorageSlot::new(format!("quorate-scores-v1:{assignment_key}"))
 }
 
 fn lab_results_slot(assignment_key: &str) -> StorageSlot<LabResults> {
-    StorageSlot::new(format!("quorate-lab-results-v1:{assignment_key}"))
+    StorageSlot::new(format!("quorate-lab-results-v2:{assignment_key}"))
 }
 
-/// Deletes the saved scores and test results for an assignment.
+fn load(slot: &StorageSlot<Pairs>) -> Decisions {
+    slot.get().map(Rc::unwrap_or_clone).unwrap_or_default().into_iter().collect()
+}
+
+/// Deletes the saved decisions and test results for an assignment.
 pub(super) fn clear(assignment_key: &str) {
-    scores_slot(assignment_key).remove();
+    decisions_slot(assignment_key).remove();
+    released_scores_slot(assignment_key).remove();
     lab_results_slot(assignment_key).remove();
+    remove_from_storage(&format!("quorate-lab-results-v1:{assignment_key}"));
+}
+
+/// Returns the saved decisions, updated with the cells that were edited in imported files. Each
+/// edit is applied only once, so that the teacher can change it in the page afterward.
+fn merge_edits(slot: &StorageSlot<Pairs>, edits: &Decisions) -> Decisions {
+    let mut decisions = load(slot);
+    for (key, text) in edits {
+        if decisions.insert(format!("imported {key}"), text.clone()).as_ref() != Some(text) {
+            decisions.insert(key.clone(), text.clone());
+        }
+    }
+    if !edits.is_empty() {
+        slot.set(decisions.clone().into_iter().collect());
+    }
+    decisions
 }
 
 /// Returns the storage key of a submitted program. The key includes the app version, because the
 /// tests may change between releases.
 fn lab_key(job: &LabJob) -> String {
-    fingerprint(&[env!("CARGO_PKG_VERSION"), &job.name, &job.source].join("\n"))
+    let scope = if job.runs_all_tests { "all" } else { "" };
+    fingerprint(&[env!("CARGO_PKG_VERSION"), scope, &job.name, &job.source].join("\n"))
 }
 
 /// A shared handle to a gradebook. Two handles are equal if they point to the same gradebook.
 #[derive(Clone)]
 pub(super) struct GradebookHandle {
     gradebook: Rc<RefCell<Gradebook>>,
-    scores: StorageSlot<Scores>,
+    decisions: StorageSlot<Pairs>,
     lab_results: StorageSlot<LabResults>,
     /// The indexes of the lab jobs that have not run yet.
     pending_labs: Rc<RefCell<BTreeSet<usize>>>,
@@ -65,31 +92,11 @@ impl GradebookHandle {
         self.gradebook.borrow()
     }
 
-    /// Returns the storage key of a free-text answer. The key depends on the answer's text, so a
-    /// score survives a resubmission unless the answer changes.
-    fn answer_storage_key(&self, row: usize, item: usize) -> Option<String> {
-        let gradebook = self.read();
-        let Row { student_id, marks, .. } = gradebook.rows().get(row)?;
-        let (text, item) = (marks.get(item)?.text.as_ref()?, &gradebook.items().get(item)?.id);
-        Some(fingerprint(&format!("{}\n{item}\n{text}", student_id.to_lowercase())))
-    }
-
-    /// Returns the teacher's score for a free-text answer.
-    pub(super) fn score(&self, row: usize, item: usize) -> Option<Points> {
-        let gradebook = self.read();
-        let mark = gradebook.rows().get(row)?.marks.get(item)?;
-        (mark.status == MarkStatus::Scored).then_some(mark.points)
-    }
-
-    /// Sets or clears a score and saves it. A score above the item's maximum is ignored.
-    pub(super) fn set_score(&self, row: usize, item: usize, score: Option<Points>) {
-        let result = self.gradebook.borrow_mut().set_score(row, item, score);
-        if let (Ok(()), Some(key)) = (result, self.answer_storage_key(row, item)) {
-            let mut scores = self.scores.get().map(Rc::unwrap_or_clone).unwrap_or_default();
-            scores.retain(|(other, _)| *other != key);
-            scores.push((key, score.map(|it| it.to_string()).unwrap_or_default()));
-            self.scores.set(scores);
-        }
+    /// Applies and saves a decision.
+    pub(super) fn decide(&self, row: usize, decision: Decision, text: &str) {
+        let mut decisions = load(&self.decisions);
+        decisions.extend(self.gradebook.borrow_mut().decide(row, decision, text));
+        self.decisions.set(decisions.into_iter().collect());
     }
 
     pub(super) fn pending_labs(&self) -> Ref<'_, BTreeSet<usize>> {
@@ -97,16 +104,18 @@ impl GradebookHandle {
     }
 
     /// Records and saves the result of a lab job.
-    pub(super) fn set_lab_result(&self, job: usize, result: Result<(), String>) {
+    pub(super) fn set_lab_result(&self, job: usize, result: LabResult) {
         self.gradebook.borrow_mut().set_lab_result(job, result.clone());
         self.pending_labs.borrow_mut().remove(&job);
         let mut results = self.lab_results.get().map(Rc::unwrap_or_clone).unwrap_or_default();
-        results.extend(self.read().lab_jobs().get(job).map(|job| (lab_key(job), result.err())));
+        results.extend(self.read().lab_jobs().get(job).map(|job| (lab_key(job), result)));
         self.lab_results.set(results);
     }
 
     /// Skips a lab job after its worker has crashed. The job is retried when the page is reloaded.
-    pub(super) fn skip_lab(&self, job: usize) {
+    pub(super) fn skip_lab(&self, job: usize, reason: &str) {
+        let result = LabResult::Failed { reason: reason.into(), passed: 0, total: 1, unchecked: 1 };
+        self.gradebook.borrow_mut().set_lab_result(job, result);
         self.pending_labs.borrow_mut().remove(&job);
         notify();
     }
@@ -116,7 +125,7 @@ impl GradebookHandle {
         let (results, mut gradebook) = (BTreeMap::from_iter(results), self.gradebook.borrow_mut());
         for job in 0..gradebook.lab_jobs().len() {
             match results.get(&lab_key(&gradebook.lab_jobs()[job])) {
-                Some(failure) => gradebook.set_lab_result(job, failure.clone().map_or(Ok(()), Err)),
+                Some(result) => gradebook.set_lab_result(job, result.clone()),
                 None => _ = self.pending_labs.borrow_mut().insert(job),
             }
         }
@@ -124,24 +133,30 @@ impl GradebookHandle {
 
     /// Returns false if the scores would be lost on a page reload.
     pub(super) fn is_saved(&self) -> bool {
-        self.scores.is_saved()
+        self.decisions.is_saved()
     }
 
-    /// Applies the saved scores, which take precedence over scores imported from a gradebook file.
-    async fn restore_scores(&self, slicer: &mut TimeSlicer) -> Option<()> {
-        let scores = self.scores.get().map(Rc::unwrap_or_clone).unwrap_or_default();
-        let scores = BTreeMap::from_iter(scores);
-        let (rows, items) = (self.read().rows().len(), self.read().items().len());
-        for (row, item) in (0..rows).flat_map(|row| (0..items).map(move |item| (row, item))) {
-            if let Some(score) = self.answer_storage_key(row, item).and_then(|key| scores.get(&key))
-            {
-                // This fails if the item's maximum has been lowered below the score. The answer
-                // must then be scored again.
-                let _ = self.gradebook.borrow_mut().set_score(row, item, Points::parse(score));
-                slicer.checkpoint(|| ()).await?;
+    /// Applies the scores that an earlier release saved, unless the teacher has changed them since.
+    fn apply_released_scores(&self, scores: &Decisions) {
+        let mut gradebook = self.gradebook.borrow_mut();
+        let mut decisions = Decisions::new();
+        for row in 0..gradebook.rows().len() {
+            for item in 0..gradebook.rows()[row].marks.len() {
+                let Row { student_id, marks, .. } = &gradebook.rows()[row];
+                let Some(text) = &marks[item].text else { continue };
+                let key =
+                    [&*student_id.to_lowercase(), &gradebook.items()[item].id, text].join("\n");
+                if let Some(score) = scores.get(&fingerprint(&key)) {
+                    decisions.extend(gradebook.decide(row, Decision::Score(item), score));
+                }
             }
         }
-        Some(())
+        if !decisions.is_empty() {
+            decisions.extend(load(&self.decisions));
+            gradebook.restore(decisions.clone());
+            while gradebook.step() {}
+            self.decisions.set(decisions.into_iter().collect());
+        }
     }
 }
 
@@ -183,29 +198,30 @@ async fn grade(
     mut slicer: TimeSlicer,
     set: impl Fn(GradingState),
 ) -> Option<()> {
-    let mut inputs = Vec::new();
-    for (name, content, imports_scores) in sources {
-        slicer.checkpoint(|| set(GradingState::Running((0, sources.len())))).await?;
-        inputs.push(Input {
-            name: name.clone(),
-            table: content.table(),
-            imports_scores: *imports_scores,
-        });
-    }
-    let gradebook = Gradebook::new(published, inputs, &CATALOG, language);
+    let inputs = sources.iter().map(|(name, content, imports_scores)| {
+        let role = match imports_scores {
+            true => InputRole::Scores,
+            false if name.contains('/') => InputRole::Collected,
+            false => InputRole::Selected,
+        };
+        Input::new(name, content.clone(), role)
+    });
+    let gradebook = Gradebook::new(published, inputs.collect(), &CATALOG, language);
     let mut gradebook = gradebook.map_err(|error| set(GradingState::Failed(error))).ok()?;
+    let key = storage_key(&published.student_copy().id);
+    let decisions = decisions_slot(&key);
+    gradebook.restore(merge_edits(&decisions, gradebook.imported_edits()));
     while gradebook.step() {
         slicer.checkpoint(|| set(GradingState::Running(gradebook.progress()))).await?;
     }
-    let key = storage_key(&published.student_copy().id);
     let book = GradebookHandle {
         gradebook: Rc::new(RefCell::new(gradebook)),
-        scores: scores_slot(&key),
+        decisions,
         lab_results: lab_results_slot(&key),
         pending_labs: Rc::default(),
     };
     book.restore_lab_results();
-    book.restore_scores(&mut slicer).await?;
+    book.apply_released_scores(&load(&released_scores_slot(&key)));
     set(GradingState::Done(book));
     Some(())
 }

@@ -2,12 +2,13 @@
 
 use quorate_assignment::{Answer, MarkStatus, Response, Task};
 use quorate_proto::Language;
-use yew::{Callback, Html, Properties, component, html};
+use yew::{Html, component, html};
 
-use super::book::GradebookHandle;
+use super::review::{RowProps, SubmissionControls, grade_fields};
 use super::scoring::ScoreField;
 use super::table::{mark_class, notes, student_name};
 use crate::navigation::{navigate, oversized_script, route_to};
+use crate::pages::assignment::markdown::formatted;
 use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::student::{choice_list, correct_answer};
 use crate::pages::assignment::view::{button, user_text};
@@ -16,22 +17,17 @@ use crate::state::{AppContext, use_app};
 use crate::text::{assignment, exercise, gradebook as texts, handout};
 use crate::widgets::Dialog;
 
-#[derive(Properties, PartialEq)]
-pub(super) struct DetailsProps {
-    pub(super) book: GradebookHandle,
-    pub(super) row: usize,
-    pub(super) onclose: Callback<()>,
-}
-
 #[component]
-pub(super) fn Details(props: &DetailsProps) -> Html {
+pub(super) fn Details(props: &RowProps) -> Html {
     let app = use_app();
     let language = app.language();
     use_store();
     let (book, gradebook) = (&props.book, props.book.read());
     let Some(row) = gradebook.rows().get(props.row) else { return Html::default() };
     let items = gradebook.items().iter().zip(&row.marks).enumerate().map(|(item, (task, mark))| {
-        let answer = row.submission.as_ref().and_then(|it| it.answers.get(&task.id));
+        let answer = gradebook.answer(props.row, item);
+        let score_field =
+            html! { <ScoreField book={book.clone()} row={props.row} item={Some(item)} /> };
         html! {
             <li>
                 <div class="item-head">
@@ -45,8 +41,12 @@ pub(super) fn Details(props: &DetailsProps) -> Html {
                 { user_text(&mark.reason) }
                 { answer.map(|answer| responses(task, answer, mark.status, language)) }
                 if mark.text.is_some() {
-                    <ScoreField book={book.clone()} row={props.row} {item}
-                        score={book.score(props.row, item)} />
+                    { score_field }
+                } else {
+                    <details class="fold">
+                        <summary>{ texts::OVERRIDE_SCORE.as_str(language) }</summary>
+                        { score_field }
+                    </details>
                 }
                 { replay_link(props, item, &app) }
             </li>
@@ -56,7 +56,6 @@ pub(super) fn Details(props: &DetailsProps) -> Html {
     let summary_fields = [
         (assignment::STUDENT_ID.as_str(language), row.student_id.clone()),
         (texts::TOTAL.as_str(language), total.unwrap_or_default()),
-        (texts::SOURCE.as_str(language), row.origin.clone()),
     ];
     let summary_fields = summary_fields
         .map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> });
@@ -64,7 +63,11 @@ pub(super) fn Details(props: &DetailsProps) -> Html {
         <Dialog title={assignment::SUBMISSION.as_str(language)} onclose={props.onclose.clone()}>
             <h3>{ student_name(row, language) }</h3>
             <dl class="summary-list">{ for summary_fields }</dl>
-            { notes(row, language) }
+            { notes(&gradebook, row, language) }
+            <SubmissionControls ..props.clone() />
+            if row.is_matched() {
+                { grade_fields(book, props.row, language) }
+            }
             <ol class="answer-list">{ for items }</ol>
         </Dialog>
     }
@@ -82,7 +85,7 @@ fn responses(task: &Task, answer: &Answer, status: MarkStatus, language: Languag
         let key = question.key.as_ref().filter(|_| is_wrong && status != MarkStatus::Missing);
         html! {
             <div class="user-text">
-                <p class="faint">{ &question.question.text }</p>
+                <div class="faint">{ formatted(&question.question, &question.question.text) }</div>
                 { labeled_paragraph(&handout::ANSWER, &text, language) }
                 { key.map(|key| labeled_paragraph(&exercise::CORRECT_ANSWER,
                     &correct_answer(question, key),
@@ -105,7 +108,7 @@ fn responses(task: &Task, answer: &Answer, status: MarkStatus, language: Languag
 
 /// Renders a link that replays the student's attempt at an exercise, if the student submitted an
 /// attempt.
-fn replay_link(props: &DetailsProps, item: usize, app: &AppContext) -> Option<Html> {
+fn replay_link(props: &RowProps, item: usize, app: &AppContext) -> Option<Html> {
     let route = route_to(&props.book.read().replay(props.row, item)?);
     let (label, dispatcher) = (texts::REPLAY.as_str(app.language()), app.dispatcher());
     Some(html! {

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use quorate_assignment::{Assignment, Document};
+use quorate_assignment::{Assignment, Document, FileContent, is_hidden_file};
 use quorate_proto::Language;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
@@ -18,14 +18,17 @@ use crate::navigation::take_pending_document;
 use crate::pages::assignment::store::{StorageSlot, fingerprint};
 use crate::pages::assignment::view::{button, icon_button, warning};
 use crate::platform::browser::{files_in, use_file_drop};
-use crate::platform::spreadsheet::{FILE_TYPES, Spreadsheet};
+use crate::platform::spreadsheet::{
+    FILE_TYPES, OpenedFile, open_file, open_table, take_handed_over,
+};
 use crate::state::use_app;
 use crate::text::{assignment, composer, gradebook as texts};
 use crate::widgets::{Dialog, FileButton, Icon};
 
 /// The inputs as `(file name, content, imports scores)` tuples, in insertion order. The file name
-/// is empty for pasted text. The flag is set if the teacher added the file with "Import scores".
-pub(super) type Sources = Vec<(String, Spreadsheet, bool)>;
+/// is empty for pasted text, and contains a slash if the file is from a folder or archive. The flag
+/// is set if the teacher added the file with "Import scores".
+pub(super) type Sources = Vec<(String, FileContent, bool)>;
 
 /// Returns the string that identifies an assignment in storage keys. All revisions of an assignment
 /// share this string.
@@ -91,8 +94,16 @@ pub(super) fn use_importer() -> Importer {
     });
     use_file_drop(import.clone());
     use_effect_with(assignment_slot().get().is_some(), |_| {
+        if let Some((exercise, list)) = take_handed_over() {
+            assignment_slot().set(Assignment::standalone(&exercise));
+            add(Vec::from_iter((!list.text().trim().is_empty()).then_some((
+                String::new(),
+                list,
+                false,
+            ))));
+        }
         add(Vec::from_iter(
-            take_pending_document().map(|it| (String::new(), Spreadsheet::Text(it), false)),
+            take_pending_document().map(|it| (String::new(), FileContent::Text(it), false)),
         ));
     });
     Importer {
@@ -105,28 +116,47 @@ pub(super) fn use_importer() -> Importer {
     }
 }
 
-/// Reads assignment definitions and submissions, and returns an error message for each unreadable
-/// file.
+/// Returns the name of a file, with its directories if the teacher chose a folder.
+fn path(file: &File) -> String {
+    let path = js_sys::Reflect::get(file, &"webkitRelativePath".into()).ok();
+    path.and_then(|it| it.as_string()).filter(|it| !it.is_empty()).unwrap_or_else(|| file.name())
+}
+
+/// Reads assignment definitions and submissions, and returns any error messages. In a batch, an
+/// unreadable file may be a student's work, so it is added for review.
 async fn import(mut files: Vec<File>, language: Language) -> Vec<String> {
-    files.sort_by_cached_key(File::name);
-    let (mut sources, mut errors) = (Vec::new(), Vec::new());
+    files.retain(|file| !is_hidden_file(&path(file)));
+    files.sort_by_cached_key(path);
+    let mut sources = Vec::new();
+    let mut errors = Vec::new();
     let is_batch = files.len() > 1;
     for file in files {
-        let name = file.name();
+        let name = path(&file);
         let is_definition = |text: &str| {
             name.ends_with(".toml") || Document::detect(text) == Some(Document::Definition)
         };
-        let result = Spreadsheet::read(&file, language).await.and_then(|content| match content {
-            Spreadsheet::Text(text) if is_definition(&text) => {
+        let opened = if name.contains('/') {
+            open_table(&file, language).await.map(OpenedFile::Single)
+        } else {
+            open_file(&file, language).await
+        };
+        match opened {
+            Ok(OpenedFile::Single(FileContent::Text(text)))
+                if !name.contains('/') && is_definition(&text) =>
+            {
                 let assignment = Assignment::read(&text).map_err(|error| error.render(language));
-                assignment.and_then(|assignment| open_assignment(assignment, is_batch, language))
+                let result = assignment.and_then(|it| open_assignment(it, is_batch, language));
+                errors.extend(result.err().map(|error| format!("{name}: {error}")));
             }
-            content => {
-                sources.push((name.clone(), content, false));
-                Ok(())
+            Ok(OpenedFile::Single(content)) => sources.push((name, content, false)),
+            Ok(OpenedFile::Archive(files)) => {
+                sources.extend(
+                    files.into_iter().map(|(path, it)| (format!("{name}/{path}"), it, false)),
+                );
             }
-        });
-        errors.extend(result.err().map(|error| format!("{name}: {error}")));
+            Err(error) if is_batch => sources.push((name, FileContent::Unreadable(error), false)),
+            Err(error) => errors.push(format!("{name}: {error}")),
+        }
     }
     add(sources);
     errors
@@ -136,7 +166,7 @@ async fn import(mut files: Vec<File>, language: Language) -> Vec<String> {
 /// file is unreadable.
 async fn add_scores(file: File, language: Language) -> Vec<String> {
     let name = file.name();
-    match Spreadsheet::read(&file, language).await {
+    match open_table(&file, language).await {
         Ok(content) => {
             add(vec![(name, content, true)]);
             Vec::new()
@@ -182,7 +212,7 @@ pub(super) fn submissions_card(
         if let Some(field) =
             field.cast::<HtmlTextAreaElement>().filter(|it| !it.value().trim().is_empty())
         {
-            add(vec![(String::new(), Spreadsheet::Text(field.value()), false)]);
+            add(vec![(String::new(), FileContent::Text(field.value()), false)]);
             field.set_value("");
         }
     };
@@ -205,7 +235,12 @@ pub(super) fn submissions_card(
                 { button("", texts::ADD_PASTED.as_str(language), add_pasted) }
                 <label class="button file">
                     { texts::ADD_FILES.as_str(language) }
-                    <input type="file" class="visually-hidden" accept={FILE_TYPES} multiple=true
+                    <input type="file" class="visually-hidden" multiple=true
+                        onchange={onchange.clone()} />
+                </label>
+                <label class="button file">
+                    { texts::ADD_FOLDER.as_str(language) }
+                    <input type="file" class="visually-hidden" multiple=true webkitdirectory=""
                         {onchange} />
                 </label>
                 <FileButton label={texts::IMPORT_SCORES.as_str(language)} accept={FILE_TYPES}

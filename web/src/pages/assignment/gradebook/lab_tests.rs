@@ -1,7 +1,7 @@
 //! Uses web workers to test the submitted lab solutions.
 
-use quorate_assignment::LabJob;
-use quorate_labs::TestReport;
+use quorate_assignment::{LabJob, LabResult};
+use quorate_labs::{TestStatus, find_step};
 use quorate_proto::Language;
 use yew::{Html, Properties, component, html, use_effect_with};
 
@@ -43,38 +43,47 @@ fn Worker(props: &WorkerProps) -> Html {
     let handle = use_job();
     let job_handle = handle.clone();
     use_effect_with(props.book.read().lab_jobs().get(props.job).cloned(), move |job| {
-        if let Some(LabJob { name: step, source: code }) = job.clone() {
+        if let Some(LabJob { name: step, source: code, runs_all_tests }) = job.clone() {
             job_handle.start(JobRequest::LabTests(LabTestsRequest {
                 step,
                 code,
                 is_grading: true,
+                runs_all_tests,
             }));
         }
     });
     let WorkerProps { book, job } = props.clone();
     use_effect_with(handle.state().phase, move |phase| {
-        match (phase, outcome(handle.state(), language)) {
+        let result =
+            book.read().lab_jobs().get(job).and_then(|it| outcome(it, handle.state(), language));
+        match (phase, result) {
             (_, Some(result)) => book.set_lab_result(job, result),
-            (JobPhase::Failed, None) => book.skip_lab(job),
+            (JobPhase::Failed, None) => book.skip_lab(job, texts::TESTS_CRASHED.as_str(language)),
             _ => {}
         }
     });
     Html::default()
 }
 
-/// Returns the test result, or `None` if the job has not produced a result. An `Err` describes the
-/// first failure.
-fn outcome(state: &JobState, language: Language) -> Option<Result<(), String>> {
-    let failure = |report: &TestReport| {
-        report
-            .first_failure()
-            .map(|(_, it)| it.message.get(language).to_owned())
-            .unwrap_or_default()
-    };
+/// Returns the test result, or `None` if the job has not produced a result.
+fn outcome(job: &LabJob, state: &JobState, language: Language) -> Option<LabResult> {
+    let step = find_step(&job.name)?;
     match (state.phase, state.progress.as_ref().map(|progress| &progress.report)) {
-        (JobPhase::Rejected, _) => Some(Err(state.reason.clone())),
+        (JobPhase::Rejected, _) => Some(LabResult::invalid(state.reason.clone())),
         (JobPhase::Done, Some(JobReport::LabTests(report))) => {
-            Some(if report.passed() { Ok(()) } else { Err(failure(report)) })
+            Some(report.first_failure().map_or(LabResult::Passed, |(test, failure)| {
+                LabResult::Failed {
+                    reason: failure.describe(&step.tests()[test], language),
+                    passed: report.count(TestStatus::Passed),
+                    total: report.tests.len(),
+                    unchecked: report
+                        .tests
+                        .iter()
+                        .flat_map(|it| &it.failure)
+                        .filter(|it| it.is_unchecked)
+                        .count(),
+                }
+            }))
         }
         _ => None,
     }

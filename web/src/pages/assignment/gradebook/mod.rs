@@ -5,6 +5,7 @@ mod details;
 mod inputs;
 mod lab_tests;
 mod results;
+mod review;
 mod scoring;
 mod table;
 
@@ -19,7 +20,7 @@ use super::publishing::{progress, use_publishing};
 use super::store::{StorageSlot, use_store};
 use super::view::{alert, button, page_head, points_label, use_title, warning};
 use crate::state::use_app;
-use crate::text::{assignment, class, gradebook as texts};
+use crate::text::{assignment, class, composer, gradebook as texts};
 use book::{GradingState, use_grading};
 use inputs::{Importer, Sources, use_importer};
 use results::Results;
@@ -54,6 +55,7 @@ pub(super) fn GradebookPage() -> Html {
 
 fn assignment_card(current: Option<&Assignment>, importer: &Importer, language: Language) -> Html {
     let draft = draft::slot().get().filter(|it| !it.items.is_empty() && Some(&**it) != current);
+    let restored = assignment_slot().restored().get().filter(|it| Some(&**it) != current);
     let draft_differs = draft.as_ref().zip(current).is_some_and(|(draft, it)| draft.id == it.id);
     html! {
         <section class="sheet">
@@ -71,6 +73,11 @@ fn assignment_card(current: Option<&Assignment>, importer: &Importer, language: 
             }
             <div class="buttons">
                 { importer.open_definition_button(language) }
+                if let Some(restored) = restored {
+                    { button("",
+                        &format!("{}{}", composer::OPEN_RESTORED.as_str(language), restored.title),
+                        move || assignment_slot().set((*restored).clone())) }
+                }
                 if let Some(draft) = draft {
                     { button("", &format!("{}{}", texts::USE_DRAFT.as_str(language), draft.title),
                         move || assignment_slot().set((*draft).clone())) }

@@ -1,13 +1,14 @@
 //! The grading results: a summary, the export buttons, and either the score table or the free-text
 //! answers.
 
-use quorate_assignment::{CsvFormat, Gradebook, MarkStatus, Row, RowStatus};
+use quorate_assignment::{CsvFormat, Gradebook, Row, RowStatus, Tally};
 use quorate_proto::{Language, Phrase};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::book::GradebookHandle;
 use super::details::Details;
 use super::lab_tests::lab_tests;
+use super::review::review_list;
 use super::scoring::answers;
 use super::table::table;
 use crate::pages::assignment::store::use_store;
@@ -27,11 +28,18 @@ enum Filter {
     Incomplete,
     Flagged,
     Rejected,
+    Superseded,
 }
 
 impl Filter {
-    const ALL: [Self; 5] =
-        [Self::All, Self::NeedsScoring, Self::Incomplete, Self::Flagged, Self::Rejected];
+    const ALL: [Self; 6] = [
+        Self::All,
+        Self::NeedsScoring,
+        Self::Incomplete,
+        Self::Flagged,
+        Self::Rejected,
+        Self::Superseded,
+    ];
 
     const fn label(self) -> &'static Phrase<0> {
         match self {
@@ -40,12 +48,14 @@ impl Filter {
             Self::Incomplete => &texts::INCOMPLETE,
             Self::Flagged => &texts::FLAGGED,
             Self::Rejected => &texts::REJECTED,
+            Self::Superseded => &texts::SUPERSEDED,
         }
     }
 
     fn includes(self, row: &Row) -> bool {
         match self {
-            Self::All => true,
+            Self::All => row.counts_toward_grade() && row.is_matched(),
+            Self::Superseded => !row.counts_toward_grade(),
             Self::NeedsScoring => row.needs_scoring(),
             Self::Incomplete => {
                 row.status == RowStatus::Missing
@@ -119,6 +129,7 @@ pub(super) fn Results(ResultsProps { book }: &ResultsProps) -> Html {
             </header>
             { lab_tests(book, language) }
             { warnings(book, language) }
+            { review_list(book, &select.reform(Some), language) }
             { tabs(&gradebook, &view, &set_view, language) }
             if let Some(item) = view.scored_item {
                 { answers(book, item, page_rows, language) }
@@ -136,10 +147,13 @@ pub(super) fn Results(ResultsProps { book }: &ResultsProps) -> Html {
 }
 
 fn summary(gradebook: &Gradebook, language: Language) -> Html {
-    let graded = gradebook.rows().iter().filter(|row| row.status == RowStatus::Graded);
+    let graded = gradebook
+        .rows()
+        .iter()
+        .filter(|row| row.status == RowStatus::Graded && !row.needs_review());
     let mut totals: Vec<_> = graded.filter_map(Row::total).collect();
     totals.sort_unstable();
-    let students = gradebook.rows().iter().filter(|row| row.counts_toward_grade()).count();
+    let students = gradebook.rows().iter().filter(|row| Filter::All.includes(row)).count();
     let count = texts::GRADED_COUNT.with([totals.len().into(), students.into()]);
     let statistics = [
         (&texts::LOWEST, totals.first()),
@@ -153,6 +167,7 @@ fn summary(gradebook: &Gradebook, language: Language) -> Html {
         <>
             <h3 aria-live="polite">{ count.render(language) }</h3>
             <p class="faint">{ statistics.collect::<Vec<_>>().join(" · ") }</p>
+            <p class="faint">{ Tally::of(gradebook.rows()).text().render(language) }</p>
         </>
     }
 }
@@ -178,13 +193,13 @@ fn warnings(book: &GradebookHandle, language: Language) -> Html {
     let gradebook = book.read();
     let marks =
         gradebook.rows().iter().filter(|row| row.counts_toward_grade()).flat_map(|row| &row.marks);
-    let is_pending = |status| matches!(status, MarkStatus::NeedsScoring | MarkStatus::Untested);
-    let pending = marks.filter(|mark| is_pending(mark.status)).count();
+    let pending = marks.filter(|mark| mark.status.is_pending()).count();
     html! {
         <>
             if pending > 0 {
                 { warning(texts::PENDING_COUNT.with([pending.into()]).render(language)) }
             }
+            { for gradebook.export_warnings().into_iter().map(warning) }
             if !book.is_saved() {
                 { warning(texts::SCORES_NOT_SAVED.as_str(language)) }
             }

@@ -1,11 +1,13 @@
-//! The form for manually scoring free-text answers.
+//! The form for manually scoring answers.
 
-use quorate_assignment::Points;
+use quorate_assignment::{Decision, Points};
 use quorate_proto::Language;
-use yew::{Callback, Html, Properties, component, html, use_state_eq};
+use yew::{Callback, Html, Properties, component, html};
 
 use super::book::GradebookHandle;
 use super::table::student_name;
+use crate::pages::assignment::markdown::formatted;
+use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::{button, points_label, user_text};
 use crate::simulator::handout::labeled_paragraph;
 use crate::state::use_app;
@@ -31,15 +33,14 @@ pub(super) fn answers(
                     <h4>{ student_name(row, language) }</h4>
                     { user_text(row.marks.get(item)?.text.as_ref()?) }
                 </div>
-                <ScoreField book={book.clone()} row={index} {item}
-                    score={book.score(index, item)} />
+                <ScoreField book={book.clone()} row={index} item={Some(item)} />
             </li>
         })
     });
     html! {
         <>
             <div class="sheet user-text">
-                <p><b>{ question.map(|it| it.question.text.as_str()) }</b></p>
+                { question.map(|it| formatted(&it.question, &it.question.text)) }
                 { labeled_paragraph(&texts::MODEL_ANSWER, model_answer, language) }
             </div>
             <ul class="item-list">{ for answers }</ul>
@@ -51,27 +52,26 @@ pub(super) fn answers(
 pub(super) struct ScoreFieldProps {
     pub(super) book: GradebookHandle,
     pub(super) row: usize,
-    pub(super) item: usize,
-    pub(super) score: Option<Points>,
+    /// The item, or `None` for the total.
+    pub(super) item: Option<usize>,
 }
 
-/// A field that saves a score as it is typed. Invalid text clears the score.
+/// A field that saves a score as it is typed. Invalid text withholds the grade.
 #[component]
 pub(super) fn ScoreField(props: &ScoreFieldProps) -> Html {
     let language = use_app().language();
-    let &ScoreFieldProps { ref book, row, item, score } = props;
+    use_store();
+    let &ScoreFieldProps { ref book, row, item } = props;
     let gradebook = book.read();
-    let max = gradebook.items().get(item).map_or(Points::ZERO, |task| task.points);
-    let parse = move |text: &str| Points::parse(text).filter(|points| *points <= max);
-    let draft = use_state_eq(|| None::<String>);
-    let value = draft.as_ref().filter(|text| parse(text) == score).cloned();
-    let value = value.or(score.map(|score| score.to_string())).unwrap_or_default();
+    let max =
+        item.and_then(|it| gradebook.items().get(it)).map_or(gradebook.total(), |it| it.points);
+    let decision = item.map_or(Decision::Total, Decision::Score);
+    let label = if item.is_some() { &texts::SCORE } else { &texts::OVERRIDE_TOTAL };
+    let value = gradebook.decision(row, decision).unwrap_or_default().to_owned();
+    let score = Points::parse(&value).filter(|points| *points <= max);
     let oninput = {
         let book = book.clone();
-        Callback::from(move |text: String| {
-            book.set_score(row, item, parse(&text));
-            draft.set(Some(text));
-        })
+        Callback::from(move |text: String| book.decide(row, decision, &text))
     };
     let shortcuts = [Points::ZERO, max].map(|points| {
         let oninput = oninput.clone();
@@ -81,7 +81,7 @@ pub(super) fn ScoreField(props: &ScoreFieldProps) -> Html {
     let student = gradebook.rows().get(row).map(|row| student_name(row, language).to_owned());
     html! {
         <div class="score-field" role="group" aria-label={student}>
-            <TextBox label={format!("{} (0–{max})", texts::SCORE.as_str(language))} {value}
+            <TextBox label={format!("{} (0–{max})", label.as_str(language))} {value}
                 {oninput}
                 limit={usize::MAX}
                 error={is_invalid.then(|| texts::INVALID_SCORE.as_str(language))} />

@@ -1,6 +1,6 @@
 //! The table of scores, with a row for each student and a column for each item.
 
-use quorate_assignment::{FlagKind, Gradebook, Mark, MarkStatus, Row, RowStatus};
+use quorate_assignment::{Gradebook, Mark, MarkStatus, Row};
 use quorate_proto::Language;
 use yew::{Callback, Html, classes, html};
 
@@ -26,7 +26,7 @@ pub(super) fn table(
     });
     let rows = rows.iter().filter_map(|&index| {
         let onclick = select.reform(move |()| index);
-        Some(row(gradebook.rows().get(index)?, gradebook.items().len(), &onclick, language))
+        Some(row(gradebook, gradebook.rows().get(index)?, &onclick, language))
     });
     html! {
         <div class="gradebook-table" role="group" tabindex="0"
@@ -40,7 +40,6 @@ pub(super) fn table(
                             <small>{ format!("/ {}", gradebook.total()) }</small>
                         </th>
                         { for items }
-                        <th scope="col">{ texts::NOTES.as_str(language) }</th>
                     </tr>
                 </thead>
                 <tbody>{ for rows }</tbody>
@@ -58,25 +57,43 @@ pub(super) fn student_name(row: &Row, language: Language) -> &str {
         .map_or(class::NO_NAME.as_str(language), String::as_str)
 }
 
-fn row(row: &Row, item_count: usize, select: &Callback<()>, language: Language) -> Html {
+/// Renders a student's scores. The notes go below them, so they never need horizontal scrolling.
+fn row(gradebook: &Gradebook, row: &Row, select: &Callback<()>, language: Language) -> Html {
+    let item_count = gradebook.items().len();
+    let total = row.total().filter(|_| !row.is_excused || row.total_override.is_some());
     html! {
-        <tr class={classes!((!row.counts_toward_grade()).then_some("is-superseded"))}>
-            <th scope="row">
-                <button type="button" aria-haspopup="dialog" onclick={select.reform(|_| ())}>
-                    { student_name(row, language) }
-                </button>
-                if !row.name.is_empty() {
-                    <small>{ &row.student_id }</small>
+        <>
+            <tr>
+                <th scope="row">
+                    <button type="button" aria-haspopup="dialog" onclick={select.reform(|_| ())}>
+                        { student_name(row, language) }
+                    </button>
+                    if !row.name.is_empty() {
+                        <small>{ &row.student_id }</small>
+                    }
+                </th>
+                <td class="is-score">
+                    <b>{ total.map(|total| total.to_string()) }</b>
+                    if row.counts_toward_grade() && !row.is_excused && row.final_grade().is_none() {
+                        <small>{ texts::NOT_FINAL.as_str(language) }</small>
+                    }
+                </td>
+                if row.marks.is_empty() {
+                    <td class="faint" colspan={item_count.to_string()}>
+                        { row.status.label().as_str(language) }
+                    </td>
+                } else {
+                    { for row.marks.iter().map(|mark| cell(mark, language)) }
                 }
-            </th>
-            <td class="is-score"><b>{ row.total().map(|total| total.to_string()) }</b></td>
-            if row.marks.is_empty() {
-                <td colspan={item_count.to_string()} />
-            } else {
-                { for row.marks.iter().map(|mark| cell(mark, language)) }
+            </tr>
+            if !gradebook.row_notes(row).is_empty() {
+                <tr class="gradebook-notes">
+                    <td colspan={(item_count + 2).to_string()}>
+                        { notes(gradebook, row, language) }
+                    </td>
+                </tr>
             }
-            <td class="gradebook-notes">{ notes(row, language) }</td>
-        </tr>
+        </>
     }
 }
 
@@ -106,25 +123,10 @@ fn cell(mark: &Mark, language: Language) -> Html {
     }
 }
 
-/// Renders a row's flags. If the row was not graded, the reason is shown too.
-pub(super) fn notes(row: &Row, language: Language) -> Html {
-    let flags = row.flags.iter().map(|flag| {
-        let class =
-            if flag.kind == FlagKind::PossiblePlagiarism { "is-wrong" } else { "is-pending" };
-        html! { <p class="flag"><span {class}>{ icon(Icon::Flag) }</span>{ &flag.text }</p> }
+/// Renders the same notes that the CLI prints for a row.
+pub(super) fn notes(gradebook: &Gradebook, row: &Row, language: Language) -> Html {
+    let notes = gradebook.row_notes(row).into_iter().map(|text| {
+        html! { <p class="flag"><span class="is-pending">{ icon(Icon::Flag) }</span>{ text }</p> }
     });
-    html! {
-        <>
-            if row.status != RowStatus::Graded {
-                <p>
-                    <b>{ row.status.label().as_str(language) }</b>{ " " }
-                    <span class="faint">{ &row.origin }</span>
-                    if let RowStatus::Rejected(reason) = &row.status {
-                        <br />{ reason }
-                    }
-                </p>
-            }
-            { for flags }
-        </>
-    }
+    html! { <div role="group" aria-label={texts::NOTES.as_str(language)}>{ for notes }</div> }
 }

@@ -2,13 +2,15 @@
 
 use quorate_assignment::{Document, Progress, Submission};
 use quorate_proto::Language;
-use yew::{Callback, Html, Properties, component, html, use_state_eq};
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
 
 use super::SavedWork;
 use crate::pages::assignment::documents::{self, use_documents};
 use crate::pages::assignment::labs;
+use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::{alert, button, file_name};
 use crate::platform::browser::save_file;
+use crate::simulator::lesson::is_progress_text;
 use crate::state::use_app;
 use crate::text::assignment as texts;
 use crate::widgets::{Dialog, FileButton};
@@ -19,7 +21,7 @@ enum State {
     Imported,
     Failed(String),
     /// Waiting for confirmation, because the imported answers would overwrite local work.
-    ConfirmImport(Submission),
+    ConfirmImport(Box<Progress>),
     ConfirmReset,
 }
 
@@ -43,6 +45,15 @@ pub(super) fn ProgressFiles(ProgressFilesProps { work }: &ProgressFilesProps) ->
         });
         state.unwrap_or_else(State::Failed)
     }));
+    use_store();
+    let on_restore = set_state.clone();
+    use_effect_with((work.clone(), work.slot().restored().get()), move |(work, restored)| {
+        if let Some(progress) = restored {
+            let state = import(work, &progress.write(), language);
+            on_restore.emit(state.map_or_else(State::Failed, |it| it.unwrap_or(State::Idle)));
+            work.slot().restored().remove();
+        }
+    });
     let slot = work.slot();
     let save = move || {
         if let Some(progress) = slot.get() {
@@ -76,9 +87,10 @@ fn import(work: &SavedWork, text: &str, language: Language) -> Result<Option<Sta
     work.collect_lab_code();
     let Some(local) = work.slot().get() else { return Ok(None) };
     let imported = match Document::detect(text) {
+        _ if is_progress_text(text) => return Ok(None),
         Some(Document::Progress) => Progress::read(text),
         Some(Document::Submission) => Submission::read(text)
-            .map(|submission| Progress { copy: local.copy.clone(), submission }),
+            .map(|submission| Progress { submission, ..Progress::new(local.copy.clone()) }),
         _ => return Ok(None),
     };
     let mut imported = imported.map_err(|error| error.render(language))?;
@@ -87,18 +99,21 @@ fn import(work: &SavedWork, text: &str, language: Language) -> Result<Option<Sta
     }
     imported.update(local.copy.clone());
     if overwrites(&local.submission, &imported.submission) {
-        return Ok(Some(State::ConfirmImport(imported.submission)));
+        return Ok(Some(State::ConfirmImport(Box::new(imported))));
     }
-    apply(work, Some(&imported.submission));
+    apply(work, Some(&imported));
     Ok(Some(State::Imported))
 }
 
 /// Merges imported answers into the saved work, or resets the work if `imported` is `None`.
-fn apply(work: &SavedWork, imported: Option<&Submission>) {
+fn apply(work: &SavedWork, imported: Option<&Progress>) {
     work.slot().update(|progress| {
         match imported {
-            Some(imported) => merge(&mut progress.submission, imported),
-            None => progress.submission = Submission::new(&progress.copy),
+            Some(imported) => {
+                merge(&mut progress.submission, &imported.submission);
+                progress.changed_items.extend(imported.changed_items.clone());
+            }
+            None => *progress = Progress::new(progress.copy.clone()),
         }
         labs::restore_editor(progress);
     });
@@ -127,6 +142,8 @@ fn merge(local: &mut Submission, imported: &Submission) {
     for (field, value) in fields.into_iter().filter(|(_, value)| !value.is_empty()) {
         field.clone_from(value);
     }
+    local.created = local.created.max(imported.created);
+    local.first_created = local.first_created.or(imported.first_created);
     local.answers.extend(imported.answers.clone().into_iter().filter(|(_, it)| !it.is_empty()));
 }
 
@@ -147,7 +164,7 @@ fn confirmation_dialog(
     };
     let (work, done) = (work.clone(), set_state.clone());
     let confirm = move || {
-        apply(&work, imported.as_ref());
+        apply(&work, imported.as_deref());
         done.emit(if imported.is_some() { State::Imported } else { State::Idle });
     };
     let onclose = set_state.reform(|()| State::Idle);

@@ -11,7 +11,7 @@ use super::question::QuestionForm;
 use super::{OPENED_ITEM, SavedWork};
 use crate::navigation::route_to;
 use crate::pages::assignment::CATALOG;
-use crate::pages::assignment::view::{kind_label, points_label, user_text};
+use crate::pages::assignment::view::{button, kind_label, points_label, user_text};
 use crate::state::{EditorPage, Route, Source, use_app};
 use crate::text::{assignment as texts, exercise};
 use crate::widgets::{Icon, icon};
@@ -36,6 +36,8 @@ pub(super) struct ItemCardProps {
     pub(super) index: usize,
     pub(super) task: Rc<Task>,
     pub(super) answer: Answer,
+    /// True if the teacher changed the item after the student answered it.
+    pub(super) has_changed: bool,
     /// Called if the student tries to open an exercise before entering a student ID. The ID
     /// determines the exercise variant.
     pub(super) require_id: Callback<()>,
@@ -65,6 +67,8 @@ pub(super) fn ItemCard(props: &ItemCardProps) -> Html {
                     |answer| answer.set_response(position, it))} />
         }
     });
+    let card = props.clone();
+    let keep_answer = move || card.work.update_answer(&card.task.id, |_| ());
     let (class, status) = status_style(task.status(Some(answer)));
     html! {
         <li class="sheet">
@@ -79,6 +83,12 @@ pub(super) fn ItemCard(props: &ItemCardProps) -> Html {
                 </div>
                 <span class={classes!("badge", class)}>{ status.as_str(language) }</span>
             </div>
+            if props.has_changed {
+                <p class="callout is-warning">
+                    <span>{ texts::ITEM_CHANGED.as_str(language) }</span>
+                    { button("", texts::KEEP_ANSWER.as_str(language), keep_answer) }
+                </p>
+            }
             { user_text(&task.text) }
             { task.activity.as_ref().map(|it| activity(props, it, &open, language)) }
             { for questions }

@@ -103,6 +103,7 @@ fn Overview(props: &WorkProps) -> Html {
         let answer = submission.answers.get(&task.id).cloned().unwrap_or_default();
         html! {
             <ItemCard key={task.id.clone()} work={work.clone()} {index} task={task.clone()} {answer}
+                has_changed={props.progress.changed_items.contains(&task.id)}
                 require_id={require_id.clone()} />
         }
     });
@@ -112,7 +113,10 @@ fn Overview(props: &WorkProps) -> Html {
             (work.clone(), require_id.clone(), set_submitting.clone());
         Callback::from(move |()| match work.slot().get() {
             Some(progress) if progress.submission.student_id.is_empty() => require_id.emit(()),
-            _ => set_submitting.emit(true),
+            _ => {
+                work.slot().update(|it| it.prepare_submission(js_sys::Date::now() as u64));
+                set_submitting.emit(true);
+            }
         })
     };
     html! {

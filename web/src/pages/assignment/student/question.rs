@@ -9,8 +9,9 @@ use yew::{
 };
 
 use crate::navigation::route_to;
+use crate::pages::assignment::markdown::formatted;
 use crate::pages::assignment::sheet::format_numeric_answer;
-use crate::pages::assignment::view::{button, user_text};
+use crate::pages::assignment::view::button;
 use crate::simulator::handout::final_state_diagram;
 use crate::state::{Route, use_app};
 use crate::text::{assignment as texts, exercise};
@@ -61,7 +62,7 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     html! {
         <div class="question">
             <fieldset>
-                <legend class="user-text">{ &question.text }</legend>
+                <legend>{ formatted(question, &question.text) }</legend>
                 if question.kind.has_choices() {
                     { choices(props, revealed_key, &toggle, language) }
                 } else {
@@ -122,7 +123,10 @@ fn choices(
                 <input type={if is_multiple { "checkbox" } else { "radio" }}
                     name={props.name.clone()}
                     {checked} onchange={toggle.reform(move |_: Event| index)} />
-                <span>{ text }<small>{ feedback.map(String::as_str) }</small></span>
+                <span>
+                    { formatted(question, text) }
+                    <small>{ feedback.map(|it| formatted(question, it)) }</small>
+                </span>
             </label>
         }
     });
@@ -162,7 +166,7 @@ fn text_answer(
 fn feedback(props: &QuestionFormProps, key: &AnswerKey, language: Language) -> Html {
     let credit = props.question.credit(&props.response);
     let (class, verdict) = match credit {
-        None => return user_text(&key.explanation),
+        None => return formatted(&props.question.question, &key.explanation),
         Some(credit) if credit.is_full() => ("is-correct", &exercise::CORRECT),
         Some(credit) if credit.is_zero() => ("is-wrong", &exercise::INCORRECT),
         Some(_) => ("is-partial", &texts::PARTLY_CORRECT),
@@ -173,10 +177,10 @@ fn feedback(props: &QuestionFormProps, key: &AnswerKey, language: Language) -> H
                 <b {class}>{ verdict.as_str(language) }</b>{ " " }
                 if !credit.is_some_and(Credit::is_full) {
                     { exercise::CORRECT_ANSWER.as_str(language) }
-                    { correct_answer(&props.question, key) }
+                    { formatted(&props.question.question, &correct_answer(&props.question, key)) }
                 }
             </p>
-            { user_text(&key.explanation) }
+            { formatted(&props.question.question, &key.explanation) }
         </>
     }
 }

@@ -26,6 +26,9 @@ pub(super) fn SubmitDialog(props: &SubmitDialogProps) -> Html {
     let is_done = |task: &Task| task.status(submission.answers.get(&task.id)) == TaskStatus::Done;
     let unfinished = (1_usize..).zip(props.tasks.iter()).filter(|(_, task)| !is_done(task));
     let unfinished: Vec<_> = unfinished.map(|(number, _)| number.to_string()).collect();
+    let changed = (1_usize..).zip(props.tasks.iter());
+    let changed = changed.filter(|(_, task)| props.progress.changed_items.contains(&task.id));
+    let changed: Vec<_> = changed.map(|(number, _)| number.to_string()).collect();
     let link = submission.link(&browser::absolute_url(""));
     let save = {
         let (name, link) = (submission.file_name(), link.clone());
@@ -48,6 +51,10 @@ pub(super) fn SubmitDialog(props: &SubmitDialogProps) -> Html {
                 if !unfinished.is_empty() {
                     { warning(texts::UNFINISHED_ITEMS.as_str(language).to_owned()
                         + unfinished.join(exercise::COMMA.as_str(language)).as_str()) }
+                }
+                if !changed.is_empty() {
+                    { warning(texts::CHANGED_ITEMS.as_str(language).to_owned()
+                        + changed.join(exercise::COMMA.as_str(language)).as_str()) }
                 }
                 <p>{ texts::SUBMIT_HELP.as_str(language) }</p>
                 if link.len() <= LINK_CHARACTERS_MAX {

@@ -58,7 +58,10 @@ impl SavedWork {
         item: &str,
         change: impl FnOnce(&mut Answer),
     ) {
-        self.slot().update(|progress| change(progress.submission.answer_mut(item)));
+        self.slot().update(|progress| {
+            progress.changed_items.retain(|id| id != item);
+            change(progress.submission.answer_mut(item));
+        });
     }
 
     /// Copies the student's code from the editor into the lab answers.

@@ -6,6 +6,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use std::time::Duration;
 
+use quorate_assignment::FileContent;
 use quorate_catalog::BuiltinExercise;
 use quorate_proto::{Language, ProtocolSource};
 use quorate_scenario::decode;
@@ -18,9 +19,10 @@ use yew::{
     use_effect_with, use_state, use_state_eq,
 };
 
+use crate::navigation::navigate;
 use crate::platform::browser;
 use crate::platform::deferred::use_interpreter;
-use crate::platform::spreadsheet::{FILE_TYPES, Spreadsheet};
+use crate::platform::spreadsheet::{FILE_TYPES, hand_over, open_table};
 use crate::simulator::exercise::LIBRARY;
 use crate::state::{AssignmentPage, use_app};
 use crate::text::{assignment, class as texts, exercise};
@@ -50,13 +52,13 @@ struct GradingProgress {
 #[component]
 pub(crate) fn ClassPage() -> Html {
     let language = use_app().language();
-    let list = use_state_eq(|| Rc::new(Spreadsheet::Text(String::new())));
+    let list = use_state_eq(|| Rc::new(FileContent::Text(String::new())));
     let (original_link, file_error) = (use_state_eq(String::new), use_state_eq(|| None::<String>));
     let reference = reference(original_link.trim(), language);
     // Load the interpreter if any link uses a custom protocol. Such links always contain
     // `ProtocolSource::ID` and can appear in any cell.
     let is_ready = use_interpreter(
-        original_link.contains(ProtocolSource::ID) || list.contains(ProtocolSource::ID),
+        original_link.contains(ProtocolSource::ID) || list.text().contains(ProtocolSource::ID),
     );
     let error = reference.as_ref().err().filter(|_| is_ready).or(file_error.as_ref()).cloned();
     let set_list = list.setter().to_callback().reform(Rc::new);
@@ -67,19 +69,17 @@ pub(crate) fn ClassPage() -> Html {
             let Some(file) = input.and_then(|input| input.files()?.get(0)) else { return };
             let (set_list, file_error) = (set_list.clone(), file_error.clone());
             spawn_local(async move {
-                file_error.set(
-                    Spreadsheet::read(&file, language).await.map(|it| set_list.emit(it)).err(),
-                );
+                file_error.set(open_table(&file, language).await.map(|it| set_list.emit(it)).err());
             });
         })
     };
-    let links = if let Spreadsheet::Text(text) = &**list { text.as_str() } else { "" };
+    let links = if let FileContent::Text(text) = &**list { text.as_str() } else { "" };
     html! {
         <div class="class-page">
             <div class="class-input">
                 <h2>{ exercise::GRADE_SUBMISSIONS.as_str(language) }</h2>
                 { text_area(texts::LINKS.as_str(language), "12", links,
-                    &set_list.reform(Spreadsheet::Text)) }
+                    &set_list.reform(FileContent::Text)) }
                 <label class="field">
                     <span>{ texts::FILE.as_str(language) }</span>
                     <input type="file" accept={FILE_TYPES} {onchange} />
@@ -88,6 +88,8 @@ pub(crate) fn ClassPage() -> Html {
                     &original_link.setter().to_callback()) }
                 <p class="note is-error" role="alert">{ error }</p>
                 <p class="faint">{ texts::PRIVACY_NOTE.as_str(language) }</p>
+                <GradebookButton list={(*list).clone()} {language}
+                    reference={reference.clone().ok().flatten()} />
                 <p>
                     { texts::FOR_ASSIGNMENTS.as_str(language) }
                     <a href={AssignmentPage::Gradebook.fragment()}>
@@ -104,9 +106,30 @@ pub(crate) fn ClassPage() -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 struct GradingProps {
-    list: Rc<Spreadsheet>,
+    list: Rc<FileContent>,
     reference: Option<Assignment>,
     language: Language,
+}
+
+/// Opens the list in the gradebook, which treats the exercise as an assignment with one item.
+#[component]
+fn GradebookButton(GradingProps { list, reference, language }: &GradingProps) -> Html {
+    let dispatcher = use_app().dispatcher();
+    let list = list.clone();
+    let onclick = reference.clone().map(|exercise| {
+        Callback::from(move |_| {
+            hand_over(exercise.clone(), (*list).clone());
+            navigate(AssignmentPage::Gradebook.route(String::new()), &dispatcher);
+        })
+    });
+    html! {
+        <>
+            <button type="button" class="button" disabled={reference.is_none()} {onclick}>
+                { texts::OPEN_IN_GRADEBOOK.as_str(*language) }
+            </button>
+            <p class="faint">{ texts::GRADEBOOK_HELP.as_str(*language) }</p>
+        </>
+    }
 }
 
 /// Shows the grading progress, input warnings and results. When grading finishes, the number of

@@ -20,8 +20,12 @@ const NON_STUDENT_TERMS: &str = "user login file group team course section exerc
 /// Substrings that identify the title of a link column.
 const LINK_TERMS: &str = "link url answer response solution submission text 链接 网址 答案 作业";
 
-/// Returns the index of the header row. Rows after the first submission are not considered.
-pub(super) fn find_header(rows: &[TableRow]) -> Option<usize> {
+/// The exact titles of student ID columns, in lowercase and without spaces.
+const ID_TITLES: &str =
+    "studentid idnumber studentnumber sisuserid sisid matrikelnummer 学号 学生学号";
+
+/// Returns the row and column of the first link to a standalone exercise.
+pub(super) fn first_link(rows: &[TableRow]) -> Option<(usize, usize)> {
     let first_row_with = |predicate: fn(&str) -> bool| {
         rows.iter().enumerate().find_map(|(index, row)| {
             Some((index, row.cells.iter().position(|cell| links_in(cell).any(predicate))?))
@@ -29,8 +33,18 @@ pub(super) fn find_header(rows: &[TableRow]) -> Option<usize> {
     };
     // Look for scenario links first, because the header may contain unrelated URLs: online forms
     // export the text of each question as a column title.
-    let (first, column) = first_row_with(has_scenario).or_else(|| first_row_with(|_| true))?;
-    let has_name_title = |row: &TableRow| row.cells.iter().any(|cell| is_name_title(cell));
+    first_row_with(has_scenario).or_else(|| first_row_with(|_| true))
+}
+
+/// Returns the index of the header row. `first_link` is the row and column of the first
+/// submission, if there is one. Later rows are not considered.
+#[must_use]
+pub fn find_header(rows: &[TableRow], first_link: Option<(usize, usize)>) -> Option<usize> {
+    let above = || rows.iter().take(first_link.map_or(rows.len(), |(row, _)| row));
+    let exact = above().position(|row| row.cells.iter().any(|cell| is_student_title(cell)));
+    let Some((first, column)) = first_link else {
+        return exact.or_else(|| above().position(|row| !name_columns(&row.cells).is_empty()));
+    };
     let is_header = |(index, row): (usize, &TableRow)| {
         let title = row.cells.get(column).map_or(String::new(), |cell| cell.to_lowercase());
         let has_names = !name_columns(&row.cells).is_empty();
@@ -45,7 +59,6 @@ pub(super) fn find_header(rows: &[TableRow]) -> Option<usize> {
             (has_names && !title.is_empty()) || LINK_TERMS.split(' ').any(|it| title.contains(it))
         }
     };
-    let exact = rows.iter().take(first).position(has_name_title);
     exact.or_else(|| rows.iter().take(first + 1).enumerate().position(is_header))
 }
 
@@ -69,6 +82,24 @@ pub fn name_columns(titles: &[String]) -> Vec<usize> {
         .any(|it| is_name_part(it));
     partial_matches.truncate(if has_parts { 2 } else { 1 });
     partial_matches
+}
+
+/// True for the exact title of a column of student names or IDs.
+#[must_use]
+pub fn is_student_title(title: &str) -> bool {
+    is_name_title(title) || is_id_title(title)
+}
+
+/// True for the exact title of a column of student IDs.
+#[must_use]
+pub fn is_id_title(title: &str) -> bool {
+    let letters: String = title.to_lowercase().chars().filter(|it| it.is_alphabetic()).collect();
+    ID_TITLES.split(' ').any(|it| it == letters) && !is_numbered_student(title)
+}
+
+/// Returns the links in `text` that contain a scenario.
+pub fn scenario_links(text: &str) -> impl Iterator<Item = &str> {
+    links_in(text).filter(|link| has_scenario(link))
 }
 
 fn is_name_title(title: &str) -> bool {

@@ -11,8 +11,8 @@ use quorate_proto::Language;
 use quorate_scenario::Annotation;
 use quorate_sim::Timestamp;
 
-use header::find_header;
-pub use header::name_columns;
+use header::first_link;
+pub use header::{find_header, is_id_title, is_student_title, name_columns, scenario_links};
 pub use rows::{Table, TableRow};
 pub use write::{escape_formulas, write_sheet};
 
@@ -97,7 +97,8 @@ impl Sheet {
     pub fn from_table(table: Table) -> Self {
         let Table { mut rows, warnings } = table.without_fences_and_totals();
         let mut sheet = Self { warnings, ..Self::default() };
-        let header = find_header(&rows).and_then(|index| rows.drain(..=index).next_back());
+        let header = first_link(&rows).and_then(|link| find_header(&rows, Some(link)));
+        let header = header.and_then(|index| rows.drain(..=index).next_back());
         sheet.header_line = header.as_ref().map(|row| row.line);
         let titles = header.map(|row| row.cells).unwrap_or_default();
         let names = name_columns(&titles);

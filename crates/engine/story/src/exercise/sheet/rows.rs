@@ -5,6 +5,10 @@
 
 use super::SheetWarning;
 
+/// The supported delimiters. In a tie, the later one wins. The comma has the lowest priority
+/// because it also occurs in names and numbers.
+const DELIMITERS: [char; 4] = [',', '|', ';', '\t'];
+
 /// The non-empty rows of a CSV file or worksheet.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Table {
@@ -35,10 +39,7 @@ impl Table {
 fn read_rows(text: &str, warnings: &mut Vec<SheetWarning>) -> Vec<TableRow> {
     let text = text.trim_start_matches('\u{feff}').trim_end_matches('\u{1a}');
     let text = text.replace("\r\n", "\n").replace('\r', "\n").replace("&amp;", "&");
-    // Ties go to the delimiter listed later. The comma has the lowest priority because it also
-    // occurs in names and numbers.
-    let lines_with = |it: &char| text.lines().filter(|line| line.contains(*it)).count();
-    let delimiter = [',', '|', ';', '\t'].into_iter().max_by_key(lines_with).unwrap_or(',');
+    let delimiter = detect_delimiter(&text);
     let mut parser = Parser { rest: &text, delimiter, line: 1, warnings };
     let mut rows = Vec::new();
     while !parser.rest.is_empty() {
@@ -48,6 +49,32 @@ fn read_rows(text: &str, warnings: &mut Vec<SheetWarning>) -> Vec<TableRow> {
         }
     }
     rows
+}
+
+/// Returns the delimiter that occurs in the most rows, not counting the text in quoted cells.
+fn detect_delimiter(text: &str) -> char {
+    let mut unquoted = String::new();
+    let mut rest = text;
+    let is_separator = |it: char| it == '\n' || DELIMITERS.contains(&it);
+    while let Some((before, after)) = rest.split_once('"') {
+        unquoted.push_str(before);
+        let starts_cell = unquoted.chars().next_back().is_none_or(is_separator);
+        let end = starts_cell.then(|| after_closing_quote(after)).flatten();
+        rest = end.filter(|it| it.chars().next().is_none_or(is_separator)).unwrap_or(after);
+        unquoted.push('"');
+    }
+    unquoted.push_str(rest);
+    let rows_with = |it: &char| unquoted.lines().filter(|line| line.contains(*it)).count();
+    DELIMITERS.into_iter().max_by_key(rows_with).unwrap_or(',')
+}
+
+/// Returns the text after the first quotation mark that is not doubled.
+fn after_closing_quote(mut text: &str) -> Option<&str> {
+    loop {
+        let (_, after) = text.split_once('"')?;
+        let Some(rest) = after.strip_prefix('"') else { return Some(after) };
+        text = rest;
+    }
 }
 
 struct Parser<'a> {

@@ -1,0 +1,233 @@
+//! Builds the unscored rows from the matched entries, and flags those that need review.
+
+use std::collections::BTreeMap;
+
+use quorate_proto::Language;
+
+use super::attempts;
+use super::decisions::{Ruling, Rulings};
+use super::entry::Entry;
+use super::links::Work;
+use super::matching::{Class, Match, claimed_identity, fill};
+use super::row::{Flag, FlagKind, Row, RowStatus};
+use crate::error::{excerpt, format_phrase};
+use crate::submission::normalize_id;
+
+pub(super) struct Assembler<'a> {
+    pub(super) entries: &'a [Entry],
+    pub(super) rulings: &'a [Rulings],
+    pub(super) class: &'a Class,
+    pub(super) language: Language,
+}
+
+impl Assembler<'_> {
+    /// Returns one row that counts for each student, and one row for every other submission.
+    pub(super) fn rows(&self) -> Vec<Row> {
+        let mut attempts = vec![Vec::new(); self.class.students.len()];
+        let mut rows = Vec::new();
+        for (index, entry) in self.entries.iter().enumerate() {
+            let student = self.class.matches[index].student();
+            if student.is_none() || !matches!(entry.work, Work::None) {
+                student.into_iter().for_each(|student| attempts[student].push(index));
+                rows.push(self.submission_row(index, student));
+            }
+        }
+        let choose = |attempts: &Vec<usize>| attempts::choose(attempts, self.entries, self.rulings);
+        let choices: Vec<_> = attempts.iter().map(choose).collect();
+        let absent = (0..choices.len()).filter(|student| choices[*student].is_none());
+        rows.extend(absent.map(|student| self.missing_row(student)));
+        rows.sort_by_key(|(position, _)| *position);
+        let mut rows: Vec<Row> = rows.into_iter().map(|(_, row)| row).collect();
+
+        // The index of the row that counts for each student.
+        let mut counted = vec![0; choices.len()];
+        for (index, row) in rows.iter().enumerate() {
+            let is_chosen = |it: &usize| choices[*it].as_ref().map(|it| it.entry) == row.entry;
+            row.student.filter(is_chosen).into_iter().for_each(|student| counted[student] = index);
+        }
+        for (index, row) in rows.iter_mut().enumerate() {
+            let Some(student) = row.student.filter(|_| row.counts_toward_grade()) else { continue };
+            if counted[student] != index {
+                let status = RowStatus::Superseded { by: counted[student] };
+                if let RowStatus::Rejected(text) = std::mem::replace(&mut row.status, status) {
+                    row.flags.push(Flag::new(FlagKind::Unreadable, text));
+                }
+            } else if let Some(rival) = choices[student].as_ref().and_then(|it| it.rival) {
+                let origin = &self.entries[rival].source.origin;
+                let text = format_phrase(&UNCERTAIN_ORDER, [origin], self.language);
+                row.flags.push(Flag::new(FlagKind::UncertainAttempt, text));
+            }
+        }
+        self.check_submitted_ids(&mut rows, &counted);
+        self.flag_possible_owners(&mut rows, &counted);
+        rows
+    }
+
+    /// Returns the row for an entry, and its position in the gradebook.
+    fn submission_row(&self, index: usize, student: Option<usize>) -> (usize, Row) {
+        let entry = &self.entries[index];
+        let mut row = Row::new(&entry.source.origin, claimed_identity(entry), &entry.cells);
+        row.entry = Some(index);
+        row.student = student;
+        row.variant_id = entry.submitted_id().unwrap_or_default();
+        row.keys.entry = Some(entry.key());
+        match &entry.work {
+            Work::None => {}
+            Work::Invalid(reason) => row.status = RowStatus::Rejected(reason.clone()),
+            Work::Valid(submission) => {
+                row.status = RowStatus::Graded;
+                row.submission = Some(submission.clone());
+            }
+        }
+        if self.rulings[index].ruling == Some(Ruling::Ignore) {
+            row.status = RowStatus::Ignored;
+        } else if let Match::Unmatched(reason) = self.class.matches[index] {
+            row.flags.push(Flag::new(FlagKind::Unmatched, reason.as_str(self.language).into()));
+        }
+        let Some(student) = student.map(|it| &self.class.students[it]) else { return (index, row) };
+        row.keys.student = Some(student.key());
+        overwrite(&mut row.student_id, &student.source.sender.student_id);
+        overwrite(&mut row.name, &student.source.sender.name);
+        let is_joined = matches!(self.class.matches[index], Match::Joined(_));
+        if !student.is_listed()
+            || (!is_joined && student.entry != index && student.source.file == entry.source.file)
+        {
+            return (index, row);
+        }
+        for (cell, listed) in row.cells.iter_mut().zip(&student.cells) {
+            if !self.rulings[index].student.is_empty() {
+                // The cells of a reassigned row describe the wrong student.
+                cell.clone_from(listed);
+            } else if is_joined && !entry.is_restored {
+                overwrite(cell, listed);
+            } else {
+                fill(cell, listed);
+            }
+        }
+        (student.entry, row)
+    }
+
+    fn missing_row(&self, index: usize) -> (usize, Row) {
+        let student = &self.class.students[index];
+        let origin = &self.entries[student.entry].source.origin;
+        let mut row = Row::new(origin, student.source.sender.clone(), &student.cells);
+        row.student = Some(index);
+        row.keys.student = Some(student.key());
+        if student.source.mentions_work {
+            row.flags
+                .push(Flag::new(FlagKind::PossibleOwner, NO_LINK.as_str(self.language).into()));
+        }
+        (student.entry, row)
+    }
+
+    /// Flags matched submissions in which the student entered an ID other than their own.
+    fn check_submitted_ids(&self, rows: &mut [Row], counted: &[usize]) {
+        let mut owners = BTreeMap::new();
+        for &index in counted {
+            let id = normalize_id(&rows[index].student_id);
+            let other = *owners.entry(id.clone()).or_insert(index);
+            // This happens if the roster has no IDs and two students entered the same one.
+            for (row, other) in [(index, other), (other, index)] {
+                let is_decided =
+                    rows[row].entry.is_some_and(|it| self.rulings[it].ruling.is_some());
+                if row != other && !id.is_empty() && !is_decided {
+                    let text = format_phrase(&SHARED_ID, [&rows[other].label()], self.language);
+                    rows[row].flags.push(Flag::new(FlagKind::Unmatched, text));
+                }
+            }
+        }
+        for index in 0..rows.len() {
+            let row = &rows[index];
+            let Some((submission, entry)) = row.submission.as_ref().zip(row.entry) else {
+                continue;
+            };
+            if ["", &normalize_id(&row.student_id)].contains(&row.variant_id.as_str()) {
+                continue;
+            }
+            // After a typo, the student worked on the variants for the mistyped ID. A classmate's
+            // ID counts as a typo only if the teacher has reviewed the submission.
+            let is_reviewed = self.rulings[entry] != Rulings::default();
+            let other = owners.get(&row.variant_id).copied().filter(|_| !is_reviewed);
+            let (kind, phrase, argument) = match other.map(|other| &rows[other]) {
+                None => (FlagKind::IdMismatch, &UNKNOWN_ID, excerpt(&submission.student_id)),
+                Some(it)
+                    if it
+                        .submission
+                        .as_ref()
+                        .is_some_and(|it| it.answers == submission.answers) =>
+                {
+                    (FlagKind::PossiblePlagiarism, &SAME_SUBMISSION, it.label())
+                }
+                Some(it) => (FlagKind::Unmatched, &CLASSMATE_ID, it.label()),
+            };
+            let mut text = format_phrase(phrase, [&argument], self.language);
+            let row = &mut rows[index];
+            if other.is_some() {
+                text.push_str(OWN_VARIANTS.as_str(self.language));
+                row.variant_id.clone_from(&row.student_id);
+            }
+            row.flags.push(Flag { other, ..Flag::new(kind, text) });
+        }
+    }
+
+    /// Withholds the grades of the students to whom an unmatched submission may belong.
+    fn flag_possible_owners(&self, rows: &mut [Row], counted: &[usize]) {
+        // Maps a student's row to an unmatched row.
+        let mut doubts = BTreeMap::new();
+        let mut anonymous = None;
+        let mut damaged = None;
+        for (index, row) in rows.iter_mut().enumerate() {
+            let is_work = matches!(row.status, RowStatus::Graded | RowStatus::Rejected(_));
+            let Some(entry) = row.entry.filter(|_| is_work && !row.is_matched()) else { continue };
+            let entry = &self.entries[entry];
+            let mut students = self.class.named(&row.name);
+            anonymous = anonymous.or(students.is_empty().then_some(index));
+            students.extend(self.class.in_file_name(entry));
+            let keys = entry.source.sender.keys().chain(entry.submitted_id());
+            students.extend(keys.filter_map(|key| self.class.with_key(&key)));
+            // A damaged link that points to no student may be any student's latest attempt.
+            let is_damaged = entry.submission().is_none() && !entry.link.is_empty();
+            damaged = damaged.or((is_damaged && students.is_empty()).then_some(index));
+            row.possible_owners = students.into_iter().map(|student| counted[student]).collect();
+            doubts.extend(row.possible_owners.iter().map(|owner| (*owner, index)));
+        }
+        for &index in counted {
+            let anonymous = anonymous.filter(|_| rows[index].status == RowStatus::Missing);
+            if let Some(other) = doubts.get(&index).copied().or(anonymous).or(damaged) {
+                let text = format_phrase(&POSSIBLE_OWNER, [&rows[other].label()], self.language);
+                let flag = Flag { other: Some(other), ..Flag::new(FlagKind::PossibleOwner, text) };
+                rows[index].flags.push(flag);
+            }
+        }
+    }
+}
+
+/// Sets `field` unless `value` is empty.
+fn overwrite(field: &mut String, value: &str) {
+    if !value.is_empty() {
+        value.clone_into(field);
+    }
+}
+
+quorate_proto::phrases! {
+    SAME_SUBMISSION(other) =
+        "The student ID and answers match the submission from {other}.",
+        "所填学号和全部答案都与 {other} 的提交相同。";
+    CLASSMATE_ID(other) =
+        "The student ID in this submission belongs to {other}.", "所填学号属于 {other}。";
+    OWN_VARIANTS =
+        " Grading used this student's own exercise variants.", "已按该学生本人的题目变体评分。";
+    UNKNOWN_ID(id) =
+        "The student entered the ID “{id}”, so grading used the exercise variants for that ID.",
+        "学生填写的学号是“{id}”，已按该学号对应的题目变体评分。";
+    SHARED_ID(other) = "{other} entered the same student ID.", "{other} 填写了相同的学号。";
+    UNCERTAIN_ORDER(origin) =
+        "Another attempt ({origin}) may be the latest one. Choose the attempt that counts.",
+        "另一份提交（{origin}）可能才是最新的，请选择以哪一份为准。";
+    POSSIBLE_OWNER(other) =
+        "An unmatched submission may belong to this student: {other}.",
+        "有一份未匹配的提交可能属于该学生：{other}。";
+    NO_LINK =
+        "The row indicates a submission, but has no link. Add the file, or override the grade.",
+        "这一行显示学生已提交，但其中没有链接。请添加提交的文件，或直接指定总分。";
+}

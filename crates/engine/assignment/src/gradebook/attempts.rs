@@ -1,0 +1,68 @@
+//! Stage 4: chooses the attempt that counts for one student.
+
+use std::cmp::Ordering;
+
+use super::decisions::{Ruling, Rulings};
+use super::entry::{Entry, Listing};
+use super::time;
+
+pub(super) struct ChosenAttempt {
+    pub(super) entry: usize,
+    /// A different attempt that may be the later one.
+    pub(super) rival: Option<usize>,
+}
+
+/// Chooses the latest valid attempt among `attempts`, which are indexes of entries. If none is
+/// valid, an invalid attempt is chosen, so that the teacher sees the error.
+pub(super) fn choose(
+    attempts: &[usize],
+    entries: &[Entry],
+    rulings: &[Rulings],
+) -> Option<ChosenAttempt> {
+    let attempts = || attempts.iter().filter(|it| rulings[**it].ruling != Some(Ruling::Ignore));
+    let entry = *attempts().reduce(|best, next| {
+        let [old, new] = [best, next].map(|it| &entries[*it]);
+        let validity = new.submission().is_some().cmp(&old.submission().is_some());
+        let order = validity.then(compare(new, old).unwrap_or(Ordering::Greater));
+        if order.is_gt() { next } else { best }
+    })?;
+    let chosen = &entries[entry];
+    let is_rival = |other: &Entry| {
+        let differs = match (chosen.submission(), other.submission()) {
+            (Some(one), Some(other)) => {
+                (&one.answers, &one.revision) != (&other.answers, &other.revision)
+            }
+            // A file without any link, such as a screenshot, is not an attempt.
+            (Some(_), None) => !(other.link.is_empty() && other.source.is_upload),
+            (None, _) => false,
+        };
+        differs && compare(chosen, other) != Some(Ordering::Greater)
+    };
+    Some(ChosenAttempt { entry, rival: attempts().copied().find(|it| is_rival(&entries[*it])) })
+}
+
+/// Orders two attempts by time. Returns `None` if there is no reliable evidence.
+fn compare(left: &Entry, right: &Entry) -> Option<Ordering> {
+    let [one, other] = [&left.source, &right.source];
+    let in_same_table = one.listing != Listing::None && one.file == other.file;
+    let by_number = one.attempt.zip(other.attempt).map(|(one, other)| one.cmp(&other));
+    let by_columns = [by_number, time::compare(&one.time, &other.time)];
+    if let Some(order) = by_columns.into_iter().flatten().find(|it| in_same_table && it.is_ne()) {
+        return Some(order);
+    }
+    let has_same_sender = (in_same_table && !one.sender.student_id.is_empty())
+        || (one.sender.accounts.iter().any(|it| other.sender.accounts.contains(it))
+            && left.submitted_id() == right.submitted_id());
+    let [one, other] = [left.submission()?, right.submission()?];
+    let order = match (one.created, other.created) {
+        // An undated submission that an export lacks arrived after that export.
+        (None, None) => right.is_imported.cmp(&left.is_imported),
+        // Anyone can enter a classmate's ID and name. A later submission therefore replaces an
+        // earlier one only if it has the same sender or continues the same saved work.
+        _ if has_same_sender || one.first_created == other.first_created => {
+            one.created.cmp(&other.created)
+        }
+        _ => Ordering::Equal,
+    };
+    order.is_ne().then_some(order)
+}

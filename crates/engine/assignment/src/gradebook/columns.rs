@@ -1,0 +1,124 @@
+//! Recognizes the columns of rosters, form responses and LMS exports.
+
+use std::collections::BTreeSet;
+
+use quorate_story::{is_id_title, name_columns};
+
+use super::entry::{Entry, Listing};
+use super::identity::{is_number, single_line};
+use super::links::{LinkReader, Work};
+use crate::submission::normalize_id;
+
+// Titles are compared in lowercase, using only their letters.
+const ATTEMPT_TITLES: &str = "attempt attemptnumber versuch 提交次数 尝试次数";
+const TIME_TITLES: &str = "submitted submittedat submittedon submissiontime submissiondate \
+    timestamp completiontime completed lastmodifiedsubmission zeitstempel zuletztgeändertabgabe \
+    提交时间 提交答卷时间 时间戳记 time date 时间";
+const EMAIL_TITLES: &str = "email emailaddress emailadresse 邮箱 电子邮件地址";
+
+/// Returns the column for the first of the space-separated `names` that occurs as a title.
+fn find(titles: &[String], names: &str) -> Option<usize> {
+    let letters = |title: &String| title.to_lowercase().replace(|it: char| !it.is_alphabetic(), "");
+    let titles: Vec<String> = titles.iter().map(letters).collect();
+    names.split(' ').find_map(|name| titles.iter().position(|title| title == name))
+}
+
+/// The columns of a Moodle grading worksheet.
+pub(super) struct Worksheet {
+    participant: usize,
+    pub(super) grade: usize,
+    pub(super) maximum: usize,
+    pub(super) feedback: Option<usize>,
+}
+
+impl Worksheet {
+    pub(super) fn find(titles: &[String]) -> Option<Self> {
+        Some(Self {
+            participant: find(titles, "identifier 标识符 id")?,
+            grade: find(titles, "grade gradeinput bewertung 成绩 成绩原表")?,
+            maximum: find(titles, "maximumgrade bestwertung 最高成绩 最高分")?,
+            feedback: find(titles, "feedbackcomments feedbackalskommentar 反馈评语 反馈意见"),
+        })
+    }
+}
+
+/// Finds an assignment in a Canvas gradebook, where a column is titled like "Homework 1 (88)".
+pub(super) fn canvas_grade_column(titles: &[String], assignment: &str) -> Option<usize> {
+    titles.iter().position(|title| {
+        let name = title.rsplit_once(" (").map_or("", |(name, _)| name);
+        name.eq_ignore_ascii_case(assignment) || title == assignment
+    })
+}
+
+/// Finds the column that contains the student IDs used in the submissions. An export can have
+/// several ID columns, so the choice is based on cell contents. Column titles serve only as a
+/// tiebreaker and a fallback.
+pub(super) fn id_column(
+    titles: &[String],
+    entries: &[Entry],
+    submitted_ids: &BTreeSet<String>,
+) -> Option<usize> {
+    let submissions = entries.iter().filter_map(Entry::submission).count();
+    let mut matches = vec![0; titles.len()];
+    for entry in entries {
+        let submitted_id = entry.submitted_id();
+        // Skip long cells. They contain links rather than IDs, and would be slow to normalize.
+        for (cell, count) in entry.cells.iter().zip(&mut matches).filter(|it| it.0.len() < 256) {
+            let cell = normalize_id(cell);
+            *count += usize::from(match &submitted_id {
+                Some(submitted_id) => cell == *submitted_id,
+                None => submissions == 0 && submitted_ids.contains(&cell),
+            });
+        }
+    }
+    let expected = if submissions > 0 { submissions } else { submitted_ids.len() };
+    let has_id_title = |column: usize| is_id_title(&titles[column]);
+    let best_column = (0..matches.len()).rev().max_by_key(|it| (matches[*it], has_id_title(*it)));
+    best_column
+        .filter(|it| matches[*it] > 0 && 2 * matches[*it] >= expected.min(entries.len()))
+        .or_else(|| (0..titles.len()).find(|column| has_id_title(*column)))
+}
+
+/// Fills in the source of each entry of a table from its cells.
+pub(super) fn describe_rows(
+    titles: &[String],
+    id_column: Option<usize>,
+    entries: &mut [Entry],
+    links: &LinkReader<'_>,
+) {
+    let mut names = name_columns(titles);
+    if titles.len() == 2 && titles.iter().all(String::is_empty) {
+        // A pasted list has a name or an ID next to each link.
+        names.extend((0..2).filter(|column| Some(*column) != id_column));
+    }
+    let moodle = Worksheet::find(titles).map(|it| it.participant);
+    let canvas = find(titles, "sisuserid sisloginid sisid").and(find(titles, "id"));
+    let [attempt, time, email, status] =
+        [ATTEMPT_TITLES, TIME_TITLES, EMAIL_TITLES, "status"].map(|names| find(titles, names));
+    let link = entries.iter().find_map(|it| it.cells.iter().position(|cell| links.is_in(cell)));
+    let listing = match entries.iter().filter(|it| matches!(it.work, Work::None)).count() {
+        count if count == entries.len() || moodle.is_some() => Listing::Roster,
+        0 => Listing::Responses,
+        _ => Listing::ClassList,
+    };
+    for Entry { source, cells, .. } in entries.iter_mut().filter(|entry| !entry.is_restored) {
+        let cell = |column: Option<usize>| {
+            let cell = column.and_then(|it| cells.get(it)).filter(|it| !links.is_in(it));
+            cell.filter(|it| *it != "-").map(|it| single_line(it)).unwrap_or_default()
+        };
+        let name: Vec<String> = names.iter().map(|column| cell(Some(*column))).collect();
+        let accounts = [("moodle", moodle), ("canvas", canvas)].map(|(system, column)| {
+            let cell = cell(column);
+            let number = cell.trim_start_matches(|it: char| !it.is_ascii_digit());
+            is_number(number).then(|| format!("{system}:{number}"))
+        });
+        let email = Some(cell(email)).filter(|it| it.contains('@'));
+        source.sender.student_id = cell(id_column);
+        source.sender.name = single_line(&name.join(" "));
+        source.sender.accounts = accounts.into_iter().flatten().chain(email).collect();
+        source.listing = listing;
+        source.attempt = cell(attempt).parse().ok();
+        source.time = cell(time);
+        source.mentions_work = !cell(link).is_empty() || cell(status).starts_with("Submitted");
+    }
+}

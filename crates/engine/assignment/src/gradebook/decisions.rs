@@ -1,0 +1,115 @@
+//! The teacher's decisions. They are keyed by content rather than position, so they survive
+//! regrading with other inputs.
+
+use std::collections::BTreeMap;
+
+use quorate_proto::{Language, Phrase};
+use serde::{Deserialize, Serialize};
+
+/// Maps opaque keys to the text that the teacher entered. An empty text withdraws a decision.
+pub type Decisions = BTreeMap<String, String>;
+
+/// A decision that the teacher can make about a row.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Decision {
+    /// The ID or name of the student to whom the submission belongs.
+    Student,
+    /// A [`Ruling`] on the submission.
+    Ruling,
+    /// [`Ruling::Accept`] confirms the scores of all submissions to this version of the assignment.
+    Version,
+    /// The score of the item with this index.
+    Score(usize),
+    /// A grade that replaces the sum of the scores.
+    Total,
+    /// A comment for the student.
+    Comment,
+}
+
+/// Determines whether a submission counts.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Ruling {
+    /// The submission counts, and the student's other attempts so far do not.
+    Accept,
+    /// The submission does not count.
+    Ignore,
+}
+
+impl Ruling {
+    /// The word for the ruling. Either language is accepted as input.
+    #[must_use]
+    pub fn word(self) -> &'static Phrase<0> {
+        match self {
+            Self::Accept => &ACCEPT,
+            Self::Ignore => &IGNORE,
+        }
+    }
+
+    pub(super) fn parse(text: &str) -> Option<Self> {
+        [Self::Accept, Self::Ignore].into_iter().find(|ruling| {
+            Language::ALL.iter().any(|it| ruling.word().as_str(*it).eq_ignore_ascii_case(text))
+        })
+    }
+}
+
+/// The decisions that affect how one entry is matched.
+#[derive(Default, PartialEq)]
+pub(super) struct Rulings {
+    pub(super) student: String,
+    pub(super) ruling: Option<Ruling>,
+}
+
+/// The identifiers under which the decisions about a row are stored.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub(super) struct DecisionKeys {
+    pub(super) entry: Option<u64>,
+    pub(super) student: Option<String>,
+    /// The student's version and the current version of the assignment.
+    pub(super) versions: Option<String>,
+    /// A hash of the answer to each item, so that a score does not carry over to a new answer.
+    pub(super) answers: Vec<u64>,
+}
+
+impl DecisionKeys {
+    /// Returns the keys of a decision. Scores and comments are stored under both the student and
+    /// the entry, so that they survive a resubmission as well as a reassignment.
+    pub(super) fn of(&self, decision: Decision) -> Vec<String> {
+        let entry = self.entry.map(|entry| format!("entry {entry:x}"));
+        let student = self.student.as_ref().map(|student| format!("student {student}"));
+        let (topic, subjects) = match decision {
+            Decision::Student => ("owner".to_owned(), [entry, None]),
+            Decision::Ruling => ("ruling".to_owned(), [entry, None]),
+            Decision::Version => ("version".to_owned(), [self.versions.clone(), None]),
+            Decision::Total => ("total".to_owned(), [student, entry]),
+            Decision::Comment => ("comment".to_owned(), [student, entry]),
+            Decision::Score(item) => match self.answers.get(item) {
+                Some(answer) => (format!("score {answer:x}"), [student, entry]),
+                None => return Vec::new(),
+            },
+        };
+        subjects.into_iter().flatten().map(|subject| format!("{topic} {subject}")).collect()
+    }
+
+    pub(super) fn get<'a>(&self, decision: Decision, decisions: &'a Decisions) -> Option<&'a str> {
+        self.of(decision).iter().find_map(|key| decisions.get(key)).map(String::as_str)
+    }
+
+    pub(super) fn set(&self, decision: Decision, text: &str, decisions: &mut Decisions) {
+        decisions.extend(self.of(decision).into_iter().map(|key| (key, text.to_owned())));
+    }
+}
+
+impl Rulings {
+    pub(super) fn for_entry(entry: u64, decisions: &Decisions) -> Self {
+        let keys = DecisionKeys { entry: Some(entry), ..DecisionKeys::default() };
+        Self {
+            student: keys.get(Decision::Student, decisions).unwrap_or_default().trim().to_owned(),
+            ruling: keys.get(Decision::Ruling, decisions).and_then(Ruling::parse),
+        }
+    }
+}
+
+quorate_proto::phrases! {
+    ACCEPT = "accept", "采用";
+    IGNORE = "ignore", "忽略";
+}

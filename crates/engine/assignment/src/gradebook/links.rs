@@ -1,0 +1,111 @@
+//! Finds and decodes the submission links in a file or row.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use quorate_proto::Language;
+use quorate_story::{TableRow, scenario_links};
+
+use crate::catalog::Catalog;
+use crate::error::{Error, Result, excerpt};
+use crate::limits::INPUT_CONTENT_BYTES_MAX;
+use crate::publish::PublishedAssignment;
+use crate::standalone;
+use crate::submission::Submission;
+use crate::token::Document;
+
+/// The maximum number of links in one upload or row. Each can decompress to several megabytes.
+const LINKS_MAX: usize = 8;
+
+/// The work that an entry contains.
+#[derive(Clone)]
+pub(super) enum Work {
+    None,
+    /// The reason why the work cannot be graded.
+    Invalid(String),
+    Valid(Rc<Submission>),
+}
+
+pub(super) struct LinkReader<'a> {
+    pub(super) published: &'a PublishedAssignment,
+    pub(super) catalog: &'a Catalog,
+    pub(super) language: Language,
+    /// The number of decompressed bytes that count toward [`INPUT_CONTENT_BYTES_MAX`].
+    pub(super) total_bytes: usize,
+}
+
+impl LinkReader<'_> {
+    fn find<'t>(&self, text: &'t str) -> Vec<&'t str> {
+        match self.published.standalone {
+            Some(_) => scenario_links(text).collect(),
+            None => Document::Submission.tokens_in(text).collect(),
+        }
+    }
+
+    pub(super) fn is_in(&self, text: &str) -> bool {
+        !self.find(text).is_empty()
+    }
+
+    pub(super) fn is_in_row(&self, row: &TableRow) -> bool {
+        row.cells.iter().any(|cell| self.is_in(cell))
+    }
+
+    /// Returns each distinct valid submission with its link. If there is none, returns one element
+    /// that describes the problem. `expects_work` makes text without any link invalid.
+    pub(super) fn read(&mut self, text: &str, expects_work: bool) -> Vec<(Work, String)> {
+        let mut links = self.find(text);
+        let mut seen = BTreeSet::new();
+        links.retain(|link| seen.insert(*link));
+        let language = self.language;
+        let invalid = |error: Error| Work::Invalid(error.render(language));
+        if links.len() > LINKS_MAX {
+            return vec![(invalid(Error::new(&TOO_MANY_LINKS)), excerpt(text))];
+        }
+        let works = links.into_iter().map(|link| {
+            let work = self.decode(link).map(Rc::new).map_or_else(invalid, Work::Valid);
+            (work, link.split_whitespace().collect())
+        });
+        let (valid, mut rejected): (Vec<_>, Vec<_>) =
+            works.partition(|(work, _)| matches!(work, Work::Valid(_)));
+        if !valid.is_empty() {
+            return valid;
+        }
+        vec![rejected.pop().unwrap_or_else(|| {
+            if expects_work || text.contains("#/") || Document::detect(text).is_some() {
+                (invalid(Document::Submission.not_found_error(text)), String::new())
+            } else {
+                (Work::None, String::new())
+            }
+        })]
+    }
+
+    fn decode(&mut self, link: &str) -> Result<Submission> {
+        let copy = self.published.student_copy();
+        if let Some(exercise) = &self.published.standalone {
+            return standalone::read_link(link, exercise, copy, self.catalog);
+        }
+        if self.total_bytes >= INPUT_CONTENT_BYTES_MAX {
+            let size = (INPUT_CONTENT_BYTES_MAX >> 20).to_string();
+            return Err(Error::with(&INPUT_TOO_LARGE, [&size]));
+        }
+        match Submission::read_counted(link, &mut self.total_bytes)? {
+            submission if submission.is_for(copy) => Ok(submission),
+            other => Err(Error::with(&OTHER_ASSIGNMENT, [&excerpt(&other.title)])),
+        }
+    }
+}
+
+quorate_proto::phrases! {
+    TOO_MANY_LINKS =
+        "There are too many links for one student. If this is your own list, add it as a separate \
+         file with one link per line.",
+        "链接过多，不像是一名学生的提交。如果这是你自己整理的列表，请每行写一个链接并单独添加。";
+    INPUT_TOO_LARGE(size) =
+        "This link was skipped because the input has reached the limit of {size} MB of \
+         decompressed data. Move this link to another file.",
+        "已跳过该链接：解压后的数据总量已达 {size} MB 的上限。\
+         请把该链接移到另一个文件中。";
+    OTHER_ASSIGNMENT(title) =
+        "The submission belongs to another assignment, “{title}”.",
+        "提交的内容属于另一份作业“{title}”。";
+}

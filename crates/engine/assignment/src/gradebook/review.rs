@@ -1,0 +1,159 @@
+//! Applies the teacher's decisions to the automatic scores.
+
+use super::{Decision, Decisions, Flag, FlagKind, Gradebook, MarkStatus, Ruling};
+use crate::error::{excerpt, format_phrase};
+use crate::points::Points;
+
+impl Gradebook {
+    /// Returns the text of a decision, or `None` if it has never been made.
+    #[must_use]
+    pub fn decision(&self, row: usize, decision: Decision) -> Option<&str> {
+        self.rows.get(row)?.keys.get(decision, &self.decisions)
+    }
+
+    /// The decisions that the teacher made by editing an imported file.
+    #[must_use]
+    pub const fn imported_edits(&self) -> &Decisions {
+        &self.imported_edits
+    }
+
+    /// Records a decision, and returns the changes to store for [`Self::restore`]. Invalid text
+    /// flags the row. [`Decision::Student`] and [`Decision::Ruling`] can renumber the rows.
+    pub fn decide(&mut self, index: usize, decision: Decision, text: &str) -> Decisions {
+        let mut changes = Decisions::new();
+        let Some(row) = self.rows.get(index) else { return changes };
+        let attempts = self.attempts(index);
+        if decision == Decision::Ruling && Ruling::parse(text) == Some(Ruling::Accept) {
+            let ignore = Ruling::Ignore.word().as_str(self.language);
+            attempts.iter().for_each(|it| self.rows[*it].keys.set(decision, ignore, &mut changes));
+        }
+        row.keys.set(decision, text, &mut changes);
+        if matches!(decision, Decision::Student | Decision::Ruling | Decision::Version) {
+            self.restore(changes.clone());
+            while self.step() {}
+        } else {
+            self.decisions.extend(changes.clone());
+            attempts.into_iter().for_each(|row| self.refresh(row));
+        }
+        changes
+    }
+
+    /// Returns the indexes of all rows of the student in the given row.
+    #[must_use]
+    pub fn attempts(&self, row: usize) -> Vec<usize> {
+        let student = self.rows.get(row).and_then(|row| row.student);
+        let is_same =
+            |it: &usize| *it == row || (student.is_some() && self.rows[*it].student == student);
+        (0..self.rows.len()).filter(is_same).collect()
+    }
+
+    /// Imports the scores from an export without records. Such an export does not show whether an
+    /// automatic score was edited, so only the scores of free-text answers are used.
+    pub(super) fn import_unrecorded_scores(&mut self, index: usize) {
+        let row = &self.rows[index];
+        let Some(entry) = row.entry else { return };
+        for (id, score) in &self.entries[entry].scores {
+            let Some(item) = self.items.iter().position(|task| task.id == *id) else { continue };
+            let is_text = self.scored(index).get(item).is_some_and(|it| it.mark.text.is_some());
+            if is_text && self.decision(index, Decision::Score(item)).is_none() {
+                row.keys.set(Decision::Score(item), score, &mut self.decisions);
+            }
+        }
+    }
+
+    /// Recomputes a row's marks from its automatic scores, the lab results and the decisions.
+    pub(super) fn refresh(&mut self, index: usize) {
+        let mut flags = Vec::new();
+        let mut marks = Vec::new();
+        let mut uncertain = Vec::new();
+        for (item, (scored, task)) in self.scored(index).iter().zip(&self.items).enumerate() {
+            let tested = scored.lab.and_then(|it| self.scorer.labs.mark(it, task.points));
+            let mut mark = tested.unwrap_or_else(|| scored.mark.clone());
+            let parse = |text: &str| Points::parse(text).filter(|it| *it <= task.points);
+            if let Some(points) = self.parsed(index, Decision::Score(item), parse, &mut flags) {
+                mark.points = points;
+                mark.status = MarkStatus::Scored;
+            } else if !scored.is_certain {
+                uncertain.push((item + 1).to_string());
+            }
+            flags.extend(self.mark_flag(index, item, &mark));
+            marks.push(mark);
+        }
+        let parse = |text: &str| Points::parse(text).filter(|it| *it <= self.total());
+        let total_override = self.parsed(index, Decision::Total, parse, &mut flags);
+        self.parsed(index, Decision::Ruling, Ruling::parse, &mut flags);
+        let version = self.parsed(index, Decision::Version, Ruling::parse, &mut flags);
+        if !uncertain.is_empty() && version != Some(Ruling::Accept) {
+            let text = format_phrase(&OTHER_VERSION, [&uncertain.join(", ")], self.language);
+            flags.push(Flag::new(FlagKind::OtherVersion, text));
+        }
+        let row = &mut self.rows[index];
+        row.flags.retain(|flag| !flag.kind.concerns_scores());
+        row.flags.extend(flags);
+        row.marks = marks;
+        row.total_override = total_override;
+    }
+
+    /// Flags a mark that has no verdict, or that differs from an imported score that was not used.
+    fn mark_flag(&self, row: usize, item: usize, mark: &super::Mark) -> Option<Flag> {
+        let number = (item + 1).to_string();
+        if mark.status == MarkStatus::Untested && !mark.reason.is_empty() {
+            let text = format_phrase(&UNCHECKED, [&number, &mark.reason], self.language);
+            return Some(Flag::new(FlagKind::Unchecked, text));
+        }
+        let scores = &self.entries[self.rows[row].entry?].scores;
+        let (_, score) = scores.iter().find(|(id, _)| *id == self.items[item].id)?;
+        let is_automatic = !mark.status.is_pending() && mark.status != MarkStatus::Scored;
+        (is_automatic && Points::parse(score) != Some(mark.points)).then(|| {
+            let text = format_phrase(&RECALCULATED, [&excerpt(score), &number], self.language);
+            Flag::new(FlagKind::Recalculated, text)
+        })
+    }
+
+    /// Parses a decision. Adds a flag if its text is invalid.
+    fn parsed<T>(
+        &self,
+        row: usize,
+        decision: Decision,
+        parse: impl Fn(&str) -> Option<T>,
+        flags: &mut Vec<Flag>,
+    ) -> Option<T> {
+        let text = self.decision(row, decision).map(str::trim).filter(|it| !it.is_empty())?;
+        let value = parse(text);
+        if value.is_none() {
+            let text = excerpt(text);
+            let message = match decision {
+                Decision::Score(item) => {
+                    format_phrase(&BAD_SCORE, [&text, &(item + 1).to_string()], self.language)
+                }
+                Decision::Total => format_phrase(&BAD_TOTAL, [&text], self.language),
+                _ => format_phrase(&BAD_RULING, [&text], self.language),
+            };
+            flags.push(Flag::new(FlagKind::InvalidDecision, message));
+        }
+        value
+    }
+}
+
+quorate_proto::phrases! {
+    OTHER_VERSION(items) =
+        "The student worked on a different version of the assignment. Check the scores of these \
+         items: {items}.",
+        "学生完成的是本作业的另一个版本，请核对以下题目的得分：{items}。";
+    UNCHECKED(item, reason) =
+        "Item {item} was not checked, so it needs a manual score. {reason}",
+        "第 {item} 题未能自动判定，需要人工评分。{reason}";
+    RECALCULATED(score, item) =
+        "The imported score “{score}” for item {item} was recalculated. To keep it, enter it in a \
+         new export.",
+        "第 {item} 题导入的得分“{score}”已重新计算。如需保留，请重新导出后再填写。";
+    BAD_SCORE(score, item) =
+        "The score “{score}” for item {item} is not a number between 0 and the item's maximum.",
+        "第 {item} 题的得分“{score}”不是该题分值范围内的数字。";
+    BAD_TOTAL(grade) =
+        "The grade “{grade}” is not a number between 0 and the maximum grade.",
+        "总分“{grade}”不是 0 到满分之间的数字。";
+    BAD_RULING(text) =
+        "“{text}” is not a decision. Enter “accept” or “ignore”.",
+        "无法识别“{text}”，请填写“采用”或“忽略”。";
+}

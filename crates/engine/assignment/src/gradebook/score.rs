@@ -1,0 +1,121 @@
+//! Stage 5: scores a submission automatically, without the teacher's decisions.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use quorate_proto::Language;
+use quorate_story::Timing;
+
+use super::labs::{LabQueue, LabTicket};
+use super::mark::{mark, mark_standalone};
+use super::row::{Mark, MarkStatus};
+use crate::assignment::Mode;
+use crate::catalog::Catalog;
+use crate::error::Result;
+use crate::outline::{ItemOutline, MappedAnswer};
+use crate::publish::PublishedAssignment;
+use crate::student_copy::{Activity, StudentCopy, Task, digest};
+use crate::submission::{Answer, Submission};
+use crate::variant::Variant;
+
+/// The automatic result for one item.
+pub(super) struct ScoredAnswer {
+    /// The answer, mapped to the current version of the assignment.
+    pub(super) answer: Answer,
+    /// A hash of the answer as it was submitted.
+    pub(super) key: u64,
+    /// False if a change to the assignment may have affected the score.
+    pub(super) is_certain: bool,
+    pub(super) mark: Mark,
+    /// The student's variant of the task, unless it could not be generated.
+    pub(super) task: Option<Rc<Task>>,
+    pub(super) variant: Option<usize>,
+    pub(super) timings: Vec<Timing>,
+    pub(super) lab: Option<LabTicket>,
+}
+
+pub(super) struct Scorer {
+    /// The assignment, including its answer key.
+    pub(super) copy: StudentCopy,
+    /// The revision hash of the student copy.
+    pub(super) revision: String,
+    /// The variants of each item.
+    pub(super) variants: Vec<Vec<Variant>>,
+    pub(super) labs: LabQueue,
+    outline: Vec<ItemOutline>,
+    is_standalone: bool,
+    catalog: Catalog,
+    language: Language,
+    /// A cache of tasks, keyed by item and variant.
+    tasks: BTreeMap<(usize, Option<usize>), Result<Rc<Task>>>,
+}
+
+impl Scorer {
+    pub(super) fn new(
+        published: &PublishedAssignment,
+        catalog: &Catalog,
+        language: Language,
+    ) -> Self {
+        let copy = published.with_key().clone();
+        Self {
+            revision: published.student_copy().revision(),
+            variants: copy.items.iter().map(|item| item.variants(catalog)).collect(),
+            labs: LabQueue::default(),
+            outline: published.student_copy().outline(),
+            is_standalone: published.standalone.is_some(),
+            catalog: *catalog,
+            language,
+            tasks: BTreeMap::new(),
+            copy,
+        }
+    }
+
+    /// Scores every item, using the variants for `student_id`.
+    pub(super) fn score(&mut self, submission: &Submission, student_id: &str) -> Vec<ScoredAnswer> {
+        let answers = submission.map_to(&self.revision, &self.outline).into_iter().enumerate();
+        answers.map(|(item, it)| self.score_item(item, it, submission, student_id)).collect()
+    }
+
+    fn score_item(
+        &mut self,
+        index: usize,
+        mapped: MappedAnswer,
+        submission: &Submission,
+        student_id: &str,
+    ) -> ScoredAnswer {
+        let item = &self.copy.items[index];
+        let variants = &self.variants[index];
+        let answer = mapped.answer.unwrap_or_default();
+        let solved_as = answer.solution.as_ref().and_then(|it| it.former_item.as_ref());
+        let variant =
+            self.copy.choose_variant(solved_as.unwrap_or(&item.id), student_id, variants.len());
+        let task = self.tasks.entry((index, variant)).or_insert_with(|| {
+            let variant = variant.map(|variant| &variants[variant]);
+            item.task(variant, Mode::Practice, &self.catalog, self.language).map(Rc::new)
+        });
+        let (mark, timings) = match task {
+            Ok(task) if self.is_standalone => mark_standalone(task, &answer, self.language),
+            Ok(task) => mark(task, &answer, self.language),
+            Err(error) => (Mark::unchecked(error.render(self.language)), Vec::new()),
+        };
+        let task = task.clone().ok();
+        let lab = match task.as_ref().and_then(|task| task.activity.as_ref()) {
+            Some(Activity::Lab { name, starter }) if mark.status == MarkStatus::Untested => {
+                Some(self.labs.add(name, &answer.source, item.partial_credit.then_some(starter)))
+            }
+            _ => None,
+        };
+        let submitted = mapped.former_id.as_ref().map(|id| (id, submission.answers.get(id)));
+        ScoredAnswer {
+            key: digest(&submitted.ok_or(&item.id)),
+            // The item ID selects the variant, so a forged ID could select a classmate's variant.
+            is_certain: mapped.is_certain && solved_as.and(variant).is_none(),
+            answer,
+            mark,
+            task,
+            variant,
+            timings,
+            lab,
+        }
+    }
+}

@@ -1,0 +1,254 @@
+//! Tests of doubtful input, the teacher's decisions and changes to a shared assignment.
+
+use quorate_assignment::limits::{ARCHIVE_ENTRIES_MAX, ARCHIVE_ENTRY_BYTES_MAX};
+use quorate_assignment::{
+    Archive, CsvFormat, Decision, Gradebook, InputRole, LabResult, Progress, Response, Table,
+    read_archive,
+};
+
+use super::common::{
+    grade, grade_files, grade_inputs, grade_with_scores, new_submission, publish, solve, text_input,
+};
+use super::xlsx::archive;
+
+const NUMBER: &str = "[[item]]\nquestion = 'Majority of 7?'\ntype = 'number'\nanswer = 4\n";
+const CHOICE: &str = "[[item]]\nquestion = 'Who writes?'\ntype = 'single'\npoints = 2\n\
+                      choices = ['Folower', 'Leader']\ncorrect = [2]\n";
+const ROSTER: (&str, &str) = ("roster.csv", "Student ID,Name\n1001,Ada\n1002,Bo\n1003,Cy");
+
+fn quiz() -> String {
+    [NUMBER, CHOICE].concat()
+}
+
+/// Returns work that earns 1 point if `choice` is 0, and 3 points if it is 1.
+fn work(id: &str, name: &str, choice: usize) -> Progress {
+    let published = publish(&quiz());
+    let mut submission = new_submission(&published, id, name);
+    submission.answer_mut("1").set_response(0, Response::Text("4".into()));
+    submission.answer_mut("2").set_response(0, Response::Choices(vec![choice]));
+    Progress { submission, ..Progress::new(published.student_copy().clone()) }
+}
+
+fn link(id: &str, name: &str, choice: usize) -> String {
+    work(id, name, choice).submission.encode()
+}
+
+/// Returns the grade column of the Canvas export.
+fn grades(book: &Gradebook) -> Vec<String> {
+    let rows = Table::parse(&book.to_csv(CsvFormat::Canvas)).rows;
+    rows[2..].iter().map(|row| row.cells[5].clone()).collect()
+}
+
+fn row_from(book: &Gradebook, file: &str) -> usize {
+    book.rows().iter().position(|row| row.origin == file).expect(file)
+}
+
+/// A class in which Ada has two undated attempts and Bo entered Cy's ID.
+fn doubtful_class(items: &str, scores: Option<&str>) -> Gradebook {
+    let [first, second, bo] =
+        [link("1001", "Ada", 1), link("1001", "Ada", 0), link("1003", "Bo", 1)];
+    let files = [ROSTER, ("a1.txt", &first), ("a2.txt", &second), ("b.txt", &bo)];
+    grade_with_scores(&publish(items), &files, scores)
+}
+
+#[test]
+fn decisions_survive_regrading_and_reimport() {
+    let mut book = doubtful_class(&quiz(), None);
+    assert_eq!(grades(&book), ["", "", ""]);
+    let decisions = [
+        ("a1.txt", Decision::Ruling, "accept"),
+        ("b.txt", Decision::Score(1), "0.5"),
+        ("b.txt", Decision::Student, "1002"),
+        ("b.txt", Decision::Comment, "=Late,\nsorry"),
+    ];
+    let stored = decisions.map(|(file, it, text)| book.decide(row_from(&book, file), it, text));
+    assert_eq!(grades(&book), ["3", "1.5", "0"]);
+
+    // The automatic scores must follow the corrected answer key.
+    let corrected = quiz().replace("answer = 4", "answer = 5");
+    let export = book.to_csv(CsvFormat::Full);
+    let mut restored = doubtful_class(&corrected, None);
+    restored.restore(stored.into_iter().flatten().collect());
+    while restored.step() {}
+    let imported = grade_with_scores(&publish(&corrected), &[], Some(&export));
+    for other in [restored, imported, doubtful_class(&corrected, Some(&export))] {
+        assert_eq!(grades(&other), ["2", "0.5", "0"]);
+        assert_eq!(other.rows().len(), book.rows().len());
+        assert_eq!(
+            other.decision(row_from(&other, "b.txt"), Decision::Comment),
+            Some("=Late,\nsorry")
+        );
+    }
+}
+
+#[test]
+fn decisions_can_be_entered_in_the_exported_file() {
+    let book = doubtful_class(&quiz(), None);
+    let mut rows = Table::parse(&book.to_csv(CsvFormat::Full)).rows;
+    for (origin, title, text) in [
+        ("a1.txt", "Submission decision", "Accept"),
+        ("a1.txt", "2. Question [2]", "1,5"),
+        ("b.txt", "Assign to student", "Bo"),
+        ("roster.csv: line 4", "Grade", "2"),
+    ] {
+        let column = rows[0].cells.iter().position(|it| it == title).expect(title);
+        rows[1 + row_from(&book, origin)].cells[column] = text.into();
+    }
+    let edited: String = rows.iter().map(|row| row.cells.join("\t") + "\n").collect();
+    assert_eq!(
+        grades(&grade_with_scores(&publish(&quiz()), &[], Some(&edited))),
+        ["2.5", "3", "2"]
+    );
+}
+
+#[test]
+fn upload_cannot_change_a_classmates_grade() {
+    let [ada, forged] = [(1, 100), (0, 200)].map(|(choice, time)| {
+        let mut progress = work("1001", "Ada", choice);
+        progress.prepare_submission(time);
+        progress.submission.encode()
+    });
+    let table = format!("Student ID,Name,Attempt,Link\n1001,Ada,9,{forged}");
+    for role in [InputRole::Selected, InputRole::Collected] {
+        for (name, text) in [("bo.txt", &forged), ("bo.csv", &table)] {
+            let roster = text_input(ROSTER.0, ROSTER.1, InputRole::Selected);
+            let inputs =
+                vec![roster, text_input("ada.txt", &ada, role), text_input(name, text, role)];
+            assert_eq!(grades(&grade_inputs(&publish(&quiz()), inputs))[0], "", "{role:?} {name}");
+        }
+    }
+}
+
+#[test]
+fn time_column_orders_attempts_unless_it_is_ambiguous() {
+    let [new, old] = [1, 0].map(|choice| link("1001", "Ada", choice));
+    for (later, earlier, expected) in [
+        ("2026-11-03T10:00:00Z", "2026-11-01T11:00:00Z", "3"),
+        ("2026/11/3 下午1:00:00", "2026/11/3 上午11:00:00", "3"),
+        ("Tuesday, 1 December 2026, 12:05 AM", "Monday, 30 November 2026, 11:00 PM", "3"),
+        ("01.12.2026 9:00", "30.11.2026 10:00", "3"),
+        ("1/2/2026 9:00", "2/1/2026 9:00", ""),
+    ] {
+        let form = format!("Timestamp\tName\tLink\n{later}\tAda\t{new}\n{earlier}\tAda\t{old}");
+        assert_eq!(grades(&grade(&publish(&quiz()), &form)), [expected], "{later}");
+    }
+}
+
+#[test]
+fn answers_follow_their_questions_and_choices() {
+    let swapped =
+        quiz().replace("'Folower', 'Leader'", "'Leader', 'Folower'").replace("[2]", "[1]");
+    for (items, expected, is_certain) in [
+        (swapped, "3", true),
+        ([CHOICE, NUMBER].concat(), "3", true),
+        (CHOICE.to_owned(), "2", true),
+        (quiz().replace("Folower", "Follower"), "3", true),
+        (quiz().replace("Leader", "The leader"), "3", false),
+        (quiz().replace("of 7", "of 6"), "3", false),
+        (NUMBER.replace('7', "6") + &quiz(), "3", false),
+    ] {
+        let published = publish(&items);
+        let original = work("1001", "Ada", 1);
+        let mut book = grade(&published, &original.submission.encode());
+        assert_eq!(grades(&book), [if is_certain { expected } else { "" }], "{items}");
+        book.decide(0, Decision::Version, "accept");
+        assert_eq!(grades(&book), [expected], "{items}");
+
+        let mut progress = original.clone();
+        progress.update(published.student_copy().clone());
+        assert_eq!(
+            grades(&grade(&published, &progress.submission.encode())),
+            [expected],
+            "{items}"
+        );
+        progress.update(original.copy);
+        assert_eq!(progress.submission.answers, original.submission.answers, "{items}");
+    }
+}
+
+#[test]
+fn renumbered_exercise_keeps_its_variant() {
+    let exercise = "[[item]]\nexercise = 'exercise/two-leaders'\n";
+    let published = publish(&[NUMBER, exercise].concat());
+    let mut submission = new_submission(&published, "1001", "Ada");
+    solve(&published, &mut submission, 1, "350 cut B-ACDE");
+    let mut book = grade(&publish(exercise), &submission.encode());
+    assert_eq!(grades(&book), [""]);
+    book.decide(0, Decision::Version, "accept");
+    assert_eq!(grades(&book), ["1"]);
+}
+
+#[test]
+fn exports_keep_excuses_and_fill_the_worksheet() {
+    let published = publish(&quiz());
+    let ada = link("1001", "Ada", 0);
+    let canvas = "Student,ID,SIS User ID,Homework (88)\nAda,51,1001,\nBo,52,1002,EX";
+    assert_eq!(
+        grades(&grade_files(&published, &[("r.csv", canvas), ("a.txt", &ada)])),
+        ["1", "EX"]
+    );
+
+    let worksheet = "Identifier,Full name,Status,Grade,Maximum Grade,Feedback comments\n\
+                     Participant 7,Ada,Submitted,,100.00,\nParticipant 8,Bo,Submitted,,100.00,";
+    let book = grade_files(
+        &published,
+        &[("w.csv", worksheet), ("Ada_7_assignsubmission_file_a.txt", &ada)],
+    );
+    let rows = Table::parse(&book.to_csv(CsvFormat::Moodle)).rows;
+    assert_eq!(rows[1].cells[3..8], ["1", "100.00", "Item 2: 0/2 (Incorrect).", "1001", "1"]);
+    assert_eq!(rows[2].cells[7], "", "Bo's file is missing");
+    assert!(book.export_warnings().iter().any(|it| it.contains("maximum grade is 100")));
+}
+
+#[test]
+fn lab_credit_counts_only_the_tests_beyond_the_starter_code() {
+    let lab = "[[item]]\nlab = 'test/1'\npoints = 6\n";
+    let links = ["half", "// TODO, edited", "unchecked"].map(|source| {
+        let mut submission = new_submission(&publish(lab), source, "");
+        submission.answer_mut("1").source = source.into();
+        submission.encode()
+    });
+    for (option, expected) in [("", ["0", "0", ""]), ("partial_credit = true", ["3", "0", ""])] {
+        let mut book = grade(&publish(&[lab, option].concat()), &links.join("\n"));
+        assert_eq!(grades(&book), ["", "", ""]);
+        for job in 0..book.lab_jobs().len() {
+            let (passed, unchecked) = match book.lab_jobs()[job].source.as_str() {
+                "" => (0, 0),
+                "half" => (3, 0),
+                "unchecked" => (4, 1),
+                _ => (1, 0),
+            };
+            book.set_lab_result(
+                job,
+                LabResult::Failed { reason: "Why".into(), passed, total: 5, unchecked },
+            );
+        }
+        assert_eq!(grades(&book), expected);
+        assert!(book.rows()[2].needs_review());
+    }
+}
+
+#[test]
+fn exercise_without_a_verdict_has_no_final_grade() {
+    let published = publish(
+        "[[item]]\nexercise = 'raft n5~100 fire B election~\
+         300 goal 1 leader and 4 follower for 30000~300 limit 200 seeds'",
+    );
+    let mut submission = new_submission(&published, "1001", "Ada");
+    solve(&published, &mut submission, 0, "");
+    submission.answer_mut("1").solution.as_mut().expect("a solution").end *= 10;
+    let book = grade(&published, &submission.encode());
+    assert!(book.rows()[0].needs_review());
+    assert_eq!(grades(&book), [""]);
+}
+
+#[test]
+fn archives_are_limited_and_skip_hidden_files() {
+    let large = " ".repeat(ARCHIVE_ENTRY_BYTES_MAX + 1);
+    let files = [("__MACOSX/a", ""), ("b/.DS_Store", ""), ("large", &large), ("small", "x")];
+    let result = read_archive(&archive(files.map(|(name, text)| (name.into(), text.into()))));
+    let Ok(Archive::Files(files)) = result else { panic!("{result:?}") };
+    assert!(matches!(&files[..], [(_, Err(_)), (_, Ok(bytes))] if bytes == b"x"));
+    let many = archive((0..=ARCHIVE_ENTRIES_MAX).map(|it| (it.to_string(), String::new())));
+    assert!(read_archive(&many).is_err_and(|it| it.to_string().contains("20000 entries")));
+}

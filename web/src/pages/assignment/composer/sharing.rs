@@ -1,0 +1,55 @@
+//! Prevents a new assignment from being shared under the ID of an earlier one. Students' saved
+//! work and the gradebook are both keyed by that ID.
+
+use quorate_assignment::Assignment;
+use quorate_proto::Language;
+use yew::{Html, html};
+
+use super::draft;
+use crate::pages::assignment::store::{StorageSlot, fingerprint};
+use crate::pages::assignment::view::button;
+use crate::text::composer as texts;
+
+/// Returns the storage slot whose last element is the title and fingerprint of the version that
+/// students may have. The list is empty if the assignment has never been shared.
+fn slot(assignment: &Assignment) -> StorageSlot<Vec<(String, String)>> {
+    StorageSlot::new(format!("quorate-shared-v1:{}", fingerprint(&assignment.id)))
+}
+
+pub(super) fn mark_shared(assignment: &Assignment) {
+    slot(assignment).set(vec![(assignment.title.clone(), fingerprint(&assignment.to_file()))]);
+}
+
+/// Starts tracking a draft. A draft that already has items may have been shared elsewhere.
+pub(super) fn track(assignment: &Assignment) {
+    match slot(assignment).get() {
+        None if assignment.items.is_empty() => slot(assignment).set(Vec::new()),
+        None => mark_shared(assignment),
+        Some(_) => {}
+    }
+}
+
+/// Returns a copy with a new ID.
+pub(super) fn duplicate(assignment: &Assignment) -> Assignment {
+    let copy = Assignment { id: draft::empty().id, ..assignment.clone() };
+    slot(&copy).set(Vec::new());
+    copy
+}
+
+/// Asks whether the draft is a correction, if it has changed since it was shared. Without an ID,
+/// the title identifies the assignment, so there is nothing to ask.
+pub(super) fn question(assignment: &Assignment, language: Language) -> Option<Html> {
+    let shared = slot(assignment).get().filter(|_| !assignment.id.trim().is_empty())?;
+    let (title, _) = shared.last().filter(|it| it.1 != fingerprint(&assignment.to_file()))?;
+    let share_new = || draft::slot().set(duplicate(&draft::get()));
+    let share_correction = || mark_shared(&draft::get());
+    Some(html! {
+        <div class="field-stack">
+            <p>{ texts::BASED_ON.as_str(language) }<b>{ title }</b></p>
+            { button("", texts::SHARE_NEW.as_str(language), share_new) }
+            <p class="note">{ texts::SHARE_NEW_HELP.as_str(language) }</p>
+            { button("", texts::SHARE_CORRECTION.as_str(language), share_correction) }
+            <p class="note">{ texts::SHARE_CORRECTION_HELP.as_str(language) }</p>
+        </div>
+    })
+}

@@ -1,0 +1,172 @@
+//! The list of rows that need review, and the controls for the teacher's decisions.
+
+use quorate_assignment::limits::{TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
+use quorate_assignment::{Decision, FlagKind, Row, RowStatus, Ruling};
+use quorate_proto::{Language, Phrase};
+use yew::{Callback, Html, Properties, component, html, use_state_eq};
+
+use super::book::GradebookHandle;
+use super::scoring::ScoreField;
+use super::table::{notes, student_name};
+use crate::pages::assignment::store::use_store;
+use crate::pages::assignment::view::button;
+use crate::state::use_app;
+use crate::text::gradebook as texts;
+use crate::widgets::TextBox;
+
+/// The number of rows in the list. The next rows appear as the teacher resolves these.
+const ROWS_MAX: usize = 10;
+
+/// Renders the rows that need review. Submissions come first, because a decision on a submission
+/// often resolves the rows of the students to whom it may belong.
+pub(super) fn review_list(
+    book: &GradebookHandle,
+    select: &Callback<usize>,
+    language: Language,
+) -> Html {
+    let gradebook = book.read();
+    let rows = gradebook.rows().iter().enumerate().filter(|(_, row)| row.needs_review());
+    let mut rows: Vec<_> = rows.collect();
+    rows.sort_by_key(|(_, row)| (row.is_matched(), !row.is_submission()));
+    let entries = rows.iter().take(ROWS_MAX).map(|&(index, row)| {
+        let name = student_name(row, language);
+        let label = texts::REVIEW.as_str(language);
+        html! {
+            <li>
+                <div>
+                    <b>{ name }</b>{ " " }<span class="faint">{ &row.student_id }</span>
+                    { notes(&gradebook, row, language) }
+                </div>
+                <button type="button" class="button" aria-haspopup="dialog"
+                    aria-label={format!("{label} {name} {}", row.student_id)}
+                    onclick={select.reform(move |_| index)}>
+                    { label }
+                </button>
+            </li>
+        }
+    });
+    let hidden = rows.len().saturating_sub(ROWS_MAX);
+    html! {
+        if !rows.is_empty() {
+            <section class="sheet review-list">
+                <h3>{ texts::NEEDS_REVIEW.with([rows.len().into()]).render(language) }</h3>
+                <ul>{ for entries }</ul>
+                if hidden > 0 {
+                    <p class="note">{ texts::MORE_ROWS.with([hidden.into()]).render(language) }</p>
+                }
+            </section>
+        }
+    }
+}
+
+#[derive(Clone, Properties, PartialEq)]
+pub(super) struct RowProps {
+    pub(super) book: GradebookHandle,
+    pub(super) row: usize,
+    pub(super) onclose: Callback<()>,
+}
+
+impl RowProps {
+    /// Renders a button that makes a decision. It closes the dialog, because the rows may move.
+    fn decision_button(&self, label: &str, row: usize, decision: Decision, text: &str) -> Html {
+        let props = self.clone();
+        let text = text.to_owned();
+        button("", label, move || {
+            props.onclose.emit(());
+            props.book.decide(row, decision, &text);
+        })
+    }
+}
+
+/// The controls that choose an attempt, reassign a submission and confirm a version.
+#[component]
+pub(super) fn SubmissionControls(props: &RowProps) -> Html {
+    let language = use_app().language();
+    use_store();
+    let gradebook = props.book.read();
+    let assigned = gradebook.decision(props.row, Decision::Student).unwrap_or_default();
+    let student = use_state_eq(|| assigned.to_owned());
+    let Some(row) = gradebook.rows().get(props.row) else { return Html::default() };
+    let attempts = gradebook.attempts(props.row).into_iter().map(|it| (it, &gradebook.rows()[it]));
+    let attempts = attempts.filter(|(_, row)| row.is_submission());
+    let decide =
+        |label: &str, decision, text: &str| props.decision_button(label, props.row, decision, text);
+    let owners = row.possible_owners.iter().map(|it| &gradebook.rows()[*it]).map(|owner| {
+        let label =
+            format!("{}{} {}", texts::ASSIGN_TO.as_str(language), owner.name, owner.student_id);
+        decide(&label, Decision::Student, owner.student_key().unwrap_or_default())
+    });
+    let accept = Ruling::Accept.word().as_str(language);
+    let version = if row.flags.iter().any(|flag| flag.kind == FlagKind::OtherVersion) {
+        Some((&texts::ACCEPT_VERSION, accept))
+    } else {
+        let decision = gradebook.decision(props.row, Decision::Version);
+        decision.filter(|it| !it.is_empty()).map(|_| (&texts::REVIEW_VERSION, ""))
+    };
+    let version =
+        version.map(|(label, text)| decide(label.as_str(language), Decision::Version, text));
+    html! {
+        <div class="review-list field-stack">
+            if version.is_some() || !row.possible_owners.is_empty() {
+                <div class="buttons">{ for owners }{ version }</div>
+            }
+            <ul>{ for attempts.map(|(index, row)| attempt(props, index, row, language)) }</ul>
+            if row.is_submission() {
+                <div class="reassign">
+                    <TextBox label={texts::OTHER_STUDENT.as_str(language)}
+                        value={(*student).clone()} limit={TITLE_CHARACTERS_MAX}
+                        oninput={student.setter().to_callback()} />
+                    { decide(texts::REASSIGN.as_str(language), Decision::Student, &student) }
+                </div>
+            }
+        </div>
+    }
+}
+
+fn attempt(props: &RowProps, index: usize, row: &Row, language: Language) -> Html {
+    let rule = |label: &Phrase<0>, ruling: Option<Ruling>| {
+        let word = ruling.map_or("", |it| it.word().as_str(language));
+        props.decision_button(label.as_str(language), index, Decision::Ruling, word)
+    };
+    let created = row.submission.as_ref().and_then(|it| it.created).map(|time| {
+        let date = js_sys::Date::new(&(time as f64).into());
+        String::from(date.to_locale_string(texts::LOCALE.as_str(language), &js_sys::Object::new()))
+    });
+    let total = row.total().filter(|_| row.submission.is_some());
+    let total = total.map(|total| format!("{} {total}", texts::TOTAL.as_str(language)));
+    let status = (!row.needs_review()).then(|| row.status.label().as_str(language).to_owned());
+    let details: Vec<String> = [status, total, created].into_iter().flatten().collect();
+    let is_open = |kind| matches!(kind, FlagKind::Unmatched | FlagKind::UncertainAttempt);
+    let can_accept = !row.counts_toward_grade() || row.flags.iter().any(|flag| is_open(flag.kind));
+    let is_decided =
+        props.book.read().decision(index, Decision::Ruling).is_some_and(|it| !it.is_empty());
+    html! {
+        <li>
+            <div>{ &row.origin }<small>{ details.join(" · ") }</small></div>
+            <div class="buttons" role="group" aria-label={row.origin.clone()}>
+                if can_accept && row.submission.is_some() {
+                    { rule(&texts::ACCEPT, Some(Ruling::Accept)) }
+                }
+                if is_decided {
+                    { rule(&texts::UNDO_DECISION, None) }
+                } else if row.status != RowStatus::Ignored {
+                    { rule(&texts::IGNORE, Some(Ruling::Ignore)) }
+                }
+            </div>
+        </li>
+    }
+}
+
+/// Renders the fields for a comment and for a grade that replaces the sum of the scores.
+pub(super) fn grade_fields(book: &GradebookHandle, row: usize, language: Language) -> Html {
+    let value = book.read().decision(row, Decision::Comment).unwrap_or_default().to_owned();
+    let handle = book.clone();
+    html! {
+        <div class="field-stack written-answer">
+            <TextBox label={texts::COMMENT.as_str(language)} rows=2 {value}
+                limit={TEXT_CHARACTERS_MAX}
+                oninput={move |text: String| handle.decide(row, Decision::Comment, &text)} />
+            <ScoreField book={book.clone()} {row} item={None::<usize>} />
+        </div>
+    }
+}

@@ -1,0 +1,40 @@
+//! Renders the Markdown in questions. A link can contain any assignment, so the text is untrusted.
+
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+use quorate_assignment::Question;
+use yew::{Html, html};
+
+/// Renders a part of a question, such as its text or a choice, in the question's format.
+pub(super) fn formatted(question: &Question, text: &str) -> Html {
+    if question.markdown {
+        html! { <div class="markdown">{ Html::from_html_unchecked(to_html(text).into()) }</div> }
+    } else {
+        html! { <span class="user-text">{ text.trim() }</span> }
+    }
+}
+
+/// Converts Markdown to HTML. Raw HTML stays text, an image is replaced by its description, and
+/// only web and email links are kept.
+fn to_html(markdown: &str) -> String {
+    let mut open_links = Vec::new();
+    let events =
+        Parser::new_ext(markdown, Options::ENABLE_TABLES).filter_map(|event| match event {
+            Event::Html(text) | Event::InlineHtml(text) => Some(Event::Text(text)),
+            Event::Start(Tag::Image { .. }) | Event::End(TagEnd::Image) => None,
+            Event::Start(Tag::Link { ref dest_url, .. }) => {
+                let is_allowed =
+                    ["https://", "http://", "mailto:"].iter().any(|it| dest_url.starts_with(it));
+                open_links.push(is_allowed);
+                is_allowed.then_some(event)
+            }
+            Event::End(TagEnd::Link) => open_links.pop()?.then_some(event),
+            // A question's headings must not become part of the page's outline.
+            Event::Start(Tag::Heading { .. }) => Some(Event::Html("<p><b>".into())),
+            Event::End(TagEnd::Heading(_)) => Some(Event::Html("</b></p>".into())),
+            Event::SoftBreak => Some(Event::HardBreak),
+            event => Some(event),
+        });
+    let mut html = String::new();
+    pulldown_cmark::html::push_html(&mut html, events);
+    html.replace("<a href=", "<a target=\"_blank\" rel=\"noreferrer\" href=")
+}
