@@ -1,5 +1,7 @@
 //! Explains the linearizability violation on one key.
 
+use std::collections::BTreeSet;
+
 use super::{Role, WindowEntry};
 use crate::history::History;
 use crate::linear::{ConsistencyReport, Contradiction};
@@ -22,7 +24,8 @@ pub struct Failure {
     /// empty if there is only one object.
     pub contradiction: Contradiction<String>,
     /// The last few conflicting operations, in response order. The list ends with the operation
-    /// whose response first makes the history non-linearizable.
+    /// whose response first makes the history non-linearizable. If that operation is unknown and
+    /// the conflict is not minimal, the list ends where the longest linearizable prefix gets stuck.
     pub witness: Vec<usize>,
     /// The non-linearizable operation, formatted with the result that the model would return after
     /// the longest linearizable prefix. This field is set only if real-time order allows the
@@ -54,6 +57,13 @@ impl Failure {
         let mut witness = conflicting_calls.clone();
         witness.extend(invalid_call.filter(|call| !conflicting_calls.contains(call)));
         witness.sort_by_key(|call| (Some(*call) == invalid_call, all_calls[*call].returned, *call));
+        if invalid_call.is_none() && !is_minimal {
+            let explained: BTreeSet<usize> = longest_prefix.iter().map(|it| it.call).collect();
+            let stuck = witness
+                .iter()
+                .position(|call| !explained.contains(call) && all_calls[*call].output.is_some());
+            witness.truncate(stuck.map_or(witness.len(), |index| index + 1));
+        }
         witness.drain(..witness.len().saturating_sub(WITNESS_MAX));
         let expected = invalid_call.filter(|call| mismatched_calls.contains(call)).map(|call| {
             let inputs = longest_prefix.iter().map(|point| &all_calls[point.call].input);
@@ -96,12 +106,13 @@ impl Failure {
     /// The witness and the operations around it, in invocation order.
     #[must_use]
     pub fn window(&self, history: &ParsedHistory) -> Vec<WindowEntry> {
-        let Contradiction { invalid_call, longest_prefix, conflicting_calls, .. } =
+        let Contradiction { invalid_call, longest_prefix, conflicting_calls, is_minimal, .. } =
             &self.contradiction;
         let entry = |call: &usize| {
             let role = if Some(*call) == *invalid_call {
                 Role::NonLinearizable
-            } else if conflicting_calls.contains(call) {
+            } else if *is_minimal && conflicting_calls.contains(call) {
+                // A set that is not minimal may contain any number of correct operations.
                 Role::Conflicting
             } else {
                 Role::Other

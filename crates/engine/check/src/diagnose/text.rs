@@ -32,6 +32,10 @@ quorate_proto::phrases! {
         "No valid order of operations explains the response on line {line}.",
         "无论按哪种合法顺序执行，都得不到第 {line} 行的响应。";
     CONFLICT = "These operations cannot be linearized.", "这些操作不存在合法的执行顺序。";
+    UNKNOWN_LOCATION =
+        "The first invalid response could not be located within the search limits. The longest \
+         valid sequence that was found ends near these operations, which may be correct.",
+        "在搜索上限内未能定位第一个非法响应。已找到的最长合法序列止于以下操作附近，这些操作本身未必有错。";
     EXPECTED =
         "Expected result after the longest valid sequence of operations",
         "执行完最长的合法操作序列后，预期结果为";
@@ -99,7 +103,8 @@ impl Failure {
         let invalid_operation =
             self.contradiction.invalid_call.and_then(|call| history.operation(call));
         let line = invalid_operation.map(|it| it.response_line.unwrap_or(it.line));
-        line.map_or(CONFLICT.text(), |line| INVALID_RESPONSE.with([line.into()])).render(language)
+        let fallback = if self.contradiction.is_minimal { &CONFLICT } else { &UNKNOWN_LOCATION };
+        line.map_or(fallback.text(), |line| INVALID_RESPONSE.with([line.into()])).render(language)
     }
 
     /// Describes the result that the non-linearizable operation should have returned, if known.
@@ -112,6 +117,9 @@ impl Failure {
     /// Returns a note if the witness omits operations or may include unnecessary ones.
     #[must_use]
     pub fn omitted_operations_note(&self, language: Language) -> Option<String> {
+        if self.contradiction.invalid_call.is_none() && !self.contradiction.is_minimal {
+            return None;
+        }
         let omitted =
             (self.omitted_count() > 0).then(|| OMITTED.with([self.omitted_count().into()]));
         let notes = [omitted, (!self.contradiction.is_minimal).then(|| NOT_MINIMAL.text())];

@@ -13,7 +13,8 @@ pub struct Bounds {
     pub steps: u64,
     /// The approximate memory limit in bytes.
     pub memory: usize,
-    /// The maximum number of steps spent minimizing an explanation.
+    /// The maximum number of steps spent minimizing an explanation, or 0 for no explanation.
+    /// Locating the first invalid response may take longer, in proportion to the search itself.
     pub explanation_steps: u64,
 }
 
@@ -39,7 +40,7 @@ pub struct CheckProgress {
 /// Each key's step budget in the first round. It doubles every round.
 const FIRST_BUDGET: u64 = 1_000;
 /// The number of steps between checks of the memory limit.
-const MEMORY_CHECK_INTERVAL: u64 = 4_096;
+pub(super) const MEMORY_CHECK_INTERVAL: u64 = 4_096;
 
 /// An incremental check. The web app advances it a little in each frame, and the CLI runs it to
 /// completion. Drop it to cancel.
@@ -260,7 +261,7 @@ impl<M: Model> Check<M> {
             &task.calls,
             &task.search,
             self.precedence,
-            self.bounds.explanation_steps,
+            self.bounds,
         ));
     }
 

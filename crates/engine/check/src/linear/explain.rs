@@ -6,13 +6,17 @@
 //! If the remaining operations still conflict, the violation does not depend on the relaxed
 //! operation.
 
+use super::check::MEMORY_CHECK_INTERVAL;
 use super::interned::{INITIAL_STATE, NO_INDEX};
 use super::report::linearization_points;
-use super::{Contradiction, Partition, Precedence, Search};
+use super::{Bounds, Contradiction, Partition, Precedence, Search};
 use crate::model::{HistoryOf, Model};
 
 /// The step limit for checking one candidate set of operations.
 const TRIAL_STEPS: u64 = 4_000;
+/// The budget for locating the first invalid response, as a multiple of the main search's steps.
+/// Refuting one prefix of the history can cost as much as refuting the whole history.
+const LOCATION_BUDGET_FACTOR: u64 = 16;
 
 /// Minimizes the explanation of a violation. It first truncates the history after the earliest
 /// non-linearizable response, then relaxes as many of the remaining operations as possible.
@@ -36,6 +40,9 @@ pub(crate) struct Explainer<M: Model> {
     passing: usize,
     proven: bool,
     failing: usize,
+    /// The maximum distance from `passing` to the next prefix to try. It starts at 1 and doubles,
+    /// because the invalid response is usually the one at which the main search got stuck.
+    stride: usize,
     /// All calls in the truncated history, including relaxed ones.
     included_calls: Vec<usize>,
     /// The conflicting operations that are not relaxed.
@@ -48,8 +55,8 @@ pub(crate) struct Explainer<M: Model> {
     inconclusive: bool,
     minimal: bool,
     trial: Option<Trial<M>>,
-    /// The number of steps that the main search took to find the violation.
-    search_steps: u64,
+    bounds: Bounds,
+    /// The number of steps that remain.
     budget: u64,
 }
 
@@ -70,8 +77,11 @@ impl<M: Model> Explainer<M> {
         calls: &[usize],
         search: &Search<M>,
         precedence: Precedence,
-        budget: u64,
+        bounds: Bounds,
     ) -> Self {
+        let budget = bounds.explanation_steps;
+        let location_budget = search.steps().saturating_mul(LOCATION_BUDGET_FACTOR);
+        let location_budget = location_budget.min(bounds.steps.saturating_mul(4));
         let events = history.sorted_events(calls.iter().copied()).into_iter();
         let returns: Vec<usize> = events.filter(|it| it.is_response).map(|it| it.call).collect();
         let mut kept = returns.clone();
@@ -81,7 +91,7 @@ impl<M: Model> Explainer<M> {
             let partition = Partition::new(model.clone(), history, calls, &|_| false, precedence);
             (Search::without_lookahead(partition), budget / 4)
         });
-        Self {
+        let mut explainer = Self {
             longest,
             mismatched,
             prefix_search,
@@ -103,9 +113,30 @@ impl<M: Model> Explainer<M> {
             inconclusive: false,
             minimal: false,
             trial: None,
-            search_steps: search.steps(),
-            budget,
+            stride: 1,
+            bounds,
+            budget: if budget == 0 { 0 } else { budget.saturating_add(location_budget) },
+        };
+        explainer.skip_explained_responses(search);
+        explainer
+    }
+
+    /// Advances `passing` past the responses that the longest prefix of a search explains.
+    fn skip_explained_responses(&mut self, search: &Search<M>) {
+        let mut linearized = search.order();
+        linearized.sort_unstable();
+        let partition = &search.partition;
+        let mut responses = partition.events.iter().filter(|event| event.is_response);
+        if let Some(event) = responses.find(|it| linearized.binary_search(&it.operation).is_err()) {
+            let call = partition.operations[event.operation as usize].call;
+            let explained = self.returns.iter().position(|it| *it == call).unwrap_or(0);
+            self.passing = self.passing.max(explained);
         }
+    }
+
+    /// The number of responses in the next prefix to try.
+    fn next_prefix(&self) -> usize {
+        self.passing.midpoint(self.failing).min(self.passing.saturating_add(self.stride))
     }
 
     pub(crate) const fn is_finished(&self) -> bool {
@@ -140,8 +171,7 @@ impl<M: Model> Explainer<M> {
                 steps -= taken.min(steps);
                 self.budget -= taken.min(self.budget);
                 if result.is_some() || search.steps() >= *max_steps {
-                    (self.longest, self.mismatched) = longest_prefix(search);
-                    self.prefix_search = None;
+                    self.end_prefix_search(result.is_some());
                 }
                 continue;
             }
@@ -155,21 +185,31 @@ impl<M: Model> Explainer<M> {
             };
             let before = trial.search.steps();
             let max_steps = trial.max_steps.saturating_sub(before).min(steps).min(self.budget);
-            let result = trial.search.advance(max_steps);
+            let result = trial.search.advance(max_steps.min(MEMORY_CHECK_INTERVAL));
             let taken = trial.search.steps() - before;
             // Count at least one step, even if the trial finished immediately.
             steps -= taken.clamp(1, steps);
             self.budget -= taken.clamp(1, self.budget);
-            if result.is_some() || trial.search.steps() >= trial.max_steps {
+            let is_at_limit = trial.search.steps() >= trial.max_steps
+                || trial.search.memory() > self.bounds.memory;
+            if result.is_some() || is_at_limit {
                 self.end_trial(result);
             }
+        }
+    }
+
+    fn end_prefix_search(&mut self, is_exhaustive: bool) {
+        let Some((search, _)) = self.prefix_search.take() else { return };
+        if is_exhaustive || search.order().len() > self.longest.len() {
+            (self.longest, self.mismatched) = longest_prefix(&search);
+            self.skip_explained_responses(&search);
         }
     }
 
     fn end_trial(&mut self, result: Option<bool>) {
         let Some(trial) = self.trial.take() else { return };
         let truncating = self.passing + 1 < self.failing;
-        let middle = self.passing.midpoint(self.failing);
+        let middle = self.next_prefix();
         match (result, truncating) {
             (Some(false), _) => {
                 (self.included_calls, self.kept) = (trial.included_calls, trial.kept);
@@ -179,7 +219,11 @@ impl<M: Model> Explainer<M> {
                     self.block_size = self.kept.len().div_ceil(2);
                 }
             }
-            (_, true) => (self.passing, self.proven) = (middle, result.is_some()),
+            (_, true) => {
+                self.passing = middle;
+                self.proven = result.is_some();
+                self.stride = self.stride.saturating_mul(2);
+            }
             (_, false) => {
                 self.inconclusive |= result.is_none();
                 self.block_start += self.block_size;
@@ -190,9 +234,9 @@ impl<M: Model> Explainer<M> {
         }
     }
 
-    /// Starts a trial on the prefix at the midpoint of the binary search.
+    /// Starts a trial on the next prefix of the binary search.
     fn start_truncation(&mut self, history: &HistoryOf<M>) {
-        let middle = self.passing.midpoint(self.failing);
+        let middle = self.next_prefix();
         let last = self.returns.get(middle.wrapping_sub(1)).copied();
         let mut kept = self.returns[..middle].to_vec();
         kept.sort();
@@ -200,14 +244,13 @@ impl<M: Model> Explainer<M> {
         let included_calls = self.calls.iter().copied();
         let included_calls =
             included_calls.filter(|call| history.calls()[*call].invoked <= until).collect();
-        let max_steps =
-            self.search_steps.saturating_mul(2).saturating_add(TRIAL_STEPS).min(self.budget / 2);
-        self.start_trial(history, included_calls, kept, max_steps);
+        self.start_trial(history, included_calls, kept, self.budget / 2);
     }
 
     /// Starts a trial that relaxes the next block of operations. At the end of a pass, halves the
     /// block size.
     fn start_relaxation(&mut self, history: &HistoryOf<M>) {
+        self.budget = self.budget.min(self.bounds.explanation_steps);
         if self.block_start >= self.kept.len() {
             let repeat_pass = self.block_size == 1 && self.pass_made_progress;
             self.minimal = self.block_size == 1 && !self.pass_made_progress && !self.inconclusive;

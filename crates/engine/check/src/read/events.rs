@@ -1,9 +1,27 @@
 //! Builds histories from invocation and completion events.
 
 use std::collections::BTreeMap;
+use std::fmt;
+use std::rc::Rc;
 
 use super::{ReadError, SourceLines, messages};
 use crate::history::{Call, History, LogicalTime};
+
+/// The ID of a client process, as written in the file.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum ProcessId {
+    Number(i64),
+    Name(Rc<str>),
+}
+
+impl fmt::Display for ProcessId {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Number(number) => number.fmt(formatter),
+            Self::Name(name) => name.fmt(formatter),
+        }
+    }
+}
 
 /// The completion of an operation.
 pub(super) enum Completion<O> {
@@ -21,9 +39,9 @@ pub(super) struct HistoryBuilder<I, O> {
     calls: Vec<Option<Call<I, O>>>,
     /// The pending call of each process. The entry is `None` if the process's last call ended with
     /// an unknown outcome.
-    pending: BTreeMap<i64, Option<usize>>,
+    pending: BTreeMap<ProcessId, Option<usize>>,
     /// Maps the process IDs in the file to indices, in order of first appearance.
-    process_indices: BTreeMap<i64, u32>,
+    process_indices: BTreeMap<ProcessId, u32>,
     names: Vec<String>,
     now: LogicalTime,
     /// The events whose timestamp differs from their line number, as `(timestamp, line)` pairs.
@@ -56,16 +74,21 @@ impl<I: Clone, O> HistoryBuilder<I, O> {
     }
 
     /// Records an invocation.
-    pub(super) fn invoke(&mut self, line: usize, process: i64, input: I) -> Result<(), ReadError> {
-        if self.pending.contains_key(&process) {
+    pub(super) fn invoke(
+        &mut self,
+        line: usize,
+        process: &ProcessId,
+        input: I,
+    ) -> Result<(), ReadError> {
+        if self.pending.contains_key(process) {
             return Err(ReadError::new(line, messages::PROCESS_BUSY.text(), &process.to_string()));
         }
         let names = &mut self.names;
-        let number = *self.process_indices.entry(process).or_insert_with(|| {
+        let number = *self.process_indices.entry(process.clone()).or_insert_with(|| {
             names.push(process.to_string());
             names.len() as u32 - 1
         });
-        self.pending.insert(process, Some(self.calls.len()));
+        self.pending.insert(process.clone(), Some(self.calls.len()));
         let invoked = self.timestamp(line);
         let call = Call { process: number, invoked, returned: None, input, output: None };
         self.calls.push(Some(call));
@@ -73,17 +96,17 @@ impl<I: Clone, O> HistoryBuilder<I, O> {
     }
 
     /// Returns the input of a process's pending call.
-    pub(super) fn pending_input(&self, line: usize, process: i64) -> Result<I, ReadError> {
-        let position = self.pending.get(&process).copied().flatten();
+    pub(super) fn pending_input(&self, line: usize, process: &ProcessId) -> Result<I, ReadError> {
+        let position = self.pending.get(process).copied().flatten();
         let call = position.and_then(|position| self.calls.get(position)?.as_ref());
         call.map(|call| call.input.clone())
             .ok_or_else(|| ReadError::new(line, messages::NOT_INVOKED.text(), &process.to_string()))
     }
 
     /// Completes the pending call of a process.
-    pub(super) fn complete(&mut self, line: usize, process: i64, complete: Completion<O>) {
+    pub(super) fn complete(&mut self, line: usize, process: &ProcessId, complete: Completion<O>) {
         let now = self.timestamp(line);
-        let Some(Some(position)) = self.pending.remove(&process) else { return };
+        let Some(Some(position)) = self.pending.remove(process) else { return };
         let Some(slot) = self.calls.get_mut(position) else { return };
         match (complete, slot.as_mut()) {
             (Completion::Returned(output), Some(call)) => {
@@ -92,7 +115,7 @@ impl<I: Clone, O> HistoryBuilder<I, O> {
             (Completion::Failed, _) => *slot = None,
             // After an operation ends with an unknown outcome, its process ID cannot be reused.
             (Completion::Open, _) | (_, None) => {
-                self.pending.insert(process, None);
+                self.pending.insert(process.clone(), None);
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::collections::{QueueParser, SetParser};
-use super::events::{Completion, HistoryBuilder};
+use super::events::{Completion, HistoryBuilder, ProcessId};
 use super::log::{Event, EventType, for_each_event};
 use super::names::Names;
 use super::objects::{
@@ -95,7 +95,7 @@ fn read_events<O: OperationParser>(
     let (mut summary, mut ignored) = (Summary::default(), IgnoredFieldTracker::default());
     let skipped_lines = for_each_event(text, O::DEFAULT_FUNCTION, &mut |event| {
         audit::<O>(&event, &mut summary, &mut ignored);
-        let (line, process, fields) = (event.line, event.process, event.fields());
+        let (line, process, fields) = (event.line, &event.process, event.fields());
         let refine_error = |error| event.unsupported_workload().unwrap_or(error);
         if event.kind == EventType::Invoke {
             let input = parser.parse_invocation(&fields, &mut symbols).map_err(refine_error)?;
@@ -184,7 +184,7 @@ fn has_only_placeholders(value: &Value<'_>) -> bool {
 
 impl<'a> Event<'a> {
     fn fields(&self) -> EventFields<'_, 'a> {
-        let (line, process, function) = (self.line, self.process, &self.function);
+        let (line, process, function) = (self.line, &self.process, &self.function);
         let (value, record) = (self.value.as_ref(), self.record.as_ref());
         EventFields { line, process, function, value, record }
     }
@@ -210,7 +210,7 @@ struct MultiKeyParser<O> {
     parser: O,
     keys: Names,
     /// The key names that each process used in its latest invocation.
-    pending: BTreeMap<i64, KeyNames>,
+    pending: BTreeMap<ProcessId, KeyNames>,
 }
 
 struct KeyNames {
@@ -225,7 +225,7 @@ impl<O: OperationParser> MultiKeyParser<O> {
         &mut self,
         fields: &EventFields<'b, 'a>,
     ) -> Result<EventFields<'b, 'a>, ReadError> {
-        let Some(invoked) = self.pending.remove(&fields.process) else { return Ok(*fields) };
+        let Some(invoked) = self.pending.remove(fields.process) else { return Ok(*fields) };
         if let Some(key) = fields.key().filter(|key| Some(key) != invoked.in_field.as_ref()) {
             return Err(ReadError::new(fields.line, messages::KEY_MISMATCH.text(), &key));
         }
@@ -257,7 +257,7 @@ impl<O: OperationParser> OperationParser for MultiKeyParser<O> {
             (Some(name), _) | (_, Some(name)) => self.keys.id(name),
             (None, None) => self.keys.id(O::DEFAULT_KEY),
         };
-        self.pending.insert(fields.process, names);
+        self.pending.insert(fields.process.clone(), names);
         Ok((key, input))
     }
 

@@ -1,12 +1,15 @@
 //! Parses Jepsen events from log lines or EDN maps.
 
+use std::collections::BTreeSet;
+
+use super::events::ProcessId;
 use super::value::{Reader, Records, Value};
 use super::{ReadError, lines, messages};
 
 /// The invocation or completion of an operation.
 pub(super) struct Event<'a> {
     pub(super) line: usize,
-    pub(super) process: i64,
+    pub(super) process: ProcessId,
     pub(super) kind: EventType,
     pub(super) function: Value<'a>,
     /// The argument or result, if present.
@@ -62,14 +65,15 @@ pub(super) fn for_each_event<'a>(
         event_count += 1;
         Ok(())
     };
+    let mut clients = NamedClients::default();
     if Records::detect(text) {
         for record in Records::new(text) {
             let (line, record) = record?;
-            dispatch(parse_record(line, record, default_function)?)?;
+            dispatch(parse_record(line, record, default_function, &mut clients)?)?;
         }
     } else {
         for (line, text) in lines(text) {
-            dispatch(parse_line(line, text)?)?;
+            dispatch(parse_line(line, text, &mut clients)?)?;
         }
     }
     match first_error {
@@ -101,19 +105,31 @@ fn split_line(text: &str) -> Option<(&str, EventType, &str)> {
     Some((&text[..offset], kind, suffix))
 }
 
-fn parse_line(line: usize, text: &str) -> Result<LogEntry<'_>, ReadError> {
+fn parse_line<'a>(
+    line: usize,
+    text: &'a str,
+    clients: &mut NamedClients,
+) -> Result<LogEntry<'a>, ReadError> {
     let Some((before, kind, suffix)) = split_line(text) else {
         return Ok(LogEntry::Other(ReadError::new(line, messages::NOT_AN_EVENT_LINE.text(), text)));
     };
     let process = before.split_whitespace().next_back().unwrap_or_default();
-    let Ok(process) = process.parse() else {
-        // Jepsen separates event fields with tabs, whereas ordinary log messages use spaces.
-        let event = before.ends_with('\t') && !process.starts_with(':');
-        return if event {
-            Err(invalid_process(line, process))
-        } else {
-            Ok(non_client_entry(line, process))
-        };
+    // Jepsen separates event fields with tabs, whereas ordinary log messages use spaces.
+    let has_tabs = before.ends_with('\t');
+    let process = match process.parse() {
+        Ok(number) => ProcessId::Number(number),
+        Err(_) if has_tabs && !process.starts_with(':') => {
+            return Err(invalid_process(line, process));
+        }
+        // The line has no process, or it quotes an event map.
+        Err(_) if ["", ":type"].contains(&process) => return Ok(non_client_entry(line, process)),
+        Err(_) => {
+            let is_operation = kind == EventType::Invoke || has_tabs && kind == EventType::Ok;
+            match clients.identify(process, is_operation) {
+                Some(client) => client,
+                None => return Ok(non_client_entry(line, process)),
+            }
+        }
     };
     let (function, rest) =
         suffix.split_at(suffix.find(char::is_whitespace).unwrap_or(suffix.len()));
@@ -132,6 +148,7 @@ fn parse_record<'a>(
     line: usize,
     mut record: Value<'a>,
     default_function: Option<&'static str>,
+    clients: &mut NamedClients,
 ) -> Result<LogEntry<'a>, ReadError> {
     if !matches!(record, Value::Map(_)) {
         return Err(ReadError::new(
@@ -149,8 +166,14 @@ fn parse_record<'a>(
     };
     let process = record.get("process").ok_or_else(|| missing(":process", &record))?;
     let process = match process {
-        Value::Number(process) => *process,
-        Value::Word(name) => return Ok(non_client_entry(line, name)),
+        Value::Number(process) => ProcessId::Number(*process),
+        Value::Word(name) => {
+            let kind = record.get("type").and_then(Value::name);
+            match clients.identify(name, matches!(kind, Some("invoke" | "ok"))) {
+                Some(client) => client,
+                None => return Ok(non_client_entry(line, name)),
+            }
+        }
         Value::Text(name) if name == "nemesis" => return Ok(LogEntry::Nemesis),
         other => return Err(invalid_process(line, &other.to_display_string())),
     };
@@ -165,7 +188,23 @@ fn parse_record<'a>(
     Ok(LogEntry::Event(Event { line, process, kind, function, value, record: Some(record) }))
 }
 
-/// Classifies an event with a non-numeric process ID. Client process IDs are always numeric.
+/// The clients that have a name instead of a number.
+#[derive(Default)]
+struct NamedClients(BTreeSet<ProcessId>);
+
+impl NamedClients {
+    /// Returns the ID of a named process if it is a client. Any process other than the nemesis
+    /// becomes a client with its first operation. A process that only logs `:info` events does not.
+    fn identify(&mut self, name: &str, is_operation: bool) -> Option<ProcessId> {
+        let process = ProcessId::Name(name.into());
+        if is_operation && name.trim_start_matches(':') != "nemesis" {
+            self.0.insert(process.clone());
+        }
+        self.0.contains(&process).then_some(process)
+    }
+}
+
+/// Classifies an event whose process is not a client.
 fn non_client_entry<'a>(line: usize, process: &str) -> LogEntry<'a> {
     match process {
         ":nemesis" => LogEntry::Nemesis,

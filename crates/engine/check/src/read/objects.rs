@@ -2,6 +2,7 @@
 
 use quorate_proto::{Key, Operation, OperationResult, Text};
 
+use super::events::ProcessId;
 use super::transactions::TransactionParser;
 use super::value::Value;
 use super::{ReadError, messages};
@@ -14,7 +15,7 @@ use crate::model::{
 #[derive(Clone, Copy)]
 pub(super) struct EventFields<'b, 'a> {
     pub(super) line: usize,
-    pub(super) process: i64,
+    pub(super) process: &'b ProcessId,
     pub(super) function: &'b Value<'a>,
     pub(super) value: Option<&'b Value<'a>>,
     /// The event's remaining fields.

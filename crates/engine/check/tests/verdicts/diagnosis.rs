@@ -122,3 +122,53 @@ fn model_is_inferred_from_the_operations() {
         (ModelKind::Queue, 2)
     );
 }
+
+/// Builds a history in which concurrent writes make the search expensive. They are followed by a
+/// stale read on line `writers + 4`, and by twenty correct operations.
+fn stale_read_after_concurrent_writes(writers: usize) -> String {
+    let mut rows = vec!["client,call,value,invoked,returned,answer".to_owned()];
+    rows.extend((0..writers).map(|it| format!("w{it},write,{it},{it},{},", it + 50)));
+    rows.push("X,write,100,100,101,\nX,write,101,102,103,\nY,read,,104,105,100".to_owned());
+    for time in (200..240).step_by(4) {
+        rows.push(format!("X,write,{time},{time},{},", time + 1));
+        rows.push(format!("Y,read,,{},{},{time}", time + 2, time + 3));
+    }
+    rows.join("\n")
+}
+
+#[test]
+fn invalid_response_is_located_however_long_the_search_takes() {
+    for writers in [2, 10, 12] {
+        let text = stale_read_after_concurrent_writes(writers);
+        let expected = [(2, "X"), (3, "X"), (4, "Y")]
+            .map(|(offset, client)| format!("line {} {client}", writers + offset));
+        assert_eq!(witness(&text), expected);
+    }
+}
+
+#[test]
+fn unknown_location_blames_no_operation() {
+    let bounds = Bounds { explanation_steps: 0, ..Bounds::default() };
+    let (history, diagnosis) = diagnose(&stale_read_after_concurrent_writes(10), bounds);
+    let failure = &diagnosis.failures[0];
+    assert!(failure.summary(&history, English).contains("could not be located"));
+    let window = failure.window(&history);
+    assert!(window.iter().all(|entry| entry.role == Role::Other));
+    assert!(window.iter().all(|entry| entry.operation.line <= 14));
+}
+
+#[test]
+fn operations_of_named_processes_are_checked() {
+    let maps = "{:process :monitor :type :info :f :sample}\n\
+                {:process :reader :type :invoke :f :read}\n\
+                {:process :reader :type :ok :f :read :value 2}\n\
+                {:process 0 :type :invoke :f :write :value 1}";
+    assert_eq!(witness(maps), ["lines 2, 3 :reader"]);
+    for (name, gap) in [(":reader", '\t'), (":reader", ' '), ("reader", ' ')] {
+        let log = format!(
+            "0 :invoke :write 1\n{name}{gap}:invoke :read nil\n{name}{gap}:ok :read 2\n\
+             last was {{:type :invoke :f :read}}\n:nemesis :invoke :start nil"
+        );
+        assert_eq!(witness(&log), [format!("lines 2, 3 {name}")]);
+    }
+}

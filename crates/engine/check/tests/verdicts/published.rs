@@ -232,7 +232,7 @@ fn invalid_jepsen_log_reports_location() {
     let cases = [
         (Decision, "", "unsupported model for a Jepsen history: decision; use register,"),
         (Register, "\n\nhello", "line 3: not an event: hello"),
-        (Register, "x - a :invoke :read nil", "line 1: the process ID is not an integer: a"),
+        (Register, "x - a\t:invoke\t:read\tnil", "line 1: the process ID is not an integer: a"),
         (Register, "0 :invoke :cas [1 2]", "for :cas, use the cas-register model"),
         (CasRegister, "0 :invoke :cas 1", "invalid value for :cas: 1; use a pair"),
         (CasRegister, "0 :invoke :write {}", "unsupported value in \":value\": {}"),
