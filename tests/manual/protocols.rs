@@ -81,7 +81,7 @@ fn page(language: Language) -> String {
         let title = localize(meta.title);
         let summary = localize(meta.summary);
         let _ = write!(page, "\n## {title}: `{}`\n\n{summary}\n\n", meta.id);
-        let (min, max) = meta.nodes.clone().into_inner();
+        let (min, max) = quorate_scenario::limits::supported_nodes(*protocol).into_inner();
         let transport = localize(match meta.transport {
             Transport::Datagram => &DATAGRAMS,
             Transport::Stream => &STREAMS,

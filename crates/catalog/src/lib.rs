@@ -13,6 +13,7 @@ mod exercises;
 mod incidents;
 mod protocols;
 mod search_defaults;
+mod systems;
 mod topics;
 
 use quorate_proto::AnyProtocol;
@@ -34,6 +35,7 @@ pub use incidents::{
 };
 pub use protocols::{DEFAULT_LESSON, DEFAULT_PROTOCOL, PROTOCOLS, load};
 pub use search_defaults::{SearchDefault, search_default};
+pub use systems::protocol_of_system;
 pub use topics::{TOPICS, Topic};
 
 /// Looks up a protocol by ID.

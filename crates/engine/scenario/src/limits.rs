@@ -1,5 +1,7 @@
 //! Scenario size limits, which prevent oversized input from freezing the web app.
 
+use std::ops::RangeInclusive;
+
 use quorate_proto::time::SECOND;
 use quorate_proto::{AnyProtocol, Tick};
 
@@ -35,4 +37,11 @@ pub const ANNOTATION_CHARACTERS_MAX: usize = 300;
 pub fn nodes_max(protocol: &dyn AnyProtocol) -> u16 {
     let max = *protocol.meta().nodes.end();
     if protocol.epidemic().is_some() { max.max(NODES_MAX) } else { NODES_MAX }
+}
+
+/// Returns the cluster sizes that both the protocol and a scenario support.
+#[must_use]
+pub fn supported_nodes(protocol: &dyn AnyProtocol) -> RangeInclusive<u16> {
+    let nodes = &protocol.meta().nodes;
+    *nodes.start()..=nodes_max(protocol).min(*nodes.end())
 }

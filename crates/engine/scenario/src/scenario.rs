@@ -6,7 +6,7 @@ use quorate_sim::{ScheduledAction, Setup, Timestamp};
 use crate::custom::Sections;
 use crate::error::{BoxedError, ParseWarning, Position, ScenarioError};
 use crate::keyword::Keyword;
-use crate::limits::{ANNOTATION_CHARACTERS_MAX, NODES_MAX};
+use crate::limits::{ANNOTATION_CHARACTERS_MAX, NODES_MAX, supported_nodes};
 use crate::second_run::SecondRun;
 use crate::{address, read, write};
 
@@ -104,6 +104,19 @@ impl Scenario {
         self.actions.split_at(self.actions.partition_point(is_before_end)).1
     }
 
+    /// Returns a warning if a protocol does not support the size of its cluster. [`decode`] accepts
+    /// such sizes, because earlier releases did.
+    #[must_use]
+    pub fn warning_for_cluster_size(&self) -> Option<ParseWarning> {
+        let mut setups =
+            [&self.setup].into_iter().chain(self.second_run.iter().map(|it| &it.setup));
+        let setup = setups.find(|it| !supported_nodes(it.protocol).contains(&it.nodes))?;
+        let (min, max) = supported_nodes(setup.protocol).into_inner();
+        let text = UNSUPPORTED_SIZE.with([setup.protocol.meta().id.into(), min.into(), max.into()]);
+        let found = format!("nodes={}", setup.nodes);
+        Some(ParseWarning { position: Position::EntireInput, text, found })
+    }
+
     /// Returns a warning about the first action after `end`, if any. [`decode`] does not report
     /// this warning, because such actions are normal when a user rewinds a run and then shares it.
     #[must_use]
@@ -172,6 +185,9 @@ pub fn find_example(
 }
 
 quorate_proto::phrases! {
+    UNSUPPORTED_SIZE(protocol, min, max) =
+        "{protocol} supports {min} to {max} nodes, so the results may be unreliable",
+        "{protocol} 支持 {min} 至 {max} 个节点，当前规模下的结果未必可靠";
     AFTER_END =
         "the run stops at “end”, before this action", "运行在“end”处停止，不会执行到此操作";
     COMPARISON_NODE_LIMIT(max) =

@@ -60,6 +60,13 @@ fn is_decimal_point(code: &str, at: usize) -> bool {
         && ["s", "ms", "min", "%"].iter().any(|name| unit.starts_with(name))
 }
 
+/// True if a dot between `word` and `rest` is part of a setting's value, as in `delay=0.5`. No
+/// setting starts with a digit, so such a dot cannot be a separator in a header.
+fn continues_setting(word: &str, rest: &str) -> bool {
+    let is_digit = |it: char| it.is_ascii_digit();
+    word.ends_with(is_digit) && rest.starts_with(is_digit) && word.contains('=')
+}
+
 struct Splitter<'t, 'a> {
     is_single_line: bool,
     line: usize,
@@ -77,7 +84,10 @@ impl<'a> Splitter<'_, 'a> {
             column += 1;
             let is_annotation = matches!(statement.as_slice(), [time, word]
                 if Keyword::from_statement(time.text, word.text).is_some());
-            let is_dot = character == '.' && !(is_script && is_decimal_point(code, at));
+            let word = start.map_or("", |(from, _)| &code[from..at]);
+            let is_dot = character == '.'
+                && !(is_script && is_decimal_point(code, at))
+                && !(self.is_header(&statement) && continues_setting(word, &code[at + 1..]));
             let separates = is_blank(character) || is_dot || character == '~';
             if !separates || (is_annotation && start.is_some() && character != '~') {
                 start = start.or(Some((at, column)));
@@ -95,6 +105,12 @@ impl<'a> Splitter<'_, 'a> {
         }
         self.finish_statement(&mut statement, column + 1);
         self.tokens.end = self.position(column + 1);
+    }
+
+    /// True unless the statement starts with a time. A number that starts the input is the version.
+    fn is_header(&self, statement: &[Token<'a>]) -> bool {
+        let is_number = |token: &Token<'a>| token.text.starts_with(|it: char| it.is_ascii_digit());
+        self.tokens.statements.is_empty() || !statement.first().is_some_and(is_number)
     }
 
     fn finish_statement(&mut self, statement: &mut Vec<Token<'a>>, column: usize) {

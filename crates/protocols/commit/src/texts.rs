@@ -87,4 +87,7 @@ quorate_proto::phrases! {
         "各账户的余额合计为 {total}，而初始总额为 {opening}";
 
     SUCCESS = "a transfer commits", "转账提交成功";
+    NO_PARTICIPANTS =
+        "a single node has no second account to transfer money from",
+        "只有一个节点，没有可以转出资金的另一个账户";
 }

@@ -220,6 +220,7 @@ impl Editor {
         match decode(&text, PROTOCOLS) {
             Ok(Decoded { scenario, mut warnings }) => {
                 warnings.extend(scenario.warning_for_actions_after_end());
+                warnings.extend(scenario.warning_for_cluster_size());
                 let (text, run_fingerprint) = (Some(text), fingerprint(&scenario));
                 let applied_draft =
                     Draft { text, run_fingerprint, is_applied: true, error: None, warnings };

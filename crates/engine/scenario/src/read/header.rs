@@ -1,6 +1,6 @@
 //! Parses the header: the protocol and its options.
 
-use quorate_proto::{AnyProtocol, Argument, Key, Meta, Text, Transport};
+use quorate_proto::{AnyProtocol, Argument, Key, Language, PooledString, Text, Transport};
 use quorate_sim::{Network, Setup};
 
 use super::cursor::Cursor;
@@ -9,7 +9,7 @@ use super::value::{
     self, bug, duration_range, flag, number, parameter, parameter_value, per_mille,
 };
 use crate::custom;
-use crate::error::{BoxedError, ParseWarning, ScenarioError};
+use crate::error::{BoxedError, ParseWarning, ScenarioError, truncate};
 use crate::error_detail::ErrorDetail;
 use crate::limits::{CLIENTS_MAX, NODES_MAX, nodes_max};
 use crate::scenario::Scenario;
@@ -57,10 +57,11 @@ pub(crate) const SETTING_NAMES: [(&str, &str); 18] = [
 
 /// True if a parameter can be written as `id=value` without being mistaken for another setting.
 pub(crate) fn has_readable_name(id: &str) -> bool {
-    SETTING_NAMES.iter().all(|(name, letter)| id != *name && id != *letter)
+    SETTING_NAMES.iter().all(|(name, _)| id != *name)
 }
 
 /// A partially parsed header.
+#[derive(Clone)]
 pub(super) struct Header {
     setup: Setup,
     fifo: Option<bool>,
@@ -93,21 +94,37 @@ impl Header {
         token: Token<'_>,
         warnings: &mut Vec<ParseWarning>,
     ) -> Result<(), BoxedError> {
-        let meta = self.setup.protocol.meta();
-        if let Some((name, value)) = token.text.split_once('=') {
-            if let Some((_, letter)) = SETTING_NAMES.iter().find(|(known, _)| *known == name) {
-                return self.set(token, (letter, value), warnings);
-            }
-            if has_readable_name(name) && meta.parameters.iter().any(|it| it.id == name) {
-                return self.set_parameter(token, (name, value), warnings);
-            }
+        if let Some((name, value)) = token.text.split_once('=')
+            && self.names().contains(&name)
+        {
+            return self.set_by_name(token, (name, value), warnings);
         }
         let setting = token.text.split_at_checked(1);
-        self.set(
-            token,
-            setting.ok_or_else(|| ScenarioError::at(token, unknown_option()))?,
-            warnings,
-        )
+        let setting = setting.ok_or_else(|| ScenarioError::at(token, unknown_option()));
+        // A misspelled option such as `heartbeat-40` is parsed as the one-letter option `h` with an
+        // invalid value. Report the unknown name instead of the invalid value.
+        setting.and_then(|setting| self.set(token, setting, warnings)).map_err(|error| {
+            let help = self.help_for(token);
+            help.map_or(error, |help| ScenarioError::at(token, ErrorDetail::unknown(&OPTION, help)))
+        })
+    }
+
+    /// The names that can precede `=`: the protocol's parameters, then the other settings.
+    fn names(&self) -> Vec<&'static str> {
+        let parameters = self.setup.protocol.meta().parameters.iter().map(|it| it.id);
+        parameters.chain(SETTING_NAMES.iter().map(|(name, _)| *name)).collect()
+    }
+
+    fn set_by_name(
+        &mut self,
+        token: Token<'_>,
+        (name, value): (&str, &str),
+        warnings: &mut Vec<ParseWarning>,
+    ) -> Result<(), BoxedError> {
+        match SETTING_NAMES.iter().find(|(known, _)| *known == name) {
+            Some((_, letter)) => self.set(token, (letter, value), warnings),
+            None => self.set_parameter(token, (name, value), warnings),
+        }
     }
 
     fn set_parameter(
@@ -170,49 +187,59 @@ impl Header {
             }
             "B" => setup.bugs = setup.bugs.with(bug(token, rest, meta)?, true),
             letter if letter.bytes().all(|byte| byte.is_ascii_lowercase()) => {
-                let text = suggest_option(token, meta).unwrap_or_else(|| UNKNOWN_OPTION.text());
-                warnings.push(ParseWarning::at(token, text));
+                warnings.push(ParseWarning::at(token, self.ignored_option(token)));
             }
             _ => return Err(ScenarioError::at(token, unknown_option())),
         }
         Ok(())
     }
-}
 
-/// Suggests a correction for an unknown option such as `prevote-1`, `br1` or `seed7`.
-fn suggest_option(token: Token<'_>, meta: &'static Meta) -> Option<Text> {
-    let is_bug = |id: &&str| token.text.strip_prefix('b') == Some(*id) || token.text == *id;
-    if let Some(id) = meta.bugs.iter().map(|bug| bug.id).find(is_bug) {
-        return Some(SUGGEST_BUG.with([id.into()]));
+    /// Returns the warning for an unknown option such as `prevote-1`, `br1` or `seed7`.
+    fn ignored_option(&self, token: Token<'_>) -> Text {
+        let is_bug = |id: &&str| token.text.strip_prefix('b') == Some(*id) || token.text == *id;
+        if let Some(id) = self.setup.protocol.meta().bugs.iter().map(|bug| bug.id).find(is_bug) {
+            return SUGGEST_BUG.with([id.into()]);
+        }
+        self.help_for(token).map_or(UNKNOWN_OPTION.text(), |help| {
+            let help = PooledString::translated(
+                &help.render(Language::English),
+                &help.render(Language::Chinese),
+            );
+            UNKNOWN_OPTION_WITH_HELP.with([Argument::Pooled(help)])
+        })
     }
-    suggest_setting(token, meta).map(|arguments| SUGGEST_SETTING.with(arguments))
-}
 
-/// Suggests the correct form of a misspelled setting such as `seed7`, `nodez=5`, `prevote-1` or
-/// `w=2`. Returns the prefix, name, separator and value of the suggestion.
-fn suggest_setting(token: Token<'_>, meta: &'static Meta) -> Option<[Argument; 4]> {
-    let text = token.text;
-    let without_number = text.trim_end_matches(|last: char| last.is_ascii_digit());
-    let (name, value) =
-        text.split_once(['=', '-']).unwrap_or_else(|| text.split_at(without_number.len()));
-    let value = value.parse::<u32>().map_or_else(|_| "…".into(), Argument::from);
-    let suggestion_for = |name: &'static str| Some(["".into(), name.into(), "=".into(), value]);
-    let has_equals_sign = text.contains('=');
-    let parameters = meta.parameters.iter().map(|parameter| parameter.id);
-    let names: Vec<&str> = SETTING_NAMES.iter().map(|(name, _)| *name).chain(parameters).collect();
-    match names.iter().find(|known| **known == name) {
-        // A single letter followed by a number, such as `n99`, is already the short form of a
-        // setting.
-        Some(_) if name.len() == 1 && !has_equals_sign && !text.contains('-') => None,
-        Some(id) if id.len() == 1 => Some(["P".into(), (*id).into(), "-".into(), value]),
-        // The name is correct, so the error is in the value.
-        Some(_) if has_equals_sign => None,
-        Some(id) => suggestion_for(id),
-        None if !has_equals_sign => None,
-        None => match SETTING_NAMES.iter().find(|(_, letter)| *letter == name) {
-            Some((name, _)) => suggestion_for(name),
-            None => suggestion_for(similar(name, &names).first()?),
-        },
+    /// Suggests the correct form of a misspelled setting such as `seed7`, `nodez=5` or `prevote-1`.
+    /// If no name is similar, lists the valid names. Returns `None` if the token contains no name.
+    fn help_for(&self, token: Token<'_>) -> Option<Text> {
+        let text = token.text;
+        let without_number = text.trim_end_matches(|last: char| last.is_ascii_digit());
+        let (name, value) = text
+            .split_once('=')
+            .or_else(|| text.split_once('-'))
+            .unwrap_or_else(|| text.split_at(without_number.len()));
+        let names = self.names();
+        let intended = if text.contains('=') {
+            let abbreviated = SETTING_NAMES.iter().find(|(_, letter)| *letter == name);
+            let in_other_case = names.iter().find(|known| known.eq_ignore_ascii_case(name));
+            in_other_case
+                .or(abbreviated.map(|(name, _)| name))
+                .copied()
+                .or_else(|| similar(name, &names).first().copied())
+        } else if name.len() == 1 && !text.contains('-') {
+            // A letter followed by a number, such as `n99`, is already the short form of a setting.
+            return None;
+        } else {
+            Some(*names.iter().find(|known| **known == name)?)
+        };
+        let pooled = |text: &str| Argument::Pooled(PooledString::new(text));
+        let Some(name) = intended else {
+            return Some(VALID_NAMES.with([pooled(&names.join(", "))]));
+        };
+        Some(match self.clone().set_by_name(token, (name, value), &mut Vec::new()) {
+            Ok(()) => SETTING.with([name.into(), pooled(&truncate(value))]),
+            Err(_) => SETTING_NAME.with([name.into()]),
+        })
     }
 }
 
@@ -243,21 +270,10 @@ impl Headers {
         while let Some(token) = words.next_optional() {
             if token.text != VERSUS {
                 let header = self.second.as_mut().unwrap_or(&mut self.first);
-                // A misspelled option such as `heartbeat-40` is parsed as the one-letter option `h`
-                // with an invalid value. Suggest the intended option instead of reporting the
-                // invalid value.
                 header.option(token, warnings).map_err(|error| {
-                    let setting = suggest_setting(token, header.setup.protocol.meta());
-                    match (setting, intent::missing_time(first_word)) {
-                        (Some(setting), _) => ScenarioError::at(
-                            token,
-                            ErrorDetail::unknown(&OPTION, SETTING.with(setting)),
-                        ),
-                        (None, Some(problem)) => {
-                            ScenarioError::at(Token { text: first_word, ..token }, problem)
-                        }
-                        (None, None) => error,
-                    }
+                    intent::missing_time(first_word).map_or(error, |problem| {
+                        ScenarioError::at(Token { text: first_word, ..token }, problem)
+                    })
                 })?;
             } else if self.second.is_some() {
                 return Err(ScenarioError::at(
@@ -347,12 +363,10 @@ quorate_proto::phrases! {
     LEADING_ZERO(value) =
         "leading zeros are ignored; the value was read as {value}",
         "已忽略前导零，按 {value} 处理";
-    SETTING(prefix, name, separator, value) =
-        "did you mean {prefix}{name}{separator}{value}?",
-        "是否想输入 {prefix}{name}{separator}{value}？";
-    SUGGEST_SETTING(prefix, name, separator, value) =
-        "ignored an unknown option (did you mean {prefix}{name}{separator}{value}?)",
-        "已忽略未知选项（是否想输入 {prefix}{name}{separator}{value}？）";
+    SETTING(name, value) = "did you mean {name}={value}?", "是否想输入 {name}={value}？";
+    SETTING_NAME(name) = "did you mean the setting “{name}”?", "是否想设置“{name}”？";
+    VALID_NAMES(names) = "the valid names are {names}", "可用的名称有 {names}";
+    UNKNOWN_OPTION_WITH_HELP(help) = "ignored an unknown option ({help})", "已忽略未知选项（{help}）";
     SUGGEST_BUG(id) =
         "ignored an unknown option (to enable this bug, write bug={id})",
         "已忽略未知选项（要注入该缺陷，请写 bug={id}）";
