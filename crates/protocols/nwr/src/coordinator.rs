@@ -257,7 +257,10 @@ impl Request {
         if skips_write_back || !self.level.writes_back || cx.bug(meta::RESPONDS_BEFORE_REPAIR) {
             return Some(self.respond(cx));
         }
-        cx.rule(&rules::WRITES_BACK, [cx.me.into(), view::value(&newest), self.level.w.into()]);
+        let me = cx.me;
+        cx.rule_with(&rules::WRITES_BACK, || {
+            [me.into(), view::siblings(&newest), self.level.w.into()]
+        });
         self.begin_phase(
             Phase { writes: Some(newest), responders: up_to_date, ..Phase::default() },
             cx,
@@ -271,7 +274,8 @@ impl Request {
         let stale = intersection(self.phase.responders, self.replicas)
             .difference(self.replicas_with(&newest));
         for replica in stale.iter() {
-            cx.rule(&rules::REPAIRS, [cx.me.into(), replica.into(), view::value(&newest)]);
+            let me = cx.me;
+            cx.rule_with(&rules::REPAIRS, || [me.into(), replica.into(), view::siblings(&newest)]);
             cx.send(replica, Message::Repair(Update { row: self.row, versions: newest.clone() }));
             self.reported_versions.insert(replica, newest.clone());
         }
@@ -348,7 +352,9 @@ impl Request {
             cx.rule(&rules::ACKNOWLEDGES, [me, command.operation.into(), quorum.into()]);
             cx.deliver(Delivery::new(0, 0, Some(command)));
         } else if siblings > 1 {
-            cx.rule(&rules::RETURNS_SIBLINGS, [me, key.into(), value, siblings.into()]);
+            cx.rule_with(&rules::RETURNS_SIBLINGS, || {
+                [me, key.into(), value, siblings.into(), view::siblings(&result)]
+            });
         } else {
             cx.rule(&rules::RETURNS, [me, key.into(), value, quorum.into()]);
         }

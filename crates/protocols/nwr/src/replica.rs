@@ -28,7 +28,8 @@ pub(crate) fn on_write(
 
 pub(crate) fn on_read(coordinator: NodeId, header: RequestHeader, row: Key, cx: &mut Cx<'_, Nwr>) {
     let versions = cx.durable().read(row);
-    cx.rule(&rules::REPORTS, [cx.me.into(), row.into(), view::value(&versions)]);
+    let me = cx.me;
+    cx.rule_with(&rules::REPORTS, || [me.into(), row.into(), view::siblings(&versions)]);
     cx.send(coordinator, Message::ReadResponse(header, Update { row, versions }));
 }
 
@@ -38,12 +39,14 @@ pub(crate) fn store(update: &Update, cx: &mut Cx<'_, Nwr>) {
     let current = cx.durable().read(row);
     let versions = reconcile(&current, &update.versions, cx);
     if versions == current {
-        cx.rule(&rules::KEEPS, [me.into(), row.into(), view::value(&current)]);
+        cx.rule_with(&rules::KEEPS, || [me.into(), row.into(), view::siblings(&current)]);
         return;
     }
     match versions.for_key(row).iter().len() {
         0 | 1 => cx.rule(&rules::STORES, [me.into(), row.into(), view::value(&versions)]),
-        siblings => cx.rule(&rules::KEEPS_SIBLINGS, [me.into(), row.into(), siblings.into()]),
+        count => cx.rule_with(&rules::KEEPS_SIBLINGS, || {
+            [me.into(), row.into(), count.into(), view::siblings(&versions)]
+        }),
     }
     let tombstone_holders = NodeSet::from_iter(versions.is_deleted().then_some(me));
     let stored = StoredRow { versions, updated_at: cx.clock, tombstone_holders };

@@ -21,9 +21,9 @@ quorate_proto::rules! {
     KEEPS(node, key, value) from "Dynamo §4.4" =
         "{node} keeps {key} = {value} because the incoming version is not newer",
         "收到的版本不比本地版本新，{node} 保留 {key} = {value}";
-    KEEPS_SIBLINGS(node, key, count) from "Dynamo §4.4" =
-        "{node} keeps {count} concurrent versions of {key} as siblings",
-        "{node} 同时保留 {key} 的 {count} 个并发版本";
+    KEEPS_SIBLINGS(node, key, count, values) from "Dynamo §4.4" =
+        "{node} keeps {count} concurrent versions of {key} as siblings ({values})",
+        "{node} 同时保留 {key} 的 {count} 个并发版本（{values}）";
     REPORTS(node, key, value) from "Dynamo §4.5" =
         "{node} replies with {key} = {value}",
         "{node} 回复 {key} = {value}";
@@ -33,9 +33,10 @@ quorate_proto::rules! {
     RETURNS(node, key, value, quorum) from "Dynamo §4.5" =
         "{node} returns {key} = {value}, the newest version reported by {quorum}",
         "{node} 返回 {key} = {value}，这是 {quorum} 所回复的最新版本";
-    RETURNS_SIBLINGS(node, key, value, count) from "Dynamo §4.4, §4.5" =
-        "{node} finds {count} siblings of {key}, and the client picks the largest value, {value}",
-        "{node} 找到 {key} 的 {count} 个并发版本；客户端取其中最大的值 {value}";
+    RETURNS_SIBLINGS(node, key, value, count, values) from "Dynamo §4.4, §4.5" =
+        "{node} finds {count} siblings of {key} ({values}), and the client picks the largest \
+         value, {value}",
+        "{node} 找到 {key} 的 {count} 个并发版本（{values}）；客户端取其中最大的值 {value}";
     REPAIRS(node, replica, value) from "Dynamo §5" =
         "{node} repairs the stale replica {replica} with the newest value, {value}",
         "{replica} 的数据已过时，{node} 用最新值 {value} 修复该副本";

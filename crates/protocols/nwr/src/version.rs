@@ -1,5 +1,6 @@
 //! Versions and their ordering (Dynamo §4.4).
 
+use std::cmp::Ordering;
 use std::rc::Rc;
 
 use quorate_proto::{Key, NodeId, RequestId, SortedMap, Tick};
@@ -35,9 +36,8 @@ pub(crate) enum Stamp {
     Counter(u64),
 }
 
-/// The result of one write to one key. The derived `Ord` breaks ties between versions, so the field
-/// order matters.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+/// The result of one write to one key.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Version {
     pub(crate) key: Key,
     pub(crate) stamp: Stamp,
@@ -48,7 +48,27 @@ pub(crate) struct Version {
     pub(crate) vector: VersionVector,
 }
 
+impl Ord for Version {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.sort_key().cmp(&other.sort_key())
+    }
+}
+
+impl PartialOrd for Version {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
 impl Version {
+    /// Orders the versions of a key by their stamps. With timestamp versioning, a tie goes to a
+    /// tombstone and then to the larger value, as in Cassandra. The request ID breaks other ties.
+    fn sort_key(&self) -> impl Ord {
+        let is_timestamped = matches!(self.stamp, Stamp::Time(_)) && self.vector.0.is_empty();
+        let content = is_timestamped.then_some((self.value.is_none(), self.value));
+        (self.key, self.stamp, content, self.request, self.value, &self.vector)
+    }
+
     /// True if this version makes `other` obsolete.
     pub(crate) fn supersedes(&self, other: &Self) -> bool {
         if self.key != other.key {

@@ -2,8 +2,8 @@
 
 use quorate_proto::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Key, KindCode,
-    MessageView, Meter, NodeGroup, NodeSet, NodeView, Parameters, Phrase, Position, Relation, Role,
-    Row, Shape, SortedSet, Summary, Table, Text, Tone, Value,
+    Language, MessageView, Meter, NodeGroup, NodeSet, NodeView, Parameters, Phrase, PooledString,
+    Position, Relation, Role, Row, Shape, SortedSet, Summary, Table, Text, Tone, Value,
 };
 
 use crate::coordinator::Request;
@@ -60,6 +60,14 @@ fn node(node: &Nwr, disk: &Disk) -> NodeView {
 pub(crate) fn value(versions: &Versions) -> Argument {
     let first = versions.iter().next();
     first.map_or(Argument::Literal("∅"), |first| value_or_tombstone(versions.value(first.key)))
+}
+
+/// The values of all siblings of the first key in `versions`, such as `1|2`.
+pub(crate) fn siblings(versions: &Versions) -> Argument {
+    let mut by_key = versions.iter().as_slice().chunk_by(|one, other| one.key == other.key);
+    let Some(siblings @ [_, _, ..]) = by_key.next() else { return value(versions) };
+    let values = siblings.iter().map(|it| value_or_tombstone(it.value).render(Language::English));
+    Argument::Pooled(PooledString::new(&values.collect::<Vec<_>>().join("|")))
 }
 
 fn value_or_tombstone(value: Option<i64>) -> Argument {

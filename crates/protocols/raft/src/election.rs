@@ -3,12 +3,24 @@
 
 use quorate_proto::{Cx, NodeId, NodeSet, Unhashed};
 
+use crate::configuration::intersection;
 use crate::entry::EntryId;
 use crate::membership::MemberStatus;
 use crate::message::{Message, VoteReply, VoteRequest};
 use crate::node::{Raft, Role, Timer, multicast, reset_election_timer};
 use crate::settings::{ReadMode, Settings};
-use crate::{meta, rules};
+use crate::{meta, rules, texts};
+
+/// The event that starts an election.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ElectionTrigger {
+    /// The election timeout expired.
+    Timeout,
+    /// A quorum granted pre-votes.
+    PreVote,
+    /// This leader sent TimeoutNow.
+    Transfer(NodeId),
+}
 
 impl Raft {
     /// Handles an election timeout. A leader uses the same timer for CheckQuorum.
@@ -31,13 +43,12 @@ impl Raft {
         } else if Settings::of(cx).pre_vote {
             self.start_pre_vote(cx);
         } else {
-            self.start_election(None, cx);
+            self.start_election(ElectionTrigger::Timeout, cx);
         }
     }
 
-    /// Starts an election for the next term. `transfer_from` is the leader that sent TimeoutNow, if
-    /// any.
-    pub(crate) fn start_election(&mut self, transfer_from: Option<NodeId>, cx: &mut Cx<'_, Self>) {
+    /// Starts an election for the next term.
+    pub(crate) fn start_election(&mut self, trigger: ElectionTrigger, cx: &mut Cx<'_, Self>) {
         debug_assert!(!self.role.is_leader(), "a leader does not campaign");
         let (me, request) = (cx.me, request_for_next_term(cx));
         let term = request.term;
@@ -47,11 +58,16 @@ impl Raft {
         self.role = Role::Candidate { votes: NodeSet::default() };
         self.leader = None;
         reset_election_timer(cx);
-        let message = if let Some(leader) = transfer_from {
+        let message = if let ElectionTrigger::Transfer(leader) = trigger {
             cx.rule(&rules::TAKES_OVER, [me.into(), leader.into(), term.into()]);
             Message::RequestVoteInTransfer(request)
         } else {
-            cx.rule(&rules::STARTS_ELECTION, [me.into(), term.into()]);
+            let cause = if trigger == ElectionTrigger::PreVote {
+                &texts::WINS_PRE_VOTE
+            } else {
+                &texts::TIMES_OUT
+            };
+            cx.rule(&rules::STARTS_ELECTION, [me.into(), term.into(), cause.into()]);
             Message::RequestVote(request)
         };
         multicast(self.other_voters(me), message, cx);
@@ -111,7 +127,8 @@ impl Raft {
         let votes = votes.with(voter);
         self.role = Role::Candidate { votes };
         if self.is_quorum(votes, cx) {
-            cx.rule(&rules::WINS_ELECTION, [cx.me.into(), reply.term.into(), votes.len().into()]);
+            let count = intersection(votes, self.configurations.latest.all_voters()).len();
+            cx.rule(&rules::WINS_ELECTION, [cx.me.into(), reply.term.into(), count.into()]);
             cx.cancel_timer(Timer::Election);
             self.become_leader(cx);
         }
@@ -257,7 +274,7 @@ impl Raft {
         let votes = votes.with(voter);
         self.role = Role::PreCandidate { votes };
         if self.is_quorum(votes, cx) {
-            self.start_election(None, cx);
+            self.start_election(ElectionTrigger::PreVote, cx);
         }
     }
 }

@@ -10,9 +10,9 @@ quorate_proto::rules! {
     STEPS_DOWN(node) from "Raft §5.1" =
         "{node} steps down and becomes a follower",
         "{node} 退位，转为 Follower";
-    STARTS_ELECTION(node, term) from "Raft §5.2" =
-        "{node} times out, becomes a candidate for term {term} and votes for itself",
-        "{node} 选举超时，成为任期 {term} 的 Candidate 并投票给自己";
+    STARTS_ELECTION(node, term, trigger) from "Raft §5.2" =
+        "{node} {trigger}, becomes a candidate for term {term} and votes for itself",
+        "{node} {trigger}，成为任期 {term} 的 Candidate 并投票给自己";
     GRANTS_VOTE(node, candidate, term) from "Raft §5.2, §5.4.1" =
         "{node} votes for {candidate} in term {term}",
         "{node} 在任期 {term} 投票给 {candidate}";

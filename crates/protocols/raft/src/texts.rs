@@ -296,4 +296,7 @@ phrases! {
     JOINT_QUORUM = "Joint quorum", "联合 Quorum";
     COLUMN_TALLY = "counted", "计数对象";
     MAJORITY = "majority", "多数派";
+
+    TIMES_OUT = "times out", "选举超时";
+    WINS_PRE_VOTE = "wins the pre-vote", "通过预投票";
 }

@@ -6,6 +6,7 @@
 
 use quorate_proto::{Cx, NodeId};
 
+use crate::election::ElectionTrigger;
 use crate::message::Message;
 use crate::node::{Raft, Role};
 use crate::settings::Settings;
@@ -64,7 +65,7 @@ impl Raft {
         if cx.bug(meta::TARGET_RUNS_PRE_VOTE) && Settings::of(cx).pre_vote {
             self.start_pre_vote(cx);
         } else {
-            self.start_election(Some(leader), cx);
+            self.start_election(ElectionTrigger::Transfer(leader), cx);
         }
     }
 }

@@ -156,6 +156,11 @@ impl Protocol for Heartbeats {
         }
     }
 
+    fn settings_warning(parameters: &Parameters) -> Option<&'static Phrase<0>> {
+        let settings = Settings::of(parameters);
+        (settings.max_interval <= settings.gossip_interval).then_some(&texts::NEVER_SAMPLES)
+    }
+
     fn is_success(observation: AnyObservation<'_>, cluster: &Cluster<'_, Self>) -> bool {
         let AnyObservation::Delivered(_, delivery) = observation else { return false };
         let DeliveredContent::Notice { kind, subject: Subject::Node(member) } = delivery.content
@@ -238,7 +243,7 @@ impl Heartbeats {
         let is_restarted = counter.generation != member.counter.generation;
         if is_restarted {
             *member.window = Window::default();
-        } else if interval <= settings.max_interval || cx.bug(meta::SAMPLES_OUTAGES) {
+        } else if !settings.is_outage(interval, member) || cx.bug(meta::SAMPLES_OUTAGES) {
             member.window.push(interval, settings.window);
         }
         let was_suspected = member.suspicions.iter().any(Option::is_some);
@@ -299,11 +304,13 @@ impl Heartbeats {
         let is_primary = detector == Settings::of(cx).detector;
         member.has_failed |= is_primary;
         let counter = member.counter;
+        let has_phi = Settings::of(cx).intervals(&member.window).is_some();
         let arguments = [cx.me.into(), subject.into(), Argument::Duration(silence)];
         match detector {
             Detector::Fixed => cx.rule(&rules::FIXED_EXPIRES, arguments),
             Detector::Random => cx.rule(&rules::RANDOM_EXPIRES, arguments),
-            Detector::Accrual => cx.rule(&rules::PHI_EXCEEDS, arguments),
+            Detector::Accrual if has_phi => cx.rule(&rules::PHI_EXCEEDS, arguments),
+            Detector::Accrual => cx.rule(&rules::PHI_FALLS_BACK, arguments),
             Detector::Quorum => cx.rule(&rules::ENOUGH_REPORT, arguments),
         }
         notify(notice::for_detector(detector), subject, counter, cx);

@@ -17,6 +17,11 @@ quorate_proto::rules! {
     FIXED_EXPIRES(node, member, silence) from "van Renesse et al. 1998, §2, T_fail" =
         "{node}'s fixed timeout for {member} expires after {silence} without a new heartbeat",
         "{node} 已有 {silence} 没收到 {member} 的新心跳，固定超时到期";
+    PHI_FALLS_BACK(node, member, silence) from "van Renesse et al. 1998, §2, T_fail" =
+        "{node} has too few samples to compute φ for {member}, so its accrual detector uses the \
+         fixed timeout, which expires after {silence} without a new heartbeat",
+        "{node} 的样本不足，无法计算 {member} 的 φ，累积检测器改用固定超时；已有 {silence} \
+         没收到新心跳，超时到期";
     RANDOM_EXPIRES(node, member, silence) from "Raft §5.2, randomized timeouts" =
         "{node}'s random timeout for {member} expires after {silence} without a new heartbeat",
         "{node} 已有 {silence} 没收到 {member} 的新心跳，随机超时到期";

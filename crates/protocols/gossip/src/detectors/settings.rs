@@ -3,7 +3,7 @@
 use quorate_proto::{Parameter, Tick};
 
 use super::accrual::{Distribution, MAX_THRESHOLD, Model, Window};
-use super::member::Detector;
+use super::member::{Detector, Member};
 use super::texts;
 
 quorate_proto::settings! {
@@ -70,6 +70,14 @@ impl Settings {
             Detector::Quorum => self.vote_validity / 2,
         };
         (timeout, timeout)
+    }
+
+    /// True if the interval that ends with a member's latest heartbeat must not be sampled. Akka
+    /// also discards an interval if the member became suspected during it.
+    #[must_use]
+    pub fn is_outage(&self, interval: Tick, member: &Member) -> bool {
+        interval > self.max_interval
+            || self.model == Model::Logistic && member.is_suspected_by(Detector::Accrual)
     }
 
     /// Returns the distribution that the accrual detector assumes, or `None` if there are too few

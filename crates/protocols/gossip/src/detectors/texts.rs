@@ -55,6 +55,11 @@ quorate_proto::phrases! {
     QUORUM = "Quorum size (Q, 0 = disabled)",
         "Quorum 大小（Q，0 表示禁用）";
     VOTE_VALIDITY = "Timeout report lifetime (W)", "超时报告的有效期（W）";
+    NEVER_SAMPLES =
+        "The accrual detector discards normal heartbeat intervals as outages, so it may never \
+         compute φ. Set the maximum sampled interval (outage) above the gossip interval.",
+        "累积检测器会把正常的心跳间隔当作故障时段丢弃，可能始终无法计算 φ。\
+         请将计入采样的最大间隔（outage）设为大于 Gossip 间隔。";
     REQUIRES_VALID_RANGE = "a minimum random timeout no greater than the maximum",
         "随机超时的下限不高于上限";
     REQUIRES_LONGER_CLEANUP =
@@ -67,7 +72,7 @@ quorate_proto::phrases! {
     TIMER_ROUND = "next heartbeat", "下一次心跳";
     TIMER_FIXED = "fixed timeout", "固定超时";
     TIMER_RANDOM = "random timeout", "随机超时";
-    TIMER_ACCRUAL = "φ reaches the threshold", "φ 达到阈值";
+    TIMER_ACCRUAL = "φ accrual timeout", "φ 累积检测超时";
     TIMER_REPORT = "next report", "下一次报告";
     TIMER_CLEANUP = "cleanup timeout", "清理超时";
 
