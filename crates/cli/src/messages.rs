@@ -56,8 +56,8 @@ quorate_proto::phrases! {
         "search incomplete: {bound}", "搜索未完成：{bound}";
     BOUND_DEPTH = "depth limit reached (--depth)", "已达深度上限（--depth）";
     BOUND_STATES = "state limit reached (--max-states)", "已达状态数上限（--max-states）";
-    BOUND_BYTES = "memory limit reached", "已达内存上限";
-    BOUND_CHOICES = "a node has too many nondeterministic choices", "某个节点的非确定性分支过多";
+    BOUND_BYTES = "memory limit reached (--max-memory)", "已达内存上限（--max-memory）";
+    BOUND_CHOICES = "a state has too many transitions", "某个状态的分支过多";
     BOUND_WALKS = "random walks are not exhaustive", "随机游走无法穷尽所有状态";
     STATES_GENERATED(count) = "{count} generated", "已生成 {count} 个";
     STATES_ONE(count) = "{count} state", "{count} 个状态";

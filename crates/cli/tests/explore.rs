@@ -158,7 +158,7 @@ fn only_exhaustive_search_reports_that_a_property_holds() {
         ("--timers 2", ["holds", "occurred", "not_checked"], ["holds", "occurred"]),
         (
             "--timers 0 --liveness",
-            ["holds", "never_occurred", "holds"],
+            ["holds", "never_occurred", "undecided"],
             ["holds", "never occurred"],
         ),
         (
@@ -199,4 +199,129 @@ fn a_search_reports_whether_it_reached_the_success_case() {
         assert_eq!(warnings.contains("no path on which a transfer commits"), !reached);
     }
     assert!(explore(&["model:two-phase"]).0["success_case"].is_null());
+}
+
+/// Explores a custom protocol, and checks that a safety counterexample fails in the simulator too.
+fn explore_code(code: &str, options: &str) -> (Value, Option<i32>) {
+    let name = format!("explore-{:x}.rhai", quorate_proto::Digest::of(code));
+    let path = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&path, code).expect("the file is writable");
+    let arguments: Vec<&str> =
+        [path.as_str()].into_iter().chain(options.split_whitespace()).collect();
+    let (report, status) = explore(&arguments);
+    if status == Some(1) && !options.contains("--liveness") {
+        let link = report["first_break"]["link"].as_str().expect("a link");
+        assert_eq!(quorate(&["run", link]).status.code(), Some(1), "{link}");
+    }
+    (report, status)
+}
+
+#[test]
+fn exhausted_timer_budget_leaves_liveness_undecided() {
+    let code = r#"const PROTOCOL = #{ nodes: 1 };
+        fn on_start() { this.done = false; set_timer("tick", 100); }
+        fn on_timer(name) { set_timer("tick", 100); }
+        fn eventually_done(nodes) { nodes[0].done }"#;
+    let (report, status) = explore_code(code, "--liveness --timers 2");
+    assert_eq!((status, &report["conclusions"]["Done"]), (Some(3), &"undecided".into()));
+    assert!(report["not_checked"]["Done"].is_string());
+    assert_eq!(explore_code(code, "--liveness").1, Some(1));
+    let finishing = code.replace("(name) {", "(name) { this.done = true;");
+    let (report, status) = explore_code(&finishing, "--liveness --timers 2");
+    assert_eq!((status, &report["conclusions"]["Done"]), (Some(0), &"holds".into()));
+}
+
+#[test]
+fn liveness_is_undecided_in_a_cluster_without_a_quorum() {
+    let (report, status) =
+        explore(&["raft n3 c1 w0 ~ 1 cut A-B-C ~ 2 X L S1 ~ 3 end", "--liveness", "--timers", "0"]);
+    assert_eq!((status, &report["conclusions"]["Progress"]), (Some(3), &"undecided".into()));
+}
+
+#[test]
+fn goal_that_a_crash_satisfies_is_not_a_deadlock() {
+    let scenario = "two-phase-commit n2 c1 w0 ~ 10 X A A5 ~ 30 cut X-AB ~ 30 end";
+    let (report, _) = explore(&[scenario, "--liveness", "--timers", "2", "--crashes", "1"]);
+    assert_eq!((&report["complete"], &report["first_break"]), (&true.into(), &Value::Null));
+}
+
+#[test]
+fn clients_share_the_keys_of_the_scenario() {
+    let code = r#"const PROTOCOL = #{ nodes: 1, clients: 2, workload: 0 };
+        fn on_start() { this.owner = #{}; }
+        fn on_request(request) {
+            assert((this.owner[request.key] ?? request.client) == request.client, "two writers");
+            this.owner[request.key] = request.client;
+            reply(request, request.value);
+        }"#;
+    assert_eq!(explore_code(code, "--requests 2").1, Some(1));
+    let states = |keys: u8| {
+        let scenario = format!("direct-mail n2 c1 w0 keys={keys}");
+        explore(&[&scenario, "--timers", "0"]).0["distinct"].as_u64()
+    };
+    assert!(states(1) < states(2));
+}
+
+#[test]
+fn duplicates_include_client_requests() {
+    let code = r#"const PROTOCOL = #{ nodes: 1, clients: 1, checks: ["integrity"] };
+        fn on_request(request) { deliver(request); reply(request, request.value); }"#;
+    assert_eq!(explore_code(code, "").1, Some(0));
+    assert_eq!(explore_code(code, "--duplicates 1").1, Some(1));
+    let retried_elsewhere = r#"const PROTOCOL = #{ nodes: 2, clients: 1 };
+        fn on_start() { this.applied = false; }
+        fn on_request(request) { this.applied = true; reply(request, request.value); }
+        fn invariant_once(nodes) { nodes[0].applied != true || nodes[1].applied != true }"#;
+    assert_eq!(explore_code(retried_elsewhere, "--duplicates 1").1, Some(1));
+}
+
+#[test]
+fn properties_observe_messages_that_a_node_ignores() {
+    let code = r#"fn on_start() { if me() == 0 { send(1, #{ type: "Secret" }); } }
+        fn on_message(from, msg) { }
+        fn invariant_quiet(nodes, event) { event.type != "receive" }"#;
+    assert_eq!(explore_code(code, "").1, Some(1));
+}
+
+#[test]
+fn message_that_arrives_too_early_can_cause_a_deadlock() {
+    let code = r#"const PROTOCOL = #{ nodes: 2 };
+        fn on_start() {
+            this.ready = false;
+            this.done = false;
+            if me() == 0 { send(1, #{ type: "Go" }); } else { set_timer("ready", 50); }
+        }
+        fn on_timer(name) { this.ready = true; }
+        fn on_message(from, msg) { if this.ready { this.done = true; } }
+        fn eventually_done(nodes) { nodes[1].done == true }"#;
+    assert_eq!(explore_code(code, "--liveness").0["conclusions"]["Done"], "violated");
+}
+
+#[test]
+fn skipped_check_makes_a_complete_search_unknown() {
+    let (report, status) = explore(&["paxos-commit n1 c1 w0", "--timers", "2"]);
+    assert_eq!((status, &report["complete"]), (Some(3), &true.into()), "{report}");
+    assert_eq!(report["conclusions"]["MoneyConserved"], "not_checked");
+    assert!(report["not_checked"]["MoneyConserved"].is_string());
+}
+
+#[test]
+fn torn_writes_are_explored_or_listed_as_unmodeled() {
+    let [healthy, torn] = ["ok", "torn"].map(|mode| {
+        let scenario = format!("raft n1 c1 w0 ~ 0 disk A {mode} ~ 1 end");
+        let (report, _) = explore(&[&scenario, "--crashes", "1", "--depth", "10"]);
+        let unmodeled = report["unmodeled"].as_array().expect("an array");
+        assert_eq!(unmodeled.contains(&"torn_writes".into()), mode == "ok");
+        assert_eq!(report["bounds"]["crashes"], 1);
+        report["distinct"].as_u64()
+    });
+    assert!(healthy < torn);
+}
+
+#[test]
+fn memory_limit_stops_the_expansion_of_a_single_state() {
+    let (report, status) =
+        explore(&["rumor n300 mode=pull", "--max-states", "10", "--max-memory", "64"]);
+    assert_eq!((status, &report["bound"]), (Some(3), &"bytes".into()), "{report}");
+    assert_eq!(report["distinct"], 1);
 }

@@ -8,10 +8,11 @@ use quorate_scenario::{Scenario, decode, script};
 use super::messages::ExploreViolation;
 use super::{ExploreReport, ExploreRequest, ExploreStatus, Job, JobReport};
 use super::{PropertyStatus, SearchOrder};
+use crate::platform::browser::memory_used;
 
 /// The number of states visited per call to `advance`.
 const STATES_PER_ADVANCE: u64 = 64;
-/// The memory limit for stored states. It is low enough for mobile devices.
+/// The memory limit. It is low enough for mobile devices.
 const BYTES_MAX: u64 = 512 << 20;
 
 pub(super) struct ExploreJob {
@@ -29,6 +30,7 @@ impl ExploreJob {
         let end = scenario.end.unwrap_or_default();
         let space = StateSpace::at_time(&scenario.setup, &scenario.actions, end);
         let space = space.map_err(|reason| reason.render(Language::English))?;
+        let space = space.with_memory_probe(|| memory_used() as u64);
         let bounds = request.bounds;
         let (search, steps_max) = match request.order {
             SearchOrder::BreadthFirst => (Search::BreadthFirst, u64::MAX),
@@ -88,6 +90,11 @@ impl Job for ExploreJob {
             };
             (property.id.to_owned(), status)
         });
+        let scope = self.exploration.scope();
+        let not_checked = self
+            .exploration
+            .not_checked()
+            .map(|(id, reason)| (id.to_owned(), Language::ALL.map(|it| reason.render(it))));
         JobReport::Explore(ExploreReport {
             status: match self.status {
                 Status::Running => ExploreStatus::Running,
@@ -107,6 +114,9 @@ impl Job for ExploreJob {
             properties: properties.collect(),
             may_be_vacuous: self.exploration.success_case().is_some_and(|it| !it.is_reached),
             violation: self.violation(),
+            not_checked: not_checked.collect(),
+            bounds: Language::ALL.map(|language| scope.describe_bounds(language)),
+            unmodeled: Language::ALL.map(|language| scope.describe_unmodeled(language)),
         })
     }
 }

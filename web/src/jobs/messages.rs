@@ -183,7 +183,16 @@ pub(crate) struct ExploreReport {
     /// properties may then be vacuously true.
     pub(crate) may_be_vacuous: bool,
     pub(crate) violation: Option<ExploreViolation>,
+    /// The ID of each property whose check was skipped, with the reason.
+    pub(crate) not_checked: Vec<(String, Translations)>,
+    /// The bounds of the search.
+    pub(crate) bounds: Translations,
+    /// The faults that the search does not model.
+    pub(crate) unmodeled: Translations,
 }
+
+/// A string in each language, indexed by [`quorate_proto::Language`].
+type Translations = [String; 2];
 
 /// The status of model checking, including the reason for stopping.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -106,9 +106,16 @@ quorate_proto::phrases! {
     FRONTIER = "states in queue", "待展开状态数";
     MEGABYTES = "memory (MB)", "内存（MB）";
     STATES_PER_SECOND = "states per second", "每秒状态数";
+    SEARCH_INCONCLUSIVE =
+        "The result is unknown. The search finished, but some properties were not checked.",
+        "结果未知：搜索已结束，但有些性质未检查。";
+    SKIPPED_BECAUSE = " was not checked: ", " 未检查：";
+    RESULT_BOUNDS = "Bounds: ", "搜索范围：";
+    UNMODELED = "Not modeled: ", "未建模：";
     SEARCH_COMPLETE =
-        "All interleavings within these bounds were checked. No violation was found.",
-        "已穷举范围内的所有事件顺序，未发现反例。";
+        "All interleavings within these bounds were checked. No violation was found. Liveness \
+         was not checked.",
+        "已穷举范围内的所有事件顺序，未发现反例。未检查活性。";
     DEPTH_LIMIT_REACHED =
         "All interleavings up to this depth were checked. No violation was found.",
         "已穷举该深度内的所有事件顺序，未发现反例。";

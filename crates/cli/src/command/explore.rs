@@ -1,5 +1,7 @@
 //! `quorate explore`: bounded model checking of a scenario or a built-in model.
 
+mod memory;
+
 use clap::{Args, ValueHint};
 use quorate_explore::{
     Bound, Conclusion, Exploration, Limits, Move, Replay, Search, StateSpace,
@@ -8,7 +10,7 @@ use quorate_explore::{
 use quorate_hunt::PropertyViolation;
 use quorate_models::{MODELS, Model};
 use quorate_proto::text::format_duration;
-use quorate_proto::{Argument, Bugs, Language, Meta, Parameters, Property, Tick};
+use quorate_proto::{Argument, Bugs, Language, Meta, Parameters, Property, Tick, Transport};
 use quorate_scenario::custom::is_decodable_length;
 use quorate_scenario::{Scenario, link};
 use quorate_sim::Timestamp;
@@ -51,6 +53,9 @@ pub(super) struct Options {
     #[arg(long, value_name = "S", value_parser = number(1..=u64::MAX),
         help = text("Maximum number of distinct states", "最大状态数（去重后）"))]
     max_states: Option<u64>,
+    #[arg(long, value_name = "MIB", value_parser = number(1..=u32::MAX), default_value = "6144",
+        help = text("Memory limit in MiB", "内存上限（MiB）"))]
+    max_memory: u32,
     #[command(flatten)]
     budget: Budget,
     #[arg(long, value_name = "S", value_parser = one_of(SEARCHES), default_value = "bfs",
@@ -95,7 +100,10 @@ struct Budget {
         help = text("Maximum lost messages per path", "每条路径的最大丢包数"))]
     losses: u16,
     #[arg(long, value_name = "K", value_parser = number(0..=u16::MAX), default_value = "0",
-        help = text("Maximum duplicated messages per path", "每条路径的最大重复消息数"))]
+        help = text(
+        "Maximum duplicated messages and repeated client requests per path",
+        "每条路径上消息和客户端请求的最大重复次数",
+    ))]
     duplicates: u16,
     #[arg(long, value_name = "K", value_parser = number(0..=u16::MAX),
         help = text(
@@ -139,6 +147,11 @@ struct ExploreReport {
     bytes: u64,
     /// The bound that ended the exploration.
     bound: Option<&'static str>,
+    /// The reason for each requested check that did not run, always in English.
+    not_checked: ByProperty<String>,
+    /// The value of each bound, or `null` if it is unlimited.
+    bounds: ByProperty<Option<u64>>,
+    unmodeled: Vec<&'static str>,
 }
 
 #[derive(Serialize)]
@@ -179,8 +192,6 @@ const DEFAULT_SCENARIO_STATES: u64 = 1_000_000;
 const DEFAULT_MODEL_STATES: u64 = 200_000_000;
 /// The default step limit for random walks, which never terminate on their own.
 const DEFAULT_WALK_STEPS: u64 = 1_000_000;
-/// The memory limit for stored states, in bytes.
-const MEMORY_LIMIT: u64 = 6 << 30;
 
 pub(super) fn explore(
     options: &Options,
@@ -193,7 +204,9 @@ pub(super) fn explore(
     };
     interrupt::install_handler();
     let started = Stopwatch::start();
-    let mut exploration = Exploration::new((plan.space)(), plan.limits);
+    let build_space = &plan.space;
+    let space = || build_space().with_memory_probe(memory::resident_bytes);
+    let mut exploration = Exploration::new(space(), plan.limits);
     // The size of the state space is unknown, so the progress bar uses the state limit as its
     // total.
     let total = options.max_states.or(plan.scenario.as_ref().map(|_| plan.limits.states));
@@ -201,7 +214,7 @@ pub(super) fn explore(
     // Use at most one thread per core. Each thread has its own cache, so extra threads would only
     // duplicate work.
     let threads = options.jobs.min(default_jobs() as u16);
-    exploration.run(threads, &plan.space, |counts| {
+    exploration.run(threads, &space, |counts| {
         progress.update(counts.distinct, || {
             globals.render(messages::DEPTH.with([counts.depth.into()]))
         });
@@ -212,7 +225,7 @@ pub(super) fn explore(
     let status = status(&exploration);
     warn_if_vacuous(&exploration, globals);
     if globals.json {
-        if matches!(exploration.status(), SearchStatus::Bounded(_)) {
+        if status == Status::Unknown || report.bound.is_some() {
             note(&incomplete_reason(&exploration, globals));
         }
         out.json(&report);
@@ -221,7 +234,7 @@ pub(super) fn explore(
     if !globals.quiet {
         print_summary(&report, &exploration, &plan, globals.language, out);
     }
-    print_counterexample(&report, &exploration, plan.meta, globals, out);
+    print_counterexample(&report, &exploration, &plan, globals, out);
     out.verdict(status, &reason(&exploration, globals));
     Ok(status)
 }
@@ -257,7 +270,7 @@ impl Options {
             search,
             depth: self.depth.or(depth),
             states: self.max_states.unwrap_or(states),
-            bytes: MEMORY_LIMIT,
+            bytes: u64::from(self.max_memory) << 20,
             crashes: Some(budget.crashes),
             losses: Some(budget.losses),
             duplicates: Some(budget.duplicates),
@@ -307,6 +320,7 @@ fn scenario_plan(options: &Options, globals: &GlobalOptions) -> Result<Plan, Cli
     let (setup, actions) = (scenario.setup, scenario.actions.clone());
     let build_space = move || StateSpace::at_time(&setup, &actions, start_time);
     build_space().map_err(|reason| CliError::new(globals.render(*reason)))?;
+    warn_about_ignored_input(&scenario, start_time, options, globals);
     let space = Box::new(move || build_space().expect("the same run already reached this time"));
     let ignored_property = options.ignored_property_index(scenario.setup.protocol.properties())?;
     let limits =
@@ -321,12 +335,26 @@ fn scenario_plan(options: &Options, globals: &GlobalOptions) -> Result<Plan, Cli
     })
 }
 
+fn warn_about_ignored_input(
+    scenario: &Scenario,
+    start_time: Timestamp,
+    options: &Options,
+    globals: &GlobalOptions,
+) {
+    if options.from.is_none() && scenario.actions.iter().any(|it| it.at > start_time) {
+        warning(&globals.render(LATER_ACTIONS.with([Argument::Duration(start_time.tick)])));
+    }
+    if options.budget.losses > 0 && scenario.setup.network.transport == Transport::Stream {
+        warning(LOSSLESS_STREAMS.as_str(globals.language));
+    }
+}
+
 fn status(exploration: &Exploration) -> Status {
     let status = match exploration.status() {
         SearchStatus::Violated => Status::Violation,
-        SearchStatus::Complete => Status::Success,
+        SearchStatus::Complete if exploration.not_checked().next().is_none() => Status::Success,
         SearchStatus::Running => Status::Interrupted,
-        SearchStatus::Bounded(_) => Status::Unknown,
+        SearchStatus::Complete | SearchStatus::Bounded(_) => Status::Unknown,
     };
     // A violation that `--continue-past` ignores during the search still affects the exit status.
     let mut statuses = exploration.verdicts().iter().map(|verdict| verdict.status);
@@ -393,6 +421,8 @@ fn report(exploration: &Exploration, scenario: Option<&Scenario>, seconds: f64) 
             .map(|iteration| iteration.tick)
             .collect(),
     });
+    let scope = exploration.scope();
+    let not_checked = exploration.not_checked().map(|(id, it)| (id, it.render(Language::English)));
     ExploreReport {
         generated: progress.generated,
         distinct: progress.distinct,
@@ -412,6 +442,9 @@ fn report(exploration: &Exploration, scenario: Option<&Scenario>, seconds: f64) 
             SearchStatus::Bounded(bound) => Some(bound_id(bound)),
             SearchStatus::Running | SearchStatus::Complete | SearchStatus::Violated => None,
         },
+        not_checked: ByProperty(not_checked.collect()),
+        bounds: ByProperty(scope.bounds.iter().map(|(item, value)| (item.id, *value)).collect()),
+        unmodeled: scope.unmodeled.iter().map(|item| item.id).collect(),
     }
 }
 
@@ -443,6 +476,9 @@ fn print_summary(
     ];
     print_heading(plan.meta.title.as_str(language), &details, out);
     print_changes(plan.meta, &changed_parameters(plan.meta, &plan.parameters), plan.bugs, out);
+    let scope = exploration.scope();
+    out.print(&detail_line(&BOUNDS, language).wrap().plain(&scope.describe_bounds(language)));
+    out.print(&detail_line(&UNMODELED, language).wrap().plain(&scope.describe_unmodeled(language)));
     let mut coverage = Vec::from_iter(exploration.success_case().map(|case| {
         let text =
             if case.is_reached { &messages::SUCCESS_REACHED } else { &messages::SUCCESS_MISSED };
@@ -483,7 +519,7 @@ fn print_summary(
 fn print_counterexample(
     report: &ExploreReport,
     exploration: &Exploration,
-    meta: &Meta,
+    plan: &Plan,
     globals: &GlobalOptions,
     out: &mut Out,
 ) {
@@ -505,10 +541,12 @@ fn print_counterexample(
             );
         }
         let number = Line::labeled(style::DIM, &format!("{:>4}", step + 1), TEXT_COLUMN);
-        out.print(&number.wrap().plain(&describe(transition, meta, language)));
+        out.print(&number.wrap().plain(&describe(transition, plan.meta, language)));
     }
     if let Some(link) = report.first_break.as_ref().and_then(|found| found.link.as_ref()) {
         print_replay(link, false, globals, out);
+    } else if plan.scenario.is_some() {
+        out.print(&Line::indented(TEXT_COLUMN).wrap().plain(NO_REPLAY.as_str(language)));
     }
     out.line("");
 }
@@ -521,8 +559,11 @@ fn reason(exploration: &Exploration, globals: &GlobalOptions) -> String {
             format_phrase(&VIOLATED_AFTER, [found.property, &messages::STEPS.count(found.steps())])
         }
         (None, Some((property, _))) => format_phrase(&VIOLATED, [property.id]),
-        (None, None) if exploration.status() == SearchStatus::Complete => {
-            format_phrase(&COMPLETE, [&messages::STATES.count(exploration.progress().distinct)])
+        (None, None) if status(exploration) == Status::Success => {
+            let mut conclusions = exploration.conclusions();
+            let skips_liveness = conclusions.any(|(_, it)| it == Conclusion::NotChecked);
+            let phrase = if skips_liveness { &COMPLETE_FOR_SAFETY } else { &COMPLETE };
+            format_phrase(phrase, [&messages::STATES.count(exploration.progress().distinct)])
         }
         (None, None) => incomplete_reason(exploration, globals),
     }
@@ -532,6 +573,12 @@ fn incomplete_reason(exploration: &Exploration, globals: &GlobalOptions) -> Stri
     match exploration.status() {
         SearchStatus::Bounded(bound) => {
             globals.render(messages::BOUND_REACHED.with([bound_label(bound).into()]))
+        }
+        SearchStatus::Complete => {
+            let reasons = exploration.not_checked().map(|(property, reason)| {
+                format_phrase(&NO_RESULT, [property, &globals.render(reason)])
+            });
+            reasons.collect::<Vec<_>>().join(messages::SEMICOLON.as_str(globals.language))
         }
         _ => format_phrase(
             &NO_VIOLATION_SO_FAR,
@@ -583,6 +630,10 @@ fn describe(transition: &Move, meta: &Meta, language: Language) -> String {
         Move::Request(node, command) => {
             format!("{} → {node}  {}", command.id.client, command.operation)
         }
+        Move::RepeatedRequest { node, command, copy_to } => {
+            let text = REPEATED_REQUEST.with([command.operation.into(), copy_to.into()]);
+            format!("{} → {node}  {}", command.id.client, text.render(language))
+        }
         Move::Retry(node, command) => {
             let retry_label = messages::RETRY.as_str(language);
             format!("{} → {node}  {retry_label}{}", command.id.client, command.operation)
@@ -603,8 +654,26 @@ quorate_proto::phrases! {
         "{property} was violated after {steps}", "执行 {steps}后违反了 {property}";
     VIOLATED(property) = "{property} was violated", "违反了 {property}";
     COMPLETE(states) =
-        "all reachable states explored ({states}), and none violates a property",
-        "已遍历所有可达状态（{states}），未发现违反性质的情况";
+        "all reachable states within the bounds explored ({states}), and none violates a property",
+        "已遍历搜索范围内的所有可达状态（{states}），未发现违反性质的情况";
+    COMPLETE_FOR_SAFETY(states) =
+        "all reachable states within the bounds explored ({states}), and none violates a safety \
+         property; liveness was not checked (--liveness)",
+        "已遍历搜索范围内的所有可达状态（{states}），未发现违反安全性的情况；未检查活性（--liveness）";
+    NO_RESULT(property, reason) = "no result for {property}: {reason}", "{property} 没有结论：{reason}";
+    BOUNDS = "bounds", "搜索范围";
+    UNMODELED = "unmodeled", "未建模";
+    REPEATED_REQUEST(operation, node) =
+        "{operation} (a second copy is in flight to {node})", "{operation}（另有一份正发往 {node}）";
+    NO_REPLAY =
+        "There is no replay link: the path is too long, or the simulator could not reproduce it.",
+        "没有回放链接：路径过长，或模拟器未能复现。";
+    LATER_ACTIONS(time) =
+        "the search starts at {time} and ignores later actions; pass --from to start later",
+        "搜索从 {time} 开始，之后的操作已忽略；可用 --from 推迟起始时刻";
+    LOSSLESS_STREAMS =
+        "--losses has no effect, because a stream does not lose individual messages",
+        "流式传输不会丢失单条消息，--losses 不起作用";
     NO_VIOLATION_SO_FAR(states) =
         "no violation in the first {states}", "前 {states}均未违反任何性质";
 }

@@ -32,6 +32,13 @@ impl Verdict {
         };
         Self { property: *property, status }
     }
+
+    /// Marks the property as not checked, unless it is violated or already has a reason.
+    pub(crate) const fn skip(&mut self, reason: Text) {
+        if !matches!(self.status, PropertyStatus::Violated | PropertyStatus::NotChecked(_)) {
+            self.status = PropertyStatus::NotChecked(reason);
+        }
+    }
 }
 
 /// The results of checking the properties after a transition.
@@ -41,6 +48,8 @@ pub(crate) struct CheckResults {
     pub(crate) violated: u64,
     /// A bitmask of the properties whose goal was reached.
     pub(crate) reached: u64,
+    /// A bitmask of the properties whose check the monitor skipped.
+    pub(crate) skipped: u64,
     /// True if the protocol's success case (such as a committed transfer) occurred. Only the first
     /// occurrence is reported.
     pub(crate) is_success: bool,
@@ -50,9 +59,13 @@ impl CheckResults {
     pub(crate) const fn merge(&mut self, other: Self) {
         self.violated |= other.violated;
         self.reached |= other.reached;
+        self.skipped |= other.skipped;
         self.is_success |= other.is_success;
     }
 }
+
+/// The number of properties that fit in a bitmask.
+pub(crate) const PROPERTIES_MAX: usize = u64::BITS as usize;
 
 /// Returns the bitmask for a property index.
 pub(crate) fn property_bit(index: usize) -> u64 {
@@ -65,6 +78,8 @@ pub(crate) struct PropertyChecker {
     pub(crate) tracked_obligations: u64,
     /// The latest violation message for each violated property.
     pub(crate) violation_messages: Vec<(usize, Text)>,
+    /// The first reason for each property whose check the monitor skipped.
+    pub(crate) skipped: Vec<(usize, Text)>,
     /// True if the search tracks the protocol's success case and has not reached it yet.
     awaits_success: bool,
     /// The nodes in the state being checked. Their interned IDs are in `node_states`.
@@ -86,6 +101,7 @@ impl PropertyChecker {
         Self {
             tracked_obligations: if tracks_obligations { u64::MAX } else { 0 },
             violation_messages: Vec::new(),
+            skipped: Vec::new(),
             awaits_success: config.tracks_success,
             node_states: vec![NO_NODE_STATE; processes.len()],
             processes,
@@ -131,7 +147,8 @@ impl PropertyChecker {
                 (self.awaits_success, findings.is_success) = (false, true);
             }
         }
-        for (index, finding) in self.report.drain() {
+        let mut report = std::mem::take(&mut self.report);
+        for (index, finding) in report.drain() {
             let bit = property_bit(index);
             match finding {
                 Finding::Pending => history.pending |= bit & self.tracked_obligations,
@@ -139,7 +156,10 @@ impl PropertyChecker {
                     findings.reached |= bit;
                     history.pending &= !bit;
                 }
-                Finding::NotChecked(_) => {}
+                Finding::NotChecked(reason) => {
+                    findings.skipped |= bit;
+                    self.record_skip(index, reason);
+                }
                 Finding::Violated(_) if findings.violated & bit != 0 => {}
                 Finding::Violated(text) => {
                     findings.violated |= bit;
@@ -148,7 +168,14 @@ impl PropertyChecker {
                 }
             }
         }
+        self.report = report;
         findings
+    }
+
+    pub(crate) fn record_skip(&mut self, property: usize, reason: Text) {
+        if self.skipped.iter().all(|(index, _)| *index != property) {
+            self.skipped.push((property, reason));
+        }
     }
 
     fn observation<'a>(

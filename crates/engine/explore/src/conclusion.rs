@@ -20,10 +20,10 @@ pub enum Conclusion {
     NeverOccurred,
     /// The goal has not been reached yet, but an unvisited state may satisfy it.
     NotSeenSoFar,
-    /// The property is a liveness property, and liveness checking is disabled.
+    /// The check was skipped, or the property is a liveness property and liveness checking is
+    /// disabled.
     NotChecked,
-    /// The property is a liveness property, and the search was not exhaustive, so there is no
-    /// result.
+    /// The property is a liveness property, and the search could neither prove nor refute it.
     Undecided,
 }
 
@@ -35,6 +35,9 @@ impl Conclusion {
     ) -> Self {
         match (verdict.property.expectation, verdict.status) {
             (_, PropertyStatus::Violated) => Self::Violated,
+            (PropertyKind::Always | PropertyKind::Sometimes, PropertyStatus::NotChecked(_)) => {
+                Self::NotChecked
+            }
             (PropertyKind::Always, _) if is_complete => Self::Holds,
             (PropertyKind::Always, _) => Self::NotViolatedSoFar,
             (PropertyKind::Sometimes, PropertyStatus::Holds) => Self::Occurred,

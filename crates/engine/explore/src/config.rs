@@ -1,10 +1,12 @@
 //! The fixed configuration of a search: cluster settings and the network model.
 
 use quorate_proto::{
-    AdminCommand, AnyProtocol, Bugs, Command, Meta, ModelRequest, NodeId, Outcome, Parameters,
+    AdminCommand, AnyProtocol, Bugs, Command, Key, Meta, ModelRequest, NodeId, Outcome, Parameters,
     RequestId,
 };
 use quorate_sim::TimerAccuracy;
+
+use crate::memory::MemoryProbe;
 
 /// The network model of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -27,6 +29,9 @@ pub(crate) struct SearchConfig {
     pub(crate) parameters: Parameters,
     pub(crate) bugs: Bugs,
     pub(crate) network: Network,
+    /// True if the search starts from a simulation, and false for a specification-style model.
+    pub(crate) is_simulated: bool,
+    pub(crate) memory_probe: Option<MemoryProbe>,
     /// True if properties are checked.
     pub(crate) checks_properties: bool,
     /// False if states with different successors can share a fingerprint.
@@ -41,12 +46,14 @@ pub(crate) struct SearchConfig {
     pub(crate) timer_accuracy: TimerAccuracy,
     /// True if deliveries that have no effect are pruned.
     pub(crate) prune: bool,
+    /// True if a property can observe an input that has no effect.
+    pub(crate) observes_ignored_inputs: bool,
     /// True if nodes communicate over streams.
     pub(crate) streams: bool,
     /// True if the protocol sends no responses to clients.
     pub(crate) is_fire_and_forget: bool,
-    /// The requests that a client chooses from.
-    pub(crate) requests: Vec<ModelRequest>,
+    /// The requests that a client chooses from, each with its key.
+    pub(crate) requests: Vec<(ModelRequest, Key)>,
     /// True if the search records whether the protocol's success case occurs. False for
     /// specification-style models, which have no clients.
     pub(crate) tracks_success: bool,

@@ -64,7 +64,8 @@ impl Expander {
         }
     }
 
-    /// Appends the result of each transition from a state to `successors`.
+    /// Appends the result of each transition from a state to `successors`. Appends nothing if
+    /// the memory limit is reached.
     pub(crate) fn expand(
         &mut self,
         predecessors: &Predecessors,
@@ -76,6 +77,9 @@ impl Expander {
         }
         self.expanded += 1;
         self.rebuild(predecessors, number);
+        if self.system.cache.is_out_of_memory {
+            return;
+        }
         let CachedState { state, transitions, .. } = &self.slots[self.slot(number)];
         for transition in transitions {
             let findings = self.system.step(state, transition, &mut self.next);
@@ -112,7 +116,8 @@ impl Expander {
             let step = predecessor.step as usize;
             if let Some(parent) = predecessor.parent() {
                 let CachedState { state, transitions, .. } = &self.slots[self.slot(parent)];
-                // The index is out of range only after a fingerprint collision.
+                // The index is out of range only after a fingerprint collision, or at the
+                // memory limit.
                 match transitions.get(step) {
                     Some(transition) => _ = self.system.step(state, transition, &mut self.next),
                     None => self.next.copy_from(state),

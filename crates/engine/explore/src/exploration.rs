@@ -7,10 +7,10 @@ mod walk;
 use std::collections::VecDeque;
 use std::mem::{swap, take};
 
-use quorate_proto::{Property, PropertyKind};
+use quorate_proto::{Property, PropertyKind, Text};
 use quorate_sim::PropertyStatus;
 
-use crate::checker::{CheckResults, Verdict, property_bit};
+use crate::checker::{CheckResults, PROPERTIES_MAX, Verdict, property_bit};
 use crate::conclusion::{Conclusion, SuccessCase};
 use crate::counterexample::Counterexample;
 use crate::expander::{Expander, Successor};
@@ -19,11 +19,17 @@ use crate::liveness::Graph;
 use crate::moves::to_move;
 use crate::predecessors::{Path, Predecessor, Predecessors};
 use crate::replay::Trace;
+use crate::scope::Scope;
 use crate::space::{StartingPoint, StateSpace};
 use crate::state::State;
 use crate::table::{FingerprintMap, FingerprintSet};
 
 use walk::Walk;
+
+quorate_proto::phrases! {
+    TOO_MANY_PROPERTIES(max) =
+        "the model checker checks only the first {max} properties", "模型检测只检查前 {max} 条性质";
+}
 
 /// A state that is waiting to be expanded.
 #[derive(Clone, Copy)]
@@ -39,6 +45,7 @@ struct FrontierEntry {
 /// to cancel the search.
 pub struct Exploration {
     limits: Limits,
+    scope: Scope,
     origin: Option<StartingPoint>,
     expander: Expander,
     visited: FingerprintSet,
@@ -66,12 +73,14 @@ impl Exploration {
     /// Starts a search.
     #[must_use]
     pub fn new(mut space: StateSpace, limits: Limits) -> Self {
-        let (origin, violated) = (space.origin.take(), take(&mut space.violated_properties));
+        let origin = space.origin.take();
+        let statuses = take(&mut space.initial_statuses);
         let config = &space.config;
         let properties = if config.checks_properties { config.protocol.properties() } else { &[] };
         let mut exploration = Self {
             limits,
             origin,
+            scope: Scope::new(&space, &limits),
             expander: Expander::new(space, limits),
             visited: FingerprintSet::new(),
             predecessors: Predecessors::default(),
@@ -89,7 +98,10 @@ impl Exploration {
             successors: Vec::new(),
         };
         exploration.add_initial_states();
-        exploration.record_initial_violations(&violated);
+        for verdict in exploration.verdicts.iter_mut().skip(PROPERTIES_MAX) {
+            verdict.skip(TOO_MANY_PROPERTIES.with([PROPERTIES_MAX.into()]));
+        }
+        exploration.inherit_statuses(&statuses);
         exploration
     }
 
@@ -100,7 +112,7 @@ impl Exploration {
                 break;
             }
             match self.limits.search {
-                _ if self.bytes() > self.limits.bytes => {
+                _ if !self.has_room(self.bytes()) => {
                     self.status = Status::Bounded(Bound::Bytes);
                 }
                 Search::Random { seed } => self.walk_one_step(seed),
@@ -147,6 +159,22 @@ impl Exploration {
         })
     }
 
+    /// The ID of each requested property that was not checked, with the reason. Even a complete
+    /// search is inconclusive if there is such a property.
+    pub fn not_checked(&self) -> impl Iterator<Item = (&'static str, Text)> {
+        let requested = self.verdicts.iter().filter(|verdict| {
+            self.limits.checks_liveness()
+                || !matches!(verdict.property.expectation, PropertyKind::Eventually { .. })
+        });
+        requested.filter_map(|it| Some((it.property.id, it.status.not_checked_reason()?)))
+    }
+
+    /// The bounds of the search, and the faults that it does not model.
+    #[must_use]
+    pub const fn scope(&self) -> &Scope {
+        &self.scope
+    }
+
     /// Returns the protocol's success case and whether the search has reached it. Returns `None` if
     /// the search does not track the success case.
     #[must_use]
@@ -177,17 +205,20 @@ impl Exploration {
         }
     }
 
-    fn record_initial_violations(&mut self, violated: &[usize]) {
-        for index in violated {
-            if let Some(verdict) = self.verdicts.get_mut(*index) {
-                verdict.status = PropertyStatus::Violated;
+    /// Carries over the violations and skipped checks from before the start of the search.
+    fn inherit_statuses(&mut self, statuses: &[PropertyStatus]) {
+        for (verdict, status) in self.verdicts.iter_mut().zip(statuses) {
+            if matches!(status, PropertyStatus::Violated | PropertyStatus::NotChecked(_)) {
+                verdict.status = *status;
             }
         }
-        let first_unignored =
-            violated.iter().find(|index| self.limits.ignored_property != Some(**index));
+        let first_unignored = (0..statuses.len()).find(|index| {
+            statuses[*index] == PropertyStatus::Violated
+                && self.limits.ignored_property != Some(*index)
+        });
         if let (Some(index), None) = (first_unignored, &self.first_violation) {
             self.status = Status::Violated;
-            let property = self.property_id(*index);
+            let property = self.property_id(index);
             self.first_violation =
                 Some(Counterexample::new(property, None, Trace::default(), self.origin.as_ref()));
         }
@@ -207,6 +238,9 @@ impl Exploration {
         let mut successors = take(&mut self.successors);
         successors.clear();
         self.expander.expand(&self.predecessors, next.number, &mut successors);
+        if self.expander.system.cache.is_out_of_memory {
+            self.status = Status::Bounded(Bound::Bytes);
+        }
         self.record_successors(next, &successors);
         if self.status == Status::Running {
             self.add_to_graph(next.number, &successors);
@@ -224,6 +258,12 @@ impl Exploration {
             self.status = Status::Complete;
             self.check_liveness();
         }
+    }
+
+    /// True if the search can continue within its memory limit, given its estimated usage.
+    fn has_room(&self, estimate: u64) -> bool {
+        let growth = self.visited.imminent_growth() + self.state_ids.imminent_growth();
+        self.expander.system.memory_limit().has_room(estimate, growth)
     }
 
     /// The approximate memory usage in bytes.
@@ -286,6 +326,11 @@ impl Exploration {
             return None;
         }
         self.has_reached_success |= findings.is_success;
+        for (index, reason) in &self.expander.system.checker.skipped {
+            if findings.skipped & property_bit(*index) != 0 {
+                self.verdicts[*index].skip(*reason);
+            }
+        }
         let mut first_violated = None;
         for (index, verdict) in self.verdicts.iter_mut().enumerate() {
             let bit = property_bit(index);
@@ -324,6 +369,8 @@ impl Exploration {
     /// Re-executes a path to reconstruct its moves.
     fn reconstruct_trace(&mut self, path: &Path) -> Trace {
         let (system, mut trace) = (&mut self.expander.system, Trace::default());
+        // The steps are indexes into complete lists of transitions.
+        system.cache.memory_limit = None;
         let Some(mut state) = system.initial_states.get(path.start).cloned() else { return trace };
         let (mut transitions, mut next) = (Vec::new(), State::default());
         for step in &path.steps {

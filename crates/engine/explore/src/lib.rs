@@ -31,7 +31,7 @@
 //! **Vacuity.** A search proves nothing about code that it never executes. Each protocol therefore
 //! lists the requests that clients can send, and defines a [`SuccessCase`] that the search should
 //! reach, such as a committed transfer. A safety property is reported to hold only after every
-//! state has been visited ([`Conclusion`]).
+//! state has been visited ([`Conclusion`]). Every result comes with its [`Scope`].
 //!
 //! **Liveness.** If [`Limits::liveness`] is set, a complete search is followed by a check for fair
 //! non-progress cycles. This check requires the [`liveness`] crate feature. If a counter such as
@@ -56,11 +56,13 @@ mod exploration;
 mod limits;
 mod livelock;
 mod liveness;
+mod memory;
 mod message;
 mod moves;
 mod node_state;
 mod predecessors;
 mod replay;
+mod scope;
 mod space;
 mod state;
 mod stream;
@@ -77,8 +79,10 @@ pub use counterexample::Counterexample;
 pub use exploration::Exploration;
 pub use limits::{Bound, Limits, Progress, Search, Status};
 pub use livelock::Livelock;
+pub use memory::MemoryProbe;
 pub use message::{Content, Message};
 pub use moves::Move;
 pub use replay::Replay;
+pub use scope::{Scope, ScopeItem};
 pub use space::StateSpace;
 pub use unsupported::unsupported_reason;

@@ -16,11 +16,20 @@
 //! terms or counters grow forever has no cycle, so this check misses it; see
 //! [livelocks](crate::livelock).
 
-use quorate_proto::SortedSet;
+use quorate_proto::{SortedSet, Text};
 
 use crate::checker::property_bit;
 use crate::limits::Limits;
 use crate::table::FingerprintMap;
+
+quorate_proto::phrases! {
+    TIMERS_EXHAUSTED =
+        "the limit on timeouts ended a path while the goal was still pending",
+        "某条路径在目标达成之前就已用完超时次数";
+    NEVER_HEALTHY =
+        "the goal was pending only while too few nodes were up and connected",
+        "目标待满足期间，在线且互通的节点始终不足";
+}
 
 /// A transition in the state graph.
 #[derive(Clone, Copy, Debug)]
@@ -55,6 +64,9 @@ pub(crate) struct Graph {
     pub(crate) edges: Vec<Edge>,
     /// The label of each state, indexed by state number.
     pub(crate) labels: Vec<StateLabel>,
+    /// A bitmask of the properties whose goal is outstanding in some state, whether or not the
+    /// cluster can make progress in that state.
+    pub(crate) outstanding: u64,
 }
 
 /// A non-progress cycle, represented by its first state and its transitions.
@@ -102,6 +114,16 @@ impl Graph {
         candidate_sccs
             .into_iter()
             .find_map(|(start, states)| self.find_fair_cycle(start, &states, bit))
+    }
+
+    /// Returns the reason why the absence of a non-progress cycle does not prove the property.
+    pub(crate) fn undecided_reason(&self, property: usize) -> Option<Text> {
+        let bit = property_bit(property);
+        let mut pending = self.labels.iter().filter(|label| label.pending & bit != 0).peekable();
+        if pending.peek().is_none() {
+            return (self.outstanding & bit != 0).then(|| NEVER_HEALTHY.text());
+        }
+        pending.any(|label| label.is_budget_limited).then(|| TIMERS_EXHAUSTED.text())
     }
 
     fn label(&self, state: u32) -> StateLabel {
@@ -272,7 +294,7 @@ mod tests {
             reached: u64::from(*satisfied),
         });
         let label = StateLabel { pending: 1, is_budget_limited: false };
-        Graph { edges: edges.collect(), labels: vec![label; states as usize] }
+        Graph { edges: edges.collect(), labels: vec![label; states as usize], outstanding: 1 }
     }
 
     #[test]

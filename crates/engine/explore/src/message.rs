@@ -20,7 +20,7 @@ pub struct Message {
 pub enum Content {
     /// A protocol message from another node.
     Message(AnyMessage),
-    /// A client request that was in flight when the search started.
+    /// A client request that was in flight when the search started, or a copy of a request.
     Request(Command),
     /// A notification that the connection between the two nodes was closed.
     Disconnected,

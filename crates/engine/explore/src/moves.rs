@@ -1,15 +1,16 @@
 //! Generates the transitions that are enabled in a state, and applies them.
 
-use quorate_proto::{
-    AdminCommand, Command, Key, ModelRequest, NodeId, Operation, RequestId, TimerCode,
-};
+use quorate_proto::{AdminCommand, Command, ModelRequest, NodeId, Operation, RequestId, TimerCode};
 
 use crate::config::{ClientState, Network, SearchConfig};
 use crate::limits::Limits;
-use crate::message::Message;
+use crate::message::{Content, Message};
 use crate::state::State;
 use crate::stream::{close_streams_of, is_down, send_on_stream};
 use crate::transition_cache::{InputKey, TransitionCache};
+
+/// The maximum number of transitions explored per state.
+pub(crate) const TRANSITIONS_MAX: usize = u16::MAX as usize;
 
 /// A transition as reported in a counterexample.
 #[derive(Clone, Debug)]
@@ -30,6 +31,16 @@ pub enum Move {
     Start(NodeId),
     /// A client sends a request, which the node receives immediately.
     Request(NodeId, Command),
+    /// Like [`Move::Request`], but a second copy of the request stays in flight. The copy is a
+    /// network duplicate or a retry, and can arrive even after the response.
+    RepeatedRequest {
+        /// The node that receives the request immediately.
+        node: NodeId,
+        /// The request.
+        command: Command,
+        /// The recipient of the copy.
+        copy_to: NodeId,
+    },
     /// A client times out and resends its request to this node.
     Retry(NodeId, Command),
     /// A node receives an admin command.
@@ -48,6 +59,8 @@ pub(crate) enum Transition {
     Start(u16),
     /// A client request, given as (node, client, index into [`SearchConfig::requests`]).
     Request(u16, u16, u8),
+    /// A `Request`, followed by the node to which a copy is sent.
+    RepeatedRequest(u16, u16, u8, u16),
     Retry(u16, u16),
     /// An admin command, given as (node, command index).
     AdminCommand(u16, u16),
@@ -78,11 +91,10 @@ impl EnabledTransition {
 }
 
 /// Builds the command for the request at index `choice` in [`SearchConfig::requests`].
-/// Even-numbered and odd-numbered clients use different keys.
 fn client_command(config: &SearchConfig, client: u16, sequence: u32, choice: u8) -> Command {
     let id = RequestId { client: NodeId::client(client), sequence };
-    let key = Key::WORKLOAD.get(usize::from(client) % 2).copied().unwrap_or(Key::X);
-    let operation = match config.requests[usize::from(choice)] {
+    let (request, key) = config.requests[usize::from(choice)];
+    let operation = match request {
         ModelRequest::Write => {
             Operation::Set { key, value: i64::from(sequence) * 100 + i64::from(client) + 1 }
         }
@@ -97,7 +109,8 @@ fn has_budget(budget: Option<u16>, used: u16) -> bool {
     budget.is_none_or(|budget| used < budget)
 }
 
-/// Generates all enabled transitions in an order that does not depend on the cache.
+/// Generates all enabled transitions in an order that does not depend on the cache. Stops calling
+/// handlers once there are more than [`TRANSITIONS_MAX`] transitions.
 pub(crate) fn generate_transitions(
     config: &SearchConfig,
     limits: &Limits,
@@ -130,7 +143,7 @@ pub(crate) fn generate_transitions(
             add_outcomes(config, cache, node, node_state, input, transition, enabled);
         }
         if up && may_request {
-            add_client_requests(config, cache, state, node, node_state, enabled);
+            add_client_requests(config, limits, cache, state, node, node_state, enabled);
         }
         if up && may_retry {
             add_client_retries(config, cache, state, node, node_state, enabled);
@@ -200,8 +213,23 @@ fn is_deliverable(
     index == 0 || state.messages.get(index - 1) != Some(number)
 }
 
+/// True if a request that the client sends now can be the next to arrive on its link to the node.
+fn can_reach(
+    config: &SearchConfig,
+    cache: &TransitionCache,
+    state: &State,
+    client: u16,
+    node: u16,
+) -> bool {
+    let link = (NodeId::client(client), NodeId::new(node));
+    let mut in_flight = state.messages.iter().map(|it| &cache.messages[*it as usize].message);
+    !config.is_cut(link.0, link.1)
+        && (config.network != Network::Queues || in_flight.all(|it| (it.from, it.to) != link))
+}
+
 fn add_client_requests(
     config: &SearchConfig,
+    limits: &Limits,
     cache: &mut TransitionCache,
     state: &State,
     node: u16,
@@ -209,29 +237,35 @@ fn add_client_requests(
     enabled: &mut Vec<EnabledTransition>,
 ) {
     let is_first_request = state.client_states.iter().all(|it| it.sequence == 0);
+    let copy_targets = if !has_budget(limits.duplicates, state.budget_usage.duplicates) {
+        0..0
+    } else if config.is_fire_and_forget {
+        // These clients never retry, so only the network can repeat a request.
+        node..node + 1
+    } else {
+        0..config.nodes
+    };
     for (client, client_state) in
         state.client_states.iter().enumerate().filter(|(_, it)| it.pending_sequence == 0)
     {
         let client = client as u16;
-        if config.is_cut(NodeId::client(client), NodeId::new(node)) {
+        if !can_reach(config, cache, state, client, node) {
             continue;
         }
-        for (choice, request) in (0..=u8::MAX).zip(&config.requests) {
+        for (choice, (request, _)) in (0..=u8::MAX).zip(&config.requests) {
             // Before the first request, there is no data to read or delete.
             if is_first_request && matches!(request, ModelRequest::Read | ModelRequest::Delete) {
                 continue;
             }
             let command = client_command(config, client, client_state.sequence + 1, choice);
             let input = InputKey::Request(cache.command(command));
-            add_outcomes(
-                config,
-                cache,
-                node,
-                node_state,
-                input,
-                Transition::Request(node, client, choice),
-                enabled,
-            );
+            let repeated = copy_targets
+                .clone()
+                .filter(|to| !config.is_cut(NodeId::client(client), NodeId::new(*to)))
+                .map(|to| Transition::RepeatedRequest(node, client, choice, to));
+            for step in [Transition::Request(node, client, choice)].into_iter().chain(repeated) {
+                add_outcomes(config, cache, node, node_state, input, step, enabled);
+            }
         }
     }
 }
@@ -248,7 +282,7 @@ fn add_client_retries(
         state.client_states.iter().enumerate().filter(|(_, it)| it.pending_sequence > 0)
     {
         let client = client as u16;
-        if !config.is_cut(NodeId::client(client), NodeId::new(node)) {
+        if can_reach(config, cache, state, client, node) {
             let command = cache.command(pending_command(config, client, *client_state));
             let step = Transition::Retry(node, client);
             add_outcomes(config, cache, node, node_state, InputKey::Retry(command), step, enabled);
@@ -300,6 +334,9 @@ fn add_outcomes(
     step: Transition,
     enabled: &mut Vec<EnabledTransition>,
 ) {
+    if enabled.len() > TRANSITIONS_MAX {
+        return;
+    }
     for number in cache.lookup(config, node_state, input) {
         enabled.push(EnabledTransition::new(step, node, Some(number)));
     }
@@ -316,6 +353,14 @@ pub(crate) fn apply(
     let node = NodeId::new(transition.node);
     let had_streams = config.streams && !is_down(cache, state, node);
     update_environment(config, limits, transition.step, state);
+    if let Transition::RepeatedRequest(_, client, choice, to) = transition.step {
+        let sequence = state.client_states[usize::from(client)].sequence;
+        let content = Content::Request(client_command(config, client, sequence, choice));
+        let copy = Message { from: NodeId::client(client), to: NodeId::new(to), content };
+        let number = cache.intern_message(copy);
+        insert_message(config, cache, number, &mut state.messages);
+        charge_budget(&mut state.budget_usage.duplicates, limits.duplicates);
+    }
     let outcome = transition.outcome.and_then(|number| cache.outcomes.get(number as usize));
     let Some(outcome) = outcome else { return };
     if let Some(node_state) = state.node_states.get_mut(usize::from(transition.node)) {
@@ -386,7 +431,8 @@ fn update_environment(config: &SearchConfig, limits: &Limits, step: Transition, 
         Transition::AdminCommand(..) => {
             charge_budget(&mut used.admin_commands, limits.admin_commands);
         }
-        Transition::Request(_, client, choice) => {
+        Transition::Request(_, client, choice)
+        | Transition::RepeatedRequest(_, client, choice, _) => {
             charge_budget(&mut used.requests, limits.requests);
             if let Some(client_state) = state.client_states.get_mut(usize::from(client)) {
                 client_state.sequence += 1;
@@ -419,8 +465,19 @@ pub(crate) fn to_move(
         let number = state.messages.get(index as usize)?;
         Some(cache.messages.get(*number as usize)?.message.clone())
     };
+    let next_command = |client: u16, choice: u8| {
+        let client_state = state.client_states.get(usize::from(client))?;
+        Some(client_command(config, client, client_state.sequence + 1, choice))
+    };
     Some(match step {
-        Transition::Deliver(index) => Move::Deliver(message(index)?),
+        Transition::Deliver(index) => {
+            let message = message(index)?;
+            if is_down(cache, state, message.to) {
+                Move::Lose(message)
+            } else {
+                Move::Deliver(message)
+            }
+        }
         Transition::Lose(index) => Move::Lose(message(index)?),
         Transition::Duplicate(index) => Move::Duplicate(message(index)?),
         Transition::Fire(node, timer) => {
@@ -436,10 +493,13 @@ pub(crate) fn to_move(
             *config.admin_commands.get(usize::from(command_index))?,
         ),
         Transition::Request(node, client, choice) => {
-            let client_state = state.client_states.get(usize::from(client))?;
-            let command = client_command(config, client, client_state.sequence + 1, choice);
-            Move::Request(NodeId::new(node), command)
+            Move::Request(NodeId::new(node), next_command(client, choice)?)
         }
+        Transition::RepeatedRequest(node, client, choice, to) => Move::RepeatedRequest {
+            node: NodeId::new(node),
+            command: next_command(client, choice)?,
+            copy_to: NodeId::new(to),
+        },
         Transition::Retry(node, client) => {
             let client_state = state.client_states.get(usize::from(client))?;
             Move::Retry(NodeId::new(node), pending_command(config, client, *client_state))

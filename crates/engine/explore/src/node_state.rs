@@ -41,6 +41,8 @@ pub(crate) struct NodeState {
     /// them.
     pub(crate) writes: Vec<Rc<PendingWrite>>,
     pub(crate) disk: DiskMode,
+    /// True if the next crash erases the disk.
+    pub(crate) is_wipe_pending: bool,
     /// The node's clock value, which is fixed during the search.
     pub(crate) clock: Tick,
 }
@@ -115,7 +117,7 @@ impl NodeState {
             }
             digest.word(write.deferred_effects.len() as u64);
         }
-        digest.word(self.writes.len() as u64);
+        digest.word(u64::from(self.is_wipe_pending) << 32 | self.writes.len() as u64);
     }
 
     /// True if the timer can fire next, that is, no earlier timer is guaranteed to expire first.
@@ -178,22 +180,29 @@ pub(crate) struct InputResult {
 
 /// The maximum number of outcomes explored per input.
 pub(crate) const OUTCOMES_MAX: usize = 4_096;
+/// The maximum number of messages that a node can send to itself in one transition.
+const LOOPBACK_MAX: usize = 10_000;
 
 /// Returns the result for each combination of nondeterministic choices, and a flag that is true if
-/// the list is complete.
+/// the list is complete. The enumeration stops early if `has_room` returns false.
 pub(crate) fn enumerate_results(
     config: &SearchConfig,
     node_state: &NodeState,
     input: NodeInput<'_>,
+    has_room: impl Fn() -> bool,
 ) -> (Vec<InputResult>, bool) {
     let mut results = Vec::with_capacity(1);
     let mut combinations = Combinations::default();
     loop {
-        results.push(NodeExecutor::new(config, node_state, &mut combinations).apply(input));
+        let Some(result) = NodeExecutor::new(config, node_state, &mut combinations).apply(input)
+        else {
+            return (results, false);
+        };
+        results.push(result);
         if !combinations.advance() {
             return (results, true);
         }
-        if results.len() >= OUTCOMES_MAX {
+        if results.len() >= OUTCOMES_MAX || !has_room() {
             return (results, false);
         }
     }
@@ -262,7 +271,8 @@ impl<'a> NodeExecutor<'a> {
         Self { config, combinations, result, loopback: VecDeque::new() }
     }
 
-    fn apply(mut self, input: NodeInput<'_>) -> InputResult {
+    /// Returns `None` if the node does not stop sending messages to itself.
+    fn apply(mut self, input: NodeInput<'_>) -> Option<InputResult> {
         match input {
             NodeInput::Message(from, message) => self.step(Input::Message(from, message)),
             NodeInput::Request(command, is_first_attempt) => {
@@ -286,12 +296,13 @@ impl<'a> NodeExecutor<'a> {
             NodeInput::Crash => self.crash(),
             NodeInput::Start => self.start(),
         }
-        while let Some(message) = self.loopback.pop_front() {
+        for _ in 0..LOOPBACK_MAX {
+            let Some(message) = self.loopback.pop_front() else { break };
             let me = self.result.node_state.node;
             self.step(Input::Message(me, &message));
         }
         self.result.choices = self.combinations.digits.iter().map(|(digit, _)| *digit).collect();
-        self.result
+        self.loopback.is_empty().then_some(self.result)
     }
 
     fn observe(&mut self, observed: NodeEvent) {
@@ -377,18 +388,30 @@ impl<'a> NodeExecutor<'a> {
         self.result.node_state.writes.clear();
     }
 
-    fn crash(&mut self) {
+    /// Leaves the node with only the disk contents that survive a crash.
+    fn power_off(&mut self) {
+        let NodeState { disk, process, writes, is_wipe_pending, .. } = &mut self.result.node_state;
+        if std::mem::take(is_wipe_pending) {
+            writes.clear();
+            process.image = self.config.protocol.spawn().image();
+        }
+        let oldest_write = writes.first().map(|write| &*write.image);
+        disk.crash(self.config.protocol, process, oldest_write, |count| {
+            self.combinations.choose(count)
+        });
         self.clear_timers_and_writes();
-        self.result.node_state.process.crash();
+    }
+
+    fn crash(&mut self) {
+        self.power_off();
         self.observe_process();
         self.observe(NodeEvent::Crashed);
     }
 
     fn start(&mut self) {
-        let process = &mut self.result.node_state.process;
         // A halted node still has its volatile state, so clear that first.
-        process.crash();
-        process.status = Status::Up;
+        self.power_off();
+        self.result.node_state.process.status = Status::Up;
         self.observe_process();
         self.observe(NodeEvent::Started);
         self.step(Input::Boot);

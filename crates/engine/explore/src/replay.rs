@@ -15,8 +15,8 @@
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Command, NodeId, Status, Tick};
 use quorate_sim::{
-    Action, DiskMode, Group, InFlightMessage, MessageId, NetworkChange, Packet, PropertyStatus,
-    Record, Run, ScheduledAction, Timestamp,
+    Action, DiskMode, Group, Host, InFlightMessage, MessageId, NetworkChange, Packet,
+    PropertyStatus, Record, Run, ScheduledAction, Timestamp,
 };
 
 use crate::message::{Content, Message};
@@ -168,6 +168,8 @@ struct Replayer {
     /// The time of the current step.
     tick: Tick,
     slow_disks: bool,
+    /// The mode of each disk before the replay stalled it.
+    disk_modes: Vec<DiskMode>,
 }
 
 impl Replayer {
@@ -184,6 +186,7 @@ impl Replayer {
             initial_clocks,
             tick: origin.tick,
             slow_disks: world.setup().disk.1 > 0,
+            disk_modes: world.hosts().iter().map(Host::disk_mode).collect(),
         }
     }
 
@@ -271,8 +274,7 @@ impl Replayer {
         if self.slow_disks {
             for index in 0..self.run.world().processes().len() {
                 let node = NodeId::new(index as u16);
-                let host = self.run.world().hosts().get(index);
-                if host.is_some_and(|host| host.disk_mode() == DiskMode::Healthy) {
+                if self.disk_modes[index] != DiskMode::Stalled {
                     self.execute(Action::Disk { node, mode: DiskMode::Stalled });
                 }
             }
@@ -287,6 +289,7 @@ impl Replayer {
             | Move::CompleteWrite(node)
             | Move::Start(node)
             | Move::Request(node, _)
+            | Move::RepeatedRequest { node, .. }
             | Move::Retry(node, _)
             | Move::AdminCommand(node, _)
             | Move::Crash(node) => *node,
@@ -323,7 +326,7 @@ impl Replayer {
                 self.execute(Action::Fire { node: *node, timer: *timer });
             }
             Move::CompleteWrite(node) => self.complete_one_write(*node),
-            Move::Crash(node) => self.execute(Action::Crash(Group::one(*node))),
+            Move::Crash(node) => self.crash(*node),
             Move::Start(node) => {
                 self.reset_clock(*node);
                 self.execute(Action::Start(Group::one(*node)));
@@ -333,29 +336,53 @@ impl Replayer {
                 self.execute(Action::AdminCommand { node: *node, command: *command });
             }
             Move::Request(node, command) => {
-                self.reset_clock(*node);
-                let client = command.id.client;
-                self.deliver_responses(client);
-                let operation = command.operation;
-                self.execute(Action::Request { client, to: Some(*node), operation });
-                self.deliver_request(*node, *command)?;
+                let request = self.send_request(*node, *command)?;
+                self.execute(Action::DeliverNow(request));
+            }
+            Move::RepeatedRequest { node, command, copy_to } => {
+                let request = self.send_request(*node, *command)?;
+                self.execute(if copy_to == node {
+                    Action::Duplicate(request)
+                } else {
+                    Action::Retry { client: command.id.client, to: Some(*copy_to) }
+                });
+                self.execute(Action::DeliverNow(request));
             }
             Move::Retry(node, command) => {
                 self.reset_clock(*node);
                 let client = command.id.client;
                 self.execute(Action::Retry { client, to: Some(*node) });
-                self.deliver_request(*node, *command)?;
+                let request = self.find_request(*node, *command)?;
+                self.execute(Action::DeliverNow(request));
             }
         }
         Some(())
     }
 
-    /// Immediately delivers a request that a client has just sent.
-    fn deliver_request(&mut self, to: NodeId, command: Command) -> Option<()> {
+    /// Crashes a node. A disk that tears writes must be in that mode at the time of the crash.
+    fn crash(&mut self, node: NodeId) {
+        let tears = self.slow_disks && self.disk_modes[node.index()] == DiskMode::Torn;
+        if tears {
+            self.execute(Action::Disk { node, mode: DiskMode::Torn });
+        }
+        self.execute(Action::Crash(Group::one(node)));
+        if tears {
+            self.execute(Action::Disk { node, mode: DiskMode::Stalled });
+        }
+    }
+
+    /// Makes a client send a new request, and returns the message.
+    fn send_request(&mut self, to: NodeId, command: Command) -> Option<MessageId> {
+        self.reset_clock(to);
+        let client = command.id.client;
+        self.deliver_responses(client);
+        self.execute(Action::Request { client, to: Some(to), operation: command.operation });
+        self.find_request(to, command)
+    }
+
+    fn find_request(&self, to: NodeId, command: Command) -> Option<MessageId> {
         let content = Content::Request(command);
-        let message = self.find_in_flight(&Message { from: command.id.client, to, content })?;
-        self.execute(Action::DeliverNow(message));
-        Some(())
+        self.find_in_flight(&Message { from: command.id.client, to, content })
     }
 
     /// Finds the in-flight message with the same content as `message`. Falls back to the first
@@ -399,11 +426,10 @@ impl Replayer {
     }
 
     fn complete_one_write(&mut self, node: NodeId) {
-        let pending = |run: &Run| {
-            run.world().hosts().get(node.index()).map_or(0, quorate_sim::Host::writes_pending)
-        };
+        let pending =
+            |run: &Run| run.world().hosts().get(node.index()).map_or(0, Host::writes_pending);
         let before = pending(&self.run);
-        self.execute(Action::Disk { node, mode: DiskMode::Healthy });
+        self.execute(Action::Disk { node, mode: self.disk_modes[node.index()] });
         while pending(&self.run) >= before && self.run.next_tick() == Some(self.tick) {
             self.run.step(&mut Record::default());
         }

@@ -4,13 +4,16 @@ use std::any::Any;
 use std::rc::Rc;
 
 use quorate_proto::{
-    AnyProtocol, Bugs, Effect, ModelRequest, NodeId, Outcome, Parameters, Process, RequestId,
+    AnyProtocol, Bugs, Effect, Key, ModelRequest, NodeId, Outcome, Parameters, Process, RequestId,
     Service, Status, Text, Tick, Transport,
 };
-use quorate_sim::{Packet, Record, Run, ScheduledAction, Setup, TimerAccuracy, Timestamp, World};
+use quorate_sim::{
+    Packet, PropertyStatus, Record, Run, ScheduledAction, Setup, TimerAccuracy, Timestamp, World,
+};
 
 use crate::checker::property_bit;
 use crate::config::{ClientState, Network, SearchConfig, admin_commands};
+use crate::memory::MemoryProbe;
 use crate::message::{Content, Message};
 use crate::node_state::{NodeState, PendingWrite, Timer};
 use crate::state::MonitorState;
@@ -31,8 +34,8 @@ pub(crate) struct StartingPoint {
 pub struct StateSpace {
     pub(crate) config: SearchConfig,
     pub(crate) cluster: InitialCluster,
-    /// Indexes of the properties that are already violated.
-    pub(crate) violated_properties: Vec<usize>,
+    /// The status of each property in the simulation that the search starts from.
+    pub(crate) initial_statuses: Vec<PropertyStatus>,
     pub(crate) origin: Option<StartingPoint>,
 }
 
@@ -77,6 +80,7 @@ impl StateSpace {
                 timers: Vec::new(),
                 writes: Vec::new(),
                 disk: quorate_sim::DiskMode::Healthy,
+                is_wipe_pending: false,
                 clock: 0,
             }
         };
@@ -87,6 +91,8 @@ impl StateSpace {
             parameters,
             bugs: Bugs::default(),
             network,
+            is_simulated: false,
+            memory_probe: None,
             checks_properties: true,
             has_exact_fingerprints: true,
             cache_bytes: cache_bytes(protocol),
@@ -94,9 +100,10 @@ impl StateSpace {
             orders_timers: false,
             timer_accuracy: TimerAccuracy::default(),
             prune: network == Network::Bag,
+            observes_ignored_inputs: false,
             streams: false,
             is_fire_and_forget: protocol.meta().service == Service::FireAndForget,
-            requests: vec![ModelRequest::Write],
+            requests: vec![(ModelRequest::Write, Key::X)],
             tracks_success: false,
             admin_commands: admin_commands(protocol.meta(), nodes),
             cut_links: Vec::new(),
@@ -110,7 +117,7 @@ impl StateSpace {
             history: Some(MonitorState { monitor: protocol.history(), pending: 0 }),
             needs_boot: true,
         };
-        Self { config, cluster, violated_properties: Vec::new(), origin: None }
+        Self { config, cluster, initial_statuses: Vec::new(), origin: None }
     }
 
     /// Disables property checking, which removes the monitor from the state.
@@ -135,6 +142,13 @@ impl StateSpace {
     #[must_use]
     pub const fn with_cache_bytes(mut self, bytes: u64) -> Self {
         self.config.cache_bytes = bytes;
+        self
+    }
+
+    /// Applies the memory limit to the measured usage as well as to the search's own estimate.
+    #[must_use]
+    pub const fn with_memory_probe(mut self, probe: MemoryProbe) -> Self {
+        self.config.memory_probe = Some(probe);
         self
     }
 
@@ -202,7 +216,9 @@ impl StateSpace {
     pub fn from_world(world: &World) -> Self {
         let setup = world.setup();
         let nodes = world.processes().len() as u16;
-        let is_fifo = setup.network.fifo || setup.network.transport == Transport::Stream;
+        let is_fifo = setup.network.is_ordered();
+        let observes_ignored_inputs =
+            world.history().is_some_and(|it| it.observes_ignored_inputs());
         let config = SearchConfig {
             protocol: setup.protocol,
             nodes,
@@ -210,6 +226,8 @@ impl StateSpace {
             parameters: setup.parameters,
             bugs: setup.bugs,
             network: if is_fifo { Network::Queues } else { Network::Bag },
+            is_simulated: true,
+            memory_probe: None,
             checks_properties: world.history().is_some(),
             has_exact_fingerprints: true,
             cache_bytes: cache_bytes(setup.protocol),
@@ -218,10 +236,11 @@ impl StateSpace {
             timer_accuracy: setup.timer_accuracy,
             // On a FIFO link, even a message with no effect must be delivered to unblock the
             // messages behind it.
-            prune: !is_fifo,
+            prune: !is_fifo && !observes_ignored_inputs,
+            observes_ignored_inputs,
             streams: setup.network.transport == Transport::Stream,
             is_fire_and_forget: setup.protocol.meta().service == Service::FireAndForget,
-            requests: setup.protocol.model_requests(usize::from(nodes)),
+            requests: requests_of(setup),
             tracks_success: world.history().is_some(),
             admin_commands: admin_commands(setup.protocol.meta(), nodes),
             cut_links: world.cut_links().collect(),
@@ -231,11 +250,6 @@ impl StateSpace {
                 .map(|it| it.pending_request().map(|it| it.0))
                 .collect(),
         };
-        let violated_properties = world.verdicts().iter().enumerate();
-        let violated_properties = violated_properties
-            .filter(|(_, verdict)| verdict.status == quorate_sim::PropertyStatus::Violated)
-            .map(|(position, _)| position)
-            .collect();
         let cluster = InitialCluster {
             node_states: (0..nodes).filter_map(|index| node_state_of(world, index)).collect(),
             messages: messages_of(world, &config),
@@ -251,7 +265,7 @@ impl StateSpace {
         };
         Self {
             cluster,
-            violated_properties,
+            initial_statuses: world.verdicts().iter().map(|verdict| verdict.status).collect(),
             origin: Some(StartingPoint {
                 setup: None,
                 world: world.clone(),
@@ -267,6 +281,13 @@ quorate_proto::phrases! {
     START_TIME_TOO_LATE =
         "the start time is too late in the run; choose an earlier time",
         "起始时刻太晚，请选择更早的时刻";
+}
+
+/// Combines each of the protocol's requests with each key of the workload.
+fn requests_of(setup: &Setup) -> Vec<(ModelRequest, Key)> {
+    let requests = setup.protocol.model_requests(setup.nodes.into());
+    let keys = Key::WORKLOAD.into_iter().take(setup.keys.into());
+    keys.flat_map(|key| requests.iter().map(move |request| (*request, key))).collect()
 }
 
 fn node_state_of(world: &World, index: u16) -> Option<NodeState> {
@@ -290,6 +311,7 @@ fn node_state_of(world: &World, index: u16) -> Option<NodeState> {
         timers: timers.collect(),
         writes: host.writes().map(write).map(Rc::new).collect(),
         disk: host.disk_mode(),
+        is_wipe_pending: host.is_wipe_pending(),
         clock: host.clock().read(world.now()),
     })
 }

@@ -44,6 +44,12 @@ impl<V: Copy> FingerprintMap<V> {
         self.0.iter().map(|entry| entry.0)
     }
 
+    /// The size of the allocation that will soon replace this one, or 0 if the table has room.
+    pub(crate) fn imminent_growth(&self) -> u64 {
+        let capacity = self.0.capacity();
+        if capacity - self.0.len() <= capacity / 32 { 2 * self.bytes() } else { 0 }
+    }
+
     pub(crate) fn bytes(&self) -> u64 {
         self.0.allocation_size() as u64
     }

@@ -10,6 +10,7 @@ use std::ops::Range;
 use quorate_proto::{AnyMessage, Command, NodeId, RequestId};
 
 use crate::config::SearchConfig;
+use crate::memory::MemoryLimit;
 use crate::message::{Content, Message};
 use crate::node_state::{InputResult, NodeEvent, NodeInput, NodeState, enumerate_results};
 use crate::table::FingerprintMap;
@@ -37,7 +38,8 @@ impl InputKey {
     const fn is_pruned_if_noop(self, config: &SearchConfig) -> bool {
         match self {
             Self::Message(_) => config.prune,
-            Self::Retry(_) | Self::AdminCommand(_) => true,
+            Self::Retry(_) => !config.observes_ignored_inputs,
+            Self::AdminCommand(_) => true,
             Self::Timer(_) | Self::CompleteWrite | Self::Crash | Self::Start | Self::Request(_) => {
                 false
             }
@@ -116,8 +118,12 @@ pub(crate) struct TransitionCache {
     message_ids: FingerprintMap,
     /// Maps each (node state, input) pair to its range in `outcomes`.
     outcome_ranges: FingerprintMap<(u32, u32)>,
-    /// True if an input had more outcomes than were enumerated.
+    /// True if a state had more transitions than were enumerated.
     pub(crate) truncated: bool,
+    pub(crate) memory_limit: Option<MemoryLimit>,
+    /// True if a lookup has failed at the memory limit. Lists of transitions are then incomplete,
+    /// so the search must discard them and stop.
+    pub(crate) is_out_of_memory: bool,
     bytes: u64,
 }
 
@@ -146,6 +152,7 @@ impl TransitionCache {
         let status = node_state.process.status;
         let is_up = status == quorate_proto::Status::Up;
         let positions = 0..node_state.timers.len().min(usize::from(u8::MAX));
+        self.truncated |= positions.len() < node_state.timers.len();
         let is_enabled =
             |index: &usize| is_up && (!config.orders_timers || node_state.may_fire(*index));
         let enabled_timers: Vec<_> =
@@ -205,9 +212,16 @@ impl TransitionCache {
         if let Some((start, end)) = self.outcome_ranges.get(key) {
             return start..end;
         }
+        if self.is_out_of_memory {
+            return 0..0;
+        }
         let outcomes = self.compute_outcomes(config, node_state, input);
         self.outcome_ranges.insert(key, (outcomes.start, outcomes.end));
         outcomes
+    }
+
+    fn has_room(&self) -> bool {
+        self.memory_limit.is_none_or(|limit| limit.has_room(self.bytes(), 0))
     }
 
     fn compute_outcomes(
@@ -219,8 +233,12 @@ impl TransitionCache {
         let start = self.outcomes.len() as u32;
         let found = self.node_states.get(node_state as usize).and_then(|cached| {
             let input = self.input(config, cached, input)?;
-            Some((cached.digest, enumerate_results(config, &cached.state, input)))
+            Some((
+                cached.digest,
+                enumerate_results(config, &cached.state, input, || self.has_room()),
+            ))
         });
+        self.is_out_of_memory |= !self.has_room();
         if let Some((before, (found, is_exhaustive))) = found {
             self.truncated |= !is_exhaustive;
             for result in found.into_iter().filter(|it| !it.declined) {
@@ -291,6 +309,15 @@ impl TransitionCache {
             InputKey::Message(message) => {
                 let Message { from, to, content } = &self.messages.get(message as usize)?.message;
                 match content {
+                    // The node ignores the input, so a datagram is lost, as in the simulator.
+                    Content::Message(message)
+                        if receiver.is_down
+                            && config.is_simulated
+                            && !config.streams
+                            && !config.prune =>
+                    {
+                        NodeInput::Message(*from, message)
+                    }
                     _ if !receiver.is_up => return None,
                     Content::Disconnected => NodeInput::Disconnected(*from),
                     _ if config.is_cut(*from, *to) => return None,

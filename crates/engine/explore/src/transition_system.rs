@@ -3,14 +3,14 @@
 use crate::checker::{CheckResults, PropertyChecker};
 use crate::config::SearchConfig;
 use crate::limits::Limits;
-use crate::moves::{EnabledTransition, Transition, apply, generate_transitions, insert_message};
+use crate::memory::MemoryLimit;
+use crate::moves::{
+    EnabledTransition, TRANSITIONS_MAX, Transition, apply, generate_transitions, insert_message,
+};
 use crate::space::{InitialCluster, StateSpace};
 use crate::state::{MonitorState, State};
 use crate::symmetry::SymmetryReducer;
 use crate::transition_cache::{InputKey, TransitionCache};
-
-/// The maximum number of transitions explored per state.
-const TRANSITIONS_MAX: usize = u16::MAX as usize;
 
 /// Generates the states of the model. A [`State`] is valid only for the system that generated it,
 /// and only until [`TransitionSystem::clear_cache`] is called. Fingerprints and the order of
@@ -30,7 +30,11 @@ pub(crate) struct TransitionSystem {
 
 impl TransitionSystem {
     pub(crate) fn new(space: StateSpace, limits: Limits) -> Self {
-        let StateSpace { config, cluster, .. } = space;
+        let StateSpace { mut config, cluster, .. } = space;
+        // A pruned message stays in flight. Fairness would force its delivery once it has an
+        // effect, and hide the runs that stall because the message arrived too early.
+        config.prune &= !(config.is_simulated && limits.checks_liveness());
+        config.cache_bytes = config.cache_bytes.min(limits.bytes / 4);
         let processes = cluster.node_states.iter().map(|it| it.process.clone()).collect();
         let mut system = Self {
             checker: PropertyChecker::new(&config, &limits, processes),
@@ -46,9 +50,15 @@ impl TransitionSystem {
         system
     }
 
+    pub(crate) const fn memory_limit(&self) -> MemoryLimit {
+        MemoryLimit { bytes: self.limits.bytes, probe: self.config.memory_probe }
+    }
+
     /// True if the transition cache exceeds its size limit and can safely be cleared.
     pub(crate) fn is_cache_full(&self) -> bool {
-        self.config.has_exact_fingerprints && self.cache.bytes() > self.config.cache_bytes
+        self.config.has_exact_fingerprints
+            && !self.cache.is_out_of_memory
+            && self.cache.bytes() > self.config.cache_bytes
     }
 
     /// Frees all memoized transitions.
@@ -60,6 +70,8 @@ impl TransitionSystem {
     }
 
     fn create_initial_states(&mut self) {
+        // Paths refer to the initial states by index, so the list must always be complete.
+        self.cache.memory_limit = None;
         let Self { config, cache, initial_cluster: cluster, .. } = self;
         let node_states = cluster.node_states.iter().cloned();
         let mut state = State {
@@ -83,6 +95,7 @@ impl TransitionSystem {
             }
         }
         self.initial_states = states;
+        self.cache.memory_limit = Some(self.memory_limit());
     }
 
     /// Returns the possible states after a node boots.

@@ -22,8 +22,15 @@ impl Exploration {
         if graph.labels.len() <= from as usize {
             graph.labels.resize(from as usize + 1, StateLabel::default());
         }
+        let processes: Vec<Process> =
+            self.node_states(state).map(|it| it.state.process.clone()).collect();
+        let SearchConfig { ref parameters, bugs, .. } = self.expander.system.config;
+        let cluster = AnyCluster { processes: &processes, parameters, bugs, now: 0 };
+        let outstanding = self.outstanding_goals(state, cluster);
+        graph.outstanding |= outstanding;
+        let is_pending = outstanding != 0 && self.can_progress(state, cluster);
         graph.labels[from as usize] = StateLabel {
-            pending: self.pending_properties(state),
+            pending: if is_pending { outstanding } else { 0 },
             is_budget_limited: self
                 .limits
                 .timers
@@ -50,46 +57,37 @@ impl Exploration {
         })
     }
 
-    /// Returns a bitmask of the pending liveness properties.
+    /// Returns a bitmask of the liveness properties whose goal is outstanding.
     ///
-    /// A `ClientRequest` property is pending while a client awaits a response. If there are no
-    /// clients, it is always pending. An `Explicit` property is pending from the time that the
-    /// monitor reports it as pending until its goal is reached. In both cases, enough nodes must be
-    /// up and connected, and their disks must be working.
-    fn pending_properties(&self, state: &State) -> u64 {
-        let is_waiting =
-            state.client_states.iter().any(|client_state| client_state.pending_sequence > 0);
-        let is_waiting = is_waiting || state.client_states.is_empty();
-        let reported_pending = state.monitor_state.as_ref().map_or(0, |history| history.pending);
-        let properties = self.verdicts.iter().enumerate();
-        let pending_properties = properties.fold(0, |pending_properties, (index, verdict)| {
-            match verdict.property.expectation {
-                PropertyKind::Eventually { pending: PendingTrigger::ClientRequest, .. }
-                    if is_waiting =>
-                {
-                    pending_properties | property_bit(index)
-                }
-                PropertyKind::Eventually { pending: PendingTrigger::Explicit, .. } => {
-                    pending_properties | reported_pending & property_bit(index)
-                }
-                PropertyKind::Eventually { .. }
-                | PropertyKind::Always
-                | PropertyKind::Sometimes => pending_properties,
+    /// A `ClientRequest` goal is outstanding while a client awaits a response, or always if there
+    /// are no clients. An `Explicit` goal is outstanding from the time that the monitor reports it
+    /// as pending until it is reached. As in the simulator, a goal that the state already satisfies
+    /// is not outstanding, even if no event has reported it as reached.
+    fn outstanding_goals(&self, state: &State, cluster: AnyCluster<'_>) -> u64 {
+        let Some(history) = &state.monitor_state else { return 0 };
+        let clients = &state.client_states;
+        let is_waiting = clients.is_empty() || clients.iter().any(|it| it.pending_sequence > 0);
+        let is_triggered = |index: &usize| match self.verdicts[*index].property.expectation {
+            PropertyKind::Eventually { pending: PendingTrigger::ClientRequest, .. } => is_waiting,
+            PropertyKind::Eventually { pending: PendingTrigger::Explicit, .. } => {
+                history.pending & property_bit(*index) != 0
             }
-        });
-        if pending_properties != 0 && self.can_progress(state) { pending_properties } else { 0 }
+            PropertyKind::Always | PropertyKind::Sometimes => false,
+        };
+        (0..self.verdicts.len())
+            .filter(is_triggered)
+            .filter(|index| !history.monitor.is_satisfied(*index, cluster))
+            .fold(0, |mask, index| mask | property_bit(index))
     }
 
-    fn can_progress(&self, state: &State) -> bool {
+    /// True if enough nodes are up and connected, and their disks are working.
+    fn can_progress(&self, state: &State, cluster: AnyCluster<'_>) -> bool {
         let is_disk_working = |disk| matches!(disk, DiskMode::Healthy | DiskMode::Torn);
         let live_nodes = self
             .node_states(state)
             .filter(|node_state| node_state.is_up && is_disk_working(node_state.state.disk));
         let live_nodes: Vec<NodeId> = live_nodes.map(|node_state| node_state.state.node).collect();
-        let processes: Vec<Process> =
-            self.node_states(state).map(|it| it.state.process.clone()).collect();
-        let SearchConfig { protocol, ref parameters, bugs, .. } = self.expander.system.config;
-        let cluster = AnyCluster { processes: &processes, parameters, bugs, now: 0 };
+        let protocol = self.expander.system.config.protocol;
         live_nodes.iter().any(|center| {
             let group = self.expander.system.config.clique_containing(*center, &live_nodes);
             protocol.can_progress(cluster, &group)
@@ -120,6 +118,7 @@ impl Exploration {
             | Transition::Crash(_)
             | Transition::Start(_)
             | Transition::Request(..)
+            | Transition::RepeatedRequest(..)
             | Transition::AdminCommand(..) => 4 << 60,
         }
     }
@@ -130,8 +129,12 @@ impl Exploration {
         for index in 0..self.verdicts.len() {
             let Some(verdict) = self.verdicts.get_mut(index) else { continue };
             let PropertyKind::Eventually { .. } = verdict.property.expectation else { continue };
+            if verdict.status != PropertyStatus::Unreached {
+                continue;
+            }
             let Some(non_progress_cycle) = graph.find_non_progress_cycle(index) else {
-                verdict.status = PropertyStatus::Holds;
+                let reason = graph.undecided_reason(index);
+                verdict.status = reason.map_or(PropertyStatus::Holds, PropertyStatus::NotChecked);
                 continue;
             };
             verdict.status = PropertyStatus::Violated;

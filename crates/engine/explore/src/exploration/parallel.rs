@@ -11,6 +11,8 @@ use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::mpsc::{Receiver, Sender, channel};
 
+use quorate_proto::Text;
+
 use super::Exploration;
 use crate::expander::{Expander, Successor};
 use crate::limits::{Bound, Limits, Progress, Search, Status};
@@ -41,6 +43,10 @@ struct BatchResult {
     ranges: Vec<Range<usize>>,
     /// True if some transitions were skipped because a state had too many.
     truncated: bool,
+    /// True if the worker reached the memory limit before it finished the batch.
+    is_out_of_memory: bool,
+    /// The properties that the worker's monitor has skipped, with the reasons.
+    skipped: Vec<(usize, Text)>,
     /// The worker's memory usage.
     bytes: u64,
 }
@@ -121,7 +127,7 @@ impl Exploration {
             }
             self.advance(sequential_states);
             self.progress.bytes += workers.iter().map(|worker| worker.bytes).sum::<u64>();
-            if self.status == Status::Running && self.progress.bytes > self.limits.bytes {
+            if self.status == Status::Running && !self.has_room(self.progress.bytes) {
                 self.status = Status::Bounded(Bound::Bytes);
             }
         }
@@ -137,12 +143,18 @@ impl Exploration {
 
     fn record_batch(&mut self, result: &BatchResult) {
         self.expander.system.cache.truncated |= result.truncated;
+        for (property, reason) in &result.skipped {
+            self.expander.system.checker.record_skip(*property, *reason);
+        }
         for range in &result.ranges {
             if self.status == Status::Running
                 && let Some(from) = self.frontier.pop_front()
             {
                 self.record_successors(from, &result.successors[range.clone()]);
             }
+        }
+        if result.is_out_of_memory && self.status == Status::Running {
+            self.status = Status::Bounded(Bound::Bytes);
         }
     }
 }
@@ -165,9 +177,14 @@ fn run_worker(
             }
             let start = result.successors.len();
             expander.expand(&batch.predecessors, number, &mut result.successors);
+            result.is_out_of_memory = expander.system.cache.is_out_of_memory;
+            if result.is_out_of_memory {
+                break;
+            }
             result.ranges.push(start..result.successors.len());
         }
         (result.truncated, result.bytes) = (expander.system.cache.truncated, expander.bytes());
+        result.skipped.clone_from(&expander.system.checker.skipped);
         if results.send(result).is_err() {
             return;
         }

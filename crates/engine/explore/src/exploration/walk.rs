@@ -40,6 +40,10 @@ impl Exploration {
         let state = self.walk.state.take().unwrap_or_else(|| self.start_walk(seed));
         let depth = self.walk.path.steps.len() as u32 + 1;
         self.expander.system.list_transitions(&state, &mut self.walk.transitions);
+        if self.expander.system.cache.is_out_of_memory {
+            self.status = Status::Bounded(Bound::Bytes);
+            return;
+        }
         if self.walk.transitions.is_empty() || self.is_at_depth_bound(depth) {
             // Count an empty walk as one step so that the search terminates.
             self.progress.generated += u64::from(depth == 1);

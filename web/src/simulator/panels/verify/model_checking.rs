@@ -203,6 +203,9 @@ fn result(sim: &SimulatorContext, state: &JobState) -> Html {
     let text = match report.status {
         ExploreStatus::Running if state.is_busy() => sim.tr(&texts::CHECKING),
         ExploreStatus::Running | ExploreStatus::Violated => "",
+        ExploreStatus::Complete if !report.not_checked.is_empty() => {
+            sim.tr(&texts::SEARCH_INCONCLUSIVE)
+        }
         ExploreStatus::Complete => sim.tr(&texts::SEARCH_COMPLETE),
         ExploreStatus::DepthBound if depth_first => sim.tr(&texts::DEPTH_LIMIT_REACHED_DFS),
         ExploreStatus::DepthBound => sim.tr(&texts::DEPTH_LIMIT_REACHED),
@@ -226,11 +229,32 @@ fn result(sim: &SimulatorContext, state: &JobState) -> Html {
             if report.may_be_vacuous && report.violation.is_none() && !state.is_busy() {
                 { vacuity_warning(sim) }
             }
+            { scope(sim, report) }
             { counts(sim, progress.elapsed_ms, &stats, rate, rate_count) }
             <details class="fold">
                 <summary>{ sim.tr(&texts::BY_PROPERTY) }</summary>
                 <dl>{ for report.properties.iter().map(|(id, it)| property(sim, id, *it)) }</dl>
             </details>
+        </>
+    }
+}
+
+/// Lists the skipped checks, the bounds and the unmodeled faults.
+fn scope(sim: &SimulatorContext, report: &ExploreReport) -> Html {
+    let language = sim.language() as usize;
+    let skipped = report.not_checked.iter().map(|(id, reason)| {
+        let sentence = [id, sim.tr(&texts::SKIPPED_BECAUSE), &reason[language]].concat();
+        html! {
+            <p class="property-detail note is-warning">
+                { icon(Icon::Warning) }<span>{ sentence }</span>
+            </p>
+        }
+    });
+    html! {
+        <>
+            { for skipped }
+            <p class="faint">{ sim.tr(&texts::RESULT_BOUNDS) }{ &report.bounds[language] }</p>
+            <p class="faint">{ sim.tr(&texts::UNMODELED) }{ &report.unmodeled[language] }</p>
         </>
     }
 }

@@ -1,0 +1,122 @@
+//! A property-based test: the simulator reproduces every counterexample of the model checker.
+
+use std::ops::Range;
+
+use quorate_catalog::PROTOCOLS;
+use quorate_explore::{Counterexample, Exploration, Limits, Search, StateSpace, Status};
+use quorate_labs::TEMPLATES;
+use quorate_proto::random::{Purpose, Random, below};
+use quorate_proto::{AnyProtocol, Language, NodeId};
+use quorate_scenario::{Scenario, decode, link, script};
+use quorate_sim::{Action, DiskMode, Record, Run, ScheduledAction, Setup, Timestamp};
+use quorate_testing::{play, violations};
+
+/// Generates a starting point and the limits of a search. Every fourth search checks liveness.
+fn generate(protocol: &'static dyn AnyProtocol, seed: u64) -> (Scenario, Limits) {
+    let mut draws = 0;
+    let mut pick = |count: usize| {
+        draws += 1;
+        below(Random::new(seed).draw(Purpose::Choice, 0, 0, draws), count as u64) as usize
+    };
+    let meta = protocol.meta();
+    let liveness = seed.is_multiple_of(4);
+    let mut setup = Setup::new(protocol, seed);
+    setup.nodes = if liveness { 2 } else { 2 + pick(2) as u16 }.max(*meta.nodes.start());
+    setup.clients = 1 + pick(2) as u16;
+    setup.keys = 1 + pick(2) as u8;
+    setup.workload = [0, 0, 100_000][pick(3)];
+    setup.disk = [(0, 0), (1_000, 1_000)][pick(2)];
+    setup.network.fifo |= pick(4) == 0;
+    for _ in 0..meta.bugs.len().min(3) {
+        setup.bugs = setup.bugs.with(pick(meta.bugs.len()), true);
+    }
+    let mode = [DiskMode::Healthy, DiskMode::Torn, DiskMode::LosesWrites][pick(3)];
+    let action = Action::Disk { node: NodeId::new(pick(2) as u16), mode };
+    let actions = vec![ScheduledAction { at: Timestamp::at(0), action }];
+    let end = Some(Timestamp::at([1, 500_000][pick(2)]));
+    let limits = Limits {
+        states: 1_500,
+        crashes: Some(pick(2) as u16),
+        losses: Some(pick(2) as u16),
+        ..Limits::default()
+    };
+    let limits = if liveness {
+        Limits {
+            liveness,
+            timers: [None, Some(1), Some(2)][pick(3)],
+            admin_commands: Some(0),
+            ..limits
+        }
+    } else {
+        Limits {
+            search: Search::Random { seed },
+            depth: Some(40),
+            timers: Some(4),
+            requests: Some(3),
+            duplicates: Some(pick(2) as u16),
+            ..limits
+        }
+    };
+    (Scenario { actions, end, ..Scenario::new(setup) }, limits)
+}
+
+/// True if the replay, written as a script and parsed again, shows the counterexample.
+fn is_reproduced(start: &Scenario, found: &Counterexample) -> bool {
+    let Some(replay) = &found.replay else { return false };
+    let scenario =
+        Scenario { actions: replay.actions.clone(), end: Some(replay.end), ..start.clone() };
+    let scenario = decode(&script(&scenario), PROTOCOLS).expect("the replay parses").scenario;
+    if found.cycle_start.is_none() {
+        return violations(&play(&scenario)).contains(&found.property);
+    }
+    let mut run = Run::new(&scenario.setup, &scenario.actions);
+    let mut states = replay.iteration_boundaries.iter().map(|boundary| {
+        run.run_until(*boundary, u64::MAX, &mut Record::default());
+        (run.world().digest_of_nodes(), run.world().last_reached(found.property))
+    });
+    let first = states.next().expect("a cycle has a start");
+    states.all(|state| state == first)
+}
+
+fn check_counterexamples(seeds: Range<u64>) {
+    quorate_script::install();
+    let templates = TEMPLATES.iter().map(|template| {
+        template.scenario(Language::English).expect("the template compiles").setup.protocol
+    });
+    let mut failures = Vec::new();
+    let mut safety_count = 0;
+    let mut liveness_count = 0;
+    for protocol in PROTOCOLS.iter().copied().chain(templates) {
+        for seed in seeds.clone() {
+            let (start, limits) = generate(protocol, seed);
+            if start.validation_error().is_some() {
+                continue;
+            }
+            let space =
+                StateSpace::at_time(&start.setup, &start.actions, start.end.unwrap_or_default());
+            let mut exploration = Exploration::new(space.expect("a supported start"), limits);
+            while exploration.advance(1_000) == Status::Running {}
+            let Some(found) = exploration.first_violation() else { continue };
+            safety_count += usize::from(found.cycle_start.is_none() && found.steps() > 0);
+            liveness_count += usize::from(found.cycle_start.is_some());
+            if !is_reproduced(&start, found) {
+                failures.push(format!("{} in {} with {limits:?}", found.property, link(&start)));
+            }
+        }
+    }
+    let counts = format!("{safety_count} safety and {liveness_count} liveness counterexamples");
+    println!("{counts}");
+    assert!(failures.is_empty(), "not reproduced:\n{}", failures.join("\n"));
+    assert!(safety_count >= PROTOCOLS.len() && liveness_count > 0, "only {counts}");
+}
+
+#[test]
+fn counterexamples_replay_in_the_simulator() {
+    check_counterexamples(0..9);
+}
+
+#[test]
+#[ignore = "slow: runs 200 searches for each protocol"]
+fn many_counterexamples_replay_in_the_simulator() {
+    check_counterexamples(0..200);
+}
