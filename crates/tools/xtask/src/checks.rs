@@ -1,7 +1,9 @@
 //! The repository's checks, ordered so that the cheapest run first.
 
+use xshell::Cmd;
+
 use crate::install::{self, WASM};
-use crate::shell::{Failure, Program, Repository, run_concurrently, step};
+use crate::shell::{Failure, Repository, run_concurrently, step};
 use crate::site::{self, build};
 
 /// The Cargo arguments for native builds. Using the same packages and features everywhere avoids
@@ -19,8 +21,9 @@ pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
     // Run two jobs concurrently, because a single job leaves a core idle at times, especially while
     // linking.
     run_concurrently(
-        || static_checks(repository).and_then(|()| documentation(repository)),
-        || {
+        repository,
+        |repository| static_checks(repository).and_then(|()| documentation(repository)),
+        |repository| {
             install::actionlint(repository)?;
             step("lint the workflows", || lint_workflows(repository))?;
             install::web_tools(repository)?;
@@ -29,14 +32,11 @@ pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
             install::axe(repository)
         },
     )?;
-    run_concurrently(
-        || tests(repository),
-        || {
-            site::build_unsplit(repository)?;
-            step("wasm tests", || wasm_tests(repository))?;
-            build(repository)
-        },
-    )?;
+    run_concurrently(repository, tests, |repository| {
+        site::build_unsplit(repository)?;
+        step("wasm tests", || wasm_tests(repository))?;
+        build(repository)
+    })?;
     site::check_size(repository)?;
     site::pack(repository)?;
     // Use an extra test thread, because tests spend much of their time waiting for the browser.
@@ -162,7 +162,7 @@ pub(crate) fn models(repository: &Repository) -> Result<(), Failure> {
     })
 }
 
-fn lint(repository: &Repository) -> Result<(), Failure> {
+fn lint(repository: &Repository) -> xshell::Result<()> {
     repository
         .cargo(["clippy", "--lib", "--bins", "--examples", "--tests", "--test", "*"])
         .args(WORKSPACE_ARGS)
@@ -170,12 +170,12 @@ fn lint(repository: &Repository) -> Result<(), Failure> {
         .run()
 }
 
-fn lint_workflows(repository: &Repository) -> Result<(), Failure> {
+fn lint_workflows(repository: &Repository) -> xshell::Result<()> {
     // Disable the optional linters so that the result does not depend on what is installed.
     repository.program("actionlint").args(["-shellcheck=", "-pyflakes="]).run()
 }
 
-fn wasm_tests(repository: &Repository) -> Result<(), Failure> {
+fn wasm_tests(repository: &Repository) -> xshell::Result<()> {
     // Do not pass `--quiet`: Cargo forwards it to the test runner, which rejects it.
     repository
         .cargo(["test", "--target", WASM, "--package", "quorate-tests"])
@@ -184,9 +184,9 @@ fn wasm_tests(repository: &Repository) -> Result<(), Failure> {
 }
 
 fn end_to_end(repository: &Repository, arguments: &[&str]) -> Result<(), Failure> {
-    end_to_end_command(repository, arguments).run()
+    Ok(end_to_end_command(repository, arguments).run()?)
 }
 
-fn end_to_end_command(repository: &Repository, arguments: &[&str]) -> Program {
+fn end_to_end_command<'a>(repository: &'a Repository, arguments: &[&str]) -> Cmd<'a> {
     repository.cargo(["test", "--test", "e2e"]).args(WORKSPACE_ARGS).arg("--").args(arguments)
 }

@@ -5,7 +5,9 @@ use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
 use std::path::Path;
 
-use crate::shell::{Failure, Program, Repository};
+use xshell::Cmd;
+
+use crate::shell::{Failure, Repository};
 
 /// Returns the URL of the Trunk release for this platform, if one exists.
 pub(crate) fn trunk_url(version: &str) -> Option<String> {
@@ -50,7 +52,7 @@ fn release_url(project: &str, file: &str) -> String {
 
 /// Returns the `tar` command. On Windows, this is the system's `tar`, because the one in Git Bash
 /// supports neither drive letters nor zip files.
-pub(crate) fn tar(repository: &Repository) -> Program {
+pub(crate) fn tar(repository: &Repository) -> Cmd<'_> {
     match std::env::var_os("SystemRoot").filter(|_| cfg!(windows)) {
         Some(root) => repository.program(Path::new(&root).join("System32").join("tar.exe")),
         None => repository.program("tar"),

@@ -141,12 +141,13 @@ fn fuzz_one(
         .args(["--", "--exact", target.test, "--nocapture"])
         .env("RUSTFLAGS", FLAGS)
         .env("BOLERO_LIBFUZZER_ARGS", arguments.join(" "))
-        .run()
+        .run()?;
+    Ok(())
 }
 
 /// Returns the host target triple.
 fn host(repository: &Repository) -> Result<String, Failure> {
-    let version = repository.program("rustc").arg("-vV").text().unwrap_or_default();
+    let version = repository.program("rustc").arg("-vV").read().unwrap_or_default();
     let host = version.lines().find_map(|line| line.strip_prefix("host: "));
     host.map(str::to_owned).ok_or_else(|| Failure::new("`rustc -vV` did not report a host triple"))
 }
@@ -163,7 +164,7 @@ mod tests {
         let found = Repository::find()?
             .program("git")
             .args(grep)
-            .text()
+            .read()
             .expect("`git grep` should succeed");
         let found = found.lines().filter_map(|line| {
             let (path, name) = line.split_once('"')?;
@@ -182,7 +183,7 @@ mod tests {
             let pattern = format!(r#"check!(name = "{name}""#);
             // `--show-function` prints the signature of the enclosing function before the match.
             let grep = ["grep", "-h", "--show-function", &pattern, directory];
-            let found = repository.program("git").args(grep).text().unwrap_or_default();
+            let found = repository.program("git").args(grep).read().unwrap_or_default();
             let function = test.rsplit("::").next().unwrap_or(test);
             assert!(found.starts_with(&format!("fn {function}(")), "{test}: {found}");
         }

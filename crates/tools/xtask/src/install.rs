@@ -19,13 +19,13 @@ const TRUNK_VERSION: &str = "0.21.14";
 /// Installs the standard library for a target, and the C compiler that mimalloc needs on musl.
 pub(crate) fn target(repository: &Repository, target: &str) -> Result<(), Failure> {
     if target.ends_with("-musl")
-        && repository.program("musl-gcc").arg("--version").output().is_none()
+        && repository.program("musl-gcc").arg("--version").output().is_err()
     {
         install_system_packages(repository, &["musl-tools"])?;
     }
     let libdir_command =
         || repository.program("rustc").args(["--print", "target-libdir", "--target", target]);
-    if libdir_command().text().is_some_and(|folder| fs::exists(folder).unwrap_or(false)) {
+    if libdir_command().read().is_ok_and(|folder| fs::exists(folder).unwrap_or(false)) {
         return Ok(());
     }
     step(&format!("install the {target} target"), || {
@@ -120,7 +120,7 @@ pub(crate) fn actionlint(repository: &Repository) -> Result<(), Failure> {
 }
 
 fn has_version(repository: &Repository, program: &str, version: &str) -> bool {
-    let output = repository.program(program).arg("--version").text().unwrap_or_default();
+    let output = repository.program(program).arg("--version").read().unwrap_or_default();
     output.split_whitespace().any(|word| word.trim_start_matches('v') == version)
 }
 
@@ -148,7 +148,7 @@ fn install_from_conda_forge(repository: &Repository, program: &str, version: &st
     let micromamba = || repository.program("micromamba");
     let prefix = repository.target("tools/conda");
     let command = if prefix.join("conda-meta").exists() { "install" } else { "create" };
-    micromamba().arg("--version").output().is_some()
+    micromamba().arg("--version").output().is_ok()
         && step(&format!("install {program} with micromamba"), || {
             micromamba()
                 .args([command, "--yes", "--quiet", "--channel", "conda-forge", "--prefix"])
@@ -163,14 +163,14 @@ fn install_from_conda_forge(repository: &Repository, program: &str, version: &st
 /// Installs Chromium, ChromeDriver and the fonts needed to render Chinese text in screenshots.
 pub(crate) fn browser(repository: &Repository) -> Result<(), Failure> {
     let driver = env::var_os("CHROMEDRIVER").unwrap_or_else(|| "chromedriver".into());
-    let has_driver = repository.program(driver).arg("--version").output().is_some();
+    let has_driver = repository.program(driver).arg("--version").output().is_ok();
     // macOS and Windows include Chinese fonts.
     let has_fonts = !cfg!(target_os = "linux")
         || repository
             .program("fc-list")
             .args([":lang=zh-cn", "family"])
-            .text()
-            .is_some_and(|families| !families.is_empty());
+            .read()
+            .is_ok_and(|families| !families.is_empty());
 
     let mut packages = Vec::new();
     if !has_driver {
@@ -189,12 +189,12 @@ pub(crate) fn browser(repository: &Repository) -> Result<(), Failure> {
 
 /// Installs GNU parallel, which a test of the CLI's cluster recipe uses.
 pub(crate) fn parallel(repository: &Repository) -> Result<(), Failure> {
-    let version = repository.program("parallel").arg("--version").text().unwrap_or_default();
+    let version = repository.program("parallel").arg("--version").read().unwrap_or_default();
     if cfg!(windows) || version.starts_with("GNU parallel") {
         return Ok(());
     }
     let result = if cfg!(target_os = "macos") {
-        repository.program("brew").args(["install", "parallel"]).run()
+        repository.program("brew").args(["install", "parallel"]).run().map_err(Failure::from)
     } else {
         install_system_packages(repository, &["parallel"])
     };
@@ -209,7 +209,7 @@ pub(crate) fn axe(repository: &Repository) -> Result<(), Failure> {
     if folder.join("package").exists() && script.exists() {
         return Ok(());
     }
-    if repository.program(NPM).arg("--version").output().is_none() {
+    if repository.program(NPM).arg("--version").output().is_err() {
         install_system_packages(repository, &["nodejs", "npm"])?;
     }
     step("install axe-core", || {
@@ -235,9 +235,9 @@ fn install_system_packages(repository: &Repository, packages: &[&str]) -> Result
         return Ok(());
     }
     let list = packages.join(" ");
-    let is_root = repository.program("id").arg("-u").text().is_some_and(|user| user == "0");
-    let has_apt = repository.program("apt-get").arg("--version").output().is_some();
-    let has_sudo = || repository.program("sudo").args(["-n", "true"]).output().is_some();
+    let is_root = repository.program("id").arg("-u").read().is_ok_and(|user| user == "0");
+    let has_apt = repository.program("apt-get").arg("--version").output().is_ok();
+    let has_sudo = || repository.program("sudo").args(["-n", "true"]).output().is_ok();
 
     let apt: &[&str] = match (has_apt, is_root) {
         (true, true) => &["env"],

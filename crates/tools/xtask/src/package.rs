@@ -34,8 +34,7 @@ pub(crate) fn package(repository: &Repository, target: &str) -> Result<(), Failu
     let notices = repository
         .cargo(["run", "--package", "site-builder"])
         .args(["--", "licenses", "quorate-cli", target])
-        .output()
-        .ok_or_else(|| Failure::new("`site-builder licenses` failed"))?;
+        .read()?;
     let out = repository.target("package");
     let name = format!("quorate-{target}");
     let folder = out.join(&name);
@@ -54,11 +53,10 @@ fn replay_examples(repository: &Repository, binary: &Path) -> Result<(), Failure
     for example in EXAMPLES {
         let link = released_value(repository, "links.txt", example)?;
         let expected = released_value(repository, "digests.txt", example)?;
-        let output = repository.program(binary).args(["run", &link, "--json"]).output();
-        let output = output.ok_or_else(|| Failure::new(format!("`quorate run {link}` failed")))?;
-        let report: Value = serde_json::from_slice(&output).unwrap_or_default();
-        let digest = &report["digest"];
-        if *digest != expected {
+        let output = repository.program(binary).args(["run", &link, "--json"]).read()?;
+        let report: Value = serde_json::from_str(&output).unwrap_or_default();
+        let digest = format!("{:0>16}", report["digest"].as_str().unwrap_or_default());
+        if digest != expected {
             return Err(Failure::new(format!("{example} has digest {digest}, not {expected}")));
         }
     }

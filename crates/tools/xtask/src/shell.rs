@@ -5,8 +5,9 @@ use std::ffi::{OsStr, OsString};
 use std::fmt;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 use std::time::Instant;
+
+use xshell::{Cmd, Shell};
 
 /// A human-readable error from an xtask command.
 #[derive(Debug)]
@@ -22,6 +23,12 @@ impl Failure {
     }
 }
 
+impl From<xshell::Error> for Failure {
+    fn from(error: xshell::Error) -> Failure {
+        Failure(error.to_string())
+    }
+}
+
 impl fmt::Display for Failure {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&self.0)
@@ -29,9 +36,9 @@ impl fmt::Display for Failure {
 }
 
 /// The checkout that this program was built from.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Repository {
-    root: PathBuf,
+    shell: Shell,
     /// Cargo's target directory, which `CARGO_TARGET_DIR` or `build.target-dir` can override.
     target: PathBuf,
 }
@@ -44,16 +51,14 @@ impl Repository {
             env::var_os("CARGO_MANIFEST_DIR").unwrap_or(env!("CARGO_MANIFEST_DIR").into());
         let root =
             Path::new(&manifest_dir).ancestors().nth(3).expect("xtask is in crates/tools/xtask");
-        let output = Command::new(cargo())
-            .args(["metadata", "--format-version", "1", "--no-deps"])
-            .stderr(Stdio::inherit())
-            .output()
-            .map_err(|error| Failure(format!("cannot run cargo: {error}")))?;
-        let metadata: serde_json::Value =
-            serde_json::from_slice(&output.stdout).unwrap_or_default();
+        let shell = Shell::new()?;
+        let metadata =
+            shell.cmd(cargo()).args(["metadata", "--format-version", "1", "--no-deps"]).read()?;
+        let metadata: serde_json::Value = serde_json::from_str(&metadata).unwrap_or_default();
         let target = metadata["target_directory"].as_str();
         let target = target.ok_or_else(|| Failure::new("`cargo metadata` failed"))?;
-        Ok(Repository { root: root.to_path_buf(), target: target.into() })
+        shell.change_dir(root);
+        Ok(Repository { shell, target: target.into() })
     }
 
     /// Resolves a path relative to the target directory.
@@ -62,28 +67,29 @@ impl Repository {
     }
 
     pub(crate) fn path(&self, relative: impl AsRef<Path>) -> PathBuf {
-        self.root.join(relative)
+        self.shell.current_dir().join(relative)
     }
 
     /// Creates a command that runs in the repository root, with the locally installed tools first
     /// on the `PATH`.
-    pub(crate) fn program(&self, name: impl AsRef<OsStr>) -> Program {
+    pub(crate) fn program(&self, name: impl AsRef<OsStr>) -> Cmd<'_> {
         let tool_dirs = ["", "bin", "conda/bin"].map(|folder| self.target("tools").join(folder));
         let inherited_path = env::var_os("PATH").unwrap_or_default();
         let path = env::join_paths(tool_dirs.into_iter().chain(env::split_paths(&inherited_path)))
             .unwrap_or_else(|_| inherited_path.clone());
 
-        let mut command = Command::new(name);
-        command.current_dir(&self.root).env("PATH", path);
-        // Pass an absolute path, because the working directory changes.
-        command.env("CARGO_TARGET_DIR", &self.target);
-        // Child processes handle this variable inconsistently, and some reject it.
-        command.env_remove("NO_COLOR");
-        Program(command)
+        self.shell
+            .cmd(name.as_ref())
+            .quiet()
+            .env("PATH", path)
+            // Pass an absolute path, because the working directory changes.
+            .env("CARGO_TARGET_DIR", &self.target)
+            // Child processes handle this variable inconsistently, and some reject it.
+            .env_remove("NO_COLOR")
     }
 
     /// Creates a Cargo command with `--locked`.
-    pub(crate) fn cargo<'a>(&self, arguments: impl IntoIterator<Item = &'a str>) -> Program {
+    pub(crate) fn cargo<'a>(&self, arguments: impl IntoIterator<Item = &'a str>) -> Cmd<'_> {
         self.program(cargo()).args(arguments).arg("--locked")
     }
 }
@@ -92,58 +98,10 @@ fn cargo() -> OsString {
     env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
 }
 
-/// A command builder.
-#[derive(Debug)]
-pub(crate) struct Program(Command);
-
-impl Program {
-    pub(crate) fn arg(mut self, argument: impl AsRef<OsStr>) -> Program {
-        self.0.arg(argument);
-        self
-    }
-
-    pub(crate) fn args(mut self, arguments: impl IntoIterator<Item: AsRef<OsStr>>) -> Program {
-        self.0.args(arguments);
-        self
-    }
-
-    pub(crate) fn env(mut self, name: &str, value: impl AsRef<OsStr>) -> Program {
-        self.0.env(name, value);
-        self
-    }
-
-    /// Runs the command with inherited stdout and stderr. Fails on a nonzero exit status.
-    pub(crate) fn run(mut self) -> Result<(), Failure> {
-        let command_line = self.command_line();
-        match self.0.status() {
-            Ok(status) if status.success() => Ok(()),
-            Ok(status) => Err(Failure(format!("`{command_line}` failed ({status})"))),
-            Err(error) => Err(Failure(format!("cannot run `{command_line}`: {error}"))),
-        }
-    }
-
-    /// Captures standard output. Returns `None` if the command fails or cannot start.
-    pub(crate) fn output(mut self) -> Option<Vec<u8>> {
-        let output = self.0.stdin(Stdio::null()).stderr(Stdio::null()).output().ok()?;
-        output.status.success().then_some(output.stdout)
-    }
-
-    /// Like [`Program::output`], but returns trimmed text.
-    pub(crate) fn text(self) -> Option<String> {
-        let text = String::from_utf8(self.output()?).ok()?;
-        Some(text.trim().to_owned())
-    }
-
-    fn command_line(&self) -> String {
-        let words = std::iter::once(self.0.get_program()).chain(self.0.get_args());
-        words.map(OsStr::to_string_lossy).collect::<Vec<_>>().join(" ")
-    }
-}
-
 /// Runs a named step and prints its duration.
-pub(crate) fn step(
+pub(crate) fn step<E: Into<Failure>>(
     name: &str,
-    action: impl FnOnce() -> Result<(), Failure>,
+    action: impl FnOnce() -> Result<(), E>,
 ) -> Result<(), Failure> {
     println!("── {name}");
     #[allow(clippy::disallowed_methods, reason = "measures wall-clock time")]
@@ -152,17 +110,20 @@ pub(crate) fn step(
     let seconds = start.elapsed().as_secs_f64();
     let status = if outcome.is_ok() { "done" } else { "FAILED" };
     println!("── {name}: {status} in {seconds:.1} s\n");
-    outcome
+    outcome.map_err(Into::into)
 }
 
 /// Runs two jobs concurrently and waits for both.
 pub(crate) fn run_concurrently(
-    first: impl FnOnce() -> Result<(), Failure>,
-    second: impl FnOnce() -> Result<(), Failure> + Send,
+    repository: &Repository,
+    first: impl FnOnce(&Repository) -> Result<(), Failure>,
+    second: impl FnOnce(&Repository) -> Result<(), Failure> + Send,
 ) -> Result<(), Failure> {
     #[allow(clippy::disallowed_methods, reason = "both threads only wait for child processes")]
     std::thread::scope(|scope| {
-        let second = scope.spawn(second);
-        first().and(second.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+        let copy = repository.clone();
+        let second = scope.spawn(move || second(&copy));
+        first(repository)
+            .and(second.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
     })
 }

@@ -7,9 +7,11 @@
 use std::env::consts::EXE_SUFFIX;
 use std::net::{Ipv4Addr, TcpListener};
 
+use xshell::Cmd;
+
 use crate::checks::WORKSPACE_ARGS;
 use crate::install::{self, WASM};
-use crate::shell::{Failure, Program, Repository, step};
+use crate::shell::{Failure, Repository, step};
 
 /// Serves the development build, and rebuilds it when a file changes.
 pub(crate) fn serve(repository: &Repository, port: u16) -> Result<(), Failure> {
@@ -17,14 +19,21 @@ pub(crate) fn serve(repository: &Repository, port: u16) -> Result<(), Failure> {
     install::web_tools(repository)?;
     // Use a separate directory so that `dist/` keeps the last production build.
     let out = repository.target("site/serve");
-    trunk(repository, "serve").args(["--port", &port.to_string(), "--dist"]).arg(out).run()
+    trunk(repository, "serve")
+        .args(["--port", &port.to_string(), "--dist"])
+        .arg(out)
+        .run()
+        .map_err(Failure::from)
 }
 
 /// Builds the production site and serves it with compression, as a production host would.
 pub(crate) fn serve_release(repository: &Repository, port: u16) -> Result<(), Failure> {
     ensure_port_is_free(port)?;
     build(repository)?;
-    build_tool(repository, "static-server")?.args(["dist", &port.to_string()]).run()
+    build_tool(repository, "static-server")?
+        .args(["dist", &port.to_string()])
+        .run()
+        .map_err(Failure::from)
 }
 
 /// Checks that the port is free, so that a conflict is reported before the build starts.
@@ -51,7 +60,11 @@ pub(crate) fn build(repository: &Repository) -> Result<(), Failure> {
             .run()?;
         let wasm = repository.target(format!("{WASM}/page/web.wasm"));
         let paths = [trunk_output, wasm, repository.target("site/split"), repository.path("dist")];
-        build_tool(repository, "site-builder")?.arg("build").args(paths).run()
+        build_tool(repository, "site-builder")?
+            .arg("build")
+            .args(paths)
+            .run()
+            .map_err(Failure::from)
     })
 }
 
@@ -59,20 +72,26 @@ pub(crate) fn build(repository: &Repository) -> Result<(), Failure> {
 pub(crate) fn pack(repository: &Repository) -> Result<(), Failure> {
     let out = repository.target("dist");
     step(&format!("write quorate-site.zip and quorate.html to {}", out.display()), || {
-        build_tool(repository, "site-builder")?.args(["pack", "dist"]).arg(&out).run()
+        build_tool(repository, "site-builder")?
+            .args(["pack", "dist"])
+            .arg(&out)
+            .run()
+            .map_err(Failure::from)
     })
 }
 
 pub(crate) fn check_size(repository: &Repository) -> Result<(), Failure> {
-    step("size budgets", || build_tool(repository, "site-builder")?.args(["size", "dist"]).run())
+    step("size budgets", || {
+        build_tool(repository, "site-builder")?.args(["size", "dist"]).run().map_err(Failure::from)
+    })
 }
 
-fn trunk(repository: &Repository, command: &str) -> Program {
+fn trunk<'a>(repository: &'a Repository, command: &str) -> Cmd<'a> {
     repository.program("trunk").args([command, "--locked", "--skip-version-check"])
 }
 
 /// Builds a workspace binary with the same features as the tests, to avoid recompilation.
-fn build_tool(repository: &Repository, name: &str) -> Result<Program, Failure> {
+fn build_tool<'a>(repository: &'a Repository, name: &str) -> Result<Cmd<'a>, Failure> {
     repository.cargo(["build", "--bin", name]).args(WORKSPACE_ARGS).run()?;
     Ok(repository.program(repository.target(format!("debug/{name}{EXE_SUFFIX}"))))
 }
