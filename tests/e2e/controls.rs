@@ -224,3 +224,16 @@ fn new_run_uses_a_field_value_that_was_committed_after_the_last_render() {
     );
     page.wait_for("seven nodes", |state| state["nodes"].as_array().map(Vec::len) == Some(7));
 }
+
+/// One render adds *Heal* and removes *Add a step here*, on either side of the hidden undo buttons.
+#[test]
+fn playback_can_start_during_a_partition() {
+    let page = open("1.raft.n3.w0~100.cut.A-BC~2000.end");
+    page.state();
+    page.evaluate("quorate.seek(1)");
+    page.wait_until_gone("button", "Heal all links");
+    page.find("button", "Add a step here");
+    page.evaluate("quorate.seek(200); quorate.play()");
+    page.find("button", "Heal all links");
+    page.wait_until_gone("button", "Add a step here");
+}
