@@ -1,17 +1,22 @@
-//! Checks that links from earlier releases still parse and violate the same properties.
+//! Checks that links from earlier releases still parse, replay the same events and violate the same
+//! properties. The files in `released` have one record per line, with fields separated by tabs:
 //!
-//! Each line of `released/links.txt` contains a name, a link and the violated properties. Before a
-//! release, run `UPDATE=1 cargo test -p quorate-tests --test workspace released` to append new links.
+//! | File | Fields |
+//! |---|---|
+//! | `links.txt` | Name, link and violated properties, up to release c752342d |
+//! | `digests.txt` | Name and trace digests of the same runs, in the same order |
+//! | `runs.txt` | Name, link, violated properties and trace digests, from release 1fe78828 on |
+//! | `scripts.txt` | Name and text of a script whose link is in `runs.txt`; `;` ends a line |
 //!
-//! `released/digests.txt` lists the digests of the same runs in the same order, so that a
-//! refactoring cannot change a run unnoticed. `UPDATE=1` only appends to this file. If you correct
-//! a protocol or a verdict, edit the affected lines by hand and list the correction in the
-//! changelog.
+//! Before a release, add scripts that use its new syntax, and append the new runs with
+//! `RECORD=1 cargo test -p quorate-tests --test workspace released::`. If you correct a protocol or
+//! a verdict, edit the affected lines by hand and list the correction in the changelog.
 
 use std::collections::BTreeSet;
 use std::fs;
 
 use quorate_catalog::{CatalogExample, PROTOCOLS, examples, exercises};
+use quorate_labs::templates::TEMPLATES;
 use quorate_proto::Language;
 use quorate_scenario::{Scenario, decode, link, script};
 use quorate_sim::{FaultIntensity, PropertyStatus, Record, Run, Setup, Timestamp, generate_trial};
@@ -19,6 +24,8 @@ use quorate_tests::repository;
 
 const LINKS: &str = include_str!("released/links.txt");
 const DIGESTS: &str = include_str!("released/digests.txt");
+const RUNS: &str = include_str!("released/runs.txt");
+const SCRIPTS: &str = include_str!("released/scripts.txt");
 /// The number of random runs recorded per protocol.
 const TRIALS_PER_PROTOCOL: u64 = 8;
 /// The default end time for exercises, whose scripts do not specify one. It is later than the start
@@ -29,55 +36,89 @@ const EVENTS_MAX: u64 = 2_000_000;
 
 #[test]
 fn released_links_replay_unchanged() {
-    let (mut lines, mut digests) = (LINKS.to_owned(), DIGESTS.to_owned());
-    if std::env::var_os("UPDATE").is_some() {
-        let recorded_links: BTreeSet<&str> = LINKS.lines().map(|line| fields(line)[1]).collect();
-        let new_scenarios = current_scenarios()
-            .into_iter()
-            .filter(|(_, it)| !recorded_links.contains(link(it).as_str()));
-        lines.extend(new_scenarios.map(|(name, scenario)| {
-            format!("{name}\t{}\t{}\n", link(&scenario), replay(scenario).violated)
-        }));
-        fs::write(repository().join("tests/released/links.txt"), &lines)
-            .expect("failed to write links");
-        for [name, text, _] in lines.lines().skip(DIGESTS.lines().count()).map(fields) {
-            let scenario = decode(text, PROTOCOLS).expect("released link should parse").scenario;
-            digests += &format!("{name}\t{}\n", replay(scenario).digests);
-        }
-        fs::write(repository().join("tests/released/digests.txt"), &digests)
-            .expect("failed to write digests");
+    assert!(LINKS.lines().count() > 570, "links.txt is missing entries");
+    assert_eq!(DIGESTS.lines().count(), LINKS.lines().count());
+    let records = LINKS.lines().zip(DIGESTS.lines()).map(|(link_line, digest_line)| {
+        let [name, text, violated] = fields(link_line);
+        let [digest_name, digests] = fields(digest_line);
+        assert_eq!(digest_name, name, "digests.txt is out of order");
+        [name, text, violated, digests]
+    });
+    assert_unchanged("links.txt and digests.txt", records);
+}
+
+#[test]
+fn released_runs_replay_unchanged() {
+    assert!(RUNS.lines().count() > 50, "runs.txt is missing entries");
+    assert_unchanged("runs.txt", RUNS.lines().map(fields));
+    if std::env::var_os("RECORD").is_some() {
+        record_new_runs();
     }
-    assert!(lines.lines().count() > 570, "links.txt is missing entries");
-    assert_eq!(digests.lines().count(), lines.lines().count());
+}
+
+#[test]
+fn released_scripts_keep_their_meaning() {
+    for (name, text) in scripts() {
+        let record = RUNS.lines().map(fields).find(|[recorded, ..]| *recorded == name);
+        let [_, expected, _, _] = record.unwrap_or_else(|| panic!("{name} is not in runs.txt"));
+        assert_eq!(link(&parse_released(name, &text)), expected, "{name}");
+    }
+}
+
+/// Replays all records, and reports every changed result with its new value.
+fn assert_unchanged<'a>(files: &str, records: impl Iterator<Item = [&'a str; 4]>) {
     let mut mismatches = Vec::new();
-    for (line, digest) in lines.lines().zip(digests.lines()) {
-        let [name, text, expected] = fields(line);
-        let decoded = decode(text, PROTOCOLS);
-        let decoded = decoded.unwrap_or_else(|error| panic!("{name}: {error:?}\n{text}"));
-        assert!(decoded.warnings.is_empty(), "{name}: {:?}", decoded.warnings);
-        let scenario = decoded.scenario;
+    for (line, [name, text, old_violated, old_digests]) in (1..).zip(records) {
+        let scenario = parse_released(name, text);
         assert_eq!(link(&scenario), text, "{name}");
-        let reparsed =
-            decode(&script(&scenario), PROTOCOLS).expect("generated script should parse").scenario;
-        assert_eq!(reparsed, scenario, "{name} as a script");
+        assert_eq!(parse_released(name, &script(&scenario)), scenario, "{name} as a script");
         let Outcome { violated, digests } = replay(scenario);
-        if violated != expected {
-            mismatches.push(format!("{name} violates [{violated}], not [{expected}]: {text}"));
+        if violated != old_violated {
+            mismatches.push(format!("{line}: {name} violates [{violated}], not [{old_violated}]"));
         }
-        if format!("{name}\t{digests}") != digest {
-            mismatches.push(format!("{digest} is now {digests}"));
+        if digests != old_digests {
+            mismatches.push(format!("{line}: {name}\t{old_digests} is now {digests}"));
         }
     }
-    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
+    assert!(mismatches.is_empty(), "changed lines in {files}:\n{}", mismatches.join("\n"));
 }
 
-fn fields(line: &str) -> [&str; 3] {
+fn parse_released(name: &str, text: &str) -> Scenario {
+    quorate_script::install();
+    let decoded = decode(text, PROTOCOLS);
+    let decoded = decoded.unwrap_or_else(|error| panic!("{name}: {error:?}\n{text}"));
+    assert!(decoded.warnings.is_empty(), "{name}: {:?}", decoded.warnings);
+    decoded.scenario
+}
+
+fn scripts() -> impl Iterator<Item = (&'static str, String)> {
+    SCRIPTS.lines().map(fields).map(|[name, text]| (name, text.replace("; ", "\n")))
+}
+
+fn fields<const N: usize>(line: &str) -> [&str; N] {
     let fields: Vec<&str> = line.split('\t').collect();
-    fields.try_into().unwrap_or_else(|_| panic!("expected name, link and properties: {line}"))
+    fields.try_into().unwrap_or_else(|_| panic!("expected {N} fields: {line}"))
 }
 
-/// Returns a scenario for every example, exercise and injectable bug, plus random runs with heavy
-/// faults.
+/// Appends the new scenarios to `runs.txt`. Reworded lesson text does not make a scenario new.
+fn record_new_runs() {
+    let without_text = |scenario| link(&Scenario { annotations: Vec::new(), ..scenario });
+    let recorded = LINKS.lines().chain(RUNS.lines()).filter_map(|line| line.split('\t').nth(1));
+    let mut known: BTreeSet<String> =
+        recorded.map(|text| without_text(parse_released("a record", text))).collect();
+    let mut lines = RUNS.to_owned();
+    for (name, scenario) in current_scenarios() {
+        if known.insert(without_text(scenario.clone())) {
+            let text = link(&scenario);
+            let Outcome { violated, digests } = replay(scenario);
+            lines += &format!("{name}\t{text}\t{violated}\t{digests}\n");
+        }
+    }
+    fs::write(repository().join("tests/released/runs.txt"), lines).expect("failed to write runs");
+}
+
+/// Returns a scenario for every example, exercise, injectable bug, template and line of
+/// `scripts.txt`, plus random runs with heavy faults.
 fn current_scenarios() -> Vec<(String, Scenario)> {
     let parse =
         |script: &str| decode(script, PROTOCOLS).expect("catalog script should parse").scenario;
@@ -108,10 +149,18 @@ fn current_scenarios() -> Vec<(String, Scenario)> {
     for example in examples().filter(has_two_runs) {
         scenarios.push((example.name(), parse(example.example.script)));
     }
-    for (exercise, language) in exercises().flat_map(|it| Language::ALL.map(|to| (it, to))) {
-        let mut scenario = parse(&exercise.script(language));
+    for exercise in exercises() {
+        let mut scenario = parse(&exercise.script(Language::English));
         scenario.end.get_or_insert(EXERCISE_END);
-        scenarios.push((format!("exercise/{} in {}", exercise.id, language.tag()), scenario));
+        scenarios.push((format!("exercise/{}", exercise.id), scenario));
+    }
+    for template in TEMPLATES {
+        let mut scenario = parse(&template.script(Language::English));
+        scenario.annotations.clear();
+        scenarios.push((format!("template {}", template.id), scenario));
+    }
+    for (name, text) in scripts() {
+        scenarios.push((name.to_owned(), parse(&text)));
     }
     // Remove the titles, because a title is a separate URL parameter and is not part of the link.
     scenarios.iter_mut().for_each(|(_, scenario)| scenario.title = None);

@@ -6,9 +6,15 @@
 
 use serde_json::{Value, json};
 
-use crate::page::PageBuilder;
+use crate::page::{Page, PageBuilder};
+use crate::progress::drop_file;
 
 const MESSAGE_EXCHANGE: &str = include_str!("../released/messages.json");
+/// The local storage of release 1fe78828, after one user composed, solved and graded an assignment,
+/// wrote two drafts, solved an exercise and changed the preferences.
+const STORAGE: &str = include_str!("../released/storage.json");
+/// Links and files from the same release.
+const DOCUMENTS: &str = include_str!("../released/documents.json");
 const COURSE_PAGE: &str = "<!doctype html><link rel=icon href=data:,>
     <script>
       window.received = [];
@@ -66,4 +72,97 @@ fn progress_from_earlier_releases_is_preserved() {
     page.wait_until("two lessons", "return /\\b2 of \\d+ completed/.test(document.body.innerText)");
     assert_eq!(page.evaluate("return document.documentElement.dataset.theme"), "dark");
     assert_eq!(page.evaluate("return localStorage['quorate-progress']"), progress);
+}
+
+/// Opens a page with the released storage. A reload keeps any changes that the app has made.
+fn open_with_storage(target: &str) -> Page {
+    let store = format!("if (!localStorage.length) Object.assign(localStorage, {STORAGE})");
+    PageBuilder::new(target).with_script(&store).open()
+}
+
+fn document(name: &str) -> String {
+    let documents: Value = serde_json::from_str(DOCUMENTS).expect("documents.json should be valid");
+    documents[name].as_str().unwrap_or_else(|| panic!("no {name} in documents.json")).to_owned()
+}
+
+fn go_to(page: &Page, fragment: &str) {
+    page.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);
+}
+
+/// Waits until the page shows all of `texts`, as text or in form fields. A selected choice appears
+/// as `[x] LABEL`.
+fn assert_shows(page: &Page, record: &str, texts: &[&str]) {
+    let script = "const fields = [...document.querySelectorAll('input, textarea')]
+            .map((it) => it.checked ? `[x] ${it.labels[0]?.innerText.trim()}` : it.value);
+        return [document.body.innerText, ...fields].join(' | ')";
+    let mut shown = String::new();
+    let mut missing = texts.to_vec();
+    page.wait(|| {
+        shown = page.evaluate(script).as_str().unwrap_or_default().to_owned();
+        missing.retain(|text| !shown.contains(text));
+        missing.is_empty().then_some(())
+    });
+    assert!(missing.is_empty(), "{record}: the page does not show {missing:?}:\n{shown}");
+}
+
+/// The work of the student who finished all items.
+const ANSWERS: &[&str] = &[
+    "Ada Lovelace",
+    "12 of 12",
+    "[x] Exactly one server",
+    "[x] 1 1 4 4",
+    "[x] Server C",
+    "[x] currentTerm",
+    "[x] votedFor",
+    "0.35",
+    "Their terms differ, so one is \"stale\".",
+];
+
+#[test]
+fn stored_preferences_progress_and_code_are_preserved() {
+    let page = open_with_storage("#/gallery");
+    page.wait_until("the finished lesson", "return /\\b1 of \\d+/.test(document.body.innerText)");
+    assert_eq!(page.evaluate("return document.documentElement.dataset.theme"), "dark");
+    go_to(&page, "#/gallery/exercises");
+    page.select(".exercise-list li:has(.is-met) a[href$=two-leaders]");
+    go_to(&page, "#/editor");
+    assert_shows(&page, "the latest draft and its run", &["fn learn(request)", "D crashes"]);
+    go_to(&page, "#/editor/draft/1");
+    assert_shows(&page, "the draft with a syntax error", &["// 未完成", "fn on_start( {"]);
+    go_to(&page, "#/editor/labs");
+    assert_shows(&page, "the passed lab step", &["1 of 4 steps"]);
+    go_to(&page, "#/editor/labs/broadcast/1");
+    assert_shows(&page, "the lab code", &["// Solution by Ada"]);
+}
+
+#[test]
+fn stored_assignment_work_draft_and_gradebook_are_preserved() {
+    let assert_preserved = |page: &Page| {
+        go_to(page, "#/assignment/grade");
+        assert_shows(page, "the gradebook", &["李雷", "Cy Young", "3.25", "21.75", "4.75"]);
+        go_to(page, "#/assignment/compose");
+        page.wait_until("the composer", "return !document.body.innerText.includes('Cy Young')");
+        assert_shows(page, "the draft", &["Work alone.", "Which state is durable?", "22.5"]);
+        go_to(page, &document("student link"));
+        assert_shows(page, "the student's work", ANSWERS);
+    };
+    let page = open_with_storage("#/assignment");
+    assert_shows(&page, "the list of saved work", &["Homework 3"]);
+    assert_preserved(&page);
+    // The first visit may have migrated the data.
+    page.reload();
+    assert_preserved(&page);
+}
+
+#[test]
+fn released_links_and_files_open_in_a_new_browser() {
+    let page = PageBuilder::new(&document("student link")).open();
+    let items = ["0 of 12", "Depose the leader", "How long is 2 * 3 * 50 ms?", "Crash node B."];
+    assert_shows(&page, "student link", &items);
+    drop_file(&page, "progress.txt", &document("progress file"));
+    assert_shows(&page, "progress file", ANSWERS);
+    go_to(&page, &document("custom protocol link"));
+    assert_shows(&page, "custom protocol link", &["Flooding", "4 nodes"]);
+    go_to(&page, &document("submission link"));
+    assert_shows(&page, "submission link", &["Homework 3", "Ada Lovelace"]);
 }

@@ -3,8 +3,8 @@
 //!
 //! `released/commands.txt` has one block per invocation, which lists the arguments, the exit
 //! status, and the JSON keys or CSV columns. Before a release, add each new invocation as a `$ …`
-//! line and run `UPDATE=1 cargo test -p quorate-cli released::` to record its result. Existing
-//! blocks are preserved.
+//! line and run `RECORD=1 cargo test -p quorate-cli released::` to record its result. Existing
+//! blocks are preserved. `TMP/` stands for a temporary directory.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -13,11 +13,17 @@ use std::process::{Command, Output};
 use serde_json::Value;
 
 const COMMANDS: &str = include_str!("released/commands.txt");
-/// The output of `list --json` in each release.
+/// The output of `list --json` in the first two releases. [`VALUES`] has the later additions.
 const LISTS: [&str; 2] =
     [include_str!("released/protocols.json"), include_str!("released/protocols-c752342d.json")];
-/// The expected grades for `released/submissions.csv`. A cell that contains `*` is not compared.
+/// The expected grades for `released/submissions.csv`. `*` matches any text.
 const GRADES: &str = include_str!("released/grades.csv");
+/// Invocations with their JSON output, reduced to the IDs, verdicts and grades.
+const VALUES: &str = include_str!("released/values.txt");
+/// Invocations with their CSV output. `*` matches any text.
+const TABLES: &str = include_str!("released/tables.txt");
+/// One line per lesson: its name and the IDs of its steps in order, separated by tabs.
+const LESSONS: &str = include_str!("released/lessons.txt");
 
 /// A CLI invocation and its result.
 struct Invocation<'a> {
@@ -61,12 +67,27 @@ impl<'a> Invocation<'a> {
 }
 
 fn quorate(arguments: &str) -> Output {
+    let temporary = concat!(env!("CARGO_TARGET_TMPDIR"), "/");
     Command::new(env!("CARGO_BIN_EXE_quorate"))
-        .args(arguments.split(' '))
+        .args(arguments.split(' ').map(|argument| argument.replace("TMP/", temporary)))
         .current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released"))
         .env("LC_ALL", "C.UTF-8")
         .output()
         .expect("the command starts")
+}
+
+fn json_output(arguments: &str) -> Value {
+    let output = quorate(arguments);
+    serde_json::from_slice(&output.stdout)
+        .unwrap_or_else(|_| panic!("{arguments}: {}", String::from_utf8_lossy(&output.stderr)))
+}
+
+/// Splits a file into invocations, and returns the arguments and the recorded output of each.
+fn recorded_outputs(file: &str) -> impl Iterator<Item = (&str, &str)> {
+    file.split("\n\n").map(|block| {
+        let record = block.strip_prefix("$ ").and_then(|block| block.split_once('\n'));
+        record.unwrap_or_else(|| panic!("expected arguments and output: {block}"))
+    })
 }
 
 /// Collects the path of every key in a JSON value. All elements of an array share one path.
@@ -90,7 +111,7 @@ fn collect_keys(value: &Value, path: &str, keys: &mut BTreeSet<String>) {
 #[test]
 fn released_commands_keep_their_status_and_keys() {
     let calls: Vec<Invocation> = COMMANDS.trim_end().split("\n\n").map(Invocation::parse).collect();
-    if std::env::var_os("UPDATE").is_some() {
+    if std::env::var_os("RECORD").is_some() {
         let record = |call: &Invocation| {
             if call.status.is_some() { call.write() } else { call.execute().write() }
         };
@@ -99,19 +120,25 @@ fn released_commands_keep_their_status_and_keys() {
         std::fs::write(file, blocks.join("\n\n") + "\n").expect("commands.txt should be writable");
         return;
     }
+    let mut mismatches = Vec::new();
     for released in calls {
-        let current = released.execute();
-        assert_eq!(current.status, released.status, "{}", released.arguments);
-        let missing: Vec<_> = released.keys.difference(&current.keys).collect();
-        assert!(missing.is_empty(), "{}: no {missing:?}", released.arguments);
+        let Invocation { arguments, status, keys } = released.execute();
+        if status != released.status {
+            mismatches.push(format!("{arguments}: status {status:?}, not {:?}", released.status));
+        }
+        let missing: Vec<_> = released.keys.difference(&keys).collect();
+        if !missing.is_empty() {
+            mismatches.push(format!("{arguments}: no {missing:?}"));
+        }
     }
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
 }
 
 /// Links refer to protocols, parameters, bugs and message kinds by ID and omit default values, so
 /// IDs and defaults must not change.
 #[test]
 fn released_ids_ranges_and_defaults_are_preserved() {
-    let current: Value = serde_json::from_slice(&quorate("list --json").stdout).expect("JSON");
+    let current = json_output("list --json");
     for released in LISTS {
         assert_compatible(&serde_json::from_str(released).expect("JSON"), &current, "list");
     }
@@ -121,20 +148,69 @@ fn released_ids_ranges_and_defaults_are_preserved() {
 /// for one custom exercise.
 #[test]
 fn released_submissions_keep_their_grades() {
+    assert_table("grade submissions.csv --csv", GRADES);
+}
+
+/// `assignment/homework.toml` has every type of item, and `assignment/exercises.txt` solves a
+/// variant of every built-in exercise. `custom/api.rhai` exercises the API for custom protocols.
+#[test]
+fn released_files_keep_their_ids_verdicts_and_grades() {
+    for (arguments, released) in recorded_outputs(VALUES) {
+        let released = serde_json::from_str(released).expect("JSON");
+        assert_compatible(&released, &json_output(arguments), &format!("{arguments}: "));
+    }
+}
+
+/// `assignment/gradebook.csv` was exported from the web app, and contains manual scores.
+#[test]
+fn released_gradebook_exports_keep_their_columns_and_grades() {
+    for (arguments, released) in recorded_outputs(TABLES) {
+        assert_table(arguments, released);
+    }
+}
+
+/// URLs (`stop=N`) and saved progress refer to a step by its number. The lessons are requested by
+/// name, because a lesson must still open after it has been removed from the lists.
+#[test]
+fn released_lesson_steps_keep_their_numbers_and_ids() {
+    let lessons = LESSONS.lines().map(|line| line.split_once('\t').expect("a name and steps"));
+    let names: Vec<&str> = lessons.clone().map(|(name, _)| name).collect();
+    let report = json_output(&format!("story {} --json", names.join(" ")));
+    let mut mismatches = Vec::new();
+    for (lesson, (name, ids)) in lessons.enumerate() {
+        for (step, id) in ids.split('\t').enumerate() {
+            let current = &report["stories"][lesson]["steps"][step]["id"];
+            if current != id {
+                mismatches.push(format!("{name}: step {} is {current}, not {id:?}", step + 1));
+            }
+        }
+    }
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
+}
+
+/// Compares the CSV output with a released table. The output may have more columns at the end.
+fn assert_table(arguments: &str, released: &str) {
     let rows = |text: &[u8]| -> Vec<csv::StringRecord> {
         let mut reader = csv::ReaderBuilder::new().has_headers(false).from_reader(text);
         reader.records().map(|row| row.expect("CSV")).collect()
     };
-    let released = rows(GRADES.as_bytes());
-    let current = rows(&quorate("grade submissions.csv --csv").stdout);
-    assert_eq!(current.len(), released.len());
-    for (current, released) in current.iter().zip(&released) {
-        for (column, cell) in released.iter().enumerate().filter(|(_, cell)| *cell != "*") {
-            assert_eq!(current.get(column), Some(cell), "column {column} of {current:?}");
+    let released = rows(released.as_bytes());
+    let current = rows(&quorate(arguments).stdout);
+    assert_eq!(current.len(), released.len(), "{arguments}: number of rows");
+    for (row, (current, expected)) in (1..).zip(current.iter().zip(&released)) {
+        assert!(current.len() >= expected.len(), "{arguments}: too few columns in {current:?}");
+        for ((cell, pattern), column) in current.iter().zip(expected).zip(&released[0]) {
+            let is_match = match pattern.split_once('*') {
+                Some((start, end)) => cell.starts_with(start) && cell.ends_with(end),
+                None => cell == pattern,
+            };
+            assert!(is_match, "{arguments}: {column} in row {row} is {cell:?}, not {pattern:?}");
         }
     }
 }
 
+/// Allows added keys and entries. Objects in an array are matched by ID or name if they have one,
+/// and otherwise by position.
 fn assert_compatible(released: &Value, current: &Value, path: &str) {
     match (released, current) {
         (Value::Object(released), Value::Object(current)) => {
@@ -153,9 +229,14 @@ fn assert_compatible(released: &Value, current: &Value, path: &str) {
             }
         }
         (Value::Array(released), Value::Array(current)) => {
-            for released in released {
+            for (index, released) in released.iter().enumerate() {
                 let key = if released.get("id").is_some() { "id" } else { "name" };
                 let id = released.get(key);
+                if released.is_object() && id.is_none() {
+                    let current = current.get(index).unwrap_or(&Value::Null);
+                    assert_compatible(released, current, &format!("{path}[{index}]"));
+                    continue;
+                }
                 let is_same_entry = |current: &&Value| {
                     if id.is_some() { current.get(key) == id } else { *current == released }
                 };

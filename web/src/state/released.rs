@@ -1,7 +1,12 @@
 //! Backward compatibility tests for the URLs and stored preferences of earlier releases. Add new
 //! cases, but never change existing ones.
 
-use crate::state::{DisplayMode, GalleryPage, Preferences, Presentation, Route, Speed, settings};
+use quorate_scene::ClockKind;
+
+use crate::state::{
+    AssignmentPage, DisplayMode, EditorPage, GalleryPage, Preferences, Presentation, Route, Speed,
+    settings,
+};
 
 /// Each case is a fragment, a query string and the expected canonical fragment.
 const URLS: [(&str, &str, &str); 30] = [
@@ -48,6 +53,37 @@ fn released_urls_resolve_to_same_routes() {
 }
 
 #[test]
+fn released_urls_open_same_pages() {
+    let route = |fragment| Route::parse(fragment, "");
+    for (fragment, page) in [
+        ("#/gallery/table", GalleryPage::Table),
+        ("#/gallery/concepts", GalleryPage::Concepts),
+        ("#/gallery/concepts/cap", GalleryPage::Concept("cap")),
+        ("#/gallery/protocol/a/section/b", GalleryPage::Section { protocol: "a", section: "b" }),
+    ] {
+        assert_eq!(GalleryPage::from_route(&route(fragment)), Some(page), "{fragment}");
+    }
+    for (fragment, page) in [
+        ("#/editor", EditorPage::Latest),
+        ("#/editor/draft/2", EditorPage::Draft(2)),
+        ("#/editor/template/some", EditorPage::Template("some")),
+        ("#/editor/labs", EditorPage::Labs),
+        ("#/editor/labs/some/2", EditorPage::Step("some/2")),
+    ] {
+        assert_eq!(EditorPage::from_route(&route(fragment)), Some(page), "{fragment}");
+    }
+    for (fragment, page) in [
+        ("#/assignment", AssignmentPage::Start),
+        ("#/assignment?a=quorate-a1.some.end", AssignmentPage::Student),
+        ("#/assignment/compose", AssignmentPage::Composer),
+        ("#/assignment/grade", AssignmentPage::Gradebook),
+        ("#/submission?r=quorate-s1.some.end", AssignmentPage::Submission),
+    ] {
+        assert_eq!(AssignmentPage::from_route(&route(fragment)), Some(page), "{fragment}");
+    }
+}
+
+#[test]
 fn released_presentation_options_still_parse() {
     let parse_options = |query: &str| {
         let mut presentation = Presentation::default();
@@ -62,6 +98,8 @@ fn released_presentation_options_still_parse() {
         (parse_options("?play=1").play, parse_options("?play=0").play),
         (Some(true), Some(false))
     );
+    assert_eq!(parse_options("?clocks=lamport").clocks, Some(ClockKind::Lamport));
+    assert_eq!(parse_options("?clocks=vector").clocks, Some(ClockKind::Vector));
     assert_eq!(parse_options("?speed=1/20").speed, Speed::parse("1/20"));
     assert!(
         parse_options("?speed=1/20").speed.is_some()
