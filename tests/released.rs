@@ -59,7 +59,7 @@ fn released_runs_replay_unchanged() {
 #[test]
 fn released_scripts_keep_their_meaning() {
     for (name, text) in scripts() {
-        let record = RUNS.lines().map(fields).find(|[recorded, ..]| *recorded == name);
+        let record = RUNS.lines().map(fields).find(|[recorded, _, _, _]| *recorded == name);
         let [_, expected, _, _] = record.unwrap_or_else(|| panic!("{name} is not in runs.txt"));
         assert_eq!(link(&parse_released(name, &text)), expected, "{name}");
     }

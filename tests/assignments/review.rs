@@ -145,7 +145,7 @@ fn answers_follow_their_questions_and_choices() {
         (quiz().replace("Folower", "Follower"), "3", true),
         (quiz().replace("Leader", "The leader"), "3", false),
         (quiz().replace("of 7", "of 6"), "3", false),
-        (NUMBER.replace('7', "6") + &quiz(), "3", false),
+        (NUMBER.replace('7', "6") + quiz().as_str(), "3", false),
     ] {
         let published = publish(&items);
         let original = work("1001", "Ada", 1);

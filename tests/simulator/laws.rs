@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_labs::TEMPLATES;
+use quorate_labs::templates::TEMPLATES;
 use quorate_proto::time::SECOND;
 use quorate_proto::{AnyProtocol, Language, NodeId, PropertyKind, Tick, Transport};
 use quorate_scenario::{Scenario, decode, link};
