@@ -57,8 +57,8 @@ const PROTOCOL = #{ nodes: 1, deadline: 1000 };
 fn on_start() { set_timer("finish", 8000); }
 fn on_timer(name) { this.done = true; }
 fn eventually_done(nodes) { nodes[0].done == true }"#;
-    for end in ["5s", "10s"] {
-        assert_eq!(violation_times(&format!("custom c0 ~ {end} end{code}")), [SECOND + 1]);
+    for end in ["~ 5s", "~ 10s", "jitter=1ms tail=50% ~ 10s"] {
+        assert_eq!(violation_times(&format!("custom c0 {end} end{code}")), [SECOND + 1]);
     }
     let idle = "nwr n5 c1 w0 antientropy=0 window=60s quorum=sloppy bug=q10 ~ 10 crash A \
                 ~ 20 X B S5 ~ 500 crash DE ~ 600 start A ~ 700 start DE ~ 60s end";
@@ -175,7 +175,7 @@ fn repaired_disk_completes_its_writes() {
         let text = format!("{} n5 {} ~ 30s end", protocol.meta().id, disks.concat());
         assert_eq!(violations(&run(&text)), [""; 0], "{text}");
     }
-    let run = run("raft n1 ~ 0 disk A slow 60s ~ 2s disk A ok ~ 2100 end");
+    let run = run("raft n1 ~ 0 disk A slow 60s ~ 2s disk A ok ~ 4s end");
     assert!(
         run.world()
             .clients()

@@ -78,10 +78,13 @@ pub(super) fn tolerated_scenario(protocol: &'static dyn AnyProtocol, seed: u64) 
     let setup = random_setup(protocol, seed, &mut rng);
     let mut run = Run::new(&setup, &[]);
     let mut times: Vec<Tick> = (0..=rng.below(8)).map(|_| rng.between(1, FAULT_PHASE)).collect();
+    // Some runs concentrate on settings, so that most nodes differ from each other.
+    let is_mixed = rng.chance(40);
+    times.resize(times.len() + if is_mixed { 20 } else { 2 }, 0);
     times.sort_unstable();
-    for time in [0, 0].into_iter().chain(times) {
+    for time in times {
         advance(&mut run, time);
-        if time > 0 && rng.chance(85) {
+        if time > 0 && rng.chance(if is_mixed { 50 } else { 85 }) {
             add_fault(&mut run, &setup, &mut rng);
         } else if let Some(action) = setting_change(&setup, &mut rng) {
             run.add(at(time, action));

@@ -91,10 +91,10 @@ impl Livelock {
 
 /// Returns the time just after the event that violates the given liveness property.
 fn violation_time(setup: &Setup, actions: &[ScheduledAction], property: &str) -> Option<Timestamp> {
-    let end = last_action_tick(actions).saturating_add(OBSERVATION_PERIOD);
+    let last_action = last_action_tick(actions);
     let mut run = Run::new(setup, actions);
     for _ in 0..EVENTS_MAX {
-        if run.next_tick().is_none_or(|tick| tick > end) || !run.step(&mut Record::default()) {
+        if is_observation_over(&mut run, last_action) || !run.step(&mut Record::default()) {
             break;
         }
         if run
@@ -107,6 +107,11 @@ fn violation_time(setup: &Setup, actions: &[ScheduledAction], property: &str) ->
         }
     }
     None
+}
+
+fn is_observation_over(run: &mut Run, last_action: Tick) -> bool {
+    let end = last_action.saturating_add(run.world().extend_for_late_timers(OBSERVATION_PERIOD));
+    run.next_tick().is_none_or(|tick| tick > end)
 }
 
 fn last_action_tick(actions: &[ScheduledAction]) -> Tick {
@@ -143,9 +148,8 @@ impl TimedRun {
         let mut run = Run::new(setup, actions);
         let mut steps: Vec<TimedStep> = Vec::new();
         let mut before = 0;
-        let end = last_action.saturating_add(OBSERVATION_PERIOD);
         for _ in 0..EVENTS_MAX {
-            if run.next_tick().is_none_or(|tick| tick > end) {
+            if is_observation_over(&mut run, last_action) {
                 break;
             }
             let mut record = Record::new(Detail::Steps);

@@ -391,12 +391,9 @@ impl<'a> NodeExecutor<'a> {
     /// Leaves the node with only the disk contents that survive a crash.
     fn power_off(&mut self) {
         let NodeState { disk, process, writes, is_wipe_pending, .. } = &mut self.result.node_state;
-        if std::mem::take(is_wipe_pending) {
-            writes.clear();
-            process.image = self.config.protocol.spawn().image();
-        }
+        let is_wiped = std::mem::take(is_wipe_pending);
         let oldest_write = writes.first().map(|write| &*write.image);
-        disk.crash(self.config.protocol, process, oldest_write, |count| {
+        disk.crash(self.config.protocol, process, is_wiped, oldest_write, |count| {
             self.combinations.choose(count)
         });
         self.clear_timers_and_writes();

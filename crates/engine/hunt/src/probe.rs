@@ -14,6 +14,12 @@ pub const EVENTS_MAX: u64 = 400_000;
 /// have observed the violation late in a long run.
 pub(super) const EVENTS_MAX_SHRINKING: u64 = 20_000_000;
 
+quorate_proto::phrases! {
+    CUT_OFF =
+        "a run reached the event limit while the goal was pending",
+        "某次运行在目标达成之前，事件数就达到了上限";
+}
+
 /// A property violation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct PropertyViolation {
@@ -208,9 +214,18 @@ impl Attempt {
         self.runner.events() + self.control.as_ref().map_or(0, TrialRunner::events)
     }
 
-    /// See [`World::not_checked`].
+    /// The properties in [`World::not_checked`], and the liveness properties that were still
+    /// pending when the run reached its event limit.
     pub(super) fn not_checked(&self) -> Vec<(&'static str, Text)> {
-        self.runner.run.world().not_checked().collect()
+        let world = self.runner.run.world();
+        let mut skipped: Vec<_> = world.not_checked().collect();
+        if world.events() >= self.runner.events_max {
+            let reason = world.stall_reason().unwrap_or_else(|| CUT_OFF.text());
+            let pending =
+                world.results().filter(|it| matches!(it.status, PropertyStatus::Pending(_)));
+            skipped.extend(pending.map(|verdict| (verdict.property.id, reason)));
+        }
+        skipped
     }
 
     /// Returns the trial, the confirmed violation if any, and the coverage.

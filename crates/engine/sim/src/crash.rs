@@ -12,7 +12,8 @@ const TORN_PARTS_MAX: u32 = 8;
 
 impl DiskMode {
     /// Crashes a process whose disk is in this mode. The volatile state and the pending writes are
-    /// lost, except that [`DiskMode::Torn`] persists a prefix of `oldest_write`.
+    /// lost, except that [`DiskMode::Torn`] persists a prefix of `oldest_write`. If the disk was
+    /// wiped while the process was running, nothing survives.
     ///
     /// If the crash has several possible outcomes, `choose` receives their number and returns the
     /// index of one. The caller must discard the node's timers and pending writes.
@@ -20,10 +21,13 @@ impl DiskMode {
         self,
         protocol: &dyn AnyProtocol,
         process: &mut Process,
+        is_wiped: bool,
         oldest_write: Option<&dyn Any>,
         choose: impl FnOnce(u32) -> u32,
     ) {
-        if let (Self::Torn, Some(write)) = (self, oldest_write) {
+        if is_wiped {
+            process.image = protocol.spawn().image();
+        } else if let (Self::Torn, Some(write)) = (self, oldest_write) {
             let parts = choose(TORN_PARTS_MAX + 1);
             process.image = protocol.after_torn_write(&*process.image, write, parts);
         }

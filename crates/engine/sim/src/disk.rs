@@ -127,12 +127,9 @@ impl Disk {
         kernel: &Kernel,
     ) {
         let protocol = kernel.setup.protocol;
-        if std::mem::take(&mut self.is_wipe_pending) {
-            self.discard_writes();
-            process.image = protocol.spawn().image();
-        }
+        let is_wiped = std::mem::take(&mut self.is_wipe_pending);
         let oldest_write = self.writes.first().map(|write| &*write.image);
-        self.mode.crash(protocol, process, oldest_write, |count| {
+        self.mode.crash(protocol, process, is_wiped, oldest_write, |count| {
             let draw = kernel.random.draw(Purpose::Disk, node.code().into(), 1, self.write_count);
             choices.take_forced(count).unwrap_or_else(|| below(draw, count.into()) as u32)
         });

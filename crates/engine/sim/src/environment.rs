@@ -2,7 +2,7 @@
 //!
 //! A fault that lasts, such as message loss or a slow network, suspends the deadlines. Any other
 //! fault restarts them, from the time at which the delays that it caused are over. An action that
-//! has no effect does neither.
+//! has no effect does neither. Inaccurate timers extend the deadlines.
 
 use quorate_proto::{NodeId, Tick, Transport};
 
@@ -18,7 +18,7 @@ impl World {
         !self.kernel.setup.is_manual
             && !self.is_lossy()
             && self.network.rules.blocking().is_empty()
-            && self.is_timely()
+            && self.is_timely(self.network.links.max_delay(&self.kernel.setup.network))
             && self.has_live_group(&|_| true)
     }
 
@@ -37,6 +37,23 @@ impl World {
         let writes = self.hosts().iter().filter_map(|host| host.disk.backlog_until(kernel));
         let timers = self.hosts().iter().map(|host| host.timers.outdated_until);
         messages.chain(writes).chain(timers).max().unwrap_or(0)
+    }
+
+    /// Extends a time limit by the largest factor by which timer granularity and jitter can
+    /// lengthen any timeout that a node has set so far.
+    #[must_use]
+    pub fn extend_for_late_timers(&self, limit: Tick) -> Tick {
+        limit.saturating_add(limit.saturating_mul(self.kernel.timer_lateness_percent) / 100)
+    }
+
+    /// Restarts the deadlines if a message rule interfered during the current event, or if tail
+    /// latency made a message too slow for the timeouts.
+    pub(crate) fn account_for_sent_messages(&mut self) {
+        let has_interfered = std::mem::take(&mut self.network.rules.has_interfered);
+        let tail_delay = self.network.links.longest_tail_delay.take();
+        if has_interfered || tail_delay.is_some_and(|delay| !self.is_timely(delay)) {
+            self.update_stable_since();
+        }
     }
 
     /// True if an action that is about to take effect injects or repairs a fault.
@@ -113,13 +130,9 @@ impl World {
             && (network.loss.numerator > 0 || self.lossy_links().next().is_some())
     }
 
-    /// True if the timeouts are long enough for the message delay and disk latency. A peer cannot
-    /// tell a late timer from a slow message, so the timers' inaccuracy counts as message delay.
-    fn is_timely(&self) -> bool {
+    /// True if the timeouts are long enough for this message delay and for the disk latency.
+    fn is_timely(&self, delay: Tick) -> bool {
         let setup = &self.kernel.setup;
-        let inaccuracy =
-            setup.timer_accuracy.granularity.saturating_add(setup.timer_accuracy.jitter);
-        let delay = self.network.links.max_delay(&setup.network).saturating_add(inaccuracy);
         let count = if self.nodes.has_overrides { self.nodes.len() } else { 0 };
         let slow_disks = self.hosts().iter().take(count).filter_map(Host::disk_latency);
         let disk = slow_disks.fold(setup.disk.1, |slowest, (_, max)| slowest.max(max));

@@ -20,13 +20,24 @@ pub(crate) struct Kernel {
     pub(crate) events: u64,
     pub(crate) digest: Digest,
     pub(crate) queue: Queue,
+    /// The most by which granularity and jitter can lengthen any timeout that was set so far.
+    pub(crate) timer_lateness_percent: u64,
 }
 
 impl Kernel {
     pub(crate) fn new(setup: &Setup) -> Self {
         let (random, digest, queue) =
             (Random::new(setup.seed), Digest::default(), Queue::default());
-        Self { setup: *setup, random, now: 0, index: 0, events: 0, digest, queue }
+        Self {
+            setup: *setup,
+            random,
+            now: 0,
+            index: 0,
+            events: 0,
+            digest,
+            queue,
+            timer_lateness_percent: 0,
+        }
     }
 
     pub(crate) fn cluster_size(&self) -> usize {

@@ -305,10 +305,16 @@ impl World {
     /// The verdicts are therefore the same whether the clock advances in one step or in several.
     /// Does nothing if `tick` is in the past.
     pub(crate) fn wait_until(&mut self, tick: Tick) {
-        if self.monitor.as_ref().is_some_and(|monitor| tick > monitor.next_check) {
+        if self.may_be_overdue(tick) {
             self.check_deadlines_before(tick);
         }
         self.kernel.advance_to(tick);
+    }
+
+    /// False if it is certain that no liveness deadline passes before `tick`.
+    #[must_use]
+    pub fn may_be_overdue(&self, tick: Tick) -> bool {
+        self.monitor.as_ref().is_some_and(|monitor| tick > monitor.next_check)
     }
 
     #[cold]
@@ -379,7 +385,7 @@ impl World {
     /// applies.
     fn time_limit(&self, liveness: &LivenessTracker) -> Tick {
         let limits = self.all_parameters().map(|it| (liveness.time_limit)(it, self.nodes.len()));
-        limits.max().unwrap_or(0)
+        self.extend_for_late_timers(limits.max().unwrap_or(0))
     }
 
     /// Returns the pending goal of the property with this index, if any.

@@ -1,6 +1,7 @@
 //! The timers of one node.
 
 use quorate_proto::random::{Purpose, between};
+use quorate_proto::time::MILLISECOND;
 use quorate_proto::{NodeId, SortedMap, Tick, TimerCode};
 
 use crate::clock::Clock;
@@ -49,6 +50,11 @@ impl Timer {
         let draw =
             |purpose| kernel.random.draw(purpose, node.code().into(), subject, self.set_count);
         let accuracy = kernel.setup.timer_accuracy;
+        let lateness = accuracy.actual_range(duration.0, duration.1).1.saturating_sub(duration.1);
+        if lateness > 0 {
+            let percent = lateness.saturating_mul(100) / duration.1.max(MILLISECOND);
+            kernel.timer_lateness_percent = kernel.timer_lateness_percent.max(percent);
+        }
         let duration =
             accuracy.round_duration(between(draw(Purpose::Timer), duration.0, duration.1));
         let jitter = between(draw(Purpose::TimerJitter), 0, accuracy.jitter);

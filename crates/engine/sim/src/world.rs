@@ -520,10 +520,7 @@ impl World {
     /// Finishes the current event and records the node's resulting state.
     pub(crate) fn finish_event(&mut self, record: &mut Record) {
         self.record_missed_deadlines(record);
-        if self.network.rules.has_interfered {
-            self.network.rules.has_interfered = false;
-            self.update_stable_since();
-        }
+        self.account_for_sent_messages();
         if record.detail >= Detail::Steps {
             record.update_current(|event| {
                 // A rejected action may refer to a node that does not exist.

@@ -45,6 +45,8 @@ pub(crate) struct Links {
     delays: SortedMap<(NodeId, NodeId), (Tick, Tick)>,
     /// Per-link overrides of the loss rate.
     losses: SortedMap<(NodeId, NodeId), Ratio>,
+    /// The longest delay that tail latency has given to a message during the current event.
+    pub(crate) longest_tail_delay: Option<Tick>,
 }
 
 /// The arrival time of a message, and whether it is lost or duplicated. The plan is made at send
@@ -72,6 +74,7 @@ impl Links {
             partitions: Partitions::default(),
             delays: SortedMap::new(),
             losses: SortedMap::new(),
+            longest_tail_delay: None,
         }
     }
 
@@ -150,10 +153,9 @@ impl Links {
         self.cut = SortedSet::new();
     }
 
-    /// The longest delay that a new message can have on any link, including tail latency.
+    /// The longest delay that a new message can have on any link, apart from tail latency.
     pub(crate) fn max_delay(&self, network: &Network) -> Tick {
-        let max = self.delays.values().map(|(_, max)| *max).fold(network.delay.1, Tick::max);
-        if network.tail.numerator > 0 { max.saturating_mul(TAIL_FACTOR) } else { max }
+        self.delays.values().map(|(_, max)| *max).fold(network.delay.1, Tick::max)
     }
 
     /// Cuts one directed link. Returns false if it was already cut.
@@ -267,12 +269,16 @@ impl Links {
                 && probability.sample(random.draw_for_link(purpose, from, to, key))
         };
         let (mut min, mut max) = self.delay(from, to).unwrap_or(network.delay);
-        if occurs(network.tail, Purpose::Tail, key) {
+        let is_slow = occurs(network.tail, Purpose::Tail, key);
+        if is_slow {
             (min, max) = (max, max.saturating_mul(TAIL_FACTOR));
         }
         let (subject, draw_index) = broadcast.map_or((to, number), |broadcast| (from, broadcast));
         let draw = random.draw_for_link(Purpose::Delay, from, subject, u64::from(draw_index));
         let mut arrives_at = now.saturating_add(between(draw, min, max));
+        if is_slow {
+            self.longest_tail_delay = self.longest_tail_delay.max(Some(arrives_at - now));
+        }
         let reliable = network.transport == Transport::Stream;
         if network.is_ordered() {
             arrives_at = self.enforce_fifo(from, to, arrives_at);
