@@ -146,7 +146,8 @@ fn test_lab(step: Step, job: &LabJob, language: Language) -> LabResult {
         Ok(run) => run.without_minimization(),
         Err(error) => return LabResult::invalid(error.render(language)),
     };
-    let report = if job.runs_all_tests { run } else { run.stop_at_first_failure() }.finish();
+    let mut run = if job.runs_all_tests { run } else { run.stop_at_first_failure() };
+    let report = run.finish();
     report.first_failure().map_or(LabResult::Passed, |(test, failure)| LabResult::Failed {
         reason: failure.describe(&step.tests()[test], language),
         passed: report.count(TestStatus::Passed),
