@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use quorate_catalog::PROTOCOLS;
 use quorate_explore::{Counterexample, Exploration, Limits, Search, StateSpace, Status};
-use quorate_labs::TEMPLATES;
+use quorate_labs::templates::TEMPLATES;
 use quorate_proto::random::{Purpose, Random, below};
 use quorate_proto::{AnyProtocol, Language, NodeId};
 use quorate_scenario::{Scenario, decode, link, script};

@@ -289,7 +289,7 @@ fn control_characters_from_a_file_do_not_reach_the_terminal() {
     for (history, model, status) in cases {
         let output = check(&history, &["--model", model]);
         assert_eq!(output.status.code(), Some(status), "{history:?}");
-        let printed_text = stdout(&output) + &stderr(&output);
+        let printed_text = stdout(&output) + stderr(&output).as_str();
         assert!(!printed_text.replace('\n', "").contains(char::is_control), "{printed_text:?}");
     }
 }
@@ -300,7 +300,9 @@ fn stale_read_log() -> String {
         let read = if key == 6 { 2 } else { 1 };
         let write =
             |value| format!("0 :invoke :write [{key} {value}]\n0 :ok :write [{key} {value}]\n");
-        write(1) + &write(2) + &format!("7 :invoke :read [{key} nil]\n7 :ok :read [{key} {read}]\n")
+        write(1)
+            + write(2).as_str()
+            + format!("7 :invoke :read [{key} nil]\n7 :ok :read [{key} {read}]\n").as_str()
     };
     (1..=6).map(key).collect()
 }
@@ -337,7 +339,7 @@ fn long_names_values_and_timestamps_fit_80_columns() {
     let (long, time) = ("x".repeat(300), 1_700_000_000_000_000_000_u64);
     let rows = (0..5).map(|key| format!("{long},read,{key}{long},{long},{time},{}\n", time + 1));
     let history =
-        "client,call,key,answer,invoked,returned\n".to_owned() + &rows.collect::<String>();
+        "client,call,key,answer,invoked,returned\n".to_owned() + rows.collect::<String>().as_str();
     let text = stdout(&check(&history, &["--model", "register"]));
     assert!(text.contains("5 of 5 keys"), "{text}");
     assert!(text.lines().all(|line| line.chars().count() <= 80), "{text}");

@@ -13,7 +13,7 @@ fn sweep(seeds: &str) -> String {
 #[test]
 fn mixed_versions_get_a_warning_that_survives_merging() {
     let new = sweep("38..40");
-    let same = run_with_stdin(&["merge", "-", "--json"], new.clone() + &sweep("40..42"));
+    let same = run_with_stdin(&["merge", "-", "--json"], new.clone() + sweep("40..42").as_str());
     assert_eq!(stderr(&same), "");
     let same = parse_json_output(&same, &["versions"]);
     let [version] = array(&same["versions"]) else { panic!("{same}") };
@@ -52,7 +52,7 @@ fn conflicting_shards_are_rejected_with_the_cause() {
 
 #[test]
 fn reformatted_reports_are_read() {
-    let lines = sweep("0..2") + &sweep("2..4");
+    let lines = sweep("0..2") + sweep("2..4").as_str();
     let reports: Vec<serde_json::Value> =
         lines.lines().map(|it| it.parse().expect("JSON")).collect();
     let indented: String = reports.iter().map(|report| format!("{report:#}\r\n")).collect();

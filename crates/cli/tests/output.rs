@@ -116,7 +116,7 @@ fn color_follows_the_option_and_the_environment() {
             let mut command = command(&[line[0], line[1], option]);
             let output =
                 command.envs(variables.iter().copied()).output().expect("the command starts");
-            let text = stdout(&output) + &stderr(&output);
+            let text = stdout(&output) + stderr(&output).as_str();
             assert_eq!(text.contains('\u{1b}'), has_color, "{line:?} {option} {variables:?}");
         }
     }

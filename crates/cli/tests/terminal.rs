@@ -43,7 +43,7 @@ fn no_command_prints_control_characters_from_a_file() {
         ("run -", &format!("raft {MALICIOUS_TEXT}")),
     ] {
         let output = run_with_stdin(&Vec::from_iter(arguments.split(' ')), input);
-        let text = (stdout(&output) + &stderr(&output)).replace("\"\r\n", "\"\n");
+        let text = (stdout(&output) + stderr(&output).as_str()).replace("\"\r\n", "\"\n");
         assert!(text.contains("[31m"), "{arguments}: {text:?}");
         assert!(!text.contains(['\u{1b}', '\u{9b}', '\u{202e}', '\r']), "{arguments}: {text:?}");
         assert!(!text.contains("\nforged"), "{arguments}: {text:?}");
