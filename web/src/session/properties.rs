@@ -8,11 +8,11 @@ use super::Session;
 impl Session {
     /// Reads the simulator state that determines the verdicts.
     ///
-    /// The timeline checks liveness deadlines only after events. A partly implemented custom
-    /// protocol often stops producing events altogether, so its deadlines are also checked at the
-    /// playback position.
+    /// The timeline's state is that of the latest event, but a liveness deadline passes between two
+    /// events. The deadlines are therefore also checked at the playback position.
     fn read_checked_world<T>(&self, read: fn(&World) -> T) -> T {
-        if self.custom_source().is_some() && self.timeline.clock() > self.world().now() {
+        let clock = self.timeline.clock();
+        if clock > self.world().now() && self.world().may_be_overdue(clock) {
             return read(self.timeline.run_from_now().world());
         }
         read(self.world())
