@@ -26,7 +26,7 @@ enum Form {
     Csv,
     Semicolons,
     Workbook,
-    FormResponses,
+    Survey,
     CanvasQuiz,
     Worksheet,
 }
@@ -34,18 +34,8 @@ enum Form {
 const FORMS: [Form; 12] = {
     use Form::*;
     [
-        Links,
-        Files,
-        Letters,
-        Folder,
-        MoodleZip,
-        CanvasZip,
-        Csv,
-        Semicolons,
-        Workbook,
-        FormResponses,
-        CanvasQuiz,
-        Worksheet,
+        Links, Files, Letters, Folder, MoodleZip, CanvasZip, Csv, Semicolons, Workbook, Survey,
+        CanvasQuiz, Worksheet,
     ]
 };
 
@@ -161,7 +151,7 @@ fn write_attempt(
         Form::Csv => format!("{id},{name},{link},\"a = 1;\nb = 2;\nc = 3;\""),
         Form::Semicolons => format!("00{id};\"{name}\";{link}"),
         Form::Workbook => sheet_row([&id, &name, link]),
-        Form::FormResponses => {
+        Form::Survey => {
             format!("11/{}/2026 {}:00:00,{name},{link}", 8 + number, 12 - number)
         }
         Form::CanvasQuiz => format!("{name},{student},{id},{number},{link}"),
@@ -192,7 +182,7 @@ fn write_class(form: Form, attempts: &[&Attempt]) -> Vec<Input> {
             table(&sheet_row(["ID number", "Name", "Link"]), rows()).as_bytes(),
             "",
         )),
-        Form::FormResponses => csv("Timestamp,Your name,Link"),
+        Form::Survey => csv("Timestamp,Your name,Link"),
         Form::CanvasQuiz => csv("name,id,sis_id,attempt,71: Paste your link"),
         Form::Worksheet => csv("Identifier,Full name,Grade,Maximum Grade,Online text"),
     };

@@ -3,6 +3,8 @@
 #[path = "../assignments/xlsx.rs"]
 mod xlsx;
 
+use std::panic::AssertUnwindSafe;
+
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
@@ -54,8 +56,9 @@ fn unpack(encoded: &str) -> String {
         .expect("expected UTF-8")
 }
 
-fn publish(file: &str) -> PublishedAssignment {
-    Assignment::read(file).and_then(|it| it.publish(&CATALOG)).expect("expected a valid assignment")
+fn publish(file: &str) -> AssertUnwindSafe<PublishedAssignment> {
+    let published = Assignment::read(file).and_then(|it| it.publish(&CATALOG));
+    AssertUnwindSafe(published.expect("expected a valid assignment"))
 }
 
 fn check_definition(text: &str) {

@@ -35,7 +35,7 @@ pub(super) fn answer_in_editor(task: &Task) -> Option<Answer> {
 
 /// Copies the code from the student's answers into the editor. Called after progress is imported or
 /// reset.
-pub(super) fn restore_editor(Progress { copy, submission }: &Progress) {
+pub(super) fn restore_editor(Progress { copy, submission, .. }: &Progress) {
     for task in copy.tasks("", &CATALOG, Language::default()).unwrap_or_default() {
         let answer = submission.answers.get(&task.id).filter(|answer| !answer.is_empty());
         let name = step_name(&task).filter(|_| answer_in_editor(&task).as_ref() != answer);

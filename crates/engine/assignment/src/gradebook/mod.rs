@@ -213,7 +213,7 @@ impl Gradebook {
                     }
                 }
                 Some(Activity::Lab { starter, .. }) => {
-                    evidence.add_code(author, &scored.answer.source, starter)
+                    evidence.add_code(author, &scored.answer.source, starter);
                 }
                 _ => {}
             }

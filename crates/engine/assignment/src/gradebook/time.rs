@@ -33,7 +33,7 @@ fn parse(text: &str, is_day_first: bool) -> Option<[u32; 6]> {
     let month = MONTHS.iter().position(|it| month_word.is_some_and(|word| word.starts_with(it)));
     let [year, month, day] = match numbers(date)[..] {
         [day, year] => [year, month? as u32 + 1, day],
-        [year @ 1000.., month, day] => [year, month, day],
+        [year @ (1000..), month, day] => [year, month, day],
         [day, month, year] if is_day_first => [year, month, day],
         [month, day, year] => [year, month, day],
         _ => return None,

@@ -260,7 +260,9 @@ impl VariantPool {
         Self { variants: words.filter_map(|it| it.parse().ok()).collect(), copy_failure_percent }
     }
 
-    pub(crate) fn summary(&self) -> Option<VariantSummary> {
+    /// Describes the variants. Returns `None` if there are none.
+    #[must_use]
+    pub fn summary(&self) -> Option<VariantSummary> {
         let (count, copy_failure_percent) = (self.variants.len(), self.copy_failure_percent);
         (count > 0).then_some(VariantSummary { count, copy_failure_percent })
     }

@@ -240,7 +240,7 @@ pub(super) fn submissions_card(
                 </label>
                 <label class="button file">
                     { texts::ADD_FOLDER.as_str(language) }
-                    <input type="file" class="visually-hidden" multiple=true webkitdirectory=""
+                    <input type="file" class="visually-hidden" multiple=true webkitdirectory=true
                         {onchange} />
                 </label>
                 <FileButton label={texts::IMPORT_SCORES.as_str(language)} accept={FILE_TYPES}

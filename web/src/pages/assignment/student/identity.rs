@@ -27,7 +27,7 @@ pub(super) struct IdentityProps {
 #[component]
 pub(super) fn Identity(props: &IdentityProps) -> Html {
     let language = use_app().language();
-    let Progress { copy, submission } = &*props.progress;
+    let Progress { copy, submission, .. } = &*props.progress;
     // A pair: the ID that was in storage after the last edit, and the text in the ID field.
     let draft = use_state_eq(|| None::<(String, String)>);
     let text = draft.as_ref().filter(|(saved, _)| *saved == submission.student_id);
@@ -35,7 +35,7 @@ pub(super) fn Identity(props: &IdentityProps) -> Html {
     let set_id = {
         let (slot, draft) = (props.work.slot(), draft.setter());
         Callback::from(move |(id, is_confirmed): (String, bool)| {
-            slot.update(|Progress { copy, submission }| {
+            slot.update(|Progress { copy, submission, .. }| {
                 if is_confirmed || !submission.would_discard_solutions(copy, &id) {
                     submission.set_student_id(copy, &id);
                 }

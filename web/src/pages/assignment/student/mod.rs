@@ -86,7 +86,7 @@ struct WorkProps {
 #[component]
 fn Overview(props: &WorkProps) -> Html {
     let language = use_app().language();
-    let (work, Progress { copy, submission }) = (&props.work, &*props.progress);
+    let (work, Progress { copy, submission, .. }) = (&props.work, &*props.progress);
     use_title(&copy.title);
     use_effect_with((), |()| OPENED_ITEM.take().map_or((), |it| browser::focus(&item::id(it))));
     let (is_submitting, requires_id) = (use_state_eq(|| false), use_state_eq(|| false));

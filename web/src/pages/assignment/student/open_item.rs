@@ -34,7 +34,7 @@ struct Item {
 
 impl Item {
     fn find(work: &SavedWork, id: &str, progress: &Progress) -> Option<Self> {
-        let Progress { copy, submission } = progress;
+        let Progress { copy, submission, .. } = progress;
         let tasks = copy.tasks(&submission.student_id, &CATALOG, Language::default()).ok()?;
         let activity = tasks.into_iter().find(|task| task.id == id)?.activity;
         Some(Self {
