@@ -46,6 +46,22 @@ fn tolerated_faults_violate_no_property() {
     check(false_alarm, random_scenarios(seeds()));
 }
 
+/// Guards the test above against scenarios in which no deadline ever expires.
+#[test]
+fn random_scenarios_expose_liveness_bugs() {
+    let exposed = random_scenarios(0..1).filter(|scenario| {
+        (0..scenario.setup.protocol.meta().bugs.len()).any(|bug| {
+            let mut scenario = scenario.clone();
+            scenario.setup.bugs = scenario.setup.bugs.with(bug, true);
+            let mut run = start(&scenario);
+            advance(&mut run, end(&scenario));
+            let mut sites = run.world().verdicts().iter().filter_map(|verdict| verdict.site);
+            sites.any(|site| site.is_missed_deadline)
+        })
+    });
+    assert_eq!(exposed.take(2).count(), 2);
+}
+
 #[test]
 #[ignore = "slow: checks hundreds of seeds for each protocol and template"]
 fn laws_hold_for_many_seeds() {
