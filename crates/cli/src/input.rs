@@ -167,7 +167,8 @@ fn parse(
         decode(text, &protocols).map_err(|error| CliError::in_scenario(&error, file, text))?;
     let colon = messages::COLON.as_str(language());
     let file = file.map_or_else(String::new, |file| format!("{file}{colon}"));
-    for decode_warning in &decoded.warnings {
+    let size_warning = decoded.scenario.warning_for_cluster_size();
+    for decode_warning in decoded.warnings.iter().chain(&size_warning) {
         warning(&format!("{file}{}", decode_warning.render(language())));
     }
     // The warnings about replacement code were printed when its file was loaded.
@@ -199,7 +200,8 @@ fn not_found(argument: &str) -> CliError {
         return is_directory(argument);
     }
     let protocols: Vec<&str> = PROTOCOLS.iter().map(|protocol| protocol.meta().id).collect();
-    let help = match similar(argument, &protocols).as_slice() {
+    let name = quorate_catalog::protocol_of_system(argument).unwrap_or(argument);
+    let help = match similar(name, &protocols).as_slice() {
         [] => suggest_example(argument, &example_names()),
         protocols => did_you_mean(protocols, language()),
     };

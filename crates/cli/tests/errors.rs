@@ -31,6 +31,8 @@ const CASES: &[(&str, &str, &str)] = &[
     ("run|raft|--set|prevote", "invalid value “prevote” for --set", "NAME=VALUE"),
     ("run|raft|--set|electionmin=9000", "invalid configuration", "minimum election timeout"),
     ("run|raft|--fromat|svg", "unknown option “--fromat”", "did you mean “--format”?"),
+    ("sweep|corosync", "corosync", "did you mean “totem”?"),
+    ("run|ZooKeeper", "ZooKeeper", "did you mean “zab”?"),
     ("run|raft|--frobnicate", "unknown option", "quorate run --help"),
     ("run|raft|--format|svg|--json", "--json cannot be used with --format", "remove one"),
     ("run|raft|--base-url|example.org", "for --base-url", "https://"),

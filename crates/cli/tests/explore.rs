@@ -299,10 +299,12 @@ fn message_that_arrives_too_early_can_cause_a_deadlock() {
 
 #[test]
 fn skipped_check_makes_a_complete_search_unknown() {
-    let (report, status) = explore(&["paxos-commit n1 c1 w0", "--timers", "2"]);
+    let code = r#"const PROTOCOL = #{ checks: ["linearizability"] };
+        fn on_request(request) { }"#;
+    let (report, status) = explore_code(code, "");
     assert_eq!((status, &report["complete"]), (Some(3), &true.into()), "{report}");
-    assert_eq!(report["conclusions"]["MoneyConserved"], "not_checked");
-    assert!(report["not_checked"]["MoneyConserved"].is_string());
+    assert_eq!(report["conclusions"]["Linearizability"], "not_checked");
+    assert!(report["not_checked"]["Linearizability"].is_string());
 }
 
 #[test]
@@ -324,4 +326,11 @@ fn memory_limit_stops_the_expansion_of_a_single_state() {
         explore(&["rumor n300 mode=pull", "--max-states", "10", "--max-memory", "64"]);
     assert_eq!((status, &report["bound"]), (Some(3), &"bytes".into()), "{report}");
     assert_eq!(report["distinct"], 1);
+}
+
+#[test]
+fn isolated_client_is_not_a_deadlock() {
+    let scenario = "basic-paxos n1 c1 w0 ~ 1 cut X-A ~ 2 X L S1 ~ 3 end";
+    let (report, status) = explore(&[scenario, "--liveness"]);
+    assert_eq!((status, &report["complete"]), (Some(3), &true.into()), "{report}");
 }

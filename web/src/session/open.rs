@@ -162,7 +162,8 @@ fn parse_and_open(
     parsed_lesson: impl Fn(&Scenario) -> Option<Lesson>,
 ) -> Result<OpenedSession, Box<Notice>> {
     let Decoded { scenario, warnings } = decode(text, protocols).map_err(Notice::Invalid)?;
-    let notice = warnings.into_iter().next().map(Notice::Ignored);
+    let warning = warnings.into_iter().next().or_else(|| scenario.warning_for_cluster_size());
+    let notice = warning.map(Notice::Ignored);
     let parsed_lesson = parsed_lesson(&scenario);
     Ok(OpenedSession::new(start_session(scenario, open, parsed_lesson), notice))
 }

@@ -112,7 +112,8 @@ fn describe_valid_values(argument: &Arg, value: &str) -> String {
     if values.is_empty() {
         argument.get_help().map(ToString::to_string).unwrap_or_default()
     } else {
-        suggest(value, &values, language())
+        let protocol = quorate_catalog::protocol_of_system(value).filter(|id| values.contains(id));
+        suggest(protocol.unwrap_or(value), &values, language())
     }
 }
 

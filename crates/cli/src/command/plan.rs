@@ -3,13 +3,14 @@
 use std::ops::Range;
 
 use clap::Args;
-use quorate_scenario::ErrorDetail;
+use quorate_scenario::{ErrorDetail, Scenario};
 use quorate_sim::{FaultIntensity, Setup, Variation};
 
 use super::setup::SetupOverrides;
 use crate::CliError;
 use crate::arguments::{GlobalOptions, Seeds, number, one_of, text};
 use crate::custom::{ProtocolArgument, ProtocolParser};
+use crate::out::warning;
 use crate::parallel::Jobs;
 
 /// Options that control how random runs are generated.
@@ -43,6 +44,9 @@ impl RandomRunOptions {
         self.changes.apply(protocol.meta(), parameters, bugs)?;
         if let Some(requirement) = setup.validate([]) {
             return Err(CliError::from_problem(&ErrorDetail::unmet_requirement(requirement), ""));
+        }
+        if let Some(unsupported) = Scenario::new(setup).warning_for_cluster_size() {
+            warning(&unsupported.render(globals.language));
         }
         let has_fixed_setup = self.nodes.is_some() || !self.changes.settings.is_empty();
         let (seeds, intensity, jobs) = (seeds.range(), self.faults, self.jobs.jobs);

@@ -77,12 +77,15 @@ impl SearchConfig {
     pub(crate) fn clique_containing(&self, center: NodeId, nodes: &[NodeId]) -> Vec<NodeId> {
         let mut group = vec![center];
         for node in nodes.iter().copied().filter(|node| *node != center) {
-            let reaches = |other: &NodeId| !self.is_cut(node, *other) && !self.is_cut(*other, node);
-            if group.iter().all(reaches) {
+            if group.iter().all(|other| self.are_connected(node, *other)) {
                 group.push(node);
             }
         }
         group
+    }
+
+    pub(crate) fn are_connected(&self, one: NodeId, other: NodeId) -> bool {
+        !self.is_cut(one, other) && !self.is_cut(other, one)
     }
 
     pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {

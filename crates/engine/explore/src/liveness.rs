@@ -27,8 +27,8 @@ quorate_proto::phrases! {
         "the limit on timeouts ended a path while the goal was still pending",
         "某条路径在目标达成之前就已用完超时次数";
     NEVER_HEALTHY =
-        "the goal was pending only while too few nodes were up and connected",
-        "目标待满足期间，在线且互通的节点始终不足";
+        "the goal was pending only while a fault, such as a partition, prevented progress",
+        "目标待满足期间，始终有网络分区等故障阻碍进展";
 }
 
 /// A transition in the state graph.

@@ -28,9 +28,8 @@ impl Exploration {
         let cluster = AnyCluster { processes: &processes, parameters, bugs, now: 0 };
         let outstanding = self.outstanding_goals(state, cluster);
         graph.outstanding |= outstanding;
-        let is_pending = outstanding != 0 && self.can_progress(state, cluster);
         graph.labels[from as usize] = StateLabel {
-            pending: if is_pending { outstanding } else { 0 },
+            pending: self.attainable_goals(outstanding, state, cluster),
             is_budget_limited: self
                 .limits
                 .timers
@@ -80,18 +79,48 @@ impl Exploration {
             .fold(0, |mask, index| mask | property_bit(index))
     }
 
-    /// True if enough nodes are up and connected, and their disks are working.
-    fn can_progress(&self, state: &State, cluster: AnyCluster<'_>) -> bool {
+    /// Returns the subset of `goals` that no fault keeps out of reach. As in the simulator, enough
+    /// nodes must be up and connected with working disks, the monitor must report no obstruction,
+    /// and a waiting client must be able to reach those nodes.
+    fn attainable_goals(&self, goals: u64, state: &State, cluster: AnyCluster<'_>) -> u64 {
+        let Some(history) = state.monitor_state.as_ref().filter(|_| goals != 0) else { return 0 };
         let is_disk_working = |disk| matches!(disk, DiskMode::Healthy | DiskMode::Torn);
         let live_nodes = self
             .node_states(state)
             .filter(|node_state| node_state.is_up && is_disk_working(node_state.state.disk));
         let live_nodes: Vec<NodeId> = live_nodes.map(|node_state| node_state.state.node).collect();
-        let protocol = self.expander.system.config.protocol;
-        live_nodes.iter().any(|center| {
-            let group = self.expander.system.config.clique_containing(*center, &live_nodes);
-            protocol.can_progress(cluster, &group)
-        })
+        let config = &self.expander.system.config;
+        let groups = live_nodes.iter().map(|center| config.clique_containing(*center, &live_nodes));
+        let groups: Vec<_> =
+            groups.filter(|it| config.protocol.can_progress(cluster, it)).collect();
+        // Any node that is connected to the group may be its leader.
+        let reaches = |client: NodeId, group: &[NodeId]| {
+            let mut cut_off = live_nodes.iter().filter(|it| !config.are_connected(client, **it));
+            cut_off
+                .all(|node| group.iter().all(|it| it != node && !config.are_connected(*node, *it)))
+        };
+        let mut waiting = (0..).zip(&state.client_states).filter(|(_, it)| it.pending_sequence > 0);
+        let has_connected_client = state.client_states.is_empty()
+            || waiting
+                .any(|(client, _)| groups.iter().any(|it| reaches(NodeId::client(client), it)));
+        let are_connected = |one: NodeId, other: NodeId| {
+            live_nodes.contains(&one)
+                && live_nodes.contains(&other)
+                && config.are_connected(one, other)
+        };
+        let is_attainable = |index: &usize| {
+            let needs_client = matches!(
+                self.verdicts[*index].property.expectation,
+                PropertyKind::Eventually { pending: PendingTrigger::ClientRequest, .. }
+            );
+            !groups.is_empty()
+                && (has_connected_client || !needs_client)
+                && !history.monitor.is_obstructed(*index, cluster, &are_connected)
+        };
+        (0..self.verdicts.len())
+            .filter(|index| goals & property_bit(*index) != 0)
+            .filter(is_attainable)
+            .fold(0, |mask, index| mask | property_bit(index))
     }
 
     /// Returns the key of a transition's fairness class. An action has the same key in every state.
