@@ -1,6 +1,6 @@
 //! Restricts a random run to the faults that its protocol claims to tolerate.
 
-use quorate_proto::{Faults, NodeId, Tick};
+use quorate_proto::{Faults, Key, NodeId, Operation, Service, Tick};
 
 use crate::action::{Action, Group, NetworkChange, ScheduledAction, Timestamp};
 use crate::faults::Trial;
@@ -60,11 +60,14 @@ impl Trial {
         });
     }
 
-    /// Cuts some of a node's outgoing links shortly before the node crashes.
+    /// Cuts some of a node's outgoing links shortly before the node crashes. In a broadcast
+    /// protocol, the node also receives a request, because an idle node has no messages to lose.
     fn omit_last_messages(&mut self) {
         let mut rng = RandomStream::new(self.setup.seed, StreamId::Omission);
         let window = self.setup.network.delay.1.saturating_mul(OMISSION_WINDOW_FACTOR);
-        let mut cuts = Vec::new();
+        let is_broadcast =
+            self.setup.clients > 0 && self.setup.protocol.meta().service == Service::FireAndForget;
+        let mut added = Vec::new();
         for scheduled in &self.actions {
             let Action::Crash(left) = &scheduled.action else { continue };
             let nodes = (0..self.setup.nodes).map(NodeId::new);
@@ -72,10 +75,16 @@ impl Trial {
             if !right.is_empty() {
                 let at = Timestamp::at(scheduled.at.tick.saturating_sub(window));
                 let action = Action::Cut { left: left.clone(), right, one_way: true };
-                cuts.push(ScheduledAction { at, action });
+                added.push(ScheduledAction { at, action });
+                if is_broadcast {
+                    let operation = Operation::Set { key: Key::X, value: 1 };
+                    let to = left.iter().next();
+                    let action = Action::Request { client: NodeId::client(0), to, operation };
+                    added.push(ScheduledAction { at, action });
+                }
             }
         }
-        self.actions.extend(cuts);
+        self.actions.extend(added);
         ScheduledAction::sort(&mut self.actions);
     }
 }
