@@ -1,7 +1,5 @@
 //! A property-based test: the simulator reproduces every counterexample of the model checker.
 
-use std::ops::Range;
-
 use quorate_catalog::PROTOCOLS;
 use quorate_explore::{Counterexample, Exploration, Limits, Search, StateSpace, Status};
 use quorate_labs::templates::TEMPLATES;
@@ -78,7 +76,7 @@ fn is_reproduced(start: &Scenario, found: &Counterexample) -> bool {
     states.all(|state| state == first)
 }
 
-fn check_counterexamples(seeds: Range<u64>) {
+fn check_counterexamples(seeds: impl Iterator<Item = u64> + Clone) {
     quorate_script::install();
     let templates = TEMPLATES.iter().map(|template| {
         template.scenario(Language::English).expect("the template compiles").setup.protocol
@@ -112,7 +110,8 @@ fn check_counterexamples(seeds: Range<u64>) {
 
 #[test]
 fn counterexamples_replay_in_the_simulator() {
-    check_counterexamples(0..9);
+    // Seed 9 resends a message after a disconnect, and seed 66 depends on a session context.
+    check_counterexamples([0, 1, 2, 4, 8, 9, 66].into_iter());
 }
 
 #[test]

@@ -592,7 +592,7 @@ fn describe(transition: &Move, meta: &Meta, language: Language) -> String {
     let message = |verb: &'static quorate_proto::Phrase<0>, message: &quorate_explore::Message| {
         let description = match &message.content {
             quorate_explore::Content::Message(message) => message.view().label.render(language),
-            quorate_explore::Content::Request(command) => command.operation.to_string(),
+            quorate_explore::Content::Request(command, _) => command.operation.to_string(),
             quorate_explore::Content::Disconnected => {
                 messages::DISCONNECTED.with([message.from.into()]).render(language)
             }

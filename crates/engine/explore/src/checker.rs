@@ -199,7 +199,9 @@ impl PropertyChecker {
             NodeEvent::Crashed => AnyObservation::Crashed(node),
             NodeEvent::Sent(to, message) => AnyObservation::Sent(node, *to, message),
             NodeEvent::Delivered(delivery) => AnyObservation::Delivered(node, delivery),
-            NodeEvent::Requested(command) => AnyObservation::Requested(command, &[]),
+            NodeEvent::Requested(command, context) => {
+                AnyObservation::Requested(command, context.numbers())
+            }
             NodeEvent::Replied(request, outcome, context) => {
                 AnyObservation::Replied(node, *request, *outcome, context.numbers())
             }

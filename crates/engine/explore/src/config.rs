@@ -1,8 +1,8 @@
 //! The fixed configuration of a search: cluster settings and the network model.
 
 use quorate_proto::{
-    AdminCommand, AnyProtocol, Bugs, Command, Key, Meta, ModelRequest, NodeId, Outcome, Parameters,
-    RequestId,
+    AdminCommand, AnyProtocol, Bugs, Command, Context, Key, Meta, ModelRequest, NodeId, Outcome,
+    Parameters, RequestId,
 };
 use quorate_sim::TimerAccuracy;
 
@@ -108,7 +108,7 @@ pub(crate) fn admin_commands(meta: &Meta, nodes: u16) -> Vec<AdminCommand> {
 }
 
 /// The model checker's view of a client.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct ClientState {
     /// The sequence number of the latest request.
     pub(crate) sequence: u32,
@@ -116,4 +116,6 @@ pub(crate) struct ClientState {
     pub(crate) pending_sequence: u32,
     /// The index of the pending request in [`SearchConfig::requests`], or 0 if there is none.
     pub(crate) choice: u8,
+    /// The session context from the latest response, which accompanies the next request.
+    pub(crate) context: Context,
 }

@@ -1,6 +1,6 @@
 //! The model checker's untimed representation of messages in flight.
 
-use quorate_proto::{AnyMessage, Command, Digest, NodeId};
+use quorate_proto::{AnyMessage, Command, Context, Digest, NodeId};
 
 use crate::config::SearchConfig;
 
@@ -21,7 +21,7 @@ pub enum Content {
     /// A protocol message from another node.
     Message(AnyMessage),
     /// A client request that was in flight when the search started, or a copy of a request.
-    Request(Command),
+    Request(Command, Context),
     /// A notification that the connection between the two nodes was closed.
     Disconnected,
 }
@@ -48,7 +48,7 @@ impl Message {
     ) -> u64 {
         let (kind, content) = match &self.content {
             Content::Message(message) => (0, message_digest(message)),
-            Content::Request(command) => (1, Digest::of(command)),
+            Content::Request(command, context) => (1, Digest::of(&(command, context))),
             Content::Disconnected => (2, 0),
         };
         let mut digest = Digest::default();

@@ -258,7 +258,7 @@ fn add_client_requests(
                 continue;
             }
             let command = client_command(config, client, client_state.sequence + 1, choice);
-            let input = InputKey::Request(cache.command(command));
+            let input = InputKey::Request(cache.command(command, &client_state.context));
             let repeated = copy_targets
                 .clone()
                 .filter(|to| !config.is_cut(NodeId::client(client), NodeId::new(*to)))
@@ -283,7 +283,8 @@ fn add_client_retries(
     {
         let client = client as u16;
         if can_reach(config, cache, state, client, node) {
-            let command = cache.command(pending_command(config, client, *client_state));
+            let command =
+                cache.command(pending_command(config, client, client_state), &client_state.context);
             let step = Transition::Retry(node, client);
             add_outcomes(config, cache, node, node_state, InputKey::Retry(command), step, enabled);
         }
@@ -291,8 +292,8 @@ fn add_client_retries(
 }
 
 /// The pending command of a client.
-fn pending_command(config: &SearchConfig, client: u16, client_state: ClientState) -> Command {
-    let ClientState { pending_sequence: sequence, choice, .. } = client_state;
+fn pending_command(config: &SearchConfig, client: u16, client_state: &ClientState) -> Command {
+    let ClientState { pending_sequence: sequence, choice, .. } = *client_state;
     let initial_command = config.initial_requests.get(usize::from(client)).copied().flatten();
     let initial_command = initial_command.filter(|command| command.id.sequence == sequence);
     initial_command.unwrap_or_else(|| client_command(config, client, sequence, choice))
@@ -354,8 +355,9 @@ pub(crate) fn apply(
     let had_streams = config.streams && !is_down(cache, state, node);
     update_environment(config, limits, transition.step, state);
     if let Transition::RepeatedRequest(_, client, choice, to) = transition.step {
-        let sequence = state.client_states[usize::from(client)].sequence;
-        let content = Content::Request(client_command(config, client, sequence, choice));
+        let ClientState { sequence, context, .. } =
+            state.client_states[usize::from(client)].clone();
+        let content = Content::Request(client_command(config, client, sequence, choice), context);
         let copy = Message { from: NodeId::client(client), to: NodeId::new(to), content };
         let number = cache.intern_message(copy);
         insert_message(config, cache, number, &mut state.messages);
@@ -366,11 +368,14 @@ pub(crate) fn apply(
     if let Some(node_state) = state.node_states.get_mut(usize::from(transition.node)) {
         *node_state = outcome.node_state;
     }
-    for request in &outcome.completed_requests {
+    for (request, context) in &outcome.completed_requests {
         if let Some(client_state) = state.client_states.get_mut(request.client.index())
             && client_state.pending_sequence == request.sequence
         {
             (client_state.pending_sequence, client_state.choice) = (0, 0);
+            if !context.numbers().is_empty() {
+                client_state.context = context.clone();
+            }
         }
     }
     if config.streams {
@@ -502,7 +507,7 @@ pub(crate) fn to_move(
         },
         Transition::Retry(node, client) => {
             let client_state = state.client_states.get(usize::from(client))?;
-            Move::Retry(NodeId::new(node), pending_command(config, client, *client_state))
+            Move::Retry(NodeId::new(node), pending_command(config, client, client_state))
         }
     })
 }

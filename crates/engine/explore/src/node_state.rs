@@ -133,7 +133,7 @@ pub(crate) enum NodeInput<'a> {
     /// A message arrives.
     Message(NodeId, &'a AnyMessage),
     /// A client request. The flag is true for the first attempt and false for a retry.
-    Request(&'a Command, bool),
+    Request(&'a Command, &'a Context, bool),
     /// An admin command.
     AdminCommand(AdminCommand),
     /// The connection to this peer was closed.
@@ -159,7 +159,7 @@ pub(crate) enum NodeEvent {
     Crashed,
     Sent(NodeId, AnyMessage),
     Delivered(Delivery),
-    Requested(Command),
+    Requested(Command, Context),
     Replied(RequestId, Outcome, Context),
 }
 
@@ -170,8 +170,8 @@ pub(crate) struct InputResult {
     /// the connection to that recipient.
     pub(crate) sent: Vec<(NodeId, Option<AnyMessage>)>,
     pub(crate) observed: Vec<NodeEvent>,
-    /// The completed requests.
-    pub(crate) completed_requests: Vec<RequestId>,
+    /// The completed requests, each with the context in its response.
+    pub(crate) completed_requests: Vec<(RequestId, Context)>,
     /// True if the node did not handle the input, so no transition occurs.
     pub(crate) declined: bool,
     /// The nondeterministic choices that the node made, in order.
@@ -275,11 +275,11 @@ impl<'a> NodeExecutor<'a> {
     fn apply(mut self, input: NodeInput<'_>) -> Option<InputResult> {
         match input {
             NodeInput::Message(from, message) => self.step(Input::Message(from, message)),
-            NodeInput::Request(command, is_first_attempt) => {
+            NodeInput::Request(command, context, is_first_attempt) => {
                 if is_first_attempt {
-                    self.observe(NodeEvent::Requested(*command));
+                    self.observe(NodeEvent::Requested(*command, context.clone()));
                 }
-                self.step(Input::Request(command, &[]));
+                self.step(Input::Request(command, context.numbers()));
             }
             NodeInput::AdminCommand(command) => self.step(Input::AdminCommand(command)),
             NodeInput::Disconnected(peer) => {
@@ -461,9 +461,9 @@ impl Executor for NodeExecutor<'_> {
         if !request.client.is_client() || request.client.index() >= self.config.clients {
             return;
         }
-        self.observe(NodeEvent::Replied(request, outcome, context));
+        self.observe(NodeEvent::Replied(request, outcome, context.clone()));
         if !self.config.should_retry(request, outcome) {
-            self.result.completed_requests.push(request);
+            self.result.completed_requests.push((request, context));
         }
     }
 

@@ -13,7 +13,7 @@
 //! without making progress.
 
 use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Command, NodeId, Status, Tick};
+use quorate_proto::{Command, Context, NodeId, Status, Tick};
 use quorate_sim::{
     Action, DiskMode, Group, Host, InFlightMessage, MessageId, NetworkChange, Packet,
     PropertyStatus, Record, Run, ScheduledAction, Timestamp,
@@ -381,7 +381,7 @@ impl Replayer {
     }
 
     fn find_request(&self, to: NodeId, command: Command) -> Option<MessageId> {
-        let content = Content::Request(command);
+        let content = Content::Request(command, Context::default());
         self.find_in_flight(&Message { from: command.id.client, to, content })
     }
 
@@ -390,13 +390,17 @@ impl Replayer {
     fn find_in_flight(&self, message: &Message) -> Option<MessageId> {
         let mut in_flight: Vec<&InFlightMessage> = self.run.world().in_flight().collect();
         in_flight.retain(|flight| (flight.id.from, flight.id.to) == (message.from, message.to));
+        // A message on a broken connection stays in flight until its arrival time.
+        in_flight.retain(|flight| flight.loss.is_none());
         in_flight.sort_by_key(|flight| flight.id);
         let has_same_content = |flight: &&&InFlightMessage| match (&flight.packet, &message.content)
         {
             (Packet::Message(message), Content::Message(expected)) => {
                 message.digest() == expected.digest()
             }
-            (Packet::Request(request), Content::Request(expected)) => request.command == *expected,
+            (Packet::Request(request), Content::Request(expected, _)) => {
+                request.command == *expected
+            }
             _ => false,
         };
         let has_same_kind = |flight: &&&InFlightMessage| match (&flight.packet, &message.content) {
@@ -417,9 +421,9 @@ impl Replayer {
         let flights = self.run.world().in_flight();
         let responses = flights
             .filter(|flight| flight.id.to == client && matches!(flight.packet, Packet::Reply(..)));
-        let mut responses: Vec<MessageId> = responses.map(|flight| flight.id).collect();
+        let mut responses: Vec<_> = responses.map(|flight| (flight.sent_at, flight.id)).collect();
         responses.sort();
-        for message in responses {
+        for (_, message) in responses {
             self.execute(Action::DeliverNow(message));
         }
         self.run_due_events();

@@ -322,7 +322,7 @@ fn messages_of(world: &World, config: &SearchConfig) -> Vec<Message> {
     let message = |flight: &&quorate_sim::InFlightMessage| {
         let content = match &flight.packet {
             Packet::Message(message) => Content::Message(message.clone()),
-            Packet::Request(request) => Content::Request(request.command),
+            Packet::Request(request) => Content::Request(request.command, request.context.clone()),
             Packet::Reply(..) => return None,
         };
         let (from, to) = (flight.id.from, flight.id.to);
@@ -337,22 +337,26 @@ fn messages_of(world: &World, config: &SearchConfig) -> Vec<Message> {
 /// Returns the client states. A request is treated as complete if its response is in flight,
 /// because the arrival time of a response does not affect any node.
 fn client_states_of(world: &World) -> Vec<ClientState> {
-    let has_response_in_flight = |id: RequestId| {
-        world.in_flight().any(|flight| match &flight.packet {
+    let response_in_flight = |id: RequestId| {
+        world.in_flight().find_map(|flight| match &flight.packet {
             Packet::Reply(reply) => {
                 let is_final = !matches!(reply.outcome, Outcome::Redirect(_));
-                reply.request == id && is_final && flight.loss.is_none()
+                (reply.request == id && is_final && flight.loss.is_none())
+                    .then(|| reply.context.clone())
             }
-            Packet::Message(_) | Packet::Request(..) => false,
+            Packet::Message(_) | Packet::Request(..) => None,
         })
     };
     let client_state = |client: &quorate_sim::Client| {
         let pending = client.pending_request().map(|(command, _)| command.id);
-        let pending = pending.filter(|id| !has_response_in_flight(*id));
+        let response = pending.and_then(response_in_flight);
+        let pending = pending.filter(|_| response.is_none());
+        let new_context = response.filter(|context| !context.numbers().is_empty());
         ClientState {
             sequence: client.operations().len() as u32,
             pending_sequence: pending.map_or(0, |id| id.sequence),
             choice: 0,
+            context: new_context.unwrap_or_default(),
         }
     };
     world.clients().iter().map(client_state).collect()

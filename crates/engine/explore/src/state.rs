@@ -88,7 +88,7 @@ impl State {
         sum = sum.wrapping_add(messages_digest(&self.messages, cache, network));
         sum = sum.wrapping_add(streams_digest(&self.streams, &|node| node));
         for (index, client_state) in self.client_states.iter().enumerate() {
-            sum = sum.wrapping_add(client_digest(index, *client_state));
+            sum = sum.wrapping_add(client_digest(index, client_state));
         }
         sum.wrapping_add(self.budget_usage.digest())
     }
@@ -129,9 +129,10 @@ pub(crate) fn streams_digest(streams: &[(u16, u16)], map: &dyn Fn(NodeId) -> Nod
     })
 }
 
-pub(crate) fn client_digest(index: usize, client_state: ClientState) -> u64 {
-    let ClientState { sequence, pending_sequence, choice } = client_state;
-    Digest::of(&(u64::from(choice) << 32 | index as u64, sequence, pending_sequence))
+pub(crate) fn client_digest(index: usize, client_state: &ClientState) -> u64 {
+    let ClientState { sequence, pending_sequence, choice, context } = client_state;
+    let digest = Digest::of(&(u64::from(*choice) << 32 | index as u64, sequence, pending_sequence));
+    context.numbers().iter().fold(digest, |digest, number| Digest::of(&(digest, number)))
 }
 
 /// The state of the property monitor at the end of a path.

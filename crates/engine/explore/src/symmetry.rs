@@ -91,7 +91,7 @@ impl SymmetryReducer {
         let client_states = state.client_states.iter().enumerate();
         client_states
             .fold(sum.wrapping_add(state.budget_usage.digest()), |sum, (index, client_state)| {
-                sum.wrapping_add(client_digest(index, *client_state))
+                sum.wrapping_add(client_digest(index, client_state))
             })
     }
 

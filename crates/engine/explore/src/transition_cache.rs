@@ -7,7 +7,7 @@
 
 use std::ops::Range;
 
-use quorate_proto::{AnyMessage, Command, NodeId, RequestId};
+use quorate_proto::{AnyMessage, Command, Context, NodeId, RequestId};
 
 use crate::config::SearchConfig;
 use crate::memory::MemoryLimit;
@@ -71,8 +71,8 @@ pub(crate) struct TransitionOutcome {
     pub(crate) messages: Vec<u32>,
     /// The events to report to the monitor.
     pub(crate) observed: Vec<NodeEvent>,
-    /// The completed requests.
-    pub(crate) completed_requests: Vec<RequestId>,
+    /// The completed requests, each with the context in its response.
+    pub(crate) completed_requests: Vec<(RequestId, Context)>,
     /// The nondeterministic choices that the node made, in order.
     pub(crate) choices: Vec<u32>,
 }
@@ -111,7 +111,7 @@ const OUTCOME_BYTES: usize = 96;
 pub(crate) struct TransitionCache {
     pub(crate) node_states: Vec<CachedNodeState>,
     pub(crate) messages: Vec<CachedMessage>,
-    pub(crate) commands: Vec<Command>,
+    pub(crate) commands: Vec<(Command, Context)>,
     pub(crate) outcomes: Vec<TransitionOutcome>,
     /// These two tables map digests to interned IDs.
     node_state_ids: FingerprintMap,
@@ -191,11 +191,11 @@ impl TransitionCache {
         number
     }
 
-    /// Interns a command and returns its ID.
-    pub(crate) fn command(&mut self, command: Command) -> u32 {
-        let existing = self.commands.iter().position(|existing| *existing == command);
+    /// Interns a command and its context, and returns their ID.
+    pub(crate) fn command(&mut self, command: Command, context: &Context) -> u32 {
+        let existing = self.commands.iter().position(|it| it.0 == command && it.1 == *context);
         existing.unwrap_or_else(|| {
-            self.commands.push(command);
+            self.commands.push((command, context.clone()));
             self.commands.len() - 1
         }) as u32
     }
@@ -322,18 +322,18 @@ impl TransitionCache {
                     Content::Disconnected => NodeInput::Disconnected(*from),
                     _ if config.is_cut(*from, *to) => return None,
                     Content::Message(message) => NodeInput::Message(*from, message),
-                    Content::Request(command) => NodeInput::Request(command, false),
+                    Content::Request(command, context) => {
+                        NodeInput::Request(command, context, false)
+                    }
                 }
             }
             InputKey::Timer(index) => NodeInput::Timer(index as usize),
             InputKey::CompleteWrite => NodeInput::CompleteWrite,
             InputKey::Crash => NodeInput::Crash,
             InputKey::Start => NodeInput::Start,
-            InputKey::Request(command) => {
-                NodeInput::Request(self.commands.get(command as usize)?, true)
-            }
-            InputKey::Retry(command) => {
-                NodeInput::Request(self.commands.get(command as usize)?, false)
+            InputKey::Request(command) | InputKey::Retry(command) => {
+                let (command, context) = self.commands.get(command as usize)?;
+                NodeInput::Request(command, context, matches!(input, InputKey::Request(_)))
             }
             InputKey::AdminCommand(index) => {
                 NodeInput::AdminCommand(*config.admin_commands.get(index as usize)?)

@@ -56,7 +56,7 @@ fn quorate_counts(case: Case) -> (u64, u32) {
     let mut space =
         StateSpace::untimed(protocol, NODES as u16, parameters, network).without_properties();
     for sequence in 1..=case.requests {
-        let content = Content::Request(command(sequence));
+        let content = Content::Request(command(sequence), quorate_proto::Context::default());
         let (from, to) = (NodeId::client(0), NodeId::new(sequence as u16 - 1));
         space = space.with_message(Message { from, to, content });
     }
