@@ -142,6 +142,7 @@ pub(crate) struct HuntReport {
     pub(crate) coverage: u64,
     pub(crate) violation: Option<HuntViolation>,
     /// For each property that some run did not check, an explanation in each language.
+    #[serde(default)]
     pub(crate) not_checked: Vec<[String; 2]>,
 }
 

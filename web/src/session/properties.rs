@@ -1,7 +1,7 @@
 //! The status of the protocol's properties at the playback position.
 
 use quorate_proto::PropertyKind;
-use quorate_sim::{PropertyStatus, Verdict, World};
+use quorate_sim::{PropertyStatus, Verdict, ViolationSite, World};
 
 use super::Session;
 
@@ -33,11 +33,11 @@ impl Session {
     /// does not change with every request.
     pub(crate) fn properties_holding(&self) -> usize {
         self.read_checked_world(|world| {
-            let holding = world.verdicts().iter().zip(world.results()).filter(|(verdict, result)| {
-                let is_blocked = matches!(result.status, PropertyStatus::Pending(it) if it.deadline.is_none());
-                verdict.status == PropertyStatus::Holds && !has_occurred(verdict) && !is_blocked
-            });
-            holding.count()
+            let holds = |it: &Verdict| it.status == PropertyStatus::Holds && !has_occurred(it);
+            let is_blocked =
+                |index| world.obligation(index).is_some_and(|it| it.deadline.is_none());
+            let verdicts = world.verdicts().iter().enumerate();
+            verdicts.filter(|(index, verdict)| holds(verdict) && !is_blocked(*index)).count()
         })
     }
 
@@ -51,7 +51,16 @@ impl Session {
         let verdicts = self.verdicts();
         let violations =
             verdicts.iter().filter(|verdict| verdict.status == PropertyStatus::Violated);
-        violations.min_by_key(|verdict| verdict.site.map(|at| at.event)).cloned()
+        violations.min_by_key(|verdict| verdict.site.map(|at| at.timestamp)).cloned()
+    }
+
+    /// Seeks to the point at which a property was violated or first satisfied.
+    pub(crate) fn seek_site(&mut self, site: &ViolationSite) {
+        self.seek_event(site.event);
+        // A liveness deadline expires between two events.
+        if self.timeline.clock() < site.timestamp.tick {
+            self.seek(site.timestamp.tick);
+        }
     }
 }
 
@@ -68,6 +77,19 @@ mod tests {
     use quorate_scenario::decode;
 
     use super::*;
+
+    #[test]
+    fn missed_deadline_is_visible_at_its_site() {
+        let link = "zab n2 c0 notifymax=654 bug=z22~300 hold next A-B 1000"; // tidy: a livelock
+        let decoded = decode(link, quorate_catalog::PROTOCOLS).expect("the link should parse");
+        let mut session = Session::open(decoded.scenario);
+        session.seek(20 * SECOND);
+        let site = session.first_violation().and_then(|it| it.site).expect("a missed deadline");
+        session.seek(site.timestamp.tick - 1);
+        assert!(session.first_violation().is_none());
+        session.seek_site(&site);
+        assert!(session.first_violation().is_some());
+    }
 
     #[test]
     fn deadline_expires_while_a_custom_protocol_is_idle() {

@@ -30,6 +30,7 @@ quorate_proto::phrases! {
     RUNS_DONE(count, total) = "{count} of {total}", "{count} / {total}";
     FAILED_IN_RUN(number) = "run {number}", "第 {number} 次运行";
     PASSED = ": passed", "：通过";
+    NOT_CHECKED = "not checked", "未检查";
     FAILED = ": failed", "：失败";
     COLON = ": ", "：";
     NO_FAULTS_NEEDED(seed) = "Seed {seed}. The run fails without faults.",

@@ -96,8 +96,9 @@ fn summary(step: Step, report: Option<&TestReport>, language: Language) -> Strin
         let phrase = if is_completed(step) { &texts::PASSED_EARLIER } else { &texts::NOT_RUN };
         return phrase.as_str(language).to_owned();
     };
-    let counts = [TestStatus::Passed, TestStatus::Failed].map(|it| report.count(it).into());
-    texts::SUMMARY.with(counts).render(language)
+    let failures = report.tests.iter().flat_map(|test| &test.failure);
+    let failed = failures.filter(|failure| !failure.is_unchecked).count();
+    texts::SUMMARY.with([report.count(TestStatus::Passed).into(), failed.into()]).render(language)
 }
 
 fn row(
@@ -111,8 +112,12 @@ fn row(
         result.map_or((TestStatus::Pending, 0), |it| (it.status, it.passed_runs));
     let runs = texts::RUNS.with([test.runs.into()]);
     let fraction = texts::RUNS_DONE.with([passed.into(), test.runs.into()]);
+    let failure = result.and_then(|result| result.failure.as_ref());
     let (class, symbol, label, count) = match status {
         TestStatus::Passed => ("is-passed", Some(Icon::Check), Some(&texts::PASSED), runs),
+        TestStatus::Failed if failure.is_some_and(|failure| failure.is_unchecked) => {
+            ("is-pending", Some(Icon::Warning), None, texts::NOT_CHECKED.text())
+        }
         TestStatus::Failed => {
             let count = texts::FAILED_IN_RUN.with([(passed + 1).into()]);
             ("is-failed", Some(Icon::Close), Some(&texts::FAILED), count)
@@ -120,7 +125,6 @@ fn row(
         TestStatus::Running => ("is-running", None, None, fraction),
         TestStatus::Pending | TestStatus::Skipped => ("is-pending", None, None, runs),
     };
-    let failure = result.and_then(|result| result.failure.as_ref());
     let heading = html! {
         <>
             <span class="step-test-mark">{ symbol.map(icon) }</span>

@@ -180,7 +180,8 @@ fn heartbeats(session: &Session) -> SortedSet<MessageId> {
 fn nodes_with_violations(session: &Session) -> Group {
     let violated = session.world().verdicts().iter();
     let violated = violated.filter(|verdict| verdict.status == PropertyStatus::Violated);
-    let events = violated.filter_map(|verdict| verdict.site).map(|site| site.event);
+    let sites = violated.filter_map(|verdict| verdict.site);
+    let events = sites.filter(|site| !site.is_missed_deadline).map(|site| site.event);
     let window = session.timeline().window();
     Group::new(events.filter_map(|event| window.find(event)?.location))
 }

@@ -70,8 +70,8 @@ fn exercise_requirement(sim: &SimulatorContext) -> Html {
     let is_first = sim.session.side() == Side::First;
     let violated = sim.session.read(|session| {
         let violations =
-            session.world().verdicts().iter().filter(|it| it.status == PropertyStatus::Violated);
-        let latest = violations.max_by_key(|verdict| verdict.site.map(|site| site.event))?;
+            session.verdicts().into_iter().filter(|it| it.status == PropertyStatus::Violated);
+        let latest = violations.max_by_key(|verdict| verdict.site.map(|site| site.timestamp))?;
         Some(exercise::VIOLATED.with([latest.property.id.into()]).render(sim.language()))
     });
     html! {

@@ -45,14 +45,7 @@ pub(crate) fn run_frame(
         passing_sessions.iter().filter_map(|session| Some((session, session.read(violation)?)));
     let violated = violated.min_by_key(|(_, site)| site.timestamp);
     if let Some((session, site)) = &violated {
-        session.update_silently(|session| {
-            session.seek_event(site.event);
-            // A liveness deadline can expire between events, so seeking to the event is not enough.
-            // Also seek to the time of the violation.
-            if session.now().clock < site.timestamp.tick {
-                session.seek(site.timestamp.tick);
-            }
-        });
+        session.update_silently(|session| session.seek_site(site));
     }
     for (session, renderer) in sides {
         session.read(|session| renderer.draw(session));

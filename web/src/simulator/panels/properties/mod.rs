@@ -8,7 +8,6 @@ use quorate_sim::{PropertyStatus, Verdict, ViolationSite};
 use web_sys::Element;
 use yew::{Html, classes, component, html, use_effect_with, use_node_ref};
 
-use super::inspector::seek_on_click;
 use crate::session::{Session, has_occurred};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, Panel};
@@ -111,6 +110,9 @@ fn property(sim: &SimulatorContext, verdict: &Verdict) -> Html {
 /// Renders the time at which a property was violated or first satisfied.
 fn occurrence(sim: &SimulatorContext, status: PropertyStatus, at: &ViolationSite) -> Html {
     let time = Argument::Duration(at.timestamp.tick);
+    let session = sim.session.clone();
+    let site = *at;
+    let onclick = move |_| session.update(|session| session.seek_site(&site));
     let is_violated = status == PropertyStatus::Violated;
     let when =
         if is_violated { texts::VIOLATED_AT.with([time]) } else { texts::REACHED_AT.with([time]) };
@@ -122,7 +124,7 @@ fn occurrence(sim: &SimulatorContext, status: PropertyStatus, at: &ViolationSite
                     { ": " }{ text.render(sim.language()) }
                 }
             </span>
-            <button type="button" class="small" onclick={seek_on_click(sim, at.event)}>
+            <button type="button" class="small" {onclick}>
                 { sim.tr(&texts::GO_TO_VIOLATION) }
             </button>
         </p>
