@@ -9,6 +9,10 @@ use quorate_sim::{RandomStream, StreamId};
 
 use crate::common::{parse_json_output, run_with_stdin, string};
 
+/// Refuting a history takes exponential time. With more clients on one key, a checker may reach its
+/// limit, but it must never give the wrong verdict.
+const DECIDED_CLIENTS_PER_KEY: u64 = 9;
+
 /// A store that holds each result for a while, so that replies are not sent in execution order.
 const STORE: &str = r#"
 const PROTOCOL = #{ nodes: 1, checks: ["linearizability"] };
@@ -39,7 +43,7 @@ fn verdicts(scenario: &str) -> [Option<bool>; 2] {
     [online, parse_json_output(&check, &["linearizable"])["linearizable"].as_bool()]
 }
 
-fn compare(seeds: Range<u64>) {
+fn compare(seeds: Range<u64>, clients_per_key: u64) {
     let stores =
         PROTOCOLS.iter().map(|it| it.meta()).filter(|it| it.service == Service::RequestResponse);
     let mut protocols: Vec<_> = stores.map(|meta| (meta.id, String::new())).collect();
@@ -49,8 +53,9 @@ fn compare(seeds: Range<u64>) {
     for seed in seeds {
         let mut draws = RandomStream::new(seed, StreamId::Generation);
         let clients = seed % 16 + 1;
-        let header =
-            format!("c{clients} x{seed} w{} keys={}", draws.between(1, 30), draws.between(1, 2));
+        let keys = clients.div_ceil(clients_per_key);
+        let header = format!("c{clients} x{seed} w{} keys={keys}", draws.between(1, 30));
+        let may_be_unknown = clients > keys * DECIDED_CLIENTS_PER_KEY;
         // The online check also sees when a reply was sent, so it can catch stale results that no
         // client can detect. This result is wrong in any order.
         let mistake =
@@ -58,23 +63,27 @@ fn compare(seeds: Range<u64>) {
         for (mistake, expected) in [("", true), (&*mistake, false)] {
             let code = STORE.replace("MISTAKE", mistake);
             let scenario = format!("custom {header}\n800 end\n--- protocol ---\n{code}");
-            assert_eq!(verdicts(&scenario), [Some(expected); 2], "{header} {mistake}");
+            for verdict in verdicts(&scenario) {
+                let is_correct = verdict.map_or(may_be_unknown, |it| it == expected);
+                assert!(is_correct, "{header} {mistake}: {verdict:?}");
+            }
         }
         let (id, code) = &protocols[(seed + seed / 16) as usize % protocols.len()];
         let [online, offline] = verdicts(&format!("{id} {header}\n1500 end\n{code}"));
-        assert!(online.is_some() && online == offline, "{id} {header}: {online:?}, {offline:?}");
+        let agrees = online.zip(offline).map_or(may_be_unknown, |(one, other)| one == other);
+        assert!(agrees, "{id} {header}: {online:?}, {offline:?}");
     }
 }
 
 #[test]
 fn verdicts_agree_for_1_to_16_clients() {
-    compare(0..16);
+    compare(0..16, DECIDED_CLIENTS_PER_KEY);
 }
 
 #[test]
-#[ignore = "slow: compares about a thousand runs"]
-fn verdicts_agree_for_many_seeds() {
-    compare(16..336);
+#[ignore = "slow: some searches take millions of steps"]
+fn verdicts_agree_on_a_single_key() {
+    compare(16..80, 16);
 }
 
 fn store_scenario(actions: &str, handler: &str) -> String {

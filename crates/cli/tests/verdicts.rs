@@ -22,12 +22,13 @@ fn verdict(output: &Output) -> String {
 }
 
 /// Each case has the code, the property that is not checked, and a part of the reason.
-const SKIPPED: [(&str, &str, &str); 6] = [
+const SKIPPED: [(&str, &str, &str); 7] = [
     (NEVER_REPLIES, "Linearizability", "expect no replies"),
     (NEVER_REPLIES, "Progress", "expect no replies"),
     (NO_SLOTS, "Agreement", "no slots"),
     (MISNAMED, "invarient_never", "must be named"),
     ("fn invariant_list(nodes) { [1] }", "List", "not a Boolean"),
+    ("fn on_strat() { }\nfn invariant_ok(nodes) { }", "NoErrors", "no handlers"),
     ("", "NoErrors", "no handlers"),
 ];
 
@@ -120,7 +121,8 @@ fn ignored_code_gets_a_warning_with_the_nearest_name() {
         ("fn event_name(event) { }", "neither a property nor a handler", 0),
         ("fn eventualy_done(nodes) { }", "“eventually_done”", 3),
         ("fn invariant(nodes) { }", "“invariant_name”", 3),
-        (event, "“receive”", 0),
+        (event, "“receive”", 3),
+        ("fn always_safe(nodes) { false }", "“invariant_always_safe”", 3),
         (shadowed, "the lab defines this property", 0),
         (r#"const PROTOCOL = #{ checks: ["integrity"] };"#, "Integrity holds trivially", 0),
     ] {

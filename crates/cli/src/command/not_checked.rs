@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::{Phrase, Text};
+use quorate_proto::{Language, Phrase, Text};
 use serde::{Deserialize, Serialize};
 
 use super::setup::TEXT_COLUMN;
@@ -13,11 +13,22 @@ use crate::style::{self, Line};
 
 /// Maps the ID of each property that was not checked to the reason.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub(super) struct NotChecked(BTreeMap<String, String>);
+pub(super) struct NotChecked(BTreeMap<String, Reason>);
+
+/// JSON contains only the English text, so that a stored report does not depend on the locale.
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(transparent)]
+struct Reason {
+    english: String,
+    #[serde(skip)]
+    text: Option<Text>,
+}
 
 impl NotChecked {
     pub(super) fn new(properties: impl IntoIterator<Item = (&'static str, Text)>) -> Self {
-        let entry = |(id, reason): (&str, Text)| (id.to_owned(), reason.render(language()));
+        let entry = |(id, text): (&str, Text)| {
+            (id.to_owned(), Reason { english: text.render(Language::English), text: Some(text) })
+        };
         Self(properties.into_iter().map(entry).collect())
     }
 
@@ -28,7 +39,7 @@ impl NotChecked {
     /// Adds the properties of other runs. The result does not depend on the order of the calls.
     pub(super) fn add(&mut self, other: Self) {
         for (id, reason) in other.0 {
-            if self.0.get(&id).is_none_or(|known| reason < *known) {
+            if self.0.get(&id).is_none_or(|known| reason.english < known.english) {
                 self.0.insert(id, reason);
             }
         }
@@ -39,8 +50,10 @@ impl NotChecked {
         let label = messages::NOT_CHECKED.as_str(language());
         for (id, reason) in &self.0 {
             let line = Line::labeled(style::WARNING, label, TEXT_COLUMN).wrap();
+            let reason =
+                reason.text.map_or_else(|| reason.english.clone(), |it| it.render(language()));
             let colon = messages::COLON.as_str(language());
-            out.print(&line.styled(style::HEADING, id).plain(colon).plain(reason));
+            out.print(&line.styled(style::HEADING, id).plain(colon).plain(&reason));
         }
     }
 

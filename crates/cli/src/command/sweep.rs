@@ -130,7 +130,7 @@ pub(super) fn status(report: &SweepReport, globals: &GlobalOptions) -> Status {
     if !report.violations.is_empty() {
         Status::Violation
     } else if report.unfinished > 0 {
-        warning(&globals.render(messages::EVENT_LIMIT_REACHED.text()));
+        warning(&globals.render(RUNS_STOPPED.text()));
         Status::Unknown
     } else if report.not_checked.is_empty() && report.missing.is_empty() {
         Status::Success
@@ -246,6 +246,9 @@ fn run_seed(plan: &Plan, variation: &Variation, seed: u64) -> Option<SeedResult>
 }
 
 quorate_proto::phrases! {
+    RUNS_STOPPED =
+        "some runs stopped early: event limit reached, or simulated time stopped advancing",
+        "部分运行提前停止：事件数达到上限，或模拟时间不再前进";
     USE_SHARD =
         "use the form I/N, where I is from 1 to N, such as 2/4",
         "格式应为 I/N（I 从 1 到 N），如 2/4";

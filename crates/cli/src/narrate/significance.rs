@@ -78,7 +78,10 @@ impl Significance {
 /// True if the event decides or reports the outcome of a scripted request. The requests of the
 /// background workload are too numerous to show.
 fn is_result_of_scripted_request(event: &Event, world: &World) -> bool {
-    let is_response = |packet: &Packet| matches!(packet, Packet::Reply(reply) if is_scripted(reply.request, world));
+    let is_response = |packet: &Packet| match packet {
+        Packet::Reply(reply) => is_scripted(reply.request, world),
+        _ => false,
+    };
     let expects_responses = world.setup().protocol.meta().service != Service::FireAndForget;
     match &event.kind {
         EventKind::Received { packet: Packet::Request(request), .. } if !expects_responses => {

@@ -27,6 +27,8 @@ quorate_proto::phrases! {
     NO_SLOTS =
         "the deliveries have no slots to compare; use `deliver(slot, value)` or `decide(value)`",
         "交付时未指定槽位，无法比较；请使用 `deliver(slot, value)` 或 `decide(value)`";
+    UNKNOWN_EVENT =
+        "the function tests for an event type that does not exist", "该函数判断的事件类型不存在";
     MISNAMED =
         "a property must be named `invariant_…`, `eventually_…` or `sometimes_…`",
         "性质函数必须命名为 `invariant_…`、`eventually_…` 或 `sometimes_…`";
@@ -52,7 +54,11 @@ impl SkippedInput {
         if !handler_names().iter().any(|name| code.defines(name)) {
             let [english, chinese] = Language::ALL.map(|it| NO_HANDLERS.as_str(it));
             skipped.warnings.push(Localized::new(english, chinese).at(0, 0));
-            let no_errors = plan.index(Check::NoErrors).filter(|_| plan.functions.is_empty());
+            let is_misspelled =
+                |it: &Function| !similar(&it.name.text, &handler_names()).is_empty();
+            let needs_handlers =
+                plan.functions.is_empty() || code.functions.iter().any(is_misspelled);
+            let no_errors = plan.index(Check::NoErrors).filter(|_| needs_handlers);
             skipped.properties.extend(no_errors.map(|index| (index, &NO_HANDLERS)));
         }
         skipped.find_checks(plan, service, code);
@@ -98,15 +104,23 @@ impl SkippedInput {
         let used = outline.used_names();
         for function in &outline.functions {
             let name = function.name.token_text();
-            if plan.functions.iter().any(|it| it.name == name && it.in_checker == in_checker) {
-                let warning = unknown_event_type(function, outline);
-                self.warnings.extend(warning.map(|it| it.in_checker(in_checker)));
+            let mut properties = plan.functions.iter();
+            if let Some(property) =
+                properties.find(|it| it.name == name && it.in_checker == in_checker)
+            {
+                if let Some(warning) = unknown_event_type(function, outline) {
+                    self.warnings.push(warning.in_checker(in_checker));
+                    self.properties.push((property.index, &UNKNOWN_EVENT));
+                }
                 continue;
             }
             if used.contains(name) || handler_names().contains(&name) {
                 continue;
             }
-            let message = match intended_property(function) {
+            let takes_nodes =
+                !in_checker && function.parameters.first().is_some_and(|it| it == "nodes");
+            let fallback = takes_nodes.then(|| format!("invariant_{name}"));
+            let message = match intended_property(function).or(fallback) {
                 Some(intended) if intended == name => localized!(
                     "`{name}` is ignored, because the lab defines this property",
                     "实验已定义该性质，`{name}` 将被忽略",
