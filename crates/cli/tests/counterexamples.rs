@@ -110,8 +110,9 @@ fn check_counterexamples(seeds: impl Iterator<Item = u64> + Clone) {
 
 #[test]
 fn counterexamples_replay_in_the_simulator() {
-    // Seed 9 resends a message after a disconnect, and seed 66 depends on a session context.
-    check_counterexamples([0, 1, 2, 4, 8, 9, 66].into_iter());
+    // Seed 9 resends a message after a disconnect, seed 66 depends on a session context, and seed
+    // 71 loses the second of two identical messages.
+    check_counterexamples([0, 1, 2, 4, 8, 9, 66, 71].into_iter());
 }
 
 #[test]

@@ -378,6 +378,7 @@ impl Exploration {
             let Some(transition) = transitions.get(*step as usize) else { break };
             let outcome = transition.outcome.and_then(|it| system.cache.outcomes.get(it as usize));
             trace.choices.push(outcome.map_or_else(Vec::new, |it| it.choices.clone()));
+            trace.occurrences.push(transition.step.occurrence(&state));
             trace.moves.extend(to_move(&system.config, &system.cache, &state, transition.step));
             system.step(&state, transition, &mut next);
             swap(&mut state, &mut next);

@@ -67,6 +67,13 @@ pub(crate) enum Transition {
 }
 
 impl Transition {
+    /// The number of identical messages ahead of the one that this transition loses or duplicates.
+    pub(crate) fn occurrence(self, state: &State) -> usize {
+        let (Self::Lose(index) | Self::Duplicate(index)) = self else { return 0 };
+        let (earlier, rest) = state.messages.split_at(index as usize);
+        earlier.iter().filter(|message| Some(*message) == rest.first()).count()
+    }
+
     /// True if weak fairness applies to this transition. It does not apply to faults or new
     /// external inputs.
     pub(crate) const fn is_subject_to_fairness(self) -> bool {

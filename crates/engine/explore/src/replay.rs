@@ -40,6 +40,9 @@ pub struct Replay {
 pub(crate) struct Trace {
     pub(crate) moves: Vec<Move>,
     pub(crate) choices: Vec<Vec<u32>>,
+    /// For each move that loses or duplicates a message, the number of identical messages ahead of
+    /// it. On a FIFO link, it matters which of them is affected.
+    pub(crate) occurrences: Vec<usize>,
 }
 
 /// The candidate intervals between steps, longest first.
@@ -248,7 +251,7 @@ impl Replayer {
         {
             self.force_choices(step, choices);
         }
-        self.apply_move(step)?;
+        self.apply_move(step, *trace.occurrences.get(index)?)?;
         self.run_due_events();
         Some(())
     }
@@ -300,7 +303,7 @@ impl Replayer {
         }
     }
 
-    fn apply_move(&mut self, step: &Move) -> Option<()> {
+    fn apply_move(&mut self, step: &Move, occurrence: usize) -> Option<()> {
         match step {
             Move::Deliver(Message { from, to, content: Content::Disconnected }) => {
                 self.reset_clock(*to);
@@ -310,15 +313,15 @@ impl Replayer {
             }
             Move::Deliver(message) => {
                 self.reset_clock(message.to);
-                let message = self.find_in_flight(message)?;
+                let message = self.find_in_flight(message, occurrence)?;
                 self.execute(Action::DeliverNow(message));
             }
             Move::Lose(message) => {
-                let message = self.find_in_flight(message)?;
+                let message = self.find_in_flight(message, occurrence)?;
                 self.execute(Action::Drop(message));
             }
             Move::Duplicate(message) => {
-                let message = self.find_in_flight(message)?;
+                let message = self.find_in_flight(message, occurrence)?;
                 self.execute(Action::Duplicate(message));
             }
             Move::Fire(node, timer) => {
@@ -382,12 +385,12 @@ impl Replayer {
 
     fn find_request(&self, to: NodeId, command: Command) -> Option<MessageId> {
         let content = Content::Request(command, Context::default());
-        self.find_in_flight(&Message { from: command.id.client, to, content })
+        self.find_in_flight(&Message { from: command.id.client, to, content }, 0)
     }
 
-    /// Finds the in-flight message with the same content as `message`. Falls back to the first
-    /// message of the same type on the same link.
-    fn find_in_flight(&self, message: &Message) -> Option<MessageId> {
+    /// Finds the in-flight message with the same content as `message`, skipping `occurrence`
+    /// matches. Falls back to a message of the same type on the same link.
+    fn find_in_flight(&self, message: &Message, occurrence: usize) -> Option<MessageId> {
         let mut in_flight: Vec<&InFlightMessage> = self.run.world().in_flight().collect();
         in_flight.retain(|flight| (flight.id.from, flight.id.to) == (message.from, message.to));
         // A message on a broken connection stays in flight until its arrival time.
@@ -411,8 +414,9 @@ impl Replayer {
         };
         let found = in_flight
             .iter()
-            .find(has_same_content)
-            .or_else(|| in_flight.iter().find(has_same_kind));
+            .filter(has_same_content)
+            .nth(occurrence)
+            .or_else(|| in_flight.iter().filter(has_same_kind).nth(occurrence));
         found.map(|flight| flight.id)
     }
 
