@@ -49,8 +49,9 @@ fn tolerated_faults_violate_no_property() {
 /// Guards the test above against scenarios in which no deadline ever expires.
 #[test]
 fn random_scenarios_expose_liveness_bugs() {
-    let exposed = random_scenarios(0..1).filter(|scenario| {
-        (0..scenario.setup.protocol.meta().bugs.len()).any(|bug| {
+    let exposed = random_scenarios(0..20).filter(|scenario| {
+        let bugs = scenario.setup.protocol.meta().bugs.iter().enumerate();
+        bugs.filter(|(_, bug)| bug.breaks.contains(&"Progress")).any(|(bug, _)| {
             let mut scenario = scenario.clone();
             scenario.setup.bugs = scenario.setup.bugs.with(bug, true);
             let mut run = start(&scenario);
