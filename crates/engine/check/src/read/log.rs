@@ -122,7 +122,9 @@ fn parse_line<'a>(
             return Err(invalid_process(line, process));
         }
         // The line has no process, or it quotes an event map.
-        Err(_) if ["", ":type"].contains(&process) => return Ok(non_client_entry(line, process)),
+        Err(_) if process.is_empty() || process.ends_with(":type") => {
+            return Ok(non_client_entry(line, process));
+        }
         Err(_) => {
             let is_operation = kind == EventType::Invoke || has_tabs && kind == EventType::Ok;
             match clients.identify(process, is_operation) {
