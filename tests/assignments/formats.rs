@@ -161,7 +161,7 @@ fn progress_survives_a_reload_and_a_corrected_assignment() {
     let reordered = Assignment::read(&HOMEWORK.replace(r#""B", "D""#, r#""D", "B""#));
     progress.update(StudentCopy::read(&token(&reordered.expect("valid"))).expect("a valid link"));
     assert_eq!(statuses(&progress), [Started, Done, Done]);
-    assert_eq!(progress.submission.answers["2"].responses, [Response::Choices(vec![2])]);
+    assert_eq!(progress.submission.answers["2"].responses, [Response::Choices(vec![0])]);
     assert_eq!(progress.changed_items, ["2"]);
     assert!(!progress.submission.would_discard_solutions(&progress.copy, " 01001"));
     progress.submission.set_student_id(&progress.copy, "1002");

@@ -252,3 +252,40 @@ fn archives_are_limited_and_skip_hidden_files() {
     let many = archive((0..=ARCHIVE_ENTRIES_MAX).map(|it| (it.to_string(), String::new())));
     assert!(read_archive(&many).is_err_and(|it| it.to_string().contains("20000 entries")));
 }
+
+#[test]
+fn weak_evidence_neither_merges_nor_zeroes_students() {
+    let published = publish(&quiz());
+    let [ada, bo, cy] = [link("1001", "Adá", 1), link("1002", "Bo", 0), link("1001", "Cy", 0)];
+    let form = format!("Time,Student ID,Link\n2026-11-01,1001,{ada}\n2026-11-02,1001,{cy}");
+    let attachment = format!("Name,Link\nAda,{ada}\nBo,see my email");
+    let damaged = format!("{bo} and {}", &link("1002", "Bo", 1)[..bo.len() - 12]);
+    for (files, expected) in [
+        (vec![ROSTER, ("hw_1_1001_a.txt", &ada), ("hw_1_1002_b.txt", &bo)], "3,1,0"),
+        (vec![("form.csv", &form)], ""),
+        (vec![ROSTER, ("a.txt", &ada), ("results.csv", "Name,Rounds\nraft,2")], "3,0,0"),
+        (vec![("r.csv", "ID,Email\n1001,x@example.org"), ("a.txt", &ada)], "3"),
+        (vec![("r.csv", "SIS User ID,Homework (8)\n1001,EX\n1002,2"), ("a.txt", &ada)], ","),
+        (vec![("r.csv", "Homework（8）,Student\n3,Points Possible\nEX,Bo")], "EX"),
+        (vec![ROSTER, ("form.csv", &attachment)], "3,,0"),
+        (vec![ROSTER, ("1002.txt", &damaged)], "0,,0"),
+    ] {
+        assert_eq!(grades(&grade_files(&published, &files)).join(","), expected, "{files:?}");
+    }
+    let other_key = publish(&quiz().replace("Leader", "Primary"));
+    assert_eq!(grades(&grade(&other_key, &bo)), [""]);
+}
+
+#[test]
+fn work_that_arrives_after_an_override_needs_review() {
+    let published = publish(&quiz());
+    let mut book = grade_files(&published, &[ROSTER]);
+    book.decide(0, Decision::Total, "2");
+    assert_eq!(grades(&book), ["2", "0", "0"]);
+    let export = book.to_csv(CsvFormat::Full);
+    let mut book =
+        grade_with_scores(&published, &[("a.txt", &link("1001", "Ada", 1))], Some(&export));
+    assert_eq!(grades(&book), ["", "0", "0"]);
+    book.decide(0, Decision::Ruling, "accept");
+    assert_eq!(grades(&book), ["3", "0", "0"]);
+}

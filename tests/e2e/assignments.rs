@@ -461,12 +461,12 @@ fn sharing_again_distinguishes_a_correction_from_a_new_assignment() {
 
 #[test]
 fn markdown_is_opt_in_and_has_no_active_content() {
-    let text = "`term` <img src=x> ![alt](x.png) [a](javascript:void(0)) [b](https://example.org)";
+    let text = "> `t` <img src=x> ![alt](x.png) [a](javascript:void(0)) [b](https://example.org)";
     let item = format!("[[item]]\ntype = 'text'\nquestion = '{text}'\n");
     let page =
         open(&student_link(&format!("version = 1\ntitle = 'T'\n{item}{item}markdown = true")));
     page.wait_for_text(text);
-    assert_eq!(page.select(".markdown").text(), "term <img src=x> alt a b");
+    assert_eq!(page.select(".markdown").text(), "> t <img src=x> alt a b");
     let tags = page.evaluate(
         "return [...document.querySelectorAll('.markdown *')].map(it => it.href ?? it.tagName)",
     );
@@ -491,8 +491,7 @@ fn standalone_exercise_opens_in_the_gradebook() {
 #[test]
 fn embedded_comparison_keeps_its_controls_in_view() {
     for width in [380, 700] {
-        let page =
-            PageBuilder::new("?embed=1#/lab?preset=vs/raft-prevote").size(width, 520).open();
+        let page = PageBuilder::new("?embed=1#/lab?preset=vs/raft-prevote").size(width, 520).open();
         let (_, top, _, height) = page.find("button", "Continue").rectangle();
         assert!(top + height <= 520.0, "at width {width}, the button starts at {top}");
     }

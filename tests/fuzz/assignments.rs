@@ -76,16 +76,13 @@ fn check_gradebook(published: &PublishedAssignment, text: &str) -> String {
     ];
     let mut gradebook = Gradebook::new(published, inputs, &CATALOG, Chinese).expect("valid items");
     while gradebook.step() {}
-    assert_eq!(
-        gradebook.to_csv(CsvFormat::Full).lines().count(),
-        gradebook.rows().len() + 1,
-        "{text:?}"
-    );
+    let export = gradebook.to_csv(CsvFormat::Full);
+    assert_eq!(export.lines().count(), gradebook.rows().len() + 1, "{text:?}");
     for format in [CsvFormat::Moodle, CsvFormat::Canvas] {
         assert!(!gradebook.to_csv(format).contains("\n="), "{text:?}");
     }
     let _ = gradebook.replay(0, 0);
-    gradebook.to_csv(CsvFormat::Full)
+    export
 }
 
 #[test]

@@ -45,6 +45,8 @@ pub(crate) struct MappedAnswer {
     pub(crate) is_certain: bool,
     /// True if the item differs in any way, apart from its position and points.
     pub(crate) has_changed: bool,
+    /// The question and choice indexes of the choices that the student did not see.
+    pub(crate) unseen_choices: Vec<(usize, usize)>,
 }
 
 fn hash(value: &impl Serialize) -> u32 {
@@ -75,6 +77,16 @@ impl ItemOutline {
     pub(crate) fn is_oversized(&self) -> bool {
         self.questions.len() > RESPONSES_MAX
             || self.questions.iter().any(|question| question.choices.len() > CHOICES_MAX)
+    }
+
+    fn choices_not_in(&self, old: &Self) -> Vec<(usize, usize)> {
+        let is_new = |choice| !old.questions.iter().any(|it| it.choices.contains(choice));
+        let mut unseen = Vec::new();
+        for (index, question) in self.questions.iter().enumerate() {
+            let choices = question.choices.iter().enumerate().filter(|(_, it)| is_new(*it));
+            unseen.extend(choices.map(|(choice, _)| (index, choice)));
+        }
+        unseen
     }
 
     fn is_identical(&self, other: &Self) -> bool {
@@ -149,7 +161,13 @@ pub(crate) fn map_answers(
             answer.solution.iter_mut().for_each(|it| it.move_to_item(&old.id, &new.id));
         }
         let has_changed = !old.is_some_and(|old| old.is_identical(new));
-        MappedAnswer { former_id: old.map(|old| old.id.clone()), answer, is_certain, has_changed }
+        MappedAnswer {
+            former_id: old.map(|old| old.id.clone()),
+            answer,
+            is_certain,
+            has_changed,
+            unseen_choices: old.map(|old| new.choices_not_in(old)).unwrap_or_default(),
+        }
     });
     items.collect()
 }

@@ -174,6 +174,7 @@ impl Submission {
             answer: self.answers.get(&item.id).cloned(),
             is_certain: is_same_version,
             has_changed: !is_same_version,
+            unseen_choices: Vec::new(),
         });
         by_position.collect()
     }

@@ -16,6 +16,16 @@ pub(super) fn formatted(question: &Question, text: &str) -> Html {
 /// Converts Markdown to HTML. Raw HTML stays text, an image is replaced by its description, and
 /// only web and email links are kept.
 fn to_html(markdown: &str) -> String {
+    // A single line, such as the choice "> n/2", is never a quotation or a list. Leading text
+    // makes the parser treat it as a paragraph.
+    match markdown.trim() {
+        "" => String::new(),
+        text if text.contains('\n') => blocks_to_html(markdown),
+        line => blocks_to_html(&format!("x {line}")).replacen("x ", "", 1),
+    }
+}
+
+fn blocks_to_html(markdown: &str) -> String {
     let mut open_links = Vec::new();
     let events =
         Parser::new_ext(markdown, Options::ENABLE_TABLES).filter_map(|event| match event {

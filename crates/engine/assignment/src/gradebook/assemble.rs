@@ -59,6 +59,7 @@ impl Assembler<'_> {
             }
         }
         self.check_submitted_ids(&mut rows, &counted);
+        self.flag_namesakes(&mut rows, &counted);
         self.flag_possible_owners(&mut rows, &counted);
         rows
     }
@@ -170,6 +171,19 @@ impl Assembler<'_> {
         }
     }
 
+    /// Without a roster, a student who mistyped the ID in one attempt appears as two students.
+    fn flag_namesakes(&self, rows: &mut [Row], counted: &[usize]) {
+        for (index, student) in
+            self.class.students.iter().enumerate().filter(|it| !it.1.is_listed())
+        {
+            let mut namesakes = self.class.named(&student.source.sender.name).into_iter();
+            if let Some(other) = namesakes.find(|other| *other != index) {
+                let text = format_phrase(&NAMESAKE, [&rows[counted[other]].label()], self.language);
+                rows[counted[index]].flags.push(Flag::new(FlagKind::IdMismatch, text));
+            }
+        }
+    }
+
     /// Withholds the grades of the students to whom an unmatched submission may belong.
     fn flag_possible_owners(&self, rows: &mut [Row], counted: &[usize]) {
         // Maps a student's row to an unmatched row.
@@ -230,4 +244,7 @@ quorate_proto::phrases! {
     NO_LINK =
         "The row indicates a submission, but has no link. Add the file, or override the grade.",
         "这一行显示学生已提交，但其中没有链接。请添加提交的文件，或直接指定总分。";
+    NAMESAKE(other) =
+        "{other} has the same name and a different ID. Add a roster to check both IDs.",
+        "{other} 与该学生同名但学号不同，请添加名单以核对学号。";
 }

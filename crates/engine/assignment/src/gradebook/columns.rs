@@ -8,6 +8,7 @@ use super::entry::{Entry, Listing};
 use super::identity::{is_number, single_line};
 use super::links::{LinkReader, Work};
 use crate::submission::normalize_id;
+use crate::token::Document;
 
 // Titles are compared in lowercase, using only their letters.
 const ATTEMPT_TITLES: &str = "attempt attemptnumber versuch 提交次数 尝试次数";
@@ -45,7 +46,7 @@ impl Worksheet {
 /// Finds an assignment in a Canvas gradebook, where a column is titled like "Homework 1 (88)".
 pub(super) fn canvas_grade_column(titles: &[String], assignment: &str) -> Option<usize> {
     titles.iter().position(|title| {
-        let name = title.rsplit_once(" (").map_or("", |(name, _)| name);
+        let name = title.rsplit_once(['(', '（']).map_or("", |(name, _)| name.trim());
         name.eq_ignore_ascii_case(assignment) || title == assignment
     })
 }
@@ -96,29 +97,40 @@ pub(super) fn describe_rows(
     let [attempt, time, email, status] =
         [ATTEMPT_TITLES, TIME_TITLES, EMAIL_TITLES, "status"].map(|names| find(titles, names));
     let link = entries.iter().find_map(|it| it.cells.iter().position(|cell| links.is_in(cell)));
+    // A form that collects files has their URLs in place of submission links.
+    let url = entries.iter().find_map(|it| it.cells.iter().position(|cell| cell.contains("://")));
+    let url = time.and(url).filter(|_| link.is_none());
     let listing = match entries.iter().filter(|it| matches!(it.work, Work::None)).count() {
-        count if count == entries.len() || moodle.is_some() => Listing::Roster,
+        count if (count == entries.len() && url.is_none()) || moodle.is_some() => Listing::Roster,
         0 => Listing::Responses,
         _ => Listing::ClassList,
     };
-    for Entry { source, cells, .. } in entries.iter_mut().filter(|entry| !entry.is_restored) {
+    for Entry { source, cells, work, .. } in entries.iter_mut().filter(|entry| !entry.is_restored) {
         let cell = |column: Option<usize>| {
             let cell = column.and_then(|it| cells.get(it)).filter(|it| !links.is_in(it));
             cell.filter(|it| *it != "-").map(|it| single_line(it)).unwrap_or_default()
         };
-        let name: Vec<String> = names.iter().map(|column| cell(Some(*column))).collect();
+        let name: Vec<String> =
+            names.iter().map(|column| cell(Some(*column))).filter(|it| !it.contains('@')).collect();
         let accounts = [("moodle", moodle), ("canvas", canvas)].map(|(system, column)| {
             let cell = cell(column);
             let number = cell.trim_start_matches(|it: char| !it.is_ascii_digit());
             is_number(number).then(|| format!("{system}:{number}"))
         });
         let email = Some(cell(email)).filter(|it| it.contains('@'));
-        source.sender.student_id = cell(id_column);
+        // An export that merged several tables may have the ID only in its own ID column.
+        if !cell(id_column).is_empty() || id_column.is_none() || cells.iter().all(String::is_empty)
+        {
+            source.sender.student_id = cell(id_column);
+        }
         source.sender.name = single_line(&name.join(" "));
         source.sender.accounts = accounts.into_iter().flatten().chain(email).collect();
         source.listing = listing;
         source.attempt = cell(attempt).parse().ok();
         source.time = cell(time);
-        source.mentions_work = !cell(link).is_empty() || cell(status).starts_with("Submitted");
+        if matches!(work, Work::None) && !cell(link).is_empty() {
+            *work = Work::Invalid(Document::Submission.not_found_error("").render(links.language));
+        }
+        source.mentions_work = !cell(url).is_empty() || cell(status).starts_with("Submitted");
     }
 }

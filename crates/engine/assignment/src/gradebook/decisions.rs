@@ -80,7 +80,7 @@ impl DecisionKeys {
             Decision::Student => ("owner".to_owned(), [entry, None]),
             Decision::Ruling => ("ruling".to_owned(), [entry, None]),
             Decision::Version => ("version".to_owned(), [self.versions.clone(), None]),
-            Decision::Total => ("total".to_owned(), [student, entry]),
+            Decision::Total => ("total".to_owned(), [entry.or(student), None]),
             Decision::Comment => ("comment".to_owned(), [student, entry]),
             Decision::Score(item) => match self.answers.get(item) {
                 Some(answer) => (format!("score {answer:x}"), [student, entry]),

@@ -6,7 +6,8 @@ use quorate_story::TableRow;
 use serde::{Deserialize, Serialize};
 
 use super::columns::{describe_rows, id_column};
-use super::identity::{Identity, single_line};
+use super::decisions::Decisions;
+use super::identity::{Identity, name_keys, single_line};
 use super::input::{Input, InputRole, Layout};
 use super::links::{LinkReader, Work};
 use super::record::{ExportedColumns, ImportedDecisions, Record};
@@ -94,7 +95,7 @@ pub(super) struct Extraction {
     pub(super) columns: Vec<String>,
     pub(super) entries: Vec<Entry>,
     pub(super) notes: Vec<String>,
-    pub(super) imported: ImportedDecisions,
+    pub(super) imported: Decisions,
 }
 
 impl Extraction {
@@ -124,6 +125,7 @@ impl Extraction {
             }
             all.append(titles, entries);
         }
+        all.drop_unknown_uploaders();
         // An export repeats the submissions that it was made from.
         let mut restored = BTreeMap::new();
         all.entries.retain(|entry| match &entry.work {
@@ -137,6 +139,23 @@ impl Extraction {
         });
         all.entries.iter_mut().for_each(|it| it.cells.resize(all.columns.len(), String::new()));
         all
+    }
+
+    /// A file name such as `hw_1_1001_ada.txt` only looks like part of a Canvas download. The
+    /// uploader is believed only if a table or a submission contains the same name.
+    fn drop_unknown_uploaders(&mut self) {
+        let listed =
+            self.entries.iter().filter(|it| !it.source.is_upload).map(|it| &it.source.sender.name);
+        let entered = self.entries.iter().filter_map(Entry::submission).map(|it| &it.name);
+        let names: BTreeSet<String> = listed.chain(entered).flat_map(|it| name_keys(it)).collect();
+        for Entry { source, .. } in
+            self.entries.iter_mut().filter(|it| it.source.is_upload && !it.is_restored)
+        {
+            let is_canvas = source.sender.accounts.iter().any(|it| it.starts_with("canvas:"));
+            if is_canvas && !name_keys(&source.sender.name).iter().any(|it| names.contains(it)) {
+                source.sender = Identity::default();
+            }
+        }
     }
 
     /// Returns the column titles and the entries of one input.
@@ -188,14 +207,28 @@ impl Extraction {
         let width = exported.as_ref().map_or(width, |it| it.first).min(WORKBOOK_COLUMNS_MAX);
         titles.resize(width, String::new());
         let mut entries = Vec::new();
+        let mut imported = ImportedDecisions::default();
         for TableRow { line, cells } in rows {
             let mut entry = empty_entry(input, Some(line), links);
             entry.cells = cells.iter().take(width).cloned().collect();
             let text = exported.as_ref().map_or("", |it| it.submission(&cells));
             let trusted = exported.as_ref().filter(|_| entry.is_imported);
-            let record = trusted.and_then(|it| it.import(&cells, &mut self.imported));
+            let record = trusted.and_then(|it| it.import(&cells, &mut imported));
+            if trusted
+                .zip(record.as_ref())
+                .is_some_and(|(it, record)| it.has_unused_edits(&cells, record))
+            {
+                self.notes.push(format_phrase(
+                    &UNUSED_EDITS,
+                    [&entry.source.origin],
+                    links.language,
+                ));
+            }
             if let Some(exported) = trusted.filter(|_| record.is_none()) {
                 entry.scores = exported.scores(&cells);
+                if width > 0 {
+                    entry.source.sender.student_id = single_line(exported.student_id(&cells));
+                }
                 let note = format_phrase(&NO_RECORD, [&entry.source.origin], links.language);
                 self.notes.extend(exported.has_records().then_some(note));
             }
@@ -209,6 +242,7 @@ impl Extraction {
                 None => entries.extend(found),
             }
         }
+        self.imported.extend(imported.finish());
         (titles, entries)
     }
 
@@ -320,4 +354,8 @@ quorate_proto::phrases! {
         "{origin}: The “Quorate record” cell is missing or damaged, so only the scores of \
          free-text answers were imported.",
         "{origin}：“Quorate 记录”单元格缺失或已损坏，因此只导入了简答题的得分。";
+    UNUSED_EDITS(origin) =
+        "{origin}: Changes to “Student ID” and “Feedback” are not imported. Use “Assign to \
+         student” and “Comment for the student”.",
+        "{origin}：对“学号”和“评语”的修改不会导入，请改填“改归学生”和“给学生的评语”。";
 }

@@ -124,6 +124,8 @@ impl Gradebook {
             },
             keys: row.keys.clone(),
             grade: grade(row),
+            final_grade: final_grade(row),
+            read_only: [row.student_id.clone(), self.feedback(row)],
             scores: scores.collect(),
             decisions: DECISION_COLUMNS.iter().map(|(it, _)| self.decided(row, *it)).collect(),
         };
@@ -225,7 +227,8 @@ impl Gradebook {
     }
 
     fn canvas_records(&self) -> Vec<Vec<String>> {
-        let positions = CANVAS_COLUMNS.map(|title| self.columns.iter().position(|it| it == title));
+        let positions = CANVAS_COLUMNS
+            .map(|title| self.columns.iter().position(|it| it.eq_ignore_ascii_case(title)));
         // A column named "ID" contains the Canvas user ID only if the input was exported from
         // Canvas.
         let is_from_canvas = positions[2].or(positions[3]).is_some();

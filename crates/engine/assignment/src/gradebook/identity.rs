@@ -59,11 +59,21 @@ pub(super) fn name_keys(name: &str) -> Vec<String> {
     (0..words.len()).map(|start| [&words[start..], &words[..start]].concat().concat()).collect()
 }
 
+/// Like [`str::starts_with`], but an accented Latin letter matches any letter, because students
+/// often omit accents.
+fn starts_with(word: &str, start: &str) -> bool {
+    let is_accented = |it| matches!(it, 'à'..='\u{24f}' | '\u{1e00}'..='\u{1eff}');
+    let mut letters = word.chars();
+    start
+        .chars()
+        .all(|a| letters.next().is_some_and(|b| a == b || is_accented(a) != is_accented(b)))
+}
+
 /// True if one name is empty, equal to the other, or a shortened form of it.
 pub(super) fn are_names_compatible(left: &str, right: &str) -> bool {
     let shortens = |short: &str, full: &str| {
         let [short, words] = [short, full].map(name_words);
-        short.iter().all(|start| words.iter().any(|word| word.starts_with(start)))
+        short.iter().all(|start| words.iter().any(|word| starts_with(word, start)))
             || name_keys(full).contains(&short.concat())
     };
     shortens(left, right) || shortens(right, left)

@@ -1,6 +1,6 @@
 //! Stage 1: decides whether each file is a table, a list of links or one student's upload.
 
-use quorate_story::{Table, TableRow, find_header, is_student_title};
+use quorate_story::{Table, TableRow, find_header, is_id_title, is_student_title};
 use serde::{Deserialize, Serialize};
 
 use super::identity::Identity;
@@ -121,10 +121,12 @@ impl Input {
         let is_upload = match self.role {
             InputRole::Scores => false,
             InputRole::Selected if is_spreadsheet => false,
-            InputRole::Collected if has_selected_table || !is_spreadsheet => true,
-            _ => {
-                self.has_extension(&["html", "htm"]) || Identity::of_uploader(&self.name).is_some()
+            InputRole::Collected
+                if has_selected_table || Identity::of_uploader(&self.name).is_some() =>
+            {
+                true
             }
+            _ => self.has_extension(&["html", "htm"]),
         };
         if is_upload {
             return Layout::Upload(self.content.text());
@@ -134,7 +136,13 @@ impl Input {
         let header = header_index(&rows, links).and_then(|index| rows.drain(..=index).next_back());
         let titles = header.map(|row| row.cells).unwrap_or_default();
         let has_columns = !titles.is_empty() || rows.iter().any(|row| row.cells.len() > 1);
-        if !(has_columns && (is_spreadsheet || self.is_tabular(&titles, &rows, links))) {
+        let lists_students =
+            titles.iter().any(|it| is_id_title(it)) || rows.iter().any(|it| links.is_in_row(it));
+        let is_allowed = self.role != InputRole::Collected || (is_spreadsheet && lists_students);
+        if !(is_allowed
+            && has_columns
+            && (is_spreadsheet || self.is_tabular(&titles, &rows, links)))
+        {
             return self.text_layout(links);
         }
         notes.extend(warnings.iter().map(|it| self.label(&it.render(links.language))));
@@ -186,13 +194,16 @@ fn header_index(rows: &[TableRow], links: &LinkReader<'_>) -> Option<usize> {
         (title.contains(char::is_alphabetic) && !title.contains("://")).then_some(0)
     };
     let exported = above.iter().position(|row| ExportedColumns::find(&row.cells).is_some());
-    exported.or_else(|| find_header(rows, first_link)).or_else(unrecognized)
+    exported.or_else(|| find_header(rows, first_link)).or_else(unrecognized).or_else(|| {
+        above.iter().position(|row| row.cells.iter().any(|it| it.eq_ignore_ascii_case("id")))
+    })
 }
 
 /// True for the rows below a Canvas header that hold the maximum scores and the posting policy.
 fn is_canvas_setting(row: &TableRow, links: &LinkReader<'_>) -> bool {
-    let label = row.cells.iter().find(|cell| !cell.is_empty()).map(String::as_str);
-    matches!(label, Some("Points Possible" | "Manual Posting" | "Muted")) && !links.is_in_row(row)
+    let is_label =
+        |cell: &String| ["Points Possible", "Manual Posting", "Muted"].contains(&cell.as_str());
+    row.cells.iter().any(is_label) && !links.is_in_row(row)
 }
 
 /// Joins a link that was wrapped over several lines of a text file.

@@ -12,7 +12,7 @@ use crate::limits::INPUT_CONTENT_BYTES_MAX;
 use crate::publish::PublishedAssignment;
 use crate::standalone;
 use crate::submission::Submission;
-use crate::token::Document;
+use crate::token::{Document, SUFFIX};
 
 /// The maximum number of links in one upload or row. Each can decompress to several megabytes.
 const LINKS_MAX: usize = 8;
@@ -61,13 +61,20 @@ impl LinkReader<'_> {
         if links.len() > LINKS_MAX {
             return vec![(invalid(Error::new(&TOO_MANY_LINKS)), excerpt(text))];
         }
+        // An HTML link may display a shortened copy of its target.
+        let all = links.clone();
+        links.retain(|link| {
+            !all.iter().any(|it| it.len() > link.len() && it.starts_with(link.trim_end()))
+        });
         let works = links.into_iter().map(|link| {
             let work = self.decode(link).map(Rc::new).map_or_else(invalid, Work::Valid);
             (work, link.split_whitespace().collect())
         });
-        let (valid, mut rejected): (Vec<_>, Vec<_>) =
+        let (mut valid, mut rejected): (Vec<(Work, String)>, Vec<_>) =
             works.partition(|(work, _)| matches!(work, Work::Valid(_)));
         if !valid.is_empty() {
+            // A truncated link may be a later attempt.
+            valid.extend(rejected.into_iter().filter(|(_, link)| !link.contains(SUFFIX)));
             return valid;
         }
         vec![rejected.pop().unwrap_or_else(|| {

@@ -82,9 +82,13 @@ pub(super) fn fill(field: &mut String, value: &str) {
 
 impl Class {
     pub(super) fn new(entries: &[Entry], rulings: &[Rulings]) -> Self {
+        // Names alone define the class only if no roster has IDs or accounts.
+        let has_keys = |entry: &Entry| entry.source.sender.keys().next().is_some();
+        let requires_keys =
+            entries.iter().any(|it| it.source.listing == Listing::Roster && has_keys(it));
         let names_student = |entry: &Entry| match entry.work {
-            Work::None => entry.source.sender != Identity::default(),
-            _ => entry.source.sender.keys().next().is_some(),
+            Work::None if !requires_keys => entry.source.sender != Identity::default(),
+            _ => has_keys(entry),
         };
         let listings = entries.iter().filter(|it| names_student(it)).map(|it| it.source.listing);
         let mut class = Self {
@@ -120,7 +124,10 @@ impl Class {
 
     /// Adds a row of a table to the class. Returns `None` if its ID belongs to a different name.
     fn enroll(&mut self, index: usize, entry: &Entry) -> Option<usize> {
-        let sender = &entry.source.sender;
+        let mut source = entry.source.clone();
+        // A form may ask only for an ID. The name in the link then reveals a mistyped one.
+        source.sender.name = claimed_identity(entry).name;
+        let sender = &source.sender;
         let lacks_id = |student: &usize| {
             sender.student_id.is_empty() || self.identity(*student).student_id.is_empty()
         };
@@ -131,7 +138,7 @@ impl Class {
         };
         let known = sender.keys().find_map(|key| self.with_key(&key)).or_else(namesake);
         let Some(student) = known else {
-            return Some(self.add(index, entry.source.clone(), &entry.cells));
+            return Some(self.add(index, source, &entry.cells));
         };
         if !self.fits_name(student, &sender.name) {
             return None;
@@ -163,6 +170,7 @@ impl Class {
             self.identify(entry, &sender)?
         };
         if let Some(student) = known {
+            self.students[student].source.mentions_work |= entry.source.mentions_work;
             return Ok(student);
         }
         let is_open = match self.listing {
@@ -191,7 +199,9 @@ impl Class {
         sender: &Identity,
     ) -> Result<Option<usize>, &'static Phrase<0>> {
         let by_account = sender.accounts.iter().find_map(|account| self.with_key(account));
-        if let Some(student) = by_account.filter(|it| self.fits_name(*it, &sender.name)) {
+        if let Some(student) =
+            by_account.filter(|it| entry.source.is_upload || self.fits_name(*it, &sender.name))
+        {
             return Ok(Some(student));
         }
         if entry.source.is_mixed {

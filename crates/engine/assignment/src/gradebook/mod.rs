@@ -71,7 +71,7 @@ pub struct Gradebook {
     /// are kept when a decision rebuilds the rows, because replays are slow.
     scores: BTreeMap<(Option<usize>, String), Vec<ScoredAnswer>>,
     decisions: Decisions,
-    imported_edits: Decisions,
+    imported_decisions: Decisions,
 }
 
 impl Gradebook {
@@ -98,10 +98,10 @@ impl Gradebook {
             graded_rows: 0,
             scorer: Scorer::new(published, catalog, language),
             scores: BTreeMap::new(),
-            imported_edits: imported.edits(),
-            decisions: imported.exported,
+            imported_decisions: imported,
+            decisions: Decisions::new(),
         };
-        gradebook.restore(gradebook.imported_edits.clone());
+        gradebook.restore(gradebook.imported_decisions.clone());
         Ok(gradebook)
     }
 
@@ -115,10 +115,8 @@ impl Gradebook {
         self.rows =
             Assembler { entries, rulings, class: &self.class, language: self.language }.rows();
         self.graded_rows = 0;
-        let column = columns::canvas_grade_column(&self.columns, self.title());
-        for row in &mut self.rows {
-            row.is_excused = column.is_some_and(|it| row.cells[it].eq_ignore_ascii_case("EX"));
-        }
+        self.flag_outdated_overrides();
+        self.protect_existing_grades();
     }
 
     /// The title of the assignment.

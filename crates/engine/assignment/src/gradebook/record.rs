@@ -16,8 +16,11 @@ use serde::{Deserialize, Serialize};
 
 use super::decisions::{Decision, DecisionKeys, Decisions, Ruling};
 use super::entry::Source;
-use super::export::{DECISION_COLUMNS, GRADE, RECORD, STATUS, SUBMISSION};
+use super::export::{
+    DECISION_COLUMNS, FEEDBACK, FINAL_GRADE, GRADE, RECORD, STATUS, STUDENT_ID, SUBMISSION,
+};
 use crate::points::Points;
+use crate::submission::normalize_id;
 use crate::token::to_json;
 
 const PREFIX: &str = "r1.";
@@ -33,6 +36,9 @@ pub(super) struct Record {
     pub(super) error: Option<String>,
     pub(super) keys: DecisionKeys,
     pub(super) grade: String,
+    pub(super) final_grade: String,
+    /// The student ID and the feedback.
+    pub(super) read_only: [String; 2],
     /// The item ID, the exported cell and the teacher's decision for each item.
     pub(super) scores: Vec<(String, String, String)>,
     /// The text in each of the [`DECISION_COLUMNS`].
@@ -51,11 +57,11 @@ impl Record {
     }
 }
 
-/// The decisions in the imported files.
+/// The decisions in one imported file.
 #[derive(Default)]
 pub(super) struct ImportedDecisions {
     /// The decisions at the time of the export.
-    pub(super) exported: Decisions,
+    exported: Decisions,
     /// The changes that the teacher made in a spreadsheet.
     edited: Decisions,
     /// The rows of each student, and whether the teacher accepted the row in the spreadsheet.
@@ -63,14 +69,14 @@ pub(super) struct ImportedDecisions {
 }
 
 impl ImportedDecisions {
-    /// Returns the edits. Accepting an attempt ignores the student's other exported attempts.
-    pub(super) fn edits(&self) -> Decisions {
-        let mut edits = Decisions::new();
+    /// Merges the edits. Accepting an attempt ignores the student's other exported attempts.
+    pub(super) fn finish(self) -> Decisions {
+        let mut edits = self.exported;
         let decided = self.attempts.values().filter(|rows| rows.iter().any(|row| row.1));
         for (keys, _) in decided.flatten() {
             keys.set(Decision::Ruling, Ruling::Ignore.word().as_str(Language::English), &mut edits);
         }
-        edits.extend(self.edited.clone());
+        edits.extend(self.edited);
         edits
     }
 }
@@ -81,6 +87,8 @@ pub(super) struct ExportedColumns {
     pub(super) first: usize,
     submission: Option<usize>,
     grade: Option<usize>,
+    final_grade: Option<usize>,
+    read_only: [Option<usize>; 2],
     record: Option<usize>,
     decisions: [Option<usize>; DECISION_COLUMNS.len()],
     /// The position of each score column, by item ID.
@@ -101,6 +109,8 @@ impl ExportedColumns {
             first,
             submission: result(&SUBMISSION),
             grade: result(&GRADE),
+            final_grade: result(&FINAL_GRADE),
+            read_only: [&STUDENT_ID, &FEEDBACK].map(result),
             record: result(&RECORD),
             decisions: DECISION_COLUMNS.map(|(_, title)| result(title)),
             scores: scores.collect(),
@@ -110,6 +120,10 @@ impl ExportedColumns {
     /// False for an export from a release that wrote no records.
     pub(super) fn has_records(&self) -> bool {
         self.record.is_some() || self.decisions.iter().any(Option::is_some)
+    }
+
+    pub(super) fn student_id<'a>(&self, cells: &'a [String]) -> &'a str {
+        self.read_only[0].and_then(|position| cells.get(position)).map_or("", String::as_str)
     }
 
     pub(super) fn submission<'a>(&self, cells: &'a [String]) -> &'a str {
@@ -124,6 +138,14 @@ impl ExportedColumns {
         scores.collect()
     }
 
+    /// True if the teacher edited a cell that is not imported.
+    pub(super) fn has_unused_edits(&self, cells: &[String], record: &Record) -> bool {
+        self.read_only.iter().zip(&record.read_only).any(|(column, exported)| {
+            let cell = column.and_then(|column| cells.get(column));
+            cell.is_some_and(|it| normalize_id(it) != normalize_id(&escape_formulas(exported)))
+        })
+    }
+
     /// Reads a row's record, and adds the row's decisions to `imported`.
     pub(super) fn import(
         &self,
@@ -131,13 +153,16 @@ impl ExportedColumns {
         imported: &mut ImportedDecisions,
     ) -> Option<Record> {
         let record = Record::decode(cells.get(self.record?)?)?;
-        let keys = &record.keys;
         let edit = |column: Option<usize>, exported: &str| {
             let cell = cells.get(column?)?.as_str();
             let is_same_number =
                 Points::parse(cell).is_some_and(|it| Some(it) == Points::parse(exported));
             (cell != escape_formulas(exported).trim() && !is_same_number).then_some(cell)
         };
+        // The decisions about a reassigned row must not stay with its former student.
+        let is_reassigned = edit(self.decisions[0], record.decisions.first()?).is_some();
+        let student = record.keys.student.clone().filter(|_| !is_reassigned);
+        let keys = &DecisionKeys { student, ..record.keys.clone() };
         let scores = record.scores.iter().enumerate().map(|(item, (id, cell, decided))| {
             (Decision::Score(item), decided, edit(self.scores.get(id).copied(), cell))
         });
@@ -161,6 +186,7 @@ impl ExportedColumns {
         let lacks_items = keys.answers.is_empty();
         let grade = edit(self.grade, &record.grade)
             .filter(|it| lacks_items || Points::parse(it) != Some(sum))
+            .or(edit(self.final_grade, &record.final_grade))
             .map(str::to_owned)
             .or((lacks_items && !scores.is_empty()).then(|| sum.to_string()));
         grade.iter().for_each(|it| keys.set(Decision::Total, it, &mut imported.edited));

@@ -1,5 +1,9 @@
 //! Applies the teacher's decisions to the automatic scores.
 
+use std::collections::BTreeSet;
+
+use super::columns::{Worksheet, canvas_grade_column};
+use super::decisions::DecisionKeys;
 use super::{Decision, Decisions, Flag, FlagKind, Gradebook, MarkStatus, Ruling};
 use crate::error::{excerpt, format_phrase};
 use crate::points::Points;
@@ -11,10 +15,10 @@ impl Gradebook {
         self.rows.get(row)?.keys.get(decision, &self.decisions)
     }
 
-    /// The decisions that the teacher made by editing an imported file.
+    /// The decisions in the imported files.
     #[must_use]
-    pub const fn imported_edits(&self) -> &Decisions {
-        &self.imported_edits
+    pub const fn imported_decisions(&self) -> &Decisions {
+        &self.imported_decisions
     }
 
     /// Records a decision, and returns the changes to store for [`Self::restore`]. Invalid text
@@ -28,6 +32,13 @@ impl Gradebook {
             attempts.iter().for_each(|it| self.rows[*it].keys.set(decision, ignore, &mut changes));
         }
         row.keys.set(decision, text, &mut changes);
+        if let [student, entry] = &row.keys.of(Decision::Comment)[..]
+            && decision == Decision::Student
+            && self.decisions.contains_key(entry)
+        {
+            // The comment moves with the submission.
+            changes.insert(student.clone(), String::new());
+        }
         if matches!(decision, Decision::Student | Decision::Ruling | Decision::Version) {
             self.restore(changes.clone());
             while self.step() {}
@@ -45,6 +56,49 @@ impl Gradebook {
         let is_same =
             |it: &usize| *it == row || (student.is_some() && self.rows[*it].student == student);
         (0..self.rows.len()).filter(is_same).collect()
+    }
+
+    /// Prevents an export from replacing an excuse, or replacing a grade in the LMS with zero.
+    pub(super) fn protect_existing_grades(&mut self) {
+        let column = canvas_grade_column(&self.columns, self.title());
+        let column = column.or(Worksheet::find(&self.columns).map(|it| it.grade));
+        let is_excuse = |cell: &&String| cell.eq_ignore_ascii_case("EX");
+        for row in self.rows.iter_mut().filter(|row| row.counts_toward_grade()) {
+            // If no column has the assignment's title, an excuse in any column may apply.
+            let any_excuse = row.cells.iter().find(is_excuse).filter(|_| !row.is_submission());
+            let Some(grade) = column.map(|it| &row.cells[it]).or(any_excuse) else { continue };
+            let is_in_doubt = if row.is_submission() {
+                is_excuse(&grade)
+                    && row.keys.get(Decision::Ruling, &self.decisions).is_none_or(str::is_empty)
+            } else {
+                row.is_excused = column.is_some() && is_excuse(&grade);
+                column.is_none() || Points::parse(grade) > Some(Points::ZERO)
+            };
+            if is_in_doubt {
+                let text = format_phrase(&EXISTING_GRADE, [&excerpt(grade)], self.language);
+                row.flags.push(Flag::new(FlagKind::UncertainAttempt, text));
+            }
+        }
+    }
+
+    /// Flags new work from a student whose grade was overridden before that work arrived.
+    pub(super) fn flag_outdated_overrides(&mut self) {
+        let has = |keys: &DecisionKeys, decision| {
+            keys.get(decision, &self.decisions).is_some_and(|it| !it.is_empty())
+        };
+        let overridden = self.rows.iter().filter(|row| {
+            let absent = DecisionKeys { entry: None, ..row.keys.clone() };
+            has(&row.keys, Decision::Total) || has(&absent, Decision::Total)
+        });
+        let students: BTreeSet<usize> = overridden.filter_map(|row| row.student).collect();
+        for row in self.rows.iter_mut().filter(|it| it.is_submission() && it.counts_toward_grade())
+        {
+            let is_decided = has(&row.keys, Decision::Total) || has(&row.keys, Decision::Ruling);
+            if !is_decided && row.student.is_some_and(|student| students.contains(&student)) {
+                let text = OUTDATED_OVERRIDE.as_str(self.language).to_owned();
+                row.flags.push(Flag::new(FlagKind::UncertainAttempt, text));
+            }
+        }
     }
 
     /// Imports the scores from an export without records. Such an export does not show whether an
@@ -156,4 +210,12 @@ quorate_proto::phrases! {
     BAD_RULING(text) =
         "“{text}” is not a decision. Enter “accept” or “ignore”.",
         "无法识别“{text}”，请填写“采用”或“忽略”。";
+    OUTDATED_OVERRIDE =
+        "You overrode this student's grade before this submission was added. Accept the \
+         submission, or override the grade again.",
+        "添加这份提交之前，你已为该学生指定过总分。请采用这份提交，或重新指定总分。";
+    EXISTING_GRADE(grade) =
+        "The roster already has the grade “{grade}”. To replace it, accept a submission or \
+         override the grade.",
+        "名单中已有成绩“{grade}”。如需替换，请采用一份提交或指定总分。";
 }

@@ -117,7 +117,7 @@ pub enum FlagKind {
     Unmatched,
     /// The student may have submitted work that was not matched to this row.
     PossibleOwner,
-    /// Another attempt may be the latest one.
+    /// Another attempt, or an earlier grade, may be the one that should count.
     UncertainAttempt,
     /// A change to the assignment may have affected the score.
     OtherVersion,

@@ -106,10 +106,13 @@ impl Scorer {
             _ => None,
         };
         let submitted = mapped.former_id.as_ref().map(|id| (id, submission.answers.get(id)));
+        let is_key_unseen = mapped.unseen_choices.iter().any(|(question, choice)| {
+            item.questions[*question].key.as_ref().is_some_and(|key| key.correct.contains(choice))
+        });
         ScoredAnswer {
             key: digest(&submitted.ok_or(&item.id)),
             // The item ID selects the variant, so a forged ID could select a classmate's variant.
-            is_certain: mapped.is_certain && solved_as.and(variant).is_none(),
+            is_certain: mapped.is_certain && !is_key_unseen && solved_as.and(variant).is_none(),
             answer,
             mark,
             task,

@@ -49,9 +49,9 @@ pub(super) fn clear(assignment_key: &str) {
     remove_from_storage(&format!("quorate-lab-results-v1:{assignment_key}"));
 }
 
-/// Returns the saved decisions, updated with the cells that were edited in imported files. Each
-/// edit is applied only once, so that the teacher can change it in the page afterward.
-fn merge_edits(slot: &StorageSlot<Pairs>, edits: &Decisions) -> Decisions {
+/// Returns the saved decisions, updated with those in imported files. Each imported decision is
+/// applied only once, so that the teacher can change it in the page afterward.
+fn merge_imported(slot: &StorageSlot<Pairs>, edits: &Decisions) -> Decisions {
     let mut decisions = load(slot);
     for (key, text) in edits {
         if decisions.insert(format!("imported {key}"), text.clone()).as_ref() != Some(text) {
@@ -210,7 +210,7 @@ async fn grade(
     let mut gradebook = gradebook.map_err(|error| set(GradingState::Failed(error))).ok()?;
     let key = storage_key(&published.student_copy().id);
     let decisions = decisions_slot(&key);
-    gradebook.restore(merge_edits(&decisions, gradebook.imported_edits()));
+    gradebook.restore(merge_imported(&decisions, gradebook.imported_decisions()));
     while gradebook.step() {
         slicer.checkpoint(|| set(GradingState::Running(gradebook.progress()))).await?;
     }
