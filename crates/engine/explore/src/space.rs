@@ -356,7 +356,7 @@ fn client_states_of(world: &World) -> Vec<ClientState> {
             sequence: client.operations().len() as u32,
             pending_sequence: pending.map_or(0, |id| id.sequence),
             choice: 0,
-            context: new_context.unwrap_or_default(),
+            context: new_context.unwrap_or_else(|| client.context().clone()),
         }
     };
     world.clients().iter().map(client_state).collect()

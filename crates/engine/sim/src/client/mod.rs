@@ -153,6 +153,12 @@ impl Client {
         &self.operations
     }
 
+    /// The session context that the client will send with its next request.
+    #[must_use]
+    pub const fn context(&self) -> &Context {
+        &self.context
+    }
+
     /// The pending request and the node that it was last sent to.
     #[must_use]
     pub fn pending_request(&self) -> Option<(Command, NodeId)> {
