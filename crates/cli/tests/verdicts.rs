@@ -122,7 +122,7 @@ fn ignored_code_gets_a_warning_with_the_nearest_name() {
         ("fn eventualy_done(nodes) { }", "“eventually_done”", 3),
         ("fn invariant(nodes) { }", "“invariant_name”", 3),
         (event, "“receive”", 3),
-        ("fn always_safe(nodes) { false }", "“invariant_always_safe”", 3),
+        ("fn always_safe(nodes) { false }", "“invariant_always_safe”", 0),
         (shadowed, "the lab defines this property", 0),
         (r#"const PROTOCOL = #{ checks: ["integrity"] };"#, "Integrity holds trivially", 0),
     ] {

@@ -117,10 +117,8 @@ impl SkippedInput {
             if used.contains(name) || handler_names().contains(&name) {
                 continue;
             }
-            let takes_nodes =
-                !in_checker && function.parameters.first().is_some_and(|it| it == "nodes");
-            let fallback = takes_nodes.then(|| format!("invariant_{name}"));
-            let message = match intended_property(function).or(fallback) {
+            let takes_nodes = function.parameters.first().is_some_and(|it| it == "nodes");
+            let message = match intended_property(function) {
                 Some(intended) if intended == name => localized!(
                     "`{name}` is ignored, because the lab defines this property",
                     "实验已定义该性质，`{name}` 将被忽略",
@@ -132,6 +130,8 @@ impl SkippedInput {
                 }
                 // The steps of a lab share helper functions, and not every step uses all of them.
                 None if in_checker => continue,
+                // This may be an unused helper, so it does not affect the verdict.
+                None if takes_nodes => never_called(name, &[&format!("invariant_{name}")]),
                 None => never_called(name, &similar(name, &handler_names())),
             };
             self.warnings.push(function.name.error(message).in_checker(in_checker));
