@@ -7,7 +7,7 @@
 //! changes, existing links no longer replay the same run. If the change is intentional, regenerate
 //! the files:
 //!
-//! `UPDATE=1 cargo test -p quorate-tests --test wasm_parity`
+//! `UPDATE_EXPECT=1 cargo test -p quorate-tests --test wasm_parity`
 
 mod custom_protocols;
 mod hunts;
@@ -57,7 +57,7 @@ fn explorations_match_golden_file() {
 /// Compares `actual` with the golden file line by line, or regenerates the file if `UPDATE` is set.
 fn assert_matches_golden(actual: &str, golden: &str, file: &str) {
     #[cfg(not(target_arch = "wasm32"))]
-    if std::env::var_os("UPDATE").is_some() {
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
         let path = format!("{}/goldens/{file}", env!("CARGO_MANIFEST_DIR"));
         std::fs::write(path, actual).expect("failed to write the golden file");
         return;

@@ -3,7 +3,7 @@
 //! detect at least one bug, either in the bug's reproduction script or under random faults.
 //!
 //! The results are recorded in `golden/mutations.md`. If a protocol change alters the table, review
-//! the diff and run `UPDATE=1 cargo test -p quorate-catalog mutation::`.
+//! the diff and run `UPDATE_EXPECT=1 cargo test -p quorate-catalog mutation::`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;

@@ -1,8 +1,8 @@
 //! Checks that links from earlier releases still replay identically: each link in the golden list
 //! must produce its recorded trace digest.
 //!
-//! Set `UPDATE=1` to append missing examples and bug scripts. Existing lines are never changed,
-//! because users may have saved these links.
+//! Set `UPDATE_EXPECT=1` to append missing examples and bug scripts. Existing lines are never
+//! changed, because users may have saved these links.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -15,7 +15,7 @@ use crate::common::{Failures, end_time, run_scenario, scenario};
 #[test]
 fn old_links_replay() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/replays.txt");
-    if std::env::var_os("UPDATE").is_some() {
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
         let mut list = std::fs::read_to_string(&path).expect("golden list exists");
         let existing_lines: BTreeSet<String> = list.lines().map(str::to_owned).collect();
         for line in links().into_iter().filter(|line| !existing_lines.contains(line)) {

@@ -1,7 +1,7 @@
 //! Checks the CLI manual against the actual output. To regenerate the manual, run:
 //!
 //! ```text
-//! UPDATE=1 cargo test -p quorate-cli manual::
+//! UPDATE_EXPECT=1 cargo test -p quorate-cli manual::
 //! ```
 //!
 //! If an `sh` block is followed by a `text` or `json` block, the test runs the `sh` block in a

@@ -1,6 +1,6 @@
 //! Checks that native and WebAssembly builds produce identical results.
 //!
-//! Run natively with `UPDATE=1` to regenerate the golden file.
+//! Run natively with `UPDATE_EXPECT=1` to regenerate the golden file.
 
 mod common;
 
@@ -17,7 +17,7 @@ const GOLDEN: &str = include_str!("golden/rows.txt");
 fn rows_match_golden_file() {
     let actual = rows();
     #[cfg(not(target_arch = "wasm32"))]
-    if std::env::var_os("UPDATE").is_some() {
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/rows.txt");
         std::fs::write(path, &actual).expect("golden file is writable");
         return;

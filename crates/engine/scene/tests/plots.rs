@@ -1,5 +1,5 @@
-//! Golden tests for charts in both languages. Set `UPDATE=1` to regenerate the files, then review
-//! them.
+//! Golden tests for charts in both languages. Set `UPDATE_EXPECT=1` to regenerate the files,
+//! then review them.
 
 use std::collections::BTreeSet;
 

@@ -2,7 +2,7 @@
 //!
 //! Tests generate parts of the pages in `docs/`, such as names, values and results. Each generated
 //! section is delimited by `<!-- NAME -->` and `<!-- /NAME -->`. A test fails if its page is out of
-//! date. To regenerate the pages, run `UPDATE=1 cargo test manual`.
+//! date. To regenerate the pages, run `UPDATE_EXPECT=1 cargo test manual`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -28,7 +28,7 @@ pub fn assert_up_to_date(page: &str, regenerate: impl FnOnce(&str) -> String) {
     if current == expected {
         return;
     }
-    if std::env::var_os("UPDATE").is_some() {
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
         // Write atomically, because another test may be reading the page.
         let (path, temporary) = (docs_dir().join(page), docs_dir().join(format!("{page}.new")));
         let write_result =
@@ -39,7 +39,7 @@ pub fn assert_up_to_date(page: &str, regenerate: impl FnOnce(&str) -> String) {
         current.lines().zip(expected.lines()).take_while(|(one, other)| one == other).count();
     let line = |text: &str| text.lines().nth(matching_lines).unwrap_or("(end of file)").to_owned();
     panic!(
-        "docs/{page}:{}: out of date; set UPDATE=1 to regenerate\n  found:    {}\n  expected: {}",
+        "docs/{page}:{}: out of date; set UPDATE_EXPECT=1\n  found:    {}\n  expected: {}",
         matching_lines + 1,
         line(&current),
         line(&expected),
