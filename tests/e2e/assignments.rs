@@ -470,7 +470,7 @@ fn markdown_is_opt_in_and_has_no_active_content() {
     let tags = page.evaluate(
         "return [...document.querySelectorAll('.markdown *')].map(it => it.href ?? it.tagName)",
     );
-    assert_eq!(tags, json!(["P", "CODE", "https://example.org/"]));
+    assert_eq!(tags, json!(["CODE", "https://example.org/"]));
 }
 
 #[test]

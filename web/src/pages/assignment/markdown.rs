@@ -17,11 +17,11 @@ pub(super) fn formatted(question: &Question, text: &str) -> Html {
 /// only web and email links are kept.
 fn to_html(markdown: &str) -> String {
     // A single line, such as the choice "> n/2", is never a quotation or a list. Leading text
-    // makes the parser treat it as a paragraph.
+    // makes the parser treat it as a paragraph, whose tags are removed to keep the text inline.
     match markdown.trim() {
         "" => String::new(),
         text if text.contains('\n') => blocks_to_html(markdown),
-        line => blocks_to_html(&format!("x {line}")).replacen("x ", "", 1),
+        line => blocks_to_html(&format!("x {line}")).replacen("<p>x ", "", 1).replace("</p>\n", ""),
     }
 }
 

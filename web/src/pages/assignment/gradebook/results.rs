@@ -58,8 +58,9 @@ impl Filter {
             Self::Superseded => !row.counts_toward_grade(),
             Self::NeedsScoring => row.needs_scoring(),
             Self::Incomplete => {
-                row.status == RowStatus::Missing
-                    || (row.counts_toward_grade() && !row.unanswered_items().is_empty())
+                Self::All.includes(row)
+                    && !row.is_excused
+                    && (row.status == RowStatus::Missing || !row.unanswered_items().is_empty())
             }
             Self::Flagged => !row.flags.is_empty(),
             Self::Rejected => matches!(row.status, RowStatus::Rejected(_)),
