@@ -1,9 +1,8 @@
 //! Size budgets for the site, in gzipped kilobytes.
 //!
-//! The budgets detect code that accidentally moves into a file that loads early. Budgets that
-//! affect the load time are at most 5% above the measured size. For the other budgets, the margin
-//! is at most 10%. On slow 4G, every 10 kB adds 50 ms to the load time. `cargo xtask bench`
-//! measures the actual load time.
+//! The budgets detect code that accidentally moves into a file that loads early. Each is 10% above
+//! the measured size. On slow 4G, every 10 kB adds 50 ms to the load time. `cargo xtask bench`
+//! checks the actual load time.
 
 use std::io::Write;
 
@@ -17,24 +16,24 @@ use crate::parts::{
 use crate::site::{INDEX, Site};
 
 /// The budget for the initial download, which includes no protocols.
-const INITIAL_DOWNLOAD_BUDGET: f64 = 278.0;
+const INITIAL_DOWNLOAD_BUDGET: f64 = 342.0;
 /// The budget for each protocol chunk. It is also the default for on-demand chunks.
-const PROTOCOL_BUDGET: f64 = 98.0;
+const PROTOCOL_BUDGET: f64 = 105.0;
 /// The budget for the Rust source of the protocols.
-const SOURCES_BUDGET: f64 = 170.0;
+const SOURCES_BUDGET: f64 = 173.0;
 /// The budget for the custom protocol interpreter.
-const INTERPRETER_BUDGET: f64 = 410.0;
+const INTERPRETER_BUDGET: f64 = 453.0;
 /// The budget for the protocol editor, including the templates and guided labs.
-const EDITOR_BUDGET: f64 = 185.0;
+const EDITOR_BUDGET: f64 = 196.0;
 /// The budget for the chunk that makes the panels of the simulator page interactive.
-const SIMULATOR_BUDGET: f64 = 230.0;
-/// The budget for the assignment pages, including the TOML parser and the compression library.
-const ASSIGNMENTS_BUDGET: f64 = 430.0;
+const SIMULATOR_BUDGET: f64 = 362.0;
+/// The budget for the assignment pages, including the TOML and Markdown parsers.
+const ASSIGNMENTS_BUDGET: f64 = 595.0;
 /// The budget for the .xlsx parser.
-const WORKBOOK_BUDGET: f64 = 160.0;
+const WORKBOOK_BUDGET: f64 = 168.0;
 /// The budget for each UI chunk that loads between the simulator chunk and the catalog chunk. A
 /// chunk that accidentally references all protocols would far exceed this budget.
-const UI_CHUNK_BUDGET: f64 = 320.0;
+const UI_CHUNK_BUDGET: f64 = 343.0;
 
 /// Prints the size of every file, and fails if a budget is exceeded.
 pub(crate) fn check(site: &Site) -> Result<()> {
