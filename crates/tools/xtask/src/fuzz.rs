@@ -50,6 +50,12 @@ const TARGETS: &[Target] = &[
     target(TESTS, "assignments::bytes", "tests/fuzz", "assignments"),
     target(TESTS, "assignments::recipes", "tests/fuzz", "assignments_recipes"),
     target(TESTS, "assignments::workbooks", "tests/fuzz", "workbooks"),
+    target(
+        TESTS,
+        "assignments::archives_times_and_export_records",
+        "tests/fuzz",
+        "gradebook_inputs",
+    ),
     target(TESTS, "scripts::bytes", "tests/fuzz", "scripts"),
     target(TESTS, "scripts::recipes", "tests/fuzz", "scripts_recipes"),
     target(TESTS, "scripts::standard_functions", "tests/fuzz", "scripts_functions"),
