@@ -466,9 +466,9 @@ fn markdown_is_opt_in_and_has_no_active_content() {
     let page =
         open(&student_link(&format!("version = 1\ntitle = 'T'\n{item}{item}markdown = true")));
     page.wait_for_text(text);
-    assert_eq!(page.select(".markdown").text(), "> t <img src=x> alt a b");
+    assert_eq!(page.select(".user-markdown").text(), "> t <img src=x> alt a b");
     let tags = page.evaluate(
-        "return [...document.querySelectorAll('.markdown *')].map(it => it.href ?? it.tagName)",
+        "return [...document.querySelectorAll('.user-markdown *')].map(it => it.href ?? it.tagName)",
     );
     assert_eq!(tags, json!(["CODE", "https://example.org/"]));
 }

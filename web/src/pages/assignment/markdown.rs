@@ -7,7 +7,8 @@ use yew::{Html, html};
 /// Renders a part of a question, such as its text or a choice, in the question's format.
 pub(super) fn formatted(question: &Question, text: &str) -> Html {
     if question.markdown {
-        html! { <div class="markdown">{ Html::from_html_unchecked(to_html(text).into()) }</div> }
+        let content = Html::from_html_unchecked(to_html(text).into());
+        html! { <div class="user-markdown">{ content }</div> }
     } else {
         html! { <span class="user-text">{ text.trim() }</span> }
     }
