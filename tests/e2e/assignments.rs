@@ -468,7 +468,8 @@ fn markdown_is_opt_in_and_has_no_active_content() {
     page.wait_for_text(text);
     assert_eq!(page.select(".user-markdown").text(), "> t <img src=x> alt a b");
     let tags = page.evaluate(
-        "return [...document.querySelectorAll('.user-markdown *')].map(it => it.href ?? it.tagName)",
+        "return [...document.querySelectorAll('.user-markdown *')]
+            .map(it => it.href ?? it.tagName)",
     );
     assert_eq!(tags, json!(["CODE", "https://example.org/"]));
 }
