@@ -324,11 +324,11 @@ fn result_is_independent_of_batch_size() {
     }
 }
 
-/// Minimization removes no-op actions scattered through a script. Liveness bugs are skipped,
-/// because even a no-op action restarts the deadline of an *eventually* property.
+/// Minimization removes no-op actions scattered through a script. This is checked for one safety
+/// bug and one liveness bug of each protocol.
 #[test]
 fn minimization_removes_no_op_actions() {
-    for protocol in PROTOCOLS {
+    for (protocol, wants_safety) in PROTOCOLS.iter().flat_map(|it| [(it, true), (it, false)]) {
         let properties = protocol.properties();
         let is_safety = |id: &&str| {
             let mut safety_properties =
@@ -336,7 +336,7 @@ fn minimization_removes_no_op_actions() {
             safety_properties.any(|property| property.id == *id)
         };
         let mut bugs = protocol.meta().bugs.iter().enumerate();
-        let bug = bugs.find(|(_, bug)| bug.breaks.iter().all(is_safety));
+        let bug = bugs.find(|(_, bug)| bug.breaks.iter().all(is_safety) == wants_safety);
         let Some((bug_index, bug)) = bug else { continue };
         let script = decode(bug.script, PROTOCOLS).expect("valid script").scenario;
         let mut setup = script.setup;
