@@ -35,8 +35,9 @@ use crate::simulator::grid_view::{GridSummary, GridView, SpreadChart};
 use crate::simulator::handout::HandoutButtons;
 use crate::simulator::lesson::{NextLesson, PresentButton};
 use crate::simulator::panels::{
-    AlgorithmPanel, CalculatorSection, EventsPanel, HistoryPanel, InitialStateButton, NewRunForm,
-    NodeSettings, PropertiesPanel, ScriptPanel, SettingsPanel, VerifyPanel,
+    AlgorithmPanel, CalculatorSection, Details, EventsPanel, HistoryPanel, InitialStateButton,
+    MessagesPanel, NewRunForm, NodeSettings, PropertiesPanel, ScriptPanel, SettingsPanel,
+    VerifyPanel,
 };
 use crate::simulator::sharing::{FileDrop, HistoryDialog, OpenForm, ShareButton};
 use crate::simulator::timeline::Clocks;
@@ -107,7 +108,6 @@ fn render_lab(part: DeferredComponent) -> Option<Html> {
         DeferredComponent::Home { is_live } => html! { <HomePage {is_live} /> },
         DeferredComponent::RunTitle => html! { <RunTitle /> },
         DeferredComponent::Toolbar => html! { <Toolbar /> },
-        DeferredComponent::CustomCodeLabel => html! { <CustomCodeLabel /> },
         _ => return None,
     })
 }
@@ -120,6 +120,9 @@ fn render_tools(part: DeferredComponent) -> Option<Html> {
         DeferredComponent::TimeSeriesChart => html! { <SpreadChart /> },
         DeferredComponent::FaultTrack(window) => html! { <FaultTrack {window} /> },
         DeferredComponent::Clocks => html! { <Clocks /> },
+        DeferredComponent::CustomCodeLabel => html! { <CustomCodeLabel /> },
+        DeferredComponent::Details => html! { <Details /> },
+        DeferredComponent::MessagesPanel => html! { <MessagesPanel /> },
         DeferredComponent::PropertiesPanel => html! { <PropertiesPanel /> },
         DeferredComponent::VerifyPanel => html! { <VerifyPanel /> },
         DeferredComponent::HistoryPanel => html! { <HistoryPanel /> },

@@ -38,7 +38,7 @@ const CATALOG_LOADED: &str = "quorate-catalog-loaded";
 /// before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum UiChunk {
-    /// The yew framework, and the simulator page's controls, menus and inspector.
+    /// The yew framework, and the simulator page's controls, menus and initial panels.
     Lab,
     /// The remaining panels and views.
     Tools,
@@ -350,6 +350,10 @@ pub(crate) enum DeferredComponent {
     RunTitle,
     /// The cluster view's toolbar.
     Toolbar,
+    /// The inspector for the current selection.
+    Details,
+    /// The panel of in-flight messages.
+    MessagesPanel,
     /// The pseudocode and source panel.
     AlgorithmPanel,
     /// The grid view's node counts by state.

@@ -9,7 +9,7 @@ use eyre::{OptionExt, Result, ensure};
 use serde_json::json;
 
 use crate::minify;
-use crate::parts::{CATALOG, SIMULATOR, is_protocol};
+use crate::parts::{CATALOG, SIMULATOR, TOOLS, is_protocol};
 use crate::site::{INDEX, LICENSES, Site, hash, integrity, replace};
 use crate::split::{LOADER_MODULE, Program};
 
@@ -22,6 +22,9 @@ const SERVICE_WORKER: &str = "service-worker.js";
 const DEFAULT_PROTOCOL: &str = "raft"; // tidy: a browser test compares it with the catalog
 /// The last style sheet in `index.html` that the home page or the simulator preview needs.
 const LAST_INITIAL_SHEET: &str = "story.css";
+/// The last style sheet that loads with the [`SIMULATOR`] chunk. Later style sheets load with the
+/// [`TOOLS`] chunk.
+const LAST_SIMULATOR_SHEET: &str = "comparison.css";
 
 /// Maps a chunk name to the file name of the chunk's style sheet.
 type DeferredStyles = BTreeMap<&'static str, String>;
@@ -53,16 +56,17 @@ pub(crate) fn assemble(mut site: Site, program: Program, notices: String) -> Res
     Ok(site)
 }
 
-/// Concatenates the style sheets into two files, to save round trips. Returns the updated
+/// Concatenates the style sheets into three files, to save round trips. Returns the updated
 /// `index.html`, which links to the initial file, and the names of the deferred files.
 fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, DeferredStyles)> {
     let links = index.match_indices(r#"<link rel="stylesheet""#);
     let links = links.filter_map(|(start, _)| index[start..].split_inclusive('>').next());
     let links: Vec<&str> = links.collect();
-    let last_initial =
-        links.iter().position(|link| link.contains(&format!("/{LAST_INITIAL_SHEET}")));
-    let initial_end =
-        1 + last_initial.ok_or_eyre(format!("{INDEX} does not link to {LAST_INITIAL_SHEET}"))?;
+    let end_of = |sheet: &str| {
+        let position = links.iter().position(|link| link.contains(&format!("/{sheet}")));
+        position.map(|it| it + 1).ok_or_eyre(format!("{INDEX} does not link to {sheet}"))
+    };
+    let (initial_end, simulator_end) = (end_of(LAST_INITIAL_SHEET)?, end_of(LAST_SIMULATOR_SHEET)?);
     let mut merge = |stem: &str, links: &[&str]| -> Result<String> {
         let mut rules = String::new();
         for link in links {
@@ -75,7 +79,10 @@ fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, DeferredS
     // The single-file build inlines style sheets alphabetically, so these names must sort in
     // cascade order.
     let initial = merge("styles", &links[..initial_end])?;
-    let deferred = DeferredStyles::from([(SIMULATOR, merge("styles_lab", &links[initial_end..])?)]);
+    let deferred = DeferredStyles::from([
+        (SIMULATOR, merge("styles_lab", &links[initial_end..simulator_end])?),
+        (TOOLS, merge("styles_rest", &links[simulator_end..])?),
+    ]);
     let link = format!(r#"<link rel="stylesheet" href="./{initial}">"#);
     let index = replace(index, links[0], &link)?;
     let index = links[1..].iter().try_fold(index, |index, link| replace(&index, link, ""))?;
@@ -178,7 +185,7 @@ mod tests {
         assert_eq!(unhashed, ["boot.js", INDEX, LICENSES, SERVICE_WORKER, "worker.js"].into());
         let sheets = site.files().filter(|(name, _)| name.ends_with(".css"));
         let sheets: Vec<&[u8]> = sheets.map(|(_, rules)| rules).collect();
-        assert_eq!(sheets, [&b"b.cssstory.css"[..], b"comparison.cssa.css"]);
+        assert_eq!(sheets, [&b"b.cssstory.css"[..], b"comparison.css", b"a.css"]);
         Ok(())
     }
 

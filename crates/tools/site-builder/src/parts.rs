@@ -15,9 +15,11 @@ use wasm_encoder::{CustomSection, Module};
 
 /// The UI chunks in load order, as in `web/src/chunks.rs`. A chunk is assumed to contain a protocol
 /// unless it is listed here, in [`ON_DEMAND`] or in [`AFTER_CATALOG`].
-pub(crate) const UI_CHUNKS: [&str; 5] = [SIMULATOR, "tools", CATALOG, "rest", EDITOR];
+pub(crate) const UI_CHUNKS: [&str; 5] = [SIMULATOR, TOOLS, CATALOG, "rest", EDITOR];
 /// The chunk that makes the panels of the simulator page interactive.
 pub(crate) const SIMULATOR: &str = "lab";
+/// The chunk with the panels that are initially closed.
+pub(crate) const TOOLS: &str = "tools";
 /// The first UI chunk that depends on all protocols.
 pub(crate) const CATALOG: &str = "catalog";
 /// The chunk with the Rust source of the protocols, for the Algorithm tab.

@@ -33,7 +33,7 @@ const ASSIGNMENTS_BUDGET: f64 = 595.0;
 const WORKBOOK_BUDGET: f64 = 168.0;
 /// The budget for each UI chunk that loads between the simulator chunk and the catalog chunk. A
 /// chunk that accidentally references all protocols would far exceed this budget.
-const UI_CHUNK_BUDGET: f64 = 343.0;
+const UI_CHUNK_BUDGET: f64 = 390.0;
 
 /// Prints the size of every file, and fails if a budget is exceeded.
 pub(crate) fn check(site: &Site) -> Result<()> {

@@ -79,7 +79,7 @@ fn deferred(part: DeferredComponent) -> Html {
 fn content(sim: &SimulatorContext) -> Html {
     let content = match sim.app.panel {
         Panel::Inspector if sim.app.selection == Selection::Nothing => inspector::overview(sim),
-        Panel::Inspector => html! { <Details /> },
+        Panel::Inspector => deferred(DeferredComponent::Details),
         Panel::Algorithm if sim.session.read(Session::custom_source).is_some() => {
             deferred(DeferredComponent::SourcePanel)
         }
@@ -92,7 +92,7 @@ fn content(sim: &SimulatorContext) -> Html {
                 }
             </>
         },
-        Panel::Messages => html! { <MessagesPanel /> },
+        Panel::Messages => deferred(DeferredComponent::MessagesPanel),
         Panel::Properties => deferred(DeferredComponent::PropertiesPanel),
         Panel::Verify => deferred(DeferredComponent::VerifyPanel),
         Panel::History => deferred(DeferredComponent::HistoryPanel),
