@@ -140,7 +140,7 @@ fn expand_pattern(pattern: &str, words: &[u8; 4], meta: &Meta) -> Vec<String> {
             "DISK" => {
                 pick(&["ok", "lie", "stall", "torn", "keeptail", "wipe"], number()).to_owned()
             }
-            "TRANSPORT" => pick(&["datagram", "stream", "broadcast"], number()).to_owned(),
+            "TRANSPORT" => pick(&["datagram", "stream", "broadcast", "tcp"], number()).to_owned(),
             "SWITCH" => pick(&["on", "off"], number()).to_owned(),
             "TIMER" => try_pick(meta.timers, number()).map_or("", |timer| timer.id).to_owned(),
             "KIND" => try_pick(meta.message_kinds, number()).map_or("", |kind| kind.id).to_owned(),

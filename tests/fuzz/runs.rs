@@ -72,7 +72,8 @@ fn check_safety(text: &str, scenario: &Scenario, world: &World) {
         _ => true,
     };
     let default_transport = Setup::new(setup.protocol, setup.seed).network.transport;
-    let is_correct_setup = setup.bugs.is_empty() && setup.network.transport == default_transport;
+    let is_correct_setup =
+        setup.bugs.is_empty() && setup.network.transport.is_equivalent_to(default_transport);
     if is_correct_setup
         && scenario.actions.iter().all(|scheduled| is_within_fault_model(&scheduled.action))
     {

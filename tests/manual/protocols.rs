@@ -84,7 +84,7 @@ fn page(language: Language) -> String {
         let (min, max) = quorate_scenario::limits::supported_nodes(*protocol).into_inner();
         let transport = localize(match meta.transport {
             Transport::Datagram => &DATAGRAMS,
-            Transport::Stream => &STREAMS,
+            Transport::Stream | Transport::Tcp => &STREAMS,
             Transport::Broadcast => &BROADCAST,
         });
         let nodes = NODES.with([min.into(), max.into(), meta.default_nodes.into()]);

@@ -115,6 +115,9 @@ pub(super) fn by_number(message: &InFlightMessage) -> String {
 
 fn random_setup(protocol: &'static dyn AnyProtocol, seed: u64, rng: &mut RandomStream) -> Setup {
     let mut setup = Setup::new(protocol, seed);
+    if seed.is_multiple_of(2) {
+        setup = setup.with_tcp_streams();
+    }
     if protocol.source().is_none() {
         let count = if rng.chance(50) { protocol.meta().parameters.len() } else { 0 };
         setup = Variation { nodes: true, parameters: (0..count).collect() }.draw(&setup);

@@ -252,6 +252,7 @@ fn spelling_mismatch(scenario: &Scenario, rng: &mut RandomStream) -> Option<Stri
     let transports = [
         ("datagram", Transport::Datagram),
         ("stream", Transport::Stream),
+        ("tcp", Transport::Tcp),
         ("broadcast", Transport::Broadcast),
     ];
     let (name, transport) = transports[rng.index(transports.len())];

@@ -117,7 +117,8 @@ impl State {
             from: strings.name(message.id.from),
             to: strings.name(message.id.to),
             sent: milliseconds(message.sent_at),
-            arrives: (!message.is_waiting()).then(|| milliseconds(message.arrives_at)),
+            arrives: (!message.is_waiting() && !message.is_held)
+                .then(|| milliseconds(message.arrives_at)),
             lost: message.loss.is_some(),
         });
         let messages = messages.collect();

@@ -65,7 +65,7 @@ impl Session {
     /// Starts a run with default settings, shortly before its first marked event. If there is no
     /// automatic workload, schedules one request from the first client.
     pub(crate) fn new_run(protocol: &'static dyn AnyProtocol, seed: u64) -> Self {
-        let mut scenario = Scenario::new(Setup::new(protocol, seed));
+        let mut scenario = Scenario::new(Setup::new(protocol, seed).with_tcp_streams());
         if scenario.setup.workload == 0 && scenario.setup.clients > 0 {
             let operation = Operation::Set { key: Key::X, value: 5 };
             let action = Action::Request { client: NodeId::client(0), to: None, operation };
@@ -109,6 +109,13 @@ mod tests {
     use quorate_catalog::DEFAULT_PROTOCOL;
 
     use super::*;
+
+    #[test]
+    fn new_run_of_a_stream_protocol_uses_tcp() {
+        let zab = quorate_catalog::find("zab").expect("ZAB should be registered");
+        let link = quorate_scenario::link(&Session::new_run(zab, 7).scenario());
+        assert!(link.contains(".ttcp"), "{link}");
+    }
 
     #[test]
     fn new_run_opens_before_first_mark_with_no_later_events() {

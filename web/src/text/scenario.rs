@@ -24,6 +24,7 @@ quorate_proto::phrases! {
     NO_MATCHING_MESSAGES = "No waiting messages match the filter.", "没有符合筛选条件的消息。";
     MORE_WAITING(count) = "and {count} newer messages", "另有 {count} 条较新的消息";
     WAITS_FOR_DELIVERY = "waiting for delivery", "等待投递";
+    HELD_BY_PARTITION = "held by a partition", "因网络分区而滞留";
     RECEIVER_IS_DOWN = "the receiver is down", "接收方已宕机";
     DELIVER_ALL = "Deliver all", "全部投递";
     DROP_ALL = "Drop all", "全部丢弃";

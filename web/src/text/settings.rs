@@ -17,7 +17,8 @@ quorate_proto::phrases! {
     FIFO = "In-order delivery on each link (FIFO)", "同一链路按序投递（FIFO）";
     TRANSPORT = "Transport", "传输方式";
     TRANSPORT_DATAGRAM = "datagram: may drop, duplicate or reorder", "数据报：可能丢失、重复或乱序";
-    TRANSPORT_STREAM = "stream: reliable and ordered, like TCP", "流：可靠、有序，类似 TCP";
+    TRANSPORT_STREAM = "stream: reliable; a partition closes it", "流：可靠有序，分区时立即断开";
+    TRANSPORT_TCP = "TCP: reliable; a partition holds messages", "TCP：可靠有序，分区时消息滞留";
     TRANSPORT_BROADCAST =
         "broadcast: each message goes to all nodes",
         "广播：每条消息都发给所有节点";

@@ -10,7 +10,7 @@ use quorate_explore::{
 use quorate_hunt::PropertyViolation;
 use quorate_models::{MODELS, Model};
 use quorate_proto::text::format_duration;
-use quorate_proto::{Argument, Bugs, Language, Meta, Parameters, Property, Tick, Transport};
+use quorate_proto::{Argument, Bugs, Language, Meta, Parameters, Property, Tick};
 use quorate_scenario::custom::is_decodable_length;
 use quorate_scenario::{Scenario, link};
 use quorate_sim::Timestamp;
@@ -344,7 +344,7 @@ fn warn_about_ignored_input(
     if options.from.is_none() && scenario.actions.iter().any(|it| it.at > start_time) {
         warning(&globals.render(LATER_ACTIONS.with([Argument::Duration(start_time.tick)])));
     }
-    if options.budget.losses > 0 && scenario.setup.network.transport == Transport::Stream {
+    if options.budget.losses > 0 && scenario.setup.network.transport.is_stream() {
         warning(LOSSLESS_STREAMS.as_str(globals.language));
     }
 }

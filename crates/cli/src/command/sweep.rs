@@ -7,7 +7,7 @@ use std::ops::Range;
 use clap::Args;
 
 use quorate_scenario::Scenario;
-use quorate_sim::{Detail, PropertyStatus, Setup, Variation, generate_trial};
+use quorate_sim::{Detail, PropertyStatus, Setup, Trial, Variation, generate_trial};
 
 use super::not_checked::NotChecked;
 use super::plan::{Plan, RandomRunOptions};
@@ -214,8 +214,28 @@ struct SeedResult {
 }
 
 /// Runs one seed. Returns `None` if interrupted.
+///
+/// A run that partitions a stream and passes is repeated over TCP. Choosing one transport at random
+/// would change the run that a seed in a stored report stands for.
 fn run_seed(plan: &Plan, variation: &Variation, seed: u64) -> Option<SeedResult> {
     let trial = generate_trial(&variation.draw(&Setup { seed, ..plan.setup }), plan.intensity);
+    let tcp_variant = trial.tcp_variant();
+    let mut result = run_trial(trial)?;
+    if let Some(trial) = tcp_variant.filter(|_| result.violations.is_empty()) {
+        let mut second = run_trial(trial)?;
+        second.pending.retain(|property| !result.pending.contains(property));
+        result.events += second.events;
+        result.finished &= second.finished;
+        result.not_checked.add(second.not_checked);
+        result.pending.extend(second.pending);
+        result.violations = second.violations;
+    }
+    Some(result)
+}
+
+/// Runs one trial. Returns `None` if interrupted.
+fn run_trial(trial: Trial) -> Option<SeedResult> {
+    let seed = trial.setup.seed;
     let scenario =
         Scenario { actions: trial.actions, end: Some(trial.end), ..Scenario::new(trial.setup) };
     let outcome = drive(&scenario, Detail::Off, &mut |_, _| true, &interrupt::is_requested);

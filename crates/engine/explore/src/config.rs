@@ -50,6 +50,8 @@ pub(crate) struct SearchConfig {
     pub(crate) observes_ignored_inputs: bool,
     /// True if nodes communicate over streams.
     pub(crate) streams: bool,
+    /// True if a cut link holds a stream's messages instead of breaking the stream.
+    pub(crate) cuts_hold_messages: bool,
     /// True if the protocol sends no responses to clients.
     pub(crate) is_fire_and_forget: bool,
     /// The requests that a client chooses from, each with its key.
@@ -86,6 +88,11 @@ impl SearchConfig {
 
     pub(crate) fn are_connected(&self, one: NodeId, other: NodeId) -> bool {
         !self.is_cut(one, other) && !self.is_cut(other, one)
+    }
+
+    /// True if a partition holds the messages between two nodes.
+    pub(crate) fn is_stalled(&self, one: NodeId, other: NodeId) -> bool {
+        self.cuts_hold_messages && (self.is_cut(one, other) || self.is_cut(other, one))
     }
 
     pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {

@@ -102,6 +102,7 @@ impl StateSpace {
             prune: network == Network::Bag,
             observes_ignored_inputs: false,
             streams: false,
+            cuts_hold_messages: false,
             is_fire_and_forget: protocol.meta().service == Service::FireAndForget,
             requests: vec![(ModelRequest::Write, Key::X)],
             tracks_success: false,
@@ -238,7 +239,8 @@ impl StateSpace {
             // messages behind it.
             prune: !is_fifo && !observes_ignored_inputs,
             observes_ignored_inputs,
-            streams: setup.network.transport == Transport::Stream,
+            streams: setup.network.transport.is_stream(),
+            cuts_hold_messages: setup.network.transport == Transport::Tcp,
             is_fire_and_forget: setup.protocol.meta().service == Service::FireAndForget,
             requests: requests_of(setup),
             tracks_success: world.history().is_some(),
@@ -254,7 +256,7 @@ impl StateSpace {
             node_states: (0..nodes).filter_map(|index| node_state_of(world, index)).collect(),
             messages: messages_of(world, &config),
             client_states: client_states_of(world),
-            streams: world.open_streams().map(|(one, other)| (one.code(), other.code())).collect(),
+            streams: streams_of(world, &config),
             history: world.history().map(|history| MonitorState {
                 monitor: history.clone(),
                 pending: world
@@ -316,8 +318,15 @@ fn node_state_of(world: &World, index: u16) -> Option<NodeState> {
     })
 }
 
+/// Returns the open streams, except those that a partition has stalled.
+fn streams_of(world: &World, config: &SearchConfig) -> Vec<(u16, u16)> {
+    let streams = world.open_streams().filter(|(one, other)| !config.is_stalled(*one, *other));
+    streams.map(|(one, other)| (one.code(), other.code())).collect()
+}
+
 fn messages_of(world: &World, config: &SearchConfig) -> Vec<Message> {
-    let mut in_flight: Vec<_> = world.in_flight().filter(|flight| flight.loss.is_none()).collect();
+    let mut in_flight: Vec<_> =
+        world.in_flight().filter(|it| it.loss.is_none() && !it.is_held).collect();
     in_flight.sort_by_key(|flight| (flight.id, flight.arrives_at));
     let message = |flight: &&quorate_sim::InFlightMessage| {
         let content = match &flight.packet {

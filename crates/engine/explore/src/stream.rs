@@ -3,6 +3,9 @@
 //! A stream opens on the first send and closes when either node crashes or disconnects. Messages in
 //! flight are then lost, and the peer receives a disconnect notification. Messages that the peer
 //! sends before the notification arrives are also lost.
+//!
+//! No link heals during a search. Over TCP, a cut link therefore carries neither messages nor
+//! notifications.
 
 use crate::config::SearchConfig;
 use crate::message::{Content, Message};
@@ -27,6 +30,9 @@ pub(crate) fn send_on_stream(
         return;
     };
     let (from, to) = (message.from, message.to);
+    if config.is_stalled(from, to) {
+        return;
+    }
     if matches!(message.content, Content::Disconnected) {
         close_stream(cache, from, to, state);
         return;

@@ -14,6 +14,8 @@ use super::settings::{randomize_setup, use_required_transport};
 
 /// The percentage of runs in which a nemesis injects the faults.
 const NEMESIS_PERCENT: u64 = 85;
+/// The percentage of runs in which a partition holds a stream's messages instead of breaking it.
+const TCP_PERCENT: u64 = 50;
 /// The range of timeouts that are longer than most faults but still short enough to simulate.
 const LONG_TIMEOUTS: RangeInclusive<Tick> = 2 * SECOND..=60 * SECOND;
 
@@ -44,6 +46,9 @@ pub(super) fn generate(setup: &Setup, options: GeneratorOptions) -> (Trial, Opti
     // cause a violation even without a bug. If the control run did not reproduce that violation, it
     // would be wrongly attributed to the bug.
     let allows_duplicates = setup.network.transport == network.transport;
+    if RandomStream::new(setup.seed, StreamId::Transport).chance(TCP_PERCENT) {
+        setup = setup.with_tcp_streams();
+    }
     let (mut trial, nemesis) =
         if options.intensity == FaultIntensity::None || !draws.chance(NEMESIS_PERCENT) {
             (generate_fixed_schedule(&setup, options, &mut draws), None)

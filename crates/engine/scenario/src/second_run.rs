@@ -24,7 +24,7 @@ impl Scenario {
     /// Adds a second run that uses `protocol`. The new run has the same nodes, clients, disks,
     /// network settings and seed as the first run. It also inherits every action for which
     /// [`applies_to_both`] is true. A cluster with more than `NODES_MAX` nodes is reduced to that
-    /// size, and actions that target the removed nodes are dropped.
+    /// size, and actions that target the removed nodes are dropped. Streams use TCP.
     #[must_use]
     pub fn compared_with(mut self, protocol: &'static dyn AnyProtocol) -> Self {
         if self.setup.nodes > NODES_MAX {
@@ -32,7 +32,7 @@ impl Scenario {
             let Self { setup, actions, .. } = &mut self;
             actions.retain(|scheduled| is_valid(&scheduled.action, setup));
         }
-        let setup = inherited_setup(&self.setup, protocol);
+        let setup = inherited_setup(&self.setup, protocol).with_tcp_streams();
         let shared_actions = self.actions.iter().filter(|it| applies_to_both(&it.action, &setup));
         let second_run =
             SecondRun { actions: shared_actions.cloned().collect(), setup, digest: None };

@@ -244,7 +244,8 @@ fn setups() -> impl Strategy<Value = Setup> {
     )
 }
 
-const TRANSPORTS: &[Transport] = &[Transport::Datagram, Transport::Stream, Transport::Broadcast];
+const TRANSPORTS: &[Transport] =
+    &[Transport::Datagram, Transport::Stream, Transport::Broadcast, Transport::Tcp];
 const MODES: &[DiskMode] = &[
     DiskMode::Healthy,
     DiskMode::LosesWrites,

@@ -453,7 +453,7 @@ impl<'a> DiagramBuilder<'a> {
         let max = if lost { LOSS_FRACTION } else { 1.0 };
         let fraction = (elapsed / latency).min(max);
         let end = sent.saturating_add((latency * fraction) as Tick);
-        let extent = if message.is_waiting() {
+        let extent = if message.is_waiting() || message.is_held {
             let end = self.now.min(sent.saturating_add(MANUAL_STEP / 2));
             Extent { sent, end, fraction: WAITING_FRACTION, lost: false }
         } else {

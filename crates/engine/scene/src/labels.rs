@@ -20,6 +20,7 @@ quorate_proto::phrases! {
     WILL_BE_LOST = "will not arrive", "不会送达";
     UNSENT = "will be sent after the disk write completes", "落盘后发出";
     WAITING = "waiting for manual delivery", "等待手动投递";
+    HELD = "held by a partition", "因网络分区而滞留";
     TIMERS_SUSPENDED = "timers suspended", "定时器已暂停";
     NO_VALUE = "no value", "无值";
     OK_WITH_VALUE(value) = "ok {value}", "成功 {value}";

@@ -2,6 +2,7 @@
 
 use quorate_proto::{
     Effect, Language, Meta, NodeId, OperationResult, Outcome, SortedSet, Status, Text, Tick, Tone,
+    Transport,
 };
 use quorate_sim::{DiskMode, InFlightMessage, MessageId, Packet, World};
 
@@ -16,7 +17,7 @@ use crate::labels;
 pub struct MessageVisual {
     /// The message's stable ID.
     pub id: MessageId,
-    /// The time at which the message was sent.
+    /// The time at which the message was sent, or released by a partition.
     pub sent: Tick,
     /// The scheduled arrival time. This is set even if the message will be lost.
     pub arrives: Tick,
@@ -48,14 +49,14 @@ pub struct MessageVisual {
     /// True if the receiver is paused. In that case, the message waits at the end of its path.
     pub(crate) is_receiver_paused: bool,
     /// The message's position as a fraction of the path length. `None` unless the message is
-    /// awaiting manual delivery.
+    /// awaiting manual delivery or held by a partition.
     pub(crate) queue_fraction: Option<f64>,
     /// A hash of the payload.
     pub(crate) payload_hash: u64,
 }
 
 impl MessageVisual {
-    /// True if the message is awaiting manual delivery.
+    /// True if the message is awaiting manual delivery or held by a partition.
     #[must_use]
     pub const fn is_waiting(&self) -> bool {
         self.queue_fraction.is_some()
@@ -92,13 +93,15 @@ pub enum Delivery {
     CutOnArrival,
     /// The receiver is down.
     ReceiverDown,
+    /// The message waits at its sender until a partition heals.
+    Held,
 }
 
 impl Delivery {
     /// True if the message will be lost.
     #[must_use]
     pub const fn is_lost(self) -> bool {
-        !matches!(self, Self::Arrives)
+        !matches!(self, Self::Arrives | Self::Held)
     }
 }
 
@@ -131,6 +134,8 @@ const ARROW_OFFSET_MAX: f64 = 0.45;
 const QUEUE_FRONT: f64 = 0.2;
 /// The distance between waiting messages on the same link.
 const QUEUE_SPACING: f64 = 14.0;
+/// The maximum number of messages drawn in the queue that a partition holds on one link.
+const HELD_PER_LINK_MAX: usize = 3;
 const LABEL_CHARACTERS_MAX: usize = 28;
 /// The maximum number of messages drawn. Drawing more would take longer and make no visible
 /// difference.
@@ -193,6 +198,12 @@ impl MessageBuilder<'_> {
         sources.sort_by_key(|(id, ..)| *id);
         let mut visuals: Vec<MessageVisual> = Vec::with_capacity(sources.len());
         for source @ (id, ..) in sources {
+            let is_queue_full = visuals.iter().nth_back(HELD_PER_LINK_MAX - 1).is_some_and(|it| {
+                it.delivery == Delivery::Held && (it.id.from, it.id.to) == (id.from, id.to)
+            });
+            if is_queue_full {
+                continue;
+            }
             let cached = previous_visuals.binary_search_by_key(&id, |cached| cached.id).ok();
             let cached = cached.and_then(|index| previous_visuals.get_mut(index));
             if let Some(mut visual) = self.visual(source, cached) {
@@ -207,6 +218,12 @@ impl MessageBuilder<'_> {
         self.scene.density == Density::Merged
     }
 
+    /// True if a partition cannot lose the message.
+    fn is_over_tcp(&self, id: MessageId) -> bool {
+        let is_between_nodes = !id.from.is_client() && !id.to.is_client();
+        is_between_nodes && self.world.setup().network.transport == Transport::Tcp
+    }
+
     fn visual(
         &self,
         (id, packet, in_flight): MessageSource<'_>,
@@ -215,7 +232,7 @@ impl MessageBuilder<'_> {
         let (from, to) = (self.scene.position(id.from)?, self.scene.position(id.to)?);
         let direction = from.direction(to);
         let payload_hash = packet.digest();
-        let is_waiting = in_flight.is_some_and(InFlightMessage::is_waiting);
+        let is_waiting = in_flight.is_some_and(|it| it.is_waiting() || it.is_held);
         let delivery = self.delivery(id, in_flight);
         let cached = cached.filter(|it| {
             (it.payload_hash, it.delivery, it.is_waiting()) == (payload_hash, delivery, is_waiting)
@@ -240,7 +257,7 @@ impl MessageBuilder<'_> {
                 self.scene.partition.fraction_inside(id.from, origin, end)
             }
             Delivery::LostByNetwork => 0.6,
-            Delivery::CutWhenSent => 0.5,
+            Delivery::CutWhenSent | Delivery::Held => 0.5,
             Delivery::Arrives | Delivery::CutOnArrival | Delivery::ReceiverDown => 1.0,
         };
         let mut start = origin;
@@ -256,7 +273,7 @@ impl MessageBuilder<'_> {
         }
         Some(MessageVisual {
             id,
-            sent: in_flight.map_or(self.scene.now, |it| it.sent_at),
+            sent: in_flight.map_or(self.scene.now, |it| it.departed_at),
             arrives: in_flight.map_or(Tick::MAX, |it| it.arrives_at),
             delivery,
             tone,
@@ -291,6 +308,8 @@ impl MessageBuilder<'_> {
         parts.push(labels::FROM_TO.with(ends).render(language));
         if id.number == UNSENT {
             parts.push(labels::UNSENT.as_str(language).to_owned());
+        } else if delivery == Delivery::Held {
+            parts.push(labels::HELD.as_str(language).to_owned());
         } else if is_waiting {
             parts.push(labels::WAITING.as_str(language).to_owned());
         } else if delivery.is_lost() {
@@ -302,12 +321,15 @@ impl MessageBuilder<'_> {
     }
 
     fn delivery(&self, id: MessageId, in_flight: Option<&InFlightMessage>) -> Delivery {
+        if in_flight.is_some_and(|it| it.is_held) {
+            return Delivery::Held;
+        }
         // The link or the receiver may recover before a waiting message is delivered.
         if in_flight.is_some_and(InFlightMessage::is_waiting) {
             return Delivery::Arrives;
         }
         let is_lost = in_flight.is_some_and(|it| it.loss.is_some());
-        let is_cut = self.cuts.contains(&(id.from, id.to));
+        let is_cut = self.cuts.contains(&(id.from, id.to)) && (is_lost || !self.is_over_tcp(id));
         let status = status_of(self.world, id.to);
         match (is_lost, is_cut) {
             (true, true) => Delivery::CutWhenSent,

@@ -4,7 +4,7 @@
 //! message IDs are validated only in this module. The rest of the simulator assumes that the IDs
 //! are valid.
 
-use quorate_proto::{AnyObservation, Input, NodeId, Status, Text, TimerCode};
+use quorate_proto::{AnyObservation, Input, NodeId, Status, Text, TimerCode, Transport};
 
 use crate::action::{Action, Group, MessageId};
 use crate::client::RequestTarget;
@@ -222,11 +222,16 @@ impl World {
                 network.streams.notify_now(*node, *peer, kernel);
             }
             Action::SetNetwork(change) => {
+                let was_tcp = kernel.setup.network.transport == Transport::Tcp;
                 kernel.setup.network.change(*change);
+                if was_tcp && kernel.setup.network.transport == Transport::Stream {
+                    network.break_cut_streams(kernel);
+                }
                 self.clients.iter_mut().for_each(|client| client.on_network_change(kernel));
             }
             _ => debug_assert!(false, "{action:?} is not an action on the network"),
         }
+        self.network.update_held(&self.nodes, &mut self.kernel);
     }
 
     fn apply_to_message(&mut self, action: &Action, message: MessageId, record: &mut Record) {

@@ -31,6 +31,7 @@ impl World {
         let is_ordered = kernel.setup.network.is_ordered();
         let messages = self
             .in_flight()
+            .filter(|it| !it.is_held)
             .filter(|it| is_ordered || (it.loss.is_none() && it.id.copy == 0))
             .filter(|it| it.arrives_at > it.sent_at.saturating_add(max_delay))
             .map(|it| it.arrives_at);
@@ -73,7 +74,7 @@ impl World {
             Action::LinkLoss { .. }
             | Action::SetNetwork(
                 NetworkChange::Loss(_) | NetworkChange::Duplication(_) | NetworkChange::Fifo(_),
-            ) => self.kernel.setup.network.transport != Transport::Stream,
+            ) => !self.kernel.setup.network.transport.is_stream(),
             _ => true,
         }
     }
@@ -126,7 +127,7 @@ impl World {
     /// True if the network loses messages at random. A stream ignores the loss rates.
     fn is_lossy(&self) -> bool {
         let network = &self.kernel.setup.network;
-        network.transport != Transport::Stream
+        !network.transport.is_stream()
             && (network.loss.numerator > 0 || self.lossy_links().next().is_some())
     }
 

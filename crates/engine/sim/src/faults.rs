@@ -7,9 +7,7 @@
 //! the others are crashed or isolated. The protocol must then make progress within its time limit.
 
 use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{
-    AdminCommand, Key, NodeId, Operation, PropertyKind, Ratio, Service, Tick, Transport,
-};
+use quorate_proto::{AdminCommand, Key, NodeId, Operation, PropertyKind, Ratio, Service, Tick};
 
 use crate::action::{Action, DiskMode, Group, NetworkChange, ScheduledAction, Timestamp};
 use crate::random_stream::{RandomStream, StreamId};
@@ -37,6 +35,19 @@ pub struct Trial {
     pub actions: Vec<ScheduledAction>,
     /// The end time.
     pub end: Timestamp,
+}
+
+impl Trial {
+    /// Returns the same trial over the `tcp` transport, if it partitions a `stream`. Without a
+    /// partition, the two transports behave identically.
+    #[must_use]
+    pub fn tcp_variant(&self) -> Option<Self> {
+        let setup = self.setup.with_tcp_streams();
+        let is_partition =
+            |it: &ScheduledAction| matches!(it.action, Action::Cut { .. } | Action::Partition(_));
+        let differs = setup.network != self.setup.network && self.actions.iter().any(is_partition);
+        differs.then(|| Self { setup, ..self.clone() })
+    }
 }
 
 /// The duration of the safety phase, in which faults are injected.
@@ -117,7 +128,7 @@ impl SwarmConfig {
             let mean = rng.between(min_interval * MILLISECOND, max_interval * MILLISECOND);
             is_enabled.then_some(mean)
         };
-        let lossy = setup.network.transport != Transport::Stream;
+        let lossy = !setup.network.transport.is_stream();
         let has_admin_commands = setup.protocol.meta().safe_admin_commands().next().is_some();
         let max_percent = if heavy { 30 } else { 5 };
         Self {

@@ -96,6 +96,7 @@ pub use manual::MANUAL_STEP;
 pub use message_filter::MessageFilter;
 pub use monitor::{LivenessObligation, PropertyStatus, Verdict, ViolationSite};
 pub use network::flight::{InFlightMessage, Packet, Reply, Request};
+pub use network::held::HELD_MESSAGES_MAX;
 pub use network::rules::RULES_MAX;
 pub use pattern::{
     MessageFault, MessagePattern, MessageRule, MessageSelector, Selection, message_kinds,

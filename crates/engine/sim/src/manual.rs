@@ -27,7 +27,10 @@ impl World {
         if is_manual {
             let is_in_transit = |flight: &&mut InFlightMessage| {
                 let is_local = flight.id.from == flight.id.to;
-                flight.loss.is_none() && !is_local && flight.arrives_at >= kernel.now
+                flight.loss.is_none()
+                    && !flight.is_held
+                    && !is_local
+                    && flight.arrives_at >= kernel.now
             };
             network.in_flight.iter_mut().filter(is_in_transit).for_each(InFlightMessage::suspend);
             kernel.queue.cancel_workload();

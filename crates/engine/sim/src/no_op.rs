@@ -1,6 +1,6 @@
 //! Explains why an action has no effect.
 
-use quorate_proto::{Argument, NodeId, Phrase, Process, Status, Text, Transport};
+use quorate_proto::{Argument, NodeId, Phrase, Process, Status, Text};
 
 use crate::action::{Action, DiskMode, Group, MessageId};
 use crate::host::Host;
@@ -38,6 +38,9 @@ quorate_proto::phrases! {
     ALREADY_LOST(number, from, to) =
         "Message {number} from {from} to {to} is already lost",
         "{from} 发给 {to} 的第 {number} 条消息已经丢失";
+    HELD_BY_PARTITION =
+        "The message is held by a partition; heal the link first",
+        "该消息因网络分区而滞留，请先恢复链路";
     NO_MATCH =
         "No matching message is in flight", "没有符合条件的消息正在传输";
     NO_MATCH_YET =
@@ -168,7 +171,7 @@ impl World {
                 groups.iter().enumerate().all(is_isolated).then(|| ALREADY_PARTITIONED.text())
             }
             Action::LinkLoss { loss: Some(_), .. }
-                if self.kernel.setup.network.transport == Transport::Stream =>
+                if self.kernel.setup.network.transport.is_stream() =>
             {
                 Some(CANNOT_LOSE.text())
             }
@@ -191,7 +194,12 @@ impl World {
     ) -> Option<Text> {
         let slots = self.select(selector);
         if slots.is_empty() {
+            let meta = self.kernel.setup.protocol.meta();
+            let is_held = self
+                .in_flight()
+                .any(|it| it.is_held && selector.pattern.matches(it.id, &it.packet, meta));
             return Some(match selector.selection {
+                _ if is_held => HELD_BY_PARTITION.text(),
                 Selection::Nth(position @ 2..) => TOO_FEW_MATCHES.with([position.into()]),
                 _ if fault.is_some() => NO_MATCH_YET.text(),
                 _ => NO_MATCH.text(),
@@ -318,8 +326,9 @@ impl World {
             return None;
         }
         let (from, to, number) = (message.from.into(), message.to.into(), message.number.into());
-        if self.in_flight().any(|flight| flight.id == message) {
-            return Some(ALREADY_LOST.with([number, from, to]));
+        if let Some(flight) = self.in_flight().find(|flight| flight.id == message) {
+            let lost = ALREADY_LOST.with([number, from, to]);
+            return Some(if flight.is_held { HELD_BY_PARTITION.text() } else { lost });
         }
         Some(match self.network.links.last_message_number(message.from, message.to) {
             0 => NOTHING_SENT.with([from, to]),

@@ -30,6 +30,8 @@ pub enum StreamId {
     Variation = 6,
     /// The choice of which peers miss the messages that a node sends just before it crashes.
     Omission = 7,
+    /// The counterexample search's choice between the `stream` and `tcp` transports.
+    Transport = 8,
 }
 
 impl RandomStream {

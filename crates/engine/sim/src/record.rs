@@ -115,7 +115,8 @@ pub struct SentMessage {
     pub message: MessageId,
     /// The payload.
     pub packet: Packet,
-    /// The scheduled arrival time, or `Tick::MAX` if the message is held for manual delivery.
+    /// The scheduled arrival time, or `Tick::MAX` if the message is held for manual delivery or by
+    /// a partition.
     pub arrives_at: Tick,
     /// True if the message is already known to be lost.
     pub lost: bool,

@@ -41,7 +41,8 @@ impl World {
     }
 
     /// Returns the slots of the matching messages, oldest first. A message cannot be selected if it
-    /// is already marked as lost, or if it has arrived and is waiting for a paused node to resume.
+    /// is already marked as lost, if a partition holds it, or if it has arrived and is waiting for
+    /// a paused node to resume.
     fn candidates(&self, pattern: &MessagePattern) -> Vec<u32> {
         let meta = self.kernel.setup.protocol.meta();
         let has_arrived = |flight: &InFlightMessage| {
@@ -52,15 +53,17 @@ impl World {
         };
         self.network.in_flight.oldest_first(&|flight: &InFlightMessage| {
             flight.loss.is_none()
+                && !flight.is_held
                 && !has_arrived(flight)
                 && pattern.matches(flight.id, &flight.packet, meta)
         })
     }
 
-    /// Returns the slot of a message that is in flight and not marked as lost.
+    /// Returns the slot of a message that is in flight, and neither lost nor held by a partition.
     pub(crate) fn select_by_id(&self, message: MessageId) -> Option<u32> {
         let in_flight = &self.network.in_flight;
-        in_flight.slots_where(|id| id == message).find(|slot| in_flight[*slot].loss.is_none())
+        let mut slots = in_flight.slots_where(|id| id == message);
+        slots.find(|slot| in_flight[*slot].loss.is_none() && !in_flight[*slot].is_held)
     }
 
     /// Returns the slots of the selected messages.

@@ -62,6 +62,17 @@ impl Setup {
             is_manual: false,
         }
     }
+
+    /// Replaces the `stream` transport with `tcp`. [`Setup::new`] cannot do this, because links
+    /// omit the settings that have default values. A custom protocol keeps its transport, because
+    /// it may rely on disconnect notifications to detect partitions.
+    #[must_use]
+    pub fn with_tcp_streams(mut self) -> Self {
+        if self.network.transport.is_stream() && self.protocol.source().is_none() {
+            self.network.transport = Transport::Tcp;
+        }
+        self
+    }
 }
 
 impl PartialEq for Setup {
@@ -163,7 +174,7 @@ impl Network {
     /// True if each link delivers its messages in order.
     #[must_use]
     pub const fn is_ordered(&self) -> bool {
-        self.fifo || matches!(self.transport, Transport::Stream)
+        self.fifo || self.transport.is_stream()
     }
 
     /// Applies a change to one setting.

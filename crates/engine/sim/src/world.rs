@@ -491,7 +491,7 @@ impl World {
     /// Delivers a message to its receiver, unless it is lost.
     fn handle_arrival(&mut self, slot: u32, record: &mut Record) {
         let InFlightMessage { id, packet, sent_at, loss, cause, .. } =
-            self.network.receive(slot, &self.nodes);
+            self.network.receive(slot, &self.nodes, &self.kernel);
         self.kernel.digest.word(u64::from(id.from.code()) << 16 | u64::from(id.to.code()));
         self.kernel.digest.word(packet.digest());
         self.kernel.digest.word(loss.map_or(0, |reason| reason as u64 + 1));

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use proptest::prelude::*;
 use quorate_proto::{Key, NodeId, Operation, Tick, Transport};
 use quorate_sim::{
-    Action, Detail, Event, EventKind, Group, MessageId, Packet, Record, Run, ScheduledAction,
-    Setup, Timestamp,
+    Action, Detail, Event, EventKind, Group, HELD_MESSAGES_MAX, MessageId, NetworkChange, Packet,
+    Record, Run, ScheduledAction, Setup, Timestamp,
 };
 
 use crate::common::BEATS;
@@ -25,13 +25,18 @@ fn cut(tick: Tick, one_way: bool) -> ScheduledAction {
 }
 
 fn run(actions: &[ScheduledAction], end: Tick) -> Vec<Event> {
+    run_over(Transport::Stream, actions, end).0
+}
+
+/// Returns the events of a run, and the number of messages that a partition holds at its end.
+fn run_over(transport: Transport, actions: &[ScheduledAction], end: Tick) -> (Vec<Event>, usize) {
     let mut setup = Setup::new(BEATS, 7);
-    setup.network.transport = Transport::Stream;
+    setup.network.transport = transport;
     setup.network.delay = (1_000, 20_000);
     let mut run = Run::new(&setup, actions);
     let mut record = Record::new(Detail::All);
     assert!(run.run_until(Timestamp::at(end), 100_000, &mut record));
-    record.events.into()
+    (record.events.into(), run.world().in_flight().filter(|it| it.is_held).count())
 }
 
 /// Returns the times at which a node was notified of a disconnect from `peer`.
@@ -147,6 +152,87 @@ fn message_actions_preserve_stream_order() {
     );
 }
 
+/// Returns the times at which A or B received a message from the other.
+fn arrival_times(events: &[Event]) -> Vec<Tick> {
+    let is_arrival = |event: &&Event| {
+        matches!(event.kind, EventKind::Received { message, .. }
+            if [(A, B), (B, A)].contains(&(message.from, message.to)))
+    };
+    events.iter().filter(is_arrival).map(|event| event.timestamp.tick).collect()
+}
+
+#[test]
+fn tcp_holds_messages_until_the_partition_heals() {
+    let undisturbed = arrival_times(&run(&[], 400_000)).len();
+    let manual =
+        |from, to| vec![at(from, Action::SetManual(true)), at(to, Action::SetManual(false))];
+    for one_way in [false, true] {
+        for extra in [vec![], manual(99_999, 150_000), manual(150_000, 200_001)] {
+            let mut actions = vec![cut(100_000, one_way), at(200_000, Action::HealAll)];
+            actions.extend(extra.iter().cloned());
+            let (events, held) = run_over(Transport::Tcp, &actions, 400_000);
+            assert_no_gap(&events);
+            let arrivals = arrival_times(&events);
+            assert!(arrivals.iter().all(|tick| !(100_000..=200_000).contains(tick)));
+            assert!(!events.iter().any(|event| matches!(event.kind, EventKind::Disconnected(_))));
+            assert_eq!(held, 0);
+            // Manual delivery suspends the timers, so the nodes send fewer messages.
+            if extra.is_empty() {
+                assert_eq!(arrivals.len(), undisturbed);
+            }
+        }
+    }
+}
+
+#[test]
+fn tcp_reports_a_close_or_crash_only_after_the_partition_heals() {
+    let operation = Operation::Cas { key: Key::X, expected: 0, value: 0 };
+    let close = Action::Request { client: NodeId::client(0), to: Some(A), operation };
+    for action in [close, Action::Crash(Group::one(A))] {
+        let actions = [cut(100_000, false), at(150_000, action), at(300_000, Action::HealAll)];
+        let (events, _) = run_over(Transport::Tcp, &actions, 400_000);
+        assert_eq!(disconnect_times(&events, B, A).first(), Some(&301_000));
+        assert_eq!(disconnect_times(&events, A, B), [0; 0]);
+    }
+}
+
+#[test]
+fn tcp_behaves_like_a_stream_without_a_partition() {
+    let actions = [at(100_000, Action::Crash(Group::one(A)))];
+    let (events, _) = run_over(Transport::Tcp, &actions, 200_000);
+    assert_eq!(disconnect_times(&events, B, A).first(), Some(&101_000));
+    assert_eq!(format!("{events:?}"), format!("{:?}", run(&actions, 200_000)));
+}
+
+#[test]
+fn tcp_times_out_when_it_holds_too_many_messages() {
+    let (events, held) = run_over(Transport::Tcp, &[cut(100_000, false)], 12_000_000);
+    assert!((1..=HELD_MESSAGES_MAX).contains(&held), "{held}");
+    assert!(disconnect_times(&events, A, B).len() + disconnect_times(&events, B, A).len() > 0);
+}
+
+#[test]
+fn no_message_crosses_a_partition_when_the_transport_changes() {
+    for other in [Transport::Datagram, Transport::Stream] {
+        for (before, after) in [(Transport::Tcp, other), (other, Transport::Tcp)] {
+            let switch = Action::SetNetwork(NetworkChange::Transport(after));
+            let actions = [cut(100_000, false), at(100_001, switch)];
+            let (events, held) = run_over(before, &actions, 300_000);
+            assert!(arrival_times(&events).iter().all(|tick| *tick < 100_000));
+            assert_eq!(held > 0, after == Transport::Tcp);
+        }
+    }
+}
+
+#[test]
+fn held_message_cannot_be_delivered_by_an_action() {
+    let message = MessageId { from: A, to: B, number: 1, copy: 0 };
+    let actions = [cut(0, false), at(100_000, Action::DeliverNow(message))];
+    let (events, _) = run_over(Transport::Tcp, &actions, 200_000);
+    assert_eq!(arrival_times(&events), [0; 0]);
+    assert!(events.iter().any(|event| event.rejection.is_some()));
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { cases: 200, ..ProptestConfig::default() })]
 
@@ -176,6 +262,10 @@ proptest! {
         actions.push(at(400_000, Action::HealAll));
         actions.push(at(400_000, Action::Resume(all.clone())));
         actions.push(at(400_000, Action::Start(all)));
-        assert_no_gap(&run(&actions, 600_000));
+        for transport in [Transport::Stream, Transport::Tcp] {
+            let (events, held) = run_over(transport, &actions, 600_000);
+            assert_no_gap(&events);
+            assert_eq!(held, 0);
+        }
     }
 }

@@ -3,7 +3,7 @@
 //! These actions identify a message by sender, receiver and kind instead of by sequence number, so
 //! that the resulting script is readable and does not depend on the seed.
 
-use quorate_proto::{NodeId, Phrase, Text, Transport};
+use quorate_proto::{NodeId, Phrase, Text};
 use quorate_sim::{
     Action, Group, InFlightMessage, MessageFault, MessagePattern, MessageSelector, Packet,
     Selection, World,
@@ -29,7 +29,7 @@ pub(super) fn waiting_message_actions(
     let is_between_nodes =
         !in_flight_message.id.from.is_client() && !in_flight_message.id.to.is_client();
     // Do not offer duplication on a stream transport, which never delivers a message twice.
-    if !(is_between_nodes && world.setup().network.transport == Transport::Stream) {
+    if !(is_between_nodes && world.setup().network.transport.is_stream()) {
         let duplicate = fault(MessageFault::Duplicate);
         items.push(ActionItem::new(Icon::Copy, &actions::DUPLICATE, duplicate));
     }

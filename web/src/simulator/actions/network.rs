@@ -10,9 +10,11 @@ use crate::session::Session;
 use crate::text::{actions as texts, scenario};
 use crate::widgets::Icon;
 
-/// Returns the actions that deliver, drop, delay or duplicate an in-flight message.
+/// Returns the actions that deliver, drop, delay or duplicate an in-flight message. A message that
+/// a partition holds has none.
 pub(crate) fn message_actions(message: MessageId, world: &World) -> Vec<ActionItem> {
-    let Some(in_flight_message) = world.in_flight().find(|it| it.id == message) else {
+    let Some(in_flight_message) = world.in_flight().find(|it| it.id == message && !it.is_held)
+    else {
         return Vec::new();
     };
     if in_flight_message.is_waiting() {

@@ -86,11 +86,29 @@ pub enum Transport {
     /// Messages may be lost, duplicated and reordered.
     Datagram,
     /// A reliable FIFO connection. When it breaks, messages in flight are lost and both ends are
-    /// notified. The next send reconnects, or reports a failure to the sender.
+    /// notified. The next send reconnects, or reports a failure to the sender. A partition breaks
+    /// the connection immediately.
     Stream,
     /// A shared medium. A broadcast reaches all nodes simultaneously, but loss is independent for
     /// each receiver.
     Broadcast,
+    /// Like [`Stream`](Self::Stream), but neither end is notified of a partition. Messages are held
+    /// until the partition heals or one end closes the connection.
+    Tcp,
+}
+
+impl Transport {
+    /// True if nodes communicate over reliable FIFO connections.
+    #[must_use]
+    pub const fn is_stream(self) -> bool {
+        matches!(self, Self::Stream | Self::Tcp)
+    }
+
+    /// True if this transport gives the guarantees that a protocol designed for `assumed` needs.
+    #[must_use]
+    pub fn is_equivalent_to(self, assumed: Self) -> bool {
+        self == assumed || (self.is_stream() && assumed.is_stream())
+    }
 }
 
 /// How a protocol responds to client requests.

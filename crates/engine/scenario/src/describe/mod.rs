@@ -230,6 +230,7 @@ fn describe_network_change(change: NetworkChange) -> Text {
         NetworkChange::Fifo(false) => UNORDERED_LINKS.text(),
         NetworkChange::Transport(Transport::Datagram) => DATAGRAMS.text(),
         NetworkChange::Transport(Transport::Stream) => STREAMS.text(),
+        NetworkChange::Transport(Transport::Tcp) => TCP.text(),
         NetworkChange::Transport(Transport::Broadcast) => BROADCAST.text(),
     }
 }
@@ -350,6 +351,7 @@ quorate_proto::phrases! {
     UNORDERED_LINKS = "Messages can now be reordered", "此后消息可能乱序到达";
     DATAGRAMS = "The network switches to the datagram transport", "传输方式改为数据报";
     STREAMS = "The network switches to the stream transport", "传输方式改为流式连接";
+    TCP = "The network switches to the TCP transport", "传输方式改为 TCP";
     BROADCAST = "The network switches to the broadcast transport", "传输方式改为广播";
     CLOCK_DRIFT_RESET(node) = "{node}'s clock stops drifting", "{node} 的时钟不再漂移";
     CLOCK_FAST(node, share) = "{node}'s clock runs {share} fast", "{node} 的时钟速率偏快 {share}";

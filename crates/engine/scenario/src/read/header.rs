@@ -27,10 +27,11 @@ const SEED_DEFAULT: u64 = 1;
 const KEYS_MAX: u64 = Key::WORKLOAD.len() as u64;
 
 /// Maps names to transports.
-pub(crate) const TRANSPORTS: [(&str, Transport); 3] = [
+pub(crate) const TRANSPORTS: [(&str, Transport); 4] = [
     ("datagram", Transport::Datagram),
     ("stream", Transport::Stream),
     ("broadcast", Transport::Broadcast),
+    ("tcp", Transport::Tcp),
 ];
 
 /// The full name and the one-letter name of each setting that is not a protocol parameter.

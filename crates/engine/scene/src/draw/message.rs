@@ -11,7 +11,9 @@ use crate::font::Font;
 use crate::frame::{Frame, MessagePosition};
 use crate::geometry::{Area, Direction, Point, Size};
 use crate::layout::DetailLevel;
-use crate::message::{HEAD_LENGTH, MessageVisual, PILL_PADDING, half_extent, split_label};
+use crate::message::{
+    Delivery, HEAD_LENGTH, MessageVisual, PILL_PADDING, half_extent, split_label,
+};
 use crate::placement::{Owner, Placement};
 use crate::shape::Shape;
 use crate::{class, labels};
@@ -172,7 +174,7 @@ fn has_pills(scene: &ClusterScene, highlights: &Highlights) -> bool {
         || highlights.is_static && scene.layout.detail >= DetailLevel::Headline
 }
 
-/// The class suffix for a message that will be lost or is awaiting manual delivery.
+/// The class suffix for a message that will be lost or is waiting in a queue.
 const fn state_class(message: &MessageVisual) -> &'static str {
     match (message.delivery.is_lost(), message.is_waiting()) {
         (true, _) => " is-lost",
@@ -277,7 +279,8 @@ fn add_pills(
             let (visual, owner) = (&message.visual, Owner::Message(index));
             // In manual delivery mode, the user needs the labels to choose a message, so more
             // labels are allowed.
-            let max = if visual.is_waiting() { WAITING_LABELS_MAX } else { LABELS_MAX };
+            let is_held = visual.delivery == Delivery::Held;
+            let max = if visual.is_waiting() && !is_held { WAITING_LABELS_MAX } else { LABELS_MAX };
             if labeled.len() >= max || LabelPriority::of(visual, scene, highlights) != priority {
                 continue;
             }
@@ -288,7 +291,9 @@ fn add_pills(
             let is_minor = visual.is_blocked_by_partition
                 || visual.tone == Tone::Heartbeat
                 || scene.density != Density::Pills;
-            *shape = if visual.is_waiting() {
+            *shape = if is_held && is_repeated {
+                None
+            } else if visual.is_waiting() {
                 message.slide(&mut position.at, &OFFSETS[..NEAR_OFFSETS], owner, placement)
             } else if !highlights.is_static {
                 message.with_pill(position.at, owner, placement)

@@ -107,6 +107,11 @@ pub struct InFlightMessage {
     pub sent_at: Tick,
     /// The scheduled arrival time, or `Tick::MAX` if the message is held for manual delivery.
     pub arrives_at: Tick,
+    /// True if a partition holds the message on a TCP connection. No arrival is scheduled, and
+    /// `arrives_at` is only the earliest time at which the message can arrive.
+    pub is_held: bool,
+    /// The time at which a partition last released the message, or else the send time.
+    pub departed_at: Tick,
     /// The reason why the message will be lost, if any.
     pub loss: Option<LossReason>,
     /// The number of the event that sent the message.
@@ -120,6 +125,15 @@ impl InFlightMessage {
     #[must_use]
     pub const fn is_waiting(&self) -> bool {
         self.arrives_at == NEVER
+    }
+
+    /// Cancels the scheduled arrival until the partition heals.
+    pub(crate) const fn hold(&mut self) {
+        if self.is_waiting() {
+            self.arrives_at = self.sent_at;
+        }
+        self.is_held = true;
+        self.sequence = 0;
     }
 
     /// Cancels the scheduled arrival. This resets the message's sequence number to 0, which no

@@ -1,7 +1,7 @@
 //! Directed links: message counters, cuts, delays and routing.
 
 use quorate_proto::random::{Purpose, between};
-use quorate_proto::{NodeId, Ratio, SortedMap, SortedSet, Tick, Transport};
+use quorate_proto::{NodeId, Ratio, SortedMap, SortedSet, Tick};
 
 use super::flight::NEVER;
 use super::partition::Partitions;
@@ -279,7 +279,7 @@ impl Links {
         if is_slow {
             self.longest_tail_delay = self.longest_tail_delay.max(Some(arrives_at - now));
         }
-        let reliable = network.transport == Transport::Stream;
+        let reliable = network.transport.is_stream();
         if network.is_ordered() {
             arrives_at = self.enforce_fifo(from, to, arrives_at);
         }

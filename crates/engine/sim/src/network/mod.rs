@@ -1,6 +1,7 @@
 //! The simulated network: links, streams and the messages in flight.
 
 pub(crate) mod flight;
+pub(crate) mod held;
 pub(crate) mod link;
 mod partition;
 pub(crate) mod rules;
@@ -8,9 +9,10 @@ pub(crate) mod stream;
 
 use std::collections::VecDeque;
 
-use quorate_proto::{NodeId, Tick};
+use quorate_proto::{NodeId, Tick, Transport};
 
 use self::flight::{InFlightMessage, InFlightMessages, NEVER, Packet};
+use self::held::Held;
 use self::link::Links;
 use self::rules::Rules;
 use self::stream::Streams;
@@ -26,6 +28,7 @@ use crate::record::{LossReason, Record, SentMessage};
 pub(crate) struct NetworkState {
     pub(crate) links: Links,
     pub(crate) streams: Streams,
+    held: Held,
     pub(crate) in_flight: InFlightMessages,
     pub(crate) rules: Rules,
     /// The slots of the expedited messages, which are delivered before any other event or action.
@@ -37,6 +40,7 @@ impl NetworkState {
         Self {
             links: Links::new(nodes, clients),
             streams: Streams::default(),
+            held: Held::default(),
             in_flight: InFlightMessages::default(),
             rules: Rules::default(),
             expedited: VecDeque::new(),
@@ -58,6 +62,8 @@ impl NetworkState {
         let mut plan = self.links.plan_delivery(id, broadcast, kernel);
         if stream::is_stream(from, to, kernel) && !self.connect(from, to, nodes, kernel) {
             plan.loss = Some(LossReason::Disconnected);
+        } else if held::is_tcp(from, to, kernel) {
+            plan.loss = None;
         }
         if !self.rules.active().is_empty() {
             self.apply_rules(id, &packet, &mut plan, kernel, record);
@@ -90,7 +96,9 @@ impl NetworkState {
         record: &mut Record,
     ) {
         let lost = loss.is_some();
+        let is_held = !lost && self.is_stalled(id.from, id.to, kernel);
         record.update_current(|event| {
+            let arrives_at = if is_held { NEVER } else { arrives_at };
             event.sent.push(SentMessage { message: id, packet: packet.clone(), arrives_at, lost });
         });
         let (sent_at, cause, sequence) = (kernel.now, kernel.events, kernel.queue.next_sequence());
@@ -99,11 +107,15 @@ impl NetworkState {
             packet,
             sent_at,
             arrives_at,
+            is_held: false,
+            departed_at: sent_at,
             loss,
             cause,
             sequence,
         });
-        if kernel.setup.is_manual && id.from == id.to && arrives_at == kernel.now {
+        if is_held {
+            self.hold_new_message(slot, kernel);
+        } else if kernel.setup.is_manual && id.from == id.to && arrives_at == kernel.now {
             self.expedited.push_back(slot);
         } else if arrives_at != NEVER {
             kernel.queue.push_with_sequence(arrives_at, sequence, PendingEvent::Delivery(slot));
@@ -112,30 +124,31 @@ impl NetworkState {
 
     /// Removes a message at its arrival time. The caller delivers the message unless its `loss`
     /// field is set.
-    pub(crate) fn receive(&mut self, slot: u32, nodes: &Nodes) -> InFlightMessage {
+    pub(crate) fn receive(&mut self, slot: u32, nodes: &Nodes, kernel: &Kernel) -> InFlightMessage {
         let mut flight = self.in_flight.remove(slot);
         let MessageId { from, to, .. } = flight.id;
-        let cut = (from != to && self.links.is_cut(from, to)).then_some(LossReason::Cut);
+        // A TCP message that is not held reached its paused receiver before the link was cut.
+        let is_cut = from != to && self.links.is_cut(from, to) && !held::is_tcp(from, to, kernel);
+        let cut = is_cut.then_some(LossReason::Cut);
         let down = (!to.is_client() && !nodes.is_up(to)).then_some(LossReason::Down);
         flight.loss = flight.loss.or(cut).or(down);
         flight
     }
 
-    /// Cuts the links between two groups, which breaks the streams on those links.
+    /// Cuts the links between two groups. This breaks their connections, except over TCP.
     pub(crate) fn cut(&mut self, left: &Group, right: &Group, one_way: bool, kernel: &mut Kernel) {
+        let breaks = kernel.setup.network.transport == Transport::Stream;
         if self.links.partition(left, right, one_way, true) {
-            for (one, other) in self.streams.open_connections().collect::<Vec<_>>() {
-                if !self.links.are_connected(one, other) {
-                    self.break_stream(one, other, kernel);
-                }
+            if breaks {
+                self.break_cut_streams(kernel);
             }
             return;
         }
         for (from, to) in self.links.between(left, right) {
-            if self.links.cut(from, to) {
+            if self.links.cut(from, to) && breaks {
                 self.break_stream(from, to, kernel);
             }
-            if !one_way && self.links.cut(to, from) {
+            if !one_way && self.links.cut(to, from) && breaks {
                 self.break_stream(to, from, kernel);
             }
         }
@@ -238,6 +251,7 @@ impl NetworkState {
             is_receiving
                 && flight.loss.is_none()
                 && !flight.is_waiting()
+                && !flight.is_held
                 && !self.expedited.contains(slot)
         });
         let now = kernel.now;
@@ -261,7 +275,7 @@ impl NetworkState {
         // New messages wait for those in flight, but not for a held message that is gone.
         self.links
             .forget_arrivals_after(now.saturating_add(self.links.max_delay(&kernel.setup.network)));
-        for flight in self.in_flight.iter().filter(|it| !it.is_waiting()) {
+        for flight in self.in_flight.iter().filter(|it| !it.is_waiting() && !it.is_held) {
             self.links.enforce_fifo(flight.id.from, flight.id.to, flight.arrives_at);
         }
     }
@@ -295,12 +309,13 @@ impl NetworkState {
     }
 
     /// Returns the slots of the messages on the same directed link as `id`, in send order.
-    /// `predicate` filters them by message number.
+    /// `predicate` filters them by message number. Messages that a partition holds are skipped.
     fn on_same_link(&self, id: MessageId, predicate: impl Fn(u32) -> bool) -> Vec<u32> {
         let matches = |other: MessageId| {
             (other.from, other.to) == (id.from, id.to) && predicate(other.number)
         };
         let mut slots: Vec<u32> = self.in_flight.slots_where(matches).collect();
+        slots.retain(|slot| !self.in_flight[*slot].is_held);
         slots.sort_by_key(|slot| self.in_flight[*slot].id.number);
         slots
     }

@@ -1,4 +1,4 @@
-//! TCP-like connections between pairs of nodes.
+//! Connections between pairs of nodes.
 //!
 //! The first send opens a connection. The connection delivers each message exactly once and in
 //! order, until a node crashes, a node closes it, or the link is cut in either direction. Messages
@@ -6,8 +6,10 @@
 //! notified are also lost. The next send after the notification opens a new connection, or triggers
 //! another notification if the peer is unreachable. A stream therefore never loses a message
 //! silently.
+//!
+//! Over the `tcp` transport, a cut link does not break the connection. See [`held`](super::held).
 
-use quorate_proto::{NodeId, SortedMap, Status, Tick, Transport};
+use quorate_proto::{NodeId, SortedMap, Status, Tick};
 
 use super::NetworkState;
 use crate::kernel::Kernel;
@@ -68,8 +70,13 @@ impl Streams {
         }
     }
 
+    /// Marks a connection as open.
+    pub(super) fn open(&mut self, one: NodeId, other: NodeId) {
+        self.connection(one, other).open = true;
+    }
+
     /// Schedules a disconnect notification after the minimum network delay.
-    fn notify(&mut self, node: NodeId, peer: NodeId, kernel: &mut Kernel) {
+    pub(super) fn notify(&mut self, node: NodeId, peer: NodeId, kernel: &mut Kernel) {
         let tick = kernel.now.saturating_add(kernel.setup.network.delay.0);
         self.notify_at(tick, node, peer, &mut kernel.queue);
     }
@@ -85,7 +92,7 @@ impl Streams {
     }
 }
 
-fn key(one: NodeId, other: NodeId) -> (NodeId, NodeId) {
+pub(super) fn key(one: NodeId, other: NodeId) -> (NodeId, NodeId) {
     (one.min(other), one.max(other))
 }
 
@@ -97,7 +104,13 @@ fn endpoint_index(node: NodeId, peer: NodeId) -> usize {
 /// True if two participants communicate over a stream.
 pub(crate) fn is_stream(one: NodeId, other: NodeId, kernel: &Kernel) -> bool {
     let between_nodes = one != other && !one.is_client() && !other.is_client();
-    kernel.setup.network.transport == Transport::Stream && between_nodes
+    kernel.setup.network.transport.is_stream() && between_nodes
+}
+
+/// True if a node accepts connections. All nodes boot in the same tick, so a node that has not
+/// booted yet is treated as listening.
+pub(super) fn is_listening(node: NodeId, nodes: &Nodes) -> bool {
+    !nodes.host(node).booted || matches!(nodes.status(node), Status::Up | Status::Paused)
 }
 
 impl NetworkState {
@@ -110,15 +123,19 @@ impl NetworkState {
         nodes: &Nodes,
         kernel: &mut Kernel,
     ) -> bool {
+        let is_stalled = self.is_stalled(from, to, kernel);
+        if is_stalled && self.held.is_half_open(from, to) {
+            return false;
+        }
         let connection = self.streams.connection(from, to);
         if connection.notifications[endpoint_index(from, to)].is_some() {
             return false;
         }
-        // All nodes boot in the same tick, so a node that has not booted yet is treated as
-        // listening.
-        let is_listening =
-            !nodes.host(to).booted || matches!(nodes.status(to), Status::Up | Status::Paused);
-        if connection.open || is_listening && self.links.are_connected(from, to) {
+        // During a stall, the sender cannot tell whether the peer is listening.
+        if connection.open
+            || is_stalled
+            || is_listening(to, nodes) && self.links.are_connected(from, to)
+        {
             connection.open = true;
             return true;
         }
@@ -129,15 +146,25 @@ impl NetworkState {
     /// Breaks the connection between two nodes, if it is open, and notifies both ends.
     pub(crate) fn break_stream(&mut self, one: NodeId, other: NodeId, kernel: &mut Kernel) {
         if self.close_stream(one, other, kernel) {
-            self.streams.notify(one, other, kernel);
-            self.streams.notify(other, one, kernel);
+            self.report_close(one, other, kernel);
+            self.report_close(other, one, kernel);
+        }
+    }
+
+    /// Breaks the connections on cut links.
+    pub(crate) fn break_cut_streams(&mut self, kernel: &mut Kernel) {
+        for (one, other) in self.streams.open_connections().collect::<Vec<_>>() {
+            if !self.links.are_connected(one, other) {
+                self.break_stream(one, other, kernel);
+            }
         }
     }
 
     /// Closes a node's connection to a peer, if it is open, and notifies the peer.
     pub(crate) fn disconnect(&mut self, node: NodeId, peer: NodeId, kernel: &mut Kernel) {
-        if self.close_stream(node, peer, kernel) {
-            self.streams.notify(peer, node, kernel);
+        // Closing a half-open connection does not affect a newer one that the peer is opening.
+        if !self.held.close_half_open(node, peer) && self.close_stream(node, peer, kernel) {
+            self.report_close(peer, node, kernel);
         }
     }
 
@@ -163,6 +190,7 @@ impl NetworkState {
                 flight.loss = Some(LossReason::Disconnected);
             }
         }
+        self.discard_held(one, other, kernel);
         if kernel.setup.is_manual {
             // Lost messages cannot be delivered manually, so record their loss now.
             for slot in self.in_flight.oldest_first(&|it| it.is_waiting() && it.loss.is_some()) {

@@ -10,7 +10,7 @@ use super::value::{epoch_chip, node_chip};
 use crate::session::Session;
 use crate::simulator::context::SimulatorContext;
 use crate::state::Selection;
-use crate::text::panels as texts;
+use crate::text::{panels as texts, scenario};
 
 /// The event that caused another event or a message.
 #[derive(Clone, PartialEq)]
@@ -163,6 +163,8 @@ fn sent_row(sim: &SimulatorContext, sent: &SentMessage, tone: &'static str) -> H
                 <span class="faint number">
                     { if sent.lost {
                         sim.tr(&texts::WILL_BE_LOST).to_owned()
+                    } else if sent.arrives_at == Tick::MAX {
+                        sim.tr(&scenario::WAITS_FOR_DELIVERY).to_owned()
                     } else {
                         Argument::Duration(sent.arrives_at).render(sim.language())
                     } }

@@ -53,7 +53,7 @@ fn in_flight(sim: &SimulatorContext) -> Html {
     let (meta, mut messages) = sim.session.read(|session| {
         (session.meta(), session.world().in_flight().cloned().collect::<Vec<InFlightMessage>>())
     });
-    messages.sort_by_key(|flight| (flight.arrives_at, flight.id));
+    messages.sort_by_key(|flight| (flight.is_held, flight.arrives_at, flight.id));
     let hidden_count = messages.len().saturating_sub(SHOWN_MAX);
     let rows = messages.iter().take(SHOWN_MAX).map(|flight| row(sim, meta, flight));
     html! {
@@ -121,6 +121,7 @@ pub(super) fn arrival_text(sim: &SimulatorContext, flight: &InFlightMessage) -> 
     let remaining = flight.arrives_at.saturating_sub(sim.now.clock);
     let text = match (flight.loss.is_some(), remaining) {
         (true, _) => texts::WILL_BE_LOST.text(),
+        _ if flight.is_held => scenario::HELD_BY_PARTITION.text(),
         _ if flight.is_waiting() => scenario::WAITS_FOR_DELIVERY.text(),
         (false, 0) => texts::ARRIVES_NOW.text(),
         (false, remaining) => {

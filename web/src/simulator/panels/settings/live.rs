@@ -14,10 +14,11 @@ use crate::widgets::{NumberField, SelectField, Switch};
 const DELAY_MAX_MS: u64 = 10_000;
 const PER_MILLE: u64 = 1_000;
 
-const TRANSPORTS: [(Transport, &Phrase<0>); 3] = [
+const TRANSPORTS: [(Transport, &Phrase<0>); 4] = [
     (Transport::Datagram, &texts::TRANSPORT_DATAGRAM),
     (Transport::Stream, &texts::TRANSPORT_STREAM),
     (Transport::Broadcast, &texts::TRANSPORT_BROADCAST),
+    (Transport::Tcp, &texts::TRANSPORT_TCP),
 ];
 
 /// Renders the network settings and the protocol's runtime parameters. Settings that are locked by
@@ -116,9 +117,9 @@ fn transport(sim: &SimulatorContext, setup: &Setup) -> Html {
         NetworkChange::Transport(selected.map_or(current, |(transport, _)| *transport))
     });
     let assumed_transport = setup.protocol.meta().transport;
-    let assumed_transport = TRANSPORTS
-        .iter()
-        .find(|(candidate, _)| *candidate == assumed_transport && *candidate != current);
+    let assumed_transport = TRANSPORTS.iter().find(|(candidate, _)| {
+        *candidate == assumed_transport && !current.is_equivalent_to(*candidate)
+    });
     html! {
         <>
             <SelectField label={sim.tr(&texts::TRANSPORT)} options={options.collect::<Vec<_>>()}

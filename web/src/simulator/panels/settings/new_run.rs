@@ -50,7 +50,7 @@ impl Draft {
         let protocol =
             PROTOCOLS.iter().find(|candidate| Some(candidate.meta().id) == self.protocol);
         if let Some(protocol) = protocol {
-            setup = Setup::new(*protocol, current.seed);
+            setup = Setup::new(*protocol, current.seed).with_tcp_streams();
         }
         setup.nodes = self.nodes.unwrap_or(setup.nodes);
         setup.clients = self.clients.unwrap_or(setup.clients);
