@@ -161,8 +161,8 @@ topics! {
         "detectors/crash", "detectors/slow-link", "swim/saved-by-a-helper";
     "Production settings", "生产环境的配置":
         "How long does it take to detect a crash?", "节点宕机后，多久才能检测到？";
-        keywords "ZooKeeper, corosync, timeout, tickTime, 超时, 配置" =>
-        "zab/zookeeper", "totem/corosync";
+        keywords "ZooKeeper, etcd, corosync, timeout, tickTime, 超时, 配置" =>
+        "zab/zookeeper", "raft/etcd", "totem/corosync";
     "Protocol comparisons", "协议对比":
         "Which protocol makes progress under the same faults?",
         "遇到同样的故障，哪个协议能继续工作？";

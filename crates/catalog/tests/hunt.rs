@@ -213,7 +213,8 @@ fn search_uses_the_transport_that_the_bug_requires() {
             let search = Search::new(&setup, FaultIntensity::Heavy, 0..8).with_random_settings();
             for result in search.generation().filter_map(|seed| search.run_seed(seed, &|| false)) {
                 let network = result.trial.setup.network;
-                assert_eq!(network.transport, script.setup.network.transport, "{}", bug.id);
+                let required = script.setup.network.transport;
+                assert!(network.transport.is_equivalent_to(required), "{}", bug.id);
                 assert_eq!(network.duplication.numerator, 0, "{}", bug.id);
             }
         }

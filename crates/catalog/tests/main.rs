@@ -19,4 +19,5 @@ mod replays;
 mod scenario_actions;
 mod settings;
 mod success_cases;
+mod tcp;
 mod traces;

@@ -218,7 +218,7 @@ impl MeasuredProtocol {
     }
 
     fn warm_up(&self, seed: u64, record: &mut Record) -> Option<Run> {
-        let setup = Setup::new(quorate_catalog::find(self.protocol)?, seed);
+        let setup = Setup::new(quorate_catalog::find(self.protocol)?, seed).with_tcp_streams();
         let network = Network { delay: DELAY, ..setup.network };
         let setup = Setup { nodes: NODES, clients: 1, workload: 0, network, disk: DISK, ..setup };
         let mut run = Run::unchecked(&setup, &[]);

@@ -76,11 +76,8 @@ group! {
             "In the replay, a network partition deposes the leader, and a key stands in for the \
              znode.",
             "重演用网络分区使 Leader 退位，并用一个键代替 znode。";
-        replay "zab", Focus::Entry("1.1"), Replay::ExtendedBug {
-            bug: "z5",
-            options: "c3",
-            actions: &["1200 Y B S2 y", "1300 crash C", "1350 start C", "1700 Z C G", "1800 end"],
-        };
+        replay "zab", Focus::Entry("1.1"),
+            Replay::Script(script!("scripts/zookeeper-2845.script"));
         "C PROPOSES": "Only C logs SET 1", "只有 C 记录了 SET 1" =>
             "C is about to be partitioned, so the transaction will never be committed.",
             "C 即将被隔离，该事务永远不会提交。";
@@ -122,11 +119,8 @@ group! {
              The replay also adds two clients that send reads.",
             "重演中每次落盘耗时 50 毫秒，使崩溃恰好发生在两次落盘之间。\
              重演还增加了两个发起读请求的客户端。";
-        replay "zab", Focus::Entry("1.2"), Replay::ExtendedBug {
-            bug: "z4",
-            options: "c2 w0",
-            actions: &["650 X C G", "2200 Y B G", "2300 end"],
-        };
+        replay "zab", Focus::Entry("1.2"),
+            Replay::Script(script!("scripts/zookeeper-4643.script"));
         "X told 2 and C leading and B following": "X reads 2", "X 读到 2" =>
             "B and C have committed the transaction with zxid 1.2. A does not have it.",
             "B 和 C 已提交 zxid 为 1.2 的事务，A 没有该事务。";
@@ -210,14 +204,11 @@ group! {
             "完成 sync 之前，先向过半节点确认领导权。";
         differences
             "The run with the fix shows the proposed behavior, which no release implements. In the \
-             replay, the followers detect the partition immediately and the leader does not.",
-            "重演按该 PR 的方案修复，正式版本尚未采用此方案。重演中 Follower 立即检测到分区，\
-             Leader 则没有。";
-        replay "zab", Focus::Role, Replay::ExtendedBug {
-            bug: "z20",
-            options: "",
-            actions: &["1900 Y B G", "2100 end"],
-        };
+             replay, the followers time out about half a tick before the partitioned leader does.",
+            "重演按该 PR 的方案修复，正式版本尚未采用此方案。重演中 Follower 先超时，\
+             被隔离的 Leader 约半个 tick 之后才超时。";
+        replay "zab", Focus::Role,
+            Replay::Script(script!("scripts/zookeeper-1675.script"));
         "B LEADS and C leading": "Two servers act as leader", "同时存在两个 Leader" =>
             "C has not noticed that it is partitioned. A and B have started epoch 2.",
             "C 尚未发现自己被隔离。A 和 B 已进入 epoch 2。";
