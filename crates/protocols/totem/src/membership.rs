@@ -109,6 +109,9 @@ impl Totem {
         }
         if (peer_proc_set, failed) == (self.proc_set, self.fail_set) {
             self.record_agreement(from, cx);
+        } else if sets_changed && failed.contains(cx.me) && self.proposed_members().len() == 1 {
+            // The others have excluded this processor, so there is no Join left to wait for.
+            self.propose_ring(cx);
         }
     }
 
@@ -130,17 +133,25 @@ impl Totem {
             }
             return is_leaving;
         }
-        if self.fail_set.contains(from)
-            || (peer_proc_set.is_subset(self.proc_set) && failed.is_subset(self.fail_set))
-        {
+        if self.fail_set.contains(from) {
+            return false;
+        }
+        let accused = if failed.contains(cx.me) {
+            NodeSet::default().with(from)
+        } else if self.ring.members.contains(from) {
+            failed
+        } else {
+            // Figure 4 merges the whole set. However, an excluded processor that resumes accuses
+            // the members that excluded it, and adopting that accusation would split a healthy
+            // ring. Accusations of non-members must still be adopted, or two rings that try to
+            // merge can disagree forever.
+            failed.difference(self.ring.members)
+        };
+        if peer_proc_set.is_subset(self.proc_set) && accused.is_subset(self.fail_set) {
             return false; // The sender will get our sets in the next Join.
         }
         self.proc_set = self.proc_set.union(peer_proc_set);
-        self.fail_set = if failed.contains(cx.me) {
-            self.fail_set.with(from)
-        } else {
-            self.fail_set.union(failed)
-        };
+        self.fail_set = self.fail_set.union(accused);
         cx.rule(&rules::LEARNS_SETS, [cx.me.into(), from.into(), self.proposed_members().into()]);
         true
     }

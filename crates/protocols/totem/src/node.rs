@@ -234,12 +234,14 @@ impl Protocol for Totem {
     }
 
     /// Returns true if the token loss timeout is long enough for two token rotations, and the Join
-    /// interval is long enough for one round trip.
+    /// interval is long enough for one round trip. The consensus timeout must also outlast the
+    /// token loss timeout, because a processor that waits for a commit token may ignore Joins.
     fn is_timely(parameters: &Parameters, nodes: usize, delay: Tick, disk: Tick) -> bool {
         let duration = |timer| Settings::of(parameters).timer_duration(timer, nodes);
         let rotation = delay.saturating_mul(nodes as Tick);
         rotation.saturating_mul(2).saturating_add(disk) <= duration(Timer::TokenLoss)
             && delay.saturating_mul(2) <= duration(Timer::Join)
+            && duration(Timer::TokenLoss) < duration(Timer::Consensus)
     }
 
     /// Parses a ring number, such as `8`, and rounds it up to a multiple of four.

@@ -9,13 +9,13 @@ quorate_proto::settings! {
     /// The delivery guarantee for client messages.
     guarantee: Guarantee = Parameter::choice("guarantee", &texts::GUARANTEE, Guarantee::CHOICES, 2);
     /// The token timeout for a two-node cluster (Corosync's `token`).
-    token: Tick = Parameter::milliseconds("token", &texts::TOKEN_TIMEOUT, 10..=10_000, 200);
+    token: Tick = Parameter::milliseconds("token", &texts::TOKEN_TIMEOUT, 10..=60_000, 200);
     /// The amount added to the token timeout for each processor after the second (Corosync's
     /// `token_coefficient`).
     token_per_node: Tick =
         Parameter::milliseconds("tokennode", &texts::TOKEN_PER_NODE, 0..=1_000, 40);
     /// The interval between Join messages.
-    join: Tick = Parameter::milliseconds("join", &texts::JOIN_INTERVAL, 5..=1_000, 50);
+    join: Tick = Parameter::milliseconds("join", &texts::JOIN_INTERVAL, 5..=60_000, 50);
     /// The interval between Announce messages (Corosync's `merge`).
     announce: Tick =
         Parameter::milliseconds("announce", &texts::ANNOUNCE_INTERVAL, 20..=5_000, 200);
@@ -27,6 +27,9 @@ quorate_proto::settings! {
     /// failed (Corosync's `fail_recv_const`).
     receive_failure_limit: u32 =
         Parameter::count("failrecv", &texts::RECEIVE_FAILURES, 5..=10_000, 50);
+    /// The consensus timeout, or 0 to derive it from the token timeout.
+    consensus: Tick =
+        Parameter::milliseconds("consensus", &texts::CONSENSUS_TIMEOUT, 0..=60_000, 0);
 }
 
 quorate_proto::choices! {
@@ -43,15 +46,16 @@ quorate_proto::choices! {
 
 impl Settings {
     /// Returns a timer's duration, using Corosync's formulas. The token timeout grows with cluster
-    /// size and is long enough for four token retransmissions. The consensus timeout is 20% longer
-    /// than the token timeout.
+    /// size and is long enough for four token retransmissions. By default, the consensus timeout is
+    /// 20% longer than the token timeout.
     pub(crate) const fn timer_duration(&self, timer: Timer, nodes: usize) -> Tick {
         let token = self.token + nodes.saturating_sub(2) as Tick * self.token_per_node;
         match timer {
             Timer::TokenLoss => token,
             Timer::TokenRetransmit => token * 10 / 42,
             Timer::Join => self.join,
-            Timer::Consensus => token * 6 / 5,
+            Timer::Consensus if self.consensus == 0 => token * 6 / 5,
+            Timer::Consensus => self.consensus,
             Timer::Announce => self.announce,
         }
     }

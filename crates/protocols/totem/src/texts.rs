@@ -23,6 +23,9 @@ phrases! {
         "Extra token timeout for each node after the second",
         "从第三个节点起，每个节点增加的令牌超时";
     JOIN_INTERVAL = "Join interval", "Join 发送间隔";
+    CONSENSUS_TIMEOUT =
+        "Consensus timeout (0 = 1.2 × token timeout)",
+        "consensus 超时（0 表示令牌超时的 1.2 倍）";
     ANNOUNCE_INTERVAL = "Announce interval", "Announce 发送间隔";
     WINDOW = "Window size (broadcasts per rotation)", "窗口大小（每圈广播数）";
     MAX_MESSAGES = "Maximum broadcasts per token visit", "每次持有令牌的广播数上限";

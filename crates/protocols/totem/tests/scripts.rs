@@ -1,7 +1,7 @@
 //! Simulator tests for Totem: example outcomes, cases from the papers and randomized fault
 //! injection.
 
-use quorate_proto::{DeliveredContent, NodeId, Status, Subject, entry};
+use quorate_proto::{DeliveredContent, NodeId, NodeSet, Status, Subject, entry};
 use quorate_sim::{FaultIntensity, Record, Setup, Timestamp};
 use quorate_testing::{
     A, B, C, D, E, F, G, ProtocolHarness, play, play_and_record, random_scenario, view, violations,
@@ -317,4 +317,55 @@ fn liveness_is_waived_for_paused_processor() {
         5719480u pause C
         93810 end";
     assert_eq!(violations(&TOTEM.play(script)), [""; 0]);
+}
+
+/// The resumed processor finds old Joins that list it as failed, and accuses their senders.
+#[test]
+fn resumed_processor_does_not_split_the_healthy_ones() {
+    for seed in 0..60 {
+        let nodes = 3 + seed % 3;
+        let paused = NodeId::new(seed / 3 % nodes);
+        let script = format!(
+            "totem n{nodes} c0 x{seed} d1-10\n600 pause {paused}\n2000 resume {paused}\n4000 end"
+        );
+        let everyone: NodeSet = (0..nodes).map(NodeId::new).collect();
+        let healthy = everyone.without(paused);
+        for history in deliveries(&script, &healthy.iter().collect::<Vec<_>>()) {
+            let rings: Vec<_> = history.split(' ').filter_map(|it| it.strip_suffix(']')).collect();
+            let mut changes = rings[1..].to_vec();
+            changes.dedup();
+            assert_eq!(changes, [everyone, healthy, everyone].map(|it| it.to_string()), "{script}");
+        }
+    }
+}
+
+#[test]
+fn excluded_processor_rejoins_without_a_consensus_timeout() {
+    let script = "totem n3 c0 token=1500 tokennode=0\n1s pause C\n6s resume C\n7s end";
+    let history = deliveries(script, &[C]).remove(0);
+    assert!(history.contains(" C] (C) [20 ABC]"), "{history}");
+}
+
+/// This run livelocks if processors ignore the entire `fail_set` of a Join from another ring.
+#[test]
+fn merging_rings_agree_on_a_crashed_processor() {
+    let run = play(&random_scenario(&Setup::new(TOTEM.0, 34), FaultIntensity::Heavy));
+    assert_eq!(violations(&run), [""; 0]);
+}
+
+/// The timeouts from Corosync's issue 760. Excluding a crashed processor takes 16 s + 40 s.
+#[test]
+fn production_timeouts_determine_the_detection_time() {
+    let script = "totem n3 c0 token=16s tokennode=0 join=8s consensus=40s\n20s crash C";
+    let until = |end| deliveries(&format!("{script}\n{end} end"), &[A]);
+    assert_eq!(until("75s"), ["[4 A] (A) [8 ABC]"]);
+    assert_eq!(until("77s"), ["[4 A] (A) [8 ABC] (AB) [12 AB]"]);
+}
+
+/// For a longer search, set `SEEDS=20000` in the environment.
+#[test]
+fn random_faults_violate_no_property_with_any_consensus_timeout() {
+    let settings: [(&str, &[u32]); 2] =
+        [("consensus", &[0, 100, 500, 1_500]), ("join", &[50, 150])];
+    TOTEM.assert_no_violations_under_faults(40, 2..7, &settings);
 }
