@@ -171,9 +171,9 @@ impl Raft {
     /// Returns a denial if the candidate would disrupt the cluster (thesis §4.2.3). In that case,
     /// this server must not adopt the candidate's term.
     ///
-    /// With PreVote, a server rejects candidates until the minimum election timeout has elapsed
-    /// since the last message from its leader. Requests from the leader itself are exempt, because
-    /// a leader that campaigns has already stepped down.
+    /// With PreVote or leader stickiness, a server rejects candidates until the minimum election
+    /// timeout has elapsed since the last message from its leader. Requests from the leader itself
+    /// are exempt, because a leader that campaigns has already stepped down.
     ///
     /// A request from a non-voter is also rejected, unless this server knows of no leader and the
     /// candidate's log is up-to-date. Such a candidate may have a newer configuration in which it
@@ -193,8 +193,8 @@ impl Raft {
             cx.rule(&rules::REFUSES_OUTSIDER, [cx.me.into(), candidate.into()]);
             return Some(denial(rival, cx));
         }
-        if let Some(leader) =
-            rival.filter(|_| Settings::of(cx).pre_vote && self.has_active_leader(cx))
+        if let Some(leader) = rival
+            .filter(|_| Settings::of(cx).protects_active_leader() && self.has_active_leader(cx))
         {
             cx.rule(&rules::HEARS_LEADER, [cx.me.into(), candidate.into(), leader.into()]);
             return Some(denial(rival, cx));

@@ -110,7 +110,7 @@ impl Raft {
             cx.durable_mut().voted_for = None;
         }
         self.leader = Some(leader);
-        self.leader_contact = Settings::of(cx).pre_vote.then_some(cx.clock);
+        self.leader_contact = Settings::of(cx).protects_active_leader().then_some(cx.clock);
         reset_election_timer(cx);
         true
     }

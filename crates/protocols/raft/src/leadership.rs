@@ -197,7 +197,7 @@ impl Raft {
         let leadership = self.role.leadership_mut();
         if leadership.responders.is_none() && Settings::of(cx).check_quorum {
             leadership.responders = Some(NodeSet::default().with(cx.me));
-            reset_election_timer(cx);
+            reset_leader_timer(cx);
         }
     }
 
@@ -212,7 +212,7 @@ impl Raft {
             }
             self.role.leadership_mut().responders = Some(NodeSet::default().with(cx.me));
         }
-        reset_election_timer(cx);
+        reset_leader_timer(cx);
     }
 
     /// Handles a leader's election timeout. With CheckQuorum, the leader steps down unless a quorum
@@ -238,6 +238,16 @@ impl Raft {
         if cx.bug(meta::COUNTS_OLD_RESPONSES) {
             self.role.leadership_mut().responders = Some(responders);
         }
+    }
+}
+
+/// Resets a leader's election timer, which ends a CheckQuorum period or a leadership transfer.
+fn reset_leader_timer(cx: &mut Cx<'_, Raft>) {
+    let Settings { fixed_quorum_check, election_min, .. } = Settings::of(cx);
+    if fixed_quorum_check {
+        cx.set_timer(Timer::Election, election_min..=election_min);
+    } else {
+        reset_election_timer(cx);
     }
 }
 

@@ -739,4 +739,39 @@ quorate_proto::examples! {
          drift is bounded.",
         "有了租约，每次读取都能省去一次网络往返，但故障切换会变慢，\
          而且只有在时钟漂移有上界时才安全。";
+    "etcd" = "etcd's default settings", "etcd 的默认配置" at 1/1:
+        "etcd 3.4 sends a heartbeat every 100 ms and uses an election timeout of 1 to 2 seconds. \
+         This run shows what happens when the leader loses one link, and then the other.",
+        "etcd 3.4 每 100 毫秒发送一次心跳，选举超时为 1 到 2 秒。\
+         本例演示 Leader 的两条链路先后中断时会发生什么。" {
+        "cut A-C": "The link between A and C fails", "A 与 C 之间的链路中断" =>
+            "C no longer receives heartbeats from leader A. B can still reach both servers.",
+            "C 收不到 Leader A 的心跳了。B 与这两个节点仍能通信。";
+        "B HEARS_LEADER": "B keeps its leader", "B 继续跟随原 Leader" =>
+            "B received a heartbeat less than a second ago, so it neither votes for C nor adopts \
+             C's term. This rule is called leader stickiness. Without it, C would win, because \
+             its term is higher and its log is up-to-date.",
+            "B 在一秒内收到过心跳，因此既不投票给 C，也不采用 C 的任期。这条规则称为 leader \
+             stickiness。如果没有它，C 的任期更大，日志也不落后，就会当选。"
+            asks "C is about to start an election. Will B vote for C?",
+                "C 即将发起选举。B 会投票给 C 吗？": 2 of
+                "Yes, C has a higher term", "会，C 的任期更大" |
+                "No, B's leader is still active", "不会，B 的 Leader 仍然存活" |
+                "No, C's log is behind", "不会，C 的日志落后";
+        "A has committed SET x 5": "Writes still succeed", "写入仍然成功" =>
+            "Servers A and B form a majority, so A commits SET 5 without C.",
+            "A 和 B 构成多数派，所以没有 C，A 也能提交 SET 5。";
+        "A LACKS_ANSWERS": "A loses its majority and steps down", "A 失去多数派后退位" =>
+            "The link to B has failed too. Once per second, A checks that a majority has \
+             responded since the previous check. This rule, called CheckQuorum, makes an isolated \
+             leader step down within about 2 seconds.",
+            "A 与 B 的链路也中断了。A 每秒检查一次：自上次检查以来，是否收到过多数派的响应。\
+             这条规则称为 CheckQuorum，它让被隔离的 Leader 在大约 2 秒内退位。";
+        "B leader": "B takes over", "B 接任" =>
+            "B wins an election with C's vote. C could not win, because its log lacks SET 5.",
+            "B 得到 C 的选票后当选。C 的日志缺少 SET 5，因此无法当选。";
+    } takeaway
+        "In etcd, followers reject candidates while their leader is active, and a leader steps \
+         down when it loses its majority.",
+        "在 etcd 中，Leader 存活时 Follower 不给 Candidate 投票；Leader 失去多数派后会主动退位。";
 }

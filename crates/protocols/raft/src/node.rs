@@ -34,9 +34,9 @@ pub struct Raft {
     pub(crate) role: Role,
     /// The leader of the current term, if known.
     pub(crate) leader: Option<NodeId>,
-    /// The local time of the last message from the leader. It is recorded only if PreVote is
-    /// enabled, because the timestamp makes the model checker distinguish states that are otherwise
-    /// equal.
+    /// The local time of the last message from the leader. It is recorded only with PreVote or
+    /// leader stickiness, because the timestamp makes the model checker distinguish states that are
+    /// otherwise equal.
     pub(crate) leader_contact: Option<Tick>,
     /// Index of the highest entry known to be committed.
     pub(crate) commit_index: u64,

@@ -42,6 +42,18 @@ quorate_proto::settings! {
     lease: Tick = Parameter::milliseconds("lease", &texts::LEASE, 10..=10_000, 150).fixed();
     /// The maximum clock drift in percent. Randomized tests inject up to 20% drift.
     max_drift_percent: u64 = Parameter::count("drift", &texts::DRIFT, 20..=50, 20).fixed();
+    /// True if CheckQuorum also makes a server reject candidates while its leader is active, as in
+    /// etcd.
+    sticky_leader: bool = Parameter::switch("sticky", &texts::STICKY_LEADER_SWITCH, false);
+    /// True if a leader's timer always lasts the minimum election timeout, as in etcd.
+    fixed_quorum_check: bool = Parameter::switch("fixedcheck", &texts::FIXED_CHECK_SWITCH, false);
+}
+
+impl Settings {
+    /// True if a server rejects candidates while its leader is active (thesis §4.2.3).
+    pub(crate) const fn protects_active_leader(&self) -> bool {
+        self.pre_vote || (self.check_quorum && self.sticky_leader)
+    }
 }
 
 quorate_proto::choices! {

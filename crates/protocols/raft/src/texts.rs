@@ -229,6 +229,12 @@ phrases! {
     CHECK_QUORUM_SWITCH =
         "CheckQuorum (step down without a majority)",
         "CheckQuorum（失去多数派时退位）";
+    STICKY_LEADER_SWITCH =
+        "Leader stickiness (with CheckQuorum)",
+        "Leader 存活时拒绝投票（需启用 CheckQuorum）";
+    FIXED_CHECK_SWITCH =
+        "CheckQuorum uses the minimum election timeout",
+        "CheckQuorum 以最小选举超时为周期";
     SPARES = "Spare servers (initially non-members)", "备用节点数（初始不是成员）";
     MEMBERSHIP = "Membership changes", "成员变更方式";
     MEMBERSHIP_SINGLE = "one server at a time", "单节点变更";

@@ -1,7 +1,7 @@
 //! Partial connectivity scenarios from Howard and Abraham, "Raft does not Guarantee Liveness in the
 //! face of Network Faults", 2020.
 
-use quorate_testing::violations;
+use quorate_testing::{A, violations};
 
 use crate::RAFT;
 use crate::cluster::Cluster;
@@ -36,4 +36,21 @@ fn partial_connectivity_iii_pre_vote_needs_check_quorum() {
     };
     assert_eq!(violations(&play(0)), ["Progress"]);
     assert_eq!(violations(&play(1)), [""; 0]);
+}
+
+#[test]
+fn sticky_leader_survives_the_loss_of_one_link() {
+    assert!(count_elections("n3 Pcheckquorum-1", "cut A-C") > 0);
+    assert!(count_elections("n3 Psticky-1", "cut A-C") > 0);
+    assert_eq!(count_elections("n3 Pcheckquorum-1 Psticky-1", "cut A-C"), 0);
+}
+
+#[test]
+fn fixed_quorum_check_deposes_an_isolated_leader_within_two_minimum_timeouts() {
+    for (fixed, is_leader) in [(0, true), (1, false)] {
+        let settings = format!("n3 Pelectionmax-10000 Pcheckquorum-1 Pfixedcheck-{fixed}");
+        let mut cluster = Cluster::new(&settings);
+        cluster.play("fire A election; 200; cut A-BC; 300");
+        assert_eq!(cluster.role(A) == "leader", is_leader, "{settings}");
+    }
 }

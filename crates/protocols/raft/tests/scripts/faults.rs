@@ -22,6 +22,8 @@ const SETTINGS: Settings<'_> = &[
     ("noop", &[1, 0]),
     ("batch", &[64, 1]),
     ("backoff", &[2, 1, 0]),
+    ("sticky", &[0, 1]),
+    ("fixedcheck", &[0, 1]),
 ];
 
 /// Returns a scenario with heavy fault injection and random admin commands. Each command is sent to

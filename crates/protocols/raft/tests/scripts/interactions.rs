@@ -65,7 +65,7 @@ fn prevote_checkquorum_after_the_minimum_election_timeout() {
 }
 
 /// A server with an active leader denies votes if `prevote` is enabled. In etcd, CheckQuorum
-/// controls this behavior.
+/// controls this behavior, as it does here with `sticky`.
 #[test]
 fn checkquorum() {
     let mut cluster = Cluster::with_leader("n3 Pcheckquorum-1");

@@ -154,6 +154,18 @@ fn random_faults_violate_no_property() {
 }
 
 #[test]
+fn random_faults_violate_no_property_with_etcd_rules() {
+    let settings: Settings<'_> = &[
+        ("checkquorum", &[1]),
+        ("sticky", &[1]),
+        ("fixedcheck", &[1, 0]),
+        ("reads", &[1, 2]),
+        ("prevote", &[0, 1]),
+    ];
+    RAFT.assert_no_violations_under_faults(48, 2..8, settings);
+}
+
+#[test]
 fn all_properties_hold_without_faults() {
     for seed in 0..100 {
         let run = play(&random_scenario(
