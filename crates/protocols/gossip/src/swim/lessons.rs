@@ -211,12 +211,12 @@ quorate_proto::examples! {
             "其余五个成员每秒各发起一次探测。";
         "SUSPECTS": "D is suspected after 1.5 seconds", "1.5 秒后 D 被标记为可疑" =>
             "A probe of D fails. The members that were asked to ping D also time out and reply \
-             with negative acknowledgments (nacks), which arrive just after the period ends. As \
-             in the Lifeguard paper, the probing member assumes a local problem and lowers its \
-             probe rate. In memberlist, only unanswered probes would take longer.",
+             with negative acknowledgments (nacks), which arrive just after the period ends. The \
+             probing member assumes a local problem, so it will wait longer for its next \
+             unanswered probe. Answered probes still run once per second.",
             "对 D 的探测失败。代为探测的成员在 ping 超时后回复 nack（否定确认），但 nack 到达时，\
              本周期刚刚结束。发起探测的成员没有按时收到 nack，便判断可能是自身出了问题，\
-             于是按 Lifeguard 论文的做法降低探测频率。memberlist 则只延长无响应探测的等待时间。"
+             于是延长无响应探测的等待时间。只要能收到响应，探测仍然每秒一次。"
             asks "How long after the crash will D be declared dead?",
                 "D 宕机后多久会被判定死亡？": 2 of
                 "After 1.5 s", "1.5 秒" | "After 5.5 s", "5.5 秒" | "After 30 s", "30 秒";
@@ -235,9 +235,9 @@ quorate_proto::examples! {
     } takeaway "With LAN defaults, the suspicion timeout accounts for most of the detection time.",
         "在局域网默认配置下，故障检测的大部分时间都用于等待怀疑超时。";
     "memberlist-wan" = "memberlist's WAN defaults", "memberlist 的广域网默认配置" at 5/1:
-        "On a WAN, detection can take over a minute. DefaultWANConfig sets ProbeInterval to 5 s, \
+        "On a WAN, detection takes tens of seconds. DefaultWANConfig sets ProbeInterval to 5 s, \
          ProbeTimeout to 3 s and SuspicionMult to 6.",
-        "在广域网配置下，发现宕机可能要一分多钟。DefaultWANConfig 中，ProbeInterval 为 5 秒，\
+        "在广域网配置下，发现宕机需要几十秒。DefaultWANConfig 中，ProbeInterval 为 5 秒，\
          ProbeTimeout 为 3 秒，SuspicionMult 为 6。" {
         "crash D": "D crashes", "D 宕机" =>
             "Each of the other members probes one peer every 5 seconds.",
@@ -245,20 +245,17 @@ quorate_proto::examples! {
         "SUSPECTS": "D is suspected after 15 seconds", "15 秒后 D 被标记为可疑" =>
             "Almost 10 seconds pass before F probes D, and the failed probe takes another 5 \
              seconds. The indirect probes also fail, but their negative acknowledgments (nacks) \
-             arrive late. As in the Lifeguard paper, F assumes a local problem and lowers its \
-             probe rate. In memberlist, only unanswered probes would take longer.",
+             arrive late. F assumes a local problem, so it will wait longer for its next \
+             unanswered probe.",
             "D 宕机将近 10 秒后，F 才开始探测它，这次失败的探测又用了 5 秒。\
              代为探测的成员用 nack（否定确认）报告失败，但 F 没有按时收到，\
-             便判断可能是自身出了问题，于是按 Lifeguard 论文的做法降低探测频率。\
-             memberlist 则只延长无响应探测的等待时间。";
-        "DECLARES_DEAD": "D is declared dead after 66 seconds", "66 秒后 D 被判定死亡" =>
+             便判断可能是自身出了问题，于是延长无响应探测的等待时间。";
+        "DECLARES_DEAD": "D is declared dead after 45 seconds", "45 秒后 D 被判定死亡" =>
             "The suspicion timeout starts at 180 seconds and shrinks each time another member \
-             fails to reach D and confirms the suspicion. F has received three confirmations, \
-             which reduce the timeout to 51 seconds. A fourth confirmation would reduce it to the \
-             minimum of 30 seconds.",
+             fails to reach D and confirms the suspicion. F has received four confirmations, which \
+             reduce the timeout to its minimum of 30 seconds.",
             "怀疑超时时间最初为 180 秒。其他成员探测 D 失败后，也会确认 D 可疑；每多一次确认，\
-            超时时间就缩短一些。F 收到了三次确认，因此缩短到 51 秒；\
-            收到四次确认才会降到 30 秒的下限。"
+            超时时间就缩短一些。F 收到了四次确认，因此降到了 30 秒的下限。"
             asks "What shortens D's suspicion timeout?",
                 "哪种情况会缩短 D 的怀疑超时时间？": 1 of
                 "Confirmations from other members", "其他成员也确认 D 可疑"

@@ -18,6 +18,8 @@ pub struct Probe {
     pub helpers: Option<u8>,
     /// The number of nacks received.
     pub nacks: u8,
+    /// The number of periods after the current one for which the member waits for an ack.
+    pub extra_periods: u64,
 }
 
 /// A helper's state for an indirect probe.
@@ -30,24 +32,31 @@ pub struct IndirectProbe {
 }
 
 impl Swim {
-    /// Finishes the previous probe and pings the next member.
+    /// Finishes the previous probe and starts the next, unless the previous probe has time left.
     pub(super) fn begin_period(&mut self, cx: &mut Cx<'_, Self>) {
-        let settings = Settings::of(cx);
-        self.finish_probe(cx);
-        let target = self.probe_order.next(&self.members, cx);
-        if let Some(target) = target {
-            self.probe_count = self.probe_count.wrapping_add(1);
-            let sequence = self.probe_count;
-            self.probe = Some(Probe { target, sequence, helpers: None, nacks: 0 });
-            cx.rule(&rules::PINGS, [cx.me.into(), target.into()]);
-            self.send(target, Body::Ping { sequence, origin: None }, cx);
-            let timeout = settings.ack_timeout * self.timeout_scale(settings);
-            cx.set_timer(Timer::AckTimeout, timeout..=timeout);
+        if let Some(probe) = self.probe.as_mut().filter(|probe| probe.extra_periods > 0) {
+            probe.extra_periods -= 1;
         } else {
-            self.join(cx);
+            self.finish_probe(cx);
+            self.start_probe(cx);
         }
-        let probe_interval = settings.period * self.timeout_scale(settings);
+        let probe_interval = self.probe_interval(Settings::of(cx));
         cx.set_timer(Timer::Period, probe_interval..=probe_interval);
+    }
+
+    /// Pings the next member, or contacts a seed if there is no member to ping.
+    fn start_probe(&mut self, cx: &mut Cx<'_, Self>) {
+        let settings = Settings::of(cx);
+        let Some(target) = self.probe_order.next(&self.members, cx) else { return self.join(cx) };
+        self.probe_count = self.probe_count.wrapping_add(1);
+        let sequence = self.probe_count;
+        let extra_periods =
+            if settings.fixed_ticker { self.timeout_scale(settings) - 1 } else { 0 };
+        self.probe = Some(Probe { target, sequence, helpers: None, nacks: 0, extra_periods });
+        cx.rule(&rules::PINGS, [cx.me.into(), target.into()]);
+        self.send(target, Body::Ping { sequence, origin: None }, cx);
+        let timeout = settings.ack_timeout * self.period_scale(settings);
+        cx.set_timer(Timer::AckTimeout, timeout..=timeout);
     }
 
     /// Suspects the target of an unacknowledged probe. Does nothing if the period ended before the
@@ -155,9 +164,14 @@ impl Swim {
 
     // ---- Local health (Lifeguard, LHA-Probe)
 
-    /// Returns the multiplier for the probe interval and timeout, based on local health.
+    /// Returns the multiplier for the duration of an unanswered probe, based on local health.
     pub(super) fn timeout_scale(&self, settings: Settings) -> u64 {
         if settings.lifeguard { u64::from(self.health_multiplier) + 1 } else { 1 }
+    }
+
+    /// Returns the multiplier for the period and the direct ack timeout.
+    fn period_scale(&self, settings: Settings) -> u64 {
+        if settings.fixed_ticker { 1 } else { self.timeout_scale(settings) }
     }
 
     /// Increases the local health multiplier.
@@ -195,6 +209,6 @@ impl Swim {
     /// Returns the current probe interval. Unless it is paused, this member handles at least one
     /// event per interval.
     pub(super) fn probe_interval(&self, settings: Settings) -> Tick {
-        settings.period * self.timeout_scale(settings)
+        settings.period * self.period_scale(settings)
     }
 }

@@ -34,6 +34,9 @@ quorate_proto::settings! {
     /// The number of seed nodes. The nodes with the lowest IDs are the seeds. With 0 seeds, every
     /// member starts with the full membership list.
     seeds: u16 = Parameter::count("seeds", &texts::SEEDS, 0..=16, 2).fixed();
+    /// Whether the period is constant, like memberlist's ticker. Poor local health then gives an
+    /// unanswered probe more periods, whereas the Lifeguard paper lengthens every period.
+    fixed_ticker: bool = Parameter::switch("ticker", &texts::FIXED_TICKER, false).fixed();
 }
 
 quorate_proto::choices! {

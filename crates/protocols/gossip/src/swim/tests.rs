@@ -94,6 +94,23 @@ fn failed_probe_degrades_health_without_matching_nack() {
 }
 
 #[test]
+fn fixed_ticker_extends_only_unanswered_probes() {
+    for is_answered in [false, true] {
+        let mut member = member("Phelpers-0 Pticker-1");
+        member.fire(Timer::Period).fire(Timer::AckTimeout).fire(Timer::Period);
+        assert_eq!((member.state().health_multiplier, member.state().probe_count), (1, 2));
+        assert_eq!(member.deadline(Timer::AckTimeout), Some(member.clock + 60 * MILLISECOND));
+        assert_eq!(member.deadline(Timer::Period), Some(member.clock + 200 * MILLISECOND));
+        if is_answered {
+            member.deliver(D, message(Body::Ack { sequence: 2, origin: None }));
+        } else {
+            assert_eq!(member.fire(Timer::AckTimeout).fire(Timer::Period).state().probe_count, 2);
+        }
+        assert_eq!(member.fire(Timer::Period).state().probe_count, 3);
+    }
+}
+
+#[test]
 fn helper_sends_no_nack_after_ack() {
     let mut helper = member("");
     helper.deliver(B, message(Body::PingRequest { sequence: 1, target: C }));

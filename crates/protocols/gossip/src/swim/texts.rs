@@ -38,6 +38,9 @@ quorate_proto::phrases! {
     SUSPICION = "Suspicion timeout (× log n periods)",
         "怀疑超时（× log n 个周期）";
     LIFEGUARD = "Lifeguard (local health awareness)", "Lifeguard（本地健康感知）";
+    FIXED_TICKER =
+        "Fixed period (Lifeguard extends only unanswered probes)",
+        "固定周期（Lifeguard 只延长无响应的探测）";
     DEATH_POLICY = "A dead member rejoins with", "死亡成员重新加入时需要";
     DEAD_REFUTABLE = "a higher incarnation", "更大的 incarnation";
     DEAD_FINAL = "a new identity", "新的身份";
@@ -83,11 +86,11 @@ quorate_proto::phrases! {
 
     HEADLINE(count) = "{count} members", "{count} 个成员";
     NO_STATE = "–", "–";
-    BADGE_SLOWDOWN(factor) = "{factor} × slower", "放慢 {factor} 倍";
+    BADGE_SLOWDOWN(factor) = "timeout × {factor}", "超时 × {factor}";
     INCARNATION = "Incarnation", "incarnation";
     BADGE_IDENTITY(identity) = "identity {identity}", "身份 {identity}";
     BADGE_IDENTITY_SLOWDOWN(identity, factor) =
-        "identity {identity} · {factor} × slower", "身份 {identity} · 放慢 {factor} 倍";
+        "identity {identity} · timeout × {factor}", "身份 {identity} · 超时 × {factor}";
     IDENTITY = "Identity", "身份";
     PROBES = "Probes", "探测次数";
     FAILURES = "Failed probes", "失败的探测";

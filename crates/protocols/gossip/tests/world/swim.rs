@@ -150,6 +150,13 @@ fn properties_hold_under_random_faults() {
     SWIM.assert_no_violations_under_faults(120, 2..9, &settings);
 }
 
+#[test]
+fn properties_hold_under_random_faults_with_a_fixed_ticker() {
+    let settings: [(&str, &[u32]); 4] =
+        [("ticker", &[1]), ("dead", &[0, 1]), ("gossip", &[40, 0]), ("suspicion", &[4, 1])];
+    SWIM.assert_no_violations_under_faults(56, 2..9, &settings);
+}
+
 /// The partition lasts long enough for the Dead updates to stop spreading, and push-pull is
 /// disabled. Piggybacked updates are then the only way for a member to learn that it was declared
 /// dead.
