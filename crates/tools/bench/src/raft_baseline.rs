@@ -13,7 +13,8 @@ use slog::{Discard, Logger, o};
 /// If `raft` returns an error.
 #[must_use]
 pub fn commits(window: u16, rounds: u32) -> u64 {
-    let mut nodes: Vec<RawNode<MemStorage>> = (1..=3).map(node).collect();
+    let storage = || MemStorage::new_with_conf_state((vec![1, 2, 3], vec![]));
+    let mut nodes: Vec<RawNode<MemStorage>> = (1..=3).map(|id| node(id, storage())).collect();
     nodes[0].set_batch_append(window > 1);
     nodes[0].campaign().expect("the campaign starts");
     let mut delivered = 0;
@@ -32,8 +33,13 @@ pub fn commits(window: u16, rounds: u32) -> u64 {
     delivered - delivered_before
 }
 
-fn node(id: u64) -> RawNode<MemStorage> {
-    let storage = MemStorage::new_with_conf_state((vec![1, 2, 3], vec![]));
+/// Starts a node from the contents of `storage`.
+///
+/// # Panics
+///
+/// If `id` is 0.
+#[must_use]
+pub fn node(id: u64, storage: MemStorage) -> RawNode<MemStorage> {
     let config = Config {
         id,
         election_tick: 10,
@@ -68,7 +74,13 @@ fn run_until_idle(nodes: &mut [RawNode<MemStorage>], delivered: &mut u64) -> usi
     }
 }
 
-fn ready(node: &mut RawNode<MemStorage>, outbox: &mut Vec<Message>) -> Vec<Entry> {
+/// Persists a node's changes, moves its messages to `outbox` and returns the newly committed
+/// entries.
+///
+/// # Panics
+///
+/// If `raft` returns an error.
+pub fn ready(node: &mut RawNode<MemStorage>, outbox: &mut Vec<Message>) -> Vec<Entry> {
     if !node.has_ready() {
         return Vec::new();
     }

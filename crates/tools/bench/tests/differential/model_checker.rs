@@ -1,6 +1,5 @@
 //! Differential test: Quorate and `stateright` must report the same state count and search depth
 //! for each protocol.
-#![cfg(not(target_arch = "wasm32"))]
 
 use quorate_bench::actors::{Fingerprinted, ProtocolActor, count_reachable};
 use quorate_bench::protocol;
