@@ -2,6 +2,7 @@
 
 mod assignments;
 mod manual;
+mod real_systems;
 mod released;
 mod simulator;
 mod tidy;

@@ -54,3 +54,16 @@ jobs:
       - uses: actions/checkout@v6
       - run: cargo install --locked cargo-deny@0.19.0
       - run: cargo deny check licenses sources
+
+  # The recorder is the only Python code. The tests read its records and do not run it.
+  recorder:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    defaults:
+      run:
+        working-directory: tests/real_systems/recorder
+    steps:
+      - uses: actions/checkout@v6
+      - run: pipx run ruff==0.17.8 check
+      - run: pipx run ruff==0.17.8 format --check
+      - run: pipx run mypy==2.5.0 .
