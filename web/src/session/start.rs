@@ -106,14 +106,15 @@ fn first_mark(timeline: &Timeline) -> Tick {
 
 #[cfg(test)]
 mod tests {
-    use quorate_catalog::DEFAULT_PROTOCOL;
+    use quorate_catalog::{DEFAULT_PROTOCOL, PROTOCOLS};
 
     use super::*;
 
     #[test]
     fn new_run_of_a_stream_protocol_uses_tcp() {
-        let zab = quorate_catalog::find("zab").expect("ZAB should be registered");
-        let link = quorate_scenario::link(&Session::new_run(zab, 7).scenario());
+        let protocol = PROTOCOLS.iter().find(|it| it.meta().transport.is_stream());
+        let protocol = *protocol.expect("some protocol should use streams");
+        let link = quorate_scenario::link(&Session::new_run(protocol, 7).scenario());
         assert!(link.contains(".ttcp"), "{link}");
     }
 
