@@ -2,7 +2,7 @@
 
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Parameter, Unit};
-use quorate_sim::{RandomStream, Setup};
+use quorate_sim::{RandomStream, Setup, StreamId};
 
 use super::nemesis::pick;
 
@@ -33,7 +33,9 @@ pub(super) fn randomize_setup(setup: &mut Setup, draws: &mut RandomStream) {
         meta.parameters.iter().filter(|parameter| parameter.unit == Unit::Count).count();
     let count_percent = (pick(draws, &[40, 150, 250]) / count_parameters.max(1) as u64).min(50);
     let duration_percent = pick(draws, &[0, 30, 60]);
+    let mut separate_draws = RandomStream::new(setup.seed, StreamId::Variation);
     for (index, parameter) in meta.parameters.iter().enumerate() {
+        let draws = if parameter.is_drawn_separately { &mut separate_draws } else { &mut *draws };
         let percent = match parameter.unit {
             Unit::Choice | Unit::Switch => 85,
             Unit::Count => count_percent,

@@ -23,6 +23,8 @@ pub struct Parameter {
     pub choices: &'static [Choice],
     /// True if the value cannot change during a run, for example because it assigns node roles.
     pub is_fixed: bool,
+    /// True if the counterexample search draws the value from a separate random stream.
+    pub is_drawn_separately: bool,
 }
 
 impl Parameter {
@@ -30,6 +32,14 @@ impl Parameter {
     #[must_use]
     pub const fn fixed(mut self) -> Self {
         self.is_fixed = true;
+        self
+    }
+
+    /// Use this for a parameter that is added to a released protocol. Otherwise, drawing its value
+    /// would shift all later draws, and every seed of a search would generate a different run.
+    #[must_use]
+    pub const fn drawn_separately(mut self) -> Self {
+        self.is_drawn_separately = true;
         self
     }
 
@@ -41,7 +51,16 @@ impl Parameter {
         range: RangeInclusive<u32>,
         default: u32,
     ) -> Self {
-        Self { id, label, unit: Unit::Count, range, default, choices: &[], is_fixed: false }
+        Self {
+            id,
+            label,
+            unit: Unit::Count,
+            range,
+            default,
+            choices: &[],
+            is_fixed: false,
+            is_drawn_separately: false,
+        }
     }
 
     /// Creates a duration parameter, in milliseconds.
@@ -52,7 +71,16 @@ impl Parameter {
         range: RangeInclusive<u32>,
         default: u32,
     ) -> Self {
-        Self { id, label, unit: Unit::Milliseconds, range, default, choices: &[], is_fixed: false }
+        Self {
+            id,
+            label,
+            unit: Unit::Milliseconds,
+            range,
+            default,
+            choices: &[],
+            is_fixed: false,
+            is_drawn_separately: false,
+        }
     }
 
     /// Creates a parameter whose value is an index into `choices`.
@@ -64,14 +92,32 @@ impl Parameter {
         default: u32,
     ) -> Self {
         let last = (choices.len() as u32).saturating_sub(1);
-        Self { id, label, unit: Unit::Choice, range: 0..=last, default, choices, is_fixed: false }
+        Self {
+            id,
+            label,
+            unit: Unit::Choice,
+            range: 0..=last,
+            default,
+            choices,
+            is_fixed: false,
+            is_drawn_separately: false,
+        }
     }
 
     /// Creates a Boolean parameter, stored as 0 or 1.
     #[must_use]
     pub const fn switch(id: &'static str, label: &'static Phrase<0>, on: bool) -> Self {
         let default = on as u32;
-        Self { id, label, unit: Unit::Switch, range: 0..=1, default, choices: &[], is_fixed: false }
+        Self {
+            id,
+            label,
+            unit: Unit::Switch,
+            range: 0..=1,
+            default,
+            choices: &[],
+            is_fixed: false,
+            is_drawn_separately: false,
+        }
     }
 }
 

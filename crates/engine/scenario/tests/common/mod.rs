@@ -40,6 +40,7 @@ static META: Meta = Meta {
             default: 150,
             choices: &[],
             is_fixed: false,
+            is_drawn_separately: false,
         },
         Parameter {
             id: "mode",
@@ -53,6 +54,7 @@ static META: Meta = Meta {
                 Choice { id: "push-pull", label: &NAME },
             ],
             is_fixed: false,
+            is_drawn_separately: false,
         },
     ],
     message_kinds: &[Kind { id: "nothing", label: &NAME, tone: Tone::Neutral }],
