@@ -4,7 +4,8 @@ use std::ops::Range;
 
 use crate::API_FUNCTIONS;
 
-const KEYWORDS: &[&str] = &[
+/// The keywords that protocols can use.
+pub const KEYWORDS: &[&str] = &[
     "break", "const", "continue", "do", "else", "false", "fn", "for", "if", "in", "let", "loop",
     "return", "switch", "this", "throw", "true", "until", "while",
 ];

@@ -39,8 +39,8 @@ mod view;
 
 pub use definition::{check, compile, compile_with_checker, install, property_line, warnings};
 pub use diagnostic::Diagnostic;
-pub use highlight::{Token, TokenKind, tokenize};
-pub use node::{ConsoleLine, Execution, StateField, execution, printed, state};
+pub use highlight::{KEYWORDS, Token, TokenKind, tokenize};
+pub use node::{ConsoleLine, Execution, StateField, execution, printed, run_warnings, state};
 pub use sandbox::API_FUNCTIONS;
 
 /// The version of the script API. Scripts declare it as `api` in `PROTOCOL`.

@@ -1,6 +1,7 @@
 //! A node that runs a script's handlers.
 
 use std::any::Any;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use quorate_proto::{
@@ -116,6 +117,8 @@ pub(crate) struct ScriptNode {
     /// The line numbers that the last handler call executed. The most recently executed line comes
     /// last.
     lines: Vec<u32>,
+    /// See [`run_warnings`]. These lines are kept when the node crashes.
+    unit_comparisons: BTreeSet<u32>,
     /// The error that halted the node.
     pub(crate) error: Option<Diagnostic>,
 }
@@ -141,6 +144,7 @@ impl ScriptNode {
             delivered: SharedVec::new(),
             last_input: LastInput::Other,
             lines: Vec::new(),
+            unit_comparisons: BTreeSet::new(),
             error: None,
         }
     }
@@ -242,6 +246,7 @@ impl ScriptNode {
             }
             self.work += result.operations + WORK_PER_EFFECT * outputs.effect_count();
             self.lines = result.lines;
+            self.unit_comparisons.extend(&outputs.unit_comparisons);
             let outcome = result.value.and_then(|_| {
                 let now = env.is_timed.then_some(env.clock);
                 let usage = self.usage.add(now, result.operations, &outputs);
@@ -381,6 +386,23 @@ pub fn execution(process: &Process) -> Option<Execution> {
     lines.sort_unstable();
     lines.dedup();
     Some(Execution { last_line: last_line.unwrap_or(0), lines, error: node.error.clone() })
+}
+
+/// Returns a warning for each line on which a handler has so far used `<`, `<=`, `>` or `>=` on a
+/// field or variable whose value was `()`. The list is empty for a built-in protocol.
+#[must_use]
+pub fn run_warnings(processes: &[Process]) -> Vec<Diagnostic> {
+    let nodes = processes.iter().filter_map(ScriptNode::of);
+    let lines: BTreeSet<u32> = nodes.flat_map(|node| &node.unit_comparisons).copied().collect();
+    let warning = |line| {
+        localized!(
+            "an ordering comparison with `()` is always false; `()` usually means that a field is \
+             misspelled or has not been set",
+            "与 `()` 比较大小的结果恒为 false；`()` 通常表示字段名拼错或尚未赋值",
+        )
+        .at(line, 0)
+    };
+    lines.into_iter().map(warning).collect()
 }
 
 /// A field of `this` or of `this.disk`.

@@ -1,5 +1,6 @@
 //! The API that scripts use to interact with the cluster.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use quorate_proto::time::{MILLISECOND, SECOND};
@@ -94,6 +95,8 @@ pub(crate) struct HandlerCall {
     pub(crate) effects: Vec<Effect>,
     /// The printed strings, with the line number of each `print` call.
     pub(crate) prints: Vec<(u32, String)>,
+    /// The lines on which `()` was an operand of an ordering comparison.
+    pub(crate) unit_comparisons: BTreeSet<u32>,
     /// The number of messages, replies and deliveries, weighted by their size.
     pub(crate) message_weight: u64,
 }
@@ -108,6 +111,7 @@ impl HandlerCall {
             missing_choice: None,
             effects: Vec::new(),
             prints: Vec::new(),
+            unit_comparisons: BTreeSet::new(),
             message_weight: 0,
         }
     }
@@ -202,6 +206,13 @@ impl ClusterInfo {
 }
 
 impl Context {
+    /// Records that a handler used `()` as an operand of an ordering comparison.
+    pub(super) fn note_unit_comparison(&self, line: u32) {
+        if let Some(Caller::Handler(_, call)) = &mut *self.caller.borrow_mut() {
+            call.unit_comparisons.insert(line);
+        }
+    }
+
     fn cluster_info<T>(&self, read: impl FnOnce(&ClusterInfo) -> T) -> Result<T, Localized> {
         match &*self.caller.borrow() {
             Some(Caller::Handler(it, _) | Caller::Property(it, ..)) => Ok(read(it)),

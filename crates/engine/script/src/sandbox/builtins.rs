@@ -13,7 +13,9 @@ use super::{Context, RhaiResult};
 use crate::diagnostic::{Localized, localized};
 use crate::limits::{NAME_BYTES_MAX, STRING_BYTES_MAX, TEMPORARY_DEPTH_MAX, VALUES_MAX};
 use crate::request;
-use crate::syntax::{COPY_METHOD, KEY_CHECK, RESULT_METHOD, SIZE_METHOD};
+use crate::syntax::{
+    COPY_METHOD, KEY_CHECK, OPERAND_METHOD, RESULT_METHOD, SIZE_METHOD, line_and_column,
+};
 use crate::value::{format_dynamic, too_deep, too_large};
 
 /// The cost of formatting a value, as a multiple of the cost of copying it.
@@ -58,6 +60,12 @@ fn register_metering(engine: &mut Engine, context: &Rc<Context>) {
         context.meter.charge_copy(&value)?;
         // Cloning is the only way to clear a constant's read-only flag.
         Ok(if value.is_read_only() { value.clone() } else { value })
+    });
+    define!(engine, context, OPERAND_METHOD, |call: NativeCallContext<'_>, value: Dynamic| {
+        if value.is_unit() {
+            context.note_unit_comparison(line_and_column(call.call_position()).0);
+        }
+        context.meter.charge_copy(&value).map(|()| value)
     });
     define!(engine, context, RESULT_METHOD, |value: &mut Dynamic| {
         context.meter.charge_copy(value).map(|()| value.take())

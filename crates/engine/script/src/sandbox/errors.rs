@@ -6,7 +6,7 @@ use rhai::{EvalAltResult, LexError, ParseError, ParseErrorType};
 use super::API_FUNCTIONS;
 use crate::diagnostic::{Diagnostic, Localized, localized};
 use crate::limits::CALL_DEPTH_MAX;
-use crate::syntax::{Lexeme, line_and_column};
+use crate::syntax::{Lexeme, line_and_column, unclosed_brace};
 use crate::value::{format_dynamic, too_large};
 
 pub(super) fn undefined_variable(name: &str) -> Localized {
@@ -23,6 +23,27 @@ pub(super) fn syntax_error(error: &ParseError, lexemes: &[Lexeme]) -> Diagnostic
     let index = lexemes.iter().position(|it| (it.line, it.column) == (line, column));
     let previous = index.and_then(|index| lexemes.get(index.checked_sub(1)?));
     let found = index.map_or("", |index| lexemes[index].token_text());
+    if matches!(error.err_type(), ParseErrorType::WrongFnDefinition)
+        && let Some(brace) = index.and_then(|index| unclosed_brace(&lexemes[..index]))
+    {
+        return brace.error(localized!(
+            "this `{{` is still open at the function on line {line}; add the missing `}}`, or move \
+             that function to the top level",
+            "此处的 `{{` 到第 {line} 行的函数处仍未闭合；请补上 `}}`，或把该函数移到顶层",
+        ));
+    }
+    // The end of the source is after its last line, so report an earlier position.
+    if let Some(last) = lexemes.last().filter(|last| last.line < line)
+        && !matches!(error.err_type(), ParseErrorType::BadInput(LexError::UnterminatedString))
+    {
+        return match unclosed_brace(lexemes) {
+            Some(brace) => brace.error(localized!(
+                "this `{{` is never closed; add the missing `}}`",
+                "此处的 `{{` 没有闭合，请补上 `}}`",
+            )),
+            None => last.error(describe_syntax(error.err_type(), found)),
+        };
+    }
     // The parser detects a missing semicolon only at the next statement.
     if let (ParseErrorType::MissingToken(token, _), Some(previous)) = (error.err_type(), previous)
         && token == ";"

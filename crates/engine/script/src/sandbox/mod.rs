@@ -22,7 +22,7 @@ use self::meter::Meter;
 use crate::diagnostic::{Diagnostic, Localized};
 use crate::limits::{CALL_DEPTH_MAX, STRING_BYTES_MAX, SYNTAX_DEPTH_MAX, VALUES_MAX};
 use crate::request;
-use crate::syntax::{HOOK_PREFIX, Hook, Instrumentation, Lexeme, Probe};
+use crate::syntax::{HOOK_PREFIX, Hook, Instrumentation, Lexeme, OPERAND_PREFIX, Probe};
 use crate::value::Value;
 
 /// A loaded script.
@@ -83,6 +83,16 @@ impl Context {
         if let Some(hook) = name.strip_prefix(HOOK_PREFIX) {
             let index = hook.bytes().fold(0, |index, digit| 10 * index + usize::from(digit - b'0'));
             return self.run_hook(&hooks[index], frame).map(Some);
+        }
+        if let Some((line, name)) =
+            name.strip_prefix(OPERAND_PREFIX).and_then(|it| it.split_once('_'))
+        {
+            let constant = self.resolve(name, 0, frame)?;
+            let value = constant.or_else(|| frame.scope().get(name).map(Dynamic::flatten_clone));
+            if value.as_ref().is_some_and(Dynamic::is_unit) {
+                self.note_unit_comparison(line.parse().unwrap_or(0));
+            }
+            return Ok(value);
         }
         if index > 0 && metered_variables.contains(name) {
             return Ok(None);

@@ -5,13 +5,17 @@
 //! | Source | Instrumented |
 //! |---|---|
 //! | `f(this.log)` | `f(this.log.__copy())` |
-//! | `this.term > 1` | `(__hook7 ?? this.term.__copy()) > 1`, where `__hook7` reads the field |
+//! | `this.term + 1` | `(__hook7 ?? this.term.__copy()) + 1`, where `__hook7` reads the field |
 //! | `log.extract(1)` | `log.extract(1).__result()` |
 //! | `pop(log)` | `(log.__size() ?? pop(log).__result())` |
 //! | `log.all(\|x\| …)` | `log.all(\|x\| { x.__size(); … })` |
 //!
 //! Most variables are only ever read as a whole. For those, the sandbox's variable resolver meters
 //! each read, which is faster than inserting a call.
+//!
+//! An ordering comparison with `()` is silently false, which hides a misspelled field. Rhai does
+//! not let us override these operators without slowing down all others, so their operands are
+//! marked instead. The marks add no operations, and therefore cannot change the outcome of a run.
 
 use std::ops::Range;
 
@@ -21,6 +25,11 @@ use super::{Kind, Lexeme, token_text_at};
 
 /// The method that returns a copy of its receiver and meters the copy.
 pub(crate) const COPY_METHOD: &str = "__copy";
+/// Like [`COPY_METHOD`], for an operand of an ordering comparison.
+pub(crate) const OPERAND_METHOD: &str = "__operand";
+/// A variable that is an operand of an ordering comparison is renamed to `__operandLINE_NAME`,
+/// unless [`OPERAND_METHOD`] is called on it.
+pub(crate) const OPERAND_PREFIX: &str = "__operand";
 /// The method that meters a temporary value and returns it.
 pub(crate) const RESULT_METHOD: &str = "__result";
 /// The method that meters the size of its receiver and returns `()`.
@@ -200,13 +209,17 @@ impl Scanner<'_> {
         let is_consumed = self.is_consumed(start, last);
         // Copying a constant also clears its read-only flag.
         let is_constant = !is_consumed && self.outline.defines(name);
+        let is_ordered = !is_reference && self.is_ordering_operand(start, end);
         if !is_reference
             && (end > start
                 || name == "this"
                 || is_constant
                 || self.metered_variables.contains(name))
         {
-            self.insert(end, true, format!(".{COPY_METHOD}()"));
+            let method = if is_ordered { OPERAND_METHOD } else { COPY_METHOD };
+            self.insert(end, true, format!(".{method}()"));
+        } else if is_ordered && !self.is_in_closure() {
+            self.insert(start, false, format!("{OPERAND_PREFIX}{}_", self.lexemes[start].line));
         }
         // Hooks cannot be used in a closure, because the closure would capture the hook variable.
         let is_element = !is_consumed && self.is_element(start, last);
@@ -221,6 +234,14 @@ impl Scanner<'_> {
             self.insert_read(start, last, Hook { probe: None, path: Some(path), is_element });
             self.path_end = last + 1;
         }
+    }
+
+    /// True if the expression is an operand of `<`, `<=`, `>` or `>=`.
+    fn is_ordering_operand(&self, start: usize, end: usize) -> bool {
+        let neighbors = [self.text_before(start, 1), self.token_text(end + 1)];
+        // `??` and string concatenation bind more tightly, and accept `()`.
+        !matches!(neighbors, ["+", _] | [_, "+" | "??"])
+            && neighbors.iter().any(|symbol| matches!(*symbol, "<" | "<=" | ">" | ">="))
     }
 
     fn record_mutation(&mut self, index: usize) {

@@ -1,5 +1,6 @@
 //! Analyzes the tokens that Rhai's lexer produces for a script.
 
+mod braces;
 mod copies;
 mod instrument;
 mod nesting;
@@ -8,7 +9,8 @@ mod path;
 
 use rhai::{Position, Token};
 
-pub(crate) use copies::{COPY_METHOD, RESULT_METHOD, SIZE_METHOD};
+pub(crate) use braces::unclosed_brace;
+pub(crate) use copies::{COPY_METHOD, OPERAND_METHOD, OPERAND_PREFIX, RESULT_METHOD, SIZE_METHOD};
 pub(crate) use instrument::{HOOK_PREFIX, Hook, Instrumentation, KEY_CHECK, Probe, instrument};
 pub(crate) use outline::{Function, Outline};
 

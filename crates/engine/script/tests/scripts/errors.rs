@@ -1,7 +1,7 @@
 //! Tests for compile errors, runtime errors and resource limits.
 
 use quorate_proto::{Language, Status};
-use quorate_script::{check, execution};
+use quorate_script::{check, execution, run_warnings};
 
 use crate::{console_lines, run, violations};
 
@@ -13,7 +13,13 @@ fn compile_errors_have_position_and_hint() {
         ("function f() {}", (1, 10), "write `fn`"),
         ("fn f() { let a = null; }", (1, 18), "write `()`"),
         ("fn f() { send(0, { type: \"A\" }); }", (1, 24), "`#{ key: value }`"),
-        ("fn f() {\nfn g() {}", (2, 1), "missing `}`"),
+        ("fn f() {\nfn g() {}", (1, 8), "function on line 2; add the missing `}`"),
+        ("fn f() {}\nfn g() {\nset_ti", (2, 8), "never closed"),
+        ("fn f() {\n  if true {\n    f();\n}", (2, 11), "never closed"),
+        ("fn f() {\n  if true\n    && true {\n  }\n// }", (1, 8), "never closed"),
+        ("const A = #{\n  a: \"}\",", (1, 11), "never closed"),
+        ("const A = [1,", (1, 13), "expected `]`"),
+        ("fn f() {\n  \"a;\n}", (2, 3), "no closing quote"),
         ("let count = 0;", (1, 1), "`on_start`"),
         ("fn on_message(msg) {}", (1, 4), "`fn on_message(from, msg)`"),
         ("fn invariant_a() {}", (1, 4), "`fn invariant_a(nodes)`"),
@@ -65,6 +71,32 @@ fn runtime_errors_halt_the_node_at_their_line() {
             .render(Language::English);
         assert!(reason.starts_with("line 3: ") && reason.contains(expected), "{reason}");
         assert_eq!(violations(&world), [format!("NoErrors: A halted at {reason}")]);
+    }
+}
+
+#[test]
+fn ordering_comparisons_with_unit_warn_at_their_line() {
+    for (condition, warns) in [
+        ("msg.trem >= 0", true),
+        ("0 < this.term", true),
+        ("missing <= one", true),
+        ("[msg].some(|it| it.trem > one)", true),
+        ("`${missing > 0}` == ``", true),
+        ("msg.term > one", false),
+        ("one > TWO", false),
+        ("msg.trem == 1", false),
+        ("0 > msg.trem ?? 0", false),
+        ("missing != () && missing > 0", false),
+    ] {
+        let code = format!(
+            "const TWO = 2; fn on_start() {{\n\
+             let one = 1; let msg = #{{ term: 1 }}; let missing = msg.trem;\n\
+             print(true &&\n{condition}); }}"
+        );
+        let (world, record) = run("n2\n100 crash A\n100 crash B", &code);
+        assert_eq!(console_lines(&record), ["A:3 false", "B:3 false"], "{condition}");
+        let lines: Vec<u32> = run_warnings(world.processes()).iter().map(|it| it.line).collect();
+        assert_eq!(lines, Vec::from_iter(warns.then_some(4)), "{condition}");
     }
 }
 
