@@ -1,11 +1,10 @@
 //! Tests of plagiarism detection: copied solutions are flagged, and independent solutions are not.
 
-use quorate_assignment::{FlagKind, Gradebook, Response};
+use quorate_assignment::{FileContent, FlagKind, Gradebook, LinkReport, Response};
 use quorate_proto::Language::English;
 use quorate_proto::random::{Purpose, Random, below};
-use quorate_story::{Grader, read_sheet};
 
-use super::common::{LIBRARY, grade, new_submission, publish, solve};
+use super::common::{CATALOG, grade, new_submission, publish, solve};
 
 fn flagged_rows(book: &Gradebook) -> Vec<usize> {
     let is_flagged = |row: &usize| {
@@ -23,8 +22,9 @@ fn plagiarism_matches(solutions: &[&str]) -> Vec<Option<usize>> {
                  ~0.by.S{student}~900.end"
         )
     });
-    let entries = read_sheet(&links.collect::<Vec<_>>().join("\n")).entries;
-    Grader::new(entries, None, LIBRARY, English).map(|grade| grade.copy_of).collect()
+    let list = FileContent::Text(links.collect::<Vec<_>>().join("\n"));
+    let report = LinkReport::new(&list, None, &CATALOG, English).finish();
+    report.results().iter().map(|result| result.copy_of).collect()
 }
 
 #[test]

@@ -1,6 +1,5 @@
 //! Tests of assignments with the built-in protocols and exercises.
 
-mod benchmark;
 mod classes;
 mod common;
 mod copies;

@@ -289,3 +289,58 @@ fn work_that_arrives_after_an_override_needs_review() {
     book.decide(0, Decision::Ruling, "accept");
     assert_eq!(grades(&book), ["3", "0", "0"]);
 }
+
+#[test]
+fn second_table_adds_students_only_as_a_section_or_after_review() {
+    let published = publish(&quiz());
+    let extra = ("groups.csv", "Student ID,Name,Group\n1001,Ada,a\n1004,Di,b");
+    for files in [[ROSTER, extra], [extra, ROSTER]] {
+        let export = grade_files(&published, &files).to_csv(CsvFormat::Full);
+        for mut book in
+            [grade_files(&published, &files), grade_with_scores(&published, &[], Some(&export))]
+        {
+            assert_eq!(grades(&book).len(), 3);
+            let row = row_from(&book, "groups.csv: line 3");
+            assert!(book.rows()[row].needs_review());
+            book.decide(row, Decision::Ruling, "accept");
+            assert_eq!(grades(&book), ["0"; 4]);
+        }
+    }
+    let section = ("evening.csv", "Student ID,Name\n1004,Di");
+    assert_eq!(grades(&grade_files(&published, &[ROSTER, section])), ["0"; 4]);
+
+    let class = format!("Student ID,Name,Link\n1001,Ada,{}\n1002,Bo,", link("1001", "Ada", 1));
+    let late = format!("Student ID,Link\n1020,{}", link("1020", "Bo", 1));
+    let book = grade_files(&published, &[("late.csv", &late), ("class.csv", &class)]);
+    assert_eq!(grades(&book), ["3", ""]);
+}
+
+/// The worksheet's own titles and statuses are those of Moodle's `zh_cn` language pack.
+#[test]
+fn chinese_worksheet_is_recognized() {
+    let worksheet = "识别码,全名,状态,成绩,最高成绩,评语反馈\n参与者7,陈伟,已经提交,,3.00,\n\
+                     参与者8,李波,已经提交,,3.00,\n参与者9,王芳,未提交,,3.00,";
+    let upload = link("1001", "Wei Chen", 0);
+    let files = [("w.csv", worksheet), ("陈伟_7_assignsubmission_file_a.txt", &upload)];
+    let book = grade_files(&publish(&quiz()), &files);
+    assert_eq!(grades(&book), ["1", "", "0"]);
+    let rows = Table::parse(&book.to_csv(CsvFormat::Moodle)).rows;
+    assert_eq!(rows[1].cells[3..6], ["1", "3.00", "Item 2: 0/2 (Incorrect)."]);
+}
+
+#[test]
+fn partial_credit_is_withheld_if_the_starter_code_was_not_checked() {
+    let published = publish("[[item]]\nlab = 'test/1'\npartial_credit = true");
+    let mut submission = new_submission(&published, "1001", "Ada");
+    submission.answer_mut("1").source = "// TODO, edited".into();
+    let mut book = grade(&published, &submission.encode());
+    for job in 0..book.lab_jobs().len() {
+        let (passed, unchecked) =
+            if book.lab_jobs()[job].source.contains("edited") { (4, 0) } else { (0, 1) };
+        book.set_lab_result(
+            job,
+            LabResult::Failed { reason: "Why".into(), passed, total: 5, unchecked },
+        );
+    }
+    assert!(book.rows()[0].needs_review());
+}

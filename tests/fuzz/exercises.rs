@@ -1,14 +1,17 @@
 //! Fuzzes the grader with malformed submissions and exercises. Every submission must receive a
 //! grade.
 
+use quorate_assignment::{Catalog, FileContent, LinkReport, Outcome, detect_encoding};
 use quorate_catalog::{PROTOCOLS, exercise_script, exercises};
 use quorate_fuzz::check;
 use quorate_proto::Language;
 use quorate_scenario::{Annotation, Keyword, decode, link};
 use quorate_sim::Timestamp;
-use quorate_story::{Grader, Library, Outcome, Sheet, detect_encoding, read_sheet, write_sheet};
+use quorate_story::Library;
 
 const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
+const CATALOG: Catalog =
+    Catalog { library: LIBRARY, variants: |_| "", example: |_| None, lab: |_, _| None };
 const WORDS: &str = "and then not for times violated reached has have committed told counts heard \
     answered at no only also within seeds actions crash cut set A X K 0 1 2 200 65535 3600000 \
     18446744073709551615 leader Agreement SET x two-leaders 分";
@@ -21,8 +24,12 @@ fn bytes() {
         check_sheet(&text);
         check_sheet(&format!("Name,Link\n{text},1.raft~1.end\n{text}"));
         // A malformed row must not affect the rows after it.
-        let entries = read_sheet(&format!("Name,Link\nAda,1.zab\n{text}\nBo\t|;,\t1.raft")).entries;
-        assert_eq!(entries.last().map(|entry| entry.link.as_str()), Some("1.raft"), "{text:?}");
+        let report = read(&format!("Name,Link\nAda,1.zab\n{text}\nBo\t|;,\t1.raft"));
+        assert_eq!(
+            report.rows().last().map(|entry| entry.link.as_str()),
+            Some("1.raft"),
+            "{text:?}"
+        );
     });
 }
 
@@ -55,13 +62,17 @@ fn recipes() {
     );
 }
 
+fn read(text: &str) -> LinkReport {
+    LinkReport::new(&FileContent::Text(text.into()), None, &CATALOG, Language::Chinese)
+}
+
 fn check_sheet(text: &str) {
-    let Sheet { columns, entries, .. } = read_sheet(text);
-    let grades: Vec<_> = Grader::new(entries, None, LIBRARY, Language::Chinese).collect();
-    for grade in &grades {
+    let report = read(text).finish();
+    let grades = report.results();
+    for grade in grades {
         assert_eq!(grade.reason.is_empty(), grade.outcome == Outcome::Solved, "{text:?}");
         assert!(!format!("{}{}", grade.name, grade.reason).contains(char::is_control), "{text:?}");
     }
-    let sheet = write_sheet(&columns, &grades, Language::English);
+    let sheet = report.to_csv();
     assert_eq!(sheet.lines().count(), grades.len() + 1, "{text:?}");
 }

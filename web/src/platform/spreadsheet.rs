@@ -1,11 +1,8 @@
 //! Reads submissions from text, CSV, .xlsx and ZIP files.
 
-use std::cell::Cell;
-
 use quorate_assignment::limits::ARCHIVE_BYTES_MAX;
 use quorate_assignment::{Archive, Error, FileContent, is_workbook, read_archive};
 use quorate_proto::Language;
-use quorate_story::Assignment;
 use web_sys::File;
 
 use crate::platform::browser;
@@ -60,18 +57,4 @@ pub(crate) async fn open_table(file: &File, language: Language) -> Result<FileCo
         OpenedFile::Single(content) => Ok(content),
         OpenedFile::Archive(_) => Err(texts::IS_ARCHIVE.as_str(language).to_owned()),
     }
-}
-
-thread_local! {
-    static HANDED_OVER: Cell<Option<(Assignment, FileContent)>> = const { Cell::new(None) };
-}
-
-/// Passes a standalone exercise and its submissions to the gradebook page.
-pub(crate) fn hand_over(exercise: Assignment, submissions: FileContent) {
-    HANDED_OVER.set(Some((exercise, submissions)));
-}
-
-/// Returns the arguments of the last call to [`hand_over`], once.
-pub(crate) fn take_handed_over() -> Option<(Assignment, FileContent)> {
-    HANDED_OVER.take()
 }

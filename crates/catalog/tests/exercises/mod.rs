@@ -1,18 +1,18 @@
 //! Checks that built-in exercises accept their reference solutions and reject invalid solutions,
 //! and that grading works as documented.
 
+use quorate_assignment::{Catalog, FileContent, LinkReport, LinkResult, Outcome, detect_encoding};
 use quorate_catalog::{PROTOCOLS, exercise_script, exercises};
 use quorate_proto::Language::{self, English};
 use quorate_scenario::{Scenario, decode, link, parse_action};
 use quorate_sim::{ScheduledAction, Timestamp};
-use quorate_story::{
-    Assignment, AuthoredLesson, Grade, Grader, Lesson, LessonPlayer, Library, Outcome, Submission,
-    detect_encoding, read_sheet, write_sheet,
-};
+use quorate_story::{Assignment, AuthoredLesson, Lesson, LessonPlayer, Library, Submission};
 
 use crate::common::Failures;
 
 const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
+const CATALOG: Catalog =
+    Catalog { library: LIBRARY, variants: |_| "", example: |_| None, lab: |_, _| None };
 /// An exercise written by an instructor. `SOLUTION` solves it.
 const AUTHORED_EXERCISE: &str =
     "raft n5 c1 w0~100 fire B election~300 heading Two~300 goal 2 leader";
@@ -30,13 +30,17 @@ fn assignment(text: &str) -> Assignment {
         .expect("the script should define an assignment")
 }
 
-fn grades(scripts: &[String], reference: Option<&str>) -> Vec<Grade> {
+fn grades(scripts: &[String], reference: Option<&str>) -> Vec<LinkResult> {
     let links: Vec<String> = scripts.iter().map(|script| link(&read(script))).collect();
-    Grader::new(read_sheet(&links.join("\n")).entries, reference.map(assignment), LIBRARY, English)
-        .collect()
+    report(&links.join("\n"), reference).results().to_vec()
 }
 
-fn grade(script: &str) -> Grade {
+fn report(list: &str, reference: Option<&str>) -> LinkReport {
+    let list = FileContent::Text(list.into());
+    LinkReport::new(&list, reference.map(assignment), &CATALOG, English).finish()
+}
+
+fn grade(script: &str) -> LinkResult {
     grades(&[script.to_owned()], None).remove(0)
 }
 
@@ -63,7 +67,7 @@ fn exercises_accept_reference_solution_and_reject_wrong_attempts() {
             let (actions, expected) = wrong_attempt
                 .split_once(" => ")
                 .expect("a wrong attempt should list its expected reason");
-            let Grade { outcome, reason, .. } = submit(actions);
+            let LinkResult { outcome, reason, .. } = submit(actions);
             let is_rejected = outcome == Outcome::NotSolved && reason.contains(expected);
             failures.check(is_rejected, || format!("{id}: {wrong_attempt}: {outcome:?} {reason}"));
         }
@@ -219,7 +223,8 @@ fn invalid_submissions_report_reason() {
         ("zab~500 end".to_owned(), "do not match the exercise"),
         (solved_script.replace("350 cut B-ACDE~1000", "3600000"), "too many events"),
     ] {
-        let Grade { outcome, reason, .. } = grades(&[script], Some(AUTHORED_EXERCISE)).remove(0);
+        let LinkResult { outcome, reason, .. } =
+            grades(&[script], Some(AUTHORED_EXERCISE)).remove(0);
         assert!(
             outcome == Outcome::Ungradable && reason.contains(expected),
             "{expected}: {reason}"
@@ -274,8 +279,8 @@ fn authored_steps_trigger_on_times_conditions_and_actions() {
 #[test]
 fn parses_spreadsheet_exports() {
     let read = |text: &str| -> Vec<String> {
-        read_sheet(text)
-            .entries
+        report(text, None)
+            .results()
             .iter()
             .map(|it| format!("{} {} {}", it.line, it.name, it.link))
             .collect()
@@ -284,7 +289,7 @@ fn parses_spreadsheet_exports() {
                  Ada;\"King; Lovelace\";\"<a href=\"\"?s=1.raft&amp;t=A\"\">here</a>\"\r\n";
     assert_eq!(read(sheet), ["4 Bo Li ", "7 Ada King; Lovelace ?s=1.raft&t=A"]);
     assert_eq!(read("姓名\t一\t二\r陈伟\t1.raft\t1.zab"), ["2 陈伟 1.raft", "2 陈伟 1.zab"]);
-    assert_eq!(read_sheet("陈伟：1.raft").entries[0].other_text, "陈伟");
+    assert_eq!(read("陈伟：1.raft"), ["1 陈伟 1.raft"]);
     assert_eq!(detect_encoding(b"\xB3\xC2\xCE\xB0,1.raft"), "gb18030");
     assert_eq!(detect_encoding(b"M\xFCller,Gr\xF6\xDFe"), "windows-1252");
 }
@@ -293,11 +298,8 @@ fn parses_spreadsheet_exports() {
 fn names_are_escaped_in_csv() {
     for name in ["=1+1", "+1", "-1", "@A1", "007", "＝1"] {
         let encoded_name = name.replace('+', "_2b");
-        let sheet = write_sheet(
-            &[],
-            [&grade(&format!("{AUTHORED_EXERCISE}~0 by {encoded_name}~{SOLUTION}"))],
-            English,
-        );
+        let solution = read(&format!("{AUTHORED_EXERCISE}~0 by {encoded_name}~{SOLUTION}"));
+        let sheet = report(&link(&solution), None).to_csv();
         assert!(sheet.contains(&format!("\n1,\"'{name}\",\"Two\",\"Solved\"")), "{sheet}");
     }
 }

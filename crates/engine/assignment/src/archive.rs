@@ -2,11 +2,11 @@
 
 use std::io::{Cursor, Read};
 
-use quorate_story::Table;
 use zip::ZipArchive;
 
 use crate::error::{Error, Result};
 use crate::limits::{ARCHIVE_BYTES_MAX, ARCHIVE_ENTRIES_MAX, ARCHIVE_ENTRY_BYTES_MAX};
+use crate::table::Table;
 use crate::token::too_large;
 use crate::workbook::read_workbook;
 

@@ -29,6 +29,7 @@ mod question;
 mod standalone;
 mod student_copy;
 mod submission;
+mod table;
 mod token;
 mod variant;
 mod workbook;
@@ -39,14 +40,15 @@ pub use catalog::{Catalog, LabStep};
 pub use error::Error;
 pub use gradebook::{
     CsvFormat, Decision, Decisions, FileContent, Flag, FlagKind, Gradebook, Input, InputRole,
-    LabJob, LabResult, Mark, MarkStatus, Row, RowStatus, Ruling, Tally,
+    LabJob, LabResult, LinkReport, LinkResult, Mark, MarkStatus, Outcome, Row, RowStatus, Ruling,
+    Tally,
 };
 pub use points::{Credit, Points};
 pub use publish::{PublishedAssignment, Publisher};
 pub use question::{AnswerKey, Question, QuestionKind, Response, parse_number};
-pub use quorate_story::Table;
 pub use student_copy::{Activity, StudentCopy, Task, TaskQuestion, TaskStatus};
 pub use submission::{Answer, Progress, Solution, Submission};
+pub use table::{Table, TableRow, TableWarning, detect_encoding, escape_formulas};
 pub use token::Document;
 pub use variant::{Variant, VariantPool, VariantSearch, VariantSummary};
 pub use workbook::{is_workbook, read_workbook};

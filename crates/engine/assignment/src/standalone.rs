@@ -1,7 +1,7 @@
 //! Treats a standalone exercise as an assignment with one item.
 
-use quorate_proto::Language;
-use quorate_scenario::decode;
+use quorate_proto::{Language, Tick};
+use quorate_scenario::{Scenario, decode};
 
 use crate::Material;
 use crate::assignment::{Assignment, Content};
@@ -44,37 +44,75 @@ impl Assignment {
     }
 }
 
-/// Converts a link to a submission. The link has a name, but no student ID or creation time.
-pub(crate) fn read_link(
-    link: &str,
-    reference: &Material,
-    copy: &StudentCopy,
-    catalog: &Catalog,
-) -> Result<Submission> {
-    let scenario = decode(link, catalog.library.protocols)?.scenario;
-    let end = scenario.end.ok_or_else(|| Error::new(&TRUNCATED))?;
-    let submitted = catalog.library.resolve_assignment(&scenario, Language::default())?;
-    let exercise = reference.exercise.as_ref();
-    if (submitted.has_task() && !submitted.accepts_same_solutions(reference))
-        || exercise.is_some_and(|it| !it.matches_initial_state(&scenario))
-    {
-        return Err(Error::new(&OTHER_EXERCISE));
+/// A link to a solution. It has a name, but no student ID or creation time.
+pub(crate) struct SolutionLink<'a> {
+    scenario: &'a Scenario,
+    end: Tick,
+    /// The exercise that the link names or embeds. The student may have edited it.
+    pub(crate) claimed: Material,
+}
+
+impl<'a> SolutionLink<'a> {
+    pub(crate) fn new(
+        scenario: &'a Scenario,
+        catalog: &Catalog,
+        language: Language,
+    ) -> Result<Self> {
+        let end = scenario.end.ok_or_else(|| Error::new(&TRUNCATED))?.tick;
+        let claimed = catalog.library.resolve_assignment(scenario, language).map_err(invalid)?;
+        Ok(Self { scenario, end, claimed })
     }
-    let signature = quorate_story::Submission::read(&scenario.annotations);
-    let responses = signature.answers.iter().map(|it| Response::Choices(Vec::from_iter(*it)));
-    let answer = Answer {
-        solution: exercise
-            .map(|it| Solution::new(it, it.student_actions(&scenario.actions), end.tick)),
-        responses: responses.collect(),
-        ..Answer::default()
-    };
-    let answers = copy.items.first().map(|item| (item.id.clone(), answer)).into_iter().collect();
-    Ok(Submission { name: signature.name, answers, ..Submission::new(copy) })
+
+    /// Converts the link to a submission for `copy`, the assignment that wraps `reference`.
+    pub(crate) fn to_submission(
+        &self,
+        reference: &Material,
+        copy: &StudentCopy,
+    ) -> Result<Submission> {
+        let Self { scenario, end, claimed } = self;
+        if claimed.has_task() && claimed.identity() != reference.identity() {
+            let is_modified = claimed.title() == reference.title();
+            return Err(Error::new(if is_modified {
+                &ASSIGNMENT_MODIFIED
+            } else {
+                &OTHER_EXERCISE
+            }));
+        }
+        let exercise = reference.exercise.as_ref();
+        if exercise.is_some_and(|it| !it.matches_initial_state(scenario)) {
+            return Err(Error::new(&START_MISMATCH));
+        }
+        let signature = quorate_story::Submission::read(&scenario.annotations);
+        let responses = signature.answers.iter().map(|it| Response::Choices(Vec::from_iter(*it)));
+        let answer = Answer {
+            solution: exercise
+                .map(|it| Solution::new(it, it.student_actions(&scenario.actions), *end)),
+            responses: responses.collect(),
+            ..Answer::default()
+        };
+        let answers =
+            copy.items.first().map(|item| (item.id.clone(), answer)).into_iter().collect();
+        Ok(Submission { name: signature.name, answers, ..Submission::new(copy) })
+    }
+}
+
+pub(crate) fn decode_link(link: &str, catalog: &Catalog) -> Result<Scenario> {
+    Ok(decode(link, catalog.library.protocols).map_err(invalid)?.scenario)
+}
+
+fn invalid(cause: impl Into<Error>) -> Error {
+    let cause = cause.into();
+    Error::localized(|language| [INVALID_LINK.as_str(language), cause.message(language)].concat())
 }
 
 quorate_proto::phrases! {
+    INVALID_LINK = "Invalid link: ", "链接无效：";
     TRUNCATED = "The link is truncated.", "链接不完整，末尾被截断。";
-    OTHER_EXERCISE =
-        "The link belongs to another exercise, or its initial state, goal or limits were changed.",
-        "链接属于另一道练习，或其中的初始状态、目标、限制被改动过。";
+    OTHER_EXERCISE = "The link belongs to another exercise.", "这个链接属于另一道练习。";
+    ASSIGNMENT_MODIFIED =
+        "The initial state, goal, limits or questions in the link were changed.",
+        "链接中的初始状态、目标、限制或问题被改动过。";
+    START_MISMATCH =
+        "The link's settings or initial actions do not match the exercise.",
+        "链接中的设置或初始操作与练习不一致。";
 }

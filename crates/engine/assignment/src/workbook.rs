@@ -3,11 +3,11 @@
 use std::io::{Cursor, Read, sink};
 
 use calamine::{DataRef, Reader, Xlsx};
-use quorate_story::{Table, TableRow};
 use zip::ZipArchive;
 
 use crate::error::{Error, Result};
 use crate::limits::{WORKBOOK_BYTES_MAX, WORKBOOK_COLUMNS_MAX, WORKBOOK_CONTENT_BYTES_MAX};
+use crate::table::{Table, TableRow};
 use crate::token::too_large;
 
 /// True if the data starts with a ZIP signature. An .xlsx file is a ZIP archive.

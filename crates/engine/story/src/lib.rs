@@ -32,10 +32,8 @@ pub use authored::{
 };
 pub use condition::{ClauseProgress, Condition, ConditionError};
 pub use exercise::{
-    ActionKind, Assignment, Attempt, Exercise, Goal, GoalMonitor, Grade, Grader, Judgment, Library,
-    Limits, Outcome, PlagiarismDetector, Progress, Rejection, Sheet, SheetEntry, SheetWarning,
-    Submission, Table, TableRow, Timing, detect_encoding, escape_formulas, find_header,
-    is_id_title, is_student_title, name_columns, read_sheet, scenario_links, write_sheet,
+    ActionKind, Assignment, AssignmentKey, Attempt, Exercise, Goal, GoalMonitor, Judgment, Library,
+    Limits, PlagiarismDetector, Progress, Rejection, Submission, Timing,
 };
 pub use lesson::{Lesson, RunSide, StepText, TriggeredStep};
 pub use player::{LessonPlayer, TimedStep};

@@ -26,7 +26,7 @@ use yew::{
 
 use crate::platform::deferred::{AssignmentPart, Loaded, enter};
 use crate::simulator::exercise::LIBRARY;
-use crate::state::{AssignmentPage, Route, use_app};
+use crate::state::{AssignmentPage, GalleryPage, Route, use_app};
 use crate::text::{assignment as texts, exercise, shell};
 
 const CATALOG: Catalog = Catalog {
@@ -99,6 +99,9 @@ fn Page() -> Html {
     let app = use_app();
     let page = AssignmentPage::from_route(&app.route);
     use_effect_with(page, |_| gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0));
+    if GalleryPage::from_route(&app.route) == Some(GalleryPage::Grading) {
+        return html! { <main class="gallery"><gradebook::LinksPage /></main> };
+    }
     let (Some(page), Route::Assignment(_, query)) = (page, app.route.clone()) else {
         return Html::default();
     };

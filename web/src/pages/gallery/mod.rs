@@ -2,7 +2,6 @@
 #![allow(clippy::disallowed_macros, reason = "`html!` uses a disallowed macro for dynamic tags")]
 
 mod card;
-mod class;
 mod compare;
 mod exercise_list;
 mod incident;
@@ -19,10 +18,9 @@ use quorate_proto::{Language, Phrase};
 use yew::{Html, component, html, use_effect_with};
 
 use crate::platform::browser;
-use crate::platform::deferred::{Deferred, DeferredComponent};
+use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
 use crate::state::{Category, GalleryPage, Route, use_app};
 use crate::text::{self, exercise, gallery as texts, shell};
-use class::ClassPage;
 use incident::IncidentPage;
 use overview::Overview;
 pub(crate) use reference::{ReferencePage, ReferenceResults};
@@ -46,7 +44,10 @@ pub(crate) fn Gallery() -> Html {
         Some(GalleryPage::Incident(id)) => {
             quorate_catalog::incident(id).map(|it| html! { <IncidentPage id={it.id} /> })
         }
-        Some(GalleryPage::Grading) => Some(html! { <ClassPage /> }),
+        Some(GalleryPage::Grading) => {
+            let part = DeferredComponent::Assignment(AssignmentPart::Page);
+            return html! { <Deferred {part} /> };
+        }
         None => None,
         _ => Some(html! { <Overview /> }),
     };

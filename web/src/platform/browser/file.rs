@@ -95,7 +95,7 @@ pub(crate) async fn read_text_any_encoding(file: &File) -> Option<String> {
 
 /// Decodes text in its detected encoding. Returns `None` for binary data.
 pub(crate) fn decode_text(bytes: &[u8]) -> Option<String> {
-    let text = TextDecoder::new(quorate_story::detect_encoding(bytes)).decode(bytes);
+    let text = TextDecoder::new(quorate_assignment::detect_encoding(bytes)).decode(bytes);
     (!text.contains('\0')).then_some(text)
 }
 

@@ -4,10 +4,9 @@ use std::path::Path;
 
 use encoding_rs::{Encoding, UTF_8};
 use quorate_assignment::{
-    Archive, FileContent, Input, InputRole, is_hidden_file, is_workbook, read_archive,
-    read_workbook,
+    Archive, FileContent, Input, InputRole, detect_encoding, is_hidden_file, is_workbook,
+    read_archive, read_workbook,
 };
-use quorate_story::detect_encoding;
 
 use crate::arguments::language;
 use crate::messages::format_phrase;

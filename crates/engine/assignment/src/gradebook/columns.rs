@@ -2,20 +2,21 @@
 
 use std::collections::BTreeSet;
 
-use quorate_story::{is_id_title, name_columns};
-
 use super::entry::{Entry, Listing};
 use super::identity::{is_number, single_line};
 use super::links::{LinkReader, Work};
 use crate::submission::normalize_id;
+use crate::table::{is_id_title, name_columns};
 use crate::token::Document;
 
 // Titles are compared in lowercase, using only their letters.
 const ATTEMPT_TITLES: &str = "attempt attemptnumber versuch 提交次数 尝试次数";
 const TIME_TITLES: &str = "submitted submittedat submittedon submissiontime submissiondate \
     timestamp completiontime completed lastmodifiedsubmission zeitstempel zuletztgeändertabgabe \
-    提交时间 提交答卷时间 时间戳记 time date 时间";
+    最后修改学生 提交时间 提交答卷时间 时间戳记 time date 时间";
 const EMAIL_TITLES: &str = "email emailaddress emailadresse 邮箱 电子邮件地址";
+/// The beginnings of the statuses that Moodle gives to a student who has submitted work.
+const SUBMITTED_STATUSES: [&str; 3] = ["Submitted", "已经提交", "已提交"];
 
 /// Returns the column for the first of the space-separated `names` that occurs as a title.
 fn find(titles: &[String], names: &str) -> Option<usize> {
@@ -35,10 +36,13 @@ pub(super) struct Worksheet {
 impl Worksheet {
     pub(super) fn find(titles: &[String]) -> Option<Self> {
         Some(Self {
-            participant: find(titles, "identifier 标识符 id")?,
+            participant: find(titles, "identifier 识别码 标识符 id")?,
             grade: find(titles, "grade gradeinput bewertung 成绩 成绩原表")?,
             maximum: find(titles, "maximumgrade bestwertung 最高成绩 最高分")?,
-            feedback: find(titles, "feedbackcomments feedbackalskommentar 反馈评语 反馈意见"),
+            feedback: find(
+                titles,
+                "feedbackcomments feedbackalskommentar 评语反馈 反馈评语 反馈意见",
+            ),
         })
     }
 }
@@ -95,7 +99,7 @@ pub(super) fn describe_rows(
     let moodle = Worksheet::find(titles).map(|it| it.participant);
     let canvas = find(titles, "sisuserid sisloginid sisid").and(find(titles, "id"));
     let [attempt, time, email, status] =
-        [ATTEMPT_TITLES, TIME_TITLES, EMAIL_TITLES, "status"].map(|names| find(titles, names));
+        [ATTEMPT_TITLES, TIME_TITLES, EMAIL_TITLES, "status 状态"].map(|names| find(titles, names));
     let link = entries.iter().find_map(|it| it.cells.iter().position(|cell| links.is_in(cell)));
     // A form that collects files has their URLs in place of submission links.
     let url = entries.iter().find_map(|it| it.cells.iter().position(|cell| cell.contains("://")));
@@ -131,6 +135,7 @@ pub(super) fn describe_rows(
         if matches!(work, Work::None) && !cell(link).is_empty() {
             *work = Work::Invalid(Document::Submission.not_found_error("").render(links.language));
         }
-        source.mentions_work = !cell(url).is_empty() || cell(status).starts_with("Submitted");
+        source.mentions_work = !cell(url).is_empty()
+            || SUBMITTED_STATUSES.iter().any(|it| cell(status).starts_with(it));
     }
 }

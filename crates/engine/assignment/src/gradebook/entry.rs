@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_story::TableRow;
 use serde::{Deserialize, Serialize};
 
 use super::columns::{describe_rows, id_column};
@@ -15,10 +14,7 @@ use crate::error::{excerpt, format_phrase};
 use crate::limits::WORKBOOK_COLUMNS_MAX;
 use crate::student_copy::digest;
 use crate::submission::{Submission, normalize_id};
-
-/// The maximum number of untitled columns. All rows are padded to the same width, so without this
-/// limit one wide row would enlarge the whole table. Further cells are still searched for links.
-const UNTITLED_COLUMNS_MAX: usize = 64;
+use crate::table::{TableRow, UNTITLED_COLUMNS_MAX};
 
 /// The extent to which a table defines the class.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
@@ -45,6 +41,9 @@ pub(super) struct Source {
     /// The student that the row or the path names.
     pub(super) sender: Identity,
     pub(super) listing: Listing,
+    /// True if another table defines the class, so this row cannot add a student without review.
+    #[serde(skip_serializing_if = "crate::is_default")]
+    pub(super) is_supplement: bool,
     pub(super) attempt: Option<u32>,
     pub(super) time: String,
     /// True if the row indicates that the student submitted something.
@@ -117,11 +116,19 @@ impl Extraction {
         files.sort_by_key(|(index, input, _)| (input.role != InputRole::Scores, *index));
         let entries = files.iter().flat_map(|(_, _, (_, entries))| entries);
         let submitted_ids = entries.filter_map(Entry::submitted_id).collect();
-        for (_, input, (titles, mut entries)) in files {
+        for (_, input, (titles, entries)) in &mut files {
             if !titles.is_empty() && !entries.iter().all(|entry| entry.is_restored) {
-                let column = id_column(&titles, &entries, &submitted_ids);
-                all.notes.push(input.label(&id_column_note(&titles, column, &links)));
-                describe_rows(&titles, column, &mut entries, &links);
+                let column = id_column(titles, entries, &submitted_ids);
+                all.notes.push(input.label(&id_column_note(titles, column, &links)));
+                describe_rows(titles, column, entries, &links);
+            }
+        }
+        let tables = files.iter().filter(|(_, input, _)| input.role != InputRole::Scores);
+        let class_titles = class_titles(tables.map(|(_, _, table)| table));
+        for (_, _, (titles, mut entries)) in files {
+            if !titles.is_empty() && class_titles.as_ref().is_some_and(|it| *it != titles) {
+                let added = entries.iter_mut().filter(|entry| !entry.is_imported);
+                added.for_each(|entry| entry.source.is_supplement = true);
             }
             all.append(titles, entries);
         }
@@ -261,6 +268,24 @@ impl Extraction {
             self.entries.push(Entry { cells, ..entry });
         }
     }
+}
+
+/// Returns the column titles of the most complete class list with IDs or accounts. Tables with the
+/// same titles are taken to be other sections of the course.
+fn class_titles<'a>(
+    tables: impl Iterator<Item = &'a (Vec<String>, Vec<Entry>)>,
+) -> Option<Vec<String>> {
+    let ranks = tables.filter_map(|(titles, entries)| {
+        let listing = entries.first()?.source.listing;
+        let students: BTreeSet<_> =
+            entries.iter().filter_map(|it| it.source.sender.keys().next()).collect();
+        (listing >= Listing::ClassList && !students.is_empty()).then_some((
+            listing,
+            students.len(),
+            titles,
+        ))
+    });
+    ranks.max().map(|(_, _, titles)| titles.clone())
 }
 
 /// Creates an entry without work, for a line or a whole file.

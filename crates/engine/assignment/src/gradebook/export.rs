@@ -1,8 +1,7 @@
 //! Stage 6: exports the gradebook as CSV.
 
-use csv::{QuoteStyle, Terminator, WriterBuilder};
+use csv::QuoteStyle;
 use quorate_proto::Phrase;
-use quorate_story::escape_formulas;
 
 use super::columns::Worksheet;
 use super::links::Work;
@@ -11,6 +10,7 @@ use super::record::Record;
 use super::{Decision, Gradebook, Mark, MarkStatus, Row, RowStatus};
 use crate::error::format_phrase;
 use crate::points::Points;
+use crate::table::{input_title, write_csv};
 
 /// The columns that Canvas requires before the assignment columns, in this order.
 const CANVAS_COLUMNS: [&str; 5] = ["Student", "ID", "SIS User ID", "SIS Login ID", "Section"];
@@ -47,17 +47,10 @@ impl Gradebook {
             CsvFormat::Moodle => self.moodle_records(),
             CsvFormat::Canvas => self.canvas_records(),
         };
-        let mut builder = WriterBuilder::new();
         // Some importers reject a quotation mark directly after the byte order mark.
         let quote_style =
             if format == CsvFormat::Full { QuoteStyle::NonNumeric } else { QuoteStyle::Necessary };
-        builder.quote_style(quote_style).terminator(Terminator::CRLF);
-        let mut writer = builder.from_writer(Vec::from("\u{feff}"));
-        for record in records {
-            // Writing to memory cannot fail.
-            let _ = writer.write_record(record.iter().map(|cell| escape_formulas(cell)));
-        }
-        String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
+        write_csv(records, quote_style)
     }
 
     /// Returns the notes for a row: the reason it was rejected or superseded, followed by the
@@ -157,17 +150,10 @@ impl Gradebook {
         titles.iter().map(|title| title.as_str(self.language).to_owned()).collect()
     }
 
-    /// Returns the input column titles followed by the result column titles. An input title that is
-    /// empty or duplicates a result title is renamed, so that importers can tell the columns apart.
+    /// Returns the input column titles followed by the result column titles.
     fn header(&self, results: Vec<String>) -> Vec<String> {
         let inputs = (1_usize..).zip(&self.columns).map(|(number, title)| {
-            if title.is_empty() {
-                COLUMN.with([number.into()]).render(self.language)
-            } else if results.contains(title) {
-                format!("{title}{}", FROM_INPUT.as_str(self.language))
-            } else {
-                title.clone()
-            }
+            input_title(number, title, results.contains(title), self.language)
         });
         [inputs.collect(), results].concat()
     }
@@ -287,8 +273,6 @@ quorate_proto::phrases! {
     NOTES = "Notes", "备注";
     FEEDBACK = "Feedback", "评语";
     ANSWER(number) = "Answer to item {number}", "第 {number} 题的作答";
-    COLUMN(number) = "Column {number}", "第 {number} 列";
-    FROM_INPUT = " (input)", "（原表）";
     SUPERSEDED(origin) =
         "Superseded by another submission from this student ({origin}).",
         "以该学生的另一份提交为准（{origin}）。";

@@ -1,11 +1,11 @@
 //! Stage 1: decides whether each file is a table, a list of links or one student's upload.
 
-use quorate_story::{Table, TableRow, find_header, is_id_title, is_student_title};
 use serde::{Deserialize, Serialize};
 
 use super::identity::Identity;
 use super::links::LinkReader;
 use super::record::ExportedColumns;
+use crate::table::{Table, TableRow, find_header, is_id_title, is_student_title, take_header};
 use crate::token::{Document, SUFFIX, is_base64_char};
 
 /// A file or pasted text.
@@ -133,8 +133,8 @@ impl Input {
         }
         let Table { rows, warnings } = self.content.table().without_fences_and_totals();
         let mut rows = rejoin_wrapped_links(rows);
-        let header = header_index(&rows, links).and_then(|index| rows.drain(..=index).next_back());
-        let titles = header.map(|row| row.cells).unwrap_or_default();
+        let header = header_index(&rows, links);
+        let titles = take_header(&mut rows, header).map(|row| row.cells).unwrap_or_default();
         let has_columns = !titles.is_empty() || rows.iter().any(|row| row.cells.len() > 1);
         let lists_students =
             titles.iter().any(|it| is_id_title(it)) || rows.iter().any(|it| links.is_in_row(it));
@@ -146,8 +146,7 @@ impl Input {
             return self.text_layout(links);
         }
         notes.extend(warnings.iter().map(|it| self.label(&it.render(links.language))));
-        // Headers repeat when exports are concatenated.
-        rows.retain(|row| row.cells != titles && !is_canvas_setting(row, links));
+        rows.retain(|row| !is_canvas_setting(row, links));
         Layout::Table { titles, rows }
     }
 

@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::row::{Mark, MarkStatus};
 use crate::points::{Credit, Points};
+use crate::student_copy::digest;
 
 /// A request to run a lab step's tests on some code. Identical answers share one job.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -49,6 +50,15 @@ pub(super) struct LabQueue {
     pub(super) jobs: Vec<LabJob>,
     pub(super) results: BTreeMap<usize, LabResult>,
     indexes: BTreeMap<LabJob, usize>,
+}
+
+impl LabJob {
+    /// Returns the key for saving this job's result. `tests` identifies the version of the tests,
+    /// so that a pass is not reused after they change.
+    #[must_use]
+    pub fn cache_key(&self, tests: &str) -> String {
+        format!("{:016x}", digest(&(tests, &self.name, self.runs_all_tests, &self.source)))
+    }
 }
 
 impl LabResult {
@@ -100,6 +110,10 @@ impl LabQueue {
         let mut free = 0;
         for job in baselines {
             free = free.max(match self.results.get(&job)? {
+                // Counting too few free tests would give credit for the earlier steps.
+                LabResult::Failed { reason, unchecked: 1.., .. } => {
+                    return Some(Mark::unchecked(reason.clone()));
+                }
                 LabResult::Failed { passed, .. } => *passed,
                 LabResult::Passed => total,
             });

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use quorate_proto::Language;
-use quorate_story::{TableRow, scenario_links};
 
 use crate::catalog::Catalog;
 use crate::error::{Error, Result, excerpt};
 use crate::limits::INPUT_CONTENT_BYTES_MAX;
 use crate::publish::PublishedAssignment;
-use crate::standalone;
+use crate::standalone::{SolutionLink, decode_link};
 use crate::submission::Submission;
+use crate::table::{TableRow, scenario_links};
 use crate::token::{Document, SUFFIX};
 
 /// The maximum number of links in one upload or row. Each can decompress to several megabytes.
@@ -89,7 +89,9 @@ impl LinkReader<'_> {
     fn decode(&mut self, link: &str) -> Result<Submission> {
         let copy = self.published.student_copy();
         if let Some(exercise) = &self.published.standalone {
-            return standalone::read_link(link, exercise, copy, self.catalog);
+            let scenario = decode_link(link, self.catalog)?;
+            let link = SolutionLink::new(&scenario, self.catalog, Language::default())?;
+            return link.to_submission(exercise, copy);
         }
         if self.total_bytes >= INPUT_CONTENT_BYTES_MAX {
             let size = (INPUT_CONTENT_BYTES_MAX >> 20).to_string();

@@ -1,7 +1,7 @@
 //! Scores the answer to one task.
 
-use quorate_proto::Language;
-use quorate_story::{Exercise, Rejection, Timing};
+use quorate_proto::{Language, Phrase};
+use quorate_story::{Exercise, Judgment, Rejection};
 
 use super::row::{Mark, MarkStatus};
 use crate::points::{Credit, Points};
@@ -32,32 +32,32 @@ impl Mark {
     }
 }
 
-/// Scores an answer. Also returns the timings of the student's actions if the task is an exercise.
-pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, Vec<Timing>) {
-    let mut timings = Vec::new();
+/// Scores an answer. Also returns the replay of the student's actions if the task is an exercise.
+pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, Option<Judgment>) {
+    let mut replay = None;
     let missing = Mark::without_points(MarkStatus::Missing);
     if is_free_text(task) {
         return match answer.response(0) {
             Response::Text(text) if !text.trim().is_empty() => {
                 let mark = Mark::without_points(MarkStatus::NeedsScoring);
-                (Mark { text: Some(text.clone()), ..mark }, timings)
+                (Mark { text: Some(text.clone()), ..mark }, replay)
             }
-            _ => (missing, timings),
+            _ => (missing, replay),
         };
     }
     let failure = match &task.activity {
-        _ if answer.is_empty() => return (missing, timings),
+        _ if answer.is_empty() => return (missing, replay),
         Some(Activity::Lab { starter, .. }) => {
             let is_unchanged = ["", starter.trim()].contains(&answer.source.trim());
             let mark =
                 if is_unchanged { missing } else { Mark::without_points(MarkStatus::Untested) };
-            return (mark, timings);
+            return (mark, replay);
         }
         Some(Activity::Exercise(material)) => match (&material.exercise, &answer.solution) {
             (Some(exercise), Some(solution)) => {
-                match replay_solution(exercise, solution, &mut timings, language) {
+                match replay_solution(exercise, solution, &mut replay, language) {
                     Ok(failure) => failure,
-                    Err(reason) => return (Mark::unchecked(reason), timings),
+                    Err(reason) => return (Mark::unchecked(reason), replay),
                 }
             }
             _ => Some(NO_SOLUTION.as_str(language).to_owned()),
@@ -79,7 +79,7 @@ pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, V
         }
         parts.push(credit);
     }
-    (Mark::from_parts(task.points, &parts, reasons.join(" ")), timings)
+    (Mark::from_parts(task.points, &parts, reasons.join(" ")), replay)
 }
 
 /// Like [`mark`], but all or nothing. If there is a goal, the questions do not count.
@@ -87,7 +87,7 @@ pub(super) fn mark_standalone(
     task: &Task,
     answer: &Answer,
     language: Language,
-) -> (Mark, Vec<Timing>) {
+) -> (Mark, Option<Judgment>) {
     let mut task = task.clone();
     if matches!(task.activity, Some(Activity::Exercise(_))) {
         task.questions.clear();
@@ -96,12 +96,18 @@ pub(super) fn mark_standalone(
         // A lesson lets the student select only one choice, even if several are correct.
         task.questions.iter_mut().for_each(|it| it.question.kind = QuestionKind::Single);
     }
-    match mark(&task, answer, language) {
-        (Mark { status: MarkStatus::Partial, reason, .. }, timings) => {
-            (Mark { reason, ..Mark::without_points(MarkStatus::Wrong) }, timings)
+    let (mut mark, replay) = mark(&task, answer, language);
+    let first_question =
+        |phrase: &'static Phrase<1>| phrase.with([1_usize.into()]).render(language);
+    match mark.status {
+        MarkStatus::Partial => {
+            mark = Mark { reason: mark.reason, ..Mark::without_points(MarkStatus::Wrong) }
         }
-        result => result,
+        MarkStatus::Missing => mark.reason = first_question(&UNANSWERED),
+        MarkStatus::Wrong if mark.reason.is_empty() => mark.reason = first_question(&WRONG_ANSWER),
+        _ => {}
     }
+    (mark, replay)
 }
 
 pub(super) fn is_free_text(task: &Task) -> bool {
@@ -113,16 +119,15 @@ pub(super) fn is_free_text(task: &Task) -> bool {
 fn replay_solution(
     exercise: &Exercise,
     solution: &Solution,
-    timings: &mut Vec<Timing>,
+    replay: &mut Option<Judgment>,
     language: Language,
 ) -> Result<Option<String>, String> {
     let actions = match solution.actions(exercise) {
         Ok(actions) => actions,
         Err(error) => return Ok(Some(error.render(language))),
     };
-    let judgment = exercise.judge(&actions, solution.end);
-    timings.clone_from(&judgment.timings);
-    let failure = exercise.rejection_message(&judgment, language);
+    let judgment = replay.insert(exercise.judge(&actions, solution.end));
+    let failure = exercise.rejection_message(judgment, language);
     if judgment.rejection.as_ref().is_some_and(Rejection::is_inconclusive) {
         return Err(failure.unwrap_or_default());
     }

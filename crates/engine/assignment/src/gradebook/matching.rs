@@ -99,7 +99,9 @@ impl Class {
         let required =
             if class.listing == Listing::Roster { Listing::Roster } else { Listing::Responses };
         let mut remaining = Vec::new();
-        for (index, entry) in entries.iter().enumerate() {
+        let mut ordered: Vec<_> = entries.iter().enumerate().collect();
+        ordered.sort_by_key(|(_, entry)| entry.source.is_supplement);
+        for (index, entry) in ordered {
             let is_reassigned = !rulings[index].student.is_empty();
             // A reassigned form response had a wrong ID, which must not become a student.
             let is_listed = entry.source.listing >= required
@@ -122,7 +124,8 @@ impl Class {
         class
     }
 
-    /// Adds a row of a table to the class. Returns `None` if its ID belongs to a different name.
+    /// Adds a row of a table to the class. Returns `None` if its ID belongs to a different name,
+    /// or if the student is unknown and the table cannot add students.
     fn enroll(&mut self, index: usize, entry: &Entry) -> Option<usize> {
         let mut source = entry.source.clone();
         // A form may ask only for an ID. The name in the link then reveals a mistyped one.
@@ -138,7 +141,7 @@ impl Class {
         };
         let known = sender.keys().find_map(|key| self.with_key(&key)).or_else(namesake);
         let Some(student) = known else {
-            return Some(self.add(index, source, &entry.cells));
+            return (!source.is_supplement).then(|| self.add(index, source, &entry.cells));
         };
         if !self.fits_name(student, &sender.name) {
             return None;
@@ -175,7 +178,9 @@ impl Class {
         }
         let is_open = match self.listing {
             Listing::None | Listing::Responses => true,
-            Listing::ClassList => entry.source.listing != Listing::None,
+            Listing::ClassList => {
+                entry.source.listing != Listing::None && !entry.source.is_supplement
+            }
             Listing::Roster => false,
         };
         if sender == Identity::default() || rulings.ruling == Some(Ruling::Ignore) {

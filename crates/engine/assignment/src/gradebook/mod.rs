@@ -11,6 +11,9 @@
 //!
 //! No stage discards a submission. A stage that is in doubt adds a [`Flag`] to the [`Row`], which
 //! then has no final grade until the teacher makes a [`Decision`].
+//!
+//! A standalone exercise is an assignment with one item. A [`LinkReport`] lists its scores by link
+//! rather than by student, so it skips stages 3 and 4.
 
 mod assemble;
 mod attempts;
@@ -22,6 +25,7 @@ mod export;
 mod identity;
 mod input;
 mod labs;
+mod link_report;
 mod links;
 mod mark;
 mod matching;
@@ -50,6 +54,7 @@ use entry::{Entry, Extraction};
 pub use export::CsvFormat;
 pub use input::{FileContent, Input, InputRole};
 pub use labs::{LabJob, LabResult};
+pub use link_report::{LinkReport, LinkResult, Outcome};
 use links::LinkReader;
 use matching::Class;
 pub use row::{Flag, FlagKind, Mark, MarkStatus, Row, RowStatus, Tally};

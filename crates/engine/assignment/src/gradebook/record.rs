@@ -11,7 +11,6 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use quorate_proto::{Language, Phrase};
-use quorate_story::escape_formulas;
 use serde::{Deserialize, Serialize};
 
 use super::decisions::{Decision, DecisionKeys, Decisions, Ruling};
@@ -21,6 +20,7 @@ use super::export::{
 };
 use crate::points::Points;
 use crate::submission::normalize_id;
+use crate::table::escape_formulas;
 use crate::token::to_json;
 
 const PREFIX: &str = "r1.";

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use quorate_proto::Language;
-use quorate_story::Timing;
+use quorate_story::{Judgment, Timing};
 
 use super::labs::{LabQueue, LabTicket};
 use super::mark::{mark, mark_standalone};
@@ -31,6 +31,8 @@ pub(super) struct ScoredAnswer {
     pub(super) task: Option<Rc<Task>>,
     pub(super) variant: Option<usize>,
     pub(super) timings: Vec<Timing>,
+    /// The replay. It is large, so it is kept only for a standalone exercise.
+    pub(super) judgment: Option<Box<Judgment>>,
     pub(super) lab: Option<LabTicket>,
 }
 
@@ -93,10 +95,10 @@ impl Scorer {
             let variant = variant.map(|variant| &variants[variant]);
             item.task(variant, Mode::Practice, &self.catalog, self.language).map(Rc::new)
         });
-        let (mark, timings) = match task {
+        let (mark, judgment) = match task {
             Ok(task) if self.is_standalone => mark_standalone(task, &answer, self.language),
             Ok(task) => mark(task, &answer, self.language),
-            Err(error) => (Mark::unchecked(error.render(self.language)), Vec::new()),
+            Err(error) => (Mark::unchecked(error.render(self.language)), None),
         };
         let task = task.clone().ok();
         let lab = match task.as_ref().and_then(|task| task.activity.as_ref()) {
@@ -117,7 +119,8 @@ impl Scorer {
             mark,
             task,
             variant,
-            timings,
+            timings: judgment.as_ref().map(|it| it.timings.clone()).unwrap_or_default(),
+            judgment: judgment.filter(|_| self.is_standalone).map(Box::new),
             lab,
         }
     }

@@ -33,7 +33,7 @@ pub struct Assignment {
 
 /// The parts of an assignment that determine which solutions are accepted.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct AssignmentKey {
+pub struct AssignmentKey {
     /// The choices for each question, as (text, is correct) pairs.
     choices: Vec<Vec<(String, bool)>>,
     exercise: Option<Vec<String>>,
@@ -108,19 +108,14 @@ impl Assignment {
     /// Returns a comparison key. Assignments with equal keys accept the same solutions. The key
     /// excludes headings, hints and explanations, so editing them does not invalidate submitted
     /// links.
-    pub(super) fn identity(&self) -> AssignmentKey {
+    #[must_use]
+    pub fn identity(&self) -> AssignmentKey {
         let questions = self.lesson.questions().map(|question| question.choices.iter());
         let choices = questions.map(|it| it.map(|it| (it.text.clone(), it.is_correct)).collect());
         AssignmentKey {
             choices: choices.collect(),
             exercise: self.exercise.as_ref().map(Exercise::identity),
         }
-    }
-
-    /// True if both assignments have the same initial state, goal, limits and choices.
-    #[must_use]
-    pub fn accepts_same_solutions(&self, other: &Self) -> bool {
-        self.identity() == other.identity()
     }
 
     /// Returns the scenario to distribute to students.

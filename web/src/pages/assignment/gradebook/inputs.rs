@@ -18,9 +18,7 @@ use crate::navigation::take_pending_document;
 use crate::pages::assignment::store::{StorageSlot, fingerprint};
 use crate::pages::assignment::view::{button, icon_button, warning};
 use crate::platform::browser::{files_in, use_file_drop};
-use crate::platform::spreadsheet::{
-    FILE_TYPES, OpenedFile, open_file, open_table, take_handed_over,
-};
+use crate::platform::spreadsheet::{FILE_TYPES, OpenedFile, open_file, open_table};
 use crate::state::use_app;
 use crate::text::{assignment, composer, gradebook as texts};
 use crate::widgets::{Dialog, FileButton, Icon};
@@ -51,7 +49,7 @@ fn unassigned_slot() -> StorageSlot<Sources> {
 
 /// Adds inputs to the current assignment. Inputs that were added before an assignment was chosen
 /// are moved to it as well.
-fn add(new: Sources) {
+pub(super) fn add(new: Sources) {
     let unassigned_sources = unassigned_slot().get().map(Rc::unwrap_or_clone).unwrap_or_default();
     if new.is_empty() && unassigned_sources.is_empty() {
         return;
@@ -94,14 +92,6 @@ pub(super) fn use_importer() -> Importer {
     });
     use_file_drop(import.clone());
     use_effect_with(assignment_slot().get().is_some(), |_| {
-        if let Some((exercise, list)) = take_handed_over() {
-            assignment_slot().set(Assignment::standalone(&exercise));
-            add(Vec::from_iter((!list.text().trim().is_empty()).then_some((
-                String::new(),
-                list,
-                false,
-            ))));
-        }
         add(Vec::from_iter(
             take_pending_document().map(|it| (String::new(), FileContent::Text(it), false)),
         ));

@@ -4,6 +4,7 @@ mod book;
 mod details;
 mod inputs;
 mod lab_tests;
+mod links;
 mod results;
 mod review;
 mod scoring;
@@ -23,6 +24,7 @@ use crate::state::use_app;
 use crate::text::{assignment, class, composer, gradebook as texts};
 use book::{GradingState, use_grading};
 use inputs::{Importer, Sources, use_importer};
+pub(super) use links::LinksPage;
 use results::Results;
 
 /// Returns the storage slot for the assignment that is being graded. This slot is separate from the

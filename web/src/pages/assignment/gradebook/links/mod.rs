@@ -2,55 +2,41 @@
 
 mod table;
 
-use std::cell::Cell;
 use std::rc::Rc;
-use std::time::Duration;
 
-use quorate_assignment::FileContent;
+use quorate_assignment::{FileContent, LinkReport, Outcome};
 use quorate_catalog::BuiltinExercise;
 use quorate_proto::{Language, ProtocolSource};
 use quorate_scenario::decode;
-use quorate_story::{Assignment, Grade, Grader, Outcome, Sheet};
+use quorate_story::Assignment;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
-use yew::platform::time::sleep;
 use yew::{
-    AttrValue, Callback, Event, Html, InputEvent, Properties, TargetCast, component, hook, html,
+    Callback, Event, Html, InputEvent, Properties, TargetCast, component, hook, html,
     use_effect_with, use_state, use_state_eq,
 };
 
+use super::{assignment_slot, inputs};
 use crate::navigation::navigate;
-use crate::platform::browser;
+use crate::pages::assignment::CATALOG;
+use crate::pages::assignment::publishing::TimeSlicer;
 use crate::platform::deferred::use_interpreter;
-use crate::platform::spreadsheet::{FILE_TYPES, hand_over, open_table};
+use crate::platform::spreadsheet::{FILE_TYPES, open_table};
 use crate::simulator::exercise::LIBRARY;
 use crate::state::{AssignmentPage, use_app};
 use crate::text::{assignment, class as texts, exercise};
 use table::Results;
 
-/// The time spent grading before yielding to the browser, in milliseconds.
-const SLICE_MS: f64 = 100.0;
-
-/// The progress of grading a list of submissions.
-#[derive(Clone, Default)]
-struct GradingProgress {
-    /// The grades shown in the table. During grading, there can be fewer than `graded_count` of
-    /// them.
-    grades: Rc<[Rc<Grade>]>,
-    /// The number of entries graded so far.
-    graded_count: usize,
-    /// The total number of entries.
-    total_count: usize,
-    /// The column headers of the input.
-    columns: Rc<[String]>,
-    /// A description of the detected header row and name columns.
-    description: Option<AttrValue>,
-    warnings: Rc<[String]>,
+#[derive(Clone)]
+enum GradingState {
+    /// The number of graded links and the total number of links.
+    Running(usize, usize),
+    Done(Rc<LinkReport>),
 }
 
 /// The grading page. It stores nothing, because the list contains students' names.
 #[component]
-pub(crate) fn ClassPage() -> Html {
+pub(crate) fn LinksPage() -> Html {
     let language = use_app().language();
     let list = use_state_eq(|| Rc::new(FileContent::Text(String::new())));
     let (original_link, file_error) = (use_state_eq(String::new), use_state_eq(|| None::<String>));
@@ -118,7 +104,10 @@ fn GradebookButton(GradingProps { list, reference, language }: &GradingProps) ->
     let list = list.clone();
     let onclick = reference.clone().map(|exercise| {
         Callback::from(move |_| {
-            hand_over(exercise.clone(), (*list).clone());
+            assignment_slot().set(quorate_assignment::Assignment::standalone(&exercise));
+            if !list.text().trim().is_empty() {
+                inputs::add(vec![(String::new(), (*list).clone(), false)]);
+            }
             navigate(AssignmentPage::Gradebook.route(String::new()), &dispatcher);
         })
     });
@@ -139,27 +128,30 @@ fn GradebookButton(GradingProps { list, reference, language }: &GradingProps) ->
 /// contain megabytes of text.
 #[component]
 fn Grading(props: &GradingProps) -> Html {
-    let GradingProgress { grades, graded_count, total_count, columns, description, warnings } =
-        use_grades(props.clone());
     let language = props.language;
-    if total_count == 0 {
-        return Html::default();
-    }
-    let is_complete = graded_count == total_count;
-    let total = if is_complete {
-        let solved_count = grades.iter().filter(|grade| grade.outcome == Outcome::Solved).count();
-        exercise::SOLVED_COUNT.with([solved_count.into(), total_count.into()])
-    } else {
-        texts::GRADING.with([graded_count.into(), total_count.into()])
+    let (heading, report) = match use_report(props.clone()) {
+        GradingState::Running(_, 0) => return Html::default(),
+        GradingState::Done(report) if report.rows().is_empty() => return Html::default(),
+        GradingState::Running(done, all) => (texts::GRADING.with([done.into(), all.into()]), None),
+        GradingState::Done(report) => {
+            let results = report.results();
+            let solved = results.iter().filter(|it| it.outcome == Outcome::Solved).count();
+            (exercise::SOLVED_COUNT.with([solved.into(), results.len().into()]), Some(report))
+        }
     };
     html! {
         <div class="class-results">
-            <h3 aria-live="polite">{ total.render(language) }</h3>
-            if let Some(description) = description {
-                <p class="faint">{ description }</p>
+            <h3 aria-live="polite">{ heading.render(language) }</h3>
+            if let Some(report) = report {
+                if let Some(description) = report.describe() {
+                    <p class="faint">{ description }</p>
+                }
+                { for report.warnings.iter().map(|it| html! { <p class="is-missing">{ it }</p> }) }
+                if report.trusts_links() {
+                    <p class="is-missing">{ texts::NO_ORIGINAL_LINK.as_str(language) }</p>
+                }
+                <Results {report} {language} />
             }
-            { for warnings.iter().map(|it| html! { <p class="is-missing">{ it }</p> }) }
-            <Results {grades} {columns} {is_complete} {language} />
         </div>
     }
 }
@@ -200,46 +192,23 @@ fn reference(text: &str, language: Language) -> Result<Option<Assignment>, Strin
 /// Grades the submissions in time slices, yielding to the browser in between. Changing the input
 /// cancels the remaining work.
 #[hook]
-fn use_grades(input: GradingProps) -> GradingProgress {
-    let state = use_state(GradingProgress::default);
+fn use_report(input: GradingProps) -> GradingState {
+    let state = use_state(|| GradingState::Running(0, 0));
     let setter = state.setter();
     use_effect_with(input, move |GradingProps { list, reference, language }| {
-        let sheet = Sheet::from_table(list.table());
-        let (total_count, description) = (sheet.entries.len(), sheet.describe(*language));
-        let mut grader = Grader::new(sheet.entries, reference.clone(), LIBRARY, *language);
-        let warnings = sheet.warnings.iter().map(|warning| warning.render(*language));
-        let unchecked_warning =
-            grader.trusts_links().then(|| texts::NO_ORIGINAL_LINK.as_str(*language).into());
-        let mut progress = GradingProgress {
-            total_count,
-            columns: sheet.columns.into(),
-            description: description.map(AttrValue::from),
-            warnings: warnings.chain(unchecked_warning).collect(),
-            ..GradingProgress::default()
-        };
-        let mut grades = Vec::new();
-        let is_finished = Rc::new(Cell::new(false));
-        let cancel = Rc::clone(&is_finished);
+        let mut report = LinkReport::new(list, reference.clone(), &CATALOG, *language);
+        let total = report.rows().len();
+        let (mut slicer, cancel) = TimeSlicer::new();
         spawn_local(async move {
-            while !is_finished.get() {
-                let end_ms = browser::now_ms() + SLICE_MS;
-                while browser::now_ms() < end_ms
-                    && let Some(grade) = grader.next()
-                {
-                    grades.push(Rc::new(grade));
+            while report.step() {
+                let show = || setter.set(GradingState::Running(report.results().len(), total));
+                if slicer.checkpoint(show).await.is_none() {
+                    return;
                 }
-                progress.graded_count = grades.len();
-                is_finished.set(progress.graded_count == total_count);
-                // The browser lays out the whole table whenever it grows. Updating the table only
-                // when the row count has doubled keeps the total cost linear.
-                if is_finished.get() || progress.graded_count >= 2 * progress.grades.len() {
-                    progress.grades = grades.as_slice().into();
-                }
-                setter.set(progress.clone());
-                sleep(Duration::ZERO).await;
             }
+            setter.set(GradingState::Done(Rc::new(report)));
         });
-        move || cancel.set(true)
+        cancel
     });
     (*state).clone()
 }

@@ -25,7 +25,7 @@ const ID_TITLES: &str =
     "studentid idnumber studentnumber sisuserid sisid matrikelnummer 学号 学生学号";
 
 /// Returns the row and column of the first link to a standalone exercise.
-pub(super) fn first_link(rows: &[TableRow]) -> Option<(usize, usize)> {
+pub(crate) fn first_link(rows: &[TableRow]) -> Option<(usize, usize)> {
     let first_row_with = |predicate: fn(&str) -> bool| {
         rows.iter().enumerate().find_map(|(index, row)| {
             Some((index, row.cells.iter().position(|cell| links_in(cell).any(predicate))?))
@@ -38,8 +38,7 @@ pub(super) fn first_link(rows: &[TableRow]) -> Option<(usize, usize)> {
 
 /// Returns the index of the header row. `first_link` is the row and column of the first
 /// submission, if there is one. Later rows are not considered.
-#[must_use]
-pub fn find_header(rows: &[TableRow], first_link: Option<(usize, usize)>) -> Option<usize> {
+pub(crate) fn find_header(rows: &[TableRow], first_link: Option<(usize, usize)>) -> Option<usize> {
     let above = || rows.iter().take(first_link.map_or(rows.len(), |(row, _)| row));
     let exact = above().position(|row| row.cells.iter().any(|cell| is_student_title(cell)));
     let Some((first, column)) = first_link else {
@@ -63,8 +62,7 @@ pub fn find_header(rows: &[TableRow], first_link: Option<(usize, usize)>) -> Opt
 }
 
 /// Returns the indexes of the columns that make up a student's name.
-#[must_use]
-pub fn name_columns(titles: &[String]) -> Vec<usize> {
+pub(crate) fn name_columns(titles: &[String]) -> Vec<usize> {
     let columns = |predicate: fn(&str) -> bool| -> Vec<usize> {
         (0..).zip(titles).filter(|(_, title)| predicate(title)).map(|(index, _)| index).collect()
     };
@@ -85,20 +83,18 @@ pub fn name_columns(titles: &[String]) -> Vec<usize> {
 }
 
 /// True for the exact title of a column of student names or IDs.
-#[must_use]
-pub fn is_student_title(title: &str) -> bool {
+pub(crate) fn is_student_title(title: &str) -> bool {
     is_name_title(title) || is_id_title(title)
 }
 
 /// True for the exact title of a column of student IDs.
-#[must_use]
-pub fn is_id_title(title: &str) -> bool {
+pub(crate) fn is_id_title(title: &str) -> bool {
     let letters: String = title.to_lowercase().chars().filter(|it| it.is_alphabetic()).collect();
     ID_TITLES.split(' ').any(|it| it == letters) && !is_numbered_student(title)
 }
 
 /// Returns the links in `text` that contain a scenario.
-pub fn scenario_links(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn scenario_links(text: &str) -> impl Iterator<Item = &str> {
     links_in(text).filter(|link| has_scenario(link))
 }
 

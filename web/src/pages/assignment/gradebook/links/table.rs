@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use quorate_assignment::{LinkReport, Outcome};
 use quorate_proto::text::format_duration;
 use quorate_proto::{Language, Phrase};
 use quorate_scene::{ClusterOptions, Size};
-use quorate_story::{Grade, Outcome, write_sheet};
 use yew::{Html, MouseEvent, Properties, component, html, use_node_ref, use_state_eq};
 
 use crate::navigation::route_to;
@@ -28,28 +28,25 @@ const COLUMNS: [&Phrase<0>; 7] = [
 
 #[derive(Properties)]
 pub(super) struct ResultsProps {
-    pub(super) grades: Rc<[Rc<Grade>]>,
-    /// The column headers of the input, which are copied to the exported CSV.
-    pub(super) columns: Rc<[String]>,
-    pub(super) is_complete: bool,
+    pub(super) report: Rc<LinkReport>,
     pub(super) language: Language,
 }
 
 impl PartialEq for ResultsProps {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.grades, &other.grades)
-            && Rc::ptr_eq(&self.columns, &other.columns)
-            && (self.is_complete, self.language) == (other.is_complete, other.language)
+        Rc::ptr_eq(&self.report, &other.report) && self.language == other.language
     }
 }
 
 /// The summary bar, the filters and the results table.
 #[component]
 pub(super) fn Results(props: &ResultsProps) -> Html {
-    let (grades, language) = (&props.grades, props.language);
+    let grades = props.report.results();
+    let language = props.language;
     let filter = use_state_eq(|| None);
     let matching_grades = |outcome_filter: Option<Outcome>| {
-        grades.iter().filter(move |grade| outcome_filter.is_none_or(|it| it == grade.outcome))
+        (0..grades.len())
+            .filter(move |row| outcome_filter.is_none_or(|it| it == grades[*row].outcome))
     };
     let filters =
         [None, Some(Outcome::Solved), Some(Outcome::NotSolved), Some(Outcome::Ungradable)];
@@ -63,15 +60,10 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
             </button>
         }
     });
-    let rows = matching_grades(*filter).map(|it| html! { <Row grade={it.clone()} {language} /> });
-    let (all_grades, columns) = (Rc::clone(grades), Rc::clone(&props.columns));
-    let save = move || {
-        save_file(
-            "quorate-class.csv",
-            "text/csv",
-            &write_sheet(&columns, all_grades.iter().map(Rc::as_ref), language),
-        );
-    };
+    let rows = matching_grades(*filter)
+        .map(|index| html! { <Row report={props.report.clone()} {index} {language} /> });
+    let report = Rc::clone(&props.report);
+    let save = move || save_file("quorate-class.csv", "text/csv", &report.to_csv());
     html! {
         <>
             <div class="class-strip" aria-hidden="true">
@@ -80,9 +72,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
             </div>
             <div class="buttons">
                 { for filters }
-                if props.is_complete {
-                    { button(Icon::Share, texts::SAVE.as_str(language), save) }
-                }
+                { button(Icon::Share, texts::SAVE.as_str(language), save) }
             </div>
             <div class="class-table" role="group" tabindex="0"
                 aria-label={texts::RESULT.as_str(language)}>
@@ -111,19 +101,23 @@ const fn outcome_class(outcome: Outcome) -> &'static str {
 
 #[derive(Properties)]
 struct RowProps {
-    grade: Rc<Grade>,
+    report: Rc<LinkReport>,
+    index: usize,
     language: Language,
 }
 
 impl PartialEq for RowProps {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.grade, &other.grade) && self.language == other.language
+        Rc::ptr_eq(&self.report, &other.report)
+            && self.index == other.index
+            && self.language == other.language
     }
 }
 
 #[component]
 fn Row(props: &RowProps) -> Html {
-    let (grade, language) = (&props.grade, props.language);
+    let grade = &props.report.results()[props.index];
+    let language = props.language;
     let row = use_node_ref();
     let is_in_view = use_is_in_view(&row, false);
     let thumbnail = grade.world.as_ref().filter(|_| is_in_view).map(|world| {

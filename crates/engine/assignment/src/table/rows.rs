@@ -3,7 +3,7 @@
 //! The `csv` crate silently treats everything from an unclosed quote to the end of the file as one
 //! cell. In a pasted or edited class list, that would drop all subsequent rows.
 
-use super::SheetWarning;
+use super::TableWarning;
 
 /// The supported delimiters. In a tie, the later one wins. The comma has the lowest priority
 /// because it also occurs in names and numbers.
@@ -15,7 +15,7 @@ pub struct Table {
     /// The rows, including any header.
     pub rows: Vec<TableRow>,
     /// Warnings about input that may have been misparsed.
-    pub warnings: Vec<SheetWarning>,
+    pub warnings: Vec<TableWarning>,
 }
 
 /// A row with at least one non-empty cell.
@@ -36,7 +36,7 @@ impl Table {
     }
 }
 
-fn read_rows(text: &str, warnings: &mut Vec<SheetWarning>) -> Vec<TableRow> {
+fn read_rows(text: &str, warnings: &mut Vec<TableWarning>) -> Vec<TableRow> {
     let text = text.trim_start_matches('\u{feff}').trim_end_matches('\u{1a}');
     let text = text.replace("\r\n", "\n").replace('\r', "\n").replace("&amp;", "&");
     let delimiter = detect_delimiter(&text);
@@ -81,7 +81,7 @@ struct Parser<'a> {
     rest: &'a str,
     delimiter: char,
     line: usize,
-    warnings: &'a mut Vec<SheetWarning>,
+    warnings: &'a mut Vec<TableWarning>,
 }
 
 impl<'a> Parser<'a> {
@@ -105,7 +105,7 @@ impl<'a> Parser<'a> {
             if let Some(cell) = self.quoted_cell() {
                 return cell;
             }
-            self.warn(SheetWarning::UnclosedQuote { line: self.line });
+            self.warn(TableWarning::UnclosedQuote { line: self.line });
         }
         let (cell, rest) = self.split_at_separator(self.rest);
         self.rest = rest;
@@ -137,7 +137,7 @@ impl<'a> Parser<'a> {
         // answer.
         if line_breaks > 0 && self.has_link_column(&cell) {
             let (first, last) = (self.line, self.line + line_breaks);
-            self.warn(SheetWarning::MergedLines { first, last });
+            self.warn(TableWarning::MergedLines { first, last });
         }
         self.line += line_breaks;
         self.rest = rest;
@@ -154,7 +154,7 @@ impl<'a> Parser<'a> {
         text.split_at(text.find([self.delimiter, '\n']).unwrap_or(text.len()))
     }
 
-    fn warn(&mut self, warning: SheetWarning) {
+    fn warn(&mut self, warning: TableWarning) {
         if self.warnings.last() != Some(&warning) {
             self.warnings.push(warning);
         }

@@ -1,0 +1,135 @@
+//! Reads and writes tables: pasted links, and CSV exports from forms and spreadsheets.
+
+mod header;
+mod rows;
+mod write;
+
+use quorate_proto::Language;
+use quorate_scenario::Annotation;
+use quorate_sim::Timestamp;
+
+pub(crate) use header::{
+    find_header, first_link, is_id_title, is_student_title, name_columns, scenario_links,
+};
+pub use rows::{Table, TableRow};
+pub use write::escape_formulas;
+pub(crate) use write::{input_title, write_csv};
+
+/// The maximum number of untitled columns. All rows are padded to the same width, so without this
+/// limit one wide row would enlarge the whole table. Further cells are still searched for links.
+pub(crate) const UNTITLED_COLUMNS_MAX: usize = 64;
+
+/// A quoting problem in a class list.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum TableWarning {
+    /// An opening quotation mark was ignored because it is never closed.
+    UnclosedQuote {
+        /// The line number of the quotation mark.
+        line: usize,
+    },
+    /// A quoted cell spans several lines that appear to be separate rows.
+    MergedLines {
+        /// The first line of the cell.
+        first: usize,
+        /// The last line of the cell.
+        last: usize,
+    },
+}
+
+impl TableWarning {
+    /// Formats the warning.
+    #[must_use]
+    pub fn render(self, language: Language) -> String {
+        match self {
+            Self::UnclosedQuote { line } => UNCLOSED_QUOTE.with([line.into()]),
+            Self::MergedLines { first, last } => MERGED_LINES.with([first.into(), last.into()]),
+        }
+        .render(language)
+    }
+}
+
+impl Table {
+    /// Removes Markdown code fences and a final row of totals.
+    #[must_use]
+    pub fn without_fences_and_totals(mut self) -> Self {
+        self.rows.retain(|row| !is_code_fence(&row.cells));
+        self.rows.pop_if(|row| is_total(&row.cells));
+        self
+    }
+}
+
+/// Removes and returns the header at `index`. Also removes the rows above it, and the repeated
+/// headers in concatenated exports.
+pub(crate) fn take_header(rows: &mut Vec<TableRow>, index: Option<usize>) -> Option<TableRow> {
+    let header = rows.drain(..=index?).next_back()?;
+    rows.retain(|row| row.cells != header.cells);
+    Some(header)
+}
+
+/// Guesses a file's encoding and returns its WHATWG label. Spreadsheet applications save files in
+/// the system code page without recording the encoding. The guess relies on the fact that non-ASCII
+/// bytes usually occur in pairs in Chinese text, but singly in Western names.
+#[must_use]
+pub fn detect_encoding(bytes: &[u8]) -> &'static str {
+    match bytes {
+        [0xFF, 0xFE, ..] | [1..=0xFF, 0, ..] => "utf-16le",
+        [0xFE, 0xFF, ..] | [0, 1..=0xFF, ..] => "utf-16be",
+        _ if std::str::from_utf8(bytes).is_ok() => "utf-8",
+        _ => {
+            let runs = || bytes.split(u8::is_ascii).map(<[u8]>::len);
+            let multibyte_count: usize = runs().filter(|length| *length > 2).sum();
+            let single_byte_count = runs().filter(|length| *length == 1).count();
+            if multibyte_count > single_byte_count { "gb18030" } else { "windows-1252" }
+        }
+    }
+}
+
+/// True for the line that opens or closes a Markdown code block.
+fn is_code_fence(cells: &[String]) -> bool {
+    matches!(cells, [only] if only.starts_with("```") && links_in(only).next().is_none())
+}
+
+fn is_total(cells: &[String]) -> bool {
+    let label = cells.iter().find(|cell| !cell.is_empty());
+    let label = label.map(|cell| cell.trim_end_matches([':', '：']).to_ascii_lowercase());
+    matches!(label.as_deref(), Some("total" | "totals" | "合计" | "总计"))
+        && cells.iter().all(|cell| links_in(cell).next().is_none())
+}
+
+fn words(cell: &str) -> impl Iterator<Item = &str> {
+    let words = cell.split(|it: char| it.is_whitespace() || "\"<>：，".contains(it));
+    words.filter(|word| !word.is_empty())
+}
+
+/// Returns every URL or bare scenario link in a cell.
+pub(crate) fn links_in(cell: &str) -> impl Iterator<Item = &str> {
+    words(cell).filter(|word| is_link(word))
+}
+
+fn is_link(word: &str) -> bool {
+    let is_protocol = |rest: &str| rest.starts_with(|it: char| it.is_ascii_lowercase());
+    word.strip_prefix("1.").is_some_and(is_protocol)
+        || ["://", "?s=", "&s=", "#/lab"].iter().any(|mark| word.contains(mark))
+}
+
+/// Joins the text of the cells, omitting links and control characters.
+pub(crate) fn join_cell_text<'a>(cells: impl Iterator<Item = &'a String>) -> String {
+    let is_text = |piece: &&str| links_in(piece).next().is_none();
+    let pieces =
+        cells.flat_map(|cell| cell.split(|it: char| it.is_whitespace() || "：，".contains(it)));
+    let text = pieces.filter(|it| !it.is_empty()).filter(is_text).collect::<Vec<_>>().join(" ");
+    Annotation::new(Timestamp::default(), &text)
+        .map(|annotation| annotation.text)
+        .unwrap_or_default()
+}
+
+quorate_proto::phrases! {
+    UNCLOSED_QUOTE(line) =
+        "An unclosed quotation mark on line {line} was ignored. Check that line.",
+        "第 {line} 行有未闭合的引号，已忽略该引号，请核对这一行。";
+    MERGED_LINES(first, last) =
+        "Quotation marks join lines {first} to {last} into one row. If these lines belong to \
+         different students, remove the quotation marks.",
+        "第 {first} 至 {last} 行位于同一对引号内，已合并为一条记录。如果它们属于不同的学生，\
+         请删除引号。";
+}
