@@ -1,6 +1,8 @@
 //! Runs the native benchmarks and prints the results.
 
 #[cfg(not(target_arch = "wasm32"))]
+mod grading;
+#[cfg(not(target_arch = "wasm32"))]
 mod model_checking;
 
 /// The allocator that the CLI uses. The baselines use it too.
@@ -33,6 +35,7 @@ mod native {
     use quorate_proto::time::SECOND;
     use quorate_sim::{FaultIntensity, Run, Setup, generate_trial};
 
+    use crate::grading::bench_grading;
     use crate::model_checking::{bench_model_checking, print_peak_memory, threads};
 
     /// Measures this process's CPU time, to reduce noise from other processes.
@@ -49,7 +52,7 @@ mod native {
     }
 
     /// Repetitions per measurement. The best time is reported.
-    const ROUNDS: usize = 3;
+    pub(crate) const ROUNDS: usize = 3;
 
     /// Repetitions for the membership benchmark. This benchmark is noisier because its working set
     /// exceeds the per-core CPU caches.
@@ -70,6 +73,7 @@ mod native {
             Some("ring") => ring(),
             Some("members") => bench_membership(),
             Some("rumors") => rumors(),
+            Some("grading") => bench_grading(),
             _ => {
                 workload();
                 bench_custom_protocol();
@@ -83,6 +87,7 @@ mod native {
                 threads();
                 bench_linearizability();
                 seeks();
+                bench_grading();
             }
         }
     }
