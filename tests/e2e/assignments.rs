@@ -56,6 +56,7 @@ fn add_choices(page: &Page, role: &str, choices: [&str; 2], correct: &[usize]) {
 fn compose(page: &Page) {
     page.find("textbox", "Assignment title").press("Homework 1");
     page.find("button", "Browse built-in items").click();
+    page.wait_for_text("Variants do not hinder copying in this exercise.");
     page.find_by_prefix("textbox", "Search").press("two leaders same time");
     page.find_by_prefix("checkbox", "Get two leaders at the same time").click();
     page.assert_accessible();
@@ -305,9 +306,7 @@ fn lab_code_is_submitted_and_tested_in_the_gradebook() {
         enter_student_details(&page, id, id);
         page.find("button", "Open lab").click();
         wait_for_initial_code(&page);
-        page.select("main textarea[spellcheck=false]").click();
-        page.evaluate("document.activeElement.select()");
-        page.devtools("Input.insertText", json!({ "text": code }));
+        crate::editor::paste(&page, code);
         page.wait_until("the saved code", "return 'quorate-lab-v1:broadcast/1' in localStorage");
         page.find("link", "Back to assignment").click();
         page.wait_for_text("In progress");
@@ -325,6 +324,16 @@ fn lab_code_is_submitted_and_tested_in_the_gradebook() {
     drop_file(&page, "lab.toml", definition);
     page.select("tbody tr:nth-child(2) td.is-wrong");
     assert_eq!(page.select("tbody tr:first-child td.is-correct").text(), "2");
+
+    // Edit the saved results, to tell a reused result from a new one.
+    page.evaluate(
+        "const key = Object.keys(localStorage).find(it => it.startsWith('quorate-lab-results'));
+        const [, [broken]] = JSON.parse(localStorage[key]);
+        localStorage[key] = JSON.stringify([[broken, 'Passed']]);",
+    );
+    page.reload();
+    page.select("tbody tr:nth-child(2) td.is-correct");
+    page.select("tbody tr:first-child td.is-correct");
 }
 
 fn course_file(name: &str) -> String {
@@ -387,6 +396,16 @@ fn review_decisions_reach_the_export_and_survive_a_backup() {
     go_to(&page, "#/assignment/grade");
     assert_eq!(canvas_grades(&page), grades);
     assert!(download(&page, "Export for Moodle").1.contains("See me"));
+}
+
+#[test]
+fn table_in_a_chosen_folder_is_treated_as_an_upload() {
+    let page = open("#/assignment/grade");
+    add_course_files(&page, &["hw.toml", "roster.csv"]);
+    page.find("heading", "0 of 3 graded");
+    page.select("input[webkitdirectory]").press(&course_file("table-upload"));
+    page.wait_for_text("different student IDs");
+    assert_eq!(canvas_grades(&page), ["", "", "0"]);
 }
 
 #[test]

@@ -7,6 +7,7 @@ use std::sync::{Mutex, PoisonError};
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Command};
 use quorate_catalog::PROTOCOLS;
+use quorate_labs::Step;
 use quorate_proto::AnyProtocol;
 use quorate_scenario::custom::{CHECKER_MARKER, CODE_MARKER, link_name, without_source};
 use quorate_scenario::{Scenario, decode, scenario_text, uses_custom_protocol};
@@ -24,6 +25,9 @@ quorate_proto::phrases! {
          use “quorate run” to check that schedule",
         "每个种子都会生成各自的操作序列，场景中的 {actions}已被忽略；如需检查这些操作，\
          请使用“quorate run”";
+    LAB_NEEDS_CODE =
+        "--lab requires a file with your solution, not a built-in protocol",
+        "--lab 需要解答文件，不能用于内置协议";
     UNREADABLE_SOURCE =
         "the code in the link cannot be read, so any checker that it contains is ignored",
         "无法读取链接中的代码，其中的检查脚本（如有）已被忽略";
@@ -32,14 +36,17 @@ quorate_proto::phrases! {
 /// The extension of a Rhai source file.
 pub(crate) const EXTENSION: &str = ".rhai";
 
-/// The name and file path of the protocol that was most recently loaded from a Rhai source file.
-/// The name is the one used in links.
+/// The protocol that was most recently loaded from a Rhai source file: its name in links, and the
+/// options that load it.
 static CODE_FILE: Mutex<Option<(String, String)>> = Mutex::new(None);
 
 /// Records that a protocol was loaded from `path`, so that replay commands can refer to the file.
-pub(crate) fn remember_file(protocol: &dyn AnyProtocol, path: &str) {
-    if path.ends_with(EXTENSION) && protocol.source().is_some_and(|it| it.checker.is_empty()) {
-        let file = (link_name(protocol).into_owned(), path.to_owned());
+pub(crate) fn remember_file(protocol: &dyn AnyProtocol, path: &str, lab: Option<Step>) {
+    if path.ends_with(EXTENSION)
+        && protocol.source().is_some_and(|it| lab.is_some() || it.checker.is_empty())
+    {
+        let lab = lab.map(|step| format!(" --lab {step}")).unwrap_or_default();
+        let file = (link_name(protocol).into_owned(), format!("--code {}{lab}", shell_quote(path)));
         *CODE_FILE.lock().unwrap_or_else(PoisonError::into_inner) = Some(file);
     }
 }
@@ -49,8 +56,8 @@ pub(crate) fn remember_file(protocol: &dyn AnyProtocol, path: &str) {
 /// command short and lets the user replay the same faults after editing the file.
 pub(crate) fn run_arguments(link: &str) -> String {
     match &*CODE_FILE.lock().unwrap_or_else(PoisonError::into_inner) {
-        Some((name, path)) if link.contains(name) => {
-            format!("{} --code {}", without_source(link), shell_quote(path))
+        Some((name, options)) if link.contains(name) => {
+            format!("{} {options}", without_source(link))
         }
         _ => link.to_owned(),
     }
@@ -121,11 +128,17 @@ pub(crate) enum ProtocolArgument {
 
 impl ProtocolArgument {
     /// Returns the setup from which random runs are generated. If the argument is a scenario, its
-    /// settings are used and its actions are ignored.
-    pub(crate) fn setup(&self, globals: &GlobalOptions) -> Result<Setup, CliError> {
-        match self {
-            Self::BuiltIn(protocol) => Ok(Setup::new(*protocol, 0)),
-            Self::Custom(argument) => {
+    /// settings are used and its actions are ignored. A lab supplies its own settings.
+    pub(crate) fn setup(
+        &self,
+        lab: Option<&str>,
+        globals: &GlobalOptions,
+    ) -> Result<Setup, CliError> {
+        match (self, lab) {
+            (Self::BuiltIn(_), Some(_)) => Err(CliError::with(&LAB_NEEDS_CODE, [])),
+            (Self::Custom(path), Some(lab)) => Ok(Setup::new(crate::lab::load(lab, path)?, 0)),
+            (Self::BuiltIn(protocol), None) => Ok(Setup::new(*protocol, 0)),
+            (Self::Custom(argument), None) => {
                 let scenario = input::require_single_run(input::scenario(argument, globals)?)?;
                 if !scenario.actions.is_empty() {
                     let actions = messages::ACTIONS.count(scenario.actions.len());

@@ -66,6 +66,11 @@ pub(crate) struct ScenarioSource {
         "从该 .rhai 文件加载自定义协议",
     ))]
     code: Option<String>,
+    #[arg(long, value_name = "STEP", requires = "code", help = text(
+        "Check the code with this guided lab's properties, unless the scenario has a checker",
+        "场景不含检查脚本时，用该实验的性质检查代码",
+    ))]
+    lab: Option<String>,
 }
 
 impl ScenarioSource {
@@ -77,7 +82,10 @@ impl ScenarioSource {
 
     pub(crate) fn read(&self, globals: &GlobalOptions) -> Result<Scenario, CliError> {
         let Some(path) = &self.code else { return scenario(&self.scenario, globals) };
-        let protocol = scenario(path, globals)?.setup.protocol;
+        let protocol = match &self.lab {
+            Some(lab) => crate::lab::load(lab, path)?,
+            None => scenario(path, globals)?.setup.protocol,
+        };
         if protocol.source().is_none() {
             return Err(CliError::with(&NO_CODE, [path]));
         }
@@ -133,7 +141,7 @@ fn scenario_with(
             text.push_str("\nconst PROTOCOL = #{};");
         }
         let scenario = parse(Some(&name), &text)?;
-        custom::remember_file(scenario.setup.protocol, argument);
+        custom::remember_file(scenario.setup.protocol, argument, None);
         return Ok(scenario);
     }
     let is_url = argument.contains("s=") || argument.contains("://");

@@ -25,6 +25,7 @@ mod help;
 mod history;
 mod input;
 mod interrupt;
+mod lab;
 mod messages;
 mod narrate;
 mod out;

@@ -18,6 +18,20 @@ use quorate_cli::{CliError, Status};
 use quorate_fuzz::check;
 use serde_json::{Value, json};
 
+#[test]
+fn saved_lab_results() {
+    let [code, saved] =
+        ["fuzzed.rhai", "fuzzed-results"].map(|it| format!("{}/{it}", env!("CARGO_TARGET_TMPDIR")));
+    fs::write(&code, "fn broken(").expect("a writable file");
+    check!(name = "saved_lab_results", inputs = 100).for_each(|bytes: &[u8]| {
+        let content = [b"quorate lab results 1\n[\"", bytes].concat();
+        fs::write(&saved, &content).expect("a writable file");
+        let arguments = ["grade", &code, "--lab", "paxos/1", "--resume", &saved];
+        assert!(execute(arguments.map(OsString::from).into()).0.is_ok());
+        assert_eq!(fs::read(&saved).expect("the file"), content);
+    });
+}
+
 // ---- Command lines
 
 /// Treats each line of the fuzzer input as one argument.
@@ -49,7 +63,8 @@ fn argument(bytes: &[u8]) -> OsString {
 
 fn check_command_line(arguments: Vec<OsString>) {
     // Skip commands that would block on standard input or write files.
-    if arguments.iter().any(|it| it == "-" || it.to_string_lossy().starts_with("--output")) {
+    let writes = |it: &str| it.starts_with("--output") || it.starts_with("--resume");
+    if arguments.iter().any(|it| it == "-" || writes(&it.to_string_lossy())) {
         return;
     }
     let json = arguments.iter().any(|argument| argument == "--json");

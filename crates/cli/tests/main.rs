@@ -10,6 +10,7 @@ mod goals;
 mod grade;
 mod histories;
 mod interface;
+mod labs;
 mod linearizability;
 mod manual;
 mod merge;

@@ -54,6 +54,10 @@ quorate_proto::phrases! {
         "还有 {count} 个答案未评分，尚未计入总分。";
     TESTING_LABS(done, all) =
         "Testing lab code: {done} of {all}", "正在测试实验代码：{done} / {all}";
+    MINUTES_LEFT(minutes) = "About {minutes} min remaining. ", "预计还需 {minutes} 分钟。";
+    TESTS_RESUME =
+        "Each result is saved, so you can close this page and continue later.",
+        "每份结果都会保存，可以关闭页面，之后再继续。";
     TABLE = "Scores", "成绩表";
     SCORE_ITEM(number) = "Grade item {number}", "批改第 {number} 题";
     NEEDS_SCORING = "Needs scoring", "待批改";

@@ -1,12 +1,13 @@
 //! `quorate labs`: lists the guided labs, and prints a step's instructions or starter code.
 
 use clap::Args;
-use quorate_labs::{LABS, Lab, Step, find_lab, find_step};
+use quorate_labs::{LABS, Lab, Step, find_lab};
 use quorate_proto::Language;
 use serde_json::{Value, json};
 
 use super::{GlobalOptions, Out};
 use crate::arguments::text;
+use crate::lab::step;
 use crate::messages::format_phrase;
 use crate::style::{self, Line};
 use crate::{CliError, Status};
@@ -28,14 +29,6 @@ pub(super) struct Options {
         "同时显示提示",
     ))]
     hints: bool,
-}
-
-/// Looks up a step by name. If no step matches, the error suggests similar names.
-pub(super) fn step(name: &str) -> Result<Step, CliError> {
-    find_step(name).ok_or_else(|| {
-        let names: Vec<_> = LABS.iter().flat_map(Lab::steps).map(|it| it.to_string()).collect();
-        CliError::unknown(&LAB_STEP, name, &names.iter().map(String::as_str).collect::<Vec<_>>())
-    })
 }
 
 /// Lists the labs, or prints one step.
@@ -117,7 +110,6 @@ fn print_step(step: Step, shows_hints: bool, language: Language, out: &mut Out) 
 }
 
 quorate_proto::phrases! {
-    LAB_STEP = "lab step", "实验步骤";
     HINT(number) = "Hint {number}", "提示 {number}";
     TESTS = "Tests", "测试";
     LIST_HELP =

@@ -22,6 +22,11 @@ pub(super) struct RandomRunOptions {
         "要测试的协议：内置协议、.rhai 文件，或场景（忽略其中的操作）",
     ))]
     protocol: ProtocolArgument,
+    #[arg(long, value_name = "STEP", help = text(
+        "Use the properties and settings of a guided lab (LAB) or one step (LAB/NUMBER)",
+        "使用整个实验或某个步骤（格式为“实验/编号”）的性质和设置",
+    ))]
+    lab: Option<String>,
     #[arg(long, value_name = "N", value_parser = number(1..=NODES_MAX),
         help = text("Number of nodes", "节点数"))]
     nodes: Option<u16>,
@@ -38,7 +43,7 @@ pub(super) struct RandomRunOptions {
 impl RandomRunOptions {
     /// Builds the plan for a seed range.
     pub(super) fn plan(&self, seeds: &Seeds, globals: &GlobalOptions) -> Result<Plan, CliError> {
-        let mut setup = self.protocol.setup(globals)?;
+        let mut setup = self.protocol.setup(self.lab.as_deref(), globals)?;
         setup.nodes = self.nodes.unwrap_or(setup.nodes);
         let Setup { protocol, parameters, bugs, .. } = &mut setup;
         self.changes.apply(protocol.meta(), parameters, bugs)?;

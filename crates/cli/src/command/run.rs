@@ -479,6 +479,9 @@ fn warn(report: &RunReport, outcome: &RunOutcome, globals: &GlobalOptions) {
     if let Some(settings_warning) = setup.protocol.settings_warning(&setup.parameters) {
         warning(settings_warning.as_str(globals.language));
     }
+    for diagnostic in quorate_script::run_warnings(outcome.world.processes()) {
+        warning(&diagnostic.render(globals.language));
+    }
     let recorded = report.recorded_digest.as_ref();
     if outcome.finished && recorded.is_some_and(|recorded| *recorded != report.digest) {
         warning(&globals.render(messages::DIGEST_MISMATCH.text()));

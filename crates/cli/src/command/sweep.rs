@@ -215,7 +215,8 @@ struct SeedResult {
 
 /// Runs one seed. Returns `None` if interrupted.
 fn run_seed(plan: &Plan, variation: &Variation, seed: u64) -> Option<SeedResult> {
-    let trial = generate_trial(&variation.draw(&Setup { seed, ..plan.setup }), plan.intensity);
+    let mut trial = generate_trial(&variation.draw(&Setup { seed, ..plan.setup }), plan.intensity);
+    quorate_hunt::mix_operations(&mut trial);
     let scenario =
         Scenario { actions: trial.actions, end: Some(trial.end), ..Scenario::new(trial.setup) };
     let outcome = drive(&scenario, Detail::Off, &mut |_, _| true, &interrupt::is_requested);

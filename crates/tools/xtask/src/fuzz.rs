@@ -61,6 +61,7 @@ const TARGETS: &[Target] = &[
     target(TESTS, "scripts::standard_functions", "tests/fuzz", "scripts_functions"),
     target(CLI, "command_lines", "crates/cli/tests", "command_lines"),
     target(CLI, "structured_command_lines", "crates/cli/tests", "command_lines_recipes"),
+    target(CLI, "saved_lab_results", "crates/cli/tests", "saved_lab_results"),
     target(CLI, "reports", "crates/cli/tests", "reports"),
     target(CLI, "structured_reports", "crates/cli/tests", "reports_recipes"),
     target(WEB, "state::fuzz::addresses", "web/src/state", "addresses"),

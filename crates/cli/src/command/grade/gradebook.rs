@@ -2,13 +2,15 @@
 
 use clap::ValueEnum;
 use quorate_assignment::{
-    CsvFormat, Decision, FlagKind, Gradebook, Input, LabJob, LabResult, Mark, MarkStatus, Points,
+    CsvFormat, Decision, FlagKind, Gradebook, Input, LabResult, Mark, MarkStatus, Points,
     PublishedAssignment, Row, RowStatus, Tally,
 };
-use quorate_labs::{Step, TestRun, TestStatus, find_step};
+use quorate_labs::{Step, TestPlan, TestReport, TestStatus};
 use quorate_proto::Language;
 use serde::Serialize;
 
+use super::saved_results::SavedResults;
+use super::test_batch::{TestBatch, tests_version};
 use super::{GlobalOptions, Options, Out, UNIT_SUBMISSIONS};
 use crate::assignment::CATALOG;
 use crate::messages::{self, format_phrase};
@@ -16,7 +18,7 @@ use crate::out::{note, warning};
 use crate::progress::Progress;
 use crate::style::{self, Line};
 use crate::table::Table;
-use crate::{CliError, Status, interrupt};
+use crate::{CliError, Status, interrupt, lab};
 
 /// A learning management system.
 #[derive(Clone, Copy, ValueEnum)]
@@ -92,7 +94,7 @@ pub(super) fn grade(
         progress.update(gradebook.progress().0 as u64, String::new);
     }
     drop(progress);
-    run_lab_tests(&mut gradebook, globals);
+    run_lab_tests(&mut gradebook, options, globals)?;
     if interrupt::is_requested() {
         // A partial gradebook would show zeros for the students who have not been graded yet.
         return Ok(Status::Interrupted);
@@ -128,26 +130,35 @@ pub(super) fn grade(
 }
 
 /// Reruns the tests on each submitted lab solution.
-fn run_lab_tests(gradebook: &mut Gradebook, globals: &GlobalOptions) {
-    let count = gradebook.lab_jobs().len();
-    let mut progress = Progress::new(globals, &UNIT_SUBMISSIONS, Some(count as u64));
-    for index in (0..count).take_while(|_| !interrupt::is_requested()) {
-        let job = &gradebook.lab_jobs()[index];
-        if let Some(step) = find_step(&job.name) {
-            let result = test_lab(step, job, globals.language);
-            gradebook.set_lab_result(index, result);
+fn run_lab_tests(
+    gradebook: &mut Gradebook,
+    options: &Options,
+    globals: &GlobalOptions,
+) -> Result<(), CliError> {
+    let mut saved = SavedResults::<LabResult>::open(options.resume.as_deref())?;
+    let version = format!("{} {}", tests_version(), globals.language.tag());
+    let keys: Vec<_> = gradebook.lab_jobs().iter().map(|job| job.cache_key(&version)).collect();
+    let saved_count = keys.iter().filter_map(|key| saved.get(key)).count();
+    let mut batch = TestBatch::new(keys.len(), saved_count, options, globals);
+    for (index, key) in keys.iter().enumerate() {
+        if let Some(result) = saved.get(key) {
+            gradebook.set_lab_result(index, result.clone());
+            continue;
         }
-        progress.update(index as u64 + 1, String::new);
+        let job = &gradebook.lab_jobs()[index];
+        let step = lab::step(&job.name)?;
+        let plan = TestPlan::new(step, step.grading_depth()).without_minimization();
+        let plan = if job.runs_all_tests { plan } else { plan.stop_at_first_failure() };
+        let Some(report) = batch.test(step, plan, &job.source) else { break };
+        let result =
+            report.map_or_else(LabResult::invalid, |it| lab_result(step, &it, globals.language));
+        saved.save(key, &result)?;
+        gradebook.set_lab_result(index, result);
     }
+    Ok(())
 }
 
-fn test_lab(step: Step, job: &LabJob, language: Language) -> LabResult {
-    let run = match TestRun::new(step, &job.source) {
-        Ok(run) => run.without_minimization(),
-        Err(error) => return LabResult::invalid(error.render(language)),
-    };
-    let mut run = if job.runs_all_tests { run } else { run.stop_at_first_failure() };
-    let report = run.finish();
+fn lab_result(step: Step, report: &TestReport, language: Language) -> LabResult {
     report.first_failure().map_or(LabResult::Passed, |(test, failure)| LabResult::Failed {
         reason: failure.describe(&step.tests()[test], language),
         passed: report.count(TestStatus::Passed),

@@ -1,23 +1,21 @@
 //! `quorate grade --lab`: runs the tests for one step of a guided lab on submitted solutions.
 
-use quorate_catalog::PROTOCOLS;
-use quorate_labs::{Failure, Step, TestReport, TestRun, TestStatus};
+use quorate_assignment::{LabJob, escape_formulas};
+use quorate_labs::{Failure, Step, TestPlan, TestReport, TestStatus};
 use quorate_proto::{Argument, Language};
-use quorate_scenario::{decode, uses_custom_protocol};
-use quorate_story::escape_formulas;
 use serde_json::{Value, json};
 
-use super::{Options, UNIT_SUBMISSIONS};
-use crate::arguments::GlobalOptions;
-use crate::command::labs;
+use super::Options;
+use super::saved_results::SavedResults;
+use super::test_batch::{TestBatch, tests_version};
+use crate::arguments::{GlobalOptions, Seeds};
 use crate::messages::{self, format_phrase};
 use crate::out::Out;
-use crate::progress::Progress;
 use crate::style::{self, Line};
-use crate::{CliError, Status, input, interrupt};
+use crate::{CliError, Status, input, interrupt, lab};
 
-/// The number of events between checks for Ctrl+C.
-const INTERRUPT_CHECK_INTERVAL: u64 = 2_000;
+/// The maximum number of seeds for each test.
+const SEEDS_MAX: u64 = 1_000_000;
 /// The column at which test titles start.
 const TITLE_COLUMN: usize = 10;
 
@@ -61,28 +59,17 @@ pub(super) fn grade(
     globals: &GlobalOptions,
     out: &mut Out,
 ) -> Result<Status, CliError> {
-    let (step, language) = (labs::step(name)?, globals.language);
-    // Read all files first, so that a mistyped path is reported before any test runs.
-    let files = options.files.iter().map(|file| input::bytes(file));
-    let files = files.collect::<Result<Vec<_>, _>>()?;
-    interrupt::install_handler();
-    let mut progress = Progress::new(globals, &UNIT_SUBMISSIONS, Some(files.len() as u64));
+    let step = lab::step_or_lab(name)?;
+    let language = globals.language;
     let is_text = !globals.json && !options.csv;
     let mut solutions = Vec::new();
-    for (file, bytes) in files {
-        let report = match compile_solution(step, bytes, &file, language).map(run_tests) {
-            Ok(None) => break,
-            Ok(Some(report)) => Ok(report),
-            Err(reason) => Err(reason),
-        };
-        let solution = GradedSolution { file, report };
+    test_files(step, options, globals, |solution| {
         if is_text && !(globals.quiet && solution.passed()) {
-            progress.print(out, |out| print(step, &solution, globals, out));
+            print(step, &solution, globals, out);
+            out.flush();
         }
         solutions.push(solution);
-        progress.update(solutions.len() as u64, String::new);
-    }
-    drop(progress);
+    })?;
     let first_failure = solutions.iter().find_map(GradedSolution::first_failure);
     if let Some((path, (_, failure))) = options.counterexample.as_ref().zip(first_failure) {
         std::fs::write(path, &failure.minimized_or_original().script)
@@ -110,30 +97,65 @@ pub(super) fn grade(
     Ok(status)
 }
 
-/// Compiles a Rhai source file, or the custom protocol embedded in a scenario. Any property checker
-/// embedded in the scenario is ignored.
-fn compile_solution(
+/// Tests the files in order, until the user interrupts.
+fn test_files(
     step: Step,
-    bytes: Vec<u8>,
-    file: &str,
-    language: Language,
-) -> Result<TestRun, String> {
-    let text =
-        input::decode_text(bytes, file).map_err(|_| format_phrase(&input::NOT_UNICODE, []))?;
-    let scenario = uses_custom_protocol(&text).then(|| decode(&text, PROTOCOLS).ok()).flatten();
-    let source = scenario.and_then(|decoded| decoded.scenario.setup.protocol.source());
-    let code = source.map_or(text.as_str(), |source| source.code);
-    TestRun::new(step, code).map_err(|error| error.render(language))
-}
-
-/// Runs all tests. Returns `None` if the user interrupts them.
-fn run_tests(mut run: TestRun) -> Option<TestReport> {
-    while !interrupt::is_requested() {
-        if run.advance(INTERRUPT_CHECK_INTERVAL) {
-            return Some(run.report().clone());
-        }
+    options: &Options,
+    globals: &GlobalOptions,
+    mut on_result: impl FnMut(GradedSolution),
+) -> Result<(), CliError> {
+    let seeds = options.seeds.as_ref().map(Seeds::range);
+    if seeds.as_ref().is_some_and(|seeds| seeds.end - seeds.start > SEEDS_MAX) {
+        return Err(CliError::with(&TOO_MANY_SEEDS, [&SEEDS_MAX.to_string()]).at("--seeds"));
     }
-    None
+    let depth = options.depth.unwrap_or(step.grading_depth());
+    // The CSV output describes only the original runs.
+    let minimizes = !options.csv || options.counterexample.is_some();
+    let plan = || {
+        let mut plan = TestPlan::new(step, depth);
+        if let Some(seeds) = &seeds {
+            plan = plan.with_seeds(seeds.start..=seeds.end - 1);
+        }
+        if minimizes { plan } else { plan.without_minimization() }
+    };
+    let version = format!("{} {depth:?} {seeds:?} {minimizes}", tests_version());
+    // Read all files first, so that a mistyped path is reported before any test runs.
+    let mut files = Vec::new();
+    for path in &options.files {
+        let (file, bytes) = input::bytes(path)?;
+        let source = input::decode_text(bytes, &file).ok();
+        files.push((
+            file,
+            source.map(|source| LabJob { name: step.to_string(), source, runs_all_tests: true }),
+        ));
+    }
+    let mut saved = SavedResults::<TestReport>::open(options.resume.as_deref())?;
+    let saved_report = |job: &LabJob| {
+        saved
+            .get(&job.cache_key(&version))
+            .filter(|it| it.tests.len() == step.tests().len())
+            .cloned()
+    };
+    let reports: Vec<_> = files.iter().map(|(_, job)| saved_report(job.as_ref()?)).collect();
+    let mut batch = TestBatch::new(files.len(), reports.iter().flatten().count(), options, globals);
+    interrupt::install_handler();
+    for ((file, job), report) in files.into_iter().zip(reports) {
+        let report = match (job, report) {
+            (_, Some(report)) => Ok(report),
+            (None, None) => Err(format_phrase(&input::NOT_UNICODE, [])),
+            (Some(job), None) => {
+                let Some(report) = batch.test(step, plan(), lab::solution_code(&job.source)) else {
+                    break;
+                };
+                if let Ok(report) = &report {
+                    saved.save(&job.cache_key(&version), report)?;
+                }
+                report
+            }
+        };
+        on_result(GradedSolution { file, report });
+    }
+    Ok(())
 }
 
 /// Prints one line per test. With `--quiet`, only failed tests are listed.
@@ -144,11 +166,16 @@ fn print(step: Step, solution: &GradedSolution, globals: &GlobalOptions, out: &m
         Ok(report) => report,
         Err(reason) => return out.print(&Line::indented(2).wrap().styled(style::ERROR, reason)),
     };
+    let mut inherited_count = 0_usize;
     for (test, result) in step.tests().iter().zip(&report.tests) {
         let (style, status_label) = match &result.failure {
             Some(failure) if failure.is_unchecked => (style::WARNING, &messages::UNKNOWN),
             Some(_) => (style::ERROR, &messages::FAIL),
             None if globals.quiet => continue,
+            None if test.inherited_from.is_some() && !globals.verbose => {
+                inherited_count += 1;
+                continue;
+            }
             None => (style::SUCCESS, &messages::PASS),
         };
         let line = Line::indented(2).styled(style, status_label.as_str(language)).pad(TITLE_COLUMN);
@@ -163,6 +190,17 @@ fn print(step: Step, solution: &GradedSolution, globals: &GlobalOptions, out: &m
             out.print(&Line::indented(TITLE_COLUMN).wrap().plain(message));
         }
     }
+    if inherited_count > 0 {
+        let line = Line::indented(2).styled(style::SUCCESS, messages::PASS.as_str(language));
+        out.print(
+            &line
+                .pad(TITLE_COLUMN)
+                .plain(&globals.render(INHERITED.with([inherited_count.into()]))),
+        );
+    }
+    if report.passed() {
+        out.print(&Line::indented(2).wrap().styled(style::DIM, &report.effort.describe(language)));
+    }
 }
 
 fn to_json(step: Step, solution: &GradedSolution, language: Language) -> Value {
@@ -173,6 +211,7 @@ fn to_json(step: Step, solution: &GradedSolution, language: Language) -> Value {
             json!({
                 "property": failure.property,
                 "not_checked": failure.is_unchecked,
+                "convention": failure.is_convention(),
                 "message": run.message.get(language),
                 "seed": failure.seed,
                 "time": run.time,
@@ -180,12 +219,13 @@ fn to_json(step: Step, solution: &GradedSolution, language: Language) -> Value {
                 "script": run.script,
             })
         });
-        json!({"id": test.id, "pass": failure.is_none(), "runs": test.runs, "failure": failure})
+        json!({"id": test.id, "pass": failure.is_none(), "runs": result.runs, "failure": failure})
     });
     json!({
         "file": solution.file,
         "pass": solution.passed(),
         "reason": solution.reason(step, language),
+        "effort": solution.report.as_ref().ok().map(|report| &report.effort),
         "tests": tests.collect::<Vec<_>>(),
     })
 }
@@ -210,6 +250,8 @@ fn to_csv(step: Step, solutions: &[GradedSolution], language: Language) -> Strin
 }
 
 quorate_proto::phrases! {
+    TOO_MANY_SEEDS(max) = "the range has more than {max} seeds", "范围内的随机种子超过 {max} 个";
+    INHERITED(count) = "Tests from earlier steps: {count}", "之前步骤的 {count} 项测试";
     RUNS(count) = " ({count} runs)", "（运行 {count} 次）";
     FAILED_RUN(seed, time, faults) =
         " (seed {seed}, at {time}, faults after minimization: {faults})",

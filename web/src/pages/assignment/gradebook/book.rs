@@ -64,11 +64,9 @@ fn merge_imported(slot: &StorageSlot<Pairs>, edits: &Decisions) -> Decisions {
     decisions
 }
 
-/// Returns the storage key of a submitted program. The key includes the app version, because the
-/// tests may change between releases.
+/// Returns the storage key of a submitted program's result.
 fn lab_key(job: &LabJob) -> String {
-    let scope = if job.runs_all_tests { "all" } else { "" };
-    fingerprint(&[env!("CARGO_PKG_VERSION"), scope, &job.name, &job.source].join("\n"))
+    job.cache_key(&[env!("CARGO_PKG_VERSION"), quorate_labs::tests_version()].join(" "))
 }
 
 /// A shared handle to a gradebook. Two handles are equal if they point to the same gradebook.
@@ -129,6 +127,11 @@ impl GradebookHandle {
                 None => _ = self.pending_labs.borrow_mut().insert(job),
             }
         }
+    }
+
+    /// Returns false if the lab results would be lost on a page reload.
+    pub(super) fn can_resume(&self) -> bool {
+        self.lab_results.is_saved()
     }
 
     /// Returns false if the scores would be lost on a page reload.

@@ -1,50 +1,69 @@
 //! Uses web workers to test the submitted lab solutions.
 
 use quorate_assignment::{LabJob, LabResult};
-use quorate_labs::{TestStatus, find_step};
+use quorate_labs::{Step, TestStatus, find_step};
 use quorate_proto::Language;
-use yew::{Html, Properties, component, html, use_effect_with};
+use yew::{Html, Properties, component, html, use_effect_with, use_memo};
 
 use super::book::GradebookHandle;
 use crate::jobs::{JobPhase, JobReport, JobRequest, JobState, LabTestsRequest, use_job};
 use crate::pages::assignment::publishing::progress;
+use crate::platform::browser;
 use crate::state::use_app;
 use crate::text::gradebook as texts;
 
-/// The maximum number of workers. Each worker loads the whole app, so more workers would use too
-/// much memory.
-const WORKERS_MAX: usize = 4;
+/// The time spent testing before the first estimate is shown, in milliseconds.
+const ESTIMATE_DELAY_MS: f64 = 1_000.0;
 
-/// Starts workers for the next pending jobs, and renders a progress bar.
-pub(super) fn lab_tests(book: &GradebookHandle, language: Language) -> Html {
-    let (pending, total) = (book.pending_labs(), book.read().lab_jobs().len());
-    if pending.is_empty() {
-        return Html::default();
+/// Runs the pending jobs, and renders a progress bar.
+pub(super) fn lab_tests(book: &GradebookHandle) -> Html {
+    let pending = book.pending_labs();
+    html! {
+        if let Some(&job) = pending.first() {
+            <Queue book={book.clone()} {job} pending={pending.len()} />
+        }
     }
-    let cores = gloo::utils::window().navigator().hardware_concurrency() as usize;
-    let workers = pending.iter().take(cores.saturating_sub(1).clamp(1, WORKERS_MAX));
-    let workers = workers.map(|&job| html! { <Worker key={job} book={book.clone()} {job} /> });
-    let done = total - pending.len();
-    let label = texts::TESTING_LABS.with([done.into(), total.into()]).render(language);
-    html! { <div>{ progress(&label, (done, total)) }<div>{ for workers }</div></div> }
 }
 
 #[derive(Clone, Properties, PartialEq)]
-struct WorkerProps {
+struct QueueProps {
     book: GradebookHandle,
-    /// The index of the job in the gradebook.
+    /// The index of the current job in the gradebook.
     job: usize,
+    /// The number of jobs without a result, including the current one.
+    pending: usize,
 }
 
-/// Tests one program in its own worker, so that a crash cannot affect another student's result.
+/// Runs one job at a time, because each job uses all workers.
 #[component]
-fn Worker(props: &WorkerProps) -> Html {
+fn Queue(props: &QueueProps) -> Html {
+    let start = use_memo(props.book.clone(), |_| (browser::now_ms(), props.pending));
+    let (start_ms, count) = *start;
+    // Adding a file rebuilds the gradebook, after which the same index can be another program.
+    let key = format!("{start_ms} {}", props.job);
+    html! { <div><Job {key} queue={props.clone()} {start_ms} {count} /></div> }
+}
+
+#[derive(Properties, PartialEq)]
+struct JobProps {
+    queue: QueueProps,
+    start_ms: f64,
+    /// The number of jobs that were pending at `start_ms`.
+    count: usize,
+}
+
+/// Tests one program in its own workers, so that a crash cannot affect another student's result.
+#[component]
+fn Job(props: &JobProps) -> Html {
     let language = use_app().language();
+    let QueueProps { book, job, pending } = props.queue.clone();
+    let total = book.read().lab_jobs().len();
     let handle = use_job();
     let job_handle = handle.clone();
-    use_effect_with(props.book.read().lab_jobs().get(props.job).cloned(), move |job| {
+    use_effect_with(book.read().lab_jobs().get(job).cloned(), move |job| {
         if let Some(LabJob { name: step, source: code, runs_all_tests }) = job.clone() {
             job_handle.start(JobRequest::LabTests(LabTestsRequest {
+                depth: find_step(&step).map(Step::grading_depth).unwrap_or_default(),
                 step,
                 code,
                 is_grading: true,
@@ -52,7 +71,7 @@ fn Worker(props: &WorkerProps) -> Html {
             }));
         }
     });
-    let WorkerProps { book, job } = props.clone();
+    let minutes = remaining_minutes(props, handle.state());
     use_effect_with(handle.state().phase, move |phase| {
         let result =
             book.read().lab_jobs().get(job).and_then(|it| outcome(it, handle.state(), language));
@@ -62,7 +81,32 @@ fn Worker(props: &WorkerProps) -> Html {
             _ => {}
         }
     });
-    Html::default()
+    let done = total - pending;
+    let label = texts::TESTING_LABS.with([done.into(), total.into()]).render(language);
+    html! {
+        <>
+            { progress(&label, (done, total)) }
+            <p class="note">
+                { minutes.map(|it| texts::MINUTES_LEFT.with([it.into()]).render(language)) }
+                if props.queue.book.can_resume() {
+                    { texts::TESTS_RESUME.as_str(language) }
+                }
+            </p>
+        </>
+    }
+}
+
+/// Extrapolates from the finished jobs and the finished runs of the current job.
+fn remaining_minutes(props: &JobProps, state: &JobState) -> Option<usize> {
+    let (runs, all_runs) = match state.progress.as_ref().map(|progress| &progress.report) {
+        Some(JobReport::LabTests(report)) => report.progress(),
+        _ => (0, 1),
+    };
+    let done = props.count.saturating_sub(props.queue.pending) as f64
+        + f64::from(runs) / f64::from(all_runs.max(1));
+    let elapsed_ms = browser::now_ms() - props.start_ms;
+    let minutes = elapsed_ms / 60_000.0 * (props.count as f64 - done) / done;
+    (done > 0.0 && elapsed_ms >= ESTIMATE_DELAY_MS).then(|| (minutes.ceil() as usize).max(1))
 }
 
 /// Returns the test result, or `None` if the job has not produced a result.

@@ -128,7 +128,7 @@ pub(super) fn Results(ResultsProps { book }: &ResultsProps) -> Html {
                 <div>{ summary(&gradebook, language) }</div>
                 <div class="buttons">{ export_buttons(book, language) }</div>
             </header>
-            { lab_tests(book, language) }
+            { lab_tests(book) }
             { warnings(book, language) }
             { review_list(book, &select.reform(Some), language) }
             { tabs(&gradebook, &view, &set_view, language) }

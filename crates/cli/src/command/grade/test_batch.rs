@@ -1,0 +1,127 @@
+//! Runs the lab tests for a series of solutions on all threads, and estimates the remaining time.
+
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use indicatif::HumanDuration;
+use quorate_labs::{Step, TestPlan, TestReport, Tester};
+
+use super::{GlobalOptions, Options};
+use crate::interrupt;
+use crate::messages::format_phrase;
+use crate::out::note;
+use crate::parallel::for_each_parallel;
+use crate::progress::Progress;
+use crate::stopwatch::Stopwatch;
+
+/// The number of events between checks for Ctrl+C.
+const INTERRUPT_CHECK_INTERVAL: u64 = 2_000;
+/// Estimates are printed as notes, so that they also appear in a log file.
+const FIRST_ESTIMATE: Duration = Duration::from_secs(5);
+const ESTIMATE_INTERVAL: Duration = Duration::from_secs(60);
+
+/// Identifies the tests and the simulator that runs them.
+pub(super) fn tests_version() -> String {
+    format!("{} {}", quorate_labs::tests_version(), env!("QUORATE_SOURCE_HASH"))
+}
+
+pub(super) struct TestBatch<'a> {
+    options: &'a Options,
+    globals: &'a GlobalOptions,
+    /// The number of solutions without a saved result.
+    count: usize,
+    tested: usize,
+    started: Stopwatch,
+    next_estimate: Duration,
+}
+
+impl<'a> TestBatch<'a> {
+    /// Starts a batch of `total` solutions, of which `saved` already have a result.
+    pub(super) fn new(
+        total: usize,
+        saved: usize,
+        options: &'a Options,
+        globals: &'a GlobalOptions,
+    ) -> Self {
+        if saved > 0 && !globals.quiet {
+            note(&globals.render(RESUMED.with([saved.into(), total.into()])));
+        }
+        Self {
+            options,
+            globals,
+            count: total - saved,
+            tested: 0,
+            started: Stopwatch::start(),
+            next_estimate: FIRST_ESTIMATE,
+        }
+    }
+
+    /// Returns the report or the compile error, or `None` if the user interrupts the tests.
+    pub(super) fn test(
+        &mut self,
+        step: Step,
+        plan: TestPlan,
+        code: &str,
+    ) -> Option<Result<TestReport, String>> {
+        self.print_estimate();
+        self.tested += 1;
+        let tester = match Tester::new(step, code) {
+            Ok(tester) => tester,
+            Err(error) => return Some(Err(error.render(self.globals.language))),
+        };
+        let label = self.globals.render(SOLUTION.with([self.tested.into(), self.count.into()]));
+        let progress =
+            Progress::new(self.globals, &UNIT_RUNS, Some(plan.report().progress().1.into()));
+        let shared = Mutex::new((plan, progress));
+        let lock = || shared.lock().unwrap_or_else(PoisonError::into_inner);
+        let work = |_| {
+            let unit = lock().0.next_unit()?;
+            let mut work = tester.start(unit);
+            while !interrupt::is_requested() {
+                let mut events = INTERRUPT_CHECK_INTERVAL;
+                if let Some(result) = work.advance(&mut events) {
+                    return Some(result);
+                }
+            }
+            None
+        };
+        for_each_parallel(0..u64::MAX, self.options.jobs.jobs, work, |_, result| {
+            let (plan, progress) = &mut *lock();
+            plan.record(result);
+            progress.update(plan.report().progress().0.into(), || label.clone());
+        });
+        let report = lock().0.report().clone();
+        report.is_finished.then_some(Ok(report))
+    }
+
+    fn print_estimate(&mut self) {
+        let elapsed = self.started.elapsed();
+        if self.globals.quiet || self.tested == 0 || elapsed < self.next_estimate {
+            return;
+        }
+        let remaining = elapsed.mul_f64((self.count - self.tested) as f64 / self.tested as f64);
+        let remaining = format!("{:#}", HumanDuration(remaining));
+        note(&format_phrase(
+            &ESTIMATE,
+            [&self.tested.to_string(), &self.count.to_string(), &remaining],
+        ));
+        if self.options.resume.is_none() && self.next_estimate == FIRST_ESTIMATE {
+            note(&format_phrase(&USE_RESUME, []));
+        }
+        self.next_estimate = elapsed + ESTIMATE_INTERVAL;
+    }
+}
+
+quorate_proto::phrases! {
+    UNIT_RUNS = "runs", "次运行";
+    SOLUTION(number, all) = "solution {number} of {all}", "第 {number} 份，共 {all} 份";
+    RESUMED(saved, all) =
+        "reusing the saved results for {saved} of {all} solutions",
+        "共 {all} 份解答，其中 {saved} 份沿用已保存的结果";
+    ESTIMATE(done, all, time) =
+        "tested {done} of {all} solutions; about {time} remaining",
+        "已测试 {done} / {all} 份解答，预计还需 {time}";
+    USE_RESUME =
+        "with --resume FILE, you can interrupt grading and continue later",
+        "加上 --resume FILE，即可中断评分并在之后继续";
+}
