@@ -10,6 +10,7 @@ use quorate_sim::{
 };
 
 use super::nemesis::{Limits, Nemesis, pick};
+use super::operations::mix_operations;
 use super::settings::{randomize_setup, use_required_transport};
 
 /// The percentage of runs in which a nemesis injects the faults.
@@ -56,6 +57,7 @@ pub(super) fn generate(setup: &Setup, options: GeneratorOptions) -> (Trial, Opti
     if !allows_duplicates {
         trial.setup.network.duplication = network.duplication;
     }
+    mix_operations(&mut trial);
     (trial, nemesis)
 }
 

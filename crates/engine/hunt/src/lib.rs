@@ -35,6 +35,7 @@ mod coverage;
 mod generate;
 mod goal;
 mod nemesis;
+mod operations;
 mod probe;
 mod search;
 mod settings;
@@ -46,6 +47,8 @@ use quorate_sim::{FaultIntensity, Setup, Trial};
 
 pub use coverage::Coverage;
 pub use goal::Goal;
+pub use nemesis::Nemesis;
+pub use operations::mix_operations;
 pub use probe::{EVENTS_MAX, PropertyViolation, record_violations};
 pub use search::{Search, SeedResult};
 pub use shrink::Shrinker;

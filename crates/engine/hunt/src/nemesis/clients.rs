@@ -5,6 +5,7 @@ use quorate_sim::{Action, Event, EventKind, Packet, RandomStream, Trial, World};
 
 use super::pick;
 use super::trigger::Observation;
+use crate::operations::is_store_without_workload;
 
 /// The minimum number of clients. With this many clients, at least one is usually idle.
 const CLIENTS_MIN: u16 = 5;
@@ -47,8 +48,9 @@ impl Clients {
             return Self::default();
         }
         let meta = setup.protocol.meta();
-        let has_workload =
-            meta.service == Service::RequestResponse && meta.environment.request_interval > 0;
+        let has_workload = meta.service == Service::RequestResponse
+            && meta.environment.request_interval > 0
+            || is_store_without_workload(setup);
         if draws.chance(65) {
             setup.workload = 0;
         }
@@ -145,6 +147,9 @@ impl Clients {
             return Operation::Delete { key: Key::X };
         }
         self.writes += 1;
+        if is_store_without_workload(setup) && draws.chance(40) {
+            return Operation::Add { key: Key::X, value: self.writes };
+        }
         Operation::Set { key: Key::X, value: self.writes }
     }
 

@@ -19,7 +19,8 @@ use std::collections::VecDeque;
 use quorate_proto::time::{MILLISECOND, SECOND};
 use quorate_proto::{Faults, NodeId, Tick};
 use quorate_sim::{
-    Action, Event, Group, RandomStream, Run, ScheduledAction, Setup, Timestamp, Trial, World,
+    Action, Event, Group, RandomStream, Run, ScheduledAction, Setup, StreamId, Timestamp, Trial,
+    World,
 };
 
 use clients::Clients;
@@ -64,7 +65,7 @@ pub(super) struct Limits {
 }
 
 /// Injects faults and client requests in reaction to the events of one run.
-pub(super) struct Nemesis {
+pub struct Nemesis {
     draws: RandomStream,
     limits: Limits,
     observer: Observer,
@@ -151,13 +152,30 @@ impl Nemesis {
         }
     }
 
+    /// Creates a nemesis that adds faults to a scripted trial, and repairs them all by `until`. It
+    /// crashes nodes only if the protocol tolerates restarts.
+    pub fn for_scripted_trial(trial: &mut Trial, until: Tick) -> Self {
+        let limits = Limits {
+            until,
+            recovery: until,
+            heals: true,
+            min_liveness_time: 0,
+            max_faults_per_rule: 8,
+            crashable_nodes: Group::default(),
+            allows_duplicates: true,
+        };
+        let draws = RandomStream::new(trial.setup.seed, StreamId::Generation);
+        Self::new(trial, limits, draws)
+    }
+
     /// Replaces the random stream. The rules do not change.
     pub(super) const fn reseed(&mut self, draws: RandomStream) {
         self.draws = draws;
     }
 
     /// True if the nemesis may add more actions.
-    pub(super) fn is_active(&self, run: &Run) -> bool {
+    #[must_use]
+    pub fn is_active(&self, run: &Run) -> bool {
         run.world().now() < self.limits.until && run.actions().len() < ACTIONS_MAX
     }
 
@@ -180,7 +198,7 @@ impl Nemesis {
     }
 
     /// Reacts to the latest event of the run.
-    pub(super) fn react(&mut self, event: &Event, run: &mut Run) {
+    pub fn react(&mut self, event: &Event, run: &mut Run) {
         if let Some(request) = self.clients.read_on_write_reply(event, run.world(), &mut self.draws)
         {
             self.schedule(run, 0, request);
