@@ -86,7 +86,12 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
     ),
     (
         "quorate-labs",
-        AllowedDependencies::Only(&["quorate-sim", "quorate-scenario", "quorate-script"]),
+        AllowedDependencies::Only(&[
+            "quorate-sim",
+            "quorate-hunt",
+            "quorate-scenario",
+            "quorate-script",
+        ]),
     ),
     ("quorate-bench", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
     ("quorate-cli", AllowedDependencies::AllExcept(&["quorate-web"])),
@@ -97,6 +102,7 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
     ("static-server", AllowedDependencies::Nothing),
     ("tools", AllowedDependencies::Nothing),
     ("xtask", AllowedDependencies::Nothing),
+    ("yew-patch", AllowedDependencies::Nothing),
 ];
 
 const PROTO_CRATE: &str = "quorate-proto";

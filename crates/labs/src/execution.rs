@@ -1,12 +1,16 @@
 //! Executes one test run incrementally.
 
+use std::ops::Range;
+
+use quorate_hunt::Nemesis;
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Argument, Language, NodeId, PendingTrigger, PooledString, PropertyKind, Tick};
 use quorate_scenario::{Scenario, script};
-use quorate_script::property_line;
+use quorate_script::{property_line, run_warnings};
 use quorate_sim::{Detail, PropertyStatus, Record, Run, Timestamp, Trial, Verdict};
 
-use crate::report::{Counterexample, LocalizedMessage};
+use crate::episodes::{Episodes, SETTLE_TIME, is_repair};
+use crate::report::{Counterexample, Effort, LocalizedMessage};
 
 quorate_proto::phrases! {
     TIMED_OUT(requirement, deadline) =
@@ -15,13 +19,16 @@ quorate_proto::phrases! {
         "{requirement}多数派节点在线且互通，但 {deadline} 内仍未满足这一要求。";
     NOT_CHECKED(property, reason) =
         "{property} was not checked: {reason}.", "{property} 未经检查：{reason}。";
+    WARNING = " Warning: ", "警告：";
     TOO_MANY_EVENTS(count) =
         "The run exceeded {count} events. Check for infinite message loops and very short timers.",
         "本次运行的事件数超过了 {count}。请检查消息收发是否陷入死循环，或定时器间隔是否过短。";
 }
 
-/// The event limit for one run. The reference solutions use less than a fifth of this limit.
+/// The event limit for one run. A typical run of a reference solution has a few hundred events.
 const EVENTS_MAX: u64 = 10_000;
+/// The maximum number of warnings about the code that are appended to a failure.
+const WARNINGS_MAX: usize = 2;
 /// The property ID that is reported when a run exceeds [`EVENTS_MAX`].
 pub(crate) const EVENT_LIMIT: &str = "EventLimit";
 /// While a liveness property is pending, the run is extended in increments of this length.
@@ -45,23 +52,39 @@ pub(crate) struct Violation {
 /// The run continues past its scheduled end only while a liveness property is pending. Deadlines
 /// can therefore be generous without slowing down the tests of a correct solution.
 pub(crate) struct Execution {
+    episodes: Episodes,
+    /// The scripted part of the run.
     trial: Trial,
+    /// The nemesis, if any, and the time at which it starts.
+    nemesis: Option<(Nemesis, Tick)>,
+    /// The deadline for liveness properties.
+    pub(crate) deadline: Tick,
     run: Run,
     record: Record,
     /// The next time at which to check whether the run can end.
     horizon: Tick,
-    /// The hard time limit. The run ends at this time even if a liveness property is still pending.
-    horizon_max: Tick,
 }
 
 impl Execution {
-    pub(crate) fn new(trial: Trial, deadline: Tick) -> Self {
+    /// Starts a run. During `nemesis_period`, a nemesis adds faults and requests.
+    pub(crate) fn new(
+        episodes: Episodes,
+        nemesis_period: Option<Range<Tick>>,
+        deadline: Tick,
+    ) -> Self {
+        let mut trial = episodes.to_trial();
+        let nemesis = nemesis_period.map(|period| {
+            trial.end = trial.end.max(Timestamp::at(period.end + SETTLE_TIME));
+            (Nemesis::for_scripted_trial(&mut trial, period.end), period.start)
+        });
         Self {
             run: Run::new(&trial.setup, &trial.actions),
-            record: Record::new(Detail::Marks),
+            record: Record::new(if nemesis.is_some() { Detail::Steps } else { Detail::Marks }),
             horizon: trial.end.tick,
-            horizon_max: trial.end.tick + 2 * deadline,
+            episodes,
             trial,
+            nemesis,
+            deadline,
         }
     }
 
@@ -82,14 +105,44 @@ impl Execution {
             if let Some(violation) = self.violation() {
                 return Some(Outcome::Failed(violation));
             }
+            self.run_nemesis();
             if !has_work {
-                if !self.has_pending_liveness() || self.horizon >= self.horizon_max {
+                // The run ends at this time even if a liveness property is still pending.
+                let horizon_max = self.trial.end.tick + 2 * self.deadline;
+                if !self.has_pending_liveness() || self.horizon >= horizon_max {
                     return Some(self.not_checked().map_or(Outcome::Passed, Outcome::Failed));
                 }
                 self.horizon += HORIZON_INCREMENT;
             }
         }
         None
+    }
+
+    fn run_nemesis(&mut self) {
+        let Some((nemesis, start)) = &mut self.nemesis else { return };
+        for event in &self.record.events {
+            if self.run.world().now() >= *start && nemesis.is_active(&self.run) {
+                nemesis.react(event, &mut self.run);
+            }
+        }
+    }
+
+    /// Returns the scripted episodes, plus one episode for each action that the nemesis added.
+    pub(crate) fn episodes(&self) -> Episodes {
+        let mut scripted = self.trial.actions.iter().peekable();
+        let added = self.run.actions().iter().filter(|it| scripted.next_if_eq(it).is_none());
+        let mut episodes = self.episodes.clone();
+        episodes.list.extend(added.map(|action| vec![action.clone()]));
+        if self.nemesis.is_some() {
+            episodes.min_duration = self.trial.end.tick;
+        }
+        episodes
+    }
+
+    pub(crate) fn effort(&self) -> Effort {
+        let applied = self.run.actions()[..self.run.applied()].iter();
+        let faults = applied.filter(|it| it.action.is_fault() && !is_repair(&it.action)).count();
+        Effort { runs: 1, events: self.events(), faults: faults as u64 }
     }
 
     pub(crate) const fn events(&self) -> u64 {
@@ -159,10 +212,13 @@ impl Execution {
     /// Builds a counterexample from the run up to the current event.
     fn counterexample(
         &self,
-        message: LocalizedMessage,
+        mut message: LocalizedMessage,
         time: Tick,
         node: Option<NodeId>,
     ) -> Counterexample {
+        for warning in run_warnings(self.run.world().processes()).iter().take(WARNINGS_MAX) {
+            message.append(|it| [WARNING.as_str(it), &warning.render(it)].concat());
+        }
         let actions = self.run.actions()[..self.run.applied()].to_vec();
         let faults = actions.iter().filter(|scheduled| scheduled.action.is_fault()).count();
         let end = Some(self.run.world().timestamp());
@@ -183,9 +239,9 @@ mod tests {
     fn run_passes_only_if_the_properties_of_the_lab_were_checked() {
         let passes = |code, checker| {
             let protocol = compile_with_checker(code, checker).expect("valid code");
-            let end = Timestamp::at(MILLISECOND);
-            let trial = Trial { setup: Setup::new(protocol, 1), actions: Vec::new(), end };
-            matches!(Execution::new(trial, 0).advance(&mut 100), Some(Outcome::Passed))
+            let setup = Setup::new(protocol, 1);
+            let episodes = Episodes { setup, list: Vec::new(), min_duration: 0 };
+            matches!(Execution::new(episodes, None, 0).advance(&mut 100), Some(Outcome::Passed))
         };
         let checked = "fn invariant_checked(nodes) { true }";
         for skipped in ["fn invariant_skipped(nodes) { 0 }", "fn invarient_skipped(nodes) { true }"]

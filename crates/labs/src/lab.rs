@@ -1,13 +1,18 @@
-//! Labs, steps and tests.
+//! Labs and their steps.
 
 use std::fmt;
+use std::sync::LazyLock;
 
-use quorate_proto::{AnyProtocol, Argument, Language, Phrase};
+use quorate_proto::time::MILLISECOND;
+use quorate_proto::{AnyProtocol, Argument, Language, Tick};
 use quorate_scenario::Scenario;
 use quorate_script::{Diagnostic, compile_with_checker};
 
+use crate::labs::LABS;
+use crate::plan::TestPlan;
 use crate::runner::TestRun;
 use crate::schedule::Schedule;
+use crate::test::{Depth, Test};
 use crate::translation::localize_code;
 
 quorate_proto::phrases! {
@@ -30,6 +35,8 @@ pub struct Lab {
     pub(crate) timers: &'static [&'static str],
     /// The deadline for liveness properties, in milliseconds.
     pub(crate) deadline: u64,
+    /// The number of the first step whose solution must handle the nemesis's client requests.
+    pub(crate) first_nemesis_step: usize,
     pub(crate) steps: &'static [StepDefinition],
 }
 
@@ -62,22 +69,13 @@ pub(crate) struct StepDefinition {
     pub(crate) faults: &'static [&'static str],
     /// The names of the built-in checks to enable.
     pub(crate) checks: &'static [&'static str],
-    /// The Rhai source of the properties that are checked in every test of this step.
+    /// The Rhai source of the properties that are checked in this step and all later steps.
     pub(crate) properties: &'static [&'static str],
-    /// The step's tests. The first test must inject no faults, because [`Step::scenario`] uses it.
+    /// The properties that later steps do not inherit, because a stronger property replaces them or
+    /// because they would reject a safe design.
+    pub(crate) local_properties: &'static [&'static str],
+    /// The step's own tests. The first must inject no faults, because [`Step::scenario`] uses it.
     pub(crate) tests: &'static [Test],
-}
-
-/// A test: a fault schedule that is run once for each seed from 1 to `runs`.
-pub struct Test {
-    /// The ID, which is unique within the step.
-    pub id: &'static str,
-    /// The number of runs.
-    pub runs: u32,
-    pub(crate) title: &'static Phrase<0>,
-    /// The Rhai source of additional properties that hold only under this test's schedule.
-    pub(crate) extra_properties: &'static str,
-    pub(crate) schedule: fn(&mut Schedule),
 }
 
 impl Lab {
@@ -96,6 +94,12 @@ impl Lab {
     /// The steps, in order.
     pub fn steps(&'static self) -> impl ExactSizeIterator<Item = Step> {
         (0..self.steps.len()).map(move |index| Step { lab: self, index })
+    }
+
+    /// The last step.
+    #[must_use]
+    pub const fn last_step(&'static self) -> Step {
+        Step { lab: self, index: self.steps.len() - 1 }
     }
 
     /// Returns a step by its 1-based number.
@@ -170,10 +174,26 @@ impl Step {
         self.definition().api
     }
 
-    /// The tests.
+    /// The step's own tests, followed by the tests that it inherits from earlier steps.
     #[must_use]
-    pub const fn tests(self) -> &'static [Test] {
-        self.definition().tests
+    pub fn tests(self) -> &'static [Test] {
+        static TESTS: LazyLock<Vec<(Step, Vec<Test>)>> = LazyLock::new(|| {
+            LABS.iter().flat_map(Lab::steps).map(|step| (step, step.collect_tests())).collect()
+        });
+        &TESTS.iter().find(|(step, _)| *step == self).expect("every lab is in `LABS`").1
+    }
+
+    fn collect_tests(self) -> Vec<Test> {
+        let inherited = self.lab.steps().take(self.index).flat_map(|step| {
+            step.definition().tests.iter().filter_map(move |test| test.inherit(step.number()))
+        });
+        self.definition().tests.iter().copied().chain(inherited).collect()
+    }
+
+    /// The depth at which the step is graded. The last step of a lab is tested thoroughly.
+    #[must_use]
+    pub fn grading_depth(self) -> Depth {
+        if self.next().is_none() { Depth::Thorough } else { Depth::Quick }
     }
 
     /// Returns the starter code, with comments in the given language.
@@ -195,7 +215,7 @@ impl Step {
     /// # Errors
     /// Returns the first compile error.
     pub fn scenario(self, code: &str) -> Result<Scenario, Diagnostic> {
-        let trial = Schedule::new(&self.tests()[0], 1).to_trial(self.compile(code)?);
+        let trial = Schedule::new(&self.tests()[0], 1).parse(self.compile(code)?).to_trial();
         Ok(Scenario { actions: trial.actions, ..Scenario::new(trial.setup) })
     }
 
@@ -207,12 +227,13 @@ impl Step {
         self.check_with_language(code, Language::English)
     }
 
-    /// Runs the tests until one fails.
+    /// Runs the tests at the grading depth until one fails.
     ///
     /// # Errors
     /// Returns a description of the compile error or the test failure.
     pub fn check_with_language(self, code: &str, language: Language) -> Result<(), String> {
-        let run = TestRun::new(self, code).map_err(|error| error.render(language))?;
+        let plan = TestPlan::new(self, self.grading_depth());
+        let run = TestRun::with_plan(plan, code).map_err(|error| error.render(language))?;
         match run.without_minimization().stop_at_first_failure().finish().first_failure() {
             None => Ok(()),
             Some((index, failure)) => Err(failure.describe(&self.tests()[index], language)),
@@ -225,10 +246,19 @@ impl Step {
         extra_properties: &str,
     ) -> Result<&'static dyn AnyProtocol, Diagnostic> {
         quorate_script::install();
-        let mut parts = vec![self.declarations()];
-        parts.extend(self.definition().properties.iter().map(|source| (*source).to_owned()));
-        parts.push(extra_properties.to_owned());
-        compile_with_checker(code, &parts.join("\n"))
+        compile_with_checker(code, &self.checker(extra_properties))
+    }
+
+    /// Returns the Rhai source of the checker.
+    pub(crate) fn checker(self, extra_properties: &str) -> String {
+        let declarations = self.declarations();
+        let mut parts = vec![declarations.as_str()];
+        parts.extend(self.lab.steps[..=self.index].iter().flat_map(|step| step.properties));
+        parts.extend(self.definition().local_properties);
+        if !parts.contains(&extra_properties) {
+            parts.push(extra_properties);
+        }
+        parts.join("\n")
     }
 
     /// Returns the `PROTOCOL` declaration. It specifies every setting that affects the tests, so
@@ -246,6 +276,14 @@ impl Step {
              timers: {timers:?},\n\
              }};\n"
         )
+    }
+
+    pub(crate) const fn deadline(self) -> Tick {
+        self.lab.deadline * MILLISECOND
+    }
+
+    pub(crate) const fn allows_nemesis(self) -> bool {
+        self.number() >= self.lab.first_nemesis_step
     }
 
     const fn definition(self) -> &'static StepDefinition {
@@ -274,26 +312,5 @@ impl fmt::Display for Step {
 impl fmt::Debug for Step {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(self, out)
-    }
-}
-
-impl Test {
-    pub(crate) const fn new(
-        id: &'static str,
-        title: &'static Phrase<0>,
-        runs: u32,
-        schedule: fn(&mut Schedule),
-    ) -> Self {
-        Self { id, runs, title, extra_properties: "", schedule }
-    }
-
-    pub(crate) const fn with_properties(self, extra_properties: &'static str) -> Self {
-        Self { extra_properties, ..self }
-    }
-
-    /// The title.
-    #[must_use]
-    pub fn title(&self, language: Language) -> &'static str {
-        self.title.as_str(language)
     }
 }

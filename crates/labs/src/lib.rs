@@ -10,30 +10,46 @@
 //! a test never expects one particular execution. Every step includes a liveness property, so a
 //! protocol that does nothing cannot pass.
 //!
-//! **Schedules are directed or random.** Some bugs take thousands of random runs to find, and the
-//! interpreter is too slow for that in a browser. Most tests are therefore directed: they set up
-//! one specific situation, and use the seed to choose the nodes involved and the message delays.
+//! **Steps are cumulative.** A step also runs the tests and checks the safety properties of the
+//! earlier steps.
+//!
+//! **Tests search around hard situations.** Some bugs take thousands of random runs to find, and
+//! the interpreter is too slow for that. Most tests therefore set up one kind of situation, and use
+//! the seed to choose its parameters. A thorough test ([`Depth`]) also varies the timing, and lets
+//! the nemesis from randomized testing continue some of the runs.
 //!
 //! **The starter code for each step is the reference solution to the previous step**, with comments
 //! that mark where to make changes. The solution to the final step of each lab is in
 //! `tests/solutions`, and is not shipped.
 //!
-//! [`TestRun`] runs a step's tests incrementally, and reduces each failure to a minimal scenario.
+//! A [`TestPlan`] divides the runs and the minimization of failures among any number of
+//! [`Tester`]s. [`TestRun`] combines the two on one thread.
 //!
 //! The crate also contains the [`templates`], which are complete protocols that each come with a
 //! lesson.
 
+mod episodes;
 mod execution;
 mod lab;
 mod labs;
 mod minimize;
+mod plan;
 mod report;
 mod runner;
 mod schedule;
 pub mod templates;
+mod test;
+mod tester;
 mod translation;
+mod version;
 
-pub use lab::{Lab, Prose, Step, Test};
+pub use lab::{Lab, Prose, Step};
 pub use labs::{LABS, find_lab, find_step};
-pub use report::{Counterexample, Failure, LocalizedMessage, TestReport, TestResult, TestStatus};
+pub use plan::{TestPlan, UnitResult, WorkUnit};
+pub use report::{
+    Counterexample, Effort, Failure, LocalizedMessage, TestReport, TestResult, TestStatus,
+};
 pub use runner::TestRun;
+pub use test::{Depth, Test};
+pub use tester::{Tester, Work};
+pub use version::tests_version;

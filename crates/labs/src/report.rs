@@ -1,22 +1,45 @@
 //! Test results, as plain data that a web worker can send to the main thread.
 
+use std::ops::AddAssign;
+
 use quorate_proto::{Argument, Language, Text, Tick};
 use serde::{Deserialize, Serialize};
 
-use crate::lab::Test;
+use crate::test::{Depth, Test};
 
 quorate_proto::phrases! {
     FAILED_WITH_SEED(test, seed) =
         "“{test}” failed with seed {seed}. ", "“{test}”在随机种子为 {seed} 时未通过。";
+    TRIED(runs, events, faults) =
+        "Tried {runs} runs with {events} events and {faults} injected faults.",
+        "共运行 {runs} 次，模拟了 {events} 个事件，注入了 {faults} 次故障。";
 }
+
+/// A checker starts its English message with this text if the solution breaks a convention.
+const CONVENTION_PREFIX: &str = "Lab convention: ";
 
 /// The results of a step's tests so far.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct TestReport {
     /// One result for each test in [`Step::tests`](crate::Step::tests).
     pub tests: Vec<TestResult>,
-    /// True if all tests have finished and all failures have been minimized.
+    /// True if all tests have finished and minimization is complete.
     pub is_finished: bool,
+    /// The depth of the tests.
+    pub depth: Depth,
+    /// The amount of testing so far, excluding minimization.
+    pub effort: Effort,
+}
+
+/// An amount of testing.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+pub struct Effort {
+    /// The number of completed runs.
+    pub runs: u64,
+    /// The number of simulated events.
+    pub events: u64,
+    /// The number of injected faults, not counting repairs such as restarts.
+    pub faults: u64,
 }
 
 /// The result of one test so far.
@@ -44,7 +67,7 @@ pub enum TestStatus {
     Passed,
     /// A run failed.
     Failed,
-    /// The test was skipped because an earlier test failed.
+    /// The test was skipped because another test failed.
     Skipped,
 }
 
@@ -62,7 +85,8 @@ pub struct Failure {
     pub seed: u64,
     /// The original run, before minimization.
     pub original: Counterexample,
-    /// The minimized run, once minimization has finished.
+    /// The minimized run, once minimization has finished. If many tests fail, the failures of
+    /// inherited tests are not minimized.
     pub minimized: Option<Counterexample>,
 }
 
@@ -105,7 +129,8 @@ impl TestReport {
             TestStatus::Pending | TestStatus::Running => test.passed_runs,
             TestStatus::Passed | TestStatus::Failed | TestStatus::Skipped => test.runs,
         });
-        (done.sum(), self.tests.iter().map(|test| test.runs).sum())
+        let total = self.tests.iter().map(|test| test.runs);
+        (done.fold(0, u32::saturating_add), total.fold(0, u32::saturating_add))
     }
 
     /// Returns the first failure and the index of its test.
@@ -116,7 +141,36 @@ impl TestReport {
     }
 }
 
+impl TestResult {
+    pub(crate) const fn is_unfinished(&self) -> bool {
+        matches!(self.status, TestStatus::Pending | TestStatus::Running)
+    }
+}
+
+impl Effort {
+    /// Describes the amount of testing in one sentence.
+    #[must_use]
+    pub fn describe(&self, language: Language) -> String {
+        let counts = [self.runs, self.events, self.faults];
+        TRIED.with(counts.map(|count| Argument::Number(count as i64))).render(language)
+    }
+}
+
+impl AddAssign for Effort {
+    fn add_assign(&mut self, other: Self) {
+        self.runs += other.runs;
+        self.events += other.events;
+        self.faults += other.faults;
+    }
+}
+
 impl Failure {
+    /// True if the solution breaks a convention of the lab. Its design may still be safe.
+    #[must_use]
+    pub fn is_convention(&self) -> bool {
+        self.message.get(Language::English).starts_with(CONVENTION_PREFIX)
+    }
+
     /// Returns the minimized run, or the original run if no minimized run is available.
     #[must_use]
     pub fn minimized_or_original(&self) -> &Counterexample {
@@ -132,6 +186,12 @@ impl Failure {
 }
 
 impl LocalizedMessage {
+    pub(crate) fn append(&mut self, text: impl Fn(Language) -> String) {
+        for language in Language::ALL {
+            self.0[language as usize] += &text(language);
+        }
+    }
+
     /// Returns the text in one language.
     #[must_use]
     pub fn get(&self, language: Language) -> &str {

@@ -3,39 +3,72 @@
 use std::ops::Range;
 
 use quorate_proto::time::MILLISECOND;
-use quorate_proto::{AnyProtocol, NodeId};
+use quorate_proto::{AnyProtocol, Digest, NodeId, Tick};
 use quorate_scenario::parse_action;
-use quorate_sim::{
-    Action, Group, RandomStream, ScheduledAction, Setup, StreamId, Timestamp, Trial,
-};
+use quorate_sim::{Group, RandomStream, ScheduledAction, Setup, StreamId, Timestamp};
 
-use crate::lab::Test;
+use crate::episodes::Episodes;
+use crate::test::Test;
 
-/// How long a run continues after its last action, in milliseconds.
-const SETTLE_TIME: u64 = 300;
+/// The percentage of variations that the nemesis continues. These runs cost several times as much.
+const NEMESIS_PERCENT: u64 = 25;
+/// The limit for [`Schedule::new_client`]. Each unanswered request slows the linearizability check.
+const CLIENTS_MAX: u16 = 10;
 
-/// Builds a test run from its seed. All times are in milliseconds.
-///
-/// A schedule is a list of *episodes*. An episode is a group of actions that must stay together,
-/// such as a crash and the matching restart. Minimization removes whole episodes, so a minimized
-/// run stays within the fault model of its lab step.
-#[derive(Clone)]
+/// Builds the [`Episodes`] of a test run from its seed. All times are in milliseconds.
 pub(crate) struct Schedule {
     seed: u64,
     random: RandomStream,
     /// The nodes, in random order.
     nodes: Vec<NodeId>,
-    episodes: Vec<String>,
+    /// The number of clients that [`Self::new_client`] has returned.
+    clients: u16,
+    /// The time and the text of each action, by episode.
+    episodes: Vec<Vec<(u64, String)>>,
     min_duration: u64,
+    has_fast_network: bool,
+    /// The simulated duration of one millisecond of the schedule. A variation changes it, which
+    /// shifts the actions relative to messages and timers but preserves their order.
+    time_unit: Tick,
+    nemesis_period: Option<Range<Tick>>,
 }
 
 impl Schedule {
     pub(crate) fn new(test: &Test, seed: u64) -> Self {
-        let random = RandomStream::new(seed, StreamId::Faults);
-        let mut schedule =
-            Self { seed, random, nodes: Vec::new(), episodes: Vec::new(), min_duration: 0 };
+        let mut schedule = Self {
+            seed,
+            random: RandomStream::new(seed, StreamId::Faults),
+            nodes: Vec::new(),
+            clients: 0,
+            episodes: Vec::new(),
+            min_duration: 0,
+            has_fast_network: false,
+            time_unit: MILLISECOND,
+            nemesis_period: None,
+        };
         (test.schedule)(&mut schedule);
+        if test.is_variation(seed) {
+            schedule.vary();
+        }
         schedule
+    }
+
+    fn vary(&mut self) {
+        self.time_unit = self.pick(&[70, 85, 100, 100, 120]) * MILLISECOND / 100;
+        if self.chance(NEMESIS_PERCENT) {
+            let end = self.episodes.iter().flatten().map(|(time, _)| *time).max().unwrap_or(0);
+            let start = self.random_in(end / 3..end + 1) * self.time_unit;
+            self.nemesis_period = Some(start..start + self.random_in(300..1000) * MILLISECOND);
+        }
+    }
+
+    pub(crate) fn digest(&self) -> u64 {
+        Digest::of(&(&self.nodes, &self.episodes, self.time_unit, &self.nemesis_period))
+    }
+
+    /// The period in which a nemesis should add faults, if any.
+    pub(crate) fn nemesis_period(&self) -> Option<Range<Tick>> {
+        self.nemesis_period.clone()
     }
 
     /// Sets the cluster size, and returns the nodes in random order.
@@ -46,18 +79,58 @@ impl Schedule {
         nodes
     }
 
-    /// Sets the cluster size to three nodes (70% of runs) or five nodes (30%).
+    /// Chooses one of the cluster sizes, and returns the nodes in random order.
+    pub(crate) fn cluster_of(&mut self, sizes: &[u16]) -> Vec<NodeId> {
+        self.nodes = (0..self.pick(sizes)).map(NodeId::new).collect();
+        self.nodes()
+    }
+
+    /// Sets the cluster size to three, four or five nodes.
     pub(crate) fn random_cluster(&mut self) {
-        if self.random.chance(30) {
-            self.cluster::<5>();
-        } else {
-            self.cluster::<3>();
-        }
+        self.cluster_of(&[3, 3, 3, 4, 5]);
+    }
+
+    /// Returns the nodes in a new random order.
+    pub(crate) fn nodes(&mut self) -> Vec<NodeId> {
+        self.random.shuffle(&mut self.nodes);
+        self.nodes.clone()
+    }
+
+    /// Returns the other nodes in random order.
+    pub(crate) fn peers(&mut self, node: NodeId) -> Vec<NodeId> {
+        self.nodes().into_iter().filter(|peer| *peer != node).collect()
+    }
+
+    /// Returns a different client on each call, until the limit is reached.
+    pub(crate) fn new_client(&mut self) -> Option<NodeId> {
+        let client = (self.clients < CLIENTS_MAX).then(|| NodeId::client(self.clients))?;
+        self.clients += 1;
+        Some(client)
+    }
+
+    /// Returns a random operation. The values are small, so a compare-and-set often succeeds.
+    pub(crate) fn operation(&mut self) -> &'static str {
+        self.pick(&["S1", "S2", "S3", "A1", "A2", "C1_3", "C2_1", "D", "G", "G"])
+    }
+
+    /// Sets the message delay to between 2 and 4 ms for the whole run.
+    pub(crate) const fn use_fast_network(&mut self) {
+        self.has_fast_network = true;
     }
 
     /// Adds an episode: timed actions in script syntax, separated by semicolons.
     pub(crate) fn add(&mut self, episode: impl Into<String>) {
-        self.episodes.push(episode.into());
+        let split = |entry: &str| {
+            let (time, action) = entry.split_once(' ')?;
+            Some((time.parse().ok()?, action.to_owned()))
+        };
+        let entries: Option<_> = episode.into().split("; ").map(split).collect();
+        self.episodes.push(entries.expect("every action should start with a time"));
+    }
+
+    /// Returns true with the given probability.
+    pub(crate) fn chance(&mut self, percent: u64) -> bool {
+        self.random.chance(percent)
     }
 
     /// Extends the run until at least `time`.
@@ -89,6 +162,44 @@ impl Schedule {
     /// Duplicates messages until `end`.
     pub(crate) fn duplicate_messages(&mut self, end: u64) {
         self.add(format!("0 net duplicate 30%; {end} net duplicate 0"));
+    }
+
+    /// Duplicates most messages during a short period.
+    pub(crate) fn duplicate_messages_during(&mut self, Range { start, end }: Range<u64>) {
+        self.add(format!("{start} net duplicate 60%; {end} net duplicate 0"));
+    }
+
+    /// Drops the messages of one kind that are sent during a period.
+    pub(crate) fn drop_messages(
+        &mut self,
+        Range { start, end }: Range<u64>,
+        from: &[NodeId],
+        to: &[NodeId],
+        kind: &str,
+    ) {
+        if let Some(pattern) = pattern(from, to, kind) {
+            self.add(format!("{start} drop every {pattern}; {end} clear {pattern}"));
+        }
+    }
+
+    /// Delays the messages of one kind that are sent during a period.
+    pub(crate) fn delay_messages(
+        &mut self,
+        Range { start, end }: Range<u64>,
+        (from, to): (&[NodeId], &[NodeId]),
+        kind: &str,
+        delay: u64,
+    ) {
+        if let Some(pattern) = pattern(from, to, kind) {
+            self.add(format!("{start} hold every {pattern} {delay}; {end} clear {pattern}"));
+        }
+    }
+
+    /// Crashes one, two or all nodes, and restarts them at once.
+    pub(crate) fn restart_some(&mut self, time: u64) {
+        let count = self.pick(&[1, 2, self.nodes.len()]);
+        let nodes = group(&self.nodes()[..count]);
+        self.add(format!("{time} crash {nodes}; {} start {nodes}", time + 1));
     }
 
     /// Randomly drops messages between nodes until `end`. Client requests still arrive.
@@ -128,45 +239,30 @@ impl Schedule {
         }
     }
 
-    pub(crate) const fn episode_count(&self) -> usize {
-        self.episodes.len()
-    }
-
-    /// Returns a copy without the episode at `index`.
-    pub(crate) fn without_episode(&self, index: usize) -> Self {
-        let mut schedule = self.clone();
-        schedule.episodes.remove(index);
-        schedule
-    }
-
-    /// Builds the simulator input for this schedule. `protocol` must have been compiled with the
-    /// lab's checker.
-    pub(crate) fn to_trial(&self, protocol: &'static dyn AnyProtocol) -> Trial {
+    /// Parses the actions. `protocol` must have been compiled with the lab's checker, which
+    /// declares every message type and timer that a schedule uses.
+    pub(crate) fn parse(&self, protocol: &'static dyn AnyProtocol) -> Episodes {
         let nodes = self.nodes.len() as u16;
-        let mut setup = Setup { nodes, ..Setup::new(protocol, self.seed) };
-        let entries = self.episodes.iter().flat_map(|episode| episode.split("; "));
-        let mut actions: Vec<_> = entries.map(|entry| parse_entry(entry, &setup)).collect();
-        ScheduledAction::sort(&mut actions);
-        // Unused clients would only clutter the cluster view.
-        let clients = actions.iter().filter_map(|scheduled| match scheduled.action {
-            Action::Request { client, .. } | Action::RequestVia { client, .. } => Some(client),
-            Action::Retry { client, .. } => Some(client),
-            _ => None,
-        });
-        setup.clients = clients.map(|client| client.index() as u16 + 1).max().unwrap_or(0);
-        let last_action = actions.last().map_or(0, |scheduled| scheduled.at.tick);
-        let end = (last_action + SETTLE_TIME * MILLISECOND).max(self.min_duration * MILLISECOND);
-        Trial { setup, actions, end: Timestamp::at(end) }
+        let mut setup = Setup { nodes, clients: CLIENTS_MAX, ..Setup::new(protocol, self.seed) };
+        if self.has_fast_network {
+            setup.network.delay = (2 * MILLISECOND, 4 * MILLISECOND);
+        }
+        let parse = |(time, text): &(u64, String)| ScheduledAction {
+            at: Timestamp::at(time * self.time_unit),
+            action: parse_action(text, &setup)
+                .unwrap_or_else(|_| unreachable!("invalid action in a lab's schedule: {text}")),
+        };
+        let list = self.episodes.iter().map(|it| it.iter().map(parse).collect()).collect();
+        Episodes { setup, list, min_duration: self.min_duration * MILLISECOND }
     }
 }
 
-/// Parses a time and an action. The checker declares every message type and timer that a schedule
-/// uses, so the result does not depend on the student's code.
-fn parse_entry(entry: &str, setup: &Setup) -> ScheduledAction {
-    let parse = || {
-        let (time, action) = entry.split_once(' ')?;
-        let at = Timestamp::at(time.parse::<u64>().ok()? * MILLISECOND);
-        Some(ScheduledAction { at, action: parse_action(action, setup).ok()? })
-    };
-    parse().unwrap_or_else(|| unreachable!("invalid entry in a lab's schedule: {entry}"))
+/// Returns the nodes as a group, which formats itself in script syntax.
+pub(crate) fn group(nodes: &[NodeId]) -> Group {
+    Group::new(nodes.iter().copied())
+}
+
+/// Formats a message pattern, unless it matches no link.
+fn pattern(from: &[NodeId], to: &[NodeId], kind: &str) -> Option<String> {
+    (!from.is_empty() && !to.is_empty()).then(|| format!("{}-{} {kind}", group(from), group(to)))
 }

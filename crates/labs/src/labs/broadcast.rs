@@ -2,8 +2,9 @@
 
 use quorate_proto::NodeId;
 
-use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText, Test};
-use crate::schedule::Schedule;
+use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText};
+use crate::schedule::{Schedule, group};
+use crate::test::Test;
 
 const DELIVERY: &str = include_str!("../../labs/broadcast/properties/delivery.rhai");
 const AGREEMENT: &str = include_str!("../../labs/broadcast/properties/agreement.rhai");
@@ -17,6 +18,8 @@ quorate_proto::phrases! {
     DELIVERS = "Every node delivers each request", "每个请求都交付到所有节点";
     CONCURRENT = "Concurrent requests", "并发请求";
     DUPLICATES = "Duplicate messages", "重复消息";
+    MANY_REQUESTS = "Many requests with long delays", "大量请求与长延迟";
+    OUTAGES = "Crashes during a long partition", "长时间分区期间的宕机";
     RECEIVERS_CRASH = "Receivers crash", "接收方宕机";
     SENDER_CRASHES = "The sender crashes", "发送方宕机";
     RELAY_CRASHES = "The sender and a relay crash", "发送方和转发节点先后宕机";
@@ -36,6 +39,7 @@ pub(super) const LAB: Lab = Lab {
     messages: &[],
     timers: &[],
     deadline: 3000,
+    first_nemesis_step: 1,
     steps: &[BEST_EFFORT, RELAYING, RETRANSMISSION, UNIFORM_DELIVERY],
 };
 
@@ -45,11 +49,13 @@ const BEST_EFFORT: StepDefinition = StepDefinition {
     faults: &["crash", "delay", "duplication"],
     checks: &[],
     properties: &[DELIVERY],
+    local_properties: &[],
     tests: &[
-        Test::new("delivers", &DELIVERS, 20, no_faults),
+        Test::new("delivers", &DELIVERS, 20, no_faults).repeated(),
         Test::new("concurrent", &CONCURRENT, 25, concurrent_requests),
         Test::new("duplicates", &DUPLICATES, 30, duplicates),
         Test::new("receivers-crash", &RECEIVERS_CRASH, 25, receivers_crash),
+        Test::new("many-requests", &MANY_REQUESTS, 8, many_requests).with_variations(40),
     ],
 };
 
@@ -58,9 +64,10 @@ const RELAYING: StepDefinition = StepDefinition {
     api: &["broadcast", "deliver"],
     faults: &["crash", "omission", "delay", "duplication"],
     checks: &[],
-    properties: &[DELIVERY, AGREEMENT],
+    properties: &[],
+    local_properties: &[AGREEMENT],
     tests: &[
-        Test::new("delivers", &DELIVERS, 10, no_faults),
+        Test::new("delivers", &DELIVERS, 10, no_faults).repeated(),
         Test::new("duplicates", &DUPLICATES, 15, duplicates),
         Test::new("sender-crashes", &SENDER_CRASHES, 20, sender_crashes),
         Test::new("relay-crashes", &RELAY_CRASHES, 20, relay_crashes),
@@ -73,14 +80,16 @@ const RETRANSMISSION: StepDefinition = StepDefinition {
     api: &["send", "set_timer", "peers", "me"],
     faults: ALL_FAULTS,
     checks: &[],
-    properties: &[DELIVERY, AGREEMENT],
+    properties: &[],
+    local_properties: &[AGREEMENT],
     tests: &[
-        Test::new("delivers", &DELIVERS, 10, no_faults),
+        Test::new("delivers", &DELIVERS, 10, no_faults).repeated(),
         Test::new("loss", &LOSS, 25, loss),
         Test::new("partition", &PARTITION, 20, partition),
         Test::new("stops", &RETRANSMISSION_STOPS, 20, retransmission_stops)
             .with_properties(QUIESCENCE),
-        Test::new("random", &RANDOM_FAULTS, 25, random_faults),
+        Test::new("random", &RANDOM_FAULTS, 25, random_faults).repeated(),
+        Test::new("outages", &OUTAGES, 12, outages).with_variations(150),
     ],
 };
 
@@ -89,13 +98,14 @@ const UNIFORM_DELIVERY: StepDefinition = StepDefinition {
     api: &["majority", "deliver"],
     faults: ALL_FAULTS,
     checks: &[],
-    properties: &[DELIVERY, UNIFORM_AGREEMENT],
+    properties: &[UNIFORM_AGREEMENT],
+    local_properties: &[],
     tests: &[
         Test::new("delivers", &DELIVERS, 10, no_faults),
         Test::new("no-receiver", &NO_RECEIVER, 15, sender_reaches_no_node),
         Test::new("minority", &MINORITY_HAS_REQUEST, 25, minority_has_request),
         Test::new("receivers-crash", &RECEIVERS_CRASH, 20, receivers_crash),
-        Test::new("random", &RANDOM_FAULTS, 30, random_faults),
+        Test::new("random", &RANDOM_FAULTS, 30, random_faults).with_variations(100),
     ],
 };
 
@@ -202,4 +212,47 @@ fn minority_has_request(schedule: &mut Schedule) {
     schedule.add(format!("10 X {a} S1"));
     schedule.add(format!("0 cut {a}{b}-{c}{d}{e}; {crash} crash {a}{b}"));
     schedule.duplicate_messages(crash);
+}
+
+/// Sends requests that often share a client, a node or a value.
+fn send_random_requests(schedule: &mut Schedule, count: u64, senders: &[NodeId], end: u64) {
+    for _ in 0..count {
+        let time = schedule.random_in(10..end);
+        let client = schedule.pick(&["X", "X", "Y"]);
+        let node = schedule.pick(senders);
+        let value = schedule.random_in(0..3);
+        schedule.add(format!("{time} {client} {node} S{value}"));
+    }
+}
+
+/// Requests overtake each other, and duplicates arrive long after the originals.
+fn many_requests(schedule: &mut Schedule) {
+    let [a, b, _, _, _] = schedule.cluster();
+    let count = schedule.random_in(3..7);
+    send_random_requests(schedule, count, &[a, b], 200);
+    let delay = schedule.pick(&[100, 300, 700]);
+    schedule.add(format!("0 net delay 1-{delay}; 300 net delay 10-20"));
+    schedule.duplicate_messages_during(0..300);
+    schedule.run_until(300 + 2 * delay);
+}
+
+/// Requests arrive on one side of a partition, which may block only one direction. Up to two nodes
+/// on that side crash before it heals, so the survivors must finish the broadcasts.
+fn outages(schedule: &mut Schedule) {
+    let nodes: [_; 5] = schedule.cluster();
+    let (near, far) = nodes.split_at(schedule.pick(&[1, 2, 2, 3, 3, 4]));
+    // A late partition starts after the timers for an earlier request have stopped.
+    let start = schedule.pick(&[0, 0, 40, 500]);
+    let heal = start + schedule.pick(&[300, 500, 900, 2400]);
+    let links = format!("{}-{}", group(near), group(far));
+    let fault = schedule.pick(&["cut", "block"]);
+    schedule.add(format!("{start} {fault} {links}; {heal} heal {links}"));
+    let count = schedule.random_in(0..3);
+    send_random_requests(schedule, count, &nodes, 250);
+    schedule.add(format!("{} X {} S1", start + 10, near[0]));
+    for node in near.iter().take(schedule.pick(&[0, 1, 2, 2])) {
+        let time = schedule.random_in(start + 30..heal - 20);
+        schedule.add(format!("{time} crash {node}"));
+    }
+    schedule.unreliable_network(start + 300);
 }

@@ -5,6 +5,7 @@ mod mistakes;
 mod runner;
 mod solutions;
 mod templates;
+mod variants;
 
 use quorate_labs::{LABS, Step, TestReport, TestRun, find_step};
 use quorate_proto::Language;

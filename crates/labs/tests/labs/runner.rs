@@ -1,9 +1,10 @@
 //! Tests for the test runner: progress reporting, determinism and minimization.
 
-use quorate_labs::{Counterexample, TestRun, TestStatus};
+use quorate_hunt::{Hunt, Phase, mix_operations};
+use quorate_labs::{Counterexample, Depth, TestPlan, TestRun, TestStatus, Tester};
 use quorate_proto::Language;
 use quorate_scenario::decode;
-use quorate_sim::{PropertyStatus, Record, Run, Timestamp};
+use quorate_sim::{FaultIntensity, PropertyStatus, Record, Run, Setup, Timestamp, generate_trial};
 
 use crate::{all_steps, patched_solution, solution, step, test_run};
 
@@ -123,5 +124,83 @@ fn scenario_has_no_faults_and_satisfies_the_properties() {
             verdicts.iter().all(|it| it.status == PropertyStatus::Holds),
             "{step}: {verdicts:?}"
         );
+    }
+}
+
+#[test]
+fn results_do_not_depend_on_the_number_of_workers() {
+    let step = step("paxos/1");
+    let code = patched_solution(step, &[(" + me();", ";")]);
+    let tester = Tester::new(step, &code).expect("the code should compile");
+    let plan = TestPlan::new(step, Depth::Quick).with_seeds(5..=10);
+    for plan in [plan.clone(), plan.stop_at_first_failure()] {
+        let [one, three, many] = [1, 3, 100].map(|workers| {
+            let mut plan = plan.clone();
+            while !plan.report().is_finished {
+                let units: Vec<_> = (0..workers).map_while(|_| plan.next_unit()).collect();
+                assert!(!units.is_empty());
+                for unit in units.into_iter().rev() {
+                    plan.record(tester.run(unit));
+                }
+            }
+            plan.report().clone()
+        });
+        assert!(one.first_failure().is_some_and(|(_, failure)| failure.minimized.is_some()));
+        assert_eq!([&one, &one], [&three, &many]);
+    }
+}
+
+#[test]
+fn extreme_seed_ranges_are_handled() {
+    let plan = |first, last| TestPlan::new(step("raft/1"), Depth::Quick).with_seeds(first..=last);
+    assert!(plan(2, 1).report().is_finished && !plan(2, 1).report().passed());
+    assert_eq!(plan(0, u64::MAX).report().progress(), (0, u32::MAX));
+    let mut plan = plan(u64::MAX, u64::MAX);
+    assert_eq!(std::iter::from_fn(|| plan.next_unit()).count(), step("raft/1").tests().len());
+}
+
+#[test]
+fn failure_that_the_nemesis_causes_is_minimized_and_replayed() {
+    // This test's schedule has no crash, so only the nemesis can expose the mistake.
+    let step = step("raft/1");
+    let code = patched_solution(step, &[("this.disk.term ?? 0", "0")]);
+    let mut run = test_run(step, &code).with_runs(|it| u32::from(it.id == "higher-term") * 500);
+    let (_, failure) = run.finish().first_failure().expect("the nemesis should restart a node");
+    assert!(failure.minimized_or_original().faults < failure.original.faults);
+    assert_eq!(replay(&failure.original), ["MonotonicTerms"]);
+    assert_eq!(replay(failure.minimized_or_original()), ["MonotonicTerms"]);
+}
+
+#[test]
+fn failure_warns_about_a_comparison_with_a_missing_field() {
+    let step = step("raft/5");
+    let code = patched_solution(step, &[("msg.last_log_index >=", "msg.last_log_idx >=")]);
+    let line = code.lines().take_while(|line| !line.contains("last_log_idx")).count() + 1;
+    let error = step.check(&code).expect_err("no leader should be elected");
+    assert!(error.contains(&format!("Warning: line {line}")), "{error}");
+}
+
+#[test]
+fn random_runs_send_reads_and_additions_to_a_store_without_a_workload() {
+    for operation in ["get", "add"] {
+        let code = format!(
+            r#"const PROTOCOL = #{{
+                nodes: 1, workload: 0, faults: ["delay"], checks: ["linearizability"],
+            }};
+            fn on_request(request) {{ if request.op == "{operation}" {{ reply(request, -1); }}
+                else if request.op == "set" {{ reply(request, request.value); }} }}"#
+        );
+        let protocol = quorate_script::compile(&code).expect("the code should compile");
+        let mut hunt = Hunt::new(&Setup::new(protocol, 0), FaultIntensity::Light, 0..20);
+        while hunt.advance(100) == Phase::Searching {}
+        assert!(hunt.counterexample().is_some(), "{operation}");
+        let is_violated = |seed| {
+            let mut trial = generate_trial(&Setup::new(protocol, seed), FaultIntensity::None);
+            mix_operations(&mut trial);
+            let mut run = Run::new(&trial.setup, &trial.actions);
+            run.run_until(trial.end, u64::MAX, &mut Record::default());
+            run.world().verdicts().iter().any(|it| it.status == PropertyStatus::Violated)
+        };
+        assert!((0..20).any(is_violated), "{operation}");
     }
 }

@@ -1,34 +1,53 @@
 //! Checks that correct solutions pass and incomplete solutions fail.
 
-use quorate_labs::{Step, Test, find_lab};
+use quorate_labs::{Depth, Step, Test, TestPlan, TestRun, find_lab};
 use quorate_proto::Language;
 
 use crate::{all_steps, failures, patched_solution, solution, step, test_run};
 
-/// The event budget for the tests of one step. Within this budget, the tests take less than ten
-/// seconds in a browser.
-const STEP_EVENTS_MAX: u64 = 12_000;
+/// The event budgets for one step, which keep a quick test within about 15 seconds in a browser,
+/// and a thorough test within a minute in the CLI.
+const EVENT_BUDGETS: [(Depth, u64); 2] = [(Depth::Quick, 50_000), (Depth::Thorough, 400_000)];
 
 fn run_tests(step: Step, code: &str, runs: impl Fn(&Test) -> u32) -> Vec<String> {
     failures(step, test_run(step, code).with_runs(runs).without_minimization().finish())
 }
 
+/// Runs one seed of each test as written, and one variation for the last step.
 fn assert_solutions_pass(lab: &str) {
+    let lab = find_lab(lab).expect("the lab should exist");
     let mut problems = Vec::new();
-    for step in find_lab(lab).expect("the lab should exist").steps() {
-        let code = solution(step);
-        let mut run = test_run(step, &code).without_minimization();
-        problems.extend(failures(step, run.finish()));
-        println!("{step}: {} events", run.events());
-        if run.events() > STEP_EVENTS_MAX {
-            problems.push(format!("{step}: {} events", run.events()));
-        }
+    for step in lab.steps() {
+        problems.extend(run_tests(step, &solution(step), |_| 1));
         for earlier_step in std::iter::successors(step.previous(), |step| step.previous()) {
-            let failures = run_tests(earlier_step, &code, |_| 2).into_iter();
-            problems.extend(failures.map(|failure| format!("solution of {step} on {failure}")));
+            let failures = run_tests(earlier_step, &solution(step), |test| own_runs(test, 1));
+            problems.extend(failures.iter().map(|it| format!("solution of {step} on {it}")));
         }
     }
+    let step = lab.last_step();
+    let plan = TestPlan::new(step, Depth::Thorough).with_seeds(101..=101).without_minimization();
+    let mut run = TestRun::with_plan(plan, &solution(step)).expect("the solution should compile");
+    problems.extend(failures(step, run.finish()));
     assert!(problems.is_empty(), "{problems:#?}");
+}
+
+/// Skips the inherited tests.
+const fn own_runs(test: &Test, runs: u32) -> u32 {
+    if test.inherited_from.is_none() { runs } else { 0 }
+}
+
+#[test]
+#[ignore = "slow: tests every step at both depths"]
+fn solutions_pass_at_both_depths_within_the_event_budget() {
+    for (depth, events_max) in EVENT_BUDGETS {
+        for step in all_steps() {
+            let run = test_run(step, &solution(step)).with_runs(|test| test.runs_at(depth));
+            let report = run.without_minimization().finish().clone();
+            println!("{step} {depth:?}: {:?}", report.effort);
+            assert!(report.passed(), "{:#?}", failures(step, &report));
+            assert!(report.effort.events <= events_max, "{step}");
+        }
+    }
 }
 
 #[test]
@@ -52,10 +71,10 @@ fn solutions_pass_with_many_more_seeds() {
     let mut problems = Vec::new();
     for step in all_steps() {
         let code = solution(step);
-        let runs = |test: &Test| if test.id == "random" { 500 } else { 100 };
+        let runs = |test: &Test| own_runs(test, if test.id == "random" { 500 } else { 100 });
         problems.extend(run_tests(step, &code, runs));
         for earlier_step in std::iter::successors(step.previous(), |step| step.previous()) {
-            problems.extend(run_tests(earlier_step, &code, |test| test.runs));
+            problems.extend(run_tests(earlier_step, &code, |test| own_runs(test, test.runs)));
         }
     }
     assert!(problems.is_empty(), "{problems:#?}");
@@ -124,13 +143,13 @@ fn assert_independent_solutions_pass(runs: fn(&Test) -> u32) {
 
 #[test]
 fn independent_solutions_pass() {
-    assert_independent_solutions_pass(|_| 3);
+    assert_independent_solutions_pass(|test| own_runs(test, 3));
 }
 
 #[test]
-#[ignore = "takes a minute"]
+#[ignore = "slow: tests every step thoroughly"]
 fn independent_solutions_pass_with_more_seeds() {
-    assert_independent_solutions_pass(|test| 2 * test.runs);
+    assert_independent_solutions_pass(|test| test.runs_at(Depth::Thorough));
 }
 
 #[test]
@@ -157,7 +176,9 @@ fn valid_variations_pass() {
         ("raft/6", &[wait_for_heartbeat]),
         ("paxos/5", &[strict_promise]),
     ] {
-        problems.extend(run_tests(step(name), &patched_solution(step(name), patch), |_| 4));
+        problems.extend(run_tests(step(name), &patched_solution(step(name), patch), |test| {
+            own_runs(test, 4)
+        }));
     }
     assert!(problems.is_empty(), "{problems:#?}");
 }

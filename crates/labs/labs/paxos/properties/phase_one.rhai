@@ -8,8 +8,8 @@ fn invariant_unique_ballots(nodes, event) {
     let ballot = event.msg.ballot;
     if type_of(ballot) != "i64" || ballot < 1 {
         return #{
-            en: `Node ${who} sent ${kind} without a valid ballot field. A ballot is a positive integer.`,
-            zh: `${who} 发送的 ${kind} 没有有效的 ballot 字段。提案编号应为正整数。`,
+            en: `Lab convention: Node ${who} sent ${kind} without a valid ballot field. A ballot is a positive integer.`,
+            zh: `实验约定：${who} 发送的 ${kind} 没有有效的 ballot 字段。提案编号应为正整数。`,
         };
     }
     if kind == "Promise" || kind == "Accepted" {
@@ -19,8 +19,8 @@ fn invariant_unique_ballots(nodes, event) {
     let key = `${ballot}`;
     if key !in this && ballot < (this[who] ?? 0) {
         return #{
-            en: `Node ${who} started ballot ${ballot}, although it has already promised ballot ${this[who]}.`,
-            zh: `${who} 已经承诺过编号 ${this[who]}，却用更小的编号 ${ballot} 发起提案。`,
+            en: `Lab convention: Node ${who} started ballot ${ballot}, although it has already promised ballot ${this[who]}. In this lab, a new ballot must be higher than the node's own promise.`,
+            zh: `实验约定：${who} 已经承诺过编号 ${this[who]}，却用更小的编号 ${ballot} 发起提案。本实验要求新编号大于节点自己承诺过的编号。`,
         };
     }
     let proposal = this[key] ?? #{ proposer: who };
@@ -77,6 +77,7 @@ fn invariant_promises_kept(nodes, event) {
 /// A proposer sends Accept only after a majority of the acceptors has promised its ballot.
 /// zh: 只有多数派 Acceptor 承诺了该编号，Proposer 才发送 Accept。
 fn invariant_promise_quorum(nodes, event) {
+    if event.type == "send" && event.to == event.node && event.msg.type == "Promise" { this.has_own_promise = true; }
     let is_promise = event.type == "receive" && event.msg.type == "Promise";
     let is_accept = event.type == "send" && event.msg.type == "Accept";
     if !is_promise && !is_accept { return; }
@@ -87,6 +88,12 @@ fn invariant_promise_quorum(nodes, event) {
         let who = name(event.node);
         let ballot = event.msg.ballot;
         let count = promises.len();
+        if count + 1 == majority() && this.has_own_promise == () {
+            return #{
+                en: `Lab convention: Node ${who} must send Prepare and Promise to itself as messages, because the tests cannot see a direct call. Without its own promise, ballot ${ballot} has no majority.`,
+                zh: `实验约定：${who} 必须以消息形式把 Prepare 和 Promise 发给自己，因为测试看不到直接的函数调用。不算它自己的承诺，编号 ${ballot} 未达到多数派。`,
+            };
+        }
         return #{
             en: `Node ${who} sent Accept for ballot ${ballot} after receiving Promise for it from only ${count} of ${node_count()} nodes.`,
             zh: `${who} 只收到 ${node_count()} 个节点中 ${count} 个对编号 ${ballot} 的 Promise，就发送了 Accept。`,

@@ -8,6 +8,12 @@ fn invariant_single_value(nodes, event) {
         value = value.to_debug();
         // A node that has sent no Accept learned the value from another proposer.
         let accept = this[who] ?? this.last_accept;
+        if accept != () && this.has_own_acceptance == () && this[`${accept.ballot}`].acceptors.len() + 1 == majority() {
+            return #{
+                en: `Lab convention: Node ${accept.sender} must send Accept and Accepted to itself as messages, because the tests cannot see a direct call. Without its own acceptance, ballot ${accept.ballot} has no majority.`,
+                zh: `实验约定：${accept.sender} 必须以消息形式把 Accept 和 Accepted 发给自己，因为测试看不到直接的函数调用。不算它自己的接受，编号 ${accept.ballot} 未达到多数派。`,
+            };
+        }
         let en = "";
         let zh = "";
         if accept != () {
@@ -39,6 +45,7 @@ fn invariant_single_value(nodes, event) {
     }
     if event.msg.type != "Accepted" || key !in this || who in this[key].acceptors { return; }
     this[key].acceptors.push(who);
+    if this[who]?.ballot == ballot { this.has_own_acceptance = true; }
     if this[key].acceptors.len() < majority() { return; }
     let value = this[key].value;
     let first = this.chosen ?? this[key];

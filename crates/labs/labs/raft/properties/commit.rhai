@@ -28,7 +28,8 @@ fn invariant_leader_completeness(nodes) {
             let entry = nodes[i].disk.log[index - 1];
             let count = 0;
             for j in 0..nodes.len() {
-                if nodes[j].disk.log?.get(index - 1) == entry { count += 1; }
+                let copy = nodes[j].disk.log?.get(index - 1);
+                if copy?.term == entry.term && copy?.request == entry.request { count += 1; }
             }
             if count < majority() {
                 return #{
@@ -57,8 +58,18 @@ fn invariant_delivery_order(nodes, event) {
     let index = event.slot;
     let next = (this[who] ?? 0) + 1;
     // After a restart, a node may deliver its log again.
-    let is_replay = this.remove(`restarted ${who}`) == true && index == 1;
+    let has_restarted = this.remove(`restarted ${who}`) == true;
+    let is_replay = has_restarted && index == 1;
     if index != next && !is_replay {
+        // The skipped entries start at the next index, or at index 1 after a restart.
+        let first = if index > next { next } else { 1 };
+        let skipped = nodes[event.node].disk.log.extract(first - 1, index - first);
+        if (index > next || has_restarted) && !skipped.is_empty() && skipped.all(|entry| entry.request == ()) {
+            return #{
+                en: `Lab convention: Node ${who} must deliver every index, but skipped the no-op entry at index ${first}. Call deliver(index, ()) for such an entry.`,
+                zh: `实验约定：${who} 必须交付每个索引，却跳过了索引 ${first} 处的空条目。请对这类条目调用 deliver(index, ())。`,
+            };
+        }
         return #{
             en: `Node ${who} delivered index ${index}, but the next index is ${next}. Call deliver(index, request) once for each entry.`,
             zh: `${who} 交付了索引 ${index}，但下一个索引应为 ${next}。请对每个条目调用一次 deliver(index, request)。`,

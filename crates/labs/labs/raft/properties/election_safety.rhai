@@ -20,3 +20,13 @@ fn invariant_election_safety(nodes) {
 fn eventually_leader(nodes) {
     nodes.some(|node| node.role == "leader")
 }
+
+fn has_common_leader(nodes) {
+    let leader = nodes.find(|node| node.role == "leader");
+    if leader == () { return false; }
+    for node in nodes {
+        if !node.up || node.id == leader.id { continue; }
+        if node.leader != leader.id || node.disk.term != leader.disk.term { return false; }
+    }
+    true
+}

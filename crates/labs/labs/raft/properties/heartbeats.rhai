@@ -17,15 +17,15 @@ fn invariant_heartbeats(nodes, event) {
         }
         if event.msg.term == term && (node.role != "follower" || node.leader != event.from) {
             return #{
-                en: `Node ${who} received AppendEntries from ${sender}, the leader of its term, but did not become a follower with this.leader set to ${sender}.`,
-                zh: `${who} 收到了本任期 Leader ${sender} 的 AppendEntries，却没有成为 Follower 并把 this.leader 设为 ${sender}。`,
+                en: `Lab convention: Node ${who} received AppendEntries from ${sender}, the leader of its term, but did not become a follower with this.leader set to ${sender}.`,
+                zh: `实验约定：${who} 收到了本任期 Leader ${sender} 的 AppendEntries，却没有成为 Follower 并把 this.leader 设为 ${sender}。`,
             };
         }
     }
     if node.leader != () && node.leader != this[`${term}`] {
         return #{
-            en: `Node ${who} is in term ${term}, but its this.leader is not the leader of that term.`,
-            zh: `${who} 处于任期 ${term}，但它的 this.leader 不是该任期的 Leader。`,
+            en: `Lab convention: Node ${who} is in term ${term}, but its this.leader is not the leader of that term.`,
+            zh: `实验约定：${who} 处于任期 ${term}，但它的 this.leader 不是该任期的 Leader。`,
         };
     }
 }
@@ -34,14 +34,4 @@ fn invariant_heartbeats(nodes, event) {
 /// zh: 所有运行中的节点必须处于同一任期，并认可同一个 Leader。
 fn eventually_common_leader(nodes) {
     has_common_leader(nodes)
-}
-
-fn has_common_leader(nodes) {
-    let leader = nodes.find(|node| node.role == "leader");
-    if leader == () { return false; }
-    for node in nodes {
-        if !node.up || node.id == leader.id { continue; }
-        if node.leader != leader.id || node.disk.term != leader.disk.term { return false; }
-    }
-    true
 }

@@ -6,15 +6,15 @@ fn invariant_entries_kept(nodes) {
         let log = node.disk.log;
         if node.up && type_of(log) != "array" {
             return #{
-                en: `On ${who}, this.disk.log must be an array.`,
-                zh: `${who} 的 this.disk.log 必须是数组。`,
+                en: `Lab convention: On ${who}, this.disk.log must be an array.`,
+                zh: `实验约定：${who} 的 this.disk.log 必须是数组。`,
             };
         }
         let term = `${node.disk.term}`;
         if node.up && log != this[who] {
             let before = this[who] ?? [];
-            let kept = common_prefix(before, log);
-            if kept < before.len() && kept < common_prefix(before, this[term] ?? []) {
+            let kept = matching_entries(before, log);
+            if kept < before.len() && kept < matching_entries(before, this[term] ?? []) {
                 return #{
                     en: `Node ${who} removed entry ${kept + 1} from its log, although the leader of term ${term} has the same entry.`,
                     zh: `${who} 删除了日志条目 ${kept + 1}，而任期 ${term} 的 Leader 有相同的条目。`,
@@ -42,7 +42,8 @@ fn invariant_log_matching(nodes) {
     let logs = nodes.map(|node| node.disk.log ?? []);
     for one in 0..logs.len() {
         for other in 0..one {
-            let equal = common_prefix(logs[one], logs[other]);
+            if logs[one] == logs[other] { continue; }
+            let equal = matching_entries(logs[one], logs[other]);
             for index in equal..min(logs[one].len(), logs[other].len()) {
                 let term = logs[one][index].term;
                 if term != logs[other][index].term { continue; }
@@ -53,4 +54,15 @@ fn invariant_log_matching(nodes) {
             }
         }
     }
+}
+
+// The length of the common prefix of two logs. Only the term and the request identify an entry, so
+// a node may add its own fields.
+fn matching_entries(one, other) {
+    let count = common_prefix(one, other);
+    while count < one.len() && count < other.len()
+        && one[count].term == other[count].term && one[count].request == other[count].request {
+        count += 1;
+    }
+    count
 }

@@ -6,8 +6,8 @@ fn invariant_monotonic_terms(nodes) {
         let term = node.disk.term;
         if node.up && (type_of(term) != "i64" || node.role !in ["follower", "candidate", "leader"]) {
             return #{
-                en: `On ${who}, this.disk.term must be an integer, and this.role must be "follower", "candidate" or "leader".`,
-                zh: `${who} 的 this.disk.term 必须是整数，this.role 必须是 "follower"、"candidate" 或 "leader"。`,
+                en: `Lab convention: On ${who}, this.disk.term must be an integer, and this.role must be "follower", "candidate" or "leader".`,
+                zh: `实验约定：${who} 的 this.disk.term 必须是整数，this.role 必须是 "follower"、"candidate" 或 "leader"。`,
             };
         }
         if node.up && term < (this[who] ?? 0) {

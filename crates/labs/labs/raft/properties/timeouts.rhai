@@ -8,18 +8,21 @@ fn invariant_term_changes(nodes, event) {
     let term = node.disk.term;
     this[who] = term;
     if event.type == "start" { return; }
-    if event.type == "timer" && event.name == "election" && node.role == "candidate" && term == before {
+    // With pre-vote, a timeout only polls the peers. The election starts with RequestVote.
+    if event.type == "timer" && event.name == "election" && term == before { this[`expired ${who}`] = term; }
+    if event.type == "send" && event.msg.type == "RequestVote" && this[`expired ${who}`] == term {
         return #{
-            en: `Node ${who} started an election without incrementing its term.`,
-            zh: `${who} 发起选举时没有增加任期。`,
+            en: `Lab convention: Node ${who} must increment its term before it sends RequestVote. For a pre-vote, use a different message type.`,
+            zh: `实验约定：${who} 必须先增加任期，再发送 RequestVote。预投票请使用其他消息类型。`,
         };
     }
     if event.type != "receive" { return; }
     let msg = event.msg;
+    if msg.type !in ["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"] { return; }
     if type_of(msg.term) != "i64" {
         return #{
-            en: `Node ${name(event.from)} sent ${msg.type} without an integer term field.`,
-            zh: `${name(event.from)} 发送的 ${msg.type} 缺少整数类型的 term 字段。`,
+            en: `Lab convention: Node ${name(event.from)} sent ${msg.type} without an integer term field.`,
+            zh: `实验约定：${name(event.from)} 发送的 ${msg.type} 缺少整数类型的 term 字段。`,
         };
     }
     if msg.term > before && (term != msg.term || node.role != "follower") {

@@ -5,14 +5,18 @@
 //! the value 1) is sent only once. With the `ask` action, the client retries at other nodes until
 //! it receives a reply.
 
-use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText, Test};
-use crate::schedule::Schedule;
+mod ballots;
 
-const PHASE_ONE: &str = include_str!("../../labs/paxos/properties/phase_one.rhai");
-const PHASE_TWO: &str = include_str!("../../labs/paxos/properties/phase_two.rhai");
-const PROPOSAL: &str = include_str!("../../labs/paxos/properties/proposal.rhai");
-const ALL_DECIDE: &str = include_str!("../../labs/paxos/properties/all_decide.rhai");
-const TERMINATION: &str = include_str!("../../labs/paxos/properties/termination.rhai");
+use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText};
+use crate::schedule::Schedule;
+use crate::test::Test;
+
+const PHASE_ONE: &str = include_str!("../../../labs/paxos/properties/phase_one.rhai");
+const PHASE_TWO: &str = include_str!("../../../labs/paxos/properties/phase_two.rhai");
+const PROPOSAL: &str = include_str!("../../../labs/paxos/properties/proposal.rhai");
+const ALL_DECIDE: &str = include_str!("../../../labs/paxos/properties/all_decide.rhai");
+const LOOKAHEAD: &str = include_str!("../../../labs/paxos/properties/lookahead.rhai");
+const TERMINATION: &str = include_str!("../../../labs/paxos/properties/termination.rhai");
 
 const NETWORK_FAULTS: &[&str] = &["loss", "duplication", "delay", "partition"];
 const ALL_FAULTS: &[&str] = &["loss", "duplication", "delay", "partition", "restart"];
@@ -39,6 +43,9 @@ quorate_proto::phrases! {
     RESTART_AFTER_ACCEPTANCE = "An acceptor restarts after accepting", "Acceptor 接受提案后重启";
     ALL_RESTART = "All nodes restart", "所有节点重启";
     RANDOM_FAULTS = "Random faults", "随机故障";
+    CLUSTER_SIZES = "Quorums in clusters of different sizes", "不同规模集群中的 Quorum";
+    BALLOTS = "A series of incomplete ballots", "连续多个未完成的提案";
+    BALLOTS_WITH_RESTARTS = "Restarts between ballots", "提案之间的重启";
     LOSS = "Lost messages", "消息丢失";
     COMPETING_PROPOSER_CRASHES = "A competing proposer crashes", "参与竞争的 Proposer 宕机";
     PARTITION = "A partition heals", "网络分区后恢复";
@@ -51,15 +58,18 @@ pub(super) const LAB: Lab = Lab {
     messages: &["Prepare", "Promise", "Accept", "Accepted", "Decided"],
     timers: &[],
     deadline: 8000,
+    // In the earlier steps, all clients must propose the same value.
+    first_nemesis_step: 3,
     steps: &[PREPARE, ACCEPT, COMPETING_PROPOSERS, RESTARTS, RETRIES],
 };
 
 const PREPARE: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/paxos/starter-1.rhai"),
+    starter: include_str!("../../../labs/paxos/starter-1.rhai"),
     api: &["send", "broadcast", "me", "node_count", "majority", "print"],
     faults: NETWORK_FAULTS,
     checks: &[],
     properties: &[PHASE_ONE],
+    local_properties: &[],
     tests: &[
         Test::new("completes", &COMPLETES_PHASE_ONE, 10, one_request).with_properties(PROPOSAL),
         Test::new("proposers", &SEVERAL_PROPOSERS, 30, several_proposers).with_properties(PROPOSAL),
@@ -68,15 +78,17 @@ const PREPARE: StepDefinition = StepDefinition {
         Test::new("duplicates", &DUPLICATE_PROMISES, 10, duplicate_promises),
         Test::new("old-promises", &OLD_PROMISES, 15, old_promises),
         Test::new("split-promises", &SPLIT_PROMISES, 10, split_promises),
+        Test::new("sizes", &CLUSTER_SIZES, 12, partial_quorum),
     ],
 };
 
 const ACCEPT: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/paxos/starter-2.rhai"),
+    starter: include_str!("../../../labs/paxos/starter-2.rhai"),
     api: &["send", "majority", "decide", "reply"],
     faults: NETWORK_FAULTS,
     checks: &["progress"],
-    properties: &[PHASE_ONE, PHASE_TWO],
+    properties: &[PHASE_TWO],
+    local_properties: &[],
     tests: &[
         Test::new("decides", &DECIDES, 15, two_clients).with_properties(ALL_DECIDE),
         Test::new("minority-down", &MINORITY_DOWN, 10, minority_down).with_properties(ALL_DECIDE),
@@ -89,49 +101,59 @@ const ACCEPT: StepDefinition = StepDefinition {
 };
 
 const COMPETING_PROPOSERS: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/paxos/starter-3.rhai"),
+    starter: include_str!("../../../labs/paxos/starter-3.rhai"),
     api: &["send", "majority"],
     faults: NETWORK_FAULTS,
     checks: &["progress"],
-    properties: &[PHASE_ONE, PHASE_TWO],
+    properties: &[],
+    local_properties: &[],
     tests: &[
         Test::new("proposers", &SEVERAL_PROPOSERS, 20, concurrent_proposals)
+            .repeated()
             .with_properties(ALL_DECIDE),
         Test::new("already-chosen", &ALREADY_CHOSEN, 15, already_chosen),
         Test::new("different-values", &DIFFERENT_VALUES, 20, different_values),
         Test::new("late-promise", &LATE_PROMISE, 15, late_promise),
         Test::new("random", &RANDOM_NETWORK, 30, random_network_faults),
+        Test::new("ballots", &BALLOTS, 100, ballots::incomplete_ballots)
+            .with_lookahead(LOOKAHEAD)
+            .with_variations(500),
     ],
 };
 
 const RESTARTS: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/paxos/starter-4.rhai"),
+    starter: include_str!("../../../labs/paxos/starter-4.rhai"),
     api: &["this.disk"],
     faults: ALL_FAULTS,
     checks: &["progress"],
-    properties: &[PHASE_ONE, PHASE_TWO],
+    properties: &[],
+    local_properties: &[],
     tests: &[
         Test::new("proposers", &SEVERAL_PROPOSERS, 15, concurrent_proposals)
             .with_properties(ALL_DECIDE),
         Test::new("after-promise", &RESTART_AFTER_PROMISE, 20, restart_after_promise),
         Test::new("after-acceptance", &RESTART_AFTER_ACCEPTANCE, 20, restart_after_acceptance),
         Test::new("all-restart", &ALL_RESTART, 15, all_restart),
-        Test::new("random", &RANDOM_FAULTS, 30, random_faults),
+        Test::new("random", &RANDOM_FAULTS, 30, random_faults).repeated(),
+        Test::new("ballots", &BALLOTS_WITH_RESTARTS, 60, ballots::ballots_with_restarts)
+            .with_lookahead(LOOKAHEAD)
+            .with_variations(400),
     ],
 };
 
 const RETRIES: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/paxos/starter-5.rhai"),
+    starter: include_str!("../../../labs/paxos/starter-5.rhai"),
     api: &["set_timer", "cancel_timer"],
     faults: ALL_FAULTS,
     checks: &["progress"],
-    properties: &[PHASE_ONE, PHASE_TWO, TERMINATION],
+    properties: &[TERMINATION],
+    local_properties: &[],
     tests: &[
         Test::new("proposers", &SEVERAL_PROPOSERS, 15, concurrent_proposals),
         Test::new("loss", &LOSS, 20, loss),
         Test::new("rival-crashes", &COMPETING_PROPOSER_CRASHES, 20, competing_proposer_crashes),
         Test::new("partition", &PARTITION, 15, partition),
-        Test::new("random", &RANDOM_FAULTS, 30, random_faults),
+        Test::new("random", &RANDOM_FAULTS, 30, random_faults).with_variations(100),
     ],
 };
 
@@ -189,6 +211,14 @@ fn split_promises(schedule: &mut Schedule) {
     schedule.add(format!("10 X {a} S7"));
     schedule.add(format!("80 hold next {a}-{b}{d}{e} prepare 150"));
     schedule.add(format!("80 Y {a} S7"));
+}
+
+/// In one phase, the proposer is one node short of a majority for a while.
+fn partial_quorum(schedule: &mut Schedule) {
+    let nodes = schedule.cluster_of(&[2, 4, 4, 6, 7]);
+    let kind = schedule.pick(&["prepare", "accept"]);
+    schedule.delay_messages(10..100, (&nodes[..1], &nodes[nodes.len() / 2..]), kind, 80);
+    schedule.add(format!("10 X {} S7", nodes[0]));
 }
 
 /// The second request arrives after the decision.
@@ -267,13 +297,14 @@ fn already_chosen(schedule: &mut Schedule) {
     schedule.add(format!("100 ask Y {c} S2"));
 }
 
-/// Only node `a` accepts value 1. Nodes `b` and `c` then accept value 2, which is chosen. The third
+/// Only node `a` accepts the first value. Nodes `b` and `c` then choose value 2. The third
 /// proposer receives promises from `a` and `c`.
 fn different_values(schedule: &mut Schedule) {
     let [a, b, c] = schedule.cluster();
     let proposer = schedule.pick(&[a, c]);
+    let value = schedule.pick(&[1, 4]);
     schedule.add(format!("10 drop next {a}-{b}{c} accept"));
-    schedule.add(format!("10 X {a} S1"));
+    schedule.add(format!("10 X {a} S{value}"));
     schedule.add(format!("80 drop next {a}-{b} promise; 80 drop next {b}-{a} accept"));
     schedule.add(format!("80 drop next {c}-any accepted"));
     schedule.add(format!("80 Y {b} S2"));

@@ -6,22 +6,26 @@
 //! request uses `ask`, or is addressed to `L` (the leader), the client follows redirects and
 //! retries.
 
+mod terms;
+
 use quorate_proto::NodeId;
 
-use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText, Test};
+use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText};
 use crate::schedule::Schedule;
+use crate::test::Test;
 
-const TERMS: &str = include_str!("../../labs/raft/properties/terms.rhai");
-const TIMEOUTS: &str = include_str!("../../labs/raft/properties/timeouts.rhai");
-const CAMPAIGN: &str = include_str!("../../labs/raft/properties/campaign.rhai");
-const ELECTION_SAFETY: &str = include_str!("../../labs/raft/properties/election_safety.rhai");
-const VOTES: &str = include_str!("../../labs/raft/properties/votes.rhai");
-const HEARTBEATS: &str = include_str!("../../labs/raft/properties/heartbeats.rhai");
-const STABLE_LEADER: &str = include_str!("../../labs/raft/properties/stable_leader.rhai");
-const LOG: &str = include_str!("../../labs/raft/properties/log.rhai");
-const REPLICATION: &str = include_str!("../../labs/raft/properties/replication.rhai");
-const COMMIT: &str = include_str!("../../labs/raft/properties/commit.rhai");
-const EXACTLY_ONCE: &str = include_str!("../../labs/raft/properties/retries.rhai");
+const TERMS: &str = include_str!("../../../labs/raft/properties/terms.rhai");
+const TIMEOUTS: &str = include_str!("../../../labs/raft/properties/timeouts.rhai");
+const CAMPAIGN: &str = include_str!("../../../labs/raft/properties/campaign.rhai");
+const ELECTION_SAFETY: &str = include_str!("../../../labs/raft/properties/election_safety.rhai");
+const VOTES: &str = include_str!("../../../labs/raft/properties/votes.rhai");
+const HEARTBEATS: &str = include_str!("../../../labs/raft/properties/heartbeats.rhai");
+const STABLE_LEADER: &str = include_str!("../../../labs/raft/properties/stable_leader.rhai");
+const LOG: &str = include_str!("../../../labs/raft/properties/log.rhai");
+const REPLICATION: &str = include_str!("../../../labs/raft/properties/replication.rhai");
+const COMMIT: &str = include_str!("../../../labs/raft/properties/commit.rhai");
+const LOOKAHEAD: &str = include_str!("../../../labs/raft/properties/lookahead.rhai");
+const EXACTLY_ONCE: &str = include_str!("../../../labs/raft/properties/retries.rhai");
 
 const FAULTS: &[&str] = &["loss", "duplication", "delay", "partition", "pause", "restart", "clock"];
 
@@ -53,6 +57,13 @@ quorate_proto::phrases! {
     OUTDATED_CANDIDATE = "A candidate with an outdated log", "日志落后的 Candidate";
     EARLIER_ENTRY = "An entry from an earlier term", "旧任期的日志条目";
     OLD_LEADER_REJOINS = "An old leader rejoins", "旧 Leader 重新加入";
+    RIVALS = "Two candidates in one term", "同一任期的两个 Candidate";
+    SHORT_TERMS = "Frequent leader changes", "Leader 频繁更替";
+    DIVERGENT_LOGS = "Logs diverge over several terms", "日志在多个任期中分叉";
+    LEADS_TWICE = "A node becomes leader twice", "同一节点两次当选";
+    AFTER_COMMIT = "Elections right after a commit", "提交后立即选举";
+    RETRIED_OPERATIONS = "Retries of every kind of operation", "各类操作的重试";
+    FAILOVER_READS = "Reads during a leader change", "Leader 更替期间的读取";
     OPERATIONS = "Executes key-value operations", "执行键值操作";
     LOST_REPLY = "A reply is lost", "响应丢失";
     NEW_LEADER = "A retry reaches a new leader", "向新 Leader 重试";
@@ -67,17 +78,19 @@ pub(super) const LAB: Lab = Lab {
     messages: &["RequestVote", "RequestVoteReply", "AppendEntries", "AppendEntriesReply"],
     timers: &["election", "heartbeat"],
     deadline: 8000,
+    first_nemesis_step: 1,
     steps: &[ELECTION_TIMEOUTS, VOTING, LEADERSHIP, LOG_REPLICATION, COMMITMENT, STORE],
 };
 
 const ELECTION_TIMEOUTS: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/raft/starter-1.rhai"),
+    starter: include_str!("../../../labs/raft/starter-1.rhai"),
     api: &["set_timer", "broadcast", "print"],
     faults: FAULTS,
     checks: &[],
-    properties: &[TERMS, TIMEOUTS, CAMPAIGN],
+    properties: &[TERMS],
+    local_properties: &[TIMEOUTS, CAMPAIGN],
     tests: &[
-        Test::new("campaigns", &STARTS_ELECTION, 20, five_idle_nodes),
+        Test::new("campaigns", &STARTS_ELECTION, 20, five_idle_nodes).with_properties(CAMPAIGN),
         Test::new("retries", &RETRIES, 25, lost_vote_requests),
         Test::new("higher-term", &HIGHER_TERM, 25, higher_term),
         Test::new("restarts", &RESTARTS, 30, restarts),
@@ -85,11 +98,12 @@ const ELECTION_TIMEOUTS: StepDefinition = StepDefinition {
 };
 
 const VOTING: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/raft/starter-2.rhai"),
+    starter: include_str!("../../../labs/raft/starter-2.rhai"),
     api: &["send", "me", "majority", "set_timer"],
     faults: FAULTS,
     checks: &[],
-    properties: &[TERMS, ELECTION_SAFETY, VOTES],
+    properties: &[ELECTION_SAFETY, VOTES],
+    local_properties: &[],
     tests: &[
         Test::new("elects", &ELECTS_LEADER, 5, five_idle_nodes),
         Test::new("split-vote", &SPLIT_VOTE, 15, split_vote),
@@ -99,16 +113,18 @@ const VOTING: StepDefinition = StepDefinition {
         Test::new("two-terms", &VOTES_ACROSS_TERMS, 5, votes_across_terms),
         Test::new("old-request", &OLD_REQUEST, 10, delayed_vote_request),
         Test::new("voter-restarts", &VOTER_RESTARTS, 10, voter_restarts),
-        Test::new("random", &RANDOM_FAULTS, 25, random_elections),
+        Test::new("random", &RANDOM_FAULTS, 25, random_elections).repeated(),
+        Test::new("rivals", &RIVALS, 20, rival_candidates).with_variations(40),
     ],
 };
 
 const LEADERSHIP: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/raft/starter-3.rhai"),
+    starter: include_str!("../../../labs/raft/starter-3.rhai"),
     api: &["send", "peers", "set_timer"],
     faults: FAULTS,
     checks: &[],
-    properties: &[TERMS, TIMEOUTS, ELECTION_SAFETY, VOTES, HEARTBEATS],
+    properties: &[],
+    local_properties: &[TIMEOUTS, HEARTBEATS],
     tests: &[
         Test::new("stable", &KEEPS_LEADER, 15, three_idle_nodes).with_properties(STABLE_LEADER),
         Test::new("failover", &FAILOVER, 20, leader_crashes),
@@ -119,43 +135,59 @@ const LEADERSHIP: StepDefinition = StepDefinition {
 };
 
 const LOG_REPLICATION: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/raft/starter-4.rhai"),
+    starter: include_str!("../../../labs/raft/starter-4.rhai"),
     api: &["send", "redirect", "filled", "node_count", "peers"],
     faults: FAULTS,
     checks: &[],
-    properties: &[TERMS, ELECTION_SAFETY, LOG, REPLICATION],
+    properties: &[LOG],
+    local_properties: &[REPLICATION],
     tests: &[
-        Test::new("replicates", &REPLICATES, 15, three_writes),
+        Test::new("replicates", &REPLICATES, 15, three_writes).repeated(),
         Test::new("catches-up", &CATCHES_UP, 15, follower_lags),
-        Test::new("conflicts", &CONFLICTS, 20, conflicting_entries),
+        Test::new("conflicts", &CONFLICTS, 20, conflicting_entries).repeated(),
         Test::new("reordered", &REORDERED_ENTRIES, 15, reordered_entries),
         Test::new("all-restart", &ALL_RESTART, 15, all_restart),
-        Test::new("random", &RANDOM_FAULTS, 20, random_faults),
+        Test::new("random", &RANDOM_FAULTS, 20, random_faults).repeated(),
+        Test::new("short-terms", &SHORT_TERMS, 20, terms::random_terms).repeated(),
     ],
 };
 
 const COMMITMENT: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/raft/starter-5.rhai"),
+    starter: include_str!("../../../labs/raft/starter-5.rhai"),
     api: &["deliver", "reply", "majority"],
     faults: FAULTS,
     checks: &["progress"],
-    properties: &[TERMS, ELECTION_SAFETY, LOG, COMMIT],
+    properties: &[COMMIT],
+    local_properties: &[],
     tests: &[
         Test::new("commits", &COMMITS, 15, three_writes),
         Test::new("no-quorum", &NO_QUORUM, 15, leader_in_minority),
         Test::new("outdated-candidate", &OUTDATED_CANDIDATE, 20, outdated_candidate),
         Test::new("earlier-entry", &EARLIER_ENTRY, 15, entry_from_earlier_term),
         Test::new("old-leader", &OLD_LEADER_REJOINS, 15, conflicting_entries),
-        Test::new("random", &RANDOM_FAULTS, 20, random_faults),
+        Test::new("random", &RANDOM_FAULTS, 20, random_faults).repeated(),
+        Test::new("divergent-logs", &DIVERGENT_LOGS, 24, terms::divergent_logs)
+            .with_lookahead(LOOKAHEAD)
+            .with_variations(50),
+        Test::new("leads-twice", &LEADS_TWICE, 8, terms::repeated_leadership)
+            .with_lookahead(LOOKAHEAD)
+            .with_variations(16),
+        Test::new("after-commit", &AFTER_COMMIT, 20, terms::elections_after_commit)
+            .with_lookahead(LOOKAHEAD)
+            .with_variations(40),
+        Test::new("short-terms", &SHORT_TERMS, 20, terms::random_terms)
+            .with_lookahead(LOOKAHEAD)
+            .with_variations(150),
     ],
 };
 
 const STORE: StepDefinition = StepDefinition {
-    starter: include_str!("../../labs/raft/starter-6.rhai"),
+    starter: include_str!("../../../labs/raft/starter-6.rhai"),
     api: &["execute", "reply"],
     faults: FAULTS,
     checks: &["linearizability", "progress"],
-    properties: &[TERMS, ELECTION_SAFETY, COMMIT, EXACTLY_ONCE],
+    properties: &[EXACTLY_ONCE],
+    local_properties: &[],
     tests: &[
         Test::new("operations", &OPERATIONS, 10, all_operations),
         Test::new("lost-reply", &LOST_REPLY, 15, lost_reply),
@@ -164,6 +196,10 @@ const STORE: StepDefinition = StepDefinition {
         Test::new("stale-read", &STALE_READ, 15, read_at_old_leader),
         Test::new("all-restart", &ALL_RESTART, 10, read_after_restart),
         Test::new("random", &RANDOM_FAULTS, 20, random_faults),
+        Test::new("retries", &RETRIED_OPERATIONS, 30, terms::retried_operations)
+            .with_variations(100),
+        Test::new("failover-reads", &FAILOVER_READS, 12, terms::reads_during_failover)
+            .with_variations(30),
     ],
 };
 
@@ -259,6 +295,25 @@ fn voter_restarts(schedule: &mut Schedule) {
     schedule.add(format!("90 fire {c} election"));
 }
 
+/// Two candidates split the voters. Each vote request reaches the other side late, possibly after a
+/// heartbeat or a restart.
+fn rival_candidates(schedule: &mut Schedule) {
+    let nodes = schedule.cluster_of(&[3, 3, 4, 4, 5, 6]);
+    let (left, right) = nodes.split_at(nodes.len() / 2);
+    for (candidate, others) in [(left[0], right), (right[0], left)] {
+        let delay = schedule.random_in(30..160);
+        schedule.delay_messages(0..60, (&[candidate], others), "request-vote", delay);
+        schedule.add(format!("10 fire {candidate} election"));
+    }
+    if schedule.chance(40) {
+        let time = schedule.random_in(30..90);
+        schedule.restart_some(time);
+    }
+    if schedule.chance(30) {
+        schedule.duplicate_messages_during(0..100);
+    }
+}
+
 fn random_elections(schedule: &mut Schedule) {
     schedule.random_cluster();
     for _ in 0..6 {
@@ -345,8 +400,8 @@ fn all_restart(schedule: &mut Schedule) {
 fn random_faults(schedule: &mut Schedule) {
     cluster_with_leader::<3>(schedule);
     for client in ["X", "Y", "Z", "X", "Y", "Z"] {
-        let (time, operation) =
-            (schedule.random_in(60..700), schedule.pick(&["S5", "A1", "A2", "G"]));
+        let time = schedule.random_in(60..700);
+        let operation = schedule.operation();
         schedule.add(format!("{time} {client} L {operation}"));
     }
     for _ in 0..3 {

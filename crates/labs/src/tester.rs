@@ -1,0 +1,88 @@
+//! Executes units of work.
+
+use quorate_proto::AnyProtocol;
+use quorate_script::Diagnostic;
+
+use crate::execution::{Execution, Outcome};
+use crate::lab::Step;
+use crate::minimize::Minimizer;
+use crate::plan::{UnitResult, WorkUnit};
+use crate::report::Failure;
+use crate::schedule::Schedule;
+
+/// A compiled solution that executes the units of a [`TestPlan`](crate::TestPlan) for the same
+/// step.
+pub struct Tester {
+    step: Step,
+    /// One compiled protocol per test, which combines the solution with that test's checker.
+    protocols: Vec<&'static dyn AnyProtocol>,
+}
+
+/// A unit of work in progress.
+pub struct Work {
+    unit: WorkUnit,
+    execution: Execution,
+    /// A minimization first repeats the failing run, because another worker may have found it.
+    minimization: Option<(Failure, Minimizer)>,
+}
+
+impl Tester {
+    /// Compiles a solution.
+    ///
+    /// # Errors
+    /// Returns the first compile error.
+    pub fn new(step: Step, code: &str) -> Result<Self, Diagnostic> {
+        let protocols = step.tests().iter().map(|it| step.compile_with(code, it.extra_properties));
+        Ok(Self { step, protocols: protocols.collect::<Result<_, _>>()? })
+    }
+
+    /// Executes a unit.
+    #[must_use]
+    pub fn run(&self, unit: WorkUnit) -> UnitResult {
+        let mut budget = u64::MAX;
+        self.start(unit).advance(&mut budget).expect("every run has an event limit")
+    }
+
+    /// Prepares to execute a unit incrementally.
+    #[must_use]
+    pub fn start(&self, unit: WorkUnit) -> Work {
+        let schedule = Schedule::new(&self.step.tests()[unit.test], unit.seed);
+        let episodes = schedule.parse(self.protocols[unit.test]);
+        let nemesis = schedule.nemesis_period().filter(|_| self.step.allows_nemesis());
+        let execution = Execution::new(episodes, nemesis, self.step.deadline());
+        Work { unit, execution, minimization: None }
+    }
+}
+
+impl Work {
+    /// Simulates up to `budget` events, and subtracts the number simulated from `budget`. Returns
+    /// the result once it is known.
+    pub fn advance(&mut self, budget: &mut u64) -> Option<UnitResult> {
+        if self.minimization.is_none() {
+            let Outcome::Failed(violation) = self.execution.advance(budget)? else {
+                return Some(self.result(None));
+            };
+            let failure = Failure {
+                property: violation.property.to_owned(),
+                is_unchecked: violation.is_unchecked,
+                message: violation.counterexample.message.clone(),
+                seed: self.unit.seed,
+                original: violation.counterexample.clone(),
+                minimized: None,
+            };
+            if !self.unit.should_minimize {
+                return Some(self.result(Some(failure)));
+            }
+            self.minimization = Some((failure, Minimizer::new(&self.execution, violation)));
+        }
+        let (failure, minimizer) = self.minimization.as_mut()?;
+        let minimized = Some(minimizer.advance(budget)?.clone());
+        let failure = Failure { minimized, ..failure.clone() };
+        Some(self.result(Some(failure)))
+    }
+
+    fn result(&self, failure: Option<Failure>) -> UnitResult {
+        let effort = self.execution.effort();
+        UnitResult { unit: self.unit, effort, failure: failure.map(Box::new) }
+    }
+}

@@ -1,0 +1,28 @@
+//! Identifies the current tests, so that a saved grade is not reused after they change.
+
+use std::sync::LazyLock;
+
+use quorate_proto::Digest;
+
+use crate::lab::{Lab, Step};
+use crate::labs::LABS;
+use crate::schedule::Schedule;
+use crate::test::{Depth, Test};
+
+/// Returns a digest of the package version and of each test's checker, number of runs, and first
+/// and last schedules.
+#[must_use]
+pub fn tests_version() -> &'static str {
+    static VERSION: LazyLock<String> = LazyLock::new(|| {
+        let steps = LABS.iter().flat_map(Lab::steps);
+        let tests = steps.flat_map(|step| step.tests().iter().map(move |test| digest(step, test)));
+        format!("{:016x}", Digest::of(&(env!("CARGO_PKG_VERSION"), tests.collect::<Vec<_>>())))
+    });
+    &VERSION
+}
+
+fn digest(step: Step, test: &Test) -> u64 {
+    let runs = test.runs_at(Depth::Thorough);
+    let schedules = [1, 2, 3, runs].map(|seed| Schedule::new(test, seed.into()).digest());
+    Digest::of(&(step.checker(test.extra_properties), test.runs, runs, schedules))
+}

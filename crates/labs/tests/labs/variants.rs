@@ -1,0 +1,125 @@
+//! Grades variants of the final reference solutions at the last step of their lab.
+//!
+//! The variants in `tests/variants` are model-written edits, and their verdicts are model-labelled.
+//! To run only some variants in the slow test, set `VARIANTS` to a comma-separated list of name
+//! fragments.
+
+use std::collections::BTreeMap;
+
+use quorate_labs::{Depth, Step, TestPlan, TestRun, find_lab};
+use serde::Deserialize;
+
+use crate::{failures, solution, step};
+
+#[derive(Deserialize)]
+struct Variant {
+    lab: String,
+    verdict: Verdict,
+    why: String,
+    /// Replacements in the reference solution, after its comments have been removed.
+    edits: Vec<(String, String)>,
+}
+
+#[derive(Clone, Copy, PartialEq, Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Verdict {
+    Passes,
+    /// The variant is rejected with a message that names a convention of the lab.
+    Convention,
+    Fails,
+}
+
+fn variants() -> BTreeMap<String, Variant> {
+    let files = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/variants"));
+    let mut variants = BTreeMap::new();
+    for file in files.expect("the directory should exist") {
+        let text = file.and_then(|it| std::fs::read_to_string(it.path())).expect("a readable file");
+        variants.append(&mut serde_json::from_str(&text).expect("valid JSON"));
+    }
+    variants
+}
+
+impl Variant {
+    fn last_step(&self) -> Step {
+        find_lab(&self.lab).expect("the lab should exist").last_step()
+    }
+
+    fn code(&self) -> String {
+        let reference = solution(self.last_step());
+        let lines = reference.split_inclusive('\n').filter(|it| !it.trim().starts_with("//"));
+        self.edits.iter().fold(lines.collect(), |code: String, (old, new)| {
+            assert!(code.contains(old), "the solution does not contain `{old}`");
+            code.replace(old, new)
+        })
+    }
+
+    /// Describes the result if it differs from the expected verdict.
+    fn mismatch(&self, name: &str, plan: TestPlan) -> Option<String> {
+        let step = plan.step();
+        let plan = plan.without_minimization().stop_at_first_failure();
+        let mut run = TestRun::with_plan(plan, &self.code()).expect("the variant should compile");
+        let report = run.finish();
+        let verdict = match report.first_failure() {
+            None => Some(Verdict::Passes),
+            Some((_, failure)) if failure.is_unchecked => None,
+            Some((_, failure)) if failure.is_convention() => Some(Verdict::Convention),
+            Some(_) => Some(Verdict::Fails),
+        };
+        println!("{name}: {:?} {:?}", report.effort, failures(step, report));
+        (verdict != Some(self.verdict)).then(|| format!("{name}: {verdict:?}. {}", self.why))
+    }
+}
+
+fn assert_verdicts(is_selected: impl Fn(&str, &Variant) -> bool, plan: fn(Step) -> TestPlan) {
+    let mut variants = variants();
+    variants.retain(|name, variant| is_selected(name, variant));
+    assert!(!variants.is_empty());
+    let problems = variants.iter().filter_map(|(name, it)| it.mismatch(name, plan(it.last_step())));
+    assert_eq!(problems.collect::<Vec<_>>(), [""; 0]);
+}
+
+fn thorough(step: Step) -> TestPlan {
+    TestPlan::new(step, Depth::Thorough)
+}
+
+fn one_seed(step: Step) -> TestPlan {
+    thorough(step).with_seeds(1..=1)
+}
+
+#[test]
+fn sample_of_faulty_variants_fails_the_last_step() {
+    let sample = [
+        "broadcast-stops-at-majority",
+        "paxos-half-is-quorum",
+        "paxos-largest-value",
+        "raft-figure-8",
+        "raft-match-index-kept",
+        "raft-read-index-old-replies",
+    ];
+    assert_verdicts(|name, _| sample.contains(&name), thorough);
+}
+
+#[test]
+fn broken_conventions_are_named() {
+    assert_verdicts(|_, variant| variant.verdict == Verdict::Convention, thorough);
+}
+
+#[test]
+fn safe_designs_pass_the_steps_that_they_depart_from() {
+    let variants = variants();
+    for (name, step_name) in [
+        ("raft-pre-vote", "raft/1"),
+        ("raft-pre-vote", "raft/3"),
+        ("raft-read-index", "raft/4"),
+        ("raft-entry-has-local-field", "raft/6"),
+    ] {
+        assert_eq!(variants[name].mismatch(name, one_seed(step(step_name))), None);
+    }
+}
+
+#[test]
+#[ignore = "slow: tests every variant thoroughly"]
+fn every_variant_gets_its_verdict() {
+    let filter = std::env::var("VARIANTS").unwrap_or_default();
+    assert_verdicts(|name, _| filter.split(',').any(|part| name.contains(part)), thorough);
+}
