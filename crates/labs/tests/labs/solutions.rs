@@ -7,7 +7,7 @@ use crate::{all_steps, failures, patched_solution, solution, step, test_run};
 
 /// The event budgets for one step, which keep a quick test within about 15 seconds in a browser,
 /// and a thorough test within a minute in the CLI.
-const EVENT_BUDGETS: [(Depth, u64); 2] = [(Depth::Quick, 50_000), (Depth::Thorough, 400_000)];
+const EVENT_BUDGETS: [(Depth, u64); 2] = [(Depth::Quick, 36_000), (Depth::Thorough, 220_000)];
 
 fn run_tests(step: Step, code: &str, runs: impl Fn(&Test) -> u32) -> Vec<String> {
     failures(step, test_run(step, code).with_runs(runs).without_minimization().finish())

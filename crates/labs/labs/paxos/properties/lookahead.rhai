@@ -32,3 +32,21 @@ fn invariant_safe_proposals(nodes, event) {
     }
     this.proposals[key] = #{ ballot: ballot, value: value, acceptors: [] };
 }
+
+/// A promise reports the acceptor's latest accepted proposal.
+/// zh: Promise 报告的是 Acceptor 最近接受的提案。
+fn invariant_latest_proposal(nodes, event) {
+    if event.type != "send" { return; }
+    if event.msg.type == "Accepted" { this[name(event.node)] = event.msg.ballot; }
+    if event.msg.type != "Promise" { return; }
+    let who = name(event.node);
+    let reported = event.msg.accepted_ballot;
+    // Other message formats are left to the other properties.
+    if type_of(reported) != "i64" || who !in this { return; }
+    if reported < this[who] && this[who] < event.msg.ballot {
+        return #{
+            en: `Node ${who} accepted ballot ${this[who]}, but its Promise for ballot ${event.msg.ballot} has accepted_ballot ${reported}. The proposer could adopt an outdated value.`,
+            zh: `${who} 接受过编号 ${this[who]} 的提案，但它对编号 ${event.msg.ballot} 的 Promise 中 accepted_ballot 为 ${reported}。Proposer 可能因此采用过时的值。`,
+        };
+    }
+}

@@ -64,6 +64,8 @@ quorate_proto::phrases! {
     AFTER_COMMIT = "Elections right after a commit", "提交后立即选举";
     RETRIED_OPERATIONS = "Retries of every kind of operation", "各类操作的重试";
     FAILOVER_READS = "Reads during a leader change", "Leader 更替期间的读取";
+    SOLE_CANDIDATE = "Only one node can win the election", "只有一个节点能够当选";
+    REPLAYED_REQUESTS = "Old requests arrive again in any order", "旧请求以任意顺序再次到达";
     OPERATIONS = "Executes key-value operations", "执行键值操作";
     LOST_REPLY = "A reply is lost", "响应丢失";
     NEW_LEADER = "A retry reaches a new leader", "向新 Leader 重试";
@@ -178,6 +180,7 @@ const COMMITMENT: StepDefinition = StepDefinition {
         Test::new("short-terms", &SHORT_TERMS, 20, terms::random_terms)
             .with_lookahead(LOOKAHEAD)
             .with_variations(150),
+        Test::new("sole-candidate", &SOLE_CANDIDATE, 12, sole_viable_candidate),
     ],
 };
 
@@ -200,6 +203,7 @@ const STORE: StepDefinition = StepDefinition {
             .with_variations(100),
         Test::new("failover-reads", &FAILOVER_READS, 12, terms::reads_during_failover)
             .with_variations(30),
+        Test::new("replays", &REPLAYED_REQUESTS, 10, terms::replayed_requests).with_variations(20),
     ],
 };
 
@@ -438,6 +442,26 @@ fn outdated_candidate(schedule: &mut Schedule) {
     schedule.add(format!("255 crash {b}"));
     schedule.add(format!("260 fire {a} heartbeat"));
     schedule.add(format!("310 fire {a} election"));
+}
+
+/// One node crashes for good, and `c` has an outdated log. The third node must start an election,
+/// whether it was a long-serving leader, a follower or a candidate, or has just restarted. In other
+/// tests, a node with a stopped election timer goes unnoticed because another node wins.
+fn sole_viable_candidate(schedule: &mut Schedule) {
+    let [a, b, c] = cluster_with_leader(schedule);
+    let (survivor, victim) = schedule.pick(&[(a, b), (a, b), (b, a)]);
+    let crash = schedule.pick(&[250, 750, 750]);
+    let heal = crash + 40;
+    schedule.add(format!("70 cut {c}-{a}{b}; {heal} heal"));
+    schedule.add(format!("70 X {a} S1"));
+    schedule.add(format!("{crash} crash {victim}"));
+    match schedule.random_in(0..4) {
+        0 => schedule.add(format!("{crash} crash {survivor}; {heal} start {survivor}")),
+        1 => schedule.add(format!("{crash} fire {survivor} election")),
+        _ => {}
+    }
+    schedule.add(format!("{heal} fire {c} election"));
+    schedule.add(format!("{} ask Y {survivor} S2", heal + 50));
 }
 
 /// Reproduces Figure 8 of the Raft paper with three nodes. In term 3, node `a` replicates its entry

@@ -284,3 +284,20 @@ pub(super) fn retried_operations(schedule: &mut Schedule) {
     schedule.add(format!("165 fire {second} election"));
     schedule.add(format!("230 ask Y {second} G"));
 }
+
+/// A client completes several requests. Delayed copies of them then arrive in a random order.
+pub(super) fn replayed_requests(schedule: &mut Schedule) {
+    let [leader, _, _] = schedule.cluster();
+    schedule.use_fast_network();
+    schedule.add(format!("10 fire {leader} election"));
+    for index in 1..schedule.random_in(3..5) {
+        let time = 30 * index;
+        let delay = schedule.random_in(100..170) - time;
+        let operation = schedule.pick(&["A1", "A2", "S1", "C1_3", "D"]);
+        let hold = format!("{time} hold next X-{leader} request {delay}");
+        let retry = format!("{} retry X {leader}", time + 1);
+        schedule.add(format!("{hold}; {time} ask X {leader} {operation}; {retry}"));
+    }
+    schedule.add(format!("110 ask Y {leader} A10"));
+    schedule.add(format!("200 ask Y {leader} G"));
+}
