@@ -122,7 +122,10 @@
 
   // A panic is unrecoverable, but the URL still contains the run.
   const reportPanic = ({ error, reason = error }) => {
-    if (reason instanceof WebAssembly.RuntimeError) showError("panic");
+    if (!(reason instanceof WebAssembly.RuntimeError)) return;
+    // A modal dialog would cover the notice and disable its button.
+    for (const dialog of document.querySelectorAll("dialog[open]")) dialog.close();
+    showError("panic");
   };
   addEventListener("error", reportPanic);
   addEventListener("unhandledrejection", reportPanic);

@@ -94,3 +94,18 @@ fn skip_to_cluster_view(event: MouseEvent) {
     event.prevent_default();
     browser::focus("stage");
 }
+
+#[cfg(test)]
+mod tests {
+    use yew::Html;
+    use yew::html::IntoHtmlResult;
+
+    /// `#[component]` passes the output of every component through this conversion.
+    #[test]
+    fn an_empty_component_renders_a_node() {
+        let output = Html::default().into_html_result();
+        assert!(
+            matches!(output, Ok(Html::VList(nodes)) if matches!(nodes[..], [Html::VText(_), _]))
+        );
+    }
+}

@@ -31,9 +31,6 @@ pub(crate) fn UndoButtons() -> Html {
     };
     html! {
         <>
-            // Yew locates an empty component by its next sibling, and panics if one render removes
-            // that sibling and inserts a node before the component. A text node avoids this.
-            { "" }
             if sim.session.can_undo() {
                 { button(Icon::Undo, &texts::UNDO, &texts::UNDO_HELP, SessionHandle::undo) }
             }
