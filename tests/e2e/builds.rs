@@ -2,6 +2,8 @@
 
 use std::fs::{self, File};
 
+use crate::editor::paste;
+use crate::guided_labs::solution;
 use crate::page::{Key, Page, PageBuilder, target};
 
 const LESSON: &str = "#/lab?preset=raft/partition&stop=1";
@@ -16,7 +18,7 @@ fn advance_lesson(page: &Page) {
 }
 
 fn assert_has_license_notices(text: &str) {
-    for expected in ["Permission is hereby granted", "Apache License", "\nyew v"] {
+    for expected in ["Permission is hereby granted", "Apache License", "\nyew v", "\nAce v"] {
         assert!(text.contains(expected), "the license notices lack {expected:?}");
     }
 }
@@ -59,7 +61,7 @@ fn the_zip_plays_a_lesson_offline_under_a_sub_path() {
 }
 
 #[test]
-fn the_single_file_plays_a_lesson_from_a_folder() {
+fn the_single_file_plays_a_lesson_and_tests_a_lab_from_a_folder() {
     let page = PageBuilder::new("#/gallery").open();
     // The Help dialog is in the chunk that loads last, so no downloads are pending once the dialog
     // opens.
@@ -68,6 +70,10 @@ fn the_single_file_plays_a_lesson_from_a_folder() {
     page.stop_server();
     page.navigate(&format!("file://{}{LESSON}", target("dist/quorate.html").display()));
     advance_lesson(&page);
+    page.evaluate("location.hash = '#/editor/labs/broadcast/1'");
+    paste(&page, &solution("broadcast/1"));
+    page.find("button", "Test").click();
+    page.find("link", "Next step");
     page.find("link", "Search").click();
     page.find("searchbox", "Search examples");
     page.find("link", "Quorate").click();

@@ -170,7 +170,7 @@ fn main_pages_have_large_touch_targets() {
         ("#/experiment/raft-election", "main.gallery button"),
         ("#/lab?s=1.raft~500.end", ".stage-tools"),
         ("#/gallery/protocol/raft", "main.gallery a"),
-        ("#/editor", ".source-scroller"),
+        ("#/editor", ".code-area"),
         ("#/assignment", "main.assignment a"),
     ] {
         page.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);

@@ -1,47 +1,56 @@
-//! Tests for the protocol editor and the guided labs.
+//! Tests for the protocol editor.
 
-use quorate_labs::find_step;
 use serde_json::json;
 
 use crate::custom_protocols::{COUNTER, link_to};
 use crate::page::{Key, Page, PageBuilder};
 
+const COMMAND: Key = if cfg!(target_os = "macos") { Key::Meta } else { Key::Control };
 const FITS_VIEWPORT: &str = "return document.documentElement.scrollWidth <= innerWidth";
+
+/// A JavaScript expression for the Ace editor, which is undefined until the editor has loaded.
+const EDITOR: &str = "document.querySelector('.code-area .ace_editor')?.env.editor";
 
 fn open_editor(fragment: &str) -> Page {
     let page = PageBuilder::new(fragment).reduced_motion().open();
-    page.find("textbox", "Source code");
     wait_for_initial_code(&page);
     page
 }
 
-/// Waits until the editor has loaded its initial code. The text area is empty on the first render.
+/// Waits until the editor has loaded.
 pub(crate) fn wait_for_initial_code(page: &Page) {
-    let has_code = "return !!document.querySelector('.source-sheet textarea')?.value";
-    page.wait_until("the initial code", has_code);
+    page.wait_until("the initial code", &format!("return !!{EDITOR}?.getValue()"));
 }
 
 fn code(page: &Page) -> String {
-    page.find("textbox", "Source code").property("value").unwrap_or_default()
+    page.evaluate(&format!("return {EDITOR}?.getValue()")).as_str().unwrap_or_default().to_owned()
 }
 
-fn wait_for_code(page: &Page, expected: &str) {
-    let script = "return document.querySelector('.source-sheet textarea')?.value ?? null";
-    let found = page.wait(|| (page.evaluate(script) == json!(expected)).then_some(()));
-    assert!(found.is_some(), "expected {expected:?}, found {:?}", page.evaluate(script));
+pub(crate) fn wait_for_code(page: &Page, expected: &str) {
+    let found = page.wait(|| (code(page) == expected).then_some(()));
+    assert!(found.is_some(), "expected {expected:?}, found {:?}", code(page));
 }
 
 /// Replaces the code by simulating select-all and paste.
-fn paste(page: &Page, code: &str) {
+pub(crate) fn paste(page: &Page, code: &str) {
     wait_for_initial_code(page);
-    page.evaluate("const area = document.querySelector('textarea'); area.focus(); area.select()");
-    page.devtools("Input.insertText", json!({ "text": code }));
+    page.evaluate(&format!("{EDITOR}.focus(); {EDITOR}.selectAll()"));
+    let script = "const clipboardData = new DataTransfer();
+        clipboardData.setData('text/plain', arguments[0]);
+        document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData }))";
+    page.evaluate_with(script, vec![json!(code)]);
     wait_for_code(page, code);
 }
 
-/// Waits until source line `line` has the CSS class `class`.
+/// Presses a key in the focused element, while holding down `modifier`.
+fn press_with(page: &Page, modifier: Key, key: char) {
+    page.select(":focus").press(&String::from_iter([modifier.into(), key]));
+}
+
+/// Waits until the number of source line `line` has the CSS class `class`.
 fn wait_for_line_class(page: &Page, class: &str, line: usize) {
-    page.select(&format!(".source-line:nth-child({line}).{class}"));
+    let cell = format!("document.querySelector('.ace_gutter-cell.{class}')");
+    page.wait_until(class, &format!("return {cell}?.textContent.trim() === '{line}'"));
 }
 
 #[test]
@@ -57,9 +66,8 @@ fn edited_code_runs_and_console_links_to_time_and_line() {
     wait_for_line_class(&page, "is-last", 6);
     page.assert_accessible();
     page.select(".console > li:first-child .line-button").click();
-    let cursor_line = "const { value, selectionStart } = document.activeElement;
-        return value?.slice(0, selectionStart).split('\\n').length === 6";
-    page.wait_until("the cursor to move to the print call", cursor_line);
+    let is_there = format!("return {EDITOR}.isFocused() && {EDITOR}.getCursorPosition().row === 5");
+    page.wait_until("the cursor to move to the print call", &is_there);
 }
 
 #[test]
@@ -89,12 +97,77 @@ fn keys_indent_and_undo_without_trapping_the_focus() {
     page.key(Key::Home);
     page.key(Key::Tab);
     wait_for_code(&page, "fn f() {\n    x;\n    }");
-    page.evaluate("document.execCommand('undo')");
+    press_with(&page, COMMAND, 'z');
     wait_for_code(&page, "fn f() {\n    x;\n}");
     page.key(Key::Escape);
     page.key(Key::Tab);
-    page.wait_until("the focus to leave", "return document.activeElement.tagName !== 'TEXTAREA'");
-    assert_eq!(code(&page), "fn f() {\n    x;\n}");
+    page.wait_until("the focus to leave", "return !document.activeElement.closest('.code-area')");
+    page.press_shifted(Key::Tab);
+    page.key(Key::Enter);
+    page.press("//");
+    wait_for_code(&page, "fn f() {\n    x;\n//}");
+}
+
+#[test]
+fn editor_completes_names_matches_brackets_and_saves_replacements() {
+    let page = open_editor("#/editor");
+    paste(&page, "fn f() { this.round = 1; ");
+    page.press("set_ti");
+    page.wait_for_text("set_timer(name");
+    page.key(Key::Enter);
+    page.press("(this.r");
+    press_with(&page, Key::Control, ' ');
+    page.wait_until("the suggestions", &format!("return {EDITOR}.completer.popup.isOpen"));
+    page.key(Key::Enter);
+    page.press("); }");
+    wait_for_code(&page, "fn f() { this.round = 1; set_timer(this.round); }");
+    page.wait_until("both braces", "return document.querySelectorAll('.ace_bracket').length === 2");
+
+    page.find("button", "Find and replace").click();
+    page.find("textbox", "Find").press("this.round");
+    page.find("textbox", "Replace with").press("this.disk.round");
+    page.assert_accessible();
+    press_with(&page, Key::Alt, Key::Enter.into());
+    let renamed = "fn f() { this.disk.round = 1; set_timer(this.disk.round); }";
+    wait_for_code(&page, renamed);
+    page.reload();
+    wait_for_code(&page, renamed);
+}
+
+#[test]
+fn editor_loads_on_demand_in_chinese_and_offline() {
+    let page = PageBuilder::new("#/gallery").chinese().dark().with_service_worker().open();
+    page.wait_until_cached();
+    assert_eq!(page.evaluate("return 'ace' in window"), false);
+    page.stop_server();
+    page.reload();
+    page.evaluate("location.hash = '#/editor/labs/broadcast/1'");
+    wait_for_initial_code(&page);
+    page.find("button", "查找和替换").click();
+    page.find("textbox", "替换为");
+    page.assert_accessible();
+}
+
+#[test]
+fn comparison_with_a_missing_field_shows_a_warning() {
+    let page = open_editor("#/editor");
+    paste(&page, "fn on_start() {\n    this.is_new = this.trem > 0;\n}\n");
+    press_with(&page, COMMAND, Key::Enter.into());
+    page.wait_for_text("line 2: an ordering comparison");
+}
+
+#[test]
+fn crash_notice_is_above_the_editor_and_its_dialogs() {
+    let page = open_editor("#/editor/labs/broadcast/1");
+    page.find("button", "API reference").click();
+    page.find("dialog", "API reference");
+    let is_on_top = "const error = new WebAssembly.RuntimeError('unreachable');
+        dispatchEvent(new ErrorEvent('error', { error }));
+        const notice = document.querySelector('.is-fatal .notice');
+        const { x, y, width, height } = notice.getBoundingClientRect();
+        return [0.1, 0.3, 0.5, 0.7, 0.9].every((share) =>
+            notice.contains(document.elementFromPoint(x + share * width, y + height / 2)))";
+    assert_eq!(page.evaluate(is_on_top), true);
 }
 
 #[test]
@@ -147,35 +220,6 @@ fn editor_works_on_a_phone_without_storage() {
     page.find("button", "Play");
     assert_eq!(page.evaluate(FITS_VIEWPORT), json!(true));
     page.assert_accessible();
-}
-
-#[test]
-fn lab_step_replays_failure_and_keeps_passing_code() {
-    let step = find_step("broadcast/1").expect("the step should exist");
-    let progress = |count| format!("{count} of {} steps completed", step.lab().steps().len());
-    let page = PageBuilder::new("#/editor/labs").reduced_motion().open();
-    page.wait_for_text(&progress(0));
-    page.assert_accessible();
-    page.select("a[href='#/editor/labs/broadcast/1']").click();
-    page.find("button", "Test").click();
-    page.select(".step-failure");
-    page.find("button", "Test");
-    page.find("button", "Watch replay").click();
-    page.select(".violation-banner");
-    page.find("button", "Show a hint").click();
-    page.wait_for_text("Hint 1 of");
-    page.assert_accessible();
-
-    // Each step's starter code is a solution to the previous step.
-    let solution = step.next().expect("the lab should have more steps").starter(Default::default());
-    paste(&page, &solution);
-    page.find("button", "Test").click();
-    page.find("link", "Next step").click();
-    page.wait_for_text("continues with your code");
-    wait_for_code(&page, &solution);
-    page.evaluate("location.hash = '#/editor/labs'");
-    page.reload();
-    page.wait_for_text(&progress(1));
 }
 
 #[test]

@@ -94,7 +94,8 @@ fn go_to(page: &Page, fragment: &str) {
 fn assert_shows(page: &Page, record: &str, texts: &[&str]) {
     let script = "const fields = [...document.querySelectorAll('input, textarea')]
             .map((it) => it.checked ? `[x] ${it.labels[0]?.innerText.trim()}` : it.value);
-        return [document.body.innerText, ...fields].join(' | ')";
+        const code = document.querySelector('.code-area .ace_editor')?.env.editor.getValue();
+        return [document.body.innerText, code, ...fields].join(' | ')";
     let mut shown = String::new();
     let mut missing = texts.to_vec();
     page.wait(|| {

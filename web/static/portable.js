@@ -5,7 +5,7 @@
   for (const { dataset, textContent } of document.querySelectorAll("script[data-file]")) {
     files.set(dataset.file, () => Uint8Array.from(atob(textContent), (it) => it.charCodeAt(0)));
   }
-  const find = (suffix) => [...files.keys()].find((name) => name.endsWith(suffix));
+  const find = (pattern) => [...files.keys()].find((name) => pattern.test(name));
   const blobUrl = (content, type) => URL.createObjectURL(new Blob([content], { type }));
 
   window.fetch = async (name) => {
@@ -18,6 +18,10 @@
   const link = { rel: "license", href: blobUrl(notices, "text/plain;charset=utf-8") };
   document.head.append(Object.assign(document.createElement("link"), link));
 
-  const program = await import(blobUrl(files.get(find(".js"))(), "text/javascript"));
-  await program.default({ module_or_path: find("_bg.wasm") });
+  const scriptUrl = (pattern) => blobUrl(files.get(find(pattern))(), "text/javascript");
+  const ace = { name: "ace-script", content: scriptUrl(/^ace-/) };
+  document.head.append(Object.assign(document.createElement("meta"), ace));
+
+  const program = await import(scriptUrl(/^web-.*\.js$/));
+  await program.default({ module_or_path: find(/_bg\.wasm$/) });
 })();

@@ -1,7 +1,7 @@
 //! Messages exchanged between the main thread and the worker.
 
 use quorate_experiment::Sample;
-use quorate_labs::TestReport;
+use quorate_labs::{Depth, TestReport, UnitResult};
 use serde::{Deserialize, Serialize};
 
 /// A request to start a job.
@@ -24,6 +24,7 @@ pub(crate) struct LabTestsRequest {
     pub(crate) step: String,
     /// The student's source code.
     pub(crate) code: String,
+    pub(crate) depth: Depth,
     /// If true, counterexamples are not minimized.
     pub(crate) is_grading: bool,
     /// If false, testing stops at the first failure.
@@ -105,6 +106,10 @@ pub(crate) enum WorkerMessage {
     Progress(JobProgress),
     /// The job has finished.
     Done(JobProgress),
+    /// The worker has compiled a lab solution and is waiting for work units.
+    TesterReady,
+    /// The worker has finished a work unit of a lab's tests.
+    UnitDone(Box<UnitResult>),
     /// The request was invalid. Contains the reason.
     Refused(String),
     /// The worker failed to start or to load the code for the job. Contains the reason.

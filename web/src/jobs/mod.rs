@@ -5,22 +5,29 @@
 //! an iframe that cannot start workers, the job runs on the main thread in time slices of a few
 //! milliseconds (see [`runner`]). [`messages`] defines the protocol between the main thread and the
 //! worker. To cancel a job, terminate its worker or drop the job.
+//!
+//! The tests of a guided lab are divided among several workers (see [`lab_pool`]).
 
+mod connection;
 mod experiment;
 mod explore;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod fuzz;
 mod hunt;
+mod lab_pool;
 mod lab_tests;
 mod messages;
 mod runner;
 mod use_job;
 pub(crate) mod worker;
 
+use std::any::Any;
 use std::cell::Cell;
+use std::rc::Rc;
 
 use quorate_scenario::uses_custom_protocol;
 use web_sys::DedicatedWorkerGlobalScope;
+use yew::Callback;
 
 use crate::platform::deferred::UiChunk;
 pub(crate) use messages::{
@@ -48,18 +55,34 @@ pub(crate) struct JobEntryPoints {
 }
 
 type StartResult = Result<Box<dyn Job>, String>;
-type StartLabTests = fn(&LabTestsRequest) -> StartResult;
+/// A pool of workers, which stop when it is dropped, or the reason why the request is invalid.
+type PoolResult = Result<Rc<dyn Any>, String>;
+
+/// Like [`JobEntryPoints`], for the tests of guided labs.
+#[derive(Clone, Copy)]
+struct LabEntryPoints {
+    start: fn(&LabTestsRequest) -> StartResult,
+    start_pool: fn(&LabTestsRequest, Callback<connection::WorkerEvent>) -> PoolResult,
+    serve_units: fn(&DedicatedWorkerGlobalScope, &LabTestsRequest) -> Result<(), String>,
+}
 
 thread_local! {
     static ENTRY_POINTS: Cell<Option<JobEntryPoints>> = const { Cell::new(None) };
-    static START_LAB_TESTS: Cell<Option<StartLabTests>> =
-        const { Cell::new(None) };
+    static LAB_ENTRY_POINTS: Cell<Option<LabEntryPoints>> = const { Cell::new(None) };
 }
 
 /// Registers the job that runs guided lab tests. This job is in a separate chunk that loads later,
 /// because it depends on the Rhai interpreter and the lab definitions.
 pub(crate) fn install_lab_tests() {
-    START_LAB_TESTS.set(Some(lab_tests::start));
+    LAB_ENTRY_POINTS.set(Some(LabEntryPoints {
+        start: lab_tests::start,
+        start_pool: lab_pool::start,
+        serve_units: lab_tests::serve_units,
+    }));
+}
+
+fn lab_entry_points() -> Result<LabEntryPoints, String> {
+    LAB_ENTRY_POINTS.get().ok_or_else(|| "the guided labs are not loaded".to_owned())
 }
 
 /// True if the request needs the interpreter for custom protocols.
@@ -92,9 +115,7 @@ pub(crate) fn start(request: &JobRequest) -> StartResult {
         JobRequest::Hunt(request) => Box::new(hunt::HuntJob::new(request)?),
         JobRequest::Explore(request) => Box::new(explore::ExploreJob::new(request)?),
         JobRequest::Experiment(request) => Box::new(experiment::ExperimentJob::new(request)?),
-        JobRequest::LabTests(request) => {
-            START_LAB_TESTS.get().ok_or("the guided labs are not loaded")?(request)?
-        }
+        JobRequest::LabTests(request) => (lab_entry_points()?.start)(request)?,
     })
 }
 

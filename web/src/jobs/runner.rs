@@ -1,23 +1,21 @@
 //! The main-thread side of a job: starting it, receiving its reports and canceling it.
 
+use std::any::Any;
 use std::cell::{Cell, RefCell};
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use gloo::timers::callback::Timeout;
-use gloo::utils::document;
-use serde::Serialize;
-use serde::de::DeserializeOwned;
-use serde_wasm_bindgen::{Error, Serializer};
-use wasm_bindgen::closure::Closure;
-use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{ErrorEvent, Event, MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 use yew::platform::spawn_local;
 
+use super::connection::{WorkerConnection, WorkerEvent};
 use super::worker::REPORT_INTERVAL_MS;
-use super::{Job, JobProgress, JobRequest, WorkerMessage, entry_points, required_chunk};
+use super::{
+    Job, JobProgress, JobRequest, LabTestsRequest, WorkerMessage, entry_points, lab_entry_points,
+    required_chunk,
+};
 use crate::platform::browser::now_ms;
-use crate::platform::deferred;
+use crate::platform::deferred::{self, UiChunk};
 
 /// The length of one time slice when a job runs on the main thread.
 const SLICE_MS: f64 = 6.0;
@@ -43,17 +41,6 @@ pub(crate) enum JobEvent {
     Cleared,
 }
 
-/// Serializes a message for `postMessage`.
-pub(super) fn to_js(message: &impl Serialize) -> Result<JsValue, Error> {
-    // Serialize 64-bit integers as `BigInt`, because a JavaScript number cannot represent every
-    // seed exactly.
-    message.serialize(&Serializer::new().serialize_large_number_types_as_bigints(true))
-}
-
-pub(super) fn from_js<T: DeserializeOwned>(message: JsValue) -> Result<T, Error> {
-    serde_wasm_bindgen::from_value(message)
-}
-
 /// A running job. Dropping it cancels the job.
 pub(super) struct JobRunner(Rc<Inner>);
 
@@ -61,6 +48,8 @@ struct Inner {
     request: Rc<JobRequest>,
     on_event: Callback<JobEvent>,
     worker: RefCell<Option<WorkerConnection>>,
+    /// Replaces `worker` for the tests of a guided lab.
+    pool: RefCell<Option<Rc<dyn Any>>>,
     worker_is_ready: Cell<bool>,
     /// The job, if it runs on the main thread.
     job: RefCell<Option<Box<dyn Job>>>,
@@ -69,24 +58,10 @@ struct Inner {
     last_report_ms: Cell<f64>,
 }
 
-/// A worker and its event listeners.
-struct WorkerConnection {
-    worker: Worker,
-    _on_message: Closure<dyn Fn(MessageEvent)>,
-    _on_error: Closure<dyn Fn(Event)>,
-}
-
-impl Drop for WorkerConnection {
-    fn drop(&mut self) {
-        self.worker.set_onmessage(None);
-        self.worker.set_onerror(None);
-        self.worker.terminate();
-    }
-}
-
 impl Drop for JobRunner {
     fn drop(&mut self) {
         self.0.worker.take();
+        self.0.pool.take();
         self.0.timer.take();
         self.0.job.take();
     }
@@ -99,58 +74,48 @@ impl JobRunner {
             request,
             on_event,
             worker: RefCell::default(),
+            pool: RefCell::default(),
             worker_is_ready: Cell::new(false),
             job: RefCell::default(),
             timer: RefCell::default(),
             started_ms: Cell::new(0.0),
             last_report_ms: Cell::new(0.0),
         });
-        match spawn_worker(&inner) {
-            Ok(worker) => *inner.worker.borrow_mut() = Some(worker),
-            Err(_) => start_on_main_thread(&inner),
+        if let JobRequest::LabTests(request) = &*inner.request {
+            spawn_local(start_pool(Rc::downgrade(&inner), request.clone()));
+        } else if let Some(worker) = WorkerConnection::spawn(worker_listener(&inner)) {
+            *inner.worker.borrow_mut() = Some(worker);
+        } else {
+            start_on_main_thread(&inner);
         }
         Self(inner)
     }
 }
 
-/// Spawns a worker that runs the same build of the app as the main thread. This fails in some
-/// sandboxed iframes.
-fn spawn_worker(inner: &Rc<Inner>) -> Result<WorkerConnection, JsValue> {
-    let script = document().query_selector("script[src*='boot.js?']")?;
-    let script = script.and_then(|script| script.get_attribute("src"));
-    let url = script.ok_or(JsValue::NULL)?.replace("boot.js", "worker.js");
-    let options = WorkerOptions::new();
-    options.set_type(WorkerType::Module);
-    let worker = Worker::new_with_options(&url, &options)?;
+async fn start_pool(inner: Weak<Inner>, request: LabTestsRequest) {
+    deferred::load(UiChunk::Editor).await;
+    let Some(inner) = inner.upgrade() else { return };
+    match lab_entry_points().and_then(|labs| (labs.start_pool)(&request, worker_listener(&inner))) {
+        Ok(pool) => *inner.pool.borrow_mut() = Some(pool),
+        Err(reason) => inner.on_event.emit(JobEvent::Rejected(reason)),
+    }
+}
+
+fn worker_listener(inner: &Rc<Inner>) -> Callback<WorkerEvent> {
     let weak_inner = Rc::downgrade(inner);
-    let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-        if let (Some(inner), Ok(message)) = (weak_inner.upgrade(), from_js(event.data())) {
-            on_worker_message(&inner, message);
-        }
-    });
-    let weak_inner = Rc::downgrade(inner);
-    let on_error = Closure::<dyn Fn(Event)>::new(move |event: Event| {
-        event.prevent_default();
-        // If the script fails to load, the browser fires a plain `Event` without a message.
-        let message = event.dyn_ref::<ErrorEvent>().map(ErrorEvent::message);
-        if let Some(inner) = weak_inner.upgrade() {
-            on_worker_error(&inner, message.unwrap_or_default());
-        }
-    });
-    worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
-    worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
-    Ok(WorkerConnection { worker, _on_message: on_message, _on_error: on_error })
+    Callback::from(move |event| match (weak_inner.upgrade(), event) {
+        (Some(inner), Ok(message)) => on_worker_message(&inner, message),
+        (Some(inner), Err(reason)) => on_worker_error(&inner, reason),
+        (None, _) => {}
+    })
 }
 
 fn on_worker_message(inner: &Rc<Inner>, message: WorkerMessage) {
     match message {
         WorkerMessage::Ready => {
             inner.worker_is_ready.set(true);
-            if let (Some(connection), Ok(request)) =
-                (&*inner.worker.borrow(), to_js(&*inner.request))
-            {
-                // Posting plain data cannot fail.
-                let _ = connection.worker.post_message(&request);
+            if let Some(connection) = &*inner.worker.borrow() {
+                connection.send(&*inner.request);
             }
             inner.on_event.emit(JobEvent::Started { in_worker: true });
         }
@@ -158,6 +123,8 @@ fn on_worker_message(inner: &Rc<Inner>, message: WorkerMessage) {
         WorkerMessage::Done(progress) => finish_job(inner, JobEvent::Done(progress)),
         WorkerMessage::Refused(reason) => finish_job(inner, JobEvent::Rejected(reason)),
         WorkerMessage::Unavailable(_) => start_on_main_thread(inner),
+        // The pool handles these messages itself.
+        WorkerMessage::TesterReady | WorkerMessage::UnitDone(_) => {}
     }
 }
 
@@ -172,8 +139,8 @@ fn on_worker_error(inner: &Rc<Inner>, reason: String) {
 
 fn finish_job(inner: &Rc<Inner>, event: JobEvent) {
     // Defer dropping the worker, because this function is called from one of its event listeners.
-    let worker = inner.worker.take();
-    *inner.timer.borrow_mut() = Some(Timeout::new(0, move || drop(worker)));
+    let workers = (inner.worker.take(), inner.pool.take());
+    *inner.timer.borrow_mut() = Some(Timeout::new(0, move || drop(workers)));
     inner.on_event.emit(event);
 }
 
@@ -186,6 +153,7 @@ fn start_on_main_thread(inner: &Rc<Inner>) {
         deferred::load(chunk).await;
         let (Some(inner), Some(jobs)) = (weak_inner.upgrade(), entry_points()) else { return };
         inner.worker.take();
+        inner.pool.take();
         match (jobs.start)(&inner.request) {
             Ok(job) => {
                 *inner.job.borrow_mut() = Some(job);

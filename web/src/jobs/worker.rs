@@ -1,14 +1,16 @@
 //! The worker side of a job: receives one request and runs it.
 
 use js_sys::{Object, Reflect, global};
+use serde::de::DeserializeOwned;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 use yew::platform::spawn_local;
 
-use super::runner::{from_js, to_js};
+use super::connection::{from_js, to_js};
 use super::{
-    Job, JobProgress, JobRequest, WorkerMessage, needs_interpreter, required_chunk, start,
+    Job, JobProgress, JobRequest, WorkerMessage, lab_entry_points, needs_interpreter,
+    required_chunk, start,
 };
 use crate::platform::deferred;
 
@@ -32,18 +34,26 @@ pub(crate) fn report_unavailable(worker_scope: &DedicatedWorkerGlobalScope) {
 
 /// Waits for a request and runs it.
 pub(crate) fn run(scope: DedicatedWorkerGlobalScope) {
+    listen(&scope, |scope, request| spawn_local(handle_request(scope.clone(), request)));
+    send(&scope, &WorkerMessage::Ready);
+}
+
+/// Sets the handler for all further messages from the main thread.
+pub(super) fn listen<T: DeserializeOwned>(
+    scope: &DedicatedWorkerGlobalScope,
+    handle: impl Fn(&DedicatedWorkerGlobalScope, T) + 'static,
+) {
     let worker_scope = scope.clone();
     let on_message =
         Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
             match from_js(event.data()) {
-                Ok(request) => spawn_local(handle_request(worker_scope.clone(), request)),
+                Ok(message) => handle(&worker_scope, message),
                 Err(error) => send(&worker_scope, &WorkerMessage::Refused(error.to_string())),
             }
         });
     scope.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
     // The closure must live as long as the worker.
     on_message.forget();
-    send(&scope, &WorkerMessage::Ready);
 }
 
 /// Loads the required chunks, then runs the requested job.
@@ -53,9 +63,14 @@ async fn handle_request(worker_scope: DedicatedWorkerGlobalScope, request: JobRe
     if !is_loaded {
         return report_unavailable(&worker_scope);
     }
-    match start(&request) {
-        Ok(job) => run_to_completion(&worker_scope, job),
-        Err(reason) => send(&worker_scope, &WorkerMessage::Refused(reason)),
+    let result = match &request {
+        JobRequest::LabTests(request) => {
+            lab_entry_points().and_then(|labs| (labs.serve_units)(&worker_scope, request))
+        }
+        _ => start(&request).map(|job| run_to_completion(&worker_scope, job)),
+    };
+    if let Err(reason) = result {
+        send(&worker_scope, &WorkerMessage::Refused(reason));
     }
 }
 
@@ -77,7 +92,7 @@ fn run_to_completion(worker_scope: &DedicatedWorkerGlobalScope, mut job: Box<dyn
     send(worker_scope, &WorkerMessage::Done(progress(&mut job)));
 }
 
-fn send(worker_scope: &DedicatedWorkerGlobalScope, message: &WorkerMessage) {
+pub(super) fn send(worker_scope: &DedicatedWorkerGlobalScope, message: &WorkerMessage) {
     // This fails only if the page has been closed.
     let _ = to_js(message).map(|message| worker_scope.post_message(&message));
 }

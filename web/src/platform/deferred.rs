@@ -222,8 +222,13 @@ pub(crate) async fn try_load_interpreter() -> bool {
 
 /// Loads the interpreter, retrying until it succeeds.
 pub(crate) async fn load_interpreter() {
+    retry(try_load_interpreter).await;
+}
+
+/// Repeats a download until it succeeds. If it fails repeatedly, `boot.js` shows an error.
+pub(crate) async fn retry(try_download: impl AsyncFn() -> bool) {
     let mut delay = RETRY_AFTER;
-    while !try_load_interpreter().await {
+    while !try_download().await {
         browser::dispatch_window_event(CHUNK_FAILED);
         sleep(delay).await;
         delay = (delay * 2).min(RETRY_AFTER_MAX);

@@ -20,6 +20,7 @@ quorate_proto::phrases! {
     TEST = "Test", "测试";
     TEST_HELP = "Try many seeds with random faults (Ctrl+Shift+Enter)",
         "使用多个随机种子并注入随机故障（Ctrl+Shift+Enter）";
+    FIND = "Find and replace", "查找和替换";
     FILE = "File", "文件";
     TEMPLATES = "Templates", "模板";
     NEW_DRAFT = "New draft", "新建草稿";

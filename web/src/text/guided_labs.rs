@@ -40,7 +40,20 @@ quorate_proto::phrases! {
     MINIMIZED(seed, count) = "Seed {seed}. Run minimized to {count} faults.",
         "随机种子 {seed}，最小化后剩 {count} 个故障。";
     WATCH_ORIGINAL(count) = "Original run (faults: {count})", "原始运行（{count} 个故障）";
-    STEP_PASSED = "All tests passed.", "全部测试通过。";
-    LAST_STEP_PASSED = "All tests passed. This was the last step.", "全部测试通过，这是最后一个步骤。";
+    EARLIER_STEPS = "Earlier steps", "此前步骤的测试";
+    FROM_STEP(number) = "Step {number}: ", "第 {number} 步：";
+    TEST_COUNT(count) = "{count} tests", "{count} 项";
+    TESTS_PASSED(count, total) = "{count} of {total} passed", "{count} / {total} 项通过";
+    QUICK_PROGRESS(count, total) = "Quick test: {count} of {total} runs",
+        "快速测试：已运行 {count} / {total} 次";
+    THOROUGH_PROGRESS(count, total) = "Thorough test: {count} of {total} runs",
+        "全面测试：已运行 {count} / {total} 次";
+    THOROUGH_UNFINISHED = "The quick test passed, but the thorough test did not finish.",
+        "快速测试已通过，但全面测试尚未完成。";
+    TEST_THOROUGHLY = "Test thoroughly", "全面测试";
+    STEP_PASSED = "The quick test passed.", "快速测试通过。";
+    THOROUGH_PASSED = "The thorough test passed.", "全面测试通过。";
+    LAST_STEP_PASSED = "The thorough test passed. This was the last step.",
+        "全面测试通过，这是最后一个步骤。";
     NEXT_STEP = "Next step", "下一步";
 }

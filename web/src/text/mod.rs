@@ -1,5 +1,6 @@
 //! All UI strings, in English and Chinese. Protocol-specific strings are defined by each protocol.
 
+pub(crate) mod ace;
 pub(crate) mod actions;
 pub(crate) mod algorithm;
 pub(crate) mod assignment;

@@ -8,12 +8,15 @@ use std::collections::BTreeMap;
 use eyre::{OptionExt, Result, ensure};
 use serde_json::json;
 
-use crate::minify;
 use crate::parts::{CATALOG, SIMULATOR, TOOLS, is_protocol};
 use crate::site::{INDEX, LICENSES, Site, hash, integrity, replace};
 use crate::split::{LOADER_MODULE, Program};
+use crate::{licenses, minify};
 
 const LOADER: &str = include_str!("../../../../web/static/parts.js");
+const ACE: &str = "ace.js";
+/// Contains a title line, followed by the license text.
+const ACE_LICENSE: &str = "ace-license.txt";
 const BOOT: &str = "boot.js";
 const WORKER: &str = "worker.js";
 const SERVICE_WORKER: &str = "service-worker.js";
@@ -39,6 +42,8 @@ pub(crate) fn assemble(mut site: Site, program: Program, notices: String) -> Res
 
     let icon = site.take("icon.svg")?;
     index = replace(&index, "icon.svg", &site.add_hashed("icon", ".svg", icon))?;
+    let ace = site.take(ACE)?;
+    index = replace(&index, ACE, &site.add_hashed("ace", ".js", ace))?;
 
     // `boot.js` and `worker.js` keep their file names, and their hash goes in the query string.
     // `boot.js` is the script that reloads a stale page, so an outdated index.html must still be
@@ -46,7 +51,9 @@ pub(crate) fn assemble(mut site: Site, program: Program, notices: String) -> Res
     let scripts_hash = hash([site.text(BOOT)?, site.text(WORKER)?].map(str::as_bytes));
     index = replace(&index, "boot.js?", &format!("boot.js?v={scripts_hash}&amp;"))?;
 
-    site.add(LICENSES, notices);
+    let ace_license = site.take_text(ACE_LICENSE)?;
+    let (title, text) = ace_license.split_once('\n').ok_or_eyre("Ace's license is empty")?;
+    site.add(LICENSES, notices + &licenses::section(title, text));
     let link = format!(r#"<link rel="license" href="{LICENSES}"></head>"#);
     site.add(INDEX, replace(&index, "</head>", &link)?);
 
@@ -149,7 +156,7 @@ mod tests {
 
     use super::*;
 
-    const PAGE: &str = r#"<head><link rel="icon" href="./icon.svg">
+    const PAGE: &str = r#"<head><link rel="icon" href="./icon.svg"><meta content="ace.js">
         <link rel="stylesheet" href="./b.css"/><link rel="stylesheet" href="./story.css"/>
         <link rel="stylesheet" href="./comparison.css"/><link rel="stylesheet" href="./a.css"/>
         <script src="./boot.js?js=web.js&amp;wasm=web_bg.wasm"></script></head>"#;
@@ -165,6 +172,8 @@ mod tests {
         for name in sheets.into_iter().chain(["icon.svg", BOOT, WORKER, "web.js", "web_bg.wasm"]) {
             site.add(name, input(name, name));
         }
+        site.add(ACE, input(ACE, ACE));
+        site.add(ACE_LICENSE, "Ace\nterms");
         site.add(INDEX, input(INDEX, PAGE));
         site.add(SERVICE_WORKER, input(SERVICE_WORKER, "const BUILD = null;"));
         let parts = [DEFAULT_PROTOCOL, "lab"].map(|it| (it.to_owned(), input(it, it).into_bytes()));
@@ -192,7 +201,7 @@ mod tests {
     #[test]
     fn any_input_change_updates_index_and_service_worker() -> Result<()> {
         let before = site_with("", "")?;
-        for input in ["a.css", "icon.svg", "boot.js", "worker.js", "main", "lab", "bindings"] {
+        for input in ["a.css", ACE, "icon.svg", "boot.js", "worker.js", "main", "lab", "bindings"] {
             let after = site_with(input, &format!("{BINDINGS};"))?;
             assert_ne!(after.text(INDEX)?, before.text(INDEX)?, "{input}");
             assert_ne!(after.text(SERVICE_WORKER)?, before.text(SERVICE_WORKER)?, "{input}");

@@ -5,7 +5,6 @@
 //! licenses allow redistribution.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write;
 use std::path::Path;
 use std::process::{Command, Stdio};
 use std::{env, fs};
@@ -24,7 +23,7 @@ License notices
 Quorate is available under the MIT license or the Apache License 2.0, at your option. It includes
 the Rust standard library (copyright The Rust Project Contributors, under the same two licenses)
 and the packages listed below. License texts shared by several packages appear only once. The
-packages are unmodified, and their source code is available at https://crates.io.
+packages are unmodified, and the source code of the Rust packages is at https://crates.io.
 ";
 
 /// Returns the license notices for a workspace package, as compiled for `target`.
@@ -63,11 +62,14 @@ pub(crate) fn notices(package: &str, target: &str) -> Result<String> {
     sections.extend(dependency_sections);
     // The byte order mark identifies the encoding if the server sends no charset.
     let mut notices = format!("\u{feff}{INTRODUCTION}");
-    let separator = "=".repeat(80);
-    for (titles, text) in sections {
-        writeln!(notices, "\n{separator}\n{titles}\n{separator}\n\n{}", text.trim_end())?;
-    }
+    notices.extend(sections.iter().map(|(titles, text)| section(titles, text)));
     Ok(notices)
+}
+
+/// Formats a license text under the names of the packages that it covers.
+pub(crate) fn section(titles: &str, text: &str) -> String {
+    let separator = "=".repeat(80);
+    format!("\n{separator}\n{titles}\n{separator}\n\n{}\n", text.trim_end())
 }
 
 fn license_texts(package: &Value) -> Result<Vec<String>> {

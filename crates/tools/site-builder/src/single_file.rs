@@ -26,7 +26,7 @@ pub(crate) fn document(site: &Site) -> Result<String> {
     for (name, bytes) in site.files() {
         if name.ends_with(".css") {
             writeln!(html, "<style>{}</style>", site.text(name)?)?;
-        } else if name.starts_with("web-") {
+        } else if name.starts_with("web-") || name.starts_with("ace-") {
             let content = BASE64_STANDARD.encode(bytes);
             writeln!(html, r#"<script type="text/plain" data-file="{name}">{content}</script>"#)?;
         }

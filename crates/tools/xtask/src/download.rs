@@ -59,6 +59,18 @@ pub(crate) fn tar(repository: &Repository) -> Cmd<'_> {
     }
 }
 
+/// Downloads one file.
+pub(crate) fn file(repository: &Repository, url: &str, path: &Path) -> Result<(), Failure> {
+    repository
+        .program("curl")
+        .args(["--fail", "--location", "--silent", "--show-error", "--connect-timeout", "10"])
+        // Abort a stalled download, so that the caller can fall back to building from source.
+        .args(["--speed-limit", "10000", "--speed-time", "30", url, "--output"])
+        .arg(path)
+        .run()
+        .map_err(Failure::from)
+}
+
 /// Downloads an archive and extracts the named executables into `bin`.
 pub(crate) fn install_programs(
     repository: &Repository,
@@ -73,13 +85,7 @@ pub(crate) fn install_programs(
     }
     fs::create_dir_all(&work_dir).and_then(|()| fs::create_dir_all(bin)).map_err(io_error)?;
     let archive = work_dir.join("archive");
-    repository
-        .program("curl")
-        .args(["--fail", "--location", "--silent", "--show-error", "--connect-timeout", "10"])
-        // Abort a stalled download, so that the caller can fall back to building from source.
-        .args(["--speed-limit", "10000", "--speed-time", "30", url, "--output"])
-        .arg(&archive)
-        .run()?;
+    file(repository, url, &archive)?;
     tar(repository).arg("-xf").arg(&archive).arg("-C").arg(&work_dir).run()?;
 
     // Some archives have a top-level directory.

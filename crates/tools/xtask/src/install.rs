@@ -7,13 +7,13 @@
 use std::env;
 use std::fs;
 
-use crate::download;
 use crate::shell::{Failure, Repository, step};
+use crate::{ace, download};
 
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 const ACTIONLINT_VERSION: &str = "1.7.12";
 const AXE_VERSION: &str = "4.14.1";
-const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
+pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 const TRUNK_VERSION: &str = "0.21.14";
 
 /// Installs the standard library for a target, and the C compiler that mimalloc needs on musl.
@@ -36,6 +36,7 @@ pub(crate) fn target(repository: &Repository, target: &str) -> Result<(), Failur
 /// Installs the tools needed to build the web app.
 pub(crate) fn web_tools(repository: &Repository) -> Result<(), Failure> {
     target(repository, WASM)?;
+    ace::install(repository)?;
     bindgen(repository)?;
     trunk(repository)
 }

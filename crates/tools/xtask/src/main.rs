@@ -1,5 +1,6 @@
 //! Development tasks for this repository. See [`USAGE`].
 
+mod ace;
 mod checks;
 mod download;
 mod fuzz;
@@ -22,6 +23,7 @@ cargo xtask test --fast        run only rustfmt, Clippy and the native tests
 cargo xtask test --platform    run only the CLI's tests, and replay the released links
 cargo xtask test --ignored     run the slow tests and generators that no other command runs
 cargo xtask build              write the production site to dist/
+cargo xtask ace                download the Ace editor, before you run Trunk directly
 cargo xtask dist               write the site as a zip and as a single HTML file to target/dist/
 cargo xtask package TARGET     build the CLI for TARGET, run it, and archive it in target/package/
 cargo xtask size               check the files in dist/ against their size budgets
@@ -69,6 +71,7 @@ fn run(arguments: &[&str]) -> Result<(), Failure> {
         ["test", "--ignored"] => checks::ignored(repository),
         ["package", target] => package::package(repository, target),
         ["build"] => site::build(repository),
+        ["ace"] => ace::install(repository),
         ["dist"] => site::build(repository).and_then(|()| site::pack(repository)),
         ["size"] => site::check_size(repository),
         ["bench"] => checks::bench(repository),

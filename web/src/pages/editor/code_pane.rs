@@ -1,10 +1,9 @@
 //! The code pane: the Run and Test buttons, the source code and a status line.
 
 use quorate_script::Diagnostic;
-use web_sys::Element;
 use yew::{Html, component, html, use_effect_with};
 
-use super::code_area::{CodeArea, scroll_to_line};
+use super::code_area::CodeArea;
 use super::highlight::{LineMark, code_spans};
 use super::menus::Menus;
 use super::trace::CallTrace;
@@ -30,14 +29,14 @@ pub(super) fn CodePane() -> Html {
     };
     // Scroll to the last executed line while the user steps through the run, but not during typing.
     let followed_trace = trace.as_ref().filter(|_| !sim.app.playing && sim.now.clock > 0);
-    let text_area = workspace.text_area.clone();
+    let editor = workspace.editor.clone();
     use_effect_with(
         followed_trace.map(|it| (it.last_line, it.time, it.error.is_some())),
         move |call| {
-            if let (Some((line, _, has_error)), Some(area)) = (*call, text_area.cast::<Element>())
-                && (has_error || !browser::has_element(".source-sheet textarea:focus"))
+            if let (Some((line, _, has_error)), Some(editor)) = (*call, editor.get())
+                && (has_error || !browser::has_element(".code-area:focus-within"))
             {
-                scroll_to_line(&area, line);
+                editor.scroll_to_line(line);
             }
         },
     );
@@ -51,7 +50,7 @@ pub(super) fn CodePane() -> Html {
             if drafts::has_unsaved_changes() {
                 <p class="note is-warning" role="alert">{ sim.tr(&texts::NO_STORAGE) }</p>
             }
-            <CodeArea text_area={workspace.text_area.clone()} code={workspace.code()} {marks}
+            <CodeArea editor={workspace.editor.clone()} code={workspace.code()} {marks}
                 is_invalid={workspace.error().is_some()} {onedit} />
             <div class="code-status">
                 <div role="status">
@@ -60,7 +59,7 @@ pub(super) fn CodePane() -> Html {
                 if workspace.error().is_none() {
                     { run_status(&sim, &workspace, trace.as_ref()) }
                 }
-                <p id="code-keys" class="code-keys">{ sim.tr(&texts::KEYS) }</p>
+                <p class="code-keys">{ sim.tr(&texts::KEYS) }</p>
             </div>
         </>
     }
@@ -78,6 +77,11 @@ fn toolbar(sim: &SimulatorContext, workspace: &Workspace) -> Html {
     } else {
         ("button is-primary", "button")
     };
+    let onfind = workspace.command(|workspace| {
+        if let Some(editor) = workspace.editor.get() {
+            editor.open_find_and_replace();
+        }
+    });
     html! {
         <div class="code-toolbar">
             <button type="button" class={run_class} title={sim.tr(&texts::RUN_HELP)}
@@ -90,6 +94,10 @@ fn toolbar(sim: &SimulatorContext, workspace: &Workspace) -> Html {
                 onclick={ontest}
                 aria-keyshortcuts="Control+Shift+Enter Meta+Shift+Enter">
                 { icon(symbol) }{ sim.tr(label) }
+            </button>
+            <button type="button" class="button is-icon is-quiet" onclick={onfind}
+                aria-label={sim.tr(&texts::FIND)} title={sim.tr(&texts::FIND)}>
+                { icon(Icon::Search) }
             </button>
             <Menus />
         </div>

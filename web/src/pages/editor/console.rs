@@ -1,7 +1,7 @@
 //! The panel below the code, with the console and the results of randomized testing.
 
 use quorate_proto::{Argument, NodeId, Phrase, Tick};
-use quorate_script::{printed, warnings};
+use quorate_script::{printed, run_warnings, warnings};
 use quorate_sim::Event;
 use web_sys::Element;
 use yew::{
@@ -119,10 +119,12 @@ fn Console(props: &ConsoleProps) -> Html {
     }
 }
 
-/// Lists the parts of the running code that have no effect.
+/// Lists the parts of the running code that have no effect, and its comparisons with `()` so far.
 pub(super) fn code_warnings(sim: &SimulatorContext) -> Html {
     let protocol = sim.session.read(|session| session.world().setup().protocol);
-    let messages = warnings(protocol).iter().map(|warning| warning.render(sim.language()));
+    let from_run = sim.session.read(|session| run_warnings(session.world().processes()));
+    let messages =
+        warnings(protocol).iter().chain(&from_run).map(|warning| warning.render(sim.language()));
     messages.map(|text| html! { <p class="note is-warning code-warning">{ text }</p> }).collect()
 }
 

@@ -1,4 +1,4 @@
-//! Source code with syntax highlighting, line numbers and marked lines.
+//! Read-only source code with syntax highlighting, line numbers and marked lines.
 
 use std::rc::Rc;
 
@@ -137,7 +137,6 @@ fn Line(props: &LineProps) -> Html {
 mod tests {
     use super::*;
 
-    /// The highlighted text must match the contents of the text area exactly.
     #[test]
     fn lines_preserve_the_text() {
         for code in ["", "\n", "fn f() { /* 多\n行 */ `a\n${1}` }\n", "\"unterminated\n\tx"] {

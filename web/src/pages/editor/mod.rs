@@ -4,16 +4,17 @@
 //! stores the document's text and its current run, and `layout` arranges the components. The run is
 //! an ordinary session, displayed with the same cluster view and timeline as on the simulator page.
 
+mod ace;
 mod api_reference;
 mod code_area;
 mod code_pane;
+mod completion;
 mod console;
 mod document;
 mod fault_list;
 mod guide;
 mod header;
 mod highlight;
-mod indentation;
 mod inspector;
 mod lab_list;
 mod layout;
@@ -46,7 +47,7 @@ pub(crate) fn Editor() -> Html {
     let requested_document = *use_memo(app.route.clone(), Document::find);
     let document = requested_document.unwrap_or_else(Document::default_template);
     // The first edit turns a template into a draft. The workspace updates this `Cell` before it
-    // changes the route. As a result, the component key stays the same and the text area keeps its
+    // changes the route. As a result, the component key stays the same and the editor keeps its
     // undo history.
     let open_document = use_mut_ref(|| (Rc::new(Cell::new(document)), 0_u32));
     let mut open_document = open_document.borrow_mut();

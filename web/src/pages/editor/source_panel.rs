@@ -7,7 +7,6 @@ use quorate_scenario::script;
 use web_sys::Element;
 use yew::{Html, component, html, use_effect_with, use_memo, use_node_ref};
 
-use super::code_area::scroll_to_line;
 use super::console::code_warnings;
 use super::document::Document;
 use super::highlight::CodeLines;
@@ -68,5 +67,15 @@ pub(crate) fn SourcePanel() -> Html {
                 }
             </div>
         </div>
+    }
+}
+
+/// Scrolls the code listing until `line` is visible.
+fn scroll_to_line(scroller: &Element, line: u32) {
+    let selector = format!(".source-line:nth-child({line})");
+    let Ok(Some(row)) = scroller.query_selector(&selector) else { return };
+    let (row, viewport) = (row.get_bounding_client_rect(), scroller.get_bounding_client_rect());
+    if row.top() < viewport.top() || row.bottom() + row.height() > viewport.bottom() {
+        scroller.scroll_by_with_x_and_y(0.0, row.top() - viewport.top() - viewport.height() / 2.0);
     }
 }

@@ -1,6 +1,6 @@
 //! The test list for a guided lab step, with progress and failure details.
 
-use quorate_labs::{Failure, Step, Test, TestReport, TestResult, TestStatus};
+use quorate_labs::{Depth, Failure, Step, Test, TestReport, TestResult, TestStatus};
 use quorate_proto::{Argument, Language};
 use web_sys::Element;
 use yew::{
@@ -9,8 +9,7 @@ use yew::{
 
 use super::highlight::code_spans;
 use super::lab_list::{is_completed, step_url};
-use super::workspace::{Workspace, use_workspace};
-use crate::jobs::JobReport;
+use super::workspace::{Workspace, completes_step, use_workspace};
 use crate::state::{EditorPage, use_app};
 use crate::text::{code_editor, guided_labs as texts};
 use crate::widgets::{Icon, icon};
@@ -28,18 +27,16 @@ pub(super) struct StepTestsProps {
 pub(super) fn StepTests(props: &StepTestsProps) -> Html {
     let (language, workspace, step) = (use_app().language(), use_workspace(), props.step);
     let state = workspace.tests.state();
-    let report = match state.progress.as_ref().map(|progress| &progress.report) {
-        Some(JobReport::LabTests(report)) => Some(report),
-        _ => None,
-    };
-    // Scroll to the first failure, the newest hint or the success message when it appears.
+    let report = workspace.test_report();
+    // Scroll to the first failure, the newest hint, the result or the progress bar when it appears.
     let (container, seen_targets) = (use_node_ref(), use_mut_ref(Vec::new));
     use_effect({
         let container = container.clone();
         move || {
             let Some(container) = container.cast::<Element>() else { return };
-            let targets = [".is-failed", ".guide-hint:last-child", ".step-passed"]
-                .map(|selector| container.query_selector(selector).ok().flatten());
+            let targets =
+                [".is-failed", ".guide-hint:last-child", ".step-passed", ".step-progress"]
+                    .map(|selector| container.query_selector(selector).ok().flatten());
             let targets: Vec<Element> = targets.into_iter().flatten().collect();
             if let Some(target) = targets.iter().find(|it| !seen_targets.borrow().contains(*it))
                 && let Ok(Some(column)) = container.closest(".guide")
@@ -48,11 +45,6 @@ pub(super) fn StepTests(props: &StepTestsProps) -> Html {
             }
             *seen_targets.borrow_mut() = targets;
         }
-    });
-    let first_failure = report.and_then(TestReport::first_failure).map(|(index, _)| index);
-    let rows = step.tests().iter().enumerate().map(|(index, test)| {
-        let result = report.and_then(|report| report.tests.get(index));
-        row(&workspace, test, result, first_failure == Some(index), language)
     });
     html! {
         <div class="step-tests test-results">
@@ -73,10 +65,8 @@ pub(super) fn StepTests(props: &StepTestsProps) -> Html {
                         { state.status_message(language) }
                     }
                 </p>
-                <ul>{ for rows }</ul>
-                if report.is_some_and(TestReport::passed) {
-                    { success_message(step, language) }
-                }
+                { test_list(&workspace, step, language) }
+                { outcome(&workspace, step, language) }
                 <div aria-live="polite">{ props.children.clone() }</div>
             </div>
         </div>
@@ -101,6 +91,56 @@ fn summary(step: Step, report: Option<&TestReport>, language: Language) -> Strin
     texts::SUMMARY.with([report.count(TestStatus::Passed).into(), failed.into()]).render(language)
 }
 
+/// Lists the tests. Those from earlier steps share a collapsed row, except for the first failure.
+fn test_list(workspace: &Workspace, step: Step, language: Language) -> Html {
+    let report = workspace.test_report();
+    let first_failure = report.and_then(TestReport::first_failure).map(|(index, _)| index);
+    let mut rows = Vec::new();
+    let mut earlier_rows = Vec::new();
+    let mut earlier_statuses = Vec::new();
+    for (index, test) in step.tests().iter().enumerate() {
+        let result = report.and_then(|report| report.tests.get(index));
+        let is_first_failure = first_failure == Some(index);
+        let is_earlier = test.inherited_from.is_some();
+        if is_earlier {
+            earlier_statuses.push(result.map_or(TestStatus::Pending, |result| result.status));
+        }
+        let list = if is_earlier && !is_first_failure { &mut earlier_rows } else { &mut rows };
+        list.push(row(workspace, test, result, is_first_failure, language));
+    }
+    let total = earlier_statuses.len();
+    let passed = earlier_statuses.iter().filter(|it| **it == TestStatus::Passed).count();
+    let (class, symbol) = if earlier_statuses.contains(&TestStatus::Failed) {
+        ("is-pending", Some(Icon::Warning))
+    } else if passed == total {
+        ("is-passed", Some(Icon::Check))
+    } else {
+        ("is-pending", None)
+    };
+    let count = match report {
+        Some(_) => texts::TESTS_PASSED.with([passed.into(), total.into()]),
+        None => texts::TEST_COUNT.with([total.into()]),
+    };
+    html! {
+        <ul>
+            <>{ for rows }</>
+            if !earlier_rows.is_empty() {
+                <li class={classes!("step-test", "earlier-tests", class)}>
+                    <details>
+                        <summary class="step-test-row">
+                            <span class="step-test-mark">{ symbol.map(icon) }</span>
+                            <span>{ texts::EARLIER_STEPS.as_str(language) }</span>
+                            <small>{ count.render(language) }</small>
+                            { icon(Icon::ChevronDown) }
+                        </summary>
+                        <ul>{ for earlier_rows }</ul>
+                    </details>
+                </li>
+            }
+        </ul>
+    }
+}
+
 fn row(
     workspace: &Workspace,
     test: &'static Test,
@@ -110,8 +150,9 @@ fn row(
 ) -> Html {
     let (status, passed) =
         result.map_or((TestStatus::Pending, 0), |it| (it.status, it.passed_runs));
-    let runs = texts::RUNS.with([test.runs.into()]);
-    let fraction = texts::RUNS_DONE.with([passed.into(), test.runs.into()]);
+    let total = result.map_or(test.runs, |result| result.runs);
+    let runs = texts::RUNS.with([total.into()]);
+    let fraction = texts::RUNS_DONE.with([passed.into(), total.into()]);
     let failure = result.and_then(|result| result.failure.as_ref());
     let (class, symbol, label, count) = match status {
         TestStatus::Passed => ("is-passed", Some(Icon::Check), Some(&texts::PASSED), runs),
@@ -122,13 +163,19 @@ fn row(
             let count = texts::FAILED_IN_RUN.with([(passed + 1).into()]);
             ("is-failed", Some(Icon::Close), Some(&texts::FAILED), count)
         }
-        TestStatus::Running => ("is-running", None, None, fraction),
-        TestStatus::Pending | TestStatus::Skipped => ("is-pending", None, None, runs),
+        TestStatus::Running if workspace.tests.state().is_busy() => {
+            ("is-running", None, None, fraction)
+        }
+        TestStatus::Running | TestStatus::Skipped => ("is-pending", None, None, fraction),
+        TestStatus::Pending => ("is-pending", None, None, runs),
     };
     let heading = html! {
         <>
             <span class="step-test-mark">{ symbol.map(icon) }</span>
             <span>
+                if let Some(number) = test.inherited_from {
+                    { texts::FROM_STEP.with([number.into()]).render(language) }
+                }
                 { test.title(language) }
                 <span class="visually-hidden">{ label.map(|label| label.as_str(language)) }</span>
             </span>
@@ -136,7 +183,7 @@ fn row(
         </>
     };
     html! {
-        <li class={classes!("step-test", class)}>
+        <li key={test.id} class={classes!("step-test", class)}>
             if let Some(failure) = failure {
                 // Later failures often have the same cause, so they start collapsed.
                 <details open={is_first_failure}>
@@ -186,15 +233,72 @@ fn failure_details(workspace: &Workspace, failure: &Failure, language: Language)
     }
 }
 
-fn success_message(step: Step, language: Language) -> Html {
-    let (text, href, label) = match step.next() {
-        Some(next) => (&texts::STEP_PASSED, step_url(next), &texts::NEXT_STEP),
-        None => (&texts::LAST_STEP_PASSED, EditorPage::Labs.fragment(), &texts::ALL_LABS),
+/// Shows the progress of the tests while they run, and what was tried once they have passed.
+fn outcome(workspace: &Workspace, step: Step, language: Language) -> Option<Html> {
+    let report = workspace.test_report()?;
+    if completes_step(report, step) {
+        return Some(success_message(workspace, step, report, language));
+    }
+    let is_thorough = report.depth == Depth::Thorough;
+    if !workspace.tests.state().is_busy() {
+        let is_unfinished = is_thorough && report.first_failure().is_none();
+        let note = texts::THOROUGH_UNFINISHED.as_str(language);
+        return is_unfinished.then(|| {
+            html! {
+                <div class="step-unfinished">
+                    <p>{ note }</p>
+                    { thorough_button(workspace, language) }
+                </div>
+            }
+        });
+    }
+    let (done, total) = report.progress();
+    let label = if is_thorough { &texts::THOROUGH_PROGRESS } else { &texts::QUICK_PROGRESS };
+    Some(html! {
+        <label class="step-progress">
+            { label.with([done.into(), total.into()]).render(language) }
+            <progress max={total.to_string()} value={done.to_string()} />
+        </label>
+    })
+}
+
+fn success_message(
+    workspace: &Workspace,
+    step: Step,
+    report: &TestReport,
+    language: Language,
+) -> Html {
+    let text = match (report.depth, step.next()) {
+        (Depth::Quick, _) => &texts::STEP_PASSED,
+        (Depth::Thorough, Some(_)) => &texts::THOROUGH_PASSED,
+        (Depth::Thorough, None) => &texts::LAST_STEP_PASSED,
+    };
+    let (href, label) = match step.next() {
+        Some(next) => (step_url(next), &texts::NEXT_STEP),
+        None => (EditorPage::Labs.fragment(), &texts::ALL_LABS),
     };
     html! {
         <div class="step-passed">
-            <p>{ text.as_str(language) }</p>
-            <a class="button is-primary" {href}>{ label.as_str(language) }</a>
+            <p><b>{ text.as_str(language) }</b></p>
+            <p>{ report.effort.describe(language) }</p>
+            <div class="buttons">
+                <a class="button is-primary" {href}>{ label.as_str(language) }</a>
+                if report.depth == Depth::Quick {
+                    { thorough_button(workspace, language) }
+                }
+            </div>
         </div>
+    }
+}
+
+/// Renders the button for the thorough test, unless the code has changed since the quick test.
+fn thorough_button(workspace: &Workspace, language: Language) -> Html {
+    html! {
+        if workspace.is_test_current() {
+            <button type="button" class="button"
+                onclick={workspace.command(Workspace::test_thoroughly)}>
+                { texts::TEST_THOROUGHLY.as_str(language) }
+            </button>
+        }
     }
 }

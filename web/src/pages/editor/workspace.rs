@@ -6,19 +6,20 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
+use quorate_labs::{Depth, Step, TestReport};
 use quorate_scenario::{Scenario, decode, script};
 use quorate_script::{Diagnostic, check};
 use yew::{
-    Callback, ContextProvider, Html, NodeRef, Properties, UseStateHandle, component, hook, html,
-    use_context, use_effect_with, use_memo, use_node_ref, use_state, use_state_eq,
+    Callback, ContextProvider, Html, Properties, UseStateHandle, component, hook, html,
+    use_context, use_effect_with, use_memo, use_state, use_state_eq,
 };
 
-use super::code_area;
+use super::code_area::EditorRef;
 use super::document::Document;
 use super::rerun::{repeat, skip_idle_start};
 use crate::drafts;
 use crate::jobs::{
-    FaultLevel, HuntRequest, JobHandle, JobReport, JobRequest, LabTestsRequest, use_job,
+    FaultLevel, HuntRequest, JobHandle, JobPhase, JobReport, JobRequest, LabTestsRequest, use_job,
 };
 use crate::navigation::replace;
 use crate::platform::browser;
@@ -49,7 +50,7 @@ pub(super) struct Workspace {
     /// The source code at the time of the latest test run.
     tested_code: UseStateHandle<Rc<str>>,
     pub(super) tests: JobHandle,
-    pub(super) text_area: NodeRef,
+    pub(super) editor: EditorRef,
 }
 
 /// Returns the enclosing workspace.
@@ -89,7 +90,7 @@ impl Workspace {
         Callback::from(move |_| command(&workspace))
     }
 
-    /// Records and saves a change that the user made in the text area.
+    /// Records and saves a change that the user made in the editor.
     pub(super) fn edit(&self, code: &str) {
         self.code.set(code.into());
         self.error.set(None);
@@ -102,12 +103,15 @@ impl Workspace {
 
     /// Replaces and saves the whole text.
     pub(super) fn replace_code(&self, code: &str) {
-        self.edit(&code_area::set_text(&self.text_area, code));
+        self.edit(&self.editor.set_text(code));
     }
 
     /// Moves the cursor to a line. Lines and columns are numbered from 1.
     pub(super) fn go_to(&self, line: u32, column: u32) {
-        code_area::move_cursor(&self.text_area, line, column);
+        if let Some(editor) = self.editor.get() {
+            editor.move_cursor(line, column);
+            reveal(".workspace-code");
+        }
     }
 
     fn scenario(&self) -> Option<Scenario> {
@@ -173,8 +177,7 @@ impl Workspace {
     /// testing.
     pub(super) fn test(&self) {
         let Some(scenario) = self.compile() else { return };
-        let code = self.code();
-        self.tested_code.set(Rc::clone(&code));
+        self.tested_code.set(self.code());
         self.app.dispatch(AppAction::SetPlaying(false));
         reveal(".test-results");
         let Document::Step(step) = self.document() else {
@@ -185,19 +188,44 @@ impl Workspace {
                 seeds: TEST_RUNS,
             }));
         };
+        self.test_step(step, self.code(), Depth::Quick);
+    }
+
+    /// Runs the thorough test on the code that was tested last.
+    pub(super) fn test_thoroughly(&self) {
+        if let Document::Step(step) = self.document() {
+            self.test_step(step, Rc::clone(&self.tested_code), Depth::Thorough);
+        }
+    }
+
+    /// The results of a lab step's tests so far.
+    pub(super) fn test_report(&self) -> Option<&TestReport> {
+        match &self.tests.state().progress.as_ref()?.report {
+            JobReport::LabTests(report) => Some(report),
+            _ => None,
+        }
+    }
+
+    fn test_step(&self, step: Step, code: Rc<str>, depth: Depth) {
         let request = LabTestsRequest {
             step: step.to_string(),
             code: code.to_string(),
+            depth,
             is_grading: false,
-            runs_all_tests: true,
+            runs_all_tests: depth == Depth::Quick,
         };
         let on_report = Callback::from(move |report| {
-            if matches!(report, JobReport::LabTests(report) if report.passed()) {
+            if matches!(report, JobReport::LabTests(report) if completes_step(&report, step)) {
                 drafts::save_passing_step(&step.to_string(), &code);
             }
         });
         self.tests.start_with(JobRequest::LabTests(request), on_report);
     }
+}
+
+/// True if the tests passed at a depth that is sufficient for grading the step.
+pub(super) fn completes_step(report: &TestReport, step: Step) -> bool {
+    report.passed() && [step.grading_depth(), Depth::Thorough].contains(&report.depth)
 }
 
 /// On a narrow screen, scrolls the page to the element that shows a command's result.
@@ -242,10 +270,11 @@ pub(super) fn WorkspaceProvider(props: &WorkspaceProps) -> Html {
         session,
         tested_code: use_state_eq(Rc::default),
         tests: use_job(),
-        text_area: use_node_ref(),
+        editor: (*use_state(EditorRef::default)).clone(),
     };
     use_initial_view(&workspace, props.is_fallback);
     use_live_check(&workspace);
+    use_required_thorough_test(&workspace);
     use_changes_from_other_tabs(&workspace);
     let Some(session) = (*workspace.session).clone() else { return Html::default() };
     html! {
@@ -294,6 +323,20 @@ fn use_live_check(workspace: &Workspace) {
     });
 }
 
+/// Starts the thorough test when the quick test has passed, but does not complete the step.
+#[hook]
+fn use_required_thorough_test(workspace: &Workspace) {
+    let results = workspace.test_report().zip(workspace.document().step());
+    let is_due = workspace.tests.state().phase == JobPhase::Done
+        && results.is_some_and(|(report, step)| report.passed() && !completes_step(report, step));
+    let workspace = workspace.clone();
+    use_effect_with(is_due, move |is_due| {
+        if *is_due {
+            workspace.test_thoroughly();
+        }
+    });
+}
+
 /// Applies edits that were made to this document in another browser tab. Otherwise, the next
 /// keystroke would overwrite them.
 #[hook]
@@ -303,7 +346,7 @@ fn use_changes_from_other_tabs(workspace: &Workspace) {
         let listener = EventListener::new(&window(), "storage", move |_| {
             let saved = workspace.document().saved_code();
             if let Some(code) = saved.filter(|code| **code != **workspace.code) {
-                workspace.code.set(code_area::set_text(&workspace.text_area, &code).into());
+                workspace.code.set(workspace.editor.set_text(&code).into());
                 workspace.error.set(None);
             }
         });

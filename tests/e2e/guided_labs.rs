@@ -1,0 +1,140 @@
+//! Tests for the guided labs.
+
+use quorate_labs::{LABS, Lab, Step, TestRun, find_step};
+use quorate_proto::Language;
+use quorate_tests::repository;
+
+use crate::editor::{paste, wait_for_code};
+use crate::page::{Key, Page, PageBuilder};
+
+/// Reports three cores, and counts the running workers in `workers`.
+const COUNT_WORKERS: &str = "
+    Object.defineProperty(navigator, 'hardwareConcurrency', { value: 3 });
+    window.workers = 0;
+    window.Worker = class extends Worker {
+        constructor(...options) { super(...options); workers += 1; }
+        terminate() { super.terminate(); workers -= 1; }
+    };";
+const ONE_CORE: &str = "Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 });";
+
+fn step(name: &str) -> Step {
+    find_step(name).expect("the step should exist")
+}
+
+/// Each step's starter code is a solution to the previous step.
+pub(crate) fn solution(name: &str) -> String {
+    let Some(next) = step(name).next() else {
+        let path = format!("crates/labs/tests/solutions/{}.rhai", step(name).lab().id);
+        return std::fs::read_to_string(repository().join(path)).expect("the file should exist");
+    };
+    next.starter(Language::English)
+}
+
+fn go_to(page: &Page, step: Step) {
+    page.evaluate(&format!("location.hash = '#/editor/labs/{step}'"));
+    wait_for_code(page, &step.starter(Language::English));
+}
+
+/// Starts the replay of the first failure, and skips to its violation.
+fn replay_failure(page: &Page) {
+    page.find("button", "Watch replay").click();
+    page.select(".scrubber").press(&Key::End);
+    page.select(".violation-banner");
+}
+
+/// Waits for tests that may take longer than the usual timeout, as long as they make progress.
+fn wait_for_tests(page: &Page) {
+    let progress = || page.evaluate("return document.querySelector('.step-progress')?.innerText");
+    page.select(".step-progress, .step-passed, .step-failure");
+    while let Some(previous) = progress().as_str() {
+        page.wait(|| (progress() != previous).then_some(())).expect("the tests have stalled");
+    }
+}
+
+#[test]
+fn lab_step_replays_failure_and_keeps_passing_code() {
+    let step = step("broadcast/1");
+    let progress = |count| format!("{count} of {} steps completed", step.lab().steps().len());
+    let page = PageBuilder::new("#/editor/labs").reduced_motion().open();
+    page.wait_for_text(&progress(0));
+    page.assert_accessible();
+    page.select("a[href='#/editor/labs/broadcast/1']").click();
+    page.find("button", "Test").click();
+    page.select(".step-failure");
+    page.find("button", "Test");
+    page.find("button", "Watch replay").click();
+    page.select(".violation-banner");
+    page.find("button", "Show a hint").click();
+    page.wait_for_text("Hint 1 of");
+    page.assert_accessible();
+
+    let solution = solution("broadcast/1");
+    paste(&page, &solution);
+    page.find("button", "Test").click();
+    // The workers must do exactly the same work as a single native thread.
+    let mut native = TestRun::new(step, &solution).expect("the solution should compile");
+    page.wait_for_text(&native.finish().effort.describe(Language::English));
+    page.find("button", "Test thoroughly");
+    page.find("link", "Next step").click();
+    page.wait_for_text("continues with your code");
+    wait_for_code(&page, &solution);
+    page.evaluate("location.hash = '#/editor/labs'");
+    page.reload();
+    page.wait_for_text(&progress(1));
+}
+
+#[test]
+fn failure_of_every_step_can_be_replayed() {
+    let page = PageBuilder::new("#/editor/labs").with_script(ONE_CORE).open();
+    for step in LABS.iter().flat_map(Lab::steps) {
+        go_to(&page, step);
+        page.find("button", "Test").click();
+        page.select(".step-failure");
+        page.evaluate(
+            "[...document.querySelectorAll('.code-toolbar button')]
+                .find((button) => button.textContent === 'Stop')?.click()",
+        );
+        page.find("button", "Test");
+        replay_failure(&page);
+    }
+}
+
+#[test]
+#[ignore = "slow: runs and minimizes all tests of two Raft steps"]
+fn minimized_safety_violations_can_be_replayed() {
+    let page = PageBuilder::new("#/editor/labs").open();
+    for (name, correct, faulty) in [
+        ("raft/2", "this.disk.voted_for", "this.voted_for"),
+        ("raft/5", "if this.term_at(index) != this.disk.term { return; }", ""),
+    ] {
+        go_to(&page, step(name));
+        paste(&page, &solution("raft/6").replace(correct, faulty));
+        page.find("button", "Test").click();
+        wait_for_tests(&page);
+        replay_failure(&page);
+    }
+}
+
+#[test]
+fn lab_is_complete_only_after_the_thorough_test() {
+    const IS_COMPLETED: &str = "return !!document.querySelector('[aria-current].is-completed')";
+    let page = PageBuilder::new("#/editor/labs/broadcast/4").with_script(COUNT_WORKERS).open();
+    paste(&page, &solution("broadcast/4"));
+    page.select(".earlier-tests > details:not([open])");
+    page.find("button", "Test").click();
+    page.wait_for_text("Thorough test:");
+    assert_eq!(page.evaluate("return workers"), 3);
+    page.find("button", "Stop").click();
+    page.wait_for_text("the thorough test did not finish");
+    assert_eq!(page.evaluate("return workers"), 0);
+    assert_eq!(page.evaluate(IS_COMPLETED), false);
+
+    page.find("button", "Test thoroughly").click();
+    wait_for_tests(&page);
+    page.wait_for_text("The thorough test passed. This was the last step.");
+    page.select(".earlier-tests.is-passed");
+    assert_eq!(page.evaluate("return workers"), 0);
+    page.assert_accessible();
+    page.reload();
+    page.wait_until("the saved progress", IS_COMPLETED);
+}

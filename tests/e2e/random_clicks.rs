@@ -1,0 +1,116 @@
+//! Clicks through the simulator and the editor at random while chunks arrive late, and fails on any
+//! panic or uncaught error. A seed fixes the random choices, but not the browser's timing.
+
+use std::ops::Range;
+
+use crate::lab::{open, run_fragment};
+use crate::page::PageBuilder;
+
+const PAGES: [&str; 4] = [
+    "#/lab?s=1.raft.n5~500.end",
+    "#/lab?preset=raft/partition&stop=2",
+    "#/editor",
+    "#/editor/labs/broadcast/2",
+];
+
+/// Defines `act`, which performs one random action and returns a description of it. The last part
+/// holds back each optional chunk until `act` releases it.
+const RANDOM_USER: &str = "{
+    let state = SEED;
+    const below = (count) => {
+        state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+        return Math.floor(state / 2 ** 32 * count);
+    };
+    const pick = (items) => items[below(items.length)];
+    const held = [];
+    const CONTROLS = 'button, summary, select, [type=checkbox], [type=radio], .node, .ace_content';
+    const KEYS = [' ', 'ArrowLeft', 'ArrowRight', 'End', 'Enter', 'Escape', 'Home', 'PageDown'];
+
+    window.act = () => {
+        const scope = document.querySelector('dialog[open]')
+            ?? (below(2) && document.querySelector('[role=menu]') || document);
+        const isLoading = !document.querySelector('main.lab:not(.first-picture)');
+        if (isLoading || below(12) === 0) held.splice(0).forEach((release) => release());
+        const target = pick([...scope.querySelectorAll(CONTROLS)]
+            .filter((it) => it.checkVisibility() && !it.disabled));
+        if (!target) return 'nothing';
+        let action = 'click';
+        if (target.matches('.ace_content')) {
+            action = pick(['{', 'this.', '// note', 'fn on_start() { throw 1; }']);
+            target.closest('.ace_editor').env?.editor.execCommand('insertstring', action);
+        } else if (target.matches('select')) {
+            action = target.selectedIndex = below(target.length);
+            target.dispatchEvent(new Event('change', { bubbles: true }));
+        } else if (target.matches('.node') || below(6) === 0) {
+            action = pick(KEYS);
+            target.focus();
+            target.dispatchEvent(new KeyboardEvent('keydown', { key: action, bubbles: true }));
+        } else {
+            target.click();
+        }
+        return `${action}: ${target.ariaLabel ?? target.textContent.slice(0, 30)}`;
+    };
+
+    // Downloads, printing and file dialogs would leave the page.
+    window.print = HTMLAnchorElement.prototype.click = () => {};
+    addEventListener('click', (it) => it.target.type === 'file' && it.preventDefault(), true);
+
+    // The editor page appears only after all of its chunks have loaded.
+    const late = location.hash.startsWith('#/editor')
+        ? /_(sources|assignments)\\.wasm$/
+        : /_(tools|catalog|rest|sources|assignments|interpreter|editor)\\.wasm$/;
+    const realFetch = fetch;
+    window.fetch = async (url, ...options) => {
+        if (late.test(url)) await new Promise((release) => held.push(release));
+        return realFetch(url, ...options);
+    };
+    const append = Node.prototype.appendChild;
+    HTMLHeadElement.prototype.appendChild = function (node) {
+        if (node.src) held.push(() => append.call(this, node));
+        return node.src ? node : append.call(this, node);
+    };
+}";
+
+fn click_at_random(seeds: Range<usize>, actions: usize) {
+    for seed in seeds {
+        let url = PAGES[seed % PAGES.len()];
+        let builder =
+            PageBuilder::new(url).with_script(&RANDOM_USER.replace("SEED", &seed.to_string()));
+        let page = if seed % 3 == 1 { builder.phone() } else { builder }.open();
+        page.select(".stage-tools");
+        let mut history = Vec::new();
+        for _ in 0..actions {
+            let act = "const action = act(); requestAnimationFrame(() => arguments[0](action))";
+            history.push(page.evaluate_async(act).to_string());
+            // The browser also warns about actions that need a real click, such as full screen.
+            let mut errors = page.take_console();
+            errors.retain(|line| line.contains("SEVERE"));
+            assert!(errors.is_empty(), "seed {seed}: {errors:#?}\nafter {}", history.join("\n"));
+        }
+        history.sort();
+        history.dedup();
+        assert!(history.len() > 10, "seed {seed} got stuck: {history:?}");
+    }
+}
+
+#[test]
+fn random_clicks_cause_no_panic() {
+    click_at_random(0..PAGES.len(), 60);
+}
+
+#[test]
+#[ignore = "slow: performs 6,000 actions"]
+fn many_random_clicks_cause_no_panic() {
+    click_at_random(PAGES.len()..PAGES.len() + 24, 250);
+}
+
+/// One render inserts *Heal* before the empty undo buttons, and removes the button after them.
+#[test]
+fn both_neighbors_of_an_empty_component_can_change_at_once() {
+    let page = open("raft n3\n500 end");
+    page.select(".add-step");
+    let partitioned = run_fragment("raft n3\n0 isolate A");
+    page.evaluate(&format!("location.hash = '{partitioned}&play=1'"));
+    page.find_by_prefix("button", "Heal");
+    page.find("button", "Pause");
+}
