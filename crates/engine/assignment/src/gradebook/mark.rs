@@ -1,6 +1,6 @@
 //! Scores the answer to one task.
 
-use quorate_proto::{Language, Phrase};
+use quorate_proto::Language;
 use quorate_story::{Exercise, Judgment, Rejection};
 
 use super::row::{Mark, MarkStatus};
@@ -88,26 +88,22 @@ pub(super) fn mark_standalone(
     answer: &Answer,
     language: Language,
 ) -> (Mark, Option<Judgment>) {
-    let mut task = task.clone();
     if matches!(task.activity, Some(Activity::Exercise(_))) {
-        task.questions.clear();
-    } else {
-        task.activity = None;
-        // A lesson lets the student select only one choice, even if several are correct.
-        task.questions.iter_mut().for_each(|it| it.question.kind = QuestionKind::Single);
+        return mark(&Task { questions: Vec::new(), ..task.clone() }, answer, language);
     }
-    let (mut mark, replay) = mark(&task, answer, language);
-    let first_question =
-        |phrase: &'static Phrase<1>| phrase.with([1_usize.into()]).render(language);
-    match mark.status {
-        MarkStatus::Partial => {
-            mark = Mark { reason: mark.reason, ..Mark::without_points(MarkStatus::Wrong) }
-        }
-        MarkStatus::Missing => mark.reason = first_question(&UNANSWERED),
-        MarkStatus::Wrong if mark.reason.is_empty() => mark.reason = first_question(&WRONG_ANSWER),
-        _ => {}
-    }
-    (mark, replay)
+    // A lesson lets the student select only one choice, even if several are correct.
+    let mistake = task.questions.iter().enumerate().find_map(|(index, it)| {
+        let phrase = match (answer.response(index), &it.key) {
+            (Response::Choices(selected), Some(key)) => match selected[..] {
+                [choice] if key.correct.contains(&choice) => return None,
+                [choice] if choice < it.question.choices.len() => &WRONG_ANSWER,
+                _ => &UNANSWERED,
+            },
+            _ => &UNANSWERED,
+        };
+        Some(phrase.with([(index + 1).into()]).render(language))
+    });
+    (Mark::from_parts(task.points, &[mistake.is_none().into()], mistake.unwrap_or_default()), None)
 }
 
 pub(super) fn is_free_text(task: &Task) -> bool {
