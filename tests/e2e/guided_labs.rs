@@ -15,6 +15,7 @@ const COUNT_WORKERS: &str = "
         constructor(...options) { super(...options); workers += 1; }
         terminate() { super.terminate(); workers -= 1; }
     };";
+const IS_COMPLETED: &str = "return !!document.querySelector('[aria-current].is-completed')";
 const ONE_CORE: &str = "Object.defineProperty(navigator, 'hardwareConcurrency', { value: 1 });";
 
 fn step(name: &str) -> Step {
@@ -83,6 +84,8 @@ fn lab_step_replays_failure_and_keeps_passing_code() {
     page.wait_for_text(&progress(1));
 }
 
+/// A replay that starts during a partition changes both neighbors of the empty undo buttons in one
+/// render, so this test also covers `yew-patch`.
 #[test]
 fn failure_of_every_step_can_be_replayed() {
     let page = PageBuilder::new("#/editor/labs").with_script(ONE_CORE).open();
@@ -117,7 +120,6 @@ fn minimized_safety_violations_can_be_replayed() {
 
 #[test]
 fn lab_is_complete_only_after_the_thorough_test() {
-    const IS_COMPLETED: &str = "return !!document.querySelector('[aria-current].is-completed')";
     let page = PageBuilder::new("#/editor/labs/broadcast/4").with_script(COUNT_WORKERS).open();
     paste(&page, &solution("broadcast/4"));
     page.select(".earlier-tests > details:not([open])");
@@ -137,4 +139,17 @@ fn lab_is_complete_only_after_the_thorough_test() {
     page.assert_accessible();
     page.reload();
     page.wait_until("the saved progress", IS_COMPLETED);
+}
+
+#[test]
+fn pass_under_older_tests_is_withdrawn_when_the_code_fails() {
+    const CODE: &str = "fn on_start() {}";
+    let old_pass = format!("localStorage['quorate-lab-passed-v1:broadcast/1'] = '{CODE}';");
+    let page = PageBuilder::new("#/editor/labs/broadcast/1").with_script(&old_pass).open();
+    page.wait_for_text("the tests may have changed");
+    assert_eq!(page.evaluate(IS_COMPLETED), true);
+    page.find("button", "Test").click();
+    page.select(".step-failure");
+    page.select(".guide-progress > [aria-current]:not(.is-completed)");
+    assert_eq!(page.evaluate("return localStorage['quorate-lab-v1:broadcast/1']"), CODE);
 }

@@ -3,7 +3,6 @@
 
 use std::ops::Range;
 
-use crate::lab::{open, run_fragment};
 use crate::page::PageBuilder;
 
 const PAGES: [&str; 4] = [
@@ -102,15 +101,4 @@ fn random_clicks_cause_no_panic() {
 #[ignore = "slow: performs 6,000 actions"]
 fn many_random_clicks_cause_no_panic() {
     click_at_random(PAGES.len()..PAGES.len() + 24, 250);
-}
-
-/// One render inserts *Heal* before the empty undo buttons, and removes the button after them.
-#[test]
-fn both_neighbors_of_an_empty_component_can_change_at_once() {
-    let page = open("raft n3\n500 end");
-    page.select(".add-step");
-    let partitioned = run_fragment("raft n3\n0 isolate A");
-    page.evaluate(&format!("location.hash = '{partitioned}&play=1'"));
-    page.find_by_prefix("button", "Heal");
-    page.find("button", "Pause");
 }

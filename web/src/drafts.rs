@@ -158,6 +158,10 @@ fn passing_key(name: &str) -> String {
     format!("quorate-lab-passed-v1:{name}")
 }
 
+fn tests_version_key(name: &str) -> String {
+    format!("quorate-lab-tests-v1:{name}")
+}
+
 /// Returns the saved work for the step `name` (in `LAB/STEP` format), or `None` if the user has not
 /// started that step.
 pub(crate) fn step_work(name: &str) -> Option<StepWork> {
@@ -176,8 +180,30 @@ pub(crate) fn save_passing_step(name: &str, source: &str) {
     write(&passing_key(name), Some(source));
 }
 
+/// Records the version of the tests that a step's passing code was tested with.
+pub(crate) fn save_tests_version(name: &str, version: &str) {
+    write(&tests_version_key(name), Some(version));
+}
+
+/// See [`save_tests_version`]. Imported progress and passes from early releases have no version.
+pub(crate) fn load_tests_version(name: &str) -> Option<String> {
+    read(&tests_version_key(name))
+}
+
+/// Withdraws a step's pass if it belongs to `failing_source`. The user's code is kept.
+pub(crate) fn withdraw_pass(name: &str, failing_source: &str) {
+    let Some(work) = step_work(name) else { return };
+    if work.passing_source.is_some_and(|it| it.trim_end() == failing_source.trim_end()) {
+        // Code that passed without being edited is stored only as the passing source.
+        save_step(name, &work.source);
+        write(&passing_key(name), None);
+        write(&tests_version_key(name), None);
+    }
+}
+
 /// Deletes the saved code for a step.
 pub(crate) fn delete_step(name: &str) {
     write(&step_key(name), None);
+    write(&tests_version_key(name), None);
     write(&passing_key(name), None);
 }

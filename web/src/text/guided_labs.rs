@@ -25,6 +25,8 @@ quorate_proto::phrases! {
     HINT(number, total) = "Hint {number} of {total}", "提示 {number} / {total}";
     NOT_RUN = "Not run yet", "尚未运行";
     PASSED_EARLIER = "Passed earlier", "此前已通过";
+    TEST_AGAIN = "Passed earlier, but the tests may have changed. Test again.",
+        "此前已通过，但测试可能已更新，请重新测试。";
     SUMMARY(passed, failed) = "{passed} passed, {failed} failed", "{passed} 项通过，{failed} 项失败";
     RUNS(count) = "{count} runs", "{count} 次运行";
     RUNS_DONE(count, total) = "{count} of {total}", "{count} / {total}";

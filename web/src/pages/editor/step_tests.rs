@@ -1,6 +1,6 @@
 //! The test list for a guided lab step, with progress and failure details.
 
-use quorate_labs::{Depth, Failure, Step, Test, TestReport, TestResult, TestStatus};
+use quorate_labs::{Depth, Failure, Step, Test, TestReport, TestResult, TestStatus, tests_version};
 use quorate_proto::{Argument, Language};
 use web_sys::Element;
 use yew::{
@@ -10,6 +10,7 @@ use yew::{
 use super::highlight::code_spans;
 use super::lab_list::{is_completed, step_url};
 use super::workspace::{Workspace, completes_step, use_workspace};
+use crate::drafts;
 use crate::state::{EditorPage, use_app};
 use crate::text::{code_editor, guided_labs as texts};
 use crate::widgets::{Icon, icon};
@@ -83,7 +84,11 @@ fn scroll_within(container: &Element, target: &Element) {
 
 fn summary(step: Step, report: Option<&TestReport>, language: Language) -> String {
     let Some(report) = report else {
-        let phrase = if is_completed(step) { &texts::PASSED_EARLIER } else { &texts::NOT_RUN };
+        let phrase = match drafts::load_tests_version(&step.to_string()) {
+            _ if !is_completed(step) => &texts::NOT_RUN,
+            Some(version) if version == tests_version() => &texts::PASSED_EARLIER,
+            _ => &texts::TEST_AGAIN,
+        };
         return phrase.as_str(language).to_owned();
     };
     let failures = report.tests.iter().flat_map(|test| &test.failure);

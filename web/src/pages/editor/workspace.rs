@@ -6,7 +6,7 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
-use quorate_labs::{Depth, Step, TestReport};
+use quorate_labs::{Depth, Step, TestReport, tests_version};
 use quorate_scenario::{Scenario, decode, script};
 use quorate_script::{Diagnostic, check};
 use yew::{
@@ -215,11 +215,23 @@ impl Workspace {
             runs_all_tests: depth == Depth::Quick,
         };
         let on_report = Callback::from(move |report| {
-            if matches!(report, JobReport::LabTests(report) if completes_step(&report, step)) {
-                drafts::save_passing_step(&step.to_string(), &code);
+            if let JobReport::LabTests(report) = report {
+                save_result(step, &code, &report);
             }
         });
         self.tests.start_with(JobRequest::LabTests(request), on_report);
+    }
+}
+
+/// Records a pass, or withdraws a pass that the same code earned under weaker tests.
+fn save_result(step: Step, code: &str, report: &TestReport) {
+    let name = step.to_string();
+    let affects_grade = [Depth::Quick, step.grading_depth()].contains(&report.depth);
+    if completes_step(report, step) {
+        drafts::save_passing_step(&name, code);
+        drafts::save_tests_version(&name, tests_version());
+    } else if affects_grade && report.first_failure().is_some() {
+        drafts::withdraw_pass(&name, code);
     }
 }
 
