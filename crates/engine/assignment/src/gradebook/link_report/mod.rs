@@ -6,6 +6,7 @@ mod result;
 mod versions;
 
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::rc::Rc;
 
 use quorate_proto::Language;
@@ -36,7 +37,7 @@ pub struct LinkReport {
     reference: Option<Material>,
     /// The custom exercises in the links, if there is no reference.
     versions: AssignmentVersions,
-    assignments: BTreeMap<AssignmentKey, Result<(StudentCopy, Scorer)>>,
+    assignments: BTreeMap<AssignmentKey, (StudentCopy, Scorer)>,
     similarity: SimilarityIndex,
     /// Maps each solution's trace digest to the line of its first occurrence.
     first_lines: BTreeMap<u64, usize>,
@@ -164,12 +165,15 @@ impl LinkReport {
         if is_unverified && (imitates_builtin() || self.versions.has_rival(material)) {
             return Err(Error::new(&AMBIGUOUS));
         }
-        let assignment = self.assignments.entry(material.identity()).or_insert_with(|| {
-            let published = Assignment::standalone(material).publish(&self.catalog)?;
-            let scorer = Scorer::new(&published, &self.catalog, self.language);
-            Ok((published.student_copy().clone(), scorer))
-        });
-        let (copy, scorer) = assignment.as_mut().map_err(|error| error.clone())?;
+        // Errors are not cached, because they can depend on text that the identity excludes.
+        let (copy, scorer) = match self.assignments.entry(material.identity()) {
+            Entry::Occupied(entry) => entry.into_mut(),
+            Entry::Vacant(entry) => {
+                let published = Assignment::standalone(material).publish(&self.catalog)?;
+                let scorer = Scorer::new(&published, &self.catalog, self.language);
+                entry.insert((published.student_copy().clone(), scorer))
+            }
+        };
         let scored = scorer.score(&link.to_submission(material, copy)?, "").swap_remove(0);
 
         let answers = Signature::read(&scenario.annotations).check_answers(&material.lesson);
