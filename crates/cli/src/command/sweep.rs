@@ -218,7 +218,8 @@ struct SeedResult {
 /// A run that partitions a stream and passes is repeated over TCP. Choosing one transport at random
 /// would change the run that a seed in a stored report stands for.
 fn run_seed(plan: &Plan, variation: &Variation, seed: u64) -> Option<SeedResult> {
-    let trial = generate_trial(&variation.draw(&Setup { seed, ..plan.setup }), plan.intensity);
+    let mut trial = generate_trial(&variation.draw(&Setup { seed, ..plan.setup }), plan.intensity);
+    quorate_hunt::mix_operations(&mut trial);
     let tcp_variant = trial.tcp_variant();
     let mut result = run_trial(trial)?;
     if let Some(trial) = tcp_variant.filter(|_| result.violations.is_empty()) {

@@ -1,7 +1,7 @@
 //! Scores the answer to one task.
 
 use quorate_proto::Language;
-use quorate_story::{Exercise, Rejection, Timing};
+use quorate_story::{Exercise, Judgment, Rejection};
 
 use super::row::{Mark, MarkStatus};
 use crate::points::{Credit, Points};
@@ -32,32 +32,32 @@ impl Mark {
     }
 }
 
-/// Scores an answer. Also returns the timings of the student's actions if the task is an exercise.
-pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, Vec<Timing>) {
-    let mut timings = Vec::new();
+/// Scores an answer. Also returns the replay of the student's actions if the task is an exercise.
+pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, Option<Judgment>) {
+    let mut replay = None;
     let missing = Mark::without_points(MarkStatus::Missing);
     if is_free_text(task) {
         return match answer.response(0) {
             Response::Text(text) if !text.trim().is_empty() => {
                 let mark = Mark::without_points(MarkStatus::NeedsScoring);
-                (Mark { text: Some(text.clone()), ..mark }, timings)
+                (Mark { text: Some(text.clone()), ..mark }, replay)
             }
-            _ => (missing, timings),
+            _ => (missing, replay),
         };
     }
     let failure = match &task.activity {
-        _ if answer.is_empty() => return (missing, timings),
+        _ if answer.is_empty() => return (missing, replay),
         Some(Activity::Lab { starter, .. }) => {
             let is_unchanged = ["", starter.trim()].contains(&answer.source.trim());
             let mark =
                 if is_unchanged { missing } else { Mark::without_points(MarkStatus::Untested) };
-            return (mark, timings);
+            return (mark, replay);
         }
         Some(Activity::Exercise(material)) => match (&material.exercise, &answer.solution) {
             (Some(exercise), Some(solution)) => {
-                match replay_solution(exercise, solution, &mut timings, language) {
+                match replay_solution(exercise, solution, &mut replay, language) {
                     Ok(failure) => failure,
-                    Err(reason) => return (Mark::unchecked(reason), timings),
+                    Err(reason) => return (Mark::unchecked(reason), replay),
                 }
             }
             _ => Some(NO_SOLUTION.as_str(language).to_owned()),
@@ -79,7 +79,7 @@ pub(super) fn mark(task: &Task, answer: &Answer, language: Language) -> (Mark, V
         }
         parts.push(credit);
     }
-    (Mark::from_parts(task.points, &parts, reasons.join(" ")), timings)
+    (Mark::from_parts(task.points, &parts, reasons.join(" ")), replay)
 }
 
 /// Like [`mark`], but all or nothing. If there is a goal, the questions do not count.
@@ -87,21 +87,23 @@ pub(super) fn mark_standalone(
     task: &Task,
     answer: &Answer,
     language: Language,
-) -> (Mark, Vec<Timing>) {
-    let mut task = task.clone();
+) -> (Mark, Option<Judgment>) {
     if matches!(task.activity, Some(Activity::Exercise(_))) {
-        task.questions.clear();
-    } else {
-        task.activity = None;
-        // A lesson lets the student select only one choice, even if several are correct.
-        task.questions.iter_mut().for_each(|it| it.question.kind = QuestionKind::Single);
+        return mark(&Task { questions: Vec::new(), ..task.clone() }, answer, language);
     }
-    match mark(&task, answer, language) {
-        (Mark { status: MarkStatus::Partial, reason, .. }, timings) => {
-            (Mark { reason, ..Mark::without_points(MarkStatus::Wrong) }, timings)
-        }
-        result => result,
-    }
+    // A lesson lets the student select only one choice, even if several are correct.
+    let mistake = task.questions.iter().enumerate().find_map(|(index, it)| {
+        let phrase = match (answer.response(index), &it.key) {
+            (Response::Choices(selected), Some(key)) => match selected[..] {
+                [choice] if key.correct.contains(&choice) => return None,
+                [choice] if choice < it.question.choices.len() => &WRONG_ANSWER,
+                _ => &UNANSWERED,
+            },
+            _ => &UNANSWERED,
+        };
+        Some(phrase.with([(index + 1).into()]).render(language))
+    });
+    (Mark::from_parts(task.points, &[mistake.is_none().into()], mistake.unwrap_or_default()), None)
 }
 
 pub(super) fn is_free_text(task: &Task) -> bool {
@@ -113,16 +115,15 @@ pub(super) fn is_free_text(task: &Task) -> bool {
 fn replay_solution(
     exercise: &Exercise,
     solution: &Solution,
-    timings: &mut Vec<Timing>,
+    replay: &mut Option<Judgment>,
     language: Language,
 ) -> Result<Option<String>, String> {
     let actions = match solution.actions(exercise) {
         Ok(actions) => actions,
         Err(error) => return Ok(Some(error.render(language))),
     };
-    let judgment = exercise.judge(&actions, solution.end);
-    timings.clone_from(&judgment.timings);
-    let failure = exercise.rejection_message(&judgment, language);
+    let judgment = replay.insert(exercise.judge(&actions, solution.end));
+    let failure = exercise.rejection_message(judgment, language);
     if judgment.rejection.as_ref().is_some_and(Rejection::is_inconclusive) {
         return Err(failure.unwrap_or_default());
     }
