@@ -20,6 +20,7 @@ const TOP_LEVEL_ENTRIES: &[&str] = &[
     "LICENSE-MIT",
     "README.md",
     "Trunk.toml",
+    "content",
     "crates",
     "docs",
     "index.html",
@@ -98,6 +99,7 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
     ("quorate-web", AllowedDependencies::AllExcept(&["quorate-cli"])),
     ("quorate-tests", AllowedDependencies::AllExcept(&[])),
     ("quorate-fuzz", AllowedDependencies::Only(&[])),
+    ("content-build", AllowedDependencies::Nothing),
     ("site-builder", AllowedDependencies::Nothing),
     ("static-server", AllowedDependencies::Nothing),
     ("tools", AllowedDependencies::Nothing),
@@ -145,7 +147,8 @@ fn may_depend(name: &str, dependency_name: &str, kind: &Value) -> bool {
     // Tests may also use the engine crates, but not other protocols.
     let is_allowed_in_tests =
         !FORBIDDEN_DEV_DEPENDENCIES.contains(&dependency_name) && !is_protocol(dependency_name);
-    is_allowed || (kind == "dev" && is_allowed_in_tests)
+    let is_content_loader = kind == "build" && dependency_name == "content-build";
+    is_allowed || is_content_loader || (kind == "dev" && is_allowed_in_tests)
 }
 
 fn is_protocol(name: &str) -> bool {

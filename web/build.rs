@@ -1,11 +1,6 @@
 //! Renders the manual and the protocol references to HTML, and tells the linker to keep the wasm
 //! relocations that code splitting requires.
 
-#[path = "build/markdown.rs"]
-mod markdown;
-#[path = "build/study_texts.rs"]
-mod study_texts;
-
 use std::path::Path;
 use std::{env, fs};
 
@@ -17,7 +12,7 @@ fn main() {
         println!("cargo::rustc-link-arg-bin=web=--emit-relocs");
     }
     let out_dir = env::var_os("OUT_DIR").expect("cargo sets OUT_DIR");
-    study_texts::generate(Path::new(&out_dir));
+    content_build::reference();
     for language in ["en", "zh-CN"] {
         let pages = Path::new("../docs").join(if language == "en" { "" } else { language });
         println!("cargo::rerun-if-changed={}", pages.display());

@@ -118,7 +118,7 @@ fn measure_copy_failures() {
 }
 
 /// Prints new entries for the exercises that are missing from
-/// `crates/catalog/src/exercises/variants.txt`. Existing entries must not change, because
+/// `content/exercises/variants.txt`. Existing entries must not change, because
 /// submissions depend on them.
 #[test]
 #[ignore = "generator"]

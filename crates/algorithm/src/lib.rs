@@ -9,7 +9,7 @@
 //!
 //! ## The pseudocode format
 //!
-//! Each protocol has a file `algorithm.txt` next to its `lessons.rs`:
+//! Each protocol has a file `algorithm.txt` next to its `rules.rs`:
 //!
 //! ```text
 //! @protocol example

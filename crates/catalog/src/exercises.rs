@@ -1,41 +1,12 @@
 //! Built-in exercises and quizzes, in English and Chinese. They use the same script syntax as
 //! instructor-written exercises.
 //!
-//! A submission refers to an exercise by ID and is graded against the definition in this module.
-//! The scenario, goal and limits of a released exercise must therefore never change; assign a new
-//! ID to a revised exercise.
-//!
-//! Each goal clause has a label. The student sees the goal as a checklist, in which consecutive
-//! clauses with the same label appear as one item. Use this when a clause would be misleading on
-//! its own.
+//! The definitions are in `content/exercises`, whose index explains how to revise one.
 
 use quorate_proto::{Language, Phrase};
 
-/// Declares `EXERCISES`. Each exercise consists of an ID, a scenario, a start time in milliseconds,
-/// the script lines that are the same in every language, and the translated script lines.
-macro_rules! exercises {
-    ($($id:literal in $run:literal at $start:literal [$($rule:literal),*] {
-        heading $title:literal, $chinese_title:literal;
-        say $task:literal, $chinese_task:literal;
-        $($keyword:ident $english:literal, $chinese:literal;)*
-    })*) => {
-        pub(super) static EXERCISES: &[super::BuiltinExercise] = &[$(super::BuiltinExercise {
-            id: $id,
-            title: quorate_proto::phrase!($title, $chinese_title),
-            task: quorate_proto::phrase!($task, $chinese_task),
-            run: $run,
-            start: $start,
-            rules: &[$($rule),*],
-            texts: &[$((stringify!($keyword), quorate_proto::phrase!($english, $chinese))),*],
-        }),*];
-    };
-}
-
-mod others;
-mod paxos;
-mod quizzes;
-mod raft;
-mod unlisted;
+static LISTED: &[BuiltinExercise] = include!(concat!(env!("OUT_DIR"), "/exercises.rs"));
+static UNLISTED: &[BuiltinExercise] = include!(concat!(env!("OUT_DIR"), "/unlisted_exercises.rs"));
 
 /// A built-in exercise or quiz.
 #[derive(Debug)]
@@ -67,7 +38,7 @@ impl BuiltinExercise {
     /// Looks up an exercise by ID, including exercises that are no longer listed.
     #[must_use]
     pub fn find(id: &str) -> Option<&'static Self> {
-        exercises().chain(unlisted::EXERCISES).find(|exercise| exercise.id == id)
+        exercises().chain(UNLISTED).find(|exercise| exercise.id == id)
     }
 
     /// Returns the protocol ID.
@@ -96,7 +67,7 @@ impl BuiltinExercise {
 
 /// Returns all built-in exercises, easiest first within each protocol, followed by the quizzes.
 pub fn exercises() -> impl Iterator<Item = &'static BuiltinExercise> {
-    [raft::EXERCISES, paxos::EXERCISES, others::EXERCISES, quizzes::EXERCISES].into_iter().flatten()
+    LISTED.iter()
 }
 
 /// Returns the script of the built-in exercise with the given ID.
@@ -109,6 +80,6 @@ pub fn exercise_script(id: &str, language: Language) -> Option<String> {
 /// exercise has no variants.
 #[must_use]
 pub fn exercise_variants(id: &str) -> &'static str {
-    let mut lines = include_str!("variants.txt").lines();
+    let mut lines = include!(concat!(env!("OUT_DIR"), "/variants.rs")).lines();
     lines.find_map(|line| line.strip_prefix(id)?.strip_prefix(' ')).unwrap_or_default()
 }

@@ -39,7 +39,11 @@ fn check(name: &str, example: &'static Example, failures: &mut Failures) {
             LessonPlayer::from_scenario(&lesson, &scenario, performs_actions).count();
         if let Some(step) = example.steps.get(reached_steps) {
             let mode = if performs_actions { "with user actions" } else { "without user actions" };
-            failures.add(format!("{name}: step never triggers {mode}: {}", step.trigger));
+            let number = reached_steps + 1;
+            failures.add(format!(
+                "{name}: step {number} ({:?}) is never reached {mode}; its condition is {:?}",
+                step.id, step.trigger
+            ));
         }
     }
 }

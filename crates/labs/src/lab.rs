@@ -24,7 +24,7 @@ quorate_proto::phrases! {
 pub struct Lab {
     /// The ID, such as `raft`.
     pub id: &'static str,
-    /// The text in each language, which the build script generates from `steps.md`.
+    /// The text in each language, which the build script generates from `content/labs`.
     pub(crate) text: [LabText; 2],
     /// The `service` setting in the `PROTOCOL` declaration of the lab's checker.
     pub(crate) service: &'static str,

@@ -1,8 +1,8 @@
 //! # Guided labs
 //!
 //! In a [`Lab`], a student implements a protocol in Rhai, one [`Step`] at a time. Each step has
-//! instructions, hints, starter code and tests. The content is in the `labs` directory, and the
-//! tests are defined in [`labs`].
+//! instructions, hints, starter code and tests. The text is in `content/labs`, the Rhai code is in
+//! the `labs` directory, and the tests are defined in [`labs`].
 //!
 //! **A test is a fault schedule plus properties.** The properties are implemented by a *checker*:
 //! Rhai code that is compiled separately from the student's code and observes messages, deliveries

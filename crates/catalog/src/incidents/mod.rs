@@ -5,15 +5,7 @@
 //! therefore records how the failure was discovered and how the replay differs from the report. It
 //! also records whether the upstream fix confirms the root cause shown in the replay.
 
-mod commit;
-mod gossip;
-mod hypothetical;
-mod paxos;
-mod raft_elections;
-mod raft_logs;
 mod replay;
-mod totem;
-mod zab;
 
 use std::sync::{LazyLock, OnceLock};
 
@@ -182,17 +174,8 @@ pub struct IncidentGroup {
     pub incidents: &'static [Incident],
 }
 
-/// All incidents, by group.
-pub static INCIDENT_GROUPS: &[&IncidentGroup] = &[
-    &zab::GROUP,
-    &raft_logs::GROUP,
-    &raft_elections::GROUP,
-    &paxos::GROUP,
-    &commit::GROUP,
-    &gossip::GROUP,
-    &totem::GROUP,
-    &hypothetical::GROUP,
-];
+/// All incidents in `content/incidents`, by group.
+pub static INCIDENT_GROUPS: &[&IncidentGroup] = include!(concat!(env!("OUT_DIR"), "/incidents.rs"));
 
 /// Returns all incidents.
 pub fn incidents() -> impl Iterator<Item = &'static Incident> {
@@ -223,60 +206,3 @@ pub(crate) fn example(id: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'stat
         takeaway: Some(incident.rule),
     }))
 }
-
-/// Declares `GROUP`: a heading and its incidents. Steps use the syntax of
-/// [`quorate_proto::examples`].
-macro_rules! group {
-    ($heading:literal, $heading_zh:literal; $(
-        $id:literal = $title:literal, $title_zh:literal {
-            report $system:literal $number:literal, $year:literal, $evidence:ident, $url:literal:
-                $summary:literal, $summary_zh:literal;
-            verification $status:ident, $source:literal: $finding:literal, $finding_zh:literal;
-            rule $rule:literal, $rule_zh:literal;
-            differences $differences:literal, $differences_zh:literal;
-            replay $protocol:literal, $focus:expr, $replay:expr;
-            $($when:literal: $step_title:literal, $step_title_zh:literal =>
-                $text:literal, $text_zh:literal
-                $(asks $question:literal, $question_zh:literal: $right:literal of
-                    $($answer:literal, $answer_zh:literal)|+)?;)+
-        }
-    )+) => {
-        pub(super) static GROUP: super::IncidentGroup = super::IncidentGroup {
-            title: quorate_proto::phrase!($heading, $heading_zh),
-            incidents: &[$(super::Incident {
-                id: $id,
-                title: quorate_proto::phrase!($title, $title_zh),
-                report: super::IssueReport {
-                    system: $system,
-                    number: $number,
-                    year: $year,
-                    url: $url,
-                    evidence: super::Evidence::$evidence,
-                },
-                summary: quorate_proto::phrase!($summary, $summary_zh),
-                verification: super::Verification {
-                    status: super::VerificationStatus::$status,
-                    url: $source,
-                    finding: quorate_proto::phrase!($finding, $finding_zh),
-                },
-                rule: quorate_proto::phrase!($rule, $rule_zh),
-                differences: quorate_proto::phrase!($differences, $differences_zh),
-                protocol: $protocol,
-                focus: $focus,
-                replay: $replay,
-                steps: &[$(quorate_proto::LessonStep {
-                    trigger: $when,
-                    title: quorate_proto::phrase!($step_title, $step_title_zh),
-                    text: quorate_proto::phrase!($text, $text_zh),
-                    mentions_command: quorate_proto::LessonStep::has_command(
-                        concat!(" ", $step_title, " ", $text, " ")
-                    ),
-                    prompt: quorate_proto::prompt!(
-                        $([$question, $question_zh] $right $([$answer, $answer_zh])+)?
-                    ),
-                }),+],
-            }),+],
-        };
-    };
-}
-use group;

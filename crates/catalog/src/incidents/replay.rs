@@ -10,14 +10,6 @@ use crate::comparisons;
 pub(super) enum Replay {
     /// The reproduction script of the bug with this ID, run with and without the bug.
     Bug(&'static str),
-    /// Like `Bug`, but extended until a client observes the failure.
-    ExtendedBug {
-        bug: &'static str,
-        /// Options that override those in the script, such as `c2` for two clients.
-        options: &'static str,
-        /// Additional actions and a new end time.
-        actions: &'static [&'static str],
-    },
     /// The script of the comparison with this ID.
     Comparison(&'static str),
     /// A script written specifically for the incident.
@@ -28,14 +20,12 @@ impl Replay {
     /// Returns the script, or `None` if the bug or comparison does not exist.
     pub(super) fn script(self, protocol: &Meta) -> Option<String> {
         match self {
-            Self::Bug(bug) => Self::ExtendedBug { bug, options: "", actions: &[] }.script(protocol),
-            Self::ExtendedBug { bug, options, actions } => {
+            Self::Bug(bug) => {
                 let bug = protocol.bugs.iter().find(|it| it.id == bug)?;
                 let mut lines = bug.script.lines();
-                let header = format!("{} {options} vs {}", lines.next()?, protocol.id);
+                let header = format!("{} vs {}", lines.next()?, protocol.id);
                 let mut script = vec![header.as_str()];
-                script.extend(lines.filter(|line| actions.is_empty() || !line.ends_with(" end")));
-                script.extend(actions);
+                script.extend(lines);
                 Some(script.join("\n"))
             }
             Self::Comparison(id) => {

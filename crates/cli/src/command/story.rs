@@ -42,7 +42,6 @@ struct LessonReport {
 
 #[derive(Serialize)]
 struct StepReport {
-    /// The step's trigger condition.
     id: &'static str,
     title: &'static str,
     #[serde(skip)]
@@ -139,7 +138,7 @@ fn play(
             RunSide::Second => WITH_FIX.as_str(globals.language),
         });
         StepReport {
-            id: step.trigger,
+            id: step.id,
             title: step.title.as_str(globals.language),
             text: step.text.as_str(globals.language),
             run_label,

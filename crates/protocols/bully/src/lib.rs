@@ -1,13 +1,12 @@
 //! The bully algorithm for leader election (Garcia-Molina, 1982).
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/bully.md")))]
 //!
 //! ## Code map
 //!
 //! [`node`] contains the state machine, and [`properties`] checks the paper's assertions.
 //! `tests/scripts.rs` checks the lesson outcomes and message counts, and injects random faults.
 
-mod lessons;
 mod message;
 mod meta;
 mod node;

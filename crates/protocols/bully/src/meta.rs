@@ -5,7 +5,7 @@ use quorate_proto::{
     Environment, Heartbeat, Meta, Metric, MetricUnit, Recipients, Service, Transport,
 };
 
-use crate::{lessons, rules, texts, view};
+use crate::{rules, texts, view};
 
 pub(crate) static META: Meta = Meta {
     id: "bully",
@@ -32,7 +32,7 @@ pub(crate) static META: Meta = Meta {
     roles: &[&view::ELECTING, &view::WAITING, &view::FOLLOWING, &view::COORDINATOR],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/bully.rs")),
     metrics: &[
         Metric { id: "messages", label: &texts::METRIC_MESSAGES, unit: MetricUnit::Number },
         Metric { id: "coordinators", label: &texts::METRIC_COORDINATORS, unit: MetricUnit::Number },

@@ -1,6 +1,6 @@
 //! Dynamo-style leaderless replication with N replicas, write quorum W and read quorum R.
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/nwr.md")))]
 //!
 //! ## Code map
 //!
@@ -15,7 +15,6 @@ mod coordinator;
 mod disk;
 mod handoff;
 mod history;
-mod lessons;
 mod liveness;
 mod message;
 mod meta;

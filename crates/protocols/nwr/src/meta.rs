@@ -3,7 +3,7 @@
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
 
-use crate::{lessons, rules, texts, view};
+use crate::{rules, texts, view};
 
 pub(crate) static META: Meta = Meta {
     id: "nwr",
@@ -30,7 +30,7 @@ pub(crate) static META: Meta = Meta {
     roles: &[&view::NODE, &view::COORDINATOR, &view::FALLBACK],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/nwr.rs")),
     metrics: &[
         Metric { id: "stale", label: &texts::METRIC_STALE_READS, unit: MetricUnit::Fraction },
         Metric { id: "hints", label: &texts::METRIC_PENDING_HINTS, unit: MetricUnit::Number },

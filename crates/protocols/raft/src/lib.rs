@@ -1,6 +1,6 @@
 //! The Raft consensus protocol.
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/raft.md")))]
 //!
 //! ## Code map
 //!
@@ -33,7 +33,6 @@ mod follower;
 mod history;
 mod initial_state;
 mod leadership;
-mod lessons;
 mod membership;
 mod message;
 mod message_view;

@@ -5,7 +5,7 @@ use quorate_proto::{
     AdminCommandInfo, Environment, Heartbeat, Meta, NoticeInfo, Recipients, Service, Transport,
 };
 
-use crate::{lessons, rules, texts, view};
+use crate::{rules, texts, view};
 
 /// Indexes into [`Meta::admin_commands`].
 pub(crate) mod admin_command {
@@ -94,7 +94,7 @@ pub(crate) static META: Meta = Meta {
     ],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/raft.rs")),
     metrics: &[],
     misconceptions: MISCONCEPTIONS,
     sources: &[

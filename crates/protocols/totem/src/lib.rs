@@ -1,6 +1,6 @@
 //! The Totem single-ring ordering and membership protocol.
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/totem.md")))]
 //!
 //! ## Code map
 //!
@@ -15,7 +15,6 @@
 
 mod disk;
 mod history;
-mod lessons;
 mod membership;
 mod message;
 mod meta;

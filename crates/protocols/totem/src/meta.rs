@@ -5,7 +5,7 @@ use quorate_proto::{
     AdminCommandInfo, Environment, Meta, NoticeInfo, Recipients, Service, Transport,
 };
 
-use crate::{lessons, rules, texts, view};
+use crate::{rules, texts, view};
 
 /// Indices into [`Meta::notices`].
 pub(crate) mod notice {
@@ -64,7 +64,7 @@ pub(crate) static META: Meta = Meta {
     roles: &[&view::OPERATIONAL, &view::GATHER, &view::COMMIT, &view::RECOVERY, &view::LEFT],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/totem.rs")),
     metrics: &[],
     misconceptions: MISCONCEPTIONS,
     sources: &[

@@ -1,6 +1,6 @@
 //! ZAB, the atomic broadcast protocol of ZooKeeper.
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/zab.md")))]
 //!
 //! ## Code map
 //!
@@ -18,7 +18,6 @@ mod history;
 mod initial_state;
 mod leader;
 mod learner;
-mod lessons;
 mod message;
 mod meta;
 mod node;

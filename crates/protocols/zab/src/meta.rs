@@ -3,7 +3,7 @@
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Recipients, Service, Transport};
 
-use crate::{lessons, rules, texts, view};
+use crate::{rules, texts, view};
 
 pub(crate) static META: Meta = Meta {
     id: "zab",
@@ -30,7 +30,7 @@ pub(crate) static META: Meta = Meta {
     roles: &[&view::LOOKING, &view::FOLLOWING, &view::OBSERVING, &view::LEADING, &view::PREPARING],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/zab.rs")),
     metrics: &[],
     misconceptions: MISCONCEPTIONS,
     sources: &[

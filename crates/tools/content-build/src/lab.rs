@@ -1,49 +1,52 @@
-//! Splits each lab's Markdown into steps and hints, and renders them to HTML.
+//! Splits a lab's Markdown into steps and hints, and renders them to HTML.
 //!
 //! A file starts with the lab's title (`#`) and summary. Each step has a heading (`##`), followed
 //! by its instructions. Each hint is preceded by a horizontal rule (`---`).
 
-use std::path::Path;
-use std::{env, fs};
-
 use pulldown_cmark::{Parser, html};
 
-/// The Markdown files of a lab, one per language, in the order of `Language::ALL`.
-const FILES: [&str; 2] = ["steps.md", "steps.zh-CN.md"];
+use crate::files::{Content, Result, Source};
+use crate::markdown::compare_outlines;
+use crate::rust;
 
-fn main() {
-    println!("cargo::rerun-if-changed=labs");
-    let out_dir = env::var_os("OUT_DIR").expect("cargo sets OUT_DIR");
-    for entry in fs::read_dir("labs").expect("failed to read the labs directory") {
-        let entry = entry.expect("failed to read a directory entry");
-        let texts = FILES.map(|file| {
-            let markdown = fs::read_to_string(entry.path().join(file));
-            lab_text(&markdown.expect("failed to read a lab's text").replace("\r\n", "\n"))
-        });
-        let file = Path::new(&out_dir).join(entry.file_name()).with_extension("rs");
-        fs::write(file, format!("[{}]", texts.join(","))).expect("failed to write a lab's text");
-    }
+const STEP_SEPARATOR: &str = "\n## ";
+const HINT_SEPARATOR: &str = "\n---\n";
+
+/// Generates an array with a `LabText` for each language.
+pub(crate) fn instructions(content: &Content, id: &str) -> Result<String> {
+    let sources = content.read_translations(&format!("labs/{id}"))?;
+    let outlines = sources.each_ref().map(|source| {
+        let steps = source.split(STEP_SEPARATOR);
+        steps.map(|(offset, step)| (offset, step.matches(HINT_SEPARATOR).count())).collect()
+    });
+    compare_outlines(&sources, &outlines, "number of hints")?;
+    let [english, chinese] = sources.each_ref().map(lab_text);
+    Ok(rust::array([english?, chinese?]))
 }
 
-fn lab_text(markdown: &str) -> String {
-    let mut sections = markdown.split("\n## ");
-    let introduction = sections.next().and_then(|text| text.strip_prefix("# "));
-    let (title, summary) = split_heading(introduction.expect("a lab starts with its title"));
+fn lab_text(source: &Source) -> Result<String> {
+    let mut sections = source.split(STEP_SEPARATOR);
+    let introduction = sections.next().and_then(|(_, text)| text.strip_prefix("# "));
+    let Some((title, summary)) = introduction.and_then(split_heading) else {
+        return Err(source.error_at(0, "a lab starts with a `#` heading and a summary"));
+    };
     let summary = summary.trim().replace('\n', " ");
-    let steps = sections.map(step_text).collect::<Vec<_>>().join(",");
-    format!("LabText {{ title: {title:?}, summary: {summary:?}, steps: &[{steps}] }}")
+    let steps = rust::try_slice(sections.map(|(offset, section)| {
+        step_text(section).ok_or_else(|| source.error_at(offset, "the step has no instructions"))
+    }))?;
+    Ok(format!("LabText {{ title: {title:?}, summary: {summary:?}, steps: {steps} }}"))
 }
 
-fn step_text(section: &str) -> String {
-    let (title, body) = split_heading(section);
-    let mut parts = body.split("\n---\n").map(render_prose);
-    let instructions = parts.next().expect("a step has instructions");
-    let hints = parts.collect::<Vec<_>>().join(",");
-    format!("StepText {{ title: {title:?}, instructions: {instructions}, hints: &[{hints}] }}")
+fn step_text(section: &str) -> Option<String> {
+    let (title, body) = split_heading(section)?;
+    let mut parts = body.split(HINT_SEPARATOR);
+    let instructions = render_prose(parts.next().filter(|it| !it.trim().is_empty())?);
+    let hints = rust::slice(parts.map(render_prose));
+    Some(format!("StepText {{ title: {title:?}, instructions: {instructions}, hints: {hints} }}"))
 }
 
-fn split_heading(section: &str) -> (&str, &str) {
-    section.split_once('\n').expect("text follows a heading")
+fn split_heading(section: &str) -> Option<(&str, &str)> {
+    section.split_once('\n').filter(|(_, body)| !body.trim().is_empty())
 }
 
 fn render_prose(markdown: &str) -> String {

@@ -2,9 +2,13 @@
 
 use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
+use crate::files::{Result, Source};
+use crate::text::line_separator;
+
 /// A heading and the text up to the next heading.
-#[derive(Default)]
 pub(crate) struct Section<'a> {
+    /// The byte offset of the heading in its file.
+    pub(crate) offset: usize,
     /// The explicit heading ID (`{#id}`), if any.
     pub(crate) id: Option<String>,
     pub(crate) title: String,
@@ -13,34 +17,80 @@ pub(crate) struct Section<'a> {
     pub(crate) body: Vec<Event<'a>>,
 }
 
-/// Splits a document into sections. The document must start with a heading.
-pub(crate) fn sections(text: &str, is_chinese: bool) -> Vec<Section<'_>> {
+impl Section<'_> {
+    /// Returns the value of a comment of the form `<!-- NAME: VALUE -->`.
+    pub(crate) fn directive(&self, name: &str) -> Option<&str> {
+        find_directive(&self.body, name).map(|(_, value)| value)
+    }
+}
+
+/// Pairs each English section with its Chinese translation.
+pub(crate) fn paired_sections(sources: &[Source; 2]) -> Result<Vec<[Section<'_>; 2]>> {
+    let english = sections(&sources[0], false)?;
+    let chinese = sections(&sources[1], true)?;
+    let outlines = [&english, &chinese].map(|sections| {
+        let outline = sections.iter().map(|it| {
+            (it.offset, (&it.id, it.is_nested, it.directive("diagram"), it.body.is_empty()))
+        });
+        outline.collect()
+    });
+    compare_outlines(sources, &outlines, "ID, heading level or diagram, or only one has text")?;
+    Ok(english.into_iter().zip(chinese).map(Into::into).collect())
+}
+
+/// Checks that two translations have the same structure. An outline lists the offset of each
+/// section, with the attributes that must match. `attributes` names them in the error.
+pub(crate) fn compare_outlines<T: PartialEq>(
+    sources: &[Source; 2],
+    outlines: &[Vec<(usize, T)>; 2],
+    attributes: &str,
+) -> Result<()> {
+    let [english, chinese] = outlines;
+    if let Some(((offset, _), _)) = english.iter().zip(chinese).find(|(en, zh)| en.1 != zh.1) {
+        let message = format!("this section and its translation differ in their {attributes}");
+        return Err(sources[0].error_at(*offset, message));
+    }
+    for (source, outline) in sources.iter().zip(outlines) {
+        if let Some((offset, _)) = outline.get(english.len().min(chinese.len())) {
+            return Err(source.error_at(*offset, "this or an earlier section has no translation"));
+        }
+    }
+    Ok(())
+}
+
+/// Generates a `LocalizedText`.
+pub(crate) fn localized<T>(pair: &[T; 2], text: impl Fn(&T) -> String) -> String {
+    format!("LocalizedText({:?})", pair.each_ref().map(text))
+}
+
+fn sections(source: &Source, is_chinese: bool) -> Result<Vec<Section<'_>>> {
     let options = Options::ENABLE_TABLES | Options::ENABLE_HEADING_ATTRIBUTES;
-    let mut events: Vec<Event<'_>> = Parser::new_ext(text, options).collect();
+    let parser = Parser::new_ext(&source.text, options);
+    let (mut events, spans): (Vec<_>, Vec<_>) = parser.into_offset_iter().unzip();
     join_lines(&mut events, is_chinese);
     let mut sections: Vec<Section<'_>> = Vec::new();
-    let mut events = events.into_iter();
-    while let Some(event) = events.next() {
+    let mut events = events.into_iter().zip(spans);
+    while let Some((event, span)) = events.next() {
         let Event::Start(Tag::Heading { level, id, .. }) = event else {
-            sections.last_mut().expect("the text should start with a heading").body.push(event);
+            let error = || source.error_at(span.start, "the file must start with a heading");
+            sections.last_mut().ok_or_else(error)?.body.push(event);
             continue;
         };
-        let title = events.by_ref().take_while(|it| !matches!(it, Event::End(TagEnd::Heading(_))));
+        let rest = events.by_ref().map(|(event, _)| event);
+        let title = rest.take_while(|it| !matches!(it, Event::End(TagEnd::Heading(_))));
         sections.push(Section {
+            offset: span.start,
             id: id.map(String::from),
             title: plain_text(&title.collect::<Vec<_>>()),
             is_nested: level > HeadingLevel::H2,
             body: Vec::new(),
         });
     }
-    sections
+    Ok(sections)
 }
 
-/// Replaces soft line breaks with spaces. In Chinese text, no space is inserted between two Chinese
-/// characters or next to Chinese punctuation.
+/// Replaces each soft line break with its [`line_separator`].
 fn join_lines(events: &mut [Event<'_>], is_chinese: bool) {
-    let is_han = |it: char| matches!(it, '\u{4e00}'..='\u{9fff}');
-    let is_punctuation = |it: char| "，。、；：？！（）《》“”…".contains(it);
     for index in 0..events.len() {
         let rest = match &events[index] {
             Event::SoftBreak => "",
@@ -53,8 +103,7 @@ fn join_lines(events: &mut [Event<'_>], is_chinese: bool) {
         let following = events[index + 1..].iter().filter_map(text_of);
         let after = [rest].into_iter().chain(following).find_map(|text| text.chars().next());
         let pair = [before, after].map(Option::unwrap_or_default);
-        let needs_no_space = pair.into_iter().all(is_han) || pair.into_iter().any(is_punctuation);
-        let space = if is_chinese && needs_no_space { "" } else { " " };
+        let space = line_separator(pair, is_chinese);
         events[index] = Event::Text(format!("{space}{rest}").into());
     }
 }
@@ -84,7 +133,8 @@ pub(crate) fn find_directive<'a>(events: &'a [Event<'_>], name: &str) -> Option<
 /// so that rows can be displayed as lists on narrow screens.
 pub(crate) fn render(events: &[Event<'_>]) -> String {
     let mut headings: Vec<String> = Vec::new();
-    let (mut is_in_head, mut column) = (false, 0);
+    let mut is_in_head = false;
+    let mut column = 0;
     let events = events.iter().enumerate().filter_map(|(index, event)| {
         match event {
             Event::Html(_) => return None,

@@ -1,6 +1,6 @@
 //! Metadata for Paxos Commit: defaults, injectable bugs and common misconceptions.
 
-use super::{lessons, rules, texts};
+use super::{rules, texts};
 use quorate_proto::{Meta, Parameter};
 
 use crate::meta::{BERNSTEIN_ET_AL, GRAY_LAMPORT, shared_meta, with_shared_rules};
@@ -12,7 +12,7 @@ pub(super) static META: Meta = Meta {
     roles: &[&COORDINATING, &IDLE, &PREPARED, &LEADING, &BLOCKED, &COMMITTED, &ABORTED],
     rules: &with_shared_rules::<{ crate::rules::RULES.len() + rules::RULES.len() }>(rules::RULES),
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/paxos-commit.rs")),
     misconceptions: MISCONCEPTIONS,
     sources: &[GRAY_LAMPORT, "PaxosCommit.tla, in the TLA+ examples", BERNSTEIN_ET_AL],
     ..shared_meta("paxos-commit", &texts::TITLE, &texts::SUMMARY)

@@ -1,12 +1,11 @@
 //! Paxos Commit (Gray and Lamport, 2006).
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/paxos-commit.md")))]
 //!
 //! ## Code map
 //!
 //! [`node`] contains the acceptor and leader roles. Voting is shared with the other protocols.
 
-mod lessons;
 mod message;
 mod meta;
 mod node;

@@ -1,6 +1,6 @@
 //! Metadata for three-phase commit: defaults, injectable bugs and common misconceptions.
 
-use super::{lessons, rules, texts};
+use super::{rules, texts};
 use quorate_proto::{Meta, Role, Shape, Tone};
 
 use crate::meta::{BERNSTEIN_ET_AL, shared_meta, with_shared_rules};
@@ -21,7 +21,7 @@ pub(super) static META: Meta = Meta {
     ],
     rules: &with_shared_rules::<{ crate::rules::RULES.len() + rules::RULES.len() }>(rules::RULES),
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/three-phase-commit.rs")),
     misconceptions: MISCONCEPTIONS,
     sources: &[
         "Skeen: Nonblocking Commit Protocols, 1981",

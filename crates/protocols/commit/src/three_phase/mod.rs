@@ -1,13 +1,12 @@
 //! Three-phase commit (Skeen, 1981) with the termination protocol of Keidar and Dolev (1995).
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/three-phase-commit.md")))]
 //!
 //! ## Code map
 //!
 //! [`node`] contains the precommit phase and termination. Voting is shared with the other
 //! protocols.
 
-mod lessons;
 mod message;
 mod meta;
 mod node;

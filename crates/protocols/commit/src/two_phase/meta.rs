@@ -1,6 +1,6 @@
 //! Metadata for two-phase commit: defaults, injectable bugs and common misconceptions.
 
-use super::{lessons, rules, texts};
+use super::{rules, texts};
 use quorate_proto::{AdminCommandInfo, Meta, Parameter};
 
 use crate::meta::{BERNSTEIN_ET_AL, GRAY_LAMPORT, shared_meta, with_shared_rules};
@@ -31,7 +31,7 @@ pub(super) static META: Meta = Meta {
     roles: &[&COORDINATING, &IDLE, &PREPARED, &BLOCKED, &COMMITTED, &ABORTED],
     rules: &with_shared_rules::<{ crate::rules::RULES.len() + rules::RULES.len() }>(rules::RULES),
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/two-phase-commit.rs")),
     misconceptions: MISCONCEPTIONS,
     sources: &[BERNSTEIN_ET_AL, GRAY_LAMPORT, "TCommit.tla and TwoPhase.tla, in the TLA+ examples"],
     ..shared_meta("two-phase-commit", &texts::TITLE, &texts::SUMMARY)

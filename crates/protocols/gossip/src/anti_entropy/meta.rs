@@ -3,7 +3,7 @@
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
 
-use super::{lessons, rules, texts, view};
+use super::{rules, texts, view};
 use crate::store;
 
 /// The protocol metadata from which the UI builds its controls, legends and lists.
@@ -32,7 +32,7 @@ pub static META: Meta = Meta {
     roles: &[&store::EMPTY, &view::SPREADING, &store::IDLE],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/anti-entropy.rs")),
     metrics: METRICS,
     misconceptions: MISCONCEPTIONS,
     sources: &[

@@ -1,6 +1,6 @@
 //! Anti-entropy for a replicated database (Demers et al., 1987).
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/anti-entropy.md")))]
 //!
 //! ## Code map
 //!
@@ -11,7 +11,6 @@
 pub mod disk;
 pub mod exchange;
 pub mod history;
-mod lessons;
 pub mod message;
 pub mod meta;
 pub mod node;

@@ -5,7 +5,7 @@ use quorate_proto::{
     Environment, Meta, Metric, MetricUnit, NoticeInfo, Recipients, Service, Transport,
 };
 
-use super::{lessons, rules, texts, view};
+use super::{rules, texts, view};
 
 /// The protocol metadata from which the UI builds its controls, legends and lists.
 pub static META: Meta = Meta {
@@ -40,7 +40,7 @@ pub static META: Meta = Meta {
     roles: &[&view::NO_SUSPECTS, &view::SUSPECTING, &view::FAILURE_DETECTED, &view::ISOLATED],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/detectors.rs")),
     metrics: &[
         Metric { id: "detection", label: &texts::METRIC_DETECTION, unit: MetricUnit::Number },
         Metric { id: "mistakes", label: &texts::METRIC_MISTAKES, unit: MetricUnit::Number },

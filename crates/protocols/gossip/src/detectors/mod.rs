@@ -1,6 +1,6 @@
 //! Four failure detectors that observe the same gossiped heartbeats.
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/detectors.md")))]
 //!
 //! ## Code map
 //!
@@ -10,7 +10,6 @@
 
 pub mod accrual;
 pub mod disk;
-mod lessons;
 pub mod member;
 pub mod message;
 pub mod meta;

@@ -1,6 +1,6 @@
 //! Direct mail (Demers et al., 1987, §1.2).
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/direct-mail.md")))]
 //!
 //! ## Code map
 //!
@@ -8,7 +8,6 @@
 //! [`properties`] defines and checks the properties.
 
 pub mod disk;
-mod lessons;
 pub mod message;
 pub mod meta;
 pub mod node;

@@ -5,7 +5,7 @@ use quorate_proto::{
     Environment, Epidemic, Meta, Metric, MetricUnit, Recipients, Service, Transport,
 };
 
-use super::{lessons, mean_field, rules, texts, view};
+use super::{mean_field, rules, texts, view};
 
 /// The protocol metadata from which the UI builds its controls, legends and lists.
 pub static META: Meta = Meta {
@@ -33,7 +33,7 @@ pub static META: Meta = Meta {
     roles: &[&view::SUSCEPTIBLE, &view::INFECTIVE, &view::REMOVED],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/rumor.rs")),
     metrics: METRICS,
     misconceptions: MISCONCEPTIONS,
     sources: &[

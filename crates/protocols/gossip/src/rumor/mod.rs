@@ -1,6 +1,6 @@
 //! Rumor mongering (Demers et al., 1987, §1.4).
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/rumor.md")))]
 //!
 //! ## Code map
 //!
@@ -9,7 +9,6 @@
 //! compare measured residues with the tables in the paper.
 
 pub mod disk;
-mod lessons;
 mod mean_field;
 pub mod message;
 pub mod meta;

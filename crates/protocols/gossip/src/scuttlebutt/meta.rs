@@ -5,7 +5,7 @@ use quorate_proto::{
     AdminCommandInfo, Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport,
 };
 
-use super::{lessons, rules, texts, view};
+use super::{rules, texts, view};
 
 /// The protocol metadata from which the UI builds its controls, legends and lists.
 pub static META: Meta = Meta {
@@ -46,7 +46,7 @@ pub static META: Meta = Meta {
     roles: &[&view::UP_TO_DATE, &view::BEHIND, &view::ISOLATED, &view::LEFT],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/scuttlebutt.rs")),
     metrics: &[
         Metric { id: "stale", label: &texts::METRIC_STALE, unit: MetricUnit::Number },
         Metric { id: "staleness", label: &texts::METRIC_STALENESS, unit: MetricUnit::Number },

@@ -1,6 +1,6 @@
 //! Scuttlebutt reconciliation and flow control (van Renesse et al., 2008).
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/scuttlebutt.md")))]
 //!
 //! ## Code map
 //!
@@ -11,7 +11,6 @@
 pub mod delta;
 pub mod disk;
 pub mod history;
-mod lessons;
 pub mod message;
 pub mod meta;
 pub mod node;

@@ -6,7 +6,7 @@ use quorate_proto::{
     Service, Transport,
 };
 
-use super::{lessons, rules, texts, view};
+use super::{rules, texts, view};
 
 /// The protocol metadata from which the UI builds its controls, legends and lists.
 pub static META: Meta = Meta {
@@ -52,7 +52,7 @@ pub static META: Meta = Meta {
     roles: &[&view::MEMBER, &view::SUSPECTING, &view::ISOLATED, &view::LEFT],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/swim.rs")),
     metrics: &[
         Metric {
             id: "failed",

@@ -1,6 +1,6 @@
 //! The SWIM membership protocol (Das et al., 2002) with the Lifeguard extensions.
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/swim.md")))]
 //!
 //! ## Code map
 //!
@@ -9,7 +9,6 @@
 //! [`ring`] contains the probe order and update queue, and [`properties`] defines and checks the
 //! properties.
 
-mod lessons;
 pub mod member;
 pub mod message;
 pub mod meta;

@@ -1,6 +1,6 @@
 //! Basic Paxos: consensus on a single value.
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/basic-paxos.md")))]
 //!
 //! ## Code map
 //!
@@ -17,7 +17,6 @@ pub mod history;
 mod initial_state;
 pub mod layout;
 mod learner;
-mod lessons;
 pub mod message;
 pub mod meta;
 mod node;

@@ -3,7 +3,7 @@
 use quorate_proto::time::MILLISECOND;
 use quorate_proto::{Environment, Meta, Recipients, Service, Transport};
 
-use super::{lessons, rules, texts, view};
+use super::{rules, texts, view};
 
 /// The protocol metadata, from which the UI builds its controls, legends and lists.
 pub static META: Meta = Meta {
@@ -38,7 +38,7 @@ pub static META: Meta = Meta {
     ],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/fast-paxos.rs")),
     metrics: &[],
     misconceptions: MISCONCEPTIONS,
     sources: &[

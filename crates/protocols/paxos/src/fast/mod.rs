@@ -1,6 +1,6 @@
 //! Fast Paxos: consensus on a single value in two message delays.
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/fast-paxos.md")))]
 //!
 //! ## Code map
 //!
@@ -16,7 +16,6 @@ pub mod disk;
 pub mod history;
 mod initial_state;
 mod learner;
-mod lessons;
 pub mod message;
 pub mod meta;
 mod node;

@@ -5,7 +5,7 @@ use quorate_proto::{
     AdminCommandInfo, Environment, Heartbeat, Meta, NoticeInfo, Recipients, Service, Transport,
 };
 
-use super::{lessons, rules, texts, view};
+use super::{rules, texts, view};
 
 /// The index of `add` in [`Meta::admin_commands`]. The only other admin command is `remove`.
 pub(super) const ADD_MEMBER_COMMAND: u8 = 0;
@@ -55,7 +55,7 @@ pub(super) static META: Meta = Meta {
     ],
     rules: rules::RULES,
     bugs: BUGS,
-    examples: lessons::EXAMPLES,
+    examples: include!(concat!(env!("OUT_DIR"), "/multi-paxos.rs")),
     metrics: &[],
     misconceptions: MISCONCEPTIONS,
     sources: &[

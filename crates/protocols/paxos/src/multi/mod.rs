@@ -1,6 +1,6 @@
 //! Multi-Paxos: a replicated log with a stable leader.
 //!
-#![doc = include_str!("reference.md")]
+#![cfg_attr(doc, doc = include_str!(concat!(env!("REFERENCE_DIR"), "/multi-paxos.md")))]
 //!
 //! ## Code map
 //!
@@ -26,7 +26,6 @@ mod history;
 mod initial_state;
 mod leader;
 mod lease;
-mod lessons;
 mod members;
 mod message;
 mod meta;

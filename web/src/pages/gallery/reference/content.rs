@@ -3,7 +3,7 @@
 use quorate_proto::Language;
 use yew::{AttrValue, Html};
 
-/// The reference text of each protocol, from its `reference.md`.
+/// The reference text of each protocol, from `content/reference`.
 pub(super) static REFERENCES: &[Reference] = include!(concat!(env!("OUT_DIR"), "/references.rs"));
 /// All concepts, in reading order.
 pub(super) static CONCEPTS: &[Concept] = include!(concat!(env!("OUT_DIR"), "/concepts.rs"));

@@ -1,0 +1,5 @@
+//! Compiles the comparisons, incidents, exercises and topics from `content`.
+
+fn main() {
+    content_build::catalog();
+}

@@ -1,0 +1,5 @@
+//! Compiles this crate's lessons from `content/lessons`.
+
+fn main() {
+    content_build::protocols(&["zab"]);
+}

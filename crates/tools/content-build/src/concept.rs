@@ -1,0 +1,86 @@
+//! The glossary of concepts.
+
+use pulldown_cmark::{Event, Tag, TagEnd};
+
+use crate::files::{Content, Result, Source};
+use crate::markdown::{Section, localized, paired_sections, plain_text, render};
+use crate::rust;
+
+/// A concept in one language.
+struct Entry<'a> {
+    id: &'a str,
+    title: &'a str,
+    definition: &'a [Event<'a>],
+    explanation: &'a [Event<'a>],
+    /// The URL and text of each link to an example.
+    runs: Vec<(String, String)>,
+    citation: &'a [Event<'a>],
+}
+
+impl<'a> Entry<'a> {
+    fn read(source: &Source, section: &'a Section<'a>) -> Result<Self> {
+        let message = "a concept needs `{#id}` in its heading, a definition and a list of runs";
+        Self::split(section).ok_or_else(|| source.error_at(section.offset, message))
+    }
+
+    fn split(section: &'a Section<'a>) -> Option<Self> {
+        let body = &section.body;
+        let position = |event: Event<'_>| body.iter().position(|it| *it == event);
+        let explanation = position(Event::End(TagEnd::Paragraph))? + 1;
+        let runs = position(Event::Start(Tag::List(None)))?;
+        let citation = position(Event::End(TagEnd::List(false)))? + 1;
+        let items = body.get(runs..citation)?.split(|it| *it == Event::End(TagEnd::Item));
+        Some(Self {
+            id: section.id.as_deref()?,
+            title: &section.title,
+            definition: &body[..explanation],
+            explanation: body.get(explanation..runs)?,
+            runs: items.filter_map(run).collect(),
+            citation: &body[citation..],
+        })
+    }
+}
+
+fn run(item: &[Event<'_>]) -> Option<(String, String)> {
+    item.iter().find_map(|event| match event {
+        Event::Start(Tag::Link { dest_url, .. }) => Some((dest_url.to_string(), plain_text(item))),
+        _ => None,
+    })
+}
+
+/// Generates three slices: the concepts, their titles, and the terms that link to them. They are
+/// separate because the web app needs the titles and terms in earlier chunks.
+pub(crate) fn concepts(content: &Content) -> Result<[String; 3]> {
+    let sources = content.read_translations("concepts")?;
+    let mut concepts = Vec::new();
+    let mut titles = Vec::new();
+    let mut terms = Vec::new();
+    for pair in &paired_sections(&sources)? {
+        let english = Entry::read(&sources[0], &pair[0])?;
+        let chinese = Entry::read(&sources[1], &pair[1])?;
+        if english.runs.iter().map(|it| &it.0).ne(chinese.runs.iter().map(|it| &it.0)) {
+            return Err(sources[1].error_at(pair[1].offset, "the translation links to other runs"));
+        }
+        let id = english.id;
+        let words = pair.each_ref().map(|it| it.directive("terms").unwrap_or_default());
+        terms.push(format!("({id:?}, {words:?})"));
+        titles.push(format!("({id:?}, {})", rust::phrase([english.title, chinese.title])));
+        concepts.push(concept(&[english, chinese]));
+    }
+    Ok([concepts, titles, terms].map(rust::slice))
+}
+
+fn concept(pair: &[Entry<'_>; 2]) -> String {
+    let runs = pair[0].runs.iter().enumerate().map(|(index, (link, _))| {
+        format!("({link:?}, {})", localized(pair, |it| it.runs[index].1.clone()))
+    });
+    format!(
+        "Concept {{ id: {:?}, title: {}, definition: {}, explanation: {}, runs: {}, source: {} }}",
+        pair[0].id,
+        localized(pair, |it| it.title.to_owned()),
+        localized(pair, |it| render(it.definition)),
+        localized(pair, |it| render(it.explanation)),
+        rust::slice(runs),
+        localized(pair, |it| render(it.citation)),
+    )
+}

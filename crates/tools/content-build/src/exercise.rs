@@ -1,0 +1,102 @@
+//! Exercises and quizzes. They compile to statements of the script grammar, which instructors use
+//! for their own exercises.
+
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::files::{Content, Result};
+use crate::question::{Annotation, Choice, Question};
+use crate::rust;
+use crate::text::{Line, Text};
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Index {
+    exercises: Vec<Spanned<String>>,
+    unlisted: Vec<Spanned<String>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Exercise {
+    title: Text,
+    task: Text,
+    scenario: Vec<Line>,
+    start_ms: u32,
+    goal: Option<Goal>,
+    #[serde(default)]
+    quiz: Vec<QuizItem>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Goal {
+    condition: Line,
+    limits: Vec<Line>,
+    fewest_actions: u16,
+    hint: Text,
+    explanation: Text,
+    #[serde(rename = "label")]
+    labels: Vec<Text>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct QuizItem {
+    question: Spanned<Text>,
+    #[serde(rename = "choice")]
+    choices: Vec<Choice>,
+}
+
+impl Goal {
+    /// The statements that are the same in every language.
+    fn rules(&self) -> Vec<String> {
+        let mut rules = vec![format!("goal {}", self.condition.0)];
+        rules.extend(self.limits.iter().map(|limit| format!("limit {}", limit.0)));
+        rules.push(format!("fewest {}", self.fewest_actions));
+        rules
+    }
+
+    fn annotations(&self) -> impl Iterator<Item = Annotation<'_>> {
+        let labels = self.labels.iter().map(|label| ("label", label));
+        labels.chain([("hint", &self.hint), ("because", &self.explanation)])
+    }
+}
+
+/// Generates the listed and the unlisted exercises, each as a `&[BuiltinExercise]`.
+pub(crate) fn exercises(content: &Content) -> Result<[String; 2]> {
+    let source = content.read("exercises/index.toml")?;
+    let index: Index = source.parse()?;
+    content.check_index(&source, index.exercises.iter().chain(&index.unlisted))?;
+    let [listed, unlisted] = [index.exercises, index.unlisted]
+        .map(|ids| rust::try_slice(ids.iter().map(|id| exercise(content, id.get_ref()))));
+    Ok([listed?, unlisted?])
+}
+
+/// Generates a `&str` with one line of variants for each exercise.
+pub(crate) fn variants(content: &Content) -> Result<String> {
+    Ok(format!("{:?}", content.read("exercises/variants.txt")?.without_comments()))
+}
+
+fn exercise(content: &Content, id: &str) -> Result<String> {
+    let source = content.read(&format!("exercises/{id}.toml"))?;
+    let Exercise { title, task, scenario, start_ms, goal, quiz } = source.parse()?;
+    if goal.is_some() != quiz.is_empty() {
+        return Err(source.error_at(0, "an exercise needs either `[goal]` or `[[quiz]]`"));
+    }
+    let mut texts: Vec<_> = goal.iter().flat_map(Goal::annotations).collect();
+    for item in &quiz {
+        texts.extend(Question::new(&source, &item.question, &item.choices)?.annotations());
+    }
+    let texts = texts.iter().map(|(keyword, text)| format!("({keyword:?}, {})", text.phrase()));
+    let statements: Vec<String> = scenario.into_iter().map(|line| line.0).collect();
+    Ok(format!(
+        "BuiltinExercise {{ id: {id:?}, title: {}, task: {}, run: {:?}, start: {start_ms}, \
+         rules: &{:?}, texts: {} }}",
+        title.phrase(),
+        task.phrase(),
+        statements.join(" ~ "),
+        goal.as_ref().map(Goal::rules).unwrap_or_default(),
+        rust::slice(texts),
+    ))
+}

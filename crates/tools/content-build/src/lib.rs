@@ -1,0 +1,102 @@
+//! # The content loader
+//!
+//! Build scripts call this crate to validate the teaching material in `content` and compile it to
+//! Rust expressions, so the web app downloads no parser for it. `content/README.md` describes the
+//! file formats.
+//!
+//! Each public function serves one kind of crate, and writes files to that crate's `OUT_DIR`. The
+//! module that includes a generated file must have the types of its expression in scope. Cargo
+//! watches only the files that were read, so an edit rebuilds only the crates that use the file.
+//!
+//! The protocols depend on this crate, so it cannot run them. The catalog's tests check whatever
+//! needs a simulation, such as whether a step is reached.
+
+mod comparison;
+mod concept;
+mod exercise;
+mod files;
+mod incident;
+mod lab;
+mod lesson;
+mod markdown;
+mod question;
+mod reference;
+mod rust;
+mod template;
+#[cfg(test)]
+mod tests;
+mod text;
+mod topic;
+
+use std::path::Path;
+use std::{env, fs};
+
+use files::{Content, Result};
+
+/// Writes the lessons of each protocol to `ID.rs`. They are compiled into the protocol's own crate,
+/// so that the web app loads them with the protocol's chunk.
+///
+/// Also sets `REFERENCE_DIR`, from which the crate's documentation includes its reference pages.
+pub fn protocols(ids: &[&str]) {
+    build(|content| {
+        println!("cargo::rustc-env=REFERENCE_DIR={}", content.path("reference").display());
+        for id in ids {
+            write(id, &lesson::examples(content, id)?);
+        }
+        Ok(())
+    });
+}
+
+/// Writes the comparisons, incidents, exercises and topics.
+pub fn catalog() {
+    build(|content| {
+        write("comparisons", &comparison::lessons(content)?);
+        write("questions", &comparison::questions(content)?);
+        let [columns, rows] = comparison::table(content)?;
+        write("table_columns", &columns);
+        write("table_rows", &rows);
+        write("incidents", &incident::groups(content)?);
+        let [listed, unlisted] = exercise::exercises(content)?;
+        write("exercises", &listed);
+        write("unlisted_exercises", &unlisted);
+        write("variants", &exercise::variants(content)?);
+        write("topics", &topic::topics(content)?);
+        Ok(())
+    });
+}
+
+/// Writes the templates, and the instructions of each guided lab to `ID.rs`.
+pub fn labs() {
+    build(|content| {
+        write("templates", &template::templates(content)?);
+        for id in content.ids("labs", "md")? {
+            write(&id, &lab::instructions(content, &id)?);
+        }
+        Ok(())
+    });
+}
+
+/// Writes the reference pages and the concepts.
+pub fn reference() {
+    build(|content| {
+        write("references", &reference::pages(content)?);
+        let [concepts, titles, terms] = concept::concepts(content)?;
+        write("concepts", &concepts);
+        write("concept_titles", &titles);
+        write("terms", &terms);
+        Ok(())
+    });
+}
+
+fn build(generate: impl FnOnce(&Content) -> Result<()>) {
+    if let Err(error) = generate(&Content::locate()) {
+        // Unlike a panic, this fails the build without printing the build script's other output.
+        println!("cargo::error={error}");
+    }
+}
+
+fn write(name: &str, expression: &str) {
+    let out_dir = env::var_os("OUT_DIR").expect("cargo sets OUT_DIR");
+    let file = Path::new(&out_dir).join(format!("{name}.rs"));
+    fs::write(file, expression).expect("failed to write a generated file");
+}

@@ -1,0 +1,70 @@
+//! Multiple-choice questions, in lessons and quizzes.
+
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::files::{Result, Source};
+use crate::rust;
+use crate::text::Text;
+
+/// A keyword of the script grammar, with its text.
+pub(crate) type Annotation<'a> = (&'static str, &'a Text);
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Choice {
+    text: Text,
+    #[serde(default)]
+    correct: bool,
+    explanation: Option<Spanned<Text>>,
+}
+
+/// A question that has exactly one correct choice.
+pub(crate) struct Question<'a> {
+    text: &'a Spanned<Text>,
+    choices: &'a [Choice],
+    correct: usize,
+}
+
+impl<'a> Question<'a> {
+    pub(crate) fn new(
+        source: &Source,
+        text: &'a Spanned<Text>,
+        choices: &'a [Choice],
+    ) -> Result<Self> {
+        if choices.len() < 2 {
+            return Err(source.error(text, "a question needs at least two choices"));
+        }
+        let correct: Vec<usize> = (0..choices.len()).filter(|it| choices[*it].correct).collect();
+        let [correct] = correct[..] else {
+            return Err(source.error(text, "exactly one choice must have `correct = true`"));
+        };
+        Ok(Self { text, choices, correct })
+    }
+
+    /// Generates a `LessonPrompt`.
+    pub(crate) fn prompt(&self, source: &Source) -> Result<String> {
+        if self.choices.len() > 3 {
+            return Err(source.error(self.text, "a lesson's question has at most three choices"));
+        }
+        for choice in self.choices {
+            source.forbid("explanation", &choice.explanation)?;
+        }
+        Ok(format!(
+            "::quorate_proto::LessonPrompt::Question {{ question: {}, options: {}, correct: {} }}",
+            self.text.get_ref().phrase(),
+            rust::slice(self.choices.iter().map(|choice| choice.text.phrase())),
+            self.correct,
+        ))
+    }
+
+    /// Expresses the question in the script grammar.
+    pub(crate) fn annotations(&self) -> Vec<Annotation<'a>> {
+        let mut annotations = vec![("question", self.text.get_ref())];
+        for choice in self.choices {
+            annotations.push((if choice.correct { "right" } else { "wrong" }, &choice.text));
+            annotations.extend(choice.explanation.iter().map(|it| ("because", it.get_ref())));
+        }
+        annotations
+    }
+}

@@ -1,0 +1,95 @@
+//! Templates for custom protocols. A template's lesson is shared in links together with its code,
+//! so it compiles to one script for each language.
+
+use toml::Spanned;
+
+use crate::files::{Content, Result, Source};
+use crate::lesson::{Kind, LessonFile, Step};
+use crate::question::Annotation;
+use crate::rust;
+
+/// A line of a script.
+struct Statement {
+    time_ms: u64,
+    translations: [String; 2],
+}
+
+impl Statement {
+    fn untranslated(time_ms: u64, line: &str) -> Self {
+        Self { time_ms, translations: [line; 2].map(|line| format!("{line}\n")) }
+    }
+
+    fn annotation(time_ms: u64, (keyword, text): Annotation<'_>) -> Self {
+        let translations = text.translations().map(|it| format!("{time_ms}ms {keyword} {it}\n"));
+        Self { time_ms, translations }
+    }
+}
+
+/// Generates a `&[Template]`.
+pub(crate) fn templates(content: &Content) -> Result<String> {
+    let files = LessonFile::read_all(content, Kind::Template)?;
+    rust::try_slice(files.iter().map(|file| template(content, file)))
+}
+
+fn template(content: &Content, file: &LessonFile) -> Result<String> {
+    let mut statements = scenario_statements(&file.read_sibling(content, "script")?)?;
+    for step in &file.lesson.steps {
+        statements.extend(step_statements(file, step)?);
+    }
+    statements.sort_by_key(|statement| statement.time_ms);
+    let scripts: [String; 2] = std::array::from_fn(|language| {
+        statements.iter().map(|it| it.translations[language].as_str()).collect()
+    });
+    Ok(format!(
+        "Template {{ id: {:?}, title: {}, summary: {}, code: {:?}, lesson: {scripts:?} }}",
+        file.id,
+        file.lesson.title.phrase(),
+        file.lesson.summary.phrase(),
+        file.read_sibling(content, "rhai")?.text,
+    ))
+}
+
+fn scenario_statements(script: &Source) -> Result<Vec<Statement>> {
+    let mut statements = Vec::new();
+    for (offset, line) in script.split("\n") {
+        let Some(word) = line.split_whitespace().next().filter(|it| !it.starts_with('#')) else {
+            continue;
+        };
+        let is_header = statements.is_empty();
+        let Some(time_ms) = is_header.then_some(0).or(milliseconds(word)) else {
+            return Err(script.error_at(offset, "start the line with a time in whole milliseconds"));
+        };
+        statements.push(Statement::untranslated(time_ms, line));
+    }
+    Ok(statements)
+}
+
+fn step_statements(file: &LessonFile, step: &Spanned<Step>) -> Result<Vec<Statement>> {
+    let Step { when, heading, text, task, .. } = step.get_ref();
+    file.source.forbid("task", task)?;
+    let Some((node, time_ms)) = time_trigger(&when.get_ref().0) else {
+        let message = r#"a template's step needs a time, such as "at 150" or "A at 150""#;
+        return Err(file.source.error(when, message));
+    };
+    let mut statements = vec![Statement::annotation(time_ms, ("heading", heading))];
+    if let Some(node) = node {
+        statements.push(Statement::untranslated(time_ms, &format!("{time_ms}ms about {node}")));
+    }
+    statements.push(Statement::annotation(time_ms, ("say", text)));
+    let question = file.question(step)?.map(|it| it.annotations()).unwrap_or_default();
+    statements.extend(question.into_iter().map(|it| Statement::annotation(time_ms, it)));
+    Ok(statements)
+}
+
+/// Returns the node to highlight and the time.
+fn time_trigger(when: &str) -> Option<(Option<&str>, u64)> {
+    match when.split_whitespace().collect::<Vec<_>>()[..] {
+        ["at", time] => Some((None, milliseconds(time)?)),
+        [node, "at", time] => Some((Some(node), milliseconds(time)?)),
+        _ => None,
+    }
+}
+
+fn milliseconds(word: &str) -> Option<u64> {
+    word.strip_suffix("ms").unwrap_or(word).parse().ok()
+}

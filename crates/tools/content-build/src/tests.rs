@@ -1,0 +1,241 @@
+//! Loads a small content directory with the mistakes that an author might make.
+
+use std::fs;
+
+use tempfile::TempDir;
+
+use crate::files::{Content, Result};
+use crate::{concept, exercise, incident, lab, lesson, reference, template};
+
+const LESSON: &str = r#"title.en = "Title"
+title.zh-CN = "标题"
+summary = { en = "Summary", zh-CN = "摘要" }
+takeaway = { en = "Takeaway", zh-CN = "要点" }
+
+[[step]]
+id = "first"
+when = "A at 150"
+heading = { en = "One", zh-CN = "一" }
+text.en = """
+    A sends
+    SET x 1."""
+text.zh-CN = """
+    节点
+    发送
+    SET，
+    B 接收。"""
+
+[[step]] # second
+id = "second"
+when = "at 250"
+heading.en = "Two"
+heading.zh-CN = "二"
+text = { en = "Text", zh-CN = "正文" }
+question.en = "Ready?"
+question.zh-CN = "好了吗？"
+[[step.choice]]
+text = { en = "No", zh-CN = "否" }
+[[step.choice]]
+text = { en = "Yes", zh-CN = "是" }
+correct = true
+"#;
+const INCIDENT: &str = r#"[incident]
+protocol = "p"
+replay.bug = "b1"
+focus = "role"
+differences = { en = "None", zh-CN = "无" }
+report = { system = "S", number = "1", year = 2020, url = "u", evidence = "observed" }
+verification = { status = "confirmed", url = "u", finding = { en = "Fixed", zh-CN = "已修复" } }
+"#;
+const EXERCISE: &str = r#"title = { en = "Title", zh-CN = "标题" }
+task = { en = "Task", zh-CN = "任务" }
+scenario = ["p n3"]
+start_ms = 10
+[goal]
+condition = "2 leader"
+limits = ["3 actions"]
+fewest_actions = 1
+hint = { en = "Hint", zh-CN = "提示" }
+explanation = { en = "Reason", zh-CN = "原因" }
+label = [{ en = "Leaders", zh-CN = "Leader" }]
+"#;
+const INDEX: &str = "lessons = [\n\"a\",\n]\n";
+const SCRIPT: &str = "# A comment.\np n3\n200ms crash A\n300 end\n";
+const PAGE: &str = "## One\n\n<!-- diagram: a 0 10 -->\n\n## Two\n\nText.\n";
+const CONCEPT: &str = "## Quorum {#quorum}\n\nDefinition.\n\n- [Run](a)\n\nSource.\n";
+const LAB: &str = "# Lab\n\nSummary.\n\n## Step\n\nText.\n\n---\n\nHint.\n";
+
+fn files() -> Vec<(&'static str, String)> {
+    let files = [
+        ("lessons/p/index.toml", INDEX),
+        ("lessons/p/a.toml", LESSON),
+        ("lessons/p/a.script", SCRIPT),
+        ("lessons/p/.#a.toml", ""),
+        (
+            "incidents/index.toml",
+            &format!("[[group]]\ntitle.en = 'G'\ntitle.zh-CN = '组'\n{INDEX}"),
+        ),
+        ("incidents/a.toml", &format!("{LESSON}{INCIDENT}")),
+        ("exercises/index.toml", "exercises = ['a']\nunlisted = []\n"),
+        ("exercises/a.toml", EXERCISE),
+        ("templates/index.toml", INDEX),
+        ("templates/a.toml", &LESSON.replace("takeaway", "# takeaway")),
+        ("templates/a.script", SCRIPT),
+        ("templates/a.rhai", "fn on_start() {}\n"),
+        ("reference/p.md", PAGE),
+        ("reference/p.zh-CN.md", PAGE),
+        ("concepts.md", CONCEPT),
+        ("concepts.zh-CN.md", CONCEPT),
+        ("labs/a.md", LAB),
+        ("labs/a.zh-CN.md", LAB),
+    ];
+    files.map(|(name, text)| (name, text.to_owned())).into()
+}
+
+struct Fixture(TempDir);
+
+impl Fixture {
+    fn new() -> Self {
+        let fixture = Self(TempDir::new().expect("a temporary directory"));
+        for (name, text) in files() {
+            fixture.write(name, text);
+        }
+        fixture
+    }
+
+    fn write(&self, name: &str, bytes: impl AsRef<[u8]>) {
+        let path = self.0.path().join(name);
+        fs::create_dir_all(path.parent().expect(name)).expect(name);
+        fs::write(path, bytes).expect(name);
+    }
+
+    fn generate(&self) -> Result<String> {
+        let content = &Content { root: self.0.path().to_owned() };
+        let parts = [
+            lesson::examples(content, "p")?,
+            incident::groups(content)?,
+            exercise::exercises(content)?.concat(),
+            template::templates(content)?,
+            reference::pages(content)?,
+            concept::concepts(content)?.concat(),
+            lab::instructions(content, "a")?,
+        ];
+        Ok(parts.concat())
+    }
+}
+
+/// Edits a file, and checks that the error contains `expected`.
+#[track_caller]
+fn assert_rejected(name: &str, old: &str, new: &str, expected: &str) {
+    let fixture = Fixture::new();
+    let text = fs::read_to_string(fixture.0.path().join(name)).expect(name);
+    fixture.write(name, text.replacen(old, new, 1));
+    let error = fixture.generate().expect_err(expected).to_string();
+    assert!(error.contains(expected), "expected {expected:?}, found {error:?}");
+}
+
+#[test]
+fn lesson_mistakes_are_reported_with_file_and_line() {
+    for (old, new, expected) in [
+        ("summary", "sumary", "3: unknown field `sumary`"),
+        ("when = \"at", "wen = \"at", "21: unknown field `wen`"),
+        ("heading.zh-CN", "heading.zh", "23: unknown field `zh`"),
+        ("correct", "right", "31: unknown field `right`"),
+        ("heading.zh-CN", "#", "22: missing field `zh-CN`"),
+        ("question.en", "#", "26: missing field `en`"),
+        ("id = \"second\"", "", "19: missing field `id`"),
+        ("takeaway", "#", "1: missing field `takeaway`"),
+        ("二", " ", "23: the text is empty"),
+        ("Two", "{A, B}", "22: the text contains `{`"),
+        ("Two", "\\u0000", "22: the text contains a tab or"),
+        ("\"Two\"", "\"Two", "22: "),
+        ("correct = true", "", "25: exactly one choice"),
+        ("\"否\" }", "\"否\" }\ncorrect = true", "25: exactly one choice"),
+        ("question.en = \"Ready?\"\n", "#", "19: the step has choices but no"),
+        ("# second", "\ntask = { en = 'a', zh-CN = 'b' }", "20: a step cannot have both"),
+        ("correct", "explanation = { en = 'a', zh-CN = 'b' }\ncorrect", "31: this kind of"),
+        ("summary", "speed = '1/0'\nsummary", "3: expected a speed"),
+        ("summary", "protocols = ['p', 'p']\nsummary", "3: this kind of lesson has no"),
+    ] {
+        let name = "lessons/p/a.toml";
+        assert_rejected(name, old, new, &format!("content/{name}:{expected}"));
+    }
+}
+
+#[test]
+fn other_mistakes_are_reported_with_file_and_line() {
+    for (name, old, new, expected) in [
+        ("lessons/p/index.toml", "\"a\",", "", "1: `a.toml` is not listed"),
+        ("lessons/p/index.toml", "]", "'a']", "3: `a` is listed twice"),
+        ("lessons/p/index.toml", "]", "'b']", "3: there is no file `b.toml`"),
+        ("lessons/p/index.toml", "]", "'My lesson']", "3: an ID may contain only"),
+        ("incidents/a.toml", "year", "date", "37: unknown field `date`"),
+        ("incidents/a.toml", "role", "roles", "35: unknown variant `roles`"),
+        ("exercises/a.toml", ", zh-CN = \"提示\"", "", "9: missing field `zh-CN`"),
+        ("templates/a.toml", "at 250", "crash A", "21: a template's step needs a time"),
+        ("templates/a.script", "300", "1s", "4: start the line with a time"),
+        ("reference/p.md", "Text.", "Text.\n## Three", "8: this or an earlier section has no"),
+        ("reference/p.md", "Text.", "", "5: this section and its translation differ"),
+        ("reference/p.zh-CN.md", "## One", "One", "1: the file must start with a heading"),
+        ("concepts.zh-CN.md", "(a)", "(b)", "1: the translation links to other runs"),
+        ("concepts.md", "Definition.", "", "1: a concept needs"),
+        ("labs/a.md", "---", "", "5: this section and its translation differ"),
+        ("labs/a.zh-CN.md", "Text.", "", "5: the step has no instructions"),
+    ] {
+        assert_rejected(name, old, new, &format!("content/{name}:{expected}"));
+    }
+}
+
+#[test]
+fn lessons_compile_to_their_text() -> Result<()> {
+    let code = Fixture::new().generate()?;
+    for expected in [
+        r#"id: "first", trigger: "A at 150""#,
+        r#"("A sends SET x 1.", "节点发送 SET，B 接收。"), prompt: None, mentions_command: true"#,
+        "correct: 1 }), mentions_command: false",
+        r#"script: "p n3\n200ms crash A\n300 end\n""#,
+        r"150ms about A\n150ms say A sends SET x 1.\n200ms crash A\n250ms heading Two\n",
+        r"250ms wrong 否\n250ms right 是\n300 end\n",
+    ] {
+        assert!(code.contains(expected), "{expected} is not in {code}");
+    }
+    Ok(())
+}
+
+#[test]
+fn files_from_windows_editors_give_the_same_result() -> Result<()> {
+    let fixture = Fixture::new();
+    let expected = fixture.generate()?;
+    for (name, text) in files() {
+        fixture.write(name, format!("\u{feff}{}", text.replace('\n', "\r\n")));
+    }
+    assert_eq!(fixture.generate()?, expected);
+    fixture.write("concepts.zh-CN.md", b"\xd6\xd0\xce\xc4");
+    assert!(fixture.generate().expect_err("GBK").to_string().ends_with("save the file as UTF-8"));
+    Ok(())
+}
+
+#[test]
+fn the_lesson_in_the_readme_loads() -> Result<()> {
+    let readme = Content::locate().read("README.md")?.text;
+    let lesson = readme.split("```").find_map(|block| block.strip_prefix("toml"));
+    let fixture = Fixture::new();
+    fixture.write("lessons/p/a.toml", lesson.expect("a TOML block"));
+    fixture.generate().map(drop)
+}
+
+#[test]
+fn damaged_files_cause_no_panic() {
+    let fixture = Fixture::new();
+    for (name, text) in files() {
+        for (offset, _) in text.char_indices().step_by(7) {
+            let (head, tail) = text.split_at(offset);
+            let (_, later_lines) = tail.split_once('\n').unwrap_or_default();
+            for parts in [[head, ""], [tail, head], [head, later_lines]] {
+                fixture.write(name, parts.concat());
+                _ = fixture.generate();
+            }
+        }
+        fixture.write(name, text);
+    }
+}
