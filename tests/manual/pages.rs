@@ -10,10 +10,13 @@ use quorate_scenario::{decode, find_example};
 use quorate_testing::manual::{self, code_blocks};
 use quorate_tests::{repository, tracked_files};
 
-/// Returns the path and text of the README and every manual page.
+/// Returns the path and text of the READMEs and every manual page.
 fn pages() -> Vec<(PathBuf, String)> {
     let is_page = |path: &String| path.starts_with("docs/") && path.ends_with(".md");
-    let pages = tracked_files().into_iter().filter(is_page).chain(["README.md".to_owned()]);
+    let pages = tracked_files()
+        .into_iter()
+        .filter(is_page)
+        .chain(["README.md", "content/README.md"].map(str::to_owned));
     let pages = pages.map(|path| repository().join(path));
     pages
         .map(|path| (path.clone(), fs::read_to_string(path).expect("the page should be readable")))
@@ -73,7 +76,7 @@ fn internal_links_resolve() {
 
 #[test]
 fn manual_paths_exist() {
-    let top_dir = ["crates/", "web/", "tests/", "docs/", ".github/"];
+    let top_dir = ["content/", "crates/", "web/", "tests/", "docs/", ".github/"];
     let mut count = 0;
     for (path, page) in pages() {
         for span in page.split('`').skip(1).step_by(2) {
