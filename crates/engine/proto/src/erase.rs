@@ -11,7 +11,9 @@ use std::marker::PhantomData;
 use std::rc::Rc;
 
 use crate::calculator::Calculator;
+use crate::diagrams::Note;
 use crate::digest::Digest;
+use crate::effect::RuleFired;
 use crate::epidemic::{Epidemic, Propagation};
 use crate::initial::{DiskProblem, UNCHECKED_SUFFIX};
 use crate::meta::{Bugs, Meta, Parameters, TimerCode};
@@ -98,6 +100,10 @@ pub trait AnyNode: Any {
     }
     /// The node's state, for display.
     fn view(&self, parameters: &Parameters) -> NodeView;
+    /// See [`Inspect::diagram_note`](crate::Inspect::diagram_note).
+    fn diagram_note(&self, _fired: &RuleFired, _parameters: &Parameters) -> Option<Note> {
+        None
+    }
     /// Returns an independent copy.
     fn fork(&self) -> Rc<dyn AnyNode>;
     /// The digest of the volatile and durable state.
@@ -191,6 +197,10 @@ impl<P: Protocol> AnyNode for Node<P> {
             Some(node) => node.inspect(&self.durable, parameters),
             None => P::inspect_disk(&self.durable),
         }
+    }
+
+    fn diagram_note(&self, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
+        self.volatile.as_ref()?.diagram_note(&self.durable, fired, parameters)
     }
 
     fn fork(&self) -> Rc<dyn AnyNode> {

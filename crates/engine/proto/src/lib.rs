@@ -43,6 +43,7 @@ pub mod chart;
 pub mod command;
 mod custom;
 pub mod delivery;
+pub mod diagrams;
 pub mod digest;
 mod effect;
 pub mod epidemic;

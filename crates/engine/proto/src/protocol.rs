@@ -6,6 +6,7 @@ use std::hash::Hash;
 use std::ops::RangeInclusive;
 
 use crate::any_message::AnyMessage;
+use crate::diagrams::Note;
 use crate::effect::{Effect, RuleFired};
 use crate::epidemic::Epidemic;
 use crate::erase::{Env, RuleLogging};
@@ -175,6 +176,13 @@ pub trait Inspect<D> {
 
     /// Returns the durable state of a crashed node for display.
     fn inspect_disk(durable: &D) -> NodeView;
+
+    /// Returns a note if the protocol's diagrams need to remember that a rule fired. The note holds
+    /// any state that they need besides the rule's arguments. Called after the handler returns,
+    /// and only in runs that are displayed.
+    fn diagram_note(&self, _: &D, _: &RuleFired, _: &Parameters) -> Option<Note> {
+        None
+    }
 }
 
 /// Defines which nodes are interchangeable, and how to rename node IDs in states and messages.

@@ -53,7 +53,7 @@ pub struct NodeView {
     /// The leader's lease, if reads rely on one.
     pub lease: Option<Lease>,
     /// In a token-passing protocol, the sequence number that the token had when this node last held
-    /// it. In each group, the node with the highest number is shown as the token holder.
+    /// it. In each group, the node with the highest number is labeled as the last holder.
     pub token: Option<u64>,
     /// The node's group, if the cluster is divided into groups.
     pub group: Option<NodeGroup>,

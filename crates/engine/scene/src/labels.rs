@@ -51,7 +51,7 @@ quorate_proto::phrases! {
          operations: {operations}",
         "客户端历史：{clients} 个客户端各占一列，共 {operations} 个操作，时间自上而下";
     STALE = " (stale)", "（已过期）";
-    TOKEN_HOLDER = "token holder", "令牌持有者";
+    TOKEN_HOLDER = "sent token", "已传出令牌";
     LEASE(milliseconds) = "lease {milliseconds} ms", "租约 {milliseconds} ms";
     NO_LEASE = "no lease", "无有效租约";
     LEGEND_COMMITTED = "committed", "已提交";

@@ -17,6 +17,8 @@
 //! **Logical time.** [`EventTimestamps`] assigns Lamport timestamps and vector clocks to events. A
 //! [`CausalCone`] represents an event's causal past and future.
 //!
+//! **Protocol diagrams.** A [`ProtocolDiagram`] lays out the figures that a protocol describes.
+//!
 //! **Charts.** A [`Plot`] is computed from the plain data in [`quorate_proto::chart`].
 //!
 //! **Client histories show order, not duration.** Linearizability depends only on the real-time
@@ -42,6 +44,7 @@ mod cluster;
 mod curve;
 mod diagram;
 mod draw;
+mod figures;
 mod font;
 mod frame;
 mod geometry;
@@ -80,6 +83,7 @@ pub use diagram::{
     RoleBar,
 };
 pub use draw::{ClockLabel, ClusterDrawing, Highlights, Selection};
+pub use figures::{ProtocolDiagram, ProtocolDiagramOptions};
 pub use font::Font;
 pub use frame::{Frame, MessagePosition};
 pub use geometry::{Area, Direction, Point, Size};

@@ -207,7 +207,7 @@ impl NodeVisual {
     /// True if the node is drawn with a solid fill and a crown icon.
     #[must_use]
     pub const fn is_crowned(&self) -> bool {
-        self.is_leader || self.holds_token
+        self.is_leader
     }
 
     /// Returns the lease's remaining time and total duration. The remaining time is 0 if the lease

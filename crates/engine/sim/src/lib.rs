@@ -55,6 +55,7 @@ mod apply_action;
 mod client;
 mod clock;
 mod crash;
+mod diagram_record;
 mod disk;
 mod effects;
 mod environment;

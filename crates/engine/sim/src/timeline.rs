@@ -9,6 +9,7 @@
 
 use std::rc::Rc;
 
+use quorate_proto::diagrams::DiagramRecord;
 use quorate_proto::{Mark, NodeId, Ratio, RuleFired, SharedVec, Status, Text, Tick};
 
 use crate::action::{Action, ScheduledAction, Timestamp};
@@ -56,6 +57,7 @@ pub struct Timeline {
     branches: Vec<Branch>,
     current: usize,
     run: Run,
+    diagram_record: DiagramRecord,
     /// The displayed time, which lies between the latest event and the next.
     clock: Tick,
     /// A window of consecutive events around the current time, in full detail.
@@ -90,6 +92,7 @@ struct Snapshot {
     /// The values of [`World::work`] before and after the event that precedes the snapshot.
     work: (u64, u64),
     run: Rc<Run>,
+    diagram_record: DiagramRecord,
     /// The number of bytes that the snapshot does not share with the run.
     bytes: usize,
 }
@@ -139,6 +142,7 @@ impl Timeline {
                 events: 0,
                 work: (0, 0),
                 run: Rc::new(run.clone()),
+                diagram_record: DiagramRecord::default(),
                 bytes: 0,
             }],
             spacing: INITIAL_SPACING,
@@ -151,6 +155,7 @@ impl Timeline {
             branches: vec![branch],
             current: 0,
             run,
+            diagram_record: DiagramRecord::default(),
             clock: 0,
             window: Record::new(Detail::All),
             window_details: 0,
@@ -168,6 +173,13 @@ impl Timeline {
     #[must_use]
     pub const fn run(&self) -> &Run {
         &self.run
+    }
+
+    /// The recent past, for the protocol's diagrams. Unlike [`Self::window`], it depends only on
+    /// the current position, and not on how that position was reached.
+    #[must_use]
+    pub const fn diagram_record(&self) -> &DiagramRecord {
+        &self.diagram_record
     }
 
     /// The displayed time.
@@ -380,6 +392,7 @@ impl Timeline {
             branches: self.branches.clone(),
             current: self.current,
             run: self.run.clone(),
+            diagram_record: self.diagram_record.clone(),
             clock: self.clock,
             window: Record::new(Detail::All),
             window_details: 0,
@@ -446,6 +459,9 @@ impl Timeline {
     /// Adds the latest event to the window.
     fn record_event(&mut self, work_before: u64) {
         let number = self.world().events();
+        for event in &self.scratch.events {
+            event.add_to(&mut self.diagram_record, self.run.world());
+        }
         let Some(event) = self.scratch.events.pop_back() else { return };
         self.scratch.events.clear();
         let is_new = number > self.branch().frontier.events;
@@ -498,7 +514,7 @@ impl Timeline {
         }
         let work = (work_before, world.work());
         if reaches_multiple(work, (branch.spacing / TEMPORARY_SNAPSHOTS).max(INITIAL_SPACING)) {
-            branch.take_snapshot(&self.run, work);
+            branch.take_snapshot(&self.run, &self.diagram_record, work);
         }
     }
 
@@ -524,7 +540,7 @@ impl Timeline {
         };
         let window_start = self.window.events.front().map(|event| event.number);
         let nearest_snapshot = branch.snapshots.get(usable_count.saturating_sub(1));
-        let Snapshot { events, run, .. } = match (nearest_snapshot, window_start) {
+        let Snapshot { events, run, diagram_record, .. } = match (nearest_snapshot, window_start) {
             (Some(nearest_snapshot), Some(first)) if first <= nearest_snapshot.events => {
                 nearest_snapshot
             }
@@ -536,6 +552,7 @@ impl Timeline {
             _ => earlier_snapshot,
         };
         self.run = (**run).clone();
+        self.diagram_record = diagram_record.clone();
         let last = self.window.events.back().map_or(0, |last| last.number);
         let has_gap = last < *events || window_start.is_some_and(|first| first > events + 1);
         self.run.set_actions(Rc::clone(&branch.actions));
@@ -590,7 +607,7 @@ impl Branch {
     }
 
     /// Takes a snapshot, unless the cost would exceed [`SNAPSHOT_BYTES_PER_EVENT`].
-    fn take_snapshot(&mut self, run: &Run, work: (u64, u64)) {
+    fn take_snapshot(&mut self, run: &Run, record: &DiagramRecord, work: (u64, u64)) {
         let (events, bytes) = (run.world().events(), run.world().cloned_bytes());
         let events_since_snapshot =
             work.1 - self.snapshots.last().map_or(0, |latest| latest.work.1);
@@ -600,7 +617,13 @@ impl Branch {
         }
         let spacing = self.spacing;
         self.snapshots.pop_if(|latest| !reaches_multiple(latest.work, spacing));
-        self.snapshots.push(Snapshot { events, work, run: Rc::new(run.clone()), bytes });
+        self.snapshots.push(Snapshot {
+            events,
+            work,
+            run: Rc::new(run.clone()),
+            diagram_record: record.clone(),
+            bytes,
+        });
         let total_bytes: usize = self.snapshots.iter().map(|snapshot| snapshot.bytes).sum();
         if self.snapshots.len() > SNAPSHOTS_MAX || total_bytes > SNAPSHOTS_BYTES_MAX {
             self.thin_snapshots();

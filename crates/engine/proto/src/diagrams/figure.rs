@@ -1,0 +1,361 @@
+//! The kinds of figure, and the elements that they share.
+
+use super::{Matrix, Transit};
+use crate::{Chart, NodeId, Tick, Tone};
+
+/// A titled figure.
+#[derive(Debug)]
+pub struct Panel {
+    /// The ID, which is unique among the protocol's panels.
+    pub id: String,
+    /// The title.
+    pub title: String,
+    /// A sentence that explains how to read the figure.
+    pub note: String,
+    /// The content.
+    pub figure: Figure,
+    /// The meaning of each look.
+    pub legend: Vec<(Look, String)>,
+    /// The conclusion, shown below the figure.
+    pub verdict: Option<Tile>,
+}
+
+impl Panel {
+    /// Creates a panel without a note, legend or verdict.
+    #[must_use]
+    pub fn new(id: &str, title: String, figure: Figure) -> Self {
+        Self {
+            id: id.to_owned(),
+            title,
+            note: String::new(),
+            figure,
+            legend: Vec::new(),
+            verdict: None,
+        }
+    }
+
+    /// Sets the note.
+    #[must_use]
+    pub fn note(self, note: String) -> Self {
+        Self { note, ..self }
+    }
+
+    /// Adds a legend entry.
+    #[must_use]
+    pub fn key(mut self, look: Look, meaning: String) -> Self {
+        self.legend.push((look, meaning));
+        self
+    }
+
+    /// Sets the verdict.
+    #[must_use]
+    pub fn verdict(self, tone: Tone, text: String) -> Self {
+        Self { verdict: Some(Tile::new(Look::Solid(tone), text)), ..self }
+    }
+}
+
+/// The content of a [`Panel`].
+#[derive(Debug)]
+pub enum Figure {
+    /// A table of tiles.
+    Matrix(Matrix),
+    /// Overlapping sets of nodes.
+    Sets(Sets),
+    /// Nodes that pass a token.
+    Ring(Ring),
+    /// The messages of one exchange over time.
+    Lanes(Lanes),
+    /// The candidates of a decision.
+    Comparison(Comparison),
+    /// One tree, or two that are being compared.
+    Tree(Vec<Tree>),
+    /// A chart.
+    Plot(Box<Plot>),
+    /// The stages of a procedure, in order.
+    Phases(Vec<Stage>),
+}
+
+/// The status of an element, from which the drawing derives its fill and outline.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Look {
+    /// Text without a box.
+    #[default]
+    Bare,
+    /// Unremarkable or outdated.
+    Quiet,
+    /// Present, without emphasis.
+    Plain,
+    /// Absent.
+    Empty,
+    /// Settled.
+    Solid(Tone),
+    /// Pending or missing.
+    Pending(Tone),
+    /// A committed entry of this term, ballot or epoch.
+    Committed(u64),
+    /// An entry of this term, ballot or epoch that is not known to be committed.
+    Uncommitted(u64),
+}
+
+/// A labeled box, such as a cell of a matrix or a node of a tree.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Tile {
+    /// The status.
+    pub look: Look,
+    /// The main text.
+    pub text: String,
+    /// A second line, which moves to the tooltip if it does not fit.
+    pub note: String,
+    /// A symbol that replaces the text in a narrow matrix. The drawing adds it to the legend.
+    pub symbol: String,
+    /// The fraction of a timer that remains.
+    pub remaining: Option<f64>,
+    /// True if the tile contradicts another one. It is marked once a safety property is violated.
+    pub is_conflicting: bool,
+}
+
+impl Tile {
+    /// Creates a tile with one line of text.
+    #[must_use]
+    pub fn new(look: Look, text: impl ToString) -> Self {
+        Self { look, text: text.to_string(), ..Self::default() }
+    }
+
+    /// Sets the note.
+    #[must_use]
+    pub fn note(self, note: String) -> Self {
+        Self { note, ..self }
+    }
+
+    /// Sets the symbol.
+    #[must_use]
+    pub fn symbol(self, symbol: impl ToString) -> Self {
+        Self { symbol: symbol.to_string(), ..self }
+    }
+}
+
+/// A message with its labels.
+#[derive(Debug)]
+pub struct Arrow {
+    /// The message.
+    pub transit: Transit,
+    /// The name of the message's kind.
+    pub name: &'static str,
+    /// The name and the main fields.
+    pub label: String,
+    /// The semantic color.
+    pub tone: Tone,
+}
+
+/// Nodes with values, and up to two sets of them.
+#[derive(Debug)]
+pub struct Sets {
+    /// The nodes and their values.
+    pub members: Vec<(NodeId, Tile)>,
+    /// The sets.
+    pub sets: Vec<NamedSet>,
+}
+
+/// A set of nodes that one node collects, such as a quorum.
+#[derive(Debug)]
+pub struct NamedSet {
+    /// The ID.
+    pub id: &'static str,
+    /// The name.
+    pub name: String,
+    /// The node that collects the set.
+    pub owner: NodeId,
+    /// The owner's task.
+    pub task: String,
+    /// The members so far.
+    pub members: Vec<NodeId>,
+    /// The required size.
+    pub needed: usize,
+    /// The semantic color.
+    pub tone: Tone,
+    /// The messages between the owner and the other nodes, oldest first.
+    pub arrows: Vec<Arrow>,
+}
+
+/// A logical ring.
+#[derive(Debug)]
+pub struct Ring {
+    /// The members, in ring order.
+    pub members: Vec<NodeId>,
+    /// False while the ring is forming.
+    pub is_installed: bool,
+    /// The token, if one has been sent.
+    pub token: Option<Token>,
+    /// The other messages in flight.
+    pub arrows: Vec<Arrow>,
+}
+
+/// The token of a [`Ring`].
+#[derive(Debug)]
+pub struct Token {
+    /// The latest message that carried the token.
+    pub arrow: Arrow,
+    /// The token's fields.
+    pub fields: Vec<Field>,
+}
+
+/// A field of a [`Token`].
+#[derive(Debug)]
+pub struct Field {
+    /// The name, which is also the ID.
+    pub name: &'static str,
+    /// The definition of the name.
+    pub meaning: String,
+    /// The value.
+    pub value: String,
+}
+
+/// One exchange of messages.
+#[derive(Debug)]
+pub struct Lanes {
+    /// The participants, from top to bottom.
+    pub lanes: Vec<Lane>,
+    /// The messages, oldest first.
+    pub arrows: Vec<Arrow>,
+}
+
+/// A participant in [`Lanes`].
+#[derive(Debug)]
+pub struct Lane {
+    /// The node.
+    pub node: NodeId,
+    /// The node's role in the exchange.
+    pub role: String,
+    /// The notable states of the node, oldest first.
+    pub spans: Vec<Span>,
+}
+
+/// A labeled period.
+#[derive(Debug)]
+pub struct Span {
+    /// The start.
+    pub from: Tick,
+    /// The end, which is the current time if the period continues.
+    pub to: Tick,
+    /// The label and status.
+    pub tile: Tile,
+}
+
+/// The inputs of a decision. The panel's note states the rule, and its verdict the result.
+#[derive(Debug)]
+pub struct Comparison {
+    /// The heading of the node column, followed by the names of the fields.
+    pub headings: Vec<String>,
+    /// The candidates.
+    pub candidates: Vec<Candidate>,
+    /// The index of the field that decided.
+    pub deciding_field: Option<usize>,
+}
+
+/// A row of a [`Comparison`].
+#[derive(Debug)]
+pub struct Candidate {
+    /// The name, which is also the ID. The node is drawn instead, if there is one.
+    pub name: String,
+    /// The node that the fields come from.
+    pub node: Option<NodeId>,
+    /// The values of the fields.
+    pub fields: Vec<String>,
+    /// True if the candidate was picked.
+    pub wins: bool,
+}
+
+impl Candidate {
+    /// Creates the candidate of a node.
+    #[must_use]
+    pub fn of(node: NodeId, fields: Vec<String>, wins: bool) -> Self {
+        Self { name: node.to_string(), node: Some(node), fields, wins }
+    }
+}
+
+/// A balanced tree.
+#[derive(Debug)]
+pub struct Tree {
+    /// The node that stores the tree.
+    pub owner: NodeId,
+    /// The levels, starting at the root. The tiles of a level are divided evenly among those of
+    /// the level above.
+    pub levels: Vec<Vec<Tile>>,
+}
+
+/// A chart with annotations. Both axes must be linear and have bounds.
+#[derive(Debug)]
+pub struct Plot {
+    /// The curves. If there are events or bands, the horizontal axis is the time in seconds.
+    pub chart: Chart,
+    /// A labeled horizontal line.
+    pub threshold: Option<(f64, String)>,
+    /// A labeled row of instants above the chart.
+    pub events: Option<(String, Vec<Tick>)>,
+    /// The status bands below the chart.
+    pub bands: Vec<Band>,
+}
+
+/// A status over time.
+#[derive(Debug)]
+pub struct Band {
+    /// The ID.
+    pub id: String,
+    /// The name.
+    pub name: String,
+    /// The periods, oldest first.
+    pub spans: Vec<Span>,
+}
+
+/// One of the [`Figure::Phases`].
+#[derive(Debug)]
+pub struct Stage {
+    /// The ID.
+    pub id: &'static str,
+    /// The name.
+    pub name: String,
+    /// The purpose or result of the stage.
+    pub note: String,
+    /// The status.
+    pub progress: Progress,
+    /// The nodes in this stage, if the nodes are in different stages.
+    pub members: Vec<NodeId>,
+}
+
+/// The status of a [`Stage`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Progress {
+    /// Finished.
+    Done,
+    /// In progress.
+    Current,
+    /// Not reached.
+    Ahead,
+}
+
+impl Figure {
+    /// Creates phases from each stage's ID, name and note. `positions` holds the index of each
+    /// node's current stage. An index past the end means that the node has finished.
+    #[must_use]
+    pub fn phases(
+        stages: Vec<(&'static str, String, String)>,
+        positions: &[(NodeId, usize)],
+    ) -> Self {
+        let stages = stages.into_iter().enumerate().map(|(index, (id, name, note))| {
+            let mut members: Vec<_> =
+                positions.iter().filter(|it| it.1 == index).map(|it| it.0).collect();
+            let progress = if !members.is_empty() {
+                Progress::Current
+            } else if positions.iter().map(|it| it.1).min() > Some(index) {
+                Progress::Done
+            } else {
+                Progress::Ahead
+            };
+            if members.len() == positions.len() {
+                members.clear();
+            }
+            Stage { id, name, note, progress, members }
+        });
+        Self::Phases(stages.collect())
+    }
+}

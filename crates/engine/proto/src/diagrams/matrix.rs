@@ -1,0 +1,73 @@
+//! The data of a matrix.
+
+use super::{Arrow, Tile};
+use crate::NodeId;
+
+/// A table of tiles.
+#[derive(Debug, Default)]
+pub struct Matrix {
+    /// The column headers.
+    pub columns: Vec<Header>,
+    /// The rows.
+    pub rows: Vec<Row>,
+    /// True if the columns form a growing sequence, of which the latest matter most.
+    pub is_sequence: bool,
+    /// The messages in flight between the nodes of the rows.
+    pub arrows: Option<Vec<Arrow>>,
+}
+
+/// The header of a row or column.
+#[derive(Clone, Debug, Default)]
+pub struct Header {
+    /// The ID.
+    pub id: String,
+    /// The node that the row or column belongs to.
+    pub node: Option<NodeId>,
+    /// The main text.
+    pub text: String,
+    /// A second line.
+    pub note: String,
+    /// The name of a bracket over adjacent columns.
+    pub group: String,
+}
+
+impl Header {
+    /// Creates a text header.
+    #[must_use]
+    pub fn new(id: impl ToString, text: String) -> Self {
+        Self { id: id.to_string(), text, ..Self::default() }
+    }
+
+    /// Creates the header of a node.
+    #[must_use]
+    pub fn of(node: NodeId) -> Self {
+        Self { node: Some(node), ..Self::new(node, String::new()) }
+    }
+
+    /// Sets the note.
+    #[must_use]
+    pub fn note(self, note: String) -> Self {
+        Self { note, ..self }
+    }
+}
+
+/// A row of a [`Matrix`].
+#[derive(Clone, Debug)]
+pub struct Row {
+    /// The header.
+    pub header: Header,
+    /// One tile per column.
+    pub tiles: Vec<Tile>,
+    /// The outcome, shown below the row.
+    pub caption: Option<Tile>,
+    /// The IDs of the columns that form the set that the caption describes, such as a quorum.
+    pub set: Vec<String>,
+}
+
+impl Row {
+    /// Creates a row without a caption.
+    #[must_use]
+    pub fn new(header: Header, tiles: impl IntoIterator<Item = Tile>) -> Self {
+        Self { header, tiles: tiles.into_iter().collect(), caption: None, set: Vec::new() }
+    }
+}

@@ -1,0 +1,42 @@
+//! Protocol diagrams as data, without coordinates or colors.
+//!
+//! A protocol provides a [`Describe`] function, which reads a [`DiagramSource`] and returns a list
+//! of [`Panel`]s. Each panel holds one of eight kinds of [`Figure`]. The function must report what
+//! the nodes did, and never recompute what a correct node would do, because bugs may be enabled.
+//!
+//! An element's ID is its panel's ID followed by its own, such as `ballots/5.4/B`. IDs do not
+//! depend on the language, the layout or the time.
+
+mod figure;
+mod matrix;
+mod node_views;
+mod record;
+mod source;
+
+pub use figure::{
+    Arrow, Band, Candidate, Comparison, Field, Figure, Lane, Lanes, Look, NamedSet, Panel, Plot,
+    Progress, Ring, Sets, Span, Stage, Tile, Token, Tree,
+};
+pub use matrix::{Header, Matrix, Row};
+pub use node_views::{LogWords, log_panel, node_state};
+pub use record::{DiagramRecord, Fate, Note, RoleChange, Step, Transit};
+pub use source::{DiagramSource, names};
+
+/// Describes the current state of a run. The first panel that is not a [`Figure::Phases`] is the
+/// main one.
+pub type Describe = fn(&DiagramSource<'_>) -> Vec<Panel>;
+
+/// The size of the largest cluster that has protocol diagrams.
+pub const NODES_MAX: usize = 64;
+
+/// Formats an English or a Chinese label, according to the `language` field of the first argument.
+/// Placeholders capture local variables, as in [`format!`].
+#[macro_export]
+macro_rules! tr {
+    ($context:expr, $english:literal, $chinese:literal) => {
+        match $context.language {
+            $crate::Language::English => format!($english),
+            $crate::Language::Chinese => format!($chinese),
+        }
+    };
+}

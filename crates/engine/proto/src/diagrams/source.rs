@@ -1,0 +1,157 @@
+//! The inputs of a diagram.
+
+use super::{
+    Arrow, DiagramRecord, Figure, Header, Lane, Lanes, Look, Matrix, Row, Span, Step, Tile, Transit,
+};
+use crate::{
+    AnyCluster, Cluster, Language, Message, Meta, NodeId, Phrase, Protocol, Role, Status, Tick,
+    TimerCode, Tone, tr,
+};
+
+/// The state and recent past of a run.
+pub struct DiagramSource<'a> {
+    /// The protocol's metadata.
+    pub meta: &'static Meta,
+    /// The nodes, the settings and the displayed time.
+    pub state: AnyCluster<'a>,
+    /// The recent past.
+    pub record: &'a DiagramRecord,
+    /// The recorded rule firings, oldest first.
+    pub steps: Vec<&'a Step>,
+    /// The messages in flight between nodes.
+    pub in_flight: Vec<Transit>,
+    /// Returns a node's local time.
+    pub clock: &'a dyn Fn(NodeId) -> Tick,
+    /// Returns the remaining time of a running timer.
+    pub timer: &'a dyn Fn(NodeId, TimerCode) -> Option<Tick>,
+    /// The node that the user selected. A diagram that follows one node prefers it.
+    pub selected: Option<NodeId>,
+    /// The language of the labels.
+    pub language: Language,
+}
+
+impl<'a> DiagramSource<'a> {
+    /// The typed state of the nodes.
+    #[must_use]
+    pub const fn cluster<P: Protocol>(&self) -> Cluster<'a, P> {
+        Cluster::new(self.state)
+    }
+
+    /// All nodes.
+    pub fn nodes(&self) -> impl DoubleEndedIterator<Item = NodeId> + use<> {
+        (0..self.state.processes.len() as u16).map(NodeId::new)
+    }
+
+    /// Translates a phrase.
+    #[must_use]
+    pub fn word(&self, phrase: &Phrase<0>) -> String {
+        phrase.as_str(self.language).to_owned()
+    }
+
+    /// The latest matching step of the selected node or, if it has none, of any node.
+    #[must_use]
+    pub fn latest(&self, matches: &dyn Fn(&Step) -> bool) -> Option<&'a Step> {
+        let mut steps = self.steps.iter().copied().filter(|step| matches(step));
+        steps.clone().rfind(|step| Some(step.node) == self.selected).or_else(|| steps.next_back())
+    }
+
+    /// The recorded messages and those in flight, by send time.
+    #[must_use]
+    pub fn transits(&self) -> Vec<&Transit> {
+        let mut all: Vec<_> = self.record.messages().chain(&self.in_flight).collect();
+        all.sort_by_key(|it| (it.sent_at, it.from, it.to, it.number, it.copy));
+        all
+    }
+
+    /// Like [`Self::transits`], with typed payloads.
+    #[must_use]
+    pub fn messages<M: Message>(&self) -> Vec<(&Transit, &M)> {
+        self.transits()
+            .into_iter()
+            .filter_map(|it| Some((it, it.message.downcast_ref()?)))
+            .collect()
+    }
+
+    /// Labels a message.
+    #[must_use]
+    pub fn arrow(&self, transit: &Transit) -> Arrow {
+        let kind = self.meta.message_kinds.get(transit.message.kind());
+        Arrow {
+            transit: transit.clone(),
+            name: kind.map_or("", |kind| kind.label.as_str(self.language)),
+            label: transit.message.view().label.render(self.language),
+            tone: kind.map_or(Tone::Neutral, |kind| kind.tone),
+        }
+    }
+
+    /// The oldest messages in flight between different nodes.
+    #[must_use]
+    pub fn arrows_in_flight(&self) -> Vec<Arrow> {
+        const ARROWS_MAX: usize = 24;
+        let remote = self.in_flight.iter().filter(|it| it.from != it.to);
+        remote.take(ARROWS_MAX).map(|it| self.arrow(it)).collect()
+    }
+
+    /// Creates a matrix with one row per node, and the messages between the nodes.
+    #[must_use]
+    pub fn node_matrix(
+        &self,
+        columns: Vec<Header>,
+        tile: &dyn Fn(NodeId, usize) -> Tile,
+    ) -> Matrix {
+        let row = |node| Row::new(Header::of(node), (0..columns.len()).map(|it| tile(node, it)));
+        let rows = self.nodes().map(row).collect();
+        Matrix { columns, rows, is_sequence: false, arrows: Some(self.arrows_in_flight()) }
+    }
+
+    /// Creates the lanes of an exchange from its participants and their roles in it. Spans show
+    /// when a node was not running, or had one of `span_roles`.
+    #[must_use]
+    pub fn lanes(
+        &self,
+        participants: Vec<(NodeId, String)>,
+        messages: &[&Transit],
+        span_roles: &[&Role],
+    ) -> Figure {
+        let mut lanes: Vec<Lane> = Vec::new();
+        for (node, role) in participants {
+            if lanes.iter().all(|lane| lane.node != node) {
+                lanes.push(Lane { node, role, spans: self.spans(node, span_roles) });
+            }
+        }
+        let remote = messages.iter().filter(|it| it.from != it.to);
+        Figure::Lanes(Lanes { lanes, arrows: remote.map(|it| self.arrow(it)).collect() })
+    }
+
+    fn spans(&self, node: NodeId, roles: &[&Role]) -> Vec<Span> {
+        let ends = self.record.roles(node).skip(1).map(|it| it.at).chain([self.state.now]);
+        let spans = self.record.roles(node).zip(ends).filter_map(|(change, to)| {
+            let tile = if change.status == Status::Up {
+                let role = change.role.filter(|role| roles.contains(role))?;
+                Tile::new(Look::Solid(role.tone), self.word(role.label))
+            } else {
+                Tile::new(Look::Pending(Tone::Down), self.status_name(change.status))
+            };
+            Some(Span { from: change.at, to, tile })
+        });
+        spans.collect()
+    }
+
+    /// The name of a process status.
+    #[must_use]
+    pub fn status_name(&self, status: Status) -> String {
+        match status {
+            Status::Up => tr!(self, "running", "运行中"),
+            Status::Paused => tr!(self, "paused", "已暂停"),
+            Status::Crashed => tr!(self, "crashed", "已宕机"),
+            Status::Halted => tr!(self, "halted", "已停机"),
+        }
+    }
+}
+
+/// Joins names with commas. Returns a dash if there are none.
+#[must_use]
+pub fn names(items: impl IntoIterator<Item = impl ToString>) -> String {
+    let names: Vec<_> = items.into_iter().map(|item| item.to_string()).collect();
+    if names.is_empty() { "–".to_owned() } else { names.join(", ") }
+}
