@@ -7,6 +7,7 @@
 mod admin_commands;
 mod comparisons;
 mod correct_rules;
+mod diagrams;
 mod disk_forms;
 mod examples;
 mod exercises;
@@ -24,6 +25,7 @@ pub use comparisons::table::{
 };
 pub use comparisons::{Answer, Comparison, QUESTIONS, Question, comparisons};
 pub use correct_rules::correct_rule;
+pub use diagrams::diagrams;
 pub use disk_forms::disk_form;
 pub use examples::{
     CatalogExample, example, examples, side_by_side_example, side_by_side_protocols,

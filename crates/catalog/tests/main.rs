@@ -5,6 +5,7 @@ mod common;
 mod comparisons;
 mod conformance;
 mod counterexamples;
+mod diagrams;
 mod exercises;
 mod headers;
 mod heartbeats;

@@ -7,6 +7,7 @@
 //! [`node`] contains the state machine, and [`properties`] checks the paper's assertions.
 //! `tests/scripts.rs` checks the lesson outcomes and message counts, and injects random faults.
 
+pub mod diagrams;
 mod lessons;
 mod message;
 mod meta;

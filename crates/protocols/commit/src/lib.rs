@@ -40,6 +40,7 @@
 mod ballot;
 mod bugs;
 mod coordinator;
+pub mod diagrams;
 mod disk;
 mod message;
 mod meta;

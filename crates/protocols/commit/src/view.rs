@@ -41,7 +41,7 @@ fn displayed_transaction<R: Copy + Default>(disk: &Disk<R>) -> TransactionId {
 }
 
 /// Returns the state of a transaction according to the log.
-fn state<V: Variant>(entry: &Entry<V::Record>) -> &'static Role {
+pub(crate) fn state<V: Variant>(entry: &Entry<V::Record>) -> &'static Role {
     match (entry.decision, entry.prepared) {
         (Some(Decision::Commit), _) => &COMMITTED,
         (Some(Decision::Abort), _) => &ABORTED,

@@ -34,6 +34,7 @@
 pub mod anti_entropy;
 mod cycle;
 pub mod detectors;
+mod diagram_store;
 pub mod direct_mail;
 pub mod mail;
 mod obligation;

@@ -12,6 +12,7 @@ mod anti_entropy;
 mod calculator;
 mod context;
 mod coordinator;
+pub mod diagrams;
 mod disk;
 mod handoff;
 mod history;

@@ -1,9 +1,10 @@
 //! Renders nodes and messages for the UI.
 
+use quorate_proto::diagrams::Note;
 use quorate_proto::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Key, KindCode,
     Language, MessageView, Meter, NodeGroup, NodeSet, NodeView, Parameters, Phrase, PooledString,
-    Position, Relation, Role, Row, Shape, SortedSet, Summary, Table, Text, Tone, Value,
+    Position, Relation, Role, Row, RuleFired, Shape, SortedSet, Summary, Table, Text, Tone, Value,
 };
 
 use crate::coordinator::Request;
@@ -15,7 +16,7 @@ use crate::version::{Stamp, Version, Versions};
 
 pub(crate) static NODE: Role = Role::new("node", &texts::NODE, Shape::Ring, Tone::Neutral);
 pub(crate) static COORDINATOR: Role =
-    Role::new("coordinator", &texts::COORDINATOR, Shape::DoubleRing, Tone::Leader).leading();
+    Role::new("coordinator", &texts::COORDINATOR, Shape::Disc, Tone::Leader).leading();
 pub(crate) static FALLBACK: Role =
     Role::new("fallback", &texts::FALLBACK, Shape::DottedRing, Tone::Repair);
 
@@ -29,6 +30,10 @@ impl Inspect<Disk> for Nwr {
             &NODE
         };
         Summary { role, epoch: 0 }
+    }
+
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        crate::diagrams::note(self, fired)
     }
 
     fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {
@@ -167,7 +172,7 @@ fn key_value_text(version: &Version) -> Value {
 }
 
 /// Renders the version vector, timestamp or counter that is used to order `version`.
-fn ordering_key(version: &Version) -> Value {
+pub(crate) fn ordering_key(version: &Version) -> Value {
     let entries = version.vector.iter().map(|write| {
         Value::Text(texts::VECTOR_ENTRY.with([write.client.into(), write.sequence.into()]))
     });

@@ -26,6 +26,7 @@
 //! that split votes could last that long.
 
 mod configuration;
+pub mod diagrams;
 mod disk;
 mod election;
 mod entry;

@@ -1,9 +1,10 @@
 //! A server's state as shown in the cluster view and the inspector.
 
+use quorate_proto::diagrams::Note;
 use quorate_proto::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Lease, Meter,
     NO_CLIENT, NodeGroup, NodeId, NodeSet, NodeView, OperationResult, Parameters, Position,
-    Relation, Row, Shape, Summary, Table, Text, Tone, Value, majority,
+    Relation, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value, majority,
 };
 
 use crate::configuration::{Configuration, intersection, is_majority};
@@ -50,6 +51,10 @@ impl Inspect<Disk> for Raft {
             Role::PreCandidate { .. } => &PRE_CANDIDATE,
         };
         Summary { role, epoch: disk.current_term }
+    }
+
+    fn diagram_note(&self, disk: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        crate::diagrams::note(disk, fired)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

@@ -13,6 +13,7 @@
 //! The unit tests step through cases from the papers. `tests/scripts.rs` runs the examples and
 //! randomized fault injection in the simulator.
 
+pub mod diagrams;
 mod disk;
 mod history;
 mod lessons;

@@ -12,6 +12,7 @@
 //! The unit tests are based on ZooKeeper's test suite. `tests/scripts.rs` runs the examples and
 //! randomized fault injection in the simulator.
 
+pub mod diagrams;
 mod disk;
 mod election;
 mod history;

@@ -1,9 +1,10 @@
 //! Builds the node and message views for the UI.
 
+use quorate_proto::diagrams::Note;
 use quorate_proto::{
     Cell, CellEquality, CellRow, Command, DecidingIndex, ENTRIES_SHOWN_MAX, Field, Inspect,
     MessageView, Meter, NodeGroup, NodeId, NodeSet, NodeView, Operation, Parameters, Phrase,
-    Position, Relation, Role, Row, Shape, Summary, Table, Text, Tone, Value,
+    Position, Relation, Role, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value,
 };
 
 use crate::disk::{Disk, Log, Transaction};
@@ -48,6 +49,10 @@ impl Inspect<Disk> for Zab {
 
     fn is_inactive_leader(&self, _: &Disk) -> bool {
         matches!(&self.role, RoleState::Leading(leadership) if leadership.phase != Phase::Broadcast)
+    }
+
+    fn diagram_note(&self, disk: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        crate::diagrams::note(self, disk, fired)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

@@ -1,6 +1,8 @@
 //! The acceptors and leaders of Paxos Commit.
 
-use quorate_proto::{Cluster, Field, Meta, NodeId, NodeSet, NodeView, Property, Value, majority};
+use quorate_proto::{
+    Cluster, Field, Meta, NodeId, NodeSet, NodeView, Parameters, Property, Value, majority,
+};
 
 use super::message::{PaxosMessage, Votes};
 use super::meta::{self, Settings};
@@ -43,6 +45,22 @@ fn acceptor_set(nodes: usize, failures: usize) -> NodeSet {
 
 fn acceptors(cx: &Cx<'_>) -> NodeSet {
     acceptor_set(cx.nodes, Settings::of(cx).failures)
+}
+
+impl AcceptorRecord {
+    /// The ballot in which a participant's vote was accepted, and whether the vote is Prepared.
+    pub(crate) fn accepted_vote(self, participant: NodeId) -> Option<(Ballot, bool)> {
+        let Votes { ballot, prepared } = self.accepted;
+        let is_prepared = prepared.contains(participant);
+        (is_prepared || ballot > 0).then_some((ballot, is_prepared))
+    }
+}
+
+impl Paxos {
+    /// The sites that are acceptors.
+    pub(crate) fn acceptors(parameters: &Parameters, nodes: usize) -> NodeSet {
+        acceptor_set(nodes, Settings::of(parameters).failures)
+    }
 }
 
 impl Variant for Paxos {

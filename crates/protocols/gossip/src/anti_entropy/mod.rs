@@ -8,6 +8,7 @@
 //! and [`exchange`] and [`tree`] implement reconciliation. [`properties`] defines the properties,
 //! and [`history`] checks them.
 
+pub mod diagrams;
 pub mod disk;
 pub mod exchange;
 pub mod history;

@@ -1,8 +1,9 @@
 //! Renders a site's state for the UI.
 
+use quorate_proto::diagrams::Note;
 use quorate_proto::{
-    Cell, ENTRIES_SHOWN_MAX, Field, Inspect, NodeView, Parameters, Relation, Role, Row, Shape,
-    Summary, Table, Tone, Value,
+    Cell, ENTRIES_SHOWN_MAX, Field, Inspect, NodeView, Parameters, Relation, Role, Row, RuleFired,
+    Shape, Summary, Table, Tone, Value,
 };
 
 use super::exchange::TreeDiff;
@@ -19,6 +20,10 @@ impl Inspect<Disk> for AntiEntropy {
     fn summary(&self, disk: &Disk) -> Summary {
         let is_spreading = !self.hot_rumors.is_empty() || !disk.outbox.unacked.is_empty();
         disk.summary(is_spreading.then_some(&SPREADING))
+    }
+
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        super::diagrams::note(fired)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

@@ -9,6 +9,7 @@
 //! properties.
 
 pub mod accrual;
+pub mod diagrams;
 pub mod disk;
 mod lessons;
 pub mod member;

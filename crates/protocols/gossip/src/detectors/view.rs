@@ -1,8 +1,10 @@
 //! Renders a node's state for the UI.
 
+use quorate_proto::diagrams::Note;
 use quorate_proto::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Meter, NodeId,
-    NodeView, Parameters, Position, Ratio, Relation, Role, Row, Shape, Summary, Table, Tone, Value,
+    NodeView, Parameters, Position, Ratio, Relation, Role, Row, RuleFired, Shape, Summary, Table,
+    Tone, Value,
 };
 
 use super::disk::Disk;
@@ -38,6 +40,10 @@ impl Inspect<Disk> for Heartbeats {
 
     /// Renders a running node. Times are relative to the node's latest step, which happened at most
     /// one round ago.
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
+        super::diagrams::note(self, fired, parameters)
+    }
+
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
         let settings = Settings::of(parameters);
         let alive_count = self.live_members().count();

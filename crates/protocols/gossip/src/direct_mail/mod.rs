@@ -7,6 +7,7 @@
 //! [`node`] is the state machine, [`mail`](crate::mail) is the queue shared with anti-entropy, and
 //! [`properties`] defines and checks the properties.
 
+pub mod diagrams;
 pub mod disk;
 mod lessons;
 pub mod message;

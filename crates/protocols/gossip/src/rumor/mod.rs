@@ -8,6 +8,7 @@
 //! checks the properties. `mean_field` predicts the spread in large clusters. The unit tests
 //! compare measured residues with the tables in the paper.
 
+pub mod diagrams;
 pub mod disk;
 mod lessons;
 mod mean_field;

@@ -9,6 +9,7 @@
 //! them.
 
 pub mod delta;
+pub mod diagrams;
 pub mod disk;
 pub mod history;
 mod lessons;

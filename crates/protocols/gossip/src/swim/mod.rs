@@ -9,6 +9,7 @@
 //! [`ring`] contains the probe order and update queue, and [`properties`] defines and checks the
 //! properties.
 
+pub mod diagrams;
 mod lessons;
 pub mod member;
 pub mod message;

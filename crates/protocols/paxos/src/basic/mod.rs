@@ -12,6 +12,7 @@
 //! `init E t4`, E's next number is 5 (see [`Disk::parse`]).
 
 mod acceptor;
+pub mod diagrams;
 pub mod disk;
 pub mod history;
 mod initial_state;

@@ -1,8 +1,10 @@
 //! Presentation of a node in the cluster view and the inspector.
 
+use quorate_proto::diagrams::Note;
 use quorate_proto::{
     Cell, CellEquality, CellRow, DecidingIndex, Field, Inspect, Meter, NodeId, NodeView,
-    Parameters, Phrase, Position, Relation, Role, Row, Shape, Summary, Table, Text, Tone, Value,
+    Parameters, Phrase, Position, Relation, Role, Row, RuleFired, Shape, Summary, Table, Text,
+    Tone, Value,
 };
 
 use super::acceptor::NumberComparison;
@@ -42,6 +44,10 @@ impl Inspect<Disk> for BasicPaxos {
     /// round that it used as a proposer instead.
     fn summary(&self, disk: &Disk) -> Summary {
         Summary { role: role(self), epoch: display_round(disk) }
+    }
+
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        super::diagrams::note(self, fired)
     }
 
     fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {

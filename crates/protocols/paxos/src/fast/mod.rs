@@ -12,6 +12,7 @@
 
 mod acceptor;
 mod coordinator;
+pub mod diagrams;
 pub mod disk;
 pub mod history;
 mod initial_state;

@@ -1,8 +1,9 @@
 //! Presentation of a node in the cluster view and the inspector.
 
+use quorate_proto::diagrams::Note;
 use quorate_proto::{
     Cell, CellEquality, CellRow, Command, Field, Inspect, Meter, NodeGroup, NodeId, NodeSet,
-    NodeView, Parameters, Position, Role, Row, Shape, Summary, Table, Text, Tone, Value,
+    NodeView, Parameters, Position, Role, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value,
 };
 
 use super::coordinator::Phase;
@@ -34,6 +35,10 @@ impl Inspect<Disk> for FastPaxos {
     /// Returns the role and the promised round.
     fn summary(&self, disk: &Disk) -> Summary {
         Summary { role: role(self), epoch: epoch(disk) }
+    }
+
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        super::diagrams::note(self, fired)
     }
 
     fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {

@@ -21,6 +21,7 @@
 
 mod acceptor;
 mod ballot;
+pub mod diagrams;
 mod disk;
 mod history;
 mod initial_state;

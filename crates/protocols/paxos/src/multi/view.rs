@@ -1,9 +1,10 @@
 //! Node and message views for the cluster view and the inspector.
 
+use quorate_proto::diagrams::Note;
 use quorate_proto::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Lease, MessageView,
     Meter, NodeGroup, NodeId, NodeSet, NodeView, Parameters, Phrase, Position, Relation,
-    Role as ViewRole, Row, Shape, Summary, Table, Tone, Value,
+    Role as ViewRole, Row, RuleFired, Shape, Summary, Table, Tone, Value,
 };
 
 use super::ballot::Ballot;
@@ -59,6 +60,10 @@ impl Inspect<Disk> for MultiPaxos {
             Role::Leader(_) => &LEADER,
         };
         Summary { role, epoch: disk.promised.0 }
+    }
+
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        super::diagrams::note(fired)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

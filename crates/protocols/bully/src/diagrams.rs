@@ -1,0 +1,74 @@
+//! The diagrams: each node's phase, and the messages of the latest election.
+
+use quorate_proto::diagrams::{DiagramSource, Figure, Panel};
+use quorate_proto::{Tick, tr};
+
+use crate::message::Message;
+use crate::node::{Bully, Status};
+use crate::view::{COORDINATOR, ELECTING, WAITING};
+
+/// Describes the diagrams of the bully algorithm.
+#[must_use]
+pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
+    let stages = vec![
+        (
+            "election",
+            tr!(run, "Election", "选举"),
+            tr!(run, "the highest ID wins", "ID 最大者胜出"),
+        ),
+        (
+            "reorganization",
+            tr!(run, "Reorganization", "重组"),
+            tr!(run, "accept the winner", "接受胜出者"),
+        ),
+        ("normal", tr!(run, "Normal", "正常"), tr!(run, "watch for faults", "监测故障")),
+    ];
+    let positions = run.nodes().filter_map(|node| {
+        Some(match run.cluster::<Bully>().volatile(node)?.status {
+            Status::Probing | Status::Halting | Status::Waiting => (node, 0),
+            Status::Reorganizing(_) => (node, 1),
+            Status::Normal(_) => (node, 2),
+        })
+    });
+    let phases = Figure::phases(stages, &positions.collect::<Vec<_>>());
+    let start = election_start(run);
+    let messages = run.messages::<Message>().into_iter();
+    let messages: Vec<_> = messages
+        .filter(|it| it.0.sent_at >= start && it.1.is_election_traffic())
+        .map(|it| it.0)
+        .collect();
+    let nodes = run.nodes().rev().map(|node| (node, String::new())).collect();
+    let lanes = run.lanes(nodes, &messages, &[&ELECTING, &COORDINATOR]);
+    let count = messages.len();
+    let note = tr!(
+        run,
+        "The highest ID is on top. Messages: {count}.",
+        "ID 最大的节点在最上方。消息数：{count}。"
+    );
+    vec![
+        Panel::new("phases", tr!(run, "Phases", "阶段"), phases),
+        Panel::new("election", tr!(run, "Latest election", "最近一次选举"), lanes).note(note),
+    ]
+}
+
+/// The start of the latest period throughout which some node had no coordinator.
+fn election_start(run: &DiagramSource<'_>) -> Tick {
+    let mut periods = Vec::new();
+    for node in run.nodes() {
+        let ends = run.record.roles(node).skip(1).map(|it| it.at).chain([Tick::MAX]);
+        for (change, end) in run.record.roles(node).zip(ends) {
+            if change.role == Some(&ELECTING) || change.role == Some(&WAITING) {
+                periods.push((end, change.at));
+            } else if change.role == Some(&COORDINATOR) {
+                // The highest node can win without ever being in an election.
+                periods.push((change.at, change.at));
+            }
+        }
+    }
+    periods.sort_unstable();
+    let latest = periods.last().map_or(0, |it| it.1);
+    periods
+        .iter()
+        .rev()
+        .fold(latest, |start, (end, from)| if *end >= start { start.min(*from) } else { start })
+}

@@ -1,0 +1,203 @@
+//! The diagrams of the latest transaction: its phase, its messages and each site's state.
+
+use quorate_proto::diagrams::{DiagramSource, Figure, Header, Look, Matrix, Panel, Row, Tile};
+use quorate_proto::{NodeId, Tone, majority, tr};
+
+use crate::disk::{COORDINATOR, TransactionId, participants};
+use crate::message::{Body, Message};
+use crate::paxos::Paxos;
+use crate::three_phase::ThreePhase;
+use crate::two_phase::TwoPhase;
+use crate::variant::Variant;
+use crate::{Site, view};
+
+/// Describes the diagrams of two-phase commit.
+#[must_use]
+pub fn two_phase(run: &DiagramSource<'_>) -> Vec<Panel> {
+    vec![phases::<TwoPhase>(run, false), lanes::<TwoPhase>(run), sites::<TwoPhase>(run)]
+}
+
+/// Describes the diagrams of three-phase commit.
+#[must_use]
+pub fn three_phase(run: &DiagramSource<'_>) -> Vec<Panel> {
+    vec![phases::<ThreePhase>(run, true), lanes::<ThreePhase>(run), sites::<ThreePhase>(run)]
+}
+
+/// Describes the diagrams of Paxos Commit.
+#[must_use]
+pub fn paxos(run: &DiagramSource<'_>) -> Vec<Panel> {
+    vec![accepted_votes(run), lanes::<Paxos>(run), sites::<Paxos>(run)]
+}
+
+/// The transaction that the selected site has open, or else the latest one.
+fn transaction<V: Variant>(run: &DiagramSource<'_>) -> TransactionId {
+    let disk = |node| run.cluster::<Site<V>>().durable(node);
+    let latest = run.nodes().filter_map(|node| Some(disk(node)?.latest_transaction())).max();
+    run.selected.and_then(|node| disk(node)?.open_transaction).or(latest).unwrap_or(0)
+}
+
+fn phases<V: Variant>(run: &DiagramSource<'_>, has_precommit: bool) -> Panel {
+    let number = transaction::<V>(run);
+    let mut stages =
+        vec![("vote", tr!(run, "Vote", "投票"), tr!(run, "lock and wait", "加锁并等待"))];
+    if has_precommit {
+        stages.push((
+            "prepare",
+            tr!(run, "Pre-decide", "预决定"),
+            tr!(run, "log the intent", "记录意向"),
+        ));
+    }
+    stages.push(("decide", tr!(run, "Decide", "决定"), tr!(run, "commit or abort", "提交或中止")));
+    let positions = run.nodes().filter(|_| number > 0).filter_map(|node| {
+        let entry = run.cluster::<Site<V>>().durable(node)?.entry(number);
+        let undecided = usize::from(V::role(entry.record).is_some());
+        Some((node, if entry.decision.is_some() { stages.len() - 1 } else { undecided }))
+    });
+    let positions: Vec<_> = positions.collect();
+    let title = match number {
+        0 => tr!(run, "No transaction yet", "尚无事务"),
+        _ => tr!(run, "Transaction {number}", "事务 {number}"),
+    };
+    Panel::new("phases", title, Figure::phases(stages, &positions))
+}
+
+fn lanes<V: Variant>(run: &DiagramSource<'_>) -> Panel {
+    let number = transaction::<V>(run);
+    let mut messages = run.messages::<Message<V::Message>>();
+    messages.retain(|it| it.1.transaction == number);
+    // Blocked participants all repeat the same query, so only the latest one is shown.
+    let query =
+        messages.iter().rfind(|it| matches!(it.1.body, Body::DecisionRequest)).map(|it| it.0);
+    let shown = messages.iter().filter(|(transit, message)| {
+        let asker = match message.body {
+            Body::DecisionRequest => transit.from,
+            Body::Uncertain => transit.to,
+            _ => return true,
+        };
+        query.is_some_and(|query| query.from == asker && query.sent_at <= transit.sent_at)
+    });
+    let shown: Vec<_> = shown.map(|it| it.0).collect();
+    let role = |node| {
+        if node == COORDINATOR {
+            tr!(run, "coordinator", "协调者")
+        } else {
+            tr!(run, "participant", "参与者")
+        }
+    };
+    let unlocked = [&view::COORDINATING, &view::IDLE, &view::COMMITTED, &view::ABORTED];
+    let locked: Vec<_> =
+        V::META.roles.iter().copied().filter(|it| !unlocked.contains(it)).collect();
+    let lanes = run.lanes(run.nodes().map(|node| (node, role(node))).collect(), &shown, &locked);
+    Panel::new("messages", tr!(run, "Messages", "消息时序"), lanes).note(match query {
+        Some(_) => tr!(
+            run,
+            "Only the latest query for the decision is shown.",
+            "只画出最近一次对结果的查询。"
+        ),
+        None => tr!(
+            run,
+            "After voting yes, a participant keeps its lock.",
+            "参与者投出赞成票后一直持锁。"
+        ),
+    })
+}
+
+fn sites<V: Variant>(run: &DiagramSource<'_>) -> Panel {
+    let number = transaction::<V>(run);
+    let disk = |node| run.cluster::<Site<V>>().durable(node);
+    let decisions: Vec<_> = run.nodes().filter_map(|it| disk(it)?.entry(number).decision).collect();
+    let messages = run.messages::<Message<V::Message>>();
+    let rows = run.nodes().filter_map(|node| {
+        let disk = disk(node)?;
+        let entry = disk.entry(number);
+        let votes = messages.iter().filter(|it| {
+            it.0.from == node
+                && it.1.transaction == number
+                && matches!(it.1.body, Body::Yes | Body::No)
+        });
+        let has_arrived = votes.clone().any(|it| it.0.arrived_by(u64::MAX));
+        let (look, note): (fn(_) -> _, _) = if has_arrived {
+            (Look::Solid, tr!(run, "received", "已送达"))
+        } else {
+            (Look::Pending, tr!(run, "not received", "未送达"))
+        };
+        let vote = match votes.map(|it| &it.1.body).next_back() {
+            Some(Body::Yes) => Tile::new(look(Tone::Success), tr!(run, "yes", "赞成")).note(note),
+            Some(_) => Tile::new(look(Tone::Rejection), tr!(run, "no", "反对")).note(note),
+            None => Tile::new(Look::Empty, ""),
+        };
+        let role = view::state::<V>(&entry);
+        let state = match entry.decision {
+            _ if *role == view::IDLE => Tile::new(Look::Empty, ""),
+            Some(own) => Tile {
+                is_conflicting: decisions.iter().any(|other| *other != own),
+                ..Tile::new(Look::Solid(role.tone), run.word(role.label))
+            },
+            None => Tile::new(Look::Pending(role.tone), run.word(role.label)),
+        };
+        let balance = match disk.open_transaction {
+            Some(_) => Tile::new(Look::Solid(Tone::Request), disk.balance).note(tr!(
+                run,
+                "locked",
+                "已锁定"
+            )),
+            None => Tile::new(Look::Plain, disk.balance),
+        };
+        Some(Row::new(Header::of(node), [vote, state, balance]))
+    });
+    let columns = vec![
+        Header::new("vote", tr!(run, "Vote", "投票")),
+        Header::new("state", tr!(run, "Log", "日志")),
+        Header::new("balance", tr!(run, "Balance", "余额")),
+    ];
+    let matrix = Matrix { columns, rows: rows.collect(), ..Matrix::default() };
+    Panel::new("sites", tr!(run, "Sites", "各节点"), Figure::Matrix(matrix)).note(tr!(
+        run,
+        "A commit needs a yes from every participant.",
+        "全部参与者赞成才能提交。"
+    ))
+}
+
+fn accepted_votes(run: &DiagramSource<'_>) -> Panel {
+    let number = transaction::<Paxos>(run);
+    let cluster = run.cluster::<Site<Paxos>>();
+    let acceptors = Paxos::acceptors(cluster.parameters, cluster.len());
+    let quorum = majority(acceptors.len());
+    let rows = participants(cluster.len()).iter().map(|participant| {
+        let accepted =
+            |node: NodeId| cluster.durable(node)?.entry(number).record.accepted_vote(participant);
+        let agreeing = |vote| acceptors.iter().filter(move |it| accepted(*it) == Some(vote));
+        let chosen =
+            acceptors.iter().filter_map(accepted).find(|it| agreeing(*it).count() >= quorum);
+        let name = |is_prepared| {
+            if is_prepared { ("Prepared", Tone::Success) } else { ("Aborted", Tone::Rejection) }
+        };
+        let tiles = acceptors.iter().map(|node| {
+            let Some(vote @ (ballot, is_prepared)) = accepted(node) else {
+                return Tile::new(Look::Empty, "");
+            };
+            let (text, tone) = name(is_prepared);
+            let look = if chosen == Some(vote) { Look::Solid(tone) } else { Look::Pending(tone) };
+            Tile::new(look, text)
+                .note(tr!(run, "ballot {ballot}", "编号 {ballot}"))
+                .symbol(&text[..1])
+        });
+        let caption = chosen.map(|it| name(it.1)).map(|(value, tone)| {
+            Tile::new(
+                Look::Solid(tone),
+                tr!(run, "A quorum accepted {value}", "Quorum 已接受 {value}"),
+            )
+        });
+        let set = chosen.into_iter().flat_map(agreeing).map(|it| it.to_string()).collect();
+        Row { caption, set, ..Row::new(Header::of(participant), tiles) }
+    });
+    let columns = acceptors.iter().map(|it| Header::of(it).note(tr!(run, "acceptor", "Acceptor")));
+    let matrix = Matrix { columns: columns.collect(), rows: rows.collect(), ..Matrix::default() };
+    Panel::new("votes", tr!(run, "Accepted votes", "已接受的投票"), Figure::Matrix(matrix)).note(
+        tr!(
+            run,
+            "Each row is one participant's Paxos instance.",
+            "每行是一个参与者的 Paxos 实例。"
+        ),
+    )
+}

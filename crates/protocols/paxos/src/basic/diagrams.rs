@@ -1,0 +1,186 @@
+//! The diagrams: the ballots at each acceptor, and how a proposer picks its value.
+
+use std::rc::Rc;
+
+use quorate_proto::diagrams::{
+    Candidate, Comparison, DiagramSource, Figure, Header, Note, Panel, Step, Transit,
+};
+use quorate_proto::{Command, RuleFired, SortedSet, Tone, tr};
+
+use super::{BasicPaxos, Message, Proposal, ProposalId, RoleLayout, rules};
+use crate::diagram_ballots::{AcceptorState, Act, Ballot, phases, table, value_name};
+
+type Messages<'a> = [(&'a Transit, &'a Message)];
+
+/// Remembers rejections, and the value that a proposer wanted.
+pub(super) fn note(node: &BasicPaxos, fired: &RuleFired) -> Option<Note> {
+    if fired.is(&rules::PREPARES) || is_choice(fired) {
+        return Some(Rc::new(node.proposer.own_value()?));
+    }
+    (fired.is(&rules::REFUSES_PREPARE) || fired.is(&rules::REFUSES_ACCEPT))
+        .then(|| Rc::new(()) as Note)
+}
+
+fn is_choice(fired: &RuleFired) -> bool {
+    fired.is(&rules::ADOPTS) || fired.is(&rules::IS_FREE)
+}
+
+/// Describes the diagrams of Basic Paxos.
+#[must_use]
+pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
+    let cluster = run.cluster::<BasicPaxos>();
+    let layout = RoleLayout::new(cluster.parameters, cluster.len());
+    let messages = run.messages::<Message>();
+    let stored = run.nodes().filter_map(|node| Some(cluster.image(node)?.accepted?.id));
+    let ids: SortedSet<_> =
+        messages.iter().filter_map(|it| Some(act(it.1)?.0)).chain(stored).collect();
+    let ballots: Vec<_> = ids.iter().map(|id| ballot(run, &messages, *id, layout)).collect();
+    let acceptors = layout.acceptors().filter_map(|node| {
+        let disk = cluster.durable(node)?;
+        Some(AcceptorState {
+            node,
+            promised: disk.promised.map(name),
+            accepted: disk.accepted.map(vote),
+        })
+    });
+    let acceptors: Vec<_> = acceptors.collect();
+    let quorum = layout.quorum();
+    let count = acceptors.len();
+    let table =
+        Panel::new("ballots", tr!(run, "Ballots", "提案"), table(run, &acceptors, &ballots)).note(
+            tr!(
+                run,
+                "A ballot is a numbered proposal. A quorum is {quorum} of {count} acceptors.",
+                "每行是一个带编号的提案。{count} 个 Acceptor 中任意 {quorum} 个构成 Quorum。"
+            ),
+        );
+    let mut panels = vec![phases(run, ballots.last()), table];
+    panels.extend(value_choice(run, &messages));
+    panels.extend(ballots.last().map(|ballot| {
+        let id = &ballot.header.id;
+        ballot.lanes(run, tr!(run, "Messages of ballot {id}", "提案 {id} 的消息"))
+    }));
+    panels
+}
+
+fn name(id: ProposalId) -> String {
+    format!("{id:?}")
+}
+
+fn vote(proposal: Proposal) -> (String, Command) {
+    (name(proposal.id), proposal.value)
+}
+
+fn act(message: &Message) -> Option<(ProposalId, Act)> {
+    Some(match *message {
+        Message::Prepare { id } => (id, Act::Prepare),
+        Message::Promise { id, accepted } => (id, Act::Promise(accepted.map(vote))),
+        Message::Accept { proposal } => (proposal.id, Act::Accept),
+        Message::Accepted { proposal } => (proposal.id, Act::Accepted(proposal.value)),
+        Message::Decide { proposal } => (proposal.id, Act::Other),
+        Message::Nack { .. } => return None,
+    })
+}
+
+fn wanted(run: &DiagramSource<'_>, step: &Step) -> Option<String> {
+    Some(value_name(run, step.note.downcast_ref()?))
+}
+
+fn ballot<'a>(
+    run: &DiagramSource<'_>,
+    messages: &Messages<'a>,
+    id: ProposalId,
+    layout: RoleLayout,
+) -> Ballot<'a> {
+    let cluster = run.cluster::<BasicPaxos>();
+    let number = name(id);
+    let start = run
+        .steps
+        .iter()
+        .rfind(|it| it.of(&rules::PREPARES).is_some_and(|[_, it]| it == id.argument()));
+    let note = start
+        .and_then(|it| wanted(run, it))
+        .map(|value| tr!(run, "wants {value}", "想提议 {value}"));
+    let header = Header::new(&number, tr!(run, "Ballot {number}", "提案 {number}"));
+    let rejections = run.steps.iter().filter_map(|step| {
+        let [_, rejected, promised] =
+            step.of(&rules::REFUSES_PREPARE).or_else(|| step.of(&rules::REFUSES_ACCEPT))?;
+        (rejected == id.argument()).then(|| (step.node, promised.render(run.language)))
+    });
+    let own = |proposal: Option<Proposal>| proposal.filter(|it| it.id == id);
+    let messages = messages
+        .iter()
+        .filter_map(|(transit, message)| Some((*transit, act(message).filter(|it| it.0 == id)?.1)));
+    Ballot {
+        header: Header { node: Some(id.node), ..header.note(note.unwrap_or_default()) },
+        quorum: layout.quorum(),
+        messages: messages.collect(),
+        stored_votes: run
+            .nodes()
+            .filter_map(|it| Some((it, own(cluster.image(it)?.accepted)?.value)))
+            .collect(),
+        rejections: rejections.collect(),
+        learners: run
+            .nodes()
+            .filter(|it| own(cluster.volatile(*it).and_then(|it| it.learner.learned())).is_some())
+            .collect(),
+    }
+}
+
+/// The promises that a proposer had received when it last picked a value.
+fn value_choice(run: &DiagramSource<'_>, messages: &Messages<'_>) -> Option<Panel> {
+    let step = run.latest(&|step| is_choice(&step.fired))?;
+    let node = step.node;
+    let [_, number, value, adopted @ ..] = step.fired.text.arguments() else { return None };
+    let start = run
+        .steps
+        .iter()
+        .rfind(|it| it.node == node && it.event < step.event && it.fired.is(&rules::PREPARES))?;
+    let counts_old =
+        run.cluster::<BasicPaxos>().bugs_of(node).contains(super::meta::COUNTS_OLD_PROMISES);
+    let candidates = run.nodes().filter_map(|from| {
+        let received = messages.iter().filter(|(it, _)| {
+            (it.from, it.to) == (from, node)
+                && it.arrived_by(step.event)
+                && !it.arrived_by(start.event)
+        });
+        let report = received.rev().find_map(|it| match it.1 {
+            Message::Promise { id, accepted } if counts_old || id.argument() == *number => {
+                Some(*accepted)
+            }
+            _ => None,
+        })?;
+        let fields = report.map_or_else(
+            || vec![tr!(run, "none", "无"); 2],
+            |it| vec![name(it.id), value_name(run, &it.value)],
+        );
+        Some(Candidate::of(from, fields, report.is_some_and(|it| adopted == [it.id.argument()])))
+    });
+    let comparison = Comparison {
+        headings: vec![
+            tr!(run, "Promise from", "Promise 来自"),
+            tr!(run, "Accepted in ballot", "已接受的提案"),
+            tr!(run, "Value", "值"),
+        ],
+        candidates: candidates.collect(),
+        deciding_field: (!adopted.is_empty()).then_some(0),
+    };
+    let [number, value] = [number, value].map(|it| it.render(run.language));
+    let own = wanted(run, step)?;
+    let verdict = if own == value {
+        tr!(run, "{node} proposes its own value, {value}", "{node} 提议自己的值 {value}")
+    } else {
+        tr!(
+            run,
+            "{node} proposes {value} instead of its own {own}",
+            "{node} 提议 {value}，而不是自己的 {own}"
+        )
+    };
+    let title = tr!(run, "{node} picks a value for {number}", "{node} 为提案 {number} 选值");
+    let rule = tr!(run, "The highest reported ballot wins.", "应沿用编号最大的提案的值。");
+    Some(
+        Panel::new("value", title, Figure::Comparison(comparison))
+            .note(rule)
+            .verdict(Tone::Leader, verdict),
+    )
+}

@@ -1,0 +1,263 @@
+//! The ballot table and message lanes that Basic Paxos and Fast Paxos share.
+//!
+//! The table is built from the messages that the acceptors sent. A response waits for its disk
+//! write, so a vote that a crash erased in the meantime never counts toward a quorum.
+
+use quorate_proto::diagrams::{
+    DiagramSource, Fate, Figure, Header, Look, Matrix, Panel, Row, Tile, Transit, names,
+};
+use quorate_proto::{Command, NodeId, Tone, tr};
+
+use crate::basic::message::short_label;
+
+const BALLOTS_MAX: usize = 3;
+
+/// The meaning of a message within its ballot.
+pub(crate) enum Act {
+    Prepare,
+    /// A promise, with the ballot and value that it reports.
+    Promise(Option<(String, Command)>),
+    /// A request to accept a value or, in a fast round, any value.
+    Accept,
+    Accepted(Command),
+    Other,
+}
+
+/// What happened in one ballot.
+pub(crate) struct Ballot<'a> {
+    /// The header of the ballot's row. Its node is the proposer.
+    pub(crate) header: Header,
+    pub(crate) quorum: usize,
+    pub(crate) messages: Vec<(&'a Transit, Act)>,
+    /// The votes that are on the acceptors' disks.
+    pub(crate) stored_votes: Vec<(NodeId, Command)>,
+    /// The acceptors that rejected a request, and the ballot that each had promised.
+    pub(crate) rejections: Vec<(NodeId, String)>,
+    /// The nodes that learned a value from this ballot.
+    pub(crate) learners: Vec<NodeId>,
+}
+
+/// An acceptor's current state.
+pub(crate) struct AcceptorState {
+    pub(crate) node: NodeId,
+    pub(crate) promised: Option<String>,
+    pub(crate) accepted: Option<(String, Command)>,
+}
+
+pub(crate) fn value_name(run: &DiagramSource<'_>, value: &Command) -> String {
+    short_label(&value.operation).render(run.language)
+}
+
+fn vote_name(run: &DiagramSource<'_>, (ballot, value): &(String, Command)) -> String {
+    let value = value_name(run, value);
+    tr!(run, "{value} in {ballot}", "{value} ({ballot})")
+}
+
+impl Ballot<'_> {
+    fn vote(&self, node: NodeId) -> Option<Command> {
+        let sent = self.messages.iter().rev().find_map(|(transit, act)| match act {
+            Act::Accepted(value) if transit.from == node => Some(*value),
+            _ => None,
+        });
+        sent.or_else(|| self.stored_votes.iter().find(|it| it.0 == node).map(|it| it.1))
+    }
+
+    /// The value with the most votes, and its voters.
+    fn tally(&self, run: &DiagramSource<'_>) -> Option<(Command, Vec<NodeId>)> {
+        let votes: Vec<_> = run.nodes().filter_map(|node| Some((node, self.vote(node)?))).collect();
+        let voters =
+            |value| votes.iter().filter(|it| it.1 == value).map(|it| it.0).collect::<Vec<_>>();
+        votes.iter().map(|it| (it.1, voters(it.1))).max_by_key(|it| it.1.len())
+    }
+
+    /// The value that a quorum accepted, or that a node believes to be chosen.
+    fn chosen(&self, run: &DiagramSource<'_>) -> Option<Command> {
+        let (value, voters) = self.tally(run)?;
+        (voters.len() >= self.quorum || !self.learners.is_empty()).then_some(value)
+    }
+
+    fn tile(&self, run: &DiagramSource<'_>, node: NodeId) -> Tile {
+        if let Some(vote) = self.vote(node) {
+            let look = if self.chosen(run) == Some(vote) {
+                Look::Solid(Tone::Success)
+            } else {
+                Look::Pending(Tone::Leader)
+            };
+            let value = value_name(run, &vote);
+            return Tile::new(look, tr!(run, "accepted {value}", "接受 {value}")).symbol(value);
+        }
+        let promise = self.messages.iter().find_map(|(transit, act)| match act {
+            Act::Promise(report) if transit.from == node => Some(report),
+            _ => None,
+        });
+        let request = self.messages.iter().rfind(|it| {
+            it.0.to == node
+                && it.0.fate != Fate::InFlight
+                && matches!(it.1, Act::Prepare | Act::Accept)
+        });
+        let lost = request.filter(|it| it.0.fate == Fate::Lost).map(|it| run.arrow(it.0).name);
+        let lost = lost.map(|kind| tr!(run, "{kind} lost", "{kind} 丢失"));
+        let promised = |look| Tile::new(look, tr!(run, "promised", "已承诺")).symbol("P");
+        match (promise, self.rejections.iter().rfind(|it| it.0 == node), lost) {
+            (Some(_), Some((_, other)), _) if *other != self.header.id => {
+                promised(Look::Quiet).note(tr!(run, "then rejected", "随后拒绝"))
+            }
+            (Some(Some(report)), ..) => {
+                let vote = vote_name(run, report);
+                promised(Look::Plain).note(tr!(run, "had {vote}", "报告 {vote}"))
+            }
+            (Some(None), _, lost) => promised(Look::Plain)
+                .note(lost.unwrap_or_else(|| tr!(run, "had no value", "未接受过值"))),
+            (None, Some((_, other)), _) => Tile::new(Look::Quiet, tr!(run, "rejected", "已拒绝"))
+                .note(tr!(run, "promised {other}", "已承诺 {other}"))
+                .symbol("R"),
+            (None, None, Some(lost)) => Tile::new(Look::Empty, lost).symbol("×"),
+            (None, None, None) => Tile::new(Look::Empty, ""),
+        }
+    }
+
+    /// The ballot's outcome so far, and the acceptors that it rests on.
+    fn outcome(&self, run: &DiagramSource<'_>, is_latest: bool) -> (Tone, String, Vec<NodeId>) {
+        let quorum = self.quorum;
+        if let Some((value, voters)) = self.tally(run) {
+            let value = value_name(run, &value);
+            let count = voters.len();
+            let learners = names(&self.learners);
+            let (tone, text) = match (count >= quorum, self.learners.is_empty()) {
+                (true, true) => (
+                    Tone::Success,
+                    tr!(
+                        run,
+                        "A quorum accepted: {value} is chosen",
+                        "Quorum 已接受，{value} 被选定"
+                    ),
+                ),
+                (true, false) => (
+                    Tone::Success,
+                    tr!(
+                        run,
+                        "{value} is chosen, learned by {learners}",
+                        "{value} 被选定，{learners} 已得知"
+                    ),
+                ),
+                (false, false) => (
+                    Tone::Request,
+                    tr!(run, "{learners} learned a value here", "{learners} 据此认定值已选定"),
+                ),
+                (false, true) => (
+                    Tone::Leader,
+                    tr!(
+                        run,
+                        "Value {value} has {count} of {quorum} votes needed",
+                        "值 {value} 得到 {count} 票，需要 {quorum} 票"
+                    ),
+                ),
+            };
+            return (tone, text, voters);
+        }
+        if !is_latest {
+            return (
+                Tone::Neutral,
+                tr!(run, "Overtaken by a higher number", "已被更大的编号超过"),
+                Vec::new(),
+            );
+        }
+        let promises = self
+            .messages
+            .iter()
+            .filter(|it| matches!(it.1, Act::Promise(_)) && it.0.arrived_by(u64::MAX));
+        let nodes: Vec<_> =
+            run.nodes().filter(|node| promises.clone().any(|it| it.0.from == *node)).collect();
+        let count = nodes.len();
+        (Tone::Leader, tr!(run, "Promises received: {count}", "已收到 {count} 个承诺"), nodes)
+    }
+
+    /// The ballot's messages.
+    pub(crate) fn lanes(&self, run: &DiagramSource<'_>, title: String) -> Panel {
+        let messages: Vec<_> = self.messages.iter().map(|it| it.0).collect();
+        let others = run.nodes().filter(|node| messages.iter().any(|it| it.to == *node));
+        let nodes = self.header.node.into_iter().chain(others).map(|node| (node, String::new()));
+        Panel::new("messages", title, run.lanes(nodes.collect(), &messages, &[]))
+    }
+}
+
+/// The phase of the latest ballot.
+pub(crate) fn phases(run: &DiagramSource<'_>, latest: Option<&Ballot<'_>>) -> Panel {
+    let position = latest.and_then(|ballot| {
+        let has_accept =
+            ballot.messages.iter().any(|it| matches!(it.1, Act::Accept | Act::Accepted(_)));
+        let stage = if ballot.chosen(run).is_some() { 2 } else { usize::from(has_accept) };
+        Some((ballot.header.node?, stage))
+    });
+    let title =
+        latest.map_or_else(|| tr!(run, "No proposal yet", "尚无提案"), |it| it.header.text.clone());
+    Panel::new("phases", title, Figure::phases(stages(run), position.as_slice()))
+}
+
+/// The two phases of every Paxos variant.
+pub(crate) fn stages(run: &DiagramSource<'_>) -> Vec<(&'static str, String, String)> {
+    vec![
+        (
+            "prepare",
+            tr!(run, "Phase 1: Prepare", "第一阶段：Prepare"),
+            tr!(run, "collect promises", "收集承诺"),
+        ),
+        (
+            "accept",
+            tr!(run, "Phase 2: Accept", "第二阶段：Accept"),
+            tr!(run, "collect votes", "收集投票"),
+        ),
+    ]
+}
+
+/// Shows the latest ballots, and the first recorded ballot that chose each value.
+pub(crate) fn table(
+    run: &DiagramSource<'_>,
+    acceptors: &[AcceptorState],
+    ballots: &[Ballot<'_>],
+) -> Figure {
+    let promises = acceptors.iter().map(|it| Tile::new(Look::Bare, names(&it.promised)));
+    let votes = acceptors.iter().map(|it| match &it.accepted {
+        Some(vote) => Tile::new(Look::Bare, vote_name(run, vote)).symbol(value_name(run, &vote.1)),
+        None => Tile::new(Look::Bare, "–"),
+    });
+    let mut rows = vec![
+        Row::new(
+            Header::new("promised", String::new()).note(tr!(
+                run,
+                "Highest promise",
+                "最大承诺编号"
+            )),
+            promises,
+        ),
+        Row::new(
+            Header::new("accepted", String::new()).note(tr!(
+                run,
+                "Last accepted",
+                "接受的值 (编号)"
+            )),
+            votes,
+        ),
+    ];
+    let chosen: Vec<_> = ballots.iter().map(|ballot| ballot.chosen(run)).collect();
+    for (index, (ballot, value)) in ballots.iter().zip(&chosen).enumerate() {
+        let is_first_choice = value.is_some() && !chosen[..index].contains(value);
+        if !is_first_choice && index + BALLOTS_MAX < ballots.len() {
+            continue;
+        }
+        let (tone, text, set) = ballot.outcome(run, index + 1 == ballots.len());
+        let conflicts =
+            value.is_some() && chosen.iter().any(|other| other.is_some() && other != value);
+        let tiles = acceptors.iter().map(|it| Tile {
+            is_conflicting: conflicts && set.contains(&it.node),
+            ..ballot.tile(run, it.node)
+        });
+        rows.push(Row {
+            caption: Some(Tile::new(Look::Solid(tone), text)),
+            set: set.iter().map(ToString::to_string).collect(),
+            ..Row::new(ballot.header.clone(), tiles)
+        });
+    }
+    let columns = acceptors.iter().map(|it| Header::of(it.node)).collect();
+    Figure::Matrix(Matrix { columns, rows, ..Matrix::default() })
+}

@@ -1,0 +1,153 @@
+//! The diagrams: the rounds at each acceptor, and the vote counts behind a recovery.
+
+use std::rc::Rc;
+
+use quorate_proto::diagrams::{
+    Candidate, Comparison, DiagramSource, Figure, Header, Note, Panel, Transit, names,
+};
+use quorate_proto::{Command, NodeId, RuleFired, SortedSet, Tone, tr};
+
+use super::message::{Message, Proposal};
+use super::pick::ValueSelection;
+use super::quorums::Quorums;
+use super::round::Round;
+use super::{FastPaxos, rules};
+use crate::diagram_ballots::{AcceptorState, Act, Ballot, phases, table, value_name};
+
+/// Remembers rejections and value selections.
+pub(super) fn note(node: &FastPaxos, fired: &RuleFired) -> Option<Note> {
+    let picks = [&rules::MUST_PICK, &rules::PICKS_ONLY_VALUE, &rules::MAY_PICK];
+    if picks.into_iter().any(|rule| fired.is(rule)) || fired.is(&rules::RECOVERS_ALONE) {
+        return Some(Rc::new(node.selection.clone()?));
+    }
+    fired.is(&rules::REFUSES).then(|| Rc::new(()) as Note)
+}
+
+/// Describes the diagrams of Fast Paxos.
+#[must_use]
+pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
+    let cluster = run.cluster::<FastPaxos>();
+    let quorums = Quorums::new(cluster.parameters, cluster.len());
+    let messages = run.messages::<Message>();
+    let stored = run.nodes().filter_map(|node| Some(cluster.image(node)?.last_vote?.round));
+    let rounds: SortedSet<_> =
+        messages.iter().filter_map(|it| Some(act(it.1)?.0)).chain(stored).collect();
+    let ballots: Vec<_> =
+        rounds.iter().map(|round| ballot(run, &messages, *round, quorums)).collect();
+    let acceptors = run.nodes().filter_map(|node| {
+        let disk = cluster.durable(node)?;
+        Some(AcceptorState {
+            node,
+            promised: disk.promised.map(|it| it.number.to_string()),
+            accepted: disk.last_vote.map(vote),
+        })
+    });
+    let table = table(run, &acceptors.collect::<Vec<_>>(), &ballots);
+    let Quorums { classic, fast, .. } = quorums;
+    let table = Panel::new("rounds", tr!(run, "Rounds", "轮次"), table).note(tr!(
+        run,
+        "A fast round needs {fast} equal votes, and a classic round {classic}.",
+        "快速轮需要 {fast} 张相同的票，经典轮需要 {classic} 张。"
+    ));
+    let mut panels = vec![phases(run, ballots.last()), table];
+    panels.extend(value_choice(run));
+    panels.extend(ballots.last().map(|ballot| {
+        let id = &ballot.header.id;
+        ballot.lanes(run, tr!(run, "Messages of round {id}", "第 {id} 轮的消息"))
+    }));
+    panels
+}
+
+fn vote(proposal: Proposal) -> (String, Command) {
+    (proposal.round.number.to_string(), proposal.value)
+}
+
+fn act(message: &Message) -> Option<(Round, Act)> {
+    Some(match *message {
+        Message::Prepare { round } => (round, Act::Prepare),
+        Message::Promise { round, last_vote } => (round, Act::Promise(last_vote.map(vote))),
+        Message::Any { round, .. } => (round, Act::Accept),
+        Message::Accept { proposal } => (proposal.round, Act::Accept),
+        Message::Accepted { vote } => (vote.round, Act::Accepted(vote.value)),
+        Message::Chosen { chosen } => (chosen.round, Act::Other),
+        Message::Nack { .. } => return None,
+    })
+}
+
+fn ballot<'a>(
+    run: &DiagramSource<'_>,
+    messages: &[(&'a Transit, &Message)],
+    round: Round,
+    quorums: Quorums,
+) -> Ballot<'a> {
+    let cluster = run.cluster::<FastPaxos>();
+    let number = round.number;
+    let kind = if round.is_fast {
+        tr!(run, "fast", "快速轮")
+    } else {
+        tr!(run, "classic", "经典轮")
+    };
+    let header = Header::new(number, tr!(run, "Round {number}", "第 {number} 轮")).note(kind);
+    let rejections = run.steps.iter().filter_map(|step| {
+        let [_, rejected, promised] = step.of(&rules::REFUSES)?;
+        (rejected == round.argument()).then(|| (step.node, promised.render(run.language)))
+    });
+    let own = |proposal: Option<Proposal>| proposal.filter(|it| it.round == round);
+    let messages = messages.iter().filter_map(|(transit, message)| {
+        Some((*transit, act(message).filter(|it| it.0 == round)?.1))
+    });
+    Ballot {
+        header: Header {
+            node: Some(NodeId::new(round.coordinator(cluster.len()) as u16)),
+            ..header
+        },
+        quorum: quorums.size_for(round),
+        messages: messages.collect(),
+        stored_votes: run
+            .nodes()
+            .filter_map(|it| Some((it, own(cluster.image(it)?.last_vote)?.value)))
+            .collect(),
+        rejections: rejections.collect(),
+        learners: run
+            .nodes()
+            .filter(|it| own(cluster.volatile(*it).and_then(|it| it.learner.learned())).is_some())
+            .collect(),
+    }
+}
+
+fn value_choice(run: &DiagramSource<'_>) -> Option<Panel> {
+    let step = run.latest(&|step| step.note.is::<ValueSelection>())?;
+    let selection: &ValueSelection = step.note.downcast_ref()?;
+    let [.., picked, _] = step.fired.text.arguments() else { return None };
+    let picked = picked.render(run.language);
+    let candidates = selection.votes.iter().map(|(value, voters)| {
+        let name = value_name(run, &value);
+        let possible = if selection.choosable_values.contains(&value) {
+            tr!(run, "yes", "是")
+        } else {
+            tr!(run, "no", "否")
+        };
+        Candidate {
+            wins: name == picked,
+            name,
+            node: None,
+            fields: vec![names(voters.iter()), possible],
+        }
+    });
+    let comparison = Comparison {
+        headings: vec![
+            tr!(run, "Value", "值"),
+            tr!(run, "Voters", "投票者"),
+            tr!(run, "May be chosen", "可能已被选定"),
+        ],
+        candidates: candidates.collect(),
+        deciding_field: Some(1),
+    };
+    let node = step.node;
+    let panel = Panel::new(
+        "value",
+        tr!(run, "{node} picks a value", "{node} 选值"),
+        Figure::Comparison(comparison),
+    );
+    Some(panel.verdict(Tone::Leader, step.fired.text.render(run.language)))
+}
