@@ -171,6 +171,7 @@ const WEB_LAYERS: &[&str] = &[
     "simulator::toolbar",
     "simulator::lesson",
     "simulator::panels",
+    "simulator::protocol_view",
     "simulator::grid_view",
     "simulator::cluster_view",
     "simulator::actions",

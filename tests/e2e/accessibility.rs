@@ -38,6 +38,7 @@ fn every_panel_is_accessible() {
     ] {
         let page = open_and_wait(builder);
         page.assert_accessible();
+        page.tab("Inspector");
         page.find_by_prefix("image", "Node B,").click();
         page.find("heading", "B");
         page.assert_accessible();

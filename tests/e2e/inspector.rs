@@ -12,6 +12,7 @@ use crate::page::{Page, PageBuilder};
 #[test]
 fn inspector_shows_role_term_and_log() {
     let page = open(FIVE_NODES);
+    page.tab("Inspector");
     page.find_by_prefix("image", "Node B,").click();
     page.find("heading", "B");
     page.find("heading", "Log");
@@ -206,6 +207,7 @@ fn bug_demo_passes_with_bug_disabled() {
 #[test]
 fn cluster_overview_is_shown() {
     let page = open(FIVE_NODES);
+    page.tab("Inspector");
     page.find_by_prefix("heading", "Cluster");
     for text in ["node", "role", "state", "next timer"] {
         page.wait_for_panel_text(text);

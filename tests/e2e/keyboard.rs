@@ -40,7 +40,7 @@ fn tab_order_covers_page_without_trap() {
         "Request",
         "Faults",
         "Cluster view",
-        "Inspector",
+        "Diagram",
         "Play",
         "Step forward one event",
         "Step back one event",
@@ -209,8 +209,9 @@ fn escape_closes_menus_and_restores_focus() {
 #[test]
 fn arrow_keys_switch_tabs() {
     let page = open(FIVE_NODES);
-    page.tab_to("Inspector", false);
+    page.tab_to("Diagram", false);
     let tabs = [
+        ("Inspector", "Raft"),
         ("Algorithm", "On AppendEntries"),
         ("Logs", "committed"),
         ("Messages", "Drop"),

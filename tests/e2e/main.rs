@@ -63,6 +63,7 @@ mod panels;
 mod pictures;
 mod preferences;
 mod progress;
+mod protocol_view;
 mod reference;
 mod released;
 mod reload;

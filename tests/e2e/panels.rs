@@ -15,6 +15,7 @@ const GET_LINK: &str = "return window.quorate.link()";
 #[test]
 fn node_can_be_crashed_and_restarted_from_the_panel() {
     let page = PageBuilder::new(PARTITION).reduced_motion().open();
+    page.tab("Inspector");
     page.find("button", "B").click();
     page.find("heading", "B");
     page.find("button", "Crash").click();
@@ -83,6 +84,7 @@ fn new_run_uses_changed_settings() {
 #[test]
 fn invalid_request_shows_error_and_is_not_sent() {
     let page = PageBuilder::new(PARTITION).reduced_motion().open();
+    page.tab("Inspector");
     page.find("button", "B").click();
     page.select(".side-body details");
     page.evaluate("document.querySelector('.side-body details').open = true");
@@ -169,6 +171,7 @@ fn invalid_api_calls_throw_errors() {
 #[test]
 fn calculator_updates_on_input() {
     let page = crate::lab::open("nwr w0\n100 end");
+    page.tab("Inspector");
     page.wait_for_panel_text("The read misses the write in 0 of 9 quorum pairs.");
     // Presses Ctrl+A, types 1 and presses Enter.
     page.select(".calculator input").press("\u{e009}a\u{e000}1\u{e007}");

@@ -60,6 +60,7 @@ fn forms_inject_partitions_link_loss_and_slow_disks() {
 #[test]
 fn inspector_shows_per_node_settings() {
     let page = open(IDLE_CLUSTER);
+    page.tab("Inspector");
     page.click_node_menu_item("C", "Node settings…");
     page.find("checkbox", "PreVote").click();
     page.wait_for_action("set C prevote 1");

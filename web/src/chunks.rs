@@ -39,6 +39,7 @@ use crate::simulator::panels::{
     MessagesPanel, NewRunForm, NodeSettings, PropertiesPanel, ScriptPanel, SettingsPanel,
     VerifyPanel,
 };
+use crate::simulator::protocol_view::{DiagramPanel, MainDiagram};
 use crate::simulator::sharing::{FileDrop, HistoryDialog, OpenForm, ShareButton};
 use crate::simulator::timeline::Clocks;
 use crate::simulator::toolbar::Toolbar;
@@ -141,6 +142,8 @@ fn render_catalog(part: DeferredComponent) -> Option<Html> {
         DeferredComponent::PageTools => html! { <><PageTitle /><FileDrop /></> },
         DeferredComponent::Gallery => html! { <Gallery /> },
         DeferredComponent::AlgorithmPanel => html! { <AlgorithmPanel /> },
+        DeferredComponent::DiagramPanel => html! { <DiagramPanel /> },
+        DeferredComponent::MainDiagram => html! { <MainDiagram /> },
         DeferredComponent::NewRunForm => html! { <NewRunForm /> },
         DeferredComponent::ScriptPanel => html! { <ScriptPanel /> },
         DeferredComponent::OpenForm => html! { <OpenForm /> },

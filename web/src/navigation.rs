@@ -15,7 +15,7 @@ use yew::{hook, use_effect_with};
 use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::state::{
-    AppAction, AppState, AssignmentPage, Dispatcher, GalleryPage, Notice, Preferences,
+    AppAction, AppState, AssignmentPage, Dispatcher, GalleryPage, MainView, Notice, Preferences,
     Presentation, Route, Source, fragment_settings, settings, with_setting,
 };
 use crate::text::shell;
@@ -93,6 +93,14 @@ fn clocks_in_url() -> Option<ClockKind> {
     let options = settings(&query).chain(fragment_settings(&fragment));
     let (_, id) = options.filter(|(name, _)| name.eq_ignore_ascii_case("clocks")).last()?;
     ClockKind::parse(&id)
+}
+
+/// Changes the content of the main view, and records the choice in the URL.
+pub(crate) fn set_main_view(dispatcher: &Dispatcher, view: MainView) {
+    let value = (view == MainView::Protocol).then_some("protocol");
+    let fragment = with_setting(&browser::fragment(), "view", value);
+    browser::replace_history_entry(&fragment, browser::history_state().as_deref());
+    dispatcher.dispatch(AppAction::SetMainView(view));
 }
 
 /// Shows or hides logical clocks, and records the choice in the URL.

@@ -199,6 +199,13 @@ fn incident_steps_name_their_run() {
 }
 
 #[test]
+fn protocol_view_is_exported_with_its_text_alternative() {
+    let svg = text("export raft/three --format svg --view protocol");
+    assert!(svg.contains("data-element=\"logs/A/1\""), "{svg}");
+    assert!(svg.contains("Vote: granted"), "{svg}");
+}
+
+#[test]
 fn former_option_names_are_aliases() {
     let export = |option| text(&format!("export raft/three --format svg {option}"));
     assert_eq!(export("--picture stage"), export("--view cluster"));

@@ -356,6 +356,10 @@ pub(crate) enum DeferredComponent {
     MessagesPanel,
     /// The pseudocode and source panel.
     AlgorithmPanel,
+    /// The panel with the protocol's diagram.
+    DiagramPanel,
+    /// The protocol's diagram as the main view.
+    MainDiagram,
     /// The grid view's node counts by state.
     GridSummary,
     /// The grid view's time-series chart of node states.

@@ -2,6 +2,7 @@
 //!
 //! - `cluster_view` shows individual nodes and messages, and `grid_view` shows large clusters.
 //!   `rendering` draws the cluster view without Yew, because the view changes on every frame.
+//! - `protocol_view` shows the protocol's own diagram.
 //! - `timeline`, `toolbar` and `panels` surround the view. `actions` defines the faults and
 //!   client requests offered by their menus and buttons.
 //! - `lesson` and `exercise` implement lessons and graded tasks, and `bug_demo` demonstrates an
@@ -26,6 +27,7 @@ pub(crate) mod grid_view;
 pub(crate) mod handout;
 pub(crate) mod lesson;
 pub(crate) mod panels;
+pub(crate) mod protocol_view;
 pub(crate) mod rendering;
 pub(crate) mod sharing;
 pub(crate) mod timeline;

@@ -10,8 +10,8 @@ use quorate_story::Limits;
 use yew::{Reducible, UseReducerDispatcher, UseReducerHandle, hook, use_context};
 
 use crate::state::{
-    Citation, DisplayMode, Motion, Preferences, Presentation, Route, Selection, Shortcuts, Side,
-    Source, Speed, Theme,
+    Citation, DisplayMode, MainView, Motion, Preferences, Presentation, Route, Selection,
+    Shortcuts, Side, Source, Speed, Theme,
 };
 
 /// The state handle that components use. It dereferences to [`AppState`] and is updated with
@@ -116,8 +116,10 @@ pub(crate) enum Tool {
 /// A tab of the side panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) enum Panel {
-    /// Details of the selection.
+    /// The protocol's own diagram, or the cluster view if the two are swapped.
     #[default]
+    Diagram,
+    /// Details of the selection.
     Inspector,
     /// The protocol's pseudocode and source.
     Algorithm,
@@ -141,7 +143,8 @@ pub(crate) enum Panel {
 
 impl Panel {
     /// All tabs, in order.
-    pub(crate) const ALL: [Self; 10] = [
+    pub(crate) const ALL: [Self; 11] = [
+        Self::Diagram,
         Self::Inspector,
         Self::Algorithm,
         Self::Logs,
@@ -230,6 +233,8 @@ pub(crate) enum AppAction {
     SetSpeed(Speed),
     /// Shows logical clocks in the space-time diagram, or hides them.
     SetClocks(Option<ClockKind>),
+    /// Changes the content of the main view.
+    SetMainView(MainView),
     /// Records that a run was opened.
     Opened {
         /// The example's playback speed, if it specifies one.
@@ -309,7 +314,7 @@ impl AppState {
             selection: Selection::Nothing,
             side: Side::default(),
             tool: Tool::Select,
-            panel: Panel::Inspector,
+            panel: Panel::default(),
             sheet_open: false,
             shows_rust: false,
             citation: None,
@@ -398,15 +403,9 @@ impl AppState {
             }
             AppAction::SetSpeed(speed) => self.speed = speed,
             AppAction::SetClocks(clocks) => self.presentation.clocks = clocks,
+            AppAction::SetMainView(view) => self.presentation.main_view = view,
             AppAction::Opened { speed, has_lesson, shows_logs } => {
-                self.apply_example_speed(speed);
-                self.playing |= has_lesson && self.autoplays();
-                if shows_logs {
-                    self.panel = Panel::Logs;
-                }
-                if has_lesson {
-                    self.sheet_open = shows_logs;
-                }
+                self.on_opened(speed, has_lesson, shows_logs);
             }
             AppAction::EnterPresentation => {
                 self.previous_display_mode.get_or_insert(self.presentation.display_mode);
@@ -438,6 +437,17 @@ impl AppState {
                 self.update_preferences(|it| it.shortcuts = shortcuts);
             }
             AppAction::SetSystemReducesMotion(reduces) => self.system_reduces_motion = reduces,
+        }
+    }
+
+    fn on_opened(&mut self, speed: Option<Speed>, has_lesson: bool, shows_logs: bool) {
+        self.apply_example_speed(speed);
+        self.playing |= has_lesson && self.autoplays();
+        if shows_logs {
+            self.panel = Panel::Logs;
+        }
+        if has_lesson {
+            self.sheet_open = shows_logs;
         }
     }
 
@@ -485,18 +495,21 @@ impl AppState {
         self.selection = selection;
         // Keep these tabs open, because the user alternates between them and the cluster view while
         // building a scenario.
-        let is_building =
-            self.panel == Panel::Script || (self.is_manual && self.panel == Panel::Messages);
+        let is_building = matches!(self.panel, Panel::Script | Panel::Diagram)
+            || (self.is_manual && self.panel == Panel::Messages);
         if selection != Selection::Nothing && !self.panel.affects_layout() && !is_building {
             self.panel = Panel::Inspector;
         }
     }
 
     /// Records the delivery mode. With manual delivery, the Messages tab is shown instead of the
-    /// cluster overview.
+    /// diagram or the cluster overview.
     fn set_manual(&mut self, is_manual: bool) {
         self.is_manual = is_manual;
-        if is_manual && self.panel == Panel::Inspector && self.selection == Selection::Nothing {
+        if is_manual
+            && matches!(self.panel, Panel::Diagram | Panel::Inspector)
+            && self.selection == Selection::Nothing
+        {
             self.panel = Panel::Messages;
         }
     }

@@ -16,6 +16,16 @@ pub(crate) enum DisplayMode {
     Slide,
 }
 
+/// The content of the main view.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) enum MainView {
+    /// The cluster view.
+    #[default]
+    Cluster,
+    /// The protocol's own diagram.
+    Protocol,
+}
+
 /// The presentation options in a URL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Presentation {
@@ -29,6 +39,8 @@ pub(crate) struct Presentation {
     pub(crate) theme: Option<Theme>,
     /// The logical clocks that the space-time diagram shows.
     pub(crate) clocks: Option<ClockKind>,
+    /// The content of the main view outside lessons.
+    pub(crate) main_view: MainView,
 }
 
 impl Presentation {
@@ -43,6 +55,8 @@ impl Presentation {
             ("theme", id) => self.theme = Theme::parse(id).or(self.theme),
             ("speed", text) => self.speed = Speed::parse(text).or(self.speed),
             ("clocks", id) => self.clocks = ClockKind::parse(id),
+            ("view", "cluster") => self.main_view = MainView::Cluster,
+            ("view", "protocol") => self.main_view = MainView::Protocol,
             _ => {}
         }
     }

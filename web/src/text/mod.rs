@@ -24,6 +24,7 @@ pub(crate) mod incident;
 pub(crate) mod jobs;
 pub(crate) mod lesson;
 pub(crate) mod panels;
+pub(crate) mod protocol_view;
 pub(crate) mod reference;
 pub(crate) mod scenario;
 pub(crate) mod settings;

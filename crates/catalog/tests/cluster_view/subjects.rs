@@ -112,7 +112,8 @@ fn joint_configuration_shows_both_majorities() {
 #[test]
 fn each_ring_has_one_token_holder_and_every_node_shows_its_aru() {
     let shape = render("totem/agreed-and-safe", 1, |_, _| ());
-    assert_eq!(find_by_class(&shape, "crown").len(), 1);
+    assert!(find_by_class(&shape, "crown").is_empty(), "Totem has no leader");
+    assert_eq!(texts(&shape).iter().filter(|it| it.contains("sent token")).count(), 1);
     assert_shown("totem/agreed-and-safe", 1, "label", "sent token");
     let shows_aru = |node: &&Shape| texts(node).iter().any(|it| it.starts_with("aru "));
     assert!(find_by_class(&shape, "node").iter().all(shows_aru));

@@ -1,11 +1,15 @@
 //! `quorate export`: writes a run in the file formats of other tools.
 
 use clap::{Args, ValueEnum};
+use quorate_proto::diagrams::{self, DiagramRecord};
 use quorate_proto::time::SECOND;
 use quorate_proto::{Language, Tick};
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
 use quorate_scenario::{Scenario, link};
-use quorate_scene::{ClusterOptions, ClusterScene, Diagram, DiagramOptions, Frame, Style, svg};
+use quorate_scene::{
+    ClusterOptions, ClusterScene, Diagram, DiagramOptions, Frame, ProtocolDiagram,
+    ProtocolDiagramOptions, Style, svg,
+};
 use quorate_sim::{Detail, Event, World};
 
 use super::{GlobalOptions, Out, ScenarioSource};
@@ -31,9 +35,10 @@ pub(super) struct Options {
 pub(super) struct SvgOptions {
     #[arg(long = "view", alias = "picture", value_name = "VIEW", default_value = "cluster",
         help = text(
-        "What the SVG shows: the cluster at the end of the run, or a space-time diagram of the \
-         last 3 s",
-        "SVG 的内容：运行结束时的集群视图（cluster），或最后 3 秒的时空图（diagram）",
+        "What the SVG shows: the cluster or the protocol's own diagram at the end of the run, or a \
+         space-time diagram of the last 3 s",
+        "SVG 的内容：运行结束时的集群视图（cluster）或协议图解（protocol），\
+         或最后 3 秒的时空图（diagram）",
     ))]
     picture: SvgContent,
     #[arg(long, value_name = "THEME", default_value = "light",
@@ -92,6 +97,8 @@ pub(super) enum SvgContent {
     Cluster,
     /// A space-time diagram of the last few seconds.
     Diagram,
+    /// The protocol's own diagram at the end of the run.
+    Protocol,
 }
 
 /// The color theme of an SVG export.
@@ -113,6 +120,7 @@ impl SvgOptions {
         let sheets = [
             include_str!("../../../../web/styles/tokens.css"),
             include_str!("../../../../web/styles/picture.css"),
+            include_str!("../../../../web/styles/figures.css"),
         ];
         let theme = match self.theme {
             Theme::Light => "light",
@@ -138,6 +146,11 @@ pub(super) fn export(
     }
     let mut scenario = input::require_single_run(options.source.read(globals)?)?;
     options.format.check_size(&scenario)?;
+    if matches!((options.format, options.svg_options.picture), (Format::Svg, SvgContent::Protocol))
+        && usize::from(scenario.setup.nodes) > diagrams::NODES_MAX
+    {
+        return Err(CliError::with(&TOO_LARGE_FOR_VIEW, [&diagrams::NODES_MAX.to_string()]));
+    }
     if let Some(note) = scenario.warning_for_actions_after_end() {
         warning(&note.render(globals.language));
     }
@@ -164,6 +177,7 @@ pub(super) fn write(
         Format::Mermaid => write_mermaid(scenario, language, out),
         Format::Svg => match svg_options.picture {
             SvgContent::Cluster => write_cluster_view(scenario, svg_options, language, out),
+            SvgContent::Protocol => write_protocol_view(scenario, svg_options, language, out),
             SvgContent::Diagram => write_diagram(scenario, svg_options, language, out),
         },
         Format::History => write_history(scenario, history::write_native, out),
@@ -253,6 +267,29 @@ fn write_cluster_view(
     outcome
 }
 
+fn write_protocol_view(
+    scenario: &Scenario,
+    svg_options: SvgOptions,
+    language: Language,
+    out: &mut Out,
+) -> RunOutcome {
+    let mut record = DiagramRecord::default();
+    let mut on_event = |event: Event, world: &World| {
+        event.add_to(&mut record, world);
+        true
+    };
+    let outcome = drive(scenario, Detail::All, &mut on_event, &interrupt::is_requested);
+    let describe = quorate_catalog::diagrams(scenario.setup.protocol.meta().id);
+    let options = ProtocolDiagramOptions { language, ..ProtocolDiagramOptions::default() };
+    let now = last_tick(scenario, &outcome);
+    let drawing = ProtocolDiagram::new(describe, &outcome.world, &record, now, options);
+    let style = svg_options.style();
+    let document_options =
+        svg::DocumentOptions { title: &title(scenario, language), style: Some(&style) };
+    out.text(&svg::document(drawing.shape, &drawing.description.join("\n"), &document_options));
+    outcome
+}
+
 fn write_diagram(
     scenario: &Scenario,
     svg_options: SvgOptions,
@@ -295,5 +332,7 @@ quorate_proto::phrases! {
     TOO_MANY_NODES(nodes, max) =
         "the run has {nodes} nodes, but the tools that read this format support at most {max}",
         "本次运行有 {nodes} 个节点，而读取该格式的工具最多支持 {max} 个节点";
+    TOO_LARGE_FOR_VIEW(max) =
+        "--view protocol supports at most {max} nodes", "--view protocol 最多支持 {max} 个节点";
     USE_NDJSON = "use fewer nodes, or --format ndjson", "请减少节点数，或改用 --format ndjson";
 }

@@ -23,7 +23,9 @@ use crate::jobs::use_job;
 use crate::navigation::assignment_item;
 use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
 use crate::session::{OpenedSession, Session, SessionHandle, open};
-use crate::simulator::cluster_view::{ClusterView, Narration, NoticeBar, has_logs_below};
+use crate::simulator::cluster_view::{
+    ClusterView, Narration, NoticeBar, has_logs_below, is_swapped,
+};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::lesson::{LessonBar, LessonCard};
 use crate::simulator::panels::{LogsPanel, SidePanel};
@@ -209,6 +211,8 @@ fn main_view(sim: &SimulatorContext) -> Html {
         <div class="lab-stage">
             if sim.session.read(Session::uses_grid_view) {
                 <Deferred part={DeferredComponent::GridView} />
+            } else if is_swapped(&sim.app, &sim.session) {
+                <Deferred part={DeferredComponent::MainDiagram} />
             } else {
                 <ClusterView />
             }

@@ -7,7 +7,7 @@ pub(super) type FocusRows = [Vec<Selection>; 3];
 
 /// Returns the item to focus after a key press. Left and right move within a row; up and down move
 /// between rows. If nothing is focused, any key focuses the first item.
-pub(super) fn next_focus(rows: &FocusRows, focused: Selection, key: &str) -> Selection {
+pub(crate) fn next_focus(rows: &FocusRows, focused: Selection, key: &str) -> Selection {
     let position = rows
         .iter()
         .enumerate()

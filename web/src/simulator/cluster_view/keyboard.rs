@@ -11,6 +11,7 @@ use yew::{Callback, KeyboardEvent, NodeRef, hook, use_effect_with};
 use super::DEFAULT_MENU_POSITION;
 use super::arrow_keys::{FocusRows, next_focus};
 use super::pointer::ClusterViewInput;
+use super::swap::menu_anchor;
 use crate::platform::browser::is_typing;
 use crate::session::{Session, SessionHandle};
 use crate::simulator::context::SimulatorContext;
@@ -107,11 +108,16 @@ fn open_menu(sim: &SimulatorContext, focused: Selection) {
         Selection::Nothing | Selection::Event(_) => (MenuTarget::Cluster, DEFAULT_MENU_POSITION),
         focused => (MenuTarget::Selection(focused), menu_position(sim, focused)),
     };
-    sim.app.dispatch(AppAction::OpenMenu(target, at));
+    sim.app.dispatch(AppAction::OpenMenu(target, menu_anchor(at)));
 }
 
 /// Handles a shortcut key. Returns false if the key is not bound.
-fn handle_shortcut(sim: &SimulatorContext, focused: Selection, key: &str, shift: bool) -> bool {
+pub(crate) fn handle_shortcut(
+    sim: &SimulatorContext,
+    focused: Selection,
+    key: &str,
+    shift: bool,
+) -> bool {
     let pause_and = |change: fn(&SessionHandle)| {
         sim.app.dispatch(AppAction::SetPlaying(false));
         change(&sim.session);

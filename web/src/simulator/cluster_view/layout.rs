@@ -44,6 +44,9 @@ pub(crate) fn overlay_margins(
     size: (u32, u32),
     narration_is_hidden: bool,
 ) -> OverlayMargins {
+    if super::is_swapped(app, session) {
+        return OverlayMargins { top: MARGIN, bottom: MARGIN, ..OverlayMargins::default() };
+    }
     let margins = control_margins(app, session, size, narration_is_hidden);
     let label = if has_custom_code_label(app, session) { LABEL_HEIGHT } else { 0 };
     OverlayMargins { top: margins.top + label, ..margins }

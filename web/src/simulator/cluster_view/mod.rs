@@ -12,6 +12,7 @@ mod menu;
 mod narration;
 mod notice;
 mod pointer;
+mod swap;
 
 use quorate_proto::SortedSet;
 use quorate_scene::{EntryText, Highlights, Sides};
@@ -22,17 +23,19 @@ use crate::platform::browser::{use_element_size, use_media_query};
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::{Session, SessionHandle};
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::simulator::rendering::{ClusterSvg, ViewOptions, id_prefix};
+use crate::simulator::rendering::{ViewOptions, id_prefix};
 use crate::state::{AppState, Selection, Side, Tool};
 use crate::text::cluster_view as texts;
+pub(crate) use arrow_keys::next_focus;
 pub(crate) use cut::partition;
-pub(crate) use keyboard::use_shortcuts;
+pub(crate) use keyboard::{handle_shortcut, use_shortcuts};
 pub(crate) use layout::{callout, has_card_below, has_logs_below, overlay_margins};
 use layout::{has_custom_code_label, has_log_table, is_presenting};
 pub(crate) use menu::ActionMenu;
 pub(crate) use narration::Narration;
 pub(crate) use notice::NoticeBar;
 use pointer::ClusterViewInput;
+pub(crate) use swap::{can_swap, is_swapped, main_view_position};
 
 /// Default position of a menu that has no anchor in the view, in pixels.
 pub(crate) const DEFAULT_MENU_POSITION: [i32; 2] = [24, 64];
@@ -64,10 +67,18 @@ pub(crate) fn ClusterView() -> Html {
         session.read(|session| renderer.draw(session));
     });
 
+    // When the views are swapped, the new cluster view may mount before the old one is removed.
+    // Yew would then try to detach the shared SVG from a parent that no longer has it.
+    use_effect_with((host.clone(), sim.renderer.clone()), |(host, renderer)| {
+        if let Some(host) = host.get() {
+            host.set_text_content(None);
+            renderer.with_svg(|svg| host.append_child(svg.element()).ok());
+        }
+    });
     use_shortcuts(&sim, &host);
 
+    let is_main = !is_swapped(&sim.app, &sim.session);
     let class = if sim.app.tool == Tool::Cut { "stage tool-is-cut" } else { "stage" };
-    let svg = sim.renderer.with_svg(ClusterSvg::html);
     let onblur = {
         let focus = focus.setter();
         Callback::from(move |_| focus.set(Selection::Nothing))
@@ -77,7 +88,7 @@ pub(crate) fn ClusterView() -> Html {
     let input = ClusterViewInput { sim: sim.clone(), host: host.clone(), focus, drag_start };
     html! {
         <>
-            if shows_toolbar(&sim) {
+            if is_main && shows_toolbar(&sim) {
                 <Deferred part={DeferredComponent::Toolbar} />
             }
             <div {class} id={view_element_id(sim.session.side())} ref={host} tabindex="0"
@@ -87,16 +98,14 @@ pub(crate) fn ClusterView() -> Html {
                 oncontextmenu={input.oncontextmenu()} onkeydown={input.onkeydown()}
                 onpointerdown={input.onpointerdown()} onpointermove={input.onpointermove()}
                 onpointerup={input.onpointerup()} onpointercancel={input.onpointercancel()}
-                {onblur}>
-                { svg.unwrap_or_default() }
-            </div>
-            if has_custom_code_label(&sim.app, &sim.session) {
+                {onblur} />
+            if is_main && has_custom_code_label(&sim.app, &sim.session) {
                 <Deferred part={DeferredComponent::CustomCodeLabel} />
             }
             if sim.session.side() == Side::First {
                 <p id="stage-help" class="visually-hidden">{ sim.tr(&texts::CLUSTER_VIEW_HELP) }</p>
             }
-            if sim.app.menu.is_some() && sim.is_active() {
+            if is_main && sim.app.menu.is_some() && sim.is_active() {
                 <ActionMenu />
             }
         </>

@@ -7,6 +7,7 @@ use web_sys::Element;
 use yew::{Callback, MouseEvent, NodeRef, PointerEvent, TargetCast, UseStateHandle};
 
 use super::cut::links_crossed;
+use super::swap::menu_anchor;
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Tool};
 
@@ -39,7 +40,7 @@ impl ClusterViewInput {
                     app.dispatch(AppAction::TogglePartition(node));
                 }
                 target if target != Selection::Nothing => {
-                    let position = pixel_position(&host, &event);
+                    let position = menu_anchor(pixel_position(&host, &event));
                     app.dispatch(AppAction::Select(target));
                     app.dispatch(AppAction::OpenMenu(MenuTarget::Selection(target), position));
                 }
@@ -59,7 +60,7 @@ impl ClusterViewInput {
             if target != Selection::Nothing {
                 event.prevent_default();
                 dispatcher.dispatch(AppAction::Select(target));
-                let position = pixel_position(&host, &event);
+                let position = menu_anchor(pixel_position(&host, &event));
                 dispatcher.dispatch(AppAction::OpenMenu(MenuTarget::Selection(target), position));
             }
         })

@@ -78,8 +78,14 @@ fn deferred(part: DeferredComponent) -> Html {
 /// a time, and buttons let the user switch to the other protocol.
 fn content(sim: &SimulatorContext) -> Html {
     let content = match sim.app.panel {
-        Panel::Inspector if sim.app.selection == Selection::Nothing => inspector::overview(sim),
-        Panel::Inspector => deferred(DeferredComponent::Details),
+        Panel::Diagram if !sim.session.read(Session::uses_grid_view) => {
+            let fallback = html! { <Overview /> };
+            html! { <Deferred part={DeferredComponent::DiagramPanel} {fallback} /> }
+        }
+        Panel::Diagram | Panel::Inspector if sim.app.selection == Selection::Nothing => {
+            inspector::overview(sim)
+        }
+        Panel::Diagram | Panel::Inspector => deferred(DeferredComponent::Details),
         Panel::Algorithm if sim.session.read(Session::custom_source).is_some() => {
             deferred(DeferredComponent::SourcePanel)
         }
@@ -110,6 +116,12 @@ fn content(sim: &SimulatorContext) -> Html {
     }
 }
 
+/// Stands in for the diagram until its chunk has loaded.
+#[component]
+fn Overview() -> Html {
+    inspector::overview(&use_simulator())
+}
+
 /// Renders a button for each protocol in a comparison.
 #[component]
 fn SideSwitch() -> Html {
@@ -136,6 +148,7 @@ fn SideSwitch() -> Html {
 
 const fn tab_id(panel: Panel) -> &'static str {
     match panel {
+        Panel::Diagram => "tab-diagram",
         Panel::Inspector => "tab-inspector",
         Panel::Algorithm => "tab-algorithm",
         Panel::Logs => "tab-logs",
@@ -151,6 +164,7 @@ const fn tab_id(panel: Panel) -> &'static str {
 
 pub(crate) const fn tab_label(panel: Panel) -> &'static Phrase<0> {
     match panel {
+        Panel::Diagram => &crate::text::protocol_view::TAB,
         Panel::Inspector => &shell::PANEL_INSPECTOR,
         Panel::Algorithm => &crate::text::algorithm::TAB,
         Panel::Logs => &shell::PANEL_LOGS,

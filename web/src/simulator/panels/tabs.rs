@@ -11,9 +11,10 @@ use yew::{
 use super::{tab_id, tab_label};
 use crate::platform::browser::{self, use_element_size};
 use crate::session::Session;
+use crate::simulator::cluster_view::is_swapped;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, Panel};
-use crate::text::{controls as texts, shell};
+use crate::text::{controls as texts, protocol_view, shell};
 use crate::widgets::{Icon, focus_first_item, icon, menu_keyboard};
 
 /// The space to reserve for the overflow button, in pixels.
@@ -52,6 +53,9 @@ pub(super) fn Tabs() -> Html {
 /// Returns a tab's label. For a custom protocol, the Algorithm tab is relabeled because it shows
 /// source code instead of pseudocode.
 fn label(sim: &SimulatorContext, panel: Panel) -> &'static str {
+    if panel == Panel::Diagram && is_swapped(&sim.app, &sim.session) {
+        return sim.tr(&protocol_view::CLUSTER_TAB);
+    }
     let is_code = panel == Panel::Algorithm && sim.session.read(Session::custom_source).is_some();
     sim.tr(if is_code { &shell::PANEL_CODE } else { tab_label(panel) })
 }

@@ -2,7 +2,7 @@
 
 use std::cell::{Cell, RefCell};
 use std::ops::RangeInclusive;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 
 use quorate_proto::Language;
 use quorate_scene::{ClusterOptions, EntryText, Highlights, Insets, Point, Shape, Sides, Size};
@@ -48,10 +48,14 @@ pub(crate) struct ClusterRenderer(Rc<Inner>);
 /// A callback that draws the grid view in place of the SVG.
 type DrawGrid = Rc<dyn Fn(&Session)>;
 
+/// A callback that draws the protocol's diagram. The component that shows the diagram owns it.
+type DrawDiagram = Weak<dyn Fn(&Session)>;
+
 struct Inner {
     svg: RefCell<Option<ClusterSvg>>,
     /// The callback that draws the grid view. It is set while that view is mounted.
     draw_grid: RefCell<Option<DrawGrid>>,
+    draw_diagram: RefCell<Option<DrawDiagram>>,
     view: RefCell<ViewOptions>,
     published_ms: Cell<f64>,
 }
@@ -68,6 +72,7 @@ impl ClusterRenderer {
         Self(Rc::new(Inner {
             svg: RefCell::new(ClusterSvg::new(id_prefix(side))),
             draw_grid: RefCell::default(),
+            draw_diagram: RefCell::default(),
             view: RefCell::default(),
             published_ms: Cell::new(0.0),
         }))
@@ -83,11 +88,19 @@ impl ClusterRenderer {
         *self.0.draw_grid.borrow_mut() = draw;
     }
 
+    /// Calls `draw` on every frame, until the caller drops it.
+    pub(crate) fn set_diagram_renderer(&self, draw: &Rc<dyn Fn(&Session)>) {
+        *self.0.draw_diagram.borrow_mut() = Some(Rc::downgrade(draw));
+    }
+
     /// Draws the session at its current playback time.
     pub(crate) fn draw(&self, session: &Session) {
         if session.uses_grid_view() {
             let draw_grid = self.0.draw_grid.borrow().clone();
             return draw_grid.into_iter().for_each(|draw| draw(session));
+        }
+        if let Some(draw) = self.0.draw_diagram.borrow().as_ref().and_then(Weak::upgrade) {
+            draw(session);
         }
         let view = self.0.view.borrow();
         if view.size.0 == 0 || view.size.1 == 0 {

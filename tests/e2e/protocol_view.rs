@@ -1,0 +1,52 @@
+//! Tests of the protocol's own diagram.
+
+use fantoccini::key::Key;
+
+use crate::lab::{IDLE_CLUSTER, open, run_fragment};
+use crate::page::PageBuilder;
+
+#[test]
+fn diagram_is_the_default_tab_and_has_menus() {
+    let page = open(IDLE_CLUSTER);
+    page.select(".side [data-element='votes/B']");
+    page.assert_accessible();
+    page.select("#figure-node-C").click();
+    page.menu_item("Crash").click();
+    page.find("image", "C, crashed");
+    page.wait_until("the focus", "return document.activeElement.id === 'protocol-view'");
+    page.key(Key::Right);
+    page.select("#figure-node-D .fig-selection");
+    page.key(Key::Enter);
+    page.menu_item("Crash").click();
+    page.find("image", "D, crashed");
+    page.press(",");
+    page.wait_until_gone("image", "D, crashed");
+}
+
+#[test]
+fn swapping_the_views_survives_a_reload() {
+    let page = open(IDLE_CLUSTER);
+    page.find("button", "Swap with cluster").click();
+    page.select(".lab-stage .protocol-diagram");
+    assert!(page.url().contains("view=protocol"));
+    page.reload();
+    page.select(".side #stage .node");
+    page.assert_accessible();
+    page.click_node_menu_item("C", "Crash");
+    page.find("image", "C, crashed");
+    page.find("button", "Swap with diagram").click();
+    page.select(".lab-stage #stage .node");
+    page.select(".side .protocol-diagram");
+    assert!(!page.url().contains("view="));
+}
+
+#[test]
+fn token_moves_in_an_embedded_diagram() {
+    let run = run_fragment("totem n4 c1 x1 w0\n450 end");
+    let page = PageBuilder::new(&format!("{run}&embed=1&view=protocol")).open();
+    page.select(".fig-token");
+    let position = "return document.querySelector('.fig-orbit.is-traveled').getAttribute('d')";
+    let before = page.evaluate(position);
+    page.find("button", "Play").click();
+    assert!(page.wait(|| (page.evaluate(position) != before).then_some(())).is_some());
+}

@@ -1,0 +1,9 @@
+//! Strings for the protocol's own diagram.
+
+quorate_proto::phrases! {
+    TAB = "Diagram", "图解";
+    CLUSTER_TAB = "Cluster", "集群";
+    NAME = "Protocol diagram", "协议图解";
+    SWAP_WITH_CLUSTER = "Swap with cluster", "与集群视图互换";
+    SWAP_WITH_DIAGRAM = "Swap with diagram", "与图解互换";
+}
