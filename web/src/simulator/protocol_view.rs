@@ -171,7 +171,7 @@ fn onclick(sim: &SimulatorContext, surface: &Rc<RefCell<Surface>>) -> Callback<M
         let target = surface.borrow().targets.iter().copied().find(|it| it.shape_id() == id);
         match target {
             Some(Selection::Node(node)) if event.shift_key() => {
-                sim.app.dispatch(AppAction::TogglePartition(node))
+                sim.app.dispatch(AppAction::TogglePartition(node));
             }
             Some(target) => {
                 event.prevent_default();

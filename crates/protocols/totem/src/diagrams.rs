@@ -31,9 +31,8 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         }
     }
     rings.sort_by_key(|node| ring_of(node).1.first());
-    let mut panels = vec![phases(run, &nodes)];
-    panels.extend(rings.iter().map(|node| ring(run, node)));
-    panels.push(deliveries(run, &nodes));
+    let mut panels: Vec<_> = rings.iter().map(|node| ring(run, node)).collect();
+    panels.extend([deliveries(run, &nodes), phases(run, &nodes)]);
     panels
 }
 

@@ -136,7 +136,7 @@ fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row) {
     let top = canvas.y;
     let name = format!("{} {}", name(header), header.note).trim().to_owned();
     canvas.element(&header.id, name.clone(), |canvas| {
-        draw_row_header(canvas, grid, header, top + height / 2.0)
+        draw_row_header(canvas, grid, header, top + height / 2.0);
     });
     let tone = row.caption.as_ref().map_or(Tone::Neutral, |caption| tone_of(caption.look));
     let members: Vec<_> =
