@@ -65,6 +65,7 @@ mod pictures;
 mod preferences;
 mod progress;
 mod random_clicks;
+mod protocol_view;
 mod reference;
 mod released;
 mod reload;

@@ -9,6 +9,7 @@
 //! properties.
 
 pub mod accrual;
+pub mod diagrams;
 pub mod disk;
 pub mod member;
 pub mod message;
