@@ -97,7 +97,14 @@ fn clocks_in_url() -> Option<ClockKind> {
 
 /// Changes the content of the main view, and records the choice in the URL.
 pub(crate) fn set_main_view(dispatcher: &Dispatcher, view: MainView) {
-    let value = (view == MainView::Protocol).then_some("protocol");
+    // The fragment must override a view that the query selects.
+    let is_in_query =
+        settings(&browser::query()).any(|(name, _)| name.eq_ignore_ascii_case("view"));
+    let value = if view == MainView::Protocol {
+        Some("protocol")
+    } else {
+        is_in_query.then_some("cluster")
+    };
     let fragment = with_setting(&browser::fragment(), "view", value);
     browser::replace_history_entry(&fragment, browser::history_state().as_deref());
     dispatcher.dispatch(AppAction::SetMainView(view));

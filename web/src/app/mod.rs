@@ -92,6 +92,8 @@ pub(crate) fn App() -> Html {
 /// the URL fragment, which identifies the current run.
 fn skip_to_cluster_view(event: MouseEvent) {
     event.prevent_default();
+    // The cluster view may be in a closed tab.
+    browser::focus("protocol-view");
     browser::focus("stage");
 }
 

@@ -40,7 +40,11 @@ fn phases<V: Variant>(run: &DiagramSource<'_>, has_precommit: bool) -> Panel {
     let number = transaction::<V>(run);
     let mut stages =
         vec![("vote", tr!(run, "Vote", "投票"), tr!(run, "lock and wait", "加锁并等待"))];
-    if has_precommit {
+    let entry = |node| Some(run.cluster::<Site<V>>().durable(node)?.entry(number));
+    let is_undecided = run.nodes().filter_map(entry).all(|it| it.decision.is_none());
+    let has_intent = run.nodes().filter_map(entry).any(|it| V::role(it.record).is_some());
+    // A direct abort skips this stage.
+    if has_precommit && (is_undecided || has_intent) {
         stages.push((
             "prepare",
             tr!(run, "Pre-decide", "预决定"),
@@ -49,7 +53,7 @@ fn phases<V: Variant>(run: &DiagramSource<'_>, has_precommit: bool) -> Panel {
     }
     stages.push(("decide", tr!(run, "Decide", "决定"), tr!(run, "commit or abort", "提交或中止")));
     let positions = run.nodes().filter(|_| number > 0).filter_map(|node| {
-        let entry = run.cluster::<Site<V>>().durable(node)?.entry(number);
+        let entry = entry(node)?;
         let undecided = usize::from(V::role(entry.record).is_some());
         Some((node, if entry.decision.is_some() { stages.len() - 1 } else { undecided }))
     });
@@ -165,7 +169,7 @@ fn accepted_votes(run: &DiagramSource<'_>) -> Panel {
     let quorum = majority(acceptors.len());
     let rows = participants(cluster.len()).iter().map(|participant| {
         let accepted =
-            |node: NodeId| cluster.durable(node)?.entry(number).record.accepted_vote(participant);
+            |node: NodeId| cluster.image(node)?.entry(number).record.accepted_vote(participant);
         let agreeing = |vote| acceptors.iter().filter(move |it| accepted(*it) == Some(vote));
         let chosen =
             acceptors.iter().filter_map(accepted).find(|it| agreeing(*it).count() >= quorum);

@@ -158,7 +158,7 @@ impl Ballot<'_> {
         if !is_latest {
             return (
                 Tone::Neutral,
-                tr!(run, "Overtaken by a higher number", "已被更大的编号超过"),
+                tr!(run, "A higher number is in use", "已出现更大的编号"),
                 Vec::new(),
             );
         }

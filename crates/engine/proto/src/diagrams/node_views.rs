@@ -58,7 +58,17 @@ pub fn log_panel(run: &DiagramSource<'_>, words: LogWords) -> Panel {
         let position = positions[column];
         let Some(log) = logs[node.index()] else { return Tile::default() };
         let Some(cell) = cell_at(log, position) else {
-            return if log.base >= Some(position) {
+            let is_committed = |log: &&CellRow| {
+                log.base == Some(position) || cell_at(log, position).is_some_and(|it| it.committed)
+            };
+            let is_in_snapshot = match (log.base, position) {
+                // A snapshot from a later epoch omits the entries that were discarded.
+                (Some(Position::Pair(base, _)), Position::Pair(epoch, _)) if base > epoch => {
+                    logs.iter().flatten().any(is_committed)
+                }
+                _ => log.base >= Some(position),
+            };
+            return if is_in_snapshot {
                 Tile::new(Look::Quiet, tr!(run, "snapshot", "快照"))
             } else {
                 Tile::new(Look::Empty, "")

@@ -65,7 +65,11 @@ pub(super) fn columns(
     let keeps_all = headers.len() <= UNMERGED_MAX && headers.iter().all(|it| it.node.is_some());
     let count = if keeps_all { UNMERGED_MAX } else { ((width / needed) as usize).max(3) };
     let skipped = if matrix.is_sequence { groups.len().saturating_sub(count) } else { 0 };
-    groups.drain(..skipped);
+    // Keep the evidence of a violation in view.
+    let conflict =
+        groups.iter().position(|group| rows.iter().any(|row| row.tiles[group[0]].is_conflicting));
+    let conflict = conflict.filter(|_| !canvas.run.record.violators.is_empty());
+    groups.drain(..conflict.map_or(skipped, |first| first.min(skipped)));
     let visible = limit(canvas, &headers, groups, count);
     let max = if matrix.is_sequence { 150.0 } else { COLUMN_WIDTH_MAX };
     let column_width = (width / visible.lines.len().max(1) as f64).min(max);

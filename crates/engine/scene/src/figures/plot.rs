@@ -97,8 +97,8 @@ fn draw_chart(canvas: &mut Canvas<'_>, plot: &Plot, layout: &crate::Plot, frame:
         let max = format_decimal(series.points.iter().map(|point| point.1).fold(0.0, f64::max), 1);
         let description = tr!(
             canvas.run,
-            "{name}: maximum {max}, ends at {last}",
-            "{name}：最大值 {max}，末值 {last}"
+            "{name}: highest point shown {max}, last point shown {last}",
+            "{name}：图中最高点 {max}，图中末点 {last}"
         );
         canvas.element(&format!("series-{}", line.series), description, |canvas| {
             let tint = class::group(series.group);

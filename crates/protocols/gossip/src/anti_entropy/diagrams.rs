@@ -47,8 +47,11 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
 
 fn trees(run: &DiagramSource<'_>, nodes: [NodeId; 2], messages: &[&Transit]) -> Panel {
     let cluster = run.cluster::<AntiEntropy>();
-    let items =
-        nodes.map(|node| cluster.durable(node).into_iter().flat_map(super::disk::Disk::live_items));
+    let items = nodes.map(|node| {
+        let state = cluster.volatile(node);
+        let live = cluster.durable(node).into_iter().flat_map(super::disk::Disk::live_items);
+        live.filter(move |item| state.is_none_or(|it| !it.fresh_keys.contains(&item.key)))
+    });
     let hashes = items.clone().map(Tree::from_items);
     let differs = |level, index| hashes[0].hash(level, index) != hashes[1].hash(level, index);
     let look = |level: u8, index: u8| {

@@ -38,12 +38,12 @@ impl Inspect<Disk> for Heartbeats {
         Summary { role, epoch: self.counter.generation.into() }
     }
 
-    /// Renders a running node. Times are relative to the node's latest step, which happened at most
-    /// one round ago.
     fn diagram_note(&self, _: &Disk, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
         super::diagrams::note(self, fired, parameters)
     }
 
+    /// Renders a running node. Times are relative to the node's latest step, which happened at most
+    /// one round ago.
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
         let settings = Settings::of(parameters);
         let alive_count = self.live_members().count();
