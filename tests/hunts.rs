@@ -4,9 +4,9 @@
 use std::fmt::Write;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_hunt::{Hunt, Phase, Search};
+use quorate_random_testing::{Hunt, Phase, Search};
 use quorate_scenario::{Scenario, link};
-use quorate_sim::{FaultIntensity, Setup, Trial};
+use quorate_simulator::{FaultIntensity, Setup, Trial};
 
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

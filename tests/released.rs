@@ -16,10 +16,12 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use quorate_catalog::{CatalogExample, PROTOCOLS, examples, exercises};
-use quorate_labs::templates::TEMPLATES;
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::templates::TEMPLATES;
 use quorate_scenario::{Scenario, decode, link, script};
-use quorate_sim::{FaultIntensity, PropertyStatus, Record, Run, Setup, Timestamp, generate_trial};
+use quorate_simulator::{
+    FaultIntensity, PropertyStatus, Record, Run, Setup, Timestamp, generate_trial,
+};
 use quorate_tests::repository;
 
 const LINKS: &str = include_str!("released/links.txt");
@@ -84,7 +86,7 @@ fn assert_unchanged<'a>(files: &str, records: impl Iterator<Item = [&'a str; 4]>
 }
 
 fn parse_released(name: &str, text: &str) -> Scenario {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let decoded = decode(text, PROTOCOLS);
     let decoded = decoded.unwrap_or_else(|error| panic!("{name}: {error:?}\n{text}"));
     assert!(decoded.warnings.is_empty(), "{name}: {:?}", decoded.warnings);

@@ -51,9 +51,9 @@ fn top_level_entries_match_allowlist() {
 
 /// The workspace crates that a package may depend on.
 enum AllowedDependencies {
-    /// The listed crates and `quorate-proto`.
+    /// The listed crates and `quorate-core`.
     Only(&'static [&'static str]),
-    /// `quorate-proto` and every protocol.
+    /// `quorate-core` and every protocol.
     Protocols,
     /// All workspace crates except the listed ones.
     AllExcept(&'static [&'static str]),
@@ -64,34 +64,41 @@ enum AllowedDependencies {
 /// Dependency rules for non-protocol packages. Any unlisted `quorate-` package is treated as a
 /// protocol crate.
 const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
-    ("quorate-proto", AllowedDependencies::Nothing),
+    ("quorate-core", AllowedDependencies::Nothing),
     ("quorate-catalog", AllowedDependencies::Protocols),
-    ("quorate-algorithm", AllowedDependencies::Only(&["quorate-catalog"])),
-    ("quorate-sim", AllowedDependencies::Only(&[])),
-    ("quorate-check", AllowedDependencies::Only(&[])),
-    ("quorate-explore", AllowedDependencies::Only(&["quorate-sim"])),
-    ("quorate-hunt", AllowedDependencies::Only(&["quorate-sim"])),
-    ("quorate-models", AllowedDependencies::Only(&["quorate-explore"])),
-    ("quorate-experiment", AllowedDependencies::Only(&["quorate-sim", "quorate-catalog"])),
-    ("quorate-scenario", AllowedDependencies::Only(&["quorate-sim"])),
-    ("quorate-script", AllowedDependencies::Only(&["quorate-check", "quorate-scenario"])),
-    ("quorate-scene", AllowedDependencies::Only(&["quorate-sim"])),
-    ("quorate-story", AllowedDependencies::Only(&["quorate-sim", "quorate-scenario"])),
+    ("quorate-pseudocode", AllowedDependencies::Only(&["quorate-catalog"])),
+    ("quorate-simulator", AllowedDependencies::Only(&[])),
+    ("quorate-history-checker", AllowedDependencies::Only(&[])),
+    ("quorate-model-checker", AllowedDependencies::Only(&["quorate-simulator"])),
+    ("quorate-random-testing", AllowedDependencies::Only(&["quorate-simulator"])),
+    ("quorate-reference-models", AllowedDependencies::Only(&["quorate-model-checker"])),
+    ("quorate-experiment", AllowedDependencies::Only(&["quorate-simulator", "quorate-catalog"])),
+    ("quorate-scenario", AllowedDependencies::Only(&["quorate-simulator"])),
+    (
+        "quorate-custom-protocol",
+        AllowedDependencies::Only(&["quorate-history-checker", "quorate-scenario"]),
+    ),
+    ("quorate-diagram", AllowedDependencies::Only(&["quorate-simulator"])),
+    ("quorate-lesson", AllowedDependencies::Only(&["quorate-simulator", "quorate-scenario"])),
     (
         "quorate-assignment",
-        AllowedDependencies::Only(&["quorate-sim", "quorate-scenario", "quorate-story"]),
+        AllowedDependencies::Only(&["quorate-simulator", "quorate-scenario", "quorate-lesson"]),
     ),
     (
         "quorate-testing",
-        AllowedDependencies::Only(&["quorate-sim", "quorate-scenario", "quorate-check"]),
+        AllowedDependencies::Only(&[
+            "quorate-simulator",
+            "quorate-scenario",
+            "quorate-history-checker",
+        ]),
     ),
     (
-        "quorate-labs",
+        "quorate-guided-labs",
         AllowedDependencies::Only(&[
-            "quorate-sim",
-            "quorate-hunt",
+            "quorate-simulator",
+            "quorate-random-testing",
             "quorate-scenario",
-            "quorate-script",
+            "quorate-custom-protocol",
         ]),
     ),
     ("quorate-bench", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
@@ -102,12 +109,12 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
     ("content-build", AllowedDependencies::Nothing),
     ("site-builder", AllowedDependencies::Nothing),
     ("static-server", AllowedDependencies::Nothing),
-    ("tools", AllowedDependencies::Nothing),
+    ("bindgen-tools", AllowedDependencies::Nothing),
     ("xtask", AllowedDependencies::Nothing),
     ("yew-patch", AllowedDependencies::Nothing),
 ];
 
-const PROTO_CRATE: &str = "quorate-proto";
+const CORE_CRATE: &str = "quorate-core";
 
 /// Packages that cannot be added as dev-dependencies, because that would invert the layering.
 const FORBIDDEN_DEV_DEPENDENCIES: &[&str] = &["quorate-catalog", "quorate-cli", "quorate-web"];
@@ -136,13 +143,13 @@ fn may_depend(name: &str, dependency_name: &str, kind: &Value) -> bool {
     let is_allowed = match rule {
         Some(AllowedDependencies::Nothing) => false,
         Some(AllowedDependencies::Only(allowed)) => {
-            dependency_name == PROTO_CRATE || allowed.contains(&dependency_name)
+            dependency_name == CORE_CRATE || allowed.contains(&dependency_name)
         }
         Some(AllowedDependencies::Protocols) => {
-            dependency_name == PROTO_CRATE || is_protocol(dependency_name)
+            dependency_name == CORE_CRATE || is_protocol(dependency_name)
         }
         Some(AllowedDependencies::AllExcept(excluded)) => !excluded.contains(&dependency_name),
-        None => dependency_name == PROTO_CRATE,
+        None => dependency_name == CORE_CRATE,
     };
     // Tests may also use the engine crates, but not other protocols.
     let is_allowed_in_tests =
@@ -325,7 +332,7 @@ const FORBIDDEN_IN_CORE: &[(&str, &str)] = &[
     ("std::net", "the network is simulated: send messages through the simulator"),
     ("HashMap", "iteration order is nondeterministic: use SortedMap, or BTreeMap for large maps"),
     ("HashSet", "iteration order is nondeterministic: use SortedSet, or BTreeSet for large sets"),
-    ("thread_rng", "randomness must be seeded: use the generator in quorate-proto"),
+    ("thread_rng", "randomness must be seeded: use the generator in quorate-core"),
 ];
 
 /// A comment that exempts its line from the source checks. The marker must be followed by a reason.
@@ -398,23 +405,20 @@ fn generic_crates_do_not_name_protocols() {
 /// True for the sources and manifests of protocol-independent packages.
 fn is_protocol_independent(path: &str) -> bool {
     let is_source = [".rs", "/Cargo.toml"].iter().any(|end| path.ends_with(end));
-    let package = match path.split('/').collect::<Vec<_>>().as_slice() {
-        ["crates", "engine" | "protocols" | "tools", folder, ..] | ["crates", folder, ..] => {
-            format!("quorate-{folder}")
-        }
-        ["web", ..] => "quorate-web".to_owned(),
-        _ => return false,
-    };
+    let is_product = path.starts_with("crates/") || path.starts_with("web/");
     let is_example_or_test = path.split('/').any(|part| part == "presets" || part == "tests");
     let may_name_protocols = [
-        "quorate-bench",
-        "quorate-catalog",
-        "quorate-experiment",
-        "quorate-labs",
-        "quorate-models",
-    ]
-    .contains(&package.as_str());
-    is_source && !is_example_or_test && !may_name_protocols && !is_protocol(&package)
+        "crates/protocols/",
+        "crates/teaching/catalog/",
+        "crates/teaching/experiment/",
+        "crates/teaching/guided-labs/",
+        "crates/tools/bench/",
+        "crates/tools/site-builder/",
+        "crates/tools/xtask/",
+        "crates/verify/reference-models/",
+    ];
+    let may_name_protocols = may_name_protocols.iter().any(|directory| path.starts_with(directory));
+    is_source && is_product && !is_example_or_test && !may_name_protocols
 }
 
 /// Splits a line into lowercase words at punctuation and camel-case boundaries.

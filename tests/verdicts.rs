@@ -4,25 +4,31 @@
 use std::fmt::Write;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_check::read::{AnyHistory, Format, ModelKind, read};
-use quorate_check::{
+use quorate_core::random::{Purpose, Random, below};
+use quorate_history_checker::read::{AnyHistory, Format, ModelKind, read};
+use quorate_history_checker::{
     Bounds, Call, Check, ClientHistory, HistoryOf, Model, OnlineChecker, Register, RegisterInput,
     RegisterOutput, Store, Verdict, causal, check, sequential, session,
 };
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_sim::{FaultIntensity, Record, Run, Setup, generate_trial};
+use quorate_simulator::{FaultIntensity, Record, Run, Setup, generate_trial};
 
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
 const GOLDEN: &str = include_str!("goldens/verdicts.txt");
 const KEY_VALUE_HISTORIES: [(&str, &str); 3] = [
-    ("one client", include_str!("../crates/engine/check/tests/histories/kv-1-client-ok.txt")),
+    (
+        "one client",
+        include_str!("../crates/verify/history-checker/tests/histories/kv-1-client-ok.txt"),
+    ),
     (
         "one client, wrong",
-        include_str!("../crates/engine/check/tests/histories/kv-1-client-bad.txt"),
+        include_str!("../crates/verify/history-checker/tests/histories/kv-1-client-bad.txt"),
     ),
-    ("ten clients", include_str!("../crates/engine/check/tests/histories/kv-10-clients-ok.txt")),
+    (
+        "ten clients",
+        include_str!("../crates/verify/history-checker/tests/histories/kv-10-clients-ok.txt"),
+    ),
 ];
 /// The number of random runs per protocol.
 const TRIALS_PER_PROTOCOL: u64 = 4;

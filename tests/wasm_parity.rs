@@ -16,11 +16,11 @@ mod verdicts;
 use std::fmt::Write;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_explore::{Exploration, Limits, Progress, StateSpace, Status};
-use quorate_models::MODELS;
-use quorate_proto::{NodeId, Parameters};
+use quorate_core::{NodeId, Parameters};
+use quorate_model_checker::{Exploration, Limits, Progress, StateSpace, Status};
+use quorate_reference_models::MODELS;
 use quorate_scenario::decode;
-use quorate_sim::{FaultIntensity, Record, Run, Setup, Timestamp, generate_trial};
+use quorate_simulator::{FaultIntensity, Record, Run, Setup, Timestamp, generate_trial};
 
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

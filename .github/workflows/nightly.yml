@@ -88,7 +88,7 @@ jobs:
             export PROPTEST_RNG_SEED=$RANDOM$RANDOM
             echo "PROPTEST_RNG_SEED=$PROPTEST_RNG_SEED"
             cargo test --locked --release --quiet \
-              -p quorate-check -p quorate-proto -p quorate-scenario -p quorate-sim
+              -p quorate-history-checker -p quorate-core -p quorate-scenario -p quorate-simulator
             cargo test --locked --release --quiet -p quorate-catalog conformance::
           done
 
@@ -143,12 +143,12 @@ jobs:
       - run: |
           cargo run --locked --release -p quorate-cli -- \
             zoo --format markdown > zoo.md || [ $? -eq 3 ]
-          mv zoo.md crates/catalog/ZOO.md
+          mv zoo.md crates/teaching/catalog/ZOO.md
       - run: |
-          git diff --exit-code crates/catalog/ZOO.md && exit
+          git diff --exit-code crates/teaching/catalog/ZOO.md && exit
           git config user.name nightly
           git config user.email nightly@users.noreply.github.com
-          git commit --message "Update the bug zoo" crates/catalog/ZOO.md
+          git commit --message "Update the bug zoo" crates/teaching/catalog/ZOO.md
           git push
 
   benches:

@@ -13,8 +13,8 @@ const FNV_OFFSET: u64 = 0xcbf2_9ce4_8422_2325;
 const FNV_PRIME: u64 = 0x0100_0000_01b3;
 
 fn main() -> io::Result<()> {
-    let mut packages = vec![PathBuf::from(".")];
-    for parent_directory in ["../engine", "../protocols"] {
+    let mut packages = vec![PathBuf::from("."), PathBuf::from("../custom-protocol")];
+    for parent_directory in ["../engine", "../protocols", "../teaching", "../verify"] {
         packages.extend(sorted_entries(Path::new(parent_directory))?);
     }
     let mut hash = FNV_OFFSET;

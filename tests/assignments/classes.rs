@@ -6,7 +6,7 @@ use quorate_assignment::{
     Archive, CsvFormat, FileContent, Gradebook, Input, InputRole, Progress, PublishedAssignment,
     Response, Table, Tally, read_archive,
 };
-use quorate_proto::random::{Purpose, Random, below};
+use quorate_core::random::{Purpose, Random, below};
 
 use super::common::{grade_inputs, grade_with_scores, publish, text_input};
 use super::xlsx::{archive, workbook};

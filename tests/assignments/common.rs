@@ -5,11 +5,11 @@ use quorate_assignment::{
     PublishedAssignment, Solution, Submission, Task, Variant, VariantPool,
 };
 use quorate_catalog::{PROTOCOLS, example, exercise_script, exercise_variants};
-use quorate_proto::Language::English;
-use quorate_proto::time::SECOND;
+use quorate_core::Language::English;
+use quorate_core::time::SECOND;
+use quorate_lesson::{Exercise, Library};
 use quorate_scenario::{parse_action, parse_timestamp};
-use quorate_sim::ScheduledAction;
-use quorate_story::{Exercise, Library};
+use quorate_simulator::ScheduledAction;
 
 pub(crate) const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
 
@@ -40,7 +40,7 @@ pub(crate) fn actions(text: &str, exercise: &Exercise) -> Vec<ScheduledAction> {
 
 /// Returns the reference solution (`+`) or the wrong attempts (`-`) of a built-in exercise.
 pub(crate) fn attempts(id: &str, marker: char) -> Vec<&'static str> {
-    let lines = include_str!("../../crates/catalog/tests/exercises/attempts.txt").lines();
+    let lines = include_str!("../../crates/teaching/catalog/tests/exercises/attempts.txt").lines();
     let attempts = lines.filter_map(|line| line.strip_prefix(&format!("{id} {marker} ")));
     attempts.filter_map(|attempt| attempt.split(" => ").next()).collect()
 }

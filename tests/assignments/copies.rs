@@ -1,8 +1,8 @@
 //! Tests of plagiarism detection: copied solutions are flagged, and independent solutions are not.
 
 use quorate_assignment::{FileContent, FlagKind, Gradebook, LinkReport, Response};
-use quorate_proto::Language::English;
-use quorate_proto::random::{Purpose, Random, below};
+use quorate_core::Language::English;
+use quorate_core::random::{Purpose, Random, below};
 
 use super::common::{CATALOG, grade, new_submission, publish, solve};
 

@@ -7,7 +7,7 @@ use quorate_assignment::{
     StudentCopy, Submission, TaskQuestion, TaskStatus, parse_number,
 };
 use quorate_catalog::exercises;
-use quorate_proto::Language::{Chinese, English};
+use quorate_core::Language::{Chinese, English};
 
 use super::common::{CATALOG, HOMEWORK, homework, new_submission, publish, solve, tasks};
 

@@ -329,7 +329,7 @@ fn labs_are_tested_once_per_distinct_program() {
 
 #[test]
 fn custom_protocol_exercise_is_published_with_variants_and_graded() {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let published = publish(
         r#"[[item]]
 solution = "20 cut B-A"

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use quorate_assignment::{Activity, PublishedAssignment, Solution, Task, VariantSearch};
 use quorate_catalog::{exercise_variants, exercises};
-use quorate_proto::Language::{self, Chinese, English};
-use quorate_proto::time::SECOND;
-use quorate_proto::{NodeId, Tick};
-use quorate_sim::{Record, Run, ScheduledAction, Timestamp};
-use quorate_story::Exercise;
+use quorate_core::Language::{self, Chinese, English};
+use quorate_core::time::SECOND;
+use quorate_core::{NodeId, Tick};
+use quorate_lesson::Exercise;
+use quorate_simulator::{Record, Run, ScheduledAction, Timestamp};
 
 use super::common::{
     CATALOG, LIBRARY, actions, attempts, builtin_variants, exercise, publish, tasks,

@@ -299,7 +299,8 @@ fn truncated_assignment_link_shows_an_error() {
 fn lab_code_is_submitted_and_tested_in_the_gradebook() {
     let definition = "version = 1\ntitle = 'Lab'\n[[item]]\nlab = 'broadcast/1'\npoints = 2\n";
     // The starter code for step 2 is a solution to step 1.
-    let solution = quorate_tests::repository().join("crates/labs/labs/broadcast/starter-2.rhai");
+    let solution = quorate_tests::repository()
+        .join("crates/teaching/guided-labs/labs/broadcast/starter-2.rhai");
     let solution = std::fs::read_to_string(solution).expect("the starter code should exist");
     let page = open(&student_link(definition));
     let submissions = [("s1", solution.as_str()), ("s2", "fn broken(")].map(|(id, code)| {

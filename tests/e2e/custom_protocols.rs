@@ -1,7 +1,7 @@
 //! Tests for custom protocols on the simulator page, in embeds and in the scripting API.
 
 use quorate_scenario::{Scenario, decode, link};
-use quorate_sim::{Record, Run};
+use quorate_simulator::{Record, Run};
 use serde_json::json;
 
 use crate::page::{Page, PageBuilder};
@@ -17,7 +17,7 @@ fn on_message(from, msg) {
 "#;
 
 fn scenario(code: &str) -> Scenario {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let script = format!("custom\n5 crash C\n40 start C\n200 end\n--- protocol ---\n{code}");
     decode(&script, &[]).expect("the script should parse").scenario
 }
@@ -98,7 +98,7 @@ fn on_timer(name) {
     set_timer("work", 50);
 }
 "#;
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let scenario = decode(script, &[]).expect("the script should parse").scenario;
     let page = PageBuilder::new("#/gallery").open();
     // Count the frames that are drawn between the start and the end of grading.

@@ -1,6 +1,6 @@
 //! Tests for gallery search and navigation.
 
-use quorate_proto::Language::English;
+use quorate_core::Language::English;
 use serde_json::json;
 
 use crate::page::{Page, PageBuilder};

@@ -1,7 +1,7 @@
 //! Tests for the guided labs.
 
-use quorate_labs::{LABS, Lab, Step, TestRun, find_step};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{LABS, Lab, Step, TestRun, find_step};
 use quorate_tests::repository;
 
 use crate::editor::{paste, wait_for_code};
@@ -25,7 +25,8 @@ fn step(name: &str) -> Step {
 /// Each step's starter code is a solution to the previous step.
 pub(crate) fn solution(name: &str) -> String {
     let Some(next) = step(name).next() else {
-        let path = format!("crates/labs/tests/solutions/{}.rhai", step(name).lab().id);
+        let path =
+            format!("crates/teaching/guided-labs/tests/solutions/{}.rhai", step(name).lab().id);
         return std::fs::read_to_string(repository().join(path)).expect("the file should exist");
     };
     next.starter(Language::English)

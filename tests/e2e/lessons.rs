@@ -1,7 +1,7 @@
 //! End-to-end tests for playing and authoring lessons.
 
 use quorate_catalog::DEFAULT_PROTOCOL;
-use quorate_proto::{Language, LessonPrompt};
+use quorate_core::{Language, LessonPrompt};
 use serde_json::json;
 
 use crate::lab::{FIVE_NODES, IDLE_CLUSTER, run_fragment};

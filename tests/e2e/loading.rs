@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::Language;
+use quorate_core::Language;
 use serde_json::json;
 
 use crate::page::{Page, PageBuilder};

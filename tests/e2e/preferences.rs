@@ -1,7 +1,7 @@
 //! Tests for language, viewport size and preferences.
 
 use quorate_catalog::{PROTOCOLS, examples};
-use quorate_proto::Language;
+use quorate_core::Language;
 use serde_json::{Value, json};
 
 use crate::lab::{FIVE_NODES, IDLE_CLUSTER, run_fragment};

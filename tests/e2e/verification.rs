@@ -171,13 +171,17 @@ fn nonlinearizable_history_is_explained() {
 
 /// True if the script produces a nonlinearizable history.
 fn is_nonlinearizable(text: &str) -> bool {
-    use quorate_check::{Bounds, ClientHistory, Store, Verdict, check};
+    use quorate_history_checker::{Bounds, ClientHistory, Store, Verdict, check};
     let Ok(decoded) = quorate_scenario::decode(text, quorate_catalog::PROTOCOLS) else {
         return false;
     };
     let scenario = decoded.scenario;
-    let mut run = quorate_sim::Run::new(&scenario.setup, &scenario.actions);
-    run.run_until(scenario.end.unwrap_or_default(), 100_000, &mut quorate_sim::Record::default());
+    let mut run = quorate_simulator::Run::new(&scenario.setup, &scenario.actions);
+    run.run_until(
+        scenario.end.unwrap_or_default(),
+        100_000,
+        &mut quorate_simulator::Record::default(),
+    );
     let clients = run.world().clients().iter();
     let operations = clients.flat_map(|client| client.operations().iter().copied());
     let history = ClientHistory::from_clients(operations.map(|operation| {

@@ -14,9 +14,9 @@ use quorate_assignment::{
     PublishedAssignment, Response, Solution, StudentCopy, Submission, read_archive, read_workbook,
 };
 use quorate_catalog::{PROTOCOLS, example, exercise_script, exercise_variants};
+use quorate_core::Language::Chinese;
 use quorate_fuzz::check;
-use quorate_proto::Language::Chinese;
-use quorate_story::Library;
+use quorate_lesson::Library;
 
 const CATALOG: Catalog = Catalog {
     library: Library { protocols: PROTOCOLS, script: exercise_script },

@@ -3,11 +3,11 @@
 
 use quorate_assignment::{Catalog, FileContent, LinkReport, Outcome, detect_encoding};
 use quorate_catalog::{PROTOCOLS, exercise_script, exercises};
+use quorate_core::Language;
 use quorate_fuzz::check;
-use quorate_proto::Language;
+use quorate_lesson::Library;
 use quorate_scenario::{Annotation, Keyword, decode, link};
-use quorate_sim::Timestamp;
-use quorate_story::Library;
+use quorate_simulator::Timestamp;
 
 const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
 const CATALOG: Catalog =

@@ -4,13 +4,13 @@
 use std::rc::Rc;
 
 use bolero::TypeGenerator;
-use quorate_check::diagnose::Diagnoser;
-use quorate_check::read::{Format, HistoryVisitor, ModelKind, ParsedHistory, read};
-use quorate_check::{
+use quorate_core::Language;
+use quorate_fuzz::check;
+use quorate_history_checker::diagnose::Diagnoser;
+use quorate_history_checker::read::{Format, HistoryVisitor, ModelKind, ParsedHistory, read};
+use quorate_history_checker::{
     Bounds, Check, HistoryOf, Model, OnlineChecker, OnlineStatus, Verdict, bars, sequential,
 };
-use quorate_fuzz::check;
-use quorate_proto::Language;
 
 #[test]
 fn bytes() {

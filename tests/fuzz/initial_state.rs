@@ -5,7 +5,7 @@ use quorate_catalog::{PROTOCOLS, disk_form};
 use quorate_fuzz::check;
 use quorate_scenario::initial_state::{DiskRow, InitialState};
 use quorate_scenario::{Scenario, decode, link};
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 
 /// Typical and borderline cell values. Valid values are listed several times, so that generated
 /// tables are often valid.

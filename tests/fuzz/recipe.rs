@@ -5,9 +5,9 @@ use std::sync::LazyLock;
 
 use bolero::TypeGenerator;
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::Meta;
+use quorate_core::Meta;
 use quorate_scenario::{Scenario, decode, link};
-use quorate_sim::{FaultIntensity, Setup, generate_trial};
+use quorate_simulator::{FaultIntensity, Setup, generate_trial};
 
 use crate::words::{
     ACTIONS, DURATIONS, GROUPS, INTEGERS, LINKS, LOGS, NODES, NUMBERS, OPTIONS, PROBABILITIES,

@@ -1,15 +1,15 @@
 //! Runs, rewinds, renders and exports fuzzed scenarios.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_fuzz::check;
-use quorate_proto::time::SECOND;
-use quorate_proto::{Language, PropertyKind};
-use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
-use quorate_scenario::{Scenario, decode};
-use quorate_scene::{
+use quorate_core::time::SECOND;
+use quorate_core::{Language, PropertyKind};
+use quorate_diagram::{
     CausalCone, ClusterOptions, ClusterScene, Diagram, DiagramOptions, Frame, Size, svg,
 };
-use quorate_sim::{
+use quorate_fuzz::check;
+use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
+use quorate_scenario::{Scenario, decode};
+use quorate_simulator::{
     Action, Detail, DiskMode, NetworkChange, PropertyStatus, Record, Run, Setup, Timeline,
     Timestamp, World,
 };

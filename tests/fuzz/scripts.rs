@@ -2,15 +2,15 @@
 //! deterministically without a panic. Text that the protocol displays must not contain control
 //! characters.
 
+use quorate_core::Language;
 use quorate_fuzz::check;
-use quorate_proto::Language;
 use quorate_scenario::{Scenario, decode, link, script};
-use quorate_sim::{Detail, Record, Run, Setup, Timestamp};
+use quorate_simulator::{Detail, Record, Run, Setup, Timestamp};
 
 const SEED_PROGRAMS: [&str; 3] = [
-    include_str!("../../crates/engine/script/tests/protocols/flooding.rhai"),
-    include_str!("../../crates/engine/script/tests/protocols/raft.rhai"),
-    include_str!("../../crates/engine/script/tests/protocols/syntax.rhai"),
+    include_str!("../../crates/custom-protocol/tests/protocols/flooding.rhai"),
+    include_str!("../../crates/custom-protocol/tests/protocols/raft.rhai"),
+    include_str!("../../crates/custom-protocol/tests/protocols/syntax.rhai"),
 ];
 /// Values to substitute into the seed programs or to pass as arguments.
 const VALUES: [&str; 20] = [
@@ -46,7 +46,7 @@ const OPERATORS: &str = "+ - * / % ** << >> & | ^ < == in .. += -= *= /= **= <<=
 
 #[test]
 fn bytes() {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     check!(name = "scripts", inputs = 200).for_each(|bytes: &[u8]| {
         let text = String::from_utf8_lossy(bytes);
         check_source(&text);
@@ -67,10 +67,10 @@ fn recipes() {
         .with_type::<(u8, Vec<(u16, u8, u8)>)>()
         .for_each(|(seed, edits)| {
             let seed = SEED_PROGRAMS[usize::from(*seed) % SEED_PROGRAMS.len()];
-            let tokens = quorate_script::tokenize(seed);
+            let tokens = quorate_custom_protocol::tokenize(seed);
             let mut parts: Vec<&str> = tokens.iter().map(|it| &seed[it.range.clone()]).collect();
             let is_literal = |index: &usize| {
-                use quorate_script::TokenKind::{Number, String};
+                use quorate_custom_protocol::TokenKind::{Number, String};
                 matches!(tokens[*index].kind, Number | String)
             };
             let literals: Vec<usize> = (0..tokens.len()).filter(is_literal).collect();
@@ -110,9 +110,9 @@ fn standard_functions() {
 }
 
 fn check_source(source: &str) {
-    let tokens = quorate_script::tokenize(source);
+    let tokens = quorate_custom_protocol::tokenize(source);
     assert_eq!(tokens.iter().map(|it| &source[it.range.clone()]).collect::<String>(), source);
-    let protocol = match quorate_script::compile(source) {
+    let protocol = match quorate_custom_protocol::compile(source) {
         Ok(protocol) => protocol,
         Err(error) => {
             return Language::ALL
@@ -120,7 +120,7 @@ fn check_source(source: &str) {
                 .for_each(|it| assert_no_control_characters(&error.render(it)));
         }
     };
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let scenario = Scenario::new(Setup { nodes: 2, ..Setup::new(protocol, 1) });
     for text in [link(&scenario), script(&scenario)] {
         assert_eq!(decode(&text, &[]).map(|it| it.scenario).as_ref(), Ok(&scenario), "{source}");
@@ -144,7 +144,7 @@ fn run(setup: &Setup, detail: Detail) -> Vec<u64> {
         fields.extend(view.fields);
     }
     for in_flight in world.in_flight() {
-        if let quorate_sim::Packet::Message(message) = &in_flight.packet {
+        if let quorate_simulator::Packet::Message(message) = &in_flight.packet {
             texts.push(message.view().label);
             fields.extend(message.view().fields);
         }

@@ -1,8 +1,8 @@
 //! Fuzzes link and script parsing. Valid input must round-trip.
 
 use quorate_catalog::PROTOCOLS;
+use quorate_core::Language;
 use quorate_fuzz::check;
-use quorate_proto::Language;
 use quorate_scenario::limits::{
     ACTIONS_MAX, CLIENTS_MAX, LINK_CHARACTERS_MAX, SCRIPT_BYTES_MAX, TIME_MAX,
     TITLE_CHARACTERS_MAX, nodes_max,

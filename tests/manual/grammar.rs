@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::{decode, limits, parse_action, verbs};
 use quorate_testing::manual::{
     assert_up_to_date, code_blocks, first_column, read, replace_section,

@@ -2,10 +2,10 @@
 //! seed.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Language, OperationResult, Outcome};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Language, OperationResult, Outcome};
 use quorate_scenario::{Scenario, decode};
-use quorate_sim::Timestamp;
+use quorate_simulator::Timestamp;
 use quorate_testing::manual::{code_blocks, read};
 use quorate_testing::{A, B, C, D, E, play, play_and_record, view, violations};
 

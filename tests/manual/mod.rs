@@ -7,7 +7,7 @@ mod manual_delivery;
 mod pages;
 mod protocols;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 
 /// The directory that contains the manual in `language`, relative to `docs/`.
 fn manual_dir(language: Language) -> &'static str {

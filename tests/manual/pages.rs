@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use quorate_catalog::{PROTOCOLS, example, find};
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::{decode, find_example};
 use quorate_testing::manual::{self, code_blocks};
 use quorate_tests::{repository, tracked_files};
@@ -27,7 +27,7 @@ fn pages() -> Vec<(PathBuf, String)> {
 /// by the language tag of their code block. Links and example names are recognized by their syntax.
 #[test]
 fn manual_scenarios_parse() {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let mut count = 0;
     for (path, page) in pages() {
         let spans =

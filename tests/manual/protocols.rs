@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use quorate_catalog::{PROTOCOLS, TOPICS, incidents};
-use quorate_proto::{AnyProtocol, Language, Parameter, Phrase, PropertyKind, Transport, Unit};
+use quorate_core::{AnyProtocol, Language, Parameter, Phrase, PropertyKind, Transport, Unit};
 use quorate_testing::manual::{assert_up_to_date, replace_section};
 
 use super::manual_dir;
@@ -181,7 +181,7 @@ fn table(header: &[&'static Phrase<0>], rows: &[Vec<String>], language: Language
     table
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Protocols", "协议";
     INTRODUCTION =
         "This page lists the names that you can use in links, scripts, conditions and the CLI. \

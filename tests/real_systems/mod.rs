@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::find_example;
 use quorate_testing::manual::{assert_up_to_date, replace_section};
 use quorate_tests::tracked_files;

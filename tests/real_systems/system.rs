@@ -5,7 +5,7 @@ use std::fs;
 use std::sync::OnceLock;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::time::SECOND;
+use quorate_core::time::SECOND;
 use quorate_scenario::{Scenario, decode};
 use quorate_tests::repository;
 use serde::Deserialize;

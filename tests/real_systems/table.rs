@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::link;
 
 use super::measure::{Measure, Sample, TOLERANCE_MILLISECONDS, TOLERANCE_PERCENT, Value};

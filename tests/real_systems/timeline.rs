@@ -1,10 +1,10 @@
 //! The events that both a real system and the simulator report. `recorder/events.py` extracts the
 //! same events from server logs.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Language, Operation, OperationResult, Outcome, RuleFired, Tick};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Language, Operation, OperationResult, Outcome, RuleFired, Tick};
 use quorate_scenario::{Scenario, link};
-use quorate_sim::{Detail, EventKind, Packet, Record, Run};
+use quorate_simulator::{Detail, EventKind, Packet, Record, Run};
 use quorate_testing::{any_node_halted, violations};
 use serde::Deserialize;
 

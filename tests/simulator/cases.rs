@@ -1,11 +1,11 @@
 //! One scenario for each rule about faults and deadlines.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_hunt::record_violations;
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Status, Tick};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Status, Tick};
+use quorate_random_testing::record_violations;
 use quorate_scenario::{Scenario, decode};
-use quorate_sim::{EventKind, PropertyStatus, Run};
+use quorate_simulator::{EventKind, PropertyStatus, Run};
 use quorate_testing::{any_node_halted, play, play_and_record, violations};
 
 use super::advance;
@@ -22,7 +22,7 @@ fn on_timer(name) {
 fn on_message(from, msg) {}"#;
 
 fn scenario(text: &str) -> Scenario {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     decode(text, PROTOCOLS).unwrap_or_else(|error| panic!("{text}: {error:?}")).scenario
 }
 

@@ -3,10 +3,10 @@
 //! No protocol tolerates an enabled bug, an unsafe admin command, a disk that loses durable data or
 //! a weaker transport, so these are never generated. Neither is `init`, which is not a fault.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{AnyProtocol, Faults, NodeId, PropertyKind, Service, Tick};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{AnyProtocol, Faults, NodeId, PropertyKind, Service, Tick};
 use quorate_scenario::{Scenario, parse_action};
-use quorate_sim::{
+use quorate_simulator::{
     Action, Group, InFlightMessage, RandomStream, Run, ScheduledAction, Setup, StreamId, Timestamp,
     Variation, World,
 };

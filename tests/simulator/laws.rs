@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_labs::templates::TEMPLATES;
-use quorate_proto::time::SECOND;
-use quorate_proto::{AnyProtocol, Language, NodeId, PropertyKind, Tick, Transport};
+use quorate_core::time::SECOND;
+use quorate_core::{AnyProtocol, Language, NodeId, PropertyKind, Tick, Transport};
+use quorate_guided_labs::templates::TEMPLATES;
 use quorate_scenario::{Scenario, decode, link};
-use quorate_sim::{
+use quorate_simulator::{
     Detail, EventKind, Network, PropertyStatus, RandomStream, Record, Run, Selection, StreamId,
     Timestamp, World,
 };

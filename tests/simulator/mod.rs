@@ -4,8 +4,8 @@ mod cases;
 mod generate;
 mod laws;
 
-use quorate_proto::Tick;
-use quorate_sim::{Record, Run, Timestamp};
+use quorate_core::Tick;
+use quorate_simulator::{Record, Run, Timestamp};
 
 /// Duplicates can multiply without bound in some protocols, so such runs are cut short.
 const EVENTS_MAX: u64 = 300_000;

@@ -8,8 +8,8 @@ use std::cell::RefCell;
 use gloo::events::EventListener;
 use gloo::utils::window;
 use quorate_catalog::CatalogExample;
+use quorate_diagram::ClockKind;
 use quorate_scenario::{Scenario, limits, link, script};
-use quorate_scene::ClockKind;
 use yew::{hook, use_effect_with};
 
 use crate::platform::browser;

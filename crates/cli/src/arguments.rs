@@ -16,9 +16,9 @@ use std::str::FromStr;
 use anstream::ColorChoice;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{ArgAction, Args, Command, Parser, ValueHint};
-use quorate_proto::{Language, Text};
+use quorate_core::{Language, Text};
 use quorate_scenario::{parse_timestamp, suggest};
-use quorate_sim::Timestamp;
+use quorate_simulator::Timestamp;
 
 use crate::messages::{self, format_phrase};
 use crate::out::{Out, note};

@@ -2,9 +2,9 @@
 
 use quorate_assignment::{Activity, Assignment, Catalog, Error, LabStep, PublishedAssignment};
 use quorate_catalog::{PROTOCOLS, example, exercise_script, exercise_variants};
-use quorate_labs::find_step;
-use quorate_proto::Language;
-use quorate_story::Library;
+use quorate_core::Language;
+use quorate_guided_labs::find_step;
+use quorate_lesson::Library;
 
 use crate::arguments::language;
 use crate::{CliError, input};
@@ -51,7 +51,7 @@ pub(crate) fn describe_variants(
     Ok(notes.map(|note| note.render(language)).collect())
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     VARIANTS(item, count, percent) =
         "item {item} has {count} variants; a solution copied from a classmate fails for about \
          {percent}% of students",

@@ -7,11 +7,11 @@ use std::sync::{Mutex, PoisonError};
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Arg, Command};
 use quorate_catalog::PROTOCOLS;
-use quorate_labs::Step;
-use quorate_proto::AnyProtocol;
+use quorate_core::AnyProtocol;
+use quorate_guided_labs::Step;
 use quorate_scenario::custom::{CHECKER_MARKER, CODE_MARKER, link_name, without_source};
 use quorate_scenario::{Scenario, decode, scenario_text, uses_custom_protocol};
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 
 use crate::CliError;
 use crate::arguments::{GlobalOptions, language};
@@ -19,7 +19,7 @@ use crate::input;
 use crate::messages::{self, format_phrase};
 use crate::out::warning;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     ACTIONS_IGNORED(actions) =
         "the scenario's schedule ({actions}) is ignored, because each seed generates its own; \
          use “quorate run” to check that schedule",
@@ -70,7 +70,7 @@ pub(crate) fn with_checker_of(
 ) -> Result<&'static dyn AnyProtocol, CliError> {
     let checker = checker(text).filter(|checker| !checker.trim().is_empty());
     let Some((source, checker)) = protocol.source().zip(checker) else { return Ok(protocol) };
-    quorate_script::compile_with_checker(source.code, &checker)
+    quorate_custom_protocol::compile_with_checker(source.code, &checker)
         .map_err(|error| CliError::new(error.render(language())))
 }
 
@@ -102,12 +102,13 @@ pub(crate) fn warnings(scenario: &Scenario, text: &str) -> Vec<String> {
     let second = scenario.second_run.as_ref().map(|run| run.setup.protocol);
     let protocols = [first].into_iter().chain(second.filter(|it| it.source() != first.source()));
     let offset = marker_line(text, CODE_MARKER).unwrap_or(0) as u32;
-    let warnings = protocols.flat_map(quorate_script::warnings).cloned().map(|mut warning| {
-        if warning.line > 0 && !warning.in_checker {
-            warning.line += offset;
-        }
-        warning.render(language())
-    });
+    let warnings =
+        protocols.flat_map(quorate_custom_protocol::warnings).cloned().map(|mut warning| {
+            if warning.line > 0 && !warning.in_checker {
+                warning.line += offset;
+            }
+            warning.render(language())
+        });
     warnings.collect()
 }
 

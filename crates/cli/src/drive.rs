@@ -1,11 +1,11 @@
 //! Runs a scenario to completion and records property violations.
 
-use quorate_hunt::{Goal, PropertyViolation, Shrinker, record_violations};
-use quorate_proto::Tick;
-use quorate_proto::time::SECOND;
+use quorate_core::Tick;
+use quorate_core::time::SECOND;
+use quorate_random_testing::{Goal, PropertyViolation, Shrinker, record_violations};
 use quorate_scenario::custom::is_decodable_length;
 use quorate_scenario::{Scenario, link};
-use quorate_sim::{Detail, Event, Record, Run, Timestamp, Trial, World};
+use quorate_simulator::{Detail, Event, Record, Run, Timestamp, Trial, World};
 
 /// If a scenario has no end time, it runs for at least `DEFAULT_DURATION` in total, and for at
 /// least `DURATION_AFTER_ACTIONS` after its last action.
@@ -135,8 +135,8 @@ mod tests {
     use quorate_scenario::limits::LINK_CHARACTERS_MAX;
 
     use quorate_catalog::PROTOCOLS;
-    use quorate_proto::NodeId;
-    use quorate_sim::{Action, Group, ScheduledAction};
+    use quorate_core::NodeId;
+    use quorate_simulator::{Action, Group, ScheduledAction};
 
     use super::*;
 

@@ -2,7 +2,7 @@
 
 use std::{fmt, io};
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 use quorate_scenario::{ErrorDetail, Position, ScenarioError, scenario_text, suggest};
 
 use crate::Status;

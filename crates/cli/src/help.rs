@@ -150,7 +150,7 @@ pub(crate) fn exit_statuses(path: &str) -> Vec<(u8, &'static str)> {
     statuses
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     USAGE = "Usage:", "用法:";
     COMMANDS = "Commands", "命令";
     ARGUMENTS = "Arguments", "参数";

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_proto::{Operation, OperationResult, Outcome, Tick};
-use quorate_sim::{ClientOperation, World};
+use quorate_core::{Operation, OperationResult, Outcome, Tick};
+use quorate_simulator::{ClientOperation, World};
 use serde::Serialize;
 
 /// A function that writes a run's client history line by line.
@@ -40,7 +40,7 @@ pub(crate) fn write_native(world: &World, write: &mut dyn FnMut(&str)) {
 
 /// Returns the operations of all clients in invocation order, each paired with its client's index.
 fn operations(world: &World) -> Vec<(usize, ClientOperation)> {
-    let client_operations = |(client, it): (usize, &quorate_sim::Client)| {
+    let client_operations = |(client, it): (usize, &quorate_simulator::Client)| {
         it.operations().iter().map(move |operation| (client, *operation)).collect::<Vec<_>>()
     };
     let mut operations: Vec<_> =

@@ -8,7 +8,7 @@ use std::path::Path;
 use clap::{Args, ValueHint};
 use flate2::read::MultiGzDecoder;
 use quorate_catalog::{BuiltinExercise, CatalogExample, PROTOCOLS, example, examples, exercises};
-use quorate_proto::AnyProtocol;
+use quorate_core::AnyProtocol;
 use quorate_scenario::custom::without_source;
 use quorate_scenario::limits::SCRIPT_BYTES_MAX;
 use quorate_scenario::{Scenario, decode, did_you_mean, similar, uses_custom_protocol};
@@ -18,7 +18,7 @@ use crate::messages::{self, format_phrase};
 use crate::out::warning;
 use crate::{CliError, custom};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     STANDARD_INPUT = "standard input", "标准输入";
     NO_SUCH_SCENARIO(name) = "no such file or example: {name}", "找不到文件或示例：{name}";
     NO_SUCH_FILE(name) = "no such file: {name}", "找不到文件：{name}";

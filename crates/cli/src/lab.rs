@@ -1,8 +1,8 @@
 //! Resolves the `--lab` option, and loads solutions to guided labs.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_labs::{LABS, Lab, Step, find_lab, find_step};
-use quorate_proto::AnyProtocol;
+use quorate_core::AnyProtocol;
+use quorate_guided_labs::{LABS, Lab, Step, find_lab, find_step};
 use quorate_scenario::{decode, uses_custom_protocol};
 
 use crate::arguments::language;
@@ -38,6 +38,6 @@ pub(crate) fn load(lab: &str, path: &str) -> Result<&'static dyn AnyProtocol, Cl
     Ok(protocol)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LAB_STEP = "lab step", "实验步骤";
 }

@@ -101,7 +101,7 @@ fn execute_with(
     arguments: impl IntoIterator<Item = OsString>,
     mut out: Out,
 ) -> Result<Status, CliError> {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let status = command::execute(arguments, &mut out)?;
     if status == Status::Interrupted {
         out::note(messages::PARTIAL_RESULTS.as_str(arguments::language()));

@@ -1,10 +1,10 @@
 //! The CLI's localized messages.
 
-use quorate_proto::{Argument, Phrase, Text};
+use quorate_core::{Argument, Phrase, Text};
 
 use crate::arguments::language;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     ERROR = "error", "错误";
     WARNING = "warning", "警告";
     NOTE = "note", "提示";
@@ -175,7 +175,7 @@ impl Plural {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::Language;
+    use quorate_core::Language;
 
     use super::*;
 

@@ -4,12 +4,12 @@
 mod significance;
 
 use anstyle::Style;
-use quorate_proto::text::format_duration;
-use quorate_proto::{Field, Language, Meta, Phrase};
+use quorate_core::text::format_duration;
+use quorate_core::{Field, Language, Meta, Phrase};
 
 use quorate_scenario::export::packet_text;
 use quorate_scenario::{action, describe_action};
-use quorate_sim::{
+use quorate_simulator::{
     Event, EventKind, LossReason, Lost, MessageFilter, MessageId, Packet, SentMessage, Setup, World,
 };
 
@@ -226,7 +226,7 @@ fn sequence_number(id: MessageId) -> String {
 }
 
 /// Formats a time in milliseconds with three decimals, so that the decimal points align.
-fn time(tick: quorate_proto::Tick) -> String {
+fn time(tick: quorate_core::Tick) -> String {
     format!("{}.{:03}", tick / 1_000, tick % 1_000)
 }
 
@@ -270,7 +270,10 @@ fn describe(
 }
 
 /// Formats an action in script syntax, without its time.
-pub(crate) fn format_action(scripted_action: &quorate_sim::Action, meta: &'static Meta) -> String {
+pub(crate) fn format_action(
+    scripted_action: &quorate_simulator::Action,
+    meta: &'static Meta,
+) -> String {
     action(scripted_action, meta).replace('.', " ")
 }
 
@@ -284,7 +287,7 @@ const fn loss_label(reason: LossReason) -> &'static Phrase<0> {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TIME_HEADER = "time (ms)", "时间(毫秒)";
     EVENTS_SHOWN(shown, events) =
         "({shown} of {events} events; --verbose shows all)",

@@ -9,7 +9,7 @@ use std::io::{self, BufWriter, ErrorKind, Write};
 use anstream::adapter::strip_str;
 use anstream::{AutoStream, ColorChoice};
 use anstyle::Style;
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 use serde::Serialize;
 use terminal_size::{Height, Width, terminal_size_of};
 

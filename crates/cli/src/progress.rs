@@ -4,7 +4,7 @@ use std::io::{IsTerminal, stderr};
 use std::time::Duration;
 
 use indicatif::{HumanDuration, ProgressBar, ProgressDrawTarget, ProgressState, ProgressStyle};
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
 use crate::arguments::GlobalOptions;
 use crate::out::Out;
@@ -104,6 +104,6 @@ fn write_remaining(state: &ProgressState, out: &mut dyn std::fmt::Write) {
     };
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     ETA = "ETA ", "剩余 ";
 }

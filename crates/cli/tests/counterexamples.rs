@@ -1,12 +1,12 @@
 //! A property-based test: the simulator reproduces every counterexample of the model checker.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_explore::{Counterexample, Exploration, Limits, Search, StateSpace, Status};
-use quorate_labs::templates::TEMPLATES;
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::{AnyProtocol, Language, NodeId};
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::{AnyProtocol, Language, NodeId};
+use quorate_guided_labs::templates::TEMPLATES;
+use quorate_model_checker::{Counterexample, Exploration, Limits, Search, StateSpace, Status};
 use quorate_scenario::{Scenario, decode, link, script};
-use quorate_sim::{Action, DiskMode, Record, Run, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{Action, DiskMode, Record, Run, ScheduledAction, Setup, Timestamp};
 use quorate_testing::{play, violations};
 
 /// Generates a starting point and the limits of a search. Every fourth search checks liveness.
@@ -77,7 +77,7 @@ fn is_reproduced(start: &Scenario, found: &Counterexample) -> bool {
 }
 
 fn check_counterexamples(seeds: impl Iterator<Item = u64> + Clone) {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let templates = TEMPLATES.iter().map(|template| {
         template.scenario(Language::English).expect("the template compiles").setup.protocol
     });

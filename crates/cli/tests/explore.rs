@@ -203,7 +203,7 @@ fn a_search_reports_whether_it_reached_the_success_case() {
 
 /// Explores a custom protocol, and checks that a safety counterexample fails in the simulator too.
 fn explore_code(code: &str, options: &str) -> (Value, Option<i32>) {
-    let name = format!("explore-{:x}.rhai", quorate_proto::Digest::of(code));
+    let name = format!("explore-{:x}.rhai", quorate_core::Digest::of(code));
     let path = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&path, code).expect("the file is writable");
     let arguments: Vec<&str> =

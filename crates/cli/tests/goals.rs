@@ -2,11 +2,11 @@
 //! evaluation cost must be bounded.
 
 use quorate_catalog::{PROTOCOLS, exercise_script};
-use quorate_proto::time::SECOND;
-use quorate_proto::{Language, Value};
+use quorate_core::time::SECOND;
+use quorate_core::{Language, Value};
+use quorate_lesson::{Condition, Goal, Library, Rejection};
 use quorate_scenario::decode;
-use quorate_sim::{Detail, FaultIntensity, Record, Run, Setup, generate_trial};
-use quorate_story::{Condition, Goal, Library, Rejection};
+use quorate_simulator::{Detail, FaultIntensity, Record, Run, Setup, generate_trial};
 
 #[test]
 fn cached_evaluation_matches_uncached_evaluation() {

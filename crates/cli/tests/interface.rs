@@ -5,7 +5,7 @@ use std::io::Write;
 use std::process::{Command, Output, Stdio};
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::{Meta, Service};
+use quorate_core::{Meta, Service};
 use serde_json::Value;
 
 use crate::common::{

@@ -1,7 +1,7 @@
 //! Tests of the commands that work with guided labs.
 
 use quorate_assignment::{StudentCopy, Submission};
-use quorate_labs::{Depth, LABS, Lab, TestPlan, TestRun, find_step};
+use quorate_guided_labs::{Depth, LABS, Lab, TestPlan, TestRun, find_step};
 use serde_json::{Value, json};
 
 use crate::common::{array, parse_json_output, quorate, run_with_stdin, stderr, stdout};

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_labs::templates::TEMPLATES;
-use quorate_proto::{Language, Service};
-use quorate_sim::{RandomStream, StreamId};
+use quorate_core::{Language, Service};
+use quorate_guided_labs::templates::TEMPLATES;
+use quorate_simulator::{RandomStream, StreamId};
 
 use crate::common::{parse_json_output, run_with_stdin, string};
 

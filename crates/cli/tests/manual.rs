@@ -13,8 +13,8 @@ use std::path::Path;
 use std::process::{Command, Output};
 use std::thread;
 
+use quorate_core::Language;
 use quorate_experiment::EXPERIMENTS;
-use quorate_proto::Language;
 use quorate_testing::manual::{
     assert_up_to_date, code_blocks, first_column, read, replace_section,
 };

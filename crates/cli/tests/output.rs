@@ -187,7 +187,7 @@ fn a_lesson_shows_its_step_titles_and_takeaway() {
     for phrase in
         lesson.steps.iter().map(|step| step.title).chain([lesson.takeaway.expect("a takeaway")])
     {
-        assert!(text.contains(phrase.as_str(quorate_proto::Language::English)), "{text}");
+        assert!(text.contains(phrase.as_str(quorate_core::Language::English)), "{text}");
     }
 }
 

@@ -3,10 +3,10 @@
 use std::process::Output;
 
 use quorate_catalog::{PROTOCOLS, exercise_script};
-use quorate_labs::templates::TEMPLATES;
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::templates::TEMPLATES;
+use quorate_lesson::{Library, Rejection};
 use quorate_scenario::decode;
-use quorate_story::{Library, Rejection};
 
 use crate::common::{parse_json_output, quorate, run_with_stdin, stderr, stdout, string};
 use crate::custom::write_temp_file;
@@ -90,7 +90,7 @@ fn pending_property_passes_and_is_named() {
 
 #[test]
 fn goal_that_depends_on_a_skipped_check_is_undecided() {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     for (goal, is_decided) in [
         ("not violated Linearizability for 100", false),
         ("violated Linearizability", false),

@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Faults, Service, Tick, Transport, majority};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Faults, Service, Tick, Transport, majority};
 
 use crate::API_VERSION;
 use crate::diagnostic::{Diagnostic, Localized, localized, sanitize_line};
@@ -171,7 +171,7 @@ impl Declarations {
         }
         for (key, value) in declared.entries() {
             self.set(key, value).map_err(|expected| {
-                let [english, chinese] = quorate_proto::Language::ALL.map(|it| expected.get(it));
+                let [english, chinese] = quorate_core::Language::ALL.map(|it| expected.get(it));
                 let message = localized!("`{key}` {english}", "`{key}` {chinese}");
                 outline.error_in_constant(CONSTANT, key, message)
             })?;

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::{Mutex, PoisonError};
 
-use quorate_proto::{AnyProtocol, Meta, Property, ProtocolSource};
+use quorate_core::{AnyProtocol, Meta, Property, ProtocolSource};
 use quorate_scenario::custom::{CompileError, Compiler, set_compiler};
 
 use crate::declarations::Declarations;

@@ -1,6 +1,6 @@
 //! Localized error messages for scripts.
 
-use quorate_proto::{Language, PooledString};
+use quorate_core::{Language, PooledString};
 
 /// A string that is built at run time in both English and Chinese.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,7 +1,7 @@
 //! # Custom protocols
 //!
 //! This crate runs protocols that users write in [Rhai](https://rhai.rs). [`compile`] turns source
-//! code into an [`AnyProtocol`](quorate_proto::AnyProtocol), so the simulator, the model checker
+//! code into an [`AnyProtocol`](quorate_core::AnyProtocol), so the simulator, the model checker
 //! and the views treat it like a built-in protocol. `docs/custom-protocols.md` specifies the API.
 //!
 //! **State is immutable between handler calls.** A handler modifies ordinary Rhai values. When it

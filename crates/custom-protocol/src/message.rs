@@ -3,7 +3,7 @@
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-use quorate_proto::{KindCode, Message, MessageView};
+use quorate_core::{KindCode, Message, MessageView};
 use rhai::Dynamic;
 
 use crate::definition::Definition;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::{
+use quorate_core::{
     Environment, Kind, Language, Meta, NoticeInfo, Parameter, Phrase, ProtocolSource, Recipients,
     Role, Shape, TimerInfo, Tone, phrase,
 };

@@ -4,7 +4,7 @@ use std::any::Any;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use quorate_proto::{
+use quorate_core::{
     AnyCluster, AnyNode, Argument, Command, DeliveredContent, Digest, Effect, Env, Input, Language,
     NodeId, NodeView, Parameters, PooledString, Process, Role, RuleFired, RuleLogging, SharedVec,
     Summary,
@@ -33,7 +33,7 @@ pub(crate) const WORK_PER_CALL: u64 = 10;
 /// The cost of executing an effect, in operations.
 const WORK_PER_EFFECT: u64 = 5;
 
-quorate_proto::rules! {
+quorate_core::rules! {
     PRINTS(node, text, line) from "" =
         "{node} prints “{text}” (line {line})", "{node} 输出“{text}”（第 {line} 行）";
     CHANGES_ROLE(node, role) from "" = "{node} becomes {role}", "{node} 成为 {role}";

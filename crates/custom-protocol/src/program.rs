@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::Digest;
+use quorate_core::Digest;
 use quorate_scenario::custom::{CHECKER_MARKER, CODE_MARKER};
 use rhai::{AST, ASTFlags, Dynamic, Stmt};
 

@@ -3,9 +3,9 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use quorate_proto::initial::DiskProblem;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::initial::DiskProblem;
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AnyCluster, AnyHistory, AnyMessage, AnyNode, AnyObservation, AnyProtocol, Digest, DiskNotation,
     Epidemic, Faults, Meta, ModelRequest, NodeId, Outcome, Parameters, Phrase, Property,
     ProtocolSource, Service, Status, Tick, phrase,

@@ -1,6 +1,6 @@
 //! Exposes client requests and their results to scripts.
 
-use quorate_proto::{Command, DeliveredContent, KeyValue, Operation, OperationResult, Subject};
+use quorate_core::{Command, DeliveredContent, KeyValue, Operation, OperationResult, Subject};
 use rhai::{Dynamic, Engine, Map};
 
 use crate::diagnostic::{Localized, localized};

@@ -1,7 +1,7 @@
 //! Enforces per-second and per-run resource limits across handler calls.
 
-use quorate_proto::Tick;
-use quorate_proto::time::SECOND;
+use quorate_core::Tick;
+use quorate_core::time::SECOND;
 
 use crate::diagnostic::{Localized, localized};
 use crate::limits::{
@@ -91,7 +91,7 @@ impl Usage {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::NodeId;
+    use quorate_core::NodeId;
 
     use super::*;
 

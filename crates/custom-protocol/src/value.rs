@@ -7,7 +7,7 @@ use std::iter::Sum;
 use std::ops::Add;
 use std::rc::Rc;
 
-use quorate_proto::{Command, Digest};
+use quorate_core::{Command, Digest};
 use rhai::{Array, Dynamic, Identifier, ImmutableString, Map};
 
 use crate::diagnostic::{Localized, localized, sanitize_line};

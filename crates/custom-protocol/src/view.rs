@@ -1,6 +1,6 @@
 //! Builds the views of nodes and messages. Fields are recognized by their conventional names.
 
-use quorate_proto::{
+use quorate_core::{
     Cell, CellEquality, CellRow, DeliveredContent, ENTRIES_SHOWN_MAX, Field, MessageView, Meter,
     NodeId, NodeView, PooledString, Position, Summary, Text, Value as Shown, majority,
 };
@@ -42,7 +42,7 @@ const HEADLINE_CHARACTERS_MAX: usize = 18;
 const LABEL_CHARACTERS_MAX: usize = 32;
 const FIELD_CHARACTERS_MAX: usize = 300;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     VERBATIM(text) = "{text}", "{text}";
     OTHER_FIELD = "other", "其他";
     LOG = "Log", "日志";
@@ -183,7 +183,7 @@ fn delivered_row(node: &ScriptNode) -> CellRow {
 }
 
 fn cell_row(
-    title: &'static quorate_proto::Phrase<0>,
+    title: &'static quorate_core::Phrase<0>,
     hidden_count: usize,
     cells: Vec<Cell>,
 ) -> CellRow {

@@ -8,8 +8,8 @@ use std::{env, fs};
 const LISTING: &str = "algorithm.txt";
 
 fn main() {
-    let root = Path::new("../protocols").canonicalize().expect("failed to find the protocols");
-    println!("cargo::rerun-if-changed=../protocols");
+    let root = Path::new("../../protocols").canonicalize().expect("failed to find the protocols");
+    println!("cargo::rerun-if-changed=../../protocols");
     let (mut listings, mut sources) = (String::new(), String::new());
     // Protocols in the same crate share source files, and each file must be embedded only once.
     let mut files = Vec::new();
@@ -115,7 +115,7 @@ fn identifier(text: &str) -> &str {
 }
 
 fn include_str_expression(path: &str) -> String {
-    format!(r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../protocols/", {path:?}))"#)
+    format!(r#"include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/../../protocols/", {path:?}))"#)
 }
 
 fn relative_path(path: &Path, root: &Path) -> String {

@@ -1,8 +1,8 @@
 //! The job that runs an experiment's trials. The main thread builds tables and charts from the
 //! samples.
 
+use quorate_core::Language;
 use quorate_experiment::{Plan, Sample, TRIALS_MAX, find};
-use quorate_proto::Language;
 
 use super::{ExperimentRequest, Job, JobReport};
 

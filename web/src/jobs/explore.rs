@@ -1,8 +1,8 @@
 //! The model checking job, which starts from a given point in a run.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_explore::{Bound, Conclusion, Exploration, Limits, Search, StateSpace, Status};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_model_checker::{Bound, Conclusion, Exploration, Limits, Search, StateSpace, Status};
 use quorate_scenario::{Scenario, decode, script};
 
 use super::messages::ExploreViolation;

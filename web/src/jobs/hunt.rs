@@ -1,10 +1,10 @@
 //! The randomized testing job.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_hunt::{Hunt, Phase, Search};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_random_testing::{Hunt, Phase, Search};
 use quorate_scenario::{Scenario, decode, script};
-use quorate_sim::{FaultIntensity, Setup};
+use quorate_simulator::{FaultIntensity, Setup};
 
 use super::messages::HuntViolation;
 use super::{FaultLevel, HuntPhase, HuntReport, HuntRequest, Job, JobReport};

@@ -7,7 +7,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::utils::window;
-use quorate_labs::TestPlan;
+use quorate_guided_labs::TestPlan;
 use yew::Callback;
 
 use super::connection::{WorkerConnection, WorkerEvent};

@@ -1,7 +1,7 @@
 //! The job that runs the tests for one step of a guided lab.
 
-use quorate_labs::{Step, TestPlan, TestRun, Tester, find_step};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{Step, TestPlan, TestRun, Tester, find_step};
 use web_sys::DedicatedWorkerGlobalScope;
 
 use super::worker::{listen, send};

@@ -1,7 +1,7 @@
 //! Messages exchanged between the main thread and the worker.
 
 use quorate_experiment::Sample;
-use quorate_labs::{Depth, TestReport, UnitResult};
+use quorate_guided_labs::{Depth, TestReport, UnitResult};
 use serde::{Deserialize, Serialize};
 
 /// A request to start a job.
@@ -197,7 +197,7 @@ pub(crate) struct ExploreReport {
     pub(crate) unmodeled: Translations,
 }
 
-/// A string in each language, indexed by [`quorate_proto::Language`].
+/// A string in each language, indexed by [`quorate_core::Language`].
 type Translations = [String; 2];
 
 /// The status of model checking, including the reason for stopping.
@@ -216,7 +216,7 @@ pub(crate) enum ExploreStatus {
     WalksDone,
 }
 
-/// The serializable form of a [`quorate_explore::Conclusion`].
+/// The serializable form of a [`quorate_model_checker::Conclusion`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) enum PropertyStatus {
     Holds,

@@ -124,7 +124,7 @@ mod tests {
     use quorate_catalog::{DEFAULT_PROTOCOL, PROTOCOLS};
     use quorate_experiment::{EXPERIMENTS, ExperimentRun};
     use quorate_scenario::{Scenario, decode, script};
-    use quorate_sim::Setup;
+    use quorate_simulator::Setup;
 
     use super::*;
 

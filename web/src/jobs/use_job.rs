@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Callback, Reducible, UseReducerHandle, hook, use_memo, use_reducer_eq};
 
 use super::runner::{JobEvent, JobRunner};

@@ -10,9 +10,9 @@ use std::time::Duration;
 
 use js_sys::Promise;
 use quorate_catalog::{side_by_side_example, side_by_side_protocols};
-use quorate_proto::{AnyProtocol, Example, NodeId, Tick};
+use quorate_core::{AnyProtocol, Example, NodeId, Tick};
+use quorate_lesson::Lesson;
 use quorate_scenario::{ParseWarning, Scenario, uses_custom_protocol};
-use quorate_story::Lesson;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use yew::platform::spawn_local;
@@ -203,7 +203,7 @@ pub(crate) async fn load_protocols(text: &str) -> Vec<&'static dyn AnyProtocol> 
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(interpreter, fallible))]
 fn interpreter() -> Loaded<()> {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     Ok(())
 }
 

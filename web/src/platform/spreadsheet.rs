@@ -2,7 +2,7 @@
 
 use quorate_assignment::limits::ARCHIVE_BYTES_MAX;
 use quorate_assignment::{Archive, Error, FileContent, is_workbook, read_archive};
-use quorate_proto::Language;
+use quorate_core::Language;
 use web_sys::File;
 
 use crate::platform::browser;

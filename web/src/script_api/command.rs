@@ -1,7 +1,7 @@
 //! Scripting API commands, parsed from method calls or `postMessage` messages.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::{Language, Tick};
+use quorate_core::{Language, Tick};
 use quorate_scenario::{Scenario, decode, uses_custom_protocol};
 use serde::Deserialize;
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use js_sys::Object;
-use quorate_proto::time::MILLISECOND;
+use quorate_core::time::MILLISECOND;
 use serde::Serialize;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::{Callback, hook, use_effect_with};

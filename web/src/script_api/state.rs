@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Language, NodeId, Process};
-use quorate_sim::InFlightMessage;
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Language, NodeId, Process};
+use quorate_simulator::InFlightMessage;
 use serde::{Serialize, Serializer};
 
 use super::strings::{ScriptString, StringCache};

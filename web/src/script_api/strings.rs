@@ -1,7 +1,7 @@
 //! A cache of JavaScript strings. Converting a Rust string to JavaScript is much slower than
 //! reusing a converted string, and a single frame of a large run can refer to hundreds of nodes.
 
-use quorate_proto::{Language, NodeId, Text};
+use quorate_core::{Language, NodeId, Text};
 use serde::{Serialize, Serializer};
 use wasm_bindgen::JsValue;
 

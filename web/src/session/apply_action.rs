@@ -2,7 +2,7 @@
 
 use quorate_scenario::applies_to_both;
 use quorate_scenario::limits::TIME_MAX;
-use quorate_sim::{Action, MANUAL_STEP, ScheduledAction};
+use quorate_simulator::{Action, MANUAL_STEP, ScheduledAction};
 
 use super::lesson::ChangeKind;
 use super::{Session, SessionHandle};
@@ -112,8 +112,8 @@ impl Session {
 #[cfg(test)]
 mod tests {
     use quorate_catalog::DEFAULT_PROTOCOL;
-    use quorate_proto::{NodeId, Status};
-    use quorate_sim::{Group, Timestamp};
+    use quorate_core::{NodeId, Status};
+    use quorate_simulator::{Group, Timestamp};
 
     use super::*;
     use crate::session::start::LEAD_IN;

@@ -1,6 +1,6 @@
 //! Breakpoints, which pause playback when a node applies a rule.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use super::{Session, SessionHandle};
 use crate::state::Citation;

@@ -4,8 +4,8 @@
 //! be stopped ([`PendingSeek`]). A run that exceeds a limit is suspended, and the UI shows the
 //! cause and a remedy ([`StallReason`]).
 
-use quorate_proto::Tick;
-use quorate_sim::{Timeline, Timestamp};
+use quorate_core::Tick;
+use quorate_simulator::{Timeline, Timestamp};
 
 use super::Session;
 use crate::platform::browser;
@@ -122,7 +122,7 @@ pub(crate) mod tests {
     use std::sync::Mutex;
 
     use quorate_catalog::PROTOCOLS;
-    use quorate_proto::time::SECOND;
+    use quorate_core::time::SECOND;
     use quorate_scenario::limits::TIME_MAX;
     use quorate_scenario::{Scenario, decode, link};
 

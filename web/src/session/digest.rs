@@ -2,7 +2,7 @@
 //! produces a different digest, it has diverged from the original run, and the user must be warned.
 
 use quorate_scenario::Scenario;
-use quorate_sim::{Record, Run, Timestamp};
+use quorate_simulator::{Record, Run, Timestamp};
 
 use super::start::EVENTS_MAX;
 use super::{Session, SessionHandle};

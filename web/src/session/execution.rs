@@ -1,7 +1,7 @@
 //! Finds the rule that a node applied last, which the Algorithm tab highlights.
 
-use quorate_proto::{Argument, NodeId, RuleFired};
-use quorate_sim::Event;
+use quorate_core::{Argument, NodeId, RuleFired};
+use quorate_simulator::Event;
 
 use super::Session;
 use crate::state::Citation;

@@ -1,7 +1,7 @@
 //! Narration for the grid view, which summarizes how far an update has spread.
 
-use quorate_proto::{Argument, Ratio, Text};
-use quorate_scene::compartments;
+use quorate_core::{Argument, Ratio, Text};
+use quorate_diagram::compartments;
 
 use super::Session;
 use crate::text::grid_view as texts;

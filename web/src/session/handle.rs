@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 use quorate_scenario::{Scenario, SecondRun};
-use quorate_sim::Verdict;
+use quorate_simulator::Verdict;
 use yew::Callback;
 
 use super::lesson::ChangeKind;
@@ -216,9 +216,9 @@ impl SessionHandle {
 #[cfg(test)]
 mod tests {
     use quorate_catalog::PROTOCOLS;
-    use quorate_proto::{NodeId, Status, TimerCode};
+    use quorate_core::{NodeId, Status, TimerCode};
     use quorate_scenario::{decode, link};
-    use quorate_sim::{Action, Group};
+    use quorate_simulator::{Action, Group};
 
     use super::*;
 

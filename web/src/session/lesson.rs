@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{NodeId, Table, Tick};
+use quorate_core::time::SECOND;
+use quorate_core::{NodeId, Table, Tick};
+use quorate_lesson::{Lesson, LessonPlayer, RunSide, TimedStep};
 use quorate_scenario::Annotation;
 use quorate_scenario::limits::NODES_MAX;
-use quorate_sim::{Action, Event, EventKind, Timeline};
-use quorate_story::{Lesson, LessonPlayer, RunSide, TimedStep};
+use quorate_simulator::{Action, Event, EventKind, Timeline};
 
 use super::lesson_state::{Blocker, ContinueOutcome, LessonState, RunPositions, ShownStep};
 use super::{Session, SessionHandle};

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{LessonPrompt, NodeId, Tick};
-use quorate_sim::{Action, Timeline, Timestamp};
-use quorate_story::{Lesson, RunSide, StepText, TimedStep, TriggeredStep};
+use quorate_core::{LessonPrompt, NodeId, Tick};
+use quorate_lesson::{Lesson, RunSide, StepText, TimedStep, TriggeredStep};
+use quorate_simulator::{Action, Timeline, Timestamp};
 
 use crate::state::Side;
 
@@ -375,7 +375,7 @@ impl LessonState {
 #[cfg(test)]
 mod tests {
     use quorate_catalog::PROTOCOLS;
-    use quorate_proto::Example;
+    use quorate_core::Example;
 
     use super::ShownStep;
     use crate::session::{OpenedSession, Session, SessionHandle};
@@ -438,8 +438,9 @@ mod tests {
                 session.current_step().expect("the action should be requested immediately");
             assert!(prompt_step.is_prompting && prompt_step.triggered_step.index == 1);
             if by_user {
-                let leader = quorate_proto::NodeId::new(0);
-                session.act(quorate_sim::Action::Crash(quorate_sim::Group::one(leader)));
+                let leader = quorate_core::NodeId::new(0);
+                session
+                    .act(quorate_simulator::Action::Crash(quorate_simulator::Group::one(leader)));
             } else {
                 assert!(!session.continue_lesson(), "the step should have triggered");
             }
@@ -449,7 +450,7 @@ mod tests {
                 let actions = session.timeline().branch().actions();
                 actions
                     .iter()
-                    .filter(|it| matches!(it.action, quorate_sim::Action::Crash(_)))
+                    .filter(|it| matches!(it.action, quorate_simulator::Action::Crash(_)))
                     .count()
             });
             assert_eq!(crashes, 1);
@@ -466,8 +467,8 @@ mod tests {
         let digest_before_leaving = digest();
         session.leave_lesson();
         assert!(session.current_step().is_none() && session.can_return_to_lesson());
-        let node = quorate_proto::NodeId::new(1);
-        session.act(quorate_sim::Action::Crash(quorate_sim::Group::one(node)));
+        let node = quorate_core::NodeId::new(1);
+        session.act(quorate_simulator::Action::Crash(quorate_simulator::Group::one(node)));
         session.update(|session: &mut Session| session.seek(3_000_000));
         assert_ne!(digest(), digest_before_leaving);
         session.return_to_lesson();

@@ -21,10 +21,10 @@ mod start;
 mod task;
 mod undo;
 
-use quorate_proto::{Bugs, Meta, NodeId, NodeView, ProtocolSource, Status, Tick};
+use quorate_core::{Bugs, Meta, NodeId, NodeView, ProtocolSource, Status, Tick};
 use quorate_scenario::Scenario;
 use quorate_scenario::limits::NODES_MAX;
-use quorate_sim::{Action, Timeline, World};
+use quorate_simulator::{Action, Timeline, World};
 
 pub(crate) use breakpoints::Breakpoints;
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -1,8 +1,8 @@
 //! Selects the narration for the playback position.
 
-use quorate_proto::{Meta, Text};
+use quorate_core::{Meta, Text};
 use quorate_scenario::describe_action;
-use quorate_sim::{Action, Event, EventKind};
+use quorate_simulator::{Action, Event, EventKind};
 
 use super::Session;
 

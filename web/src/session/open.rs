@@ -1,10 +1,10 @@
 //! Creates a session from a URL's [`Source`].
 
 use quorate_catalog::{CatalogExample, DEFAULT_LESSON};
-use quorate_proto::time::SECOND;
-use quorate_proto::{AnyProtocol, Example, Tick};
+use quorate_core::time::SECOND;
+use quorate_core::{AnyProtocol, Example, Tick};
+use quorate_lesson::Lesson;
 use quorate_scenario::{Decoded, Scenario, decode, find_example};
-use quorate_story::Lesson;
 
 use super::{Session, SessionHandle};
 use crate::platform::browser;

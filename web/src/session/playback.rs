@@ -1,8 +1,8 @@
 //! Advancing simulated time during playback, one frame at a time.
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
+use quorate_lesson::RunSide;
 use quorate_scenario::limits::TIME_MAX;
-use quorate_story::RunSide;
 
 use super::Session;
 use super::budget::{self, StallReason};
@@ -110,8 +110,8 @@ mod tests {
     #[test]
     fn a_custom_protocol_checks_the_time_budget_after_every_event() {
         let code = r#"fn on_start() { set_timer("t", 1); } fn on_timer(t) { set_timer(t, 1); }"#;
-        let protocol = quorate_script::compile(code).expect("the code should compile");
-        let setup = quorate_sim::Setup::new(protocol, 7);
+        let protocol = quorate_custom_protocol::compile(code).expect("the code should compile");
+        let setup = quorate_simulator::Setup::new(protocol, 7);
         let mut session = Session::open(quorate_scenario::Scenario::new(setup));
         let start = session.world().events();
         session.run(100.0, 10.0, || false);

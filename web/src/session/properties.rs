@@ -1,7 +1,7 @@
 //! The status of the protocol's properties at the playback position.
 
-use quorate_proto::PropertyKind;
-use quorate_sim::{PropertyStatus, Verdict, ViolationSite, World};
+use quorate_core::PropertyKind;
+use quorate_simulator::{PropertyStatus, Verdict, ViolationSite, World};
 
 use super::Session;
 
@@ -73,7 +73,7 @@ pub(crate) fn has_occurred(verdict: &Verdict) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::time::SECOND;
+    use quorate_core::time::SECOND;
     use quorate_scenario::decode;
 
     use super::*;
@@ -93,7 +93,7 @@ mod tests {
 
     #[test]
     fn deadline_expires_while_a_custom_protocol_is_idle() {
-        quorate_script::install();
+        quorate_custom_protocol::install();
         let code = "const PROTOCOL = #{ deadline: 2000 };\nfn eventually_done(nodes) { false }";
         let mut session = Session::open(decode(code, &[]).expect("the code should parse").scenario);
         for (seconds, expected) in [(1, None), (3, Some("Done")), (1, None)] {

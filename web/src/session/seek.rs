@@ -2,9 +2,9 @@
 //!
 //! A marked event is one that has a marker on the timeline. The UI calls it an important event.
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 use quorate_scenario::limits::TIME_MAX;
-use quorate_sim::Timestamp;
+use quorate_simulator::Timestamp;
 
 use super::Session;
 use super::budget::{PendingSeek, SeekPurpose, StallReason};

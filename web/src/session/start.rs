@@ -1,9 +1,9 @@
 //! Creates a session and chooses its initial playback position. A marked event is one that has a
 //! marker on the timeline.
 
-use quorate_proto::{AnyProtocol, Key, NodeId, Operation, Tick};
+use quorate_core::{AnyProtocol, Key, NodeId, Operation, Tick};
 use quorate_scenario::Scenario;
-use quorate_sim::{Action, ScheduledAction, Setup, Timeline, Timestamp};
+use quorate_simulator::{Action, ScheduledAction, Setup, Timeline, Timestamp};
 
 use super::Session;
 use super::budget::{self, SeekPurpose};

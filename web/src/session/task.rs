@@ -1,7 +1,7 @@
 //! Exercise state in a session: the earliest time at which the student may act, and the time at
 //! which playback pauses.
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 use quorate_scenario::Scenario;
 
 use super::SessionHandle;

@@ -1,6 +1,6 @@
 //! Undo and redo.
 
-use quorate_sim::Timeline;
+use quorate_simulator::Timeline;
 
 use super::lesson_state::LessonState;
 use super::{Session, SessionHandle};
@@ -106,8 +106,8 @@ impl SessionHandle {
 #[cfg(test)]
 mod tests {
     use quorate_catalog::DEFAULT_PROTOCOL;
-    use quorate_proto::{NodeId, Status};
-    use quorate_sim::{Action, Group};
+    use quorate_core::{NodeId, Status};
+    use quorate_simulator::{Action, Group};
 
     use super::*;
 

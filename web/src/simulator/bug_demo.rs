@@ -3,9 +3,9 @@
 //!
 //! The return location is stored in the `back` URL parameter, so it survives a reload.
 
-use quorate_proto::{AnyProtocol, Bug, Language};
+use quorate_core::{AnyProtocol, Bug, Language};
 use quorate_scenario::{Annotation, Scenario, decode};
-use quorate_sim::{PropertyStatus, Record, Run, Timestamp};
+use quorate_simulator::{PropertyStatus, Record, Run, Timestamp};
 
 use crate::navigation::{oversized_script, route_to};
 use crate::platform::browser;

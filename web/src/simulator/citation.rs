@@ -1,6 +1,6 @@
 //! Links from the narration and from lesson steps to the corresponding line in the Algorithm tab.
 
-use quorate_story::StepText;
+use quorate_lesson::StepText;
 use yew::{Html, html};
 
 use crate::session::Session;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Language, Phrase};
-use quorate_sim::Action;
-use quorate_story::ActionKind;
+use quorate_core::{Language, Phrase};
+use quorate_lesson::ActionKind;
+use quorate_simulator::Action;
 use yew::{Callback, MouseEvent, hook, use_context};
 
 use crate::jobs::JobHandle;

@@ -1,6 +1,6 @@
 //! The demo cluster view on the home page. It has no overlays and does not support selection.
 
-use quorate_scene::EntryText;
+use quorate_diagram::EntryText;
 
 use crate::simulator::rendering::ViewOptions;
 use crate::state::AppState;

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::utils::document;
-use quorate_proto::NodeId;
-use quorate_scene::{ProtocolDiagram, ProtocolDiagramOptions};
+use quorate_core::NodeId;
+use quorate_diagram::{ProtocolDiagram, ProtocolDiagramOptions};
 use web_sys::Element;
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, TargetCast, component, html, use_effect_with,

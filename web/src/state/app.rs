@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Language, NodeId, Text};
+use quorate_core::{Language, NodeId, Text};
+use quorate_diagram::ClockKind;
+use quorate_lesson::Limits;
 use quorate_scenario::{ParseWarning, ScenarioError};
-use quorate_scene::ClockKind;
-use quorate_sim::Group;
-use quorate_story::Limits;
+use quorate_simulator::Group;
 use yew::{Reducible, UseReducerDispatcher, UseReducerHandle, hook, use_context};
 
 use crate::state::{

@@ -1,6 +1,6 @@
 //! A reference to the pseudocode line that an event executed.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 /// A reference to a rule that an event applied. The Algorithm tab shows the rule until the playback
 /// position changes.

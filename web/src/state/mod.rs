@@ -32,7 +32,7 @@ pub(crate) use finished::CompletedLessons;
 pub(crate) use gallery_page::{Category, GalleryPage};
 pub(crate) use preferences::{Motion, Preferences, Shortcuts, Theme};
 pub(crate) use presentation::{DisplayMode, MainView, Presentation};
-pub(crate) use quorate_scene::Selection;
+pub(crate) use quorate_diagram::Selection;
 pub(crate) use route::{Route, Source};
 pub(crate) use side::Side;
 pub(crate) use speed::Speed;

@@ -1,6 +1,6 @@
 //! User preferences, saved in local storage if it is available.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 
 /// The color theme.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

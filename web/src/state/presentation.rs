@@ -1,6 +1,6 @@
 //! URL options that control the layout and initial playback state but do not affect the simulation.
 
-use quorate_scene::ClockKind;
+use quorate_diagram::ClockKind;
 
 use crate::state::{Speed, Theme};
 

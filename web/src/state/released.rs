@@ -1,7 +1,7 @@
 //! Backward compatibility tests for the URLs and stored preferences of earlier releases. Add new
 //! cases, but never change existing ones.
 
-use quorate_scene::ClockKind;
+use quorate_diagram::ClockKind;
 
 use crate::state::{
     AssignmentPage, DisplayMode, EditorPage, GalleryPage, Preferences, Presentation, Route, Speed,

@@ -1,7 +1,7 @@
 //! Validates times that are passed to the scripting API.
 
-use quorate_proto::Tick;
-use quorate_proto::time::MILLISECOND;
+use quorate_core::Tick;
+use quorate_core::time::MILLISECOND;
 use quorate_scenario::limits::TIME_MAX;
 
 /// The maximum time, in milliseconds.

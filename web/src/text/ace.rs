@@ -1,8 +1,8 @@
 //! Strings that the Ace editor shows. Ace replaces `$0` and `$1` with numbers.
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SUGGESTIONS = "Suggestions", "补全建议";
     SUGGESTION = "suggestion", "补全项";
     LOADING = "Loading…", "正在加载……";

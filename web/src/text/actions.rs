@@ -1,6 +1,6 @@
 //! Labels for actions on nodes, messages, links and the network.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     CRASH = "Crash", "宕机";
     RESTART = "Restart", "重启";
     PAUSE = "Pause", "暂停";

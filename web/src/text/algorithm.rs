@@ -1,6 +1,6 @@
 //! Strings for pseudocode listings and the Algorithm tab.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TAB = "Algorithm", "算法";
     FULL_LISTING = "Full listing, with all optional features", "完整伪代码（含所有可选功能）";
     ON = "on", "开";

@@ -1,6 +1,6 @@
 //! Strings for the student's assignment page, and strings shared by all assignment pages.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Assignments", "作业";
     ASSIGNMENT = "Assignment", "作业";
     CREATE = "Create an assignment", "创建作业";

@@ -1,6 +1,6 @@
 //! Strings for the grading page.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LINKS = "Submission links, one per line", "学生提交的链接，每行一个";
     FILE = "Or choose a CSV or .xlsx file with a column of links", "或选择带有链接列的 CSV 或 .xlsx 文件";
     ORIGINAL_LINK = "Original exercise link (optional)", "原始练习链接（可选）";

@@ -1,6 +1,6 @@
 //! Strings for logical clocks in the space-time diagram.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOGGLE = "Logical clocks", "逻辑时钟";
     KIND = "Kind of logical clock", "逻辑时钟类型";
     LAMPORT = "Lamport", "Lamport";

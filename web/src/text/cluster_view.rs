@@ -1,6 +1,6 @@
 //! Strings for the cluster view and its toolbar.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     CLUSTER_VIEW = "Cluster view", "集群视图";
     CLUSTER_VIEW_HELP =
         "Use the arrow keys to select a node or message, Enter to open its action menu, and Space \

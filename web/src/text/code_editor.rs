@@ -1,6 +1,6 @@
 //! Strings for the protocol editor and for runs of custom protocols.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Write your own protocol", "编写自己的协议";
     SAVED = "Saved in this browser", "已保存在此浏览器中";
     NOT_SAVED = "Not saved", "未保存";

@@ -1,6 +1,6 @@
 //! Strings for side-by-side protocol comparisons.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     VERSUS(first, second) = "{first} vs. {second}", "{first} 对比 {second}";
     COMPARE = "Compare with", "对比";
     COMPARE_DESCRIPTION = "Run another protocol side by side, with the same faults",

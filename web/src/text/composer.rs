@@ -1,6 +1,6 @@
 //! Strings for the assignment composer.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     ASSIGNMENT_TITLE = "Assignment title", "作业标题";
     INSTRUCTIONS = "Instructions (optional)", "作业说明（可选）";
     NEW = "New", "新建";

@@ -1,6 +1,6 @@
 //! Strings for the toolbar, the action menus and the tabs.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MORE_TABS = "More tabs", "更多标签页";
     PANEL_VERIFY = "Verify", "验证";
     FIND_VIOLATION = "Search for a violation", "搜索反例";

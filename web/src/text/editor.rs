@@ -1,6 +1,6 @@
 //! Strings for the lesson editor.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     STEPS = "Lesson steps", "教程步骤";
     ADD_STEP_HINT =
         "To add a step, pause the run at another time.", "在其他时刻暂停，即可添加步骤。";

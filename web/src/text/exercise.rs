@@ -1,6 +1,6 @@
 //! Student-facing strings for exercises and quizzes.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     EXERCISE = "Exercise", "练习";
     EXERCISES = "Exercises", "练习";
     EXERCISE_COUNT(count) = "{count} exercises and quizzes", "{count} 道练习与测验";

@@ -1,6 +1,6 @@
 //! Strings for the experiments page.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Experiments", "实验";
     DESCRIPTION =
         "Reproduce experiments from papers and compare with the published results.",

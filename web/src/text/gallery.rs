@@ -1,6 +1,6 @@
 //! Strings for the example gallery.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Examples", "示例";
     CATEGORIES = "Categories", "分类";
     LEARN = "Learn a protocol", "学习协议";

@@ -1,6 +1,6 @@
 //! Strings for the gradebook.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     CHOOSE_ASSIGNMENT =
         "Open the assignment definition, which contains the answer key.",
         "请打开作业定义文件，其中包含参考答案。";

@@ -1,6 +1,6 @@
 //! Strings for the grid view, which shows thousands of nodes.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     GRID_VIEW = "Grid view", "网格视图";
     HELP =
         "Each cell is a node. Use the arrow keys to move between cells, Enter to open a node's \

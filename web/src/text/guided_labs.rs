@@ -1,6 +1,6 @@
 //! Strings for the guided labs.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Guided labs", "编程实验";
     INTRODUCTION =
         "Implement a protocol step by step. At each step, your code is tested in many simulated \

@@ -1,6 +1,6 @@
 //! Strings for printed handouts.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     PRINT_STUDENT_SHEET = "Print worksheet", "打印学生讲义";
     PRINT_TEACHER_SHEET = "Print answer key", "打印参考答案";
     TEACHER_SHEET = "Answer key", "参考答案";

@@ -1,6 +1,6 @@
 //! Strings for checking a history file.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     OPEN_TITLE = "Check your own history", "检查自己的操作历史";
     OPEN_DESCRIPTION =
         "Open a Jepsen, Porcupine, JSON or CSV history, or drop it on the page. The file stays on \

@@ -1,6 +1,6 @@
 //! Strings for the home page's live cluster. The rest of the page's text is in `index.html`.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LIVE_CLUSTER = "Live cluster", "实时集群";
     LIVE = "Live", "运行中";
     PAUSED = "Paused", "已暂停";

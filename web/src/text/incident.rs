@@ -1,6 +1,6 @@
 //! Strings for reproductions of real-world incidents.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     READ_REPORT = "Read the original report", "阅读原报告";
     VERIFICATION = "Comparison with the upstream fix", "与上游修复的对照";
     READ_FIX = "View the fix", "查看修复";

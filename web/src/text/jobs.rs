@@ -1,6 +1,6 @@
 //! Strings for background jobs.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     START = "Start", "开始";
     STOP = "Stop", "停止";
     STARTING = "Starting…", "正在启动……";

@@ -1,6 +1,6 @@
 //! Strings for lessons.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LESSON = "Lesson", "教程";
     CONTINUE = "Continue", "继续";
     GO_BACK = "Back", "上一步";

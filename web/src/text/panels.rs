@@ -1,6 +1,6 @@
 //! Strings for the side panel: node, message and event details, and properties.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     YES = "yes", "是";
     NO = "no", "否";
     NONE = "none", "无";

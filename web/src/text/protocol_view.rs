@@ -1,6 +1,6 @@
 //! Strings for the protocol's own diagram.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TAB = "Diagram", "图解";
     CLUSTER_TAB = "Cluster", "集群";
     NAME = "Protocol diagram", "协议图解";

@@ -1,6 +1,6 @@
 //! Strings for the reference section: protocol pages, the comparison table and the concepts.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     CONTENTS = "Contents", "目录";
     PRINT = "Print", "打印";
     LESSONS = "Lessons", "教程";

@@ -1,7 +1,7 @@
 //! Strings for setting up a scenario: manual delivery, fault forms, the initial state editor and
 //! the script view.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MANUAL = "Manual", "手动";
     MANUAL_DELIVERY = "Manual delivery", "手动投递";
     MANUAL_HELP =

@@ -1,6 +1,6 @@
 //! Strings for the settings panel.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NUMBER_OUT_OF_RANGE(least, most) =
         "Enter an integer from {least} to {most}.", "请输入 {least} 到 {most} 之间的整数。";
     LIVE_SETTINGS = "Live settings", "立即生效";

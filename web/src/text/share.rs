@@ -1,6 +1,6 @@
 //! Strings for sharing, file import and export, and help.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SHARE = "Share", "分享";
     TITLE = "Share this run", "分享本次运行";
     DESCRIPTION(time, actions) =

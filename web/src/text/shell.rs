@@ -1,6 +1,6 @@
 //! Strings for the header, the side panel tabs and page-level notices.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NAME = "Quorate", "Quorate";
     TAGLINE = "A playground for distributed protocols", "分布式协议演练场";
     LOADING = "Loading…", "正在加载……";

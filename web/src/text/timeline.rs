@@ -1,6 +1,6 @@
 //! Strings for the timeline and playback controls.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     PLAYBACK_CONTROLS = "Playback controls", "播放控制";
     PLAY = "Play", "播放";
     PAUSE = "Pause", "暂停";

@@ -1,6 +1,6 @@
 //! Strings for randomized testing, model checking and consistency checking.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     METHOD = "Search method", "搜索方法";
     OPTIONS = "Options", "选项";
     BOUNDS = "Bounds", "搜索范围";

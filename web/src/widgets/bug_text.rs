@@ -4,7 +4,7 @@
 //! followed by the correct behavior.
 
 use quorate_catalog::correct_rule;
-use quorate_proto::{Bug, Language, Meta};
+use quorate_core::{Bug, Language, Meta};
 use yew::{Html, html};
 
 use crate::text::{gallery, panels as texts};

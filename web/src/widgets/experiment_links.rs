@@ -1,7 +1,7 @@
 //! The list of experiments, for the gallery and the experiments page.
 
+use quorate_core::Language;
 use quorate_experiment::EXPERIMENTS;
-use quorate_proto::Language;
 use yew::{Html, html};
 
 use crate::state::Route;

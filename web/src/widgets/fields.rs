@@ -3,7 +3,7 @@
 //! Number fields and validated fields keep their draft text across re-renders and show validation
 //! errors. They commit their value on blur or Enter.
 
-use quorate_proto::Argument;
+use quorate_core::Argument;
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::{
     AttrValue, Callback, Event, Html, InputEvent, Properties, TargetCast, UseStateHandle, classes,

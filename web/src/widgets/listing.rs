@@ -1,7 +1,7 @@
 //! Renders pseudocode and source listings. The Algorithm tab adds controls on top of them.
 
-use quorate_algorithm::{Condition, Handler, Line, Syntax, TokenKind};
-use quorate_proto::{Bugs, Language, Meta, Parameters, Unit};
+use quorate_core::{Bugs, Language, Meta, Parameters, Unit};
+use quorate_pseudocode::{Condition, Handler, Line, Syntax, TokenKind};
 use yew::{Html, classes, html};
 
 use crate::text::algorithm as texts;
@@ -12,7 +12,7 @@ const DEPTH_MAX: usize = 8;
 /// Renders a protocol's pseudocode for its default settings. If the pseudocode depends on the
 /// settings, the complete listing follows in a collapsed section.
 pub(crate) fn pseudocode(meta: &'static Meta, language: Language) -> Html {
-    let full_listing = quorate_algorithm::pseudocode(meta).unwrap_or_default();
+    let full_listing = quorate_pseudocode::pseudocode(meta).unwrap_or_default();
     let default_listing =
         full_listing.for_settings(&Parameters::defaults(meta), &[], Bugs::default());
     let handlers = |handlers: &[Handler], conditions: Option<&'static Meta>| -> Html {

@@ -1,6 +1,6 @@
 //! A component that renders a [`Shape`] as SVG.
 
-use quorate_scene::Shape;
+use quorate_diagram::Shape;
 use yew::{Html, Properties, component, use_mut_ref};
 
 use crate::platform::browser::svg::ShapeElement;

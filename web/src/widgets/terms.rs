@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use quorate_proto::{Language, LessonStep};
+use quorate_core::{Language, LessonStep};
 use yew::{Html, html};
 
 use crate::state::{AppState, GalleryPage};
@@ -94,7 +94,7 @@ fn occurs_at(term: &str, text: &str, start: usize) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::Language::{Chinese, English};
+    use quorate_core::Language::{Chinese, English};
 
     use super::*;
 

@@ -117,7 +117,7 @@ fn describe_valid_values(argument: &Arg, value: &str) -> String {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     COMMAND = "command", "命令";
     EXPERIMENT = "experiment", "实验";
     MISSING_SUBCOMMAND(noun) = "missing {noun}", "缺少{noun}";

@@ -7,10 +7,10 @@ mod timeline;
 use std::rc::Rc;
 
 use clap::{Args, ValueHint};
-use quorate_check::diagnose::{Diagnoser, Diagnosis, Failure};
-use quorate_check::read::{Format, ModelKind, ParsedHistory, ReadError, read};
-use quorate_check::{Bounds, Verdict};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_history_checker::diagnose::{Diagnoser, Diagnosis, Failure};
+use quorate_history_checker::read::{Format, ModelKind, ParsedHistory, ReadError, read};
+use quorate_history_checker::{Bounds, Verdict};
 
 use super::{GlobalOptions, Out};
 use crate::arguments::{number, one_of, text};
@@ -21,7 +21,7 @@ use crate::stopwatch::Stopwatch;
 use crate::{CliError, Status, input, interrupt, style};
 use json::CheckReport;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SEARCH_STEPS = "steps", "步";
     KEYS_DECIDED(decided, keys) = "{decided}/{keys} keys", "{decided}/{keys} 个键";
     SEARCH_INTERRUPTED = "the search was interrupted before it reached a verdict", "搜索已中断，尚未得出结论";

@@ -3,17 +3,17 @@
 mod memory;
 
 use clap::{Args, ValueHint};
-use quorate_explore::{
+use quorate_core::text::format_duration;
+use quorate_core::{Argument, Bugs, Language, Meta, Parameters, Property, Tick};
+use quorate_model_checker::{
     Bound, Conclusion, Exploration, Limits, Move, Replay, Search, StateSpace,
     Status as SearchStatus,
 };
-use quorate_hunt::PropertyViolation;
-use quorate_models::{MODELS, Model};
-use quorate_proto::text::format_duration;
-use quorate_proto::{Argument, Bugs, Language, Meta, Parameters, Property, Tick};
+use quorate_random_testing::PropertyViolation;
+use quorate_reference_models::{MODELS, Model};
 use quorate_scenario::custom::is_decodable_length;
 use quorate_scenario::{Scenario, link};
-use quorate_sim::Timestamp;
+use quorate_simulator::Timestamp;
 use serde::Serialize;
 
 use super::finding::{Explanation, Finding, detail_line, print_replay};
@@ -358,8 +358,8 @@ fn status(exploration: &Exploration) -> Status {
     };
     // A violation that `--continue-past` ignores during the search still affects the exit status.
     let mut statuses = exploration.verdicts().iter().map(|verdict| verdict.status);
-    let is_violated =
-        statuses.any(|property_status| property_status == quorate_sim::PropertyStatus::Violated);
+    let is_violated = statuses
+        .any(|property_status| property_status == quorate_simulator::PropertyStatus::Violated);
     if is_violated && exploration.status() != SearchStatus::Running {
         Status::Violation
     } else {
@@ -367,7 +367,7 @@ fn status(exploration: &Exploration) -> Status {
     }
 }
 
-const fn bound_label(bound: Bound) -> &'static quorate_proto::Phrase<0> {
+const fn bound_label(bound: Bound) -> &'static quorate_core::Phrase<0> {
     match bound {
         Bound::Depth => &messages::BOUND_DEPTH,
         Bound::States => &messages::BOUND_STATES,
@@ -377,7 +377,7 @@ const fn bound_label(bound: Bound) -> &'static quorate_proto::Phrase<0> {
     }
 }
 
-const fn conclusion_label(conclusion: Conclusion) -> &'static quorate_proto::Phrase<0> {
+const fn conclusion_label(conclusion: Conclusion) -> &'static quorate_core::Phrase<0> {
     match conclusion {
         Conclusion::Holds => &messages::HOLDS,
         Conclusion::NotViolatedSoFar => &messages::NOT_VIOLATED_SO_FAR,
@@ -589,11 +589,14 @@ fn incomplete_reason(exploration: &Exploration, globals: &GlobalOptions) -> Stri
 
 /// Describes one step of a counterexample.
 fn describe(transition: &Move, meta: &Meta, language: Language) -> String {
-    let message = |verb: &'static quorate_proto::Phrase<0>, message: &quorate_explore::Message| {
+    let message = |verb: &'static quorate_core::Phrase<0>,
+                   message: &quorate_model_checker::Message| {
         let description = match &message.content {
-            quorate_explore::Content::Message(message) => message.view().label.render(language),
-            quorate_explore::Content::Request(command, _) => command.operation.to_string(),
-            quorate_explore::Content::Disconnected => {
+            quorate_model_checker::Content::Message(message) => {
+                message.view().label.render(language)
+            }
+            quorate_model_checker::Content::Request(command, _) => command.operation.to_string(),
+            quorate_model_checker::Content::Disconnected => {
                 messages::DISCONNECTED.with([message.from.into()]).render(language)
             }
         };
@@ -641,7 +644,7 @@ fn describe(transition: &Move, meta: &Meta, language: Language) -> String {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MODEL = "model", "模型";
     FROM_NOT_APPLICABLE =
         "--from does not apply to a built-in model", "--from 不适用于内置模型";

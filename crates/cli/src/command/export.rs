@@ -1,16 +1,16 @@
 //! `quorate export`: writes a run in the file formats of other tools.
 
 use clap::{Args, ValueEnum};
-use quorate_proto::diagrams::{self, DiagramRecord};
-use quorate_proto::time::SECOND;
-use quorate_proto::{Language, Tick};
-use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
-use quorate_scenario::{Scenario, link};
-use quorate_scene::{
+use quorate_core::diagrams::{self, DiagramRecord};
+use quorate_core::time::SECOND;
+use quorate_core::{Language, Tick};
+use quorate_diagram::{
     ClusterOptions, ClusterScene, Diagram, DiagramOptions, Frame, ProtocolDiagram,
     ProtocolDiagramOptions, Style, svg,
 };
-use quorate_sim::{Detail, Event, World};
+use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
+use quorate_scenario::{Scenario, link};
+use quorate_simulator::{Detail, Event, World};
 
 use super::{GlobalOptions, Out, ScenarioSource};
 use crate::arguments::text;
@@ -256,7 +256,7 @@ fn write_cluster_view(
     out: &mut Out,
 ) -> RunOutcome {
     let outcome = drive(scenario, Detail::Off, &mut |_, _| true, &interrupt::is_requested);
-    let node_layout = quorate_scene::Sides::new(scenario.setup.nodes, &scenario.actions);
+    let node_layout = quorate_diagram::Sides::new(scenario.setup.nodes, &scenario.actions);
     let options = ClusterOptions { language, sides: node_layout, ..ClusterOptions::default() };
     let scene = ClusterScene::new(&outcome.world, &options);
     let mut frame = Frame::default();
@@ -328,7 +328,7 @@ fn title(scenario: &Scenario, language: Language) -> String {
     scenario.title.clone().unwrap_or_else(|| protocol.to_owned())
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOO_MANY_NODES(nodes, max) =
         "the run has {nodes} nodes, but the tools that read this format support at most {max}",
         "本次运行有 {nodes} 个节点，而读取该格式的工具最多支持 {max} 个节点";

@@ -1,9 +1,9 @@
 //! Prints a violation with its time, its cause and a replay link.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use quorate_scenario::decode;
-use quorate_sim::{Detail, Verdict};
+use quorate_simulator::{Detail, Verdict};
 
 use super::setup::TEXT_COLUMN;
 use crate::arguments::GlobalOptions;
@@ -79,6 +79,6 @@ pub(super) fn print_replay(link: &str, is_shortened: bool, globals: &GlobalOptio
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     CAUSE = "cause", "原因";
 }

@@ -10,8 +10,8 @@ mod test_batch;
 use clap::{ArgGroup, Args, ValueHint};
 use quorate_assignment::{Input, InputRole};
 use quorate_catalog::BuiltinExercise;
-use quorate_labs::Depth;
-use quorate_story::Assignment;
+use quorate_guided_labs::Depth;
+use quorate_lesson::Assignment;
 
 use super::{GlobalOptions, Out};
 use crate::arguments::{Seeds, one_of, text};
@@ -141,7 +141,7 @@ fn reference(argument: &str, globals: &GlobalOptions) -> Result<Assignment, CliE
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNIT_SUBMISSIONS = "submissions", "份作业";
     NO_TASK(name) = "“{name}” has no goal or question", "“{name}”中既没有目标，也没有题目";
     USE_EXERCISE =

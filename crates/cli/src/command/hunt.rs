@@ -1,11 +1,11 @@
 //! `quorate hunt`: finds a violation by randomized testing and minimizes the counterexample.
 
 use clap::Args;
-use quorate_hunt::{PropertyViolation, Search, Shrinker};
-use quorate_proto::Tick;
-use quorate_proto::text::format_duration;
+use quorate_core::Tick;
+use quorate_core::text::format_duration;
+use quorate_random_testing::{PropertyViolation, Search, Shrinker};
 use quorate_scenario::{Scenario, link};
-use quorate_sim::Trial;
+use quorate_simulator::Trial;
 use serde::Serialize;
 
 use super::finding::{Explanation, Finding, detail_line, print_replay};
@@ -212,7 +212,7 @@ fn report(plan: &Plan, result: &HuntResult, seconds: f64) -> HuntReport {
 
 /// Returns the ID of the violated property.
 pub(super) fn property(
-    protocol: &dyn quorate_proto::AnyProtocol,
+    protocol: &dyn quorate_core::AnyProtocol,
     violation: &PropertyViolation,
 ) -> Option<&'static str> {
     protocol.properties().get(violation.property).map(|property| property.id)
@@ -274,7 +274,7 @@ fn reason(report: &HuntReport) -> String {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNIT_BATCHES = "batches", "批";
     MINIMIZING(actions) = "minimizing, {actions} left", "正在最小化，还剩 {actions}";
     SCHEDULE = "actions", "操作";

@@ -1,8 +1,8 @@
 //! `quorate labs`: lists the guided labs, and prints a step's instructions or starter code.
 
 use clap::Args;
-use quorate_labs::{LABS, Lab, Step, find_lab};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{LABS, Lab, Step, find_lab};
 use serde_json::{Value, json};
 
 use super::{GlobalOptions, Out};
@@ -109,7 +109,7 @@ fn print_step(step: Step, shows_hints: bool, language: Language, out: &mut Out) 
     out.paragraph(style::DIM, &format_phrase(&STEP_HELP, [&step.to_string()]));
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     HINT(number) = "Hint {number}", "提示 {number}";
     TESTS = "Tests", "测试";
     LIST_HELP =

@@ -5,7 +5,7 @@ mod topics;
 
 use clap::Args;
 use quorate_catalog::{PROTOCOLS, incidents};
-use quorate_proto::{AnyProtocol, Language};
+use quorate_core::{AnyProtocol, Language};
 use serde::Serialize;
 
 use super::{GlobalOptions, Out};
@@ -231,7 +231,7 @@ fn print_entries(entries: &[Entry], out: &mut Out) {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     PROTOCOL_OR_TOPIC = "protocol or topic", "协议或类别";
     PROTOCOL = "Protocol", "协议";
     EXAMPLES = "Examples", "示例";

@@ -92,7 +92,7 @@ fn page(command: &Command, path: &str) -> io::Result<Vec<u8>> {
     Ok(page)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     COMMAND = "command", "命令";
     PAGES_WRITTEN(count, directory) =
         "Wrote {count} man pages to {directory}", "已将 {count} 个手册页写入 {directory}";

@@ -134,7 +134,7 @@ fn describe_merge_error(
     error.at(locations.get(index).map_or("", String::as_str)).help(format_phrase(help, []))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MIXED_VERSIONS =
         "these reports come from different versions of Quorate, in which the same seed \
          may produce different runs. Repeat the sweep with one version. Versions: ",

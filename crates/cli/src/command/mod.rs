@@ -28,7 +28,7 @@ use std::ffi::OsString;
 
 use clap::{ArgAction, Parser, Subcommand};
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::AnyProtocol;
+use quorate_core::AnyProtocol;
 
 use crate::arguments::{GLOBAL_DISPLAY_ORDER, GlobalOptions, ParseOutcome, parse_arguments, text};
 use crate::input::ScenarioSource;

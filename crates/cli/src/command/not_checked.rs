@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::{Language, Phrase, Text};
+use quorate_core::{Language, Phrase, Text};
 use serde::{Deserialize, Serialize};
 
 use super::setup::TEXT_COLUMN;

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use clap::Args;
 use quorate_scenario::{ErrorDetail, Scenario};
-use quorate_sim::{FaultIntensity, Setup, Variation};
+use quorate_simulator::{FaultIntensity, Setup, Variation};
 
 use super::setup::SetupOverrides;
 use crate::CliError;

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 use quorate_scenario::{Scenario, link};
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 use serde::{Deserialize, Serialize};
 
 use super::not_checked::NotChecked;

@@ -5,11 +5,11 @@ mod linearizability;
 mod summary;
 
 use clap::Args;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Language, Meta, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Language, Meta, Tick};
+use quorate_lesson::{Condition, Goal};
 use quorate_scenario::{ErrorDetail, Scenario};
-use quorate_sim::{Detail, Event, EventKind, PropertyStatus, Timestamp, World};
-use quorate_story::{Condition, Goal};
+use quorate_simulator::{Detail, Event, EventKind, PropertyStatus, Timestamp, World};
 use serde::{Serialize, Serializer};
 
 use super::export::{Format, SvgOptions, last_tick, write};
@@ -479,7 +479,7 @@ fn warn(report: &RunReport, outcome: &RunOutcome, globals: &GlobalOptions) {
     if let Some(settings_warning) = setup.protocol.settings_warning(&setup.parameters) {
         warning(settings_warning.as_str(globals.language));
     }
-    for diagnostic in quorate_script::run_warnings(outcome.world.processes()) {
+    for diagnostic in quorate_custom_protocol::run_warnings(outcome.world.processes()) {
         warning(&diagnostic.render(globals.language));
     }
     let recorded = report.recorded_digest.as_ref();
@@ -492,7 +492,7 @@ fn warn(report: &RunReport, outcome: &RunOutcome, globals: &GlobalOptions) {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MESSAGE_KIND = "message kind", "消息类型";
     UNIT_MILLISECONDS = "ms", "毫秒";
     AFTER_END =  "This action is scheduled after the “end” of the run", "场景已在“end”处结束，此操作未执行";

@@ -1,10 +1,10 @@
 //! Command-line overrides for a setup, and helpers that print its non-default settings.
 
 use clap::Args;
-use quorate_proto::text::format_duration;
-use quorate_proto::{Argument, Bug, Bugs, Meta, Parameter, Parameters, Tick};
+use quorate_core::text::format_duration;
+use quorate_core::{Argument, Bug, Bugs, Meta, Parameter, Parameters, Tick};
 use quorate_scenario::suggest;
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 
 use crate::CliError;
 use crate::arguments::{language, text};
@@ -153,7 +153,7 @@ pub(super) fn print_changes(meta: &'static Meta, settings: &[String], bugs: Bugs
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     BUG = "bug", "缺陷";
     BUG_NAMED(id) = "bug {id}", "缺陷 {id}";
     PARAMETER = "parameter", "参数";

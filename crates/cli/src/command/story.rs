@@ -2,10 +2,10 @@
 
 use clap::Args;
 use quorate_catalog::{CatalogExample, PROTOCOLS, examples};
-use quorate_proto::text::format_duration;
-use quorate_proto::{Example, LessonStep, Tick};
+use quorate_core::text::format_duration;
+use quorate_core::{Example, LessonStep, Tick};
+use quorate_lesson::{Lesson, LessonPlayer, RunSide};
 use quorate_scenario::decode;
-use quorate_story::{Lesson, LessonPlayer, RunSide};
 use serde::Serialize;
 
 use super::{GlobalOptions, Out};
@@ -176,7 +176,7 @@ fn print(lesson: &LessonReport, globals: &GlobalOptions, out: &mut Out) {
     out.line("");
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNKNOWN_LESSON(name) = "unknown lesson “{name}”", "未知的教程“{name}”";
     UNIT_LESSONS = "lessons", "个教程";
     NEVER = "never", "未完成";

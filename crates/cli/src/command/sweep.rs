@@ -7,7 +7,7 @@ use std::ops::Range;
 use clap::Args;
 
 use quorate_scenario::Scenario;
-use quorate_sim::{Detail, PropertyStatus, Setup, Trial, Variation, generate_trial};
+use quorate_simulator::{Detail, PropertyStatus, Setup, Trial, Variation, generate_trial};
 
 use super::not_checked::NotChecked;
 use super::plan::{Plan, RandomRunOptions};
@@ -219,7 +219,7 @@ struct SeedResult {
 /// would change the run that a seed in a stored report stands for.
 fn run_seed(plan: &Plan, variation: &Variation, seed: u64) -> Option<SeedResult> {
     let mut trial = generate_trial(&variation.draw(&Setup { seed, ..plan.setup }), plan.intensity);
-    quorate_hunt::mix_operations(&mut trial);
+    quorate_random_testing::mix_operations(&mut trial);
     let tcp_variant = trial.tcp_variant();
     let mut result = run_trial(trial)?;
     if let Some(trial) = tcp_variant.filter(|_| result.violations.is_empty()) {
@@ -266,7 +266,7 @@ fn run_trial(trial: Trial) -> Option<SeedResult> {
     })
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     RUNS_STOPPED =
         "some runs stopped early: event limit reached, or simulated time stopped advancing",
         "部分运行提前停止：事件数达到上限，或模拟时间不再前进";

@@ -1,8 +1,8 @@
 //! `quorate templates`: lists the protocol templates, and prints a template's code or lesson.
 
 use clap::Args;
-use quorate_labs::templates::{TEMPLATES, Template, find_template};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::templates::{TEMPLATES, Template, find_template};
 use serde_json::{Value, json};
 
 use super::{GlobalOptions, Out};
@@ -75,7 +75,7 @@ fn template_json(template: &Template, language: Language) -> Value {
     })
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TEMPLATE = "template", "模板";
     LIST_HELP =
         "Run “quorate templates TEMPLATE > protocol.rhai” to save a template's code.",

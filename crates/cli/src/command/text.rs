@@ -112,7 +112,7 @@ pub(super) fn script(
     Ok(Status::Success)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOO_LONG(characters, max) =
         "the link would be {characters} characters long, but the limit is {max}",
         "生成的链接长达 {characters} 个字符，超过了上限 {max}";

@@ -8,11 +8,11 @@ use std::ops::Range;
 
 use clap::Args;
 use quorate_catalog::PROTOCOLS;
-use quorate_hunt::{Goal, PropertyViolation, Shrinker};
-use quorate_proto::text::format_duration;
-use quorate_proto::{AnyProtocol, Bug, Tick};
+use quorate_core::text::format_duration;
+use quorate_core::{AnyProtocol, Bug, Tick};
+use quorate_random_testing::{Goal, PropertyViolation, Shrinker};
 use quorate_scenario::{Scenario, decode};
-use quorate_sim::{Detail, FaultIntensity, Setup, Trial};
+use quorate_simulator::{Detail, FaultIntensity, Setup, Trial};
 use serde::Serialize;
 
 use livelock::livelock;
@@ -384,7 +384,7 @@ fn format_path(row: &BugRow, base_url: &str) -> String {
     format!("{steps}{from}{cycle_text}, n{nodes}{property}")
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNIT_BUGS = "bugs", "个缺陷";
     BUG = "Bug", "缺陷";
     VIOLATES = "Violates", "违反的性质";

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::{DeliveredContent, Language, Meta, NodeId, Process, Status};
-use quorate_sim::{Event, EventKind, World};
+use quorate_core::{DeliveredContent, Language, Meta, NodeId, Process, Status};
+use quorate_simulator::{Event, EventKind, World};
 use serde_json::{Value, json};
 
 use crate::narrate;

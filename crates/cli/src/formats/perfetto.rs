@@ -3,8 +3,8 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::{Language, Meta, NodeId, Status, Tick};
-use quorate_sim::{Event, EventKind, Lost, MessageId, Setup, World};
+use quorate_core::{Language, Meta, NodeId, Status, Tick};
+use quorate_simulator::{Event, EventKind, Lost, MessageId, Setup, World};
 use serde_json::{Value, json};
 
 use crate::{messages, narrate};

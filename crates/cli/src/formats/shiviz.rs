@@ -1,8 +1,8 @@
 //! Export for ShiViz, which draws the happened-before relation from vector clocks.
 
-use quorate_proto::{Language, Meta, NodeId};
-use quorate_scene::{LogicalClocks, Timestamp};
-use quorate_sim::{Event, EventKind, Setup};
+use quorate_core::{Language, Meta, NodeId};
+use quorate_diagram::{LogicalClocks, Timestamp};
+use quorate_simulator::{Event, EventKind, Setup};
 use serde_json::{Map, Value};
 
 use crate::narrate;

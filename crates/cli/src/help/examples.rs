@@ -2,7 +2,7 @@
 
 use quorate_catalog::{DEFAULT_LESSON, DEFAULT_PROTOCOL, exercises};
 use quorate_experiment::EXPERIMENTS;
-use quorate_labs::LABS;
+use quorate_guided_labs::LABS;
 
 use crate::arguments::text;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::{NodeId, RequestId, Role, Service, Text, Tick};
-use quorate_sim::{Action, Event, EventKind, Packet, World};
+use quorate_core::{NodeId, RequestId, Role, Service, Text, Tick};
+use quorate_simulator::{Action, Event, EventKind, Packet, World};
 
 #[derive(Default)]
 pub(super) struct Significance {

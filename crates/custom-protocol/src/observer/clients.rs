@@ -2,7 +2,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use quorate_proto::{
+use quorate_core::{
     Argument, Command, DeliveredContent, Digest, Finding, NodeId, OperationResult, PooledString,
     RequestId, Service, SharedVec, Text,
 };
@@ -13,7 +13,7 @@ use crate::definition::Definition;
 use crate::request;
 use crate::sandbox::Reply;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NOT_PROPOSED(node, value) =
         "{node} delivered {value}, which no client proposed",
         "{node} 交付了 {value}，但没有客户端提议过该值";

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
-use quorate_proto::{
+use quorate_core::{
     AnyCluster, Argument, DeliveredContent, Delivery, Digest, NodeId, PooledString, PropertyReport,
     SharedVec, Status, Text,
 };
@@ -12,7 +12,7 @@ use crate::limits::NODES_MAX;
 use crate::node::ScriptNode;
 use crate::request;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     DELIVERED_TWICE(node, value) = "{node} delivered {value} twice", "{node} 重复交付了 {value}";
     DISAGREEMENT(slot, first, first_value, second, second_value) =
         "in slot {slot}, {first} delivered {first_value}, but {second} delivered {second_value}",

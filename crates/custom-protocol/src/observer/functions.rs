@@ -6,7 +6,7 @@
 use std::cell::Cell;
 use std::hash::{Hash, Hasher};
 
-use quorate_proto::{AnyCluster, Digest, PropertyKind, PropertyReport, Text};
+use quorate_core::{AnyCluster, Digest, PropertyKind, PropertyReport, Text};
 use rhai::Dynamic;
 
 use super::clients::ClientLog;
@@ -26,7 +26,7 @@ use crate::usage::RateCounter;
 use crate::value::{Size, State, Value};
 use crate::view;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     RETURNED_FALSE = "the invariant returned false", "不变式返回了 false";
     UNEXPECTED_RESULT =
         "the invariant returned a value that is not a Boolean, a description of a violation or ()",

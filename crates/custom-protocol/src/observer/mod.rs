@@ -11,8 +11,8 @@ mod store;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AnyCluster, AnyHistory, AnyObservation, Calculator, Delivery, Digest, Finding, NodeId, Outcome,
     Parameters, Propagation, PropertyReport, Ratio, RequestId, Text,
 };
@@ -32,7 +32,7 @@ use crate::node::{LastInput, ScriptNode};
 use crate::request;
 use crate::value::Size;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     HALTED(node, reason) = "{node} halted at {reason}", "{node} 停机，{reason}";
 }
 
@@ -109,7 +109,7 @@ impl Observer {
             Outcome::Rejected => self.clients.store().and_then(|it| it.on_rejection(node, request)),
             Outcome::Redirect(_) => None,
         };
-        let is_consensus = self.definition.meta.service == quorate_proto::Service::SingleDecision;
+        let is_consensus = self.definition.meta.service == quorate_core::Service::SingleDecision;
         let agreement = plan.index(Check::Agreement).filter(|_| is_consensus);
         for index in plan.index(Check::Linearizability).into_iter().chain(agreement) {
             match finding {

@@ -6,7 +6,7 @@
 use std::cell::Cell;
 use std::hash::{Hash, Hasher};
 
-use quorate_proto::{AnyCluster, Digest, Process, Status};
+use quorate_core::{AnyCluster, Digest, Process, Status};
 use rhai::{Array, Dynamic, Identifier};
 
 use super::functions::Inputs;

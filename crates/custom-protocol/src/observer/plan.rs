@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::{Parameters, PendingTrigger, Property, PropertyKind, Tick, phrase};
+use quorate_core::{Parameters, PendingTrigger, Property, PropertyKind, Tick, phrase};
 
 use crate::declarations::Check;
 use crate::diagnostic::{Diagnostic, Localized, localized};

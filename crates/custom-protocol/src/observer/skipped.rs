@@ -3,7 +3,7 @@
 //! Such code still compiles, so that existing links keep working. It produces a warning, and any
 //! property that it affects is reported as not checked.
 
-use quorate_proto::{Language, Phrase, Service};
+use quorate_core::{Language, Phrase, Service};
 use quorate_scenario::{did_you_mean, similar, suggest};
 
 use super::plan::{EventType, PREFIXES, PropertyPlan, built_in};
@@ -15,7 +15,7 @@ use crate::syntax::{Function, Kind, Outline};
 /// Warnings are leaked with the protocol's metadata, so their number is limited.
 const WARNINGS_MAX: usize = 20;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_HANDLERS =
         "the code defines no handlers, such as `on_start` or `on_message`",
         "代码没有定义任何处理函数（如 `on_start`、`on_message`）";

@@ -5,10 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use quorate_check::{OnlineChecker, Store, Verdict};
-use quorate_proto::{
+use quorate_core::{
     Command, DeliveredContent, Digest, Finding, NodeId, Operation, OperationResult, RequestId, Text,
 };
+use quorate_history_checker::{OnlineChecker, Store, Verdict};
 
 use super::clients::format_result;
 use super::deliveries::describe;
@@ -18,7 +18,7 @@ const STEPS_PER_WORK: u64 = 4;
 /// The number of results remembered per request. Other results are checked again if they recur.
 const RESULTS_MAX: usize = 8;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NOT_LINEARIZABLE(node, result, request) =
         "{node} replied {result} to {request}, which violates linearizability",
         "{node} 对 {request} 的响应是 {result}，违反了线性一致性";

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{
     AnyMessage, Command, Delivery, Effect, NodeId, Operation, OperationResult, Outcome, Parameters,
     SharedVec, Tick, TimerCode, Unit, majority,
 };
@@ -283,7 +283,7 @@ impl Context {
     }
 
     fn respond(&self, request: &Command, outcome: Outcome) -> Result<(), Localized> {
-        let context = quorate_proto::Context::default();
+        let context = quorate_core::Context::default();
         self.handler(|_, call| {
             call.push(Effect::Reply { request: request.id, outcome, context }, 1)
         })

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::Command;
+use quorate_core::Command;
 use rhai::{Array, Dynamic, Engine, FnPtr, ImmutableString, Map, NativeCallContext};
 
 use super::meter::count_values;

@@ -252,7 +252,7 @@ fn with_unit_hint(types: &str, message: Localized) -> Localized {
     if !types.contains("()") {
         return message;
     }
-    let [english, chinese] = quorate_proto::Language::ALL.map(|language| message.get(language));
+    let [english, chinese] = quorate_core::Language::ALL.map(|language| message.get(language));
     localized!(
         "{english}; `()` usually means that a field is misspelled or has not been set",
         "{chinese}；`()` 通常表示字段名拼错或尚未赋值",

@@ -12,7 +12,7 @@
 
 use std::cell::{Cell, RefCell};
 
-use quorate_proto::Digest;
+use quorate_core::Digest;
 use rhai::{Dynamic, EvalContext};
 
 use crate::diagnostic::{Localized, localized};

@@ -1,7 +1,7 @@
 //! Tests for compile errors, runtime errors and resource limits.
 
-use quorate_proto::{Language, Status};
-use quorate_script::{check, execution, run_warnings};
+use quorate_core::{Language, Status};
+use quorate_custom_protocol::{check, execution, run_warnings};
 
 use crate::{console_lines, run, violations};
 
@@ -107,7 +107,7 @@ fn failed_handler_keeps_its_output_but_has_no_effect() {
     let (world, record) = run("n2", code);
     assert_eq!(console_lines(&record), ["A:4 1", "B:4 1"]);
     assert!(record.events.iter().all(|event| event.sent.is_empty()));
-    assert_eq!(quorate_script::state(&world.processes()[0]), []);
+    assert_eq!(quorate_custom_protocol::state(&world.processes()[0]), []);
     let execution =
         execution(&world.processes()[0]).expect("the node should run a custom protocol");
     assert_eq!((execution.last_line, execution.lines), (5, vec![2, 3, 4, 5]));

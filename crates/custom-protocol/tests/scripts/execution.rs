@@ -1,8 +1,8 @@
 //! Tests for handlers, state, metadata and views.
 
-use quorate_proto::{Language, Shape, Value};
-use quorate_script::{TokenKind, compile, state, tokenize};
-use quorate_sim::{Record, Run, Timestamp};
+use quorate_core::{Language, Shape, Value};
+use quorate_custom_protocol::{TokenKind, compile, state, tokenize};
+use quorate_simulator::{Record, Run, Timestamp};
 
 use crate::{RAFT, console_lines, run, scenario, violations};
 
@@ -102,7 +102,7 @@ fn manual_delivery_selects_messages_by_type() {
     let script = "n3 w0 manual=1~10 fire B election~20 deliver B-C request-vote~30 deliver C-B vote\
         ~40 drop all any-any append-entries~50 end";
     let (world, _) = run(script, RAFT);
-    assert_eq!(world.leader().map(quorate_proto::NodeId::index), Some(1));
+    assert_eq!(world.leader().map(quorate_core::NodeId::index), Some(1));
     assert_eq!(world.in_flight().filter(|flight| flight.is_waiting()).count(), 1);
 }
 
@@ -114,7 +114,7 @@ fn conventional_fields_are_displayed() {
     assert_eq!((view.role.shape, view.epoch), (Shape::DoubleRing, 1));
     assert_eq!(view.headline.render(Language::English), "term 1");
     let cell =
-        |it: &quorate_proto::Cell| (it.value.render(Language::English), it.epoch, it.committed);
+        |it: &quorate_core::Cell| (it.value.render(Language::English), it.epoch, it.committed);
     let log: Vec<_> = view.cell_rows[0].cells.iter().map(cell).collect();
     assert_eq!(log, [("no-op".to_owned(), 1, true), ("SET x 5".to_owned(), 1, true)]);
     let vote = view.fields.iter().find(|it| it.label.as_str(Language::English) == "voted_for");

@@ -1,12 +1,12 @@
 //! Tests for custom protocols in links and scenario files.
 
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_custom_protocol::{compile, compile_with_checker, install};
 use quorate_scenario::limits::LINK_CHARACTERS_MAX;
 use quorate_scenario::{
     Position, Scenario, address, decode, link, readable_script, script, uses_custom_protocol,
 };
-use quorate_script::{compile, compile_with_checker, install};
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 
 use crate::{FLOODING, RAFT, scenario};
 
@@ -42,7 +42,7 @@ fn different_sources_are_different_protocols() {
 
 #[test]
 fn source_does_not_count_toward_the_link_limit() {
-    let noise = (0..2_000_u64).map(|it| format!("// {:x}\n", quorate_proto::Digest::of(&it)));
+    let noise = (0..2_000_u64).map(|it| format!("// {:x}\n", quorate_core::Digest::of(&it)));
     let original = scenario("", &noise.collect::<String>());
     let text = link(&original);
     assert!(text.len() > LINK_CHARACTERS_MAX);

@@ -6,9 +6,9 @@ mod formats;
 mod metering;
 mod properties;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::{Scenario, decode};
-use quorate_sim::{Detail, Record, Run, Timestamp, World};
+use quorate_simulator::{Detail, Record, Run, Timestamp, World};
 
 const FLOODING: &str = include_str!("../protocols/flooding.rhai");
 const RAFT: &str = include_str!("../protocols/raft.rhai");
@@ -16,7 +16,7 @@ const RAFT: &str = include_str!("../protocols/raft.rhai");
 /// Builds a custom protocol scenario. `script` is the scenario text after the protocol name, and
 /// `code` is the Rhai source.
 fn scenario(script: &str, code: &str) -> Scenario {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let decoded = decode(&format!("custom {script}\n--- protocol ---\n{code}"), &[]);
     decoded.unwrap_or_else(|error| panic!("{}\n{code}", error.render(Language::English))).scenario
 }
@@ -32,7 +32,7 @@ fn run(script: &str, code: &str) -> (World, Record) {
 
 /// Describes each violated property as `ID: cause`.
 fn violations(world: &World) -> Vec<String> {
-    let describe = |verdict: &quorate_sim::Verdict| {
+    let describe = |verdict: &quorate_simulator::Verdict| {
         Some(format!("{}: {}", verdict.property.id, verdict.site?.text?.render(Language::English)))
     };
     world.verdicts().iter().filter_map(describe).collect()
@@ -42,7 +42,7 @@ fn violations(world: &World) -> Vec<String> {
 fn console_lines(record: &Record) -> Vec<String> {
     let mut lines = Vec::new();
     for event in &record.events {
-        for printed in event.rules.iter().filter_map(quorate_script::printed) {
+        for printed in event.rules.iter().filter_map(quorate_custom_protocol::printed) {
             let node = event.location.expect("a node printed the line");
             lines.push(format!("{node}:{} {}", printed.line, printed.text));
         }

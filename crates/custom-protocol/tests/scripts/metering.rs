@@ -1,6 +1,6 @@
 //! Tests that expensive code is metered and that metering preserves semantics.
 
-use quorate_sim::{Record, Run, Timeline, Timestamp};
+use quorate_simulator::{Record, Run, Timeline, Timestamp};
 
 use crate::{console_lines, run, scenario, violations};
 

@@ -1,11 +1,11 @@
 //! Tests for built-in checks, user-defined properties, checkers, randomized testing and model
 //! checking.
 
-use quorate_explore::{Exploration, Limits, StateSpace};
-use quorate_hunt::{Hunt, Phase, Search};
-use quorate_proto::Language;
-use quorate_script::{compile, compile_with_checker, property_line};
-use quorate_sim::{Action, FaultIntensity, PropertyStatus, Setup, Timestamp};
+use quorate_core::Language;
+use quorate_custom_protocol::{compile, compile_with_checker, property_line};
+use quorate_model_checker::{Exploration, Limits, StateSpace};
+use quorate_random_testing::{Hunt, Phase, Search};
+use quorate_simulator::{Action, FaultIntensity, PropertyStatus, Setup, Timestamp};
 
 use crate::{FLOODING, RAFT, replace_checked, run, scenario, violations};
 
@@ -234,11 +234,11 @@ fn model_checker_finds_a_counterexample_that_replays() {
     let setup = scenario("n3 c0", &code).setup;
     let space = StateSpace::at_time(&setup, &[], Timestamp::at(1)).expect("nodes should start");
     let mut exploration = Exploration::new(space, Limits { timers: Some(2), ..Limits::default() });
-    while exploration.advance(1_000) == quorate_explore::Status::Running {}
+    while exploration.advance(1_000) == quorate_model_checker::Status::Running {}
     let found = exploration.first_violation().expect("a counterexample");
     let replay = found.replay.as_ref().expect("a replay");
-    let mut run = quorate_sim::Run::new(&setup, &replay.actions);
-    run.run_until(replay.end, u64::MAX, &mut quorate_sim::Record::default());
+    let mut run = quorate_simulator::Run::new(&setup, &replay.actions);
+    run.run_until(replay.end, u64::MAX, &mut quorate_simulator::Record::default());
     assert!(violations(run.world()).concat().ends_with("both lead term 1"));
 }
 
@@ -255,7 +255,7 @@ fn model_checker_does_not_apply_rate_limits_to_a_path() {
     let setup = scenario("n1 c0", code).setup;
     let space = StateSpace::at_time(&setup, &[], Timestamp::at(1)).expect("the node should start");
     let mut exploration = Exploration::new(space, Limits { timers: None, ..Limits::default() });
-    while exploration.advance(1_000) == quorate_explore::Status::Running {}
+    while exploration.advance(1_000) == quorate_model_checker::Status::Running {}
     assert!(exploration.first_violation().is_none());
     assert_eq!(exploration.progress().distinct, 61);
 }

@@ -28,7 +28,7 @@ pub struct Example {
 pub struct LessonStep {
     /// The ID, which stays the same if the trigger changes. Some lessons repeat an ID.
     pub id: &'static str,
-    /// The trigger condition in `quorate_story` syntax, such as `C WINS_ELECTION`.
+    /// The trigger condition in `quorate_lesson` syntax, such as `C WINS_ELECTION`.
     pub trigger: &'static str,
     /// A heading that states the step's main point.
     pub title: &'static Phrase<0>,

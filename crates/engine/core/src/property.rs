@@ -40,7 +40,7 @@ pub struct Property {
 /// function that computes its time limit from the settings and the cluster size.
 ///
 /// ```
-/// use quorate_proto::{Parameters, PropertyKind, Tick, properties};
+/// use quorate_core::{Parameters, PropertyKind, Tick, properties};
 ///
 /// properties! {
 ///     ONE_LEADER = always "ElectionSafety" from "Raft §5.2":

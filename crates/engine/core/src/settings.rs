@@ -29,7 +29,7 @@ numbers!(u16, u32, u64, usize);
 /// Millisecond values are converted to ticks.
 ///
 /// ```text
-/// quorate_proto::settings! {
+/// quorate_core::settings! {
 ///     /// The time between two rounds.
 ///     period: Tick = Parameter::milliseconds("period", &texts::PERIOD, 10..=1_000, 200);
 ///     /// The direction of an exchange.
@@ -74,7 +74,7 @@ macro_rules! settings {
 /// variant has an ID and a label.
 ///
 /// ```
-/// use quorate_proto::{Setting, choices, phrases};
+/// use quorate_core::{Setting, choices, phrases};
 ///
 /// phrases! { PUSH = "push", "推"; PULL = "pull", "拉"; }
 /// choices! {

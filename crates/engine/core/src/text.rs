@@ -372,11 +372,11 @@ const fn ranges_equal(parts: &[u8], one: (usize, usize), other: (usize, usize)) 
 /// Declares phrases. Each has a name, optional placeholders, and text in English and Chinese.
 ///
 /// ```
-/// quorate_proto::phrases! {
+/// quorate_core::phrases! {
 ///     FOLLOWER = "follower", "Follower";
 ///     LEADS(node, term) = "{node} leads term {term}", "{node} 是任期 {term} 的 Leader";
 /// }
-/// use quorate_proto::{Language, NodeId};
+/// use quorate_core::{Language, NodeId};
 /// let text = LEADS.with([NodeId::new(1).into(), 3_u64.into()]);
 /// assert_eq!(text.render(Language::English), "B leads term 3");
 /// assert_eq!(FOLLOWER.as_str(Language::Chinese), "Follower");
@@ -384,7 +384,7 @@ const fn ranges_equal(parts: &[u8], one: (usize, usize), other: (usize, usize)) 
 ///
 /// A translation that omits a placeholder does not compile:
 /// ```compile_fail
-/// quorate_proto::phrases! { LEADS(node) = "{node} is elected", "当选"; }
+/// quorate_core::phrases! { LEADS(node) = "{node} is elected", "当选"; }
 /// ```
 #[macro_export]
 macro_rules! phrases {

@@ -1,7 +1,7 @@
 //! Tests for the agreement, total order and convergence checks.
 
-use quorate_proto::delivery::{Cycle, MissingCommand, agreement, convergence, total_order};
-use quorate_proto::{Command, DeliveredContent, Delivery, Key, NodeId, Operation, RequestId};
+use quorate_core::delivery::{Cycle, MissingCommand, agreement, convergence, total_order};
+use quorate_core::{Command, DeliveredContent, Delivery, Key, NodeId, Operation, RequestId};
 
 fn command(sequence: u32) -> Command {
     let id = RequestId { client: NodeId::client(0), sequence };

@@ -3,7 +3,7 @@
 //!
 //! The table highlights gaps, lagging replicas and divergent suffixes.
 
-use quorate_proto::{
+use quorate_core::{
     Cell, CellEquality, CellRow, Language, NodeId, NodeView, Phrase, Position, Tone,
 };
 
@@ -217,7 +217,7 @@ fn reference_cell<'a>(
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::{NodeGroup, Role, Shape, Summary, Value, phrases};
+    use quorate_core::{NodeGroup, Role, Shape, Summary, Value, phrases};
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! Positions a lesson card next to the cluster view. A connector line joins the card to its
 //! subject, which is the node or client that the card describes.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use crate::geometry::{Area, Point, Size};
 use crate::layout::{Insets, Layout};

@@ -1,7 +1,7 @@
 //! The causal past and future of an event.
 
-use quorate_proto::{NodeId, Tick};
-use quorate_sim::{Event, Record, World};
+use quorate_core::{NodeId, Tick};
+use quorate_simulator::{Event, Record, World};
 
 use crate::clocks::{EventTimestamps, Participants};
 

@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use quorate_proto::{
+use quorate_core::{
     Cell, Key, Language, Meter, NodeId, NodeView, Operation, Position, Tone, Value,
 };
 
@@ -224,7 +224,7 @@ pub(crate) fn truncated(text: &str, characters_max: usize) -> String {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::{CellEquality, CellRow, Role, Shape, Summary, phrases};
+    use quorate_core::{CellEquality, CellRow, Role, Shape, Summary, phrases};
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! CSS class names. Shapes have no colors or line styles of their own; the style sheet assigns them
 //! by class.
 
-use quorate_proto::{Mark, Origin, Shape, Status, Tone};
+use quorate_core::{Mark, Origin, Shape, Status, Tone};
 
 use crate::cell_row::CellVisual;
 

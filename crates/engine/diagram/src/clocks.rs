@@ -7,8 +7,8 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use quorate_proto::{NodeId, SortedMap};
-use quorate_sim::{Action, Event, EventKind, MessageId, World};
+use quorate_core::{NodeId, SortedMap};
+use quorate_simulator::{Action, Event, EventKind, MessageId, World};
 
 /// A kind of logical clock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,8 +1,8 @@
 //! The view model for the cluster view. It contains everything that stays the same from one
 //! simulation event until the next.
 
-use quorate_proto::{Language, Meta, NodeId, Parameters, SortedSet, Status, Tick};
-use quorate_sim::World;
+use quorate_core::{Language, Meta, NodeId, Parameters, SortedSet, Status, Tick};
+use quorate_simulator::World;
 
 use crate::class::{TONES, tone_index};
 use crate::geometry::{Area, Point, Size};

@@ -1,6 +1,6 @@
 //! Sparklines for live metrics.
 
-use quorate_proto::{Ratio, Tick};
+use quorate_core::{Ratio, Tick};
 
 use crate::geometry::{Point, Size};
 use crate::number::push_point;

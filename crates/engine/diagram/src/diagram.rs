@@ -4,9 +4,9 @@
 //! The diagram is built from recorded events. Lines that cover the same pixels are merged, so that
 //! long runs render quickly. If too many lines remain, nearby lines are merged as well.
 
-use quorate_proto::text::format_duration;
-use quorate_proto::{Language, Mark, Meta, NodeId, Role, Status, Tick, Tone};
-use quorate_sim::{
+use quorate_core::text::format_duration;
+use quorate_core::{Language, Mark, Meta, NodeId, Role, Status, Tick, Tone};
+use quorate_simulator::{
     Event, EventKind, InFlightMessage, LossReason, Lost, MANUAL_STEP, MessageFilter, MessageId,
     Packet, World,
 };
@@ -46,7 +46,7 @@ impl Default for DiagramOptions {
     fn default() -> Self {
         Self {
             size: Size::new(1_200.0, 150.0),
-            window: (0, quorate_proto::time::SECOND),
+            window: (0, quorate_core::time::SECOND),
             now: 0,
             language: Language::English,
             lines_max: 3_000,

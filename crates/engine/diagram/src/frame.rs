@@ -3,7 +3,7 @@
 //!
 //! A [`Frame`] reuses its buffers, so animating at 60 frames per second does not allocate.
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 
 use crate::class::{TONES, tone_index};
 use crate::cluster::{ClusterScene, Density};

@@ -3,7 +3,7 @@
 
 use std::f64::consts::FRAC_PI_2;
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 
 /// A 2D point.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]

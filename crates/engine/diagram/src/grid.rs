@@ -13,8 +13,8 @@
 
 use std::f64::consts::{PI, TAU};
 
-use quorate_proto::{Compartment, NodeId, Status};
-use quorate_sim::{Group, World};
+use quorate_core::{Compartment, NodeId, Status};
+use quorate_simulator::{Group, World};
 
 use crate::geometry::{Direction, Point, Size};
 use crate::layout::Insets;

@@ -1,6 +1,6 @@
 //! Tinted backgrounds behind groups of nodes.
 
-use quorate_proto::{Language, NodeGroup, NodeId};
+use quorate_core::{Language, NodeGroup, NodeId};
 
 use crate::class::{self, EPOCH_TINTS};
 use crate::geometry::Point;

@@ -7,9 +7,9 @@
 //! connects the linearization points in order. Otherwise, the conflicting operations are
 //! highlighted.
 
-use quorate_proto::text::format_duration;
-use quorate_proto::{Language, NodeId, RequestId, SortedMap, Tick};
-use quorate_sim::{ClientOperation, World};
+use quorate_core::text::format_duration;
+use quorate_core::{Language, NodeId, RequestId, SortedMap, Tick};
+use quorate_simulator::{ClientOperation, World};
 
 use crate::cell_row::truncated;
 use crate::cluster::join_phrases;
@@ -177,7 +177,7 @@ impl HistoryDiagram {
     /// Counts the invocations and responses. The history changes only when either count changes.
     #[must_use]
     pub fn event_counts(world: &World) -> (usize, usize) {
-        let operations = world.clients().iter().map(quorate_sim::Client::operations);
+        let operations = world.clients().iter().map(quorate_simulator::Client::operations);
         operations.fold((0, 0), |(invocation, responses), operations| {
             let pending_count = operations
                 .iter()

@@ -1,6 +1,6 @@
 //! Localized labels that are not specific to a protocol.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NODE(node) = "Node {node}", "节点 {node}";
     CLIENT(client) = "Client {client}", "客户端 {client}";
     WAITING_FOR(operation, node) =

@@ -5,7 +5,7 @@
 //! outside, away from the links. Larger clusters use concentric ellipses, and very large clusters
 //! are arranged in a sunflower spiral. The layout uses the highest [`DetailLevel`] that fits.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use crate::geometry::{Area, Point, Size};
 use crate::sides::Sides;

@@ -19,13 +19,13 @@
 //!
 //! **Protocol diagrams.** A [`ProtocolDiagram`] lays out the figures that a protocol describes.
 //!
-//! **Charts.** A [`Plot`] is computed from the plain data in [`quorate_proto::chart`].
+//! **Charts.** A [`Plot`] is computed from the plain data in [`quorate_core::chart`].
 //!
 //! **Client histories show order, not duration.** Linearizability depends only on the real-time
 //! order of operations. In a [`HistoryDiagram`], two bars overlap exactly when their operations are
 //! concurrent.
 //!
-//! **All protocols use the same elements** ([`quorate_proto::view`]). A row of cells shows a node's
+//! **All protocols use the same elements** ([`quorate_core::view`]). A row of cells shows a node's
 //! log or collected votes, and a meter shows progress toward a quorum. A wide arrow shows a
 //! relation between two nodes, and a tinted background marks a group. Relation arrows are static;
 //! only messages move. [`AlignedRows`] compares the nodes' logs or votes position by position.

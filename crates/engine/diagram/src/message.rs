@@ -1,10 +1,10 @@
 //! The static properties of an in-flight message: endpoints, label and expected outcome.
 
-use quorate_proto::{
+use quorate_core::{
     Effect, Language, Meta, NodeId, OperationResult, Outcome, SortedSet, Status, Text, Tick, Tone,
     Transport,
 };
-use quorate_sim::{DiskMode, InFlightMessage, MessageId, Packet, World};
+use quorate_simulator::{DiskMode, InFlightMessage, MessageId, Packet, World};
 
 use crate::cell_row::truncated;
 use crate::cluster::{ClusterScene, Density, join_phrases, status_of};

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{
+use quorate_core::{
     AnyNode, Language, Lease, Meta, NodeGroup, NodeId, NodeView, Parameters, Phrase, Process, Role,
     Shape, Status, Tick, TimerCode, Tone, Value,
 };
-use quorate_sim::{Clock, DiskMode, Host, Timer};
+use quorate_simulator::{Clock, DiskMode, Host, Timer};
 
 use crate::cell_row::{CellRowVisual, MeterVisual, has_log, meter_count, meter_text};
 use crate::cluster::{ClusterScene, join_phrases};

@@ -5,7 +5,7 @@
 //! Two bars overlap exactly when their operations are concurrent. Each bar is wide enough for its
 //! text.
 
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 
 use crate::cell_row::truncated;
 use crate::cluster::join_phrases;
@@ -13,7 +13,7 @@ use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::shape::Shape;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NON_LINEARIZABLE = "cannot be linearized", "无法线性化";
     CONFLICTING = "part of the conflict", "冲突的操作";
     OUTCOME_UNKNOWN = "outcome unknown", "结果未知";

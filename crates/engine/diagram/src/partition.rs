@@ -1,7 +1,7 @@
 //! Divides the cluster view into one region for each side of a network partition.
 
-use quorate_proto::{AnyCluster, Bugs, Language, NodeId, Status, Tone, majority};
-use quorate_sim::World;
+use quorate_core::{AnyCluster, Bugs, Language, NodeId, Status, Tone, majority};
+use quorate_simulator::World;
 
 use crate::geometry::{Area, Direction, Point, Size};
 use crate::labels;

@@ -1,8 +1,8 @@
 //! Finds the sides of a network partition, either in a simulator state or in a scenario's scheduled
 //! actions.
 
-use quorate_proto::NodeId;
-use quorate_sim::{Action, ScheduledAction};
+use quorate_core::NodeId;
+use quorate_simulator::{Action, ScheduledAction};
 
 use crate::layout::CIRCLE_NODES_MAX;
 

@@ -2,12 +2,12 @@
 //! of nodes in each compartment (susceptible, infective, removed) over time. It also traces the
 //! rumor's path to a node.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Arrival, Axis, Chart, Compartment, Epidemic, Fractions, NodeId, Origin, Phrase, Propagation,
     Ratio, Scale, Series, Stroke, Tick, Trajectory, Transmission,
 };
-use quorate_sim::{Action, Branch, World};
+use quorate_simulator::{Action, Branch, World};
 
 /// The rumor's path to a node, and that node's outgoing transmissions.
 #[derive(Clone, PartialEq, Debug, Default)]

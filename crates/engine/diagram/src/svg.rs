@@ -3,7 +3,7 @@
 
 use std::fmt::Write;
 
-use quorate_proto::{Argument, Language};
+use quorate_core::{Argument, Language};
 
 use crate::cluster::ClusterScene;
 use crate::diagram::Diagram;

@@ -1,7 +1,7 @@
 //! Tracks node roles over time, for the bars of the space-time diagram.
 
-use quorate_proto::{NodeId, Role, Status, Tick};
-use quorate_sim::{Action, Event, EventKind, Group, World};
+use quorate_core::{NodeId, Role, Status, Tick};
+use quorate_simulator::{Action, Event, EventKind, Group, World};
 
 /// The roles of all nodes over time. Only changes are stored.
 pub(crate) struct RoleTrack {
@@ -119,11 +119,11 @@ fn status_change(action: &Action) -> Option<(&Group, Status)> {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::{Shape, Tone};
+    use quorate_core::{Shape, Tone};
 
     use super::*;
 
-    quorate_proto::phrases! { NAME = "role", "角色"; }
+    quorate_core::phrases! { NAME = "role", "角色"; }
     static FOLLOWER: Role = Role::new("follower", &NAME, Shape::Ring, Tone::Neutral);
     static LEADER: Role = Role::new("leader", &NAME, Shape::Disc, Tone::Leader);
 

@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, Ratio};
-use quorate_scene::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{NodeId, Ratio};
+use quorate_diagram::{
     CausalCone, CausalRelation, ClockKind, Diagram, DiagramOptions, EventTimestamps, LogicalClocks,
     Size,
 };
-use quorate_sim::{Action, Event, EventKind, Group, MessageId, Record, Setup, Timeline};
+use quorate_simulator::{Action, Event, EventKind, Group, MessageId, Record, Setup, Timeline};
 
 use crate::relay;
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use expect_test::expect_file;
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Key, Language, NodeId, Operation, RequestId, SortedMap, Tick};
-use quorate_scene::{Anomaly, HistoryDiagram, HistoryOptions, OperationVerdict, svg};
-use quorate_sim::{Action, ClientOperation, ScheduledAction, Setup, Timeline, Timestamp};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Key, Language, NodeId, Operation, RequestId, SortedMap, Tick};
+use quorate_diagram::{Anomaly, HistoryDiagram, HistoryOptions, OperationVerdict, svg};
+use quorate_simulator::{Action, ClientOperation, ScheduledAction, Setup, Timeline, Timestamp};
 
 use crate::plain;
 use crate::relay;

@@ -4,13 +4,15 @@
 use std::collections::BTreeSet;
 
 use expect_test::expect_file;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Language, NodeId, Ratio, Status, Tick};
-use quorate_scene::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Language, NodeId, Ratio, Status, Tick};
+use quorate_diagram::{
     CausalCone, ClusterDrawing, ClusterOptions, ClusterScene, Delivery, Density, Diagram,
     DiagramOptions, Frame, Highlights, Insets, LinkState, Point, Shape, Size, svg,
 };
-use quorate_sim::{Action, Group, Record, ScheduledAction, Setup, Timeline, Timestamp, World};
+use quorate_simulator::{
+    Action, Group, Record, ScheduledAction, Setup, Timeline, Timestamp, World,
+};
 
 use crate::plain;
 use crate::relay;
@@ -167,7 +169,7 @@ fn messages_on_one_link_never_coincide() {
     let scene = loop {
         let scene = ClusterScene::new(&world, &ClusterOptions::default());
         let shares_link = scene.messages.iter().any(|message| {
-            let other = |other: &&quorate_scene::MessageVisual| {
+            let other = |other: &&quorate_diagram::MessageVisual| {
                 other.id != message.id && other.start == message.start && other.end == message.end
             };
             message.id.from != client && scene.messages.iter().any(|candidate| other(&candidate))
@@ -400,7 +402,7 @@ fn nodes_show_meters_relations_and_groups() {
     assert_eq!(meter.eligible, scene.nodes.len());
     assert_eq!(meter.text, format!("{} of 3 answers", meter.counted));
     assert!(leader.name.contains(&meter.text), "{}", leader.name);
-    let lead = &scene.relations[quorate_scene::class::tone_index(quorate_proto::Tone::Leader)];
+    let lead = &scene.relations[quorate_diagram::class::tone_index(quorate_core::Tone::Leader)];
     let related = scene.nodes.iter().map(|node| node.relations.len()).sum::<usize>();
     assert!(related > 0 && lead.heads.matches('Z').count() == related, "{lead:?}");
     let labels: Vec<_> =

@@ -4,13 +4,13 @@
 use std::collections::BTreeSet;
 
 use expect_test::expect_file;
-use quorate_proto::chart::empirical_cdf;
-use quorate_proto::{Axis, Chart, Language, Origin, Scale, Series, Stroke};
-use quorate_scene::{Plot, PlotOptions, Style, svg};
+use quorate_core::chart::empirical_cdf;
+use quorate_core::{Axis, Chart, Language, Origin, Scale, Series, Stroke};
+use quorate_diagram::{Plot, PlotOptions, Style, svg};
 
 use crate::plain;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "How long a watched pot takes", "盯着的水壶多久才开";
     TIME = "time", "时间";
     SHARE = "share of pots", "水壶占比";

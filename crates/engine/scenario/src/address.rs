@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::string::FromUtf8Error;
 
 use percent_encoding::percent_decode_str;
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
 use crate::custom::{Sections, is_decodable_length};
 use crate::error::{BoxedError, Position, ScenarioError};
@@ -241,7 +241,7 @@ fn check_length(length: usize, max: usize, help: &'static Phrase<1>) -> Result<(
     ))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOO_LONG = "the scenario is too long", "场景过长";
     LINK_LIMIT_HELP(max) =
         "a link can have at most {max} characters, so use a script instead",

@@ -8,7 +8,7 @@
 use std::borrow::Cow;
 use std::sync::OnceLock;
 
-use quorate_proto::{AnyProtocol, PooledString, ProtocolSource};
+use quorate_core::{AnyProtocol, PooledString, ProtocolSource};
 
 use crate::address::scenario_text;
 use crate::error::{BoxedError, Position, ScenarioError};
@@ -190,7 +190,7 @@ pub(crate) fn with_readable_source(script: String, protocol: &dyn AnyProtocol) -
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     INVALID_CODE = "the custom protocol does not compile", "自定义协议无法编译";
     MESSAGE(message) = "{message}", "{message}";
     MESSAGE_AT_LINE(line, message) = "line {line}: {message}", "第 {line} 行：{message}";

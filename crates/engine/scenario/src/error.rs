@@ -1,6 +1,6 @@
 //! Parse errors and warnings.
 
-use quorate_proto::{Language, Text};
+use quorate_core::{Language, Text};
 
 use crate::error_detail::ErrorDetail;
 use crate::token::Token;
@@ -124,7 +124,7 @@ pub(crate) fn truncate(text: &str) -> String {
     excerpt
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     AT_LINE(line, column) = "line {line}, column {column}", "第 {line} 行第 {column} 列";
     AT_CHARACTER(character) = "character {character}", "第 {character} 个字符";
     TRUNCATED =

@@ -1,6 +1,6 @@
 //! The cause of a parse error and its suggested fix.
 
-use quorate_proto::{Language, Phrase, Text};
+use quorate_core::{Language, Phrase, Text};
 
 use crate::suggest::suggest;
 
@@ -120,7 +120,7 @@ impl ErrorDetail {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MISSING(noun) = "missing {noun}", "缺少{noun}";
     INVALID(noun) = "invalid {noun} ", "无效的{noun}";
     UNKNOWN(noun) = "unknown {noun} ", "未知的{noun}";

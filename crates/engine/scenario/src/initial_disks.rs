@@ -1,8 +1,8 @@
 //! Completes and validates the initial disk contents in a scenario. Omitted fields are inferred,
 //! and the resulting cluster state must be reachable.
 
-use quorate_proto::initial::DiskProblem;
-use quorate_sim::{Action, InitialDisks, ScheduledAction, Setup};
+use quorate_core::initial::DiskProblem;
+use quorate_simulator::{Action, InitialDisks, ScheduledAction, Setup};
 
 use crate::error::{BoxedError, Position, ScenarioError};
 use crate::error_detail::ErrorDetail;
@@ -85,7 +85,7 @@ fn runs(scenario: &Scenario) -> impl Iterator<Item = (&Setup, &[ScheduledAction]
     [(&scenario.setup, scenario.actions.as_slice())].into_iter().chain(second)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNREACHABLE =
         "unreachable initial state (to use it anyway, add “unchecked” after the disk contents)",
         "初始状态不可达（如仍要使用，请在磁盘内容后加上 unchecked）";

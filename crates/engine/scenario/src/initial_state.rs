@@ -1,12 +1,12 @@
 //! The data model of the initial state editor, which is a table with one row per node. The table
 //! can be converted to and from the protocol's text notation for disk contents.
 
-use quorate_proto::initial::{
+use quorate_core::initial::{
     DISK_NUMBER_MAX, DiskField, DiskForm, DiskLocation, DiskProblem, ENTRIES_MAX, FieldKind,
     parse_number, with_node_ids,
 };
-use quorate_proto::{NodeId, Phrase};
-use quorate_sim::{InitialDisks, ScheduledAction, Setup};
+use quorate_core::{NodeId, Phrase};
+use quorate_simulator::{InitialDisks, ScheduledAction, Setup};
 
 use crate::initial_disks::disks_of;
 pub use crate::initial_disks::replace_initial_disks;
@@ -218,7 +218,7 @@ fn expected_syntax(
     (!is_valid).then_some(expected)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOO_LONG(node, max) =
         "{node}'s log has more than {max} entries", "{node} 的日志条目数超过了 {max}";
     INVALID_ENTRY(node, position, max) =

@@ -1,4 +1,4 @@
-//! Annotation keywords. A scenario stores the annotation text; `quorate_story` interprets it.
+//! Annotation keywords. A scenario stores the annotation text; `quorate_lesson` interprets it.
 
 macro_rules! keywords {
     ($($(#[$about:meta])* $name:ident = $id:literal,)*) => {

@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{AnyProtocol, Tick};
+use quorate_core::time::SECOND;
+use quorate_core::{AnyProtocol, Tick};
 
 /// The maximum length of a shareable link, in characters.
 pub const LINK_CHARACTERS_MAX: usize = 8_000;
@@ -16,7 +16,7 @@ pub const AFFECTED_LINKS_MAX: usize = 4_096;
 /// The maximum number of groups in a network partition.
 pub const GROUPS_MAX: usize = 64;
 /// The maximum number of sender-receiver pairs in a message pattern.
-pub const PATTERN_PAIRS_MAX: usize = quorate_sim::RULES_MAX;
+pub const PATTERN_PAIRS_MAX: usize = quorate_simulator::RULES_MAX;
 /// The maximum number of clients.
 pub const CLIENTS_MAX: u16 = 16;
 /// The maximum number of actions.

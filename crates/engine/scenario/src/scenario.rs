@@ -1,7 +1,7 @@
 //! The [`Scenario`] type and its decoder.
 
-use quorate_proto::{AnyProtocol, Example, Text};
-use quorate_sim::{ScheduledAction, Setup, Timestamp};
+use quorate_core::{AnyProtocol, Example, Text};
+use quorate_simulator::{ScheduledAction, Setup, Timestamp};
 
 use crate::custom::Sections;
 use crate::error::{BoxedError, ParseWarning, Position, ScenarioError};
@@ -184,7 +184,7 @@ pub fn find_example(
     protocol.meta().examples.iter().find(|candidate| candidate.id == example)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNSUPPORTED_SIZE(protocol, min, max) =
         "{protocol} supports {min} to {max} nodes, so the results may be unreliable",
         "{protocol} 支持 {min} 至 {max} 个节点，当前规模下的结果未必可靠";

@@ -1,8 +1,8 @@
 //! Side-by-side comparisons, in which two protocols run on the same timeline with the same fault
 //! schedule.
 
-use quorate_proto::AnyProtocol;
-use quorate_sim::{Action, Network, NetworkChange, ScheduledAction, Setup};
+use quorate_core::AnyProtocol;
+use quorate_simulator::{Action, Network, NetworkChange, ScheduledAction, Setup};
 
 use crate::limits::NODES_MAX;
 use crate::read;

@@ -1,6 +1,6 @@
 //! Suggestions for unknown names.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 
 /// The maximum number of names in a suggestion.
 const SUGGESTIONS_MAX: usize = 4;
@@ -80,7 +80,7 @@ pub fn suggest(word: &str, candidates: &[&str], language: Language) -> String {
     ONE_OF.as_str(language).to_owned() + &list
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     DID_YOU_MEAN = "did you mean ", "是否想输入";
     COMMA = ", ", "、";
     OR = " or ", "或";

@@ -1,7 +1,7 @@
 //! Tests for the settings and actions that are shared between the two runs of a comparison.
 
 use quorate_scenario::{Scenario, applies_to_both, decode, link};
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 
 use crate::common::PROTOCOLS;
 

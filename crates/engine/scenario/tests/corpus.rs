@@ -1,6 +1,6 @@
 //! Parses a golden corpus of inputs and checks the results and error messages.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::{address, decode, link, readable_script, script};
 
 use crate::common::PROTOCOLS;

@@ -1,7 +1,7 @@
 //! Tests for links and scripts that were mangled by chat apps, email clients, typesetting or word
 //! processors.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::{Decoded, decode, link};
 
 use crate::common::PROTOCOLS;

@@ -2,14 +2,12 @@
 //! input makes the parser panic.
 
 use proptest::prelude::*;
-use quorate_proto::{
-    AdminCommand, Bugs, Key, NodeId, Operation, Ratio, Tick, TimerCode, Transport,
-};
+use quorate_core::{AdminCommand, Bugs, Key, NodeId, Operation, Ratio, Tick, TimerCode, Transport};
 use quorate_scenario::{
     Annotation, Decoded, Keyword, Scenario, SecondRun, address, decode, link, readable_script,
     script,
 };
-use quorate_sim::{
+use quorate_simulator::{
     Action, DiskMode, Group, MessageFault, MessageId, MessagePattern, MessageRule, MessageSelector,
     NetworkChange, ScheduledAction, Selection, Setup, Timestamp,
 };

@@ -9,7 +9,7 @@ use std::any::Any;
 use std::fmt;
 use std::rc::Rc;
 
-use quorate_proto::{
+use quorate_core::{
     AdminCommand, AnyProtocol, Argument, NodeId, NodeSet, Operation, Process, Ratio, Tick,
     TimerCode, Transport,
 };

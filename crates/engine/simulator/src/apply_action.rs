@@ -4,7 +4,7 @@
 //! message IDs are validated only in this module. The rest of the simulator assumes that the IDs
 //! are valid.
 
-use quorate_proto::{AnyObservation, Input, NodeId, Status, Text, TimerCode, Transport};
+use quorate_core::{AnyObservation, Input, NodeId, Status, Text, TimerCode, Transport};
 
 use crate::action::{Action, Group, MessageId};
 use crate::client::RequestTarget;
@@ -16,7 +16,7 @@ use crate::pattern::MessageFault;
 use crate::record::{LossReason, Lost, Record};
 use crate::world::World;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNKNOWN_NODE(node) = "The cluster has no node {node}", "集群中没有节点 {node}";
     UNKNOWN_CLIENT(client) = "The cluster has no client {client}", "集群中没有客户端 {client}";
     TOO_MANY_RULES(max) =

@@ -1,6 +1,6 @@
 //! A node's local clock, with an offset and a drift rate.
 
-use quorate_proto::{Ratio, Tick};
+use quorate_core::{Ratio, Tick};
 
 const MILLION: u64 = 1_000_000;
 /// The drift limits, which correspond to half speed and double speed.

@@ -3,7 +3,7 @@
 
 use std::any::Any;
 
-use quorate_proto::{AnyProtocol, Process};
+use quorate_core::{AnyProtocol, Process};
 
 use crate::action::DiskMode;
 

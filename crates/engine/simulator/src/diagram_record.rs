@@ -1,8 +1,8 @@
 //! Fills a [`DiagramRecord`] from events. The record is not part of the [`World`], so it cannot
 //! affect a run, and randomized testing and model checking never build one.
 
-use quorate_proto::diagrams::{DiagramRecord, Fate, NODES_MAX, RoleChange, Step, Transit};
-use quorate_proto::{Argument, NodeId, NodeSet, Tick};
+use quorate_core::diagrams::{DiagramRecord, Fate, NODES_MAX, RoleChange, Step, Transit};
+use quorate_core::{Argument, NodeId, NodeSet, Tick};
 
 use crate::{Event, EventKind, InFlightMessage, Lost, MessageId, Packet, World};
 

@@ -4,8 +4,8 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use quorate_proto::random::{Purpose, below, between};
-use quorate_proto::{Effect, NodeId, Process, Tick};
+use quorate_core::random::{Purpose, below, between};
+use quorate_core::{Effect, NodeId, Process, Tick};
 
 use crate::action::DiskMode;
 use crate::host::RandomChoices;

@@ -1,6 +1,6 @@
 //! Executes the effects that protocol handlers return.
 
-use quorate_proto::{
+use quorate_core::{
     AnyMessage, AnyObservation, Context, Delivery, Digest, Effect, Executor, NodeId, Outcome,
     RequestId, RuleFired, Status, Text, Tick, TimerCode, Transport,
 };

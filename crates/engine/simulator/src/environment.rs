@@ -4,7 +4,7 @@
 //! fault restarts them, from the time at which the delays that it caused are over. An action that
 //! has no effect does neither. Inaccurate timers extend the deadlines.
 
-use quorate_proto::{NodeId, Tick, Transport};
+use quorate_core::{NodeId, Tick, Transport};
 
 use crate::action::{Action, NetworkChange};
 use crate::host::Host;

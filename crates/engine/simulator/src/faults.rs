@@ -6,8 +6,8 @@
 //! violated. In the *liveness* phase, enough nodes recover for the protocol to make progress, and
 //! the others are crashed or isolated. The protocol must then make progress within its time limit.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{AdminCommand, Key, NodeId, Operation, PropertyKind, Ratio, Service, Tick};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{AdminCommand, Key, NodeId, Operation, PropertyKind, Ratio, Service, Tick};
 
 use crate::action::{Action, DiskMode, Group, NetworkChange, ScheduledAction, Timestamp};
 use crate::random_stream::{RandomStream, StreamId};
@@ -208,7 +208,7 @@ impl SwarmConfig {
             let info = setup.protocol.meta().timers.get(usize::from(kind));
             let per_node = info.is_some_and(|timer| timer.per_node);
             let subject = if per_node { rng.node(setup.nodes).code() } else { 0 };
-            let timer = quorate_proto::TimerCode { kind, subject };
+            let timer = quorate_core::TimerCode { kind, subject };
             schedule_action(actions, time, Action::Fire { node: rng.node(setup.nodes), timer });
         });
         let admin_commands: Vec<_> = setup.protocol.meta().safe_admin_commands().collect();

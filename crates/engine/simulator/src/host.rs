@@ -3,9 +3,9 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use quorate_proto::fifo::take_first;
-use quorate_proto::random::{DrawSequence, below};
-use quorate_proto::{Choices, Effect, Text, Tick};
+use quorate_core::fifo::take_first;
+use quorate_core::random::{DrawSequence, below};
+use quorate_core::{Choices, Effect, Text, Tick};
 
 use crate::action::DiskMode;
 use crate::clock::Clock;

@@ -1,7 +1,7 @@
 //! The simulation kernel: simulated time, randomness and the event queue.
 
-use quorate_proto::random::Random;
-use quorate_proto::{Digest, Tick};
+use quorate_core::random::Random;
+use quorate_core::{Digest, Tick};
 
 use crate::action::Timestamp;
 use crate::queue::Queue;

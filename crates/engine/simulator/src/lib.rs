@@ -2,7 +2,7 @@
 //!
 //! A deterministic discrete-event simulator for distributed protocols. It can delay, drop and
 //! duplicate messages, crash nodes in the middle of a write, and skew clocks. It runs any
-//! [`quorate_proto::Protocol`] and contains no protocol-specific code.
+//! [`quorate_core::Protocol`] and contains no protocol-specific code.
 //!
 //! **There is a single event queue**, ordered by (tick, sequence number). The main loop pops and
 //! handles the first entry ([`World::step`]). There are no threads and no wall clock, so a run can
@@ -25,7 +25,7 @@
 //! completing it. Disks can also lose acknowledged writes, stall, tear writes or be wiped
 //! ([`DiskMode`]). The protocol's handlers need no special code for these faults to be simulated.
 //!
-//! **There are three transports** ([`quorate_proto::Transport`]). Datagrams can be lost, duplicated
+//! **There are three transports** ([`quorate_core::Transport`]). Datagrams can be lost, duplicated
 //! and reordered. A stream delivers messages in order. If it breaks, both ends are notified, so it
 //! never loses a message silently. A broadcast medium delivers a message to all nodes at once.
 //!

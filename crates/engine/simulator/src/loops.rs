@@ -8,13 +8,13 @@
 //! States are therefore also compared by an abstract digest, which is a hash that ignores those
 //! numbers.
 
-use quorate_proto::{Digest, Tick};
+use quorate_core::{Digest, Tick};
 
 use crate::network::flight::{InFlightMessage, Packet};
 use crate::record::Record;
 use crate::world::World;
 
-quorate_proto::rules! {
+quorate_core::rules! {
     LOOP_BEGINS from "quorate explore --liveness" marks Iteration =
         "A loop starts here", "循环从这里开始";
     COMES_BACK(iteration) from "quorate explore --liveness" marks Iteration =

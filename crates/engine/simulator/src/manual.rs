@@ -7,8 +7,8 @@
 //!
 //! Time still advances, because actions have timestamps. Nodes can read their clocks as usual.
 
-use quorate_proto::Tick;
-use quorate_proto::time::MILLISECOND;
+use quorate_core::Tick;
+use quorate_core::time::MILLISECOND;
 
 use crate::network::flight::InFlightMessage;
 use crate::world::World;

@@ -1,6 +1,6 @@
 //! Hides selected kinds of messages in event logs and diagrams.
 
-use quorate_proto::{Meta, Tone};
+use quorate_core::{Meta, Tone};
 
 use crate::network::flight::Packet;
 use crate::record::{Event, EventKind};

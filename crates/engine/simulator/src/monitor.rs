@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{
+use quorate_core::{
     AnyCluster, AnyHistory, AnyObservation, AnyProtocol, Argument, Finding, NodeId, Parameters,
     PendingTrigger, Property, PropertyKind, PropertyReport, Ratio, Text, Tick, make_mut,
 };
@@ -14,7 +14,7 @@ use crate::kernel::Kernel;
 use crate::record::Record;
 use crate::world::World;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     PENDING_WITH_DEADLINE(since, deadline) =
         "pending since {since}, deadline at {deadline}",
         "自 {since} 起待满足，截止时间为 {deadline}";

@@ -1,6 +1,6 @@
 //! Explains why an action has no effect.
 
-use quorate_proto::{Argument, NodeId, Phrase, Process, Status, Text};
+use quorate_core::{Argument, NodeId, Phrase, Process, Status, Text};
 
 use crate::action::{Action, DiskMode, Group, MessageId};
 use crate::host::Host;
@@ -8,7 +8,7 @@ use crate::network::stream::is_stream;
 use crate::pattern::{MessageFault, MessageSelector, Selection};
 use crate::world::World;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     ALREADY_DOWN(nodes) = "Already down: {nodes}", "节点已宕机：{nodes}";
     ALREADY_RUNNING(nodes) = "Already running: {nodes}", "节点已在运行：{nodes}";
     NOT_RUNNING(nodes) = "Not running: {nodes}", "节点未运行：{nodes}";

@@ -3,12 +3,12 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Argument, Bugs, NodeId, NodeSettings, Parameters, Text, Unit};
+use quorate_core::{Argument, Bugs, NodeId, NodeSettings, Parameters, Text, Unit};
 
 use crate::action::Group;
 use crate::world::World;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     FIXED_WHILE_RUNNING =
         "This setting cannot be changed while the cluster is running", "集群运行期间不能更改此设置";
     MUST_BE_CLUSTER_WIDE =

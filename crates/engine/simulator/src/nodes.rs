@@ -3,7 +3,7 @@
 //! External node IDs are validated in `apply_action.rs`. Looking up an unknown node here is a bug
 //! in the simulator, and panics.
 
-use quorate_proto::{AnyProtocol, NodeId, Process, Status};
+use quorate_core::{AnyProtocol, NodeId, Process, Status};
 
 use crate::host::Host;
 use crate::shared_items::SharedItems;

@@ -3,7 +3,7 @@
 //! Message numbers depend on timing, and therefore on the seed. Patterns do not depend on timing,
 //! so a script that uses them keeps its meaning under any seed.
 
-use quorate_proto::{Argument, Meta, NodeId, Tick};
+use quorate_core::{Argument, Meta, NodeId, Tick};
 
 use crate::action::{Group, MessageId};
 use crate::network::flight::{Packet, REPLY_KIND, REQUEST_KIND};
@@ -92,7 +92,7 @@ impl MessagePattern {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     ANY_KIND = "any kind", "任意类型";
     ANY_SENDER = "any sender", "任意发送方";
     ANY_RECEIVER = "any receiver", "任意接收方";

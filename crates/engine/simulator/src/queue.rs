@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
-use quorate_proto::{NodeId, Tick, TimerCode};
+use quorate_core::{NodeId, Tick, TimerCode};
 
 /// A pending event.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,7 +1,7 @@
 //! Sequential random number streams, used for example to generate fault schedules.
 
-use quorate_proto::random::{Purpose, Random, below, between};
-use quorate_proto::{NodeId, Tick};
+use quorate_core::random::{Purpose, Random, below, between};
+use quorate_core::{NodeId, Tick};
 
 /// A random stream in which each draw depends only on the seed, the stream ID and the draw's index.
 #[derive(Clone, Copy, Debug)]

@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use quorate_proto::{
+use quorate_core::{
     Delivery, NodeId, RuleFired, RuleLogging, Status, Summary, Text, Tick, TimerCode,
 };
 

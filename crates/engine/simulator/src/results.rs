@@ -1,6 +1,6 @@
 //! The verdicts of a run, as every front end reports them.
 
-use quorate_proto::Text;
+use quorate_core::Text;
 
 use crate::monitor::{PropertyStatus, Verdict};
 use crate::world::World;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 
 use crate::action::{Action, ScheduledAction, Timestamp};
 use crate::record::Record;

@@ -1,6 +1,6 @@
 //! Finds the in-flight messages that match a selector, and applies actions to them.
 
-use quorate_proto::{Status, Text};
+use quorate_core::{Status, Text};
 
 use crate::action::{Group, MessageId};
 use crate::network::flight::InFlightMessage;
@@ -14,7 +14,7 @@ use crate::world::World;
 /// memory.
 const IN_FLIGHT_AFTER_COPIES_MAX: usize = 8_192;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOO_MANY_COPIES(max) =
         "Duplicating these messages would put more than {max} messages in flight",
         "复制这些消息后，传输中的消息将超过 {max} 条";

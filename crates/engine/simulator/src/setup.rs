@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{AnyProtocol, Bugs, Parameters, Ratio, Tick, Transport};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{AnyProtocol, Bugs, Parameters, Ratio, Tick, Transport};
 
 use crate::action::NetworkChange;
 

@@ -9,8 +9,8 @@
 
 use std::rc::Rc;
 
-use quorate_proto::diagrams::DiagramRecord;
-use quorate_proto::{Mark, NodeId, Ratio, RuleFired, SharedVec, Status, Text, Tick};
+use quorate_core::diagrams::DiagramRecord;
+use quorate_core::{Mark, NodeId, Ratio, RuleFired, SharedVec, Status, Text, Tick};
 
 use crate::action::{Action, ScheduledAction, Timestamp};
 use crate::manual::MANUAL_STEP;
@@ -126,7 +126,7 @@ pub struct Marker {
 pub struct Sample {
     /// The sample time.
     pub tick: Tick,
-    /// The values, in the order of [`Meta::metrics`](quorate_proto::Meta::metrics).
+    /// The values, in the order of [`Meta::metrics`](quorate_core::Meta::metrics).
     pub metrics: Rc<[Ratio]>,
 }
 
@@ -688,7 +688,7 @@ fn two_leaders_warning(world: &World, event: &Event) -> Option<Text> {
     Some(TWO_LEADERS.with([new.into(), old.into()]))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TWO_LEADERS(new, old) =
         "{new} becomes leader while {old} still considers itself the leader",
         "{new} 成为 Leader，但 {old} 仍认为自己是 Leader";

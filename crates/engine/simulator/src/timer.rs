@@ -1,8 +1,8 @@
 //! The timers of one node.
 
-use quorate_proto::random::{Purpose, between};
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, SortedMap, Tick, TimerCode};
+use quorate_core::random::{Purpose, between};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{NodeId, SortedMap, Tick, TimerCode};
 
 use crate::clock::Clock;
 use crate::kernel::Kernel;

@@ -1,6 +1,6 @@
 //! Restricts a random run to the faults that its protocol claims to tolerate.
 
-use quorate_proto::{Faults, Key, NodeId, Operation, Service, Tick};
+use quorate_core::{Faults, Key, NodeId, Operation, Service, Tick};
 
 use crate::action::{Action, Group, NetworkChange, ScheduledAction, Timestamp};
 use crate::faults::Trial;

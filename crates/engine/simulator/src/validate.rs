@@ -1,7 +1,7 @@
 //! Validation of setups.
 
-use quorate_proto::initial::{DiskProblem, UNCHECKED_SUFFIX, with_node_ids};
-use quorate_proto::{Argument, Text};
+use quorate_core::initial::{DiskProblem, UNCHECKED_SUFFIX, with_node_ids};
+use quorate_core::{Argument, Text};
 
 use crate::action::{Action, ScheduledAction, Timestamp};
 use crate::setup::Setup;
@@ -90,7 +90,7 @@ impl InitialDisks {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SETTINGS_REQUIREMENT(requirement) = "settings with {requirement}", "{requirement}";
     REACHABILITY_REQUIREMENT(node) =
         "a reachable initial state (check {node}'s initial disk)",

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use quorate_proto::{Parameter, Unit};
+use quorate_core::{Parameter, Unit};
 
 use crate::random_stream::{RandomStream, StreamId};
 use crate::setup::Setup;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use quorate_proto::random::Purpose;
-use quorate_proto::{
+use quorate_core::random::Purpose;
+use quorate_core::{
     AnyHistory, AnyObservation, Argument, Bugs, Effect, Env, Executor, Input, NodeId, Process,
     Ratio, Status, Text, Tick,
 };
@@ -32,7 +32,7 @@ const EVENTS_PER_TICK_MAX: usize = 100_000;
 /// The additional events that one tick may have for each node and each message in flight.
 const EVENTS_PER_TICK_AND_ITEM: usize = 100;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TIME_STOPPED(time, events) =
         "simulated time stopped at {time}: {events} events occurred at that instant, because \
          messages or timers with no delay keep triggering each other. Use a nonzero delay, such as \
@@ -240,7 +240,7 @@ impl World {
     }
 
     /// The indexes of the liveness properties that the protocol's monitor has reported as pending
-    /// ([`quorate_proto::PendingTrigger::Explicit`]).
+    /// ([`quorate_core::PendingTrigger::Explicit`]).
     pub fn pending_properties(&self) -> impl Iterator<Item = usize> + '_ {
         self.monitor.iter().flat_map(Monitor::pending_properties)
     }

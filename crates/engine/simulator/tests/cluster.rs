@@ -2,14 +2,14 @@
 
 use std::convert::Infallible;
 
-use quorate_proto::erase::Node;
-use quorate_proto::{
+use quorate_core::erase::Node;
+use quorate_core::{
     AdminCommand, AdminCommandInfo, Cluster, Command, Cx, DeliveredContent, Delivery, Inspect, Key,
     KindCode, Message, MessageView, Meta, NodeId, NodeSet, NodeView, NoticeInfo, Operation,
     OperationResult, Outcome, Parameters, Property, Protocol, Recipients, Subject, Summary, Tick,
     entry, majority,
 };
-use quorate_sim::{
+use quorate_simulator::{
     Action, Detail, FaultIntensity, Group, PropertyStatus, Record, Run, ScheduledAction, Setup,
     Timestamp, generate_trial,
 };
@@ -17,7 +17,7 @@ use quorate_sim::{
 use crate::common;
 use crate::common::running_summary;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MEMBERS = "members", "成员";
     REMOVE = "Remove", "移除";
 }
@@ -37,7 +37,7 @@ const UNICAST_META: Meta = Meta {
 };
 const BROADCAST_META: Meta = Meta { recipients: Recipients::All, ..UNICAST_META };
 
-quorate_proto::properties! {
+quorate_core::properties! {
     RESPONDS = eventually "Responds" from "test" pending ClientRequest within time_limit:
         "Every request gets a response.", "每个请求都会得到响应。";
 }

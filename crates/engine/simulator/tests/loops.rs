@@ -1,7 +1,7 @@
 //! Tests for loop markers.
 
-use quorate_proto::{Language, Mark, NodeId, Tick};
-use quorate_sim::{
+use quorate_core::{Language, Mark, NodeId, Tick};
+use quorate_simulator::{
     Action, Detail, EventKind, Group, Record, Run, ScheduledAction, Setup, Timeline, Timestamp,
 };
 
@@ -79,7 +79,8 @@ fn marker_detects_repetition_up_to_counters() {
 fn marker_appears_on_timeline_without_changing_run() {
     let (baseline, marked) = (run(&[]), run(&[marker(1_000), marker(90_000)]));
     let other_events = marked.events.iter().filter(|it| !matches!(it.kind, EventKind::Action(_)));
-    let time_and_location = |event: &quorate_sim::Event| (event.timestamp.tick, event.location);
+    let time_and_location =
+        |event: &quorate_simulator::Event| (event.timestamp.tick, event.location);
     assert!(other_events.map(time_and_location).eq(baseline.events.iter().map(time_and_location)));
     let mut timeline = Timeline::new(&Setup::new(BEATS, 7), &[marker(1_000), marker(90_000)]);
     assert!(timeline.seek(300_000, 1_000_000));

@@ -1,7 +1,7 @@
 //! Tests that every action either affects the run or is recorded with a rejection reason.
 
-use quorate_proto::{AdminCommand, Key, Language, NodeId, Operation, Ratio, Tick, TimerCode};
-use quorate_sim::{
+use quorate_core::{AdminCommand, Key, Language, NodeId, Operation, Ratio, Tick, TimerCode};
+use quorate_simulator::{
     Action, Detail, DiskMode, Event, EventKind, Group, MessageId, NetworkChange, Record, Run,
     ScheduledAction, Setup, Timestamp,
 };

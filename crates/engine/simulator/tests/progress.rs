@@ -2,11 +2,11 @@
 
 use std::convert::Infallible;
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Command, Cx, History, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
     Observation, Operation, Parameters, Property, PropertyReport, Protocol, Summary, Tick, entry,
 };
-use quorate_sim::{
+use quorate_simulator::{
     Action, LivenessObligation, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
     Verdict,
 };
@@ -17,11 +17,11 @@ use crate::common::running_summary;
 /// The time limit of both liveness properties.
 const TIME_LIMIT: Tick = 3_000_000;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOKEN = "token", "令牌";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     TOKEN_CIRCULATES = eventually "TokenCirculates" from "test"
         pending Explicit within time_limit:
         "The token keeps circulating.", "令牌持续轮转。";
@@ -161,7 +161,7 @@ fn stall_is_detected_without_further_events() {
 fn new_requests_do_not_extend_deadline() {
     let request = |second: u64| {
         let client = NodeId::client((second % 2) as u16);
-        let operation = Operation::Get { key: quorate_proto::Key::X };
+        let operation = Operation::Get { key: quorate_core::Key::X };
         let action = Action::Request { client, to: None, operation };
         ScheduledAction { at: Timestamp::at(second * 1_000_000), action }
     };
@@ -173,7 +173,7 @@ fn new_requests_do_not_extend_deadline() {
 /// A liveness obligation reports its start time and deadline while it is pending.
 #[test]
 fn pending_obligation_reports_its_deadline() {
-    let operation = Operation::Get { key: quorate_proto::Key::X };
+    let operation = Operation::Get { key: quorate_core::Key::X };
     let request = Action::Request { client: NodeId::client(0), to: None, operation };
     let request = ScheduledAction { at: Timestamp::at(1_000_000), action: request };
     let obligations = |actions: &[ScheduledAction], end| {
@@ -191,7 +191,7 @@ fn pending_obligation_reports_its_deadline() {
     // An overdue obligation is a violation and is no longer pending.
     assert_eq!(obligations(std::slice::from_ref(&request), 9_000_000).0, [None, None]);
     // While too few nodes are up, the obligation is pending but has no deadline.
-    let crash = Action::Crash(quorate_sim::Group::new([NodeId::new(0), NodeId::new(1)]));
+    let crash = Action::Crash(quorate_simulator::Group::new([NodeId::new(0), NodeId::new(1)]));
     let crash = ScheduledAction { at: Timestamp::at(1_200_000), action: crash };
     let ([token, response], _) = obligations(&[request, crash], 9_000_000);
     assert_eq!(token, Some(LivenessObligation { since: last_event_time, deadline: None }));

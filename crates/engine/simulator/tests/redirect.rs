@@ -2,11 +2,11 @@
 
 use std::convert::Infallible;
 
-use quorate_proto::{
+use quorate_core::{
     Command, Cx, Inspect, Key, Language, Meta, NodeId, NodeView, Operation, OperationResult,
     Outcome, Parameters, Property, Protocol, Summary, Tick, entry,
 };
-use quorate_sim::{Action, Detail, Packet, Record, Run, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{Action, Detail, Packet, Record, Run, ScheduledAction, Setup, Timestamp};
 
 use crate::common;
 use crate::common::running_summary;
@@ -15,7 +15,7 @@ const A: NodeId = NodeId::new(0);
 const C: NodeId = NodeId::new(2);
 const X: NodeId = NodeId::client(0);
 
-quorate_proto::phrases! { NOTHING = "nothing", "无"; }
+quorate_core::phrases! { NOTHING = "nothing", "无"; }
 
 static META: Meta = Meta { id: "leader", ..common::META };
 
@@ -91,7 +91,7 @@ fn client_follows_redirect_to_leader() {
     let first = Action::RequestVia { client: X, to: C, operation: GET };
     assert_eq!(run_request(first.clone(), &[]), (vec![C, A], true, Vec::new()));
     // Node C is down, so the client times out and tries the next node, A.
-    let crash = Action::Crash(quorate_sim::Group::one(C));
+    let crash = Action::Crash(quorate_simulator::Group::one(C));
     assert_eq!(run_request(first, &[crash]), (vec![C, A], true, Vec::new()));
 }
 
@@ -105,7 +105,7 @@ fn pinned_request_reports_why_it_failed() {
         reason.starts_with("X gives up: its request is pinned to C, so it ignores"),
         "{reason}"
     );
-    let crash = Action::Crash(quorate_sim::Group::one(C));
+    let crash = Action::Crash(quorate_simulator::Group::one(C));
     let (contacted, has_response, narration) = run_request(pinned, &[crash]);
     assert_eq!((contacted, has_response), (vec![C], false));
     let [reason] = narration.as_slice() else { panic!("expected one reason: {narration:?}") };

@@ -1,7 +1,7 @@
 //! Tests for client retries.
 
-use quorate_proto::{Key, Language, NodeId, Operation, Tick};
-use quorate_sim::{
+use quorate_core::{Key, Language, NodeId, Operation, Tick};
+use quorate_simulator::{
     Action, Detail, Event, EventKind, Group, MessageId, NetworkChange, Packet, Record, Run,
     ScheduledAction, Setup, Timeline, Timestamp,
 };
@@ -49,7 +49,7 @@ fn requests_sent(record: &Record) -> Vec<(Tick, NodeId, u32)> {
 }
 
 fn pending_target(run: &Run) -> Option<NodeId> {
-    run.world().client(X).and_then(quorate_sim::Client::pending_request).map(|(_, node)| node)
+    run.world().client(X).and_then(quorate_simulator::Client::pending_request).map(|(_, node)| node)
 }
 
 #[test]

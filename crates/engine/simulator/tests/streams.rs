@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 
 use proptest::prelude::*;
-use quorate_proto::{Key, NodeId, Operation, Tick, Transport};
-use quorate_sim::{
+use quorate_core::{Key, NodeId, Operation, Tick, Transport};
+use quorate_simulator::{
     Action, Detail, Event, EventKind, Group, HELD_MESSAGES_MAX, MessageId, NetworkChange, Packet,
     Record, Run, ScheduledAction, Setup, Timestamp,
 };

@@ -1,9 +1,9 @@
 //! Tests for the simulator's guarantees.
 
 use proptest::prelude::*;
-use quorate_proto::erase::Node;
-use quorate_proto::{Key, NodeId, Operation, Ratio, Status, Tick, TimerCode, Transport};
-use quorate_sim::{
+use quorate_core::erase::Node;
+use quorate_core::{Key, NodeId, Operation, Ratio, Status, Tick, TimerCode, Transport};
+use quorate_simulator::{
     Action, Detail, DiskMode, EventKind, FaultIntensity, Group, LossReason, MessageId,
     NetworkChange, Packet, PropertyStatus, Record, Run, ScheduledAction, Setup, Timeline,
     TimerAccuracy, Timestamp, World, generate_trial,
@@ -50,7 +50,7 @@ fn received(world: &World, node: NodeId) -> &[(NodeId, u32)] {
 
 /// Returns the send time and scheduled arrival time of each message.
 fn message_times(record: &Record) -> Vec<(MessageId, Tick, Tick)> {
-    let sent = |event: &quorate_sim::Event| {
+    let sent = |event: &quorate_simulator::Event| {
         let tick = event.timestamp.tick;
         event.sent.iter().map(move |sent| (sent.message, tick, sent.arrives_at)).collect::<Vec<_>>()
     };
@@ -292,7 +292,7 @@ fn timer_intervals(record: &Record, node: NodeId) -> Vec<Tick> {
         .iter()
         .filter(|event| event.location == Some(node) && matches!(event.kind, EventKind::Fired(_)));
     let mut before = 0;
-    let interval = |event: &quorate_sim::Event| {
+    let interval = |event: &quorate_simulator::Event| {
         event.timestamp.tick - std::mem::replace(&mut before, event.timestamp.tick)
     };
     fired.map(interval).collect()

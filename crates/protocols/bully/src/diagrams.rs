@@ -1,7 +1,7 @@
 //! The diagrams: each node's phase, and the messages of the latest election.
 
-use quorate_proto::diagrams::{DiagramSource, Figure, Panel};
-use quorate_proto::{Tick, tr};
+use quorate_core::diagrams::{DiagramSource, Figure, Panel};
+use quorate_core::{Tick, tr};
 
 use crate::message::Message;
 use crate::node::{Bully, Status};

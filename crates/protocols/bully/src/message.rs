@@ -2,7 +2,7 @@
 
 use crate::texts;
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     ELECTION = "election" Request &texts::ELECTION;
     ANSWER = "answer" Success &texts::ANSWER;
     COORDINATOR = "coordinator" Leader &texts::NEW_COORDINATOR;

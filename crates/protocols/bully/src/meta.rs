@@ -1,7 +1,7 @@
 //! The metadata of the bully algorithm: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Environment, Heartbeat, Meta, Metric, MetricUnit, Recipients, Service, Transport,
 };
 
@@ -47,7 +47,7 @@ pub(crate) static META: Meta = Meta {
 
 // ---- injectable bugs
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     SHORT_TIMEOUT = "b1" breaks ["OneCoordinator"] from "Garcia-Molina 1982, timeout":
         "The reply timeout is cut to a tenth of its configured value, so it expires before a reply \
          can arrive. A candidate marks healthy nodes as down and becomes a second coordinator.",
@@ -85,7 +85,7 @@ quorate_proto::bugs! {
 
 // ---- common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "The bully algorithm never has two leaders.",
     "Bully 算法不会出现两个 Leader。" =>
         "Only Garcia-Molina's original algorithm (1982) guarantees this, and only if every reply \

@@ -1,6 +1,6 @@
 //! The node state machine: elections, coordinator announcements and failure detection.
 
-use quorate_proto::{
+use quorate_core::{
     AnyObservation, Cluster, Command, Cx, Meta, NodeId, NodeSet, Parameters, Phrase, Property,
     Protocol, SharedVec, Status as Running, Tick, Unhashed,
 };
@@ -45,7 +45,7 @@ pub enum Status {
     Normal(NodeId),
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// A node's timers. At most one is running at a time.
     pub enum Timer {
         /// The timeout for replies to a request.

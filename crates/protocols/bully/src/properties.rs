@@ -10,8 +10,8 @@
 //! The textbook variant does not satisfy Assertion 1, because the old coordinator remains active
 //! until it receives the new coordinator's announcement.
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{
+use quorate_core::time::SECOND;
+use quorate_core::{
     Cluster, NodeId, NodeSet, Observation, Parameters, PropertyReport, Ratio, SortedMap,
     Status as Running, Tick, Unhashed,
 };
@@ -23,7 +23,7 @@ use crate::{meta, texts};
 
 type BullyCluster<'a> = Cluster<'a, Bully>;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     ONE_COORDINATOR = always "OneCoordinator" from "Garcia-Molina 1982, Assertion 1":
         "In the original 1982 algorithm, no two nodes follow different coordinators, as long as \
          every running node has replied in time.",
@@ -106,7 +106,7 @@ fn all_follow(coordinator: NodeId, cluster: &BullyCluster<'_>) -> bool {
     cluster.volatile(coordinator).is_some() && live_nodes(cluster).all(follows)
 }
 
-impl quorate_proto::History<Bully> for History {
+impl quorate_core::History<Bully> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Bully>,

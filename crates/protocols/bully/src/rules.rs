@@ -1,6 +1,6 @@
 //! The narration and literature reference for each protocol rule.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     HIGHEST(node) from "Garcia-Molina 1982, election" =
         "{node} has the highest ID, so it has no nodes to probe",
         "{node} 的编号最大，无需探测其他节点";

@@ -1,11 +1,11 @@
 //! The settings of the bully algorithm.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use crate::node::Timer;
 use crate::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The variant of the algorithm.
     variant: Variant = Parameter::choice("form", &texts::VARIANT, Variant::CHOICES, 0).fixed();
     /// The reply timeout: slightly more than twice the maximum message delay.
@@ -22,7 +22,7 @@ quorate_proto::settings! {
         Parameter::milliseconds("silence", &texts::FAILURE_TIMEOUT, 5..=60_000, 300).fixed();
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The variant of the algorithm.
     pub(crate) enum Variant {
         /// The winner announces itself immediately.

@@ -1,6 +1,6 @@
 //! Presentation of nodes and messages.
 
-use quorate_proto::{
+use quorate_core::{
     Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, KindCode, MessageView, Meter,
     NodeId, NodeSet, NodeView, Parameters, Phrase, Position, Relation, Role, Shape, Summary, Text,
     Tone, Value,
@@ -133,7 +133,7 @@ fn history_row(node: &Bully) -> CellRow {
 }
 
 /// Messages have no payload, so the label is just the message type.
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Election => kind::ELECTION,

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use quorate_bully::{Bully, Message, Timer};
-use quorate_proto::{NodeId, entry};
-use quorate_sim::Run;
+use quorate_core::{NodeId, entry};
+use quorate_simulator::Run;
 use quorate_testing::{
     A, B, C, D, E, NodeHarness, ProtocolHarness, holds, play_and_record, view, violations,
 };

@@ -1,6 +1,6 @@
 //! Ballots: numbered attempts to reach a majority decision in three-phase commit and Paxos Commit.
 
-use quorate_proto::{Meter, NodeId, NodeSet, majority};
+use quorate_core::{Meter, NodeId, NodeSet, majority};
 
 use crate::disk::TransactionId;
 use crate::node::{Cx, Site};

@@ -16,7 +16,7 @@ pub struct SharedBugs {
 /// `liveness` lists the protocol's liveness properties.
 macro_rules! commit_bugs {
     (liveness [$($liveness:literal),+]; $($own:tt)*) => {
-        quorate_proto::bugs! {
+        quorate_core::bugs! {
             COMMITS_AT_MAJORITY = "c1" breaks ["AC3", "AC1", "TCConsistent", "MoneyConserved"]
                 from "Confusion with consensus":
                 "A majority of Yes votes is treated as enough to commit. The transfer commits even \

@@ -1,7 +1,7 @@
 //! Coordinator logic shared by all three protocols: starting transfers, counting votes and
 //! responding to clients.
 
-use quorate_proto::{Command, NodeId, NodeSet, Operation, OperationResult, Outcome, majority};
+use quorate_core::{Command, NodeId, NodeSet, Operation, OperationResult, Outcome, majority};
 
 use crate::disk::{Decision, Session, TransactionId, Transfer, participants};
 use crate::message::{Body, Message};

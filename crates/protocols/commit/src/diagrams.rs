@@ -1,7 +1,7 @@
 //! The diagrams of the latest transaction: its phase, its messages and each site's state.
 
-use quorate_proto::diagrams::{DiagramSource, Figure, Header, Look, Matrix, Panel, Row, Tile};
-use quorate_proto::{NodeId, Tone, majority, tr};
+use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Matrix, Panel, Row, Tile};
+use quorate_core::{NodeId, Tone, majority, tr};
 
 use crate::disk::{COORDINATOR, TransactionId, participants};
 use crate::message::{Body, Message};

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 use std::hash::Hash;
 
-use quorate_proto::{Command, Durable, KeyValue, NodeId, NodeSet, Outcome, SharedVec, SortedMap};
+use quorate_core::{Command, Durable, KeyValue, NodeId, NodeSet, Outcome, SharedVec, SortedMap};
 
 /// A transaction number, starting at 1.
 pub(crate) type TransactionId = u32;

@@ -1,6 +1,6 @@
 //! The messages that all three protocols share.
 
-use quorate_proto::{Command, Field, KindCode, MessageView, Value};
+use quorate_core::{Command, Field, KindCode, MessageView, Value};
 
 use crate::disk::{Decision, TransactionId, Transfer};
 use crate::texts;
@@ -8,7 +8,7 @@ use crate::texts;
 /// Declares the shared message kinds, then the protocol-specific kinds.
 macro_rules! commit_kinds {
     ($($own:tt)*) => {
-        quorate_proto::kinds! {
+        quorate_core::kinds! {
             PREPARE = "prepare" Request &$crate::texts::PREPARE;
             YES = "yes" Success &$crate::texts::YES;
             NO = "no" Rejection &$crate::texts::NO;
@@ -58,7 +58,7 @@ impl<M> Message<M> {
     }
 }
 
-impl<M: quorate_proto::Message> quorate_proto::Message for Message<M> {
+impl<M: quorate_core::Message> quorate_core::Message for Message<M> {
     fn kind(&self) -> KindCode {
         match &self.body {
             Body::Prepare(_) => kind::PREPARE,

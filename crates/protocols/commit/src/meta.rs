@@ -1,7 +1,7 @@
 //! Metadata shared by all three protocols.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Environment, Meta, Metric, MetricUnit, NoticeInfo, Phrase, Recipients, RuleInfo, Service,
     Transport,
 };

@@ -1,6 +1,6 @@
 //! The site state machine: volatile state, event dispatch and decision logging.
 
-use quorate_proto::{
+use quorate_core::{
     AdminCommand, AnyObservation, Cluster, Command, DeliveredContent, Delivery, Meta, ModelRequest,
     NodeId, NodeSet, Parameters, Phrase, Property, Protocol, SortedMap, Status, Subject, Tick,
 };
@@ -16,9 +16,9 @@ use crate::variant::Variant;
 use crate::{meta, rules, texts};
 
 /// The context passed to a site's handlers.
-pub(crate) type Cx<'a, V> = quorate_proto::Cx<'a, Site<V>>;
+pub(crate) type Cx<'a, V> = quorate_core::Cx<'a, Site<V>>;
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a site.
     pub enum Timer {
         /// The coordinator's timeout for votes.

@@ -1,7 +1,7 @@
 //! Participant logic shared by all three protocols: voting, learning the decision and cooperative
 //! termination.
 
-use quorate_proto::{Command, NodeId, Outcome};
+use quorate_core::{Command, NodeId, Outcome};
 
 use crate::disk::{COORDINATOR, Decision, TransactionId, Transfer, participants};
 use crate::message::{Body, Message};

@@ -3,8 +3,8 @@
 //! A vote takes effect when it is sent. A decision takes effect when it is persisted or sent,
 //! whichever comes first. Until then, it can be lost in a crash without affecting any other site.
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{
+use quorate_core::time::SECOND;
+use quorate_core::{
     Cluster, Message as _, NodeId, NodeSet, Observation, Parameters, PropertyReport, Ratio,
     SharedVec, Status, Tick, Unhashed,
 };
@@ -20,7 +20,7 @@ use crate::variant::Variant;
 
 type Sites<'a, V> = Cluster<'a, Site<V>>;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     NO_UNILATERAL = always "NoUnilateralDecision" from "Bernstein et al. ch. 7, uncertainty period":
         "A participant that has voted Yes and is waiting for the outcome never decides \
          unilaterally.",
@@ -95,7 +95,7 @@ struct TransactionHistory {
     messages: Unhashed<u64>,
 }
 
-impl<V: Variant> quorate_proto::History<Site<V>> for History {
+impl<V: Variant> quorate_core::History<Site<V>> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Site<V>>,

@@ -1,6 +1,6 @@
 //! The event log messages and literature references for the rules that all three protocols share.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     BEGINS(node, number, operation) from "Bernstein et al. ch. 7, voting" =
         "{node} begins transfer {number} ({operation}) and sends Prepare to all participants",
         "{node} 发起 {number} 号转账（{operation}），向所有参与者发送 Prepare";

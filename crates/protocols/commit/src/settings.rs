@@ -1,17 +1,17 @@
 //! Timeout settings shared by all three protocols.
 
-use quorate_proto::{Parameter, Phrase};
+use quorate_core::{Parameter, Phrase};
 
 /// Declares the shared settings, then the protocol-specific settings.
 macro_rules! commit_settings {
     ($($own:tt)*) => {
-        quorate_proto::settings! {
+        quorate_core::settings! {
             /// The coordinator's timeout for votes and acknowledgments.
-            vote_timeout: quorate_proto::Tick =
+            vote_timeout: quorate_core::Tick =
                 $crate::settings::timeout("votes", &$crate::texts::VOTE_TIMEOUT, 150);
             /// The decision timeout of the participant with the lowest ID. Participants with higher
             /// IDs wait longer.
-            decision_timeout: quorate_proto::Tick =
+            decision_timeout: quorate_core::Tick =
                 $crate::settings::timeout("decision", &$crate::texts::DECISION_TIMEOUT, 200);
             $($own)*
         }

@@ -1,6 +1,6 @@
 //! User-visible text shared by all three protocols.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     // ---- cluster view
 
     COORDINATOR = "coordinator", "协调者";

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 use std::hash::Hash;
 
-use quorate_proto::{AdminCommand, Cluster, Meta, NodeId, NodeSet, NodeView, Property, Role};
+use quorate_core::{AdminCommand, Cluster, Meta, NodeId, NodeSet, NodeView, Property, Role};
 
 use crate::ballot::QuorumTracker;
 use crate::bugs::SharedBugs;
@@ -14,7 +14,7 @@ use crate::node::{Cx, Site};
 /// An atomic commit protocol. `Self` is the volatile state that it adds to a [`Site`].
 pub trait Variant: Clone + Default + Hash + 'static {
     /// The protocol-specific message type.
-    type Message: quorate_proto::Message + Copy;
+    type Message: quorate_core::Message + Copy;
     /// The protocol-specific log record for a transaction.
     type Record: Copy + Default + Hash + Debug;
 

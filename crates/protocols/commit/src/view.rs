@@ -1,6 +1,6 @@
 //! Renders a site's balance, state, known votes and log for the UI.
 
-use quorate_proto::{
+use quorate_core::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Meter, NodeId,
     NodeSet, NodeView, Parameters, Phrase, Position, Relation, Role, Shape, Summary, Tone, Value,
 };

@@ -1,9 +1,9 @@
 //! Simulation tests for the commit protocols: message costs, blocking, recovery and random faults.
 
-use quorate_check::{Bounds, Store, Verdict, check};
 use quorate_commit::{PaxosCommit, ThreePhaseCommit, TwoPhaseCommit};
-use quorate_proto::{Outcome, Value, entry};
-use quorate_sim::{FaultIntensity, Packet, Run};
+use quorate_core::{Outcome, Value, entry};
+use quorate_history_checker::{Bounds, Store, Verdict, check};
+use quorate_simulator::{FaultIntensity, Packet, Run};
 use quorate_testing::{
     A, B, C, D, ProtocolHarness, Settings, client_history, play, play_and_record, random_scenario,
     view, violations,

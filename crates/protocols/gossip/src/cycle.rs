@@ -2,11 +2,11 @@
 
 use std::ops::RangeInclusive;
 
-use quorate_proto::{Cx, NodeId, Protocol, Tick};
+use quorate_core::{Cx, NodeId, Protocol, Tick};
 
 use crate::texts;
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The direction in which updates flow between a site and its chosen peer.
     pub enum Mode {
         /// From the site to the peer.

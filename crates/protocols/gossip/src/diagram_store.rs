@@ -1,8 +1,8 @@
 //! The table of keys at each replica, which direct mail and anti-entropy share.
 
-use quorate_proto::diagrams::{DiagramSource, Figure, Header, Look, Panel, Tile};
-use quorate_proto::text::format_duration;
-use quorate_proto::{Protocol, SortedMap, Tone, tr};
+use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Panel, Tile};
+use quorate_core::text::format_duration;
+use quorate_core::{Protocol, SortedMap, Tone, tr};
 
 use crate::store::{Payload, Store};
 

@@ -1,6 +1,6 @@
 //! Bounded per-recipient queues that hold updates until they are acknowledged.
 
-use quorate_proto::{
+use quorate_core::{
     Cx, ENTRIES_SHOWN_MAX, Field, MessageView, NodeId, Protocol, Row, SharedVec, Table, Text, Tick,
     Value,
 };

@@ -5,7 +5,7 @@
 //! update or suspicion as an *obligation* that must be met within the deadline. It picks one
 //! obligation, waits until it is met, and then picks the next.
 
-use quorate_proto::PropertyReport;
+use quorate_core::PropertyReport;
 
 /// The pending obligation of a liveness property, if any.
 #[derive(Clone, Hash)]

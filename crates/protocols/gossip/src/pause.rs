@@ -4,7 +4,7 @@
 //! messages that its peers have failed. A timer ensures that a running node handles an event at
 //! least once per interval, so a much longer gap on its local clock indicates a pause.
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 
 /// Detects pauses and forward clock jumps by measuring the local time between steps. A step is the
 /// handling of one event.

@@ -1,6 +1,6 @@
 //! The event log messages and literature references for the rules that several protocols share.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     TAKES_UPDATE(site, operation) from "Demers et al. §1.1" marks Commit =
         "{site} accepts {operation} from a client and timestamps it",
         "{site} 接受客户端发来的 {operation}，并为其分配时间戳";

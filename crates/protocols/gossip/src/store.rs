@@ -4,8 +4,8 @@
 use std::fmt::Debug;
 use std::hash::Hash;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Argument, Cell, CellEquality, CellRow, Cluster, Command, Cx, Durable, ENTRIES_SHOWN_MAX, Key,
     NodeId, NodeView, Operation, Phrase, Position, Protocol, RequestId, Role, Shape, SharedVec,
     SortedMap, Summary, Tick, Tone, Value,

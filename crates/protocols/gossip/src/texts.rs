@@ -1,6 +1,6 @@
 //! English and Chinese UI strings that several protocols share.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     EMPTY = "empty", "无数据";
     IDLE = "idle", "空闲";
     QUEUE_CAPACITY = "Queue capacity per recipient", "每个接收方的队列容量";

@@ -1,6 +1,6 @@
 //! Timestamps and values for client updates.
 
-use quorate_proto::{NodeId, Operation, Tick};
+use quorate_core::{NodeId, Operation, Tick};
 
 /// A unique timestamp that totally orders updates across all sites.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

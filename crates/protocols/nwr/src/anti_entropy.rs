@@ -1,7 +1,7 @@
 //! Anti-entropy (Dynamo §4.7): replicas compare their rows and determine when a tombstone can be
 //! purged.
 
-use quorate_proto::{Cx, Digest, NodeId};
+use quorate_core::{Cx, Digest, NodeId};
 
 use crate::message::{Message, SharedRow, Update};
 use crate::node::{Nwr, Timer};

@@ -1,6 +1,6 @@
 //! Computes the overlap of read and write quorums, both by enumeration and in closed form.
 
-use quorate_proto::{
+use quorate_core::{
     Calculator, Key, Matrix, MatrixCell, MatrixRow, NodeSet, Parameters, Ratio, Tone,
 };
 

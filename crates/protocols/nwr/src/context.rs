@@ -1,7 +1,7 @@
 //! The causal context, which a client receives in a response and sends with its next request
 //! (Dynamo §4.4).
 
-use quorate_proto::{Digest, Key, NodeId, RequestId, SortedMap};
+use quorate_core::{Digest, Key, NodeId, RequestId, SortedMap};
 
 use crate::version::{VersionVector, Versions};
 

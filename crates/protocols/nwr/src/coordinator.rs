@@ -5,7 +5,7 @@
 //! request stays active after the coordinator has responded to the client. The coordinator can then
 //! still repair replicas that reply late and store hints for replicas that never reply.
 
-use quorate_proto::{
+use quorate_core::{
     Command, Cx, Delivery, Key, NodeId, NodeSet, Operation, OperationResult, Outcome, SortedMap,
 };
 

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     Arrow, Candidate, Comparison, DiagramSource, Figure, Look, NamedSet, Note, Panel, Sets, Step,
     Tile, names,
 };
-use quorate_proto::{Command, Key, NodeId, NodeSet, Operation, RuleFired, Tone, tr};
+use quorate_core::{Command, Key, NodeId, NodeSet, Operation, RuleFired, Tone, tr};
 
 use crate::coordinator::Response;
 use crate::message::Message;

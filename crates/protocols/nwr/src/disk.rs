@@ -1,6 +1,6 @@
 //! The durable state of a node: its rows and the hints that it stores for other nodes.
 
-use quorate_proto::{Durable, Key, NodeId, NodeSet, SortedMap, Tick};
+use quorate_core::{Durable, Key, NodeId, NodeSet, SortedMap, Tick};
 
 use crate::version::Versions;
 

@@ -1,7 +1,7 @@
 //! Hinted handoff (Dynamo §4.6): a fallback node stores a write until the intended replica
 //! recovers.
 
-use quorate_proto::{Cx, NodeId, NodeSet};
+use quorate_core::{Cx, NodeId, NodeSet};
 
 use crate::disk::{HintId, StoredRow};
 use crate::message::{Message, Update};

@@ -1,7 +1,7 @@
 //! The property monitor, which compares each response with earlier responses and with durable
 //! state.
 
-use quorate_proto::{
+use quorate_core::{
     Argument, Calculator, Cluster, Key, NodeId, NodeSet, Observation, Operation, Parameters,
     PropertyReport, Ratio, RequestId, SortedMap, SortedSet, Unhashed,
 };
@@ -91,7 +91,7 @@ struct ReadStatistics {
     latest: Option<QuorumPair>,
 }
 
-impl quorate_proto::History<Nwr> for History {
+impl quorate_core::History<Nwr> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Nwr>,

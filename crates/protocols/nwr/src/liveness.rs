@@ -1,7 +1,7 @@
 //! Preconditions and time bounds for the liveness properties.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Cluster, Key, NodeId, NodeSet, Parameters, PropertyReport, Status, Tick};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Cluster, Key, NodeId, NodeSet, Parameters, PropertyReport, Status, Tick};
 
 use crate::disk::HintId;
 use crate::node::Nwr;

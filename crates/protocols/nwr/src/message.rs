@@ -1,11 +1,11 @@
 //! The messages between nodes.
 
-use quorate_proto::{Key, NodeId, NodeSet, RequestId};
+use quorate_core::{Key, NodeId, NodeSet, RequestId};
 
 use crate::texts;
 use crate::version::Versions;
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     WRITE = "write" Leader &texts::WRITE;
     WRITE_ACK = "written" Success &texts::WRITE_ACK;
     READ = "read" Request &texts::READ;

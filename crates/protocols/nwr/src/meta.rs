@@ -1,7 +1,7 @@
 //! The metadata of quorum replication: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
 
 use crate::{rules, texts, view};
 
@@ -44,7 +44,7 @@ pub(crate) static META: Meta = Meta {
     ],
 };
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     COUNTS_HINTS = "q1" breaks ["AckDurability", "StrictFreshness"] from "Dynamo §4.6":
         "Hints count toward W even though the quorum is strict. A read from R replicas can then \
          miss an acknowledged write despite W + R > N.",
@@ -99,7 +99,7 @@ quorate_proto::bugs! {
          请求就无法完成。";
 }
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "W + R > N gives strong consistency: a read always returns the latest value.",
     "W + R > N 就是强一致：读取总能返回最新的值。" =>
         "This only guarantees that every read quorum overlaps the quorum of every acknowledged \

@@ -1,7 +1,7 @@
 //! The node state machine. A node coordinates the requests that it receives. It is also a replica
 //! for some rows and a fallback for the others.
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Command, Cx, Key, Meta, ModelRequest, NodeId, Parameters, Phrase, Property, Protocol,
     SortedMap, Tick,
 };
@@ -14,7 +14,7 @@ use crate::ring::Ring;
 use crate::settings::Settings;
 use crate::{anti_entropy, handoff, liveness, meta, properties, replica, texts};
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a node.
     pub enum Timer {
         /// The coordinator's timeout for replies.

@@ -5,7 +5,7 @@
 
 use crate::liveness;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     ACK_DURABILITY = always "AckDurability" from "Dynamo §4.5":
         "A write completes only after W nodes have persisted its version or a newer one. So does a \
          read with blocking read repair (write-back). Unless the quorum is sloppy, all W nodes are \

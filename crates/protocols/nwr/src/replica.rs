@@ -1,6 +1,6 @@
 //! The replica role: storing versions and serving reads (Dynamo §4.4, §4.5).
 
-use quorate_proto::{Cx, Key, NodeId, NodeSet};
+use quorate_core::{Cx, Key, NodeId, NodeSet};
 
 use crate::disk::StoredRow;
 use crate::message::{Message, RequestHeader, Update};

@@ -1,6 +1,6 @@
 //! The hash ring, which assigns keys to nodes (Dynamo §4.2, §4.3).
 
-use quorate_proto::{Cx, Key, NodeId, NodeSet, Parameters};
+use quorate_core::{Cx, Key, NodeId, NodeSet, Parameters};
 
 use crate::node::Nwr;
 use crate::settings::Settings;

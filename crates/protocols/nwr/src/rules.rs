@@ -1,6 +1,6 @@
 //! The event log message and citation for each protocol rule.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     WRITES(node, operation, replicas, w) from "Dynamo §4.5" =
         "{node} sends {operation} to the replicas {replicas} and waits for {w} of them to \
          acknowledge",

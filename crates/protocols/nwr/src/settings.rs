@@ -1,10 +1,10 @@
 //! The settings of the store.
 
-use quorate_proto::{Key, Parameter, Tick};
+use quorate_core::{Key, Parameter, Tick};
 
 use crate::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The replication factor.
     n: u16 = Parameter::count("n", &texts::N, 1..=10, 3).fixed();
     /// The number of acknowledgments that a write waits for.
@@ -39,7 +39,7 @@ quorate_proto::settings! {
     batch: bool = Parameter::switch("batch", &texts::BATCH, false).fixed();
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// A scheme for ordering versions.
     pub(crate) enum Versioning {
         /// Version vectors: concurrent writes become siblings.

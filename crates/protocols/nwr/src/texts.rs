@@ -1,6 +1,6 @@
 //! User-visible text in English and Chinese.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Quorum replication", "Quorum NWR";
     SUMMARY =
         "Dynamo-style leaderless replication. Each key has N replicas. A write waits for W of \

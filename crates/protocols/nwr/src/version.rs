@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-use quorate_proto::{Key, NodeId, RequestId, SortedMap, Tick};
+use quorate_core::{Key, NodeId, RequestId, SortedMap, Tick};
 
 /// Maps each client to the sequence number of its latest write in a version's causal history.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]

@@ -1,7 +1,7 @@
 //! Renders nodes and messages for the UI.
 
-use quorate_proto::diagrams::Note;
-use quorate_proto::{
+use quorate_core::diagrams::Note;
+use quorate_core::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Key, KindCode,
     Language, MessageView, Meter, NodeGroup, NodeSet, NodeView, Parameters, Phrase, PooledString,
     Position, Relation, Role, Row, RuleFired, Shape, SortedSet, Summary, Table, Text, Tone, Value,
@@ -200,7 +200,7 @@ fn fields(update: &Update) -> impl Iterator<Item = Field> {
     })
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Write(RequestHeader { fallback_for: None, .. }, _) => kind::WRITE,

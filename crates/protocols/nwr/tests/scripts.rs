@@ -1,14 +1,14 @@
 //! Simulation tests for quorum replication: client-visible results with and without faults.
 
-use quorate_check::{Bounds, Store, Verdict, check};
-use quorate_nwr::Nwr;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Bugs, Calculator, Key, Language, Matrix, NodeId, Operation, OperationResult, Outcome, Ratio,
     Tone, entry,
 };
+use quorate_history_checker::{Bounds, Store, Verdict, check};
+use quorate_nwr::Nwr;
 use quorate_scenario::{Scenario, link};
-use quorate_sim::{Action, FaultIntensity, Run, ScheduledAction, Timestamp};
+use quorate_simulator::{Action, FaultIntensity, Run, ScheduledAction, Timestamp};
 use quorate_testing::{
     A, B, C, D, E, ProtocolHarness, Settings, client_history, holds, play, random_scenario, view,
     violations,

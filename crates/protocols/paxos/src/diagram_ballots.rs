@@ -3,10 +3,10 @@
 //! The table is built from the messages that the acceptors sent. A response waits for its disk
 //! write, so a vote that a crash erased in the meantime never counts toward a quorum.
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     DiagramSource, Fate, Figure, Header, Look, Matrix, Panel, Row, Tile, Transit, names,
 };
-use quorate_proto::{Command, NodeId, Tone, tr};
+use quorate_core::{Command, NodeId, Tone, tr};
 
 use crate::basic::message::short_label;
 

@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use quorate_proto::{Command, Key, NodeId, Operation, RequestId, initial};
+use quorate_core::{Command, Key, NodeId, Operation, RequestId, initial};
 
 /// A node's initial durable state in a single-decree protocol. `N` is the proposal number type.
 pub(crate) struct InitialDisk<N> {

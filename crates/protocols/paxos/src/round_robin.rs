@@ -2,7 +2,7 @@
 //! wrapping around after the last node. No two nodes share a number, and every node can always pick
 //! a higher number.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 /// Returns the node that owns `number`. Numbers start at 1.
 pub(crate) fn owner(number: u64, nodes: usize) -> NodeId {

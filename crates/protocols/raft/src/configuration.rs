@@ -1,6 +1,6 @@
 //! Cluster configurations and their quorums (Raft thesis §4).
 
-use quorate_proto::{NodeId, NodeSet, majority};
+use quorate_core::{NodeId, NodeSet, majority};
 
 /// The members of the cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]

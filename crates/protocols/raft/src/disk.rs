@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Durable, NodeId, SharedVec};
+use quorate_core::{Durable, NodeId, SharedVec};
 
 use crate::configuration::{Configuration, Configurations};
 use crate::entry::{Entry, EntryId, Payload};

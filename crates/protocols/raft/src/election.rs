@@ -1,7 +1,7 @@
 //! Leader election (Raft paper §5.2), the election restriction (§5.4.1), and PreVote (thesis §9.6),
 //! which keeps a rejoining server from disrupting the cluster.
 
-use quorate_proto::{Cx, NodeId, NodeSet, Unhashed};
+use quorate_core::{Cx, NodeId, NodeSet, Unhashed};
 
 use crate::configuration::intersection;
 use crate::entry::EntryId;

@@ -1,6 +1,6 @@
 //! Log entries and their identifiers.
 
-use quorate_proto::Command;
+use quorate_core::Command;
 
 use crate::configuration::Configuration;
 

@@ -1,6 +1,6 @@
 //! The follower's side of log replication (Raft paper §5.3).
 
-use quorate_proto::{Cx, NodeId};
+use quorate_core::{Cx, NodeId};
 
 use crate::disk::Disk;
 use crate::entry::{Entry, EntryId, Payload};

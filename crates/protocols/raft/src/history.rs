@@ -3,7 +3,7 @@
 //! Servers never read this state. It is updated incrementally, and clones share their storage, so
 //! even a run of a million events can be checked and rewound.
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, DeliveredContent, Key, NodeId, NodeSet, OperationResult, Phrase, RequestId, SharedVec,
     SortedMap, Unhashed,
 };

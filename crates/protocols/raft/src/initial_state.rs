@@ -1,11 +1,11 @@
 //! Parsing and validation of each server's initial durable state. A state is valid if a real Raft
 //! run could have produced it.
 
-use quorate_proto::initial::DiskLocation::{Entry as AtEntry, Field as AtField};
-use quorate_proto::initial::{
+use quorate_core::initial::DiskLocation::{Entry as AtEntry, Field as AtField};
+use quorate_core::initial::{
     self, DISK_NUMBER_MAX, DiskField, DiskForm, DiskProblem, FieldKind, LogForm, with_node_ids,
 };
-use quorate_proto::{NodeId, Parameters, majority, phrase};
+use quorate_core::{NodeId, Parameters, majority, phrase};
 
 use crate::configuration::Configuration;
 use crate::disk::Disk;
@@ -231,7 +231,7 @@ fn check_election(start: &TermStart, voters: &[&Disk]) -> Option<DiskProblem> {
     (supporter_count < quorum).then(|| problem(&LOG_WAS_STALE).into_warning())
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     GAP(node, index) =
         "{node} has no entry at index {index}, but a log cannot have gaps",
         "{node} 在索引 {index} 处没有条目，但日志不能有空洞";

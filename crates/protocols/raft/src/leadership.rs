@@ -1,6 +1,6 @@
 //! Leader state, heartbeats and CheckQuorum (Raft thesis §6.2).
 
-use quorate_proto::{Cx, NodeId, NodeSet, RequestId, SortedMap, Tick, Unhashed};
+use quorate_core::{Cx, NodeId, NodeSet, RequestId, SortedMap, Tick, Unhashed};
 
 use crate::configuration::intersection;
 use crate::disk::Disk;

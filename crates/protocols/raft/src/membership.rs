@@ -5,7 +5,7 @@
 //! and then the leader appends configurations until it reaches the target. The target is volatile:
 //! after a leader change, the operator must repeat the commands.
 
-use quorate_proto::{Cx, NodeId, NodeSet, Tick, majority};
+use quorate_core::{Cx, NodeId, NodeSet, Tick, majority};
 
 use crate::configuration::{Configuration, intersection, is_majority};
 use crate::entry::Payload;

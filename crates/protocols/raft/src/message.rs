@@ -1,13 +1,13 @@
 //! The RPC requests and responses that servers exchange.
 
-use quorate_proto::{Command, KindCode, MessageView, NodeId, Tick, Unhashed};
+use quorate_core::{Command, KindCode, MessageView, NodeId, Tick, Unhashed};
 
 use crate::entry::Entry;
 use crate::reads::IndexedRead;
 use crate::snapshot::SnapshotChunk;
 use crate::{message_view, texts};
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     REQUEST_VOTE = "request-vote" Request &texts::REQUEST_VOTE;
     VOTE = "vote" Success &texts::VOTE;
     VOTE_DENIED = "vote-refused" Rejection &texts::VOTE_DENIED;
@@ -178,7 +178,7 @@ pub struct BacktrackingHint {
     pub term: u64,
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn view(&self) -> MessageView {
         message_view::message_view(self)
     }

@@ -1,6 +1,6 @@
 //! Message labels and fields for the cluster view and the inspector.
 
-use quorate_proto::{Field, MessageView, Phrase, Text, Value};
+use quorate_core::{Field, MessageView, Phrase, Text, Value};
 
 use crate::message::{Message, VoteReply, VoteRequest};
 use crate::snapshot::{Snapshot, SnapshotChunk};

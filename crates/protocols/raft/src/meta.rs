@@ -1,7 +1,7 @@
 //! Protocol metadata: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AdminCommandInfo, Environment, Heartbeat, Meta, NoticeInfo, Recipients, Service, Transport,
 };
 
@@ -106,7 +106,7 @@ pub(crate) static META: Meta = Meta {
 
 // Injectable bugs. Each one disables a single rule at a single place in the code.
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     COMMITS_OLD_TERM = "r1" breaks ["LeaderCompleteness"] from "Raft §5.4.2, Figure 8":
         "The leader commits an entry from an older term as soon as a majority has it.",
         "旧任期的条目一复制到多数派，Leader 就提交它。";
@@ -305,7 +305,7 @@ quorate_proto::bugs! {
 
 // Common misconceptions.
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Every term has a leader.",
     "每个任期都有一个 Leader。" =>
         "A term has at most one leader. After a split vote, it has none.",

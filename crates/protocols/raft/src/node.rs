@@ -4,8 +4,8 @@
 //! Elections are handled in [`election`](crate::election), and log replication in
 //! [`replication`](crate::replication) and [`follower`](crate::follower).
 
-use quorate_proto::initial::DiskProblem;
-use quorate_proto::{
+use quorate_core::initial::DiskProblem;
+use quorate_core::{
     AdminCommand, Cluster, Command, Cx, DeliveredContent, Delivery, DiskNotation, Meta, NO_CLIENT,
     NodeId, NodeSet, Operation, Outcome, Parameters, Phrase, Property, Protocol, RequestId,
     RequestStatus, StateMachine, Subject, Tick,
@@ -95,7 +95,7 @@ impl Role {
     }
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a server.
     pub enum Timer {
         /// The election timeout of followers and candidates.

@@ -12,8 +12,8 @@
 //! `LogInv` (committed prefixes agree) is not checked separately. A server commits and applies an
 //! entry in the same step, so `StateMachineSafety` is equivalent.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Cluster, Command, Delivery, NO_CLIENT, NodeId, NodeSet, Observation, Operation,
     OperationResult, Outcome, Parameters, PropertyReport, RequestId, Text, Tick, majority,
 };
@@ -31,7 +31,7 @@ use crate::texts;
 
 type RaftCluster<'a> = Cluster<'a, Raft>;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     ELECTION_SAFETY = always "ElectionSafety" from "Raft §5.2, Figure 3":
         "Election Safety: at most one leader is elected in each term.",
         "选举安全性：每个任期最多选出一个 Leader。";
@@ -182,7 +182,7 @@ fn may_starve_new_voter(
     voters.iter().any(starves_new_voter)
 }
 
-impl quorate_proto::History<Raft> for History {
+impl quorate_core::History<Raft> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Raft>,

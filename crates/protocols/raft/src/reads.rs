@@ -1,6 +1,6 @@
 //! Reads that bypass the log (Raft thesis §6.4): ReadIndex, lease reads and local reads.
 
-use quorate_proto::{Command, Cx, NodeId, OperationResult, Outcome, Tick};
+use quorate_core::{Command, Cx, NodeId, OperationResult, Outcome, Tick};
 
 use crate::message::Message;
 use crate::node::{Raft, multicast_unsynced};

@@ -4,7 +4,7 @@
 //! two reasons. Entries stored only on the removed servers are lost, even if they were committed.
 //! In addition, if the removed servers are still running, they can elect a leader of their own.
 
-use quorate_proto::{Cx, NodeId};
+use quorate_core::{Cx, NodeId};
 
 use crate::configuration::Configuration;
 use crate::entry::{Entry, Payload};

@@ -1,7 +1,7 @@
 //! An independent replay of the committed log, used as the reference for checking snapshots and
 //! reads.
 
-use quorate_proto::{Digest, Key, KeyValue, RequestStatus, SharedVec, StateMachine};
+use quorate_core::{Digest, Key, KeyValue, RequestStatus, SharedVec, StateMachine};
 
 use crate::configuration::Configuration;
 use crate::entry::{Entry, Payload};

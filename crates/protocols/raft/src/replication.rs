@@ -1,7 +1,7 @@
 //! The leader's side of log replication (Raft paper §5.3), with pipelining (thesis §10.2.2), and
 //! the commit rule (§5.4.2).
 
-use quorate_proto::{Argument, Cx, NodeId, NodeSet};
+use quorate_core::{Argument, Cx, NodeId, NodeSet};
 
 use crate::configuration::intersection;
 use crate::entry::{Entry, Payload};

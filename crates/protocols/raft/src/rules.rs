@@ -1,6 +1,6 @@
 //! The event log text and the citation for each protocol rule.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     STARTS(node, term) from "Raft Figure 2, Persistent state" =
         "{node} loads its persistent state and starts as a follower in term {term}",
         "{node} 启动并加载持久化状态，成为任期 {term} 的 Follower";

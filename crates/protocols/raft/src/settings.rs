@@ -1,10 +1,10 @@
 //! The Raft settings.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use crate::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The minimum election timeout.
     election_min: Tick =
         Parameter::milliseconds("electionmin", &texts::ELECTION_MIN, 5..=10_000, 150);
@@ -56,7 +56,7 @@ impl Settings {
     }
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The leader's backtracking strategy after a follower rejects AppendEntries.
     pub(crate) enum Backoff {
         /// Go back one entry per rejection.

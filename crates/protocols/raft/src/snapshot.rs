@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Command, Cx, Key, NO_CLIENT, NodeId, Operation, RequestId, StateMachine};
+use quorate_core::{Command, Cx, Key, NO_CLIENT, NodeId, Operation, RequestId, StateMachine};
 
 use crate::configuration::Configuration;
 use crate::entry::EntryId;

@@ -1,6 +1,6 @@
 //! Localized strings: labels, violation messages, settings and inspector fields.
 
-use quorate_proto::phrases;
+use quorate_core::phrases;
 
 phrases! {
     DISK_NOTATION =

@@ -4,7 +4,7 @@
 //! TimeoutNow. The effect is the same as an election timeout on the target, so safety is
 //! unaffected.
 
-use quorate_proto::{Cx, NodeId};
+use quorate_core::{Cx, NodeId};
 
 use crate::election::ElectionTrigger;
 use crate::message::Message;

@@ -1,7 +1,7 @@
 //! A server's state as shown in the cluster view and the inspector.
 
-use quorate_proto::diagrams::Note;
-use quorate_proto::{
+use quorate_core::diagrams::Note;
+use quorate_core::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Lease, Meter,
     NO_CLIENT, NodeGroup, NodeId, NodeSet, NodeView, OperationResult, Parameters, Position,
     Relation, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value, majority,
@@ -16,27 +16,27 @@ use crate::node::{Raft, Role};
 use crate::settings::{ReadMode, Settings};
 use crate::texts;
 
-pub(crate) static FOLLOWER: quorate_proto::Role =
-    quorate_proto::Role::new("follower", &texts::FOLLOWER, Shape::Ring, Tone::Neutral);
+pub(crate) static FOLLOWER: quorate_core::Role =
+    quorate_core::Role::new("follower", &texts::FOLLOWER, Shape::Ring, Tone::Neutral);
 
-pub(crate) static CANDIDATE: quorate_proto::Role =
-    quorate_proto::Role::new("candidate", &texts::CANDIDATE, Shape::DashedRing, Tone::Request);
+pub(crate) static CANDIDATE: quorate_core::Role =
+    quorate_core::Role::new("candidate", &texts::CANDIDATE, Shape::DashedRing, Tone::Request);
 
-pub(crate) static LEADER: quorate_proto::Role =
-    quorate_proto::Role::new("leader", &texts::LEADER, Shape::DoubleRing, Tone::Leader).leading();
+pub(crate) static LEADER: quorate_core::Role =
+    quorate_core::Role::new("leader", &texts::LEADER, Shape::DoubleRing, Tone::Leader).leading();
 
-pub(crate) static PRE_CANDIDATE: quorate_proto::Role = quorate_proto::Role::new(
+pub(crate) static PRE_CANDIDATE: quorate_core::Role = quorate_core::Role::new(
     "pre-candidate",
     &texts::PRE_CANDIDATE,
     Shape::DottedRing,
     Tone::Request,
 );
 
-pub(crate) static LEARNER: quorate_proto::Role =
-    quorate_proto::Role::new("learner", &texts::LEARNER, Shape::DottedRing, Tone::Repair);
+pub(crate) static LEARNER: quorate_core::Role =
+    quorate_core::Role::new("learner", &texts::LEARNER, Shape::DottedRing, Tone::Repair);
 
-pub(crate) static NON_MEMBER: quorate_proto::Role =
-    quorate_proto::Role::new("non-member", &texts::NON_MEMBER, Shape::DottedRing, Tone::Neutral);
+pub(crate) static NON_MEMBER: quorate_core::Role =
+    quorate_core::Role::new("non-member", &texts::NON_MEMBER, Shape::DottedRing, Tone::Neutral);
 
 impl Inspect<Disk> for Raft {
     fn summary(&self, disk: &Disk) -> Summary {

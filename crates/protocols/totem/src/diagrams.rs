@@ -1,9 +1,9 @@
 //! The diagrams: the membership phases, the rings with their tokens, and message delivery.
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     DiagramSource, Field, Figure, Header, Look, Panel, Ring, Tile, Token, names,
 };
-use quorate_proto::{NodeSet, SortedMap, Tone, tr};
+use quorate_core::{NodeSet, SortedMap, Tone, tr};
 
 use crate::message::{Content, Message, RegularMessage, RingId};
 use crate::node::{Phase, Totem};

@@ -1,6 +1,6 @@
 //! The durable state of a node.
 
-use quorate_proto::Durable;
+use quorate_core::Durable;
 
 /// The state that survives a crash.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

@@ -5,7 +5,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Command, DeliveredContent, Delivery, Digest, NodeId, NodeSet, SharedVec, SortedMap,
     Status, Subject,
 };

@@ -1,6 +1,6 @@
 //! The membership protocol: the gather phase, consensus and the commit token (§6).
 
-use quorate_proto::{Cx, NodeId, NodeSet, SortedMap};
+use quorate_core::{Cx, NodeId, NodeSet, SortedMap};
 
 use crate::message::{CommitToken, MemberEntry, Message, RING_STEP, RingId};
 use crate::node::{Phase, Timer, Totem, set_timer};

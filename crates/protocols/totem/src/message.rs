@@ -1,11 +1,11 @@
 //! Protocol messages.
 
-use quorate_proto::{Command, KindCode, MessageView, NodeId, NodeSet, SortedMap};
+use quorate_core::{Command, KindCode, MessageView, NodeId, NodeSet, SortedMap};
 
 use crate::texts;
 use crate::view;
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     REGULAR = "regular" Neutral &texts::KIND_REGULAR;
     RECOVERED = "recovered" Repair &texts::KIND_RECOVERED;
     TOKEN = "token" Leader &texts::KIND_TOKEN;
@@ -168,7 +168,7 @@ pub enum Message {
     Announce(RingId),
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn view(&self) -> MessageView {
         view::message(self)
     }

@@ -1,7 +1,7 @@
 //! Totem metadata: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AdminCommandInfo, Environment, Meta, NoticeInfo, Recipients, Service, Transport,
 };
 
@@ -79,7 +79,7 @@ pub(crate) static META: Meta = Meta {
 
 // ---- Injectable bugs
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     SAFE_AFTER_ONE_VISIT = "t1" breaks ["SafeDelivery", "SafeIsEverywhere"]
          from "Totem §5.2":
         "A node treats a message as safe the first time that the token's aru reaches it, without \
@@ -151,7 +151,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "The sender holds the token until every node has acknowledged its message.",
     "发送者要等所有节点确认消息后才释放令牌。" =>
         "The token is forwarded immediately. Agreed delivery needs no acknowledgment. Safe \

@@ -1,6 +1,6 @@
 //! A Totem processor: volatile state and event dispatch.
 
-use quorate_proto::{
+use quorate_core::{
     AdminCommand, AnyObservation, Cluster, Command, Cx, DiskNotation, KeyValue, Meta, NodeId,
     NodeSet, Operation, Parameters, Phrase, Property, Protocol, SharedVec, Tick, Unhashed,
 };
@@ -102,7 +102,7 @@ pub struct TokenVisit {
     pub rtr: Vec<u64>,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a processor.
     pub enum Timer {
         /// Expires if the token does not return.

@@ -1,6 +1,6 @@
 //! The total ordering protocol: token handling and message delivery (§5).
 
-use quorate_proto::{Cx, DeliveredContent, Delivery, NodeId};
+use quorate_core::{Cx, DeliveredContent, Delivery, NodeId};
 
 use crate::message::{Content, Message, RegularMessage, RingId, Token};
 use crate::node::{Phase, Timer, TokenVisit, Totem, set_timer};

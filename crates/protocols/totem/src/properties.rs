@@ -6,8 +6,8 @@
 //! ordered) of Moser et al. hold trivially in a simulator with one clock, so they are not checked.
 //! Specification 2.1 is checked by the liveness property `Termination`.
 
-use quorate_proto::time::Tick;
-use quorate_proto::{Cluster, NodeId, NodeSet, Observation, Parameters, PropertyReport, Text};
+use quorate_core::time::Tick;
+use quorate_core::{Cluster, NodeId, NodeSet, Observation, Parameters, PropertyReport, Text};
 
 use crate::history::{
     Configuration, DeliveryEvent, History, InstallEvent, MessageId, SendEvent, TokenVisitEvent,
@@ -21,7 +21,7 @@ use crate::texts;
 
 type ClusterState<'a> = Cluster<'a, Totem>;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     DELIVERED_WAS_SENT = always "DeliveredWasSent" from "Moser et al., Specification 1.3":
         "Every delivered message was sent earlier. It is delivered in the configuration in which \
          it was sent, or in the transitional configuration that follows.",
@@ -108,7 +108,7 @@ fn delivery_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     formation_deadline(parameters, nodes) + 8 * rotation
 }
 
-impl quorate_proto::History<Totem> for History {
+impl quorate_core::History<Totem> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Totem>,

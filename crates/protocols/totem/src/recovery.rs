@@ -1,7 +1,7 @@
 //! The recovery protocol: members exchange messages from their old rings, then install the new ring
 //! atomically (§7).
 
-use quorate_proto::{Cx, DeliveredContent, Delivery, NodeId, NodeSet, Subject};
+use quorate_core::{Cx, DeliveredContent, Delivery, NodeId, NodeSet, Subject};
 
 use crate::message::{CommitToken, Content, Message, RegularMessage, RingId, Token};
 use crate::meta::{self, notice};

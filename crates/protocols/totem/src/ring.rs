@@ -1,7 +1,7 @@
 //! A member's state for one ring: the message buffer, delivery progress, and token fields from the
 //! last visit.
 
-use quorate_proto::{NodeId, NodeSet};
+use quorate_core::{NodeId, NodeSet};
 
 use crate::message::{Content, Message, RingId, Token};
 

@@ -1,6 +1,6 @@
 //! The protocol rules shown in the event log, with their text and sources.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     STARTS(node, ring) from "Totem §6.2.2" =
         "{node} starts as the only member of ring {ring}. This ring number is higher than any that \
          the node has used before.",

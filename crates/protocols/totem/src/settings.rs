@@ -1,11 +1,11 @@
 //! Totem settings.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use crate::node::Timer;
 use crate::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The delivery guarantee for client messages.
     guarantee: Guarantee = Parameter::choice("guarantee", &texts::GUARANTEE, Guarantee::CHOICES, 2);
     /// The token timeout for a two-node cluster (Corosync's `token`).
@@ -32,7 +32,7 @@ quorate_proto::settings! {
         Parameter::milliseconds("consensus", &texts::CONSENSUS_TIMEOUT, 0..=60_000, 0).drawn_separately();
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The delivery guarantee for client messages.
     pub(crate) enum Guarantee {
         /// Agreed delivery for all messages.

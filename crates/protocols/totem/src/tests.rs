@@ -1,7 +1,7 @@
 //! Unit tests that replay cases from the papers, one message at a time.
 
-use quorate_proto::manual_cluster::ManualCluster;
-use quorate_proto::{
+use quorate_core::manual_cluster::ManualCluster;
+use quorate_core::{
     AnyMessage, Command, Finding, Key, NodeId, NodeSet, Operation, Protocol, RequestId, SortedMap,
     TimerKind, entry,
 };

@@ -1,6 +1,6 @@
 //! User-visible text in English and Chinese.
 
-use quorate_proto::phrases;
+use quorate_core::phrases;
 
 phrases! {
     DISK_NOTATION =

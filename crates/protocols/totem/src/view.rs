@@ -1,6 +1,6 @@
 //! Builds the node and message views for the UI.
 
-use quorate_proto::{
+use quorate_core::{
     Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, MessageView, Meter, NodeGroup,
     NodeId, NodeSet, NodeView, Parameters, Position, Relation, Role, Row, Shape, Summary, Table,
     Tone, Value,

@@ -1,8 +1,8 @@
 //! Simulator tests for Totem: example outcomes, cases from the papers and randomized fault
 //! injection.
 
-use quorate_proto::{DeliveredContent, NodeId, NodeSet, Status, Subject, entry};
-use quorate_sim::{FaultIntensity, Record, Setup, Timestamp};
+use quorate_core::{DeliveredContent, NodeId, NodeSet, Status, Subject, entry};
+use quorate_simulator::{FaultIntensity, Record, Setup, Timestamp};
 use quorate_testing::{
     A, B, C, D, E, F, G, ProtocolHarness, play, play_and_record, random_scenario, view, violations,
 };
@@ -14,7 +14,7 @@ const TOTEM: ProtocolHarness = ProtocolHarness(entry::<Totem>());
 /// configurations as `(AB)`, and messages as sequence numbers.
 fn format_deliveries(record: &Record, node: NodeId) -> String {
     let events = record.events.iter().filter(|event| event.location == Some(node));
-    let format_delivery = |it: &quorate_proto::Delivery| match it.content {
+    let format_delivery = |it: &quorate_core::Delivery| match it.content {
         DeliveredContent::Notice { subject: Subject::Nodes(members), .. } => {
             let ring = RingId::from_code(it.log);
             if ring.is_transitional() {
@@ -150,7 +150,7 @@ fn old_message_is_retransmitted_once() {
     assert_eq!(violations(&run), [""; 0]);
     assert_eq!(format_deliveries(&record, C), "[4 C] (C) [8 ABC] 1 (ABC) [12 ABC]");
     let recovered = record.events.iter().flat_map(|event| &event.sent).filter(|sent| {
-        let quorate_sim::Packet::Message(message) = &sent.packet else { return false };
+        let quorate_simulator::Packet::Message(message) = &sent.packet else { return false };
         matches!(message.downcast::<Totem>(), Some(quorate_totem::Message::Recovered { .. }))
     });
     assert_eq!(recovered.count(), 2, "expected one copy for each of the other members");
@@ -298,7 +298,7 @@ fn another_member_retransmits_lost_message() {
         assert_eq!(view(&run, D).badge.is_some(), is_missing);
         let events_at_a = record.events.iter().filter(|event| event.location == Some(A));
         let retransmissions = events_at_a.flat_map(|event| &event.sent).filter(|sent| {
-            let quorate_sim::Packet::Message(message) = &sent.packet else { return false };
+            let quorate_simulator::Packet::Message(message) = &sent.packet else { return false };
             matches!(message.downcast::<Totem>(), Some(quorate_totem::Message::Regular(_)))
         });
         assert_eq!(retransmissions.count(), if is_missing { 0 } else { 3 });

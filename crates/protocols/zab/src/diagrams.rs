@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, LogWords, Note, Panel, Step, log_panel, names,
 };
-use quorate_proto::{Argument, RuleFired, Tone, tr};
+use quorate_core::{Argument, RuleFired, Tone, tr};
 
 use crate::disk::Disk;
 use crate::message::{Message, Vote};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Command, Durable, SharedVec, StateMachine};
+use quorate_core::{Command, Durable, SharedVec, StateMachine};
 
 use crate::zxid::Zxid;
 

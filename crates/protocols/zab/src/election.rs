@@ -1,7 +1,7 @@
 //! Fast Leader Election (ZooKeeper's `FastLeaderElection.java`). Each server adopts the
 //! highest-ranked vote that it receives, and ends its election when a quorum agrees.
 
-use quorate_proto::{Argument, Cx, NodeId, NodeSet, SortedMap, Tick, Unhashed};
+use quorate_core::{Argument, Cx, NodeId, NodeSet, SortedMap, Tick, Unhashed};
 
 use crate::message::{Message, Notification, ServerState, Vote};
 use crate::node::{RoleState, Timer, Zab};

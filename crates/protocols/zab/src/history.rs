@@ -3,7 +3,7 @@
 //! Servers never read this state. Clones share the storage of the collections that grow over time,
 //! so checkpoints stay cheap even in long runs.
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Command, Digest, Key, NodeId, NodeSet, Phrase, RequestId, RequestStatus, SharedVec,
     SortedMap, StateMachine, Status,
 };

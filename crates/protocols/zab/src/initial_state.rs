@@ -1,10 +1,10 @@
 //! Parsing, inference and validation of a scenario's initial durable state.
 
-use quorate_proto::initial::DiskLocation::{Entry, Field};
-use quorate_proto::initial::{
+use quorate_core::initial::DiskLocation::{Entry, Field};
+use quorate_core::initial::{
     self, DiskField, DiskForm, DiskProblem, FieldKind, LogForm, with_node_ids,
 };
-use quorate_proto::{NodeId, Parameters, phrase};
+use quorate_core::{NodeId, Parameters, phrase};
 
 use crate::disk::{Disk, Log, Transaction};
 use crate::quorum::Quorums;
@@ -224,7 +224,7 @@ fn check_committed(node: NodeId, disk: &Disk, starts: &[EpochStart]) -> Option<D
     })
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     GAP(node, slot) =
         "{node} has no transaction at position {slot}, but a history cannot have gaps",
         "{node} 在位置 {slot} 没有事务，但事务历史不能有空洞";

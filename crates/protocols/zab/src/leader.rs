@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{
+use quorate_core::{
     Command, Cx, KeyValue, NodeId, NodeSet, Operation, OperationResult, RequestId, SortedMap,
     StateMachine,
 };

@@ -1,7 +1,7 @@
 //! The learner's side of discovery, synchronization and broadcast (`Learner.java`, `Follower.java`,
 //! `Observer.java`). A learner is a follower or an observer.
 
-use quorate_proto::{Command, Cx, NodeId, Operation, OperationResult, RequestId};
+use quorate_core::{Command, Cx, NodeId, Operation, OperationResult, RequestId};
 
 use crate::disk::{Log, Transaction};
 use crate::leader::accepted_epoch;

@@ -1,6 +1,6 @@
 //! Protocol messages, named after ZooKeeper's packet types.
 
-use quorate_proto::{Command, KindCode, MessageView, NodeId, RequestId};
+use quorate_core::{Command, KindCode, MessageView, NodeId, RequestId};
 
 use crate::disk::{Log, Transaction};
 use crate::sync::Synchronization;
@@ -8,7 +8,7 @@ use crate::texts;
 use crate::view;
 use crate::zxid::Zxid;
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     NOTIFICATION = "notification" Request &texts::NOTIFICATION;
     LEARNER_INFO = "learner-info" Neutral &texts::LEARNER_INFO;
     LEADER_INFO = "leader-info" Leader &texts::LEADER_INFO;
@@ -149,7 +149,7 @@ pub struct HistorySummary {
     pub log: Option<Log>,
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn view(&self) -> MessageView {
         view::message(self)
     }

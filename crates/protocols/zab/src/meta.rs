@@ -1,7 +1,7 @@
 //! ZAB metadata: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Environment, Meta, Recipients, Service, Transport};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Environment, Meta, Recipients, Service, Transport};
 
 use crate::{rules, texts, view};
 
@@ -45,7 +45,7 @@ pub(crate) static META: Meta = Meta {
 
 // ---- Injectable bugs
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     EPOCH_FROM_LOG = "z1" breaks [
         "Leadership2", "PrefixConsistency", "Integrity", "Agreement", "UniqueZxids"
     ] from "ZOOKEEPER-335, ZOOKEEPER-1081":
@@ -149,7 +149,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Unlike in Raft, followers send heartbeats to the leader.",
     "与 Raft 相反，心跳由 Follower 发给 Leader。" =>
         "The leader sends PING and its learners reply. Each side uses a timeout to detect the \

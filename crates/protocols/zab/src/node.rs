@@ -4,8 +4,8 @@
 //! Leader election is in [`election`](crate::election). The two sides of discovery, synchronization
 //! and broadcast are in [`leader`](crate::leader) and [`learner`](crate::learner).
 
-use quorate_proto::initial::DiskProblem;
-use quorate_proto::{
+use quorate_core::initial::DiskProblem;
+use quorate_core::{
     Cluster, Command, Cx, Delivery, DiskNotation, Meta, NodeId, Operation, OperationResult,
     Outcome, Parameters, Phrase, Property, Protocol, RequestId, RequestStatus, SortedMap,
     StateMachine, Tick,
@@ -89,7 +89,7 @@ pub(crate) enum Phase {
     Broadcast,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a server.
     pub enum Timer {
         /// Retransmits the vote.

@@ -5,8 +5,8 @@
 //! existential quantifier instead. Their version holds trivially, because any transaction paired
 //! with itself satisfies it.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Argument, Cluster, Connectivity, NO_CLIENT, NodeId, NodeSet, Observation, Operation,
     OperationResult, Outcome, Parameters, PropertyReport, Text, Tick,
 };
@@ -24,7 +24,7 @@ use crate::zxid::Zxid;
 
 type Servers<'a> = Cluster<'a, Zab>;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     LEADERSHIP1 = always "Leadership1" from "Zab.tla, Leadership1":
         "At any moment, an epoch has at most one established leader.",
         "任一时刻，每个 epoch 至多有一个已确立的 Leader。";
@@ -131,7 +131,7 @@ fn liveness_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     3 * attempt + nodes as Tick * 700 * MILLISECOND
 }
 
-impl quorate_proto::History<Zab> for History {
+impl quorate_core::History<Zab> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Zab>,

@@ -1,6 +1,6 @@
 //! Majority, weighted and hierarchical quorums.
 
-use quorate_proto::{Cx, NodeId, NodeSet, Parameters};
+use quorate_core::{Cx, NodeId, NodeSet, Parameters};
 
 use crate::meta;
 use crate::node::Zab;

@@ -1,7 +1,7 @@
 //! The event log text and the citation for each protocol rule. A node reports every rule that it
 //! applies.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     STARTS(node, zxid) from "Medeiros §3, Persistent state" =
         "{node} starts and loads its log. Its last zxid is {zxid}.",
         "{node} 启动并加载日志，最后一个事务的 zxid 是 {zxid}";

@@ -1,10 +1,10 @@
 //! ZAB settings.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use crate::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// `tickTime`: the length of a tick.
     tick: Tick = Parameter::milliseconds("tick", &texts::TICK, 10..=5_000, 100);
     /// `initLimit`: the timeout for discovery and synchronization, in ticks.
@@ -43,7 +43,7 @@ quorate_proto::settings! {
         "weightless", &texts::ZERO_WEIGHT_VOTERS, 0..=8, 0).fixed();
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The source of an epoch's initial history.
     pub(crate) enum InitialHistory {
         /// The elected leader's own history.

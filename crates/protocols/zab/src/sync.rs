@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{KindCode, SharedVec};
+use quorate_core::{KindCode, SharedVec};
 
 use crate::disk::{Log, Snapshot, Transaction};
 use crate::message::kind;

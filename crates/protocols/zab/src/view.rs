@@ -1,7 +1,7 @@
 //! Builds the node and message views for the UI.
 
-use quorate_proto::diagrams::Note;
-use quorate_proto::{
+use quorate_core::diagrams::Note;
+use quorate_core::{
     Cell, CellEquality, CellRow, Command, DecidingIndex, ENTRIES_SHOWN_MAX, Field, Inspect,
     MessageView, Meter, NodeGroup, NodeId, NodeSet, NodeView, Operation, Parameters, Phrase,
     Position, Relation, Role, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value,

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use quorate_proto::{Argument, Value};
+use quorate_core::{Argument, Value};
 
 /// A transaction ID, which consists of the proposing leader's epoch and a counter that starts at 1
 /// in each epoch. Counter 0 is reserved for NEWLEADER. Zxids are ordered by epoch first, so all

@@ -1,11 +1,11 @@
 //! Simulator tests for ZAB: example outcomes, randomized fault injection and ZooKeeper's
 //! consistency guarantees.
 
-use quorate_check::{Bounds, Store, Verdict, check, sequential};
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Cell, Language, NodeId, Operation, entry};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Cell, Language, NodeId, Operation, entry};
+use quorate_history_checker::{Bounds, Store, Verdict, check, sequential};
 use quorate_scenario::decode;
-use quorate_sim::{FaultIntensity, Run, Timestamp};
+use quorate_simulator::{FaultIntensity, Run, Timestamp};
 use quorate_testing::{
     A, B, C, D, E, ProtocolHarness, Settings, any_node_halted, client_history, holds, play,
     random_scenario, view, violations,

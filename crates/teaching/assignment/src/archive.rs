@@ -68,7 +68,7 @@ pub fn read_archive(bytes: &[u8]) -> Result<Archive> {
     Ok(Archive::Files(files))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     DAMAGED =
         "The ZIP or .xlsx file is damaged. Download it again, or save the spreadsheet as CSV.",
         "ZIP 或 .xlsx 文件已损坏。请重新下载，或把表格另存为 CSV。";

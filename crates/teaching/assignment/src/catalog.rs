@@ -1,8 +1,8 @@
 //! Resolves the names, links and scripts in an assignment.
 
-use quorate_proto::{Example, Language};
+use quorate_core::{Example, Language};
+use quorate_lesson::Library;
 use quorate_scenario::{Scenario, decode};
-use quorate_story::Library;
 
 use crate::Material;
 use crate::error::{Error, Result, excerpt};
@@ -91,7 +91,7 @@ impl Catalog {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_SOURCE =
         "Choose a built-in lesson or exercise, or enter a link or script.",
         "请选择内置的教程或练习，也可以填写链接或脚本。";

@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
+use quorate_lesson::ConditionError;
 use quorate_scenario::ScenarioError;
-use quorate_story::ConditionError;
 
 pub(crate) type Result<T> = std::result::Result<T, Error>;
 
@@ -102,7 +102,7 @@ pub(crate) fn check_length(text: &str, max: usize) -> Result<()> {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     ITEM(number) = "Item {number}: ", "第 {number} 题：";
     TOO_LONG(text, length, max) =
         "The text “{text}” is {length} characters long, but the limit is {max}.",

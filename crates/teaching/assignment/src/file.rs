@@ -214,7 +214,7 @@ fn non_default<T: Default + PartialEq>(value: T) -> Option<T> {
     (!is_default(&value)).then_some(value)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SYNTAX_ERROR(line, reason) =
         "Line {line} of the assignment definition is invalid: {reason}",
         "作业定义文件第 {line} 行有误：{reason}";

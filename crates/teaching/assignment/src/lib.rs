@@ -54,7 +54,7 @@ pub use variant::{Variant, VariantPool, VariantSearch, VariantSummary};
 pub use workbook::{is_workbook, read_workbook};
 
 /// A scenario with its lesson steps, questions and goal.
-type Material = quorate_story::Assignment;
+type Material = quorate_lesson::Assignment;
 
 /// True if serialization can omit the value.
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_lesson::{AuthoredStep, Exercise, Task};
 use quorate_scenario::{Scenario, script};
-use quorate_sim::{Action, ScheduledAction};
-use quorate_story::{AuthoredStep, Exercise, Task};
+use quorate_simulator::{Action, ScheduledAction};
 
 use crate::Material;
 use crate::assignment::{Assignment, Content, Item, Mode};
@@ -384,7 +384,7 @@ fn read_solution(
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_TITLE = "The assignment needs a title.", "请填写作业标题。";
     DUPLICATE_ID(id) =
         "The ID “{id}” is already used by another item.", "ID“{id}”已被另一道题使用。";

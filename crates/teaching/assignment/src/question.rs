@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 use serde::{Deserialize, Serialize};
 
 use crate::error::{Error, Result, check_length};
@@ -200,7 +200,7 @@ pub(crate) fn to_half_width(character: char) -> char {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SINGLE = "Single choice", "单选题";
     MULTIPLE = "Multiple choice", "多选题";
     NUMBER = "Number", "数值题";

@@ -1,6 +1,6 @@
 //! Treats a standalone exercise as an assignment with one item.
 
-use quorate_proto::{Language, Tick};
+use quorate_core::{Language, Tick};
 use quorate_scenario::{Scenario, decode};
 
 use crate::Material;
@@ -82,7 +82,7 @@ impl<'a> SolutionLink<'a> {
         if exercise.is_some_and(|it| !it.matches_initial_state(scenario)) {
             return Err(Error::new(&START_MISMATCH));
         }
-        let signature = quorate_story::Submission::read(&scenario.annotations);
+        let signature = quorate_lesson::Submission::read(&scenario.annotations);
         let responses = signature.answers.iter().map(|it| Response::Choices(Vec::from_iter(*it)));
         let answer = Answer {
             solution: exercise
@@ -105,7 +105,7 @@ fn invalid(cause: impl Into<Error>) -> Error {
     Error::localized(|language| [INVALID_LINK.as_str(language), cause.message(language)].concat())
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     INVALID_LINK = "Invalid link: ", "链接无效：";
     TRUNCATED = "The link is truncated.", "链接不完整，末尾被截断。";
     OTHER_EXERCISE = "The link belongs to another exercise.", "这个链接属于另一道练习。";

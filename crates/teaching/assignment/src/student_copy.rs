@@ -1,6 +1,6 @@
 //! The student copy of an assignment, and the per-student tasks derived from it.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::Scenario;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -98,7 +98,7 @@ pub enum Activity {
     Lesson(Box<Scenario>),
     /// The student's variant of an exercise. It has no exercise ID, even if it was derived from a
     /// built-in exercise.
-    Exercise(Box<quorate_story::Assignment>),
+    Exercise(Box<quorate_lesson::Assignment>),
     /// A lab step.
     Lab {
         /// The name of the step, `LAB/STEP`.
@@ -353,7 +353,7 @@ pub(crate) fn digest(value: &impl Serialize) -> u64 {
     hash.iter().take(8).fold(0, |digest, byte| digest << 8 | u64::from(*byte))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     QUESTION = "Question", "问题";
     UNTITLED = "Lesson", "教程";
     ITEM_COUNT(max) = "An assignment needs 1 to {max} items.", "一份作业需要 1 至 {max} 道题。";

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
+use quorate_lesson::Exercise;
 use quorate_scenario::limits::{ACTIONS_MAX, SCRIPT_BYTES_MAX};
 use quorate_scenario::{Scenario, action, parse_action, parse_timestamp, timestamp};
-use quorate_sim::{ScheduledAction, Setup};
-use quorate_story::Exercise;
+use quorate_simulator::{ScheduledAction, Setup};
 use serde::{Deserialize, Serialize};
 
 use crate::error::{Error, Result, check_length, excerpt};
@@ -404,7 +404,7 @@ pub(crate) fn normalize_id(id: &str) -> String {
     digits.filter(|it| it.bytes().all(|byte| byte.is_ascii_digit())).unwrap_or(&id).to_owned()
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_STUDENT_ID = "The student ID is missing.", "缺少学号。";
     TOO_MANY_ANSWERS =
         "The submission contains too many answers.", "提交的答案数量超出上限。";

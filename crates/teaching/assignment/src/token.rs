@@ -10,7 +10,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -155,7 +155,7 @@ pub(crate) fn too_large(bytes_max: usize) -> Error {
     Error::with(&TOO_LARGE, [&(bytes_max >> 20).to_string()])
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     DEFINITION = "an assignment definition", "作业定义文件";
     STUDENT_COPY = "a student link", "学生链接";
     SUBMISSION = "a submission", "学生提交的作业";

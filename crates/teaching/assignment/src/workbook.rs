@@ -113,7 +113,7 @@ fn invalid_workbook_error<E>(_: E) -> Error {
     Error::new(&INVALID_WORKBOOK)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     INVALID_WORKBOOK =
         "The file is not a valid .xlsx workbook. To read it, save the spreadsheet as CSV.",
         "此文件不是有效的 .xlsx 工作簿。请把表格另存为 CSV。";

@@ -1,8 +1,8 @@
 //! Detects redundant admin commands, so that menus can omit them.
 
+use quorate_core::erase::Node;
+use quorate_core::{AdminCommand, AnyNode};
 use quorate_paxos::multi::MultiPaxos;
-use quorate_proto::erase::Node;
-use quorate_proto::{AdminCommand, AnyNode};
 
 /// True if the node would accept the command without any effect. Most protocols reject a redundant
 /// command instead, which the caller can detect with a dry run.

@@ -1,7 +1,7 @@
 //! The protocols' diagrams. They are registered separately from the protocols so that the web app
 //! can start a run before it has loaded them.
 
-use quorate_proto::diagrams::{Describe, node_state};
+use quorate_core::diagrams::{Describe, node_state};
 
 /// Returns the function that describes a protocol's diagrams. A protocol without its own diagrams,
 /// such as a custom one, gets a table of each node's state.

@@ -1,7 +1,7 @@
 //! The input forms for the initial state editor. They are registered separately from the protocols
 //! so that the web app loads them only with the editor.
 
-use quorate_proto::initial::DiskForm;
+use quorate_core::initial::DiskForm;
 
 /// Returns the form for editing a protocol's initial durable state, or `None` if the protocol has
 /// no such form.

@@ -1,6 +1,6 @@
 //! Functions for looking up protocol examples, comparisons and incidents.
 
-use quorate_proto::{AnyProtocol, Example, Meta};
+use quorate_core::{AnyProtocol, Example, Meta};
 
 use crate::{PROTOCOLS, comparisons, incidents};
 

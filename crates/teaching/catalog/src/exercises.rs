@@ -3,7 +3,7 @@
 //!
 //! The definitions are in `content/exercises`, whose index explains how to revise one.
 
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 
 static LISTED: &[BuiltinExercise] = include!(concat!(env!("OUT_DIR"), "/exercises.rs"));
 static UNLISTED: &[BuiltinExercise] = include!(concat!(env!("OUT_DIR"), "/unlisted_exercises.rs"));

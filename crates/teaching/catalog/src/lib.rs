@@ -1,7 +1,7 @@
 //! # The protocol registry
 //!
 //! Code that runs a protocol looks it up here, so almost nothing outside this crate refers to a
-//! specific protocol. To add a protocol, write a crate that implements [`quorate_proto::Protocol`]
+//! specific protocol. To add a protocol, write a crate that implements [`quorate_core::Protocol`]
 //! and register it in `protocols.rs`.
 
 mod admin_commands;
@@ -17,7 +17,7 @@ mod search_defaults;
 mod systems;
 mod topics;
 
-use quorate_proto::AnyProtocol;
+use quorate_core::AnyProtocol;
 
 pub use admin_commands::is_redundant_command;
 pub use comparisons::table::{

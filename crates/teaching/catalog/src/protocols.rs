@@ -1,6 +1,6 @@
 //! The list of protocols. The web app loads each protocol on demand as a separate chunk.
 
-use quorate_proto::{AnyProtocol, entry};
+use quorate_core::{AnyProtocol, entry};
 
 /// The IDs of the protocol and example shown at startup. They are strings because a direct
 /// reference would add the protocol to the web app's initial download.

@@ -1,7 +1,7 @@
 //! Course topics and their examples. Keywords let users search for an example by terms that do not
 //! appear in its text.
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
 /// A course topic.
 #[derive(Debug)]

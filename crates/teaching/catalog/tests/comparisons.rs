@@ -3,7 +3,7 @@
 
 use quorate_catalog::{PROTOCOLS, QUESTIONS, comparisons, find};
 use quorate_scenario::decode;
-use quorate_sim::{Record, Run};
+use quorate_simulator::{Record, Run};
 
 #[test]
 fn comparisons_run_their_declared_protocols() {

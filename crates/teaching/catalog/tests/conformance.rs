@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use proptest::prelude::*;
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::{
+use quorate_core::{
     Bugs, Compartment, Language, LessonPrompt, LessonStep, Meta, NodeId, Phrase, Template, Unit,
 };
+use quorate_diagram::compartments;
 use quorate_scenario::limits::{CLIENTS_MAX, NODES_MAX};
 use quorate_scenario::{decode, link, script};
-use quorate_scene::compartments;
-use quorate_sim::{
+use quorate_simulator::{
     Action, Detail, FaultIntensity, Group, Record, Run, ScheduledAction, Setup, Timestamp, World,
     generate_trial,
 };
@@ -375,7 +375,7 @@ fn check_values(meta: &'static Meta, failures: &mut Failures) {
         meta.environment.disk_latency.0 <= meta.environment.disk_latency.1,
         "empty disk latency range",
     );
-    check(meta.parameters.len() <= quorate_proto::meta::PARAMETERS_MAX, "too many parameters");
+    check(meta.parameters.len() <= quorate_core::meta::PARAMETERS_MAX, "too many parameters");
     check(meta.bugs.len() <= 64, "too many bugs");
     check(!meta.examples.is_empty(), "no examples");
     check(!meta.sources.is_empty(), "no source");

@@ -3,9 +3,11 @@
 //! disabled, the same search must find no violation.
 
 use quorate_catalog::{PROTOCOLS, find};
-use quorate_explore::{Counterexample, Exploration, Limits, Move, Search, StateSpace, Status};
+use quorate_model_checker::{
+    Counterexample, Exploration, Limits, Move, Search, StateSpace, Status,
+};
 use quorate_scenario::{Scenario, decode, link};
-use quorate_sim::{Action, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{Action, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp};
 
 const STATES_MAX: u64 = 60_000;
 

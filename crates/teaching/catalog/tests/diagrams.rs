@@ -1,11 +1,13 @@
 //! Tests of the protocols' own diagrams.
 
 use quorate_catalog::{PROTOCOLS, diagrams, find};
-use quorate_proto::diagrams::{Describe, DiagramRecord, node_state};
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{AnyProtocol, Digest, Language, NodeId};
-use quorate_scene::{Area, Font, Point, ProtocolDiagram, ProtocolDiagramOptions, Selection, Shape};
-use quorate_sim::{FaultIntensity, Setup, Timeline, generate_trial};
+use quorate_core::diagrams::{Describe, DiagramRecord, node_state};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{AnyProtocol, Digest, Language, NodeId};
+use quorate_diagram::{
+    Area, Font, Point, ProtocolDiagram, ProtocolDiagramOptions, Selection, Shape,
+};
+use quorate_simulator::{FaultIntensity, Setup, Timeline, generate_trial};
 
 const WIDTHS: [f64; 4] = [390.0, 800.0, 1280.0, 1920.0];
 

@@ -1,7 +1,7 @@
 //! Tests the diagnostics for the settings of real protocols.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::Language::English;
+use quorate_core::Language::English;
 use quorate_scenario::decode;
 use quorate_scenario::limits::supported_nodes;
 

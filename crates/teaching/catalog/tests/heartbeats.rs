@@ -1,9 +1,9 @@
 //! Tests the heartbeat filter. It must hide every message in an idle cluster, but must not hide
 //! replication traffic in a busy cluster.
 
-use quorate_proto::AnyProtocol;
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_sim::{Detail, EventKind, MessageFilter, Packet, Record, Run, Setup, Timestamp};
+use quorate_core::AnyProtocol;
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_simulator::{Detail, EventKind, MessageFilter, Packet, Record, Run, Setup, Timestamp};
 
 /// Returns the kinds of node-to-node messages that pass the heartbeat filter. Messages received
 /// during startup are ignored.

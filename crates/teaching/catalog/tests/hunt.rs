@@ -4,12 +4,12 @@
 use std::ops::Range;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_hunt::{
+use quorate_core::{AnyProtocol, Bug, Bugs, NodeId, PropertyKind, Transport};
+use quorate_random_testing::{
     Counterexample, Goal, Hunt, Phase, PropertyViolation, Search, Shrinker, record_violations,
 };
-use quorate_proto::{AnyProtocol, Bug, Bugs, NodeId, PropertyKind, Transport};
 use quorate_scenario::{Scenario, decode, link};
-use quorate_sim::{
+use quorate_simulator::{
     Action, FaultIntensity, Group, Record, Run, ScheduledAction, Setup, Timestamp, Trial,
 };
 
@@ -88,7 +88,7 @@ fn check_counterexample(
         Ok(decoded) => decoded.scenario,
         Err(error) => {
             return failures
-                .add(format!("{line}: {}", error.render(quorate_proto::Language::English)));
+                .add(format!("{line}: {}", error.render(quorate_core::Language::English)));
         }
     };
     let (replayed, result) = (run_scenario(&replayed), run_scenario(&to_scenario(trial)));

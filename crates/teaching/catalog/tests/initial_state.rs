@@ -2,14 +2,14 @@
 //! states, and the editor's data model.
 
 use quorate_catalog::{PROTOCOLS, disk_form, examples};
-use quorate_proto::initial::{DiskLocation, ENTRIES_MAX};
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::{Language, NodeId};
+use quorate_core::initial::{DiskLocation, ENTRIES_MAX};
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::{Language, NodeId};
 use quorate_scenario::initial_state::{
     DiskRow, InitialState, StateCheckResult, replace_initial_disks,
 };
 use quorate_scenario::{Position, Scenario, decode, link};
-use quorate_sim::{
+use quorate_simulator::{
     Action, FaultIntensity, Record, Run, ScheduledAction, Setup, Timestamp, generate_trial,
 };
 use quorate_testing::violations;

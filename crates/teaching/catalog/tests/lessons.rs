@@ -2,9 +2,9 @@
 //! not the user performs the actions that it asks for.
 
 use quorate_catalog::examples;
-use quorate_proto::{Example, Language, LessonPrompt};
-use quorate_sim::Setup;
-use quorate_story::{Condition, Lesson, LessonPlayer};
+use quorate_core::{Example, Language, LessonPrompt};
+use quorate_lesson::{Condition, Lesson, LessonPlayer};
+use quorate_simulator::Setup;
 
 use crate::common::{Failures, scenario};
 

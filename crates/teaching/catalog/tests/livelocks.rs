@@ -2,10 +2,10 @@
 //! differ only in increasing counters.
 
 use quorate_catalog::{PROTOCOLS, find};
-use quorate_explore::Livelock;
-use quorate_proto::{Key, Language, NodeId, Operation, Tick};
+use quorate_core::{Key, Language, NodeId, Operation, Tick};
+use quorate_model_checker::Livelock;
 use quorate_scenario::decode;
-use quorate_sim::{
+use quorate_simulator::{
     Action, Detail, EventKind, PropertyStatus, Record, Run, ScheduledAction, Setup, TimerAccuracy,
     Timestamp,
 };
@@ -87,13 +87,13 @@ fn livelock_in_correct_protocol_is_not_blamed_on_bug() {
 #[test]
 fn progressing_or_random_runs_are_not_livelocks() {
     // Randomized timeouts let an election succeed.
-    let bug_free = Setup { bugs: quorate_proto::Bugs::default(), ..setup("raft", "r36", 0) };
+    let bug_free = Setup { bugs: quorate_core::Bugs::default(), ..setup("raft", "r36", 0) };
     assert_eq!(Livelock::find(&bug_free, &client_request()), None);
     // No ballot is ever accepted, but the retry times are random.
     let randomized = setup("basic-paxos", "p5", 0);
     let mut run = Run::new(&randomized, &client_request());
     assert!(run.run_until(Timestamp::at(60_000 * MILLISECOND), 1_000_000, &mut Record::default()));
-    let is_violated = |it: &quorate_sim::Verdict| it.status == PropertyStatus::Violated;
+    let is_violated = |it: &quorate_simulator::Verdict| it.status == PropertyStatus::Violated;
     assert!(run.world().verdicts().iter().any(is_violated));
     assert_eq!(Livelock::find(&randomized, &client_request()), None);
     // Without a request, there is no liveness obligation.

@@ -10,9 +10,9 @@ use std::fmt::Write;
 
 use expect_test::expect_file;
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::{AnyProtocol, NodeId, Property, PropertyKind};
+use quorate_core::{AnyProtocol, NodeId, Property, PropertyKind};
 use quorate_scenario::Scenario;
-use quorate_sim::{
+use quorate_simulator::{
     Action, FaultIntensity, Group, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
     generate_trial,
 };

@@ -1,14 +1,14 @@
 //! Tests manual delivery, message rules, and the faults that target a single link or node.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_explore::StateSpace;
-use quorate_hunt::{Goal, Shrinker, record_violations};
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Language, NodeId, Status, Tick};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Language, NodeId, Status, Tick};
+use quorate_diagram::{ClusterOptions, ClusterScene, Frame, LinkState};
+use quorate_model_checker::StateSpace;
+use quorate_random_testing::{Goal, Shrinker, record_violations};
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
 use quorate_scenario::{Scenario, decode, link, parse_action};
-use quorate_scene::{ClusterOptions, ClusterScene, Frame, LinkState};
-use quorate_sim::{
+use quorate_simulator::{
     Action, Event, EventKind, FaultIntensity, LossReason, Record, Run, Timeline, Timestamp, Trial,
     World, generate_trial,
 };

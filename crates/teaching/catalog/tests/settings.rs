@@ -5,10 +5,12 @@
 //! For a longer search, run `RUNS=20000 cargo test --release -p quorate-catalog settings::`.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::random::{Purpose, Random, between};
-use quorate_proto::{AnyProtocol, NodeId, Parameter, Unit};
+use quorate_core::random::{Purpose, Random, between};
+use quorate_core::{AnyProtocol, NodeId, Parameter, Unit};
 use quorate_scenario::{Scenario, link};
-use quorate_sim::{Action, FaultIntensity, ScheduledAction, Setup, Timestamp, generate_trial};
+use quorate_simulator::{
+    Action, FaultIntensity, ScheduledAction, Setup, Timestamp, generate_trial,
+};
 
 use crate::common::{Failures, run_scenario};
 

@@ -2,8 +2,8 @@
 //! protocol has made progress. A search that never reaches such a state passes vacuously.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_explore::{Exploration, Limits, Progress, Search, StateSpace, Status};
-use quorate_sim::{Record, Run, Setup, Timestamp};
+use quorate_model_checker::{Exploration, Limits, Progress, Search, StateSpace, Status};
+use quorate_simulator::{Record, Run, Setup, Timestamp};
 use quorate_testing::violations;
 
 use crate::common::{Failures, scenario};

@@ -1,13 +1,13 @@
 //! Tests partitions over the `tcp` transport, with the protocols and tools that use it.
 
 use quorate_catalog::{PROTOCOLS, examples};
-use quorate_explore::{Exploration, Limits, StateSpace, Status};
-use quorate_hunt::Search;
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Tick, Transport};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Tick, Transport};
+use quorate_diagram::{ClusterOptions, ClusterScene, Frame};
+use quorate_model_checker::{Exploration, Limits, StateSpace, Status};
+use quorate_random_testing::Search;
 use quorate_scenario::{Scenario, decode, link};
-use quorate_scene::{ClusterOptions, ClusterScene, Frame};
-use quorate_sim::{Action, FaultIntensity, Setup};
+use quorate_simulator::{Action, FaultIntensity, Setup};
 use quorate_testing::{A, C, play, play_and_record, random_scenario, violations};
 
 fn scenario(text: &str) -> Scenario {

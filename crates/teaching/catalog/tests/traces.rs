@@ -1,7 +1,7 @@
 //! Checks that the event log states what a protocol actually did.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::Language::English;
+use quorate_core::Language::English;
 use quorate_scenario::{Scenario, decode};
 use quorate_testing::play_and_record;
 

@@ -4,11 +4,11 @@
 //! random peer. Both sites use their state from the start of the cycle. Times are measured in
 //! cycles since the write. The mean arrival time excludes the first site.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AnyProtocol, Axis, Chart, Choice, Origin, Parameters, Phrase, Scale, Series, Stroke,
 };
-use quorate_sim::{Network, Record, Run, Setup, Timestamp};
+use quorate_simulator::{Network, Record, Run, Setup, Timestamp};
 
 use crate::cluster::parameter_index;
 use crate::epidemic::{choice, initial_update, metric};
@@ -65,7 +65,7 @@ const MODES: [(&str, &str, &Phrase<0>); 3] = [
 ];
 
 /// The maximum number of sites.
-const SITES_MAX: u64 = quorate_sim::NODES_MAX as u64;
+const SITES_MAX: u64 = quorate_simulator::NODES_MAX as u64;
 
 /// A run is aborted after this many cycles.
 const CYCLES_MAX: u64 = 10_000;
@@ -88,7 +88,8 @@ impl AntiEntropy {
         let modes =
             modes.filter(|(_, (id, ..))| selected_mode == ALL_MODES || selected_mode == *id);
         let sites = settings.numbers("sites").iter();
-        let sites = sites.map(|sites| u16::try_from(*sites).unwrap_or(quorate_sim::NODES_MAX));
+        let sites =
+            sites.map(|sites| u16::try_from(*sites).unwrap_or(quorate_simulator::NODES_MAX));
         Self {
             protocol: quorate_catalog::find("anti-entropy"),
             cases: modes.flat_map(|(mode, _)| sites.clone().map(move |it| (mode, it))).collect(),

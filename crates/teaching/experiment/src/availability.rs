@@ -7,8 +7,8 @@
 //! an election ends when a candidate receives a majority of the votes. If that leader is deposed
 //! before its first heartbeat reaches every live follower, the measurement continues.
 
-use quorate_proto::{Axis, Chart, NodeId, Origin, Scale, Series, Stroke, Tick, majority};
-use quorate_sim::{Action, Group, Run, ScheduledAction, TimerAccuracy, Timestamp};
+use quorate_core::{Axis, Chart, NodeId, Origin, Scale, Series, Stroke, Tick, majority};
+use quorate_simulator::{Action, Group, Run, ScheduledAction, TimerAccuracy, Timestamp};
 
 use crate::cluster::{Cluster, different_logs, run_election};
 use crate::statistics::Distribution;
@@ -37,8 +37,8 @@ pub(crate) static AVAILABILITY: Experiment = Experiment {
             label: &texts::LOGS,
             domain: Domain::Choice(
                 &[
-                    quorate_proto::Choice { id: "same", label: &texts::LOGS_SAME },
-                    quorate_proto::Choice { id: "different", label: &texts::LOGS_DIFFERENT },
+                    quorate_core::Choice { id: "same", label: &texts::LOGS_SAME },
+                    quorate_core::Choice { id: "different", label: &texts::LOGS_DIFFERENT },
                 ],
                 0,
             ),
@@ -161,7 +161,7 @@ impl Plan for Availability {
                 origin: Origin::Measured,
                 stroke: Stroke::Steps,
                 group: case,
-                points: quorate_proto::chart::empirical_cdf(times.values(), times.total()),
+                points: quorate_core::chart::empirical_cdf(times.values(), times.total()),
             };
             let paper = self.published(failed).map(|(_, p999)| Series {
                 name,

@@ -7,11 +7,11 @@
 //! messages. If the surviving node with the highest ID detects the crash first, it sends one
 //! Election message, which is not answered, and then n − 2 Coordinator messages.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AnyProtocol, Axis, Chart, NodeId, Origin, Phrase, Scale, Series, Stroke, Tick, TimerCode,
 };
-use quorate_sim::{
+use quorate_simulator::{
     Action, Detail, Event, EventKind, Group, Network, Packet, Record, Run, ScheduledAction, Setup,
     Timestamp,
 };

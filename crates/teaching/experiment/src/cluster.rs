@@ -3,14 +3,14 @@
 //! The cluster is treated as a black box. Measurements use only each server's role and term, and
 //! the messages in flight.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{AnyProtocol, Meta, NodeId, Parameters, Status, Tick, TimerCode, Tone};
-use quorate_sim::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{AnyProtocol, Meta, NodeId, Parameters, Status, Tick, TimerCode, Tone};
+use quorate_simulator::{
     Action, Network, Packet, Record, Run, ScheduledAction, Setup, TimerAccuracy, Timestamp, World,
 };
 
 /// The maximum simulated time to wait for a leader to be elected.
-const ELECTION_TIME_MAX: Tick = 600 * quorate_proto::time::SECOND;
+const ELECTION_TIME_MAX: Tick = 600 * quorate_core::time::SECOND;
 /// The maximum number of events in one election. The limit bounds CPU time and is never reached
 /// with realistic settings.
 const EVENTS_MAX: u64 = 5_000_000;

@@ -4,8 +4,8 @@
 //! traffic, so the elapsed time reveals the number of messages on the critical path. To add a
 //! protocol, add an entry to [`CASES`]. Protocols that are not in the catalog are skipped.
 
-use quorate_proto::{AnyProtocol, Chart, Phrase};
-use quorate_sim::Setup;
+use quorate_core::{AnyProtocol, Chart, Phrase};
+use quorate_simulator::Setup;
 
 use crate::cluster::parameter_index;
 use crate::delays::{self, DELAYS_TO_LEARN, DELAYS_TO_RESPONSE, MESSAGES, WRITES};

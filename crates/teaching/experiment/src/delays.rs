@@ -12,11 +12,11 @@
 //! measurement starts when the client sends the request to the server that eventually responds, so
 //! redirects are excluded.
 
-use quorate_proto::{
+use quorate_core::{
     AnyProtocol, Axis, Chart, Command, Key, NodeId, Operation, Origin, Phrase, RequestId, Scale,
     Series, Service, Stroke, Text, Tick, Tone,
 };
-use quorate_sim::{
+use quorate_simulator::{
     Action, ClientOperation, Detail, Event, Network, Packet, Record, Run, Setup, Timestamp,
 };
 
@@ -91,9 +91,9 @@ pub(crate) fn theory(protocol: &str) -> Option<&'static TheoreticalCost> {
 const MESSAGE_DELAY: Tick = 1_000;
 const WRITE_LATENCY: Tick = 1;
 /// The warm-up time, long enough for any cluster to elect a leader.
-const WARMUP: Tick = 5 * quorate_proto::time::SECOND;
+const WARMUP: Tick = 5 * quorate_core::time::SECOND;
 /// The maximum time to wait for a response.
-const RESPONSE_TIMEOUT: Tick = 60 * quorate_proto::time::SECOND;
+const RESPONSE_TIMEOUT: Tick = 60 * quorate_core::time::SECOND;
 /// The time to keep counting messages after the response, so that late acknowledgments are
 /// included.
 const DRAIN_TIME: Tick = 8 * MESSAGE_DELAY;

@@ -9,9 +9,9 @@
 //! last arrival time match the paper. The average delays in Tables 1 and 2 do not match: we tried
 //! several definitions, and none reproduces every row.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{AnyProtocol, Axis, Chart, Choice, Origin, Parameters, Scale, Series, Stroke};
-use quorate_sim::{Network, Record, Run, Setup, Timestamp};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{AnyProtocol, Axis, Chart, Choice, Origin, Parameters, Scale, Series, Stroke};
+use quorate_simulator::{Network, Record, Run, Setup, Timestamp};
 
 use crate::cluster::parameter_index;
 use crate::epidemic::{choice, initial_update, metric};
@@ -52,7 +52,7 @@ pub(crate) static DEMERS: Experiment = Experiment {
         Setting {
             id: "sites",
             label: &texts::SITES,
-            domain: Domain::Number(2..=quorate_sim::NODES_MAX as u64, 1_000),
+            domain: Domain::Number(2..=quorate_simulator::NODES_MAX as u64, 1_000),
         },
         Setting { id: "runs", label: &texts::RUNS, domain: Domain::Number(1..=1_000_000, 500) },
         Setting {
@@ -141,7 +141,7 @@ impl Demers {
             protocol: quorate_catalog::find("rumor"),
             variant: settings.choice("variant"),
             k: settings.inclusive_range("k"),
-            sites: u16::try_from(settings.number("sites")).unwrap_or(quorate_sim::NODES_MAX),
+            sites: u16::try_from(settings.number("sites")).unwrap_or(quorate_simulator::NODES_MAX),
             runs: settings.count("runs"),
             connection_limit: settings.count("connection-limit"),
             hunt_limit: settings.count("hunt"),
@@ -245,7 +245,7 @@ impl Plan for Demers {
         let steps: u32 = 60;
         let max = cases().map(|(_, samples)| mean_of(samples, TRAFFIC).value).fold(1.0, f64::max);
         let limit = (0..=steps).map(|step| max * f64::from(step) / f64::from(steps));
-        let dots = |name: &'static quorate_proto::Phrase<0>, origin, group, points| Series {
+        let dots = |name: &'static quorate_core::Phrase<0>, origin, group, points| Series {
             name: name.text(),
             origin,
             stroke: Stroke::Dots,
@@ -299,7 +299,7 @@ impl Plan for Demers {
     }
 }
 
-const fn axis(label: &'static quorate_proto::Phrase<0>, unit: &'static str, scale: Scale) -> Axis {
+const fn axis(label: &'static quorate_core::Phrase<0>, unit: &'static str, scale: Scale) -> Axis {
     Axis { label, unit, scale, bounds: None }
 }
 
@@ -328,7 +328,7 @@ fn measure(setup: &Setup) -> Option<Sample> {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::Language;
+    use quorate_core::Language;
 
     use super::*;
     use crate::ExperimentRun;

@@ -11,11 +11,11 @@
 //! continually derives T from past heartbeat intervals, so the model predicts only its mean
 //! timeout.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{
     Axis, Chart, NodeId, Origin, Parameters, Phrase, Ratio, Scale, Series, Stroke, Tick,
 };
-use quorate_sim::{Action, Group, Network, Record, Run, Setup, Timestamp};
+use quorate_simulator::{Action, Group, Network, Record, Run, Setup, Timestamp};
 
 use crate::cluster::parameter_index;
 use crate::epidemic::{choice, metric};

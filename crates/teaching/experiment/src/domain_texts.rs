@@ -1,6 +1,6 @@
 //! Strings that describe the valid values of a setting.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NUMBER = "an integer in", "整数，取值范围";
     NUMBER_LIST =
         "a list of integers such as 1,5,20, each in", "逗号分隔的整数（如 1,5,20），取值范围";

@@ -1,7 +1,7 @@
 //! Helpers for the gossip experiments: injecting an update and reading protocol metrics.
 
-use quorate_proto::{Key, Meta, NodeId, Operation, Ratio};
-use quorate_sim::{Action, ScheduledAction, Timestamp, World};
+use quorate_core::{Key, Meta, NodeId, Operation, Ratio};
+use quorate_simulator::{Action, ScheduledAction, Timestamp, World};
 
 /// Returns a client write to the first site, scheduled right after all sites have started.
 pub(crate) fn initial_update() -> ScheduledAction {

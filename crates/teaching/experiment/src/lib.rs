@@ -46,7 +46,7 @@ mod texts;
 mod totem;
 pub mod tradeoffs;
 
-use quorate_proto::{Chart, Language, Phrase};
+use quorate_core::{Chart, Language, Phrase};
 
 pub use runner::{ExperimentRun, Progress, TRIALS_MAX};
 pub use settings::{Domain, Setting, SettingError, SettingValue, Settings};

@@ -40,10 +40,10 @@
 //! other ranges. A trial times out after ten simulated minutes. If a quantile corresponds to a
 //! timed-out trial, its table cell is left empty.
 
-use quorate_proto::random::{Purpose, Random, between};
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Axis, Chart, NodeId, Origin, Scale, Series, Stroke, Tick};
-use quorate_sim::{Action, Group, Record, Run, ScheduledAction, TimerAccuracy, Timestamp};
+use quorate_core::random::{Purpose, Random, between};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Axis, Chart, NodeId, Origin, Scale, Series, Stroke, Tick};
+use quorate_simulator::{Action, Group, Record, Run, ScheduledAction, TimerAccuracy, Timestamp};
 
 use crate::cluster::{
     Cluster, different_logs, leader, parameter_index, run_election, timer, timing_parameters,
@@ -279,7 +279,7 @@ fn series(
         origin: Origin::Measured,
         stroke: Stroke::Steps,
         group,
-        points: quorate_proto::chart::empirical_cdf(times.values(), times.total()),
+        points: quorate_core::chart::empirical_cdf(times.values(), times.total()),
     };
     let paper = published(range).map(|paper| Series {
         name,

@@ -1,6 +1,6 @@
 //! Incremental execution of an experiment.
 
-use quorate_proto::Chart;
+use quorate_core::Chart;
 
 use crate::settings::Settings;
 use crate::table::Row;

@@ -3,7 +3,7 @@
 use std::fmt::Write;
 use std::ops::RangeInclusive;
 
-use quorate_proto::{Choice, Language, Phrase};
+use quorate_core::{Choice, Language, Phrase};
 
 use crate::domain_texts;
 

@@ -11,9 +11,9 @@
 //! The available servers start at the same time with identical logs, and disk writes are
 //! instantaneous. The vote in term 1 is considered split if any server reaches term 2.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Axis, Chart, NodeId, Origin, Scale, Series, Stroke, majority};
-use quorate_sim::{Action, Group, Record, Run, ScheduledAction, TimerAccuracy, Timestamp};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Axis, Chart, NodeId, Origin, Scale, Series, Stroke, majority};
+use quorate_simulator::{Action, Group, Record, Run, ScheduledAction, TimerAccuracy, Timestamp};
 
 use crate::cluster::{Cluster, highest_term, leader};
 use crate::statistics::{binomial_tail, mean};

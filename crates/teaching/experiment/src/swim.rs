@@ -10,12 +10,12 @@
 //! If each message arrives with probability `r`, a probe of a healthy member fails with probability
 //! `(1 - r^2) (1 - r^4)^k`, because the direct round trip and all k indirect probes must fail.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{
     Axis, Chart, DeliveredContent, NodeId, Origin, Parameters, Phrase, Ratio, Scale, Series,
     Stroke, Subject, Text, Tick,
 };
-use quorate_sim::{Action, Detail, Event, Group, Network, Record, Run, Setup, Timestamp};
+use quorate_simulator::{Action, Detail, Event, Group, Network, Record, Run, Setup, Timestamp};
 
 use crate::cluster::parameter_index;
 use crate::statistics::{Mean, mean};

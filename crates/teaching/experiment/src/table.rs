@@ -1,7 +1,7 @@
 //! The columns, rows and cells of result tables.
 
-use quorate_proto::text::format_decimal;
-use quorate_proto::{Origin, Phrase};
+use quorate_core::text::format_decimal;
+use quorate_core::{Origin, Phrase};
 
 /// A column of an experiment's table.
 #[derive(Debug)]

@@ -1,12 +1,12 @@
 //! User-visible strings for experiments.
 
-use quorate_proto::{Axis, Scale};
+use quorate_core::{Axis, Scale};
 
 /// The axis of a cumulative distribution.
 pub(crate) const CDF_AXIS: Axis =
     Axis { label: &FRACTION_OF_TRIALS, unit: "", scale: Scale::Linear, bounds: Some((0.0, 1.0)) };
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MEASURED = "Measured", "实测值";
     PUBLISHED = "Published", "论文数据";
     FORMULA = "Formula", "理论值";

@@ -14,13 +14,13 @@
 //! In both theses, messages and the token share one broadcast medium. The simulated network has
 //! unlimited bandwidth, so a rotation always takes `T`.
 
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{
     Axis, Chart, Command, Key, NodeId, Operation, Origin, Parameters, Phrase, RequestId, Scale,
     Series, Stroke, Tick,
 };
-use quorate_sim::{
+use quorate_simulator::{
     Action, Detail, Event, EventKind, Network, Packet, Record, Run, ScheduledAction, Setup,
     Timestamp,
 };
@@ -97,7 +97,7 @@ impl TotemPlan {
         let sizes = settings.numbers("nodes").iter().filter_map(|it| u16::try_from(*it).ok());
         let loads = || settings.numbers("load").iter();
         let cases = sizes.flat_map(|nodes| loads().map(move |load| Case { nodes, load: *load }));
-        let meta = quorate_catalog::find("totem").map(quorate_proto::AnyProtocol::meta);
+        let meta = quorate_catalog::find("totem").map(quorate_core::AnyProtocol::meta);
         let window =
             meta.map_or(0, |meta| Parameters::defaults(meta).get(parameter_index(meta, "window")));
         Self {
@@ -214,7 +214,7 @@ impl TotemPlan {
     /// Builds the predicted and measured series for the selected cases.
     fn series(
         &self,
-        name: quorate_proto::Text,
+        name: quorate_core::Text,
         group: usize,
         metric: usize,
         samples: &[Vec<Option<Sample>>],
@@ -335,7 +335,7 @@ impl DeliveryStats {
             }
             _ => {}
         }
-        for command in event.delivered.iter().filter_map(quorate_proto::Delivery::command) {
+        for command in event.delivered.iter().filter_map(quorate_core::Delivery::command) {
             let Command { id: RequestId { sequence, .. }, .. } = command;
             let submitted = self.submitted.get(sequence as usize - 1).copied().unwrap_or(now);
             self.delivery_count += 1;

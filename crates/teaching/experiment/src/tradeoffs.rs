@@ -10,12 +10,12 @@
 //! ring protocol, one member hangs, and failover ends when a new ring is installed. A hung process
 //! keeps its connections open, so every protocol has to detect the failure with a timeout.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{
     Axis, Chart, Key, Kind, NodeId, Operation, Origin, Scale, Series, SortedSet, Stroke, Tick,
     Transport,
 };
-use quorate_sim::{
+use quorate_simulator::{
     Action, Detail, Event, Group, MessageFilter, Network, Packet, Record, Run, ScheduledAction,
     Setup, Timestamp,
 };
@@ -44,7 +44,7 @@ pub static TRADEOFFS: Experiment = Experiment {
     plan: |settings| Box::new(TradeoffsPlan { trials: settings.count("trials") }),
 };
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Failover time and messages per write", "故障切换时间与每次写入的消息数";
     ABOUT =
         "Measures the values shown in the protocol comparison table, with five nodes, 5 to 15 ms \
@@ -287,7 +287,7 @@ impl Plan for TradeoffsPlan {
                 origin: Origin::Measured,
                 stroke: Stroke::Steps,
                 group,
-                points: quorate_proto::chart::empirical_cdf(times.values(), times.total()),
+                points: quorate_core::chart::empirical_cdf(times.values(), times.total()),
             })
         });
         let x_axis = Axis { label: &FAILOVER, unit: "ms", scale: Scale::Linear, bounds: None };

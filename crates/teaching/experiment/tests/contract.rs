@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use quorate_core::{Language, Origin, Phrase};
 use quorate_experiment::{Domain, EXPERIMENTS, Experiment, ExperimentRun, METRICS_MAX, TRIALS_MAX};
-use quorate_proto::{Language, Origin, Phrase};
 
 use crate::common::start_experiment;
 

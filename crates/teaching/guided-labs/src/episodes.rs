@@ -1,8 +1,8 @@
 //! The actions of one run, grouped for minimization.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Ratio, Tick};
-use quorate_sim::{Action, NetworkChange, ScheduledAction, Setup, Timestamp, Trial};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Ratio, Tick};
+use quorate_simulator::{Action, NetworkChange, ScheduledAction, Setup, Timestamp, Trial};
 
 /// How long a run continues after its last action.
 pub(crate) const SETTLE_TIME: Tick = 300 * MILLISECOND;

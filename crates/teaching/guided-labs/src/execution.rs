@@ -2,17 +2,17 @@
 
 use std::ops::Range;
 
-use quorate_hunt::Nemesis;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Argument, Language, NodeId, PendingTrigger, PooledString, PropertyKind, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Argument, Language, NodeId, PendingTrigger, PooledString, PropertyKind, Tick};
+use quorate_custom_protocol::{property_line, run_warnings};
+use quorate_random_testing::Nemesis;
 use quorate_scenario::{Scenario, script};
-use quorate_script::{property_line, run_warnings};
-use quorate_sim::{Detail, PropertyStatus, Record, Run, Timestamp, Trial, Verdict};
+use quorate_simulator::{Detail, PropertyStatus, Record, Run, Timestamp, Trial, Verdict};
 
 use crate::episodes::{Episodes, SETTLE_TIME, is_repair};
 use crate::report::{Counterexample, Effort, LocalizedMessage};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TIMED_OUT(requirement, deadline) =
         "{requirement} This did not happen within {deadline}, although a majority of nodes were \
          up and connected.",
@@ -230,8 +230,8 @@ impl Execution {
 
 #[cfg(test)]
 mod tests {
-    use quorate_script::compile_with_checker;
-    use quorate_sim::Setup;
+    use quorate_custom_protocol::compile_with_checker;
+    use quorate_simulator::Setup;
 
     use super::*;
 

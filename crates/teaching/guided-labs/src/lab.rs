@@ -3,10 +3,10 @@
 use std::fmt;
 use std::sync::LazyLock;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{AnyProtocol, Argument, Language, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{AnyProtocol, Argument, Language, Tick};
+use quorate_custom_protocol::{Diagnostic, compile_with_checker};
 use quorate_scenario::Scenario;
-use quorate_script::{Diagnostic, compile_with_checker};
 
 use crate::labs::LABS;
 use crate::plan::TestPlan;
@@ -15,7 +15,7 @@ use crate::schedule::Schedule;
 use crate::test::{Depth, Test};
 use crate::translation::localize_code;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     FULL_TITLE(lab, number, count, step) =
         "{lab}, step {number} of {count}: {step}", "{lab} 第 {number} 步（共 {count} 步）：{step}";
 }
@@ -245,7 +245,7 @@ impl Step {
         code: &str,
         extra_properties: &str,
     ) -> Result<&'static dyn AnyProtocol, Diagnostic> {
-        quorate_script::install();
+        quorate_custom_protocol::install();
         compile_with_checker(code, &self.checker(extra_properties))
     }
 

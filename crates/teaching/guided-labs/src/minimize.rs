@@ -4,7 +4,7 @@
 //! removing those could produce a run outside the fault model of the lab step, such as a
 //! single-node cluster, or a lost message without the crash that caused it.
 
-use quorate_proto::{PropertyKind, Tick};
+use quorate_core::{PropertyKind, Tick};
 
 use crate::episodes::{Episodes, is_repair};
 use crate::execution::{EVENT_LIMIT, Execution, Outcome, Violation};

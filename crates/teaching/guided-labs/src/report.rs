@@ -2,12 +2,12 @@
 
 use std::ops::AddAssign;
 
-use quorate_proto::{Argument, Language, Text, Tick};
+use quorate_core::{Argument, Language, Text, Tick};
 use serde::{Deserialize, Serialize};
 
 use crate::test::{Depth, Test};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     FAILED_WITH_SEED(test, seed) =
         "“{test}” failed with seed {seed}. ", "“{test}”在随机种子为 {seed} 时未通过。";
     TRIED(runs, events, faults) =

@@ -1,6 +1,6 @@
 //! Runs a step's tests incrementally on one thread.
 
-use quorate_script::Diagnostic;
+use quorate_custom_protocol::Diagnostic;
 
 use crate::lab::Step;
 use crate::plan::TestPlan;

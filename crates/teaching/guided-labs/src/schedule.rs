@@ -2,10 +2,10 @@
 
 use std::ops::Range;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{AnyProtocol, Digest, NodeId, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{AnyProtocol, Digest, NodeId, Tick};
 use quorate_scenario::parse_action;
-use quorate_sim::{Group, RandomStream, ScheduledAction, Setup, StreamId, Timestamp};
+use quorate_simulator::{Group, RandomStream, ScheduledAction, Setup, StreamId, Timestamp};
 
 use crate::episodes::Episodes;
 use crate::test::Test;

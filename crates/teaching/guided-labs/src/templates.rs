@@ -2,7 +2,7 @@
 //!
 //! The code and the lessons are in `content/templates`.
 
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use quorate_scenario::{Scenario, ScenarioError, decode};
 
 use crate::translation::localize_code;
@@ -56,7 +56,7 @@ impl Template {
 
     /// Returns the lesson's scenario. The lesson steps are stored as annotations.
     pub fn scenario(&self, language: Language) -> Result<Scenario, ScenarioError> {
-        quorate_script::install();
+        quorate_custom_protocol::install();
         Ok(decode(&self.script(language), &[])?.scenario)
     }
 }

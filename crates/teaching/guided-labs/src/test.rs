@@ -1,6 +1,6 @@
 //! The definition of a test, and the number of runs at each depth.
 
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use serde::{Deserialize, Serialize};
 
 use crate::schedule::Schedule;

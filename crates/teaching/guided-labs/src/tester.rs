@@ -1,7 +1,7 @@
 //! Executes units of work.
 
-use quorate_proto::AnyProtocol;
-use quorate_script::Diagnostic;
+use quorate_core::AnyProtocol;
+use quorate_custom_protocol::Diagnostic;
 
 use crate::execution::{Execution, Outcome};
 use crate::lab::Step;

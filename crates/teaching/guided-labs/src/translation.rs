@@ -1,6 +1,6 @@
 //! Selects one language from code that has both English and Chinese comments.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 
 /// The prefix that marks a line as the Chinese translation of the preceding text.
 const CHINESE_PREFIX: &str = "zh: ";

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use quorate_proto::Digest;
+use quorate_core::Digest;
 
 use crate::lab::{Lab, Step};
 use crate::labs::LABS;

@@ -1,9 +1,9 @@
 //! Lessons that an instructor has embedded in a link.
 
-use quorate_proto::{NodeId, Phrase};
+use quorate_core::{NodeId, Phrase};
 use quorate_scenario::limits::ANNOTATION_CHARACTERS_MAX;
 use quorate_scenario::{Annotation, ErrorDetail, Keyword, Scenario};
-use quorate_sim::{Setup, Timestamp};
+use quorate_simulator::{Setup, Timestamp};
 
 use crate::condition::ConditionError;
 use crate::exercise::Limits;
@@ -294,7 +294,7 @@ fn parse_participant(name: &str, setup: &Setup) -> Option<NodeId> {
     (rest.is_empty() && id.index() < usize::from(count)).then_some(id)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     QUESTION = "question", "问题";
     CHOICES_HELP =
         "provide two to nine choices, at least one of them correct",

@@ -5,11 +5,11 @@ mod views;
 
 use std::fmt;
 
-use quorate_proto::{
+use quorate_core::{
     Language, Meta, NodeId, Operation, OperationResult, Outcome, Phrase, Status, Table, Tick,
 };
 use quorate_scenario::{ErrorDetail, parse_action, parse_duration, verbs};
-use quorate_sim::{
+use quorate_simulator::{
     Action, Event, EventKind, Group, MessageFault, MessagePattern, NetworkChange, PropertyStatus,
     Setup, World,
 };
@@ -447,7 +447,7 @@ fn delays_link(action: &Action, from: NodeId, to: NodeId) -> bool {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     CONDITION = "condition", "条件";
     CLAUSE_HELP =
         "conditions look like “2 leader”, “3 have committed SET x 3” or “ElectionSafety violated”",

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Example, LessonPrompt, LessonStep, NodeId, Table};
+use quorate_core::{Example, LessonPrompt, LessonStep, NodeId, Table};
 use quorate_scenario::{Annotation, ErrorDetail, Scenario};
-use quorate_sim::{Action, Event, Timestamp, World};
+use quorate_simulator::{Action, Event, Timestamp, World};
 
 use crate::authored::{AuthoredLesson, Task};
 use crate::condition::{Condition, ConditionError, decision_table};
@@ -71,7 +71,7 @@ const SECOND_RUN_PREFIX: &str = "second ";
 
 static ACTION_PROMPT: LessonPrompt = LessonPrompt::Task(&YOUR_TURN);
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     YOUR_TURN = "Your turn", "轮到你了";
     NOT_SCHEDULED = "the script does not schedule the action", "脚本中没有安排操作";
     SCHEDULE_HELP = "add it at the time of its step or later", "请在该步骤的时刻或之后添加此操作";

@@ -17,7 +17,7 @@
 //! triggering action. Predicting an outcome helps learners remember it.
 //!
 //! Built-in steps are defined with each protocol's examples
-//! ([`Example::steps`](quorate_proto::Example::steps)). Users can also write steps as timed
+//! ([`Example::steps`](quorate_core::Example::steps)). Users can also write steps as timed
 //! annotations in a [`Scenario`](quorate_scenario::Scenario). An [`AuthoredLesson`] groups
 //! annotations into steps with questions, and an [`Exercise`] adds a goal.
 

@@ -1,9 +1,9 @@
 //! Plays a lesson headlessly, starting from any point.
 
-use quorate_proto::Tick;
-use quorate_proto::time::SECOND;
+use quorate_core::Tick;
+use quorate_core::time::SECOND;
 use quorate_scenario::Scenario;
-use quorate_sim::{Detail, Event, Record, Run, Timestamp, World};
+use quorate_simulator::{Detail, Event, Record, Run, Timestamp, World};
 
 use crate::{Lesson, RunSide, TriggeredStep};
 

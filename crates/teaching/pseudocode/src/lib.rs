@@ -51,7 +51,7 @@ mod parse;
 mod source;
 mod syntax;
 
-use quorate_proto::Meta;
+use quorate_core::Meta;
 
 pub use listing::{Condition, Handler, Line, Listing, Location};
 pub use parse::{ParseError, parse};

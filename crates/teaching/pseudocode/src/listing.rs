@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use quorate_proto::{Bugs, Language, Parameters};
+use quorate_core::{Bugs, Language, Parameters};
 
 /// A protocol's handlers.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -33,7 +33,7 @@ pub struct Line {
     pub texts: [&'static str; Language::ALL.len()],
     /// The IDs of the rules that the line reports.
     pub rules: Vec<&'static str>,
-    /// The bugs that affect the line, as indexes into [`Meta::bugs`](quorate_proto::Meta::bugs).
+    /// The bugs that affect the line, as indexes into [`Meta::bugs`](quorate_core::Meta::bugs).
     pub bugs: Vec<usize>,
     /// The conditions under which the line applies, excluding those of enclosing lines.
     pub conditions: Vec<Condition>,
@@ -51,7 +51,7 @@ pub struct Location {
 /// A condition on one of the protocol's parameters.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Condition {
-    /// An index into [`Meta::parameters`](quorate_proto::Meta::parameters).
+    /// An index into [`Meta::parameters`](quorate_core::Meta::parameters).
     pub parameter: usize,
     /// The values to compare with.
     pub values: Vec<u32>,

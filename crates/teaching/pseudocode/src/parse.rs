@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use quorate_proto::{Language, Meta};
+use quorate_core::{Language, Meta};
 
 use crate::listing::{Condition, Handler, Line, Listing, Location};
 

@@ -1,6 +1,6 @@
 //! The protocols' Rust source, embedded at build time.
 
-use quorate_proto::Meta;
+use quorate_core::Meta;
 
 use crate::listing::{Handler, Line, Location};
 

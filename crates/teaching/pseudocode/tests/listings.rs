@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use quorate_algorithm::{Line, Listing, SourceFile, parse, pseudocode, rust_files};
 use quorate_catalog::{PROTOCOLS, find};
-use quorate_proto::{Bugs, Language, Meta, Parameters};
+use quorate_core::{Bugs, Language, Meta, Parameters};
+use quorate_pseudocode::{Line, Listing, SourceFile, parse, pseudocode, rust_files};
 use quorate_scenario::decode;
-use quorate_sim::{Detail, Record, Run};
+use quorate_simulator::{Detail, Record, Run};
 
 /// The maximum number of events per run. Only scripts with thousands of nodes reach this limit.
 const EVENTS_MAX: u64 = 20_000;

@@ -12,7 +12,7 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use quorate_proto::{
+use quorate_core::{
     AnyMessage, AnyNode, AnyProtocol, Bugs, Choices, Command, Digest, Effect, Env, Input, NodeId,
     Parameters, RuleLogging, TimerCode,
 };

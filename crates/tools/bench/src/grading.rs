@@ -8,11 +8,11 @@ use quorate_assignment::{
     Solution, StudentCopy, Submission, Tally,
 };
 use quorate_catalog::{PROTOCOLS, exercise_script, exercise_variants};
-use quorate_proto::Language::English;
-use quorate_proto::time::SECOND;
+use quorate_core::Language::English;
+use quorate_core::time::SECOND;
+use quorate_lesson::Library;
 use quorate_scenario::{parse_action, parse_timestamp};
-use quorate_sim::{ScheduledAction, Setup};
-use quorate_story::Library;
+use quorate_simulator::{ScheduledAction, Setup};
 
 use crate::native::{ROUNDS, Stopwatch};
 
@@ -22,7 +22,7 @@ const CATALOG: Catalog = Catalog {
     example: |_| None,
     lab: |_, _| None,
 };
-const ATTEMPTS: &str = include_str!("../../../catalog/tests/exercises/attempts.txt");
+const ATTEMPTS: &str = include_str!("../../../teaching/catalog/tests/exercises/attempts.txt");
 const EXERCISES: [&str; 6] =
     ["two-leaders", "unanswered", "late-commit", "figure-8", "late-accept", "block-everybody"];
 const QUESTIONS: &str = "

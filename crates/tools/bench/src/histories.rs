@@ -1,8 +1,8 @@
 //! Generates concurrent histories for benchmarking the linearizability checker.
 
-use quorate_check::{Call, ClientHistory};
-use quorate_proto::{Key, KeyValue, Operation};
-use quorate_sim::{RandomStream, StreamId};
+use quorate_core::{Key, KeyValue, Operation};
+use quorate_history_checker::{Call, ClientHistory};
+use quorate_simulator::{RandomStream, StreamId};
 
 /// Returns a linearizable single-register history. Each client runs a closed loop of reads and
 /// writes. Writes choose among five values.
@@ -36,7 +36,7 @@ pub fn concurrent_history(clients: u32, operations: u32) -> ClientHistory {
 
 #[cfg(test)]
 mod tests {
-    use quorate_check::{Bounds, Store, Verdict, check};
+    use quorate_history_checker::{Bounds, Store, Verdict, check};
 
     #[test]
     fn equal_writes_are_not_tried_in_every_order() {

@@ -37,14 +37,14 @@ pub mod replicated_log;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod two_phase;
 
-use quorate_explore::{Bound, Exploration, Limits, Progress, StateSpace, Status};
-use quorate_models::Model;
-use quorate_proto::manual_cluster::ManualCluster;
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{
+use quorate_core::manual_cluster::ManualCluster;
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{
     AnyProtocol, Command, Key, NodeId, Operation, Parameters, Position, RequestId, Tick, TimerCode,
 };
-use quorate_sim::{Action, Record, Run, ScheduledAction, Setup, Timeline, Timestamp};
+use quorate_model_checker::{Bound, Exploration, Limits, Progress, StateSpace, Status};
+use quorate_reference_models::Model;
+use quorate_simulator::{Action, Record, Run, ScheduledAction, Setup, Timeline, Timestamp};
 
 /// Looks up a protocol by ID.
 ///

@@ -29,11 +29,11 @@ mod native {
         in_memory_commits, long_timeline, raft_baseline, raftscope_workload, replicated_log,
         ring_deliveries, rumor, run_for, simulator_commits,
     };
-    use quorate_check::{Bounds, Store, Verdict, check};
-    use quorate_proto::Ratio;
-    use quorate_proto::random::{Purpose, Random, below};
-    use quorate_proto::time::SECOND;
-    use quorate_sim::{FaultIntensity, Run, Setup, generate_trial};
+    use quorate_core::Ratio;
+    use quorate_core::random::{Purpose, Random, below};
+    use quorate_core::time::SECOND;
+    use quorate_history_checker::{Bounds, Store, Verdict, check};
+    use quorate_simulator::{FaultIntensity, Run, Setup, generate_trial};
 
     use crate::grading::bench_grading;
     use crate::model_checking::{bench_model_checking, print_peak_memory, threads};
@@ -114,8 +114,8 @@ mod native {
     /// Benchmarks the reference solution to the Raft lab. The runs check the properties that the
     /// lab's last step requires.
     fn bench_custom_protocol() {
-        let step = quorate_labs::find_step("raft/6").expect("the step should exist");
-        let code = include_str!("../../../labs/tests/solutions/raft.rhai");
+        let step = quorate_guided_labs::find_step("raft/6").expect("the step should exist");
+        let code = include_str!("../../../teaching/guided-labs/tests/solutions/raft.rhai");
         let protocol = step.compile(code).expect("the solution should compile");
         println!("Raft in Rhai with its invariants, 2 clients, 100 random runs");
         for (name, nodes, intensity) in [

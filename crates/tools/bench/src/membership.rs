@@ -11,10 +11,10 @@ use std::time::Duration;
 
 use foca::{Config, Foca, Identity, Member, NoCustomBroadcast, Notification, PostcardCodec};
 use foca::{Runtime, Timer};
-use quorate_proto::random::{Purpose, Random};
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Parameters, Ratio, Tick};
-use quorate_sim::{Run, Setup};
+use quorate_core::random::{Purpose, Random};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Parameters, Ratio, Tick};
+use quorate_simulator::{Run, Setup};
 use rand::SeedableRng;
 use rand::rngs::SmallRng;
 use serde::{Deserialize, Serialize};

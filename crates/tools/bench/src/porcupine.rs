@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use porcupine_rs::{CheckResult, Model, check_operations_timeout};
-use quorate_check::ClientHistory;
-use quorate_proto::{Operation, OperationResult};
+use quorate_core::{Operation, OperationResult};
+use quorate_history_checker::ClientHistory;
 
 #[derive(Clone)]
 struct Register;

@@ -13,8 +13,8 @@ use omnipaxos::storage::{Entry, NoSnapshot};
 use omnipaxos::util::LogEntry;
 use omnipaxos::{ClusterConfig, OmniPaxos, OmniPaxosConfig, ServerConfig};
 use omnipaxos_storage::memory_storage::MemoryStorage;
-use quorate_proto::manual_cluster::ManualCluster;
-use quorate_proto::{Command, StateMachine};
+use quorate_core::manual_cluster::ManualCluster;
+use quorate_core::{Command, StateMachine};
 
 use crate::{command, protocol, replicate};
 

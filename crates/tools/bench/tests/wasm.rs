@@ -3,8 +3,8 @@
 
 use js_sys::{Function, Reflect};
 use quorate_bench::{explore_two_phase, long_timeline, raftscope_workload, run_for};
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::time::SECOND;
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::time::SECOND;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test};
 

@@ -146,7 +146,7 @@ impl LessonFile {
     pub(crate) fn example(&self, content: &Content) -> Result<String> {
         let lesson = &self.lesson;
         Ok(format!(
-            "::quorate_proto::Example {{ id: {:?}, title: {}, summary: {}, script: {:?}, \
+            "::quorate_core::Example {{ id: {:?}, title: {}, summary: {}, script: {:?}, \
              speed: {:?}, shows_logs: {}, steps: {}, takeaway: Some({}) }}",
             self.id,
             lesson.title.phrase(),
@@ -165,7 +165,7 @@ impl LessonFile {
             let prompt = self.prompt(step)?;
             let step = step.get_ref();
             Ok(format!(
-                "::quorate_proto::LessonStep {{ id: {:?}, trigger: {:?}, title: {}, text: {}, \
+                "::quorate_core::LessonStep {{ id: {:?}, trigger: {:?}, title: {}, text: {}, \
                  prompt: {}, mentions_command: {} }}",
                 step.id.0,
                 step.when.get_ref().0,
@@ -181,10 +181,9 @@ impl LessonFile {
         match (self.question(step)?, &step.get_ref().task) {
             (None, None) => Ok(None),
             (Some(question), None) => question.prompt(&self.source).map(Some),
-            (None, Some(task)) => Ok(Some(format!(
-                "::quorate_proto::LessonPrompt::Task({})",
-                task.get_ref().phrase()
-            ))),
+            (None, Some(task)) => {
+                Ok(Some(format!("::quorate_core::LessonPrompt::Task({})", task.get_ref().phrase())))
+            }
             (Some(_), Some(task)) => {
                 Err(self.source.error(task, "a step cannot have both a `task` and a `question`"))
             }

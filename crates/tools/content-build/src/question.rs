@@ -51,7 +51,7 @@ impl<'a> Question<'a> {
             source.forbid("explanation", &choice.explanation)?;
         }
         Ok(format!(
-            "::quorate_proto::LessonPrompt::Question {{ question: {}, options: {}, correct: {} }}",
+            "::quorate_core::LessonPrompt::Question {{ question: {}, options: {}, correct: {} }}",
             self.text.get_ref().phrase(),
             rust::slice(self.choices.iter().map(|choice| choice.text.phrase())),
             self.correct,

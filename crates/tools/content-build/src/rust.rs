@@ -19,5 +19,5 @@ pub(crate) fn option(value: Option<String>) -> String {
 }
 
 pub(crate) fn phrase([english, chinese]: [&str; 2]) -> String {
-    format!("::quorate_proto::phrase!({english:?}, {chinese:?})")
+    format!("::quorate_core::phrase!({english:?}, {chinese:?})")
 }

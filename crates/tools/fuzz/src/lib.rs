@@ -11,7 +11,7 @@ use std::process::Command;
 
 use bolero::bolero_engine::{driver, input};
 use bolero::{Engine, Test};
-use quorate_proto::random::{Purpose, Random, below};
+use quorate_core::random::{Purpose, Random, below};
 
 /// libFuzzer's default maximum input length.
 const MAX_INPUT_BYTES: u64 = 4_096;

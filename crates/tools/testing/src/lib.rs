@@ -23,11 +23,11 @@ mod node_harness;
 
 use std::ops::Range;
 
-use quorate_check::ClientHistory;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{AnyProtocol, Meta, NodeId, NodeView, Operation, Parameters, Status};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{AnyProtocol, Meta, NodeId, NodeView, Operation, Parameters, Status};
+use quorate_history_checker::ClientHistory;
 use quorate_scenario::{Scenario, decode, link};
-use quorate_sim::{
+use quorate_simulator::{
     Detail, FaultIntensity, PropertyStatus, Record, Run, Setup, Timestamp, generate_trial,
 };
 

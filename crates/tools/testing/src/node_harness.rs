@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-use quorate_proto::erase::Node;
-use quorate_proto::{
+use quorate_core::erase::Node;
+use quorate_core::{
     AdminCommand, AnyMessage, AnyNode, Choices, Command, Effect, Env, Input, Key, NodeId, NodeView,
     Operation, Outcome, Protocol, RequestId, RuleLogging, Tick, TimerCode, TimerKind, entry,
 };
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 
 use crate::ProtocolHarness;
 

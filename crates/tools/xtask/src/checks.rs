@@ -98,7 +98,7 @@ pub(crate) fn platform(repository: &Repository) -> Result<(), Failure> {
 pub(crate) fn ignored(repository: &Repository) -> Result<(), Failure> {
     let native = step("ignored tests", || {
         repository
-            .cargo(["test", "--release", "--workspace", "--exclude", "quorate-models"])
+            .cargo(["test", "--release", "--workspace", "--exclude", "quorate-reference-models"])
             .args(["--tests", "--no-fail-fast", "--", "--ignored"])
             // Link-time optimization would take minutes for each test binary.
             .env("CARGO_PROFILE_RELEASE_LTO", "off")
@@ -154,7 +154,7 @@ pub(crate) fn bench(repository: &Repository) -> Result<(), Failure> {
 pub(crate) fn models(repository: &Repository) -> Result<(), Failure> {
     install::target(repository, WASM)?;
     install::bindgen(repository)?;
-    let package = ["--release", "--package", "quorate-models", "--test", "numbers"];
+    let package = ["--release", "--package", "quorate-reference-models", "--test", "numbers"];
     let all = ["--", "--include-ignored"];
     step("native state counts", || repository.cargo(["test"]).args(package).args(all).run())?;
     step("wasm state counts", || {

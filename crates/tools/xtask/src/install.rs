@@ -58,7 +58,8 @@ pub(crate) fn bindgen(repository: &Repository) -> Result<(), Failure> {
     // match.
     step("build wasm-bindgen from source (once, about two minutes)", || {
         repository
-            .cargo(["build", "--package", "tools", "--features", "bindgen", "--profile", "tools"])
+            .cargo(["build", "--package", "bindgen-tools", "--features", "bindgen"])
+            .args(["--profile", "tools"])
             .run()
     })
 }

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use quorate_proto::{Command, NodeId, Operation, OperationResult, Outcome, SortedMap, Tick};
+use quorate_core::{Command, NodeId, Operation, OperationResult, Outcome, SortedMap, Tick};
 
 /// A logical timestamp: a simulator tick or a line number. Only the order matters.
 pub type LogicalTime = u64;

@@ -36,7 +36,7 @@
 //!
 //! The crate also checks weaker models: [`sequential`] consistency, [`causal`] consistency and
 //! [`session`] guarantees. The checks for message delivery guarantees are in
-//! [`quorate_proto::delivery`], so that protocols can use them.
+//! [`quorate_core::delivery`], so that protocols can use them.
 
 pub mod diagnose;
 mod history;

@@ -1,10 +1,10 @@
 //! Property checking during a search.
 
-use quorate_proto::{
+use quorate_core::{
     AnyCluster, AnyHistory, AnyObservation, Finding, NodeId, PendingTrigger, Process, Property,
     PropertyKind, PropertyReport, Text, make_mut,
 };
-use quorate_sim::PropertyStatus;
+use quorate_simulator::PropertyStatus;
 
 use crate::config::SearchConfig;
 use crate::limits::Limits;

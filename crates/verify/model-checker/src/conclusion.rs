@@ -1,7 +1,7 @@
 //! Per-property results of a complete or partial search.
 
-use quorate_proto::{Phrase, PropertyKind};
-use quorate_sim::PropertyStatus;
+use quorate_core::{Phrase, PropertyKind};
+use quorate_simulator::PropertyStatus;
 
 use crate::checker::Verdict;
 

@@ -1,10 +1,10 @@
 //! The fixed configuration of a search: cluster settings and the network model.
 
-use quorate_proto::{
+use quorate_core::{
     AdminCommand, AnyProtocol, Bugs, Command, Context, Key, Meta, ModelRequest, NodeId, Outcome,
     Parameters, RequestId,
 };
-use quorate_sim::TimerAccuracy;
+use quorate_simulator::TimerAccuracy;
 
 use crate::memory::MemoryProbe;
 

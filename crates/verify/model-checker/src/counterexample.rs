@@ -1,12 +1,12 @@
 //! Counterexamples: traces that violate a property.
 
-use quorate_proto::Text;
+use quorate_core::Text;
 
 use crate::moves::Move;
 use crate::replay::{Replay, Trace, replay, replay_non_progress_cycle};
 use crate::space::StartingPoint;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_PROGRESS =
         "the system can loop forever without making progress",
         "系统可能陷入无限循环，始终无法取得进展";

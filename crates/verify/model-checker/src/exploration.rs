@@ -7,8 +7,8 @@ mod walk;
 use std::collections::VecDeque;
 use std::mem::{swap, take};
 
-use quorate_proto::{Property, PropertyKind, Text};
-use quorate_sim::PropertyStatus;
+use quorate_core::{Property, PropertyKind, Text};
+use quorate_simulator::PropertyStatus;
 
 use crate::checker::{CheckResults, PROPERTIES_MAX, Verdict, property_bit};
 use crate::conclusion::{Conclusion, SuccessCase};
@@ -26,7 +26,7 @@ use crate::table::{FingerprintMap, FingerprintSet};
 
 use walk::Walk;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOO_MANY_PROPERTIES(max) =
         "the model checker checks only the first {max} properties", "模型检测只检查前 {max} 条性质";
 }

@@ -18,8 +18,8 @@
 //! report a livelock. A livelock is attributed to a bug only if the same scenario makes progress
 //! for several seeds when that bug is disabled.
 
-use quorate_proto::{Bugs, Digest, PropertyKind, Tick, time};
-use quorate_sim::{
+use quorate_core::{Bugs, Digest, PropertyKind, Tick, time};
+use quorate_simulator::{
     Action, Detail, Event, EventKind, Packet, PropertyStatus, Record, Run, ScheduledAction, Setup,
     Timestamp, Verdict,
 };

@@ -16,13 +16,13 @@
 //! terms or counters grow forever has no cycle, so this check misses it; see
 //! [livelocks](crate::livelock).
 
-use quorate_proto::{SortedSet, Text};
+use quorate_core::{SortedSet, Text};
 
 use crate::checker::property_bit;
 use crate::limits::Limits;
 use crate::table::FingerprintMap;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TIMERS_EXHAUSTED =
         "the limit on timeouts ended a path while the goal was still pending",
         "某条路径在目标达成之前就已用完超时次数";

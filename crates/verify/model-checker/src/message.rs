@@ -1,6 +1,6 @@
 //! The model checker's untimed representation of messages in flight.
 
-use quorate_proto::{AnyMessage, Command, Context, Digest, NodeId};
+use quorate_core::{AnyMessage, Command, Context, Digest, NodeId};
 
 use crate::config::SearchConfig;
 

@@ -1,6 +1,6 @@
 //! Generates the transitions that are enabled in a state, and applies them.
 
-use quorate_proto::{AdminCommand, Command, ModelRequest, NodeId, Operation, RequestId, TimerCode};
+use quorate_core::{AdminCommand, Command, ModelRequest, NodeId, Operation, RequestId, TimerCode};
 
 use crate::config::{ClientState, Network, SearchConfig};
 use crate::limits::Limits;

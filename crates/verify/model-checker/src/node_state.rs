@@ -5,12 +5,12 @@ use std::any::Any;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use quorate_proto::fifo::take_first;
-use quorate_proto::{
+use quorate_core::fifo::take_first;
+use quorate_core::{
     AdminCommand, AnyMessage, Choices, Command, Context, Delivery, Digest, Effect, Env, Executor,
     Input, NodeId, Outcome, Process, RequestId, RuleLogging, Status, Text, Tick, TimerCode,
 };
-use quorate_sim::DiskMode;
+use quorate_simulator::DiskMode;
 
 use crate::config::SearchConfig;
 

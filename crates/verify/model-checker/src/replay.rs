@@ -12,9 +12,9 @@
 //! same property. The replay of a cycle is accepted if every iteration returns to the same state
 //! without making progress.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Command, Context, NodeId, Status, Tick};
-use quorate_sim::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Command, Context, NodeId, Status, Tick};
+use quorate_simulator::{
     Action, DiskMode, Group, Host, InFlightMessage, MessageId, NetworkChange, Packet,
     PropertyStatus, Record, Run, ScheduledAction, Timestamp,
 };
@@ -261,11 +261,11 @@ impl Replayer {
         let network = self.run.world().setup().network;
         self.execute(Action::SetNetwork(NetworkChange::Delay(HOLD_DELAY, HOLD_DELAY)));
         if network.loss.numerator > 0 {
-            let change = NetworkChange::Loss(quorate_proto::Ratio::ZERO);
+            let change = NetworkChange::Loss(quorate_core::Ratio::ZERO);
             self.execute(Action::SetNetwork(change));
         }
         if network.duplication.numerator > 0 {
-            let change = NetworkChange::Duplication(quorate_proto::Ratio::ZERO);
+            let change = NetworkChange::Duplication(quorate_core::Ratio::ZERO);
             self.execute(Action::SetNetwork(change));
         }
         let mut in_flight: Vec<MessageId> =

@@ -1,7 +1,7 @@
 //! The scope of a search: its bounds, and the behavior that it does not model.
 
-use quorate_proto::{Language, Phrase};
-use quorate_sim::DiskMode;
+use quorate_core::{Language, Phrase};
+use quorate_simulator::DiskMode;
 
 use crate::config::Network;
 use crate::limits::Limits;
@@ -95,7 +95,7 @@ fn unmodeled(space: &StateSpace, limits: &Limits) -> Vec<ScopeItem> {
     unmodeled.map(|(id, label, _)| ScopeItem { id, label }).collect()
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     COMMA = ", ", "、";
     UNLIMITED = "unlimited", "不限";
     NODES = "nodes", "节点";

@@ -3,11 +3,11 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use quorate_proto::{
+use quorate_core::{
     AnyProtocol, Bugs, Effect, Key, ModelRequest, NodeId, Outcome, Parameters, Process, RequestId,
     Service, Status, Text, Tick, Transport,
 };
-use quorate_sim::{
+use quorate_simulator::{
     Packet, PropertyStatus, Record, Run, ScheduledAction, Setup, TimerAccuracy, Timestamp, World,
 };
 
@@ -79,7 +79,7 @@ impl StateSpace {
                 process: Process { node, image, status: Status::Crashed, settings: None },
                 timers: Vec::new(),
                 writes: Vec::new(),
-                disk: quorate_sim::DiskMode::Healthy,
+                disk: quorate_simulator::DiskMode::Healthy,
                 is_wipe_pending: false,
                 clock: 0,
             }
@@ -279,7 +279,7 @@ impl StateSpace {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     START_TIME_TOO_LATE =
         "the start time is too late in the run; choose an earlier time",
         "起始时刻太晚，请选择更早的时刻";
@@ -328,7 +328,7 @@ fn messages_of(world: &World, config: &SearchConfig) -> Vec<Message> {
     let mut in_flight: Vec<_> =
         world.in_flight().filter(|it| it.loss.is_none() && !it.is_held).collect();
     in_flight.sort_by_key(|flight| (flight.id, flight.arrives_at));
-    let message = |flight: &&quorate_sim::InFlightMessage| {
+    let message = |flight: &&quorate_simulator::InFlightMessage| {
         let content = match &flight.packet {
             Packet::Message(message) => Content::Message(message.clone()),
             Packet::Request(request) => Content::Request(request.command, request.context.clone()),
@@ -356,7 +356,7 @@ fn client_states_of(world: &World) -> Vec<ClientState> {
             Packet::Message(_) | Packet::Request(..) => None,
         })
     };
-    let client_state = |client: &quorate_sim::Client| {
+    let client_state = |client: &quorate_simulator::Client| {
         let pending = client.pending_request().map(|(command, _)| command.id);
         let response = pending.and_then(response_in_flight);
         let pending = pending.filter(|_| response.is_none());

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{AnyHistory, Digest, NodeId};
+use quorate_core::{AnyHistory, Digest, NodeId};
 
 use crate::config::{ClientState, Network};
 use crate::transition_cache::TransitionCache;

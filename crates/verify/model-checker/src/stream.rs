@@ -1,4 +1,4 @@
-//! An untimed model of the stream connections in `quorate_sim`.
+//! An untimed model of the stream connections in `quorate_simulator`.
 //!
 //! A stream opens on the first send and closes when either node crashes or disconnects. Messages in
 //! flight are then lost, and the peer receives a disconnect notification. Messages that the peer
@@ -11,7 +11,7 @@ use crate::config::SearchConfig;
 use crate::message::{Content, Message};
 use crate::state::State;
 use crate::transition_cache::TransitionCache;
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 /// True if `node` is down in `state`.
 pub(crate) fn is_down(cache: &TransitionCache, state: &State, node: NodeId) -> bool {

@@ -7,7 +7,7 @@
 //! the reducer tries all permutations of the tied nodes and uses the smallest fingerprint. Some
 //! model checkers only sort the nodes, which can leave several representatives per class.
 
-use quorate_proto::{NodeId, SortedMap};
+use quorate_core::{NodeId, SortedMap};
 
 use crate::config::{Network, SearchConfig};
 use crate::limits::Limits;

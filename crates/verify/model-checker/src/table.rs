@@ -58,7 +58,7 @@ impl<V: Copy> FingerprintMap<V> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorate_proto::random::{Purpose, Random};
+    use quorate_core::random::{Purpose, Random};
     use std::collections::BTreeMap;
 
     #[test]

@@ -7,7 +7,7 @@
 
 use std::ops::Range;
 
-use quorate_proto::{AnyMessage, Command, Context, NodeId, RequestId};
+use quorate_core::{AnyMessage, Command, Context, NodeId, RequestId};
 
 use crate::config::SearchConfig;
 use crate::memory::MemoryLimit;
@@ -150,16 +150,16 @@ impl TransitionCache {
             return number;
         }
         let status = node_state.process.status;
-        let is_up = status == quorate_proto::Status::Up;
+        let is_up = status == quorate_core::Status::Up;
         let positions = 0..node_state.timers.len().min(usize::from(u8::MAX));
         self.truncated |= positions.len() < node_state.timers.len();
         let is_enabled =
             |index: &usize| is_up && (!config.orders_timers || node_state.may_fire(*index));
         let enabled_timers: Vec<_> =
             positions.filter(is_enabled).map(|index| index as u8).collect();
-        let stalled = node_state.disk == quorate_sim::DiskMode::Stalled;
+        let stalled = node_state.disk == quorate_simulator::DiskMode::Stalled;
         let is_down =
-            matches!(status, quorate_proto::Status::Crashed | quorate_proto::Status::Halted);
+            matches!(status, quorate_core::Status::Crashed | quorate_core::Status::Halted);
         let can_complete_write = !node_state.writes.is_empty() && !stalled && !is_down;
         let number = self.node_states.len() as u32;
         self.bytes +=

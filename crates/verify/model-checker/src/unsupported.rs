@@ -1,7 +1,7 @@
 //! The simulator features that the model checker cannot represent.
 
-use quorate_proto::Text;
-use quorate_sim::World;
+use quorate_core::Text;
+use quorate_simulator::World;
 
 /// Returns the reason why the model checker cannot start from this state, or `None` if the state is
 /// supported.
@@ -18,7 +18,7 @@ pub fn unsupported_reason(world: &World) -> Option<Text> {
     features.into_iter().find(|(is_active, _)| *is_active).map(|(_, reason)| reason.text())
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MANUAL =
         "the model checker does not support manual delivery; turn it off with “manual off”",
         "模型检测不支持手动投递模式，请先用“manual off”关闭该模式";

@@ -1,23 +1,25 @@
 //! Tests the model checker with a toy protocol: a guest knocks, and a door admits or rejects it.
 
-use quorate_explore::{Exploration, Limits, Move, Network, Replay, Search, StateSpace, Status};
-use quorate_proto::{
+use quorate_core::{
     AnyProtocol, Cluster, Command, Cx, Durable, Environment, History, Inspect, KindCode,
     MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property, PropertyReport,
     Protocol, Summary, Tick, TimerCode, TimerInfo, TimerKind, entry,
 };
-use quorate_sim::{Action, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp};
+use quorate_model_checker::{
+    Exploration, Limits, Move, Network, Replay, Search, StateSpace, Status,
+};
+use quorate_simulator::{Action, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp};
 
 use crate::common::{BASE_META, assert_three_iterations, mode, parameters, summary, view};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "knocking", "敲门";
     KNOCK = "knock", "敲门";
     NOT_DURABLE = "a guest was admitted without a durable record", "访客已获准进入，但记录未落盘";
     MODE = "door mode", "门的模式";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     OPENED = eventually "Opened" from "test" pending ClientRequest within deadline:
         "the door opens infinitely often", "门会无限次打开";
     RECORDED = always "Recorded" from "test":
@@ -62,11 +64,11 @@ enum Message {
     Busy,
 }
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     KNOCK = "knock" Request &KNOCK;
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         kind::KNOCK
     }
@@ -345,7 +347,7 @@ fn crash_can_occur_between_write_and_send() {
 
 #[test]
 fn status_reports_each_bound() {
-    use quorate_explore::Bound;
+    use quorate_model_checker::Bound;
     let status_with = |limits| explore(NONDETERMINISTIC, limits).status();
     let safety_only = Limits { liveness: false, ..LIVENESS };
     assert_eq!(status_with(safety_only), Status::Complete);

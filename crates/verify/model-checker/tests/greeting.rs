@@ -4,18 +4,20 @@
 
 use std::convert::Infallible;
 
-use quorate_explore::{Content, Counterexample, Exploration, Limits, Move, StateSpace, Status};
-use quorate_proto::{
+use quorate_core::{
     AdminCommand, AdminCommandInfo, AnyProtocol, Cluster, Command, Cx, History, Inspect, KindCode,
     MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property, PropertyReport,
     Protocol, Summary, Tick, Transport, entry,
 };
+use quorate_model_checker::{
+    Content, Counterexample, Exploration, Limits, Move, StateSpace, Status,
+};
 use quorate_scenario::{Scenario, decode, link};
-use quorate_sim::{Action, PropertyStatus, Record, Run, Setup, Timestamp};
+use quorate_simulator::{Action, PropertyStatus, Record, Run, Setup, Timestamp};
 
 use crate::common::{BASE_META, assert_three_iterations, mode, parameters, summary, view};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "greeting", "问候";
     GREETING = "greeting", "问候";
     GREET = "greet", "问候";
@@ -23,7 +25,7 @@ quorate_proto::phrases! {
     MODE = "response mode", "响应模式";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     ANSWERED = eventually "Answered" from "test" pending Explicit within deadline:
         "every greeting gets a response", "每次问候都会得到响应";
     CONNECTED = always "Connected" from "test": "no node is disconnected", "没有节点断开连接";
@@ -63,11 +65,11 @@ enum Message {
     Welcome,
 }
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     GREETING = "greeting" Request &GREETING;
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         kind::GREETING
     }

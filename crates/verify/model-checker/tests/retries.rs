@@ -3,27 +3,29 @@
 
 use std::convert::Infallible;
 
-use quorate_explore::{Counterexample, Exploration, Limits, Move, Replay, StateSpace, Status};
-use quorate_proto::{
+use quorate_core::{
     AnyProtocol, Cluster, Command, Cx, Environment, History, Inspect, Key, KindCode, Language,
     MessageView, Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome,
     Parameters, Property, PropertyReport, Protocol, RequestId, Service, Summary, Tick, entry,
 };
+use quorate_model_checker::{
+    Counterexample, Exploration, Limits, Move, Replay, StateSpace, Status,
+};
 use quorate_scenario::{Scenario, decode, link, script};
-use quorate_sim::{
+use quorate_simulator::{
     Action, Detail, EventKind, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
 };
 
 use crate::common::{BASE_META, assert_three_iterations, mode, parameters, summary, view};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "request forwarding", "请求转发";
     REQUEST = "request", "请求";
     GRANTED_TWICE = "the server granted a request twice", "服务器重复批准了同一请求";
     MODE = "server mode", "服务器模式";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     GRANTED = eventually "Granted" from "test" pending ClientRequest within deadline:
         "requests are granted", "请求最终会被批准";
     ONCE = always "Once" from "test": "no request is granted twice", "同一请求不会批准两次";
@@ -63,11 +65,11 @@ enum Message {
     Grant(RequestId),
 }
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     REQUEST = "request" Request &REQUEST;
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         kind::REQUEST
     }

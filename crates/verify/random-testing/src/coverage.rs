@@ -5,8 +5,8 @@
 //! message kinds sent) and abstract cluster states (each node's role and the relative order of the
 //! nodes' epochs).
 
-use quorate_proto::{Digest, NodeId, SortedSet, Status, Summary};
-use quorate_sim::{Event, EventKind, NodeSnapshot, Packet};
+use quorate_core::{Digest, NodeId, SortedSet, Status, Summary};
+use quorate_simulator::{Event, EventKind, NodeSnapshot, Packet};
 
 /// The coverage of one run.
 #[derive(Clone, Debug)]

@@ -2,9 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{Faults, Key, NodeId, Operation, Service, Tick, Unit};
-use quorate_sim::{
+use quorate_core::time::SECOND;
+use quorate_core::{Faults, Key, NodeId, Operation, Service, Tick, Unit};
+use quorate_simulator::{
     Action, FaultIntensity, Group, NetworkChange, RandomStream, SAFETY_PHASE, ScheduledAction,
     Setup, StreamId, Timestamp, Trial, generate_trial, generate_unrestricted_trial,
 };

@@ -1,7 +1,7 @@
 //! The goal of a search: the property violations to find.
 
-use quorate_proto::{Bugs, PropertyKind};
-use quorate_sim::{ScheduledAction, Setup, Trial};
+use quorate_core::{Bugs, PropertyKind};
+use quorate_simulator::{ScheduledAction, Setup, Trial};
 
 /// Defines which violations are accepted as counterexamples.
 ///

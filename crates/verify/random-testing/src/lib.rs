@@ -43,7 +43,7 @@ mod shrink;
 
 use std::ops::Range;
 
-use quorate_sim::{FaultIntensity, Setup, Trial};
+use quorate_simulator::{FaultIntensity, Setup, Trial};
 
 pub use coverage::Coverage;
 pub use goal::Goal;

@@ -1,7 +1,7 @@
 //! Reads and non-idempotent writes for a store that has no workload of its own.
 
-use quorate_proto::{Operation, Service};
-use quorate_sim::{Action, RandomStream, Setup, StreamId, Trial};
+use quorate_core::{Operation, Service};
+use quorate_simulator::{Action, RandomStream, Setup, StreamId, Trial};
 
 /// True if the protocol checks linearizability, but its clients send no requests by default.
 pub(crate) fn is_store_without_workload(setup: &Setup) -> bool {

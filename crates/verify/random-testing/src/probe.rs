@@ -1,7 +1,7 @@
 //! Runs a trial incrementally and detects violations.
 
-use quorate_proto::{PropertyKind, Text, Tick};
-use quorate_sim::{Detail, PropertyStatus, Record, Run, Timestamp, Trial, World};
+use quorate_core::{PropertyKind, Text, Tick};
+use quorate_simulator::{Detail, PropertyStatus, Record, Run, Timestamp, Trial, World};
 
 use super::coverage::Coverage;
 use super::goal::Goal;
@@ -14,7 +14,7 @@ pub const EVENTS_MAX: u64 = 400_000;
 /// have observed the violation late in a long run.
 pub(super) const EVENTS_MAX_SHRINKING: u64 = 20_000_000;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     CUT_OFF =
         "a run reached the event limit while the goal was pending",
         "某次运行在目标达成之前，事件数就达到了上限";

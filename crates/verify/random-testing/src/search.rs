@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use quorate_proto::Text;
-use quorate_sim::{FaultIntensity, RandomStream, Setup, StreamId, Trial};
+use quorate_core::Text;
+use quorate_simulator::{FaultIntensity, RandomStream, Setup, StreamId, Trial};
 
 use super::coverage::Coverage;
 use super::generate::{GeneratorOptions, generate};

@@ -1,8 +1,8 @@
 //! Swarm testing over the cluster size and the settings.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Parameter, Unit};
-use quorate_sim::{RandomStream, Setup, StreamId};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Parameter, Unit};
+use quorate_simulator::{RandomStream, Setup, StreamId};
 
 use super::nemesis::pick;
 

@@ -3,19 +3,19 @@
 
 use std::collections::VecDeque;
 
-use quorate_proto::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "alternating bit protocol", "交替位协议";
     DATA = "data values", "不同数据值的个数";
     MESSAGES = "maximum messages in flight", "传输中的消息数上限";
     ACKS = "maximum acknowledgments in flight", "传输中的确认数上限";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     RECEIVED = sometimes "Received" from "AlternatingBit":
         "a sent value is received",
         "接收方收到了发送的值";

@@ -9,18 +9,18 @@
 //! applying it. It is then safe to abort once the coordinator has crashed and no surviving
 //! participant can still receive a decision.
 
-use quorate_proto::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SIMPLE_TITLE = "atomic commitment, simple broadcast", "原子提交（简单广播）";
     NON_BLOCKING_TITLE = "atomic commitment, reliable broadcast", "原子提交（可靠广播）";
     PARTICIPANTS = "participants", "参与者数";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     AC1 = always "AC1" from "ACP_SB":
         "no two participants decide differently",
         "各参与者作出的决定不会相互矛盾";

@@ -14,7 +14,7 @@ use std::fmt::{self, Debug};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Command, Cx, History, Inspect, Meta, NodeId, NodeView, Observation, Parameters,
     Property, PropertyReport, Protocol, Summary, Symmetry, TimerCode, TimerKind,
 };

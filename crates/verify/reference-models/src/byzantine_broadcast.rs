@@ -12,12 +12,12 @@
 //! The broadcaster is not modeled: the initial state determines which processes received its
 //! message. Faulty processes take no steps, and their echoes can be received at any time.
 
-use quorate_proto::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Byzantine reliable broadcast", "拜占庭可靠广播";
     PROCESSES = "processes", "进程数";
     FAULTY_MAX = "maximum faulty processes tolerated", "可容忍的故障进程数";
@@ -25,7 +25,7 @@ quorate_proto::phrases! {
     BROADCAST_SENT = "processes may have received the broadcast", "进程可能已收到广播";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     UNFORG = always "Unforg" from "bcastByz":
         "if no message was broadcast, no correct process accepts one",
         "如果没有广播过消息，任何正确进程都不会接受消息";

@@ -5,7 +5,7 @@
 //! receives an ID smaller than its own loses the election and forwards that ID. A node that
 //! receives its own ID wins. Nodes that do not start an election begin in the `Lost` state.
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Command, Cx, History, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
     Observation, Parameters, Property, PropertyReport, Protocol, Summary,
 };
@@ -13,13 +13,13 @@ use quorate_proto::{
 use crate::board::StepTimer;
 use crate::meta::{SUMMARY, TIMERS, model_meta, placeholder_view, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "ring leader election", "环上的 Leader 选举";
     NODE_COUNT = "nodes", "节点数";
     IDENTITY = "ID", "ID";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     CORRECTNESS = always "Correctness" from "ChangRoberts":
         "the winner is the initiator with the smallest ID, and all other nodes have lost",
         "当选者是 ID 最小的发起者，且其余节点都已落选";
@@ -29,7 +29,7 @@ quorate_proto::properties! {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct RingId(u16);
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     IDENTITY = "identity" Request &IDENTITY;
 }
 

@@ -8,7 +8,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Command, Cx, History, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
     Observation, Parameters, Property, PropertyReport, Protocol, Summary,
 };
@@ -16,14 +16,14 @@ use quorate_proto::{
 use crate::board::StepTimer;
 use crate::meta::{SUMMARY, TIMERS, model_meta, placeholder_view, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "echo algorithm", "回声算法";
     NODE_COUNT = "nodes", "节点数";
     WAVE = "wave", "探测消息";
     CHILD = "child", "子节点";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     PARENT_CHILD = always "ParentChild" from "Echo":
         "parent and child pointers are consistent",
         "父节点指针与子节点指针相互一致";
@@ -38,12 +38,12 @@ pub enum Message {
     Child,
 }
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     WAVE = "wave" Leader &WAVE;
     CHILD = "child" Success &CHILD;
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Wave => kind::WAVE,

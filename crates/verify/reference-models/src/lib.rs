@@ -17,7 +17,7 @@
 //! states that violate the constraint are neither counted nor expanded.
 //!
 //! An action whose guard is false produces no transition. Nodes therefore decline
-//! ([`Cx::decline`](quorate_proto::Cx::decline)) any input for which the specification enables no
+//! ([`Cx::decline`](quorate_core::Cx::decline)) any input for which the specification enables no
 //! action. As a result, the number of generated states also matches the published number.
 //!
 //! The models are not implementations, so they do not appear in the protocol catalog.
@@ -41,8 +41,8 @@ pub mod two_phase;
 pub mod two_phase_backup;
 pub mod voting;
 
-use quorate_explore::{Network, StateSpace};
-use quorate_proto::{AnyProtocol, Parameters, Protocol, entry};
+use quorate_core::{AnyProtocol, Parameters, Protocol, entry};
+use quorate_model_checker::{Network, StateSpace};
 
 use board::{Spec, SpecNode};
 use register::Register;

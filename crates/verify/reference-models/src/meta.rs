@@ -1,11 +1,11 @@
 //! Metadata shared by all models.
 
-use quorate_proto::{
+use quorate_core::{
     Environment, Kind, Meta, NodeView, Parameter, Phrase, PropertyReport, Recipients, Role,
     Service, Shape, Summary, TimerInfo, Tone, Transport,
 };
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NODE = "node", "节点";
     NEXT = "next step", "下一步";
     STEP = "step", "步骤";

@@ -14,7 +14,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, majority};
 
 use crate::board::{Name, Spec};
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -25,7 +25,7 @@ mod replica;
 use history::{Event, History, is_linearizable};
 use replica::{Message, Replica, Status, Vote};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Multi-Paxos state machine replication", "Multi-Paxos 状态机复制";
     REPLICAS = "replicas", "副本数";
     WRITES = "write commands", "写命令数";
@@ -34,7 +34,7 @@ quorate_proto::phrases! {
     QUORUM = "quorum size (0 for a majority)", "Quorum 大小（0 表示多数派）";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     LINEARIZABILITY = always "Linearizability" from "MultiPaxos_MC":
         "the history is linearizable once all commands have completed",
         "所有命令完成后，操作历史满足线性一致性";

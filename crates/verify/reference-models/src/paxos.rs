@@ -6,12 +6,12 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, majority};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Paxos (specification)", "Paxos（规约）";
     ACCEPTORS = "acceptors", "Acceptor 数量";
     VALUES = "values", "候选值个数";
@@ -19,7 +19,7 @@ quorate_proto::phrases! {
     QUORUM = "quorum size (0 for a majority)", "Quorum 大小（0 表示多数派）";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     AGREEMENT = always "Agreement" from "Paxos":
         "at most one value is chosen",
         "至多选定一个值";

@@ -19,7 +19,7 @@ use std::collections::BTreeSet;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use quorate_proto::{Meta, Parameters, Property, PropertyReport};
+use quorate_core::{Meta, Parameters, Property, PropertyReport};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -28,14 +28,14 @@ mod server;
 
 use server::{Message, Outbox, Role, Server, ServerId, Timer};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Raft as total order broadcast", "Raft 全序广播";
     SERVERS = "servers", "服务器数";
     DOWN_MAX = "maximum servers down at once", "同时宕机的服务器数上限";
     EXACT = "fingerprint the complete state", "按完整状态计算指纹";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     ELECTION_SAFETY = always "ElectionSafety" from "Raft, Figure 3":
         "if no server loses its state, each term has at most one leader",
         "只要服务器不丢失状态，每个任期至多有一个 Leader";

@@ -15,11 +15,11 @@ pub mod single;
 use std::fmt::Debug;
 use std::hash::Hash;
 
-use quorate_explore::Network;
-use quorate_proto::{
+use quorate_core::{
     Cluster, Command, Cx, Delivery, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
     Observation, Parameters, Property, PropertyReport, Protocol, Summary,
 };
+use quorate_model_checker::Network;
 
 use crate::board::StepTimer;
 use crate::meta::{SUMMARY, placeholder_view, require};
@@ -27,7 +27,7 @@ use crate::meta::{SUMMARY, placeholder_view, require};
 pub use history::History;
 use history::Operation;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     CLIENTS = "clients", "客户端数";
     SERVERS = "servers", "服务器数";
     FIFO_LINKS = "FIFO links", "链路保序";
@@ -35,7 +35,7 @@ quorate_proto::phrases! {
     RESPONSE = "response", "响应";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     LINEARIZABLE = always "Linearizable" from "Herlihy, Wing 1990":
         "the client history is linearizable",
         "客户端的操作历史满足线性一致性";
@@ -64,12 +64,12 @@ pub enum Message<W> {
     Internal(W),
 }
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     REQUEST = "request" Request &REQUEST;
     RESPONSE = "answer" Success &RESPONSE;
 }
 
-impl<W: Internal> quorate_proto::Message for Message<W> {
+impl<W: Internal> quorate_core::Message for Message<W> {
     fn kind(&self) -> KindCode {
         match self {
             Self::Put(..) | Self::Get(_) => kind::REQUEST,
@@ -235,7 +235,7 @@ fn broadcast_to_servers<S: Server>(internal: &S::Internal, cx: &mut Cx<'_, Regis
     }
 }
 
-impl<S: Server> quorate_proto::History<Register<S>> for History {
+impl<S: Server> quorate_core::History<Register<S>> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Register<S>>,

@@ -10,14 +10,14 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, majority};
 
 use crate::board::{Name, Spec};
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
 pub mod fast;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Paxos without proposers", "不含 Proposer 的 Paxos";
     REPLICAS = "replicas", "副本数";
     VALUES = "values", "候选值个数";
@@ -27,7 +27,7 @@ quorate_proto::phrases! {
     QUORUM = "quorum size (0 for a majority)", "Quorum 大小（0 表示多数派）";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     CONSISTENCY = always "Consistency" from "SimplifiedFastPaxos: PaxosConsistency":
         "the decided value never changes",
         "已选定的值不会改变";

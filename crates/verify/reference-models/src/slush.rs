@@ -12,12 +12,12 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Slush", "Slush";
     NODES = "nodes", "节点数";
     ROUNDS = "query rounds", "查询轮数";
@@ -25,7 +25,7 @@ quorate_proto::phrases! {
     THRESHOLD = "responses needed to change color", "改变颜色所需的响应数";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     TERMINATION = sometimes "Termination" from "Slush":
         "all processes terminate",
         "所有进程都已终止";

@@ -15,12 +15,12 @@
 //! checker finds a run in which termination is detected prematurely. The counters are unbounded, so
 //! the model excludes states in which a counter exceeds the `ahead` parameter.
 
-use quorate_proto::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "termination detection on a ring", "环上的终止检测";
     NODES = "nodes", "节点数";
     COUNTER_MAX =
@@ -28,7 +28,7 @@ quorate_proto::phrases! {
     COLORING_ENABLED = "receiving a message turns a node black", "节点收到消息后变为黑色";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     TERMINATION_DETECTION = always "TerminationDetection" from "EWD998":
         "termination is never detected prematurely",
         "不会误判计算已终止";

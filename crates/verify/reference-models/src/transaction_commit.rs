@@ -4,17 +4,17 @@
 //! participant may commit once all participants are prepared, and may abort as long as no
 //! participant has committed.
 
-use quorate_proto::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "transaction commit", "事务提交";
     RESOURCE_MANAGERS = "resource managers", "资源管理器数量";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     TCCONSISTENT = always "TCConsistent" from "TCommit":
         "no participant has aborted while another has committed",
         "不会出现一个参与者已中止、另一个却已提交的情况";

@@ -6,7 +6,7 @@
 //! Messages stay in the network and can be delivered repeatedly. The transaction manager accepts
 //! `Prepared` messages until it decides, and participants always accept the decision.
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Command, Cx, History, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
     Observation, Parameters, Property, PropertyReport, Protocol, Summary, Symmetry, TimerCode,
     TimerInfo, TimerKind,
@@ -14,7 +14,7 @@ use quorate_proto::{
 
 use crate::meta::{SUMMARY, model_meta, placeholder_view, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "two-phase commit (specification)", "两阶段提交（规约）";
     RESOURCE_MANAGERS = "resource managers", "资源管理器数量";
     PREPARED = "prepared", "已准备";
@@ -26,7 +26,7 @@ quorate_proto::phrases! {
     DECIDE_ABORT = "decide to abort", "决定中止";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     TCCONSISTENT = always "TCConsistent" from "TwoPhase":
         "no participant has aborted while another has committed",
         "不会出现一个参与者已中止、另一个却已提交的情况";
@@ -43,13 +43,13 @@ pub enum Message {
     Abort,
 }
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     PREPARED = "prepared" Success &PREPARED;
     COMMIT = "commit" Leader &COMMIT;
     ABORT = "abort" Rejection &ABORT;
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Prepared => kind::PREPARED,
@@ -262,8 +262,8 @@ impl History<TwoPhase> for Checker {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::manual_cluster::ManualCluster;
-    use quorate_proto::{AnyMessage, entry};
+    use quorate_core::manual_cluster::ManualCluster;
+    use quorate_core::{AnyMessage, entry};
 
     use super::*;
 

@@ -6,12 +6,12 @@
 //! certain failures are enabled, so no invariant is checked. The state count matches the published
 //! result when both participant and manager failures are enabled.
 
-use quorate_proto::{Meta, Property};
+use quorate_core::{Meta, Property};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "two-phase commit with a backup transaction manager", "带备用事务管理器的两阶段提交";
     RESOURCE_MANAGERS = "resource managers", "资源管理器数量";
     PARTICIPANTS_FAIL = "one participant may fail", "允许一个参与者宕机";

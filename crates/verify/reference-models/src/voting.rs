@@ -8,12 +8,12 @@
 //! earlier ballot, the most recent such vote was for this value. Paxos refines this specification
 //! by collecting the quorum's state through promise messages.
 
-use quorate_proto::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, majority};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "voting (specification)", "投票（规约）";
     ACCEPTORS = "acceptors", "Acceptor 数量";
     VALUES = "values", "候选值个数";
@@ -21,7 +21,7 @@ quorate_proto::phrases! {
     QUORUM = "quorum size (0 for a majority)", "Quorum 大小（0 表示多数派）";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     CONSENSUS = always "Consensus" from "Voting: C!Spec":
         "at most one value is chosen",
         "至多选定一个值";

@@ -3,9 +3,9 @@
 //! `cargo test` covers the small model sizes. The nightly `cargo xtask models` job covers all
 //! sizes, both natively and under Node.js.
 
-use quorate_explore::{Bound, Exploration, Limits, Progress, Search, StateSpace, Status};
-use quorate_models::Model;
-use quorate_proto::Parameters;
+use quorate_core::Parameters;
+use quorate_model_checker::{Bound, Exploration, Limits, Progress, Search, StateSpace, Status};
+use quorate_reference_models::Model;
 
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

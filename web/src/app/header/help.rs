@@ -2,7 +2,7 @@
 
 use gloo::events::EventListener;
 use gloo::utils::document;
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::{Callback, Html, component, html, use_effect_with};
@@ -141,7 +141,7 @@ fn preferences_section(app: &AppContext) -> Html {
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
-    use quorate_proto::Language;
+    use quorate_core::Language;
     use quorate_testing::manual::{assert_up_to_date, replace_section};
 
     use super::SHORTCUT_KEYS;

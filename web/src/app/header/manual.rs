@@ -1,7 +1,7 @@
 //! The built-in manual. `build.rs` renders its pages from `docs/`.
 
 use quorate_catalog::{PROTOCOLS, example};
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::{decode, link};
 use wasm_bindgen::JsCast;
 use web_sys::Element;

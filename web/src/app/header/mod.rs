@@ -7,7 +7,7 @@ mod navigation;
 mod protocol_menu;
 mod title;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Callback, Html, component, html};
 
 use crate::platform::browser;

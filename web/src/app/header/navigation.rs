@@ -3,7 +3,7 @@
 //! On narrow screens, `navigation.css` collapses the links into a menu. `index.html` contains a
 //! static copy of the links so that they are visible before the app has loaded.
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, Properties, classes, component, html, use_state_eq,
 };
@@ -121,7 +121,7 @@ fn dispatch(app: &AppContext, action: AppAction) -> Callback<MouseEvent> {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::Language;
+    use quorate_core::Language;
 
     use super::*;
 

@@ -1,6 +1,6 @@
 //! The menu for choosing a protocol or an example.
 
-use quorate_proto::AnyProtocol;
+use quorate_core::AnyProtocol;
 use quorate_scenario::Scenario;
 use yew::{
     Callback, Html, MouseEvent, Properties, component, html, use_callback, use_effect_with,

@@ -2,7 +2,7 @@
 
 use quorate_assignment::limits::DOCUMENT_BYTES_MAX;
 use quorate_assignment::{Document, Progress, StudentCopy, Submission};
-use quorate_proto::Language;
+use quorate_core::Language;
 use web_sys::File;
 use yew::platform::spawn_local;
 use yew::{Callback, hook, use_effect_with};

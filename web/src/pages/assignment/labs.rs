@@ -4,8 +4,8 @@
 //! student page copies that code into the student's answers.
 
 use quorate_assignment::{Activity, Answer, LabStep, Progress, Task};
-use quorate_labs::find_step;
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::find_step;
 
 use super::CATALOG;
 use crate::drafts;

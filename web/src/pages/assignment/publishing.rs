@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 use quorate_assignment::{Assignment, Content, Error, PublishedAssignment};
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::uses_custom_protocol;
 use yew::platform::spawn_local;
 use yew::platform::time::sleep;

@@ -3,7 +3,7 @@
 use quorate_assignment::{
     Activity, AnswerKey, PublishedAssignment, QuestionKind, Task, TaskQuestion,
 };
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Html, html};
 
 use super::CATALOG;

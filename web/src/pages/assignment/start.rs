@@ -2,7 +2,7 @@
 
 use quorate_assignment::Submission;
 use quorate_assignment::limits::DOCUMENT_BYTES_MAX;
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{
     Callback, Html, Properties, component, html, use_force_update, use_memo, use_mut_ref,
     use_state_eq,

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_assignment::{Activity, Points, Task};
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use yew::{Callback, Html, MouseEvent, classes, hook, html, use_effect_with, use_state};
 
 use crate::platform::browser;

@@ -1,6 +1,6 @@
 //! The API reference, which is extracted from the manual page on custom protocols.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use web_sys::Element;
 use yew::{AttrValue, Html, MouseEvent, Properties, TargetCast, component, html, use_state_eq};
 
@@ -81,7 +81,7 @@ pub(super) fn ApiReferenceButton(props: &ApiReferenceProps) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use quorate_script::API_FUNCTIONS;
+    use quorate_custom_protocol::API_FUNCTIONS;
 
     use super::*;
 

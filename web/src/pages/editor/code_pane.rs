@@ -1,6 +1,6 @@
 //! The code pane: the Run and Test buttons, the source code and a status line.
 
-use quorate_script::Diagnostic;
+use quorate_custom_protocol::Diagnostic;
 use yew::{Html, component, html, use_effect_with};
 
 use super::code_area::CodeArea;

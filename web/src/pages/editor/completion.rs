@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorate_script::{API_FUNCTIONS, KEYWORDS, TokenKind, tokenize};
+use quorate_custom_protocol::{API_FUNCTIONS, KEYWORDS, TokenKind, tokenize};
 
 /// Returns the names that fit at the byte offset `cursor`. The value is true for an API function.
 ///

@@ -1,8 +1,8 @@
 //! The panel below the code, with the console and the results of randomized testing.
 
-use quorate_proto::{Argument, NodeId, Phrase, Tick};
-use quorate_script::{printed, run_warnings, warnings};
-use quorate_sim::Event;
+use quorate_core::{Argument, NodeId, Phrase, Tick};
+use quorate_custom_protocol::{printed, run_warnings, warnings};
+use quorate_simulator::Event;
 use web_sys::Element;
 use yew::{
     Html, NodeRef, Properties, classes, component, html, use_effect_with, use_node_ref,

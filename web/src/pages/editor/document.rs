@@ -1,11 +1,11 @@
 //! Loads and saves the document that is open in the editor.
 
-use quorate_labs::templates::{TEMPLATES, Template};
-use quorate_labs::{Step, find_step};
-use quorate_proto::{Key, Language, NodeId, Operation, Tick};
+use quorate_core::{Key, Language, NodeId, Operation, Tick};
+use quorate_custom_protocol::{API_VERSION, Diagnostic, TokenKind, compile, tokenize};
+use quorate_guided_labs::templates::{TEMPLATES, Template};
+use quorate_guided_labs::{Step, find_step};
 use quorate_scenario::{Scenario, decode};
-use quorate_script::{API_VERSION, Diagnostic, TokenKind, compile, tokenize};
-use quorate_sim::{Action, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{Action, ScheduledAction, Setup, Timestamp};
 
 use crate::drafts;
 use crate::state::{EditorPage, Route};

@@ -1,8 +1,8 @@
 //! The numbered list of faults in the current run. The Run button injects the same faults again.
 
-use quorate_proto::Argument;
+use quorate_core::Argument;
 use quorate_scenario::describe_action;
-use quorate_sim::ScheduledAction;
+use quorate_simulator::ScheduledAction;
 use yew::{Html, classes, component, html};
 
 use super::workspace::{Workspace, use_workspace};

@@ -1,7 +1,7 @@
 //! The instructions, tests and hints for one step of a guided lab.
 
-use quorate_labs::{Prose, Step};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{Prose, Step};
 use yew::{
     AttrValue, Callback, Html, Properties, classes, component, html, use_memo, use_state_eq,
 };

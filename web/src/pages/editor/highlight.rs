@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_script::{TokenKind, tokenize};
+use quorate_custom_protocol::{TokenKind, tokenize};
 use yew::{AttrValue, Html, Properties, classes, component, html, use_memo};
 
 /// Code that exceeds this size is shown as plain text, because highlighting it would make the page

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Argument, NodeId, Phrase};
+use quorate_core::{Argument, NodeId, Phrase};
+use quorate_custom_protocol::{StateField, property_line, state};
 use quorate_scenario::limits;
-use quorate_script::{StateField, property_line, state};
-use quorate_sim::{PropertyStatus, Verdict};
+use quorate_simulator::{PropertyStatus, Verdict};
 use yew::{Html, classes, component, html, use_effect_with, use_state_eq};
 
 use super::code_pane::line_link;

@@ -1,7 +1,7 @@
 //! The list of guided labs, with the user's progress.
 
-use quorate_labs::{LABS, Lab, Step};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{LABS, Lab, Step};
 use yew::{Html, classes, component, html};
 
 use super::document::Document;

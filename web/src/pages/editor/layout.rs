@@ -1,6 +1,6 @@
 //! Arranges the code, the cluster view, the inspector and the timeline.
 
-use quorate_proto::PropertyKind;
+use quorate_core::PropertyKind;
 use yew::{Html, KeyboardEvent, classes, component, html, use_node_ref};
 
 use super::code_pane::CodePane;

@@ -1,6 +1,6 @@
 //! The editor's menus for files, drafts and templates.
 
-use quorate_labs::templates::TEMPLATES;
+use quorate_guided_labs::templates::TEMPLATES;
 use web_sys::{File, HtmlElement, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::{

@@ -1,7 +1,7 @@
 //! Shows the progress and result of randomized testing. Outside guided labs, the Test button runs
 //! these tests.
 
-use quorate_proto::{Argument, Language};
+use quorate_core::{Argument, Language};
 use yew::{Html, component, html};
 
 use super::workspace::{TEST_RUNS, Workspace, use_workspace};

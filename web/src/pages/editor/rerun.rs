@@ -1,9 +1,9 @@
 //! Builds the scenario for the Run button, which repeats the previous run with the edited code.
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 use quorate_scenario::custom::CODE_MARKER;
 use quorate_scenario::{Scenario, decode, script};
-use quorate_sim::{Record, Run, Setup, Timestamp};
+use quorate_simulator::{Record, Run, Setup, Timestamp};
 
 /// The maximum number of events to simulate when looking for the first message.
 const LOOKAHEAD_EVENTS: usize = 64;
@@ -58,7 +58,7 @@ mod tests {
     const TIMERS: &str = r#"fn on_start() { set_timer("a", 50); set_timer("b", 60); }"#;
 
     fn repeated_scenario(code: &str) -> Scenario {
-        quorate_script::install();
+        quorate_custom_protocol::install();
         let previous = format!("custom seed=9\n10 fire A b\n{CODE_MARKER}\n{TIMERS}");
         let previous = decode(&previous, &[]).expect("the script should parse").scenario;
         repeat(&previous, Document::Draft(1).scenario(code).expect("the code should compile"))

@@ -7,9 +7,9 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use quorate_proto::{NodeId, Process, Status};
-use quorate_script::{StateField, execution, state};
-use quorate_sim::{Detail, Event, EventKind, Record, Run};
+use quorate_core::{NodeId, Process, Status};
+use quorate_custom_protocol::{StateField, execution, state};
+use quorate_simulator::{Detail, Event, EventKind, Record, Run};
 use yew::{hook, use_memo};
 
 use crate::platform::browser::now_ms;
@@ -192,7 +192,7 @@ fn on_timer(name) {
 }";
 
     fn session(actions: &str) -> Session {
-        quorate_script::install();
+        quorate_custom_protocol::install();
         let script = format!("custom\n{actions}\n--- protocol ---\n{CODE}");
         Session::open(decode(&script, &[]).expect("the script should parse").scenario)
     }

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Argument, NodeId, Status};
-use quorate_script::StateField;
+use quorate_core::{Argument, NodeId, Status};
+use quorate_custom_protocol::StateField;
 use yew::{Html, classes, component, html};
 
 use super::highlight;

@@ -1,7 +1,9 @@
 //! The test list for a guided lab step, with progress and failure details.
 
-use quorate_labs::{Depth, Failure, Step, Test, TestReport, TestResult, TestStatus, tests_version};
-use quorate_proto::{Argument, Language};
+use quorate_core::{Argument, Language};
+use quorate_guided_labs::{
+    Depth, Failure, Step, Test, TestReport, TestResult, TestStatus, tests_version,
+};
 use web_sys::Element;
 use yew::{
     Callback, Html, Properties, classes, component, html, use_effect, use_mut_ref, use_node_ref,

@@ -1,8 +1,8 @@
 //! Maps the playback position to source lines.
 
-use quorate_proto::{Argument, NodeId, Tick};
-use quorate_script::{Diagnostic, execution};
-use quorate_sim::{Event, EventKind};
+use quorate_core::{Argument, NodeId, Tick};
+use quorate_custom_protocol::{Diagnostic, execution};
+use quorate_simulator::{Event, EventKind};
 
 use super::highlight::LineMark;
 use crate::session::Session;

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
-use quorate_labs::{Depth, Step, TestReport, tests_version};
+use quorate_custom_protocol::{Diagnostic, check};
+use quorate_guided_labs::{Depth, Step, TestReport, tests_version};
 use quorate_scenario::{Scenario, decode, script};
-use quorate_script::{Diagnostic, check};
 use yew::{
     Callback, ContextProvider, Html, Properties, UseStateHandle, component, hook, html,
     use_context, use_effect_with, use_memo, use_state, use_state_eq,

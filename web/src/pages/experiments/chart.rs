@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Language, SortedMap, SortedSet};
-use quorate_scene::svg::{self, DocumentOptions};
-use quorate_scene::{Plot, PlotOptions, Point, Size, class};
+use quorate_core::{Language, SortedMap, SortedSet};
+use quorate_diagram::svg::{self, DocumentOptions};
+use quorate_diagram::{Plot, PlotOptions, Point, Size, class};
 use web_sys::Element;
 use yew::{
     Callback, Html, KeyboardEvent, MouseEvent, PointerEvent, Properties, UseStateHandle, component,
@@ -31,7 +31,7 @@ const WIDTH_INITIAL: u32 = 560;
 pub(super) struct ChartProps {
     /// The experiment ID, used to name exported files.
     pub(super) id: &'static str,
-    pub(super) chart: quorate_proto::Chart,
+    pub(super) chart: quorate_core::Chart,
 }
 
 /// A chart with a readout for the selected point and a legend that toggles series.
@@ -129,7 +129,7 @@ fn next_point(
 
 /// Renders a toggle for each group of series.
 fn legend(
-    chart: &quorate_proto::Chart,
+    chart: &quorate_core::Chart,
     hidden_groups: &UseStateHandle<SortedSet<usize>>,
     language: Language,
 ) -> Html {

@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use quorate_core::Language;
 use quorate_experiment::{ExperimentRun, find};
-use quorate_proto::Language;
 use yew::{
     Callback, Html, MouseEvent, Properties, component, html, use_effect_with, use_memo, use_state,
 };

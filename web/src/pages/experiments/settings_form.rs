@@ -1,7 +1,7 @@
 //! The experiment settings form. Settings are stored in the URL.
 
+use quorate_core::Language;
 use quorate_experiment::{Domain, Experiment, Setting, SettingValue, Settings, find};
-use quorate_proto::Language;
 use yew::{Callback, Html, Properties, component, html};
 
 use crate::platform::browser;

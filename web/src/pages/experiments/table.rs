@@ -1,7 +1,7 @@
 //! Experiment results as an HTML table and as CSV.
 
+use quorate_core::{Language, Origin};
 use quorate_experiment::{Cell, ExperimentRun};
-use quorate_proto::{Language, Origin};
 use yew::{Callback, Html, html};
 
 use crate::platform::browser::save_file;

@@ -1,7 +1,7 @@
 //! The gallery card for an example.
 
 use quorate_catalog::CatalogExample;
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Html, html};
 
 use super::thumbnail::Thumbnail;

@@ -1,7 +1,7 @@
 //! The gallery section for side-by-side comparisons.
 
 use quorate_catalog::{CatalogExample, examples};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Html, html};
 
 use super::card::card;

@@ -1,7 +1,7 @@
 //! The learning path for each protocol: its lessons in order, and the user's progress.
 
 use quorate_catalog::{CatalogExample, PROTOCOLS};
-use quorate_proto::{AnyProtocol, Language, Meta};
+use quorate_core::{AnyProtocol, Language, Meta};
 use yew::{Callback, Html, MouseEvent, component, html, use_memo, use_state_eq};
 
 use crate::navigation::route_to_example;

@@ -1,7 +1,7 @@
 //! Examples grouped by topic, in course order.
 
 use quorate_catalog::{TOPICS, Topic, example};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Html, html};
 
 use crate::navigation::route_to_example;

@@ -14,7 +14,7 @@ mod search;
 mod thumbnail;
 
 use quorate_catalog::find;
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use yew::{Html, component, html, use_effect_with};
 
 use crate::platform::browser;

@@ -2,7 +2,7 @@
 //! examples.
 
 use quorate_catalog::{exercises, incidents};
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Html, InputEvent, MouseEvent, TargetCast, component, html, use_state_eq};
 

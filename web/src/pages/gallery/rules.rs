@@ -1,7 +1,7 @@
 //! The list of injectable bugs, each linked to its counterexample.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::{AnyProtocol, Bug};
+use quorate_core::{AnyProtocol, Bug};
 use yew::{Html, MouseEvent, html};
 
 use crate::navigation::write_url;

@@ -1,7 +1,7 @@
 //! Example search. Queries match titles, summaries, steps and topic keywords in both languages.
 
 use quorate_catalog::{CatalogExample, Incident, PROTOCOLS, TOPICS, Topic, examples, incident};
-use quorate_proto::{Language, LessonStep, Phrase};
+use quorate_core::{Language, LessonStep, Phrase};
 use yew::{Html, hook, html, use_effect_with};
 
 use super::incident::byline;

@@ -1,12 +1,12 @@
 //! A thumbnail of the cluster view at the end of a scenario.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::Language;
-use quorate_proto::time::SECOND;
+use quorate_core::Language;
+use quorate_core::time::SECOND;
+use quorate_diagram::{ClusterOptions, Sides, Size};
 use quorate_scenario::limits::NODES_MAX;
 use quorate_scenario::{Scenario, decode};
-use quorate_scene::{ClusterOptions, Sides, Size};
-use quorate_sim::{Record, Run, Timestamp};
+use quorate_simulator::{Record, Run, Timestamp};
 use yew::{AttrValue, Html, Properties, component, html, use_memo, use_mut_ref, use_node_ref};
 
 use crate::platform::browser::use_is_in_view;

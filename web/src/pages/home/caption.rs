@@ -1,6 +1,6 @@
 //! The caption below the cluster on the home page, derived from the node states.
 
-use quorate_proto::{Argument, Cell, Operation, Text, Value};
+use quorate_core::{Argument, Cell, Operation, Text, Value};
 
 use super::cluster::{Cluster, Node};
 use crate::text::home as texts;
@@ -133,10 +133,10 @@ impl Cluster<'_> {
 #[cfg(test)]
 mod tests {
     use quorate_catalog::PROTOCOLS;
-    use quorate_proto::Language;
-    use quorate_proto::time::MILLISECOND;
+    use quorate_core::Language;
+    use quorate_core::time::MILLISECOND;
     use quorate_scenario::decode;
-    use quorate_sim::Action;
+    use quorate_simulator::Action;
 
     use super::*;
     use crate::session::Session;

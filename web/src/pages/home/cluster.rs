@@ -1,7 +1,7 @@
 //! The state of the cluster on the home page, and the actions that its three buttons trigger.
 
-use quorate_proto::{Cell, Key, NodeId, NodeView, Operation, Status, majority};
-use quorate_sim::{Action, Group, World};
+use quorate_core::{Cell, Key, NodeId, NodeView, Operation, Status, majority};
+use quorate_simulator::{Action, Group, World};
 
 use crate::session::Session;
 

@@ -2,8 +2,8 @@
 //!
 //! Its layout must match the placeholder that it replaces in `index.html`.
 
-use quorate_proto::Text;
-use quorate_sim::Action;
+use quorate_core::Text;
+use quorate_simulator::Action;
 use yew::{Callback, Html, MouseEvent, component, html, use_effect_with, use_node_ref};
 
 use super::caption::Caption;

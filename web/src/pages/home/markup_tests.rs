@@ -1,7 +1,7 @@
 //! Checks that the data hard-coded in the static home page (`index.html`) matches the catalog.
 
 use quorate_catalog::{PROTOCOLS, example, exercises, find, incident, incidents};
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_testing::manual::assert_up_to_date;
 
 use crate::state::{GalleryPage, Route};

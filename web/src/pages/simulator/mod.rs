@@ -12,7 +12,7 @@ mod url_sync;
 use std::cell::Cell;
 use std::rc::Rc;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::platform::spawn_local;
 use yew::{
     Classes, ContextProvider, Html, Properties, classes, component, html, use_effect_with,

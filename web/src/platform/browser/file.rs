@@ -1,7 +1,7 @@
 //! Saving and opening local files, without a server.
 
 use js_sys::{Array, Uint8Array};
-use quorate_proto::Text;
+use quorate_core::Text;
 use quorate_scenario::limits::SCRIPT_BYTES_MAX;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};

@@ -17,7 +17,7 @@ mod use_sliced_memo;
 mod use_visibility;
 
 use gloo::utils::{document, window};
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::unescape;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, KeyboardEvent, MediaQueryList, SvgElement};

@@ -2,7 +2,7 @@
 //!
 //! DOM errors are ignored, since a stale drawing is better than a panic.
 
-use quorate_scene::{Coordinate, Point, Shape};
+use quorate_diagram::{Coordinate, Point, Shape};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgGraphicsElement, SvgTransform};
 use yew::Html;

@@ -1,7 +1,7 @@
 //! Faults that target the current leader or coordinator.
 
-use quorate_proto::{Meta, NodeId, Phrase, Role, Status};
-use quorate_sim::{Action, Group};
+use quorate_core::{Meta, NodeId, Phrase, Role, Status};
+use quorate_simulator::{Action, Group};
 
 use super::ActionItem;
 use super::node::isolate;
@@ -82,7 +82,7 @@ pub(super) fn partition_leader_into_minority(session: &Session) -> Option<Action
 #[cfg(test)]
 mod tests {
     use quorate_catalog::DEFAULT_PROTOCOL;
-    use quorate_proto::time::SECOND;
+    use quorate_core::time::SECOND;
 
     use super::*;
 

@@ -3,8 +3,8 @@
 //! These actions identify a message by sender, receiver and kind instead of by sequence number, so
 //! that the resulting script is readable and does not depend on the seed.
 
-use quorate_proto::{NodeId, Phrase, Text};
-use quorate_sim::{
+use quorate_core::{NodeId, Phrase, Text};
+use quorate_simulator::{
     Action, Group, InFlightMessage, MessageFault, MessagePattern, MessageSelector, Packet,
     Selection, World,
 };

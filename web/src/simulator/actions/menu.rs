@@ -1,9 +1,9 @@
 //! Builds the context menu. Its actions depend on the selected item and the current simulation
 //! state.
 
-use quorate_proto::{NodeId, Phrase, Status, Text};
-use quorate_sim::{Action, DiskMode, Host, MessageId, MessagePattern};
-use quorate_story::{ActionKind, Limits};
+use quorate_core::{NodeId, Phrase, Status, Text};
+use quorate_lesson::{ActionKind, Limits};
+use quorate_simulator::{Action, DiskMode, Host, MessageId, MessagePattern};
 
 use super::ActionItem;
 use super::forms::{action_kinds, form_title};
@@ -244,9 +244,9 @@ fn cluster_items(session: &Session) -> Vec<MenuItem> {
 #[cfg(test)]
 mod tests {
     use quorate_catalog::DEFAULT_PROTOCOL;
-    use quorate_proto::Language;
-    use quorate_proto::time::SECOND;
-    use quorate_sim::Group;
+    use quorate_core::Language;
+    use quorate_core::time::SECOND;
+    use quorate_simulator::Group;
 
     use super::*;
     use crate::simulator::actions::crash_leader;
@@ -361,7 +361,7 @@ mod tests {
             "the client has no pending request"
         );
         assert!(menu_actions(node_target(client), &session).is_empty());
-        let operation = quorate_proto::Operation::Get { key: quorate_proto::Key::X };
+        let operation = quorate_core::Operation::Get { key: quorate_core::Key::X };
         session.act(Action::Request { client, to: None, operation });
         assert_eq!(menu_actions(node_target(client), &session), [next]);
         assert!(menu_actions(node_target(node), &session).contains(&retry_at_node));

@@ -10,9 +10,9 @@ mod network;
 mod node;
 mod request_form;
 
-use quorate_proto::{Phrase, Text};
-use quorate_sim::Action;
-use quorate_story::{ActionKind, Limits};
+use quorate_core::{Phrase, Text};
+use quorate_lesson::{ActionKind, Limits};
+use quorate_simulator::Action;
 use yew::{Html, html};
 
 use crate::simulator::context::SimulatorContext;

@@ -1,8 +1,8 @@
 //! Actions on messages, network links and the whole network.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, Ratio, Status};
-use quorate_sim::{Action, Group, MessageId, MessageRule, NetworkChange, World};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{NodeId, Ratio, Status};
+use quorate_simulator::{Action, Group, MessageId, MessageRule, NetworkChange, World};
 
 use super::ActionItem;
 use super::manual::waiting_message_actions;

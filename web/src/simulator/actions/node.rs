@@ -1,10 +1,10 @@
 //! Actions on a node's process, links, timers, clock and disk.
 
 use quorate_catalog::is_redundant_command;
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{AdminCommand, Meta, NodeId, Phrase, Status, Text, Tick, TimerCode};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{AdminCommand, Meta, NodeId, Phrase, Status, Text, Tick, TimerCode};
 use quorate_scenario::limits::AFFECTED_LINKS_MAX;
-use quorate_sim::{Action, DiskMode, Group, Record, World};
+use quorate_simulator::{Action, DiskMode, Group, Record, World};
 
 use super::ActionItem;
 use crate::session::Session;

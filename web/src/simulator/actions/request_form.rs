@@ -1,8 +1,8 @@
 //! The form for sending a client request.
 
-use quorate_proto::{Key, NodeId, Operation, Phrase};
+use quorate_core::{Key, NodeId, Operation, Phrase};
 use quorate_scenario::limits::NODES_MAX;
-use quorate_sim::Action;
+use quorate_simulator::Action;
 use yew::{Callback, Html, Properties, UseStateHandle, component, html, use_state_eq};
 
 use crate::simulator::context::{SimulatorContext, use_simulator};

@@ -35,7 +35,7 @@ pub(crate) fn next_focus(rows: &FocusRows, focused: Selection, key: &str) -> Sel
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::NodeId;
+    use quorate_core::NodeId;
 
     use super::*;
 

@@ -1,9 +1,9 @@
 //! Converts mouse or touch drags and node selections into actions that cut links or partition the
 //! network.
 
-use quorate_proto::NodeId;
-use quorate_scene::Point;
-use quorate_sim::{Action, Group};
+use quorate_core::NodeId;
+use quorate_diagram::Point;
+use quorate_simulator::{Action, Group};
 
 /// Returns the actions that cut every network link crossed by `line`. A line through the whole
 /// cluster yields a single partition action. A shorter line yields one action per link.

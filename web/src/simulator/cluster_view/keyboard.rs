@@ -2,8 +2,8 @@
 
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
-use quorate_proto::NodeId;
-use quorate_story::ActionKind;
+use quorate_core::NodeId;
+use quorate_lesson::ActionKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlBodyElement};
 use yew::{Callback, KeyboardEvent, NodeRef, hook, use_effect_with};

@@ -1,7 +1,7 @@
 //! Computes the space that the cluster view reserves for the toolbar, narration and lesson card.
 
-use quorate_proto::NodeId;
-use quorate_scene::{Callout, Layout, Point, Size};
+use quorate_core::NodeId;
+use quorate_diagram::{Callout, Layout, Point, Size};
 
 use crate::session::{Session, SessionHandle};
 use crate::simulator::context::SimulatorContext;

@@ -14,9 +14,9 @@ mod notice;
 mod pointer;
 mod swap;
 
-use quorate_proto::SortedSet;
-use quorate_scene::{EntryText, Highlights, Sides};
-use quorate_sim::{Group, MessageFilter, MessageId, PropertyStatus};
+use quorate_core::SortedSet;
+use quorate_diagram::{EntryText, Highlights, Sides};
+use quorate_simulator::{Group, MessageFilter, MessageId, PropertyStatus};
 use yew::{Callback, Html, component, html, use_effect_with, use_node_ref, use_state_eq};
 
 use crate::platform::browser::{use_element_size, use_media_query};

@@ -1,6 +1,6 @@
 //! Notification banners for seek progress, suspended runs and invalid scenario links.
 
-use quorate_proto::Argument;
+use quorate_core::Argument;
 use yew::{Callback, Html, MouseEvent, component, html, use_effect_with, use_state_eq};
 
 use crate::platform::browser::memory_used;

@@ -1,8 +1,8 @@
 //! Mouse, pen and touch input for the cluster view.
 
-use quorate_proto::NodeId;
-use quorate_scene::Point;
-use quorate_sim::MessageId;
+use quorate_core::NodeId;
+use quorate_diagram::Point;
+use quorate_simulator::MessageId;
 use web_sys::Element;
 use yew::{Callback, MouseEvent, NodeRef, PointerEvent, TargetCast, UseStateHandle};
 

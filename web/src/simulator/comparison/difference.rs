@@ -1,9 +1,9 @@
 //! Describes how two runs of the same protocol differ.
 
 use quorate_catalog::CatalogExample;
-use quorate_proto::Meta;
+use quorate_core::Meta;
 use quorate_scenario::parameter_value;
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 
 use crate::simulator::context::SimulatorContext;
 use crate::state::Side;

@@ -1,9 +1,9 @@
 //! A timeline of the injected faults, drawn between the space-time diagrams of two protocols.
 
-use quorate_proto::{Meta, Tick};
+use quorate_core::{Meta, Tick};
+use quorate_diagram::{Diagram, Font, Point, Shape};
 use quorate_scenario::describe_action;
-use quorate_scene::{Diagram, Font, Point, Shape};
-use quorate_sim::ScheduledAction;
+use quorate_simulator::ScheduledAction;
 use yew::{Html, Properties, component, html, use_node_ref};
 
 use crate::platform::browser::use_element_size;

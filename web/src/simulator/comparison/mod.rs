@@ -7,8 +7,8 @@ mod answers;
 mod difference;
 mod fault_track;
 
-use quorate_proto::Argument;
-use quorate_sim::PropertyStatus;
+use quorate_core::Argument;
+use quorate_simulator::PropertyStatus;
 use yew::{Callback, ContextProvider, FocusEvent, Html, PointerEvent, component, html};
 
 use crate::session::Session;

@@ -1,9 +1,9 @@
 //! The goal checklist. Progress is shown as a row of slots that fill up: a circle for each node
 //! that the goal requires, and a square for each student action.
 
-use quorate_proto::{Argument, Language};
-use quorate_sim::ScheduledAction;
-use quorate_story::{ActionKind, ClauseProgress, Exercise, Progress};
+use quorate_core::{Argument, Language};
+use quorate_lesson::{ActionKind, ClauseProgress, Exercise, Progress};
+use quorate_simulator::ScheduledAction;
 use yew::{Html, classes, html};
 
 use crate::simulator::context::SimulatorContext;

@@ -5,11 +5,11 @@
 
 use std::rc::Rc;
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{Argument, Tick};
+use quorate_core::time::SECOND;
+use quorate_core::{Argument, Tick};
+use quorate_lesson::{Assignment, Exercise, Judgment, Rejection};
 use quorate_scenario::describe_action;
-use quorate_sim::ScheduledAction;
-use quorate_story::{Assignment, Exercise, Judgment, Rejection};
+use quorate_simulator::ScheduledAction;
 use yew::{
     Html, Properties, classes, component, hook, html, use_effect_with, use_mut_ref, use_state_eq,
 };

@@ -1,7 +1,7 @@
 //! Exercises: the student's task panel and the instructor's editor.
 //!
 //! All state (steps, answers and the student's name) is stored in the scenario's annotations, and
-//! is therefore part of the URL. Grading is done by `quorate_story`.
+//! is therefore part of the URL. Grading is done by `quorate_lesson`.
 
 mod checklist;
 mod editor;
@@ -15,9 +15,9 @@ mod submission_form;
 use std::rc::Rc;
 
 use quorate_catalog::{BuiltinExercise, PROTOCOLS, exercise_script, exercises};
-use quorate_proto::Tick;
-use quorate_sim::ScheduledAction;
-use quorate_story::{Assignment, Library, Submission};
+use quorate_core::Tick;
+use quorate_lesson::{Assignment, Library, Submission};
+use quorate_simulator::ScheduledAction;
 use yew::{Callback, Html, MouseEvent, hook, html, use_memo};
 
 use crate::navigation::{replace, route_to};

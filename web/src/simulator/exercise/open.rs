@@ -1,10 +1,10 @@
 //! Loads built-in exercises and shared lessons that contain questions, tasks or goals.
 
 use quorate_catalog::BuiltinExercise;
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
+use quorate_lesson::Lesson;
 use quorate_scenario::{ParseWarning, Position, Scenario, decode};
-use quorate_sim::Timestamp;
-use quorate_story::Lesson;
+use quorate_simulator::Timestamp;
 
 use super::LIBRARY;
 use crate::platform::deferred::OpenedLesson;

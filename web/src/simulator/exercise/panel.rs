@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use quorate_lesson::Assignment;
 use quorate_scenario::link;
-use quorate_story::Assignment;
 use yew::{Html, classes, component, html, use_effect_with, use_state_eq};
 
 use super::goal::GoalProgress;

@@ -1,6 +1,6 @@
 //! A multiple-choice question with an explanation of the selected answer.
 
-use quorate_story::{Assignment, Question};
+use quorate_lesson::{Assignment, Question};
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 use super::{assignment_key, submission, update_submission};

@@ -1,6 +1,6 @@
 //! The content of the lesson card for a user-authored step.
 
-use quorate_story::{AuthoredStep, StepText, Task};
+use quorate_lesson::{AuthoredStep, StepText, Task};
 use yew::{Html, component, html, use_effect_with};
 
 use super::question::graded_question;

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
+use quorate_lesson::{Assignment, Submission};
 use quorate_scenario::limits::LINK_CHARACTERS_MAX;
 use quorate_scenario::{address, link};
-use quorate_sim::ScheduledAction;
-use quorate_story::{Assignment, Submission};
+use quorate_simulator::ScheduledAction;
 use web_sys::Element;
 use yew::{
     Callback, ContextProvider, Html, MouseEvent, Properties, component, hook, html,

@@ -1,9 +1,9 @@
 //! Draws the grid cells on a canvas.
 
 use gloo::utils::window;
-use quorate_proto::{Compartment, NodeId};
-use quorate_scene::{GridCell, GridScene, Insets, Size};
-use quorate_sim::EventKind;
+use quorate_core::{Compartment, NodeId};
+use quorate_diagram::{GridCell, GridScene, Insets, Size};
+use quorate_simulator::EventKind;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 use yew::NodeRef;

@@ -1,8 +1,8 @@
 //! The chart below the timeline scrubber. It plots the fraction of nodes in each state over time,
 //! together with the analytical prediction.
 
-use quorate_proto::Tick;
-use quorate_scene::{Plot, PlotOptions, Point, Shape, Size, SpreadCurves};
+use quorate_core::Tick;
+use quorate_diagram::{Plot, PlotOptions, Point, Shape, Size, SpreadCurves};
 use web_sys::Element;
 use yew::{Callback, Html, PointerEvent, component, html, use_node_ref};
 

@@ -1,7 +1,7 @@
 //! Mouse, pen, touch and keyboard input for the grid view.
 
-use quorate_scene::{Direction, GridCut, Point};
-use quorate_sim::Action;
+use quorate_diagram::{Direction, GridCut, Point};
+use quorate_simulator::Action;
 use web_sys::Element;
 use yew::{Callback, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, UseStateHandle};
 

@@ -1,7 +1,7 @@
 //! Inspector sections for the grid view: node counts by state, and one node's gossip history.
 
-use quorate_proto::{Argument, NodeId, Phrase};
-use quorate_scene::{GridCell, PropagationTrace};
+use quorate_core::{Argument, NodeId, Phrase};
+use quorate_diagram::{GridCell, PropagationTrace};
 use yew::{Html, component, html};
 
 use super::{cell_counts, format_percentage, legend_label};

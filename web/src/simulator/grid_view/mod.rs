@@ -15,8 +15,8 @@ mod thumbnail;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use quorate_proto::{Argument, Compartment, Phrase, Ratio};
-use quorate_scene::{GridCell, count_cells};
+use quorate_core::{Argument, Compartment, Phrase, Ratio};
+use quorate_diagram::{GridCell, count_cells};
 use yew::{Html, component, html, use_effect_with, use_memo, use_node_ref, use_state_eq};
 
 use crate::platform::browser::{PREFERS_DARK, use_element_size, use_media_query};

@@ -1,8 +1,8 @@
 //! The grid overlay, which shows the predicted spread of the update, the partition line and the
 //! selected node's gossip path.
 
-use quorate_proto::{Argument, NodeId, Ratio};
-use quorate_scene::{Coordinate, Font, Point, PropagationTrace, Shape, SpreadCurves};
+use quorate_core::{Argument, NodeId, Ratio};
+use quorate_diagram::{Coordinate, Font, Point, PropagationTrace, Shape, SpreadCurves};
 use yew::{Html, html};
 
 use super::canvas::GridCanvas;

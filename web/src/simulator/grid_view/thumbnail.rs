@@ -1,8 +1,8 @@
 //! The grid thumbnail for the gallery.
 
-use quorate_scene::svg::{self, DocumentOptions};
-use quorate_scene::{GridCell, GridScene, Insets, Shape, Size};
-use quorate_sim::World;
+use quorate_diagram::svg::{self, DocumentOptions};
+use quorate_diagram::{GridCell, GridScene, Insets, Shape, Size};
+use quorate_simulator::World;
 
 use super::canvas::cell_width;
 use super::cell_class;

@@ -1,11 +1,11 @@
 //! The printable handout for the lesson, exercise or quiz that is open on the simulator page.
 
-use quorate_proto::{LessonPrompt, Tick};
+use quorate_core::{LessonPrompt, Tick};
+use quorate_diagram::{ClusterOptions, EntryText};
+use quorate_lesson::{Assignment, AuthoredStep, Lesson, LessonPlayer, StepText, Task};
 use quorate_scenario::limits::TIME_MAX;
 use quorate_scenario::{Scenario, address};
-use quorate_scene::{ClusterOptions, EntryText};
-use quorate_sim::{Timestamp, World};
-use quorate_story::{Assignment, AuthoredStep, Lesson, LessonPlayer, StepText, Task};
+use quorate_simulator::{Timestamp, World};
 use yew::{Callback, Html, component, html};
 
 use super::parts::{answer_lines, choices, diagram, exercise, final_state_diagram, header};

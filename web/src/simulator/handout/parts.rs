@@ -1,11 +1,11 @@
 //! Building blocks shared by the handouts for lessons, exercises and assignments.
 
-use quorate_proto::{Language, Phrase, Tick};
+use quorate_core::{Language, Phrase, Tick};
+use quorate_diagram::{ClusterOptions, EntryText, Sides, Size};
+use quorate_lesson::Exercise;
 use quorate_scenario::Scenario;
 use quorate_scenario::limits::NODES_MAX;
-use quorate_scene::{ClusterOptions, EntryText, Sides, Size};
-use quorate_sim::{Record, Run, World};
-use quorate_story::Exercise;
+use quorate_simulator::{Record, Run, World};
 use yew::{Html, classes, html};
 
 use super::Audience;

@@ -1,8 +1,8 @@
 //! The lesson bar below the cluster view, with a progress indicator and navigation buttons.
 
 use gloo::utils::document;
-use quorate_proto::text::format_duration;
-use quorate_proto::{LessonPrompt, Phrase};
+use quorate_core::text::format_duration;
+use quorate_core::{LessonPrompt, Phrase};
 use web_sys::HtmlElement;
 use yew::{
     Callback, Html, MouseEvent, NodeRef, component, hook, html, use_effect_with, use_node_ref,

@@ -1,10 +1,10 @@
 //! The lesson card, which shows a step's text next to the relevant nodes.
 
 use quorate_catalog::CatalogExample;
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
+use quorate_diagram::{Coordinate, Point};
+use quorate_lesson::{RunSide, StepText};
 use quorate_scenario::describe_action;
-use quorate_scene::{Coordinate, Point};
-use quorate_story::{RunSide, StepText};
 use web_sys::HtmlElement;
 use yew::{Html, Properties, component, html, use_effect_with, use_node_ref};
 

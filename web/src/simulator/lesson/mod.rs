@@ -21,7 +21,7 @@ mod question;
 mod takeaway;
 mod undo;
 
-use quorate_proto::{Example, LessonPrompt};
+use quorate_core::{Example, LessonPrompt};
 use quorate_scenario::find_example;
 
 use crate::platform::deferred;

@@ -4,10 +4,10 @@
 use std::fmt::Debug;
 
 use quorate_catalog::{PROTOCOLS, examples, side_by_side_example};
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::{LessonPrompt, NodeId, Tick};
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::{LessonPrompt, NodeId, Tick};
 use quorate_scenario::limits::NODES_MAX;
-use quorate_sim::Action;
+use quorate_simulator::Action;
 
 use crate::session::{
     MEMORY_TEST_LOCK, OpenedSession, Session, SessionHandle, ShownStep, open_with,

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::Text;
+use quorate_core::Text;
 use web_sys::File;
 
 use super::backup;
@@ -149,7 +149,7 @@ pub(crate) async fn import_progress_file(file: &File, dispatcher: &Dispatcher) -
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::Language::English;
+    use quorate_core::Language::English;
 
     use super::*;
 

@@ -1,9 +1,9 @@
 //! A lesson's prediction questions and tasks, and the feedback on a prediction.
 
-use quorate_proto::{LessonPrompt, Phrase};
+use quorate_core::{LessonPrompt, Phrase};
+use quorate_lesson::StepText;
 use quorate_scenario::describe_action;
-use quorate_sim::Action;
-use quorate_story::StepText;
+use quorate_simulator::Action;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 use super::answer;

@@ -1,9 +1,9 @@
 //! A protocol's parameter calculator, which has input fields for parameters and tables of derived
 //! values.
 
-use quorate_proto::{Calculator, Matrix, MatrixCell, MatrixRow};
-use quorate_scene::class;
-use quorate_story::ActionKind;
+use quorate_core::{Calculator, Matrix, MatrixCell, MatrixRow};
+use quorate_diagram::class;
+use quorate_lesson::ActionKind;
 use yew::{Html, classes, component, html};
 
 use super::settings::LiveParameters;

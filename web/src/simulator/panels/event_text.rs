@@ -1,8 +1,8 @@
 //! Human-readable descriptions of events and messages.
 
-use quorate_proto::{Language, Meta, Outcome, Phrase, Tone};
+use quorate_core::{Language, Meta, Outcome, Phrase, Tone};
 use quorate_scenario::{describe_action, describe_no_effect};
-use quorate_sim::{Event, EventKind, LossReason, MessageId, Packet};
+use quorate_simulator::{Event, EventKind, LossReason, MessageId, Packet};
 
 use crate::text::panels as texts;
 
@@ -102,7 +102,7 @@ pub(super) fn packet_tone(packet: &Packet, meta: &'static Meta) -> Tone {
 
 /// Describes the response to a client request.
 pub(super) fn outcome_text(outcome: Outcome, language: Language) -> String {
-    use quorate_proto::OperationResult;
+    use quorate_core::OperationResult;
     let text = match outcome {
         Outcome::Done(OperationResult::Value(Some(value))) => {
             texts::RESPONSE_OK.with([value.into()])

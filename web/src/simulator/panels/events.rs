@@ -2,9 +2,9 @@
 
 use std::cell::Cell;
 
-use quorate_proto::{Argument, Mark, NodeId, Tick};
-use quorate_scene::class;
-use quorate_sim::{Event, EventKind};
+use quorate_core::{Argument, Mark, NodeId, Tick};
+use quorate_diagram::class;
+use quorate_simulator::{Event, EventKind};
 use web_sys::HtmlElement;
 use yew::{
     Callback, Html, NodeRef, Properties, TargetCast, classes, component, hook, html,

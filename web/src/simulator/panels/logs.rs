@@ -1,8 +1,8 @@
 //! The logs of all nodes in one table, with a row per node and a column per log position.
 
-use quorate_proto::{NodeId, NodeView, Status};
-use quorate_scene::{AlignedCell, AlignedColumn, AlignedRow, AlignedRows, CellVisual, class};
-use quorate_sim::World;
+use quorate_core::{NodeId, NodeView, Status};
+use quorate_diagram::{AlignedCell, AlignedColumn, AlignedRow, AlignedRows, CellVisual, class};
+use quorate_simulator::World;
 use yew::{Html, classes, component, html};
 
 use super::calculator::calculator;

@@ -16,7 +16,7 @@ mod settings;
 mod tabs;
 mod verify;
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 use yew::{Html, classes, component, html};
 
 use crate::platform::deferred::{Deferred, DeferredComponent};

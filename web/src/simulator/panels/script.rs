@@ -1,7 +1,7 @@
 //! The script panel, where the user can view the current run as a script, edit it and apply it.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::{
     Decoded, ParseWarning, Position, Scenario, ScenarioError, decode, readable_script,
     uses_custom_protocol,

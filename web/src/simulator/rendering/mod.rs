@@ -5,8 +5,8 @@ mod playback;
 mod renderer;
 mod static_image;
 
-use quorate_proto::{NodeId, Tick};
-use quorate_scene::{
+use quorate_core::{NodeId, Tick};
+use quorate_diagram::{
     ClusterDrawing, ClusterOptions, ClusterScene, Frame, Highlights, Point, Shape,
 };
 use yew::Html;

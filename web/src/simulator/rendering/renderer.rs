@@ -4,8 +4,8 @@ use std::cell::{Cell, RefCell};
 use std::ops::RangeInclusive;
 use std::rc::{Rc, Weak};
 
-use quorate_proto::Language;
-use quorate_scene::{ClusterOptions, EntryText, Highlights, Insets, Point, Shape, Sides, Size};
+use quorate_core::Language;
+use quorate_diagram::{ClusterOptions, EntryText, Highlights, Insets, Point, Shape, Sides, Size};
 
 use super::ClusterSvg;
 use crate::session::Session;

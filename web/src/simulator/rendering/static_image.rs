@@ -1,9 +1,9 @@
 //! Static images of the cluster view.
 
-use quorate_proto::Tick;
-use quorate_scene::svg::{self, DocumentOptions};
-use quorate_scene::{ClusterOptions, ClusterScene, Frame};
-use quorate_sim::World;
+use quorate_core::Tick;
+use quorate_diagram::svg::{self, DocumentOptions};
+use quorate_diagram::{ClusterOptions, ClusterScene, Frame};
+use quorate_simulator::World;
 
 /// Renders the simulation at `tick` as an SVG that is styled by the page's style sheets.
 pub(crate) fn static_svg(world: &World, tick: Tick, options: &ClusterOptions) -> String {

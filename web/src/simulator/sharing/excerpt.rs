@@ -1,8 +1,8 @@
 //! Selects the part of a run to export as a sequence diagram or space-time diagram.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Kind, Tick};
-use quorate_sim::MessageFilter;
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Kind, Tick};
+use quorate_simulator::MessageFilter;
 use yew::{Callback, Html, html};
 
 use crate::session::Session;

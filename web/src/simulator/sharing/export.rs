@@ -1,12 +1,12 @@
 //! Exports a run to a file.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Language, Text, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Language, Text, Tick};
+use quorate_diagram::svg::{self, DocumentOptions};
+use quorate_diagram::{ClusterOptions, ClusterScene, Diagram, DiagramOptions, Frame, Style};
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
 use quorate_scenario::{Scenario, script};
-use quorate_scene::svg::{self, DocumentOptions};
-use quorate_scene::{ClusterOptions, ClusterScene, Diagram, DiagramOptions, Frame, Style};
-use quorate_sim::{Detail, Record, Run, World};
+use quorate_simulator::{Detail, Record, Run, World};
 
 use super::excerpt::Excerpt;
 use crate::platform::browser::{PREFERS_DARK, media_query, save_file, save_png};

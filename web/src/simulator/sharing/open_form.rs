@@ -2,7 +2,7 @@
 
 use quorate_assignment::Document;
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::{Language, Text};
+use quorate_core::{Language, Text};
 use quorate_scenario::{Position, ScenarioError, decode};
 use web_sys::{File, HtmlTextAreaElement};
 use yew::platform::spawn_local;

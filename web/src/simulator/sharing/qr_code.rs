@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use qrcodegen::{QrCode, QrCodeEcc};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Callback, Html, MouseEvent, Properties, component, html, use_memo, use_state_eq};
 
 use crate::platform::browser::save_file;

@@ -1,6 +1,6 @@
 //! The share dialog.
 
-use quorate_proto::{Argument, Phrase};
+use quorate_core::{Argument, Phrase};
 use quorate_scenario::{Scenario, address, limits, link};
 use yew::{Callback, Html, MouseEvent, Properties, UseStateHandle, component, html, use_state_eq};
 
@@ -216,7 +216,7 @@ mod tests {
     #[test]
     fn embed_code_has_theme_title_and_no_border() {
         let protocol = quorate_catalog::DEFAULT_PROTOCOL;
-        let mut scenario = Scenario::new(quorate_sim::Setup::new(protocol, 1));
+        let mut scenario = Scenario::new(quorate_simulator::Setup::new(protocol, 1));
         scenario.title = Some("one & two".to_owned());
         let base = "https://example.org/q/";
         let code = embed_code(base, &address(base, &scenario), &scenario, Theme::Dark);

@@ -1,8 +1,8 @@
 //! Removes the user's name, answers and solution from a run before it is shared.
 
+use quorate_lesson::Submission;
 use quorate_scenario::Scenario;
-use quorate_sim::Timestamp;
-use quorate_story::Submission;
+use quorate_simulator::Timestamp;
 
 use crate::session::SessionHandle;
 

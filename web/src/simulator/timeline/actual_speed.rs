@@ -1,7 +1,7 @@
 //! Shows the actual playback speed when the simulation cannot keep up with the selected speed.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Argument, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Argument, Tick};
 use yew::{Html, component, hook, html, use_effect_with, use_mut_ref, use_state_eq};
 
 use crate::platform::browser::now_ms;

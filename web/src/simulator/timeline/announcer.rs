@@ -2,8 +2,8 @@
 
 use std::cell::{Cell, RefCell};
 
-use quorate_proto::text::format_duration;
-use quorate_proto::{Argument, Language};
+use quorate_core::text::format_duration;
+use quorate_core::{Argument, Language};
 use yew::{Html, component, html, use_effect_with, use_memo, use_state_eq};
 
 use crate::platform::browser;

@@ -1,7 +1,7 @@
 //! The branch selector. Applying an action at an earlier time creates a new branch.
 
-use quorate_proto::{Argument, Text};
-use quorate_sim::Branch;
+use quorate_core::{Argument, Text};
+use quorate_simulator::Branch;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, component, html};
 

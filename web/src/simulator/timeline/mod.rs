@@ -7,7 +7,7 @@ mod diagram;
 mod scrubber;
 mod speed;
 
-use quorate_proto::text::format_duration;
+use quorate_core::text::format_duration;
 use yew::{Callback, Html, MouseEvent, component, html};
 
 use crate::session::SessionHandle;

@@ -1,9 +1,9 @@
 //! The scrubber: a slider over the whole run, with marks for notable events.
 
-use quorate_proto::text::format_duration;
-use quorate_proto::{Argument, Mark, Tick};
-use quorate_scene::{Coordinate, class};
-use quorate_sim::Marker;
+use quorate_core::text::format_duration;
+use quorate_core::{Argument, Mark, Tick};
+use quorate_diagram::{Coordinate, class};
+use quorate_simulator::Marker;
 use web_sys::{Element, HtmlElement};
 use yew::{
     Callback, Html, KeyboardEvent, NodeRef, PointerEvent, component, html, use_effect_with,

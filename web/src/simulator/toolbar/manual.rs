@@ -1,6 +1,6 @@
 //! The toolbar toggle for manual message delivery, and the playback behavior in that mode.
 
-use quorate_sim::Action;
+use quorate_simulator::Action;
 use yew::{Html, component, html, use_effect_with, use_mut_ref};
 
 use crate::session::Session;

@@ -3,9 +3,9 @@
 mod manual;
 mod property_status;
 
-use quorate_proto::Phrase;
-use quorate_sim::Action;
-use quorate_story::ActionKind;
+use quorate_core::Phrase;
+use quorate_lesson::ActionKind;
+use quorate_simulator::Action;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, Html, MouseEvent, TargetCast, component, html};

@@ -1,6 +1,6 @@
 //! The always-visible property status indicator.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Callback, Html, MouseEvent, component, html};
 
 use crate::session::Session;

@@ -1,15 +1,15 @@
 //! Prints the non-linearizable keys of a history, each with a short counterexample.
 
 use anstyle::Style;
-use quorate_check::diagnose::{Failure, Operation};
-use quorate_check::read::{NeverWrittenValue, ParsedHistory};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_history_checker::diagnose::{Failure, Operation};
+use quorate_history_checker::read::{NeverWrittenValue, ParsedHistory};
 
 use crate::messages::{self, format_phrase};
 use crate::out::{Out, prefix};
 use crate::style::{self, Line, escape_controls, pad_right, width};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     KEY_HEADING(key) = "Key {key}: ", "键 {key}：";
     KEY = "key", "键";
     LINE = "line", "行号";

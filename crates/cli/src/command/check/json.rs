@@ -1,8 +1,8 @@
 //! The JSON output of `quorate check`.
 
-use quorate_check::diagnose::{Diagnosis, Failure};
-use quorate_check::read::{ModelKind, ParsedHistory};
-use quorate_check::{LinearizationPoint, Verdict};
+use quorate_history_checker::diagnose::{Diagnosis, Failure};
+use quorate_history_checker::read::{ModelKind, ParsedHistory};
+use quorate_history_checker::{LinearizationPoint, Verdict};
 use serde::Serialize;
 use serde_json::Number;
 

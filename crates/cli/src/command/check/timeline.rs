@@ -2,17 +2,17 @@
 
 use std::io;
 
-use quorate_check::diagnose::{Failure, Role, WindowEntry};
-use quorate_check::read::ParsedHistory;
-use quorate_proto::Language;
-use quorate_scene::{OperationTimeline, TimelineOperation, TimelineRole, svg};
+use quorate_core::Language;
+use quorate_diagram::{OperationTimeline, TimelineOperation, TimelineRole, svg};
+use quorate_history_checker::diagnose::{Failure, Role, WindowEntry};
+use quorate_history_checker::read::ParsedHistory;
 
 use crate::CliError;
 use crate::command::export::SvgOptions;
 use crate::messages::format_phrase;
 use crate::out::note;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TIMELINE_WRITTEN(path) = "wrote the timeline to {path}", "已将时间线写入 {path}";
     NOT_SVG(path) = "refusing to overwrite {path}, which is not an SVG file",
         "{path} 不是 SVG 文件，不予覆盖";

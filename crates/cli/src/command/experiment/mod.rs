@@ -155,6 +155,6 @@ fn status(progress: Progress, globals: &GlobalOptions) -> Status {
     Status::Unknown
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     USE_VALID_VALUE(valid) = "use {valid}", "有效取值：{valid}";
 }

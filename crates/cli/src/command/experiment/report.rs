@@ -1,7 +1,7 @@
 //! Prints experiment results. CSV is streamed row by row; tables and JSON are printed at the end.
 
+use quorate_core::{Language, Origin};
 use quorate_experiment::{Cell, Column, Experiment, ExperimentRun, Row, SettingValue, Settings};
-use quorate_proto::{Language, Origin};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 
@@ -180,7 +180,7 @@ impl Serialize for JsonRow<'_> {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     FORMULA = "Formula", "公式";
     PUBLISHED = "  published", "  论文数据";
 }

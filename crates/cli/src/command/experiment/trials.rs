@@ -105,6 +105,6 @@ impl TrialProgress {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNIT_TRIALS = "trials", "次试验";
 }

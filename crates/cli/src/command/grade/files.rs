@@ -89,7 +89,7 @@ fn unreadable(error: quorate_assignment::Error) -> FileContent {
     FileContent::Unreadable(error.render(language()))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NOT_TEXT =
         "This is not a text file. If it is a table, save the spreadsheet as CSV.",
         "这不是文本文件。如果是电子表格，请另存为 CSV。";

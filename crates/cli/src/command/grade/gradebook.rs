@@ -5,8 +5,8 @@ use quorate_assignment::{
     CsvFormat, Decision, FlagKind, Gradebook, Input, LabResult, Mark, MarkStatus, Points,
     PublishedAssignment, Row, RowStatus, Tally,
 };
-use quorate_labs::{Step, TestPlan, TestReport, TestStatus};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{Step, TestPlan, TestReport, TestStatus};
 use serde::Serialize;
 
 use super::saved_results::SavedResults;
@@ -324,7 +324,7 @@ fn summary(gradebook: &Gradebook, globals: &GlobalOptions) -> String {
     parts.join(messages::SEMICOLON.as_str(globals.language))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_ROWS =
         "the input contains no students or submissions", "输入中没有学生名单，也没有提交的作业";
     STUDENT = "Student", "学生";

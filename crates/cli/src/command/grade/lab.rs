@@ -1,8 +1,8 @@
 //! `quorate grade --lab`: runs the tests for one step of a guided lab on submitted solutions.
 
 use quorate_assignment::{LabJob, escape_formulas};
-use quorate_labs::{Failure, Step, TestPlan, TestReport, TestStatus};
-use quorate_proto::{Argument, Language};
+use quorate_core::{Argument, Language};
+use quorate_guided_labs::{Failure, Step, TestPlan, TestReport, TestStatus};
 use serde_json::{Value, json};
 
 use super::Options;
@@ -249,7 +249,7 @@ fn to_csv(step: Step, solutions: &[GradedSolution], language: Language) -> Strin
     String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOO_MANY_SEEDS(max) = "the range has more than {max} seeds", "范围内的随机种子超过 {max} 个";
     INHERITED(count) = "Tests from earlier steps: {count}", "之前步骤的 {count} 项测试";
     RUNS(count) = " ({count} runs)", "（运行 {count} 次）";

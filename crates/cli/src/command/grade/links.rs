@@ -1,8 +1,8 @@
 //! Prints the result of each link to a standalone exercise.
 
 use quorate_assignment::{Document, Input, LinkReport, LinkResult, Outcome};
-use quorate_proto::Tick;
-use quorate_story::Assignment;
+use quorate_core::Tick;
+use quorate_lesson::Assignment;
 use serde::Serialize;
 
 use super::{GlobalOptions, Options, Out, PASS_ASSIGNMENT, UNIT_SUBMISSIONS};
@@ -194,7 +194,7 @@ fn details(grade: &LinkResult, globals: &GlobalOptions) -> String {
     details.join(messages::SEMICOLON.as_str(globals.language))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_LINKS = "the file contains no submission links", "文件中没有提交链接";
     NO_LINKS_WITH_EXCERPT(text) =
         "the file contains no submission links; it starts with “{text}”",

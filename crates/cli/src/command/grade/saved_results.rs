@@ -59,7 +59,7 @@ impl<T: Serialize + DeserializeOwned> SavedResults<T> {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     OTHER_FILE = "this file was not created by --resume", "该文件不是由 --resume 创建的";
     USE_NEW_FILE = "pass the name of a new file", "请指定一个新的文件名";
 }

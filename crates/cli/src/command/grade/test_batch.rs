@@ -4,7 +4,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use indicatif::HumanDuration;
-use quorate_labs::{Step, TestPlan, TestReport, Tester};
+use quorate_guided_labs::{Step, TestPlan, TestReport, Tester};
 
 use super::{GlobalOptions, Options};
 use crate::interrupt;
@@ -22,7 +22,7 @@ const ESTIMATE_INTERVAL: Duration = Duration::from_secs(60);
 
 /// Identifies the tests and the simulator that runs them.
 pub(super) fn tests_version() -> String {
-    format!("{} {}", quorate_labs::tests_version(), env!("QUORATE_SOURCE_HASH"))
+    format!("{} {}", quorate_guided_labs::tests_version(), env!("QUORATE_SOURCE_HASH"))
 }
 
 pub(super) struct TestBatch<'a> {
@@ -112,7 +112,7 @@ impl<'a> TestBatch<'a> {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNIT_RUNS = "runs", "次运行";
     SOLUTION(number, all) = "solution {number} of {all}", "第 {number} 份，共 {all} 份";
     RESUMED(saved, all) =

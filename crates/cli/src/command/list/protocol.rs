@@ -1,7 +1,7 @@
 //! Prints the reference for one protocol.
 
 use quorate_catalog::{CatalogExample, incidents};
-use quorate_proto::{AnyProtocol, Language, Parameter, Phrase, Property, PropertyKind, Unit};
+use quorate_core::{AnyProtocol, Language, Parameter, Phrase, Property, PropertyKind, Unit};
 
 use super::topics::{example_entry, incident_entry};
 use super::{Entry, print_entries};
@@ -80,7 +80,7 @@ fn property_entry(property: &Property, language: Language) -> Entry {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     EXAMPLES = "Examples (quorate run NAME)", "示例（quorate run 名称）";
     INCIDENTS = "Incidents (quorate run NAME)", "故障案例（quorate run 名称）";
     PARAMETERS =

@@ -4,10 +4,10 @@ use quorate_catalog::{
     BuiltinExercise, CatalogExample, DEFAULT_PROTOCOL, Incident, VerificationStatus, examples,
     exercises, incidents,
 };
-use quorate_models::MODELS;
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_reference_models::MODELS;
 use quorate_scenario::{describe_action, parse_action};
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 
 use super::Entry;
 use crate::messages::format_phrase;
@@ -93,7 +93,7 @@ fn action_entry(text: &str, language: Language) -> Option<Entry> {
     Some(Entry { name: format!("400 {text}"), description })
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SCRIPT_SYNTAX(protocol) =
         "A script starts with a protocol and options, such as “{protocol} n5 c1 x7” for five \
          nodes, one client and seed 7. Each following line consists of a time in milliseconds and \

@@ -1,7 +1,7 @@
 //! Summarizes the client requests and the state of each node at the end of a run.
 
-use quorate_proto::{Language, NodeId, NodeView, Outcome, Service, Status, Value};
-use quorate_sim::{Client, World};
+use quorate_core::{Language, NodeId, NodeView, Outcome, Service, Status, Value};
+use quorate_simulator::{Client, World};
 use serde::Serialize;
 
 use crate::command::finding::detail_line;
@@ -107,7 +107,7 @@ fn details(view: &NodeView, is_custom: bool, language: Language) -> Vec<String> 
     captions.chain(stored).collect()
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     REQUESTS = "requests", "请求";
     SENT(count) = "{count} sent; clients expect no responses", "已发送 {count} 个，客户端不等待响应";
     ANSWERED(answered, unanswered) =

@@ -1,10 +1,10 @@
 //! Checks the client history of a run for linearizability.
 
-use quorate_check::{Bounds, ClientHistory, Decision, Store, Verdict, check};
-use quorate_proto::text::format_duration;
-use quorate_proto::{Language, Service, Tick};
+use quorate_core::text::format_duration;
+use quorate_core::{Language, Service, Tick};
+use quorate_history_checker::{Bounds, ClientHistory, Decision, Store, Verdict, check};
 use quorate_scenario::Scenario;
-use quorate_sim::{Action, World};
+use quorate_simulator::{Action, World};
 use serde::Serialize;
 
 use crate::drive::link_until;
@@ -86,7 +86,7 @@ impl LinearizabilityReport {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LINEARIZABLE = "The client history is linearizable.", "客户端历史满足线性一致性。";
     NOT_LINEARIZABLE = "The client history is not linearizable.", "客户端历史不满足线性一致性。";
     FIRST_INCONSISTENT_RESPONSE = " First inconsistent response: ", "第一个不一致的响应：";

@@ -1,9 +1,9 @@
 //! Prints the summary that follows the trace: the setup, the properties, the violations and the
 //! verdict.
 
-use quorate_proto::text::format_duration;
-use quorate_proto::{Language, Phrase, PropertyKind};
-use quorate_sim::{PropertyStatus, Setup, Verdict};
+use quorate_core::text::format_duration;
+use quorate_core::{Language, Phrase, PropertyKind};
+use quorate_simulator::{PropertyStatus, Setup, Verdict};
 
 use super::{CompletedRun, ExpectedCondition, IneffectiveAction, final_state};
 use crate::Status;
@@ -239,7 +239,7 @@ pub(super) fn has_occurred(verdict: &Verdict) -> bool {
         && matches!(verdict.property.expectation, PropertyKind::Sometimes)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     RUN(number) = "run {number}", "第 {number} 次运行";
     RUN_LABEL(number, name) = "Run {number}: {name}", "第 {number} 次运行：{name}";
     WITH_BUG(id) = "bug {id}", "缺陷 {id}";

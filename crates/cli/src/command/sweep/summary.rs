@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::text::format_duration;
+use quorate_core::text::format_duration;
 use quorate_scenario::decode;
 
 use crate::Status;
@@ -89,7 +89,7 @@ fn reason(report: &SweepReport) -> String {
     })
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     FAULTS(level) = "fault intensity: {level}", "故障强度 {level}";
     VARIED = "other settings randomized per seed", "其余设置按种子随机选取";
     MORE_VIOLATIONS(count) =

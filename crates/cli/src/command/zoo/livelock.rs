@@ -1,9 +1,9 @@
 //! Finds livelocks with unbounded counters by running scenarios with all randomness removed.
 
-use quorate_explore::Livelock;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Key, NodeId, Operation, Service, Tick};
-use quorate_sim::{Action, Network, ScheduledAction, Setup, TimerAccuracy, Timestamp, Trial};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Key, NodeId, Operation, Service, Tick};
+use quorate_model_checker::Livelock;
+use quorate_simulator::{Action, Network, ScheduledAction, Setup, TimerAccuracy, Timestamp, Trial};
 
 use super::path::{Cycle, NODES_MAX, Path};
 use crate::command::hunt::trial_link;

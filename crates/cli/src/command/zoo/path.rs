@@ -2,9 +2,9 @@
 //! of a small cluster. If the violation is too deep to reach from there, the search starts from an
 //! intermediate state of a failing run.
 
-use quorate_explore::{Exploration, Limits, StateSpace, Status as SearchStatus};
-use quorate_proto::{Bugs, Tick};
-use quorate_sim::{Action, Record, Run, Setup, Timestamp, Trial};
+use quorate_core::{Bugs, Tick};
+use quorate_model_checker::{Exploration, Limits, StateSpace, Status as SearchStatus};
+use quorate_simulator::{Action, Record, Run, Setup, Timestamp, Trial};
 
 use crate::interrupt;
 

@@ -30,7 +30,7 @@ pub struct Bug {
 /// `over Datagram` after the properties.
 ///
 /// ```text
-/// quorate_proto::bugs! {
+/// quorate_core::bugs! {
 ///     FORGETS_VOTE = "r2" breaks ["ElectionSafety"] from "Raft Figure 2":
 ///         "A server does not persist its vote.", "节点没有持久化自己的投票。";
 /// }

@@ -39,7 +39,7 @@ impl KindCode {
 /// [`Message::kind`](crate::Message::kind) returns.
 ///
 /// ```
-/// use quorate_proto::{Tone, kinds, phrases};
+/// use quorate_core::{Tone, kinds, phrases};
 ///
 /// phrases! { VOTE = "Vote", "Vote"; UPDATE = "Update", "Update"; }
 /// kinds! {

@@ -125,7 +125,7 @@ impl Parameter {
 /// constant for each parameter. Use it at most once per module.
 ///
 /// ```
-/// use quorate_proto::{Parameter, parameters, phrases};
+/// use quorate_core::{Parameter, parameters, phrases};
 ///
 /// phrases! { SIZE_LABEL = "Batch size", "批大小"; PAUSE_LABEL = "Pause", "间隔"; }
 /// parameters! {

@@ -76,7 +76,7 @@ pub enum Mark {
 /// English and Chinese. To include rules that are declared elsewhere, list them first in brackets.
 ///
 /// ```
-/// quorate_proto::rules! {
+/// quorate_core::rules! {
 ///     WINS(node, term) from "Raft §5.2" marks Election =
 ///         "{node} becomes leader for term {term}", "{node} 当选为任期 {term} 的 Leader";
 /// }

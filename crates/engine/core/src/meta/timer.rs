@@ -19,7 +19,7 @@ pub struct TimerInfo {
 /// Each variant has an ID and a label. A variant with a node argument is a per-peer timer.
 ///
 /// ```
-/// use quorate_proto::{NodeId, TimerKind, phrases, timers};
+/// use quorate_core::{NodeId, TimerKind, phrases, timers};
 ///
 /// phrases! { NEXT = "next round", "下一轮"; SUSPECT = "suspicion timeout", "怀疑超时"; }
 /// timers! {

@@ -4,7 +4,7 @@
 //! Captions are built in rounds. Each round adds one [`Detail`] to every caption, so that every
 //! node's role is placed before any node's log can take up the space.
 
-use quorate_proto::Tone;
+use quorate_core::Tone;
 
 use super::label::{CellStyle, Label};
 use super::participant::{LEASE_SIZE, headline_font};

@@ -2,7 +2,7 @@
 
 use std::f64::consts::FRAC_1_SQRT_2;
 
-use quorate_proto::{Phrase, Service};
+use quorate_core::{Phrase, Service};
 
 use super::caption::{Caption, Detail};
 use super::label::{CellStyle, Label};

@@ -1,6 +1,6 @@
 //! Renders the space-time diagram as shapes.
 
-use quorate_proto::Tone;
+use quorate_core::Tone;
 
 use crate::class;
 use crate::diagram::{ConePaths, Diagram, LABEL_FONT, TOP_MARGIN};

@@ -1,7 +1,7 @@
 //! Selection, focus and lesson highlights in the cluster view.
 
-use quorate_proto::{NodeId, SortedSet};
-use quorate_sim::{Group, MessageId};
+use quorate_core::{NodeId, SortedSet};
+use quorate_simulator::{Group, MessageId};
 
 use crate::shape::Shape;
 

@@ -1,7 +1,7 @@
 //! Renders the lines between participants: network links, and arrows that show relations between
 //! nodes.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use super::{Highlights, Selection};
 use crate::class::{self, TONES};

@@ -1,7 +1,7 @@
 //! Renders in-flight messages as arrowheads with trails. If there is space, a message also has a
 //! pill (a rounded label).
 
-use quorate_proto::Tone;
+use quorate_core::Tone;
 
 use super::label::Label;
 use super::link::rotated;

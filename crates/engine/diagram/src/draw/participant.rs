@@ -2,8 +2,8 @@
 
 use std::f64::consts::TAU;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Language, NodeId, Shape as Outline, Status, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Language, NodeId, Shape as Outline, Status, Tick};
 
 use super::caption::Detail;
 use super::label::Label;

@@ -1,6 +1,6 @@
 //! Renders a chart as shapes.
 
-use quorate_proto::Stroke;
+use quorate_core::Stroke;
 
 use super::history::badge;
 use super::link::rotated;

@@ -1,7 +1,7 @@
 //! The surface on which a panel is drawn, and the fitting of text.
 
-use quorate_proto::diagrams::{DiagramSource, Look, Panel};
-use quorate_proto::{Language, Tone};
+use quorate_core::diagrams::{DiagramSource, Look, Panel};
+use quorate_core::{Language, Tone};
 
 use super::ProtocolDiagramOptions;
 use crate::{Area, Font, Point, Selection, Shape, Size, class};

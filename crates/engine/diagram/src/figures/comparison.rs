@@ -1,7 +1,7 @@
 //! Draws the candidates of a decision.
 
-use quorate_proto::diagrams::Comparison;
-use quorate_proto::{Tone, tr};
+use quorate_core::diagrams::Comparison;
+use quorate_core::{Tone, tr};
 
 use super::canvas::{Canvas, Pen, area};
 use crate::Point;

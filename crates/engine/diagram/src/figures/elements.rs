@@ -1,8 +1,8 @@
 //! The elements that several kinds of figure share: tiles, nodes, messages and legends.
 
-use quorate_proto::diagrams::{Arrow, Fate, Look, Tile, Transit};
-use quorate_proto::{NodeId, Status, Tick, Tone, tr};
-use quorate_sim::MessageId;
+use quorate_core::diagrams::{Arrow, Fate, Look, Tile, Transit};
+use quorate_core::{NodeId, Status, Tick, Tone, tr};
+use quorate_simulator::MessageId;
 
 use super::canvas::{Canvas, Pen, area};
 use crate::geometry::elapsed_fraction;

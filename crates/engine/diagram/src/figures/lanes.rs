@@ -1,9 +1,9 @@
 //! Draws one exchange of messages on a time axis that compresses idle periods.
 
-use quorate_proto::diagrams::{Arrow, Fate, Lane, Lanes, Span};
-use quorate_proto::text::format_duration;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Tick, tr};
+use quorate_core::diagrams::{Arrow, Fate, Lane, Lanes, Span};
+use quorate_core::text::format_duration;
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Tick, tr};
 
 use super::canvas::{Canvas, Pen, area};
 use super::elements::box_class;

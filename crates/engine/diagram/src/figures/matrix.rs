@@ -1,7 +1,7 @@
 //! Draws a matrix.
 
-use quorate_proto::diagrams::{Arrow, Header, Look, Matrix, Row};
-use quorate_proto::{NodeId, Tone, tr};
+use quorate_core::diagrams::{Arrow, Header, Look, Matrix, Row};
+use quorate_core::{NodeId, Tone, tr};
 
 use super::canvas::{Canvas, Pen, area};
 use super::elements::{polyline, tone_of};

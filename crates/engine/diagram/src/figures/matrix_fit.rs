@@ -1,7 +1,7 @@
 //! Decides which rows and columns of a matrix to show.
 
-use quorate_proto::diagrams::{Header, Look, Matrix, Row, Tile};
-use quorate_proto::tr;
+use quorate_core::diagrams::{Header, Look, Matrix, Row, Tile};
+use quorate_core::tr;
 
 use super::canvas::{Canvas, Pen};
 

@@ -1,4 +1,4 @@
-//! Draws the diagrams that protocols describe with [`quorate_proto::diagrams`].
+//! Draws the diagrams that protocols describe with [`quorate_core::diagrams`].
 //!
 //! The caller chooses the width, and the content determines the height. In a narrow diagram, text
 //! is shortened rather than scaled. The full text remains in tooltips and in the text alternative.
@@ -15,11 +15,11 @@ mod ring;
 mod sets;
 mod tree;
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     Describe, DiagramRecord, DiagramSource, Figure, Look, NODES_MAX, Panel, Tile,
 };
-use quorate_proto::{AnyCluster, Language, Tick, Tone, tr};
-use quorate_sim::{InFlightMessage, PropertyStatus, World};
+use quorate_core::{AnyCluster, Language, Tick, Tone, tr};
+use quorate_simulator::{InFlightMessage, PropertyStatus, World};
 
 use crate::{Point, Selection, Shape, Size};
 use canvas::{Canvas, Pen, area};

@@ -1,7 +1,7 @@
 //! Draws stages as a row of chevrons, which wraps in a narrow panel.
 
-use quorate_proto::diagrams::{Progress, Stage, names};
-use quorate_proto::tr;
+use quorate_core::diagrams::{Progress, Stage, names};
+use quorate_core::tr;
 
 use super::canvas::{Canvas, Pen, area};
 use super::elements::polyline;

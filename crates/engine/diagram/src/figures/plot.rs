@@ -1,9 +1,9 @@
 //! Draws a chart with a threshold, events and status bands. [`crate::Plot`] lays out the chart.
 
-use quorate_proto::diagrams::Plot;
-use quorate_proto::text::format_decimal;
-use quorate_proto::time::SECOND;
-use quorate_proto::{Axis, Tick, Tone, tr};
+use quorate_core::diagrams::Plot;
+use quorate_core::text::format_decimal;
+use quorate_core::time::SECOND;
+use quorate_core::{Axis, Tick, Tone, tr};
 
 use super::canvas::{Canvas, Pen, area};
 use super::lanes::{draw_span, label_span};

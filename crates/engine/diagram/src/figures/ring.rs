@@ -2,8 +2,8 @@
 
 use std::f64::consts::TAU;
 
-use quorate_proto::diagrams::{Fate, Ring, Token, Transit, names};
-use quorate_proto::{NodeId, Tone, tr};
+use quorate_core::diagrams::{Fate, Ring, Token, Transit, names};
+use quorate_core::{NodeId, Tone, tr};
 
 use super::canvas::{Canvas, Pen};
 use super::elements::{message_id, polyline};

@@ -1,7 +1,7 @@
 //! Draws overlapping sets of nodes, below the nodes that collect them.
 
-use quorate_proto::diagrams::{Sets, names};
-use quorate_proto::tr;
+use quorate_core::diagrams::{Sets, names};
+use quorate_core::tr;
 
 use super::canvas::{Canvas, Pen, area};
 use super::matrix::draw_set;

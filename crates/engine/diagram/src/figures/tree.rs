@@ -1,7 +1,7 @@
 //! Draws trees side by side, or one above the other in a narrow panel.
 
-use quorate_proto::diagrams::{Look, Tree};
-use quorate_proto::{Tone, tr};
+use quorate_core::diagrams::{Look, Tree};
+use quorate_core::{Tone, tr};
 
 use super::canvas::{Canvas, area};
 use crate::{Area, Point};

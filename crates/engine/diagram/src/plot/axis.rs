@@ -1,7 +1,7 @@
 //! Axis layout: range, ticks, and the mapping from values to coordinates.
 
-use quorate_proto::text::format_decimal;
-use quorate_proto::{Axis, Scale};
+use quorate_core::text::format_decimal;
+use quorate_core::{Axis, Scale};
 
 /// A tick on an axis.
 #[derive(Clone, PartialEq, Debug)]
@@ -185,7 +185,7 @@ fn logarithmic_ticks(min: f64, max: f64) -> Vec<f64> {
 mod tests {
     use super::*;
 
-    quorate_proto::phrases! { NAME = "name", "名"; }
+    quorate_core::phrases! { NAME = "name", "名"; }
 
     fn axis_scale(scale: Scale, bounds: Option<(f64, f64)>, numbers: &[f64]) -> AxisScale {
         let axis = Axis { label: &NAME, unit: "", scale, bounds };

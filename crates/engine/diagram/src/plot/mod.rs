@@ -6,7 +6,7 @@
 
 mod axis;
 
-use quorate_proto::{Axis, Chart, Language, Origin, Series, Stroke};
+use quorate_core::{Axis, Chart, Language, Origin, Series, Stroke};
 
 use crate::geometry::{Point, Size};
 use crate::number::{push_line, push_point};
@@ -322,11 +322,11 @@ fn describe_point(name: &str, Point { x, y }: Point, chart: &Chart) -> String {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::Scale;
+    use quorate_core::Scale;
 
     use super::*;
 
-    quorate_proto::phrases! {
+    quorate_core::phrases! {
         TIME = "time", "时间";
         SHARE = "share", "比例";
         RUNS = "runs", "运行";

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use quorate_scene::Style;
-use quorate_scene::svg::DocumentOptions;
+use quorate_diagram::Style;
+use quorate_diagram::svg::DocumentOptions;
 
 /// The web app's style sheets, which provide the colors for exports.
 pub(crate) const SHEETS: [&str; 2] = [

@@ -2,14 +2,14 @@
 //! becomes the leader when its election timer expires. The protocol declares no properties and
 //! exists only to exercise every visual element.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AnyProtocol, Cell, CellEquality, CellRow, Command, Cx, Delivery, Durable, Environment, Field,
     Heartbeat, Inspect, KindCode, MessageView, Meta, Meter, NodeGroup, NodeId, NodeView,
     OperationResult, Outcome, Parameters, Position, Property, Protocol, Recipients, Relation, Role,
     Service, Shape, Summary, TimerCode, TimerInfo, TimerKind, Tone, Transport, Value, entry,
 };
-use quorate_proto::{phrases, rules};
+use quorate_core::{phrases, rules};
 
 phrases! {
     TITLE = "Relay", "接力";
@@ -101,12 +101,12 @@ enum Message {
     Pong(u64),
 }
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     PING = "ping" Leader &PING;
     PONG = "pong" Success &PONG;
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Ping(_) => kind::PING,

@@ -1,7 +1,7 @@
 //! Human-readable descriptions of actions that select messages by pattern.
 
-use quorate_proto::{Argument, Phrase, Text};
-use quorate_sim::{MessageFault, MessagePattern, MessageRule, MessageSelector, Selection};
+use quorate_core::{Argument, Phrase, Text};
+use quorate_simulator::{MessageFault, MessagePattern, MessageRule, MessageSelector, Selection};
 
 /// Describes an action that delivers, drops, duplicates or delays the selected messages.
 pub(super) fn describe_selection(fault: Option<MessageFault>, selector: &MessageSelector) -> Text {
@@ -62,7 +62,7 @@ fn fill_template(
     template.with([which, kind, from, to])
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     THE_OLDEST = "the oldest message", "最早一条消息";
     THE_NEWEST = "the newest message", "最新一条消息";
     EVERY_IN_FLIGHT = "all messages in flight", "所有传输中的消息";

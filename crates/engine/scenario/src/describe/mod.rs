@@ -2,11 +2,11 @@
 
 mod messages;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AdminCommand, Argument, Language, Meta, NodeId, Parameter, Phrase, Text, Tick, Transport, Unit,
 };
-use quorate_sim::{Action, DiskMode, Group, MessageId, NetworkChange};
+use quorate_simulator::{Action, DiskMode, Group, MessageId, NetworkChange};
 
 /// Returns a one-line description of an action.
 #[must_use]
@@ -166,7 +166,7 @@ fn describe_local_action(action: &Action) -> Text {
     match action {
         Action::Skew { node, rate_ppm: 0 } => CLOCK_DRIFT_RESET.with([node.into()]),
         Action::Skew { node, rate_ppm } => {
-            let fraction = quorate_proto::Ratio::new(rate_ppm.unsigned_abs().into(), 1_000_000);
+            let fraction = quorate_core::Ratio::new(rate_ppm.unsigned_abs().into(), 1_000_000);
             let template = if *rate_ppm > 0 { &CLOCK_FAST } else { &CLOCK_SLOW };
             template.with([node.into(), Argument::Percentage(fraction)])
         }
@@ -248,7 +248,7 @@ fn describe_message_action(template: &'static Phrase<2>, id: &MessageId) -> Text
     template.with([endpoint(id.from), endpoint(id.to)])
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_EFFECT_PREFIX = "No effect: ", "未生效：";
     OPENING_PARENTHESIS = " (", "（";
     CLOSING_PARENTHESIS = ")", "）";

@@ -2,13 +2,13 @@
 
 use std::fmt::Write;
 
-use quorate_proto::{Language, NodeId, SortedSet, Tick};
-use quorate_sim::{Event, EventKind, Lost, MessageFilter, MessageId, Packet, Setup};
+use quorate_core::{Language, NodeId, SortedSet, Tick};
+use quorate_simulator::{Event, EventKind, Lost, MessageFilter, MessageId, Packet, Setup};
 
 use super::{packet_text, participants};
 use crate::describe::{describe_action, describe_no_effect};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     MORE_MESSAGES(count) = "… and {count} more messages", "……还有 {count} 条消息";
 }
 

@@ -6,8 +6,8 @@ mod ndjson;
 pub use mermaid::{SequenceOptions, mermaid};
 pub use ndjson::ndjson_line;
 
-use quorate_proto::{Language, Meta, NodeId, OperationResult, Outcome, TimerCode};
-use quorate_sim::{LossReason, Packet};
+use quorate_core::{Language, Meta, NodeId, OperationResult, Outcome, TimerCode};
+use quorate_simulator::{LossReason, Packet};
 
 /// A short description of a packet.
 #[must_use]

@@ -5,8 +5,8 @@
 //! depend on `kind`. `arrives` is null for a message that is awaiting manual delivery. Future
 //! releases may add keys but will not rename them.
 
-use quorate_proto::{DeliveredContent, Delivery, Language, Meta, Property, Subject, Tick};
-use quorate_sim::{Event, EventKind, Lost, MessageId, Packet, SentMessage};
+use quorate_core::{DeliveredContent, Delivery, Language, Meta, Property, Subject, Tick};
+use quorate_simulator::{Event, EventKind, Lost, MessageId, Packet, SentMessage};
 use serde::{Serialize, Serializer};
 use serde_json::Value;
 

@@ -1,7 +1,9 @@
 //! Parses the statements after the header. Each statement is a timestamp followed by an action.
 
-use quorate_proto::{AdminCommand, AnyProtocol, Key, NodeId, Operation, Phrase};
-use quorate_sim::{Action, DiskMode, Group, NetworkChange, ScheduledAction, Setup, Timestamp};
+use quorate_core::{AdminCommand, AnyProtocol, Key, NodeId, Operation, Phrase};
+use quorate_simulator::{
+    Action, DiskMode, Group, NetworkChange, ScheduledAction, Setup, Timestamp,
+};
 
 use super::annotation;
 use super::cursor::Cursor;
@@ -682,7 +684,7 @@ fn unknown_network_setting(word: &str) -> ErrorDetail {
     ErrorDetail::unknown_choice(&NETWORK_SETTING, word, &mut names.into_iter())
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     DUPLICATE_END = "the scenario has more than one “end”", "场景中有多个“end”";
     ONE_END = "remove all but one", "请只保留一个";
     ONLY_ONE_RUN = "only one of the two compared runs accepts", "参与对比的两次运行中，只有一次支持";

@@ -4,7 +4,7 @@
 //! reserve `#` and `~`. In both syntaxes, a byte that is not allowed is therefore escaped as `_`
 //! followed by two hexadecimal digits.
 
-use quorate_sim::Timestamp;
+use quorate_simulator::Timestamp;
 
 use super::cursor::Cursor;
 use crate::error::{BoxedError, ScenarioError};
@@ -83,7 +83,7 @@ fn unescape(token: Token<'_>) -> Result<String, BoxedError> {
         .map_err(|_| ScenarioError::at(token, ErrorDetail::invalid(&TEXT, UTF_8.text())))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TEXT = "annotation text", "注释文本";
     ADD_TEXT = "write the text after the keyword", "请在关键字之后添加文本";
     TOO_MANY_ANNOTATIONS = "too many annotations", "注释过多";

@@ -50,7 +50,7 @@ impl<'e, 'a> Cursor<'e, 'a> {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNEXPECTED = "unexpected argument", "多余的参数";
     REMOVE_ARGUMENT =
         "remove it, or start the next action on a new line or after “~”",

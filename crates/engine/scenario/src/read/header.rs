@@ -1,7 +1,7 @@
 //! Parses the header: the protocol and its options.
 
-use quorate_proto::{AnyProtocol, Argument, Key, Language, PooledString, Text, Transport};
-use quorate_sim::{Network, Setup};
+use quorate_core::{AnyProtocol, Argument, Key, Language, PooledString, Text, Transport};
+use quorate_simulator::{Network, Setup};
 
 use super::cursor::Cursor;
 use super::intent;
@@ -348,7 +348,7 @@ fn parse_digest(token: Token<'_>, text: &str) -> Result<u64, BoxedError> {
     value.ok_or_else(|| ScenarioError::at(token, ErrorDetail::invalid(&DIGEST, DIGEST_HELP.text())))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     PROTOCOL = "protocol", "协议";
     OPTION = "option", "选项";
     OPTION_HELP =

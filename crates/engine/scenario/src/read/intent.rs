@@ -48,7 +48,7 @@ pub(super) fn missing_time(word: &str) -> Option<ErrorDetail> {
     is_action(word).then(|| ErrorDetail::with_input(&NO_TIME, ADD_TIME.with([example.into()])))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     ACTION = "action", "操作";
     WRITE_AS(example) =
         "did you mean an action like “{example}”?", "是否想输入类似“{example}”的操作？";

@@ -1,7 +1,7 @@
 //! Parses actions that affect messages. An action can select in-flight messages by sequence number
 //! or by pattern. It can also add a rule for future messages.
 
-use quorate_sim::{
+use quorate_simulator::{
     Action, Group, MessageFault, MessageId, MessagePattern, MessageRule, MessageSelector,
     Selection, message_kinds,
 };
@@ -169,7 +169,7 @@ fn link<'a>(words: &mut Cursor<'_, 'a>) -> Result<[Token<'a>; 2], BoxedError> {
     Ok([Token { text: from, ..link }, Token { text: to, ..link }])
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LINK = "link", "链路";
     LINK_HELP =
         "write the sender and the receiver, as in A-B or A-any",

@@ -8,7 +8,7 @@ mod intent;
 mod messages;
 mod value;
 
-use quorate_proto::AnyProtocol;
+use quorate_core::AnyProtocol;
 
 use crate::address;
 use crate::error::{BoxedError, ParseWarning, Position, ScenarioError};
@@ -103,7 +103,7 @@ fn is_header_statement(statement: &Statement<'_>) -> bool {
     })
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LONG_TITLE(max) =
         "the title was shortened to {max} characters", "标题已截短为 {max} 个字符";
     FORMAT_VERSION = "format version", "格式版本";

@@ -2,9 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Bugs, Key, Meta, NodeId, Operation, Parameter, Ratio, Tick, TimerCode, Unit};
-use quorate_sim::{MessageId, Timestamp};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Bugs, Key, Meta, NodeId, Operation, Parameter, Ratio, Tick, TimerCode, Unit};
+use quorate_simulator::{MessageId, Timestamp};
 
 use super::intent;
 use crate::error::{BoxedError, ScenarioError};
@@ -317,7 +317,7 @@ pub(super) fn unknown_admin_command(id: &str, meta: &'static Meta) -> ErrorDetai
     )
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     VALUE = "value", "取值";
     NUMBER(min, max) = "use an integer from {min} to {max}", "请使用 {min} 到 {max} 之间的整数";
     TIME = "time", "时刻";

@@ -2,8 +2,8 @@
 
 use std::fmt::{Display, Write};
 
-use quorate_proto::{Key, Meta, Operation, TimerCode};
-use quorate_sim::{
+use quorate_core::{Key, Meta, Operation, TimerCode};
+use quorate_simulator::{
     Action, DiskMode, Group, MessageFault, MessageId, MessagePattern, MessageSelector,
     NetworkChange, Selection,
 };

@@ -6,8 +6,8 @@ mod style;
 use std::collections::VecDeque;
 use std::fmt::{Display, Write};
 
-use quorate_proto::{Meta, Tick};
-use quorate_sim::{Action, Network, ScheduledAction, Setup, Timestamp};
+use quorate_core::{Meta, Tick};
+use quorate_simulator::{Action, Network, ScheduledAction, Setup, Timestamp};
 
 use self::style::{Style, transport};
 use crate::address::sanitize_title;

@@ -1,8 +1,8 @@
 //! Formats values in short or long-form syntax.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Meta, Ratio, Tick, Transport, Unit};
-use quorate_sim::Timestamp;
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Meta, Ratio, Tick, Transport, Unit};
+use quorate_simulator::Timestamp;
 
 use crate::limits::TIME_MAX;
 use crate::read::TRANSPORTS;

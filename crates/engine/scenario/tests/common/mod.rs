@@ -3,13 +3,13 @@
 
 use std::convert::Infallible;
 
-use quorate_proto::{
+use quorate_core::{
     AdminCommandInfo, AnyProtocol, Bug, Choice, Command, Cx, DiskNotation, Environment, Example,
     Inspect, Kind, Meta, NodeId, NodeView, Parameter, Parameters, Property, Protocol, Recipients,
     Role, Service, Shape, Summary, TimerInfo, Tone, Transport, Unit, entry,
 };
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NAME = "still", "静默";
 }
 

@@ -9,7 +9,7 @@
 //! loop only if two consecutive rounds have the same length and some node was not tried in either
 //! round. From then on, after each timeout, it picks the node that it has tried least recently.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 /// The attempts to deliver one request, numbered from 1.
 #[derive(Clone, Debug, Default)]

@@ -1,6 +1,6 @@
 //! Connects the clients to the network and to the property checker.
 
-use quorate_proto::{AnyObservation, Command, NodeId, Recipients, Service};
+use quorate_core::{AnyObservation, Command, NodeId, Recipients, Service};
 
 use super::{Client, ClientAction};
 use crate::kernel::Kernel;

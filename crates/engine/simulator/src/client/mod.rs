@@ -6,10 +6,10 @@
 mod attempts;
 mod driver;
 
-use quorate_proto::fifo::take_first;
-use quorate_proto::random::{Purpose, below, between};
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::fifo::take_first;
+use quorate_core::random::{Purpose, below, between};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Command, Context, Key, NodeId, Operation, Outcome, RequestId, Service, SharedVec, Tick,
 };
 
@@ -19,13 +19,13 @@ use crate::network::flight::Reply;
 use crate::queue::{Entry, PendingEvent, Queue, Wakeup};
 use crate::record::Record;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_PENDING_REQUEST(client) =
         "{client} has no pending request to retry",
         "{client} 没有等待响应的请求，无法重试";
 }
 
-quorate_proto::rules! {
+quorate_core::rules! {
     NOT_SENT_ON(client, node, leader) from "" =
         "{client} gives up: its request is pinned to {node}, so it ignores the redirect to \
          {leader}. Use `ask {client} {node} …` to follow redirects",

@@ -4,7 +4,7 @@
 use std::ops::{Index, IndexMut};
 use std::rc::Rc;
 
-use quorate_proto::{AnyMessage, Command, Context, Digest, Meta, Outcome, RequestId, Tick};
+use quorate_core::{AnyMessage, Command, Context, Digest, Meta, Outcome, RequestId, Tick};
 
 use crate::action::MessageId;
 use crate::record::LossReason;

@@ -7,7 +7,7 @@
 //! If one end closes a stalled connection or crashes, the held messages are lost. The other end is
 //! then *half-open*: its messages are lost too, but it is not notified until the link heals.
 
-use quorate_proto::{NodeId, SortedMap, SortedSet, Transport};
+use quorate_core::{NodeId, SortedMap, SortedSet, Transport};
 
 use super::NetworkState;
 use super::stream::{is_listening, is_stream, key};

@@ -1,7 +1,7 @@
 //! Directed links: message counters, cuts, delays and routing.
 
-use quorate_proto::random::{Purpose, between};
-use quorate_proto::{NodeId, Ratio, SortedMap, SortedSet, Tick};
+use quorate_core::random::{Purpose, between};
+use quorate_core::{NodeId, Ratio, SortedMap, SortedSet, Tick};
 
 use super::flight::NEVER;
 use super::partition::Partitions;

@@ -9,7 +9,7 @@ pub(crate) mod stream;
 
 use std::collections::VecDeque;
 
-use quorate_proto::{NodeId, Tick, Transport};
+use quorate_core::{NodeId, Tick, Transport};
 
 use self::flight::{InFlightMessage, InFlightMessages, NEVER, Packet};
 use self::held::Held;

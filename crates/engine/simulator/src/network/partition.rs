@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use crate::action::Group;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::Argument;
+use quorate_core::Argument;
 
 use super::flight::Packet;
 use super::link::DeliveryPlan;
@@ -16,7 +16,7 @@ use crate::record::{LossReason, Record};
 /// The maximum number of active rules. Every message is matched against every rule.
 pub const RULES_MAX: usize = 256;
 
-quorate_proto::rules! {
+quorate_core::rules! {
     RULE_DROPS(from, to) from "" =
         "A message rule drops the message from {from} to {to}",
         "按消息规则丢弃 {from} 发给 {to} 的消息";

@@ -9,7 +9,7 @@
 //!
 //! Over the `tcp` transport, a cut link does not break the connection. See [`held`](super::held).
 
-use quorate_proto::{NodeId, SortedMap, Status, Tick};
+use quorate_core::{NodeId, SortedMap, Status, Tick};
 
 use super::NetworkState;
 use crate::kernel::Kernel;

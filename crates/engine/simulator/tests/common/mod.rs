@@ -1,14 +1,14 @@
 //! A test protocol. Each node periodically increments a durable counter and broadcasts it. A client
 //! request also increments the counter, and the node responds once the write is durable.
 
-use quorate_proto::{
+use quorate_core::{
     AnyProtocol, Cluster, Command, Cx, Durable, Environment, History, Inspect, KindCode, Message,
     MessageView, Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome,
     Parameters, Property, PropertyReport, Protocol, Recipients, Role, Service, Shape, Summary,
     TimerCode, TimerInfo, TimerKind, Tone, Transport, entry,
 };
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "heartbeats", "心跳";
     SUMMARY = "Counts heartbeats.", "统计心跳次数。";
     RUNNING = "running", "运行";
@@ -18,7 +18,7 @@ quorate_proto::phrases! {
         "{node} sent a count that is not yet durable", "{node} 发出了尚未落盘的计数";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     SENT_IS_DURABLE = always "SentIsDurable" from "test":
         "Every count that is sent is durable.", "发出的计数都已落盘。";
 }
@@ -88,7 +88,7 @@ impl Durable for Count {
 #[derive(Clone, Hash, Debug)]
 pub(crate) struct Beat(pub(crate) u32);
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     BEAT = "beat" Heartbeat &BEAT;
 }
 

@@ -1,6 +1,6 @@
 //! Messages specific to Paxos Commit. Each message covers the Paxos instances of all participants.
 
-use quorate_proto::{Field, KindCode, MessageView, NodeSet, Value};
+use quorate_core::{Field, KindCode, MessageView, NodeSet, Value};
 
 use super::texts;
 use crate::ballot::Ballot;
@@ -59,7 +59,7 @@ pub enum PaxosMessage {
     Rejected(Ballot),
 }
 
-impl quorate_proto::Message for PaxosMessage {
+impl quorate_core::Message for PaxosMessage {
     fn kind(&self) -> KindCode {
         match self {
             Self::Phase1a(_) => kind::PHASE_1A,

@@ -1,7 +1,7 @@
 //! Metadata for Paxos Commit: defaults, injectable bugs and common misconceptions.
 
 use super::{rules, texts};
-use quorate_proto::{Meta, Parameter};
+use quorate_core::{Meta, Parameter};
 
 use crate::meta::{BERNSTEIN_ET_AL, GRAY_LAMPORT, shared_meta, with_shared_rules};
 use crate::view::{ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, LEADING, PREPARED};
@@ -31,7 +31,7 @@ crate::bugs::commit_bugs! {
         "新 Leader 只使用本地保存的投票，忽略 Phase1b 报告的投票，结果中止了协调者已提交的转账。";
 }
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "With Paxos, a majority of Yes votes commits a transaction.",
     "用了 Paxos，赞成票过半就能提交事务。" =>
         "Every participant must still vote Yes. The majority rule applies only to the acceptors, \

@@ -1,6 +1,6 @@
 //! The acceptors and leaders of Paxos Commit.
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Field, Meta, NodeId, NodeSet, NodeView, Parameters, Property, Value, majority,
 };
 

@@ -1,6 +1,6 @@
 //! The event log message and literature reference for each Paxos Commit rule.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     ACCEPTS_VOTE(node, voter, voters) from "PaxosCommit.tla, Phase2b" =
         "{node} accepts the Yes vote from {voter} and now stores votes from {voters}",
         "{node} 接受 {voter} 的赞成票，目前共保存了 {voters} 的赞成票";

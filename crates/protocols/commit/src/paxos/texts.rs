@@ -1,6 +1,6 @@
 //! User-visible text for Paxos Commit.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Paxos Commit", "Paxos Commit";
     SUMMARY =
         "Two-phase commit with the votes replicated on 2F + 1 acceptors. Every participant must \

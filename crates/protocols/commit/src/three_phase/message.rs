@@ -1,6 +1,6 @@
 //! Messages specific to three-phase commit.
 
-use quorate_proto::{Field, KindCode, MessageView, Value};
+use quorate_core::{Field, KindCode, MessageView, Value};
 
 use super::texts;
 use crate::ballot::Ballot;
@@ -53,7 +53,7 @@ pub(super) enum BallotBody {
     Rejected,
 }
 
-impl quorate_proto::Message for BallotMessage {
+impl quorate_core::Message for BallotMessage {
     fn kind(&self) -> KindCode {
         match self.body {
             BallotBody::StateRequest => kind::STATE_REQUEST,

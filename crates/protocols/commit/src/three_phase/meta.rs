@@ -1,7 +1,7 @@
 //! Metadata for three-phase commit: defaults, injectable bugs and common misconceptions.
 
 use super::{rules, texts};
-use quorate_proto::{Meta, Role, Shape, Tone};
+use quorate_core::{Meta, Role, Shape, Tone};
 
 use crate::meta::{BERNSTEIN_ET_AL, shared_meta, with_shared_rules};
 use crate::view::{ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, LEADING, PREPARED};
@@ -48,7 +48,7 @@ crate::bugs::commit_bugs! {
          如果 PreCommit 因网络分区或协调者宕机只送达部分节点，结果就会不一致。";
 }
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Three-phase commit solves the blocking problem of two-phase commit.",
     "三阶段提交解决了两阶段提交的阻塞问题。" =>
         "This is true only with a termination protocol in which the surviving nodes exchange their \

@@ -1,6 +1,6 @@
 //! The precommit phase and the termination protocols (quorum-based and timeout-based).
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Field, Meta, NodeId, NodeSet, NodeView, Property, Role, Value, majority,
 };
 

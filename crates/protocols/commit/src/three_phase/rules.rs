@@ -1,6 +1,6 @@
 //! The event log message and literature reference for each three-phase commit rule.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     PRECOMMITS(node, number, voters) from "Skeen 1981, three-phase commit" =
         "{node} has Yes votes from {voters} and sends PreCommit for transfer {number}",
         "{node} 收到 {voters} 的赞成票，为 {number} 号转账发送 PreCommit";

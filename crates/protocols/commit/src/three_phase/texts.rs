@@ -1,6 +1,6 @@
 //! User-visible text for three-phase commit.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Three-phase commit", "三阶段提交";
     SUMMARY =
         "Adds a precommit phase between voting and committing, so the participants can finish a \

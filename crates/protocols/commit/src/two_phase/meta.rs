@@ -1,7 +1,7 @@
 //! Metadata for two-phase commit: defaults, injectable bugs and common misconceptions.
 
 use super::{rules, texts};
-use quorate_proto::{AdminCommandInfo, Meta, Parameter};
+use quorate_core::{AdminCommandInfo, Meta, Parameter};
 
 use crate::meta::{BERNSTEIN_ET_AL, GRAY_LAMPORT, shared_meta, with_shared_rules};
 use crate::view::{ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, PREPARED};
@@ -60,7 +60,7 @@ crate::bugs::commit_bugs! {
          这把锁永远不会释放。";
 }
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Basic Paxos is two-phase commit.",
     "Basic Paxos 就是两阶段提交。" =>
         "Both have two phases, but they solve different problems. Paxos needs a majority, and any \

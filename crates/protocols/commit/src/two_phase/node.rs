@@ -1,6 +1,6 @@
 //! The second phase of two-phase commit: the decision, acknowledgments and recovery.
 
-use quorate_proto::{
+use quorate_core::{
     AdminCommand, Cluster, Field, KindCode, MessageView, Meta, NodeId, NodeSet, NodeView, Property,
     SortedMap, Value,
 };
@@ -25,7 +25,7 @@ const MAX_RESEND_BATCH: usize = 4;
 #[derive(Clone, Copy, Hash, Debug)]
 pub struct Ack;
 
-impl quorate_proto::Message for Ack {
+impl quorate_core::Message for Ack {
     fn kind(&self) -> KindCode {
         kind::ACK
     }

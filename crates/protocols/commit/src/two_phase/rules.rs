@@ -1,6 +1,6 @@
 //! The event log message and literature reference for each two-phase commit rule.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     COMMITS(node, number, voters) from "Bernstein et al. ch. 7, two-phase commit" marks Commit =
         "{node} has Yes votes from {voters} and logs a commit record for transfer {number}",
         "{node} 收到 {voters} 的赞成票，写入 {number} 号转账的提交记录";

@@ -1,6 +1,6 @@
 //! User-visible text for two-phase commit.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Two-phase commit", "两阶段提交";
     SUMMARY =
         "Commits a transaction at all nodes or at none. The participants vote and the coordinator \

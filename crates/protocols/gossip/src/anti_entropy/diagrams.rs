@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     self, DiagramSource, Fate, Figure, Look, Note, Panel, Tile, Transit, names,
 };
-use quorate_proto::{Argument, NodeId, RuleFired, Tone, tr};
+use quorate_core::{Argument, NodeId, RuleFired, Tone, tr};
 
 use super::message::{Message, last_digits};
 use super::node::AntiEntropy;

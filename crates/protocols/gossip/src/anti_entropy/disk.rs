@@ -1,6 +1,6 @@
 //! The durable state of a site: values and death certificates.
 
-use quorate_proto::{Digest, NodeId, Tick};
+use quorate_core::{Digest, NodeId, Tick};
 
 use crate::store::{Payload, Store, Update};
 

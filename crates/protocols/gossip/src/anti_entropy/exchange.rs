@@ -4,7 +4,7 @@
 //! differences are found. Each message carries all the state needed to continue its exchange. A
 //! site can therefore run several exchanges at once, and an interrupted exchange is harmless.
 
-use quorate_proto::{Cx, NodeId, Tick};
+use quorate_core::{Cx, NodeId, Tick};
 
 use super::settings::{Exchange, Settings};
 use super::tree::{DEPTH, NodeHash, Tree, leaf};

@@ -3,7 +3,7 @@
 
 use std::hash::Hasher;
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Digest, Key, NodeId, Observation, PropertyReport, Ratio, RequestId, SharedVec,
     SortedMap, Text, Tick, Unhashed,
 };
@@ -107,7 +107,7 @@ struct Propagation {
     max_delay: u64,
 }
 
-impl quorate_proto::History<AntiEntropy> for History {
+impl quorate_core::History<AntiEntropy> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, AntiEntropy>,

@@ -1,12 +1,12 @@
 //! Anti-entropy messages.
 
-use quorate_proto::{Field, KindCode, MessageView, Phrase, RequestId, Text, Tick, Value};
+use quorate_core::{Field, KindCode, MessageView, Phrase, RequestId, Text, Tick, Value};
 
 use super::tree::NodeHash;
 use super::{Item, Timestamp, texts};
 use crate::mail::{ack_view, mail_view};
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     MAIL = "mail" Leader &texts::KIND_MAIL;
     ACK = "received" Success &texts::KIND_ACK;
     RUMOR = "rumor" Leader &texts::KIND_RUMOR;
@@ -74,7 +74,7 @@ pub enum Message {
     },
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Mail(_) => kind::MAIL,

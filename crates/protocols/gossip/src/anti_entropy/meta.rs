@@ -1,7 +1,7 @@
 //! Metadata for anti-entropy: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
 
 use super::{rules, texts, view};
 use crate::store;
@@ -55,7 +55,7 @@ const METRICS: &[Metric] = &[
     Metric { id: "expected", label: &texts::METRIC_EXPECTED, unit: MetricUnit::Fraction },
 ];
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     NO_CERTIFICATE = "g1" breaks ["NoResurrection"] from "Demers et al. §2":
         "A node deletes a key without leaving a death certificate. Any node that still has the old \
          value then resurrects the key.",
@@ -95,7 +95,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Anti-entropy means that nodes exchange all their data.",
     "反熵就是节点之间交换自己的所有数据。" =>
         "The basic method does, and a checksum avoids that only if the replicas are identical. \

@@ -1,6 +1,6 @@
 //! The anti-entropy state machine: cycles, client requests and merging of received items.
 
-use quorate_proto::{
+use quorate_core::{
     AnyObservation, Cluster, Command, Cx, Key, Meta, ModelRequest, NodeId, Parameters, Phrase,
     Property, Protocol, RequestId, Tick,
 };
@@ -48,7 +48,7 @@ pub struct HotRumor {
     pub counter: u32,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a site.
     pub enum Timer {
         /// Starts the next cycle.
@@ -242,7 +242,7 @@ impl AntiEntropy {
     fn update_checksum(&mut self, cx: &Cx<'_, Self>) {
         let live_items = cx.durable().live_items();
         self.checksum = if cx.bug(meta::CHECKSUMS_VALUES_ONLY) {
-            live_items.fold(0, |sum, item| sum ^ quorate_proto::Digest::of(&item.value()))
+            live_items.fold(0, |sum, item| sum ^ quorate_core::Digest::of(&item.value()))
         } else {
             checksum(live_items)
         };

@@ -1,15 +1,15 @@
 //! The properties of anti-entropy, which [`History`] checks. Liveness deadlines apply only while
 //! all sites are up and connected (see [`can_progress`]).
 //!
-//! [`can_progress`]: quorate_proto::Protocol::can_progress
+//! [`can_progress`]: quorate_core::Protocol::can_progress
 //! [`History`]: super::history::History
 
-use quorate_proto::{Parameters, Tick};
+use quorate_core::{Parameters, Tick};
 
 use super::settings::Settings;
 use crate::cycle::max_round_duration;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     CONVERGENCE = eventually "Convergence" from "Demers et al. §1.3"
         pending Explicit within convergence_deadline:
         "While all nodes are up and connected, every update (or a newer one for the same key) \

@@ -1,11 +1,11 @@
 //! The settings of anti-entropy.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use super::texts;
 use crate::cycle::{Mode, Timing, max_round_duration, rounds_to_converge};
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The primary dissemination method.
     dissemination: Dissemination =
         Parameter::choice("way", &texts::DISSEMINATION, Dissemination::CHOICES, 0);
@@ -40,7 +40,7 @@ quorate_proto::settings! {
     retention_sites: usize = Parameter::count("retention", &texts::RETENTION, 0..=16, 2).fixed();
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The method by which an update spreads to the other sites.
     pub enum Dissemination {
         /// Anti-entropy only.

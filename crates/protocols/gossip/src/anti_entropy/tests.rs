@@ -1,6 +1,6 @@
 //! Unit tests that drive a single site.
 
-use quorate_proto::{Key, Tick};
+use quorate_core::{Key, Tick};
 use quorate_testing::{A, B, C, NodeHarness, write};
 
 use super::{AntiEntropy, Content, Item, Message, Timer, Timestamp};

@@ -2,7 +2,7 @@
 
 pub(super) use crate::texts::*;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Anti-entropy", "反熵";
     SUMMARY =
         "Every node holds a full replica and accepts writes independently. Random pairs of nodes \

@@ -1,7 +1,7 @@
 //! A Merkle tree over a store. Equal root hashes imply equal stores. If the root hashes differ,
 //! descending into the mismatched subtrees finds the keys that differ.
 
-use quorate_proto::{Digest, Key};
+use quorate_core::{Digest, Key};
 
 use super::Item;
 
@@ -57,7 +57,7 @@ pub fn leaf(key: Key) -> u8 {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::{NodeId, RequestId};
+    use quorate_core::{NodeId, RequestId};
 
     use super::super::{Content, Timestamp};
     use super::*;

@@ -1,7 +1,7 @@
 //! Renders a site's state for the UI.
 
-use quorate_proto::diagrams::Note;
-use quorate_proto::{
+use quorate_core::diagrams::Note;
+use quorate_core::{
     Cell, ENTRIES_SHOWN_MAX, Field, Inspect, NodeView, Parameters, Relation, Role, Row, RuleFired,
     Shape, Summary, Table, Tone, Value,
 };

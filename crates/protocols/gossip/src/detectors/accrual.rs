@@ -19,7 +19,7 @@
 
 use std::sync::LazyLock;
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 
 use super::texts;
 
@@ -85,7 +85,7 @@ pub struct Distribution {
     pub deviation: f64,
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The formula used to compute φ.
     pub enum Model {
         /// Intervals follow a normal distribution, as in the paper.
@@ -204,7 +204,7 @@ fn logistic_quantile(threshold: f64) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::time::SECOND;
+    use quorate_core::time::SECOND;
 
     use super::*;
 

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     Band, DiagramRecord, DiagramSource, Figure, Header, Look, Note, Panel, Plot, Span, Tile,
 };
-use quorate_proto::text::format_decimal;
-use quorate_proto::time::SECOND;
-use quorate_proto::{
+use quorate_core::text::format_decimal;
+use quorate_core::time::SECOND;
+use quorate_core::{
     Axis, Chart, NodeId, Origin, Parameters, RuleFired, Scale, Series, SortedMap, Status, Stroke,
     Tick, Tone, phrase, tr,
 };

@@ -1,6 +1,6 @@
 //! The durable state of a node.
 
-use quorate_proto::Durable;
+use quorate_core::Durable;
 
 /// The durable state of a node, which consists only of its generation number.
 #[derive(Clone, Default, Hash, Debug)]

@@ -1,6 +1,6 @@
 //! The state that a node keeps for each monitored member.
 
-use quorate_proto::{NodeId, Tick, Unhashed};
+use quorate_core::{NodeId, Tick, Unhashed};
 
 use super::accrual::Window;
 use super::texts;
@@ -16,7 +16,7 @@ pub struct Counter {
     pub beat: u32,
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The failure detectors, which all observe the same heartbeats.
     pub enum Detector {
         /// A fixed timeout.

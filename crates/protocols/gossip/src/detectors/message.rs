@@ -1,10 +1,10 @@
 //! Failure detector messages.
 
-use quorate_proto::{Field, KindCode, MessageView, NodeId, Value};
+use quorate_core::{Field, KindCode, MessageView, NodeId, Value};
 
 use super::{Counter, texts};
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     GOSSIP = "gossip" Heartbeat &texts::GOSSIP;
     REPORT = "report" Request &texts::REPORT;
     NEWER = "newer" Rejection &texts::DENY;
@@ -40,7 +40,7 @@ pub enum Message {
     },
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Gossip(_) => kind::GOSSIP,

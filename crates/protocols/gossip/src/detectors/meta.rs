@@ -1,7 +1,7 @@
 //! Metadata for the failure detectors: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Environment, Meta, Metric, MetricUnit, NoticeInfo, Recipients, Service, Transport,
 };
 
@@ -74,7 +74,7 @@ pub(super) mod notice {
 
 // ---- Injectable bugs
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     REUSES_GENERATION = "g10" breaks ["Accuracy"] from "Apache Cassandra, gossip generations":
         "A restarted node reuses its generation and resets its heartbeat counter to 0. Peers treat \
          the node as failed until the counter exceeds its pre-restart value.",
@@ -132,7 +132,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Pinging random peers prevents false positives.",
     "随机 ping 其他节点就能避免误判。" =>
         "Pinging random peers still produces false positives, because one lost message looks like \

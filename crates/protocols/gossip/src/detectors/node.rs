@@ -1,6 +1,6 @@
 //! The state machine that gossips heartbeats and runs the four failure detectors.
 
-use quorate_proto::{
+use quorate_core::{
     AnyObservation, Argument, Cluster, Command, Cx, DeliveredContent, Delivery, Meta, NodeId,
     NodeSet, Parameters, Phrase, Property, Protocol, SortedMap, Status, Subject, Tick, Unhashed,
 };
@@ -27,7 +27,7 @@ pub struct Heartbeats {
     pub pause_detector: Unhashed<PauseDetector>,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a node.
     pub enum Timer {
         /// Starts the next gossip round.

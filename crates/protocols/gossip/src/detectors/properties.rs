@@ -6,8 +6,8 @@
 //! only their duration. Both apply only while the network is healthy. The invariants concern a
 //! node's local state and hold under any faults.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Argument, Cluster, NodeId, NodeSet, Observation, Parameters, PropertyReport, Ratio, SharedVec,
     SortedMap, SortedSet, Status, Text, Tick, Unhashed,
 };
@@ -20,7 +20,7 @@ use crate::pause::PauseDetector;
 
 type View<'a> = Cluster<'a, Heartbeats>;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     COMPLETENESS = eventually "Completeness" from "Chandra, Toueg 1996, strong completeness"
         pending Explicit within detection_deadline:
         "While all nodes are connected with bounded delay, every running node declares a crashed \
@@ -203,7 +203,7 @@ impl Mistakes {
     }
 }
 
-impl quorate_proto::History<Heartbeats> for History {
+impl quorate_core::History<Heartbeats> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Heartbeats>,

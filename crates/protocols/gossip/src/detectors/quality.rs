@@ -6,8 +6,8 @@
 //!   how long;
 //! * *query accuracy*: the fraction of time for which a running member is considered alive.
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{Cluster, NodeId, Ratio, SortedMap, Status, Tick};
+use quorate_core::time::SECOND;
+use quorate_core::{Cluster, NodeId, Ratio, SortedMap, Status, Tick};
 
 use super::Heartbeats;
 

@@ -2,7 +2,7 @@
 
 pub(super) use crate::rules::STOOD_STILL;
 
-quorate_proto::rules! {
+quorate_core::rules! {
     [STOOD_STILL]
     GOSSIPS(node, beat, partner) from "van Renesse et al. 1998, §2" =
         "{node} increments its heartbeat counter to {beat} and sends its heartbeat table to \

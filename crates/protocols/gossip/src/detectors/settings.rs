@@ -1,12 +1,12 @@
 //! The settings of the failure detectors.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use super::accrual::{Distribution, MAX_THRESHOLD, Model, Window};
 use super::member::{Detector, Member};
 use super::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The primary detector, which declares members failed.
     detector: Detector =
         Parameter::choice("detector", &texts::DETECTOR, Detector::CHOICES, 0).fixed();

@@ -1,7 +1,7 @@
 //! Unit tests that drive a single node.
 
-use quorate_proto::Effect;
-use quorate_proto::time::{MILLISECOND, SECOND};
+use quorate_core::Effect;
+use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_testing::{A, B, C, D, NodeHarness};
 
 use super::{Counter, Heartbeats, Member, Message, Timer};

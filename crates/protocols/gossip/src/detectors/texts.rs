@@ -1,6 +1,6 @@
 //! English and Chinese UI strings.
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
 use super::Detector;
 
@@ -14,7 +14,7 @@ pub(super) const fn detector(detector: Detector) -> &'static Phrase<0> {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Failure detectors", "故障检测器";
     SUMMARY =
         "Nodes gossip heartbeat counters and suspect a member whose counter stops increasing. Four \

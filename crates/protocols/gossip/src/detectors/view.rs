@@ -1,7 +1,7 @@
 //! Renders a node's state for the UI.
 
-use quorate_proto::diagrams::Note;
-use quorate_proto::{
+use quorate_core::diagrams::Note;
+use quorate_core::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Meter, NodeId,
     NodeView, Parameters, Position, Ratio, Relation, Role, Row, RuleFired, Shape, Summary, Table,
     Tone, Value,

@@ -1,7 +1,7 @@
 //! The diagrams: the delivery of the latest update, and the keys at each replica.
 
-use quorate_proto::diagrams::{DiagramSource, Panel};
-use quorate_proto::tr;
+use quorate_core::diagrams::{DiagramSource, Panel};
+use quorate_core::tr;
 
 use super::message::Message;
 use super::node::DirectMail;

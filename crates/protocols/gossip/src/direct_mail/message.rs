@@ -1,12 +1,12 @@
 //! Direct mail messages.
 
-use quorate_proto::{KindCode, MessageView};
+use quorate_core::{KindCode, MessageView};
 
 use super::texts;
 use super::{Timestamp, Update};
 use crate::mail::{ack_view, mail_view};
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     MAIL = "letter" Leader &texts::KIND_MAIL;
     ACK = "received" Success &texts::KIND_ACK;
 }
@@ -21,7 +21,7 @@ pub enum Message {
     Ack(Timestamp),
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Mail(_) => kind::MAIL,

@@ -1,7 +1,7 @@
 //! Metadata for direct mail: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
 
 use super::{rules, texts, view};
 use crate::store;
@@ -49,7 +49,7 @@ pub static META: Meta = Meta {
 
 // ---- Injectable bugs
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     SILENT_LOSS = "g24" breaks ["LostMailIsListed"] from "Demers et al. §1.2":
         "A node drops the oldest message from a full queue without recording the loss.",
         "队列已满时，节点丢弃最早的消息，但不作记录。";
@@ -73,7 +73,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Direct mail loses updates only when a queue is full.",
     "直接邮寄只有在队列满时才会丢失更新。" =>
         "Updates are also lost if the sender's membership list is incomplete or a recipient is \

@@ -1,6 +1,6 @@
 //! The direct mail state machine.
 
-use quorate_proto::{
+use quorate_core::{
     AnyObservation, Cluster, Command, Cx, Meta, NodeId, Parameters, Phrase, Property, Protocol,
     Tick,
 };
@@ -18,7 +18,7 @@ pub struct DirectMail {
     pub retry_armed: bool,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a site.
     pub enum Timer {
         /// Retransmits unacknowledged messages.

@@ -1,7 +1,7 @@
 //! The properties of direct mail and the monitor that checks them. Direct mail does not guarantee
 //! convergence, so convergence is not checked.
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, Key, NodeId, Observation, Parameters, PropertyReport, Ratio, SharedVec, SortedMap,
     SortedSet, Text, Tick, Unhashed,
 };
@@ -11,7 +11,7 @@ use super::{DirectMail, Disk, Message, Timestamp, Update, texts};
 use crate::mail::QueuedMail;
 use crate::obligation::Obligation;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     LOST_MAIL_IS_LISTED = always "LostMailIsListed" from "Demers et al. §1.2":
         "A message leaves its queue only after it is acknowledged or recorded as dropped.",
         "消息只有得到确认或留下丢弃记录后才会出队。";
@@ -65,7 +65,7 @@ struct SiteSnapshot {
     acked: SortedSet<MailId>,
 }
 
-impl quorate_proto::History<DirectMail> for History {
+impl quorate_core::History<DirectMail> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, DirectMail>,

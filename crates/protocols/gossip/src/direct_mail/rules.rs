@@ -2,7 +2,7 @@
 
 pub(super) use crate::rules::{MAILS_AGAIN, OVERFLOWS, READS, TAKES_UPDATE};
 
-quorate_proto::rules! {
+quorate_core::rules! {
     [TAKES_UPDATE, READS, MAILS_AGAIN, OVERFLOWS]
     MAILS(site, count, operation) from "Demers et al. §1.2" =
         "{site} sends {operation} to every node on its membership list (recipients: {count})",

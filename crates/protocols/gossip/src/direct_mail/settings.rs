@@ -1,10 +1,10 @@
 //! The settings of direct mail.
 
-use quorate_proto::{NodeId, Parameter, Tick};
+use quorate_core::{NodeId, Parameter, Tick};
 
 use super::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The queue capacity per recipient.
     queue_capacity: usize = Parameter::count("queue", &texts::QUEUE_CAPACITY, 1..=64, 4);
     /// The retransmission interval.

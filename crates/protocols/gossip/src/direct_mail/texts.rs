@@ -2,7 +2,7 @@
 
 pub(super) use crate::texts::*;
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Direct mail", "直接邮寄";
     SUMMARY =
         "The node that accepts an update sends it to every other node and retransmits it until \

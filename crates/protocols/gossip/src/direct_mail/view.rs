@@ -1,6 +1,6 @@
 //! Renders a site's state for the UI.
 
-use quorate_proto::{Inspect, NodeView, Parameters, Role, Shape, Summary, Tone};
+use quorate_core::{Inspect, NodeView, Parameters, Role, Shape, Summary, Tone};
 
 use super::{DirectMail, Disk, Update, texts};
 

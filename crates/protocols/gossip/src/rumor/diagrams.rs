@@ -1,10 +1,10 @@
 //! The diagrams: the epidemic curve, and the rumors at each node.
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     DiagramRecord, DiagramSource, Figure, Header, Look, Panel, Plot, Tile,
 };
-use quorate_proto::time::SECOND;
-use quorate_proto::{
+use quorate_core::time::SECOND;
+use quorate_core::{
     Axis, Chart, Origin, Role, Scale, Series, SortedMap, Stroke, Tick, Tone, phrase, tr,
 };
 

@@ -1,6 +1,6 @@
 //! The durable state of a site.
 
-use quorate_proto::{Durable, Key, NodeId, RequestId, SharedVec, SortedMap, Unhashed};
+use quorate_core::{Durable, Key, NodeId, RequestId, SharedVec, SortedMap, Unhashed};
 
 use super::message::Update;
 use super::rumor_index::RumorIndex;

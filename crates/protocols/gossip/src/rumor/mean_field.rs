@@ -13,7 +13,7 @@
 //! With synchronous pull, each site contacts one peer per cycle, so the probability that a site
 //! receives no request in a cycle is 1/*e*. The pull model reproduces Table 3 of the paper.
 
-use quorate_proto::{Fractions, Parameters, Tick, Trajectory};
+use quorate_core::{Fractions, Parameters, Tick, Trajectory};
 
 use super::settings::{FeedbackMode, Settings, StopRule};
 use crate::cycle::Timing;
@@ -212,7 +212,7 @@ impl PhaseGroup {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::time::MILLISECOND;
+    use quorate_core::time::MILLISECOND;
 
     use super::*;
     use crate::rumor::meta::META;

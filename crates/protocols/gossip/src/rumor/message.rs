@@ -1,11 +1,11 @@
 //! Rumor mongering messages.
 
-use quorate_proto::{Field, Key, KindCode, MessageView, Operation, RequestId, Tick, Value};
+use quorate_core::{Field, Key, KindCode, MessageView, Operation, RequestId, Tick, Value};
 
 use super::rumor_index::CHANGED_ID_BIT;
 use super::texts;
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     RUMOR = "rumor" Leader &texts::KIND_RUMOR;
     FEEDBACK = "feedback" Success &texts::KIND_FEEDBACK;
     PULL = "pull" Request &texts::KIND_PULL;
@@ -76,7 +76,7 @@ pub enum Message {
     Busy,
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Rumor(_) => kind::RUMOR,

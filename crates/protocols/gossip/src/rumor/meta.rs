@@ -1,7 +1,7 @@
 //! Metadata for rumor mongering: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     Environment, Epidemic, Meta, Metric, MetricUnit, Recipients, Service, Transport,
 };
 
@@ -59,7 +59,7 @@ const METRICS: &[Metric] = &[
     Metric { id: "t_last", label: &texts::METRIC_T_LAST, unit: MetricUnit::Number },
 ];
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     CONFIRMS_DELIVERY = "g5" breaks ["ConfirmedDelivery"]
         from "Demers et al. §1.4: rumor mongering has an explicit probability of failure":
         "When the originating node stops spreading an update, it reports to the client that every \
@@ -89,7 +89,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "A rumor spreads until all nodes have stored it.",
     "谣言会一直传播，直到所有节点都收到为止。" =>
         "A rumor spreads until every infective node has stopped spreading it. Some nodes may not \

@@ -1,6 +1,6 @@
 //! The rumor mongering state machine.
 
-use quorate_proto::{
+use quorate_core::{
     AnyObservation, Cluster, Command, Cx, Epidemic, Meta, NodeId, Operation, OperationResult,
     Outcome, Phrase, Property, Protocol, RequestId,
 };
@@ -72,7 +72,7 @@ pub enum Contact {
     Rejected,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a site.
     pub enum Timer {
         /// Starts the next cycle.

@@ -1,6 +1,6 @@
 //! Tracks how the latest rumor spreads, for display in the epidemic view.
 
-use quorate_proto::{Arrival, Compartment, NodeId, Propagation, SharedVec, Transmission};
+use quorate_core::{Arrival, Compartment, NodeId, Propagation, SharedVec, Transmission};
 
 use super::History;
 

@@ -3,7 +3,7 @@
 //! The monitor works incrementally, so the cost of an observation does not depend on the cluster
 //! size.
 
-use quorate_proto::{
+use quorate_core::{
     Arrival, Cluster, NodeId, Observation, Outcome, Propagation, PropertyReport, Ratio, RequestId,
     SharedVec, Text, Transmission, Unhashed,
 };
@@ -13,7 +13,7 @@ use super::rumor_index::RumorIndex;
 use super::settings::{Settings, StopRule};
 use super::{CycleFeedback, Disk, HotRumor, Message, RumorMongering, StoredRumor, texts};
 
-quorate_proto::properties! {
+quorate_core::properties! {
     KNOWS_EXACT = always "KnowsExact" from "Demers et al. §1.4":
         "For each rumor, every node is susceptible, infective or removed. A node has stored the \
          rumor if and only if it is infective or removed.",
@@ -114,7 +114,7 @@ struct TrackedRumor {
 
 type View<'a> = Cluster<'a, RumorMongering>;
 
-impl quorate_proto::History<RumorMongering> for History {
+impl quorate_core::History<RumorMongering> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, RumorMongering>,

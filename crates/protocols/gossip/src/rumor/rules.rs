@@ -1,6 +1,6 @@
 //! The protocol rules shown in the event log, with their text and sources.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     TAKES_UPDATE(site, operation) from "Demers et al. §1.4" marks Commit =
         "{site} accepts {operation} from a client and starts spreading it",
         "{site} 接受客户端的 {operation}，开始传播";

@@ -1,7 +1,7 @@
 //! An index into an append-only list of rumors. It avoids a linear scan each time a rumor is
 //! received.
 
-use quorate_proto::{RequestId, SharedVec};
+use quorate_core::{RequestId, SharedVec};
 
 /// Maps request IDs to list positions.
 #[derive(Clone, Default, Debug)]
@@ -50,7 +50,7 @@ fn slot(id: RequestId) -> (usize, usize) {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::NodeId;
+    use quorate_core::NodeId;
 
     use super::*;
 

@@ -1,11 +1,11 @@
 //! The settings of rumor mongering.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use super::texts;
 use crate::cycle::{Mode, Timing};
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The direction in which rumors flow.
     mode: Mode = Parameter::choice("mode", &texts::MODE, Mode::CHOICES, 0);
     /// The method for detecting unnecessary contacts.
@@ -26,7 +26,7 @@ quorate_proto::settings! {
     hunt_limit: u32 = Parameter::count("hunt", &texts::HUNT_LIMIT, 0..=16, 0);
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The method for detecting unnecessary contacts, in which the peer already has the rumor.
     pub enum FeedbackMode {
         /// The recipient reports that it already had the rumor.

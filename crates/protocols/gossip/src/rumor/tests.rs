@@ -3,9 +3,9 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use quorate_proto::erase::Node;
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::{
+use quorate_core::erase::Node;
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::{
     AnyCluster, AnyMessage, AnyObservation, Bugs, Choices, Command, Effect, Env, Finding, Input,
     Inspect, Key, NodeId, Operation, Parameters, Process, PropertyReport, Protocol, RequestId,
     RuleLogging, Status, Tick, TimerCode, TimerKind, entry,
@@ -29,7 +29,7 @@ struct SyncCluster {
     /// The cycle in which each site first received a rumor from a peer.
     arrivals: Vec<u64>,
     reply_count: u64,
-    history: Option<Rc<dyn quorate_proto::AnyHistory>>,
+    history: Option<Rc<dyn quorate_core::AnyHistory>>,
     violated: Vec<&'static str>,
     reached: Vec<&'static str>,
 }

@@ -1,6 +1,6 @@
 //! English and Chinese UI strings.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Rumor mongering", "谣言传播";
     SUMMARY =
         "A node pushes each new update to random peers and stops when too many of them already \

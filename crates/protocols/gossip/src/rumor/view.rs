@@ -1,6 +1,6 @@
 //! Renders a site's state for the UI.
 
-use quorate_proto::{
+use quorate_core::{
     Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, NodeView, Parameters, Position,
     Relation, Role, Row, Shape, Summary, Table, Tone, Value,
 };

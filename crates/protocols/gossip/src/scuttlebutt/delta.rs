@@ -1,7 +1,7 @@
 //! Computes the deltas that a peer needs, and selects which entries to send when they do not all
 //! fit in one message.
 
-use quorate_proto::{NodeId, SortedMap};
+use quorate_core::{NodeId, SortedMap};
 
 use super::settings::SendOrder;
 use super::{Entry, HeartbeatState, Replica, ReplicaVersion, Version};

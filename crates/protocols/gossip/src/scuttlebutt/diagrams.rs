@@ -1,9 +1,9 @@
 //! The diagrams: each node's version of every owner's state, and one exchange of digests.
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, Header, Look, Panel, Tile, names,
 };
-use quorate_proto::{NodeId, Tone, tr};
+use quorate_core::{NodeId, Tone, tr};
 
 use super::delta::Digest;
 use super::message::Message;

@@ -1,6 +1,6 @@
 //! The durable state of a node.
 
-use quorate_proto::Durable;
+use quorate_core::Durable;
 
 /// The durable state of a participant. Only the generation number is persisted.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]

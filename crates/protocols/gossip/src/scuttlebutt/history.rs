@@ -1,8 +1,8 @@
 //! The property monitor for Scuttlebutt. It records each participant's writes and checks all
 //! replicas against them.
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{
+use quorate_core::time::SECOND;
+use quorate_core::{
     Cluster, Key, NodeId, Observation, PropertyReport, Ratio, SharedVec, SortedMap, Status, Tick,
     Unhashed,
 };
@@ -88,7 +88,7 @@ impl Participant {
     }
 }
 
-impl quorate_proto::History<Scuttlebutt> for History {
+impl quorate_core::History<Scuttlebutt> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Scuttlebutt>,

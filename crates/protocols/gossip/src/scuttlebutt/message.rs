@@ -1,10 +1,10 @@
 //! Scuttlebutt messages: the three-way exchange and the leave announcement.
 
-use quorate_proto::{ENTRIES_SHOWN_MAX, Field, KindCode, MessageView, NodeId, Text, Value};
+use quorate_core::{ENTRIES_SHOWN_MAX, Field, KindCode, MessageView, NodeId, Text, Value};
 
 use super::{Delta, Digest, texts};
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     SYN = "syn" Request &texts::SYN;
     SYNACK = "synack" Repair &texts::SYN_ACK;
     ACK = "ack" Repair &texts::ACK;
@@ -55,7 +55,7 @@ pub enum Message {
     },
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Syn { .. } => kind::SYN,

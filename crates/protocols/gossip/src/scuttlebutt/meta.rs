@@ -1,7 +1,7 @@
 //! The metadata of Scuttlebutt: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AdminCommandInfo, Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport,
 };
 
@@ -70,7 +70,7 @@ pub(super) mod admin_command {
 
 // ---- Injectable bugs
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     NEWEST_FIRST = "g9" breaks ["NothingMissing"] from "van Renesse et al. 2008, scuttle ordering":
         "When a delta does not fit in a message, the newest entries are sent first. The receiver \
          advances its version past the omitted entries and never receives them.",
@@ -116,7 +116,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Gossip is unsuitable for large clusters or changing membership.",
     "节点很多或成员经常变化时，不适合用 Gossip 交换数据。" =>
         "The size of a delta depends on how far the replicas have diverged, and membership changes \

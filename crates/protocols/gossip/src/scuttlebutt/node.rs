@@ -1,6 +1,6 @@
 //! The Scuttlebutt state machine: gossip rounds, client writes and membership.
 
-use quorate_proto::{
+use quorate_core::{
     AdminCommand, AnyObservation, Cluster, Command, Cx, Meta, ModelRequest, NodeId, Operation,
     Parameters, Phrase, Property, Protocol, Ratio, SortedMap, Tick,
 };
@@ -45,7 +45,7 @@ pub struct RateTransfers {
     pub received: u64,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a participant.
     pub enum Timer {
         /// Starts the next gossip round.

@@ -1,11 +1,11 @@
 //! The properties of Scuttlebutt, which the [`History`](super::History) monitor checks. All except
 //! convergence are invariants that hold despite crashes and lost, duplicated or delayed messages.
 
-use quorate_proto::{Parameters, Tick};
+use quorate_core::{Parameters, Tick};
 
 use super::settings::Settings;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     NOTHING_MISSING = always "NothingMissing" from "van Renesse et al. 2008, invariant C(p, q)":
         "A replica at version v contains every value that the data's owner wrote up to version v \
          in the current generation, unless the value was later overwritten or deleted.",

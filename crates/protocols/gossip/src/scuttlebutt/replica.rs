@@ -1,6 +1,6 @@
 //! A node's replica of one participant's state, and the rules for applying deltas to it.
 
-use quorate_proto::{Key, Operation, SortedMap, Tick};
+use quorate_core::{Key, Operation, SortedMap, Tick};
 
 use super::Delta;
 

@@ -1,6 +1,6 @@
 //! The protocol rules shown in the event log, with their text and sources.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     BEGINS(node, generation) from "Apache Cassandra, EndpointState: generation" =
         "{node} starts in generation {generation}",
         "{node} 以 generation {generation} 启动";

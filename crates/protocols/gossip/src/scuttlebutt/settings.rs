@@ -1,11 +1,11 @@
 //! The settings of Scuttlebutt.
 
-use quorate_proto::{NodeId, Parameter, Tick};
+use quorate_core::{NodeId, Parameter, Tick};
 
 use super::texts;
 use crate::cycle::{max_round_duration, rounds_to_converge};
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The maximum number of entries per message.
     max_entries: usize = Parameter::count("cap", &texts::MAX_ENTRIES, 1..=64, 4);
     /// The order in which entries are selected when they do not all fit in a message.
@@ -27,7 +27,7 @@ quorate_proto::settings! {
     seeds: u16 = Parameter::count("seeds", &texts::SEEDS, 1..=16, 2).fixed();
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The order in which entries are selected when they do not all fit in a message.
     pub enum SendOrder {
         /// *Scuttle-breadth*: send one entry from each participant in turn.

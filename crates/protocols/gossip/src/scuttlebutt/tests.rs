@@ -1,7 +1,7 @@
 //! Unit tests for reconciliation, flow control and a single participant.
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{Key, NodeId, SortedMap};
+use quorate_core::time::SECOND;
+use quorate_core::{Key, NodeId, SortedMap};
 use quorate_testing::{B, D, NodeHarness};
 
 use super::delta::{DeltaLimits, reconcile};

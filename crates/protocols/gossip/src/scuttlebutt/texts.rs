@@ -1,6 +1,6 @@
 //! English and Chinese UI strings.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Scuttlebutt", "Scuttlebutt";
     TOO_MANY_KEYS(count) =
         "a participant has more than {count} keys, so the time limit does not apply",

@@ -1,6 +1,6 @@
 //! Renders a participant's state for the UI.
 
-use quorate_proto::{
+use quorate_core::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Meter, NodeId,
     NodeView, Parameters, Position, Relation, Role, Row, Shape, Summary, Table, Tone, Value,
 };
@@ -87,7 +87,7 @@ fn status(node: &Scuttlebutt, replica: &Replica, settings: Settings) -> (Tone, S
     }
 }
 
-type StatusLabel = &'static quorate_proto::Phrase<0>;
+type StatusLabel = &'static quorate_core::Phrase<0>;
 
 /// Renders the maximum version of each replica.
 fn versions_row(node: &Scuttlebutt, settings: Settings) -> CellRow {

@@ -1,7 +1,7 @@
 //! The diagrams: every member's membership list, and one probe.
 
-use quorate_proto::diagrams::{DiagramSource, Figure, Header, Look, Panel, Tile};
-use quorate_proto::{NodeId, TimerKind, Tone, tr};
+use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Panel, Tile};
+use quorate_core::{NodeId, TimerKind, Tone, tr};
 
 use super::member::State;
 use super::message::{Body, Message};

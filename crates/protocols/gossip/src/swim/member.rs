@@ -1,6 +1,6 @@
 //! The membership list and the precedence rules for its entries.
 
-use quorate_proto::{NodeId, SortedMap};
+use quorate_core::{NodeId, SortedMap};
 
 /// The state of a member. For the same incarnation, later variants take precedence.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

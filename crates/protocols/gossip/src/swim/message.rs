@@ -1,10 +1,10 @@
 //! SWIM messages.
 
-use quorate_proto::{Argument, Field, KindCode, MessageView, NodeId, Value};
+use quorate_core::{Argument, Field, KindCode, MessageView, NodeId, Value};
 
 use super::{Incarnation, MemberStatus, StatusMap, Update, texts};
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     PING = "ping" Heartbeat &texts::PING;
     ACK = "ack" Success &texts::ACK;
     PING_REQ = "ping-req" Request &texts::PING_REQUEST;
@@ -65,7 +65,7 @@ pub enum Body {
     },
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self.body {
             Body::Ping { .. } => kind::PING,
@@ -129,5 +129,5 @@ fn status_list(status_list: impl Iterator<Item = (NodeId, MemberStatus)>) -> Val
         let number = status.incarnation.number.into();
         Value::Text(texts::MEMBER_STATUS.with([member.into(), state, number]))
     };
-    Value::List(status_list.take(quorate_proto::ENTRIES_SHOWN_MAX).map(format).collect())
+    Value::List(status_list.take(quorate_core::ENTRIES_SHOWN_MAX).map(format).collect())
 }

@@ -1,7 +1,7 @@
 //! The metadata of SWIM: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AdminCommandInfo, Environment, Heartbeat, Meta, Metric, MetricUnit, NoticeInfo, Recipients,
     Service, Transport,
 };
@@ -90,7 +90,7 @@ pub(super) mod notice {
 
 // ---- Injectable bugs
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     ACCEPTS_STALE_SUSPECT = "g11" breaks ["Precedence"] from "SWIM §4.2, order of preference":
         "A Suspect update overrides an Alive entry even if the update has a lower incarnation \
          number. A delayed message can therefore restore a suspicion that was already refuted.",
@@ -142,7 +142,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Pinging random peers prevents false positives.",
     "随机 ping 其他节点就能避免误判。" =>
         "Pinging random peers still produces false positives, because one lost message looks like \

@@ -1,6 +1,6 @@
 //! The SWIM state machine: joining, leaving and dissemination of membership updates.
 
-use quorate_proto::{
+use quorate_core::{
     AdminCommand, AnyObservation, Cluster, Command, Cx, DeliveredContent, Delivery, Meta, NodeId,
     Parameters, Phrase, Property, Protocol, SortedMap, Subject, Tick, Unhashed,
 };
@@ -50,7 +50,7 @@ pub struct Swim {
     pub pause_detector: Unhashed<PauseDetector>,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a member.
     pub enum Timer {
         /// Starts the next protocol period.

@@ -1,6 +1,6 @@
 //! The failure detector: direct and indirect probes (SWIM §3.1).
 
-use quorate_proto::{Cx, NodeId, NodeSet, Tick};
+use quorate_core::{Cx, NodeId, NodeSet, Tick};
 
 use super::node::Timer;
 use super::settings::{MAX_HEALTH_MULTIPLIER, Settings};
@@ -200,7 +200,7 @@ impl Swim {
         let Some(paused_for) = self.pause_detector.record_step(cx.clock, probe_interval) else {
             return false;
         };
-        cx.rule(&rules::STOOD_STILL, [cx.me.into(), quorate_proto::Argument::Duration(paused_for)]);
+        cx.rule(&rules::STOOD_STILL, [cx.me.into(), quorate_core::Argument::Duration(paused_for)]);
         self.probe = None;
         self.restart_suspicions(cx);
         true

@@ -6,8 +6,8 @@
 
 use std::hash::{Hash, Hasher};
 
-use quorate_proto::time::Tick;
-use quorate_proto::{
+use quorate_core::time::Tick;
+use quorate_core::{
     Cluster, Digest, NodeId, Observation, Parameters, PropertyReport, Ratio, SharedVec, Status,
     Text, Unhashed,
 };
@@ -18,7 +18,7 @@ use crate::pause::PauseDetector;
 
 type View<'a> = Cluster<'a, Swim>;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     COMPLETENESS = eventually "Completeness" from "SWIM §4.3, time-bounded strong completeness"
         pending Explicit within detection_deadline:
         "While all members are connected with bounded delay, every member detects each crash or \
@@ -154,7 +154,7 @@ fn is_down_or_left(node: NodeId, cluster: &View<'_>) -> bool {
         || cluster.volatile(node).is_some_and(Swim::has_left)
 }
 
-impl quorate_proto::History<Swim> for History {
+impl quorate_core::History<Swim> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Swim>,

@@ -1,6 +1,6 @@
 //! The probe order and the queue of updates to disseminate.
 
-use quorate_proto::{Cx, NodeId};
+use quorate_core::{Cx, NodeId};
 
 use super::{Members, Swim, meta};
 

@@ -2,7 +2,7 @@
 
 pub(super) use crate::rules::STOOD_STILL;
 
-quorate_proto::rules! {
+quorate_core::rules! {
     [STOOD_STILL]
     JOINS(node, seed) from "SWIM §3.2" =
         "{node} has no peers and requests the membership list from seed {seed}",

@@ -1,10 +1,10 @@
 //! The settings of SWIM.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use super::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The protocol period T'. Each member starts one probe per period.
     period: Tick = Parameter::milliseconds("period", &texts::PERIOD, 10..=10_000, 200).fixed();
     /// The timeout for a direct ack.
@@ -39,7 +39,7 @@ quorate_proto::settings! {
     fixed_ticker: bool = Parameter::switch("ticker", &texts::FIXED_TICKER, false).fixed().drawn_separately();
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// Whether a member can refute being declared dead.
     pub enum DeathPolicy {
         /// A member that was declared dead can return with a higher incarnation.

@@ -1,7 +1,7 @@
 //! The suspicion mechanism, which gives a member time to prove that it is alive before it is
 //! declared dead (SWIM §4.2).
 
-use quorate_proto::{Cx, NodeId, Tick, Unhashed};
+use quorate_core::{Cx, NodeId, Tick, Unhashed};
 
 use super::node::Timer;
 use super::settings::Settings;

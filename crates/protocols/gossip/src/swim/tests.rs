@@ -1,7 +1,7 @@
 //! Unit tests that drive a single member.
 
-use quorate_proto::NodeId;
-use quorate_proto::time::{MILLISECOND, SECOND};
+use quorate_core::NodeId;
+use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_testing::{A, B, C, D, E, NodeHarness};
 
 use super::{Body, Incarnation, MemberStatus, Message, State, Swim, Timer, Update};

@@ -1,6 +1,6 @@
 //! English and Chinese UI strings.
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
 use super::State;
 
@@ -14,7 +14,7 @@ pub(super) const fn state(state: State) -> &'static Phrase<0> {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "SWIM", "SWIM";
     SUMMARY =
         "A membership protocol in which each member probes one peer per period and piggybacks \

@@ -1,9 +1,9 @@
 //! Simulation tests for anti-entropy: properties under faults, example outcomes and the cost of
 //! each reconciliation method.
 
+use quorate_core::{Parameters, entry};
 use quorate_gossip::anti_entropy::AntiEntropy;
-use quorate_proto::{Parameters, entry};
-use quorate_sim::{FaultIntensity, Run, Setup};
+use quorate_simulator::{FaultIntensity, Run, Setup};
 use quorate_testing::{ProtocolHarness, play, random_scenario, violations};
 
 use crate::rule_fire_count;

@@ -1,7 +1,7 @@
 //! Simulation tests for the failure detectors.
 
+use quorate_core::entry;
 use quorate_gossip::detectors::Heartbeats;
-use quorate_proto::entry;
 use quorate_testing::{ProtocolHarness, violations};
 
 use crate::rule_fire_count;

@@ -1,8 +1,8 @@
 //! Simulation tests for direct mail, including the cases in which it loses updates.
 
+use quorate_core::entry;
 use quorate_gossip::direct_mail::DirectMail;
-use quorate_proto::entry;
-use quorate_sim::Run;
+use quorate_simulator::Run;
 use quorate_testing::ProtocolHarness;
 
 use crate::rule_fire_count;

@@ -1,9 +1,9 @@
 //! Simulation tests for rumor mongering: example outcomes and properties under faults.
 
+use quorate_core::{Ratio, entry};
 use quorate_gossip::rumor::RumorMongering;
-use quorate_proto::{Ratio, entry};
 use quorate_scenario::{decode, link};
-use quorate_sim::{FaultIntensity, Run, Setup};
+use quorate_simulator::{FaultIntensity, Run, Setup};
 use quorate_testing::{ProtocolHarness, play, random_scenario, violations};
 
 use crate::rule_fire_count;

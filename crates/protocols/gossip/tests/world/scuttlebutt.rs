@@ -1,8 +1,8 @@
 //! Simulation tests for Scuttlebutt: flow control, membership and properties under faults.
 
+use quorate_core::Language;
+use quorate_core::entry;
 use quorate_gossip::scuttlebutt::Scuttlebutt;
-use quorate_proto::Language;
-use quorate_proto::entry;
 use quorate_testing::{A, C, ProtocolHarness, play_and_record, view, violations};
 
 use crate::rule_fire_count;

@@ -1,9 +1,9 @@
 //! Tests for SWIM: update precedence, timeout formulas and properties under faults.
 
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Parameters, entry};
 use quorate_gossip::swim::settings::Settings;
 use quorate_gossip::swim::{Incarnation, MemberStatus, State, Swim};
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Parameters, entry};
 use quorate_testing::{A, ProtocolHarness, view};
 
 use crate::rule_fire_count;

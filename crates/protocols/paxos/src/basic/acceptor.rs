@@ -3,7 +3,7 @@
 //! All acceptor state is durable. It lives in [`Disk`](super::Disk) and is persisted before each
 //! response.
 
-use quorate_proto::{Cx, NodeId};
+use quorate_core::{Cx, NodeId};
 
 use super::layout::RoleLayout;
 use super::message::{Message, Proposal, short_label};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, Header, Note, Panel, Step, Transit,
 };
-use quorate_proto::{Command, RuleFired, SortedSet, Tone, tr};
+use quorate_core::{Command, RuleFired, SortedSet, Tone, tr};
 
 use super::{BasicPaxos, Message, Proposal, ProposalId, RoleLayout, rules};
 use crate::diagram_ballots::{AcceptorState, Act, Ballot, phases, table, value_name};

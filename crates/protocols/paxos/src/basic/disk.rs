@@ -1,6 +1,6 @@
 //! The durable state.
 
-use quorate_proto::{Durable, NodeId, initial};
+use quorate_core::{Durable, NodeId, initial};
 
 use super::message::Proposal;
 use super::number::{ProposalId, ROUND_MAX};
@@ -57,7 +57,7 @@ fn parse_round(text: &str) -> Option<u64> {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::{Key, Operation};
+    use quorate_core::{Key, Operation};
 
     use super::*;
 

@@ -7,7 +7,7 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use quorate_proto::{Cluster, Command, NodeId, Observation, SortedMap, SortedSet, Unhashed};
+use quorate_core::{Cluster, Command, NodeId, Observation, SortedMap, SortedSet, Unhashed};
 
 use super::BasicPaxos;
 use super::layout::RoleLayout;

@@ -1,9 +1,9 @@
 //! A scenario's initial durable state: the editor form, inference of omitted fields, and
 //! validation.
 
-use quorate_proto::initial::DiskLocation::Field;
-use quorate_proto::initial::{DiskField, DiskForm, DiskProblem, FieldKind, with_node_ids};
-use quorate_proto::{NodeId, Parameters, phrase};
+use quorate_core::initial::DiskLocation::Field;
+use quorate_core::initial::{DiskField, DiskForm, DiskProblem, FieldKind, with_node_ids};
+use quorate_core::{NodeId, Parameters, phrase};
 
 use super::disk::Disk;
 use super::layout::RoleLayout;
@@ -155,7 +155,7 @@ fn is_quorum(disks: &[&Disk], layout: RoleLayout, predicate: &dyn Fn(&Disk) -> b
     acceptors.filter(|(_, disk)| predicate(disk)).count() >= layout.quorum()
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NOT_AN_ACCEPTOR(node) =
         "{node} is not an acceptor, so it cannot promise or accept a proposal",
         "{node} 不是 Acceptor，不能承诺或接受提案";

@@ -1,6 +1,6 @@
 //! The assignment of proposer, acceptor and learner roles to nodes.
 
-use quorate_proto::{Cx, NodeId, Parameters, majority};
+use quorate_core::{Cx, NodeId, Parameters, majority};
 
 use super::settings::{Roles, Settings};
 use super::{BasicPaxos, meta};

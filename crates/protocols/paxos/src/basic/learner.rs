@@ -1,6 +1,6 @@
 //! The learner, which counts votes to find the chosen value.
 
-use quorate_proto::{Command, Cx, NodeId, SortedMap, SortedSet};
+use quorate_core::{Command, Cx, NodeId, SortedMap, SortedSet};
 
 use super::BasicPaxos;
 use super::layout::RoleLayout;

@@ -1,11 +1,11 @@
 //! The messages of Basic Paxos.
 
-use quorate_proto::{Argument, Command, Field, KindCode, MessageView, Operation, Text, Value};
+use quorate_core::{Argument, Command, Field, KindCode, MessageView, Operation, Text, Value};
 
 use super::number::ProposalId;
 use super::texts;
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     PREPARE = "prepare" Request &texts::KIND_PREPARE;
     PROMISE = "promise" Success &texts::KIND_PROMISE;
     ACCEPT = "accept" Leader &texts::KIND_ACCEPT;
@@ -61,7 +61,7 @@ pub enum Message {
     },
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Prepare { .. } => kind::PREPARE,
@@ -122,7 +122,7 @@ impl quorate_proto::Message for Message {
     }
 }
 
-fn proposal_label(phrase: &'static quorate_proto::Phrase<2>, proposal: &Proposal) -> Text {
+fn proposal_label(phrase: &'static quorate_core::Phrase<2>, proposal: &Proposal) -> Text {
     phrase.with([proposal.id.argument(), short_label(&proposal.value.operation)])
 }
 

@@ -1,7 +1,7 @@
 //! The metadata of single-decree Paxos: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Environment, Meta, Recipients, Service, Transport};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Environment, Meta, Recipients, Service, Transport};
 
 use super::{rules, texts, view};
 
@@ -53,7 +53,7 @@ pub static META: Meta = Meta {
     ],
 };
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     KEEPS_OWN_VALUE = "p1" breaks ["ShowsSafeAt", "VotesSafe", "Agreement"]
         from "Paxos Made Simple §2.2, P2c":
         "The proposer ignores the values reported in promises and proposes its own.",
@@ -110,7 +110,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "An acceptor accepts a proposal only if its number equals the promised number.",
     "只有提案编号等于已承诺的编号时，Acceptor 才会接受该提案。" =>
         "An acceptor also accepts proposals with higher numbers. It rejects only numbers below the \

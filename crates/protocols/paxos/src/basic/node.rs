@@ -1,7 +1,7 @@
 //! The node state machine, which dispatches events to the proposer, acceptor and learner.
 
-use quorate_proto::initial::DiskProblem;
-use quorate_proto::{
+use quorate_core::initial::DiskProblem;
+use quorate_core::{
     Cluster, Command, Cx, Delivery, DiskNotation, Meta, NodeId, Outcome, Parameters, Phrase,
     Property, Protocol, SortedMap, Tick, Unhashed,
 };
@@ -29,7 +29,7 @@ pub struct BasicPaxos {
     pub(super) last_comparison: Unhashed<Option<acceptor::NumberComparison>>,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The proposer's timers. Acceptors and learners have none.
     pub enum Timer {
         /// Starts the next attempt.
@@ -179,6 +179,6 @@ impl BasicPaxos {
     }
 }
 
-fn value_of(proposal: &Proposal) -> quorate_proto::Argument {
+fn value_of(proposal: &Proposal) -> quorate_core::Argument {
     message::short_label(&proposal.value.operation)
 }

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Argument, Cx, NodeId, Value};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Argument, Cx, NodeId, Value};
 
 use super::settings::{Numbering, Settings};
 use super::{BasicPaxos, meta, texts};

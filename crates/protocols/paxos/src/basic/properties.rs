@@ -4,8 +4,8 @@
 //! agreement, and `Paxos.tla` specifies the acceptor state. Each check is incremental and covers
 //! only the latest observation.
 
-use quorate_proto::time::{SECOND, Tick};
-use quorate_proto::{
+use quorate_core::time::{SECOND, Tick};
+use quorate_core::{
     Cluster, Command, NodeId, Observation, Outcome, Parameters, PropertyReport, Text,
 };
 
@@ -19,7 +19,7 @@ use super::{BasicPaxos, texts};
 type PaxosObservation<'a> = Observation<'a, BasicPaxos>;
 type PaxosCluster<'a> = Cluster<'a, BasicPaxos>;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     AGREEMENT = always "Agreement" from "Consensus.tla, Inv; Paxos Made Simple §2.1":
         "At most one value is ever chosen or learned.",
         "至多选定一个值，各节点获知的也只能是同一个值。";
@@ -70,7 +70,7 @@ fn progress_deadline(parameters: &Parameters, _nodes: usize) -> Tick {
     settings.retry_max.max(settings.retry_min) * 20 + 2 * SECOND
 }
 
-impl quorate_proto::History<BasicPaxos> for History {
+impl quorate_core::History<BasicPaxos> for History {
     fn observe(
         &mut self,
         observation: &PaxosObservation<'_>,

@@ -1,8 +1,6 @@
 //! The proposer, which runs both phases and retries with random backoff.
 
-use quorate_proto::{
-    Command, Cx, KeyValue, NodeId, Operation, OperationResult, Outcome, SortedMap,
-};
+use quorate_core::{Command, Cx, KeyValue, NodeId, Operation, OperationResult, Outcome, SortedMap};
 
 use super::layout::RoleLayout;
 use super::message::{Message, Proposal, short_label};

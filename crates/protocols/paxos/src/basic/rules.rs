@@ -1,6 +1,6 @@
 //! The event log message and citation for each protocol rule.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     PREPARES(node, number) from "Paxos Made Simple §2.2, phase 1 (a)" =
         "{node} starts phase 1 and sends Prepare {number}",
         "{node} 开始第一阶段，发送 Prepare {number}";

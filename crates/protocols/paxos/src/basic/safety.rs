@@ -5,7 +5,7 @@
 //! all ballots without votes in a single check. The tests compare the results with a literal
 //! implementation of the specification.
 
-use quorate_proto::{Command, NodeId};
+use quorate_core::{Command, NodeId};
 
 use super::history::{AcceptorMask, Vote, Votes, acceptor_mask};
 use super::message::Proposal;
@@ -72,8 +72,8 @@ pub(super) fn shows_safe_at(
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::random::{Purpose, Random, below};
-    use quorate_proto::{Key, Operation, RequestId};
+    use quorate_core::random::{Purpose, Random, below};
+    use quorate_core::{Key, Operation, RequestId};
 
     use super::*;
 

@@ -1,10 +1,10 @@
 //! The settings of Basic Paxos.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use super::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The role assignment. It cannot change during a run, because that would be an unsafe
     /// membership change.
     roles: Roles = Parameter::choice("layout", &texts::LAYOUT, Roles::CHOICES, 0).fixed();
@@ -27,7 +27,7 @@ quorate_proto::settings! {
     resend_interval: Tick = Parameter::milliseconds("resend", &texts::RESEND, 0..=60_000, 100);
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The assignment of roles to nodes.
     pub enum Roles {
         /// Every node has all roles.

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use quorate_proto::manual_cluster::{ManualCluster, QueuedMessage};
-use quorate_proto::{
+use quorate_core::manual_cluster::{ManualCluster, QueuedMessage};
+use quorate_core::{
     AnyCluster, AnyMessage, AnyObservation, Command, Finding, Inspect, Key, Language, NodeId,
     Operation, OperationResult, Outcome, PropertyReport, Protocol, RequestId, Status, TimerCode,
     TimerKind, Value, entry,

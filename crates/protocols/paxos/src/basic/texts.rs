@@ -1,6 +1,6 @@
 //! User-visible strings in English and Chinese.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     DISK_NOTATION =
         "Underscores separate the fields: p5 is a promise for proposal 5, a1_3 means that value 3 \
          was accepted in proposal 1, and t4 means that the node's latest proposal is number 4. A \

@@ -1,7 +1,7 @@
 //! Presentation of a node in the cluster view and the inspector.
 
-use quorate_proto::diagrams::Note;
-use quorate_proto::{
+use quorate_core::diagrams::Note;
+use quorate_core::{
     Cell, CellEquality, CellRow, DecidingIndex, Field, Inspect, Meter, NodeId, NodeView,
     Parameters, Phrase, Position, Relation, Role, Row, RuleFired, Shape, Summary, Table, Text,
     Tone, Value,

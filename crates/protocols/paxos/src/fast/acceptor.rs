@@ -4,7 +4,7 @@
 //! The promise and the vote are stored on [`Disk`](super::Disk). The client proposals and the
 //! record of which fast round is open are volatile.
 
-use quorate_proto::{Command, Cx, Key, NodeId, NodeSet, Operation, RequestId};
+use quorate_core::{Command, Cx, Key, NodeId, NodeSet, Operation, RequestId};
 
 use super::message::{Message, Proposal};
 use super::node::{is_collision, send_to_all};

@@ -3,7 +3,7 @@
 //! The clients act as proposers. Once the coordinator has sent Any, they send their values directly
 //! to the acceptors. The coordinator intervenes again only if votes collide or the round times out.
 
-use quorate_proto::{Command, Cx, NodeId, NodeSet, SortedMap};
+use quorate_core::{Command, Cx, NodeId, NodeSet, SortedMap};
 
 use super::message::{Message, Proposal};
 use super::node::{is_collision, send_to_all};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, Header, Note, Panel, Transit, names,
 };
-use quorate_proto::{Command, NodeId, RuleFired, SortedSet, Tone, tr};
+use quorate_core::{Command, NodeId, RuleFired, SortedSet, Tone, tr};
 
 use super::message::{Message, Proposal};
 use super::pick::ValueSelection;

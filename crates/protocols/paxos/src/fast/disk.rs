@@ -1,6 +1,6 @@
 //! The durable state.
 
-use quorate_proto::{Durable, initial};
+use quorate_core::{Durable, initial};
 
 use super::message::Proposal;
 use super::round::{ROUNDS_MAX, Round};
@@ -51,7 +51,7 @@ fn parse_number(text: &str) -> Option<u64> {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::{Key, Operation};
+    use quorate_core::{Key, Operation};
 
     use super::*;
 

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Cluster, Command, NodeId, NodeSet, Observation, SortedMap, Unhashed};
+use quorate_core::{Cluster, Command, NodeId, NodeSet, Observation, SortedMap, Unhashed};
 
 use super::message::{Message, Proposal};
 use super::quorums::Quorums;

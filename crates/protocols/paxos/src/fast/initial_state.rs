@@ -1,8 +1,8 @@
 //! The editor form, field inference and validation for a scenario's initial durable state.
 
-use quorate_proto::initial::DiskLocation::Field;
-use quorate_proto::initial::{DiskField, DiskForm, DiskProblem, FieldKind, with_node_ids};
-use quorate_proto::{NodeId, Parameters, phrase};
+use quorate_core::initial::DiskLocation::Field;
+use quorate_core::initial::{DiskField, DiskForm, DiskProblem, FieldKind, with_node_ids};
+use quorate_core::{NodeId, Parameters, phrase};
 
 use super::disk::Disk;
 use super::history::History;
@@ -115,7 +115,7 @@ fn check_disk(
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NOT_STARTED(node, round, coordinator) =
         "{node} promised round {round}, but coordinator {coordinator} has not started that round",
         "{node} 对第 {round} 轮作出了承诺，但协调者 {coordinator} 还没有发起该轮";

@@ -1,6 +1,6 @@
 //! The learner, which counts votes per round and value.
 
-use quorate_proto::{Cx, NodeId, NodeSet, SortedMap};
+use quorate_core::{Cx, NodeId, NodeSet, SortedMap};
 
 use super::coordinator::set_random_timer;
 use super::message::{Message, Proposal};

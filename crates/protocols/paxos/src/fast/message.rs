@@ -1,12 +1,12 @@
 //! The messages of Fast Paxos. Client proposals arrive as requests, not as messages.
 
-use quorate_proto::{Field, KindCode, MessageView, NodeSet, Phrase, Text, Value};
+use quorate_core::{Field, KindCode, MessageView, NodeSet, Phrase, Text, Value};
 
 use super::round::Round;
 use super::texts;
 use crate::basic::message::short_label;
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     PREPARE = "prepare" Request &texts::KIND_PREPARE;
     PROMISE = "promise" Success &texts::KIND_PROMISE;
     ANY = "any" Leader &texts::KIND_ANY;
@@ -22,7 +22,7 @@ pub struct Proposal {
     /// The round.
     pub round: Round,
     /// The value: a client's command.
-    pub value: quorate_proto::Command,
+    pub value: quorate_core::Command,
 }
 
 /// A protocol message. The labels in parentheses, such as 1a, are the message types in the Fast
@@ -71,7 +71,7 @@ pub enum Message {
     },
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn kind(&self) -> KindCode {
         match self {
             Self::Prepare { .. } => kind::PREPARE,

@@ -1,7 +1,7 @@
 //! The metadata of Fast Paxos: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Environment, Meta, Recipients, Service, Transport};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Environment, Meta, Recipients, Service, Transport};
 
 use super::{rules, texts, view};
 
@@ -48,7 +48,7 @@ pub static META: Meta = Meta {
     ],
 };
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     MAJORITY_IS_FAST_QUORUM = "f1" breaks ["O4Unique", "Consistency"]
         from "Fast Paxos §3.1, Quorum Requirement (b)":
         "A simple majority is treated as a fast quorum.",
@@ -86,7 +86,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "In Fast Paxos the coordinator is the proposer.",
     "Fast Paxos 的协调者就是 Proposer。" =>
         "The clients are the proposers and send values directly to the acceptors. The coordinator \

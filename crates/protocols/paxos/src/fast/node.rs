@@ -1,7 +1,7 @@
 //! A Fast Paxos node, which dispatches events to its acceptor, coordinator and learner roles.
 
-use quorate_proto::initial::DiskProblem;
-use quorate_proto::{
+use quorate_core::initial::DiskProblem;
+use quorate_core::{
     Cluster, Command, Cx, Delivery, DiskNotation, Meta, NodeId, Parameters, Phrase, Property,
     Protocol, Tick, Unhashed,
 };
@@ -36,7 +36,7 @@ pub struct FastPaxos {
     pub(super) selection: Option<ValueSelection>,
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The coordinator's and learner's timers. Acceptors have none.
     pub enum Timer {
         /// Starts another round.

@@ -6,7 +6,7 @@
 //! values. For each of these values, the rule assumes that all acceptors outside the quorum voted
 //! for it, and checks whether it would then have been chosen.
 
-use quorate_proto::{Command, NodeId, NodeSet, SortedMap};
+use quorate_core::{Command, NodeId, NodeSet, SortedMap};
 
 use super::message::Proposal;
 use super::quorums::Quorums;
@@ -105,8 +105,8 @@ pub enum SelectionReason {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::random::{Purpose, Random, below};
-    use quorate_proto::{Key, Operation, Parameters, RequestId};
+    use quorate_core::random::{Purpose, Random, below};
+    use quorate_core::{Key, Operation, Parameters, RequestId};
 
     use super::super::meta;
     use super::*;

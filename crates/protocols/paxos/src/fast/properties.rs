@@ -1,8 +1,8 @@
 //! The properties of Fast Paxos, named as in Lamport's paper and its TLA+ specification. Each check
 //! is incremental and covers only the latest observation.
 
-use quorate_proto::time::{SECOND, Tick};
-use quorate_proto::{
+use quorate_core::time::{SECOND, Tick};
+use quorate_core::{
     Cluster, NodeId, NodeSet, Observation, Outcome, Parameters, PropertyReport, Status, Text,
 };
 
@@ -15,7 +15,7 @@ use crate::basic::message::short_label;
 type FastPaxosObservation<'a> = Observation<'a, FastPaxos>;
 type FastPaxosCluster<'a> = Cluster<'a, FastPaxos>;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     QUORUM_REQUIREMENT = always "QuorumRequirement"
         from "Fast Paxos §3.1, Quorum Requirement; §3.4.1":
         "The quorum sizes in use ensure that any two quorums intersect, and that any three quorums \
@@ -73,7 +73,7 @@ fn progress_deadline(parameters: &Parameters, _nodes: usize) -> Tick {
     settings.retry_max.max(settings.retry_min) * 20 + 2 * SECOND
 }
 
-impl quorate_proto::History<FastPaxos> for History {
+impl quorate_core::History<FastPaxos> for History {
     fn observe(
         &mut self,
         observation: &FastPaxosObservation<'_>,

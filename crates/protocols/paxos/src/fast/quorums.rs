@@ -1,6 +1,6 @@
 //! Classic and fast quorum sizes.
 
-use quorate_proto::{Cx, Parameters, Phrase, majority};
+use quorate_core::{Cx, Parameters, Phrase, majority};
 
 use super::round::Round;
 use super::settings::{QuorumSizing, Settings};

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use quorate_proto::{Argument, Cx, NodeId, Value};
+use quorate_core::{Argument, Cx, NodeId, Value};
 
 use super::{FastPaxos, texts};
 use crate::round_robin;

@@ -1,6 +1,6 @@
 //! The event log message and citation for each protocol rule.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     BEGINS_FAST_ROUND(node, round) from "Fast Paxos §3.1" =
         "{node} starts fast round {round} and sends Prepare",
         "{node} 开始快速轮 {round}，发送 Prepare";

@@ -1,10 +1,10 @@
 //! The settings of Fast Paxos.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use super::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The quorum sizing strategy. It cannot change during a run, because nodes that use different
     /// sizes could choose two values.
     sizes: QuorumSizing = Parameter::choice(
@@ -28,7 +28,7 @@ quorate_proto::settings! {
     resend_interval: Tick = Parameter::milliseconds("resend", &texts::RESEND, 0..=60_000, 150);
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// The quorum sizing strategy.
     pub enum QuorumSizing {
         /// Classic quorums are majorities, and fast quorums are as small as safety allows.

@@ -1,6 +1,6 @@
 //! The votes in one round, grouped by value.
 
-use quorate_proto::{Command, NodeId, NodeSet, SortedMap};
+use quorate_core::{Command, NodeId, NodeSet, SortedMap};
 
 /// The voters for each value in one round. In a fast round there may be several values.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

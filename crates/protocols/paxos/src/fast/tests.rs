@@ -1,7 +1,7 @@
 //! Unit tests for the individual protocol steps.
 
-use quorate_proto::manual_cluster::{ManualCluster, QueuedMessage};
-use quorate_proto::{
+use quorate_core::manual_cluster::{ManualCluster, QueuedMessage};
+use quorate_core::{
     AnyMessage, Command, Finding, Key, Language, NodeId, Operation, Protocol, RequestId, Status,
     TimerKind, Value, entry,
 };

@@ -1,6 +1,6 @@
 //! User-visible strings in English and Chinese.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     DISK_NOTATION =
         "Underscores separate the fields: p2 is a promise for round 2, v1f_3 is a vote for value 3 \
          in round 1, and t1 means that the node started round 1. The suffix f marks a fast round",

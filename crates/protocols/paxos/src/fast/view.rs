@@ -1,7 +1,7 @@
 //! Presentation of a node in the cluster view and the inspector.
 
-use quorate_proto::diagrams::Note;
-use quorate_proto::{
+use quorate_core::diagrams::Note;
+use quorate_core::{
     Cell, CellEquality, CellRow, Command, Field, Inspect, Meter, NodeGroup, NodeId, NodeSet,
     NodeView, Parameters, Position, Role, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value,
 };
@@ -253,7 +253,7 @@ fn selection_table(selection: &ValueSelection, node: &FastPaxos) -> Table {
     let values: &Tally = &selection.votes;
     let selected_row = values.iter().position(|(value, _)| selected_value == Some(value));
     Table {
-        deciding_index: selected_row.map(quorate_proto::DecidingIndex::Row),
+        deciding_index: selected_row.map(quorate_core::DecidingIndex::Row),
         ..Table::new(
             &texts::VALUE_SELECTION,
             vec![&texts::VALUE, &texts::VOTERS, &texts::UNKNOWN_VOTES, &texts::MAY_BE_CHOSEN],

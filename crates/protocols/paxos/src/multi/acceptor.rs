@@ -1,6 +1,6 @@
 //! The acceptor and learner roles of a server.
 
-use quorate_proto::{Cx, NodeId, Tick};
+use quorate_core::{Cx, NodeId, Tick};
 
 use super::ballot::Ballot;
 use super::disk::Decree;

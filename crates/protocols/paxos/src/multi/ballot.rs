@@ -1,6 +1,6 @@
 //! Ballot numbers.
 
-use quorate_proto::{Argument, NodeId, Value};
+use quorate_core::{Argument, NodeId, Value};
 
 use crate::round_robin;
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use quorate_proto::diagrams::{
+use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, LogWords, Note, Panel, log_panel,
 };
-use quorate_proto::{Argument, RuleFired, SortedMap, tr};
+use quorate_core::{Argument, RuleFired, SortedMap, tr};
 
 use super::node::Role;
 use super::{MultiPaxos, rules, texts};

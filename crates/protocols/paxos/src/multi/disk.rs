@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Command, Durable, NodeId, SharedVec, StateMachine, initial};
+use quorate_core::{Command, Durable, NodeId, SharedVec, StateMachine, initial};
 
 use super::ballot::Ballot;
 use super::members::Members;

@@ -5,7 +5,7 @@
 
 use std::ops::RangeInclusive;
 
-use quorate_proto::{
+use quorate_core::{
     Cluster, DeliveredContent, Digest, NodeId, NodeSet, Observation, Operation, Outcome,
     PropertyReport, RequestId, SharedVec, SortedMap, StateMachine, Text,
 };
@@ -77,7 +77,7 @@ struct Tally {
     voters: NodeSet,
 }
 
-impl quorate_proto::History<MultiPaxos> for History {
+impl quorate_core::History<MultiPaxos> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, MultiPaxos>,

@@ -1,10 +1,10 @@
 //! Parsing, field inference and validation for a scenario's initial durable state.
 
-use quorate_proto::initial::DiskLocation::{Entry, Field};
-use quorate_proto::initial::{
+use quorate_core::initial::DiskLocation::{Entry, Field};
+use quorate_core::initial::{
     self, DiskField, DiskForm, DiskProblem, FieldKind, LogForm, with_node_ids,
 };
-use quorate_proto::{NodeId, Parameters, phrase};
+use quorate_core::{NodeId, Parameters, phrase};
 
 use super::ballot::Ballot;
 use super::disk::{Disk, initial_proposal};
@@ -132,7 +132,7 @@ fn check_slot(
     Some(DiskProblem::new(node, location, phrase, &[ballot.into(), slot.into()]))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NOT_STARTED(node, ballot, owner) =
         "{node} promised ballot {ballot}, but the ballot's owner, {owner}, has not used it",
         "{node} 对编号 {ballot} 作出了承诺，但该编号属于 {owner}，而 {owner} 还没有用过它";

@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use quorate_proto::{Cx, NodeId, NodeSet, RequestId, SortedMap, Tick};
+use quorate_core::{Cx, NodeId, NodeSet, RequestId, SortedMap, Tick};
 
 use super::ballot::Ballot;
 use super::disk::{Decree, Proposal};

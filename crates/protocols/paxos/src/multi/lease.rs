@@ -16,8 +16,8 @@
 
 use std::ops::Range;
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{Command, Cx, NodeId, NodeSet, Outcome, Tick};
+use quorate_core::time::SECOND;
+use quorate_core::{Command, Cx, NodeId, NodeSet, Outcome, Tick};
 
 use super::message::Message;
 use super::node::{MultiPaxos, Role};
@@ -224,13 +224,13 @@ impl MultiPaxos {
 
     fn read(&self, command: &Command, cx: &mut Cx<'_, Self>) {
         let value = self.state_machine.store().get(command.operation.key());
-        cx.reply(command.id, Outcome::Done(quorate_proto::OperationResult::Value(value)));
+        cx.reply(command.id, Outcome::Done(quorate_core::OperationResult::Value(value)));
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::time::MILLISECOND;
+    use quorate_core::time::MILLISECOND;
 
     use super::*;
 

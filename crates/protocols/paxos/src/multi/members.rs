@@ -4,7 +4,7 @@
 //! (*Paxos Made Simple* §3). A leader cannot know the membership for slot i + α until it has
 //! executed slot i, so the window α limits how far ahead it may propose.
 
-use quorate_proto::{Cx, NodeId, NodeSet, Parameters, majority};
+use quorate_core::{Cx, NodeId, NodeSet, Parameters, majority};
 
 use super::settings::Settings;
 use super::{MultiPaxos, meta};

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{KindCode, MessageView, Tick};
+use quorate_core::{KindCode, MessageView, Tick};
 
 use super::ballot::Ballot;
 use super::disk::{Decree, Proposal, Snapshot};
 use super::texts;
 use super::view;
 
-quorate_proto::kinds! {
+quorate_core::kinds! {
     PREPARE = "prepare" Request &texts::PREPARE;
     PROMISE = "promise" Success &texts::PROMISE;
     ACCEPT = "accept" Leader &texts::ACCEPT;
@@ -124,7 +124,7 @@ pub enum Message {
     },
 }
 
-impl quorate_proto::Message for Message {
+impl quorate_core::Message for Message {
     fn view(&self) -> MessageView {
         view::message(self)
     }

@@ -1,7 +1,7 @@
 //! The metadata of Multi-Paxos: defaults, injectable bugs and common misconceptions.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AdminCommandInfo, Environment, Heartbeat, Meta, NoticeInfo, Recipients, Service, Transport,
 };
 
@@ -70,7 +70,7 @@ pub(super) static META: Meta = Meta {
 
 // ---- Injectable bugs
 
-quorate_proto::bugs! {
+quorate_core::bugs! {
     SKIPS_GAPS = "m1" breaks ["R2", "R3"] from "Paxos Made Moderately Complex §2.1":
         "A server executes chosen slots without waiting for earlier gaps to be filled.",
         "服务器跳过尚未选定的槽位，直接执行后面已选定的槽位。";
@@ -124,7 +124,7 @@ quorate_proto::bugs! {
 
 // ---- Common misconceptions
 
-quorate_proto::misconceptions! {
+quorate_core::misconceptions! {
     "Ballots determine the order of commands.",
     "提案编号决定命令的顺序。" =>
         "Ballots only order the attempts to become leader. The order of commands is determined by \

@@ -1,7 +1,7 @@
 //! The Multi-Paxos server: volatile state, timers and event dispatch.
 
-use quorate_proto::initial::DiskProblem;
-use quorate_proto::{
+use quorate_core::initial::DiskProblem;
+use quorate_core::{
     AdminCommand, Cluster, Command, Cx, DiskNotation, Meta, NodeId, NodeSet, Parameters, Phrase,
     Property, Protocol, SortedSet, StateMachine, Tick,
 };
@@ -78,7 +78,7 @@ impl Role {
     }
 }
 
-quorate_proto::timers! {
+quorate_core::timers! {
     /// The timers of a server.
     pub enum Timer {
         /// The election timeout.

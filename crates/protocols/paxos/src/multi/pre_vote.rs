@@ -6,7 +6,7 @@
 //! prevents this disruption. A pre-vote round changes no promises, and it fails as long as a quorum
 //! is in contact with the leader (Ongaro, Consensus, 2014, §9.6).
 
-use quorate_proto::{Cx, NodeId, NodeSet};
+use quorate_core::{Cx, NodeId, NodeSet};
 
 use super::ballot::Ballot;
 use super::message::Message;

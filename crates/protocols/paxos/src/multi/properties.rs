@@ -3,12 +3,12 @@
 //!
 //! [`History`]: super::history::History
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Parameters, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Parameters, Tick};
 
 use super::settings::Settings;
 
-quorate_proto::properties! {
+quorate_core::properties! {
     R1 = always "R1" from "Paxos Made Moderately Complex §2.1, R1":
         "No two servers execute different commands in the same slot.",
         "任意两台服务器不会在同一槽位执行不同的命令。";

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{
+use quorate_core::{
     AdminCommand, Command, Cx, DeliveredContent, Delivery, NO_CLIENT, NodeId, NodeSet, Operation,
     Outcome, RequestStatus, SortedSet, Subject,
 };

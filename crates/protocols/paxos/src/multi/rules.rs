@@ -1,6 +1,6 @@
 //! The event log text for each protocol rule, with its source.
 
-quorate_proto::rules! {
+quorate_core::rules! {
     STARTS(node, count) from "Paxos Made Moderately Complex §4.3" =
         "{node} starts and restores its durable state (chosen slots: {count})",
         "{node} 启动并恢复持久化状态，已选定 {count} 个槽位";

@@ -1,10 +1,10 @@
 //! The settings of Multi-Paxos.
 
-use quorate_proto::{Parameter, Tick};
+use quorate_core::{Parameter, Tick};
 
 use super::texts;
 
-quorate_proto::settings! {
+quorate_core::settings! {
     /// The minimum election timeout.
     election_min: Tick =
         Parameter::milliseconds("electionmin", &texts::ELECTION_MIN, 5..=10_000, 150);
@@ -38,7 +38,7 @@ quorate_proto::settings! {
     batch_size: usize = Parameter::count("batch", &texts::BATCH, 1..=1_024, 1).fixed();
 }
 
-quorate_proto::choices! {
+quorate_core::choices! {
     /// How the leader serves reads.
     pub(crate) enum ReadMode {
         /// Replicate each read through the log, like any other command.

@@ -1,8 +1,8 @@
 //! Unit tests that drive servers message by message, without the simulator.
 
-use quorate_proto::manual_cluster::ManualCluster;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{
+use quorate_core::manual_cluster::ManualCluster;
+use quorate_core::time::MILLISECOND;
+use quorate_core::{
     AdminCommand, AnyMessage, Command, Finding, Key, NodeId, Operation, Outcome, Protocol,
     RequestId, TimerKind, entry,
 };

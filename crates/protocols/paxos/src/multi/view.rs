@@ -1,7 +1,7 @@
 //! Node and message views for the cluster view and the inspector.
 
-use quorate_proto::diagrams::Note;
-use quorate_proto::{
+use quorate_core::diagrams::Note;
+use quorate_core::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Lease, MessageView,
     Meter, NodeGroup, NodeId, NodeSet, NodeView, Parameters, Phrase, Position, Relation,
     Role as ViewRole, Row, RuleFired, Shape, Summary, Table, Tone, Value,
@@ -166,7 +166,7 @@ fn quorums(server: &MultiPaxos, non_members: NodeSet) -> Value {
 }
 
 fn quorum_progress(
-    label: quorate_proto::Text,
+    label: quorate_core::Text,
     from: NodeSet,
     needed: usize,
     non_members: NodeSet,

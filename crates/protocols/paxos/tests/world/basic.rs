@@ -1,12 +1,12 @@
 //! Simulation tests for Basic Paxos: scripted scenarios and agreement under random faults.
 
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::time::SECOND;
+use quorate_core::{Bugs, NodeId, Operation, OperationResult, Outcome, Tick, entry};
 use quorate_paxos::basic::message::Message;
 use quorate_paxos::basic::{BasicPaxos, Proposal};
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::time::SECOND;
-use quorate_proto::{Bugs, NodeId, Operation, OperationResult, Outcome, Tick, entry};
 use quorate_scenario::{Scenario, link};
-use quorate_sim::{
+use quorate_simulator::{
     EventKind, FaultIntensity, Packet, PropertyStatus, Record, Run, Setup, Timestamp,
 };
 use quorate_testing::{ProtocolHarness, holds, play, play_and_record, random_scenario, violations};

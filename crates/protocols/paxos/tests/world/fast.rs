@@ -1,12 +1,12 @@
 //! Simulation tests for Fast Paxos: message delays, scripted scenarios and agreement under random
 //! faults.
 
-use quorate_check::{Bounds, Decision, Verdict, check};
-use quorate_explore::{Exploration, Limits, StateSpace, Status};
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::{Bugs, NodeId, PropertyKind, Tick, entry};
+use quorate_history_checker::{Bounds, Decision, Verdict, check};
+use quorate_model_checker::{Exploration, Limits, StateSpace, Status};
 use quorate_paxos::fast::FastPaxos;
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::{Bugs, NodeId, PropertyKind, Tick, entry};
-use quorate_sim::{FaultIntensity, PropertyStatus, Setup};
+use quorate_simulator::{FaultIntensity, PropertyStatus, Setup};
 use quorate_testing::{
     ProtocolHarness, client_history, holds, play, play_and_record, random_scenario, view,
     violations,

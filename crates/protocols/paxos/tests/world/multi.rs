@@ -1,10 +1,10 @@
 //! Simulation tests for Multi-Paxos: scripted scenarios, properties under random faults, and
 //! linearizability in every read mode.
 
-use quorate_check::{Bounds, Store, Verdict, check};
+use quorate_core::{Cell, Language, NodeId, entry};
+use quorate_history_checker::{Bounds, Store, Verdict, check};
 use quorate_paxos::multi::MultiPaxos;
-use quorate_proto::{Cell, Language, NodeId, entry};
-use quorate_sim::{FaultIntensity, PropertyStatus, Run};
+use quorate_simulator::{FaultIntensity, PropertyStatus, Run};
 use quorate_testing::{
     A, B, C, D, ProtocolHarness, Settings, client_history, play, play_and_record, random_scenario,
     view, violations,

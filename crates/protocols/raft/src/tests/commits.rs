@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::meta;
-use quorate_proto::OperationResult;
+use quorate_core::OperationResult;
 
 fn ok_outcome(value: i64) -> Outcome {
     Outcome::Done(OperationResult::Value(Some(value)))

@@ -1,6 +1,6 @@
 //! Log replication and repair (Raft §5.3).
 
-use quorate_proto::{AnyCluster, AnyObservation, PropertyReport};
+use quorate_core::{AnyCluster, AnyObservation, PropertyReport};
 
 use super::*;
 use crate::message::BacktrackingHint;

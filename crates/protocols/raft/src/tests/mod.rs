@@ -9,8 +9,8 @@ mod quorums;
 mod snapshots;
 mod transfers;
 
-use quorate_proto::manual_cluster::ManualCluster;
-use quorate_proto::{
+use quorate_core::manual_cluster::ManualCluster;
+use quorate_core::{
     AnyMessage, Bugs, Command, Finding, Key, NodeId, Operation, Outcome, Protocol, RequestId,
     TimerKind, entry,
 };
@@ -103,10 +103,10 @@ impl TestCluster {
 
     /// The messages in flight from one server to another.
     fn in_flight(&self, from: NodeId, to: NodeId) -> Vec<Message> {
-        let is_on_link = |queued: &&quorate_proto::manual_cluster::QueuedMessage| {
+        let is_on_link = |queued: &&quorate_core::manual_cluster::QueuedMessage| {
             queued.from == from && queued.to == to
         };
-        let as_raft_message = |queued: &quorate_proto::manual_cluster::QueuedMessage| {
+        let as_raft_message = |queued: &quorate_core::manual_cluster::QueuedMessage| {
             queued.message.downcast::<Raft>().cloned()
         };
         self.cluster.queue.iter().filter(is_on_link).filter_map(as_raft_message).collect()

@@ -1,6 +1,6 @@
 //! Quorums during membership changes (thesis §4).
 
-use quorate_proto::{AdminCommand, NodeSet, majority};
+use quorate_core::{AdminCommand, NodeSet, majority};
 
 use super::*;
 use crate::configuration::{Configuration, intersection};

@@ -1,6 +1,6 @@
 //! Snapshots (Raft §7 and Figure 13).
 
-use quorate_proto::Durable;
+use quorate_core::Durable;
 
 use super::*;
 

@@ -1,6 +1,6 @@
 //! Leadership transfer (thesis §3.10).
 
-use quorate_proto::AdminCommand;
+use quorate_core::AdminCommand;
 
 use super::*;
 

@@ -1,11 +1,11 @@
 //! Randomized tests with faults, varied settings and frequent admin commands.
 
-use quorate_check::Verdict;
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{AdminCommand, NodeId};
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{AdminCommand, NodeId};
+use quorate_history_checker::Verdict;
 use quorate_scenario::{Scenario, link};
-use quorate_sim::{Action, FaultIntensity, SAFETY_PHASE, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{Action, FaultIntensity, SAFETY_PHASE, ScheduledAction, Setup, Timestamp};
 use quorate_testing::{B, C, E, Settings, any_node_halted, play, random_scenario, set, violations};
 
 use crate::cluster::linearizability;

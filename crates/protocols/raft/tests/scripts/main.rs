@@ -11,9 +11,9 @@ mod progress;
 mod reads;
 mod transfers;
 
-use quorate_proto::{Cell, Language, NodeId, entry};
+use quorate_core::{Cell, Language, NodeId, entry};
 use quorate_raft::Raft;
-use quorate_sim::{FaultIntensity, PropertyStatus, Run};
+use quorate_simulator::{FaultIntensity, PropertyStatus, Run};
 use quorate_testing::{
     A, B, C, D, E, ProtocolHarness, Settings, play, play_and_record, random_scenario, view,
 };

@@ -1,9 +1,9 @@
 //! The test scenarios of MIT 6.5840 lab 3, reimplemented as scripts. The tests keep their original
 //! names.
 
-use quorate_check::Verdict;
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::{NodeId, NodeSet};
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::{NodeId, NodeSet};
+use quorate_history_checker::Verdict;
 use quorate_testing::{A, B, C, D};
 
 use crate::cluster::{Cluster, linearizability};

@@ -1,7 +1,7 @@
 //! Tests the liveness property `Progress` for false positives and false negatives.
 
-use quorate_proto::time::SECOND;
-use quorate_sim::Run;
+use quorate_core::time::SECOND;
+use quorate_simulator::Run;
 use quorate_testing::violations;
 
 use crate::RAFT;

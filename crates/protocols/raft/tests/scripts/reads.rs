@@ -1,6 +1,6 @@
 //! Read-only requests (thesis §6.4).
 
-use quorate_check::Verdict;
+use quorate_history_checker::Verdict;
 use quorate_testing::{A, B};
 
 use crate::cluster::{Cluster, linearizability};

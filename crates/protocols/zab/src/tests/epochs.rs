@@ -1,7 +1,7 @@
 //! Message-level tests of discovery and synchronization, based on ZooKeeper's `Zab1_0Test` and
 //! `DIFFSyncTest`.
 
-use quorate_proto::{OperationResult, Outcome};
+use quorate_core::{OperationResult, Outcome};
 
 use super::*;
 use crate::disk::Transaction;

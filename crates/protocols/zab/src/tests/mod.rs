@@ -7,8 +7,8 @@ mod quorums;
 mod single_server;
 mod synchronization;
 
-use quorate_proto::manual_cluster::{ManualCluster, QueuedMessage};
-use quorate_proto::{
+use quorate_core::manual_cluster::{ManualCluster, QueuedMessage};
+use quorate_core::{
     AnyMessage, Bugs, Command, Finding, Key, NodeId, Operation, Protocol, RequestId, TimerKind,
     entry,
 };

@@ -1,7 +1,7 @@
 //! Quorum tests based on ZooKeeper's `QuorumMajorityTest` and `HierarchicalQuorumTest`, plus an
 //! exhaustive check of a small hierarchy.
 
-use quorate_proto::{NodeId, NodeSet, Parameters, Protocol};
+use quorate_core::{NodeId, NodeSet, Parameters, Protocol};
 
 use crate::node::Zab;
 use crate::quorum::Quorums;

@@ -1,7 +1,7 @@
 //! Single-server tests. Servers A, B and C are voters, and D is an observer.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Command, Effect, Input, Key, NodeId, Operation, Outcome};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Command, Effect, Input, Key, NodeId, Operation, Outcome};
 use quorate_testing::{A, B, C, D, NodeHarness, write};
 
 use super::ballot;

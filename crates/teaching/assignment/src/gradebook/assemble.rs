@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 
 use super::attempts;
 use super::decisions::{Ruling, Rulings};
@@ -223,7 +223,7 @@ fn overwrite(field: &mut String, value: &str) {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SAME_SUBMISSION(other) =
         "The student ID and answers match the submission from {other}.",
         "所填学号和全部答案都与 {other} 的提交相同。";

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_story::{Attempt, Exercise, PlagiarismDetector, Timing};
+use quorate_lesson::{Attempt, Exercise, PlagiarismDetector, Timing};
 
 use crate::submission::Solution;
 use crate::variant::Variant;

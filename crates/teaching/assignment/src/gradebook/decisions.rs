@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use serde::{Deserialize, Serialize};
 
 /// Maps opaque keys to the text that the teacher entered. An empty text withdraws a decision.
@@ -109,7 +109,7 @@ impl Rulings {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     ACCEPT = "accept", "采用";
     IGNORE = "ignore", "忽略";
 }

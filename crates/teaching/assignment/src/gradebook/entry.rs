@@ -360,7 +360,7 @@ fn file_name(path: &str) -> &str {
     path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LINE(number) = "line {number}", "第 {number} 行";
     ID_COLUMN(title) = "Student IDs were read from the column “{title}”.", "学号取自“{title}”列。";
     SCORES_IGNORED =

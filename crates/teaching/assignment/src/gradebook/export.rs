@@ -1,7 +1,7 @@
 //! Stage 6: exports the gradebook as CSV.
 
 use csv::QuoteStyle;
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
 use super::columns::Worksheet;
 use super::links::Work;
@@ -262,7 +262,7 @@ fn score(mark: Option<&Mark>) -> String {
 }
 
 // The importer finds the columns by their titles, so the titles must never change.
-quorate_proto::phrases! {
+quorate_core::phrases! {
     STATUS = "Quorate status", "Quorate 状态";
     SUBMISSION = "Submitted link", "提交的链接";
     STUDENT_ID = "Student ID", "学号";

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 
 use crate::catalog::Catalog;
 use crate::error::{Error, Result, excerpt};
@@ -104,7 +104,7 @@ impl LinkReader<'_> {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOO_MANY_LINKS =
         "There are too many links for one student. If this is your own list, add it as a separate \
          file with one link per line.",

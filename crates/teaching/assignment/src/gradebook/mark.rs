@@ -1,7 +1,7 @@
 //! Scores the answer to one task.
 
-use quorate_proto::Language;
-use quorate_story::{Exercise, Judgment, Rejection};
+use quorate_core::Language;
+use quorate_lesson::{Exercise, Judgment, Rejection};
 
 use super::row::{Mark, MarkStatus};
 use crate::points::{Credit, Points};
@@ -130,7 +130,7 @@ fn replay_solution(
     Ok(failure)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_SOLUTION = "The student submitted no solution.", "学生没有提交解答。";
     UNFINISHED = "The lesson was not completed.", "未完成教程。";
     UNANSWERED(number) = "Question {number} was not answered.", "第 {number} 问没有作答。";

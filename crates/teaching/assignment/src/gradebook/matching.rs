@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
 use super::decisions::{Ruling, Rulings};
 use super::entry::{Entry, Listing, Source};
@@ -301,7 +301,7 @@ fn only(students: BTreeSet<usize>) -> Option<usize> {
     students.first().copied().filter(|_| students.len() == 1)
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNKNOWN_STUDENT = "The student could not be identified.", "无法确定是哪名学生。";
     NOT_IN_ROSTER =
         "The ID and name do not identify a student in the roster.",

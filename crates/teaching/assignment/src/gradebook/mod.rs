@@ -37,7 +37,7 @@ mod time;
 
 use std::collections::BTreeMap;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::Scenario;
 
 use crate::catalog::Catalog;
@@ -282,12 +282,12 @@ impl Gradebook {
         let solution = answer.solution.as_ref()?;
         let Some(Activity::Exercise(material)) = &task.as_ref()?.activity else { return None };
         let actions = solution.actions(material.exercise.as_ref()?).ok()?;
-        let signature = quorate_story::Submission { name: row.name.clone(), answers: Vec::new() };
+        let signature = quorate_lesson::Submission { name: row.name.clone(), answers: Vec::new() };
         Some(material.with_submission(&signature, &actions, solution.end))
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SIMILAR_ANSWER(item, other) =
         "Item {item} may be plagiarized: it matches the answer from {other}.",
         "第 {item} 题疑似抄袭：与 {other} 的答案雷同。";

@@ -10,7 +10,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use serde::{Deserialize, Serialize};
 
 use super::decisions::{Decision, DecisionKeys, Decisions, Ruling};

@@ -189,7 +189,7 @@ impl Gradebook {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     OTHER_VERSION(items) =
         "The student worked on a different version of the assignment. Check the scores of these \
          items: {items}.",

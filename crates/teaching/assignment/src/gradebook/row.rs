@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Phrase, Text};
+use quorate_core::{Phrase, Text};
 
 use super::decisions::DecisionKeys;
 use super::identity::Identity;
@@ -324,7 +324,7 @@ impl MarkStatus {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     GRADED = "Graded", "已评分";
     SUPERSEDED = "Duplicate", "重复提交";
     NO_SUBMISSION = "No submission", "未提交";

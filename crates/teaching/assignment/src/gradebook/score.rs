@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use quorate_proto::Language;
-use quorate_story::{Judgment, Timing};
+use quorate_core::Language;
+use quorate_lesson::{Judgment, Timing};
 
 use super::labs::{LabQueue, LabTicket};
 use super::mark::{mark, mark_standalone};

@@ -4,9 +4,9 @@ mod header;
 mod rows;
 mod write;
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use quorate_scenario::Annotation;
-use quorate_sim::Timestamp;
+use quorate_simulator::Timestamp;
 
 pub(crate) use header::{
     find_header, first_link, is_id_title, is_student_title, name_columns, scenario_links,
@@ -123,7 +123,7 @@ pub(crate) fn join_cell_text<'a>(cells: impl Iterator<Item = &'a String>) -> Str
         .unwrap_or_default()
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     UNCLOSED_QUOTE(line) =
         "An unclosed quotation mark on line {line} was ignored. Check that line.",
         "第 {line} 行有未闭合的引号，已忽略该引号，请核对这一行。";

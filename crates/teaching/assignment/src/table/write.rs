@@ -1,7 +1,7 @@
 //! Writes CSV that is safe to open in a spreadsheet.
 
 use csv::{QuoteStyle, Terminator, WriterBuilder};
-use quorate_proto::Language;
+use quorate_core::Language;
 
 /// Writes the records with formulas escaped, and with a byte order mark so that spreadsheets detect
 /// UTF-8.
@@ -55,7 +55,7 @@ pub fn escape_formulas(text: &str) -> String {
     pieces.collect::<Vec<_>>().join(";")
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     COLUMN(number) = "Column {number}", "第 {number} 列";
     FROM_INPUT = " (input)", "（原表）";
 }

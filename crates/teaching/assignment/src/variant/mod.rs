@@ -12,10 +12,10 @@ mod search;
 use std::fmt;
 use std::str::FromStr;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, Operation, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{NodeId, Operation, Tick};
 use quorate_scenario::{Annotation, Keyword, Scenario, parse_action};
-use quorate_sim::{Action, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{Action, ScheduledAction, Setup, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use crate::error::{Error, Result};
@@ -275,6 +275,6 @@ impl fmt::Display for VariantPool {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     INVALID_VARIANT = "The variant is invalid.", "变体无效。";
 }

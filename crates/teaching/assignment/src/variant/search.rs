@@ -9,12 +9,12 @@
 //!    easier. A shortcut is an empty solution, the reference solution with one action omitted, or a
 //!    known incorrect solution.
 
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{AnyProtocol, Language, NodeId, Operation, Status, Tick};
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{AnyProtocol, Language, NodeId, Operation, Status, Tick};
+use quorate_lesson::{Exercise, Library};
 use quorate_scenario::{Keyword, Scenario};
-use quorate_sim::{Action, Record, Run, ScheduledAction, Timestamp, World};
-use quorate_story::{Exercise, Library};
+use quorate_simulator::{Action, Record, Run, ScheduledAction, Timestamp, World};
 
 use super::prose::Ambiguities;
 use super::{NAMES, Variant, VariantPool, operation, rename_node};
@@ -367,7 +367,7 @@ fn can_vary_time(scenario: &Scenario, ambiguities: &Ambiguities) -> bool {
         && !conditions.any(|it| it.text.split(' ').any(|word| word == "at"))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NO_GOAL = "Only an exercise with a goal can have variants.", "只有带目标的练习才能生成变体。";
     NOT_SOLVED(reason) =
         "The solution does not solve the exercise. {reason}", "参考解答未能达成练习目标。{reason}";

@@ -6,7 +6,7 @@
 
 pub(crate) mod table;
 
-use quorate_proto::{Example, Phrase};
+use quorate_core::{Example, Phrase};
 
 use crate::find;
 

@@ -1,7 +1,7 @@
 //! The comparison table: five protocols, eight questions, and the lesson step that demonstrates
 //! each answer. The text is in `content/comparison-table.toml`.
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
 /// A column of the table, which describes one protocol.
 pub struct TableColumn {

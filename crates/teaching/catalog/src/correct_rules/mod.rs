@@ -3,7 +3,7 @@
 //! A bug description on its own can be mistaken for the protocol's correct behavior, so it is
 //! always shown together with the violated rule.
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 
 /// The rules for a group of protocols that share bug IDs.
 struct Family {
@@ -17,7 +17,7 @@ macro_rules! correct_rules {
     ($($($protocol:literal),+ { $($bug:literal = $english:literal, $chinese:literal;)+ })+) => {
         pub(super) static FAMILIES: &[super::Family] = &[$(super::Family {
             protocols: &[$($protocol),+],
-            rules: &[$(($bug, quorate_proto::phrase!($english, $chinese))),+],
+            rules: &[$(($bug, quorate_core::phrase!($english, $chinese))),+],
         }),+];
     };
 }

@@ -9,7 +9,7 @@ mod replay;
 
 use std::sync::{LazyLock, OnceLock};
 
-use quorate_proto::{AnyProtocol, Example, LessonStep, Phrase, phrase};
+use quorate_core::{AnyProtocol, Example, LessonStep, Phrase, phrase};
 
 use crate::CatalogExample;
 use replay::Replay;

@@ -1,7 +1,7 @@
 //! Builds an incident's script. The script runs one protocol twice: first with a bug enabled, then
 //! without it.
 
-use quorate_proto::Meta;
+use quorate_core::Meta;
 
 use crate::comparisons;
 

@@ -5,8 +5,8 @@
 //! one. In an incident, only the view that the step refers to is checked.
 
 use quorate_catalog::CatalogExample;
-use quorate_proto::{Language, NodeId, Tone};
-use quorate_scene::{CellVisual, ClusterOptions, ClusterScene, NodeVisual};
+use quorate_core::{Language, NodeId, Tone};
+use quorate_diagram::{CellVisual, ClusterOptions, ClusterScene, NodeVisual};
 
 use super::check_every_step;
 

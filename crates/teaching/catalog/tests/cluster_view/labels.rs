@@ -1,8 +1,8 @@
 //! Checks that labels in the cluster view are large enough and do not overlap. The test measures
 //! the rendered shapes, not the areas that the layout reserved for them.
 
-use quorate_proto::Language;
-use quorate_scene::{AttributeValue, Font, Point, Shape, Size};
+use quorate_core::Language;
+use quorate_diagram::{AttributeValue, Font, Point, Shape, Size};
 
 use super::{StepContext, check_every_step};
 

@@ -7,13 +7,13 @@ mod playback;
 mod subjects;
 
 use quorate_catalog::{CatalogExample, examples};
-use quorate_proto::{Language, LessonStep};
-use quorate_scenario::limits::NODES_MAX;
-use quorate_scene::{
+use quorate_core::{Language, LessonStep};
+use quorate_diagram::{
     ClusterDrawing, ClusterOptions, ClusterScene, EntryText, Frame, Highlights, Shape, Sides, Size,
 };
-use quorate_sim::{Group, World};
-use quorate_story::{Lesson, LessonPlayer, TimedStep};
+use quorate_lesson::{Lesson, LessonPlayer, TimedStep};
+use quorate_scenario::limits::NODES_MAX;
+use quorate_simulator::{Group, World};
 
 use crate::common::{Failures, scenario};
 

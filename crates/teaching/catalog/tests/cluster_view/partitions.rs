@@ -1,8 +1,8 @@
 //! Checks how network partitions are drawn in lessons.
 
 use quorate_catalog::examples;
-use quorate_proto::{Language, Tone};
-use quorate_scene::{Frame, LinkState, Size};
+use quorate_core::{Language, Tone};
+use quorate_diagram::{Frame, LinkState, Size};
 
 use super::{check_every_step, check_steps};
 
@@ -40,7 +40,7 @@ fn partition_boundaries_avoid_nodes_and_block_messages() {
         for size in SIZES {
             let scene = context.scene(&context.worlds[0], size, Language::English);
             let [[from, to]] = scene.partition.boundaries[..] else { continue };
-            let signed_distance = |at: quorate_scene::Point| {
+            let signed_distance = |at: quorate_diagram::Point| {
                 ((to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x))
                     / from.distance(to)
             };

@@ -1,9 +1,9 @@
 //! Checks that elements of the cluster view do not overlap when playback resumes from a lesson
 //! step.
 
-use quorate_proto::Language;
-use quorate_proto::time::MILLISECOND;
-use quorate_scene::{
+use quorate_core::Language;
+use quorate_core::time::MILLISECOND;
+use quorate_diagram::{
     Area, AttributeValue, ClusterDrawing, ClusterScene, Font, Frame, Highlights, Point, Shape, Size,
 };
 

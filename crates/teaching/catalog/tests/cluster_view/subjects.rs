@@ -1,9 +1,9 @@
 //! Checks that the node or message described in a lesson step is visible, even on a phone screen.
 
 use quorate_catalog::examples;
-use quorate_proto::Language;
-use quorate_scene::{ClusterScene, Highlights, Shape, Size};
-use quorate_sim::Group;
+use quorate_core::Language;
+use quorate_diagram::{ClusterScene, Highlights, Shape, Size};
+use quorate_simulator::Group;
 
 use super::check_steps;
 

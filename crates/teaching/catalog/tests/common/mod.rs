@@ -2,7 +2,7 @@
 
 use quorate_catalog::PROTOCOLS;
 use quorate_scenario::{Scenario, decode};
-use quorate_sim::{Record, Run, Timestamp};
+use quorate_simulator::{Record, Run, Timestamp};
 use quorate_testing::{any_node_halted, violations};
 
 /// Collects failures so that a test can report them all at once.
@@ -47,7 +47,7 @@ pub(crate) fn scenario(name: &str, text: &str, failures: &mut Failures) -> Optio
             Some(decoded.scenario)
         }
         Err(error) => {
-            failures.add(format!("{name}: {}", error.render(quorate_proto::Language::English)));
+            failures.add(format!("{name}: {}", error.render(quorate_core::Language::English)));
             None
         }
     }

@@ -3,10 +3,10 @@
 
 use quorate_assignment::{Catalog, FileContent, LinkReport, LinkResult, Outcome, detect_encoding};
 use quorate_catalog::{PROTOCOLS, exercise_script, exercises};
-use quorate_proto::Language::{self, English};
+use quorate_core::Language::{self, English};
+use quorate_lesson::{Assignment, AuthoredLesson, Lesson, LessonPlayer, Library, Submission};
 use quorate_scenario::{Scenario, decode, link, parse_action};
-use quorate_sim::{ScheduledAction, Timestamp};
-use quorate_story::{Assignment, AuthoredLesson, Lesson, LessonPlayer, Library, Submission};
+use quorate_simulator::{ScheduledAction, Timestamp};
 
 use crate::common::Failures;
 

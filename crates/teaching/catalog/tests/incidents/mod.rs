@@ -6,10 +6,10 @@ mod reports;
 use std::collections::BTreeSet;
 
 use quorate_catalog::{Evidence, Incident, VerificationStatus, example, incident, incidents};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_lesson::Condition;
 use quorate_scenario::Scenario;
-use quorate_sim::{Action, Detail, Record, Run};
-use quorate_story::Condition;
+use quorate_simulator::{Action, Detail, Record, Run};
 
 use crate::common::{Failures, end_time, run_scenario, scenario};
 

@@ -3,9 +3,9 @@
 //! commands that can violate safety.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::Bugs;
+use quorate_core::Bugs;
 use quorate_scenario::Scenario;
-use quorate_sim::{Action, FaultIntensity, Setup, generate_trial};
+use quorate_simulator::{Action, FaultIntensity, Setup, generate_trial};
 
 use super::ever_holds;
 use crate::common::{Failures, run_scenario, scenario};

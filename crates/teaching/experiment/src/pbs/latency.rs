@@ -1,7 +1,7 @@
 //! The latency distributions that Bailis et al. fitted to measurements from production systems. All
 //! times are in milliseconds.
 
-use quorate_proto::Choice;
+use quorate_core::Choice;
 
 use crate::texts;
 

@@ -7,7 +7,7 @@
 mod latency;
 mod store;
 
-use quorate_proto::{Axis, Chart, Language, Origin, Scale, Series, Stroke};
+use quorate_core::{Axis, Chart, Language, Origin, Scale, Series, Stroke};
 
 use crate::statistics::{Distribution, mean};
 use crate::{

@@ -4,9 +4,9 @@
 //! message type. This module therefore runs the nodes outside the simulator, with its own event
 //! queue.
 
-use quorate_proto::manual_cluster::{ManualCluster, QueuedMessage};
-use quorate_proto::random::{Purpose, Random, below};
-use quorate_proto::{Command, Key, NodeId, Operation, OperationResult, Outcome, RequestId, fifo};
+use quorate_core::manual_cluster::{ManualCluster, QueuedMessage};
+use quorate_core::random::{Purpose, Random, below};
+use quorate_core::{Command, Key, NodeId, Operation, OperationResult, Outcome, RequestId, fifo};
 
 use super::latency::LatencyModel;
 use crate::cluster::parameter_index;

@@ -1,7 +1,7 @@
 //! Shared test helpers.
 
+use quorate_core::Language;
 use quorate_experiment::{ExperimentRun, find};
-use quorate_proto::Language;
 
 /// Starts an experiment with the given settings.
 pub(crate) fn start_experiment(id: &str, settings: &[(&str, &str)]) -> ExperimentRun {

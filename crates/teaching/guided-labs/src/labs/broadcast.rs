@@ -1,6 +1,6 @@
 //! The reliable broadcast lab. Crashed nodes never restart, and a majority of the nodes stays up.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText};
 use crate::schedule::{Schedule, group};
@@ -14,7 +14,7 @@ const QUIESCENCE: &str = include_str!("../../labs/broadcast/properties/quiescenc
 
 const ALL_FAULTS: &[&str] = &["crash", "omission", "delay", "duplication", "loss", "partition"];
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     DELIVERS = "Every node delivers each request", "每个请求都交付到所有节点";
     CONCURRENT = "Concurrent requests", "并发请求";
     DUPLICATES = "Duplicate messages", "重复消息";

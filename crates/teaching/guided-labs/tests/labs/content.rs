@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use quorate_labs::{Prose, Step, find_step};
-use quorate_proto::Language::{self, Chinese, English};
-use quorate_script::API_FUNCTIONS;
+use quorate_core::Language::{self, Chinese, English};
+use quorate_custom_protocol::API_FUNCTIONS;
+use quorate_guided_labs::{Prose, Step, find_step};
 
 use crate::all_steps;
 

@@ -7,11 +7,11 @@ mod solutions;
 mod templates;
 mod variants;
 
-use quorate_labs::{LABS, Step, TestReport, TestRun, find_step};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{LABS, Step, TestReport, TestRun, find_step};
 
 fn all_steps() -> impl Iterator<Item = Step> {
-    LABS.iter().flat_map(quorate_labs::Lab::steps)
+    LABS.iter().flat_map(quorate_guided_labs::Lab::steps)
 }
 
 fn step(name: &str) -> Step {

@@ -1,7 +1,7 @@
 //! Checks that the labs catch common student mistakes. Each mistake must be caught in the step that
 //! teaches the relevant rule.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 
 use crate::{patched_solution, step, test_run};
 

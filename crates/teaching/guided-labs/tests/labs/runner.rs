@@ -1,10 +1,12 @@
 //! Tests for the test runner: progress reporting, determinism and minimization.
 
-use quorate_hunt::{Hunt, Phase, mix_operations};
-use quorate_labs::{Counterexample, Depth, TestPlan, TestRun, TestStatus, Tester};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{Counterexample, Depth, TestPlan, TestRun, TestStatus, Tester};
+use quorate_random_testing::{Hunt, Phase, mix_operations};
 use quorate_scenario::decode;
-use quorate_sim::{FaultIntensity, PropertyStatus, Record, Run, Setup, Timestamp, generate_trial};
+use quorate_simulator::{
+    FaultIntensity, PropertyStatus, Record, Run, Setup, Timestamp, generate_trial,
+};
 
 use crate::{all_steps, patched_solution, solution, step, test_run};
 
@@ -190,7 +192,7 @@ fn random_runs_send_reads_and_additions_to_a_store_without_a_workload() {
             fn on_request(request) {{ if request.op == "{operation}" {{ reply(request, -1); }}
                 else if request.op == "set" {{ reply(request, request.value); }} }}"#
         );
-        let protocol = quorate_script::compile(&code).expect("the code should compile");
+        let protocol = quorate_custom_protocol::compile(&code).expect("the code should compile");
         let mut hunt = Hunt::new(&Setup::new(protocol, 0), FaultIntensity::Light, 0..20);
         while hunt.advance(100) == Phase::Searching {}
         assert!(hunt.counterexample().is_some(), "{operation}");

@@ -1,7 +1,7 @@
 //! Checks that correct solutions pass and incomplete solutions fail.
 
-use quorate_labs::{Depth, Step, Test, TestPlan, TestRun, find_lab};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{Depth, Step, Test, TestPlan, TestRun, find_lab};
 
 use crate::{all_steps, failures, patched_solution, solution, step, test_run};
 

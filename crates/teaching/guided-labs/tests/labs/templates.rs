@@ -1,12 +1,14 @@
 //! Tests the templates and their lessons.
 
-use quorate_hunt::Search;
-use quorate_labs::templates::{TEMPLATES, Template, find_template};
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Argument, Language, NodeView, Status};
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Argument, Language, NodeView, Status};
+use quorate_guided_labs::templates::{TEMPLATES, Template, find_template};
+use quorate_lesson::{AuthoredLesson, Lesson, LessonPlayer, Library, Rejection};
+use quorate_random_testing::Search;
 use quorate_scenario::{Keyword, Scenario, decode, link, parse_action};
-use quorate_sim::{FaultIntensity, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp};
-use quorate_story::{AuthoredLesson, Lesson, LessonPlayer, Library, Rejection};
+use quorate_simulator::{
+    FaultIntensity, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
+};
 
 /// The number of random runs for each template.
 const SEEDS: u64 = 24;
@@ -102,7 +104,7 @@ fn violated_properties(scenario: &Scenario) -> Vec<&'static str> {
 
 /// Returns the seed and the violated property of each failing random run.
 fn random_violations(code: &str, seeds: u64) -> impl Iterator<Item = (u64, &'static str)> {
-    let protocol = quorate_script::compile(code).expect("the code should compile");
+    let protocol = quorate_custom_protocol::compile(code).expect("the code should compile");
     let setup = Setup::new(protocol, 0);
     let search = Search::new(&setup, FaultIntensity::Heavy, 0..seeds).without_coverage();
     (0..seeds).filter_map(move |seed| {
@@ -206,7 +208,8 @@ fn causal_broadcast_delivers_a_long_backlog_within_the_operation_limit() {
 #[test]
 fn randomized_testing_does_not_overload_a_correct_store() {
     let code = find_template("crdt-set").expect("a template").source(Language::English);
-    let setup = Setup::new(quorate_script::compile(&code).expect("the code should compile"), 0);
+    let setup =
+        Setup::new(quorate_custom_protocol::compile(&code).expect("the code should compile"), 0);
     let search = Search::new(&setup, FaultIntensity::Heavy, 2_073..2_074).without_coverage();
     assert_eq!(search.run_seed(2_073, &|| false).expect("a result").violation, None);
 }
@@ -275,7 +278,7 @@ fn randomized_testing_finds_each_mistake() {
 
 #[test]
 fn exercise_with_expensive_code_is_rejected_early() {
-    quorate_script::install();
+    quorate_custom_protocol::install();
     let script = r#"custom nodes=2
 1ms goal 2 leader
 --- protocol ---

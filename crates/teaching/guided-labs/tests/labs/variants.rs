@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use quorate_labs::{Depth, Step, TestPlan, TestRun, find_lab};
+use quorate_guided_labs::{Depth, Step, TestPlan, TestRun, find_lab};
 use serde::Deserialize;
 
 use crate::{failures, solution, step};

@@ -1,8 +1,8 @@
 //! Progress counts and display labels for single clauses.
 
-use quorate_proto::{Argument, Language, NodeId, RuleInfo};
+use quorate_core::{Argument, Language, NodeId, RuleInfo};
 use quorate_scenario::describe_action;
-use quorate_sim::{Event, Setup, World};
+use quorate_simulator::{Event, Setup, World};
 
 use super::{Clause, Condition, NodeSelector, ViewCache};
 
@@ -137,7 +137,7 @@ fn rule_label(rule: &RuleInfo, node: Option<NodeId>, language: Language) -> Stri
     node.map_or_else(|| sentence.clone(), |node| format!("{node}: {sentence}"))
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LINK_DELAYED(left, right) =
         "Messages between {left} and {right} are delayed", "{left} 与 {right} 之间的消息被延迟";
     IN_ROLE(node, role) = "{node} is {role}", "{node} 的角色是 {role}";

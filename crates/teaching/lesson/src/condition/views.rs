@@ -2,8 +2,8 @@
 //! to 200 log entries. Most events change at most one node, so the other nodes' views can be
 //! reused.
 
-use quorate_proto::{NodeId, NodeView, Operation, SortedMap, Value};
-use quorate_sim::{Event, EventKind, World};
+use quorate_core::{NodeId, NodeView, Operation, SortedMap, Value};
+use quorate_simulator::{Event, EventKind, World};
 
 /// The cached node views of one run.
 #[derive(Default)]

@@ -12,9 +12,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-use quorate_proto::Tick;
-use quorate_proto::time::MILLISECOND;
-use quorate_sim::ScheduledAction;
+use quorate_core::Tick;
+use quorate_core::time::MILLISECOND;
+use quorate_simulator::ScheduledAction;
 
 use super::judge::Exercise;
 

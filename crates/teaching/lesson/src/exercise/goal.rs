@@ -1,8 +1,8 @@
 //! Goals: conditions extended with negation, repetition, duration and sequencing.
 
-use quorate_proto::{Argument, Language, Phrase, PropertyKind, Text, Tick};
+use quorate_core::{Argument, Language, Phrase, PropertyKind, Text, Tick};
 use quorate_scenario::{ErrorDetail, parse_duration};
-use quorate_sim::{Event, EventKind, PropertyStatus, Setup, World};
+use quorate_simulator::{Event, EventKind, PropertyStatus, Setup, World};
 
 use crate::condition::{ClauseProgress, Condition, ConditionError, ViewCache};
 
@@ -317,7 +317,7 @@ fn placeholder_event(world: &World) -> Event {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     CONDITION = "condition", "条件";
     DOUBLE_NEGATION_HELP = "use at most one “not”", "至多使用一个 not";
     DURATION_HELP =

@@ -1,10 +1,10 @@
 //! Replays a student's actions to check whether they solve an exercise.
 
-use quorate_proto::time::SECOND;
-use quorate_proto::{Argument, Bugs, Language, PropertyKind, Text, Tick};
+use quorate_core::time::SECOND;
+use quorate_core::{Argument, Bugs, Language, PropertyKind, Text, Tick};
 use quorate_scenario::limits::{NODES_MAX, TIME_MAX};
 use quorate_scenario::{ErrorDetail, Scenario, SecondRun, describe_action, link};
-use quorate_sim::{
+use quorate_simulator::{
     Action, Detail, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp, World,
 };
 
@@ -443,7 +443,7 @@ impl Exercise {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TOO_LARGE = "the exercise is too large to grade", "练习规模过大，无法评分";
     SIZE_HELP =
         "set the goal within the first hour of simulated time, and use at most 64 nodes",

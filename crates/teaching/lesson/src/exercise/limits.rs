@@ -1,8 +1,8 @@
 //! The restrictions on a solution.
 
-use quorate_proto::{Phrase, Tick, phrase};
+use quorate_core::{Phrase, Tick, phrase};
 use quorate_scenario::{ErrorDetail, parse_duration, span};
-use quorate_sim::{Action, Group, MessageFault, NetworkChange};
+use quorate_simulator::{Action, Group, MessageFault, NetworkChange};
 
 use crate::condition::{ConditionError, unknown_name_error};
 
@@ -221,7 +221,7 @@ impl Limits {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LIMIT = "limit", "限制";
     LIMIT_HELP =
         "limits look like “3 actions”, “no crash”, “only cut”, “per link”, “within 2000” or \

@@ -1,9 +1,9 @@
 //! The two parts of a submitted link: the instructor's assignment, and the student's name and
 //! answers.
 
-use quorate_proto::{AnyProtocol, Language, Tick};
+use quorate_core::{AnyProtocol, Language, Tick};
 use quorate_scenario::{Annotation, ErrorDetail, Keyword, Scenario, decode};
-use quorate_sim::{ScheduledAction, Timestamp};
+use quorate_simulator::{ScheduledAction, Timestamp};
 
 use super::judge::Exercise;
 use crate::authored::AuthoredLesson;
@@ -201,7 +201,7 @@ fn annotation_text(annotations: &[Annotation], keyword: Keyword) -> Option<&str>
         .map(|annotation| annotation.text.as_str())
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     EXERCISE = "exercise", "练习";
     BUILTIN_HELP = "use the name of a built-in exercise", "请使用内置练习的名称";
 }

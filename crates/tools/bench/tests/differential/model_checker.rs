@@ -3,8 +3,8 @@
 
 use quorate_bench::actors::{Fingerprinted, ProtocolActor, count_reachable};
 use quorate_bench::protocol;
-use quorate_explore::{Content, Exploration, Limits, Message, Network, StateSpace, Status};
-use quorate_proto::{Command, Key, NodeId, Operation, Parameters, RequestId};
+use quorate_core::{Command, Key, NodeId, Operation, Parameters, RequestId};
+use quorate_model_checker::{Content, Exploration, Limits, Message, Network, StateSpace, Status};
 use stateright::actor::{ActorModel, Envelope, Id, LossyNetwork, Network as BaselineNetwork};
 
 const NODES: usize = 3;
@@ -55,7 +55,7 @@ fn quorate_counts(case: Case) -> (u64, u32) {
     let mut space =
         StateSpace::untimed(protocol, NODES as u16, parameters, network).without_properties();
     for sequence in 1..=case.requests {
-        let content = Content::Request(command(sequence), quorate_proto::Context::default());
+        let content = Content::Request(command(sequence), quorate_core::Context::default());
         let (from, to) = (NodeId::client(0), NodeId::new(sequence as u16 - 1));
         space = space.with_message(Message { from, to, content });
     }

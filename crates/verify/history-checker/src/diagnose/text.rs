@@ -1,12 +1,12 @@
 //! Localized text that explains a diagnosis, shared by the CLI and the web app.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 
 use super::{Diagnosis, Failure, Operation, TEXT_MAX};
 use crate::linear::Verdict;
 use crate::read::{NeverWrittenValue, ParsedHistory, printable};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     COLON = ": ", "：";
     LINEARIZABLE = "linearizable", "满足线性一致性";
     NOT_LINEARIZABLE = "not linearizable", "不满足线性一致性";

@@ -46,8 +46,8 @@ pub(super) const MEMORY_CHECK_INTERVAL: u64 = 4_096;
 /// completion. Drop it to cancel.
 ///
 /// ```
-/// use quorate_check::{Bounds, Call, Check, History, Register, RegisterInput, RegisterOutput};
-/// use quorate_check::Verdict;
+/// use quorate_history_checker::{Bounds, Call, Check, History, Register, RegisterInput,
+/// RegisterOutput}; use quorate_history_checker::Verdict;
 ///
 /// let write = |invoked, value| Call {
 ///     process: 0,

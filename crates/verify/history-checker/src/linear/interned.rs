@@ -3,7 +3,7 @@
 
 use std::hash::Hash;
 
-use quorate_proto::Digest;
+use quorate_core::Digest;
 
 use crate::model::Model;
 

@@ -2,7 +2,7 @@
 
 use std::hash::Hasher;
 
-use quorate_proto::Digest;
+use quorate_core::Digest;
 
 use super::interned::NO_INDEX;
 

@@ -10,7 +10,7 @@ mod fallback;
 
 use std::hash::Hash;
 
-use quorate_proto::{SharedVec, SortedMap, SortedSet};
+use quorate_core::{SharedVec, SortedMap, SortedSet};
 
 use super::interned::Interner;
 use super::{Bounds, Verdict, check};

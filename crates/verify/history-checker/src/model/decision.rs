@@ -1,6 +1,6 @@
 //! A single consensus decision.
 
-use quorate_proto::{KeyValue, Operation, OperationResult};
+use quorate_core::{KeyValue, Operation, OperationResult};
 
 use super::{Model, Store, Symbols};
 
@@ -55,7 +55,7 @@ impl Model for Decision {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::Key;
+    use quorate_core::Key;
 
     use super::*;
 

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use quorate_proto::SortedMap;
+use quorate_core::SortedMap;
 
 use super::{Model, Symbols, format_call};
 

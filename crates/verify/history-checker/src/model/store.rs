@@ -1,10 +1,10 @@
 //! The key-value store that Quorate's protocols replicate.
 
-use quorate_proto::{Key, Operation, OperationResult};
+use quorate_core::{Key, Operation, OperationResult};
 
 use super::{Model, Symbols, format_call};
 
-/// The per-key model of [`quorate_proto::KeyValue`].
+/// The per-key model of [`quorate_core::KeyValue`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Store {
     /// Whether a failed compare-and-set omits the current value from its result. Histories from
@@ -91,7 +91,7 @@ impl Model for Store {
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
-    use quorate_proto::KeyValue;
+    use quorate_core::KeyValue;
 
     use super::*;
 

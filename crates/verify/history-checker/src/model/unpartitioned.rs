@@ -1,6 +1,6 @@
 //! An adapter that disables per-key partitioning.
 
-use quorate_proto::SortedMap;
+use quorate_core::SortedMap;
 
 use super::Model;
 

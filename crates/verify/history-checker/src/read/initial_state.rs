@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use quorate_proto::{Operation, OperationResult, Text};
+use quorate_core::{Operation, OperationResult, Text};
 
 use super::value::{Reader, Value};
 use super::{AnyHistory, ReadError, messages};

@@ -1,6 +1,6 @@
 //! An operation record in Quorate's native format, independent of any model.
 
-use quorate_proto::Text;
+use quorate_core::Text;
 
 use super::decimal::Decimal;
 use super::names::Names;

@@ -3,7 +3,7 @@
 //! The first line of a message describes the cause. The offending input is appended to that line.
 //! An optional second line suggests a fix.
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     LINE(line) = "line {line}", "第 {line} 行";
     COLON = ": ", "：";
     SEMICOLON = "; ", "；";

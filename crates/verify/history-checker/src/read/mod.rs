@@ -23,7 +23,7 @@ mod transactions;
 mod value;
 mod warnings;
 
-use quorate_proto::{Language, Text};
+use quorate_core::{Language, Text};
 
 use crate::history::LogicalTime;
 use crate::model::{

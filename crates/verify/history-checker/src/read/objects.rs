@@ -1,6 +1,6 @@
 //! Parses the operations of each object type from events.
 
-use quorate_proto::{Key, Operation, OperationResult, Text};
+use quorate_core::{Key, Operation, OperationResult, Text};
 
 use super::events::ProcessId;
 use super::transactions::TransactionParser;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::{Key, Operation, OperationResult, Text};
+use quorate_core::{Key, Operation, OperationResult, Text};
 
 use super::audit::Audit;
 use super::decimal::Decimal;

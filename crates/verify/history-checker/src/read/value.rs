@@ -6,7 +6,7 @@
 
 use std::borrow::Cow;
 
-use quorate_proto::Text;
+use quorate_core::Text;
 
 use super::decimal::Decimal;
 use super::{ReadError, messages};

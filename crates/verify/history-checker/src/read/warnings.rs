@@ -1,10 +1,10 @@
 //! Warnings about input that the check does not cover.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 
 use super::{IgnoredField, MissingData, ParsedHistory, printable};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     IGNORED_FIELD(line) = "line {line}: ignored the field", "第 {line} 行：已忽略字段";
     RENAME_OR_REMOVE_FIELD(data, field) =
         ", which may contain the missing {data}; if so, rename it to \"{field}\", otherwise remove \

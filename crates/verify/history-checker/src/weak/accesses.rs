@@ -1,6 +1,6 @@
 //! Converts a store history into single-key reads and writes, and infers the reads-from relation.
 
-use quorate_proto::{Key, Operation, OperationResult, SortedMap};
+use quorate_core::{Key, Operation, OperationResult, SortedMap};
 
 use super::ConsistencyResult;
 use crate::history::ClientHistory;

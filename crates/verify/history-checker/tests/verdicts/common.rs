@@ -1,11 +1,11 @@
 //! Generates random histories by running a model and then corrupting some results.
 
 use proptest::prelude::*;
-use quorate_check::{
+use quorate_core::{Key, Operation, OperationResult};
+use quorate_history_checker::{
     Call, HistoryOf, Model, Queue, QueueInput, QueueOutput, Register, RegisterInput,
     RegisterOutput, Set, SetInput, SetOutput, Store, TextInput, TextOutput, TextStore,
 };
-use quorate_proto::{Key, Operation, OperationResult};
 
 /// The plan for one operation.
 #[derive(Clone, Debug)]

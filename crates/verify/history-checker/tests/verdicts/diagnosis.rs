@@ -4,10 +4,10 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use proptest::prelude::*;
-use quorate_check::diagnose::{Diagnoser, Diagnosis, Failure, Role};
-use quorate_check::read::{ModelKind, ParsedHistory, read_with_any_model};
-use quorate_check::{Bounds, Verdict};
-use quorate_proto::Language::English;
+use quorate_core::Language::English;
+use quorate_history_checker::diagnose::{Diagnoser, Diagnosis, Failure, Role};
+use quorate_history_checker::read::{ModelKind, ParsedHistory, read_with_any_model};
+use quorate_history_checker::{Bounds, Verdict};
 
 use crate::formats::verdict;
 

@@ -1,7 +1,7 @@
 //! Tests for parsing every EDN element type and for reporting unclosed records.
 
-use quorate_check::Verdict;
-use quorate_check::read::ModelKind;
+use quorate_history_checker::Verdict;
+use quorate_history_checker::read::ModelKind;
 
 use crate::formats::{VerdictVisitor, parse, parse_error, verdict};
 

@@ -1,8 +1,10 @@
 //! Tests for real-world variations of the history formats.
 
-use quorate_check::read::{Format, HistoryVisitor, ModelKind, ParsedHistory, ReadError, read};
-use quorate_check::{Bounds, HistoryOf, Model, Verdict, check};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_history_checker::read::{
+    Format, HistoryVisitor, ModelKind, ParsedHistory, ReadError, read,
+};
+use quorate_history_checker::{Bounds, HistoryOf, Model, Verdict, check};
 
 pub(crate) struct VerdictVisitor;
 

@@ -1,7 +1,7 @@
 //! Tests that ignored input is reported and never causes a false pass.
 
-use quorate_check::Verdict::{self, No, Unknown, Yes};
-use quorate_check::read::{MissingData, ModelKind, Summary};
+use quorate_history_checker::Verdict::{self, No, Unknown, Yes};
+use quorate_history_checker::read::{MissingData, ModelKind, Summary};
 
 use crate::formats::{VerdictVisitor, parse, parse_error};
 

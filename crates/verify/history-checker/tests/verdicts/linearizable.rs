@@ -6,7 +6,7 @@ use std::cell::Cell;
 use crate::common::{brute_force, growing_sets, queues, registers, sets, stores, text_stores};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
-use quorate_check::{
+use quorate_history_checker::{
     Bounds, Call, Check, ConsistencyReport, HistoryOf, LinearizationPoint, Model, OnlineChecker,
     OnlineStatus, Queue, QueueInput, QueueOutput, Register, Set, Store, TextStore, Verdict, check,
 };
@@ -245,7 +245,7 @@ fn online_checker_finds_first_violation() {
 /// A rejected call has no effect, even if the checker had already included it in a linearization.
 #[test]
 fn online_checker_discards_rejected_calls() {
-    use quorate_proto::{Key, Operation, OperationResult};
+    use quorate_core::{Key, Operation, OperationResult};
     let key = Key::X;
     let mut online = OnlineChecker::new(Store::default());
     let set = online.invoke(0, 1, Operation::Set { key, value: 7 });

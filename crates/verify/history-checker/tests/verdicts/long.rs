@@ -1,7 +1,7 @@
 //! Tests that checking a long history takes only a few steps per operation.
 
-use quorate_check::{Bounds, Call, ClientHistory, Store, Verdict, check};
-use quorate_proto::{Key, Operation, OperationResult};
+use quorate_core::{Key, Operation, OperationResult};
+use quorate_history_checker::{Bounds, Call, ClientHistory, Store, Verdict, check};
 
 /// The number of operations. It is large enough that a quadratic algorithm would take many seconds,
 /// while a linear one takes less than a second.

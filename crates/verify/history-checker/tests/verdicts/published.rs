@@ -1,10 +1,12 @@
 //! Tests for the Jepsen, Porcupine and native history formats.
 
-use quorate_check::read::{AnyHistory, Format, HistoryVisitor, ModelKind, ParsedHistory, read};
-use quorate_check::{
+use quorate_core::Language;
+use quorate_history_checker::read::{
+    AnyHistory, Format, HistoryVisitor, ModelKind, ParsedHistory, read,
+};
+use quorate_history_checker::{
     Bounds, ConsistencyReport, HistoryOf, Model, OnlineChecker, TextStore, Verdict, check,
 };
-use quorate_proto::Language;
 
 /// Randomly generated histories. The invalid history contains one incorrect read, and the other
 /// histories are linearizable.

@@ -5,7 +5,7 @@ use std::cell::Cell;
 use crate::common::{has_valid_order, stores};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
-use quorate_check::{
+use quorate_history_checker::{
     Bounds, Call, History, HistoryOf, Register, RegisterInput, RegisterOutput, Store, Verdict,
     check, sequential,
 };

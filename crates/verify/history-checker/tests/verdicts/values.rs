@@ -1,7 +1,7 @@
 //! Tests for non-integer values, initial values and decimal timestamps.
 
-use quorate_check::Verdict::{No, Yes};
-use quorate_check::read::ModelKind;
+use quorate_history_checker::Verdict::{No, Yes};
+use quorate_history_checker::read::ModelKind;
 
 use crate::formats::{ConflictVisitor, VerdictVisitor, parse, parse_error, verdict};
 use crate::workloads::log;

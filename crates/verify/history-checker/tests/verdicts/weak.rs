@@ -7,11 +7,11 @@ use std::cell::Cell;
 use crate::common::{execute, plans};
 use proptest::prelude::*;
 use proptest::test_runner::{Config, TestRunner};
-use quorate_check::{
+use quorate_core::{Key, Operation, OperationResult};
+use quorate_history_checker::{
     Bounds, Call, ClientHistory, ConsistencyResult, Store, Verdict, causal, check, sequential,
     session,
 };
-use quorate_proto::{Key, Operation, OperationResult};
 
 fn y() -> Key {
     Key::new("y").expect("valid key")

@@ -1,7 +1,7 @@
 //! Tests for Jepsen's set and queue workloads, the `:key` field, and unsupported workloads.
 
-use quorate_check::Verdict::{No, Yes};
-use quorate_check::read::{Format, ModelKind};
+use quorate_history_checker::Verdict::{No, Yes};
+use quorate_history_checker::read::{Format, ModelKind};
 
 use crate::formats::{ConflictVisitor, parse, parse_error, verdict};
 

@@ -1,7 +1,7 @@
 //! Builds the state graph for liveness checking.
 
-use quorate_proto::{AnyCluster, NodeId, PendingTrigger, Process, PropertyKind};
-use quorate_sim::{DiskMode, PropertyStatus};
+use quorate_core::{AnyCluster, NodeId, PendingTrigger, Process, PropertyKind};
+use quorate_simulator::{DiskMode, PropertyStatus};
 
 use super::Exploration;
 use crate::checker::property_bit;

@@ -11,7 +11,7 @@ use std::sync::atomic::AtomicBool;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::mpsc::{Receiver, Sender, channel};
 
-use quorate_proto::Text;
+use quorate_core::Text;
 
 use super::Exploration;
 use crate::expander::{Expander, Successor};

@@ -1,6 +1,6 @@
 //! Random walks, which reach greater depths than an exhaustive search.
 
-use quorate_proto::random::{Purpose, Random, below};
+use quorate_core::random::{Purpose, Random, below};
 
 use super::Exploration;
 use crate::limits::{Bound, Status};

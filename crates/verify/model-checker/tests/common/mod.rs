@@ -1,13 +1,13 @@
 //! Helpers shared by the model checker's test protocols.
 
-use quorate_explore::Replay;
-use quorate_proto::{
+use quorate_core::{
     Environment, Meta, NodeView, Parameter, Parameters, Phrase, Recipients, Role, Service, Shape,
     Summary, Tone, Transport,
 };
-use quorate_sim::{PropertyStatus, Record, Run, Setup, Timestamp};
+use quorate_model_checker::Replay;
+use quorate_simulator::{PropertyStatus, Record, Run, Setup, Timestamp};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     NODE = "node", "节点";
 }
 

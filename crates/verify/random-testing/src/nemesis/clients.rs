@@ -1,7 +1,7 @@
 //! Client requests that test leader changes and stale replicas.
 
-use quorate_proto::{Key, NodeId, Operation, Outcome, Service};
-use quorate_sim::{Action, Event, EventKind, Packet, RandomStream, Trial, World};
+use quorate_core::{Key, NodeId, Operation, Outcome, Service};
+use quorate_simulator::{Action, Event, EventKind, Packet, RandomStream, Trial, World};
 
 use super::pick;
 use super::trigger::Observation;

@@ -1,7 +1,7 @@
 //! The faults that the nemesis injects.
 
-use quorate_proto::{AdminCommand, Faults, NodeId, Tick};
-use quorate_sim::{
+use quorate_core::{AdminCommand, Faults, NodeId, Tick};
+use quorate_simulator::{
     Action, Event, Group, MessageFault, MessageId, MessagePattern, MessageRule, RandomStream,
     Setup, World,
 };

@@ -16,9 +16,9 @@ mod trigger;
 
 use std::collections::VecDeque;
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Faults, NodeId, Tick};
-use quorate_sim::{
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Faults, NodeId, Tick};
+use quorate_simulator::{
     Action, Event, Group, RandomStream, Run, ScheduledAction, Setup, StreamId, Timestamp, Trial,
     World,
 };

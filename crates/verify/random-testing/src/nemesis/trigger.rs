@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use quorate_proto::{Mark, Meta, NodeId, Summary};
-use quorate_sim::{Action, Event, EventKind, Packet, RandomStream, World};
+use quorate_core::{Mark, Meta, NodeId, Summary};
+use quorate_simulator::{Action, Event, EventKind, Packet, RandomStream, World};
 
 use crate::coverage::{input_hash, packet_kind};
 

@@ -5,7 +5,7 @@
 //! the last snapshot in the common prefix. Skipped events still count toward the event limit, so
 //! checkpoints do not affect the result.
 
-use quorate_sim::{Record, Run, ScheduledAction, Setup, Trial};
+use quorate_simulator::{Record, Run, ScheduledAction, Setup, Trial};
 
 use super::super::probe::EVENTS_MAX;
 

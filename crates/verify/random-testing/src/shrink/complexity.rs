@@ -1,8 +1,8 @@
 //! The complexity metric that minimization reduces.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Parameters, Tick};
-use quorate_sim::{Action, Group, MessageFault, Setup, Timestamp, Trial};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Parameters, Tick};
+use quorate_simulator::{Action, Group, MessageFault, Setup, Timestamp, Trial};
 
 /// The resolution at which end times are compared.
 const TIME_RESOLUTION: Tick = 100 * MILLISECOND;

@@ -12,7 +12,7 @@ mod complexity;
 mod random_walk;
 mod step;
 
-use quorate_sim::Trial;
+use quorate_simulator::Trial;
 
 use super::goal::Goal;
 use super::probe::{Attempt, PropertyViolation, truncate};

@@ -5,9 +5,9 @@
 //! partitions into the crash. The walk mutates the run while preserving the violation, and retries
 //! single-action removals after each move.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, Tick, TimerCode};
-use quorate_sim::{
+use quorate_core::time::MILLISECOND;
+use quorate_core::{NodeId, Tick, TimerCode};
+use quorate_simulator::{
     Action, Group, RandomStream, Run, ScheduledAction, Setup, StreamId, Timestamp, Trial,
 };
 

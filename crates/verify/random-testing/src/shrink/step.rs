@@ -1,8 +1,8 @@
 //! The minimization passes, in the order in which they run.
 
-use quorate_proto::time::{MILLISECOND, SECOND};
-use quorate_proto::{Faults, NodeId, Parameters, Ratio, Tick};
-use quorate_sim::{
+use quorate_core::time::{MILLISECOND, SECOND};
+use quorate_core::{Faults, NodeId, Parameters, Ratio, Tick};
+use quorate_simulator::{
     Action, Group, MessageFault, MessagePattern, MessageRule, ScheduledAction, Setup, Timestamp,
     Trial,
 };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_proto::majority;
+use quorate_core::majority;
 
 /// A server's ID.
 pub(super) type ServerId = u8;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use super::Value;
 

@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_proto::{Cx, Meta, NodeId, majority};
+use quorate_core::{Cx, Meta, NodeId, majority};
 
 use super::{
     CLIENTS, FIFO_LINKS, KINDS, Message, Register, RequestId, SERVER_COUNT_PARAM, SERVERS, Server,
@@ -15,7 +15,7 @@ use super::{
 };
 use crate::meta::{TIMERS, model_meta, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "write-once Paxos register", "基于 Paxos 的一次写入寄存器";
 }
 

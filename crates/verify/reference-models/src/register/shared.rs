@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_proto::{Cx, Meta, NodeId, majority};
+use quorate_core::{Cx, Meta, NodeId, majority};
 
 use super::{
     CLIENTS, FIFO_LINKS, KINDS, Message, Register, RequestId, SERVER_COUNT_PARAM, SERVERS, Server,
@@ -12,7 +12,7 @@ use super::{
 };
 use crate::meta::{TIMERS, model_meta, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "replicated register (ABD)", "多副本寄存器（ABD）";
 }
 

@@ -3,12 +3,12 @@
 
 use std::convert::Infallible;
 
-use quorate_proto::{Cx, Meta, NodeId};
+use quorate_core::{Cx, Meta, NodeId};
 
 use super::{CLIENTS, FIFO_LINKS, KINDS, Message, Register, SERVERS, Server, Value};
 use crate::meta::{TIMERS, model_meta, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "single-copy register", "单服务器寄存器";
 }
 

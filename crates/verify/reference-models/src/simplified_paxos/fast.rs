@@ -8,13 +8,13 @@
 //! proposes that value. Otherwise, it proposes any value that received a vote. Any two fast quorums
 //! and any classic quorum must have a replica in common.
 
-use quorate_proto::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, majority};
 
 use super::{Message, NONE, Replica, SimplifiedPaxos, VALUES, quorums};
 use crate::board::{Name, Spec};
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     TITLE = "Fast Paxos with one coordinator", "单协调者的 Fast Paxos";
     BALLOTS =
         "number of ballots (starting at 0; odd ballots are fast)",
@@ -24,7 +24,7 @@ quorate_proto::phrases! {
         "快速 Quorum 大小（0 表示使用最小的安全值）";
 }
 
-quorate_proto::properties! {
+quorate_core::properties! {
     CONSISTENCY = always "Consistency" from "SimplifiedFastPaxos: PaxosConsistency":
         "the decided value never changes",
         "已选定的值不会改变";

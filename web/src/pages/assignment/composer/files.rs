@@ -1,7 +1,7 @@
 //! The buttons for creating, opening and saving an assignment in the composer.
 
 use quorate_assignment::{Assignment, Content, Document};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::{draft, sharing};

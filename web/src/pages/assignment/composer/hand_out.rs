@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorate_assignment::limits::LINK_CHARACTERS_MAX;
 use quorate_assignment::{Assignment, Content, PublishedAssignment};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Callback, Html, Properties, component, html, use_effect_with};
 
 use super::{draft, sharing};

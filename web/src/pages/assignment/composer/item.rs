@@ -5,7 +5,7 @@ use quorate_assignment::limits::{
 };
 use quorate_assignment::{Assignment, Content, Error, Item, Mode, Points};
 use quorate_catalog::BuiltinExercise;
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use quorate_scenario::decode;
 use yew::{Callback, DragEvent, Html, MouseEvent, Properties, classes, component, html, use_memo};
 

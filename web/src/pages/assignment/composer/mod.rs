@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use quorate_assignment::limits::{ITEMS_MAX, TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
 use quorate_assignment::{AnswerKey, Assignment, Content, Item, Mode, Question, QuestionKind};
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use yew::{
     Callback, Event, Html, Properties, component, html, use_mut_ref, use_state, use_state_eq,
 };

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use quorate_assignment::limits::{DOCUMENT_BYTES_MAX, ITEMS_MAX};
 use quorate_assignment::{Assignment, Content, VariantPool};
 use quorate_catalog::{examples, exercises, find};
-use quorate_labs::{LABS, Lab};
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
+use quorate_guided_labs::{LABS, Lab};
 use yew::platform::spawn_local;
 use yew::{
     Callback, Event, Html, Properties, component, html, use_effect_with, use_force_update,

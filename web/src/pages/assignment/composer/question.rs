@@ -4,7 +4,7 @@ use quorate_assignment::limits::{
     CHOICES_MAX, DOCUMENT_BYTES_MAX, TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX,
 };
 use quorate_assignment::{AnswerKey, Question, QuestionKind, parse_number};
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use yew::{Callback, Event, Html, html};
 
 use super::draft::edit_question;

@@ -2,7 +2,7 @@
 //! work and the gradebook are both keyed by that ID.
 
 use quorate_assignment::Assignment;
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Html, html};
 
 use super::draft;

@@ -8,7 +8,7 @@ use quorate_assignment::{
     Decision, Decisions, Error, Gradebook, Input, InputRole, LabJob, LabResult,
     PublishedAssignment, Row,
 };
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::platform::spawn_local;
 use yew::{hook, use_effect_with, use_state};
 
@@ -66,7 +66,7 @@ fn merge_imported(slot: &StorageSlot<Pairs>, edits: &Decisions) -> Decisions {
 
 /// Returns the storage key of a submitted program's result.
 fn lab_key(job: &LabJob) -> String {
-    job.cache_key(&[env!("CARGO_PKG_VERSION"), quorate_labs::tests_version()].join(" "))
+    job.cache_key(&[env!("CARGO_PKG_VERSION"), quorate_guided_labs::tests_version()].join(" "))
 }
 
 /// A shared handle to a gradebook. Two handles are equal if they point to the same gradebook.

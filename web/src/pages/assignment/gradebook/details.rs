@@ -1,7 +1,7 @@
 //! The dialog that shows one student's answers.
 
 use quorate_assignment::{Answer, MarkStatus, Response, Task};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Html, component, html};
 
 use super::review::{RowProps, SubmissionControls, grade_fields};

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use quorate_assignment::{Assignment, Document, FileContent, is_hidden_file};
-use quorate_proto::Language;
+use quorate_core::Language;
 use web_sys::{File, HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::{

@@ -1,8 +1,8 @@
 //! Uses web workers to test the submitted lab solutions.
 
 use quorate_assignment::{LabJob, LabResult};
-use quorate_labs::{Step, TestStatus, find_step};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_guided_labs::{Step, TestStatus, find_step};
 use yew::{Html, Properties, component, html, use_effect_with, use_memo};
 
 use super::book::GradebookHandle;

@@ -13,7 +13,7 @@ mod table;
 use std::rc::Rc;
 
 use quorate_assignment::{Assignment, PublishedAssignment};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Html, Properties, component, html};
 
 use super::composer::draft;

@@ -2,7 +2,7 @@
 //! answers.
 
 use quorate_assignment::{CsvFormat, Gradebook, Row, RowStatus, Tally};
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::book::GradebookHandle;

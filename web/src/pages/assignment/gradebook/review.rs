@@ -2,7 +2,7 @@
 
 use quorate_assignment::limits::{TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
 use quorate_assignment::{Decision, FlagKind, Row, RowStatus, Ruling};
-use quorate_proto::{Language, Phrase};
+use quorate_core::{Language, Phrase};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::book::GradebookHandle;

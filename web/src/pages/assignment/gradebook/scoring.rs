@@ -1,7 +1,7 @@
 //! The form for manually scoring answers.
 
 use quorate_assignment::{Decision, Points};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Callback, Html, Properties, component, html};
 
 use super::book::GradebookHandle;

@@ -1,7 +1,7 @@
 //! The table of scores, with a row for each student and a column for each item.
 
 use quorate_assignment::{Gradebook, Mark, MarkStatus, Row};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Callback, Html, classes, html};
 
 use crate::text::{class, gradebook as texts};

@@ -1,7 +1,7 @@
 //! Exports, imports and resets a student's progress, so that work can continue on another device.
 
 use quorate_assignment::{Document, Progress, Submission};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
 
 use super::SavedWork;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use quorate_assignment::{Activity, Answer, Task, TaskStatus};
-use quorate_proto::{Language, Phrase};
-use quorate_story::Submission;
+use quorate_core::{Language, Phrase};
+use quorate_lesson::Submission;
 use yew::{Callback, Html, MouseEvent, Properties, classes, component, html};
 
 use super::question::QuestionForm;

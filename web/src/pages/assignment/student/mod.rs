@@ -15,7 +15,7 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use gloo::utils::window;
 use quorate_assignment::{Error, Mode, Progress, StudentCopy, Task, TaskStatus};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{
     Callback, Html, Properties, classes, component, hook, html, use_effect_with, use_memo,
     use_state_eq,

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use quorate_assignment::{Activity, Progress, Solution};
-use quorate_proto::Language;
+use quorate_core::Language;
+use quorate_lesson::Exercise;
 use quorate_scenario::Scenario;
-use quorate_story::Exercise;
 use yew::{Html, component, hook, html, use_context, use_effect_with, use_memo};
 
 use super::SavedWork;

@@ -2,7 +2,7 @@
 
 use quorate_assignment::limits::{TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
 use quorate_assignment::{AnswerKey, Credit, QuestionKind, Response, TaskQuestion, parse_number};
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{
     Callback, Event, Html, Properties, classes, component, html, use_memo, use_mut_ref,
     use_state_eq,

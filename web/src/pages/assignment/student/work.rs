@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_assignment::{Answer, Progress, StudentCopy};
-use quorate_proto::Language;
+use quorate_core::Language;
 
 use crate::navigation::{ITEM_PARAMETER, assignment_item, oversized_script};
 use crate::pages::assignment::store::StorageSlot;

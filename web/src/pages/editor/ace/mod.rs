@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use gloo::utils::document;
 use js_sys::{Array, Function};
-use quorate_proto::Language;
+use quorate_core::Language;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, HtmlElement};

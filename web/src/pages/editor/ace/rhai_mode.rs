@@ -1,7 +1,7 @@
 //! Syntax highlighting and indentation for Rhai.
 
 use js_sys::{Array, Function, Reflect};
-use quorate_script::KEYWORDS;
+use quorate_custom_protocol::KEYWORDS;
 use wasm_bindgen::{JsCast, JsValue};
 
 use super::bindings::{get, module, object, set};

@@ -1,9 +1,9 @@
 //! The incident chart: one run above the other, with a row of injected faults between them.
 
-use quorate_proto::text::format_duration;
-use quorate_proto::{Language, NodeId, Phrase, Tick};
-use quorate_scene::{Area, Coordinate, Font, Point, Shape};
-use quorate_story::{RunSide, TimedStep};
+use quorate_core::text::format_duration;
+use quorate_core::{Language, NodeId, Phrase, Tick};
+use quorate_diagram::{Area, Coordinate, Font, Point, Shape};
+use quorate_lesson::{RunSide, TimedStep};
 use yew::{Html, html};
 
 use super::recording::{Label, Recording, Span, StateKind};

@@ -1,7 +1,7 @@
 //! The incident list. Each row shows the report, the fix and the outcome of both runs.
 
 use quorate_catalog::{INCIDENT_GROUPS, Incident, IncidentGroup, VerificationStatus};
-use quorate_proto::{Language, LessonStep};
+use quorate_core::{Language, LessonStep};
 use yew::{Html, html};
 
 use crate::state::GalleryPage;

@@ -6,7 +6,7 @@ mod recording;
 mod time_axis;
 
 use quorate_catalog::{Incident, Verification, VerificationStatus, example, find, incident};
-use quorate_proto::{AnyProtocol, Language};
+use quorate_core::{AnyProtocol, Language};
 use yew::{Html, Properties, component, html, use_memo};
 
 use super::{HEADING_ID, breadcrumb};

@@ -1,13 +1,15 @@
 //! Simulates both runs of an incident and extracts the data for its chart.
 
 use quorate_catalog::{CatalogExample, Focus, Incident, PROTOCOLS, example};
-use quorate_proto::{
+use quorate_core::{
     Language, NodeId, Operation, OperationResult, Outcome, Phrase, Service, Status, Text, Tick,
     Tone,
 };
+use quorate_lesson::{Lesson, LessonPlayer, TimedStep};
 use quorate_scenario::{Scenario, decode, describe_action};
-use quorate_sim::{Action, ClientOperation, Detail, Event, Group, Record, Run, Timestamp, World};
-use quorate_story::{Lesson, LessonPlayer, TimedStep};
+use quorate_simulator::{
+    Action, ClientOperation, Detail, Event, Group, Record, Run, Timestamp, World,
+};
 
 use crate::text::incident as texts;
 

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use quorate_proto::Tick;
+use quorate_core::Tick;
 
 /// A piecewise linear map from time to a horizontal position.
 pub(super) struct TimeAxis {

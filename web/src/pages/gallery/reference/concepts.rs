@@ -1,6 +1,6 @@
 //! The list of concepts and the page for each one.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Html, html};
 
 use super::content::{CONCEPTS, Concept, paragraphs};

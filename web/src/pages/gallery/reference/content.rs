@@ -1,6 +1,6 @@
 //! The reference texts, which the build script renders from Markdown.
 
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{AttrValue, Html};
 
 /// The reference text of each protocol, from `content/reference`.

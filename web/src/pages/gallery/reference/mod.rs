@@ -14,7 +14,7 @@ mod table;
 mod tests;
 
 use quorate_catalog::find;
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 use yew::{Html, component, html, use_effect_with};
 
 use super::{HEADING_ID, not_found, rules};

@@ -1,7 +1,7 @@
 //! A protocol's reference page: the reference text, pseudocode, lessons, bugs and sources.
 
 use quorate_catalog::{CatalogExample, TABLE_COLUMNS, comparisons, incidents};
-use quorate_proto::{AnyProtocol, Bug, Language, Meta, Phrase, Property};
+use quorate_core::{AnyProtocol, Bug, Language, Meta, Phrase, Property};
 use quorate_scenario::parameter_value;
 use yew::{Html, MouseEvent, html};
 

@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 
 use quorate_catalog::{PROTOCOLS, TABLE_ROWS};
-use quorate_proto::{Language, Meta};
+use quorate_core::{Language, Meta};
 use yew::{ContextProvider, Html, component, html, use_context, use_memo};
 
 use super::content::{CONCEPTS, Concept, Reference, paragraphs};
@@ -214,7 +214,7 @@ fn contains(text: &str, token: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use quorate_proto::Language::{Chinese, English};
+    use quorate_core::Language::{Chinese, English};
 
     use super::*;
     use crate::pages::gallery::search::keywords;

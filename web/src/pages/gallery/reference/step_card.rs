@@ -1,11 +1,11 @@
 //! Resolves a link to a lesson step, and renders a thumbnail of the cluster at that step.
 
 use quorate_catalog::{PROTOCOLS, example};
-use quorate_proto::{Example, Language};
+use quorate_core::{Example, Language};
+use quorate_diagram::{ClusterOptions, Sides, Size};
+use quorate_lesson::{Lesson, LessonPlayer, TimedStep};
 use quorate_scenario::{Scenario, decode};
-use quorate_scene::{ClusterOptions, Sides, Size};
-use quorate_sim::World;
-use quorate_story::{Lesson, LessonPlayer, TimedStep};
+use quorate_simulator::World;
 use yew::{AttrValue, Html, Properties, component, html, use_memo};
 
 use crate::simulator::rendering::static_svg;

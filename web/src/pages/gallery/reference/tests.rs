@@ -4,10 +4,10 @@
 use quorate_catalog::{
     PROTOCOLS, TABLE_COLUMNS, TABLE_ROWS, TableAnswers, example, find, incident, incidents,
 };
+use quorate_core::Language::{self, Chinese, English};
 use quorate_experiment::tradeoffs::MEASURED_PROTOCOLS;
-use quorate_proto::Language::{self, Chinese, English};
-use quorate_sim::{Detail, Record, Run};
-use quorate_story::Condition;
+use quorate_lesson::Condition;
+use quorate_simulator::{Detail, Record, Run};
 
 use super::content::{CONCEPTS, LocalizedText, REFERENCES, Reference, paragraphs, unescape};
 use super::normal_case::Recording;

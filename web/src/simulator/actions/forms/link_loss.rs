@@ -1,7 +1,7 @@
 //! The form that sets the message loss rate of one network link.
 
-use quorate_proto::{NodeId, Ratio};
-use quorate_sim::{Action, Group, World};
+use quorate_core::{NodeId, Ratio};
+use quorate_simulator::{Action, Group, World};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::{ValidationResult, endpoint_options, footer, parse_endpoint};

@@ -5,12 +5,12 @@ mod partition;
 mod rule;
 mod slow_disk;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, Phrase, Text, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{NodeId, Phrase, Text, Tick};
+use quorate_lesson::ActionKind;
 use quorate_scenario::describe_action;
 use quorate_scenario::limits::NODES_MAX;
-use quorate_sim::{Action, World};
-use quorate_story::ActionKind;
+use quorate_simulator::{Action, World};
 use web_sys::Element;
 use yew::{
     Callback, Event, Html, Properties, TargetCast, UseStateHandle, component, html, use_state_eq,

@@ -1,7 +1,7 @@
 //! The form that partitions the nodes into any number of groups.
 
-use quorate_proto::NodeId;
-use quorate_sim::{Action, Group, World};
+use quorate_core::NodeId;
+use quorate_simulator::{Action, Group, World};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::{ValidationResult, footer};

@@ -1,8 +1,10 @@
 //! The form that adds a fault injection rule, which drops, delays or duplicates future messages.
 
-use quorate_proto::{NodeId, Phrase};
-use quorate_sim::{Action, Group, MessageFault, MessagePattern, MessageRule, World, message_kinds};
-use quorate_story::ActionKind;
+use quorate_core::{NodeId, Phrase};
+use quorate_lesson::ActionKind;
+use quorate_simulator::{
+    Action, Group, MessageFault, MessagePattern, MessageRule, World, message_kinds,
+};
 use yew::{Callback, Html, Properties, UseStateHandle, component, html, use_state_eq};
 
 use super::{

@@ -1,7 +1,7 @@
 //! The form that sets the write latency of one node's disk.
 
-use quorate_proto::NodeId;
-use quorate_sim::{Action, World};
+use quorate_core::NodeId;
+use quorate_simulator::{Action, World};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
 use super::{ValidationResult, footer, parse_milliseconds};

@@ -1,9 +1,9 @@
 //! The goal editor, in which the instructor chooses a goal condition and sets limits.
 
-use quorate_proto::{Key, Language, Operation, PropertyKind};
+use quorate_core::{Key, Language, Operation, PropertyKind};
+use quorate_lesson::{ActionKind, AuthoredGoal, Goal};
 use quorate_scenario::limits::{ANNOTATION_CHARACTERS_MAX, NODES_MAX};
-use quorate_sim::World;
-use quorate_story::{ActionKind, AuthoredGoal, Goal};
+use quorate_simulator::World;
 use yew::{Callback, Html, html};
 
 use super::edit;

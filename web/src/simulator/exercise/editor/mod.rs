@@ -4,11 +4,11 @@ mod goal_form;
 mod preview;
 mod step_form;
 
-use quorate_proto::text::format_duration;
+use quorate_core::text::format_duration;
+use quorate_lesson::{AuthoredLesson, AuthoredStep, Task};
 use quorate_scenario::limits::{ANNOTATIONS_MAX, LINK_CHARACTERS_MAX};
 use quorate_scenario::{Scenario, address, link, script};
-use quorate_sim::Timestamp;
-use quorate_story::{AuthoredLesson, AuthoredStep, Task};
+use quorate_simulator::Timestamp;
 use yew::{Callback, Html, MouseEvent, component, html, use_effect_with, use_state};
 
 use super::{LIBRARY, button};

@@ -1,9 +1,9 @@
 //! Shows the step being edited as it will appear to students.
 
-use quorate_proto::Argument;
-use quorate_proto::time::SECOND;
+use quorate_core::Argument;
+use quorate_core::time::SECOND;
+use quorate_lesson::{AuthoredStep, Exercise, Task};
 use quorate_scenario::Scenario;
-use quorate_story::{AuthoredStep, Exercise, Task};
 use yew::{Html, Properties, component, html, use_state_eq};
 
 use crate::platform::browser::use_sliced_memo;

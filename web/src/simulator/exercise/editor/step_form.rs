@@ -2,10 +2,10 @@
 
 use std::mem::discriminant;
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
+use quorate_lesson::{AuthoredGoal, AuthoredStep, CHOICES_MAX, Choice, Question, Task};
 use quorate_scenario::limits::{ANNOTATION_CHARACTERS_MAX, NODES_MAX};
 use quorate_scenario::{action, describe_action};
-use quorate_story::{AuthoredGoal, AuthoredStep, CHOICES_MAX, Choice, Question, Task};
 use yew::{Callback, Html, MouseEvent, html};
 
 use super::edit;

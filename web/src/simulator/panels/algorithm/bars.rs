@@ -1,6 +1,6 @@
 //! The toolbar above the code listing and the legend below it.
 
-use quorate_proto::{Argument, NodeId};
+use quorate_core::{Argument, NodeId};
 use quorate_scenario::limits::NODES_MAX;
 use yew::{Callback, Html, UseStateHandle, html};
 

@@ -1,7 +1,7 @@
 //! One event handler in the code listing, with per-line breakpoint buttons and bug toggles.
 
-use quorate_algorithm::{Handler, Line, Syntax};
-use quorate_proto::{Bugs, Language, Meta, NodeId, Phrase};
+use quorate_core::{Bugs, Language, Meta, NodeId, Phrase};
+use quorate_pseudocode::{Handler, Line, Syntax};
 use yew::{Callback, Html, MouseEvent, Properties, classes, component, html};
 
 use super::highlight::Highlight;

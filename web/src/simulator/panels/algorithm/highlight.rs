@@ -1,9 +1,9 @@
 //! The code lines that ran during an event, and the values reported by the protocol rules that
 //! fired.
 
-use quorate_algorithm::{Handler, Listing, Location};
-use quorate_proto::{Argument, Field, Language, Meta, NodeId, RuleFired, Tick};
-use quorate_sim::{Action, Event, EventKind, Packet};
+use quorate_core::{Argument, Field, Language, Meta, NodeId, RuleFired, Tick};
+use quorate_pseudocode::{Handler, Listing, Location};
+use quorate_simulator::{Action, Event, EventKind, Packet};
 use yew::{Html, html};
 
 use crate::session::{Execution, Session};

@@ -7,10 +7,10 @@ mod highlight;
 mod rust;
 mod scroll;
 
-use quorate_algorithm::{Handler, Listing, Syntax, pseudocode};
-use quorate_proto::NodeId;
-use quorate_sim::Action;
-use quorate_story::ActionKind;
+use quorate_core::NodeId;
+use quorate_lesson::ActionKind;
+use quorate_pseudocode::{Handler, Listing, Syntax, pseudocode};
+use quorate_simulator::Action;
 use yew::{
     Callback, Html, classes, component, hook, html, use_callback, use_effect_with,
     use_force_update, use_memo, use_node_ref, use_state_eq,

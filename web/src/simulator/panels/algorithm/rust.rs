@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use quorate_algorithm::{Handler, Listing, SourceFile, rust_files};
-use quorate_proto::Meta;
+use quorate_core::Meta;
+use quorate_pseudocode::{Handler, Listing, SourceFile, rust_files};
 use yew::platform::spawn_local;
 use yew::{Callback, Html, UseStateHandle, hook, html, use_effect_with, use_memo, use_state_eq};
 

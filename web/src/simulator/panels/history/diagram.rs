@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use quorate_proto::Tick;
-use quorate_scene::HistoryDiagram;
+use quorate_core::Tick;
+use quorate_diagram::HistoryDiagram;
 use web_sys::Element;
 use yew::{
     Callback, Event, Html, KeyboardEvent, MouseEvent, Properties, TargetCast, component, html,

@@ -6,9 +6,9 @@ mod monitor;
 
 use std::cell::RefCell;
 
-use quorate_check::Verdict;
-use quorate_proto::{Argument, Phrase};
-use quorate_scene::{HistoryDiagram, HistoryOptions};
+use quorate_core::{Argument, Phrase};
+use quorate_diagram::{HistoryDiagram, HistoryOptions};
+use quorate_history_checker::Verdict;
 use yew::{Html, component, html, use_memo, use_node_ref};
 
 use crate::platform::browser::use_element_size;

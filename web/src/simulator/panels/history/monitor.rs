@@ -1,12 +1,12 @@
 //! Checks the client history for linearizability during playback.
 
-use quorate_check::{
+use quorate_core::{NodeId, Operation, Outcome, Phrase, RequestId, SortedMap, Tick};
+use quorate_diagram::{Anomaly, HistoryDiagram, OperationVerdict};
+use quorate_history_checker::{
     Bounds, Check, ClientHistory, Mark, OnlineChecker, OnlineStatus, Store, Verdict, bars, causal,
     sequential, session,
 };
-use quorate_proto::{NodeId, Operation, Outcome, Phrase, RequestId, SortedMap, Tick};
-use quorate_scene::{Anomaly, HistoryDiagram, OperationVerdict};
-use quorate_sim::{ClientOperation, World};
+use quorate_simulator::{ClientOperation, World};
 
 use crate::session::Session;
 use crate::text::verification as texts;
@@ -257,7 +257,7 @@ fn weaker_models(history: &ClientHistory, bounds: Bounds) -> Vec<(&'static Phras
 #[cfg(test)]
 mod tests {
     use quorate_catalog::PROTOCOLS;
-    use quorate_proto::time::SECOND;
+    use quorate_core::time::SECOND;
     use quorate_scenario::decode;
 
     use super::*;

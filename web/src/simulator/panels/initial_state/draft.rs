@@ -1,9 +1,9 @@
 //! The user's input in the initial state editor, and its conversion to a scenario.
 
-use quorate_proto::initial::DiskForm;
+use quorate_core::initial::DiskForm;
 use quorate_scenario::initial_state::{DiskRow, InitialState, StateCheckResult};
 use quorate_scenario::{Scenario, limits};
-use quorate_sim::{Action, ScheduledAction, Setup};
+use quorate_simulator::{Action, ScheduledAction, Setup};
 
 use super::grid::{Cell, Column};
 use crate::session::Session;

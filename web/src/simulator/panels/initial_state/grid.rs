@@ -2,10 +2,10 @@
 
 use gloo::timers::callback::Timeout;
 use gloo::utils::document;
-use quorate_proto::NodeId;
-use quorate_proto::initial::{DiskForm, DiskLocation, DiskProblem, ENTRIES_MAX, FieldKind};
+use quorate_core::NodeId;
+use quorate_core::initial::{DiskForm, DiskLocation, DiskProblem, ENTRIES_MAX, FieldKind};
+use quorate_diagram::class;
 use quorate_scenario::initial_state::{DiskRow, StateCheckResult};
-use quorate_scene::class;
 use wasm_bindgen::JsCast;
 use web_sys::{DataTransfer, HtmlInputElement};
 use yew::{

@@ -5,7 +5,7 @@ mod grid;
 
 use gloo::timers::callback::Timeout;
 use quorate_catalog::disk_form;
-use quorate_proto::initial::{DiskForm, DiskProblem};
+use quorate_core::initial::{DiskForm, DiskProblem};
 use quorate_scenario::initial_state::{DiskRow, StateCheckResult};
 use yew::{Callback, Html, MouseEvent, Properties, classes, component, html, use_state_eq};
 

@@ -1,6 +1,6 @@
 //! Renders a node's list-valued state, such as its log or its received votes, as a table.
 
-use quorate_proto::{Cell, CellRow, Phrase, Position, SortedMap};
+use quorate_core::{Cell, CellRow, Phrase, Position, SortedMap};
 use yew::{Callback, Html, Properties, classes, component, html, use_state_eq};
 
 use super::value::{epoch_chip, value};
@@ -33,7 +33,7 @@ pub(super) fn replica_counts(session: &Session) -> ReplicaCounts {
 }
 
 fn key(cell_row: &CellRow, cell: &Cell) -> (&'static str, Position, u64) {
-    (cell_row.title.as_str(quorate_proto::Language::English), cell.position, cell.epoch)
+    (cell_row.title.as_str(quorate_core::Language::English), cell.position, cell.epoch)
 }
 
 #[derive(Properties, PartialEq)]

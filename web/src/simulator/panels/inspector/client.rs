@@ -1,8 +1,8 @@
 //! The client inspector: the pending request and the request history.
 
-use quorate_proto::{Argument, NodeId};
-use quorate_sim::ClientOperation;
-use quorate_story::ActionKind;
+use quorate_core::{Argument, NodeId};
+use quorate_lesson::ActionKind;
+use quorate_simulator::ClientOperation;
 use yew::{Html, classes, html};
 
 use super::super::event_text::outcome_text;

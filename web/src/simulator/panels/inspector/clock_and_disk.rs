@@ -1,8 +1,8 @@
 //! A node's clock and disk state, with fault injection controls.
 
-use quorate_proto::{Argument, NodeId};
-use quorate_sim::{Action, Host};
-use quorate_story::ActionKind;
+use quorate_core::{Argument, NodeId};
+use quorate_lesson::ActionKind;
+use quorate_simulator::{Action, Host};
 use yew::{Callback, Html, html};
 
 use crate::simulator::actions::{

@@ -1,8 +1,8 @@
 //! The event inspector: an event's cause, the protocol rules it triggered and the messages it sent.
 
-use quorate_proto::{Argument, Language, Tick};
-use quorate_scene::class;
-use quorate_sim::{Event, SentMessage};
+use quorate_core::{Argument, Language, Tick};
+use quorate_diagram::class;
+use quorate_simulator::{Event, SentMessage};
 use yew::{Callback, Html, classes, html};
 
 use super::super::event_text::{describe, event_text, packet_label, packet_tone};

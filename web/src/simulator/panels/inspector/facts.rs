@@ -1,7 +1,7 @@
 //! Renders the state variables, tables and peer relationships that a node exposes.
 
-use quorate_proto::{DecidingIndex, Field, Meter, NodeView, Relation, Row, Table, Value};
-use quorate_scene::class;
+use quorate_core::{DecidingIndex, Field, Meter, NodeView, Relation, Row, Table, Value};
+use quorate_diagram::class;
 use yew::{Html, classes, html};
 
 use super::value::{node_chip, value};

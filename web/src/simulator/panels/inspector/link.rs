@@ -1,6 +1,6 @@
 //! The inspector for the link between two nodes or clients.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 use yew::{Html, classes, html};
 
 use crate::simulator::actions::{action_buttons, collapsible_form, link_actions};

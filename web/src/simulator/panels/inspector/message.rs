@@ -1,8 +1,8 @@
 //! The message inspector: fields, send and arrival times, and cause.
 
-use quorate_proto::{Argument, Meta, Tick};
-use quorate_scene::class;
-use quorate_sim::{Event, EventKind, InFlightMessage, MessageId, Packet};
+use quorate_core::{Argument, Meta, Tick};
+use quorate_diagram::class;
+use quorate_simulator::{Event, EventKind, InFlightMessage, MessageId, Packet};
 use yew::{Html, classes, html};
 
 use super::super::event_text::{loss_label, packet_kind, packet_label, packet_tone};
@@ -30,7 +30,7 @@ struct MessageDetails {
 enum DeliveryStatus {
     InFlight(InFlightMessage),
     Arrived(Tick),
-    Lost(Tick, &'static quorate_proto::Phrase<0>),
+    Lost(Tick, &'static quorate_core::Phrase<0>),
 }
 
 /// Renders the inspector for a message.

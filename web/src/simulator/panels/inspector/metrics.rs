@@ -1,7 +1,7 @@
 //! Metrics that the protocol reports during a run.
 
-use quorate_proto::{Argument, Metric, MetricUnit, Ratio, Tick};
-use quorate_scene::{Size, curve, round_upper_bound};
+use quorate_core::{Argument, Metric, MetricUnit, Ratio, Tick};
+use quorate_diagram::{Size, curve, round_upper_bound};
 use yew::{Html, html};
 
 use crate::simulator::context::SimulatorContext;

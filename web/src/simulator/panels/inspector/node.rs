@@ -1,8 +1,8 @@
 //! The node inspector.
 
-use quorate_proto::{Meta, NodeId, NodeView, Phrase, Status};
-use quorate_scene::class;
-use quorate_sim::Host;
+use quorate_core::{Meta, NodeId, NodeView, Phrase, Status};
+use quorate_diagram::class;
+use quorate_simulator::Host;
 use yew::{Html, classes, html};
 
 use super::cell_row::{CellRowTable, ReplicaCounts, replica_counts};

@@ -1,7 +1,7 @@
 //! The action buttons in the node inspector.
 
-use quorate_proto::{NodeId, Status};
-use quorate_story::ActionKind;
+use quorate_core::{NodeId, Status};
+use quorate_lesson::ActionKind;
 use yew::{Html, html};
 
 use crate::simulator::actions::{

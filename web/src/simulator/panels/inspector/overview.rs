@@ -1,7 +1,7 @@
 //! The cluster overview: a table of all nodes.
 
-use quorate_proto::{Argument, NodeId, NodeView, Status};
-use quorate_sim::Host;
+use quorate_core::{Argument, NodeId, NodeView, Status};
+use quorate_simulator::Host;
 use yew::{Html, html};
 
 use super::metrics::metrics;

@@ -1,8 +1,8 @@
 //! A node's overrides of the cluster-wide settings.
 
-use quorate_proto::{NodeId, Text};
+use quorate_core::{NodeId, Text};
 use quorate_scenario::parameter_value;
-use quorate_sim::World;
+use quorate_simulator::World;
 use yew::{Html, html};
 
 use crate::simulator::context::SimulatorContext;

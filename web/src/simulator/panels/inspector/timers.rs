@@ -1,8 +1,8 @@
 //! A node's active timers.
 
-use quorate_proto::{Argument, Meta, NodeId, Tick, TimerCode};
-use quorate_sim::Timer;
-use quorate_story::ActionKind;
+use quorate_core::{Argument, Meta, NodeId, Tick, TimerCode};
+use quorate_lesson::ActionKind;
+use quorate_simulator::Timer;
 use yew::{Html, html};
 
 use crate::simulator::actions::fire_timer;

@@ -1,7 +1,7 @@
 //! Renders protocol values: nodes as buttons, epochs as colored chips and quorums as counts.
 
-use quorate_proto::{NodeId, Value};
-use quorate_scene::class;
+use quorate_core::{NodeId, Value};
+use quorate_diagram::class;
 use yew::{Html, classes, html};
 
 use crate::simulator::context::SimulatorContext;

@@ -1,11 +1,11 @@
 //! The controls for manual message delivery: the mode toggle, the suspended timers and the messages
 //! awaiting delivery.
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, Status, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{NodeId, Status, Tick};
+use quorate_lesson::ActionKind;
 use quorate_scenario::Scenario;
-use quorate_sim::{Action, Group, MessagePattern, Setup};
-use quorate_story::ActionKind;
+use quorate_simulator::{Action, Group, MessagePattern, Setup};
 use yew::{Callback, Html, UseStateHandle, component, html, use_effect_with, use_state_eq};
 
 use super::super::inspector::timer_name;

@@ -5,9 +5,9 @@ mod focus;
 mod manual;
 mod rules;
 
-use quorate_proto::{Argument, Meta, Status};
-use quorate_scene::class;
-use quorate_sim::{InFlightMessage, MessageId, Packet};
+use quorate_core::{Argument, Meta, Status};
+use quorate_diagram::class;
+use quorate_simulator::{InFlightMessage, MessageId, Packet};
 use yew::{Html, classes, component, html, use_node_ref};
 
 use super::event_text::{packet_kind, packet_label, packet_tone};

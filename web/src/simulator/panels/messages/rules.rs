@@ -2,7 +2,7 @@
 //! duplicates future messages that match its pattern.
 
 use quorate_scenario::describe_action;
-use quorate_sim::{Action, MessageRule};
+use quorate_simulator::{Action, MessageRule};
 use yew::{Html, html};
 
 use crate::session::Session;

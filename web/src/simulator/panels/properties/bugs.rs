@@ -1,8 +1,8 @@
 //! Controls for the injectable bugs. Each bug disables one protocol rule.
 
-use quorate_proto::{AnyProtocol, Bug};
-use quorate_sim::Action;
-use quorate_story::ActionKind;
+use quorate_core::{AnyProtocol, Bug};
+use quorate_lesson::ActionKind;
+use quorate_simulator::Action;
 use yew::{Callback, Html, MouseEvent, html};
 
 use crate::navigation::{route_to, route_to_lesson};

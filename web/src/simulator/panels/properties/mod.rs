@@ -3,8 +3,8 @@
 
 mod bugs;
 
-use quorate_proto::{Argument, Phrase, PropertyKind};
-use quorate_sim::{PropertyStatus, Verdict, ViolationSite};
+use quorate_core::{Argument, Phrase, PropertyKind};
+use quorate_simulator::{PropertyStatus, Verdict, ViolationSite};
 use web_sys::Element;
 use yew::{Html, classes, component, html, use_effect_with, use_node_ref};
 

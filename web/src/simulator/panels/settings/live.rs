@@ -1,8 +1,8 @@
 //! Settings that can change during a run. Each change is recorded as an action.
 
-use quorate_proto::{Phrase, Ratio, Tick, Transport};
-use quorate_sim::{Action, NetworkChange, Setup};
-use quorate_story::ActionKind;
+use quorate_core::{Phrase, Ratio, Tick, Transport};
+use quorate_lesson::ActionKind;
+use quorate_simulator::{Action, NetworkChange, Setup};
 use yew::{Callback, Html, html};
 
 use super::parameters::LiveParameters;

@@ -5,8 +5,8 @@ mod new_run;
 mod node;
 mod parameters;
 
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, Phrase, Tick};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{NodeId, Phrase, Tick};
 use quorate_scenario::limits::NODES_MAX;
 use yew::{Callback, Html, component, html};
 

@@ -1,9 +1,9 @@
 //! Settings that require a new run: protocol, cluster size, disk latency, workload and seed.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_proto::{Key, Phrase, Tick};
+use quorate_core::{Key, Phrase, Tick};
 use quorate_scenario::{Scenario, limits};
-use quorate_sim::{Setup, TimerAccuracy};
+use quorate_simulator::{Setup, TimerAccuracy};
 use yew::{Callback, Html, MouseEvent, component, html};
 
 use super::super::draft::{DraftHandle, use_draft};

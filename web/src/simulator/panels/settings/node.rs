@@ -1,8 +1,8 @@
 //! Parameters and bugs that apply to a single node.
 
-use quorate_proto::NodeId;
-use quorate_sim::{Action, Group, World};
-use quorate_story::ActionKind;
+use quorate_core::NodeId;
+use quorate_lesson::ActionKind;
+use quorate_simulator::{Action, Group, World};
 use yew::{Callback, Html, Properties, component, html};
 
 use super::LiveParameters;

@@ -1,8 +1,8 @@
 //! Input fields for protocol parameters. Some parameters can change at runtime, and others require
 //! a new run.
 
-use quorate_proto::{NodeId, Parameter, Text, Unit};
-use quorate_sim::{Action, Group, Setup};
+use quorate_core::{NodeId, Parameter, Text, Unit};
+use quorate_simulator::{Action, Group, Setup};
 use yew::{Callback, Html, Properties, component, html};
 
 use super::super::draft::use_draft;

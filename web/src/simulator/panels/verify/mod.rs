@@ -5,7 +5,7 @@ mod randomized_testing;
 mod results;
 mod target;
 
-use quorate_proto::Phrase;
+use quorate_core::Phrase;
 use yew::{Html, MouseEvent, component, html, use_state_eq};
 
 use crate::jobs::JobRequest;

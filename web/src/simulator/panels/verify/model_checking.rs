@@ -1,9 +1,9 @@
 //! The model checking form, which starts a bounded search of all event interleavings.
 
 use quorate_catalog::search_default;
-use quorate_proto::{Argument, Meta, Phrase};
+use quorate_core::{Argument, Meta, Phrase};
 use quorate_scenario::{Scenario, script};
-use quorate_sim::Setup;
+use quorate_simulator::Setup;
 use yew::{Html, UseStateHandle, component, html, use_state_eq};
 
 use super::results::{PROPERTY_PLACEHOLDER, counts, start_button, status, violation};

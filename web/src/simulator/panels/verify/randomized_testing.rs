@@ -1,7 +1,7 @@
 //! The randomized testing form, which simulates runs with different seeds and random faults until a
 //! property is violated.
 
-use quorate_proto::{Argument, Phrase};
+use quorate_core::{Argument, Phrase};
 use quorate_scenario::{Scenario, script};
 use yew::{Html, component, html, use_state_eq};
 

@@ -1,6 +1,6 @@
 //! The start button and result views shared by both search methods.
 
-use quorate_proto::{Argument, Phrase};
+use quorate_core::{Argument, Phrase};
 use quorate_scenario::decode;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, html};

@@ -2,8 +2,8 @@
 //! settings and at most one injected bug.
 
 use quorate_catalog::search_default;
-use quorate_proto::{Argument, Bugs, Meta};
-use quorate_sim::Setup;
+use quorate_core::{Argument, Bugs, Meta};
+use quorate_simulator::Setup;
 use yew::{Callback, Html, Properties, UseStateHandle, html};
 
 use super::results::{PROPERTY_PLACEHOLDER, insert_property_name};

@@ -1,6 +1,6 @@
 //! Recognizes and reads history files.
 
-use quorate_proto::Text;
+use quorate_core::Text;
 use web_sys::File;
 
 use crate::platform::browser::{IMPORT_BYTES_MAX, read_prefix, read_text_any_encoding};

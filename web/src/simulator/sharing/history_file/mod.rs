@@ -5,8 +5,8 @@ mod verdict;
 
 use std::rc::Rc;
 
-use quorate_check::read::{Format, ModelKind, ReadError, read, read_with_any_model};
-use quorate_proto::Text;
+use quorate_core::Text;
+use quorate_history_checker::read::{Format, ModelKind, ReadError, read, read_with_any_model};
 use web_sys::File;
 use yew::platform::spawn_local;
 use yew::{

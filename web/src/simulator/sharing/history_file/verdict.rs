@@ -4,11 +4,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use quorate_check::diagnose::{Diagnoser, Diagnosis, Failure, Role, WindowEntry};
-use quorate_check::read::ParsedHistory;
-use quorate_check::{Bounds, Verdict};
-use quorate_proto::Language;
-use quorate_scene::{OperationTimeline, TimelineOperation, TimelineRole, svg};
+use quorate_core::Language;
+use quorate_diagram::{OperationTimeline, TimelineOperation, TimelineRole, svg};
+use quorate_history_checker::diagnose::{Diagnoser, Diagnosis, Failure, Role, WindowEntry};
+use quorate_history_checker::read::ParsedHistory;
+use quorate_history_checker::{Bounds, Verdict};
 use yew::{
     Callback, Html, MouseEvent, Properties, component, hook, html, use_effect, use_effect_with,
     use_force_update, use_memo, use_node_ref, use_state_eq,

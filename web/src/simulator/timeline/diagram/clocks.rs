@@ -4,10 +4,10 @@
 use std::cell::RefCell;
 
 use gloo::timers::callback::Timeout;
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{NodeId, Phrase, Tick};
-use quorate_scene::{ClockKind, Diagram, Timestamp};
-use quorate_sim::{Event, EventKind};
+use quorate_core::time::MILLISECOND;
+use quorate_core::{NodeId, Phrase, Tick};
+use quorate_diagram::{ClockKind, Diagram, Timestamp};
+use quorate_simulator::{Event, EventKind};
 use yew::{
     Callback, Html, MouseEvent, classes, component, hook, html, use_context, use_effect,
     use_effect_with, use_force_update, use_memo,

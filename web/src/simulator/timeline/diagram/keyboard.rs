@@ -1,7 +1,7 @@
 //! Keyboard input for the space-time diagram.
 
-use quorate_proto::NodeId;
-use quorate_sim::{Event, EventKind};
+use quorate_core::NodeId;
+use quorate_simulator::{Event, EventKind};
 use yew::{Callback, KeyboardEvent};
 
 use super::DiagramView;

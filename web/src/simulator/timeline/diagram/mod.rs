@@ -10,8 +10,8 @@ mod window;
 
 use std::rc::Rc;
 
-use quorate_proto::Tick;
-use quorate_scene::{CausalCone, DiagramOptions, Size};
+use quorate_core::Tick;
+use quorate_diagram::{CausalCone, DiagramOptions, Size};
 use yew::{
     ContextProvider, Html, Properties, UseStateHandle, classes, component, hook, html,
     use_effect_with, use_memo, use_node_ref, use_state_eq,
@@ -34,7 +34,7 @@ struct DiagramView {
     sim: SimulatorContext,
     window: UseStateHandle<Window>,
     /// `None` until the element has been measured.
-    layout: Rc<Option<quorate_scene::Diagram>>,
+    layout: Rc<Option<quorate_diagram::Diagram>>,
 }
 
 impl DiagramView {
@@ -189,7 +189,7 @@ fn lay_out(
     session: &Session,
     cone: Option<&CausalCone>,
     options: &DiagramOptions,
-) -> quorate_scene::Diagram {
+) -> quorate_diagram::Diagram {
     let events = &session.timeline().window().events;
     // Include some events on either side of the window. Earlier events determine the nodes' roles,
     // and later events show when messages sent inside the window were delivered.
@@ -197,7 +197,7 @@ fn lay_out(
     let margin = end.saturating_sub(start).max(LENGTH_INITIAL);
     let first = events.partition_point(|event| event.timestamp.tick < start.saturating_sub(margin));
     let last = events.partition_point(|event| event.timestamp.tick <= end.saturating_add(margin));
-    quorate_scene::Diagram::new(session.world(), events.range(first..last), cone, options)
+    quorate_diagram::Diagram::new(session.world(), events.range(first..last), cone, options)
 }
 
 /// Returns the CSS class that sizes the diagram for its number of lanes.

@@ -1,7 +1,7 @@
 //! Mouse, pen and touch input for the space-time diagram: selecting, panning and zooming.
 
-use quorate_proto::Tick;
-use quorate_scene::{Diagram, Point};
+use quorate_core::Tick;
+use quorate_diagram::{Diagram, Point};
 use web_sys::Element;
 use yew::{Callback, NodeRef, PointerEvent, UseStateHandle, WheelEvent};
 

@@ -4,8 +4,8 @@
 //! retains only a window of events, and seeking skips events, so this module replays the run
 //! separately in small batches.
 
-use quorate_scene::EventTimestamps;
-use quorate_sim::{Detail, Record, Run, Timeline};
+use quorate_diagram::EventTimestamps;
+use quorate_simulator::{Detail, Record, Run, Timeline};
 
 /// The number of timestamps to keep for events that precede the timeline's window. Keeping them
 /// avoids restarting the replay after a short rewind.
@@ -54,8 +54,8 @@ impl ClockReplay {
 #[cfg(test)]
 mod tests {
     use quorate_catalog::DEFAULT_PROTOCOL;
-    use quorate_proto::NodeId;
-    use quorate_sim::{Action, Group, Setup};
+    use quorate_core::NodeId;
+    use quorate_simulator::{Action, Group, Setup};
 
     use super::*;
 

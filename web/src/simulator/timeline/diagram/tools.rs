@@ -1,7 +1,7 @@
 //! The buttons of the space-time diagram.
 
-use quorate_proto::Phrase;
-use quorate_scene::ClockKind;
+use quorate_core::Phrase;
+use quorate_diagram::ClockKind;
 use yew::{Callback, Html, MouseEvent, html};
 
 use super::{DiagramView, Window};

@@ -1,7 +1,7 @@
 //! The time range that the space-time diagram shows.
 
-use quorate_proto::Tick;
-use quorate_proto::time::{MILLISECOND, SECOND};
+use quorate_core::Tick;
+use quorate_core::time::{MILLISECOND, SECOND};
 
 /// The visible time range.
 #[derive(Clone, Copy, PartialEq, Debug)]

@@ -1,7 +1,7 @@
 //! Exports the result of each link as CSV, together with the input columns.
 
 use csv::QuoteStyle;
-use quorate_proto::time::MILLISECOND;
+use quorate_core::time::MILLISECOND;
 use quorate_scenario::link;
 
 use super::{LinkReport, LinkResult};
@@ -57,7 +57,7 @@ fn escape_as_text(text: &str) -> String {
     if is_plain { text } else { format!("'{text}") }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     COLUMNS =
         "Line,Name,Exercise,Result,Reason,Actions,Solved at (ms),Right answers,Questions,\
          Same run as line,Signed,Link",

@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::rc::Rc;
 
-use quorate_proto::Language;
-use quorate_story::{AssignmentKey, Submission as Signature};
+use quorate_core::Language;
+use quorate_lesson::{AssignmentKey, Submission as Signature};
 
 use super::copies::SimilarityIndex;
 use super::score::Scorer;
@@ -250,7 +250,7 @@ fn read_row(
     results.collect()
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     HEADER(line) = "Line {line} is the header. ", "第 {line} 行是表头。";
     NAME_COLUMN = "Name column: ", "姓名列：";
     NO_NAME_COLUMN =

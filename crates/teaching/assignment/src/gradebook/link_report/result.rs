@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use quorate_proto::{Phrase, Tick};
+use quorate_core::{Phrase, Tick};
 use quorate_scenario::Scenario;
-use quorate_sim::World;
+use quorate_simulator::World;
 
 /// The result for one submission.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -85,7 +85,7 @@ impl LinkResult {
     }
 }
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     SOLVED = "Solved", "已完成";
     NOT_SOLVED = "Not solved", "未完成";
     UNCLEAR = "Unclear", "无法判定";

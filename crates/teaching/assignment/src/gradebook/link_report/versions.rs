@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use quorate_story::AssignmentKey;
+use quorate_lesson::AssignmentKey;
 
 use crate::Material;
 

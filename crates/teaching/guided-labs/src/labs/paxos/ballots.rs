@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use crate::schedule::Schedule;
 

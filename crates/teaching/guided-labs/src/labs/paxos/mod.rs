@@ -21,7 +21,7 @@ const TERMINATION: &str = include_str!("../../../labs/paxos/properties/terminati
 const NETWORK_FAULTS: &[&str] = &["loss", "duplication", "delay", "partition"];
 const ALL_FAULTS: &[&str] = &["loss", "duplication", "delay", "partition", "restart"];
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     COMPLETES_PHASE_ONE = "Completes phase 1", "完成阶段一";
     SEVERAL_PROPOSERS = "Several proposers", "多个 Proposer";
     MINORITY_DOWN = "A minority is down", "少数节点宕机";

@@ -8,7 +8,7 @@
 
 mod terms;
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use crate::lab::{Lab, LabText, Prose, StepDefinition, StepText};
 use crate::schedule::Schedule;
@@ -29,7 +29,7 @@ const EXACTLY_ONCE: &str = include_str!("../../../labs/raft/properties/retries.r
 
 const FAULTS: &[&str] = &["loss", "duplication", "delay", "partition", "pause", "restart", "clock"];
 
-quorate_proto::phrases! {
+quorate_core::phrases! {
     STARTS_ELECTION = "Starts an election", "发起选举";
     RETRIES = "Retries the election after message loss", "消息丢失后重新选举";
     HIGHER_TERM = "Adopts a higher term", "更新到更大的任期";

@@ -4,7 +4,7 @@
 //! requests usually reach every node, which keeps the nodes in the same term. A schedule shapes the
 //! logs by choosing the followers that receive each leader's entries.
 
-use quorate_proto::NodeId;
+use quorate_core::NodeId;
 
 use crate::schedule::{Schedule, group};
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use quorate_bench::protocol;
-use quorate_proto::manual_cluster::{ManualCluster, QueuedMessage};
-use quorate_proto::{Command, Key, NodeId, Operation, RequestId, TimerKind as _};
+use quorate_core::manual_cluster::{ManualCluster, QueuedMessage};
+use quorate_core::{Command, Key, NodeId, Operation, RequestId, TimerKind as _};
 use quorate_raft::{Message, Raft, Timer};
-use quorate_sim::{RandomStream, StreamId};
+use quorate_simulator::{RandomStream, StreamId};
 use quorate_testing::ProtocolHarness;
 
 use super::shadow::{Difference, Observation, Shadow, encode, encode_entry};

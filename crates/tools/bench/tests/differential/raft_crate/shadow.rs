@@ -1,7 +1,7 @@
 //! A server that runs the `raft` crate, but receives and sends Quorate's messages.
 
 use quorate_bench::raft_baseline;
-use quorate_proto::{Command, NodeId};
+use quorate_core::{Command, NodeId};
 use quorate_raft::{BacktrackingHint, Entry, Message, Payload, VoteReply, VoteRequest};
 use raft::eraftpb::{self, MessageType};
 use raft::storage::MemStorage;

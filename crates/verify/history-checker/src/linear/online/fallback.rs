@@ -3,7 +3,7 @@
 //! Searching after every response would take quadratic time. The checker therefore keeps the
 //! linearization that the last search found, and searches again only if a response does not fit it.
 
-use quorate_proto::SortedMap;
+use quorate_core::SortedMap;
 
 use super::{OnlineChecker, PartialLinearization};
 use crate::history::{Call, History, LogicalTime};

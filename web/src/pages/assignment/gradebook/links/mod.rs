@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use quorate_assignment::{FileContent, LinkReport, Outcome};
 use quorate_catalog::BuiltinExercise;
-use quorate_proto::{Language, ProtocolSource};
+use quorate_core::{Language, ProtocolSource};
+use quorate_lesson::Assignment;
 use quorate_scenario::decode;
-use quorate_story::Assignment;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::{

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use quorate_assignment::{LinkReport, Outcome};
-use quorate_proto::text::format_duration;
-use quorate_proto::{Language, Phrase};
-use quorate_scene::{ClusterOptions, Size};
+use quorate_core::text::format_duration;
+use quorate_core::{Language, Phrase};
+use quorate_diagram::{ClusterOptions, Size};
 use yew::{Html, MouseEvent, Properties, component, html, use_node_ref, use_state_eq};
 
 use crate::navigation::route_to;

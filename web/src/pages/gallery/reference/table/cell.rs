@@ -6,7 +6,7 @@ use quorate_catalog::{
     CatalogExample, TABLE_COLUMNS, TableAdopters, TableAnswers, TableClaim, TableRow, find,
     incidents,
 };
-use quorate_proto::Language;
+use quorate_core::Language;
 use yew::{Html, html};
 
 use super::measured::{failover_cell, messages_cell};

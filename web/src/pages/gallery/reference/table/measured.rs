@@ -1,11 +1,11 @@
 //! The table cells that show a measurement. Each cell replays the run that gave the median result
 //! in an experiment.
 
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Argument, Language, Text, Tick};
+use quorate_diagram::class;
 use quorate_experiment::tradeoffs::{Baseline, MEASURED_PROTOCOLS, MeasuredProtocol, MeasuredRun};
-use quorate_proto::time::MILLISECOND;
-use quorate_proto::{Argument, Language, Text, Tick};
 use quorate_scenario::{Annotation, Scenario, link};
-use quorate_scene::class;
 use yew::html;
 
 use super::Cell;

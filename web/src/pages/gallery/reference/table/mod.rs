@@ -6,8 +6,8 @@ mod measured;
 use std::rc::Rc;
 
 use quorate_catalog::{TABLE_COLUMNS, TABLE_ROWS, TableColumn};
+use quorate_core::{Argument, Language};
 use quorate_experiment::tradeoffs::{BASELINE_TRIALS, DELAY, NODES, TRADEOFFS};
-use quorate_proto::{Argument, Language};
 use yew::use_state_eq;
 use yew::{Callback, FocusEvent, Html, MouseEvent, Properties, component, html, use_memo};
 
