@@ -4,7 +4,7 @@
 use std::fmt::Write;
 
 use quorate_catalog::PROTOCOLS;
-use quorate_random_testing::{Hunt, Phase, Search};
+use quorate_random_testing::{Phase, RandomTest, Search};
 use quorate_scenario::{Scenario, link};
 use quorate_simulator::{FaultIntensity, Setup, Trial};
 
@@ -34,7 +34,7 @@ fn search_results() -> String {
             let mut setup = Setup::new(*protocol, 0);
             setup.bugs = setup.bugs.with(bug_index, true);
             let search = Search::new(&setup, FaultIntensity::Heavy, 0..SEEDS_PER_SEARCH);
-            let mut hunt = Hunt::from_search(search.with_random_settings().guided());
+            let mut hunt = RandomTest::from_search(search.with_random_settings().guided());
             while !matches!(hunt.advance(10_000), Phase::Found | Phase::NothingFound)
                 && hunt.progress().events < EVENTS_MAX
             {}

@@ -10,7 +10,7 @@
 //! `UPDATE_EXPECT=1 cargo test -p quorate-tests --test wasm_parity`
 
 mod custom_protocols;
-mod hunts;
+mod random_testing;
 mod verdicts;
 
 use std::fmt::Write;

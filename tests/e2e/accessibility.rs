@@ -4,8 +4,8 @@ use std::fs;
 
 use quorate_tests::repository;
 
-use crate::lab::{FIVE_NODES, IDLE_CLUSTER, run_fragment};
 use crate::page::{Page, PageBuilder};
+use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, run_fragment};
 
 fn open_and_wait(builder: PageBuilder) -> Page {
     let page = builder.open();

@@ -1,7 +1,7 @@
 //! Tests that the UI describes protocols and runs accurately.
 
-use crate::lab::{IDLE_CLUSTER, open};
 use crate::page::{Page, PageBuilder};
+use crate::simulator::{IDLE_CLUSTER, open};
 use crate::verification::select_target;
 
 const BUG: &str = "Injected bug r1: The leader commits an entry from an older term";

@@ -2,8 +2,8 @@
 
 use fantoccini::key::Key;
 
-use crate::lab::{IDLE_CLUSTER, open, run_fragment};
 use crate::page::{Page, PageBuilder};
+use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
 
 /// A scenario in which node B has just started an election. Its RequestVote messages are in flight.
 const ELECTION: &str = "raft n5 c0 x1 d10-20\n100 fire B election\n105 end";

@@ -3,8 +3,8 @@
 
 use serde_json::{Value, json};
 
-use crate::lab::run_fragment;
 use crate::page::{Page, PageBuilder};
+use crate::simulator::run_fragment;
 
 /// A comparison in which node B becomes the Raft leader. The Paxos run has no leader.
 const RAFT_VS_PAXOS: &str =

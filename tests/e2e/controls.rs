@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{IDLE_CLUSTER, open, run_fragment};
 use crate::page::{Key, Page, PageBuilder};
+use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
 
 #[test]
 fn leader_crashes_with_one_click() {

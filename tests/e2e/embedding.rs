@@ -6,8 +6,8 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use static_server::Fault;
 
-use crate::lab::{IDLE_CLUSTER, run_fragment};
 use crate::page::{Key, Page, PageBuilder};
+use crate::simulator::{IDLE_CLUSTER, run_fragment};
 
 const HEAD: &str = "<!doctype html><html lang=en><title>Course</title><link rel=icon href=data:,>";
 /// The `sandbox` attribute that earlier versions of the manual recommended. Existing course pages

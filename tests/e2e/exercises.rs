@@ -2,9 +2,9 @@
 
 use serde_json::json;
 
-use crate::lab::run_fragment;
 use crate::page::{Page, PageBuilder};
 use crate::sharing::CAPTURE_DOWNLOADS;
+use crate::simulator::run_fragment;
 
 /// A run in which node B is the leader of term 1.
 const BASE_LINK: &str = "1.raft.n5.c1.x1.w0~100.fire.B.election";

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 use crate::page::{Page, PageBuilder};
+use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 
 #[test]
 fn node_crashes_and_restarts() {

@@ -3,8 +3,8 @@
 use quorate_catalog::{PROTOCOLS, comparisons};
 use serde_json::json;
 
-use crate::lab::{FIVE_NODES, run_fragment};
 use crate::page::PageBuilder;
+use crate::simulator::{FIVE_NODES, run_fragment};
 
 #[test]
 fn home_page_runs_five_nodes() {
@@ -83,7 +83,7 @@ fn failed_chunk_load_is_retried() {
         let failed = false;
         addEventListener('quorate-part-failed', () => failed = true);
         globalThis.fetch = (url, ...options) => {
-            if (failed || !String(url).endsWith('_lab.wasm')) return realFetch(url, ...options);
+            if (failed || !String(url).endsWith('_simulator.wasm')) return realFetch(url, ...options);
             return Promise.reject(new TypeError('Failed to fetch'));
         };";
     let page = PageBuilder::new("").with_script(fail_once).open();

@@ -1,7 +1,7 @@
 //! Tests for the grid view with 10,000 nodes.
 
-use crate::lab::run_fragment;
 use crate::page::{Key, Page, PageBuilder};
+use crate::simulator::run_fragment;
 
 /// A cluster of 10,000 nodes, 6% of which have received the update.
 const LARGE_CLUSTER: &str = "rumor n10000 c1 x5 Pk-1 Ptiming-events\n0 X A S5\n1500 end";

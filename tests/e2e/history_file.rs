@@ -4,9 +4,9 @@ use std::path::Path;
 
 use fantoccini::key::Key;
 
-use crate::lab::open;
 use crate::page::PageBuilder;
 use crate::progress::drop_file;
+use crate::simulator::open;
 
 const READS_ZERO: &str = "3 :invoke :read nil\n3 :ok :read 0\n";
 

@@ -143,7 +143,7 @@ fn controls_stay_in_place_while_chunks_load() {
     for (width, height) in [(1280, 800), (390, 844)] {
         for (url, chunk, ready_selector, button_name) in [
             ("?play=0", "_bg.wasm", "h1", "Play"),
-            ("#/lab?preset=raft/three&stop=1", "_lab.wasm", "body > .first-picture", "Share"),
+            ("#/lab?preset=raft/three&stop=1", "_simulator.wasm", "body > .first-picture", "Share"),
             ("#/lab?preset=raft/three&stop=1", "_tools.wasm", ".picker", "Share"),
         ] {
             let page =

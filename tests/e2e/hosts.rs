@@ -39,7 +39,7 @@ fn stale_page_reloads_only_once() {
         const realFetch = fetch;
         globalThis.fetch = (url, ...options) =>
             url === '' ? Promise.resolve(new Response('newer')) : realFetch(url, ...options);";
-    let builder = PageBuilder::new("").with_fault(Fault::NotFound("_lab.wasm"));
+    let builder = PageBuilder::new("").with_fault(Fault::NotFound("_simulator.wasm"));
     let page = builder.with_script(always_newer).open();
     wait_for_boot_error(&page, "missing on the server", "服务器上缺少");
     assert_eq!(page.evaluate("return sessionStorage.loads"), "2");

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{IDLE_CLUSTER, open};
 use crate::page::{Key, Page};
+use crate::simulator::{IDLE_CLUSTER, open};
 
 /// The logs from Figure 7 of the Raft paper: the leader first, then followers (a) to (f).
 const FIGURE_7: [&str; 7] = [

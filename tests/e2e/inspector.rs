@@ -6,8 +6,8 @@ use quorate_tests::repository;
 use serde_json::json;
 
 use crate::gallery::advance_to_last_step;
-use crate::lab::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 use crate::page::{Page, PageBuilder};
+use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 
 #[test]
 fn inspector_shows_role_term_and_log() {

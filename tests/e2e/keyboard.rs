@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 use crate::page::{Key, Page, PageBuilder};
+use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 
 #[test]
 fn tab_order_covers_page_without_trap() {

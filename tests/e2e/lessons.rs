@@ -4,8 +4,8 @@ use quorate_catalog::DEFAULT_PROTOCOL;
 use quorate_core::{Language, LessonPrompt};
 use serde_json::json;
 
-use crate::lab::{FIVE_NODES, IDLE_CLUSTER, run_fragment};
 use crate::page::{Key, Page, PageBuilder};
+use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, run_fragment};
 
 #[test]
 fn tour_completes_with_space_bar() {

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{IDLE_CLUSTER, run_fragment};
 use crate::page::{Page, PageBuilder};
+use crate::simulator::{IDLE_CLUSTER, run_fragment};
 
 /// Waits for a notice and returns its text.
 fn notice_text(page: &Page) -> String {

@@ -44,7 +44,7 @@ fn lesson_loads_only_its_protocol() {
         page.navigate(&format!("{base}?{0}#/lab?preset={0}/{1}&stop=1", meta.id, example.id));
         page.select("#story-title");
         let chunks = "return requested.filter((part) => part &&
-            !['bg', 'lab', 'tools'].includes(part))";
+            !['bg', 'simulator', 'tools'].includes(part))";
         assert_eq!(page.evaluate(chunks), json!([meta.id.replace('-', "_")]));
     }
 }
@@ -57,7 +57,7 @@ fn incident_loads_only_its_protocol() {
     let chunks = page.evaluate("return requested.slice(0, requested.indexOf('tools'))");
     let chunks =
         chunks.as_array().expect("expected an array").iter().filter_map(|chunk| chunk.as_str());
-    let expected = ["bg", "comparisons", "lab", "zab"];
+    let expected = ["bg", "comparisons", "simulator", "zab"];
     assert_eq!(chunks.collect::<BTreeSet<_>>(), expected.into());
 }
 
@@ -78,7 +78,7 @@ fn simulator_loads_without_layout_shift() {
     for url in ["?play=0", "#/lab?s=1.zab.n3~500.end", "?embed=1#/lab?s=1.raft.n5~500.end"] {
         for (width, height) in [(1280, 800), (390, 844)] {
             let builder = PageBuilder::new(url).size(width, height);
-            let page = builder.with_script(&delay_fetch("_lab.wasm")).open();
+            let page = builder.with_script(&delay_fetch("_simulator.wasm")).open();
             let first =
                 page.wait(|| Some(page.evaluate(node_positions)).filter(|it| *it != json!([])));
             page.evaluate("release()");
@@ -95,7 +95,7 @@ fn lesson_with_logs_loads_without_layout_shift() {
         .map((it) => it.getScreenCTM?.().f ?? it.offsetHeight).map(Math.round)";
     let open = |lesson: &str| {
         let builder = PageBuilder::new(&format!("?play=0#/lab?preset={lesson}")).phone();
-        builder.with_script(&delay_fetch("_lab.wasm")).open()
+        builder.with_script(&delay_fetch("_simulator.wasm")).open()
     };
     let page = open("raft/figure-8");
     page.wait_until("the nodes", "return !!document.querySelector('.first-picture .node')");
@@ -120,7 +120,7 @@ fn lesson_with_logs_loads_without_layout_shift() {
 #[test]
 fn simulator_resumes_from_preview() {
     let url = "?play=1&speed=1#/lab?s=1.raft.n2.c0.x1.d1-200.Br2~300.crash.B~300.start.B~301.end";
-    let page = PageBuilder::new(url).with_script(&delay_fetch("_lab.wasm")).open();
+    let page = PageBuilder::new(url).with_script(&delay_fetch("_simulator.wasm")).open();
     page.wait_until("B's vote", "return /Vote granted/.test(document.body.textContent)");
     page.evaluate("release()");
     page.find("button", "Play");

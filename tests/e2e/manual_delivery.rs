@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{IDLE_CLUSTER, open, run_fragment};
 use crate::page::{Key, Page, PageBuilder};
+use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
 
 /// A scenario in which node A has sent RequestVote to B and C.
 const ELECTION: &str = "raft nodes=3 clients=0 manual=1\n10ms fire A election\n10ms_1 end";

@@ -170,7 +170,7 @@ fn invalid_api_calls_throw_errors() {
 
 #[test]
 fn calculator_updates_on_input() {
-    let page = crate::lab::open("nwr w0\n100 end");
+    let page = crate::simulator::open("nwr w0\n100 end");
     page.tab("Inspector");
     page.wait_for_panel_text("The read misses the write in 0 of 9 quorum pairs.");
     // Presses Ctrl+A, types 1 and presses Enter.

@@ -4,8 +4,8 @@ use std::fs;
 
 use quorate_tests::repository;
 
-use crate::lab::{FIVE_NODES, run_fragment};
 use crate::page::PageBuilder;
+use crate::simulator::{FIVE_NODES, run_fragment};
 
 /// A run with two leaders, one on each side of a network partition. One leader is committing an
 /// entry.

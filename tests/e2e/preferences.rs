@@ -4,8 +4,8 @@ use quorate_catalog::{PROTOCOLS, examples};
 use quorate_core::Language;
 use serde_json::{Value, json};
 
-use crate::lab::{FIVE_NODES, IDLE_CLUSTER, run_fragment};
 use crate::page::{Page, PageBuilder};
+use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, run_fragment};
 
 /// Names and abbreviations that are not translated.
 const UNTRANSLATED_TERMS: &[&str] = &[

@@ -2,8 +2,8 @@
 
 use fantoccini::key::Key;
 
-use crate::lab::{IDLE_CLUSTER, open, run_fragment};
 use crate::page::PageBuilder;
+use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
 
 #[test]
 fn diagram_is_the_default_tab_and_has_menus() {

@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{IDLE_CLUSTER, run_fragment};
 use crate::page::PageBuilder;
+use crate::simulator::{IDLE_CLUSTER, run_fragment};
 
 #[test]
 fn actions_survive_reload() {

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use crate::lab::{FIVE_NODES, run_fragment};
 use crate::page::{Key, PageBuilder};
+use crate::simulator::{FIVE_NODES, run_fragment};
 
 /// Counts animation frame requests and records the script time of each frame in milliseconds.
 const COUNT_FRAMES: &str = "

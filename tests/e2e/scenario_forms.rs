@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{IDLE_CLUSTER, open};
 use crate::page::{Key, Page};
+use crate::simulator::{IDLE_CLUSTER, open};
 
 fn wait_until_menu_is_closed(page: &Page) {
     page.wait_until("the previous menu to close", "return !document.querySelector('.action-menu')");

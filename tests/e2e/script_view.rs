@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{IDLE_CLUSTER, open};
 use crate::page::Page;
+use crate::simulator::{IDLE_CLUSTER, open};
 
 fn script_text(page: &Page) -> String {
     page.find("textbox", "Script").property("value").unwrap_or_default()

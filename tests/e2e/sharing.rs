@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 
-use crate::lab::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 use crate::page::{Key, Page, PageBuilder};
+use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 
 /// The value of a read-only field in the Share dialog.
 fn field_value(page: &Page, name: &str) -> String {

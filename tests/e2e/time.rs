@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::lab::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 use crate::page::{Key, Page, PageBuilder};
+use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 
 fn time(page: &Page) -> f64 {
     page.state()["time"].as_f64().expect("time should be a number")

@@ -3,8 +3,8 @@
 use fantoccini::key::Key;
 use serde_json::json;
 
-use crate::lab::{IDLE_CLUSTER, open, run_fragment};
 use crate::page::{Page, PageBuilder};
+use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
 
 /// A Raft cluster of three nodes that do not persist their votes.
 const VOLATILE_VOTES: &str = "raft n3 c1 x1 w0 Br2 d5-8\n10 end";
@@ -230,8 +230,8 @@ fn worker_error_keeps_partial_results() {
     let failing_worker = "window.Worker = class {
         constructor() { setTimeout(() => this.onmessage({ data: 'Ready' })); }
         postMessage() {
-            const Hunt = { phase: 'Searching', runs: 7, events: 70, coverage: 1 };
-            const Progress = { report: { Hunt }, elapsed_ms: 5 };
+            const RandomTest = { phase: 'Searching', runs: 7, events: 70, coverage: 1 };
+            const Progress = { report: { RandomTest }, elapsed_ms: 5 };
             setTimeout(() => this.onmessage({ data: { Progress } }));
             const fault = new ErrorEvent('error', { message: 'unreachable executed' });
             setTimeout(() => this.onerror(fault), 50);

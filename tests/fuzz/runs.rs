@@ -4,7 +4,8 @@ use quorate_catalog::PROTOCOLS;
 use quorate_core::time::SECOND;
 use quorate_core::{Language, PropertyKind};
 use quorate_diagram::{
-    CausalCone, ClusterOptions, ClusterScene, Diagram, DiagramOptions, Frame, Size, svg,
+    CausalCone, ClusterDiagram, ClusterOptions, Frame, Size, SpaceTimeDiagram, SpaceTimeOptions,
+    svg,
 };
 use quorate_fuzz::check;
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
@@ -157,14 +158,14 @@ const SIZES: [Size; 2] = [Size::new(860.0, 540.0), Size::new(8.0, 6.0)];
 fn check_rendering(text: &str, world: &World, record: &Record) {
     let svg_options = svg::DocumentOptions { title: "<&\"'>", style: None };
     for (language, size) in Language::ALL.into_iter().zip(SIZES) {
-        let scene = ClusterScene::new(
+        let diagram = ClusterDiagram::new(
             world,
             &ClusterOptions { size, language, ..ClusterOptions::default() },
         );
         let mut frame = Frame::default();
         for time in [0, world.now(), world.now().saturating_add(SECOND)] {
-            scene.frame(time, &mut frame);
-            check_svg(text, &svg::cluster(&scene, &frame, &svg_options));
+            diagram.frame(time, &mut frame);
+            check_svg(text, &svg::cluster(&diagram, &frame, &svg_options));
         }
         for node in world.processes() {
             let view = node.node.view(&world.setup().parameters);
@@ -172,10 +173,10 @@ fn check_rendering(text: &str, world: &World, record: &Record) {
         }
     }
     for window in [(0, world.now()), (world.now(), world.now())] {
-        let options = DiagramOptions { window, now: world.now(), ..DiagramOptions::default() };
+        let options = SpaceTimeOptions { window, now: world.now(), ..SpaceTimeOptions::default() };
         let event_number = world.events();
         let cone = CausalCone::new(world, record, event_number);
-        let diagram = Diagram::new(world, &record.events, cone.as_ref(), &options);
+        let diagram = SpaceTimeDiagram::new(world, &record.events, cone.as_ref(), &options);
         check_svg(text, &svg::diagram(&diagram, &svg_options));
     }
 }

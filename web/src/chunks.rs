@@ -7,8 +7,8 @@
 //!
 //! The chunks form a chain: each chunk references the contents of the previous chunk. The splitter
 //! creates a module for every set of split points that share code. If the chunks were independent,
-//! each would share a different part of the `lab` chunk's code, which would scatter that code over
-//! many modules. Each of those modules would need a stub for every function that it calls in
+//! each would share a different part of the `simulator` chunk's code, which would scatter that code
+//! over many modules. Each of those modules would need a stub for every function that it calls in
 //! another module.
 
 use std::pin::Pin;
@@ -48,7 +48,7 @@ use crate::simulator::toolbar::Toolbar;
 pub(crate) fn load(chunk: UiChunk) -> Pin<Box<dyn Future<Output = Option<Chunk>>>> {
     Box::pin(async move {
         match chunk {
-            UiChunk::Lab => enter!(lab),
+            UiChunk::Simulator => enter!(simulator),
             UiChunk::Tools => enter!(tools),
             UiChunk::Catalog => enter!(catalog),
             UiChunk::Rest => enter!(rest),
@@ -60,8 +60,11 @@ pub(crate) fn load(chunk: UiChunk) -> Pin<Box<dyn Future<Output = Option<Chunk>>
     })
 }
 
-const LAB: Chunk =
-    Chunk { render: render_lab, catalog: None, mount: || _ = yew::Renderer::<App>::new().render() };
+const SIMULATOR: Chunk = Chunk {
+    render: render_simulator,
+    catalog: None,
+    mount: || _ = yew::Renderer::<App>::new().render(),
+};
 
 const CATALOG: Chunk = Chunk {
     render: render_catalog,
@@ -70,17 +73,17 @@ const CATALOG: Chunk = Chunk {
         comparison: side_by_side_example,
         lesson: open_lesson,
     }),
-    ..LAB
+    ..SIMULATOR
 };
 
-#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(lab, fallible))]
-fn lab() -> Loaded {
-    Ok(LAB)
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(simulator, fallible))]
+fn simulator() -> Loaded {
+    Ok(SIMULATOR)
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(tools, fallible))]
 fn tools() -> Loaded {
-    Ok(Chunk { render: render_tools, ..LAB })
+    Ok(Chunk { render: render_tools, ..SIMULATOR })
 }
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(catalog, fallible))]
@@ -101,7 +104,7 @@ fn editor() -> Loaded {
 }
 
 /// These components are always loaded. They are listed here so that lower layers can show them.
-fn render_lab(part: DeferredComponent) -> Option<Html> {
+fn render_simulator(part: DeferredComponent) -> Option<Html> {
     Some(match part {
         DeferredComponent::SimulatorTools => html! {
             <><ProtocolMenu /><PresentButton /><Deferred part={DeferredComponent::Share} /></>
@@ -133,7 +136,7 @@ fn render_tools(part: DeferredComponent) -> Option<Html> {
         DeferredComponent::InitialState => html! { <InitialStateButton /> },
         DeferredComponent::Calculator => html! { <CalculatorSection /> },
         DeferredComponent::Share => html! { <ShareButton /> },
-        _ => return render_lab(part),
+        _ => return render_simulator(part),
     })
 }
 

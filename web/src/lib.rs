@@ -54,7 +54,7 @@ pub fn start() {
     match jobs::worker::scope() {
         None => spawn_local(async {
             let frames = preview::show().await;
-            deferred::load(deferred::UiChunk::Lab).await;
+            deferred::load(deferred::UiChunk::Simulator).await;
             drop(frames);
             deferred::mount();
         }),

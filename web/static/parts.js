@@ -78,7 +78,7 @@ function createLoaders(manifest, getExports) {
   // request would delay the animation, and a later one would leave the connection idle for a round
   // trip.
   addEventListener("quorate-first-file-progress", ({ detail: bytes }) => {
-    if (bytes > 0.88 * manifest.main.bytes) download("lab");
+    if (bytes > 0.88 * manifest.main.bytes) download("simulator");
   });
 
   const parts = Object.keys(manifest.files);

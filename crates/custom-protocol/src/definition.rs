@@ -14,7 +14,7 @@ use crate::node::Handler;
 use crate::observer::{PropertyPlan, SkippedInput};
 use crate::packing::{pack, unpack};
 use crate::program::{Program, normalize};
-use crate::protocol::ScriptProtocol;
+use crate::protocol::RhaiProtocol;
 use crate::syntax::Outline;
 
 /// The approximate limit on leaked metadata, in bytes. It is enough to compile thousands of
@@ -31,7 +31,7 @@ thread_local! {
 }
 
 struct Registry {
-    protocols: Vec<&'static ScriptProtocol>,
+    protocols: Vec<&'static RhaiProtocol>,
     leaked_bytes: usize,
 }
 
@@ -136,7 +136,7 @@ pub fn compile_with_checker(
         skipped,
         handlers,
     }));
-    let protocol: &'static ScriptProtocol = Box::leak(Box::new(ScriptProtocol(definition)));
+    let protocol: &'static RhaiProtocol = Box::leak(Box::new(RhaiProtocol(definition)));
     registry.protocols.push(protocol);
     cache_programs(definition, Rc::new(programs));
     Ok(protocol)

@@ -15,13 +15,13 @@ use crate::view;
 pub(crate) const TYPE_FIELD: &str = "type";
 
 #[derive(Clone)]
-pub(crate) struct ScriptMessage {
+pub(crate) struct RhaiMessage {
     definition: &'static Definition,
     kind: KindCode,
     pub(crate) value: Value,
 }
 
-impl ScriptMessage {
+impl RhaiMessage {
     pub(crate) fn new(definition: &'static Definition, value: &Dynamic) -> Result<Self, Localized> {
         let value = Value::from_dynamic(value)?;
         let name = value.field(TYPE_FIELD).as_str().ok_or_else(|| {
@@ -36,7 +36,7 @@ impl ScriptMessage {
     }
 }
 
-impl Message for ScriptMessage {
+impl Message for RhaiMessage {
     fn kind(&self) -> KindCode {
         self.kind
     }
@@ -46,13 +46,13 @@ impl Message for ScriptMessage {
     }
 }
 
-impl Hash for ScriptMessage {
+impl Hash for RhaiMessage {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.value.hash(hasher);
     }
 }
 
-impl fmt::Debug for ScriptMessage {
+impl fmt::Debug for RhaiMessage {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         fmt::Display::fmt(&self.value, out)
     }

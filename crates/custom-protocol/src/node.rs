@@ -14,7 +14,7 @@ use rhai::Dynamic;
 use crate::definition::{Definition, Programs};
 use crate::diagnostic::{Diagnostic, Localized, localized};
 use crate::limits::HANDLER_OPERATIONS_MAX;
-use crate::message::ScriptMessage;
+use crate::message::RhaiMessage;
 use crate::program::Call;
 use crate::sandbox::{Caller, ClusterInfo, HandlerCall};
 use crate::syntax::Outline;
@@ -100,7 +100,7 @@ pub(crate) enum LastInput {
 /// A node of a custom protocol. Only `state` and `is_running` are included in the digest. The other
 /// fields are used to enforce limits, check properties and display the node.
 #[derive(Clone)]
-pub(crate) struct ScriptNode {
+pub(crate) struct RhaiNode {
     pub(crate) definition: &'static Definition,
     programs: Rc<Programs>,
     /// The value of `this`. While the node is down, the value contains only the `disk` field.
@@ -131,7 +131,7 @@ fn state_with_disk(disk: Value) -> State {
     State::new(Value::map(vec![(DISK_FIELD.into(), disk)]))
 }
 
-impl ScriptNode {
+impl RhaiNode {
     pub(crate) fn new(definition: &'static Definition) -> Self {
         Self {
             definition,
@@ -186,7 +186,7 @@ impl ScriptNode {
             }
             _ if !self.is_running => None,
             Input::Message(from, message) => {
-                let message = &message.downcast_ref::<ScriptMessage>()?.value;
+                let message = &message.downcast_ref::<RhaiMessage>()?.value;
                 self.last_input = LastInput::Message(from, message.clone());
                 Some((Handler::Message, vec![id(from), message.clone()]))
             }
@@ -278,7 +278,7 @@ impl ScriptNode {
     }
 }
 
-impl AnyNode for ScriptNode {
+impl AnyNode for RhaiNode {
     fn step<'a>(&'a mut self, input: Input<'a>, env: &'a mut Env<'a>) -> bool {
         self.node_count = env.nodes;
         self.lines.clear();
@@ -380,7 +380,7 @@ pub struct Execution {
 /// Describes the most recent handler call of a node. Returns `None` for a built-in protocol.
 #[must_use]
 pub fn execution(process: &Process) -> Option<Execution> {
-    let node = ScriptNode::of(process)?;
+    let node = RhaiNode::of(process)?;
     let last_line = node.error.as_ref().map(|error| error.line).or(node.lines.last().copied());
     let mut lines = node.lines.clone();
     lines.sort_unstable();
@@ -392,7 +392,7 @@ pub fn execution(process: &Process) -> Option<Execution> {
 /// field or variable whose value was `()`. The list is empty for a built-in protocol.
 #[must_use]
 pub fn run_warnings(processes: &[Process]) -> Vec<Diagnostic> {
-    let nodes = processes.iter().filter_map(ScriptNode::of);
+    let nodes = processes.iter().filter_map(RhaiNode::of);
     let lines: BTreeSet<u32> = nodes.flat_map(|node| &node.unit_comparisons).copied().collect();
     let warning = |line| {
         localized!(
@@ -419,7 +419,7 @@ pub struct StateField {
 /// Lists a node's volatile and durable fields. The list is empty for a built-in protocol.
 #[must_use]
 pub fn state(process: &Process) -> Vec<StateField> {
-    let fields = ScriptNode::of(process).into_iter().flat_map(view::state_fields);
+    let fields = RhaiNode::of(process).into_iter().flat_map(view::state_fields);
     let field = |(name, value, durable): (&str, &Value, bool)| StateField {
         name: crate::diagnostic::sanitize_line(name, FIELD_CHARACTERS_MAX),
         value: value.display(FIELD_CHARACTERS_MAX),

@@ -6,14 +6,14 @@ use std::rc::Rc;
 use quorate_core::initial::DiskProblem;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
-    AnyCluster, AnyHistory, AnyMessage, AnyNode, AnyObservation, AnyProtocol, Digest, DiskNotation,
+    AnyCluster, AnyMessage, AnyMonitor, AnyNode, AnyObservation, AnyProtocol, Digest, DiskNotation,
     Epidemic, Faults, Meta, ModelRequest, NodeId, Outcome, Parameters, Phrase, Property,
     ProtocolSource, Service, Status, Tick, phrase,
 };
 
 use crate::definition::Definition;
 use crate::limits::NODES_MAX;
-use crate::node::{ScriptNode, empty_disk};
+use crate::node::{RhaiNode, empty_disk};
 use crate::observer::Observer;
 use crate::value::Value;
 
@@ -22,9 +22,9 @@ use crate::value::Value;
 /// stays slow until the run ends.
 const TIMELY_DISK_LATENCY: Tick = 50 * MILLISECOND;
 
-pub(crate) struct ScriptProtocol(pub(crate) &'static Definition);
+pub(crate) struct RhaiProtocol(pub(crate) &'static Definition);
 
-impl AnyProtocol for ScriptProtocol {
+impl AnyProtocol for RhaiProtocol {
     fn meta(&self) -> &'static Meta {
         self.0.meta
     }
@@ -42,10 +42,10 @@ impl AnyProtocol for ScriptProtocol {
     }
 
     fn spawn(&self) -> Rc<dyn AnyNode> {
-        Rc::new(ScriptNode::new(self.0))
+        Rc::new(RhaiNode::new(self.0))
     }
 
-    fn history(&self) -> Rc<dyn AnyHistory> {
+    fn history(&self) -> Rc<dyn AnyMonitor> {
         Rc::new(Observer::new(self.0))
     }
 
@@ -83,7 +83,7 @@ impl AnyProtocol for ScriptProtocol {
             (Service::FireAndForget, AnyObservation::Delivered(..))
             | (_, AnyObservation::Replied(_, _, Outcome::Done(_), _)) => true,
             (Service::FireAndForget, AnyObservation::Stepped(node)) => {
-                ScriptNode::in_cluster(cluster, node).is_some_and(ScriptNode::has_just_received)
+                RhaiNode::in_cluster(cluster, node).is_some_and(RhaiNode::has_just_received)
             }
             _ => false,
         }

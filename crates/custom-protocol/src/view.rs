@@ -10,7 +10,7 @@ use crate::diagnostic::sanitize_line;
 use crate::limits::NODES_MAX;
 use crate::message::TYPE_FIELD;
 use crate::metadata::DEFAULT_ROLE;
-use crate::node::{DISK_FIELD, ScriptNode};
+use crate::node::{DISK_FIELD, RhaiNode};
 use crate::request;
 use crate::value::Value;
 
@@ -75,7 +75,7 @@ fn as_count(field: Option<(&str, &Value)>) -> Option<u64> {
     field?.1.as_int()?.try_into().ok()
 }
 
-pub(crate) fn summary(node: &ScriptNode) -> Summary {
+pub(crate) fn summary(node: &RhaiNode) -> Summary {
     let role = node.lookup("role").and_then(Value::as_str);
     Summary {
         role: role.map_or(&DEFAULT_ROLE, |role| node.definition.vocabulary.role(role)),
@@ -84,13 +84,13 @@ pub(crate) fn summary(node: &ScriptNode) -> Summary {
 }
 
 /// Returns `(name, value, is_durable)` for each state field.
-pub(crate) fn state_fields(node: &ScriptNode) -> impl Iterator<Item = (&str, &Value, bool)> {
+pub(crate) fn state_fields(node: &RhaiNode) -> impl Iterator<Item = (&str, &Value, bool)> {
     let volatile = node.state().entries().iter().filter(|(name, _)| name != DISK_FIELD);
     let durable = node.disk().entries().iter().map(|(name, value)| (name.as_str(), value, true));
     volatile.map(|(name, value)| (name.as_str(), value, false)).chain(durable)
 }
 
-pub(crate) fn node(node: &ScriptNode) -> NodeView {
+pub(crate) fn node(node: &RhaiNode) -> NodeView {
     let (definition, lookup) = (node.definition, |name: &str| node.lookup(name));
     let show = &definition.declarations.show;
     let headline = match (&show.headline, first_present_field(EPOCH_FIELDS, lookup)) {
@@ -123,7 +123,7 @@ pub(crate) fn node(node: &ScriptNode) -> NodeView {
 
 /// Returns the node's progress toward a majority. Followers and leaders are skipped, because their
 /// vote lists are often stale.
-fn quorum_meter(node: &ScriptNode, view: &NodeView) -> Option<Meter> {
+fn quorum_meter(node: &RhaiNode, view: &NodeView) -> Option<Meter> {
     let (name, value) = first_present_field(QUORUM_FIELDS, |name| node.lookup(name))?;
     let counted = as_nodes(value).filter(|nodes| !nodes.is_empty())?;
     let is_outdated = matches!(view.role.id, "follower" | "leader");
@@ -131,7 +131,7 @@ fn quorum_meter(node: &ScriptNode, view: &NodeView) -> Option<Meter> {
     Some(Meter::new(label.text(), counted, majority(node.node_count)))
 }
 
-fn log_row(node: &ScriptNode, log: &Value) -> CellRow {
+fn log_row(node: &RhaiNode, log: &Value) -> CellRow {
     let committed =
         as_count(first_present_field(COMMIT_FIELDS, |name| node.lookup(name))).unwrap_or(u64::MAX);
     let cell = |index: u64, entry: &Value| {
@@ -156,7 +156,7 @@ fn log_row(node: &ScriptNode, log: &Value) -> CellRow {
     cell_row(&LOG, hidden_count, entries.map(|(index, entry)| cell(index, entry)).collect())
 }
 
-fn delivered_row(node: &ScriptNode) -> CellRow {
+fn delivered_row(node: &RhaiNode) -> CellRow {
     let length = node.delivered.len();
     let hidden_count = length.saturating_sub(ENTRIES_SHOWN_MAX);
     let cell = |(index, (slot, delivered)): (u64, &(u64, DeliveredContent))| {

@@ -7,8 +7,8 @@ use quorate_experiment::EXPERIMENTS;
 use quorate_fuzz::check;
 
 use super::{
-    ExperimentRequest, ExploreBounds, ExploreRequest, FaultLevel, HuntRequest, JobRequest,
-    SearchOrder, start,
+    ExperimentRequest, FaultLevel, JobRequest, ModelCheckBounds, ModelCheckRequest,
+    RandomTestRequest, SearchOrder, start,
 };
 
 /// Checks that every request either starts a job or is rejected, and never causes a panic.
@@ -29,7 +29,7 @@ struct FuzzInput {
     faults: FaultLevel,
     seeds: u64,
     order: SearchOrder,
-    bounds: ExploreBounds,
+    bounds: ModelCheckBounds,
     experiment: u8,
     setting: u8,
     value: String,
@@ -44,13 +44,13 @@ impl FuzzInput {
         let setting = experiment.settings.iter().cycle().nth(usize::from(self.setting));
         let settings = setting.map(|setting| (setting.id.to_owned(), self.value.clone()));
         [
-            JobRequest::Hunt(HuntRequest {
+            JobRequest::RandomTest(RandomTestRequest {
                 protocol: String::new(),
                 script: script.clone(),
                 faults: self.faults,
                 seeds: self.seeds,
             }),
-            JobRequest::Explore(ExploreRequest {
+            JobRequest::ModelCheck(ModelCheckRequest {
                 protocol: String::new(),
                 script,
                 order: self.order,

@@ -8,9 +8,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) enum JobRequest {
     /// Search random runs for a violation, then minimize the counterexample.
-    Hunt(HuntRequest),
+    RandomTest(RandomTestRequest),
     /// Run the model checker, starting from a given point in a run.
-    Explore(ExploreRequest),
+    ModelCheck(ModelCheckRequest),
     /// Run the trials of an experiment.
     Experiment(ExperimentRequest),
     /// Run the tests for one step of a guided lab.
@@ -33,7 +33,7 @@ pub(crate) struct LabTestsRequest {
 
 /// Parameters for randomized testing.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct HuntRequest {
+pub(crate) struct RandomTestRequest {
     /// A string that identifies the protocol.
     pub(crate) protocol: String,
     /// The script that provides the setup for each run.
@@ -55,13 +55,13 @@ pub(crate) enum FaultLevel {
 
 /// Parameters for model checking.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct ExploreRequest {
+pub(crate) struct ModelCheckRequest {
     /// A string that identifies the protocol.
     pub(crate) protocol: String,
     /// The script to run first. The search starts from its final state.
     pub(crate) script: String,
     pub(crate) order: SearchOrder,
-    pub(crate) bounds: ExploreBounds,
+    pub(crate) bounds: ModelCheckBounds,
 }
 
 /// The order in which states are visited.
@@ -76,7 +76,7 @@ pub(crate) enum SearchOrder {
 /// Model checking bounds. `states` limits the whole search, and the other fields limit each path.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(all(test, not(target_arch = "wasm32")), derive(bolero::TypeGenerator))]
-pub(crate) struct ExploreBounds {
+pub(crate) struct ModelCheckBounds {
     pub(crate) crashes: u16,
     pub(crate) losses: u16,
     pub(crate) duplicates: u16,
@@ -127,8 +127,8 @@ pub(crate) struct JobProgress {
 /// The results of a job so far.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub(crate) enum JobReport {
-    Hunt(HuntReport),
-    Explore(ExploreReport),
+    RandomTest(RandomTestReport),
+    ModelCheck(ModelCheckReport),
     /// The trials completed since the last report, as pairs of case index and sample. The sample is
     /// `None` if the trial timed out.
     Experiment(Vec<(usize, Option<Sample>)>),
@@ -137,15 +137,15 @@ pub(crate) enum JobReport {
 
 /// The results of randomized testing so far.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct HuntReport {
-    pub(crate) phase: HuntPhase,
+pub(crate) struct RandomTestReport {
+    pub(crate) phase: RandomTestPhase,
     /// The number of runs so far.
     pub(crate) runs: u64,
     /// The total number of events in all runs.
     pub(crate) events: u64,
     /// The number of distinct coverage points reached.
     pub(crate) coverage: u64,
-    pub(crate) violation: Option<HuntViolation>,
+    pub(crate) violation: Option<RandomTestViolation>,
     /// For each property that some run did not check, an explanation in each language.
     #[serde(default)]
     pub(crate) not_checked: Vec<[String; 2]>,
@@ -153,7 +153,7 @@ pub(crate) struct HuntReport {
 
 /// The phase of randomized testing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) enum HuntPhase {
+pub(crate) enum RandomTestPhase {
     Searching,
     Shrinking,
     Found,
@@ -162,7 +162,7 @@ pub(crate) enum HuntPhase {
 
 /// The smallest counterexample found so far.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct HuntViolation {
+pub(crate) struct RandomTestViolation {
     /// The ID of the violated property.
     pub(crate) property: String,
     pub(crate) seed: u64,
@@ -176,8 +176,8 @@ pub(crate) struct HuntViolation {
 
 /// The results of model checking so far.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct ExploreReport {
-    pub(crate) status: ExploreStatus,
+pub(crate) struct ModelCheckReport {
+    pub(crate) status: ModelCheckStatus,
     pub(crate) generated: u64,
     pub(crate) distinct: u64,
     pub(crate) depth: u32,
@@ -188,7 +188,7 @@ pub(crate) struct ExploreReport {
     /// True if the search found no state in which the protocol has made progress. The safety
     /// properties may then be vacuously true.
     pub(crate) may_be_vacuous: bool,
-    pub(crate) violation: Option<ExploreViolation>,
+    pub(crate) violation: Option<ModelCheckViolation>,
     /// The ID of each property whose check was skipped, with the reason.
     pub(crate) not_checked: Vec<(String, Translations)>,
     /// The bounds of the search.
@@ -202,7 +202,7 @@ type Translations = [String; 2];
 
 /// The status of model checking, including the reason for stopping.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) enum ExploreStatus {
+pub(crate) enum ModelCheckStatus {
     Running,
     /// All states within the bounds were visited.
     Complete,
@@ -230,7 +230,7 @@ pub(crate) enum PropertyStatus {
 
 /// A path to a state that violates a property.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub(crate) struct ExploreViolation {
+pub(crate) struct ModelCheckViolation {
     /// The ID of the violated property.
     pub(crate) property: String,
     pub(crate) steps: u32,

@@ -10,13 +10,13 @@
 
 mod connection;
 mod experiment;
-mod explore;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod fuzz;
-mod hunt;
 mod lab_pool;
 mod lab_tests;
 mod messages;
+mod model_checking;
+mod random_testing;
 mod runner;
 mod use_job;
 pub(crate) mod worker;
@@ -31,9 +31,9 @@ use yew::Callback;
 
 use crate::platform::deferred::UiChunk;
 pub(crate) use messages::{
-    ExperimentRequest, ExploreBounds, ExploreReport, ExploreRequest, ExploreStatus, FaultLevel,
-    HuntPhase, HuntReport, HuntRequest, JobProgress, JobReport, JobRequest, LabTestsRequest,
-    PropertyStatus, SearchOrder, WorkerMessage,
+    ExperimentRequest, FaultLevel, JobProgress, JobReport, JobRequest, LabTestsRequest,
+    ModelCheckBounds, ModelCheckReport, ModelCheckRequest, ModelCheckStatus, PropertyStatus,
+    RandomTestPhase, RandomTestReport, RandomTestRequest, SearchOrder, WorkerMessage,
 };
 pub(crate) use use_job::{JobHandle, JobPhase, JobState, use_job};
 
@@ -88,8 +88,8 @@ fn lab_entry_points() -> Result<LabEntryPoints, String> {
 /// True if the request needs the interpreter for custom protocols.
 fn needs_interpreter(request: &JobRequest) -> bool {
     match request {
-        JobRequest::Hunt(HuntRequest { script, .. })
-        | JobRequest::Explore(ExploreRequest { script, .. }) => uses_custom_protocol(script),
+        JobRequest::RandomTest(RandomTestRequest { script, .. })
+        | JobRequest::ModelCheck(ModelCheckRequest { script, .. }) => uses_custom_protocol(script),
         JobRequest::Experiment(_) => false,
         JobRequest::LabTests(_) => true,
     }
@@ -112,8 +112,8 @@ pub(crate) fn entry_points() -> Option<JobEntryPoints> {
 /// Creates the job for a request. Returns an error message if the request is invalid.
 pub(crate) fn start(request: &JobRequest) -> StartResult {
     Ok(match request {
-        JobRequest::Hunt(request) => Box::new(hunt::HuntJob::new(request)?),
-        JobRequest::Explore(request) => Box::new(explore::ExploreJob::new(request)?),
+        JobRequest::RandomTest(request) => Box::new(random_testing::RandomTestJob::new(request)?),
+        JobRequest::ModelCheck(request) => Box::new(model_checking::ModelCheckJob::new(request)?),
         JobRequest::Experiment(request) => Box::new(experiment::ExperimentJob::new(request)?),
         JobRequest::LabTests(request) => (lab_entry_points()?.start)(request)?,
     })
@@ -128,7 +128,7 @@ mod tests {
 
     use super::*;
 
-    const BOUNDS: ExploreBounds = ExploreBounds {
+    const BOUNDS: ModelCheckBounds = ModelCheckBounds {
         crashes: 0,
         losses: 0,
         duplicates: 0,
@@ -144,26 +144,30 @@ mod tests {
         job.report()
     }
 
-    fn hunt(setup: &Setup, faults: FaultLevel, seeds: u64) -> HuntReport {
+    fn hunt(setup: &Setup, faults: FaultLevel, seeds: u64) -> RandomTestReport {
         let protocol = setup.protocol.meta().id.to_owned();
         let script = script(&Scenario::new(*setup));
-        match run_to_completion(&JobRequest::Hunt(HuntRequest { protocol, script, faults, seeds }))
-        {
-            JobReport::Hunt(report) => report,
+        match run_to_completion(&JobRequest::RandomTest(RandomTestRequest {
+            protocol,
+            script,
+            faults,
+            seeds,
+        })) {
+            JobReport::RandomTest(report) => report,
             other => panic!("expected a hunt report, got {other:?}"),
         }
     }
 
-    fn explore(order: SearchOrder, bounds: ExploreBounds) -> ExploreReport {
+    fn explore(order: SearchOrder, bounds: ModelCheckBounds) -> ModelCheckReport {
         let script = script(&Scenario::new(setup()));
         let protocol = DEFAULT_PROTOCOL.meta().id.to_owned();
-        match run_to_completion(&JobRequest::Explore(ExploreRequest {
+        match run_to_completion(&JobRequest::ModelCheck(ModelCheckRequest {
             protocol,
             script,
             order,
             bounds,
         })) {
-            JobReport::Explore(report) => report,
+            JobReport::ModelCheck(report) => report,
             other => panic!("expected an explore report, got {other:?}"),
         }
     }
@@ -176,13 +180,13 @@ mod tests {
     fn invalid_requests_are_rejected_with_a_reason() {
         let (protocol, script) = (String::new(), "no script".to_owned());
         let invalid_requests = [
-            JobRequest::Hunt(HuntRequest {
+            JobRequest::RandomTest(RandomTestRequest {
                 protocol: protocol.clone(),
                 script: script.clone(),
                 faults: FaultLevel::Heavy,
                 seeds: 1,
             }),
-            JobRequest::Explore(ExploreRequest {
+            JobRequest::ModelCheck(ModelCheckRequest {
                 protocol,
                 script,
                 order: SearchOrder::BreadthFirst,
@@ -206,7 +210,7 @@ mod tests {
     #[test]
     fn hunt_reports_run_count() {
         let report = hunt(&setup(), FaultLevel::None, 3);
-        assert_eq!((report.phase, report.runs), (HuntPhase::NothingFound, 3));
+        assert_eq!((report.phase, report.runs), (RandomTestPhase::NothingFound, 3));
         assert!(report.events > 100 && report.violation.is_none());
     }
 
@@ -231,7 +235,7 @@ mod tests {
     fn exploration_reports_all_properties_and_bound() {
         for order in [SearchOrder::BreadthFirst, SearchOrder::DepthFirst] {
             let report = explore(order, BOUNDS);
-            assert_eq!(report.status, ExploreStatus::StatesBound, "{order:?}");
+            assert_eq!(report.status, ModelCheckStatus::StatesBound, "{order:?}");
             assert!(report.distinct >= 300 && report.frontier > 0);
             assert_eq!(report.properties.len(), DEFAULT_PROTOCOL.properties().len());
             assert_eq!(report.properties[0].1, PropertyStatus::NotViolatedSoFar);
@@ -241,15 +245,15 @@ mod tests {
 
     #[test]
     fn exploration_without_requests_reports_no_progress() {
-        let report = explore(SearchOrder::BreadthFirst, ExploreBounds { requests: 0, ..BOUNDS });
+        let report = explore(SearchOrder::BreadthFirst, ModelCheckBounds { requests: 0, ..BOUNDS });
         assert!(report.may_be_vacuous);
     }
 
     #[test]
     fn random_walks_stop_at_state_limit() {
-        let bounds = ExploreBounds { states: 900, depth: 20, ..BOUNDS };
+        let bounds = ModelCheckBounds { states: 900, depth: 20, ..BOUNDS };
         let report = explore(SearchOrder::RandomWalks, bounds);
-        assert_eq!(report.status, ExploreStatus::WalksDone);
+        assert_eq!(report.status, ModelCheckStatus::WalksDone);
         assert!((900..2_000).contains(&report.generated), "{report:?}");
         assert!(report.depth > 5);
     }

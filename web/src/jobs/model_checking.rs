@@ -5,8 +5,8 @@ use quorate_core::Language;
 use quorate_model_checker::{Bound, Conclusion, Exploration, Limits, Search, StateSpace, Status};
 use quorate_scenario::{Scenario, decode, script};
 
-use super::messages::ExploreViolation;
-use super::{ExploreReport, ExploreRequest, ExploreStatus, Job, JobReport};
+use super::messages::ModelCheckViolation;
+use super::{Job, JobReport, ModelCheckReport, ModelCheckRequest, ModelCheckStatus};
 use super::{PropertyStatus, SearchOrder};
 use crate::platform::browser::memory_used;
 
@@ -15,7 +15,7 @@ const STATES_PER_ADVANCE: u64 = 64;
 /// The memory limit. It is low enough for mobile devices.
 const BYTES_MAX: u64 = 512 << 20;
 
-pub(super) struct ExploreJob {
+pub(super) struct ModelCheckJob {
     exploration: Exploration,
     /// The step limit for random walks. Without it, the search would never terminate.
     steps_max: u64,
@@ -23,8 +23,8 @@ pub(super) struct ExploreJob {
     scenario: Scenario,
 }
 
-impl ExploreJob {
-    pub(super) fn new(request: &ExploreRequest) -> Result<Self, String> {
+impl ModelCheckJob {
+    pub(super) fn new(request: &ModelCheckRequest) -> Result<Self, String> {
         let decoded = decode(&request.script, PROTOCOLS);
         let scenario = decoded.map_err(|error| error.render(Language::English))?.scenario;
         let end = scenario.end.unwrap_or_default();
@@ -55,18 +55,18 @@ impl ExploreJob {
         Ok(Self { exploration, steps_max, status: Status::Running, scenario })
     }
 
-    fn violation(&self) -> Option<ExploreViolation> {
+    fn violation(&self) -> Option<ModelCheckViolation> {
         let first_violation = self.exploration.first_violation()?;
         let script = first_violation.replay.as_ref().map(|replay| {
             let (actions, end) = (replay.actions.clone(), Some(replay.end));
             script(&Scenario { actions, end, digest: None, ..self.scenario.clone() })
         });
         let (property, steps) = (first_violation.property.to_owned(), first_violation.steps());
-        Some(ExploreViolation { property, steps, script })
+        Some(ModelCheckViolation { property, steps, script })
     }
 }
 
-impl Job for ExploreJob {
+impl Job for ModelCheckJob {
     fn advance(&mut self) -> bool {
         self.status = self.exploration.advance(STATES_PER_ADVANCE);
         let is_running = self.status == Status::Running;
@@ -95,16 +95,16 @@ impl Job for ExploreJob {
             .exploration
             .not_checked()
             .map(|(id, reason)| (id.to_owned(), Language::ALL.map(|it| reason.render(it))));
-        JobReport::Explore(ExploreReport {
+        JobReport::ModelCheck(ModelCheckReport {
             status: match self.status {
-                Status::Running => ExploreStatus::Running,
-                Status::Complete => ExploreStatus::Complete,
-                Status::Violated => ExploreStatus::Violated,
-                Status::Bounded(Bound::Depth) => ExploreStatus::DepthBound,
-                Status::Bounded(Bound::States) => ExploreStatus::StatesBound,
-                Status::Bounded(Bound::Bytes) => ExploreStatus::MemoryBound,
-                Status::Bounded(Bound::Choices) => ExploreStatus::ChoicesBound,
-                Status::Bounded(Bound::Walks) => ExploreStatus::WalksDone,
+                Status::Running => ModelCheckStatus::Running,
+                Status::Complete => ModelCheckStatus::Complete,
+                Status::Violated => ModelCheckStatus::Violated,
+                Status::Bounded(Bound::Depth) => ModelCheckStatus::DepthBound,
+                Status::Bounded(Bound::States) => ModelCheckStatus::StatesBound,
+                Status::Bounded(Bound::Bytes) => ModelCheckStatus::MemoryBound,
+                Status::Bounded(Bound::Choices) => ModelCheckStatus::ChoicesBound,
+                Status::Bounded(Bound::Walks) => ModelCheckStatus::WalksDone,
             },
             generated: progress.generated,
             distinct: progress.distinct,

@@ -2,24 +2,24 @@
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::Language;
-use quorate_random_testing::{Hunt, Phase, Search};
+use quorate_random_testing::{Phase, RandomTest, Search};
 use quorate_scenario::{Scenario, decode, script};
 use quorate_simulator::{FaultIntensity, Setup};
 
-use super::messages::HuntViolation;
-use super::{FaultLevel, HuntPhase, HuntReport, HuntRequest, Job, JobReport};
+use super::messages::RandomTestViolation;
+use super::{FaultLevel, Job, JobReport, RandomTestPhase, RandomTestReport, RandomTestRequest};
 use crate::text::verification::WAS_NOT_CHECKED;
 
 /// The number of events simulated per call to `advance`.
 const EVENTS_PER_ADVANCE: u64 = 400;
 
-pub(super) struct HuntJob {
-    hunt: Hunt,
+pub(super) struct RandomTestJob {
+    hunt: RandomTest,
     setup: Setup,
 }
 
-impl HuntJob {
-    pub(super) fn new(request: &HuntRequest) -> Result<Self, String> {
+impl RandomTestJob {
+    pub(super) fn new(request: &RandomTestRequest) -> Result<Self, String> {
         let decoded = decode(&request.script, PROTOCOLS);
         let setup = decoded.map_err(|error| error.render(Language::English))?.scenario.setup;
         let intensity = match request.faults {
@@ -36,10 +36,10 @@ impl HuntJob {
         if is_default && !setup.bugs.is_empty() {
             search = search.with_random_settings();
         }
-        Ok(Self { hunt: Hunt::from_search(search), setup })
+        Ok(Self { hunt: RandomTest::from_search(search), setup })
     }
 
-    fn violation(&self) -> Option<HuntViolation> {
+    fn violation(&self) -> Option<RandomTestViolation> {
         let counterexample = self.hunt.counterexample()?;
         let property =
             self.setup.protocol.properties().get(counterexample.violation.property)?.id.to_owned();
@@ -47,7 +47,7 @@ impl HuntJob {
         let actions = counterexample.trial.actions.len();
         (scenario.actions, scenario.end) =
             (counterexample.trial.actions, Some(counterexample.violation.end));
-        Some(HuntViolation {
+        Some(RandomTestViolation {
             property,
             seed: counterexample.seed,
             time: counterexample.violation.time,
@@ -57,7 +57,7 @@ impl HuntJob {
     }
 }
 
-impl Job for HuntJob {
+impl Job for RandomTestJob {
     fn advance(&mut self) -> bool {
         matches!(self.hunt.advance(EVENTS_PER_ADVANCE), Phase::Searching | Phase::Shrinking)
     }
@@ -68,12 +68,12 @@ impl Job for HuntJob {
             let parts = [WAS_NOT_CHECKED.with([(*property).into()]), *reason];
             Language::ALL.map(|language| parts.map(|part| part.render(language)).concat())
         });
-        JobReport::Hunt(HuntReport {
+        JobReport::RandomTest(RandomTestReport {
             phase: match progress.phase {
-                Phase::Searching => HuntPhase::Searching,
-                Phase::Shrinking => HuntPhase::Shrinking,
-                Phase::Found => HuntPhase::Found,
-                Phase::NothingFound => HuntPhase::NothingFound,
+                Phase::Searching => RandomTestPhase::Searching,
+                Phase::Shrinking => RandomTestPhase::Shrinking,
+                Phase::Found => RandomTestPhase::Found,
+                Phase::NothingFound => RandomTestPhase::NothingFound,
             },
             runs: progress.seeds,
             events: progress.events,

@@ -39,7 +39,7 @@ const CATALOG_LOADED: &str = "quorate-catalog-loaded";
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum UiChunk {
     /// The yew framework, and the simulator page's controls, menus and initial panels.
-    Lab,
+    Simulator,
     /// The remaining panels and views.
     Tools,
     /// All protocols, and the components that list them.
@@ -51,7 +51,7 @@ pub(crate) enum UiChunk {
 }
 
 const UI_CHUNKS: [UiChunk; 5] =
-    [UiChunk::Lab, UiChunk::Tools, UiChunk::Catalog, UiChunk::Rest, UiChunk::Editor];
+    [UiChunk::Simulator, UiChunk::Tools, UiChunk::Catalog, UiChunk::Rest, UiChunk::Editor];
 
 /// The contents of a UI chunk and all earlier ones.
 #[derive(Clone, Copy)]

@@ -5,8 +5,8 @@ use quorate_core::diagrams::{self, DiagramRecord};
 use quorate_core::time::SECOND;
 use quorate_core::{Language, Tick};
 use quorate_diagram::{
-    ClusterOptions, ClusterScene, Diagram, DiagramOptions, Frame, ProtocolDiagram,
-    ProtocolDiagramOptions, Style, svg,
+    ClusterDiagram, ClusterOptions, Frame, ProtocolDiagram, ProtocolDiagramOptions,
+    SpaceTimeDiagram, SpaceTimeOptions, Style, svg,
 };
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
 use quorate_scenario::{Scenario, link};
@@ -258,12 +258,12 @@ fn write_cluster_view(
     let outcome = drive(scenario, Detail::Off, &mut |_, _| true, &interrupt::is_requested);
     let node_layout = quorate_diagram::Sides::new(scenario.setup.nodes, &scenario.actions);
     let options = ClusterOptions { language, sides: node_layout, ..ClusterOptions::default() };
-    let scene = ClusterScene::new(&outcome.world, &options);
+    let diagram = ClusterDiagram::new(&outcome.world, &options);
     let mut frame = Frame::default();
-    scene.frame(last_tick(scenario, &outcome), &mut frame);
+    diagram.frame(last_tick(scenario, &outcome), &mut frame);
     let (title, style) = (title(scenario, language), svg_options.style());
     let document_options = svg::DocumentOptions { title: &title, style: Some(&style) };
-    out.text(&svg::cluster(&scene, &frame, &document_options));
+    out.text(&svg::cluster(&diagram, &frame, &document_options));
     outcome
 }
 
@@ -299,8 +299,8 @@ fn write_diagram(
     let (outcome, events) = record_events(scenario);
     let now = last_tick(scenario, &outcome);
     let from = now.saturating_sub(DIAGRAM_DURATION);
-    let options = DiagramOptions::standalone(&outcome.world, from, now, language);
-    let diagram = Diagram::new(&outcome.world, &events, None, &options);
+    let options = SpaceTimeOptions::standalone(&outcome.world, from, now, language);
+    let diagram = SpaceTimeDiagram::new(&outcome.world, &events, None, &options);
     let (title, style) = (title(scenario, language), svg_options.style());
     let document_options = svg::DocumentOptions { title: &title, style: Some(&style) };
     out.text(&svg::diagram(&diagram, &document_options));

@@ -9,7 +9,7 @@ use quorate_core::{
 };
 
 use crate::limits::NODES_MAX;
-use crate::node::ScriptNode;
+use crate::node::RhaiNode;
 use crate::request;
 
 quorate_core::phrases! {
@@ -182,9 +182,9 @@ impl DeliveryLog {
     }
 }
 
-fn running_nodes(cluster: AnyCluster<'_>) -> impl Iterator<Item = (usize, &ScriptNode)> {
+fn running_nodes(cluster: AnyCluster<'_>) -> impl Iterator<Item = (usize, &RhaiNode)> {
     let up = cluster.processes.iter().enumerate().filter(|(_, it)| it.status == Status::Up);
-    up.filter_map(|(index, process)| Some((index, ScriptNode::of(process)?)))
+    up.filter_map(|(index, process)| Some((index, RhaiNode::of(process)?)))
 }
 
 /// The running nodes, as a bit set.

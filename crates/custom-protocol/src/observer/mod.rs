@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
-    AnyCluster, AnyHistory, AnyObservation, Calculator, Delivery, Digest, Finding, NodeId, Outcome,
+    AnyCluster, AnyMonitor, AnyObservation, Calculator, Delivery, Digest, Finding, NodeId, Outcome,
     Parameters, Propagation, PropertyReport, Ratio, RequestId, Text,
 };
 use rhai::{Dynamic, Map};
@@ -27,8 +27,8 @@ use self::functions::{FunctionState, Inputs};
 use self::plan::EventType;
 use crate::declarations::Check;
 use crate::definition::{Definition, Programs};
-use crate::message::ScriptMessage;
-use crate::node::{LastInput, ScriptNode};
+use crate::message::RhaiMessage;
+use crate::node::{LastInput, RhaiNode};
 use crate::request;
 use crate::value::Size;
 
@@ -46,7 +46,7 @@ pub(crate) struct Observer {
     clients: ClientLog,
     /// The state of each function in [`PropertyPlan::functions`].
     functions: Vec<FunctionState>,
-    /// See [`AnyHistory::operation_count`].
+    /// See [`AnyMonitor::operation_count`].
     work: u64,
     /// Identifies the current handler call. The value is the running total of operations executed
     /// by the node whose effects are being observed.
@@ -168,7 +168,7 @@ impl Observer {
 
 fn event_type(observation: AnyObservation<'_>, cluster: AnyCluster<'_>) -> Option<EventType> {
     Some(match observation {
-        AnyObservation::Stepped(node) => match ScriptNode::in_cluster(cluster, node)?.last_input {
+        AnyObservation::Stepped(node) => match RhaiNode::in_cluster(cluster, node)?.last_input {
             LastInput::Start => EventType::Start,
             LastInput::Message(..) => EventType::Receive,
             LastInput::Timer(_) => EventType::Timer,
@@ -187,8 +187,8 @@ fn event_type(observation: AnyObservation<'_>, cluster: AnyCluster<'_>) -> Optio
 /// The size of the message that was sent or received, if any.
 fn message_size(observation: AnyObservation<'_>, cluster: AnyCluster<'_>) -> Option<Size> {
     let message = match observation {
-        AnyObservation::Sent(.., message) => &message.downcast_ref::<ScriptMessage>()?.value,
-        AnyObservation::Stepped(node) => match &ScriptNode::in_cluster(cluster, node)?.last_input {
+        AnyObservation::Sent(.., message) => &message.downcast_ref::<RhaiMessage>()?.value,
+        AnyObservation::Stepped(node) => match &RhaiNode::in_cluster(cluster, node)?.last_input {
             LastInput::Message(_, message) => message,
             _ => return None,
         },
@@ -202,7 +202,7 @@ fn event(observation: AnyObservation<'_>, inputs: &Inputs<'_>) -> Option<Dynamic
     let id = |node: NodeId| Dynamic::from_int(node.index() as i64);
     let (node, fields) = match observation {
         AnyObservation::Stepped(node) => {
-            let fields = match &ScriptNode::in_cluster(inputs.cluster, node)?.last_input {
+            let fields = match &RhaiNode::in_cluster(inputs.cluster, node)?.last_input {
                 LastInput::Message(from, it) => vec![("from", id(*from)), ("msg", it.to_dynamic())],
                 LastInput::Timer(name) => vec![("name", (*name).into())],
                 LastInput::Request(command) => vec![("request", Dynamic::from(*command))],
@@ -212,7 +212,7 @@ fn event(observation: AnyObservation<'_>, inputs: &Inputs<'_>) -> Option<Dynamic
         }
         AnyObservation::Crashed(node) => (id(node), Vec::new()),
         AnyObservation::Sent(from, to, message) => {
-            let message = message.downcast_ref::<ScriptMessage>()?.value.to_dynamic();
+            let message = message.downcast_ref::<RhaiMessage>()?.value.to_dynamic();
             (id(from), vec![("to", id(to)), ("msg", message)])
         }
         AnyObservation::Delivered(node, delivery) => {
@@ -235,7 +235,7 @@ fn event(observation: AnyObservation<'_>, inputs: &Inputs<'_>) -> Option<Dynamic
     Some(entries.collect::<Map>().into())
 }
 
-impl AnyHistory for Observer {
+impl AnyMonitor for Observer {
     fn observe(
         &mut self,
         observation: AnyObservation<'_>,
@@ -251,7 +251,7 @@ impl AnyHistory for Observer {
             // writes are visible to properties before they are synced.
             AnyObservation::Started(_) | AnyObservation::Durable(_) => return,
             AnyObservation::Stepped(node) => {
-                let state = ScriptNode::in_cluster(cluster, node);
+                let state = RhaiNode::in_cluster(cluster, node);
                 if let Some(LastInput::Request(command)) = state.map(|it| &it.last_input)
                     && let Some(store) = self.clients.store()
                 {
@@ -282,7 +282,7 @@ impl AnyHistory for Observer {
             && self.deliveries.has_converged(cluster)
     }
 
-    fn fork(&self) -> Rc<dyn AnyHistory> {
+    fn fork(&self) -> Rc<dyn AnyMonitor> {
         Rc::new(self.clone())
     }
 

@@ -11,7 +11,7 @@ use rhai::{Array, Dynamic, Identifier};
 
 use super::functions::Inputs;
 use super::plan::ReadSet;
-use crate::node::{DISK_FIELD, ScriptNode};
+use crate::node::{DISK_FIELD, RhaiNode};
 use crate::request::delivered_to_dynamic;
 use crate::value::{Size, Value};
 
@@ -128,14 +128,14 @@ fn take_delivered(element: &mut Dynamic, reads: &ReadSet) -> Array {
     delivered.and_then(|it| it.into_array().ok()).unwrap_or_default()
 }
 
-fn script_nodes(cluster: AnyCluster<'_>) -> impl Iterator<Item = (&ScriptNode, Status)> {
+fn script_nodes(cluster: AnyCluster<'_>) -> impl Iterator<Item = (&RhaiNode, Status)> {
     let processes = cluster.processes.iter();
-    processes.filter_map(|it| ScriptNode::of(it).map(|node| (node, status(it, node))))
+    processes.filter_map(|it| RhaiNode::of(it).map(|node| (node, status(it, node))))
 }
 
 /// Returns the node status that is exposed to properties. It can differ from the process status,
 /// because the simulator checks the properties before it marks a node as halted.
-fn status(process: &Process, node: &ScriptNode) -> Status {
+fn status(process: &Process, node: &RhaiNode) -> Status {
     match process.status {
         _ if node.error.is_some() => Status::Halted,
         _ if !node.is_running => Status::Crashed,
@@ -154,7 +154,7 @@ fn referenced_entries<'a>(
     })
 }
 
-fn digest(node: &ScriptNode, status: Status, reads: &ReadSet) -> u64 {
+fn digest(node: &RhaiNode, status: Status, reads: &ReadSet) -> u64 {
     let mut digest = Digest::default();
     status.hash(&mut digest);
     referenced_entries(node.state(), reads).for_each(|entry| entry.hash(&mut digest));
@@ -163,7 +163,7 @@ fn digest(node: &ScriptNode, status: Status, reads: &ReadSet) -> u64 {
     digest.finish()
 }
 
-fn fields(index: usize, node: &ScriptNode, status: Status, reads: &ReadSet) -> Value {
+fn fields(index: usize, node: &RhaiNode, status: Status, reads: &ReadSet) -> Value {
     let built_in = |name: &str| {
         Some(match name {
             DISK_FIELD if reads.whole_disk => node.disk().clone(),

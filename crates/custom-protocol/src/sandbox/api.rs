@@ -18,7 +18,7 @@ use crate::limits::{
     HANDLER_CHOICES_MAX, HANDLER_EFFECTS_MAX, HANDLER_PRINTS_MAX, TEXT_CHARACTERS_MAX,
     VALUES_PER_MESSAGE,
 };
-use crate::message::ScriptMessage;
+use crate::message::RhaiMessage;
 use crate::request;
 
 /// The names of the API's functions and handlers.
@@ -257,7 +257,7 @@ impl Context {
     fn send(&self, to: Option<i64>, message: &Dynamic) -> Result<(), Localized> {
         self.handler(|cluster_info, call| {
             self.meter.charge_copy(message)?;
-            let message = ScriptMessage::new(cluster_info.definition, message)?;
+            let message = RhaiMessage::new(cluster_info.definition, message)?;
             let weight = 1 + message.value.size() as u64 / VALUES_PER_MESSAGE;
             let (message, synced) = (AnyMessage::new(message), true);
             match to.map(|to| cluster_info.node(to)).transpose()? {

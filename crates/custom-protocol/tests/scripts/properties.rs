@@ -4,7 +4,7 @@
 use quorate_core::Language;
 use quorate_custom_protocol::{compile, compile_with_checker, property_line};
 use quorate_model_checker::{Exploration, Limits, StateSpace};
-use quorate_random_testing::{Hunt, Phase, Search};
+use quorate_random_testing::{Phase, RandomTest, Search};
 use quorate_simulator::{Action, FaultIntensity, PropertyStatus, Setup, Timestamp};
 
 use crate::{FLOODING, RAFT, replace_checked, run, scenario, violations};
@@ -183,7 +183,7 @@ fn random_runs_inject_only_tolerated_faults() {
 /// Returns the violated property and the number of actions in the minimized counterexample.
 fn hunt(script: &str, code: &str, seeds: u64) -> Option<(&'static str, usize)> {
     let setup = scenario(script, code).setup;
-    let mut hunt = Hunt::new(&setup, FaultIntensity::Heavy, 0..seeds);
+    let mut hunt = RandomTest::new(&setup, FaultIntensity::Heavy, 0..seeds);
     while matches!(hunt.advance(100_000), Phase::Searching | Phase::Shrinking) {}
     let found = hunt.counterexample()?;
     Some((setup.protocol.properties()[found.violation.property].id, found.trial.actions.len()))
@@ -220,7 +220,7 @@ fn minimization_adds_only_tolerated_faults() {
             set_timer("ping", 100);
         }
         fn invariant_trust(nodes) { nodes.len() < 2 || !nodes.all(|it| it.suspects == true) }"#;
-    let mut hunt = Hunt::new(&scenario("", code).setup, FaultIntensity::Heavy, 0..100);
+    let mut hunt = RandomTest::new(&scenario("", code).setup, FaultIntensity::Heavy, 0..100);
     while matches!(hunt.advance(100_000), Phase::Searching | Phase::Shrinking) {}
     for scheduled in hunt.counterexample().expect("a counterexample").trial.actions {
         let action = scheduled.action;

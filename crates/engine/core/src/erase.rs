@@ -18,8 +18,8 @@ use crate::epidemic::{Epidemic, Propagation};
 use crate::initial::{DiskProblem, UNCHECKED_SUFFIX};
 use crate::meta::{Bugs, Meta, Parameters, TimerCode};
 use crate::property::{
-    AnyCluster, AnyHistory, AnyObservation, Cluster, Connectivity, History, Observation, Property,
-    PropertyReport,
+    AnyCluster, AnyMonitor, AnyObservation, Cluster, Connectivity, Observation, Property,
+    PropertyMonitor, PropertyReport,
 };
 use crate::protocol::{Cx, DiskNotation, Durable, ModelRequest, Protocol, TimerKind};
 use crate::text::Phrase;
@@ -230,7 +230,7 @@ pub trait AnyProtocol: Sync {
     /// Creates a node that has never run, with an empty disk.
     fn spawn(&self) -> Rc<dyn AnyNode>;
     /// Creates a monitor in its initial state.
-    fn history(&self) -> Rc<dyn AnyHistory>;
+    fn history(&self) -> Rc<dyn AnyMonitor>;
     /// See [`Protocol::DISK_NOTATION`].
     fn disk_notation(&self) -> Option<&'static DiskNotation>;
     /// Parses a node's initial disk contents from a scenario.
@@ -311,8 +311,8 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
         P::EPIDEMIC
     }
 
-    fn history(&self) -> Rc<dyn AnyHistory> {
-        Rc::new(ErasedHistory::<P>(P::History::default()))
+    fn history(&self) -> Rc<dyn AnyMonitor> {
+        Rc::new(ErasedMonitor::<P>(P::Monitor::default()))
     }
 
     fn disk_notation(&self) -> Option<&'static DiskNotation> {
@@ -410,9 +410,9 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     }
 }
 
-struct ErasedHistory<P: Protocol>(P::History);
+struct ErasedMonitor<P: Protocol>(P::Monitor);
 
-impl<P: Protocol> AnyHistory for ErasedHistory<P> {
+impl<P: Protocol> AnyMonitor for ErasedMonitor<P> {
     fn observe(
         &mut self,
         observation: AnyObservation<'_>,
@@ -477,7 +477,7 @@ impl<P: Protocol> AnyHistory for ErasedHistory<P> {
         self.0.propagation()
     }
 
-    fn fork(&self) -> Rc<dyn AnyHistory> {
+    fn fork(&self) -> Rc<dyn AnyMonitor> {
         Rc::new(Self(self.0.clone()))
     }
 

@@ -24,8 +24,8 @@
 //! separate event.
 //!
 //! **Properties are checked after every event.** Each protocol declares its [`Property`] list,
-//! using the names from the literature. The protocol's monitor ([`History`]) observes every event
-//! and reports violations. To show that these checks can fail, each protocol also declares
+//! using the names from the literature. The protocol's monitor ([`PropertyMonitor`]) observes every
+//! event and reports violations. To show that these checks can fail, each protocol also declares
 //! injectable [`Bug`]s. Each bug disables one protocol rule and lists the properties that are
 //! violated as a result.
 //!
@@ -94,8 +94,8 @@ pub use meta::{
 };
 pub use process::{NodeSettings, Process, Status, make_mut};
 pub use property::{
-    AnyCluster, AnyHistory, AnyObservation, Cluster, Connectivity, Finding, History, Observation,
-    PendingTrigger, Property, PropertyKind, PropertyReport,
+    AnyCluster, AnyMonitor, AnyObservation, Cluster, Connectivity, Finding, Observation,
+    PendingTrigger, Property, PropertyKind, PropertyMonitor, PropertyReport,
 };
 pub use protocol::{
     Cx, DiskNotation, Durable, Inspect, Message, ModelRequest, Protocol, Rename, Symmetry,

@@ -23,7 +23,7 @@ use crate::effect::{Effect, Executor, RuleFired};
 use crate::erase::{AnyProtocol, Choices, Env, Input, Node, RuleLogging};
 use crate::meta::{Bugs, Parameters, TimerCode};
 use crate::process::{Process, Status};
-use crate::property::{AnyCluster, AnyHistory, AnyObservation, Finding, PropertyReport};
+use crate::property::{AnyCluster, AnyMonitor, AnyObservation, Finding, PropertyReport};
 use crate::random::{Purpose, Random, below};
 use crate::text::Text;
 use crate::{AdminCommand, Command, Context, Delivery, NodeId, Outcome, Protocol, RequestId, Tick};
@@ -72,7 +72,7 @@ pub struct ManualCluster {
 }
 
 struct Checker {
-    monitor: Rc<dyn AnyHistory>,
+    monitor: Rc<dyn AnyMonitor>,
     property_ids: Vec<&'static str>,
     report: PropertyReport,
 }

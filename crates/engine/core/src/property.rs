@@ -1,7 +1,7 @@
 //! Safety, liveness and reachability properties.
 //!
-//! A monitor ([`History`]) observes every event along with the state of all nodes, so it can report
-//! a violation at the event that caused it.
+//! A monitor ([`PropertyMonitor`]) observes every event along with the state of all nodes, so it
+//! can report a violation at the event that caused it.
 
 use std::any::Any;
 use std::hash::Hash;
@@ -214,7 +214,7 @@ impl PropertyReport {
 /// The monitor is cloned for every snapshot, so cloning must be cheap. The model checker uses the
 /// monitor's digest to distinguish states, so `Hash` must cover everything that later findings
 /// depend on. Wrap other fields in [`Unhashed`](crate::Unhashed).
-pub trait History<P: Protocol>: Clone + Default + Hash + 'static {
+pub trait PropertyMonitor<P: Protocol>: Clone + Default + Hash + 'static {
     /// Processes an observation and adds any findings to `report`.
     fn observe(
         &mut self,
@@ -261,11 +261,11 @@ pub trait History<P: Protocol>: Clone + Default + Hash + 'static {
 pub type Connectivity<'a> = &'a dyn Fn(NodeId, NodeId) -> bool;
 
 /// The monitor for a protocol without properties.
-impl<P: Protocol> History<P> for () {
+impl<P: Protocol> PropertyMonitor<P> for () {
     fn observe(&mut self, _: &Observation<'_, P>, _: &Cluster<'_, P>, _: &mut PropertyReport) {}
 }
 
-/// An event that a [`History`] can observe.
+/// An event that a [`PropertyMonitor`] can observe.
 pub enum Observation<'a, P: Protocol> {
     /// A node started, or restarted from its durable state.
     Started {
@@ -451,9 +451,9 @@ pub enum AnyObservation<'a> {
     Crashed(NodeId),
 }
 
-/// A type-erased monitor ([`History`]).
-pub trait AnyHistory {
-    /// See [`History::observe`].
+/// A type-erased monitor ([`PropertyMonitor`]).
+pub trait AnyMonitor {
+    /// See [`PropertyMonitor::observe`].
     fn observe(
         &mut self,
         observation: AnyObservation<'_>,
@@ -461,10 +461,10 @@ pub trait AnyHistory {
         report: &mut PropertyReport,
     );
 
-    /// See [`History::is_satisfied`].
+    /// See [`PropertyMonitor::is_satisfied`].
     fn is_satisfied(&self, property: usize, cluster: AnyCluster<'_>) -> bool;
 
-    /// See [`History::is_obstructed`].
+    /// See [`PropertyMonitor::is_obstructed`].
     fn is_obstructed(
         &self,
         _property: usize,
@@ -474,17 +474,17 @@ pub trait AnyHistory {
         false
     }
 
-    /// See [`History::measure`].
+    /// See [`PropertyMonitor::measure`].
     fn measure(&self, cluster: AnyCluster<'_>) -> Vec<Ratio>;
 
-    /// See [`History::calculator`].
+    /// See [`PropertyMonitor::calculator`].
     fn calculator(&self, parameters: &Parameters, nodes: usize) -> Option<Calculator>;
 
-    /// See [`History::propagation`].
+    /// See [`PropertyMonitor::propagation`].
     fn propagation(&self) -> Option<&dyn Propagation>;
 
     /// Returns an independent copy.
-    fn fork(&self) -> Rc<dyn AnyHistory>;
+    fn fork(&self) -> Rc<dyn AnyMonitor>;
 
     /// The digest of the monitor's state.
     fn digest(&self) -> u64;

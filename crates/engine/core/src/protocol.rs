@@ -12,7 +12,7 @@ use crate::epidemic::Epidemic;
 use crate::erase::{Env, RuleLogging};
 use crate::initial::DiskProblem;
 use crate::meta::{KindCode, Meta, Parameters, Rule, RuleInfo, Service, TimerCode};
-use crate::property::{AnyObservation, Cluster, History, Property};
+use crate::property::{AnyObservation, Cluster, Property, PropertyMonitor};
 use crate::text::{Argument, Phrase, Text};
 use crate::time::Tick;
 use crate::view::{MessageView, NodeView, Summary};
@@ -58,7 +58,7 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + Hash + 'static {
     /// The state that survives a crash. It is cloned on every write, so cloning must be cheap.
     type Durable: Durable;
     /// The monitor that checks the properties.
-    type History: History<Self>;
+    type Monitor: PropertyMonitor<Self>;
 
     /// The protocol's metadata.
     const META: &'static Meta;

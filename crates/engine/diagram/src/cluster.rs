@@ -75,7 +75,7 @@ pub enum Density {
 /// The parts of the cluster view that stay the same between two events. Use [`Self::frame`] for the
 /// animated parts.
 #[derive(Clone)]
-pub struct ClusterScene {
+pub struct ClusterDiagram {
     /// The options used for the layout.
     pub options: ClusterOptions,
     /// The positions of the participants.
@@ -193,17 +193,17 @@ const MESH_NODES_MAX: usize = 12;
 /// The maximum number of cut links drawn.
 const CUTS_MAX: usize = 400;
 
-impl ClusterScene {
-    /// Builds the scene for a simulator state.
+impl ClusterDiagram {
+    /// Builds the diagram for a simulator state.
     #[must_use]
     pub fn new(world: &World, options: &ClusterOptions) -> Self {
         Self::with_revision(world, options, 0)
     }
 
-    /// Builds a scene in which every node's revision number is higher than `revision`.
+    /// Builds a diagram in which every node's revision number is higher than `revision`.
     fn with_revision(world: &World, options: &ClusterOptions, revision: u64) -> Self {
         let (nodes, clients) = (world.processes().len(), world.clients().len());
-        let mut scene = Self {
+        let mut diagram = Self {
             options: *options,
             layout: Layout::new(nodes, clients, options.size, &options.insets, options.sides),
             nodes: Vec::with_capacity(nodes),
@@ -221,11 +221,11 @@ impl ClusterScene {
             parameters: world.setup().parameters,
             revision,
         };
-        scene.update(world);
-        scene
+        diagram.update(world);
+        diagram
     }
 
-    /// Updates the scene after new events occur, or after the user seeks or switches to another
+    /// Updates the diagram after new events occur, or after the user seeks or switches to another
     /// timeline branch. Unchanged elements keep their text and revision.
     pub fn update(&mut self, world: &World) {
         if !self.is_compatible_with(world) {
@@ -246,7 +246,7 @@ impl ClusterScene {
             group_backgrounds(&self.nodes, &self.layout, self.options.language);
         self.density = self.density_of(world.in_flight_count());
         let previous = std::mem::take(&mut self.messages);
-        self.messages = MessageBuilder { scene: self, world, cuts: &cuts }.update(previous);
+        self.messages = MessageBuilder { diagram: self, world, cuts: &cuts }.update(previous);
     }
 
     /// Chooses the rendering mode for messages. Pills are used only if they would cover no more
@@ -265,7 +265,7 @@ impl ClusterScene {
         }
     }
 
-    /// Rebuilds the scene if the options, such as the size or language, have changed.
+    /// Rebuilds the diagram if the options, such as the size or language, have changed.
     pub fn set_options(&mut self, world: &World, options: &ClusterOptions) {
         if self.options != *options {
             *self = Self::with_revision(world, options, self.revision);

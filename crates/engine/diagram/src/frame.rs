@@ -1,4 +1,4 @@
-//! Animates the scene between events by computing message positions and timer progress at a given
+//! Animates the diagram between events by computing message positions and timer progress at a given
 //! time.
 //!
 //! A [`Frame`] reuses its buffers, so animating at 60 frames per second does not allocate.
@@ -6,7 +6,7 @@
 use quorate_core::Tick;
 
 use crate::class::{TONES, tone_index};
-use crate::cluster::{ClusterScene, Density};
+use crate::cluster::{ClusterDiagram, Density};
 use crate::geometry::{Point, elapsed_fraction};
 use crate::message::MessageVisual;
 use crate::number::push_integer;
@@ -16,11 +16,11 @@ use crate::number::push_integer;
 pub struct Frame {
     /// The time.
     pub time: Tick,
-    /// The position of each message, in the order of [`ClusterScene::messages`]. Empty if the
+    /// The position of each message, in the order of [`ClusterDiagram::messages`]. Empty if the
     /// density is [`Density::Merged`].
     pub messages: Vec<MessagePosition>,
     /// The fraction of the timeout that is left on each node's next timer, in the order of
-    /// [`ClusterScene::nodes`]. The value is 0 for a node without a timer.
+    /// [`ClusterDiagram::nodes`]. The value is 0 for a node without a timer.
     pub timers: Vec<f64>,
     /// The merged SVG path of the messages for each tone, in the order of [`TONES`]. Used only if
     /// the density is [`Density::Merged`].
@@ -62,7 +62,7 @@ const EDGE_MARGIN: f64 = 12.0;
 /// The side length of the square that represents a message when the density is [`Density::Merged`].
 const SQUARE_SIZE: i64 = 4;
 
-impl ClusterScene {
+impl ClusterDiagram {
     /// Fills `frame` with the positions at `time`.
     pub fn frame(&self, time: Tick, frame: &mut Frame) {
         frame.time = time;

@@ -60,7 +60,7 @@ pub fn count_cells(world: &World) -> Option<[usize; GridCell::ALL.len()]> {
 
 /// The grid's slots and the assignment of nodes to them.
 #[derive(Clone, Debug)]
-pub struct GridScene {
+pub struct GridDiagram {
     /// The center of the grid.
     pub center: Point,
     /// The grid's horizontal and vertical radii.
@@ -95,7 +95,7 @@ const PARTITION_SHIFT: f64 = 8.0;
 /// The hit-test radius of a cell, as a multiple of the pitch.
 const HIT_RADIUS: f64 = 1.5;
 
-impl GridScene {
+impl GridDiagram {
     /// Creates a grid in which no node is informed.
     #[must_use]
     pub fn new(nodes: usize, size: Size, insets: &Insets) -> Self {
@@ -434,8 +434,8 @@ mod tests {
 
     const SIZE: Size = Size::new(880.0, 546.0);
 
-    fn grid(nodes: usize) -> GridScene {
-        GridScene::new(nodes, SIZE, &Insets { top: 52.0, bottom: 56.0, ..Insets::default() })
+    fn grid(nodes: usize) -> GridDiagram {
+        GridDiagram::new(nodes, SIZE, &Insets { top: 52.0, bottom: 56.0, ..Insets::default() })
     }
 
     #[test]

@@ -8,11 +8,12 @@
 //! by CSS [`class`]. [`svg`] serializes the tree, and the web app writes the same tree to the DOM,
 //! so tests and exports show exactly what users see.
 //!
-//! **Static and animated state are separate.** [`ClusterScene`] stores the parts of the cluster
+//! **Static and animated state are separate.** [`ClusterDiagram`] stores the parts of the cluster
 //! view that stay the same between events, and updates only the nodes that changed. [`Frame`]
-//! stores the positions of messages and the progress of timers. A frame depends only on the scene
+//! stores the positions of messages and the progress of timers. A frame depends only on the diagram
 //! and the time, so pausing, slow motion and reverse playback need no extra state.
-//! [`ClusterDrawing`] converts a scene and a frame into shapes and places labels without overlaps.
+//! [`ClusterDrawing`] converts a diagram and a frame into shapes and places labels without
+//! overlaps.
 //!
 //! **Logical time.** [`EventTimestamps`] assigns Lamport timestamps and vector clocks to events. A
 //! [`CausalCone`] represents an event's causal past and future.
@@ -42,7 +43,6 @@ pub mod class;
 mod clocks;
 mod cluster;
 mod curve;
-mod diagram;
 mod draw;
 mod figures;
 mod font;
@@ -63,6 +63,7 @@ mod plot;
 mod shape;
 mod sides;
 mod slot;
+mod space_time;
 mod spread;
 mod style;
 pub mod svg;
@@ -74,20 +75,16 @@ pub use causality::{CausalCone, CausalRelation};
 pub use cell_row::{CellRowVisual, CellVisual, MeterVisual};
 pub use clocks::{ClockKind, EventTimestamps, LogicalClocks, Timestamp};
 pub use cluster::{
-    ClientVisual, ClusterOptions, ClusterScene, Density, EntryText, LinkState, LinkVisual,
+    ClientVisual, ClusterDiagram, ClusterOptions, Density, EntryText, LinkState, LinkVisual,
     RelationPaths,
 };
 pub use curve::{curve, round_upper_bound};
-pub use diagram::{
-    AxisTick, ConePaths, Diagram, DiagramOptions, EventMarker, EventPoint, Lane, MessageLines,
-    RoleBar,
-};
 pub use draw::{ClockLabel, ClusterDrawing, Highlights, Selection};
 pub use figures::{ProtocolDiagram, ProtocolDiagramOptions};
 pub use font::Font;
 pub use frame::{Frame, MessagePosition};
 pub use geometry::{Area, Direction, Point, Size};
-pub use grid::{GridCell, GridCut, GridScene, count_cells};
+pub use grid::{GridCell, GridCut, GridDiagram, count_cells};
 pub use group_background::GroupBackground;
 pub use history::{Anomaly, HistoryBar, HistoryDiagram, HistoryOptions, OperationVerdict};
 pub use layout::{DetailLevel, Insets, Layout};
@@ -101,5 +98,9 @@ pub use plot::{
 };
 pub use shape::{AttributeValue, Shape};
 pub use sides::Sides;
+pub use space_time::{
+    AxisTick, ConePaths, EventMarker, EventPoint, Lane, MessageLines, RoleBar, SpaceTimeDiagram,
+    SpaceTimeOptions,
+};
 pub use spread::{PropagationTrace, SpreadCurves, compartments};
 pub use style::Style;

@@ -7,7 +7,7 @@ use quorate_core::{
 use quorate_simulator::{DiskMode, InFlightMessage, MessageId, Packet, World};
 
 use crate::cell_row::truncated;
-use crate::cluster::{ClusterScene, Density, join_phrases, status_of};
+use crate::cluster::{ClusterDiagram, Density, join_phrases, status_of};
 use crate::font::Font;
 use crate::geometry::{Direction, Point, Size};
 use crate::labels;
@@ -181,7 +181,7 @@ type MessageSource<'a> = (MessageId, &'a Packet, Option<&'a InFlightMessage>);
 
 /// Builds the display data for all messages.
 pub(crate) struct MessageBuilder<'a> {
-    pub(crate) scene: &'a ClusterScene,
+    pub(crate) diagram: &'a ClusterDiagram,
     pub(crate) world: &'a World,
     pub(crate) cuts: &'a SortedSet<(NodeId, NodeId)>,
 }
@@ -191,7 +191,7 @@ impl MessageBuilder<'_> {
     /// possible.
     pub(crate) fn update(&self, mut previous_visuals: Vec<MessageVisual>) -> Vec<MessageVisual> {
         let unsent_packets =
-            if self.scene.options.shows_unsent { unsent_packets(self.world) } else { Vec::new() };
+            if self.diagram.options.shows_unsent { unsent_packets(self.world) } else { Vec::new() };
         let mut sources: Vec<_> =
             visible_messages(self.world).map(|it| (it.id, &it.packet, Some(it))).collect();
         sources.extend(unsent_packets.iter().map(|(id, packet)| (*id, packet, None)));
@@ -215,7 +215,7 @@ impl MessageBuilder<'_> {
     }
 
     fn is_merged(&self) -> bool {
-        self.scene.density == Density::Merged
+        self.diagram.density == Density::Merged
     }
 
     /// True if a partition cannot lose the message.
@@ -229,7 +229,7 @@ impl MessageBuilder<'_> {
         (id, packet, in_flight): MessageSource<'_>,
         cached: Option<&mut MessageVisual>,
     ) -> Option<MessageVisual> {
-        let (from, to) = (self.scene.position(id.from)?, self.scene.position(id.to)?);
+        let (from, to) = (self.diagram.position(id.from)?, self.diagram.position(id.to)?);
         let direction = from.direction(to);
         let payload_hash = packet.digest();
         let is_waiting = in_flight.is_some_and(|it| it.is_waiting() || it.is_held);
@@ -244,24 +244,24 @@ impl MessageBuilder<'_> {
                 (cached.tone, cached.kind, std::mem::take(texts.0), std::mem::take(texts.1))
             }
             None if self.is_merged() => {
-                let tone = tone_of(packet, self.scene.meta);
+                let tone = tone_of(packet, self.diagram.meta);
                 (tone, "", String::new(), String::new())
             }
             None => self.texts(id, packet, delivery, is_waiting),
         };
-        let origin = from.translated(direction, self.scene.edge_distance(id.from));
-        let mut end = to.translated(direction, -self.scene.edge_distance(id.to));
-        let is_blocked_by_partition = self.scene.partition.separates(id.from, id.to);
+        let origin = from.translated(direction, self.diagram.edge_distance(id.from));
+        let mut end = to.translated(direction, -self.diagram.edge_distance(id.to));
+        let is_blocked_by_partition = self.diagram.partition.separates(id.from, id.to);
         let stop_fraction = match delivery {
             _ if is_blocked_by_partition => {
-                self.scene.partition.fraction_inside(id.from, origin, end)
+                self.diagram.partition.fraction_inside(id.from, origin, end)
             }
             Delivery::LostByNetwork => 0.6,
             Delivery::CutWhenSent | Delivery::Held => 0.5,
             Delivery::Arrives | Delivery::CutOnArrival | Delivery::ReceiverDown => 1.0,
         };
         let mut start = origin;
-        if self.scene.density == Density::Pills && id.from != id.to {
+        if self.diagram.density == Density::Pills && id.from != id.to {
             let width = Font::LABEL_BOLD.width(split_label(&label).0) + PILL_PADDING;
             let pill = 2.0 * half_extent(Size::new(width, PILL_HEIGHT), direction) + HEAD_LENGTH;
             let max = origin.distance(end) * stop_fraction * ARROW_OFFSET_MAX;
@@ -273,7 +273,7 @@ impl MessageBuilder<'_> {
         }
         Some(MessageVisual {
             id,
-            sent: in_flight.map_or(self.scene.now, |it| it.departed_at),
+            sent: in_flight.map_or(self.diagram.now, |it| it.departed_at),
             arrives: in_flight.map_or(Tick::MAX, |it| it.arrives_at),
             delivery,
             tone,
@@ -286,7 +286,7 @@ impl MessageBuilder<'_> {
             angle: direction.degrees(),
             stop_fraction: (start.distance(last) / start.distance(end).max(1e-9)).min(1.0),
             is_blocked_by_partition: is_blocked_by_partition && !is_waiting,
-            cause: in_flight.map_or(self.scene.events, |it| it.cause),
+            cause: in_flight.map_or(self.diagram.events, |it| it.cause),
             is_receiver_paused: status_of(self.world, id.to) == Status::Paused,
             queue_fraction: is_waiting.then_some(QUEUE_FRONT),
             payload_hash,
@@ -300,8 +300,8 @@ impl MessageBuilder<'_> {
         delivery: Delivery,
         is_waiting: bool,
     ) -> (Tone, &'static str, String, String) {
-        let language = self.scene.options.language;
-        let description = describe(packet, self.scene.meta);
+        let language = self.diagram.options.language;
+        let description = describe(packet, self.diagram.meta);
         let label = description.label.render(language);
         let mut parts = vec![label];
         let ends = [id.from.into(), id.to.into()];

@@ -9,7 +9,7 @@ use quorate_core::{
 use quorate_simulator::{Clock, DiskMode, Host, Timer};
 
 use crate::cell_row::{CellRowVisual, MeterVisual, has_log, meter_count, meter_text};
-use crate::cluster::{ClusterScene, join_phrases};
+use crate::cluster::{ClusterDiagram, join_phrases};
 use crate::{Point, labels};
 
 /// The display data for a node.
@@ -145,9 +145,9 @@ impl NodeVisual {
         view: &NodeView,
         process: &Process,
         host: &Host,
-        scene: &ClusterScene,
+        diagram: &ClusterDiagram,
     ) -> Self {
-        let ClusterScene { layout, options, meta, .. } = scene;
+        let ClusterDiagram { layout, options, meta, .. } = diagram;
         let language = options.language;
         let status = process.status;
         let label = stopped_label(status).unwrap_or(view.role.label).as_str(language).to_owned();

@@ -23,9 +23,9 @@ use crate::node::stopped_label;
 use crate::number::{push_line, push_point};
 use crate::track::RoleTrack;
 
-/// Options for a [`Diagram`].
+/// Options for a [`SpaceTimeDiagram`].
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct DiagramOptions {
+pub struct SpaceTimeOptions {
     /// The size of the diagram.
     pub size: Size,
     /// The start and end of the visible time range.
@@ -42,7 +42,7 @@ pub struct DiagramOptions {
     pub has_labels: bool,
 }
 
-impl Default for DiagramOptions {
+impl Default for SpaceTimeOptions {
     fn default() -> Self {
         Self {
             size: Size::new(1_200.0, 150.0),
@@ -56,7 +56,7 @@ impl Default for DiagramOptions {
     }
 }
 
-impl DiagramOptions {
+impl SpaceTimeOptions {
     /// Options for a standalone diagram, with message labels and enough height for every lane.
     #[must_use]
     pub fn standalone(world: &World, from: Tick, to: Tick, language: Language) -> Self {
@@ -74,9 +74,9 @@ impl DiagramOptions {
 
 /// A laid-out space-time diagram of part of a run.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Diagram {
+pub struct SpaceTimeDiagram {
     /// The options used for the layout.
-    pub options: DiagramOptions,
+    pub options: SpaceTimeOptions,
     /// A lane for each node, then for each client.
     pub lanes: Vec<Lane>,
     /// The bars that show each node's role over time.
@@ -222,7 +222,7 @@ const LOSS_FRACTION: f64 = 0.6;
 /// the two lanes.
 const WAITING_FRACTION: f64 = 0.2;
 
-impl Diagram {
+impl SpaceTimeDiagram {
     /// The x coordinate where lanes start. Lane names are to its left.
     pub const LANES_LEFT: f64 = 34.0;
 
@@ -234,9 +234,9 @@ impl Diagram {
         world: &World,
         events: impl IntoIterator<Item = &'a Event>,
         cone: Option<&CausalCone>,
-        options: &DiagramOptions,
+        options: &SpaceTimeOptions,
     ) -> Self {
-        let mut builder = DiagramBuilder::new(world, cone, options);
+        let mut builder = SpaceTimeBuilder::new(world, cone, options);
         let shows_future = cone.is_some_and(CausalCone::has_future);
         for event in events {
             if event.number <= world.events() {
@@ -300,18 +300,22 @@ struct Scale {
 }
 
 impl Scale {
-    fn new(options: &DiagramOptions) -> Self {
+    fn new(options: &SpaceTimeOptions) -> Self {
         let (from, to) = options.window;
         let span = to.saturating_sub(from).max(1) as f64;
-        Self { from: from as f64, span, width: (options.size.width - Diagram::LANES_LEFT).max(1.0) }
+        Self {
+            from: from as f64,
+            span,
+            width: (options.size.width - SpaceTimeDiagram::LANES_LEFT).max(1.0),
+        }
     }
 
     fn x(&self, tick: Tick) -> f64 {
-        Diagram::LANES_LEFT + (tick as f64 - self.from) / self.span * self.width
+        SpaceTimeDiagram::LANES_LEFT + (tick as f64 - self.from) / self.span * self.width
     }
 
     fn tick(&self, x: f64) -> Tick {
-        let fraction = ((x - Diagram::LANES_LEFT) / self.width).clamp(0.0, 1.0);
+        let fraction = ((x - SpaceTimeDiagram::LANES_LEFT) / self.width).clamp(0.0, 1.0);
         (self.from + fraction * self.span).round() as Tick
     }
 }
@@ -352,9 +356,9 @@ impl RawLine {
     }
 }
 
-/// Builds a [`Diagram`] from a sequence of events.
-struct DiagramBuilder<'a> {
-    options: DiagramOptions,
+/// Builds a [`SpaceTimeDiagram`] from a sequence of events.
+struct SpaceTimeBuilder<'a> {
+    options: SpaceTimeOptions,
     scale: Scale,
     meta: &'static Meta,
     /// The later of `options.now` and the time of the latest event.
@@ -371,8 +375,8 @@ struct DiagramBuilder<'a> {
     track: RoleTrack,
 }
 
-impl<'a> DiagramBuilder<'a> {
-    fn new(world: &World, cone: Option<&'a CausalCone>, options: &DiagramOptions) -> Self {
+impl<'a> SpaceTimeBuilder<'a> {
+    fn new(world: &World, cone: Option<&'a CausalCone>, options: &SpaceTimeOptions) -> Self {
         let participants = Participants::new(world);
         let spacing = lane_spacing(options, participants);
         let lane = |(row, id)| Lane { id, y: TOP_MARGIN + spacing * (row as f64 + 0.5) };
@@ -541,14 +545,14 @@ impl<'a> DiagramBuilder<'a> {
         self.marks.push(EventMarker { number, tick, at, mark, name });
     }
 
-    fn finish(mut self) -> Diagram {
+    fn finish(mut self) -> SpaceTimeDiagram {
         let messages_total = self.lines.len();
         let cone = self.cone.map(|cone| self.cone_paths(cone));
         let bars = self.bars();
         self.merge_lines();
         let (lines, crosses) = self.paths();
         let labels = self.labels();
-        Diagram {
+        SpaceTimeDiagram {
             options: self.options,
             bars,
             lines,
@@ -589,7 +593,9 @@ impl<'a> DiagramBuilder<'a> {
             if let Some(lines) = paths.get_mut(index) {
                 self.push_clipped(&mut lines.path, start, end);
             }
-            if line.lost && (Diagram::LANES_LEFT..=self.options.size.width).contains(&end.x) {
+            if line.lost
+                && (SpaceTimeDiagram::LANES_LEFT..=self.options.size.width).contains(&end.x)
+            {
                 let corner = |dx: f64, dy: f64| Point::new(end.x + dx, end.y + dy);
                 push_line(
                     &mut crosses,
@@ -614,7 +620,7 @@ impl<'a> DiagramBuilder<'a> {
         for (line, text) in std::mem::take(&mut self.labeled_lines) {
             let Some((start, end)) = self.endpoints(&line) else { continue };
             let (at, half) = (start.lerp(end, 0.5), LABEL_FONT.width(&text) / 2.0);
-            let sides = Diagram::LANES_LEFT + half..=self.options.size.width - half;
+            let sides = SpaceTimeDiagram::LANES_LEFT + half..=self.options.size.width - half;
             let overlaps_label = |(other, other_half): &(Point, f64)| {
                 (other.x - at.x).abs() < half + other_half + LABEL_SPACE
                     && (other.y - at.y).abs() < LABEL_FONT.size + LABEL_SPACE
@@ -670,7 +676,7 @@ impl<'a> DiagramBuilder<'a> {
     /// Appends a line, clipped to the diagram's horizontal bounds.
     fn push_clipped(&self, path: &mut String, start: Point, end: Point) {
         let fraction = |x: f64| ((x - start.x) / (end.x - start.x).max(1e-9)).clamp(0.0, 1.0);
-        let first = start.lerp(end, fraction(Diagram::LANES_LEFT));
+        let first = start.lerp(end, fraction(SpaceTimeDiagram::LANES_LEFT));
         push_line(path, first, start.lerp(end, fraction(self.options.size.width)));
     }
 
@@ -716,7 +722,7 @@ impl<'a> DiagramBuilder<'a> {
     }
 }
 
-fn lane_spacing(options: &DiagramOptions, participants: Participants) -> f64 {
+fn lane_spacing(options: &SpaceTimeOptions, participants: Participants) -> f64 {
     (options.size.height - TOP_MARGIN - BOTTOM_MARGIN).max(1.0) / participants.count().max(1) as f64
 }
 

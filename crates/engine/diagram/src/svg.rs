@@ -5,8 +5,7 @@ use std::fmt::Write;
 
 use quorate_core::{Argument, Language};
 
-use crate::cluster::ClusterScene;
-use crate::diagram::Diagram;
+use crate::cluster::ClusterDiagram;
 use crate::draw::{ClusterDrawing, Highlights};
 use crate::frame::Frame;
 use crate::history::HistoryDiagram;
@@ -15,6 +14,7 @@ use crate::number::Coordinate;
 use crate::operation_timeline::OperationTimeline;
 use crate::plot::Plot;
 use crate::shape::Shape;
+use crate::space_time::SpaceTimeDiagram;
 use crate::style::{Style, StyleResolver};
 
 /// The title and style of an SVG document.
@@ -29,7 +29,7 @@ pub struct DocumentOptions<'a> {
 
 /// Serializes one frame of the cluster view.
 #[must_use]
-pub fn cluster(cluster: &ClusterScene, frame: &Frame, options: &DocumentOptions<'_>) -> String {
+pub fn cluster(cluster: &ClusterDiagram, frame: &Frame, options: &DocumentOptions<'_>) -> String {
     let counts = [cluster.nodes.len(), cluster.clients.len(), cluster.messages.len()];
     let description =
         labels::CLUSTER_DESCRIPTION.with(counts.map(Into::into)).render(cluster.options.language);
@@ -40,7 +40,7 @@ pub fn cluster(cluster: &ClusterScene, frame: &Frame, options: &DocumentOptions<
 
 /// Serializes a space-time diagram.
 #[must_use]
-pub fn diagram(diagram: &Diagram, options: &DocumentOptions<'_>) -> String {
+pub fn diagram(diagram: &SpaceTimeDiagram, options: &DocumentOptions<'_>) -> String {
     let (from, to) = diagram.options.window;
     let arguments = [diagram.lanes.len().into(), Argument::Duration(from), Argument::Duration(to)];
     let description = labels::DIAGRAM_DESCRIPTION.with(arguments).render(diagram.options.language);

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use quorate_core::time::MILLISECOND;
 use quorate_core::{NodeId, Ratio};
 use quorate_diagram::{
-    CausalCone, CausalRelation, ClockKind, Diagram, DiagramOptions, EventTimestamps, LogicalClocks,
-    Size,
+    CausalCone, CausalRelation, ClockKind, EventTimestamps, LogicalClocks, Size, SpaceTimeDiagram,
+    SpaceTimeOptions,
 };
 use quorate_simulator::{Action, Event, EventKind, Group, MessageId, Record, Setup, Timeline};
 
@@ -141,10 +141,10 @@ fn cones_agree_with_happens_before_in_any_window() {
     }
 }
 
-fn diagram(timeline: &Timeline, cone: Option<&CausalCone>, width: f64) -> Diagram {
+fn diagram(timeline: &Timeline, cone: Option<&CausalCone>, width: f64) -> SpaceTimeDiagram {
     let (size, window) = (Size::new(width, 280.0), (0, 400 * MILLISECOND));
-    let options = DiagramOptions { size, window, now: timeline.clock(), ..Default::default() };
-    Diagram::new(timeline.world(), &timeline.window().events, cone, &options)
+    let options = SpaceTimeOptions { size, window, now: timeline.clock(), ..Default::default() };
+    SpaceTimeDiagram::new(timeline.world(), &timeline.window().events, cone, &options)
 }
 
 #[test]

@@ -7,8 +7,8 @@ use expect_test::expect_file;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Language, NodeId, Ratio, Status, Tick};
 use quorate_diagram::{
-    CausalCone, ClusterDrawing, ClusterOptions, ClusterScene, Delivery, Density, Diagram,
-    DiagramOptions, Frame, Highlights, Insets, LinkState, Point, Shape, Size, svg,
+    CausalCone, ClusterDiagram, ClusterDrawing, ClusterOptions, Delivery, Density, Frame,
+    Highlights, Insets, LinkState, Point, Shape, Size, SpaceTimeDiagram, SpaceTimeOptions, svg,
 };
 use quorate_simulator::{
     Action, Group, Record, ScheduledAction, Setup, Timeline, Timestamp, World,
@@ -56,9 +56,9 @@ fn at_time(milliseconds: Tick) -> Timeline {
     timeline
 }
 
-fn frame_of(scene: &ClusterScene, time: Tick) -> Frame {
+fn frame_of(diagram: &ClusterDiagram, time: Tick) -> Frame {
     let mut frame = Frame::default();
-    scene.frame(time, &mut frame);
+    diagram.frame(time, &mut frame);
     frame
 }
 
@@ -67,13 +67,13 @@ fn output_matches_golden_files() {
     let timeline = at_time(714);
     for language in Language::ALL {
         let options = ClusterOptions { language, ..ClusterOptions::default() };
-        let scene = ClusterScene::new(timeline.world(), &options);
-        let frame = frame_of(&scene, timeline.clock());
+        let diagram = ClusterDiagram::new(timeline.world(), &options);
+        let frame = frame_of(&diagram, timeline.clock());
         let document_options = svg::DocumentOptions { title: "Relay", style: None };
-        let cluster_svg = svg::cluster(&scene, &frame, &document_options);
+        let cluster_svg = svg::cluster(&diagram, &frame, &document_options);
         assert_golden(&format!("stage-{}.svg", language.tag()), &cluster_svg);
         plain::assert_portable_svg(|document_options| {
-            svg::cluster(&scene, &frame, document_options)
+            svg::cluster(&diagram, &frame, document_options)
         });
         let diagram = diagram(&timeline, language, None);
         assert_golden(
@@ -88,24 +88,24 @@ fn assert_golden(name: &str, text: &str) {
     expect_file![format!("golden/{name}")].assert_eq(text);
 }
 
-fn diagram(timeline: &Timeline, language: Language, cone: Option<&CausalCone>) -> Diagram {
-    let options = DiagramOptions {
+fn diagram(timeline: &Timeline, language: Language, cone: Option<&CausalCone>) -> SpaceTimeDiagram {
+    let options = SpaceTimeOptions {
         window: (200 * MILLISECOND, 800 * MILLISECOND),
         now: timeline.clock(),
         language,
-        ..DiagramOptions::default()
+        ..SpaceTimeOptions::default()
     };
-    Diagram::new(timeline.world(), &timeline.window().events, cone, &options)
+    SpaceTimeDiagram::new(timeline.world(), &timeline.window().events, cone, &options)
 }
 
 #[test]
 fn message_position_is_interpolated_over_time() {
     let timeline = at_time(230);
-    let scene = ClusterScene::new(timeline.world(), &ClusterOptions::default());
-    let index = scene.messages.iter().position(|message| message.delivery == Delivery::Arrives);
+    let diagram = ClusterDiagram::new(timeline.world(), &ClusterOptions::default());
+    let index = diagram.messages.iter().position(|message| message.delivery == Delivery::Arrives);
     let index = index.expect("a message is in flight");
-    let message = &scene.messages[index];
-    let position_at = |time| frame_of(&scene, time).messages[index];
+    let message = &diagram.messages[index];
+    let position_at = |time| frame_of(&diagram, time).messages[index];
     let middle = message.start.lerp(message.end, 0.5);
     let half = message.sent + (message.arrives - message.sent) / 2;
     // Messages are offset sideways from the link, and the offset increases when they overlap.
@@ -125,9 +125,9 @@ fn lost_messages_fade_before_they_would_arrive() {
     let mut seen = BTreeSet::new();
     for milliseconds in (20..1_200).step_by(7) {
         let timeline = at_time(milliseconds);
-        let scene = ClusterScene::new(timeline.world(), &ClusterOptions::default());
-        for (index, message) in scene.messages.iter().enumerate() {
-            let last = frame_of(&scene, message.arrives).messages[index];
+        let diagram = ClusterDiagram::new(timeline.world(), &ClusterOptions::default());
+        for (index, message) in diagram.messages.iter().enumerate() {
+            let last = frame_of(&diagram, message.arrives).messages[index];
             assert_eq!(last.opacity == 0.0, message.delivery.is_lost(), "{message:?}");
             assert_eq!(message.name.contains("will not arrive"), message.delivery.is_lost());
             seen.insert(message.delivery as u8);
@@ -141,13 +141,13 @@ fn coordinates_are_finite_and_within_bounds() {
     for size in [Size::new(860.0, 540.0), Size::new(320.0, 420.0)] {
         let options = ClusterOptions { size, ..ClusterOptions::default() };
         let mut timeline = faulty_run();
-        let mut scene = ClusterScene::new(timeline.world(), &options);
+        let mut diagram = ClusterDiagram::new(timeline.world(), &options);
         let mut frame = Frame::default();
         for step in 0..400 {
             let time = step * 3_137;
             assert!(timeline.seek(time, EVENTS_MAX));
-            scene.update(timeline.world());
-            scene.frame(time, &mut frame);
+            diagram.update(timeline.world());
+            diagram.frame(time, &mut frame);
             for position in &frame.messages {
                 let numbers = [position.at.x, position.at.y, position.trail.x, position.trail.y];
                 assert!(numbers.iter().all(|number| number.is_finite()));
@@ -166,29 +166,29 @@ fn messages_on_one_link_never_coincide() {
     let mut world = timeline.world().clone();
     let client = NodeId::client(0);
     let mut record = Record::default();
-    let scene = loop {
-        let scene = ClusterScene::new(&world, &ClusterOptions::default());
-        let shares_link = scene.messages.iter().any(|message| {
+    let diagram = loop {
+        let diagram = ClusterDiagram::new(&world, &ClusterOptions::default());
+        let shares_link = diagram.messages.iter().any(|message| {
             let other = |other: &&quorate_diagram::MessageVisual| {
                 other.id != message.id && other.start == message.start && other.end == message.end
             };
-            message.id.from != client && scene.messages.iter().any(|candidate| other(&candidate))
+            message.id.from != client && diagram.messages.iter().any(|candidate| other(&candidate))
         });
         if shares_link {
-            break scene;
+            break diagram;
         }
         assert!(world.step(&mut record), "two messages must share a link at some point");
     };
     let last =
-        scene.messages.iter().map(|message| message.arrives).max().expect("at least one message");
+        diagram.messages.iter().map(|message| message.arrives).max().expect("at least one message");
     for time in (world.now()..last).step_by(500) {
-        let frame = frame_of(&scene, time);
+        let frame = frame_of(&diagram, time);
         for (index, position) in frame.messages.iter().enumerate() {
             let others = frame.messages.iter().skip(index + 1);
             let others = others.filter(|other| other.opacity * position.opacity > 0.0);
-            let same_link = |a: usize, b: &Point| scene.messages[a].start == *b;
-            for (other, message) in others.zip(scene.messages.iter().skip(index + 1)) {
-                if same_link(index, &message.start) && scene.messages[index].end == message.end {
+            let same_link = |a: usize, b: &Point| diagram.messages[a].start == *b;
+            for (other, message) in others.zip(diagram.messages.iter().skip(index + 1)) {
+                if same_link(index, &message.start) && diagram.messages[index].end == message.end {
                     assert!(other.at.distance(position.at) > 4.0, "{position:?} {other:?}");
                 }
             }
@@ -200,13 +200,13 @@ fn messages_on_one_link_never_coincide() {
 fn incremental_update_matches_full_rebuild() {
     let options = ClusterOptions { language: Language::Chinese, ..ClusterOptions::default() };
     let mut timeline = faulty_run();
-    let mut updated = ClusterScene::new(timeline.world(), &options);
+    let mut updated = ClusterDiagram::new(timeline.world(), &options);
     let mut updated_drawing = ClusterDrawing::default();
     let times = (0..300).map(|step| step * 4_001).chain([30_000, 700_000, 100_000]);
     for time in times {
         assert!(timeline.seek(time, EVENTS_MAX));
         updated.update(timeline.world());
-        let new = ClusterScene::new(timeline.world(), &options);
+        let new = ClusterDiagram::new(timeline.world(), &options);
         assert_eq!(updated.messages, new.messages);
         assert_eq!(updated.links, new.links);
         assert_eq!(updated.clients, new.clients);
@@ -228,58 +228,58 @@ fn incremental_update_matches_full_rebuild() {
 #[test]
 fn revision_changes_only_when_the_node_changes() {
     let timeline = at_time(400);
-    let mut scene = ClusterScene::new(timeline.world(), &ClusterOptions::default());
-    let before = scene.nodes.clone();
-    scene.update(timeline.world());
-    assert_eq!(scene.nodes, before);
+    let mut diagram = ClusterDiagram::new(timeline.world(), &ClusterOptions::default());
+    let before = diagram.nodes.clone();
+    diagram.update(timeline.world());
+    assert_eq!(diagram.nodes, before);
     let options = ClusterOptions { language: Language::Chinese, ..ClusterOptions::default() };
-    scene.set_options(timeline.world(), &options);
-    for (node, before) in scene.nodes.iter().zip(&before) {
+    diagram.set_options(timeline.world(), &options);
+    for (node, before) in diagram.nodes.iter().zip(&before) {
         assert!(node.revision > before.revision, "changing the language must bump the revision");
     }
 }
 
 #[test]
 fn frames_reuse_their_buffers() {
-    let (world, scene) = busy_cluster(40, 10);
+    let (world, diagram) = busy_cluster(40, 10);
     let merged =
-        ClusterScene::new(&world, &ClusterOptions { dots_max: 20, ..ClusterOptions::default() });
-    assert_eq!((scene.density, merged.density), (Density::Dots, Density::Merged));
-    for scene in [scene, merged] {
+        ClusterDiagram::new(&world, &ClusterOptions { dots_max: 20, ..ClusterOptions::default() });
+    assert_eq!((diagram.density, merged.density), (Density::Dots, Density::Merged));
+    for diagram in [diagram, merged] {
         let mut frame = Frame::default();
-        scene.frame(world.now(), &mut frame);
+        diagram.frame(world.now(), &mut frame);
         let buffer_addresses = |frame: &Frame| {
             let merged_paths = frame.merged_paths.each_ref().map(|path| path.as_ptr());
             (frame.messages.as_ptr(), frame.timers.as_ptr(), merged_paths)
         };
         let before = buffer_addresses(&frame);
         for step in 0..200 {
-            scene.frame(world.now() + step * 50, &mut frame);
+            diagram.frame(world.now() + step * 50, &mut frame);
             assert_eq!(buffer_addresses(&frame), before);
         }
     }
 }
 
 /// A large cluster with at least 60 messages in flight.
-fn busy_cluster(nodes: u16, clients: u16) -> (World, ClusterScene) {
+fn busy_cluster(nodes: u16, clients: u16) -> (World, ClusterDiagram) {
     let mut setup = Setup::new(relay::relay(), 3);
     (setup.nodes, setup.clients) = (nodes, clients);
     let mut world = World::new(&setup);
     let mut record = Record::default();
     while world.in_flight().count() < 60 && world.step(&mut record) {}
-    let scene = ClusterScene::new(&world, &ClusterOptions::default());
-    (world, scene)
+    let diagram = ClusterDiagram::new(&world, &ClusterOptions::default());
+    (world, diagram)
 }
 
 #[test]
 fn messages_wait_at_a_paused_node() {
     let timeline = at_time(714);
-    let scene = ClusterScene::new(timeline.world(), &ClusterOptions::default());
-    let frame = frame_of(&scene, timeline.clock());
+    let diagram = ClusterDiagram::new(timeline.world(), &ClusterOptions::default());
+    let frame = frame_of(&diagram, timeline.clock());
     let paused = node("C");
-    assert_eq!(scene.nodes[paused.index()].status, Status::Paused);
+    assert_eq!(diagram.nodes[paused.index()].status, Status::Paused);
     let waiting =
-        scene.messages.iter().zip(&frame.messages).filter(|(_, position)| position.is_waiting);
+        diagram.messages.iter().zip(&frame.messages).filter(|(_, position)| position.is_waiting);
     let waiting: Vec<_> = waiting.collect();
     assert!(!waiting.is_empty());
     assert!(waiting.iter().all(|(message, position)| {
@@ -290,10 +290,10 @@ fn messages_wait_at_a_paused_node() {
 #[test]
 fn link_state_reflects_cut_direction() {
     let timeline = at_time(714);
-    let scene = ClusterScene::new(timeline.world(), &ClusterOptions::default());
-    assert_eq!(scene.links.len(), 10, "five nodes have ten links");
+    let diagram = ClusterDiagram::new(timeline.world(), &ClusterOptions::default());
+    assert_eq!(diagram.links.len(), 10, "five nodes have ten links");
     let find_link = |from, to| {
-        let mut links = scene.links.iter();
+        let mut links = diagram.links.iter();
         links.find(|link| (link.from, link.to) == (node(from), node(to))).expect("the link exists")
     };
     assert_eq!(find_link("A", "B").state, LinkState::Intact);
@@ -316,10 +316,10 @@ fn frames_share_all_shapes_except_timers_and_trails() {
         children.for_each(|(before, after)| collect_changed_leaves(before, after, leaves));
     }
     let timeline = at_time(230);
-    let scene = ClusterScene::new(timeline.world(), &ClusterOptions::default());
+    let diagram = ClusterDiagram::new(timeline.world(), &ClusterOptions::default());
     let mut drawing = ClusterDrawing::default();
-    drawing.update(&scene, &Highlights::default());
-    let shape = |later| drawing.shape(&scene, &frame_of(&scene, timeline.clock() + later));
+    drawing.update(&diagram, &Highlights::default());
+    let shape = |later| drawing.shape(&diagram, &frame_of(&diagram, timeline.clock() + later));
     let (before, after, mut leaves) = (shape(0), shape(1), BTreeSet::new());
     collect_changed_leaves(&before, &after, &mut leaves);
     assert_eq!(leaves, BTreeSet::from(["timer", "trail"]));
@@ -330,8 +330,8 @@ fn accessible_names_describe_node_state() {
     let timeline = at_time(714);
     let names = |language| {
         let options = ClusterOptions { language, ..ClusterOptions::default() };
-        let scene = ClusterScene::new(timeline.world(), &options);
-        scene.nodes.iter().map(|node| node.name.clone()).collect::<Vec<_>>()
+        let diagram = ClusterDiagram::new(timeline.world(), &options);
+        diagram.nodes.iter().map(|node| node.name.clone()).collect::<Vec<_>>()
     };
     let english = names(Language::English);
     assert!(english[4].starts_with("Node E, crashed"), "{english:?}");
@@ -346,10 +346,10 @@ fn insets_keep_the_edges_clear() {
     let timeline = at_time(100);
     let insets = Insets { top: 60.0, right: 10.0, bottom: 50.0, left: 20.0 };
     let options = ClusterOptions { insets, ..ClusterOptions::default() };
-    let scene = ClusterScene::new(timeline.world(), &options);
-    let ring = scene.layout.outer_radius();
+    let diagram = ClusterDiagram::new(timeline.world(), &options);
+    let ring = diagram.layout.outer_radius();
     let clear = |point: &Point| point.y - ring > 60.0 && point.y + ring < 490.0;
-    assert!(scene.layout.nodes.iter().all(clear));
+    assert!(diagram.layout.nodes.iter().all(clear));
 }
 
 #[test]
@@ -359,8 +359,9 @@ fn diagram_size_is_bounded() {
     let mut timeline = Timeline::new(&setup, &[]);
     while timeline.window().events.len() < 10_000 && timeline.step() {}
     let now = timeline.clock();
-    let options = DiagramOptions { window: (0, now), now, ..DiagramOptions::default() };
-    let diagram = Diagram::new(timeline.world(), &timeline.window().events, None, &options);
+    let options = SpaceTimeOptions { window: (0, now), now, ..SpaceTimeOptions::default() };
+    let diagram =
+        SpaceTimeDiagram::new(timeline.world(), &timeline.window().events, None, &options);
     let drawn: usize = diagram.lines.iter().map(|lines| lines.path.matches('M').count()).sum();
     assert!(diagram.messages_total > 3_000, "{}", diagram.messages_total);
     assert!(drawn <= options.lines_max, "{drawn}");
@@ -385,7 +386,7 @@ fn diagram_shows_roles_losses_and_markers() {
     assert!(diagram.cone.as_ref().is_some_and(|cone| !cone.past_messages.is_empty()));
     for bar in &diagram.bars {
         let end = bar.x + bar.width;
-        assert!(bar.x >= Diagram::LANES_LEFT && end <= diagram.now + 0.1, "{bar:?}");
+        assert!(bar.x >= SpaceTimeDiagram::LANES_LEFT && end <= diagram.now + 0.1, "{bar:?}");
     }
     let point = diagram.points[diagram.points.len() / 2];
     assert_eq!(diagram.event_near(point.at, 3.0), Some(point.number));
@@ -396,16 +397,17 @@ fn diagram_shows_roles_losses_and_markers() {
 #[test]
 fn nodes_show_meters_relations_and_groups() {
     let timeline = at_time(600);
-    let scene = ClusterScene::new(timeline.world(), &ClusterOptions::default());
-    let leader = scene.nodes.iter().find(|node| node.meter.is_some()).expect("a node has a meter");
+    let diagram = ClusterDiagram::new(timeline.world(), &ClusterOptions::default());
+    let leader =
+        diagram.nodes.iter().find(|node| node.meter.is_some()).expect("a node has a meter");
     let meter = leader.meter.as_ref().expect("the node has a meter");
-    assert_eq!(meter.eligible, scene.nodes.len());
+    assert_eq!(meter.eligible, diagram.nodes.len());
     assert_eq!(meter.text, format!("{} of 3 answers", meter.counted));
     assert!(leader.name.contains(&meter.text), "{}", leader.name);
-    let lead = &scene.relations[quorate_diagram::class::tone_index(quorate_core::Tone::Leader)];
-    let related = scene.nodes.iter().map(|node| node.relations.len()).sum::<usize>();
+    let lead = &diagram.relations[quorate_diagram::class::tone_index(quorate_core::Tone::Leader)];
+    let related = diagram.nodes.iter().map(|node| node.relations.len()).sum::<usize>();
     assert!(related > 0 && lead.heads.matches('Z').count() == related, "{lead:?}");
     let labels: Vec<_> =
-        scene.group_backgrounds.iter().map(|background| background.label.as_str()).collect();
+        diagram.group_backgrounds.iter().map(|background| background.label.as_str()).collect();
     assert_eq!(labels, ["around A", "around D"], "the partition has two leaders");
 }

@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use quorate_core::{
-    AnyCluster, AnyHistory, AnyObservation, AnyProtocol, Argument, Finding, NodeId, Parameters,
+    AnyCluster, AnyMonitor, AnyObservation, AnyProtocol, Argument, Finding, NodeId, Parameters,
     PendingTrigger, Property, PropertyKind, PropertyReport, Ratio, Text, Tick, make_mut,
 };
 
@@ -113,7 +113,7 @@ impl LivenessObligation {
 /// Checks the properties of one run.
 #[derive(Clone)]
 pub(crate) struct Monitor {
-    history: Rc<dyn AnyHistory>,
+    history: Rc<dyn AnyMonitor>,
     verdicts: Vec<Verdict>,
     report: PropertyReport,
     liveness: Vec<LivenessTracker>,
@@ -198,7 +198,7 @@ impl Monitor {
         pending.map(|liveness| liveness.index)
     }
 
-    pub(crate) const fn history(&self) -> &Rc<dyn AnyHistory> {
+    pub(crate) const fn history(&self) -> &Rc<dyn AnyMonitor> {
         &self.history
     }
 
@@ -292,7 +292,7 @@ impl World {
     /// Passes an observation to the protocol's monitor, if property checking is enabled.
     pub(crate) fn observe(&mut self, observation: AnyObservation<'_>, record: &mut Record) {
         let Some(monitor) = &mut self.monitor else { return };
-        let history = make_mut(&mut monitor.history, AnyHistory::fork);
+        let history = make_mut(&mut monitor.history, AnyMonitor::fork);
         let (processes, parameters, bugs) =
             (self.nodes.processes(), &self.kernel.setup.parameters, self.kernel.setup.bugs);
         let cluster = AnyCluster { processes, parameters, bugs, now: self.kernel.now };

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorate_core::random::Purpose;
 use quorate_core::{
-    AnyHistory, AnyObservation, Argument, Bugs, Effect, Env, Executor, Input, NodeId, Process,
+    AnyMonitor, AnyObservation, Argument, Bugs, Effect, Env, Executor, Input, NodeId, Process,
     Ratio, Status, Text, Tick,
 };
 
@@ -247,7 +247,7 @@ impl World {
 
     /// The protocol's monitor, if properties are checked.
     #[must_use]
-    pub fn history(&self) -> Option<&Rc<dyn AnyHistory>> {
+    pub fn history(&self) -> Option<&Rc<dyn AnyMonitor>> {
         self.monitor.as_ref().map(Monitor::history)
     }
 

@@ -81,7 +81,7 @@ impl<const ALL: bool> Protocol for MembershipNode<ALL> {
     type Message = RemovalNotice;
     type Timer = Infallible;
     type Durable = ();
-    type History = ();
+    type Monitor = ();
 
     const META: &'static Meta = if ALL { &BROADCAST_META } else { &UNICAST_META };
     const PROPERTIES: &'static [Property] = PROPERTIES;

@@ -3,8 +3,9 @@
 use std::convert::Infallible;
 
 use quorate_core::{
-    Cluster, Command, Cx, History, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
-    Observation, Operation, Parameters, Property, PropertyReport, Protocol, Summary, Tick, entry,
+    Cluster, Command, Cx, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
+    Observation, Operation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol,
+    Summary, Tick, entry,
 };
 use quorate_simulator::{
     Action, LivenessObligation, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
@@ -60,7 +61,7 @@ impl Protocol for TokenRing {
     type Message = Hop;
     type Timer = Infallible;
     type Durable = ();
-    type History = TokenChecker;
+    type Monitor = TokenChecker;
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
@@ -103,7 +104,7 @@ impl Inspect<()> for TokenRing {
 #[derive(Clone, Default, Hash)]
 struct TokenChecker;
 
-impl History<TokenRing> for TokenChecker {
+impl PropertyMonitor<TokenRing> for TokenChecker {
     fn observe(
         &mut self,
         observation: &Observation<'_, TokenRing>,

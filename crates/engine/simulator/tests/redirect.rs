@@ -28,7 +28,7 @@ impl Protocol for FixedLeader {
     type Message = Infallible;
     type Timer = Infallible;
     type Durable = ();
-    type History = ();
+    type Monitor = ();
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = &[];

@@ -83,7 +83,7 @@ impl Protocol for Bully {
     type Message = Message;
     type Timer = Timer;
     type Durable = ();
-    type History = History;
+    type Monitor = History;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;

@@ -106,7 +106,7 @@ fn all_follow(coordinator: NodeId, cluster: &BullyCluster<'_>) -> bool {
     cluster.volatile(coordinator).is_some() && live_nodes(cluster).all(follows)
 }
 
-impl quorate_core::History<Bully> for History {
+impl quorate_core::PropertyMonitor<Bully> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Bully>,

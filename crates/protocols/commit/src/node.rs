@@ -56,7 +56,7 @@ impl<V: Variant> Protocol for Site<V> {
     type Message = Message<V::Message>;
     type Timer = Timer;
     type Durable = Disk<V::Record>;
-    type History = History;
+    type Monitor = History;
 
     const META: &'static Meta = V::META;
     const PROPERTIES: &'static [Property] = V::PROPERTIES;

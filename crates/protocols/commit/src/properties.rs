@@ -95,7 +95,7 @@ struct TransactionHistory {
     messages: Unhashed<u64>,
 }
 
-impl<V: Variant> quorate_core::History<Site<V>> for History {
+impl<V: Variant> quorate_core::PropertyMonitor<Site<V>> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Site<V>>,

@@ -91,7 +91,7 @@ struct ReadStatistics {
     latest: Option<QuorumPair>,
 }
 
-impl quorate_core::History<Nwr> for History {
+impl quorate_core::PropertyMonitor<Nwr> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Nwr>,

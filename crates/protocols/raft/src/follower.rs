@@ -26,27 +26,27 @@ impl Raft {
         append: &AppendRequest<'_>,
         cx: &mut Cx<'_, Self>,
     ) {
-        let (me, term, rejected_index) = (cx.me, append.term, append.prev_log_index);
-        if !self.accept_leader(from, term, rejected_index, cx) {
+        let (me, term, prev_log_index) = (cx.me, append.term, append.prev_log_index);
+        if !self.accept_leader(from, term, prev_log_index, cx) {
             return;
         }
         // Rule 2: the consistency check.
         let previous_last_index = cx.durable().last_index();
         let skips_check =
-            rejected_index <= previous_last_index && cx.bug(meta::NO_CONSISTENCY_CHECK);
-        let previous_id = EntryId { term: append.prev_log_term, index: append.prev_log_index };
+            prev_log_index <= previous_last_index && cx.bug(meta::NO_CONSISTENCY_CHECK);
+        let previous_id = EntryId { term: append.prev_log_term, index: prev_log_index };
         if !cx.durable().contains(previous_id) && !skips_check {
-            let hint = backtracking_hint(rejected_index, append.prev_log_term, cx);
-            let arguments = [me.into(), rejected_index.into(), append.prev_log_term.into()];
+            let hint = backtracking_hint(prev_log_index, append.prev_log_term, cx);
+            let arguments = [me.into(), prev_log_index.into(), append.prev_log_term.into()];
             cx.rule(&rules::REFUSES_ENTRIES, arguments);
-            cx.send(from, Message::AppendRejected { term, rejected_index, hint });
+            cx.send(from, Message::AppendRejected { term, rejected_index: prev_log_index, hint });
             return;
         }
         if !self.merge_entries(append, cx) {
             return;
         }
-        let match_index = rejected_index + append.entries.len() as u64;
-        let overwrites = rejected_index < match_index && match_index <= previous_last_index;
+        let match_index = prev_log_index + append.entries.len() as u64;
+        let overwrites = prev_log_index < match_index && match_index <= previous_last_index;
         if overwrites && cx.bug(meta::TRACKS_DURABILITY_BY_INDEX) {
             cx.send_unsynced(from, Message::AppendOk { term, match_index });
         } else {

@@ -182,7 +182,7 @@ fn may_starve_new_voter(
     voters.iter().any(starves_new_voter)
 }
 
-impl quorate_core::History<Raft> for History {
+impl quorate_core::PropertyMonitor<Raft> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Raft>,

@@ -125,7 +125,7 @@ impl Protocol for Totem {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type History = History;
+    type Monitor = History;
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;

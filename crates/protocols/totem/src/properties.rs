@@ -108,7 +108,7 @@ fn delivery_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     formation_deadline(parameters, nodes) + 8 * rotation
 }
 
-impl quorate_core::History<Totem> for History {
+impl quorate_core::PropertyMonitor<Totem> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Totem>,

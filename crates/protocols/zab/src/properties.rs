@@ -131,7 +131,7 @@ fn liveness_deadline(parameters: &Parameters, nodes: usize) -> Tick {
     3 * attempt + nodes as Tick * 700 * MILLISECOND
 }
 
-impl quorate_core::History<Zab> for History {
+impl quorate_core::PropertyMonitor<Zab> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Zab>,

@@ -6,7 +6,7 @@ use std::ops::Range;
 use quorate_catalog::PROTOCOLS;
 use quorate_core::{AnyProtocol, Bug, Bugs, NodeId, PropertyKind, Transport};
 use quorate_random_testing::{
-    Counterexample, Goal, Hunt, Phase, PropertyViolation, Search, Shrinker, record_violations,
+    Counterexample, Goal, Phase, PropertyViolation, RandomTest, Search, Shrinker, record_violations,
 };
 use quorate_scenario::{Scenario, decode, link};
 use quorate_simulator::{
@@ -15,7 +15,7 @@ use quorate_simulator::{
 
 use crate::common::{Failures, run_scenario, scenario};
 
-/// Runs with these seeds trigger most bugs. `hunt_exceptions.txt` lists the others.
+/// Runs with these seeds trigger most bugs. `random_testing_exceptions.txt` lists the others.
 const SEEDS: Range<u64> = 0..40;
 
 fn hunt(setup: &Setup, batch_size: u64) -> Option<Counterexample> {
@@ -23,7 +23,7 @@ fn hunt(setup: &Setup, batch_size: u64) -> Option<Counterexample> {
 }
 
 fn run_search(search: Search, batch_size: u64) -> Option<Counterexample> {
-    let mut hunt = Hunt::from_search(search);
+    let mut hunt = RandomTest::from_search(search);
     let mut seeds = 0;
     loop {
         let phase = hunt.advance(batch_size);
@@ -117,9 +117,9 @@ struct Expectation {
     actions: Option<usize>,
 }
 
-/// Returns the words of each line in `hunt_exceptions.txt`.
+/// Returns the words of each line in `random_testing_exceptions.txt`.
 fn exceptions() -> impl Iterator<Item = Vec<&'static str>> {
-    let lines = include_str!("hunt_exceptions.txt").lines();
+    let lines = include_str!("random_testing_exceptions.txt").lines();
     lines.filter(|line| !line.starts_with('#')).map(|line| line.split(' ').collect())
 }
 
@@ -383,7 +383,7 @@ fn unreachable_goals_are_not_violations() {
 #[test]
 fn correct_protocols_have_no_violations() {
     for protocol in PROTOCOLS {
-        let mut hunt = Hunt::new(&Setup::new(*protocol, 0), FaultIntensity::Heavy, 0..12);
+        let mut hunt = RandomTest::new(&Setup::new(*protocol, 0), FaultIntensity::Heavy, 0..12);
         while !matches!(hunt.advance(100_000), Phase::Found | Phase::NothingFound) {}
         let counterexample =
             hunt.counterexample().map(|counterexample| link(&to_scenario(&counterexample.trial)));

@@ -3,7 +3,7 @@
 use quorate_catalog::PROTOCOLS;
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Language, NodeId, Status, Tick};
-use quorate_diagram::{ClusterOptions, ClusterScene, Frame, LinkState};
+use quorate_diagram::{ClusterDiagram, ClusterOptions, Frame, LinkState};
 use quorate_model_checker::StateSpace;
 use quorate_random_testing::{Goal, Shrinker, record_violations};
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
@@ -430,17 +430,17 @@ fn exports_show_waiting_and_dropped_messages() {
 #[test]
 fn waiting_messages_are_drawn_separately_and_do_not_move() {
     let (run, _) = run(TWO_ELECTIONS, "30 loss B-C 5% ~ 30 disk C slow 1s ~ 30 end");
-    let scene = ClusterScene::new(run.world(), &ClusterOptions::default());
+    let diagram = ClusterDiagram::new(run.world(), &ClusterOptions::default());
     let [now, later] = [30 * MILLISECOND, 10 * SECOND].map(|time| {
         let mut frame = Frame::default();
-        scene.frame(time, &mut frame);
+        diagram.frame(time, &mut frame);
         (frame.messages, frame.timers)
     });
     assert_eq!(now, later);
     assert!(now.0[0].at.distance(now.0[1].at) > 10.0);
-    assert!(scene.messages.iter().all(|it| it.name.ends_with("waiting for manual delivery")));
-    assert!(scene.nodes[2].name.ends_with("timers suspended, slow disk"));
-    assert_eq!(scene.nodes[2].badge, "slow disk");
-    let lossy = scene.links.iter().filter(|link| link.state == LinkState::Lossy);
+    assert!(diagram.messages.iter().all(|it| it.name.ends_with("waiting for manual delivery")));
+    assert!(diagram.nodes[2].name.ends_with("timers suspended, slow disk"));
+    assert_eq!(diagram.nodes[2].badge, "slow disk");
+    let lossy = diagram.links.iter().filter(|link| link.state == LinkState::Lossy);
     assert_eq!(lossy.map(|link| (link.from, link.to)).collect::<Vec<_>>(), [(B, C)]);
 }

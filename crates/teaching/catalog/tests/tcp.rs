@@ -3,7 +3,7 @@
 use quorate_catalog::{PROTOCOLS, examples};
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Tick, Transport};
-use quorate_diagram::{ClusterOptions, ClusterScene, Frame};
+use quorate_diagram::{ClusterDiagram, ClusterOptions, Frame};
 use quorate_model_checker::{Exploration, Limits, StateSpace, Status};
 use quorate_random_testing::Search;
 use quorate_scenario::{Scenario, decode, link};
@@ -92,12 +92,12 @@ fn model_checker_counterexample_across_a_partition_replays() {
 fn held_messages_are_drawn_as_a_short_stationary_queue() {
     let run = play(&scenario("zab n3 c0 ttcp synclimit=100 ~ 1000 cut C-AB ~ 3000 end"));
     assert!(run.world().in_flight().filter(|it| it.is_held).count() > 50);
-    let scene = ClusterScene::new(run.world(), &ClusterOptions::default());
-    assert_eq!(scene.messages.iter().filter(|it| (it.id.from, it.id.to) == (C, A)).count(), 3);
-    assert!(scene.messages.iter().all(|it| it.name.ends_with("held by a partition")));
+    let diagram = ClusterDiagram::new(run.world(), &ClusterOptions::default());
+    assert_eq!(diagram.messages.iter().filter(|it| (it.id.from, it.id.to) == (C, A)).count(), 3);
+    assert!(diagram.messages.iter().all(|it| it.name.ends_with("held by a partition")));
     let [now, later] = [3 * SECOND, 4 * SECOND].map(|time| {
         let mut frame = Frame::default();
-        scene.frame(time, &mut frame);
+        diagram.frame(time, &mut frame);
         frame.messages
     });
     assert_eq!(now, later);

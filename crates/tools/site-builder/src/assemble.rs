@@ -24,7 +24,7 @@ const SERVICE_WORKER: &str = "service-worker.js";
 /// protocol.
 const DEFAULT_PROTOCOL: &str = "raft"; // tidy: a browser test compares it with the catalog
 /// The last style sheet in `index.html` that the home page or the simulator preview needs.
-const LAST_INITIAL_SHEET: &str = "story.css";
+const LAST_INITIAL_SHEET: &str = "lesson.css";
 /// The last style sheet that loads with the [`SIMULATOR`] chunk. Later style sheets load with the
 /// [`TOOLS`] chunk.
 const LAST_SIMULATOR_SHEET: &str = "comparison.css";
@@ -157,7 +157,7 @@ mod tests {
     use super::*;
 
     const PAGE: &str = r#"<head><link rel="icon" href="./icon.svg"><meta content="ace.js">
-        <link rel="stylesheet" href="./b.css"/><link rel="stylesheet" href="./story.css"/>
+        <link rel="stylesheet" href="./b.css"/><link rel="stylesheet" href="./lesson.css"/>
         <link rel="stylesheet" href="./comparison.css"/><link rel="stylesheet" href="./a.css"/>
         <script src="./boot.js?js=web.js&amp;wasm=web_bg.wasm"></script></head>"#;
     const BINDINGS: &str = "import * as import1 from \"./__wasm_split.js\"\nfunction initSync() {}";
@@ -168,7 +168,7 @@ mod tests {
             if name == overridden_name { contents } else { default }.to_owned()
         };
         let mut site = Site::default();
-        let sheets = ["a.css", "b.css", "comparison.css", "story.css"];
+        let sheets = ["a.css", "b.css", "comparison.css", "lesson.css"];
         for name in sheets.into_iter().chain(["icon.svg", BOOT, WORKER, "web.js", "web_bg.wasm"]) {
             site.add(name, input(name, name));
         }
@@ -176,7 +176,8 @@ mod tests {
         site.add(ACE_LICENSE, "Ace\nterms");
         site.add(INDEX, input(INDEX, PAGE));
         site.add(SERVICE_WORKER, input(SERVICE_WORKER, "const BUILD = null;"));
-        let parts = [DEFAULT_PROTOCOL, "lab"].map(|it| (it.to_owned(), input(it, it).into_bytes()));
+        let parts =
+            [DEFAULT_PROTOCOL, "simulator"].map(|it| (it.to_owned(), input(it, it).into_bytes()));
         let main = input("main", "main").into_bytes();
         let program = Program { main, bindings: input("bindings", BINDINGS), chunks: parts.into() };
         assemble(site, program, input(LICENSES, "notices"))
@@ -194,14 +195,16 @@ mod tests {
         assert_eq!(unhashed, ["boot.js", INDEX, LICENSES, SERVICE_WORKER, "worker.js"].into());
         let sheets = site.files().filter(|(name, _)| name.ends_with(".css"));
         let sheets: Vec<&[u8]> = sheets.map(|(_, rules)| rules).collect();
-        assert_eq!(sheets, [&b"b.cssstory.css"[..], b"comparison.css", b"a.css"]);
+        assert_eq!(sheets, [&b"b.csslesson.css"[..], b"comparison.css", b"a.css"]);
         Ok(())
     }
 
     #[test]
     fn any_input_change_updates_index_and_service_worker() -> Result<()> {
         let before = site_with("", "")?;
-        for input in ["a.css", ACE, "icon.svg", "boot.js", "worker.js", "main", "lab", "bindings"] {
+        for input in
+            ["a.css", ACE, "icon.svg", "boot.js", "worker.js", "main", "simulator", "bindings"]
+        {
             let after = site_with(input, &format!("{BINDINGS};"))?;
             assert_ne!(after.text(INDEX)?, before.text(INDEX)?, "{input}");
             assert_ne!(after.text(SERVICE_WORKER)?, before.text(SERVICE_WORKER)?, "{input}");

@@ -17,7 +17,7 @@ use wasm_encoder::{CustomSection, Module};
 /// unless it is listed here, in [`ON_DEMAND`] or in [`AFTER_CATALOG`].
 pub(crate) const UI_CHUNKS: [&str; 5] = [SIMULATOR, TOOLS, CATALOG, "rest", EDITOR];
 /// The chunk that makes the panels of the simulator page interactive.
-pub(crate) const SIMULATOR: &str = "lab";
+pub(crate) const SIMULATOR: &str = "simulator";
 /// The chunk with the panels that are initially closed.
 pub(crate) const TOOLS: &str = "tools";
 /// The first UI chunk that depends on all protocols.
@@ -105,7 +105,7 @@ mod tests {
         let needs = needs(&[
             ("one", &["a", "b"]),
             ("two", &["a"]),
-            ("lab", &["b"]),
+            ("simulator", &["b"]),
             ("tools", &["b"]),
             ("catalog", &["a"]),
             ("rest", &["b", "c"]),
@@ -119,14 +119,14 @@ mod tests {
             needs.keys().filter(has).collect()
         };
         assert_eq!(files_with("a"), ["one", "two"]);
-        assert_eq!(files_with("b"), ["lab", "one"]);
+        assert_eq!(files_with("b"), ["one", "simulator"]);
         assert_eq!(files_with("c"), ["rest", "workbook"]);
         assert_eq!(files_with("d"), ["interpreter"]);
     }
 
     #[test]
     fn a_renamed_chunk_fails_the_build() {
-        let error = pack(&needs(&[("lab", &[])]), |_| Ok(Vec::new()))
+        let error = pack(&needs(&[("simulator", &[])]), |_| Ok(Vec::new()))
             .expect_err("missing chunks should be an error");
         assert!(error.to_string().contains("`tools`"), "{error}");
     }

@@ -1,7 +1,7 @@
 //! Property checking during a search.
 
 use quorate_core::{
-    AnyCluster, AnyHistory, AnyObservation, Finding, NodeId, PendingTrigger, Process, Property,
+    AnyCluster, AnyMonitor, AnyObservation, Finding, NodeId, PendingTrigger, Process, Property,
     PropertyKind, PropertyReport, Text, make_mut,
 };
 use quorate_simulator::PropertyStatus;
@@ -136,7 +136,7 @@ impl PropertyChecker {
         outcome: &TransitionOutcome,
         history: &mut MonitorState,
     ) -> CheckResults {
-        let monitor = make_mut(&mut history.monitor, AnyHistory::fork);
+        let monitor = make_mut(&mut history.monitor, AnyMonitor::fork);
         let mut findings = CheckResults::default();
         for observed in &outcome.observed {
             let Some(observation) = self.observation(observed, outcome.node) else { continue };

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_core::{AnyHistory, Digest, NodeId};
+use quorate_core::{AnyMonitor, Digest, NodeId};
 
 use crate::config::{ClientState, Network};
 use crate::transition_cache::TransitionCache;
@@ -138,7 +138,7 @@ pub(crate) fn client_digest(index: usize, client_state: &ClientState) -> u64 {
 /// The state of the property monitor at the end of a path.
 #[derive(Clone)]
 pub(crate) struct MonitorState {
-    pub(crate) monitor: Rc<dyn AnyHistory>,
+    pub(crate) monitor: Rc<dyn AnyMonitor>,
     /// A bitmask of the liveness properties that the monitor reports as pending. Zero unless
     /// liveness is checked.
     pub(crate) pending: u64,

@@ -1,9 +1,9 @@
 //! Tests the model checker with a toy protocol: a guest knocks, and a door admits or rejects it.
 
 use quorate_core::{
-    AnyProtocol, Cluster, Command, Cx, Durable, Environment, History, Inspect, KindCode,
-    MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property, PropertyReport,
-    Protocol, Summary, Tick, TimerCode, TimerInfo, TimerKind, entry,
+    AnyProtocol, Cluster, Command, Cx, Durable, Environment, Inspect, KindCode, MessageView, Meta,
+    NodeId, NodeView, Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol,
+    Summary, Tick, TimerCode, TimerInfo, TimerKind, entry,
 };
 use quorate_model_checker::{
     Exploration, Limits, Move, Network, Replay, Search, StateSpace, Status,
@@ -109,7 +109,7 @@ impl Protocol for Knocking {
     type Message = Message;
     type Timer = Timer;
     type Durable = AdmissionRecord;
-    type History = Checker;
+    type Monitor = Checker;
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
@@ -176,7 +176,7 @@ impl Inspect<AdmissionRecord> for Knocking {
 #[derive(Clone, Default, Hash)]
 struct Checker;
 
-impl History<Knocking> for Checker {
+impl PropertyMonitor<Knocking> for Checker {
     fn observe(
         &mut self,
         observation: &Observation<'_, Knocking>,

@@ -5,9 +5,9 @@
 use std::convert::Infallible;
 
 use quorate_core::{
-    AdminCommand, AdminCommandInfo, AnyProtocol, Cluster, Command, Cx, History, Inspect, KindCode,
-    MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property, PropertyReport,
-    Protocol, Summary, Tick, Transport, entry,
+    AdminCommand, AdminCommandInfo, AnyProtocol, Cluster, Command, Cx, Inspect, KindCode,
+    MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property, PropertyMonitor,
+    PropertyReport, Protocol, Summary, Tick, Transport, entry,
 };
 use quorate_model_checker::{
     Content, Counterexample, Exploration, Limits, Move, StateSpace, Status,
@@ -90,7 +90,7 @@ impl Protocol for Greeting {
     type Message = Message;
     type Timer = Infallible;
     type Durable = ();
-    type History = Checker;
+    type Monitor = Checker;
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
@@ -148,7 +148,7 @@ impl Inspect<()> for Greeting {
 #[derive(Clone, Default, Hash)]
 struct Checker;
 
-impl History<Greeting> for Checker {
+impl PropertyMonitor<Greeting> for Checker {
     fn observe(
         &mut self,
         observation: &Observation<'_, Greeting>,

@@ -4,9 +4,9 @@
 use std::convert::Infallible;
 
 use quorate_core::{
-    AnyProtocol, Cluster, Command, Cx, Environment, History, Inspect, Key, KindCode, Language,
-    MessageView, Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome,
-    Parameters, Property, PropertyReport, Protocol, RequestId, Service, Summary, Tick, entry,
+    AnyProtocol, Cluster, Command, Cx, Environment, Inspect, Key, KindCode, Language, MessageView,
+    Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome, Parameters, Property,
+    PropertyMonitor, PropertyReport, Protocol, RequestId, Service, Summary, Tick, entry,
 };
 use quorate_model_checker::{
     Counterexample, Exploration, Limits, Move, Replay, StateSpace, Status,
@@ -90,7 +90,7 @@ impl Protocol for Forwarding {
     type Message = Message;
     type Timer = Infallible;
     type Durable = ();
-    type History = Checker;
+    type Monitor = Checker;
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
@@ -148,7 +148,7 @@ impl Inspect<()> for Forwarding {
 #[derive(Clone, Default, Hash)]
 struct Checker;
 
-impl History<Forwarding> for Checker {
+impl PropertyMonitor<Forwarding> for Checker {
     fn observe(
         &mut self,
         observation: &Observation<'_, Forwarding>,

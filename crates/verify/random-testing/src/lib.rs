@@ -1,8 +1,8 @@
 //! # Randomized testing and counterexample minimization
 //!
 //! Protocol bugs usually need a specific *schedule*, such as a crash followed by a delayed message.
-//! A ten-second run has too many schedules to enumerate, so a [`Hunt`] samples them at random until
-//! a property is violated, then minimizes the counterexample.
+//! A ten-second run has too many schedules to enumerate, so a [`RandomTest`] samples them at random
+//! until a property is violated, then minimizes the counterexample.
 //!
 //! **Generation.** Each run first chooses which fault types to enable (*swarm testing*: Groce et
 //! al., 2012). It can also randomize the settings, since many bugs need a particular cluster size
@@ -29,7 +29,7 @@
 //! and the value's purpose, so removing one fault does not perturb the rest of the run.
 //!
 //! Results depend only on the seeds, not on the platform or the number of threads. All work is
-//! incremental ([`Hunt::advance`]), so it can run on platforms without threads or a clock.
+//! incremental ([`RandomTest::advance`]), so it can run on platforms without threads or a clock.
 
 mod coverage;
 mod generate;
@@ -70,7 +70,7 @@ pub enum Phase {
 
 /// The progress of a hunt.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct HuntProgress {
+pub struct RandomTestProgress {
     /// The current phase.
     pub phase: Phase,
     /// The number of seeds tried so far.
@@ -97,7 +97,7 @@ pub struct Counterexample {
 }
 
 /// An incremental search for one counterexample. Drop it to cancel.
-pub struct Hunt {
+pub struct RandomTest {
     search: Search,
     /// The remaining seeds in the current batch, which is called a generation.
     pending_seeds: Range<u64>,
@@ -109,7 +109,7 @@ pub struct Hunt {
     events: u64,
 }
 
-impl Hunt {
+impl RandomTest {
     /// Creates a hunt that searches `seeds` for violations caused by the bugs enabled in `setup`.
     /// If no bug is enabled, any violation is accepted.
     #[must_use]
@@ -199,10 +199,10 @@ impl Hunt {
 
     /// Returns the progress so far.
     #[must_use]
-    pub fn progress(&self) -> HuntProgress {
+    pub fn progress(&self) -> RandomTestProgress {
         let attempt_events = self.attempt.as_ref().map_or(0, |(_, attempt)| attempt.events());
         let shrink_events = self.shrinker.as_ref().map_or(0, Shrinker::events);
-        HuntProgress {
+        RandomTestProgress {
             phase: self.phase(),
             seeds: self.seeds,
             events: self.events + attempt_events + shrink_events,

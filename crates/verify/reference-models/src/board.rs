@@ -15,8 +15,8 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use quorate_core::{
-    Cluster, Command, Cx, History, Inspect, Meta, NodeId, NodeView, Observation, Parameters,
-    Property, PropertyReport, Protocol, Summary, Symmetry, TimerCode, TimerKind,
+    Cluster, Command, Cx, Inspect, Meta, NodeId, NodeView, Observation, Parameters, Property,
+    PropertyMonitor, PropertyReport, Protocol, Summary, Symmetry, TimerCode, TimerKind,
 };
 
 use crate::meta::{SUMMARY, placeholder_view};
@@ -123,7 +123,7 @@ impl<S: Spec> Protocol for SpecNode<S> {
     type Message = Infallible;
     type Timer = StepTimer;
     type Durable = ();
-    type History = Checker;
+    type Monitor = Checker;
 
     const META: &'static Meta = S::META;
     const PROPERTIES: &'static [Property] = S::PROPERTIES;
@@ -210,7 +210,7 @@ impl<S: Spec> Inspect<()> for SpecNode<S> {
 #[derive(Clone, Default, Hash)]
 pub struct Checker;
 
-impl<S: Spec> History<SpecNode<S>> for Checker {
+impl<S: Spec> PropertyMonitor<SpecNode<S>> for Checker {
     fn observe(
         &mut self,
         observation: &Observation<'_, SpecNode<S>>,

@@ -6,8 +6,8 @@
 //! receives its own ID wins. Nodes that do not start an election begin in the `Lost` state.
 
 use quorate_core::{
-    Cluster, Command, Cx, History, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
-    Observation, Parameters, Property, PropertyReport, Protocol, Summary,
+    Cluster, Command, Cx, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
+    Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol, Summary,
 };
 
 use crate::board::StepTimer;
@@ -83,7 +83,7 @@ impl Protocol for RingNode {
     type Message = RingId;
     type Timer = StepTimer;
     type Durable = ();
-    type History = Checker;
+    type Monitor = Checker;
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
@@ -141,7 +141,7 @@ fn next_in_ring(cx: &Cx<'_, RingNode>) -> NodeId {
 #[derive(Clone, Default, Hash)]
 pub struct Checker;
 
-impl History<RingNode> for Checker {
+impl PropertyMonitor<RingNode> for Checker {
     fn observe(
         &mut self,
         _: &Observation<'_, RingNode>,

@@ -9,8 +9,8 @@
 use std::collections::BTreeSet;
 
 use quorate_core::{
-    Cluster, Command, Cx, History, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
-    Observation, Parameters, Property, PropertyReport, Protocol, Summary,
+    Cluster, Command, Cx, Inspect, KindCode, MessageView, Meta, NodeId, NodeView, Observation,
+    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, Summary,
 };
 
 use crate::board::StepTimer;
@@ -96,7 +96,7 @@ impl Protocol for EchoNode {
     type Message = Message;
     type Timer = StepTimer;
     type Durable = ();
-    type History = Checker;
+    type Monitor = Checker;
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
@@ -169,7 +169,7 @@ impl Inspect<()> for EchoNode {
 #[derive(Clone, Default, Hash)]
 pub struct Checker;
 
-impl History<EchoNode> for Checker {
+impl PropertyMonitor<EchoNode> for Checker {
     fn observe(
         &mut self,
         _: &Observation<'_, EchoNode>,

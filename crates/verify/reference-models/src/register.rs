@@ -148,7 +148,7 @@ impl<S: Server> Protocol for Register<S> {
     type Message = Message<S::Internal>;
     type Timer = StepTimer;
     type Durable = ();
-    type History = History;
+    type Monitor = History;
 
     const META: &'static Meta = S::META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
@@ -235,7 +235,7 @@ fn broadcast_to_servers<S: Server>(internal: &S::Internal, cx: &mut Cx<'_, Regis
     }
 }
 
-impl<S: Server> quorate_core::History<Register<S>> for History {
+impl<S: Server> quorate_core::PropertyMonitor<Register<S>> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Register<S>>,

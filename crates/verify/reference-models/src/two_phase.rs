@@ -7,8 +7,8 @@
 //! `Prepared` messages until it decides, and participants always accept the decision.
 
 use quorate_core::{
-    Cluster, Command, Cx, History, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
-    Observation, Parameters, Property, PropertyReport, Protocol, Summary, Symmetry, TimerCode,
+    Cluster, Command, Cx, Inspect, KindCode, MessageView, Meta, NodeId, NodeView, Observation,
+    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, Summary, Symmetry, TimerCode,
     TimerInfo, TimerKind,
 };
 
@@ -141,7 +141,7 @@ impl Protocol for TwoPhase {
     type Message = Message;
     type Timer = Timer;
     type Durable = ();
-    type History = Checker;
+    type Monitor = Checker;
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
@@ -240,7 +240,7 @@ impl Inspect<()> for TwoPhase {
 #[derive(Clone, Default, Hash)]
 pub struct Checker;
 
-impl History<TwoPhase> for Checker {
+impl PropertyMonitor<TwoPhase> for Checker {
     fn observe(
         &mut self,
         observation: &Observation<'_, TwoPhase>,

@@ -5,7 +5,7 @@ use quorate_core::{Argument, Language};
 use yew::{Html, component, html};
 
 use super::workspace::{TEST_RUNS, Workspace, use_workspace};
-use crate::jobs::{HuntPhase, HuntReport, JobReport};
+use crate::jobs::{JobReport, RandomTestPhase, RandomTestReport};
 use crate::state::use_app;
 use crate::text::code_editor as texts;
 use crate::widgets::{Icon, icon};
@@ -15,13 +15,13 @@ pub(super) fn RandomTest() -> Html {
     let (language, workspace) = (use_app().language(), use_workspace());
     let state = workspace.tests.state();
     let report = match state.progress.as_ref().map(|progress| &progress.report) {
-        Some(JobReport::Hunt(report)) => Some(report),
+        Some(JobReport::RandomTest(report)) => Some(report),
         _ => None,
     };
     let runs = report.map_or(0, |report| report.runs);
     let not_checked = report.map_or(&[][..], |report| &report.not_checked);
-    let has_passed =
-        not_checked.is_empty() && report.is_some_and(|it| it.phase == HuntPhase::NothingFound);
+    let has_passed = not_checked.is_empty()
+        && report.is_some_and(|it| it.phase == RandomTestPhase::NothingFound);
     let is_searching = state.is_busy() && report.is_none_or(|it| it.violation.is_none());
     let counts = [runs, TEST_RUNS].map(|count| Argument::Number(count as i64));
     let label = texts::RUNS_PASSED.with(counts).render(language);
@@ -53,11 +53,15 @@ pub(super) fn RandomTest() -> Html {
     }
 }
 
-fn failure_details(report: &HuntReport, workspace: &Workspace, language: Language) -> Option<Html> {
+fn failure_details(
+    report: &RandomTestReport,
+    workspace: &Workspace,
+    language: Language,
+) -> Option<Html> {
     let violation = report.violation.as_ref()?;
     let (seed, count) = (Argument::Number(violation.seed as i64), violation.actions.into());
     let details = match report.phase {
-        HuntPhase::Found => texts::MINIMIZED_ACTIONS.with([seed, count]),
+        RandomTestPhase::Found => texts::MINIMIZED_ACTIONS.with([seed, count]),
         _ if workspace.tests.state().is_busy() => texts::MINIMIZING.with([seed]),
         _ => texts::NOT_MINIMIZED.with([seed]),
     };

@@ -19,7 +19,8 @@ use super::document::Document;
 use super::rerun::{repeat, skip_idle_start};
 use crate::drafts;
 use crate::jobs::{
-    FaultLevel, HuntRequest, JobHandle, JobPhase, JobReport, JobRequest, LabTestsRequest, use_job,
+    FaultLevel, JobHandle, JobPhase, JobReport, JobRequest, LabTestsRequest, RandomTestRequest,
+    use_job,
 };
 use crate::navigation::replace;
 use crate::platform::browser;
@@ -181,7 +182,7 @@ impl Workspace {
         self.app.dispatch(AppAction::SetPlaying(false));
         reveal(".test-results");
         let Document::Step(step) = self.document() else {
-            return self.tests.start(JobRequest::Hunt(HuntRequest {
+            return self.tests.start(JobRequest::RandomTest(RandomTestRequest {
                 protocol: String::new(),
                 script: script(&Scenario::new(scenario.setup)),
                 faults: FaultLevel::Heavy,

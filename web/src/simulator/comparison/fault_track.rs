@@ -1,7 +1,7 @@
 //! A timeline of the injected faults, drawn between the space-time diagrams of two protocols.
 
 use quorate_core::{Meta, Tick};
-use quorate_diagram::{Diagram, Font, Point, Shape};
+use quorate_diagram::{Font, Point, Shape, SpaceTimeDiagram};
 use quorate_scenario::describe_action;
 use quorate_simulator::ScheduledAction;
 use yew::{Html, Properties, component, html, use_node_ref};
@@ -29,11 +29,11 @@ pub(crate) fn FaultTrack(props: &FaultTrackProps) -> Html {
     let (width, _) = use_element_size(&host).unwrap_or_default();
     let (from, to) = props.window;
     let pixels_per_tick =
-        (f64::from(width) - Diagram::LANES_LEFT).max(1.0) / (to - from).max(1) as f64;
+        (f64::from(width) - SpaceTimeDiagram::LANES_LEFT).max(1.0) / (to - from).max(1) as f64;
     let mut next_free_x = f64::NEG_INFINITY;
     let marks = actions(&sim).into_iter().filter(|(at, _)| (from..=to).contains(at));
     let marks = marks.map(|(at, text)| {
-        let x = Diagram::LANES_LEFT + (at - from) as f64 * pixels_per_tick;
+        let x = SpaceTimeDiagram::LANES_LEFT + (at - from) as f64 * pixels_per_tick;
         let end = x + LABEL_GAP + FONT.width(&text);
         let fits = x >= next_free_x && end <= f64::from(width);
         if fits {

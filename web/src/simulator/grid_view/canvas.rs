@@ -2,7 +2,7 @@
 
 use gloo::utils::window;
 use quorate_core::{Compartment, NodeId};
-use quorate_diagram::{GridCell, GridScene, Insets, Size};
+use quorate_diagram::{GridCell, GridDiagram, Insets, Size};
 use quorate_simulator::EventKind;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -21,9 +21,9 @@ const GAPLESS_PITCH_MAX: f64 = 2.0;
 /// Height of the legend below the grid, in pixels.
 const LEGEND_HEIGHT: f64 = 28.0;
 
-/// The grid scene for a run, and the state of the canvas that displays it.
+/// The grid diagram for a run, and the state of the canvas that displays it.
 pub(super) struct GridCanvas {
-    pub(super) scene: GridScene,
+    pub(super) diagram: GridDiagram,
     canvas: NodeRef,
     size: (u32, u32),
     context: Option<CanvasRenderingContext2d>,
@@ -46,7 +46,7 @@ impl GridCanvas {
     ) -> Self {
         let area = Size::new(f64::from(size.0), f64::from(size.1));
         Self {
-            scene: GridScene::new(nodes, area, &insets(margins)),
+            diagram: GridDiagram::new(nodes, area, &insets(margins)),
             canvas,
             size,
             context: None,
@@ -68,7 +68,7 @@ impl GridCanvas {
         let previous_sync =
             self.synced_to.filter(|(branch, events)| *branch == position.0 && *events < position.1);
         let affected_nodes = previous_sync.and_then(|(_, events)| affected_nodes(session, events));
-        self.scene.update(world, affected_nodes.as_deref());
+        self.diagram.update(world, affected_nodes.as_deref());
         self.synced_to = Some(position);
     }
 
@@ -87,22 +87,22 @@ impl GridCanvas {
         }
         if self.context.is_none() {
             self.context = self.init_context();
-            self.scene.invalidate_all();
+            self.diagram.invalidate_all();
         }
         let Some(context) = &self.context else { return };
-        let changed = self.scene.take_changed();
-        let pitch = self.scene.pitch;
-        if changed.len() >= self.scene.cells().len() {
+        let changed = self.diagram.take_changed();
+        let pitch = self.diagram.pitch;
+        if changed.len() >= self.diagram.cells().len() {
             // The cells may have moved, so clear the whole canvas.
             context.clear_rect(0.0, 0.0, f64::from(self.size.0), f64::from(self.size.1));
         }
         for index in &changed {
-            let center = self.scene.at(*index);
+            let center = self.diagram.at(*index);
             context.clear_rect(center.x - pitch / 2.0, center.y - pitch / 2.0, pitch, pitch);
         }
         for (kind, color) in GridCell::ALL.into_iter().zip(&self.colors) {
             let indices =
-                changed.iter().filter(|index| self.scene.cells().get(**index) == Some(&kind));
+                changed.iter().filter(|index| self.diagram.cells().get(**index) == Some(&kind));
             context.set_fill_style_str(color);
             self.fill_cells(context, indices, cell_width(kind, pitch));
         }
@@ -117,9 +117,9 @@ impl GridCanvas {
         if cell_width < CIRCLE_WIDTH_MIN {
             // Snap to whole pixels to avoid blurring.
             let corner_offset =
-                ((self.scene.pitch - cell_width) / 2.0).floor() - self.scene.pitch / 2.0;
+                ((self.diagram.pitch - cell_width) / 2.0).floor() - self.diagram.pitch / 2.0;
             for cell_index in indices {
-                let center = self.scene.at(*cell_index);
+                let center = self.diagram.at(*cell_index);
                 context.fill_rect(
                     center.x + corner_offset,
                     center.y + corner_offset,
@@ -131,7 +131,7 @@ impl GridCanvas {
         }
         context.begin_path();
         for cell_index in indices {
-            let center = self.scene.at(*cell_index);
+            let center = self.diagram.at(*cell_index);
             context.move_to(center.x + cell_width / 2.0, center.y);
             // `arc` fails only if the radius is negative.
             let _ = context.arc(center.x, center.y, cell_width / 2.0, 0.0, std::f64::consts::TAU);

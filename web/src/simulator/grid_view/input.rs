@@ -34,7 +34,7 @@ impl GridInput {
                 return;
             }
             let location = event_position(&host, &event);
-            let node = canvas.borrow().scene.node_at(location);
+            let node = canvas.borrow().diagram.node_at(location);
             let target = node.map_or(Selection::Nothing, Selection::Node);
             app.dispatch(AppAction::Select(target));
             if node.is_some() {
@@ -52,7 +52,7 @@ impl GridInput {
         let canvas = SharedCanvas::clone(&self.canvas);
         Callback::from(move |event: MouseEvent| {
             let location = event_position(&host, &event);
-            if let Some(node) = canvas.borrow().scene.node_at(location) {
+            if let Some(node) = canvas.borrow().diagram.node_at(location) {
                 event.prevent_default();
                 let target = Selection::Node(node);
                 dispatcher.dispatch(AppAction::Select(target));
@@ -74,7 +74,7 @@ impl GridInput {
             }
             let selected = sim.selection().node().filter(|node| !node.is_client());
             let select = |direction| {
-                let next = canvas.borrow().scene.next(selected, direction);
+                let next = canvas.borrow().diagram.next(selected, direction);
                 if let Some(node) = next {
                     sim.app.dispatch(AppAction::Select(Selection::Node(node)));
                 }
@@ -85,10 +85,10 @@ impl GridInput {
                 "ArrowDown" => select(Direction::new(0.0, 1.0)),
                 "ArrowUp" => select(Direction::new(0.0, -1.0)),
                 "Enter" if sim.app.tool == Tool::Cut => {
-                    cut(&sim, &canvas, canvas.borrow().scene.bisect_at(selected));
+                    cut(&sim, &canvas, canvas.borrow().diagram.bisect_at(selected));
                 }
                 "Enter" => {
-                    let position = selected.and_then(|node| canvas.borrow().scene.place(node));
+                    let position = selected.and_then(|node| canvas.borrow().diagram.place(node));
                     if let (Some(node), Some(location)) = (selected, position) {
                         let target = MenuTarget::Selection(Selection::Node(node));
                         sim.app.dispatch(AppAction::OpenMenu(target, to_pixels(location)));
@@ -129,7 +129,7 @@ impl GridInput {
         Callback::from(move |event: PointerEvent| {
             if let Some((from, _)) = *cut {
                 let line = [from, event_position(&host, &event)];
-                cut.set(Some((from, canvas.borrow().scene.cut_by(line))));
+                cut.set(Some((from, canvas.borrow().diagram.cut_by(line))));
             }
         })
     }
@@ -142,7 +142,8 @@ impl GridInput {
             if let Some((from, _)) = *gesture {
                 gesture.set(None);
                 canvas.borrow_mut().ignores_next_click = true;
-                let final_cut = canvas.borrow().scene.cut_by([from, event_position(&host, &event)]);
+                let final_cut =
+                    canvas.borrow().diagram.cut_by([from, event_position(&host, &event)]);
                 cut(&sim, &canvas, final_cut);
             }
         })
@@ -158,7 +159,7 @@ impl GridInput {
 /// Partitions the network along the cut line and switches back to the select tool.
 fn cut(sim: &SimulatorContext, canvas: &SharedCanvas, cut: Option<GridCut>) {
     let Some(cut) = cut else { return };
-    let [left, right] = canvas.borrow().scene.sides(cut);
+    let [left, right] = canvas.borrow().diagram.sides(cut);
     sim.session.act(Action::Cut { left, right, one_way: false });
     sim.app.dispatch(AppAction::SetTool(Tool::Select));
 }

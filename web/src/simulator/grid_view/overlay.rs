@@ -15,7 +15,7 @@ const FONT: Font = Font::regular(12.0);
 
 /// Renders the SVG layer above the canvas.
 pub(super) fn overlay(sim: &SimulatorContext, canvas: &GridCanvas, gesture: PartitionDrag) -> Html {
-    let grid = &canvas.scene;
+    let grid = &canvas.diagram;
     let residue = sim.session.read(|session| {
         let curves = SpreadCurves::new(session.world(), session.timeline().branch());
         curves.residue.filter(|_| !grid.is_partitioned())
@@ -33,7 +33,7 @@ pub(super) fn overlay(sim: &SimulatorContext, canvas: &GridCanvas, gesture: Part
 /// Outlines the cells that the update is predicted to reach, labeled with the expected residue (the
 /// fraction of nodes that never receive the update).
 fn predicted_extent(sim: &SimulatorContext, canvas: &GridCanvas, residue: f64) -> Shape {
-    let grid = &canvas.scene;
+    let grid = &canvas.diagram;
     let extent = grid.wave(1.0 - residue);
     let percentage = Argument::Percentage(Ratio::new((residue * 10_000.0).round() as u64, 10_000));
     let name = texts::EXPECTED_RESIDUE.with([percentage]).render(sim.language());
@@ -51,12 +51,12 @@ fn predicted_extent(sim: &SimulatorContext, canvas: &GridCanvas, residue: f64) -
 /// Draws the path by which the update reached a node, and the peers to which the node forwarded the
 /// update.
 fn propagation_path(sim: &SimulatorContext, canvas: &GridCanvas, node: NodeId) -> Option<Shape> {
-    let origin = canvas.scene.place(node)?;
+    let origin = canvas.diagram.place(node)?;
     let trace = sim.session.read(|session| {
         Some(PropagationTrace::new(session.world().history()?.propagation()?, node))
     });
     let trace = trace.unwrap_or_default();
-    let position_of = |node: NodeId| canvas.scene.place(node);
+    let position_of = |node: NodeId| canvas.diagram.place(node);
     let path: Vec<Point> = trace.path.iter().filter_map(|it| position_of(it.node)).collect();
     let recipients = trace.sends.iter().filter_map(|(send, is_first_delivery)| {
         let class =
@@ -64,7 +64,7 @@ fn propagation_path(sim: &SimulatorContext, canvas: &GridCanvas, node: NodeId) -
         let destination = position_of(send.to)?;
         Some([polyline(class, &[origin, destination]), Shape::circle(class, 4.0).at(destination)])
     });
-    let radius = (canvas.scene.pitch * 0.7).max(7.0);
+    let radius = (canvas.diagram.pitch * 0.7).max(7.0);
     let label_position = Point::new(origin.x + radius + 5.0, origin.y + 4.0);
     let shape = Shape::group("propagation")
         .with(polyline("propagation-path", &path))

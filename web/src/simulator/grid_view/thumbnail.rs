@@ -1,7 +1,7 @@
 //! The grid thumbnail for the gallery.
 
 use quorate_diagram::svg::{self, DocumentOptions};
-use quorate_diagram::{GridCell, GridScene, Insets, Shape, Size};
+use quorate_diagram::{GridCell, GridDiagram, Insets, Shape, Size};
 use quorate_simulator::World;
 
 use super::canvas::cell_width;
@@ -9,13 +9,13 @@ use super::cell_class;
 
 /// Renders the grid as an SVG of the given size, using the page's colors.
 pub(crate) fn thumbnail(world: &World, size: Size) -> String {
-    let mut scene = GridScene::new(world.processes().len(), size, &Insets::default());
-    scene.update(world, None);
+    let mut diagram = GridDiagram::new(world.processes().len(), size, &Insets::default());
+    diagram.update(world, None);
     let paths = GridCell::ALL.map(|kind| {
-        let side = cell_width(kind, scene.pitch);
-        let cells = scene.cells().iter().enumerate().filter(|(_, cell)| **cell == kind);
+        let side = cell_width(kind, diagram.pitch);
+        let cells = diagram.cells().iter().enumerate().filter(|(_, cell)| **cell == kind);
         let squares = cells.map(|(index, _)| {
-            let position = scene.at(index);
+            let position = diagram.at(index);
             format!("M{} {}h{side}v{side}h-{side}z", position.x.floor(), position.y.floor())
         });
         Shape::path(cell_class(kind), &squares.collect::<String>()).set("fill", "currentColor")

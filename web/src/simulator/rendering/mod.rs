@@ -1,4 +1,4 @@
-//! Renders the cluster view's SVG. The scene is rebuilt when an event changes the simulation;
+//! Renders the cluster view's SVG. The diagram is rebuilt when an event changes the simulation;
 //! between events, only message positions and timers are updated.
 
 mod playback;
@@ -7,7 +7,7 @@ mod static_image;
 
 use quorate_core::{NodeId, Tick};
 use quorate_diagram::{
-    ClusterDrawing, ClusterOptions, ClusterScene, Frame, Highlights, Point, Shape,
+    ClusterDiagram, ClusterDrawing, ClusterOptions, Frame, Highlights, Point, Shape,
 };
 use yew::Html;
 
@@ -18,20 +18,21 @@ pub(crate) use playback::run_frame;
 pub(crate) use renderer::{ClusterRenderer, OverlayMargins, ViewOptions, id_prefix};
 pub(crate) use static_image::static_svg;
 
-/// The cluster view's SVG element and the scene that it displays.
+/// The cluster view's SVG element and the diagram that it displays.
 pub(crate) struct ClusterSvg {
     root: ShapeElement,
-    scene: Option<ClusterScene>,
+    diagram: Option<ClusterDiagram>,
     drawing: ClusterDrawing,
     frame: Frame,
-    scene_key: Option<SceneKey>,
+    diagram_key: Option<DiagramKey>,
     /// The line that the user is drawing with the partition tool.
     cut_line: Option<Shape>,
 }
 
-/// The cache key for the scene. While the key is unchanged, only positions and timers are redrawn.
+/// The cache key for the diagram. While the key is unchanged, only positions and timers are
+/// redrawn.
 #[derive(PartialEq)]
-struct SceneKey {
+struct DiagramKey {
     branch: usize,
     events: u64,
     digest: u64,
@@ -44,10 +45,10 @@ impl ClusterSvg {
     pub(crate) fn new(id_prefix: &'static str) -> Option<Self> {
         Some(Self {
             root: ShapeElement::root(id_prefix)?,
-            scene: None,
+            diagram: None,
             drawing: ClusterDrawing::default(),
             frame: Frame::default(),
-            scene_key: None,
+            diagram_key: None,
             cut_line: None,
         })
     }
@@ -64,20 +65,20 @@ impl ClusterSvg {
 
     /// Returns the positions of all nodes.
     pub(crate) fn nodes(&self) -> Vec<(NodeId, Point)> {
-        let nodes = self.scene.iter().flat_map(|scene| &scene.nodes);
+        let nodes = self.diagram.iter().flat_map(|diagram| &diagram.nodes);
         nodes.map(|node| (node.id, node.at)).collect()
     }
 
     /// Returns the position of `target` at time `clock`.
     pub(crate) fn position(&self, target: Selection, clock: Tick) -> Option<Point> {
-        let scene = self.scene.as_ref()?;
+        let diagram = self.diagram.as_ref()?;
         match target {
-            Selection::Node(node) => scene.position(node),
+            Selection::Node(node) => diagram.position(node),
             Selection::Link(one, other) => {
-                Some(scene.position(one)?.lerp(scene.position(other)?, 0.5))
+                Some(diagram.position(one)?.lerp(diagram.position(other)?, 0.5))
             }
             Selection::Message(id) => {
-                let message = scene.messages.iter().find(|message| message.id == id)?;
+                let message = diagram.messages.iter().find(|message| message.id == id)?;
                 let duration = message.arrives.saturating_sub(message.sent).max(1) as f64;
                 let progress = clock.saturating_sub(message.sent) as f64 / duration;
                 Some(message.start.lerp(message.end, progress.min(1.0)))
@@ -95,30 +96,30 @@ impl ClusterSvg {
         animates: bool,
     ) {
         let (world, timeline) = (session.world(), session.timeline());
-        let scene_key = SceneKey {
+        let diagram_key = DiagramKey {
             branch: timeline.current(),
             events: world.events(),
             digest: world.digest(),
             options: *options,
             highlights: highlights.clone(),
         };
-        let scene = self.scene.get_or_insert_with(|| ClusterScene::new(world, options));
-        if self.scene_key.as_ref() != Some(&scene_key) {
-            scene.set_options(world, options);
-            scene.update(world);
-            self.drawing.update(scene, highlights);
-            self.scene_key = Some(scene_key);
+        let diagram = self.diagram.get_or_insert_with(|| ClusterDiagram::new(world, options));
+        if self.diagram_key.as_ref() != Some(&diagram_key) {
+            diagram.set_options(world, options);
+            diagram.update(world);
+            self.drawing.update(diagram, highlights);
+            self.diagram_key = Some(diagram_key);
         }
-        scene.frame(timeline.clock(), &mut self.frame);
+        diagram.frame(timeline.clock(), &mut self.frame);
         if !animates {
-            scene.pin_messages(&mut self.frame);
+            diagram.pin_messages(&mut self.frame);
         }
         self.update_dom();
     }
 
     fn update_dom(&mut self) {
-        if let Some(scene) = &self.scene {
-            let shape = self.drawing.shape(scene, &self.frame);
+        if let Some(diagram) = &self.diagram {
+            let shape = self.drawing.shape(diagram, &self.frame);
             self.root.update(&shape.with_all(self.cut_line.clone()));
         }
     }

@@ -2,13 +2,13 @@
 
 use quorate_core::Tick;
 use quorate_diagram::svg::{self, DocumentOptions};
-use quorate_diagram::{ClusterOptions, ClusterScene, Frame};
+use quorate_diagram::{ClusterDiagram, ClusterOptions, Frame};
 use quorate_simulator::World;
 
 /// Renders the simulation at `tick` as an SVG that is styled by the page's style sheets.
 pub(crate) fn static_svg(world: &World, tick: Tick, options: &ClusterOptions) -> String {
-    let scene = ClusterScene::new(world, options);
+    let diagram = ClusterDiagram::new(world, options);
     let mut frame = Frame::default();
-    scene.frame(tick, &mut frame);
-    svg::cluster(&scene, &frame, &DocumentOptions { title: "", style: None })
+    diagram.frame(tick, &mut frame);
+    svg::cluster(&diagram, &frame, &DocumentOptions { title: "", style: None })
 }

@@ -3,7 +3,9 @@
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Language, Text, Tick};
 use quorate_diagram::svg::{self, DocumentOptions};
-use quorate_diagram::{ClusterOptions, ClusterScene, Diagram, DiagramOptions, Frame, Style};
+use quorate_diagram::{
+    ClusterDiagram, ClusterOptions, Frame, SpaceTimeDiagram, SpaceTimeOptions, Style,
+};
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
 use quorate_scenario::{Scenario, script};
 use quorate_simulator::{Detail, Record, Run, World};
@@ -133,7 +135,7 @@ fn cluster_svg(
     document_options: &DocumentOptions<'_>,
     language: Language,
 ) -> String {
-    let scene = ClusterScene::new(
+    let diagram = ClusterDiagram::new(
         session.world(),
         &ClusterOptions {
             language,
@@ -142,8 +144,8 @@ fn cluster_svg(
         },
     );
     let mut frame = Frame::default();
-    scene.frame(session.timeline().clock(), &mut frame);
-    svg::cluster(&scene, &frame, document_options)
+    diagram.frame(session.timeline().clock(), &mut frame);
+    svg::cluster(&diagram, &frame, document_options)
 }
 
 fn diagram(
@@ -154,11 +156,11 @@ fn diagram(
 ) -> String {
     let (world, record) = record(session, excerpt);
     let (from, to) = excerpt.window;
-    let options = DiagramOptions {
+    let options = SpaceTimeOptions {
         hidden_kinds: excerpt.hidden_kinds,
-        ..DiagramOptions::standalone(&world, from, to, language)
+        ..SpaceTimeOptions::standalone(&world, from, to, language)
     };
-    let diagram = Diagram::new(&world, &record.events, None, &options);
+    let diagram = SpaceTimeDiagram::new(&world, &record.events, None, &options);
     svg::diagram(&diagram, document_options)
 }
 

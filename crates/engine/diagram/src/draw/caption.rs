@@ -8,7 +8,7 @@ use quorate_core::Tone;
 
 use super::label::{CellStyle, Label};
 use super::participant::{LEASE_SIZE, headline_font};
-use crate::cluster::ClusterScene;
+use crate::cluster::ClusterDiagram;
 use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::layout::{DetailLevel, Layout};
@@ -86,14 +86,14 @@ impl Detail {
     pub(super) fn label(
         self,
         node: &NodeVisual,
-        scene: &ClusterScene,
+        diagram: &ClusterDiagram,
         cells: Option<CellStyle>,
     ) -> Option<Label> {
-        let layout = &scene.layout;
+        let layout = &diagram.layout;
         let role = || {
             let size = if layout.radius >= 34.0 { 14.0 } else { Font::LABEL.size };
             let font = Font { size, is_bold: node.tone != Tone::Neutral || node.is_crowned() };
-            let text = node.role_text(scene.options.language);
+            let text = node.role_text(diagram.options.language);
             if font.width(&text) > layout.caption.width + ROLE_OVERHANG_MAX {
                 Label::join(false, &Label::two_lines("label", font, &text))
             } else {

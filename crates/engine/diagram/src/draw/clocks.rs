@@ -1,11 +1,11 @@
 //! Renders logical timestamps as a layer over the space-time diagram.
 
 use crate::clocks::{ClockKind, EventTimestamps};
-use crate::diagram::{Diagram, EventPoint};
 use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::number::push_line;
 use crate::shape::Shape;
+use crate::space_time::{EventPoint, SpaceTimeDiagram};
 
 const FONT: Font = Font::regular(11.0);
 const LABEL_HEIGHT: f64 = 12.0;
@@ -27,7 +27,7 @@ pub struct ClockLabel {
     pub text: String,
 }
 
-impl Diagram {
+impl SpaceTimeDiagram {
     /// Labels as many events as fit without overlap, starting with the selected event. More labels
     /// fit when the user zooms in.
     #[must_use]

@@ -10,7 +10,7 @@ use super::link::{links, requests};
 use super::message::MessageDrawing;
 use super::{Highlights, Selection, participant, partition};
 use crate::class::{self, TONES};
-use crate::cluster::{ClusterScene, EntryText};
+use crate::cluster::{ClusterDiagram, EntryText};
 use crate::font::Font;
 use crate::frame::Frame;
 use crate::geometry::{Area, Point, Size};
@@ -24,8 +24,8 @@ use crate::slot::CaptionPosition;
 const POSITIONS_HEIGHT_MIN: f64 = 70.0;
 const TWO_LINES_HEIGHT_MIN: f64 = 80.0;
 
-/// A cache of the [`ClusterScene`] shapes that do not change between events. All frames share these
-/// shapes.
+/// A cache of the [`ClusterDiagram`] shapes that do not change between events. All frames share
+/// these shapes.
 #[derive(Default)]
 pub struct ClusterDrawing {
     highlights: Highlights,
@@ -48,52 +48,53 @@ struct NodeLabels {
 }
 
 impl ClusterDrawing {
-    /// Rebuilds the cached shapes after the scene or the highlights have changed.
-    pub fn update(&mut self, scene: &ClusterScene, highlights: &Highlights) {
-        let cells = cell_style(scene);
+    /// Rebuilds the cached shapes after the diagram or the highlights have changed.
+    pub fn update(&mut self, diagram: &ClusterDiagram, highlights: &Highlights) {
+        let cells = cell_style(diagram);
         if self.highlights != *highlights || self.cells != cells {
             *self = Self { highlights: highlights.clone(), cells, ..Self::default() };
         }
-        self.update_labels(scene);
-        let mut captions = self.draw_bodies(scene);
-        let walls = partition::walls(&scene.partition, &mut self.placement);
+        self.update_labels(diagram);
+        let mut captions = self.draw_bodies(diagram);
+        let walls = partition::walls(&diagram.partition, &mut self.placement);
         let (roles, details) = Detail::ALL.split_at(1);
         // In a crowded layout, only the selected node shows all details.
-        let selected = highlights.selection.node().filter(|_| !scene.layout.has_cell_rows);
+        let selected = highlights.selection.node().filter(|_| !diagram.layout.has_cell_rows);
         if let Some(node) = selected.filter(|node| !node.is_client()) {
             Detail::ALL
                 .iter()
-                .for_each(|it| self.try_add_detail(scene, &mut captions, node.index(), *it));
+                .for_each(|it| self.try_add_detail(diagram, &mut captions, node.index(), *it));
         }
-        self.try_add_details(scene, &mut captions, roles);
-        let client_captions = captions.iter_mut().skip(scene.nodes.len());
-        for (client, caption) in scene.clients.iter().zip(client_captions) {
-            for (detail, label) in participant::client_labels(client, scene.options.language) {
+        self.try_add_details(diagram, &mut captions, roles);
+        let client_captions = captions.iter_mut().skip(diagram.nodes.len());
+        for (client, caption) in diagram.clients.iter().zip(client_captions) {
+            for (detail, label) in participant::client_labels(client, diagram.options.language) {
                 caption.try_add_detail(detail, label, &[], &mut self.placement);
             }
         }
-        self.try_add_details(scene, &mut captions, details);
+        self.try_add_details(diagram, &mut captions, details);
         for (caption, group) in captions.iter().zip(&mut self.participants) {
             caption.draw(group);
         }
         self.leases = captions.iter().map(|caption| caption.area_of(Detail::Lease)).collect();
         if highlights.is_static {
-            self.label_violations(scene, &captions);
+            self.label_violations(diagram, &captions);
         }
-        let (regions, titles) = partition::regions(scene, &mut self.placement);
-        let groups = self.group_backgrounds(scene, &captions);
-        let links = links(scene, highlights).with(requests(scene, &self.placement));
+        let (regions, titles) = partition::regions(diagram, &mut self.placement);
+        let groups = self.group_backgrounds(diagram, &captions);
+        let links = links(diagram, highlights).with(requests(diagram, &self.placement));
         self.background = vec![regions, groups, links, walls, titles];
-        let legend = self.legend(scene);
+        let legend = self.legend(diagram);
         self.background.extend(legend);
-        self.messages.update(scene, highlights);
+        self.messages.update(diagram, highlights);
     }
 
     /// Adds a label to each node at which a property was violated, if there is space.
-    fn label_violations(&mut self, scene: &ClusterScene, captions: &[Caption]) {
-        let text = labels::VIOLATED_HERE.as_str(scene.options.language);
+    fn label_violations(&mut self, diagram: &ClusterDiagram, captions: &[Caption]) {
+        let text = labels::VIOLATED_HERE.as_str(diagram.options.language);
         let label = Label::text("violated", Font::LABEL_BOLD, text);
-        for ((node, caption), group) in scene.nodes.iter().zip(captions).zip(&mut self.participants)
+        for ((node, caption), group) in
+            diagram.nodes.iter().zip(captions).zip(&mut self.participants)
         {
             let owner = Owner::Violation(node.id.index());
             if self.highlights.violations.contains(node.id)
@@ -108,13 +109,13 @@ impl ClusterDrawing {
     /// Draws a legend in a bottom corner to explain the outlines of committed and uncommitted
     /// entries. The legend appears only in a static view, and only if an uncommitted entry is
     /// visible.
-    fn legend(&mut self, scene: &ClusterScene) -> Option<Shape> {
-        let cell_rows = scene.nodes.iter().filter_map(|node| node.cell_row.as_ref());
+    fn legend(&mut self, diagram: &ClusterDiagram) -> Option<Shape> {
+        let cell_rows = diagram.nodes.iter().filter_map(|node| node.cell_row.as_ref());
         let mut cells = cell_rows.filter(|it| it.epoch_name.is_some()).flat_map(|it| &it.cells);
         let is_needed = self.highlights.is_static
             && !self.highlights.has_log_table
-            && scene.meta.service != Service::SingleDecision
-            && scene.layout.caption.height >= POSITIONS_HEIGHT_MIN
+            && diagram.meta.service != Service::SingleDecision
+            && diagram.layout.caption.height >= POSITIONS_HEIGHT_MIN
             && cells.any(|cell| !cell.committed);
         if !is_needed {
             return None;
@@ -123,7 +124,7 @@ impl ClusterDrawing {
         let entry = |class, text: &Phrase<0>| {
             let swatch = Shape::rect("", Area::around(Point::default(), size), 3.5);
             let swatch = Label { shape: Shape::group(class).with(swatch), size };
-            let text = Label::text("remark", Font::LABEL, text.as_str(scene.options.language));
+            let text = Label::text("remark", Font::LABEL, text.as_str(diagram.options.language));
             Label::join(true, &[swatch, text])
         };
         let entries = [
@@ -131,7 +132,7 @@ impl ClusterDrawing {
             entry("cell epoch-0", &labels::LEGEND_UNCOMMITTED),
         ];
         let (legend, available_area) =
-            (Label::join(true, &entries), scene.layout.bounds.expanded(-10.0));
+            (Label::join(true, &entries), diagram.layout.bounds.expanded(-10.0));
         let at = |left| {
             Area::at(Point::new(left, available_area.bottom - legend.size.height), legend.size)
         };
@@ -141,10 +142,10 @@ impl ClusterDrawing {
         Some(legend.centered_in(area, Point::default()))
     }
 
-    /// Renders one frame of the scene that was last passed to [`Self::update`].
+    /// Renders one frame of the diagram that was last passed to [`Self::update`].
     #[must_use]
-    pub fn shape(&self, scene: &ClusterScene, frame: &Frame) -> Shape {
-        let mut root = Shape::root("stage", scene.options.size);
+    pub fn shape(&self, diagram: &ClusterDiagram, frame: &Frame) -> Shape {
+        let mut root = Shape::root("stage", diagram.options.size);
         self.background.iter().for_each(|layer| root.push(layer.clone()));
         for (tone, path) in TONES.into_iter().zip(&frame.merged_paths) {
             if !path.is_empty() {
@@ -153,39 +154,39 @@ impl ClusterDrawing {
         }
         let mut nodes = Shape::group("nodes");
         for (index, mut shape) in self.participants.iter().cloned().enumerate() {
-            if let Some((node, left)) = scene.nodes.get(index).zip(frame.timers.get(index))
+            if let Some((node, left)) = diagram.nodes.get(index).zip(frame.timers.get(index))
                 && *left > 0.0
             {
-                shape.push(participant::timer(node, *left, &scene.layout));
+                shape.push(participant::timer(node, *left, &diagram.layout));
             }
-            if let Some((node, Some(area))) = scene.nodes.get(index).zip(self.leases.get(index))
+            if let Some((node, Some(area))) = diagram.nodes.get(index).zip(self.leases.get(index))
                 && let Some(lease) = node.lease_at(frame.time)
             {
                 shape.push(
-                    participant::lease(lease, scene.options.language).centered_in(*area, node.at),
+                    participant::lease(lease, diagram.options.language).centered_in(*area, node.at),
                 );
             }
             nodes.push(shape);
         }
-        let messages = self.messages.layers(scene, frame, &self.highlights, &self.placement);
+        let messages = self.messages.layers(diagram, frame, &self.highlights, &self.placement);
         root.with_all(messages).with(nodes)
     }
 
-    fn update_labels(&mut self, scene: &ClusterScene) {
+    fn update_labels(&mut self, diagram: &ClusterDiagram) {
         let highlights = &self.highlights;
         let cells = (!highlights.has_log_table).then_some(self.cells);
         let mut previous_labels = std::mem::take(&mut self.labels).into_iter();
-        for node in &scene.nodes {
+        for node in &diagram.nodes {
             let cached = previous_labels.next().filter(|labels| labels.revision == node.revision);
             self.labels.push(cached.unwrap_or_else(|| {
-                let is_detailed = scene.layout.detail > DetailLevel::Dot
+                let is_detailed = diagram.layout.detail > DetailLevel::Dot
                     && (highlights.selection == Selection::Node(node.id)
-                        && !scene.layout.has_cell_rows
+                        && !diagram.layout.has_cell_rows
                         || highlights.subjects.len() == 1 && highlights.subjects.contains(node.id)
-                        || highlights.is_static && scene.nodes.len() <= CIRCLE_NODES_MAX);
+                        || highlights.is_static && diagram.nodes.len() <= CIRCLE_NODES_MAX);
                 let details = Detail::ALL.map(|detail| {
-                    let is_shown = is_detailed || detail.fits_by_default(&scene.layout);
-                    is_shown.then(|| detail.label(node, scene, cells)).flatten()
+                    let is_shown = is_detailed || detail.fits_by_default(&diagram.layout);
+                    is_shown.then(|| detail.label(node, diagram, cells)).flatten()
                 });
                 NodeLabels { revision: node.revision, details }
             }));
@@ -194,10 +195,10 @@ impl ClusterDrawing {
 
     /// Resets the label placement, then draws the participants and reserves the areas that they
     /// cover. Returns an empty caption for each participant.
-    fn draw_bodies(&mut self, scene: &ClusterScene) -> Vec<Caption> {
-        let (layout, highlights) = (&scene.layout, &self.highlights);
+    fn draw_bodies(&mut self, diagram: &ClusterDiagram) -> Vec<Caption> {
+        let (layout, highlights) = (&diagram.layout, &self.highlights);
         self.placement =
-            Placement::new(scene.options.insets.inner_area(scene.options.size).expanded(-1.0));
+            Placement::new(diagram.options.insets.inner_area(diagram.options.size).expanded(-1.0));
         self.participants.clear();
         let mut captions = Vec::new();
         let mut add = |shape, body: Area, is_round, slot, may_move| {
@@ -212,14 +213,14 @@ impl ClusterDrawing {
             }
             captions.push(Caption::new(Owner::Caption(index), body, slot, may_move));
         };
-        for node in &scene.nodes {
+        for node in &diagram.nodes {
             let is_selected = highlights.selection == Selection::Node(node.id);
             let may_move = highlights.is_static || is_selected && !layout.has_cell_rows;
-            let shape = participant::node(node, scene, highlights);
+            let shape = participant::node(node, diagram, highlights);
             let is_round = !highlights.subjects.contains(node.id);
             add(shape, layout.node_body(node.at), is_round, layout.slot(node.id.index()), may_move);
         }
-        for client in &scene.clients {
+        for client in &diagram.clients {
             let shape = participant::client(client, layout.client, highlights);
             add(
                 shape,
@@ -236,15 +237,15 @@ impl ClusterDrawing {
     /// lesson step highlights.
     fn try_add_details(
         &mut self,
-        scene: &ClusterScene,
+        diagram: &ClusterDiagram,
         captions: &mut [Caption],
         details: &[Detail],
     ) {
         for detail in details {
             for is_subject in [true, false] {
-                for node in &scene.nodes {
+                for node in &diagram.nodes {
                     if self.highlights.subjects.contains(node.id) == is_subject {
-                        self.try_add_detail(scene, captions, node.id.index(), *detail);
+                        self.try_add_detail(diagram, captions, node.id.index(), *detail);
                     }
                 }
             }
@@ -253,14 +254,15 @@ impl ClusterDrawing {
 
     fn try_add_detail(
         &mut self,
-        scene: &ClusterScene,
+        diagram: &ClusterDiagram,
         captions: &mut [Caption],
         index: usize,
         detail: Detail,
     ) {
         let label = self.labels.get(index).and_then(|it| it.details[detail as usize].clone());
         // If the layout reserves no space for captions, allow captions to overlap links.
-        let peers = if scene.layout.caption.width > 0.0 { &scene.layout.nodes[..] } else { &[] };
+        let peers =
+            if diagram.layout.caption.width > 0.0 { &diagram.layout.nodes[..] } else { &[] };
         if let (Some(label), Some(caption)) = (label, captions.get_mut(index)) {
             caption.try_add_detail(detail, label, peers, &mut self.placement);
         }
@@ -268,17 +270,17 @@ impl ClusterDrawing {
 
     /// Renders the group backgrounds. Each group's label is placed next to the first member that
     /// has space for it.
-    fn group_backgrounds(&mut self, scene: &ClusterScene, captions: &[Caption]) -> Shape {
+    fn group_backgrounds(&mut self, diagram: &ClusterDiagram, captions: &[Caption]) -> Shape {
         let mut layer = Shape::group("group-backgrounds");
-        let width = 2.6 * scene.layout.radius;
-        for (index, group) in scene.group_backgrounds.iter().enumerate() {
+        let width = 2.6 * diagram.layout.radius;
+        for (index, group) in diagram.group_backgrounds.iter().enumerate() {
             let region = Shape::group(&format!("group-background {}", group.tint))
                 .with(Shape::path("", &group.connectors).number("stroke-width", width / 5.0))
                 .with(Shape::path("", &group.path).number("stroke-width", width));
             layer = layer.with_child_at(index, region);
             let label = Label::text("group-label", Font::LABEL_BOLD, &group.label);
             let members = || group.members.iter().filter_map(|it| captions.get(it.index()));
-            let area = [&scene.layout.nodes[..], &[]].into_iter().find_map(|peers| {
+            let area = [&diagram.layout.nodes[..], &[]].into_iter().find_map(|peers| {
                 members().find_map(|member| {
                     let body = member.body.expanded(3.0);
                     self.placement.claim_around(Owner::Group(index), body, label.size, peers)
@@ -293,11 +295,11 @@ impl ClusterDrawing {
 }
 
 /// Chooses one cell style for all nodes, so that their logs can be compared.
-fn cell_style(scene: &ClusterScene) -> CellStyle {
-    let caption = scene.layout.caption;
-    let has_positions = scene.meta.service != Service::SingleDecision;
+fn cell_style(diagram: &ClusterDiagram) -> CellStyle {
+    let caption = diagram.layout.caption;
+    let has_positions = diagram.meta.service != Service::SingleDecision;
     let two_lines = CellStyle { is_large: true, has_positions, has_two_lines: true };
-    let mut cell_rows = scene.nodes.iter().filter_map(|node| node.cell_row.as_ref());
+    let mut cell_rows = diagram.nodes.iter().filter_map(|node| node.cell_row.as_ref());
     if caption.height >= TWO_LINES_HEIGHT_MIN
         && cell_rows.all(|it| {
             it.epoch_name.is_some() && two_lines.cells_fitting(it, caption.width) == it.cells.len()
@@ -306,10 +308,10 @@ fn cell_style(scene: &ClusterScene) -> CellStyle {
         return two_lines;
     }
     CellStyle {
-        is_large: scene.layout.detail == DetailLevel::Full,
+        is_large: diagram.layout.detail == DetailLevel::Full,
         has_positions: has_positions
             && caption.height >= POSITIONS_HEIGHT_MIN
-            && scene.options.entries == EntryText::Epoch,
+            && diagram.options.entries == EntryText::Epoch,
         has_two_lines: false,
     }
 }

@@ -5,7 +5,7 @@ use quorate_core::NodeId;
 
 use super::{Highlights, Selection};
 use crate::class::{self, TONES};
-use crate::cluster::{ClusterScene, LinkState, LinkVisual};
+use crate::cluster::{ClusterDiagram, LinkState, LinkVisual};
 use crate::geometry::{Area, Size};
 use crate::number::{Coordinate, push_line};
 use crate::placement::Placement;
@@ -14,13 +14,14 @@ use crate::shape::Shape;
 const DOT_SPACING: f64 = 6.0;
 
 /// Renders all links, with the relation arrows on top.
-pub(super) fn links(scene: &ClusterScene, highlights: &Highlights) -> Shape {
+pub(super) fn links(diagram: &ClusterDiagram, highlights: &Highlights) -> Shape {
     let mut layer = Shape::group("links");
-    for visual in &scene.links {
-        let is_leader = |node: NodeId| scene.nodes.get(node.index()).is_some_and(|it| it.is_leader);
+    for visual in &diagram.links {
+        let is_leader =
+            |node: NodeId| diagram.nodes.get(node.index()).is_some_and(|it| it.is_leader);
         layer.push(link(visual, is_leader(visual.from) || is_leader(visual.to), highlights));
     }
-    for (tone, paths) in TONES.into_iter().zip(&scene.relations) {
+    for (tone, paths) in TONES.into_iter().zip(&diagram.relations) {
         layer.push(Shape::path(&format!("relation {}", class::tone(tone)), &paths.lines));
         layer.push(Shape::path(&format!("relation-head {}", class::tone(tone)), &paths.heads));
     }
@@ -29,9 +30,9 @@ pub(super) fn links(scene: &ClusterScene, highlights: &Highlights) -> Shape {
 
 /// Renders a dotted line from each waiting client to the node that handles its request. The line
 /// leaves gaps for labels.
-pub(super) fn requests(scene: &ClusterScene, placement: &Placement) -> Shape {
+pub(super) fn requests(diagram: &ClusterDiagram, placement: &Placement) -> Shape {
     let mut dots = String::new();
-    for (from, to) in scene.clients.iter().filter_map(|it| Some((it.at, it.server?))) {
+    for (from, to) in diagram.clients.iter().filter_map(|it| Some((it.at, it.server?))) {
         for dot in 0..(from.distance(to) / DOT_SPACING) as u32 {
             let at = from.translated(from.direction(to), DOT_SPACING * f64::from(dot));
             if placement.is_free(&Area::around(at, Size::new(DOT_SPACING, DOT_SPACING))) {

@@ -6,7 +6,7 @@ use quorate_core::Tone;
 use super::label::Label;
 use super::link::rotated;
 use super::{Highlights, Selection};
-use crate::cluster::{ClusterScene, Density};
+use crate::cluster::{ClusterDiagram, Density};
 use crate::font::Font;
 use crate::frame::{Frame, MessagePosition};
 use crate::geometry::{Area, Direction, Point, Size};
@@ -37,7 +37,7 @@ const DISK: &str = "M-4 -3a4 2 0 0 0 8 0a4 2 0 0 0-8 0v6a4 2 0 0 0 8 0v-6";
 /// The cached message shapes. In most frames, only their positions change.
 #[derive(Default)]
 pub(super) struct MessageDrawing {
-    /// One entry per message in the scene.
+    /// One entry per message in the diagram.
     cached: Vec<CachedMessage>,
     has_pills: bool,
 }
@@ -60,7 +60,7 @@ struct Pill {
 }
 
 impl CachedMessage {
-    fn new(message: &MessageVisual, scene: &ClusterScene, highlights: &Highlights) -> Self {
+    fn new(message: &MessageVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> Self {
         let class = format!("message {}{}", class::tone(message.tone), state_class(message));
         let group = if message.is_unsent() {
             // The message does not exist in the simulator yet, so it cannot be selected.
@@ -73,9 +73,9 @@ impl CachedMessage {
             .with_accessible_name(&message.name)
             .with(rotated(Shape::path("head", HEAD), message.angle));
         let mut cached = Self { visual: message.clone(), arrowhead, pills: Vec::new() };
-        if has_pills(scene, highlights) {
+        if has_pills(diagram, highlights) {
             let (name, details) = split_label(&message.label);
-            let dropped = labels::DROPPED.as_str(scene.options.language);
+            let dropped = labels::DROPPED.as_str(diagram.options.language);
             let details = if message.is_blocked_by_partition { dropped } else { details };
             cached.add_pill(name, details);
             if !details.is_empty() {
@@ -169,9 +169,9 @@ impl CachedMessage {
 
 /// True if pills are enabled. A static view labels the most important messages even if many
 /// messages are in flight.
-fn has_pills(scene: &ClusterScene, highlights: &Highlights) -> bool {
-    scene.density == Density::Pills
-        || highlights.is_static && scene.layout.detail >= DetailLevel::Headline
+fn has_pills(diagram: &ClusterDiagram, highlights: &Highlights) -> bool {
+    diagram.density == Density::Pills
+        || highlights.is_static && diagram.layout.detail >= DetailLevel::Headline
 }
 
 /// The class suffix for a message that will be lost or is waiting in a queue.
@@ -189,16 +189,16 @@ fn head_area(tip: Point, forward: Direction) -> Area {
 
 impl MessageDrawing {
     /// Updates the cached shapes. Unchanged messages keep their existing shapes. The cache and the
-    /// scene's messages are both sorted by ID.
-    pub(super) fn update(&mut self, scene: &ClusterScene, highlights: &Highlights) {
-        let has_pills = has_pills(scene, highlights);
+    /// diagram's messages are both sorted by ID.
+    pub(super) fn update(&mut self, diagram: &ClusterDiagram, highlights: &Highlights) {
+        let has_pills = has_pills(diagram, highlights);
         let is_same_pill_mode = std::mem::replace(&mut self.has_pills, has_pills) == has_pills;
         let mut old_cache = std::mem::take(&mut self.cached).into_iter().peekable();
-        for message in scene.messages.iter().filter(|_| scene.density != Density::Merged) {
+        for message in diagram.messages.iter().filter(|_| diagram.density != Density::Merged) {
             while old_cache.next_if(|entry| entry.visual.id < message.id).is_some() {}
             let reused = old_cache.next_if(|entry| is_same_pill_mode && entry.visual == *message);
             self.cached
-                .push(reused.unwrap_or_else(|| CachedMessage::new(message, scene, highlights)));
+                .push(reused.unwrap_or_else(|| CachedMessage::new(message, diagram, highlights)));
         }
     }
 
@@ -206,7 +206,7 @@ impl MessageDrawing {
     /// `placement` leaves free. A message whose pill does not fit is drawn as an arrowhead only.
     pub(super) fn layers(
         &self,
-        scene: &ClusterScene,
+        diagram: &ClusterDiagram,
         frame: &Frame,
         highlights: &Highlights,
         placement: &Placement,
@@ -215,12 +215,12 @@ impl MessageDrawing {
         let all = self.cached.iter().zip(frame.messages.iter().copied());
         let mut shown: Vec<VisibleMessage<'_>> = all
             .filter(|(it, position)| {
-                position.opacity > 0.0 && is_shown(&it.visual, scene, highlights)
+                position.opacity > 0.0 && is_shown(&it.visual, diagram, highlights)
             })
             .map(|(it, position)| (it, position, None))
             .collect();
         if self.has_pills {
-            add_pills(&mut shown, scene, highlights, &mut placement);
+            add_pills(&mut shown, diagram, highlights, &mut placement);
         }
         let (mut trails, mut messages) = (Shape::group("trails"), Shape::group("messages"));
         for (index, (message, mut position, shape)) in shown.into_iter().enumerate() {
@@ -240,7 +240,7 @@ impl MessageDrawing {
                     shape
                 }
             };
-            if (scene.density == Density::Pills || shape.is_some())
+            if (diagram.density == Density::Pills || shape.is_some())
                 && visual.id.from != visual.id.to
             {
                 let class = format!("trail {}{}", class::tone(visual.tone), state_class(visual));
@@ -261,7 +261,7 @@ type VisibleMessage<'a> = (&'a CachedMessage, MessagePosition, Option<Shape>);
 
 fn add_pills(
     shown: &mut [VisibleMessage<'_>],
-    scene: &ClusterScene,
+    diagram: &ClusterDiagram,
     highlights: &Highlights,
     placement: &mut Placement,
 ) {
@@ -281,7 +281,7 @@ fn add_pills(
             // labels are allowed.
             let is_held = visual.delivery == Delivery::Held;
             let max = if visual.is_waiting() && !is_held { WAITING_LABELS_MAX } else { LABELS_MAX };
-            if labeled.len() >= max || LabelPriority::of(visual, scene, highlights) != priority {
+            if labeled.len() >= max || LabelPriority::of(visual, diagram, highlights) != priority {
                 continue;
             }
             let is_repeated = labeled.iter().any(|it| {
@@ -290,7 +290,7 @@ fn add_pills(
             });
             let is_minor = visual.is_blocked_by_partition
                 || visual.tone == Tone::Heartbeat
-                || scene.density != Density::Pills;
+                || diagram.density != Density::Pills;
             *shape = if is_held && is_repeated {
                 None
             } else if visual.is_waiting() {
@@ -311,12 +311,12 @@ fn add_pills(
 
 /// True if the message is drawn. A static view hides routine messages, except those just sent by a
 /// highlighted participant.
-fn is_shown(message: &MessageVisual, scene: &ClusterScene, highlights: &Highlights) -> bool {
+fn is_shown(message: &MessageVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> bool {
     let is_routine =
         highlights.hidden_messages.contains(&message.id) && !message.is_blocked_by_partition;
     !highlights.is_static
         || message.is_waiting()
-        || is_just_sent_by_subject(message, scene, highlights)
+        || is_just_sent_by_subject(message, diagram, highlights)
         || !(message.is_unsent() || is_routine)
 }
 
@@ -324,10 +324,10 @@ fn is_shown(message: &MessageVisual, scene: &ClusterScene, highlights: &Highligh
 /// several events.
 fn is_just_sent_by_subject(
     message: &MessageVisual,
-    scene: &ClusterScene,
+    diagram: &ClusterDiagram,
     highlights: &Highlights,
 ) -> bool {
-    message.sent == scene.now && highlights.subjects.contains(message.id.from)
+    message.sent == diagram.now && highlights.subjects.contains(message.id.from)
 }
 
 /// A message's priority when there is not enough space to label every message. Variants are ordered
@@ -353,12 +353,12 @@ impl LabelPriority {
         Self::Routine,
     ];
 
-    fn of(message: &MessageVisual, scene: &ClusterScene, highlights: &Highlights) -> Self {
+    fn of(message: &MessageVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> Self {
         let (from, to) = (message.id.from, message.id.to);
         // During playback, the priority must not change from one event to the next.
         let is_new = highlights.is_static
-            && (message.cause == scene.events
-                || is_just_sent_by_subject(message, scene, highlights));
+            && (message.cause == diagram.events
+                || is_just_sent_by_subject(message, diagram, highlights));
         if highlights.selection == Selection::Message(message.id) || is_new && to.is_client() {
             Self::Selected
         } else if from == to {

@@ -4,7 +4,6 @@
 mod caption;
 mod clocks;
 mod cluster;
-mod diagram;
 mod highlights;
 mod history;
 mod label;
@@ -13,6 +12,7 @@ mod message;
 mod participant;
 mod partition;
 mod plot;
+mod space_time;
 
 pub use clocks::ClockLabel;
 pub use cluster::ClusterDrawing;

@@ -8,7 +8,7 @@ use quorate_core::{Language, NodeId, Shape as Outline, Status, Tick};
 use super::caption::Detail;
 use super::label::Label;
 use super::{Highlights, Selection};
-use crate::cluster::{ClientVisual, ClusterScene};
+use crate::cluster::{ClientVisual, ClusterDiagram};
 use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::layout::{DetailLevel, Layout};
@@ -115,12 +115,12 @@ pub(super) fn headline_font(node: &NodeVisual, layout: &Layout) -> Option<Font> 
 }
 
 /// Renders a node without its timer and caption.
-pub(super) fn node(node: &NodeVisual, scene: &ClusterScene, highlights: &Highlights) -> Shape {
-    let (layout, radius) = (&scene.layout, scene.layout.radius);
+pub(super) fn node(node: &NodeVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> Shape {
+    let (layout, radius) = (&diagram.layout, diagram.layout.radius);
     let outline = if node.is_down() { Outline::DottedRing } else { node.role.shape };
     let outline = if node.is_crowned() { "is-leader" } else { class::shape(outline) };
     let class = ["node", class::tone(node.tone), outline, class::status(node.status)];
-    let role = node.role_text(scene.options.language);
+    let role = node.role_text(diagram.options.language);
     let name = node.name.replacen(&node.label, &role, 1);
     let mut shape = group(node.id, &class.join(" "), &name, highlights).at(node.at);
     shape.push(Shape::circle("halo", layout.outer_radius() + 2.0));

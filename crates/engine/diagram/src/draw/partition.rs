@@ -2,7 +2,7 @@
 //! regions is drawn as a brick wall.
 
 use super::label::Label;
-use crate::cluster::ClusterScene;
+use crate::cluster::ClusterDiagram;
 use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::number::push_point;
@@ -40,23 +40,23 @@ pub(super) fn walls(partition: &Partition, placement: &mut Placement) -> Shape {
 }
 
 /// Renders two layers: one for the regions, and one for the region titles and wall labels.
-pub(super) fn regions(scene: &ClusterScene, placement: &mut Placement) -> (Shape, Shape) {
+pub(super) fn regions(diagram: &ClusterDiagram, placement: &mut Placement) -> (Shape, Shape) {
     let (mut regions, mut titles) = (Shape::group("regions"), Shape::group("region-titles"));
-    for (index, region) in scene.partition.regions.iter().enumerate() {
+    for (index, region) in diagram.partition.regions.iter().enumerate() {
         let tone = class::tone(region.tone);
         regions
             .push(Shape::path(&format!("region {tone}"), &rounded_polygon_path(&region.outline)));
-        if let Some(title) = title(region, Owner::Region(index), scene, placement) {
+        if let Some(title) = title(region, Owner::Region(index), diagram, placement) {
             let name = format!("{}, {}", region.title, region.progress_label);
             titles.push(
                 title.set("class", &format!("region-title {tone}")).with_accessible_name(&name),
             );
         }
     }
-    let text = labels::PARTITION.as_str(scene.options.language);
+    let text = labels::PARTITION.as_str(diagram.options.language);
     let wall_label = Label::text("partition-label", Font::LABEL_BOLD, text);
     let wall_label = wall_label.boxed("partition-badge", Size::new(20.0, 10.0));
-    for (index, &[from, to]) in scene.partition.boundaries.iter().enumerate() {
+    for (index, &[from, to]) in diagram.partition.boundaries.iter().enumerate() {
         let (top, bottom) = if from.y < to.y { (from, to) } else { (to, from) };
         let mut areas = [0.05, 0.95, 0.12, 0.88]
             .into_iter()
@@ -77,10 +77,10 @@ pub(super) fn regions(scene: &ClusterScene, placement: &mut Placement) -> (Shape
 fn title(
     region: &Region,
     owner: Owner,
-    scene: &ClusterScene,
+    diagram: &ClusterDiagram,
     placement: &mut Placement,
 ) -> Option<Shape> {
-    let bounds = scene.layout.bounds;
+    let bounds = diagram.layout.bounds;
     let size = if bounds.width() < 600.0 { 13.0 } else { 17.0 };
     let heading = Label::text("size", Font::bold(size), &region.title);
     let [first, second] = Label::two_lines("remark", Font::LABEL, region.progress_label);

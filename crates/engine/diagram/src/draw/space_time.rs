@@ -3,11 +3,11 @@
 use quorate_core::Tone;
 
 use crate::class;
-use crate::diagram::{ConePaths, Diagram, LABEL_FONT, TOP_MARGIN};
 use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::labels;
 use crate::shape::Shape;
+use crate::space_time::{ConePaths, LABEL_FONT, SpaceTimeDiagram, TOP_MARGIN};
 
 /// The minimum distance between lane names. If the lanes are closer together, some names are
 /// omitted.
@@ -19,7 +19,7 @@ const BAR_HEIGHT_NEUTRAL: f64 = 4.0;
 const BAR_LANE_FRACTION: f64 = 0.7;
 const CAPTION_FONT: Font = Font::bold(11.0);
 
-impl Diagram {
+impl SpaceTimeDiagram {
     /// Renders the diagram.
     #[must_use]
     pub fn shape(&self) -> Shape {

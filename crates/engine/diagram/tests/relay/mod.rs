@@ -158,7 +158,7 @@ impl Protocol for Relay {
     type Message = Message;
     type Timer = Timer;
     type Durable = Disk;
-    type History = ();
+    type Monitor = ();
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = &[];

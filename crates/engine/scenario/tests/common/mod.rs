@@ -113,7 +113,7 @@ impl Protocol for NoOpProtocol {
     type Message = Infallible;
     type Timer = Infallible;
     type Durable = ();
-    type History = ();
+    type Monitor = ();
 
     const META: &'static Meta = &META;
     const PROPERTIES: &'static [Property] = &[];

@@ -2,10 +2,10 @@
 //! request also increments the counter, and the node responds once the write is durable.
 
 use quorate_core::{
-    AnyProtocol, Cluster, Command, Cx, Durable, Environment, History, Inspect, KindCode, Message,
+    AnyProtocol, Cluster, Command, Cx, Durable, Environment, Inspect, KindCode, Message,
     MessageView, Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome,
-    Parameters, Property, PropertyReport, Protocol, Recipients, Role, Service, Shape, Summary,
-    TimerCode, TimerInfo, TimerKind, Tone, Transport, entry,
+    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, Recipients, Role, Service,
+    Shape, Summary, TimerCode, TimerInfo, TimerKind, Tone, Transport, entry,
 };
 
 quorate_core::phrases! {
@@ -119,7 +119,7 @@ impl Protocol for Beats {
     type Message = Beat;
     type Timer = BeatTimer;
     type Durable = Count;
-    type History = DurabilityChecker;
+    type Monitor = DurabilityChecker;
 
     const META: &'static Meta = &TEST_META;
     const PROPERTIES: &'static [Property] = PROPERTIES;
@@ -176,7 +176,7 @@ impl Inspect<Count> for Beats {
 #[derive(Clone, Default, Hash)]
 pub(crate) struct DurabilityChecker;
 
-impl History<Beats> for DurabilityChecker {
+impl PropertyMonitor<Beats> for DurabilityChecker {
     fn observe(
         &mut self,
         observation: &Observation<'_, Beats>,

@@ -107,7 +107,7 @@ struct Propagation {
     max_delay: u64,
 }
 
-impl quorate_core::History<AntiEntropy> for History {
+impl quorate_core::PropertyMonitor<AntiEntropy> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, AntiEntropy>,

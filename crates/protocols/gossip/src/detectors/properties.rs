@@ -203,7 +203,7 @@ impl Mistakes {
     }
 }
 
-impl quorate_core::History<Heartbeats> for History {
+impl quorate_core::PropertyMonitor<Heartbeats> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Heartbeats>,

@@ -65,7 +65,7 @@ struct SiteSnapshot {
     acked: SortedSet<MailId>,
 }
 
-impl quorate_core::History<DirectMail> for History {
+impl quorate_core::PropertyMonitor<DirectMail> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, DirectMail>,

@@ -114,7 +114,7 @@ struct TrackedRumor {
 
 type View<'a> = Cluster<'a, RumorMongering>;
 
-impl quorate_core::History<RumorMongering> for History {
+impl quorate_core::PropertyMonitor<RumorMongering> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, RumorMongering>,

@@ -29,7 +29,7 @@ struct SyncCluster {
     /// The cycle in which each site first received a rumor from a peer.
     arrivals: Vec<u64>,
     reply_count: u64,
-    history: Option<Rc<dyn quorate_core::AnyHistory>>,
+    history: Option<Rc<dyn quorate_core::AnyMonitor>>,
     violated: Vec<&'static str>,
     reached: Vec<&'static str>,
 }

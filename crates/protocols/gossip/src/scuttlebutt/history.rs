@@ -88,7 +88,7 @@ impl Participant {
     }
 }
 
-impl quorate_core::History<Scuttlebutt> for History {
+impl quorate_core::PropertyMonitor<Scuttlebutt> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Scuttlebutt>,

@@ -154,7 +154,7 @@ fn is_down_or_left(node: NodeId, cluster: &View<'_>) -> bool {
         || cluster.volatile(node).is_some_and(Swim::has_left)
 }
 
-impl quorate_core::History<Swim> for History {
+impl quorate_core::PropertyMonitor<Swim> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, Swim>,

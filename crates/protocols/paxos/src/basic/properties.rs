@@ -70,7 +70,7 @@ fn progress_deadline(parameters: &Parameters, _nodes: usize) -> Tick {
     settings.retry_max.max(settings.retry_min) * 20 + 2 * SECOND
 }
 
-impl quorate_core::History<BasicPaxos> for History {
+impl quorate_core::PropertyMonitor<BasicPaxos> for History {
     fn observe(
         &mut self,
         observation: &PaxosObservation<'_>,

@@ -73,7 +73,7 @@ fn progress_deadline(parameters: &Parameters, _nodes: usize) -> Tick {
     settings.retry_max.max(settings.retry_min) * 20 + 2 * SECOND
 }
 
-impl quorate_core::History<FastPaxos> for History {
+impl quorate_core::PropertyMonitor<FastPaxos> for History {
     fn observe(
         &mut self,
         observation: &FastPaxosObservation<'_>,

@@ -77,7 +77,7 @@ struct Tally {
     voters: NodeSet,
 }
 
-impl quorate_core::History<MultiPaxos> for History {
+impl quorate_core::PropertyMonitor<MultiPaxos> for History {
     fn observe(
         &mut self,
         observation: &Observation<'_, MultiPaxos>,

@@ -6,7 +6,7 @@
 
 use quorate_catalog::CatalogExample;
 use quorate_core::{Language, NodeId, Tone};
-use quorate_diagram::{CellVisual, ClusterOptions, ClusterScene, NodeVisual};
+use quorate_diagram::{CellVisual, ClusterDiagram, ClusterOptions, NodeVisual};
 
 use super::check_every_step;
 
@@ -110,9 +110,9 @@ fn claims(text: &str) -> Vec<Claim> {
     claims
 }
 
-fn is_shown(claim: &Claim, scene: &ClusterScene, highlighted: &[NodeId]) -> bool {
+fn is_shown(claim: &Claim, diagram: &ClusterDiagram, highlighted: &[NodeId]) -> bool {
     let count = |predicate: &dyn Fn(&NodeVisual) -> bool| {
-        scene.nodes.iter().filter(|it| predicate(it)).count()
+        diagram.nodes.iter().filter(|it| predicate(it)).count()
     };
     let leads = |node: &NodeVisual| node.tone == Tone::Leader;
     match claim {
@@ -124,28 +124,28 @@ fn is_shown(claim: &Claim, scene: &ClusterScene, highlighted: &[NodeId]) -> bool
         Claim::IsDown(id) => count(&|it| it.id == *id && it.is_down()) == 1,
         Claim::IsUp(id) => count(&|it| it.id == *id && !it.is_down()) == 1,
         Claim::HasResponse(id) => {
-            scene.clients.iter().any(|it| it.id == *id && it.pending.is_empty())
+            diagram.clients.iter().any(|it| it.id == *id && it.pending.is_empty())
         }
         Claim::EqualLogs => {
             let end =
                 |node: &NodeVisual| node.cell_row.as_ref()?.cells.last().map(CellVisual::title);
-            scene.nodes.iter().all(|node| end(node) == end(&scene.nodes[0]))
+            diagram.nodes.iter().all(|node| end(node) == end(&diagram.nodes[0]))
         }
         Claim::Leaders(leaders) => count(&leads) == *leaders,
         Claim::ReplicaCount(command, copies) => {
-            let cell_rows = scene.nodes.iter().filter_map(|node| node.cell_row.as_ref());
+            let cell_rows = diagram.nodes.iter().filter_map(|node| node.cell_row.as_ref());
             cell_rows.filter(|it| it.cells.iter().any(|cell| cell.text == *command)).count()
                 == *copies
         }
         Claim::ProgressCount(counted) => {
-            let nodes = scene.nodes.iter().filter(|node| highlighted.contains(&node.id));
+            let nodes = diagram.nodes.iter().filter(|node| highlighted.contains(&node.id));
             nodes.filter_map(|node| node.meter.as_ref()).all(|meter| meter.counted == *counted)
         }
         Claim::StoredValue(binding) => {
             count(&|it| it.headline == *binding || it.badge.split(" · ").any(|it| it == binding))
                 > 0
         }
-        Claim::NoMessage(word) => scene.messages.iter().all(|it| !it.label.contains(word)),
+        Claim::NoMessage(word) => diagram.messages.iter().all(|it| !it.label.contains(word)),
     }
 }
 
@@ -157,15 +157,15 @@ fn cluster_view_matches_step_text() {
         let side = context.timed_step.step.side as usize;
         let is_incident = context.name.starts_with(CatalogExample::INCIDENT);
         let worlds = if is_incident { &context.worlds[side..=side] } else { &context.worlds[..] };
-        let scenes = worlds.iter().map(|world| context.scene(world, size, Language::English));
-        let scenes: Vec<ClusterScene> = scenes.collect();
+        let diagrams = worlds.iter().map(|world| context.diagram(world, size, Language::English));
+        let diagrams: Vec<ClusterDiagram> = diagrams.collect();
         for text in [context.step.title, context.step.text].map(|it| it.as_str(Language::English)) {
             for claim in claims(text) {
                 checked += 1;
                 let holds =
-                    scenes.iter().any(|it| is_shown(&claim, it, &context.timed_step.step.nodes));
+                    diagrams.iter().any(|it| is_shown(&claim, it, &context.timed_step.step.nodes));
                 failures.check(holds, || {
-                    let nodes = scenes.iter().flat_map(|scene| &scene.nodes);
+                    let nodes = diagrams.iter().flat_map(|diagram| &diagram.nodes);
                     let shown: Vec<&str> = nodes.map(|node| node.name.as_str()).collect();
                     format!("{}: {claim:?} in {text:?}, but the view shows {shown:?}", context.name)
                 });

@@ -99,9 +99,9 @@ fn collect_text_boxes<'a>(
 
 /// Returns the label layout problems in one cluster view.
 fn problems(context: &StepContext<'_>, side: usize, size: Size, language: Language) -> Vec<String> {
-    let scene = context.scene(&context.worlds[side], size, language);
+    let diagram = context.diagram(&context.worlds[side], size, language);
     let highlights = context.highlights(side);
-    let shape = context.shape(&scene, &highlights);
+    let shape = context.shape(&diagram, &highlights);
     let (mut boxes, mut problems) = (Vec::new(), Vec::new());
     collect_text_boxes(&shape, Point::default(), "", &mut boxes);
     for (index, text_box) in boxes.iter().enumerate() {
@@ -120,10 +120,10 @@ fn problems(context: &StepContext<'_>, side: usize, size: Size, language: Langua
             problems.push(format!("{text:?} overlaps {:?}", other.text.content()));
         }
     }
-    for node in scene.nodes.iter().filter(|node| highlights.subjects.contains(node.id)) {
+    for node in diagram.nodes.iter().filter(|node| highlights.subjects.contains(node.id)) {
         let id = format!("node-{}", node.id);
         let has_role = boxes.iter().any(|it| it.owner == id && it.text.class() == "label");
-        if !has_role && scene.nodes.len() <= SMALL_CLUSTER_MAX {
+        if !has_role && diagram.nodes.len() <= SMALL_CLUSTER_MAX {
             problems.push(format!("the role of {} is missing", node.id));
         }
     }

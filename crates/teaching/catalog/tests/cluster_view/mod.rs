@@ -9,7 +9,8 @@ mod subjects;
 use quorate_catalog::{CatalogExample, examples};
 use quorate_core::{Language, LessonStep};
 use quorate_diagram::{
-    ClusterDrawing, ClusterOptions, ClusterScene, EntryText, Frame, Highlights, Shape, Sides, Size,
+    ClusterDiagram, ClusterDrawing, ClusterOptions, EntryText, Frame, Highlights, Shape, Sides,
+    Size,
 };
 use quorate_lesson::{Lesson, LessonPlayer, TimedStep};
 use quorate_scenario::limits::NODES_MAX;
@@ -30,11 +31,11 @@ struct StepContext<'a> {
 }
 
 impl StepContext<'_> {
-    fn scene(&self, world: &World, size: Size, language: Language) -> ClusterScene {
+    fn diagram(&self, world: &World, size: Size, language: Language) -> ClusterDiagram {
         let entries =
             if self.lesson.mentions_commands() { EntryText::Command } else { EntryText::Epoch };
         let defaults = ClusterOptions { shows_unsent: true, ..ClusterOptions::default() };
-        ClusterScene::new(
+        ClusterDiagram::new(
             world,
             &ClusterOptions { size, language, entries, sides: self.sides, ..defaults },
         )
@@ -46,11 +47,11 @@ impl StepContext<'_> {
         Highlights { is_static: true, subjects: Group::new(subjects), ..Highlights::default() }
     }
 
-    fn shape(&self, scene: &ClusterScene, highlights: &Highlights) -> Shape {
+    fn shape(&self, diagram: &ClusterDiagram, highlights: &Highlights) -> Shape {
         let (mut drawing, mut frame) = (ClusterDrawing::default(), Frame::default());
-        drawing.update(scene, highlights);
-        scene.frame(self.timed_step.tick, &mut frame);
-        drawing.shape(scene, &frame)
+        drawing.update(diagram, highlights);
+        diagram.frame(self.timed_step.tick, &mut frame);
+        drawing.shape(diagram, &frame)
     }
 }
 

@@ -14,13 +14,13 @@ fn raft_partition_has_vertical_boundary_between_minority_and_majority() {
         examples().filter(|it| it.group == "raft" && it.example.id == "partition");
     let (mut positions, mut boundary_count) = (Vec::new(), 0);
     check_steps(matching_examples, |context, _| {
-        let scene = context.scene(&context.worlds[0], SIZES[0], Language::English);
-        positions.push(scene.layout.nodes.clone());
-        let [[top, bottom]] = scene.partition.boundaries[..] else { return };
+        let diagram = context.diagram(&context.worlds[0], SIZES[0], Language::English);
+        positions.push(diagram.layout.nodes.clone());
+        let [[top, bottom]] = diagram.partition.boundaries[..] else { return };
         boundary_count += 1;
         assert!((top.x - bottom.x).abs() < 1e-6, "{top:?} {bottom:?}");
         let regions =
-            scene.partition.regions.iter().map(|it| (&*it.title, it.progress_label, it.tone));
+            diagram.partition.regions.iter().map(|it| (&*it.title, it.progress_label, it.tone));
         assert_eq!(
             regions.collect::<Vec<_>>(),
             [
@@ -28,7 +28,7 @@ fn raft_partition_has_vertical_boundary_between_minority_and_majority() {
                 ("majority: 3 of 5", "can elect a leader and commit", Tone::Success)
             ]
         );
-        assert!(scene.links.iter().all(|link| link.state != LinkState::Cut));
+        assert!(diagram.links.iter().all(|link| link.state != LinkState::Cut));
     });
     assert!(boundary_count >= 2 && positions.iter().all(|it| *it == positions[0]));
 }
@@ -38,22 +38,22 @@ fn partition_boundaries_avoid_nodes_and_block_messages() {
     let mut dropped = 0;
     check_every_step(|context, failures| {
         for size in SIZES {
-            let scene = context.scene(&context.worlds[0], size, Language::English);
-            let [[from, to]] = scene.partition.boundaries[..] else { continue };
+            let diagram = context.diagram(&context.worlds[0], size, Language::English);
+            let [[from, to]] = diagram.partition.boundaries[..] else { continue };
             let signed_distance = |at: quorate_diagram::Point| {
                 ((to.x - from.x) * (at.y - from.y) - (to.y - from.y) * (at.x - from.x))
                     / from.distance(to)
             };
             let is_clear =
-                scene.nodes.iter().all(|it| signed_distance(it.at).abs() > scene.layout.radius);
+                diagram.nodes.iter().all(|it| signed_distance(it.at).abs() > diagram.layout.radius);
             failures.check(is_clear, || {
                 format!("{}: the partition boundary touches a node", context.name)
             });
             for (index, message) in
-                scene.messages.iter().enumerate().filter(|(_, it)| it.is_blocked_by_partition)
+                diagram.messages.iter().enumerate().filter(|(_, it)| it.is_blocked_by_partition)
             {
                 let mut frame = Frame::default();
-                scene.frame(message.arrives, &mut frame);
+                diagram.frame(message.arrives, &mut frame);
                 let Some(last) = frame.messages.get(index) else { continue };
                 let is_at_boundary = signed_distance(last.at).abs() < 40.0
                     && signed_distance(message.start.lerp(message.end, last.progress))

@@ -4,7 +4,8 @@
 use quorate_core::Language;
 use quorate_core::time::MILLISECOND;
 use quorate_diagram::{
-    Area, AttributeValue, ClusterDrawing, ClusterScene, Font, Frame, Highlights, Point, Shape, Size,
+    Area, AttributeValue, ClusterDiagram, ClusterDrawing, Font, Frame, Highlights, Point, Shape,
+    Size,
 };
 
 use super::check_every_step;
@@ -55,7 +56,7 @@ fn collect_boxes<'a>(
     shape.children().iter().for_each(|child| collect_boxes(child, origin, shape.class(), boxes));
 }
 
-fn problems(scene: &ClusterScene, boxes: &[(&str, Area)]) -> Vec<String> {
+fn problems(diagram: &ClusterDiagram, boxes: &[(&str, Area)]) -> Vec<String> {
     let mut problems = Vec::new();
     for (index, (kind, area)) in boxes.iter().enumerate() {
         for (other, _) in boxes[..index].iter().filter(|(_, other)| {
@@ -64,17 +65,19 @@ fn problems(scene: &ClusterScene, boxes: &[(&str, Area)]) -> Vec<String> {
         }) {
             problems.push(format!("a {kind} overlaps a {other}"));
         }
-        for Point { x, y } in scene.layout.nodes.iter().copied() {
+        for Point { x, y } in diagram.layout.nodes.iter().copied() {
             let nearest =
                 Point::new(x.clamp(area.left, area.right), y.clamp(area.top, area.bottom));
             let corners = [area.left, area.right].map(|it| Point::new(it, area.bottom));
-            let is_inside = |it: &Point| it.distance(Point::new(x, y)) < scene.layout.radius;
+            let is_inside = |it: &Point| it.distance(Point::new(x, y)) < diagram.layout.radius;
             if is_inside(&nearest) && !(*kind == "headline" && corners.iter().all(is_inside)) {
                 problems.push(format!("a {kind} overlaps a node"));
             }
         }
-        let is_crossed =
-            scene.links.iter().any(|it| area.is_crossed_by(it.start, it.end) && !it.to.is_client());
+        let is_crossed = diagram
+            .links
+            .iter()
+            .any(|it| area.is_crossed_by(it.start, it.end) && !it.to.is_client());
         if *kind == "cell" && is_crossed {
             problems.push("a link crosses a cell".to_owned());
         }
@@ -87,15 +90,15 @@ fn labels_do_not_overlap_nodes_cells_or_links() {
     let mut pills = 0;
     check_every_step(|context, failures| {
         for (size, language) in SIZES.into_iter().zip(Language::ALL) {
-            let scene = context.scene(&context.worlds[0], size, language);
+            let diagram = context.diagram(&context.worlds[0], size, language);
             let (mut drawing, mut frame) = (ClusterDrawing::default(), Frame::default());
-            drawing.update(&scene, &Highlights::default());
+            drawing.update(&diagram, &Highlights::default());
             for elapsed in [0, 3, 6, 9, 12, 16] {
-                scene.frame(context.timed_step.tick + elapsed * MILLISECOND, &mut frame);
-                let (shape, mut boxes) = (drawing.shape(&scene, &frame), Vec::new());
+                diagram.frame(context.timed_step.tick + elapsed * MILLISECOND, &mut frame);
+                let (shape, mut boxes) = (drawing.shape(&diagram, &frame), Vec::new());
                 collect_boxes(&shape, Point::default(), "", &mut boxes);
                 pills += boxes.iter().filter(|(kind, _)| *kind == "pill").count();
-                for problem in problems(&scene, &boxes) {
+                for problem in problems(&diagram, &boxes) {
                     failures
                         .add(format!("{}, {size:?}, {elapsed} ms later: {problem}", context.name));
                 }

@@ -2,7 +2,7 @@
 
 use quorate_catalog::examples;
 use quorate_core::Language;
-use quorate_diagram::{ClusterScene, Highlights, Shape, Size};
+use quorate_diagram::{ClusterDiagram, Highlights, Shape, Size};
 use quorate_simulator::Group;
 
 use super::check_steps;
@@ -11,17 +11,17 @@ const PHONE: Size = Size::new(390.0, 452.0);
 
 /// Renders the cluster view at one step of a lesson. `adjust` can change which elements are
 /// highlighted before rendering.
-fn render(example: &str, number: usize, adjust: fn(&ClusterScene, &mut Highlights)) -> Shape {
+fn render(example: &str, number: usize, adjust: fn(&ClusterDiagram, &mut Highlights)) -> Shape {
     let mut shape = None;
     let matching_examples =
         examples().filter(|it| format!("{}/{}", it.group, it.example.id) == example);
     check_steps(matching_examples, |context, _| {
         if context.timed_step.step.index + 1 == number {
             let side = context.timed_step.step.side as usize;
-            let scene = context.scene(&context.worlds[side], PHONE, Language::English);
+            let diagram = context.diagram(&context.worlds[side], PHONE, Language::English);
             let mut highlights = context.highlights(side);
-            adjust(&scene, &mut highlights);
-            shape = Some(context.shape(&scene, &highlights));
+            adjust(&diagram, &mut highlights);
+            shape = Some(context.shape(&diagram, &highlights));
         }
     });
     shape.expect("step exists")
@@ -57,8 +57,8 @@ fn step_message_is_labeled() {
 
 #[test]
 fn step_heartbeat_is_not_hidden() {
-    let shape = render("detectors/spread", 1, |scene, highlights| {
-        highlights.hidden_messages.extend(scene.messages.iter().map(|it| it.id));
+    let shape = render("detectors/spread", 1, |diagram, highlights| {
+        highlights.hidden_messages.extend(diagram.messages.iter().map(|it| it.id));
     });
     assert_eq!(find_by_class(&shape, "message").len(), 1);
 }
@@ -72,7 +72,7 @@ fn message_awaiting_flush_is_drawn() {
 fn only_subjects_are_highlighted() {
     let highlight_count =
         |adjust| find_by_class(&render("incident/etcd-741", 3, adjust), "spotlight").len();
-    assert_eq!(highlight_count(|scene, it| it.subjects = Group::new([scene.clients[0].id])), 1);
+    assert_eq!(highlight_count(|diagram, it| it.subjects = Group::new([diagram.clients[0].id])), 1);
     assert_eq!(highlight_count(|_, highlights| highlights.subjects = Group::default()), 0);
 }
 
@@ -126,14 +126,14 @@ fn lease_counts_down_to_zero() {
         check_steps(
             examples().filter(|it| it.group == group && it.example.id == "lease"),
             |context, _| {
-                let scene = context.scene(&context.worlds[0], PHONE, Language::English);
+                let diagram = context.diagram(&context.worlds[0], PHONE, Language::English);
                 let now = context.timed_step.tick;
-                for node in &scene.nodes {
+                for node in &diagram.nodes {
                     let Some((remaining @ 1.., duration)) = node.lease_at(now) else { continue };
                     assert!(node.is_leader && remaining <= duration, "{}", context.name);
                     assert!(node.lease_at(now + remaining / 2).is_some_and(|it| it.0 < remaining));
                     assert_eq!(node.lease_at(now + 2 * duration), Some((0, duration)));
-                    let shape = context.shape(&scene, &context.highlights(0));
+                    let shape = context.shape(&diagram, &context.highlights(0));
                     let text = format!("lease {} ms", remaining.div_ceil(1_000));
                     assert!(texts(&shape).contains(&&*text), "{}: no {text}", context.name);
                     valid_leases += 1;

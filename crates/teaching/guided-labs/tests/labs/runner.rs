@@ -2,7 +2,7 @@
 
 use quorate_core::Language;
 use quorate_guided_labs::{Counterexample, Depth, TestPlan, TestRun, TestStatus, Tester};
-use quorate_random_testing::{Hunt, Phase, mix_operations};
+use quorate_random_testing::{Phase, RandomTest, mix_operations};
 use quorate_scenario::decode;
 use quorate_simulator::{
     FaultIntensity, PropertyStatus, Record, Run, Setup, Timestamp, generate_trial,
@@ -193,7 +193,7 @@ fn random_runs_send_reads_and_additions_to_a_store_without_a_workload() {
                 else if request.op == "set" {{ reply(request, request.value); }} }}"#
         );
         let protocol = quorate_custom_protocol::compile(&code).expect("the code should compile");
-        let mut hunt = Hunt::new(&Setup::new(protocol, 0), FaultIntensity::Light, 0..20);
+        let mut hunt = RandomTest::new(&Setup::new(protocol, 0), FaultIntensity::Light, 0..20);
         while hunt.advance(100) == Phase::Searching {}
         assert!(hunt.counterexample().is_some(), "{operation}");
         let is_violated = |seed| {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use quorate_core::{Operation, OperationResult, Text};
 
 use super::value::{Reader, Value};
-use super::{AnyHistory, ReadError, messages};
+use super::{AnyMonitor, ReadError, messages};
 use crate::history::History;
 use crate::model::{
     Access, HistoryOf, Keyed, QueueInput, QueueOutput, QueueState, Register, RegisterInput,
@@ -18,11 +18,11 @@ use crate::model::{
 pub struct NeverWrittenValue {
     /// The value.
     pub value: String,
-    /// An argument for [`AnyHistory::set_initial_state`] that adds the value to the initial state.
+    /// An argument for [`AnyMonitor::set_initial_state`] that adds the value to the initial state.
     pub initial_state_argument: String,
 }
 
-impl AnyHistory {
+impl AnyMonitor {
     /// Sets the initial state of every object. Depending on the model, `text` is a value, a list of
     /// values, or the state of a lock. If `text` is invalid, the error describes the expected
     /// format.

@@ -4,7 +4,7 @@ use quorate_catalog::{PROTOCOLS, example};
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Argument, Example, Kind, Language, Service, Tick};
 use quorate_diagram::svg::{self, DocumentOptions};
-use quorate_diagram::{Diagram, DiagramOptions, Size, class};
+use quorate_diagram::{Size, SpaceTimeDiagram, SpaceTimeOptions, class};
 use quorate_scenario::{Scenario, decode};
 use quorate_simulator::{Detail, MessageFilter, Packet, Record, Run, Timestamp};
 use yew::{AttrValue, Html, Properties, component, html, use_memo, use_node_ref};
@@ -53,16 +53,16 @@ impl Recording {
         Some(Self { example, scenario, run, record, window, hidden_kinds })
     }
 
-    pub(super) fn diagram(&self, width: u32, language: Language) -> Diagram {
+    pub(super) fn diagram(&self, width: u32, language: Language) -> SpaceTimeDiagram {
         let (world, (from, to)) = (self.run.world(), self.window);
         let lanes = world.processes().len() + world.clients().len();
         let height = HEIGHT_MAX.min(LANE_HEIGHT * (lanes as f64 + 0.5));
-        let options = DiagramOptions {
+        let options = SpaceTimeOptions {
             size: Size::new(width.into(), height),
             hidden_kinds: self.hidden_kinds,
-            ..DiagramOptions::standalone(world, from, to, language)
+            ..SpaceTimeOptions::standalone(world, from, to, language)
         };
-        Diagram::new(world, &self.record.events, None, &options)
+        SpaceTimeDiagram::new(world, &self.record.events, None, &options)
     }
 
     /// The message kinds in the diagram, in order of first appearance.

@@ -36,7 +36,7 @@ fn Search() -> Html {
     // When the tab is reopened, select the method of the latest search so that its result is
     // visible.
     let method = use_state_eq(|| match sim.search.state().request.as_deref() {
-        Some(JobRequest::Explore(_)) => Method::ModelChecking,
+        Some(JobRequest::ModelCheck(_)) => Method::ModelChecking,
         _ => Method::RandomizedTesting,
     });
     let selected = use_state_eq(|| sim.session.read(Target::initial));
@@ -91,10 +91,10 @@ mod tests {
         loop {
             let is_running = job.advance();
             let (violation, work, limit) = match job.report() {
-                JobReport::Hunt(it) => {
+                JobReport::RandomTest(it) => {
                     (it.violation.map(|it| (it.property, it.script)), it.events, EVENTS_MAX)
                 }
-                JobReport::Explore(it) => {
+                JobReport::ModelCheck(it) => {
                     let violation = it.violation.and_then(|it| Some((it.property, it.script?)));
                     (violation, it.distinct, STATES_MAX)
                 }

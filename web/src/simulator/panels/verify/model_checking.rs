@@ -9,8 +9,8 @@ use yew::{Html, UseStateHandle, component, html, use_state_eq};
 use super::results::{PROPERTY_PLACEHOLDER, counts, start_button, status, violation};
 use super::target::{FormProps, Target};
 use crate::jobs::{
-    ExploreBounds, ExploreReport, ExploreRequest, ExploreStatus, JobReport, JobRequest, JobState,
-    PropertyStatus, SearchOrder,
+    JobReport, JobRequest, JobState, ModelCheckBounds, ModelCheckReport, ModelCheckRequest,
+    ModelCheckStatus, PropertyStatus, SearchOrder,
 };
 use crate::session::Session;
 use crate::simulator::context::{SimulatorContext, use_simulator};
@@ -20,7 +20,7 @@ use crate::widgets::{Icon, NumberField, SelectField, edit, icon};
 /// The maximum cluster size. The state space of a larger cluster is too big to search in a browser.
 const NODES_MAX: u16 = 7;
 
-const DEFAULT_BOUNDS: ExploreBounds = ExploreBounds {
+const DEFAULT_BOUNDS: ModelCheckBounds = ModelCheckBounds {
     crashes: 1,
     losses: 1,
     duplicates: 0,
@@ -34,8 +34,8 @@ const DEFAULT_BOUNDS: ExploreBounds = ExploreBounds {
 struct BoundField {
     label: &'static Phrase<0>,
     range: (u64, u64),
-    get: fn(&ExploreBounds) -> u64,
-    set: fn(&mut ExploreBounds, u64),
+    get: fn(&ModelCheckBounds) -> u64,
+    set: fn(&mut ModelCheckBounds, u64),
 }
 
 /// Converts a value to `u16`. The input field has already checked the value's range.
@@ -101,14 +101,14 @@ pub(super) struct Options {
     nodes: u16,
     /// An index into [`ORDERS`].
     order: usize,
-    bounds: ExploreBounds,
+    bounds: ModelCheckBounds,
 }
 
 impl Options {
     pub(super) fn new(meta: &Meta) -> Self {
         let default = search_default(meta.id).map(|it| (it.nodes, it.requests));
         let (nodes, requests) = default.unwrap_or((meta.default_nodes, DEFAULT_BOUNDS.requests));
-        Self { nodes, order: 0, bounds: ExploreBounds { requests, ..DEFAULT_BOUNDS } }
+        Self { nodes, order: 0, bounds: ModelCheckBounds { requests, ..DEFAULT_BOUNDS } }
     }
 
     pub(super) fn request(self, target: Target, session: &Session) -> JobRequest {
@@ -118,7 +118,7 @@ impl Options {
                 Scenario::new(Setup { nodes: self.nodes, ..target.setup(session) })
             }
         };
-        JobRequest::Explore(ExploreRequest {
+        JobRequest::ModelCheck(ModelCheckRequest {
             protocol: session.protocol_key(),
             script: script(&scenario),
             order: ORDERS.get(self.order).map_or(SearchOrder::BreadthFirst, |(order, _)| *order),
@@ -140,7 +140,7 @@ pub(super) fn ModelCheckingForm(props: &FormProps) -> Html {
     };
     let key = sim.session.read(Session::protocol_key);
     let state = Some(sim.search.state()).filter(|state| {
-        matches!(state.request.as_deref(), Some(JobRequest::Explore(it)) if it.protocol == key)
+        matches!(state.request.as_deref(), Some(JobRequest::ModelCheck(it)) if it.protocol == key)
     });
     let description = match target {
         Target::CurrentRun => texts::CHECK_CURRENT_RUN.with([Argument::Duration(sim.now.clock)]),
@@ -197,22 +197,22 @@ fn fields(sim: &SimulatorContext, target: Target, draft: &UseStateHandle<Options
 
 fn result(sim: &SimulatorContext, state: &JobState) -> Html {
     let Some(progress) = &state.progress else { return status(sim, state, "") };
-    let JobReport::Explore(report) = &progress.report else { return Html::default() };
+    let JobReport::ModelCheck(report) = &progress.report else { return Html::default() };
     let depth_first = matches!(state.request.as_deref(),
-        Some(JobRequest::Explore(request)) if request.order == SearchOrder::DepthFirst);
+        Some(JobRequest::ModelCheck(request)) if request.order == SearchOrder::DepthFirst);
     let text = match report.status {
-        ExploreStatus::Running if state.is_busy() => sim.tr(&texts::CHECKING),
-        ExploreStatus::Running | ExploreStatus::Violated => "",
-        ExploreStatus::Complete if !report.not_checked.is_empty() => {
+        ModelCheckStatus::Running if state.is_busy() => sim.tr(&texts::CHECKING),
+        ModelCheckStatus::Running | ModelCheckStatus::Violated => "",
+        ModelCheckStatus::Complete if !report.not_checked.is_empty() => {
             sim.tr(&texts::SEARCH_INCONCLUSIVE)
         }
-        ExploreStatus::Complete => sim.tr(&texts::SEARCH_COMPLETE),
-        ExploreStatus::DepthBound if depth_first => sim.tr(&texts::DEPTH_LIMIT_REACHED_DFS),
-        ExploreStatus::DepthBound => sim.tr(&texts::DEPTH_LIMIT_REACHED),
-        ExploreStatus::StatesBound => sim.tr(&texts::STATE_LIMIT_REACHED),
-        ExploreStatus::MemoryBound => sim.tr(&texts::MEMORY_LIMIT_REACHED),
-        ExploreStatus::ChoicesBound => sim.tr(&texts::CHOICE_LIMIT_REACHED),
-        ExploreStatus::WalksDone => sim.tr(&texts::RANDOM_WALKS_FINISHED),
+        ModelCheckStatus::Complete => sim.tr(&texts::SEARCH_COMPLETE),
+        ModelCheckStatus::DepthBound if depth_first => sim.tr(&texts::DEPTH_LIMIT_REACHED_DFS),
+        ModelCheckStatus::DepthBound => sim.tr(&texts::DEPTH_LIMIT_REACHED),
+        ModelCheckStatus::StatesBound => sim.tr(&texts::STATE_LIMIT_REACHED),
+        ModelCheckStatus::MemoryBound => sim.tr(&texts::MEMORY_LIMIT_REACHED),
+        ModelCheckStatus::ChoicesBound => sim.tr(&texts::CHOICE_LIMIT_REACHED),
+        ModelCheckStatus::WalksDone => sim.tr(&texts::RANDOM_WALKS_FINISHED),
     };
     let stats = [
         (&texts::DISTINCT_STATES, report.distinct),
@@ -240,7 +240,7 @@ fn result(sim: &SimulatorContext, state: &JobState) -> Html {
 }
 
 /// Lists the skipped checks, the bounds and the unmodeled faults.
-fn scope(sim: &SimulatorContext, report: &ExploreReport) -> Html {
+fn scope(sim: &SimulatorContext, report: &ModelCheckReport) -> Html {
     let language = sim.language() as usize;
     let skipped = report.not_checked.iter().map(|(id, reason)| {
         let sentence = [id, sim.tr(&texts::SKIPPED_BECAUSE), &reason[language]].concat();
@@ -286,7 +286,7 @@ fn property(sim: &SimulatorContext, id: &str, status: PropertyStatus) -> Html {
     html! { <><dt {class}>{ id }</dt><dd {class}>{ sim.tr(text) }</dd></> }
 }
 
-fn counterexample(sim: &SimulatorContext, report: &ExploreReport) -> Option<Html> {
+fn counterexample(sim: &SimulatorContext, report: &ModelCheckReport) -> Option<Html> {
     let counterexample = report.violation.as_ref()?;
     let steps = Argument::Number(counterexample.steps.into());
     let sentence = texts::VIOLATED_AFTER.with([PROPERTY_PLACEHOLDER, steps]).render(sim.language());

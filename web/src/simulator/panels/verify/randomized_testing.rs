@@ -7,7 +7,9 @@ use yew::{Html, component, html, use_state_eq};
 
 use super::results::{PROPERTY_PLACEHOLDER, counts, start_button, status, violation};
 use super::target::{FormProps, Target};
-use crate::jobs::{FaultLevel, HuntPhase, HuntRequest, JobReport, JobRequest, JobState};
+use crate::jobs::{
+    FaultLevel, JobReport, JobRequest, JobState, RandomTestPhase, RandomTestRequest,
+};
 use crate::session::Session;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::text::verification as texts;
@@ -45,7 +47,7 @@ impl Options {
             // counterexample.
             setup.seed = 0;
         }
-        JobRequest::Hunt(HuntRequest {
+        JobRequest::RandomTest(RandomTestRequest {
             protocol: session.protocol_key(),
             script: script(&Scenario::new(setup)),
             faults: FAULT_LEVELS.get(self.faults).map_or(FaultLevel::Heavy, |(faults, _)| *faults),
@@ -62,7 +64,7 @@ pub(super) fn RandomizedTestingForm(props: &FormProps) -> Html {
     let (target, options) = (props.target.clone(), *draft);
     let protocol = sim.session.read(Session::protocol_key);
     let state = Some(sim.search.state()).filter(|state| {
-        matches!(state.request.as_deref(), Some(JobRequest::Hunt(it)) if it.protocol == protocol)
+        matches!(state.request.as_deref(), Some(JobRequest::RandomTest(it)) if it.protocol == protocol)
     });
     let faults = FAULT_LEVELS.iter().enumerate();
     let faults = faults.map(|(index, (_, label))| (index.to_string(), sim.tr(label).to_owned()));
@@ -93,11 +95,11 @@ pub(super) fn RandomizedTestingForm(props: &FormProps) -> Html {
 
 fn result(sim: &SimulatorContext, state: &JobState) -> Html {
     let Some(progress) = &state.progress else { return status(sim, state, "") };
-    let JobReport::Hunt(report) = &progress.report else { return Html::default() };
+    let JobReport::RandomTest(report) = &progress.report else { return Html::default() };
     let text = match report.phase {
-        HuntPhase::Searching if state.is_busy() => sim.tr(&texts::SEARCHING).to_owned(),
-        HuntPhase::Shrinking if state.is_busy() => sim.tr(&texts::MINIMIZING).to_owned(),
-        HuntPhase::NothingFound => texts::NO_VIOLATION_FOUND
+        RandomTestPhase::Searching if state.is_busy() => sim.tr(&texts::SEARCHING).to_owned(),
+        RandomTestPhase::Shrinking if state.is_busy() => sim.tr(&texts::MINIMIZING).to_owned(),
+        RandomTestPhase::NothingFound => texts::NO_VIOLATION_FOUND
             .with([Argument::Number(report.runs as i64)])
             .render(sim.language()),
         _ => String::new(),

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use gloo::timers::callback::Timeout;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{NodeId, Phrase, Tick};
-use quorate_diagram::{ClockKind, Diagram, Timestamp};
+use quorate_diagram::{ClockKind, SpaceTimeDiagram, Timestamp};
 use quorate_simulator::{Event, EventKind};
 use yew::{
     Callback, Html, MouseEvent, classes, component, hook, html, use_context, use_effect,
@@ -127,7 +127,7 @@ fn hint(view: &DiagramView, text: &'static Phrase<0>) -> Html {
 
 /// Renders the hint that explains how to read the timestamps. It is shown while no event is
 /// selected.
-fn rule(view: &DiagramView, diagram: &Diagram, kind: ClockKind) -> Html {
+fn rule(view: &DiagramView, diagram: &SpaceTimeDiagram, kind: ClockKind) -> Html {
     let sim = &view.sim;
     let participants: Vec<String> = diagram.lanes.iter().map(|lane| lane.id.to_string()).collect();
     let rule = match kind {
@@ -143,7 +143,7 @@ fn rule(view: &DiagramView, diagram: &Diagram, kind: ClockKind) -> Html {
 /// or client.
 fn timestamp_details(
     view: &DiagramView,
-    diagram: &Diagram,
+    diagram: &SpaceTimeDiagram,
     number: u64,
     timestamp: &Timestamp,
     kind: ClockKind,

@@ -11,7 +11,7 @@ mod window;
 use std::rc::Rc;
 
 use quorate_core::Tick;
-use quorate_diagram::{CausalCone, DiagramOptions, Size};
+use quorate_diagram::{CausalCone, Size, SpaceTimeOptions};
 use yew::{
     ContextProvider, Html, Properties, UseStateHandle, classes, component, hook, html,
     use_effect_with, use_memo, use_node_ref, use_state_eq,
@@ -34,7 +34,7 @@ struct DiagramView {
     sim: SimulatorContext,
     window: UseStateHandle<Window>,
     /// `None` until the element has been measured.
-    layout: Rc<Option<quorate_diagram::Diagram>>,
+    layout: Rc<Option<quorate_diagram::SpaceTimeDiagram>>,
 }
 
 impl DiagramView {
@@ -126,12 +126,12 @@ fn Lanes(props: &LanesProps) -> Html {
     let deps = (sim.now, sim.session.clone(), size, *props.window, cone, sim.language());
     let layout = use_memo(deps, |(now, session, size, window, cone, language)| {
         let (width, height) = (*size)?;
-        let options = DiagramOptions {
+        let options = SpaceTimeOptions {
             size: Size::new(f64::from(width), f64::from(height)),
             window: window.bounds(now.clock),
             now: now.clock,
             language: *language,
-            ..DiagramOptions::default()
+            ..SpaceTimeOptions::default()
         };
         Some(session.read(|session| lay_out(session, (**cone).as_ref(), &options)))
     });
@@ -188,8 +188,8 @@ fn use_causal_cone(sim: &SimulatorContext) -> Rc<Option<CausalCone>> {
 fn lay_out(
     session: &Session,
     cone: Option<&CausalCone>,
-    options: &DiagramOptions,
-) -> quorate_diagram::Diagram {
+    options: &SpaceTimeOptions,
+) -> quorate_diagram::SpaceTimeDiagram {
     let events = &session.timeline().window().events;
     // Include some events on either side of the window. Earlier events determine the nodes' roles,
     // and later events show when messages sent inside the window were delivered.
@@ -197,7 +197,12 @@ fn lay_out(
     let margin = end.saturating_sub(start).max(LENGTH_INITIAL);
     let first = events.partition_point(|event| event.timestamp.tick < start.saturating_sub(margin));
     let last = events.partition_point(|event| event.timestamp.tick <= end.saturating_add(margin));
-    quorate_diagram::Diagram::new(session.world(), events.range(first..last), cone, options)
+    quorate_diagram::SpaceTimeDiagram::new(
+        session.world(),
+        events.range(first..last),
+        cone,
+        options,
+    )
 }
 
 /// Returns the CSS class that sizes the diagram for its number of lanes.

@@ -1,7 +1,7 @@
 //! Mouse, pen and touch input for the space-time diagram: selecting, panning and zooming.
 
 use quorate_core::Tick;
-use quorate_diagram::{Diagram, Point};
+use quorate_diagram::{Point, SpaceTimeDiagram};
 use web_sys::Element;
 use yew::{Callback, NodeRef, PointerEvent, UseStateHandle, WheelEvent};
 
@@ -55,7 +55,8 @@ impl PointerInput {
                 return;
             }
             let width = host.cast::<Element>().map_or(1.0, |host| f64::from(host.client_width()));
-            let ticks_per_pixel = window.length as f64 / (width - Diagram::LANES_LEFT).max(1.0);
+            let ticks_per_pixel =
+                window.length as f64 / (width - SpaceTimeDiagram::LANES_LEFT).max(1.0);
             let start = (current_drag.window_start as f64 + distance * ticks_per_pixel).max(0.0);
             window.set(Window { start: Some(start as Tick), ..*window });
             drag.set(Some(Drag { has_moved: true, ..current_drag }));
