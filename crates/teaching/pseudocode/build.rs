@@ -5,7 +5,7 @@ use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-const LISTING: &str = "algorithm.txt";
+const LISTING: &str = "presentation/algorithm.txt";
 
 fn main() {
     let root = Path::new("../../protocols").canonicalize().expect("failed to find the protocols");
@@ -57,7 +57,7 @@ fn handler_files(directory: &Path) -> Vec<(PathBuf, String)> {
     let paths = paths.filter(|path| path.extension().is_some_and(|end| end == "rs"));
     let files: Vec<(String, PathBuf)> = paths.map(|path| (read(&path), path)).collect();
     let bugs: BTreeMap<&str, &str> = files.iter().flat_map(|(text, _)| bug_ids(text)).collect();
-    let own_rules = read(&directory.join("rules.rs"));
+    let own_rules = read(&directory.join("presentation/rules.rs"));
     let own_rules = declared_rules(&own_rules);
     let mut handlers = Vec::new();
     for (text, path) in &files {

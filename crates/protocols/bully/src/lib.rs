@@ -7,15 +7,12 @@
 //! [`node`] contains the state machine, and [`properties`] checks the paper's assertions.
 //! `tests/scripts.rs` checks the lesson outcomes and message counts, and injects random faults.
 
-pub mod diagrams;
 mod message;
 mod meta;
 mod node;
+pub mod presentation;
 mod properties;
-mod rules;
 mod settings;
-mod texts;
-mod view;
 
 pub use message::Message;
 pub use node::{Bully, Status, Timer};

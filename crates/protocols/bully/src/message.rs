@@ -1,6 +1,6 @@
 //! Messages of the bully algorithm.
 
-use crate::texts;
+use crate::presentation::texts;
 
 quorate_core::kinds! {
     ELECTION = "election" Request &texts::ELECTION;

@@ -5,7 +5,7 @@ use quorate_core::{
     Environment, Heartbeat, Meta, Metric, MetricUnit, Recipients, Service, Transport,
 };
 
-use crate::{rules, texts, view};
+use crate::presentation::{rules, texts, view};
 
 pub(crate) static META: Meta = Meta {
     id: "bully",

@@ -6,9 +6,10 @@ use quorate_core::{
 };
 
 use crate::message::Message;
+use crate::meta;
+use crate::presentation::{rules, texts};
 use crate::properties::{self, History};
 use crate::settings::{Settings, Variant};
-use crate::{meta, rules, texts};
 
 /// The volatile state of a node. The algorithm has no durable state.
 #[derive(Clone, Hash, Debug)]

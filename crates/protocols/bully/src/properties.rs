@@ -17,9 +17,10 @@ use quorate_core::{
 };
 
 use crate::message::Message;
+use crate::meta;
 use crate::node::{Bully, Status, Timer, higher_nodes};
+use crate::presentation::texts;
 use crate::settings::{Settings, Variant};
-use crate::{meta, texts};
 
 type BullyCluster<'a> = Cluster<'a, Bully>;
 

@@ -3,7 +3,7 @@
 use quorate_core::{Parameter, Tick};
 
 use crate::node::Timer;
-use crate::texts;
+use crate::presentation::texts;
 
 quorate_core::settings! {
     /// The variant of the algorithm.

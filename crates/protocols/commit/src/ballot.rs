@@ -4,7 +4,7 @@ use quorate_core::{Meter, NodeId, NodeSet, majority};
 
 use crate::disk::TransactionId;
 use crate::node::{Cx, Site};
-use crate::texts;
+use crate::presentation::texts;
 use crate::variant::Variant;
 
 /// A ballot number. Ballot 0 is reserved for the failure-free path.
@@ -88,6 +88,11 @@ impl QuorumTracker {
             Phase::Collect => &texts::REPLIES,
             Phase::Propose => &texts::ACKS,
         };
-        crate::view::meter(label, self.responders, self.recipients, self.quorum_size())
+        crate::presentation::view::meter(
+            label,
+            self.responders,
+            self.recipients,
+            self.quorum_size(),
+        )
     }
 }

@@ -6,7 +6,7 @@ use quorate_core::{Command, NodeId, NodeSet, Operation, OperationResult, Outcome
 use crate::disk::{Decision, Session, TransactionId, Transfer, participants};
 use crate::message::{Body, Message};
 use crate::node::{Cx, Site, Timer};
-use crate::rules;
+use crate::presentation::rules;
 use crate::settings::Settings;
 use crate::variant::Variant;
 

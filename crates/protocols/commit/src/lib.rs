@@ -40,21 +40,18 @@
 mod ballot;
 mod bugs;
 mod coordinator;
-pub mod diagrams;
 mod disk;
 mod message;
 mod meta;
 mod node;
 mod participant;
 pub mod paxos;
+pub mod presentation;
 mod properties;
-mod rules;
 mod settings;
-mod texts;
 pub mod three_phase;
 pub mod two_phase;
 mod variant;
-mod view;
 
 pub use node::Site;
 

@@ -3,20 +3,20 @@
 use quorate_core::{Command, Field, KindCode, MessageView, Value};
 
 use crate::disk::{Decision, TransactionId, Transfer};
-use crate::texts;
+use crate::presentation::texts;
 
 /// Declares the shared message kinds, then the protocol-specific kinds.
 macro_rules! commit_kinds {
     ($($own:tt)*) => {
         quorate_core::kinds! {
-            PREPARE = "prepare" Request &$crate::texts::PREPARE;
-            YES = "yes" Success &$crate::texts::YES;
-            NO = "no" Rejection &$crate::texts::NO;
-            COMMIT = "commit" Leader &$crate::texts::COMMIT;
-            ABORT = "abort" Rejection &$crate::texts::ABORT;
-            DECISION_REQUEST = "decision-request" Request &$crate::texts::DECISION_REQUEST;
-            UNCERTAIN = "uncertain" Neutral &$crate::texts::UNCERTAIN;
-            REQUEST = "forward" Neutral &$crate::texts::FORWARD;
+            PREPARE = "prepare" Request &$crate::presentation::texts::PREPARE;
+            YES = "yes" Success &$crate::presentation::texts::YES;
+            NO = "no" Rejection &$crate::presentation::texts::NO;
+            COMMIT = "commit" Leader &$crate::presentation::texts::COMMIT;
+            ABORT = "abort" Rejection &$crate::presentation::texts::ABORT;
+            DECISION_REQUEST = "decision-request" Request &$crate::presentation::texts::DECISION_REQUEST;
+            UNCERTAIN = "uncertain" Neutral &$crate::presentation::texts::UNCERTAIN;
+            REQUEST = "forward" Neutral &$crate::presentation::texts::FORWARD;
             $($own)*
         }
     };

@@ -7,7 +7,7 @@ use quorate_core::{
 };
 
 use crate::node::{TIMERS, Timer};
-use crate::{rules, texts};
+use crate::presentation::{rules, texts};
 
 /// The index of the "aborted" notice in `NOTICES`.
 pub(crate) const ABORT_NOTICE: u8 = 0;

@@ -10,10 +10,11 @@ use crate::disk::{
     opening_balance, participants,
 };
 use crate::message::{Body, Message};
+use crate::meta;
+use crate::presentation::{rules, texts};
 use crate::properties::{self, History};
 use crate::settings::Settings;
 use crate::variant::Variant;
-use crate::{meta, rules, texts};
 
 /// The context passed to a site's handlers.
 pub(crate) type Cx<'a, V> = quorate_core::Cx<'a, Site<V>>;

@@ -6,7 +6,7 @@ use quorate_core::{Command, NodeId, Outcome};
 use crate::disk::{COORDINATOR, Decision, TransactionId, Transfer, participants};
 use crate::message::{Body, Message};
 use crate::node::{Cx, Site};
-use crate::rules;
+use crate::presentation::rules;
 use crate::variant::Variant;
 
 impl<V: Variant> Site<V> {

@@ -14,8 +14,8 @@ use crate::disk::{
 };
 use crate::message::{Body, Message};
 use crate::node::Site;
+use crate::presentation::texts;
 use crate::settings::Settings;
-use crate::texts;
 use crate::variant::Variant;
 
 type Sites<'a, V> = Cluster<'a, Site<V>>;

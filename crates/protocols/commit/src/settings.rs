@@ -8,11 +8,11 @@ macro_rules! commit_settings {
         quorate_core::settings! {
             /// The coordinator's timeout for votes and acknowledgments.
             vote_timeout: quorate_core::Tick =
-                $crate::settings::timeout("votes", &$crate::texts::VOTE_TIMEOUT, 150);
+                $crate::settings::timeout("votes", &$crate::presentation::texts::VOTE_TIMEOUT, 150);
             /// The decision timeout of the participant with the lowest ID. Participants with higher
             /// IDs wait longer.
             decision_timeout: quorate_core::Tick =
-                $crate::settings::timeout("decision", &$crate::texts::DECISION_TIMEOUT, 200);
+                $crate::settings::timeout("decision", &$crate::presentation::texts::DECISION_TIMEOUT, 200);
             $($own)*
         }
     };

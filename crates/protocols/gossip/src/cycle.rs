@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use quorate_core::{Cx, NodeId, Protocol, Tick};
 
-use crate::texts;
+use crate::presentation::texts;
 
 quorate_core::choices! {
     /// The direction in which updates flow between a site and its chosen peer.

@@ -34,15 +34,13 @@
 pub mod anti_entropy;
 mod cycle;
 pub mod detectors;
-mod diagram_store;
 pub mod direct_mail;
 pub mod mail;
 mod obligation;
 mod pause;
-mod rules;
+mod presentation;
 pub mod rumor;
 pub mod scuttlebutt;
 pub mod store;
 pub mod swim;
-mod texts;
 mod update;

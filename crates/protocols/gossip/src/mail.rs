@@ -5,9 +5,9 @@ use quorate_core::{
     Value,
 };
 
+use crate::presentation::{rules, texts};
 use crate::store::{Payload, Store, Update};
 use crate::update::Timestamp;
-use crate::{rules, texts};
 
 /// A queued update and its recipient.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

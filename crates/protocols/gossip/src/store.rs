@@ -12,8 +12,8 @@ use quorate_core::{
 };
 
 use crate::mail::Outbox;
+use crate::presentation::{rules, texts};
 use crate::update::{Timestamp, value_written};
-use crate::{rules, texts};
 
 /// The content of an update: a value or a tombstone.
 pub trait Payload: Copy + Hash + Debug + 'static {

@@ -5,9 +5,10 @@ use quorate_core::{Cx, Digest, NodeId};
 
 use crate::message::{Message, SharedRow, Update};
 use crate::node::{Nwr, Timer};
+use crate::presentation::rules;
 use crate::ring::Ring;
 use crate::settings::{Settings, Versioning};
-use crate::{meta, replica, rules};
+use crate::{meta, replica};
 
 pub(crate) fn schedule(cx: &mut Cx<'_, Nwr>) {
     let Settings { anti_entropy, anti_entropy_interval, .. } = Settings::of(cx);

@@ -12,10 +12,11 @@ use quorate_core::{
 use crate::context::CausalContext;
 use crate::message::{Message, RequestHeader, Update};
 use crate::node::{Nwr, Timer};
+use crate::presentation::{rules, view};
 use crate::ring::{Ring, intersection};
 use crate::settings::{ConsistencyLevel, Quorum, Repair, Settings, Versioning};
 use crate::version::{Stamp, Version, VersionVector, Versions};
-use crate::{meta, replica, rules, view};
+use crate::{meta, replica};
 
 /// A client request that this node is coordinating.
 #[derive(Clone, Hash, Debug)]

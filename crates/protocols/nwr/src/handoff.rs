@@ -6,8 +6,9 @@ use quorate_core::{Cx, NodeId, NodeSet};
 use crate::disk::{HintId, StoredRow};
 use crate::message::{Message, Update};
 use crate::node::{Nwr, Timer};
+use crate::presentation::rules;
+use crate::replica;
 use crate::settings::Settings;
-use crate::{replica, rules};
 
 pub(crate) fn store_hint(replica: NodeId, update: &Update, cx: &mut Cx<'_, Nwr>) {
     let id = HintId { replica, row: update.row };

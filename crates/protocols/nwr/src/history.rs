@@ -6,11 +6,12 @@ use quorate_core::{
     PropertyReport, Ratio, RequestId, SortedMap, SortedSet, Unhashed,
 };
 
-use crate::calculator::{self, QuorumPair};
 use crate::coordinator::Response;
 use crate::disk::Disk;
 use crate::liveness::{self, Backlog, Transfer};
 use crate::node::Nwr;
+use crate::presentation::calculator::{self, QuorumPair};
+use crate::presentation::{texts, view};
 use crate::properties::{
     ACK_DURABILITY, CONCURRENT_SIBLINGS, CONVERGENCE, HINTS_DRAINED, LOST_WRITE, MONOTONIC_READS,
     NO_LOST_ACK, PROGRESS, READ_INVERSION, STALE_READ, STRICT_FRESHNESS, WRITE_ATOMICITY,
@@ -19,7 +20,6 @@ use crate::properties::{
 use crate::ring::{Ring, intersection};
 use crate::settings::Settings;
 use crate::version::{Version, Versions};
-use crate::{texts, view};
 
 /// The state that the monitor accumulates during a run.
 #[derive(Clone, Default, Hash)]

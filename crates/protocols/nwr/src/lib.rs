@@ -9,10 +9,8 @@
 //! [`history`] checks the [`properties`] in every simulated run.
 
 mod anti_entropy;
-mod calculator;
 mod context;
 mod coordinator;
-pub mod diagrams;
 mod disk;
 mod handoff;
 mod history;
@@ -20,14 +18,12 @@ mod liveness;
 mod message;
 mod meta;
 mod node;
+pub mod presentation;
 mod properties;
 mod replica;
 mod ring;
-mod rules;
 mod settings;
-mod texts;
 mod version;
-mod view;
 
 pub use disk::Disk;
 pub use history::History;

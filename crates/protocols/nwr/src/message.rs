@@ -2,7 +2,7 @@
 
 use quorate_core::{Key, NodeId, NodeSet, RequestId};
 
-use crate::texts;
+use crate::presentation::texts;
 use crate::version::Versions;
 
 quorate_core::kinds! {

@@ -3,7 +3,7 @@
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
 
-use crate::{rules, texts, view};
+use crate::presentation::{rules, texts, view};
 
 pub(crate) static META: Meta = Meta {
     id: "nwr",

@@ -10,9 +10,10 @@ use crate::coordinator::{Request, Response};
 use crate::disk::Disk;
 use crate::history::History;
 use crate::message::Message;
+use crate::presentation::texts;
 use crate::ring::Ring;
 use crate::settings::Settings;
-use crate::{anti_entropy, handoff, liveness, meta, properties, replica, texts};
+use crate::{anti_entropy, handoff, liveness, meta, properties, replica};
 
 quorate_core::timers! {
     /// The timers of a node.

@@ -5,8 +5,9 @@ use quorate_core::{Cx, Key, NodeId, NodeSet};
 use crate::disk::StoredRow;
 use crate::message::{Message, RequestHeader, Update};
 use crate::node::Nwr;
+use crate::presentation::{rules, view};
 use crate::version::Versions;
-use crate::{handoff, meta, rules, view};
+use crate::{handoff, meta};
 
 pub(crate) fn on_write(
     coordinator: NodeId,

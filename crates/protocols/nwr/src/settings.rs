@@ -2,7 +2,7 @@
 
 use quorate_core::{Key, Parameter, Tick};
 
-use crate::texts;
+use crate::presentation::texts;
 
 quorate_core::settings! {
     /// The replication factor.

@@ -20,8 +20,8 @@
 //! * [`fast`] chooses a single value and lets clients send proposals directly to the acceptors.
 
 pub mod basic;
-mod diagram_ballots;
 pub mod fast;
 pub mod multi;
 mod notation;
+mod presentation;
 mod round_robin;

@@ -7,9 +7,10 @@ use crate::configuration::intersection;
 use crate::entry::EntryId;
 use crate::membership::MemberStatus;
 use crate::message::{Message, VoteReply, VoteRequest};
+use crate::meta;
 use crate::node::{Raft, Role, Timer, multicast, reset_election_timer};
+use crate::presentation::{rules, texts};
 use crate::settings::{ReadMode, Settings};
-use crate::{meta, rules, texts};
 
 /// The event that starts an election.
 #[derive(Clone, Copy, PartialEq, Eq)]

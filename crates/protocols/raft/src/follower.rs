@@ -5,9 +5,10 @@ use quorate_core::{Cx, NodeId};
 use crate::disk::Disk;
 use crate::entry::{Entry, EntryId, Payload};
 use crate::message::{BacktrackingHint, Message};
+use crate::meta;
 use crate::node::{Raft, Role, reset_election_timer};
+use crate::presentation::{rules, texts};
 use crate::settings::{Backoff, Settings};
-use crate::{meta, rules, texts};
 
 /// A decoded [`Message::AppendEntries`].
 pub(crate) struct AppendRequest<'a> {

@@ -13,9 +13,9 @@ use crate::disk::Disk;
 use crate::entry::{Entry, EntryId, Payload};
 use crate::message::{Message, VoteReply};
 use crate::node::{Raft, Role};
+use crate::presentation::texts;
 use crate::replay::ReferenceStateMachine;
 use crate::settings::Settings;
-use crate::texts;
 
 /// The state that the property checks keep between events.
 #[derive(Clone, Debug, Default, Hash)]

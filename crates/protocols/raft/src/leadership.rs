@@ -6,11 +6,12 @@ use crate::configuration::intersection;
 use crate::disk::Disk;
 use crate::entry::Payload;
 use crate::membership::Reconfiguration;
+use crate::meta;
 use crate::node::{Raft, Role, Timer, reset_election_timer};
+use crate::presentation::rules;
 use crate::reads::ReadState;
 use crate::settings::Settings;
 use crate::snapshot::SnapshotTransfer;
-use crate::{meta, rules};
 
 /// The volatile state of a leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

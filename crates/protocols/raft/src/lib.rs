@@ -26,7 +26,6 @@
 //! that split votes could last that long.
 
 mod configuration;
-pub mod diagrams;
 mod disk;
 mod election;
 mod entry;
@@ -36,22 +35,19 @@ mod initial_state;
 mod leadership;
 mod membership;
 mod message;
-mod message_view;
 mod meta;
 mod node;
+pub mod presentation;
 mod properties;
 mod reads;
 mod recovery;
 mod replay;
 mod replication;
-mod rules;
 mod settings;
 mod snapshot;
 #[cfg(test)]
 mod tests;
-mod texts;
 mod transfer;
-mod view;
 
 pub use configuration::Configuration;
 pub use disk::Disk;

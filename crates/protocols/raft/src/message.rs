@@ -3,9 +3,9 @@
 use quorate_core::{Command, KindCode, MessageView, NodeId, Tick, Unhashed};
 
 use crate::entry::Entry;
+use crate::presentation::{message_view, texts};
 use crate::reads::IndexedRead;
 use crate::snapshot::SnapshotChunk;
-use crate::{message_view, texts};
 
 quorate_core::kinds! {
     REQUEST_VOTE = "request-vote" Request &texts::REQUEST_VOTE;

@@ -5,7 +5,7 @@ use quorate_core::{
     AdminCommandInfo, Environment, Heartbeat, Meta, NoticeInfo, Recipients, Service, Transport,
 };
 
-use crate::{rules, texts, view};
+use crate::presentation::{rules, texts, view};
 
 /// Indexes into [`Meta::admin_commands`].
 pub(crate) mod admin_command {

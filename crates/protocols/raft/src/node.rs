@@ -21,10 +21,11 @@ use crate::leadership::LeaderState;
 use crate::membership::MemberStatus;
 use crate::message::Message;
 use crate::meta::{self, admin_command, notice};
+use crate::presentation::{rules, texts};
+use crate::properties;
 use crate::reads::IndexedRead;
 use crate::settings::{ReadMode, Settings};
 use crate::snapshot::SnapshotTransfer;
-use crate::{properties, rules, texts};
 
 /// The volatile state of a Raft server (Raft paper, Figure 2). It is lost in a crash and rebuilt
 /// from the snapshot and the log.

@@ -26,8 +26,8 @@ use crate::history::{
 };
 use crate::message::{Message, VoteReply};
 use crate::node::{Raft, Role};
+use crate::presentation::texts;
 use crate::settings::{ReadMode, Settings};
-use crate::texts;
 
 type RaftCluster<'a> = Cluster<'a, Raft>;
 

@@ -3,9 +3,10 @@
 use quorate_core::{Command, Cx, NodeId, OperationResult, Outcome, Tick};
 
 use crate::message::Message;
+use crate::meta;
 use crate::node::{Raft, multicast_unsynced};
+use crate::presentation::rules;
 use crate::settings::{ReadMode, Settings};
-use crate::{meta, rules};
 
 /// A leader's state for serving reads.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

@@ -9,7 +9,7 @@ use quorate_core::{Cx, NodeId};
 use crate::configuration::Configuration;
 use crate::entry::{Entry, Payload};
 use crate::node::{Raft, reset_election_timer};
-use crate::rules;
+use crate::presentation::rules;
 
 impl Raft {
     /// Removes a voter from this server's configuration without the agreement of a quorum. The new

@@ -7,9 +7,10 @@ use crate::configuration::intersection;
 use crate::entry::{Entry, Payload};
 use crate::leadership::Progress;
 use crate::message::{BacktrackingHint, Message};
+use crate::meta;
 use crate::node::Raft;
+use crate::presentation::{rules, texts};
 use crate::settings::{Backoff, Settings};
-use crate::{meta, rules, texts};
 
 impl Raft {
     /// Appends an entry to the leader's log and returns its index. The leader counts toward a

@@ -2,7 +2,7 @@
 
 use quorate_core::{Parameter, Tick};
 
-use crate::texts;
+use crate::presentation::texts;
 
 quorate_core::settings! {
     /// The minimum election timeout.

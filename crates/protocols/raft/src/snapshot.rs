@@ -8,8 +8,9 @@ use crate::configuration::Configuration;
 use crate::entry::EntryId;
 use crate::membership::initial_configuration;
 use crate::message::Message;
+use crate::meta;
 use crate::node::Raft;
-use crate::{meta, rules};
+use crate::presentation::rules;
 
 /// The maximum number of chunks into which a snapshot's key-value pairs are split. Each chunk costs
 /// a round trip.

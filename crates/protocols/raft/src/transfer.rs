@@ -8,9 +8,10 @@ use quorate_core::{Cx, NodeId};
 
 use crate::election::ElectionTrigger;
 use crate::message::Message;
+use crate::meta;
 use crate::node::{Raft, Role};
+use crate::presentation::rules;
 use crate::settings::Settings;
-use crate::{meta, rules};
 
 impl Raft {
     /// Starts a leadership transfer. [`Raft::check_quorum`] aborts the transfer if it does not

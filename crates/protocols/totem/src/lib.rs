@@ -13,7 +13,6 @@
 //! The unit tests step through cases from the papers. `tests/scripts.rs` runs the examples and
 //! randomized fault injection in the simulator.
 
-pub mod diagrams;
 mod disk;
 mod history;
 mod membership;
@@ -21,15 +20,13 @@ mod message;
 mod meta;
 mod node;
 mod ordering;
+pub mod presentation;
 mod properties;
 mod recovery;
 mod ring;
-mod rules;
 mod settings;
 #[cfg(test)]
 mod tests;
-mod texts;
-mod view;
 
 pub use disk::Disk;
 pub use history::History;

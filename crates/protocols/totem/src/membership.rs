@@ -3,9 +3,10 @@
 use quorate_core::{Cx, NodeId, NodeSet, SortedMap};
 
 use crate::message::{CommitToken, MemberEntry, Message, RING_STEP, RingId};
+use crate::meta;
 use crate::node::{Phase, Timer, Totem, set_timer};
+use crate::presentation::rules;
 use crate::ring::successor;
-use crate::{meta, rules};
 
 impl Totem {
     /// Enters the gather phase: broadcasts Join and waits for matching Joins from all live

@@ -2,8 +2,8 @@
 
 use quorate_core::{Command, KindCode, MessageView, NodeId, NodeSet, SortedMap};
 
-use crate::texts;
-use crate::view;
+use crate::presentation::texts;
+use crate::presentation::view;
 
 quorate_core::kinds! {
     REGULAR = "regular" Neutral &texts::KIND_REGULAR;

@@ -5,7 +5,7 @@ use quorate_core::{
     AdminCommandInfo, Environment, Meta, NoticeInfo, Recipients, Service, Transport,
 };
 
-use crate::{rules, texts, view};
+use crate::presentation::{rules, texts, view};
 
 /// Indices into [`Meta::notices`].
 pub(crate) mod notice {

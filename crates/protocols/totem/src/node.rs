@@ -9,10 +9,11 @@ use crate::disk::Disk;
 use crate::history::History;
 use crate::message::{MemberEntry, Message, RING_STEP, RegularMessage, RingId, Token};
 use crate::meta::{self, admin_command};
+use crate::presentation::{rules, texts};
+use crate::properties;
 use crate::recovery::Recovery;
 use crate::ring::Ring;
 use crate::settings::{Guarantee, Settings};
-use crate::{properties, rules, texts};
 
 /// The volatile state of a processor. Only the ring number is durable.
 #[derive(Clone, Hash, Debug)]

@@ -3,10 +3,11 @@
 use quorate_core::{Cx, DeliveredContent, Delivery, NodeId};
 
 use crate::message::{Content, Message, RegularMessage, RingId, Token};
+use crate::meta;
 use crate::node::{Phase, Timer, TokenVisit, Totem, set_timer};
+use crate::presentation::rules;
 use crate::ring::Ring;
 use crate::settings::Settings;
-use crate::{meta, rules};
 
 impl Totem {
     /// Handles a regular message, which may be a retransmission.

@@ -15,9 +15,9 @@ use crate::history::{
 };
 use crate::message::{Message, RingId};
 use crate::node::{Phase, Timer, Totem};
+use crate::presentation::texts;
 use crate::ring::Ring;
 use crate::settings::Settings;
-use crate::texts;
 
 type ClusterState<'a> = Cluster<'a, Totem>;
 

@@ -6,8 +6,8 @@ use quorate_core::{Cx, DeliveredContent, Delivery, NodeId, NodeSet, Subject};
 use crate::message::{CommitToken, Content, Message, RegularMessage, RingId, Token};
 use crate::meta::{self, notice};
 use crate::node::{Phase, Timer, Totem, set_timer};
+use crate::presentation::rules;
 use crate::ring::Ring;
-use crate::rules;
 
 /// The state of a new ring that has not been installed yet.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -4,11 +4,12 @@
 use quorate_core::{Argument, Cx, NodeId, NodeSet, SortedMap, Tick, Unhashed};
 
 use crate::message::{Message, Notification, ServerState, Vote};
+use crate::meta;
 use crate::node::{RoleState, Timer, Zab};
+use crate::presentation::rules;
 use crate::quorum::Quorums;
 use crate::settings::Settings;
 use crate::zxid::Zxid;
-use crate::{meta, rules};
 
 /// The state of a LOOKING server.
 #[derive(Clone, Hash, Debug, Default)]

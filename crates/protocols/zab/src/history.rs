@@ -11,8 +11,8 @@ use quorate_core::{
 use crate::disk::{Disk, Log, Transaction};
 use crate::message::Message;
 use crate::node::{Phase, RoleState, Zab};
+use crate::presentation::texts;
 use crate::sync::Repair;
-use crate::texts;
 use crate::zxid::Zxid;
 
 /// The state that the property checks keep between events.

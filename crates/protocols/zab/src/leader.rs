@@ -11,12 +11,13 @@ use quorate_core::{
 use crate::disk::{Log, Snapshot, Transaction};
 use crate::election::history_rank;
 use crate::message::{HistorySummary, Message};
+use crate::meta;
 use crate::node::{Phase, RoleState, Timer, Zab, cache_capacity, set_timeout};
+use crate::presentation::rules;
 use crate::quorum::Quorums;
 use crate::settings::Settings;
 use crate::sync::{CommittedLog, LeaderHistory, Repair, SyncDecision, Synchronization};
 use crate::zxid::Zxid;
-use crate::{meta, rules};
 
 /// The volatile state of a leader.
 #[derive(Clone, Hash, Debug)]

@@ -6,12 +6,13 @@ use quorate_core::{Command, Cx, NodeId, Operation, OperationResult, RequestId};
 use crate::disk::{Log, Transaction};
 use crate::leader::accepted_epoch;
 use crate::message::{HistorySummary, Message};
+use crate::meta;
 use crate::node::{Phase, RoleState, Zab, cache_capacity, set_timeout};
+use crate::presentation::rules;
 use crate::quorum::Quorums;
 use crate::settings::{InitialHistory, ReadMode, Settings};
 use crate::sync::{CommittedLog, Repair, Synchronization};
 use crate::zxid::Zxid;
-use crate::{meta, rules};
 
 /// The state of a follower or observer after it has chosen a leader.
 #[derive(Clone, Hash, Debug)]

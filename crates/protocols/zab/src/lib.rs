@@ -12,7 +12,6 @@
 //! The unit tests are based on ZooKeeper's test suite. `tests/scripts.rs` runs the examples and
 //! randomized fault injection in the simulator.
 
-pub mod diagrams;
 mod disk;
 mod election;
 mod history;
@@ -22,15 +21,13 @@ mod learner;
 mod message;
 mod meta;
 mod node;
+pub mod presentation;
 mod properties;
 mod quorum;
-mod rules;
 mod settings;
 mod sync;
 #[cfg(test)]
 mod tests;
-mod texts;
-mod view;
 mod zxid;
 
 pub use disk::{Disk, Log, Snapshot, Transaction};

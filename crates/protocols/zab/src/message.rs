@@ -3,9 +3,9 @@
 use quorate_core::{Command, KindCode, MessageView, NodeId, RequestId};
 
 use crate::disk::{Log, Transaction};
+use crate::presentation::texts;
+use crate::presentation::view;
 use crate::sync::Synchronization;
-use crate::texts;
-use crate::view;
 use crate::zxid::Zxid;
 
 quorate_core::kinds! {

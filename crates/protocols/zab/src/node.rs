@@ -18,11 +18,12 @@ use crate::initial_state::{self, initial_disk};
 use crate::leader::Leadership;
 use crate::learner::Learner;
 use crate::message::{Message, Notification, ServerState, Vote};
+use crate::presentation::{rules, texts};
 use crate::quorum::Quorums;
 use crate::settings::Settings;
 use crate::sync::CommittedLog;
 use crate::zxid::Zxid;
-use crate::{meta, properties, rules, texts};
+use crate::{meta, properties};
 
 /// The volatile state of a server. After a crash, it is rebuilt from the snapshot and log.
 #[derive(Clone, Hash, Debug)]

@@ -17,9 +17,9 @@ use crate::history::{
 };
 use crate::message::{HistorySummary, Message};
 use crate::node::{RoleState, Zab};
+use crate::presentation::texts;
 use crate::quorum::Quorums;
 use crate::settings::{ReadMode, Settings};
-use crate::texts;
 use crate::zxid::Zxid;
 
 type Servers<'a> = Cluster<'a, Zab>;

@@ -5,7 +5,7 @@ use quorate_core::{Tick, tr};
 
 use crate::message::Message;
 use crate::node::{Bully, Status};
-use crate::view::{COORDINATOR, ELECTING, WAITING};
+use crate::presentation::view::{COORDINATOR, ELECTING, WAITING};
 
 /// Describes the diagrams of the bully algorithm.
 #[must_use]

@@ -8,7 +8,7 @@ use quorate_core::{
 
 use crate::message::{KINDS, Message, kind};
 use crate::node::{Bully, Status, lower_nodes};
-use crate::texts;
+use crate::presentation::texts;
 
 pub(crate) static ELECTING: Role =
     Role::new("electing", &texts::ELECTING, Shape::DashedRing, Tone::Request);

@@ -2,7 +2,7 @@
 
 use quorate_core::{Field, KindCode, MessageView, NodeSet, Value};
 
-use super::texts;
+use super::presentation::texts;
 use crate::ballot::Ballot;
 
 crate::message::commit_kinds! {
@@ -10,7 +10,7 @@ crate::message::commit_kinds! {
     PHASE_1B = "phase-1b" Neutral &texts::PHASE_1B;
     PHASE_2A = "phase-2a" Leader &texts::PHASE_2A;
     PHASE_2B = "phase-2b" Success &texts::PHASE_2B;
-    REJECTED = "rejected" Rejection &crate::texts::REJECTED;
+    REJECTED = "rejected" Rejection &crate::presentation::texts::REJECTED;
 }
 
 /// The values of all Paxos instances (one per participant) in one ballot.
@@ -73,7 +73,10 @@ impl quorate_core::Message for PaxosMessage {
     fn view(&self) -> MessageView {
         let mut fields = Vec::new();
         if let Self::Phase1a(ballot) | Self::Phase1b(ballot, _) | Self::Rejected(ballot) = *self {
-            fields.push(Field::volatile(&crate::texts::BALLOT, Value::Number(ballot.into())));
+            fields.push(Field::volatile(
+                &crate::presentation::texts::BALLOT,
+                Value::Number(ballot.into()),
+            ));
         }
         if let Self::Phase1b(_, votes) | Self::Phase2a(votes) | Self::Phase2b(votes) = self {
             fields.extend(votes.fields(false));

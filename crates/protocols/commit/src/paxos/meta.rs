@@ -1,16 +1,20 @@
 //! Metadata for Paxos Commit: defaults, injectable bugs and common misconceptions.
 
-use super::{rules, texts};
+use super::presentation::{rules, texts};
 use quorate_core::{Meta, Parameter};
 
 use crate::meta::{BERNSTEIN_ET_AL, GRAY_LAMPORT, shared_meta, with_shared_rules};
-use crate::view::{ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, LEADING, PREPARED};
+use crate::presentation::view::{
+    ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, LEADING, PREPARED,
+};
 
 pub(super) static META: Meta = Meta {
     parameters: PARAMETERS,
     message_kinds: super::message::KINDS,
     roles: &[&COORDINATING, &IDLE, &PREPARED, &LEADING, &BLOCKED, &COMMITTED, &ABORTED],
-    rules: &with_shared_rules::<{ crate::rules::RULES.len() + rules::RULES.len() }>(rules::RULES),
+    rules: &with_shared_rules::<{ crate::presentation::rules::RULES.len() + rules::RULES.len() }>(
+        rules::RULES,
+    ),
     bugs: BUGS,
     examples: include!(concat!(env!("OUT_DIR"), "/paxos-commit.rs")),
     misconceptions: MISCONCEPTIONS,

@@ -9,7 +9,6 @@
 mod message;
 mod meta;
 mod node;
-mod rules;
-mod texts;
+mod presentation;
 
 pub use node::Paxos;

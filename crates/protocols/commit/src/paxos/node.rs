@@ -6,7 +6,7 @@ use quorate_core::{
 
 use super::message::{PaxosMessage, Votes};
 use super::meta::{self, Settings};
-use super::{rules, texts};
+use super::presentation::{rules, texts};
 use crate::ballot::{Ballot, Phase, QuorumTracker, next_ballot};
 use crate::bugs::SharedBugs;
 use crate::disk::{COORDINATOR, Decision, TransactionId};

@@ -3,13 +3,14 @@
 use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Matrix, Panel, Row, Tile};
 use quorate_core::{NodeId, Tone, majority, tr};
 
+use crate::Site;
 use crate::disk::{COORDINATOR, TransactionId, participants};
 use crate::message::{Body, Message};
 use crate::paxos::Paxos;
+use crate::presentation::view;
 use crate::three_phase::ThreePhase;
 use crate::two_phase::TwoPhase;
 use crate::variant::Variant;
-use crate::{Site, view};
 
 /// Describes the diagrams of two-phase commit.
 #[must_use]

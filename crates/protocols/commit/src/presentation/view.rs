@@ -8,7 +8,7 @@ use quorate_core::{
 use crate::ballot::QuorumTracker;
 use crate::disk::{COORDINATOR, Decision, Disk, Entry, TransactionId};
 use crate::node::Site;
-use crate::texts;
+use crate::presentation::texts;
 use crate::variant::Variant;
 
 pub(crate) static COORDINATING: Role =

@@ -2,17 +2,17 @@
 
 use quorate_core::{Field, KindCode, MessageView, Value};
 
-use super::texts;
+use super::presentation::texts;
 use crate::ballot::Ballot;
 use crate::disk::Decision;
 
 crate::message::commit_kinds! {
     PRECOMMIT = "precommit" Leader &texts::PRECOMMIT;
     PREABORT = "preabort" Rejection &texts::PREABORT;
-    ATTEMPT_ACK = "attempt-ack" Success &crate::texts::ACK;
+    ATTEMPT_ACK = "attempt-ack" Success &crate::presentation::texts::ACK;
     STATE_REQUEST = "state-request" Request &texts::STATE_REQUEST;
     STATE = "state" Neutral &texts::STATE;
-    REJECTED = "rejected" Rejection &crate::texts::REJECTED;
+    REJECTED = "rejected" Rejection &crate::presentation::texts::REJECTED;
 }
 
 /// An attempt to reach a decision: a precommit or a preabort.
@@ -66,8 +66,10 @@ impl quorate_core::Message for BallotMessage {
     }
 
     fn view(&self) -> MessageView {
-        let mut fields =
-            vec![Field::volatile(&crate::texts::BALLOT, Value::Number(self.ballot.into()))];
+        let mut fields = vec![Field::volatile(
+            &crate::presentation::texts::BALLOT,
+            Value::Number(self.ballot.into()),
+        )];
         if let BallotBody::State(attempt) = self.body {
             fields.push(Field::volatile(&texts::LAST_ATTEMPT, Attempt::to_value(attempt)));
         }

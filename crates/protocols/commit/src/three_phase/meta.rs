@@ -1,10 +1,12 @@
 //! Metadata for three-phase commit: defaults, injectable bugs and common misconceptions.
 
-use super::{rules, texts};
+use super::presentation::{rules, texts};
 use quorate_core::{Meta, Role, Shape, Tone};
 
 use crate::meta::{BERNSTEIN_ET_AL, shared_meta, with_shared_rules};
-use crate::view::{ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, LEADING, PREPARED};
+use crate::presentation::view::{
+    ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, LEADING, PREPARED,
+};
 
 pub(super) static META: Meta = Meta {
     message_kinds: super::message::KINDS,
@@ -19,7 +21,9 @@ pub(super) static META: Meta = Meta {
         &COMMITTED,
         &ABORTED,
     ],
-    rules: &with_shared_rules::<{ crate::rules::RULES.len() + rules::RULES.len() }>(rules::RULES),
+    rules: &with_shared_rules::<{ crate::presentation::rules::RULES.len() + rules::RULES.len() }>(
+        rules::RULES,
+    ),
     bugs: BUGS,
     examples: include!(concat!(env!("OUT_DIR"), "/three-phase-commit.rs")),
     misconceptions: MISCONCEPTIONS,

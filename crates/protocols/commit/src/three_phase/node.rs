@@ -5,7 +5,8 @@ use quorate_core::{
 };
 
 use super::message::{Attempt, BallotBody, BallotMessage};
-use super::{meta, rules, texts};
+use super::meta;
+use super::presentation::{rules, texts};
 use crate::ballot::{Ballot, Phase, QuorumTracker, next_ballot};
 use crate::bugs::SharedBugs;
 use crate::disk::{COORDINATOR, Decision, TransactionId, participants};

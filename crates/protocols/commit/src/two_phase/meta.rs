@@ -1,10 +1,10 @@
 //! Metadata for two-phase commit: defaults, injectable bugs and common misconceptions.
 
-use super::{rules, texts};
+use super::presentation::{rules, texts};
 use quorate_core::{AdminCommandInfo, Meta, Parameter};
 
 use crate::meta::{BERNSTEIN_ET_AL, GRAY_LAMPORT, shared_meta, with_shared_rules};
-use crate::view::{ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, PREPARED};
+use crate::presentation::view::{ABORTED, BLOCKED, COMMITTED, COORDINATING, IDLE, PREPARED};
 
 /// The index of `heuristic-commit` in [`Meta::admin_commands`]. The only other command is
 /// `heuristic-abort`.
@@ -29,7 +29,9 @@ pub(super) static META: Meta = Meta {
         },
     ],
     roles: &[&COORDINATING, &IDLE, &PREPARED, &BLOCKED, &COMMITTED, &ABORTED],
-    rules: &with_shared_rules::<{ crate::rules::RULES.len() + rules::RULES.len() }>(rules::RULES),
+    rules: &with_shared_rules::<{ crate::presentation::rules::RULES.len() + rules::RULES.len() }>(
+        rules::RULES,
+    ),
     bugs: BUGS,
     examples: include!(concat!(env!("OUT_DIR"), "/two-phase-commit.rs")),
     misconceptions: MISCONCEPTIONS,

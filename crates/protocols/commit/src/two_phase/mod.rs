@@ -8,7 +8,6 @@
 
 mod meta;
 mod node;
-mod rules;
-mod texts;
+mod presentation;
 
 pub use node::TwoPhase;

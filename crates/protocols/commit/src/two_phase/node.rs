@@ -6,7 +6,7 @@ use quorate_core::{
 };
 
 use super::meta::{self, Settings};
-use super::{rules, texts};
+use super::presentation::{rules, texts};
 use crate::bugs::SharedBugs;
 use crate::disk::{COORDINATOR, Decision, TransactionId, participants};
 use crate::message::{Body, Message, commit_kinds};
@@ -15,7 +15,7 @@ use crate::properties::{NON_BLOCKING, PROPERTIES};
 use crate::variant::Variant;
 
 commit_kinds! {
-    ACK = "ack" Success &crate::texts::ACK;
+    ACK = "ack" Success &crate::presentation::texts::ACK;
 }
 
 /// The maximum number of decisions resent to one participant per timeout.
@@ -31,7 +31,7 @@ impl quorate_core::Message for Ack {
     }
 
     fn view(&self) -> MessageView {
-        MessageView { label: crate::texts::ACK.text(), fields: Vec::new() }
+        MessageView { label: crate::presentation::texts::ACK.text(), fields: Vec::new() }
     }
 }
 

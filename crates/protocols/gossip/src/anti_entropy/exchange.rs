@@ -6,9 +6,10 @@
 
 use quorate_core::{Cx, NodeId, Tick};
 
+use super::presentation::rules;
 use super::settings::{Exchange, Settings};
 use super::tree::{DEPTH, NodeHash, Tree, leaf};
-use super::{AntiEntropy, Disk, Item, Message, checksum, meta, rules};
+use super::{AntiEntropy, Disk, Item, Message, checksum, meta};
 use crate::cycle::Mode;
 
 /// An exchange that this site initiated.

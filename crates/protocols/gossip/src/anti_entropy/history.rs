@@ -8,12 +8,13 @@ use quorate_core::{
     SortedMap, Text, Tick, Unhashed,
 };
 
+use super::presentation::texts;
 use super::properties::{
     CONVERGENCE, EQUAL_CHECKSUM, LATER_WRITE_WINS, NO_LOST_REINSTATEMENT, NO_RESURRECTION,
     QUIESCENCE, RECENT_FIRST,
 };
 use super::settings::{Dissemination, Exchange, Settings};
-use super::{AntiEntropy, Disk, Item, Timestamp, texts};
+use super::{AntiEntropy, Disk, Item, Timestamp};
 use crate::obligation::Obligation;
 
 type View<'a> = Cluster<'a, AntiEntropy>;

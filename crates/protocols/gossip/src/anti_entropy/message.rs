@@ -2,8 +2,9 @@
 
 use quorate_core::{Field, KindCode, MessageView, Phrase, RequestId, Text, Tick, Value};
 
+use super::presentation::texts;
 use super::tree::NodeHash;
-use super::{Item, Timestamp, texts};
+use super::{Item, Timestamp};
 use crate::mail::{ack_view, mail_view};
 
 quorate_core::kinds! {

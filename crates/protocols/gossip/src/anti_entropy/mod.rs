@@ -8,21 +8,18 @@
 //! and [`exchange`] and [`tree`] implement reconciliation. [`properties`] defines the properties,
 //! and [`history`] checks them.
 
-pub mod diagrams;
 pub mod disk;
 pub mod exchange;
 pub mod history;
 pub mod message;
 pub mod meta;
 pub mod node;
+pub mod presentation;
 pub mod properties;
-mod rules;
 pub mod settings;
 #[cfg(test)]
 mod tests;
-pub mod texts;
 pub mod tree;
-mod view;
 
 pub use crate::update::Timestamp;
 pub use disk::{Certificate, Content, Disk, Item, checksum};

@@ -7,10 +7,9 @@ use quorate_core::{
 
 use super::exchange::{Session, TreeDiff};
 use super::history::History;
+use super::presentation::{rules, texts};
 use super::settings::{Dissemination, Settings};
-use super::{
-    Certificate, Content, Disk, Item, Message, Timestamp, checksum, meta, properties, rules, texts,
-};
+use super::{Certificate, Content, Disk, Item, Message, Timestamp, checksum, meta, properties};
 use crate::cycle::{FirstRound, Mode, Timing, next_round_delay, random_peer};
 use crate::mail::{Mailer, QueuedMail};
 use crate::store;

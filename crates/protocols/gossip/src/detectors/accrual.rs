@@ -21,7 +21,7 @@ use std::sync::LazyLock;
 
 use quorate_core::Tick;
 
-use super::texts;
+use super::presentation::texts;
 
 /// A sliding window of recent heartbeat intervals.
 #[derive(Clone, Default, Debug)]

@@ -3,7 +3,7 @@
 use quorate_core::{NodeId, Tick, Unhashed};
 
 use super::accrual::Window;
-use super::texts;
+use super::presentation::texts;
 
 /// A heartbeat counter. Only the node that owns the counter increments it, so a higher value is
 /// always newer.

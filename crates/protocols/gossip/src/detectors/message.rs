@@ -2,7 +2,8 @@
 
 use quorate_core::{Field, KindCode, MessageView, NodeId, Value};
 
-use super::{Counter, texts};
+use super::Counter;
+use super::presentation::texts;
 
 quorate_core::kinds! {
     GOSSIP = "gossip" Heartbeat &texts::GOSSIP;

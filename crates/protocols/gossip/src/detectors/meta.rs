@@ -5,7 +5,7 @@ use quorate_core::{
     Environment, Meta, Metric, MetricUnit, NoticeInfo, Recipients, Service, Transport,
 };
 
-use super::{rules, texts, view};
+use super::presentation::{rules, texts, view};
 
 /// The protocol metadata from which the UI builds its controls, legends and lists.
 pub static META: Meta = Meta {

@@ -9,20 +9,17 @@
 //! properties.
 
 pub mod accrual;
-pub mod diagrams;
 pub mod disk;
 pub mod member;
 pub mod message;
 pub mod meta;
 pub mod node;
+pub mod presentation;
 pub mod properties;
 pub mod quality;
-mod rules;
 pub mod settings;
 #[cfg(test)]
 mod tests;
-pub mod texts;
-mod view;
 
 pub use disk::Disk;
 pub use member::{Counter, Detector, Member, Vote};

@@ -8,9 +8,10 @@ use quorate_core::{
 use super::accrual::Window;
 use super::disk::Disk;
 use super::meta::{self, notice};
+use super::presentation::{rules, texts};
 use super::properties::{self, History};
 use super::settings::Settings;
-use super::{Counter, Detector, Member, Message, Vote, rules, texts};
+use super::{Counter, Detector, Member, Message, Vote};
 use crate::pause::PauseDetector;
 
 /// The volatile state of a node.

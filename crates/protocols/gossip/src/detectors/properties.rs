@@ -12,9 +12,10 @@ use quorate_core::{
     SortedMap, SortedSet, Status, Text, Tick, Unhashed,
 };
 
+use super::presentation::texts;
 use super::quality::Quality;
 use super::settings::Settings;
-use super::{Counter, Detector, Heartbeats, Member, Message, texts};
+use super::{Counter, Detector, Heartbeats, Member, Message};
 use crate::obligation::Obligation;
 use crate::pause::PauseDetector;
 

@@ -4,7 +4,7 @@ use quorate_core::{Parameter, Tick};
 
 use super::accrual::{Distribution, MAX_THRESHOLD, Model, Window};
 use super::member::{Detector, Member};
-use super::texts;
+use super::presentation::texts;
 
 quorate_core::settings! {
     /// The primary detector, which declares members failed.

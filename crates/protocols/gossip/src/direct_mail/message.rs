@@ -2,7 +2,7 @@
 
 use quorate_core::{KindCode, MessageView};
 
-use super::texts;
+use super::presentation::texts;
 use super::{Timestamp, Update};
 use crate::mail::{ack_view, mail_view};
 

@@ -3,7 +3,7 @@
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Environment, Meta, Metric, MetricUnit, Recipients, Service, Transport};
 
-use super::{rules, texts, view};
+use super::presentation::{rules, texts, view};
 use crate::store;
 
 /// The protocol metadata from which the UI builds its controls, legends and lists.

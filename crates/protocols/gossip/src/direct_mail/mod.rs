@@ -7,16 +7,13 @@
 //! [`node`] is the state machine, [`mail`](crate::mail) is the queue shared with anti-entropy, and
 //! [`properties`] defines and checks the properties.
 
-pub mod diagrams;
 pub mod disk;
 pub mod message;
 pub mod meta;
 pub mod node;
+pub mod presentation;
 pub mod properties;
-mod rules;
 pub mod settings;
-pub mod texts;
-mod view;
 
 pub use crate::update::Timestamp;
 pub use disk::{Disk, Update};

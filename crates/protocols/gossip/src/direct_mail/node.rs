@@ -5,9 +5,10 @@ use quorate_core::{
     Tick,
 };
 
+use super::presentation::{rules, texts};
 use super::properties::{self, History};
 use super::settings::Settings;
-use super::{Disk, Message, Timestamp, Update, meta, rules, texts};
+use super::{Disk, Message, Timestamp, Update, meta};
 use crate::mail::{Mailer, QueuedMail};
 use crate::store;
 

@@ -6,8 +6,9 @@ use quorate_core::{
     SortedSet, Text, Tick, Unhashed,
 };
 
+use super::presentation::texts;
 use super::settings::Settings;
-use super::{DirectMail, Disk, Message, Timestamp, Update, texts};
+use super::{DirectMail, Disk, Message, Timestamp, Update};
 use crate::mail::QueuedMail;
 use crate::obligation::Obligation;
 

@@ -2,7 +2,7 @@
 
 use quorate_core::{NodeId, Parameter, Tick};
 
-use super::texts;
+use super::presentation::texts;
 
 quorate_core::settings! {
     /// The queue capacity per recipient.

@@ -2,8 +2,8 @@
 
 use quorate_core::{Field, Key, KindCode, MessageView, Operation, RequestId, Tick, Value};
 
+use super::presentation::texts;
 use super::rumor_index::CHANGED_ID_BIT;
-use super::texts;
 
 quorate_core::kinds! {
     RUMOR = "rumor" Leader &texts::KIND_RUMOR;

@@ -5,7 +5,8 @@ use quorate_core::{
     Environment, Epidemic, Meta, Metric, MetricUnit, Recipients, Service, Transport,
 };
 
-use super::{mean_field, rules, texts, view};
+use super::mean_field;
+use super::presentation::{rules, texts, view};
 
 /// The protocol metadata from which the UI builds its controls, legends and lists.
 pub static META: Meta = Meta {

@@ -8,19 +8,15 @@
 //! checks the properties. `mean_field` predicts the spread in large clusters. The unit tests
 //! compare measured residues with the tables in the paper.
 
-pub mod diagrams;
 pub mod disk;
 mod mean_field;
 pub mod message;
 pub mod meta;
 pub mod node;
-mod propagation;
+pub mod presentation;
 pub mod properties;
-mod rules;
 mod rumor_index;
 pub mod settings;
-pub mod texts;
-mod view;
 
 #[cfg(test)]
 mod tests;

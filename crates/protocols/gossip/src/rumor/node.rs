@@ -6,9 +6,10 @@ use quorate_core::{
 };
 
 use super::disk::{Disk, StoredRumor};
+use super::presentation::{rules, texts};
 use super::properties::{self, History};
 use super::settings::{FeedbackMode, Settings, StopRule};
-use super::{Message, Update, meta, rules, texts};
+use super::{Message, Update, meta};
 use crate::cycle::{FirstRound, Timing, next_round_delay, random_peer};
 
 /// The volatile state of a site: its hot rumors and its connections in the current cycle.

@@ -8,10 +8,11 @@ use quorate_core::{
     SharedVec, Text, Transmission, Unhashed,
 };
 
-use super::propagation::PropagationLog;
+use super::presentation::propagation::PropagationLog;
+use super::presentation::texts;
 use super::rumor_index::RumorIndex;
 use super::settings::{Settings, StopRule};
-use super::{CycleFeedback, Disk, HotRumor, Message, RumorMongering, StoredRumor, texts};
+use super::{CycleFeedback, Disk, HotRumor, Message, RumorMongering, StoredRumor};
 
 quorate_core::properties! {
     KNOWS_EXACT = always "KnowsExact" from "Demers et al. §1.4":

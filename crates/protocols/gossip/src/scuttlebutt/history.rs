@@ -8,12 +8,13 @@ use quorate_core::{
 };
 
 use super::node::RateTransfers;
+use super::presentation::texts;
 use super::properties::{
     CONVERGENCE, FRESH_AFTER_RESTART, NEVER_GOES_BACK, NO_RESURRECTION, NOTHING_MISSING,
     ONLY_OWNER_WRITES, RATES_ARE_CONSERVED,
 };
 use super::settings::{MAX_TRACKED_ENTRIES, Settings};
-use super::{Entry, HeartbeatState, Replica, ReplicaVersion, Scuttlebutt, Version, texts};
+use super::{Entry, HeartbeatState, Replica, ReplicaVersion, Scuttlebutt, Version};
 
 type View<'a> = Cluster<'a, Scuttlebutt>;
 

@@ -2,7 +2,8 @@
 
 use quorate_core::{ENTRIES_SHOWN_MAX, Field, KindCode, MessageView, NodeId, Text, Value};
 
-use super::{Delta, Digest, texts};
+use super::presentation::texts;
+use super::{Delta, Digest};
 
 quorate_core::kinds! {
     SYN = "syn" Request &texts::SYN;

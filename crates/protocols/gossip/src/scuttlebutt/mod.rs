@@ -9,21 +9,18 @@
 //! them.
 
 pub mod delta;
-pub mod diagrams;
 pub mod disk;
 pub mod history;
 pub mod message;
 pub mod meta;
 pub mod node;
+pub mod presentation;
 pub mod properties;
 pub mod rate;
 pub mod replica;
-mod rules;
 pub mod settings;
 #[cfg(test)]
 mod tests;
-pub mod texts;
-mod view;
 
 pub use delta::{Delta, Digest};
 pub use disk::Disk;

@@ -7,11 +7,10 @@ use quorate_core::{
 
 use super::delta::{DeltaLimits, reconcile};
 use super::history::{self, History};
+use super::presentation::{rules, texts};
 use super::rate::{self, ONE_WRITE, Rate};
 use super::settings::Settings;
-use super::{
-    Delta, DeltaAction, Digest, Disk, ExchangeId, Message, Replica, meta, properties, rules, texts,
-};
+use super::{Delta, DeltaAction, Digest, Disk, ExchangeId, Message, Replica, meta, properties};
 use crate::cycle::{FirstRound, Timing, next_round_delay};
 use crate::update::value_written;
 

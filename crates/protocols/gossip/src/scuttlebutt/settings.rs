@@ -2,7 +2,7 @@
 
 use quorate_core::{NodeId, Parameter, Tick};
 
-use super::texts;
+use super::presentation::texts;
 use crate::cycle::{max_round_duration, rounds_to_converge};
 
 quorate_core::settings! {

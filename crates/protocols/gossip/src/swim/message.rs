@@ -2,7 +2,8 @@
 
 use quorate_core::{Argument, Field, KindCode, MessageView, NodeId, Value};
 
-use super::{Incarnation, MemberStatus, StatusMap, Update, texts};
+use super::presentation::texts;
+use super::{Incarnation, MemberStatus, StatusMap, Update};
 
 quorate_core::kinds! {
     PING = "ping" Heartbeat &texts::PING;

@@ -9,21 +9,18 @@
 //! [`ring`] contains the probe order and update queue, and [`properties`] defines and checks the
 //! properties.
 
-pub mod diagrams;
 pub mod member;
 pub mod message;
 pub mod meta;
 pub mod node;
+pub mod presentation;
 pub mod probe;
 pub mod properties;
 pub mod ring;
-mod rules;
 pub mod settings;
 pub mod suspicion;
 #[cfg(test)]
 mod tests;
-pub mod texts;
-mod view;
 
 pub use member::{Incarnation, MemberStatus, Members, State, StatusMap, Update};
 pub use message::{Body, Message};

@@ -6,13 +6,14 @@ use quorate_core::{
 };
 
 use super::meta::{self, admin_command, notice};
+use super::presentation::{rules, texts};
 use super::probe::{IndirectProbe, Probe};
 use super::properties::{self, History};
 use super::settings::Settings;
 use super::suspicion::Suspicion;
 use super::{
     Body, Incarnation, MemberStatus, Members, Message, ProbeOrder, State, StatusMap, Update,
-    UpdateQueue, rules, texts,
+    UpdateQueue,
 };
 use crate::pause::PauseDetector;
 

@@ -3,8 +3,9 @@
 use quorate_core::{Cx, NodeId, NodeSet, Tick};
 
 use super::node::Timer;
+use super::presentation::rules;
 use super::settings::{MAX_HEALTH_MULTIPLIER, Settings};
-use super::{Body, State, Swim, meta, rules};
+use super::{Body, State, Swim, meta};
 
 /// An unacknowledged probe.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

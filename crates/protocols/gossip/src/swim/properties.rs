@@ -12,8 +12,9 @@ use quorate_core::{
     Text, Unhashed,
 };
 
+use super::presentation::texts;
 use super::settings::Settings;
-use super::{Body, MemberStatus, Message, State, StatusMap, Swim, texts};
+use super::{Body, MemberStatus, Message, State, StatusMap, Swim};
 use crate::pause::PauseDetector;
 
 type View<'a> = Cluster<'a, Swim>;

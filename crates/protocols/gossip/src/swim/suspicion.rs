@@ -4,8 +4,9 @@
 use quorate_core::{Cx, NodeId, Tick, Unhashed};
 
 use super::node::Timer;
+use super::presentation::rules;
 use super::settings::Settings;
-use super::{Incarnation, MemberStatus, State, Swim, Update, meta, rules};
+use super::{Incarnation, MemberStatus, State, Swim, Update, meta};
 
 /// An active suspicion of a member.
 #[derive(Clone, Hash, Debug)]

@@ -4,9 +4,9 @@ use quorate_core::{
     Calculator, Key, Matrix, MatrixCell, MatrixRow, NodeSet, Parameters, Ratio, Tone,
 };
 
+use crate::presentation::texts;
 use crate::ring::{Ring, intersection};
 use crate::settings::{PARAMETERS, Quorum, Settings};
-use crate::texts;
 
 /// The largest replication factor for which quorum pairs are listed. For a larger N, the pairs are
 /// only counted.

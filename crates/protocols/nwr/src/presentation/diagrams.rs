@@ -11,10 +11,10 @@ use quorate_core::{Command, Key, NodeId, NodeSet, Operation, RuleFired, Tone, tr
 use crate::coordinator::Response;
 use crate::message::Message;
 use crate::node::Nwr;
+use crate::presentation::{rules, view};
 use crate::ring::{Ring, intersection};
 use crate::settings::Settings;
 use crate::version::Versions;
-use crate::{rules, view};
 
 /// Remembers each response to a client, with its quorum.
 pub(crate) fn note(node: &Nwr, fired: &RuleFired) -> Option<Note> {

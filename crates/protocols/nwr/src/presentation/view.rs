@@ -11,7 +11,7 @@ use crate::coordinator::Request;
 use crate::disk::Disk;
 use crate::message::{Message, RequestHeader, Update, kind};
 use crate::node::Nwr;
-use crate::texts;
+use crate::presentation::texts;
 use crate::version::{Stamp, Version, Versions};
 
 pub(crate) static NODE: Role = Role::new("node", &texts::NODE, Shape::Ring, Tone::Neutral);
@@ -33,7 +33,7 @@ impl Inspect<Disk> for Nwr {
     }
 
     fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
-        crate::diagrams::note(self, fired)
+        crate::presentation::diagrams::note(self, fired)
     }
 
     fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {

@@ -8,8 +8,9 @@ use quorate_core::{Cx, NodeId};
 use super::layout::RoleLayout;
 use super::message::{Message, Proposal, short_label};
 use super::number::ProposalId;
+use super::presentation::rules;
 use super::settings::{Learning, Settings};
-use super::{BasicPaxos, meta, rules};
+use super::{BasicPaxos, meta};
 
 /// A comparison between a request's proposal number and the acceptor's promised number.
 #[derive(Clone, Copy, Debug)]

@@ -3,7 +3,7 @@
 use quorate_core::{Argument, Command, Field, KindCode, MessageView, Operation, Text, Value};
 
 use super::number::ProposalId;
-use super::texts;
+use super::presentation::texts;
 
 quorate_core::kinds! {
     PREPARE = "prepare" Request &texts::KIND_PREPARE;

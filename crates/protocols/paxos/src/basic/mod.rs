@@ -6,13 +6,12 @@
 //!
 //! `proposer.rs`, `acceptor.rs` and `learner.rs` implement the three roles. [`message`], [`number`]
 //! and [`disk`] define the messages, proposal numbers and durable state. [`properties`] checks the
-//! protocol's properties. [`meta`] and [`texts`] contain the metadata and localized strings.
+//! protocol's properties. [`meta`] and [`presentation`] contain the metadata and localized strings.
 //!
 //! To force a proposal number in a scenario, set the proposer's initial durable state: after
 //! `init E t4`, E's next number is 5 (see [`Disk::parse`]).
 
 mod acceptor;
-pub mod diagrams;
 pub mod disk;
 pub mod history;
 mod initial_state;
@@ -22,13 +21,11 @@ pub mod message;
 pub mod meta;
 mod node;
 pub mod number;
+pub mod presentation;
 pub mod properties;
 mod proposer;
-mod rules;
 mod safety;
 pub mod settings;
-pub mod texts;
-mod view;
 
 #[cfg(test)]
 mod tests;

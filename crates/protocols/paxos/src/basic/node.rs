@@ -12,9 +12,10 @@ use super::initial_state;
 use super::layout::RoleLayout;
 use super::learner::Learner;
 use super::message::{self, Message, Proposal};
+use super::presentation::{rules, texts};
 use super::proposer::{self, Proposer, client_response};
 use super::settings::{Learning, Settings};
-use super::{acceptor, meta, properties, rules, texts};
+use super::{acceptor, meta, properties};
 
 /// The volatile state of a node.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

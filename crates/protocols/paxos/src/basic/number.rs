@@ -5,8 +5,9 @@ use std::fmt;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Argument, Cx, NodeId, Value};
 
+use super::presentation::texts;
 use super::settings::{Numbering, Settings};
-use super::{BasicPaxos, meta, texts};
+use super::{BasicPaxos, meta};
 
 /// A proposal number, with a round in the high bits and the proposer's ID in the low bits.
 ///

@@ -9,12 +9,13 @@ use quorate_core::{
     Cluster, Command, NodeId, Observation, Outcome, Parameters, PropertyReport, Text,
 };
 
+use super::BasicPaxos;
 use super::history::{History, Vote, acceptor_mask};
 use super::message::{Message, Proposal, short_label};
 use super::number::ProposalId;
+use super::presentation::texts;
 use super::safety::{safe_at, shows_safe_at};
 use super::settings::Settings;
-use super::{BasicPaxos, texts};
 
 type PaxosObservation<'a> = Observation<'a, BasicPaxos>;
 type PaxosCluster<'a> = Cluster<'a, BasicPaxos>;

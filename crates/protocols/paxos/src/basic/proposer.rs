@@ -5,8 +5,9 @@ use quorate_core::{Command, Cx, KeyValue, NodeId, Operation, OperationResult, Ou
 use super::layout::RoleLayout;
 use super::message::{Message, Proposal, short_label};
 use super::number::{self, ProposalId};
+use super::presentation::rules;
 use super::settings::Settings;
-use super::{BasicPaxos, Timer, meta, rules};
+use super::{BasicPaxos, Timer, meta};
 
 /// The volatile state of a proposer. Only the highest proposal number used is stored on disk.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

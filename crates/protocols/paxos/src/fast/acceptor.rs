@@ -9,10 +9,11 @@ use quorate_core::{Command, Cx, Key, NodeId, NodeSet, Operation, RequestId};
 use super::message::{Message, Proposal};
 use super::node::{is_collision, send_to_all};
 use super::pick::ValueSelection;
+use super::presentation::rules;
 use super::quorums::Quorums;
 use super::round::Round;
 use super::tally::Tally;
-use super::{FastPaxos, meta, rules};
+use super::{FastPaxos, meta};
 use crate::basic::message::short_label;
 
 /// The volatile state of an acceptor.

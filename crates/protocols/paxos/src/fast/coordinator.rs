@@ -8,11 +8,12 @@ use quorate_core::{Command, Cx, NodeId, NodeSet, SortedMap};
 use super::message::{Message, Proposal};
 use super::node::{is_collision, send_to_all};
 use super::pick::{SelectionReason, ValueSelection};
+use super::presentation::rules;
 use super::quorums::Quorums;
 use super::round::Round;
 use super::settings::{Recovery, Settings};
 use super::tally::Tally;
-use super::{FastPaxos, Timer, meta, rules};
+use super::{FastPaxos, Timer, meta};
 use crate::basic::message::short_label;
 
 /// The volatile state of a coordinator. Its only durable state is the number of the last round that

@@ -4,10 +4,11 @@ use quorate_core::{Cx, NodeId, NodeSet, SortedMap};
 
 use super::coordinator::set_random_timer;
 use super::message::{Message, Proposal};
+use super::presentation::rules;
 use super::quorums::Quorums;
 use super::round::Round;
 use super::tally::Tally;
-use super::{FastPaxos, Timer, meta, rules};
+use super::{FastPaxos, Timer, meta};
 use crate::basic::message::short_label;
 
 /// The volatile state of a learner.

@@ -2,8 +2,8 @@
 
 use quorate_core::{Field, KindCode, MessageView, NodeSet, Phrase, Text, Value};
 
+use super::presentation::texts;
 use super::round::Round;
-use super::texts;
 use crate::basic::message::short_label;
 
 quorate_core::kinds! {

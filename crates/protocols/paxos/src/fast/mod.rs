@@ -12,7 +12,6 @@
 
 mod acceptor;
 mod coordinator;
-pub mod diagrams;
 pub mod disk;
 pub mod history;
 mod initial_state;
@@ -21,14 +20,12 @@ pub mod message;
 pub mod meta;
 mod node;
 pub mod pick;
+pub mod presentation;
 pub mod properties;
 pub mod quorums;
 pub mod round;
-mod rules;
 pub mod settings;
 mod tally;
-pub mod texts;
-mod view;
 
 #[cfg(test)]
 mod tests;

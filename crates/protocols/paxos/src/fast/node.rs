@@ -14,10 +14,11 @@ use super::initial_state;
 use super::learner::Learner;
 use super::message::{Message, Proposal};
 use super::pick::ValueSelection;
+use super::presentation::{rules, texts};
 use super::quorums::Quorums;
 use super::settings::{FirstRound, Settings};
 use super::tally::Tally;
-use super::{meta, properties, rules, texts};
+use super::{meta, properties};
 use crate::basic::client_response;
 use crate::basic::message::short_label;
 

@@ -7,9 +7,10 @@ use quorate_core::{
 };
 
 use super::history::History;
+use super::presentation::texts;
 use super::round::Round;
 use super::settings::Settings;
-use super::{FastPaxos, Message, Proposal, Tally, texts};
+use super::{FastPaxos, Message, Proposal, Tally};
 use crate::basic::message::short_label;
 
 type FastPaxosObservation<'a> = Observation<'a, FastPaxos>;

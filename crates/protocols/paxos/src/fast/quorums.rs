@@ -2,9 +2,10 @@
 
 use quorate_core::{Cx, Parameters, Phrase, majority};
 
+use super::presentation::texts;
 use super::round::Round;
 use super::settings::{QuorumSizing, Settings};
-use super::{FastPaxos, meta, texts};
+use super::{FastPaxos, meta};
 
 /// The quorum sizes for `nodes` acceptors.
 ///

@@ -4,7 +4,8 @@ use std::fmt;
 
 use quorate_core::{Argument, Cx, NodeId, Value};
 
-use super::{FastPaxos, texts};
+use super::FastPaxos;
+use super::presentation::texts;
 use crate::round_robin;
 
 /// A round.

@@ -2,7 +2,7 @@
 
 use quorate_core::{Parameter, Tick};
 
-use super::texts;
+use super::presentation::texts;
 
 quorate_core::settings! {
     /// The quorum sizing strategy. It cannot change during a run, because nodes that use different

@@ -520,7 +520,7 @@ fn view_shows_effective_quorum_under_bug() {
     let fields = cluster.processes()[0].node.view(&cluster.parameters).fields;
     let fast = fields
         .iter()
-        .find(|field| *field.label == super::texts::FAST_QUORUM)
+        .find(|field| *field.label == super::presentation::texts::FAST_QUORUM)
         .expect("the view should show the fast quorum");
     assert!(matches!(fast.value, Value::Quorum { needed: 3, .. }));
 }

@@ -5,9 +5,10 @@ use quorate_core::{Cx, NodeId, Tick};
 use super::ballot::Ballot;
 use super::disk::Decree;
 use super::message::Message;
+use super::meta;
 use super::node::{MultiPaxos, Role};
+use super::presentation::rules;
 use super::settings::Settings;
-use super::{meta, rules};
 
 /// The fields of a [`Message::Accept`].
 pub(super) struct Accept<'a> {

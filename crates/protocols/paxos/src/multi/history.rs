@@ -15,8 +15,9 @@ use super::disk::{Decree, Disk, Log, Proposal};
 use super::members::{QuorumConfig, QuorumSizes};
 use super::message::Message;
 use super::node::MultiPaxos;
+use super::presentation::texts;
+use super::properties as property;
 use super::settings::Settings;
-use super::{properties as property, texts};
 
 type Servers<'a> = Cluster<'a, MultiPaxos>;
 

@@ -13,8 +13,9 @@ use super::disk::{Decree, Proposal};
 use super::lease::HeartbeatRounds;
 use super::message::{ChosenSlots, Message};
 use super::node::{MultiPaxos, Role};
+use super::presentation::rules;
 use super::settings::Settings;
-use super::{Timer, meta, rules};
+use super::{Timer, meta};
 
 /// The phase 1 state of a ballot.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

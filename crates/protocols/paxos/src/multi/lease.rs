@@ -20,9 +20,10 @@ use quorate_core::time::SECOND;
 use quorate_core::{Command, Cx, NodeId, NodeSet, Outcome, Tick};
 
 use super::message::Message;
+use super::meta;
 use super::node::{MultiPaxos, Role};
+use super::presentation::rules;
 use super::settings::{ReadMode, Settings};
-use super::{meta, rules};
 
 /// A leader's heartbeat rounds and their acknowledgments. A round is one heartbeat broadcast.
 #[derive(Clone, Hash, Debug, Default)]

@@ -6,8 +6,8 @@ use quorate_core::{KindCode, MessageView, Tick};
 
 use super::ballot::Ballot;
 use super::disk::{Decree, Proposal, Snapshot};
-use super::texts;
-use super::view;
+use super::presentation::texts;
+use super::presentation::view;
 
 quorate_core::kinds! {
     PREPARE = "prepare" Request &texts::PREPARE;

@@ -5,7 +5,7 @@ use quorate_core::{
     AdminCommandInfo, Environment, Heartbeat, Meta, NoticeInfo, Recipients, Service, Transport,
 };
 
-use super::{rules, texts, view};
+use super::presentation::{rules, texts, view};
 
 /// The index of `add` in [`Meta::admin_commands`]. The only other admin command is `remove`.
 pub(super) const ADD_MEMBER_COMMAND: u8 = 0;

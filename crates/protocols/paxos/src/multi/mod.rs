@@ -21,7 +21,6 @@
 
 mod acceptor;
 mod ballot;
-pub mod diagrams;
 mod disk;
 mod history;
 mod initial_state;
@@ -32,14 +31,12 @@ mod message;
 mod meta;
 mod node;
 mod pre_vote;
+pub mod presentation;
 mod properties;
 mod replica;
-mod rules;
 mod settings;
 #[cfg(test)]
 mod tests;
-mod texts;
-mod view;
 
 pub use ballot::Ballot;
 pub use disk::{Decree, Disk, Log, Proposal, Snapshot};

@@ -14,8 +14,9 @@ use super::initial_state::{self, initial_disk};
 use super::leader::{LeaderState, Scout};
 use super::members::{QuorumConfig, QuorumSizes};
 use super::message::Message;
+use super::presentation::texts;
 use super::settings::{ReadMode, Settings};
-use super::{meta, properties, texts};
+use super::{meta, properties};
 
 /// The volatile state of a server. Most of it is rebuilt from disk after a crash.
 #[derive(Clone, Hash, Debug)]

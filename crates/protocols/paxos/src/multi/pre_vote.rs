@@ -11,7 +11,7 @@ use quorate_core::{Cx, NodeId, NodeSet};
 use super::ballot::Ballot;
 use super::message::Message;
 use super::node::{MultiPaxos, Role};
-use super::rules;
+use super::presentation::rules;
 use super::settings::Settings;
 
 impl MultiPaxos {

@@ -15,8 +15,9 @@ use super::disk::{Decree, Disk, Proposal, Snapshot};
 use super::members::{QuorumConfig, QuorumSizes};
 use super::message::{ChosenSlots, Message};
 use super::node::{MultiPaxos, Role};
+use super::presentation::rules;
 use super::settings::{ReadMode, Settings};
-use super::{Timer, meta, rules};
+use super::{Timer, meta};
 
 impl MultiPaxos {
     /// Restores the snapshot and replays the slots known to be chosen.

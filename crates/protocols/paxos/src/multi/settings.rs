@@ -2,7 +2,7 @@
 
 use quorate_core::{Parameter, Tick};
 
-use super::texts;
+use super::presentation::texts;
 
 quorate_core::settings! {
     /// The minimum election timeout.

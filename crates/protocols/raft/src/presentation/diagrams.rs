@@ -10,7 +10,7 @@ use quorate_core::{RuleFired, Tone, tr};
 use crate::disk::Disk;
 use crate::entry::EntryId;
 use crate::message::Message;
-use crate::{rules, texts};
+use crate::presentation::{rules, texts};
 
 /// Remembers each server's last entry as it was at the vote.
 pub(crate) fn note(disk: &Disk, fired: &RuleFired) -> Option<Note> {

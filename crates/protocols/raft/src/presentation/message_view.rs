@@ -3,8 +3,8 @@
 use quorate_core::{Field, MessageView, Phrase, Text, Value};
 
 use crate::message::{Message, VoteReply, VoteRequest};
+use crate::presentation::{texts, view};
 use crate::snapshot::{Snapshot, SnapshotChunk};
-use crate::{texts, view};
 
 /// The label and the fields of a message.
 pub(crate) fn message_view(message: &Message) -> MessageView {

@@ -13,8 +13,8 @@ use crate::entry::{Entry, Payload};
 use crate::leadership::LeaderState;
 use crate::membership::MemberStatus;
 use crate::node::{Raft, Role};
+use crate::presentation::texts;
 use crate::settings::{ReadMode, Settings};
-use crate::texts;
 
 pub(crate) static FOLLOWER: quorate_core::Role =
     quorate_core::Role::new("follower", &texts::FOLLOWER, Shape::Ring, Tone::Neutral);
@@ -54,7 +54,7 @@ impl Inspect<Disk> for Raft {
     }
 
     fn diagram_note(&self, disk: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
-        crate::diagrams::note(disk, fired)
+        crate::presentation::diagrams::note(disk, fired)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

@@ -9,8 +9,8 @@ use quorate_core::{
 use crate::disk::Disk;
 use crate::message::{CommitToken, Content, Message, RegularMessage, RingId, Token};
 use crate::node::{Phase, TokenVisit, Totem};
+use crate::presentation::texts;
 use crate::recovery::Recovery;
-use crate::texts;
 
 /// The ring is installed.
 pub(crate) static OPERATIONAL: Role =

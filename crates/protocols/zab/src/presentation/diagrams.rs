@@ -8,10 +8,11 @@ use quorate_core::diagrams::{
 use quorate_core::{Argument, RuleFired, Tone, tr};
 
 use crate::disk::Disk;
+use crate::election;
 use crate::message::{Message, Vote};
 use crate::node::{Phase, RoleState, Zab};
+use crate::presentation::{rules, texts};
 use crate::zxid::Zxid;
-use crate::{election, rules, texts};
 
 /// Remembers the votes that a server compared, and the leader's last zxid at a synchronization.
 pub(crate) fn note(server: &Zab, disk: &Disk, fired: &RuleFired) -> Option<Note> {

@@ -13,9 +13,9 @@ use crate::leader::{HandshakeStage, Leadership, LearnerHandler};
 use crate::learner::Learner;
 use crate::message::{Message, Notification, ServerState, Vote};
 use crate::node::{Phase, RoleState, Zab};
+use crate::presentation::texts;
 use crate::quorum::Quorums;
 use crate::sync::{Repair, SyncDecision, SyncReason};
-use crate::texts;
 use crate::zxid::Zxid;
 
 pub(crate) static LOOKING: Role =
@@ -52,7 +52,7 @@ impl Inspect<Disk> for Zab {
     }
 
     fn diagram_note(&self, disk: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
-        crate::diagrams::note(self, disk, fired)
+        crate::presentation::diagrams::note(self, disk, fired)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

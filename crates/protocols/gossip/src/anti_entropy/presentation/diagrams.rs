@@ -7,15 +7,15 @@ use quorate_core::diagrams::{
 };
 use quorate_core::{Argument, NodeId, RuleFired, Tone, tr};
 
-use super::message::{Message, last_digits};
-use super::node::AntiEntropy;
 use super::rules;
-use super::settings::{Exchange, Settings};
-use super::tree::{DEPTH, Tree, leaf};
-use crate::diagram_store::replicas;
+use crate::anti_entropy::message::{Message, last_digits};
+use crate::anti_entropy::node::AntiEntropy;
+use crate::anti_entropy::settings::{Exchange, Settings};
+use crate::anti_entropy::tree::{DEPTH, Tree, leaf};
+use crate::presentation::diagram_store::replicas;
 
 /// Remembers the start of each exchange.
-pub(super) fn note(fired: &RuleFired) -> Option<Note> {
+pub(crate) fn note(fired: &RuleFired) -> Option<Note> {
     fired.is(&rules::COMPARES).then(|| Rc::new(()) as Note)
 }
 
@@ -49,7 +49,8 @@ fn trees(run: &DiagramSource<'_>, nodes: [NodeId; 2], messages: &[&Transit]) -> 
     let cluster = run.cluster::<AntiEntropy>();
     let items = nodes.map(|node| {
         let state = cluster.volatile(node);
-        let live = cluster.durable(node).into_iter().flat_map(super::disk::Disk::live_items);
+        let live =
+            cluster.durable(node).into_iter().flat_map(crate::anti_entropy::disk::Disk::live_items);
         live.filter(move |item| state.is_none_or(|it| !it.fresh_keys.contains(&item.key)))
     });
     let hashes = items.clone().map(Tree::from_items);

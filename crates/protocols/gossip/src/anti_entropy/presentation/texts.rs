@@ -1,6 +1,6 @@
 //! English and Chinese UI strings.
 
-pub(super) use crate::texts::*;
+pub(crate) use crate::presentation::texts::*;
 
 quorate_core::phrases! {
     TITLE = "Anti-entropy", "反熵";

@@ -6,14 +6,15 @@ use quorate_core::{
     Shape, Summary, Table, Tone, Value,
 };
 
-use super::exchange::TreeDiff;
-use super::message::last_digits;
-use super::settings::{Dissemination, Exchange, Settings};
-use super::tree::{DEPTH, Tree};
-use super::{AntiEntropy, Content, Disk, HotRumor, Item, texts};
+use super::texts;
+use crate::anti_entropy::exchange::TreeDiff;
+use crate::anti_entropy::message::last_digits;
+use crate::anti_entropy::settings::{Dissemination, Exchange, Settings};
+use crate::anti_entropy::tree::{DEPTH, Tree};
+use crate::anti_entropy::{AntiEntropy, Content, Disk, HotRumor, Item};
 
 /// The site has hot rumors or unacknowledged mail.
-pub(super) static SPREADING: Role =
+pub(crate) static SPREADING: Role =
     Role::new("spreading", &texts::SPREADING, Shape::Disc, Tone::Leader);
 
 impl Inspect<Disk> for AntiEntropy {

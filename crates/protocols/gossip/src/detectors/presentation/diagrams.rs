@@ -12,11 +12,11 @@ use quorate_core::{
     Tick, Tone, phrase, tr,
 };
 
-use super::accrual::Distribution;
-use super::member::Detector;
-use super::node::Heartbeats;
-use super::settings::Settings;
 use super::{rules, texts};
+use crate::detectors::accrual::Distribution;
+use crate::detectors::member::Detector;
+use crate::detectors::node::Heartbeats;
+use crate::detectors::settings::Settings;
 
 /// The number of points along the whole φ curve.
 const RESOLUTION: Tick = 120;
@@ -33,7 +33,7 @@ struct Sample {
 type Period = (Tick, Tick, Sample);
 
 /// Remembers the inputs of φ and the verdicts whenever they may have changed.
-pub(super) fn note(node: &Heartbeats, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
+pub(crate) fn note(node: &Heartbeats, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
     if fired.is(&rules::GOSSIPS) || fired.is(&rules::TAKES_IN) || fired.is(&rules::STAYS_FAILED) {
         return None;
     }

@@ -1,6 +1,6 @@
 //! The event log message and literature reference for each failure detector rule.
 
-pub(super) use crate::rules::STOOD_STILL;
+pub(crate) use crate::presentation::rules::STOOD_STILL;
 
 quorate_core::rules! {
     [STOOD_STILL]

@@ -2,10 +2,10 @@
 
 use quorate_core::Phrase;
 
-use super::Detector;
+use crate::detectors::Detector;
 
 /// Returns the display name of a detector.
-pub(super) const fn detector(detector: Detector) -> &'static Phrase<0> {
+pub(crate) const fn detector(detector: Detector) -> &'static Phrase<0> {
     match detector {
         Detector::Fixed => &DETECTOR_FIXED,
         Detector::Random => &DETECTOR_RANDOM,

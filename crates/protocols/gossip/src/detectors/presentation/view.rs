@@ -7,21 +7,22 @@ use quorate_core::{
     Tone, Value,
 };
 
-use super::disk::Disk;
-use super::settings::Settings;
-use super::{Detector, Heartbeats, Member, texts};
+use super::texts;
+use crate::detectors::disk::Disk;
+use crate::detectors::settings::Settings;
+use crate::detectors::{Detector, Heartbeats, Member};
 
 /// No detector suspects any member.
-pub(super) static NO_SUSPECTS: Role =
+pub(crate) static NO_SUSPECTS: Role =
     Role::new("trusting", &texts::NO_SUSPECTS, Shape::Disc, Tone::Success);
 /// A member is suspected, but not by the primary detector.
-pub(super) static SUSPECTING: Role =
+pub(crate) static SUSPECTING: Role =
     Role::new("suspecting", &texts::SUSPECTING, Shape::DashedRing, Tone::Request);
 /// The node has declared a member failed.
-pub(super) static FAILURE_DETECTED: Role =
+pub(crate) static FAILURE_DETECTED: Role =
     Role::new("convinced", &texts::FAILURE_DETECTED, Shape::DoubleRing, Tone::Rejection);
 /// The node has not discovered any peers.
-pub(super) static ISOLATED: Role = Role::new("alone", &texts::ISOLATED, Shape::Ring, Tone::Neutral);
+pub(crate) static ISOLATED: Role = Role::new("alone", &texts::ISOLATED, Shape::Ring, Tone::Neutral);
 
 impl Inspect<Disk> for Heartbeats {
     fn summary(&self, _: &Disk) -> Summary {

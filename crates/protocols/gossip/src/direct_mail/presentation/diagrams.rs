@@ -3,9 +3,9 @@
 use quorate_core::diagrams::{DiagramSource, Panel};
 use quorate_core::tr;
 
-use super::message::Message;
-use super::node::DirectMail;
-use crate::diagram_store::replicas;
+use crate::direct_mail::message::Message;
+use crate::direct_mail::node::DirectMail;
+use crate::presentation::diagram_store::replicas;
 
 /// Describes the diagrams of direct mail.
 #[must_use]

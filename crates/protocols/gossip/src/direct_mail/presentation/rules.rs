@@ -1,6 +1,6 @@
 //! The event log message and literature reference for each direct mail rule.
 
-pub(super) use crate::rules::{MAILS_AGAIN, OVERFLOWS, READS, TAKES_UPDATE};
+pub(crate) use crate::presentation::rules::{MAILS_AGAIN, OVERFLOWS, READS, TAKES_UPDATE};
 
 quorate_core::rules! {
     [TAKES_UPDATE, READS, MAILS_AGAIN, OVERFLOWS]

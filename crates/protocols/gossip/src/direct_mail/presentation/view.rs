@@ -2,10 +2,11 @@
 
 use quorate_core::{Inspect, NodeView, Parameters, Role, Shape, Summary, Tone};
 
-use super::{DirectMail, Disk, Update, texts};
+use super::texts;
+use crate::direct_mail::{DirectMail, Disk, Update};
 
 /// The site has unacknowledged messages.
-pub(super) static SENDING: Role = Role::new("waiting", &texts::SENDING, Shape::Disc, Tone::Leader);
+pub(crate) static SENDING: Role = Role::new("waiting", &texts::SENDING, Shape::Disc, Tone::Leader);
 
 impl Inspect<Disk> for DirectMail {
     fn summary(&self, disk: &Disk) -> Summary {

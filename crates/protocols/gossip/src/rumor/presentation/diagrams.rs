@@ -8,8 +8,8 @@ use quorate_core::{
     Axis, Chart, Origin, Role, Scale, Series, SortedMap, Stroke, Tick, Tone, phrase, tr,
 };
 
-use super::node::RumorMongering;
 use super::view::{INFECTIVE, REMOVED, SUSCEPTIBLE};
+use crate::rumor::node::RumorMongering;
 
 const RUMORS_MAX: usize = 3;
 

@@ -2,14 +2,14 @@
 
 use quorate_core::{Arrival, Compartment, NodeId, Propagation, SharedVec, Transmission};
 
-use super::History;
+use crate::rumor::History;
 
 /// Records each transmission of the latest rumor, and when each site first received it. For earlier
 /// rumors, the property monitor keeps only totals.
 #[derive(Clone, Default)]
-pub(super) struct PropagationLog {
-    pub(super) transmissions: SharedVec<Transmission>,
-    pub(super) arrivals: SharedVec<Arrival>,
+pub(crate) struct PropagationLog {
+    pub(crate) transmissions: SharedVec<Transmission>,
+    pub(crate) arrivals: SharedVec<Arrival>,
 }
 
 impl Propagation for History {

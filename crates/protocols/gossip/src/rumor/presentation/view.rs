@@ -5,17 +5,18 @@ use quorate_core::{
     Relation, Role, Row, Shape, Summary, Table, Tone, Value,
 };
 
-use super::settings::{Settings, StopRule};
-use super::{Contact, CycleFeedback, Disk, HotRumor, RumorMongering, StoredRumor, texts};
+use super::texts;
+use crate::rumor::settings::{Settings, StopRule};
+use crate::rumor::{Contact, CycleFeedback, Disk, HotRumor, RumorMongering, StoredRumor};
 
 /// The site has no rumors.
-pub(super) static SUSCEPTIBLE: Role =
+pub(crate) static SUSCEPTIBLE: Role =
     Role::new("susceptible", &texts::SUSCEPTIBLE, Shape::DottedRing, Tone::Neutral);
 /// The site is spreading at least one rumor.
-pub(super) static INFECTIVE: Role =
+pub(crate) static INFECTIVE: Role =
     Role::new("infective", &texts::INFECTIVE, Shape::Disc, Tone::Leader);
 /// The site has rumors but has stopped spreading them.
-pub(super) static REMOVED: Role = Role::new("removed", &texts::REMOVED, Shape::Ring, Tone::Success);
+pub(crate) static REMOVED: Role = Role::new("removed", &texts::REMOVED, Shape::Ring, Tone::Success);
 
 impl Inspect<Disk> for RumorMongering {
     /// Returns the site's overall role and its number of stored rumors.

@@ -5,9 +5,9 @@ use quorate_core::diagrams::{
 };
 use quorate_core::{NodeId, Tone, tr};
 
-use super::delta::Digest;
-use super::message::Message;
-use super::node::Scuttlebutt;
+use crate::scuttlebutt::delta::Digest;
+use crate::scuttlebutt::message::Message;
+use crate::scuttlebutt::node::Scuttlebutt;
 
 /// Describes the diagrams of Scuttlebutt.
 #[must_use]

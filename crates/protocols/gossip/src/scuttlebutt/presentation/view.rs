@@ -5,20 +5,21 @@ use quorate_core::{
     NodeView, Parameters, Position, Relation, Role, Row, Shape, Summary, Table, Tone, Value,
 };
 
-use super::node::is_dead;
-use super::settings::Settings;
-use super::{Disk, Entry, Replica, Scuttlebutt, texts};
+use super::texts;
+use crate::scuttlebutt::node::is_dead;
+use crate::scuttlebutt::settings::Settings;
+use crate::scuttlebutt::{Disk, Entry, Replica, Scuttlebutt};
 
 /// The node has caught up with every version that its peers have advertised.
-pub(super) static UP_TO_DATE: Role =
+pub(crate) static UP_TO_DATE: Role =
     Role::new("current", &texts::ROLE_UP_TO_DATE, Shape::Disc, Tone::Success);
 /// A peer has advertised a version that the node has not yet received.
-pub(super) static BEHIND: Role =
+pub(crate) static BEHIND: Role =
     Role::new("behind", &texts::BEHIND, Shape::DashedRing, Tone::Request);
 /// The node has not discovered any peers.
-pub(super) static ISOLATED: Role = Role::new("alone", &texts::ISOLATED, Shape::Ring, Tone::Neutral);
+pub(crate) static ISOLATED: Role = Role::new("alone", &texts::ISOLATED, Shape::Ring, Tone::Neutral);
 /// The node has left the cluster.
-pub(super) static LEFT: Role = Role::new("left", &texts::LEFT, Shape::DottedRing, Tone::Neutral);
+pub(crate) static LEFT: Role = Role::new("left", &texts::LEFT, Shape::DottedRing, Tone::Neutral);
 
 impl Inspect<Disk> for Scuttlebutt {
     fn summary(&self, _: &Disk) -> Summary {

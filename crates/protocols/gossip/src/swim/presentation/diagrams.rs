@@ -3,10 +3,10 @@
 use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Panel, Tile};
 use quorate_core::{NodeId, TimerKind, Tone, tr};
 
-use super::member::State;
-use super::message::{Body, Message};
-use super::node::{Swim, Timer};
 use super::texts;
+use crate::swim::member::State;
+use crate::swim::message::{Body, Message};
+use crate::swim::node::{Swim, Timer};
 
 /// Describes the diagrams of SWIM.
 #[must_use]

@@ -2,10 +2,10 @@
 
 use quorate_core::Phrase;
 
-use super::State;
+use crate::swim::State;
 
 /// Returns the display name of a member state.
-pub(super) const fn state(state: State) -> &'static Phrase<0> {
+pub(crate) const fn state(state: State) -> &'static Phrase<0> {
     match state {
         State::Alive => &ALIVE,
         State::Suspect => &SUSPECT,

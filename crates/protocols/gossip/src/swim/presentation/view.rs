@@ -5,18 +5,19 @@ use quorate_core::{
     Parameters, Position, Relation, Role, Row, Shape, Summary, Table, Tone, Value,
 };
 
-use super::settings::Settings;
-use super::{MemberStatus, State, Swim, texts};
+use super::texts;
+use crate::swim::settings::Settings;
+use crate::swim::{MemberStatus, State, Swim};
 
 /// The node has peers and suspects none of them.
-pub(super) static MEMBER: Role = Role::new("member", &texts::MEMBER, Shape::Disc, Tone::Success);
+pub(crate) static MEMBER: Role = Role::new("member", &texts::MEMBER, Shape::Disc, Tone::Success);
 /// The node suspects at least one member.
-pub(super) static SUSPECTING: Role =
+pub(crate) static SUSPECTING: Role =
     Role::new("suspecting", &texts::SUSPECTING, Shape::DashedRing, Tone::Request);
 /// The node has no active peers.
-pub(super) static ISOLATED: Role = Role::new("alone", &texts::ISOLATED, Shape::Ring, Tone::Neutral);
+pub(crate) static ISOLATED: Role = Role::new("alone", &texts::ISOLATED, Shape::Ring, Tone::Neutral);
 /// The node has left the group.
-pub(super) static LEFT: Role = Role::new("left", &texts::LEFT, Shape::DottedRing, Tone::Neutral);
+pub(crate) static LEFT: Role = Role::new("left", &texts::LEFT, Shape::DottedRing, Tone::Neutral);
 
 impl Inspect<()> for Swim {
     fn summary(&self, _: &()) -> Summary {

@@ -7,13 +7,14 @@ use quorate_core::diagrams::{
 };
 use quorate_core::{Command, RuleFired, SortedSet, Tone, tr};
 
-use super::{BasicPaxos, Message, Proposal, ProposalId, RoleLayout, rules};
-use crate::diagram_ballots::{AcceptorState, Act, Ballot, phases, table, value_name};
+use super::rules;
+use crate::basic::{BasicPaxos, Message, Proposal, ProposalId, RoleLayout};
+use crate::presentation::diagram_ballots::{AcceptorState, Act, Ballot, phases, table, value_name};
 
 type Messages<'a> = [(&'a Transit, &'a Message)];
 
 /// Remembers rejections, and the value that a proposer wanted.
-pub(super) fn note(node: &BasicPaxos, fired: &RuleFired) -> Option<Note> {
+pub(crate) fn note(node: &BasicPaxos, fired: &RuleFired) -> Option<Note> {
     if fired.is(&rules::PREPARES) || is_choice(fired) {
         return Some(Rc::new(node.proposer.own_value()?));
     }
@@ -137,7 +138,7 @@ fn value_choice(run: &DiagramSource<'_>, messages: &Messages<'_>) -> Option<Pane
         .iter()
         .rfind(|it| it.node == node && it.event < step.event && it.fired.is(&rules::PREPARES))?;
     let counts_old =
-        run.cluster::<BasicPaxos>().bugs_of(node).contains(super::meta::COUNTS_OLD_PROMISES);
+        run.cluster::<BasicPaxos>().bugs_of(node).contains(crate::basic::meta::COUNTS_OLD_PROMISES);
     let candidates = run.nodes().filter_map(|from| {
         let received = messages.iter().filter(|(it, _)| {
             (it.from, it.to) == (from, node)

@@ -7,37 +7,38 @@ use quorate_core::{
     Tone, Value,
 };
 
-use super::acceptor::NumberComparison;
-use super::message::{Proposal, short_label};
-use super::number::ProposalId;
-use super::proposer::Phase;
-use super::{BasicPaxos, Disk, texts};
+use super::texts;
+use crate::basic::acceptor::NumberComparison;
+use crate::basic::message::{Proposal, short_label};
+use crate::basic::number::ProposalId;
+use crate::basic::proposer::Phase;
+use crate::basic::{BasicPaxos, Disk};
 
 /// A node that has all roles and nothing to propose. It is labeled as an acceptor because that is
 /// its only active role.
-pub(super) static IDLE: Role = Role::new("idle", &texts::IDLE, Shape::Ring, Tone::Neutral);
+pub(crate) static IDLE: Role = Role::new("idle", &texts::IDLE, Shape::Ring, Tone::Neutral);
 /// A proposer in phase 1.
-pub(super) static PREPARING: Role =
+pub(crate) static PREPARING: Role =
     Role::new("preparing", &texts::PREPARING, Shape::DashedRing, Tone::Request);
 /// A proposer in phase 2.
-pub(super) static PROPOSING: Role =
+pub(crate) static PROPOSING: Role =
     Role::new("proposing", &texts::PROPOSING, Shape::Disc, Tone::Leader);
 /// A proposer that is backing off after a rejection.
-pub(super) static BACKING_OFF: Role =
+pub(crate) static BACKING_OFF: Role =
     Role::new("backing-off", &texts::BACKING_OFF, Shape::DottedRing, Tone::Rejection);
 /// A node that has learned the chosen value.
-pub(super) static LEARNED: Role = Role::new("knows", &texts::LEARNED, Shape::Disc, Tone::Success);
+pub(crate) static LEARNED: Role = Role::new("knows", &texts::LEARNED, Shape::Disc, Tone::Success);
 /// A dedicated acceptor.
-pub(super) static ACCEPTOR: Role =
+pub(crate) static ACCEPTOR: Role =
     Role::new("acceptor", &texts::ACCEPTOR, Shape::Ring, Tone::Neutral);
 /// An idle dedicated proposer.
-pub(super) static PROPOSER: Role =
+pub(crate) static PROPOSER: Role =
     Role::new("proposer", &texts::PROPOSER, Shape::DashedRing, Tone::Neutral);
 /// A dedicated learner that has not learned a value yet.
-pub(super) static LEARNER: Role =
+pub(crate) static LEARNER: Role =
     Role::new("learner", &texts::LEARNER, Shape::DottedRing, Tone::Neutral);
 /// A node that is down.
-pub(super) static DOWN: Role = Role::new("down", &texts::DOWN, Shape::DottedRing, Tone::Down);
+pub(crate) static DOWN: Role = Role::new("down", &texts::DOWN, Shape::DottedRing, Tone::Down);
 
 impl Inspect<Disk> for BasicPaxos {
     /// Returns the role and the promised round. If the node has made no promise, returns the last

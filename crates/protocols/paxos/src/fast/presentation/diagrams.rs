@@ -7,15 +7,16 @@ use quorate_core::diagrams::{
 };
 use quorate_core::{Command, NodeId, RuleFired, SortedSet, Tone, tr};
 
-use super::message::{Message, Proposal};
-use super::pick::ValueSelection;
-use super::quorums::Quorums;
-use super::round::Round;
-use super::{FastPaxos, rules};
-use crate::diagram_ballots::{AcceptorState, Act, Ballot, phases, table, value_name};
+use super::rules;
+use crate::fast::FastPaxos;
+use crate::fast::message::{Message, Proposal};
+use crate::fast::pick::ValueSelection;
+use crate::fast::quorums::Quorums;
+use crate::fast::round::Round;
+use crate::presentation::diagram_ballots::{AcceptorState, Act, Ballot, phases, table, value_name};
 
 /// Remembers rejections and value selections.
-pub(super) fn note(node: &FastPaxos, fired: &RuleFired) -> Option<Note> {
+pub(crate) fn note(node: &FastPaxos, fired: &RuleFired) -> Option<Note> {
     let picks = [&rules::MUST_PICK, &rules::PICKS_ONLY_VALUE, &rules::MAY_PICK];
     if picks.into_iter().any(|rule| fired.is(rule)) || fired.is(&rules::RECOVERS_ALONE) {
         return Some(Rc::new(node.selection.clone()?));

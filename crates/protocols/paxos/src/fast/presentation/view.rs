@@ -6,30 +6,31 @@ use quorate_core::{
     NodeView, Parameters, Position, Role, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value,
 };
 
-use super::coordinator::Phase;
-use super::message::Proposal;
-use super::round::Round;
-use super::tally::Tally;
-use super::{Disk, FastPaxos, ValueSelection, texts};
+use super::texts;
 use crate::basic::message::short_label;
+use crate::fast::coordinator::Phase;
+use crate::fast::message::Proposal;
+use crate::fast::round::Round;
+use crate::fast::tally::Tally;
+use crate::fast::{Disk, FastPaxos, ValueSelection};
 
 /// A node that is not coordinating a round.
-pub(super) static ACCEPTOR: Role =
+pub(crate) static ACCEPTOR: Role =
     Role::new("acceptor", &texts::ACCEPTOR, Shape::Ring, Tone::Neutral);
 /// A coordinator in phase 1.
-pub(super) static PREPARING: Role =
+pub(crate) static PREPARING: Role =
     Role::new("preparing", &texts::PREPARING, Shape::DashedRing, Tone::Request);
 /// A coordinator that has sent Any.
-pub(super) static FAST_ROUND_OPEN: Role =
+pub(crate) static FAST_ROUND_OPEN: Role =
     Role::new("open", &texts::OPEN, Shape::DoubleRing, Tone::Leader).leading();
 /// A coordinator that is in phase 2 and proposes a specific value.
-pub(super) static PROPOSING: Role =
+pub(crate) static PROPOSING: Role =
     Role::new("proposing", &texts::PROPOSING, Shape::DoubleRing, Tone::Leader).leading();
 /// A coordinator that is backing off after a rejection.
-pub(super) static BACKING_OFF: Role =
+pub(crate) static BACKING_OFF: Role =
     Role::new("backing-off", &texts::BACKING_OFF, Shape::DottedRing, Tone::Rejection);
 /// A node that has learned the chosen value.
-pub(super) static LEARNED: Role = Role::new("learned", &texts::LEARNED, Shape::Disc, Tone::Success);
+pub(crate) static LEARNED: Role = Role::new("learned", &texts::LEARNED, Shape::Disc, Tone::Success);
 
 impl Inspect<Disk> for FastPaxos {
     /// Returns the role and the promised round.

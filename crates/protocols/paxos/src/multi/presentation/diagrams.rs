@@ -7,12 +7,13 @@ use quorate_core::diagrams::{
 };
 use quorate_core::{Argument, RuleFired, SortedMap, tr};
 
-use super::node::Role;
-use super::{MultiPaxos, rules, texts};
-use crate::diagram_ballots::stages;
+use super::{rules, texts};
+use crate::multi::MultiPaxos;
+use crate::multi::node::Role;
+use crate::presentation::diagram_ballots::stages;
 
 /// Remembers the steps of a takeover.
-pub(super) fn note(fired: &RuleFired) -> Option<Note> {
+pub(crate) fn note(fired: &RuleFired) -> Option<Note> {
     (fired.is(&rules::LEADS) || fired.is(&rules::ADOPTS) || fired.is(&rules::FILLS_GAP))
         .then(|| Rc::new(()) as Note)
 }

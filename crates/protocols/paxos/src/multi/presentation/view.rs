@@ -7,30 +7,30 @@ use quorate_core::{
     Role as ViewRole, Row, RuleFired, Shape, Summary, Table, Tone, Value,
 };
 
-use super::ballot::Ballot;
-use super::disk::{Decree, Disk, Proposal};
-use super::leader::LeaderState;
-use super::message::{ChosenSlots, Message};
-use super::node::MultiPaxos;
-use super::node::Role;
-use super::settings::{ReadMode, Settings};
 use super::texts;
+use crate::multi::ballot::Ballot;
+use crate::multi::disk::{Decree, Disk, Proposal};
+use crate::multi::leader::LeaderState;
+use crate::multi::message::{ChosenSlots, Message};
+use crate::multi::node::MultiPaxos;
+use crate::multi::node::Role;
+use crate::multi::settings::{ReadMode, Settings};
 
-pub(super) static FOLLOWER: ViewRole =
+pub(crate) static FOLLOWER: ViewRole =
     ViewRole::new("follower", &texts::FOLLOWER, Shape::Ring, Tone::Neutral);
-pub(super) static CANDIDATE: ViewRole =
+pub(crate) static CANDIDATE: ViewRole =
     ViewRole::new("candidate", &texts::CANDIDATE, Shape::DashedRing, Tone::Request);
-pub(super) static LEADER: ViewRole =
+pub(crate) static LEADER: ViewRole =
     ViewRole::new("leader", &texts::LEADER, Shape::DoubleRing, Tone::Leader).leading();
-pub(super) static PRE_CANDIDATE: ViewRole =
+pub(crate) static PRE_CANDIDATE: ViewRole =
     ViewRole::new("pre-candidate", &texts::PRE_CANDIDATE, Shape::DottedRing, Tone::Request);
 /// A non-member, which only learns chosen slots.
-pub(super) static LEARNER: ViewRole =
+pub(crate) static LEARNER: ViewRole =
     ViewRole::new("learner", &texts::LEARNER, Shape::DottedRing, Tone::Neutral);
 
 impl Decree {
     /// Converts the decree to an argument for event log text.
-    pub(super) const fn to_argument(self) -> Argument {
+    pub(crate) const fn to_argument(self) -> Argument {
         match self {
             Self::NoOp => Argument::Phrase(&texts::NO_OP),
             Self::Command(command) => Argument::Operation(command.operation),
@@ -258,7 +258,7 @@ fn store_table(server: &MultiPaxos) -> Table {
 // ---- Messages
 
 /// Builds the label and fields of a message.
-pub(super) fn message(message: &Message) -> MessageView {
+pub(crate) fn message(message: &Message) -> MessageView {
     let (label, fields) = match message {
         Message::Prepare { ballot, first_slot } => (
             texts::LABEL_PREPARE.with([(*ballot).into()]),

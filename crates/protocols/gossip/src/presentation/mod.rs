@@ -1,0 +1,5 @@
+//! The presentation code that this crate's protocols share.
+
+pub(crate) mod diagram_store;
+pub(crate) mod rules;
+pub(crate) mod texts;

@@ -1,0 +1,3 @@
+//! The presentation code that this crate's protocols share.
+
+pub(crate) mod diagram_ballots;

@@ -1,0 +1,7 @@
+//! How the protocol is shown: its labels, event log text and views.
+
+pub mod diagrams;
+pub(crate) mod message_view;
+pub(crate) mod rules;
+pub(crate) mod texts;
+pub(crate) mod view;
