@@ -65,7 +65,8 @@ impl<V: Variant> Protocol for Site<V> {
 
     fn boot(cx: &mut Cx<'_, V>) -> Self {
         if cx.durable().owner.is_none() {
-            let (me, nodes) = (cx.me, cx.nodes);
+            let me = cx.me;
+            let nodes = cx.nodes;
             let disk = cx.durable_mut();
             disk.owner = Some(me);
             disk.participants = participants(nodes);

@@ -32,7 +32,8 @@ impl<V: Variant> Site<V> {
         transfer: Transfer,
         cx: &mut Cx<'_, V>,
     ) {
-        let (entry, balance) = (cx.durable().entry(transaction), cx.durable().balance);
+        let entry = cx.durable().entry(transaction);
+        let balance = cx.durable().balance;
         if entry.prepared.is_some() {
             return;
         }

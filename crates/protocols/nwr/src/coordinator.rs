@@ -345,10 +345,12 @@ impl Request {
 
     fn respond(&mut self, cx: &mut Cx<'_, Nwr>) -> Response {
         let Self { command, level, .. } = *self;
-        let (me, key) = (cx.me.into(), command.operation.key());
+        let me = cx.me.into();
+        let key = command.operation.key();
         let quorum = if self.is_get() { self.read_quorum } else { self.phase.responders };
         let result = self.versions.for_key(key);
-        let (value, siblings) = (view::value(&result), result.iter().len());
+        let value = view::value(&result);
+        let siblings = result.iter().len();
         if !self.is_get() {
             cx.rule(&rules::ACKNOWLEDGES, [me, command.operation.into(), quorum.into()]);
             cx.deliver(Delivery::new(0, 0, Some(command)));
@@ -363,7 +365,8 @@ impl Request {
         // Reset the retry count, so that retries spent on reaching the quorum do not reduce the
         // number of attempts to store hints.
         self.phase.timeouts = 0;
-        let (versions, context) = (self.versions.clone(), self.context.clone());
+        let versions = self.versions.clone();
+        let context = self.context.clone();
         let response = Response { command, level, versions, quorum, context };
         response.send(cx);
         response

@@ -191,7 +191,8 @@ impl History {
     fn record_disk(&mut self, node: NodeId, disk: &Disk, cluster: &Cluster<'_, Nwr>) {
         let ring = Ring::new(cluster.parameters, cluster.len());
         for (row, history) in self.rows.iter_mut() {
-            let (current, replicas) = (disk.read(*row), ring.replicas(*row));
+            let current = disk.read(*row);
+            let replicas = ring.replicas(*row);
             let ever_stored = history.stored.get_or_insert_with(node, Versions::default);
             ever_stored.merge(&current);
             if replicas.contains(node) && !current.covers_all(ever_stored) {

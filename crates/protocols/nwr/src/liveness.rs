@@ -79,7 +79,8 @@ pub(crate) fn pending_handoffs(cluster: &Cluster<'_, Nwr>) -> Vec<Transfer> {
 
 /// Returns the transfers needed for all running replicas to converge.
 pub(crate) fn pending_repairs(cluster: &Cluster<'_, Nwr>) -> Vec<Transfer> {
-    let (running, ring) = (running(cluster), Ring::new(cluster.parameters, cluster.len()));
+    let running = running(cluster);
+    let ring = Ring::new(cluster.parameters, cluster.len());
     let mut outstanding = Vec::new();
     for (from, disk) in running.iter().filter_map(|node| Some((node, cluster.durable(node)?))) {
         for &(row, ref local) in &disk.rows {

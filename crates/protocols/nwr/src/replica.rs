@@ -36,7 +36,8 @@ pub(crate) fn on_read(coordinator: NodeId, header: RequestHeader, row: Key, cx: 
 
 /// Merges `update` into this replica's copy of the row.
 pub(crate) fn store(update: &Update, cx: &mut Cx<'_, Nwr>) {
-    let (me, row) = (cx.me, update.row);
+    let me = cx.me;
+    let row = update.row;
     let current = cx.durable().read(row);
     let versions = reconcile(&current, &update.versions, cx);
     if versions == current {

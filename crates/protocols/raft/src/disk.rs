@@ -101,7 +101,8 @@ impl Disk {
     /// because the terms in a log never decrease.
     #[must_use]
     pub fn last_with_term_at_most(&self, term: u64, bound: u64) -> u64 {
-        let (mut low, mut high) = (0, bound.min(self.last_index()) + 1);
+        let mut low = 0;
+        let mut high = bound.min(self.last_index()) + 1;
         while high - low > 1 {
             let middle = low + (high - low) / 2;
             if self.term_at(middle).is_none_or(|entry_term| entry_term <= term) {

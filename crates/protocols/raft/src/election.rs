@@ -51,7 +51,8 @@ impl Raft {
     /// Starts an election for the next term.
     pub(crate) fn start_election(&mut self, trigger: ElectionTrigger, cx: &mut Cx<'_, Self>) {
         debug_assert!(!self.role.is_leader(), "a leader does not campaign");
-        let (me, request) = (cx.me, request_for_next_term(cx));
+        let me = cx.me;
+        let request = request_for_next_term(cx);
         let term = request.term;
         let disk = cx.durable_mut();
         disk.current_term = term;
@@ -144,7 +145,9 @@ impl Raft {
         request: VoteRequest,
         cx: &mut Cx<'_, Self>,
     ) -> VoteReply {
-        let (me, term, current_term) = (cx.me, request.term, cx.durable().current_term);
+        let me = cx.me;
+        let term = request.term;
+        let current_term = cx.durable().current_term;
         if term < current_term {
             cx.rule(&rules::REFUSES_OLD_TERM, [me.into(), term.into(), current_term.into()]);
             return denial(None, cx);
@@ -227,7 +230,8 @@ impl Raft {
     /// Starts a PreVote round. The term is incremented only after a quorum grants pre-votes, so a
     /// server that cannot win never forces other servers into a higher term.
     pub(crate) fn start_pre_vote(&mut self, cx: &mut Cx<'_, Self>) {
-        let (me, request) = (cx.me, request_for_next_term(cx));
+        let me = cx.me;
+        let request = request_for_next_term(cx);
         self.role = Role::PreCandidate { votes: NodeSet::default() };
         reset_election_timer(cx);
         cx.rule(&rules::ASKS_FOR_PRE_VOTES, [me.into(), request.term.into()]);

@@ -27,7 +27,9 @@ impl Raft {
         append: &AppendRequest<'_>,
         cx: &mut Cx<'_, Self>,
     ) {
-        let (me, term, prev_log_index) = (cx.me, append.term, append.prev_log_index);
+        let me = cx.me;
+        let term = append.term;
+        let prev_log_index = append.prev_log_index;
         if !self.accept_leader(from, term, prev_log_index, cx) {
             return;
         }

@@ -84,7 +84,8 @@ impl ServerRecord {
     /// Records the current log and snapshot, and stores the differences in `change`.
     fn record_log(&mut self, change: &mut ServerChange<'_>, cluster: &Cluster<'_, Raft>) {
         let disk = change.disk;
-        let (last_id, is_extension) = (disk.last_id(), disk.contains(self.last_id));
+        let last_id = disk.last_id();
+        let is_extension = disk.contains(self.last_id);
         change.has_new_snapshot = disk.compacted.index != self.compacted_index;
         if last_id == self.last_id && !change.has_new_snapshot {
             return;
@@ -274,7 +275,8 @@ impl History {
         change: &mut ServerChange<'_>,
         cluster: &Cluster<'_, Raft>,
     ) {
-        let (record, disk) = (self.record_mut(change.node), change.disk);
+        let record = self.record_mut(change.node);
+        let disk = change.disk;
         if disk.current_term < record.durable_term {
             change.regression =
                 Some((&texts::TERM_DECREASED, record.durable_term, disk.current_term));
@@ -311,7 +313,8 @@ impl History {
         server: &Raft,
         cluster: &Cluster<'_, Raft>,
     ) {
-        let (node, term) = (change.node, change.disk.current_term);
+        let node = change.node;
+        let term = change.disk.current_term;
         let is_leader = server.role.is_leader();
         let previous_highest_term = self.highest_term;
         self.highest_term = previous_highest_term.max(term);

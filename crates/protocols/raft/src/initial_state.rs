@@ -153,7 +153,8 @@ fn check_order(node: NodeId, disk: &Disk) -> Option<DiskProblem> {
 
 /// Checks that the server voted for a node that could have been a candidate in that term.
 fn check_vote(node: NodeId, disk: &Disk, disks: &[&Disk]) -> Option<DiskProblem> {
-    let (candidate, term) = (disk.voted_for?, disk.current_term);
+    let candidate = disk.voted_for?;
+    let term = disk.current_term;
     let has_campaigned = disks.get(candidate.index()).is_some_and(|it| {
         let may_have_own_vote = it.voted_for.is_none_or(|vote| vote == candidate);
         term > 0 && (it.current_term > term || it.current_term == term && may_have_own_vote)
@@ -177,7 +178,8 @@ fn check_log_matching(
                 None => term_starts.push(TermStart { node, term, previous }),
                 Some(other) if other.previous == previous => {}
                 Some(other) => {
-                    let (location, other_index) = (AtEntry(index), other.previous.index + 1);
+                    let location = AtEntry(index);
+                    let other_index = other.previous.index + 1;
                     let details =
                         [index.into(), term.into(), other.node.into(), other_index.into()];
                     return Some(if other_index == index {
@@ -197,7 +199,8 @@ fn check_log_matching(
 /// second leader for it.
 fn check_election(start: &TermStart, voters: &[&Disk]) -> Option<DiskProblem> {
     let TermStart { node, term, previous } = *start;
-    let (index, quorum) = (previous.index + 1, majority(voters.len()));
+    let index = previous.index + 1;
+    let quorum = majority(voters.len());
     let count =
         |predicate: &dyn Fn(&Disk) -> bool| voters.iter().filter(|disk| predicate(disk)).count();
     let problem =

@@ -169,8 +169,8 @@ impl Raft {
         let leadership = self.role.leadership_mut();
         let change = &mut leadership.reconfiguration;
         let previous_target = change.target.unwrap_or(latest);
-        let (mut voters, mut learners) =
-            (previous_target.voters.without(server), previous_target.learners.without(server));
+        let mut voters = previous_target.voters.without(server);
+        let mut learners = previous_target.learners.without(server);
         match status {
             MemberStatus::Voter => voters = voters.with(server),
             MemberStatus::Learner => learners = learners.with(server),
@@ -298,7 +298,8 @@ impl Raft {
         previous_commit_index: u64,
         cx: &mut Cx<'_, Self>,
     ) {
-        let (latest, previous) = (&self.configurations.latest, &self.configurations.previous);
+        let latest = &self.configurations.latest;
+        let previous = &self.configurations.previous;
         if !self.is_configuration_committed() {
             if previous.is_joint() && cx.bug(meta::LEAVES_JOINT_TWICE) {
                 self.append_configuration(*latest, cx);
@@ -335,7 +336,8 @@ impl Raft {
     /// been reached.
     fn next_configuration(&mut self, cx: &Cx<'_, Self>) -> Option<Configuration> {
         let leadership = self.role.leadership_mut();
-        let (change, latest) = (&mut leadership.reconfiguration, &self.configurations.latest);
+        let change = &mut leadership.reconfiguration;
+        let latest = &self.configurations.latest;
         if latest.is_joint() {
             let should_leave = change.leave_requested || Settings::of(cx).auto_leave;
             return should_leave.then(|| latest.without_old_voters());
@@ -385,7 +387,8 @@ impl Raft {
         leadership.reconfiguration.leave_requested = false;
         let index = self.append_as_leader(Payload::Configuration(next), cx);
         self.activate_configuration(index, next, cx.me);
-        let (me, voters) = (cx.me.into(), next.voters.into());
+        let me = cx.me.into();
+        let voters = next.voters.into();
         if next.is_joint() {
             cx.rule(&rules::APPENDS_JOINT, [me, index.into(), next.old_voters.into(), voters]);
         } else {

@@ -416,7 +416,8 @@ impl History {
         let replicas: NodeSet = replicas.collect();
         (!configuration.is_quorum(replicas)).then(|| {
             let voters = configuration.voters_lacking_majority(replicas);
-            let (count, needed) = (intersection(replicas, voters).len(), majority(voters.len()));
+            let count = intersection(replicas, voters).len();
+            let needed = majority(voters.len());
             texts::NO_QUORUM.with([change.node.into(), index.into(), count.into(), needed.into()])
         })
     }
@@ -484,7 +485,8 @@ impl History {
     /// Checks that a server uses the latest configuration in its log, and that a leader's new
     /// configuration is a valid successor of the previous one.
     fn check_config_chain(&self, change: &ServerChange<'_>) -> Option<Text> {
-        let (node, record) = (change.node, self.servers.get(change.node.index())?);
+        let node = change.node;
+        let record = self.servers.get(change.node.index())?;
         let Configurations { latest, index, previous } = record.configurations;
         let active_configuration = change.server?.configurations.latest;
         if active_configuration != latest {
@@ -498,7 +500,8 @@ impl History {
         } else if latest.is_joint() {
             latest.old_voters == previous.voters
         } else {
-            let (old, new) = (previous.voters, latest.voters);
+            let old = previous.voters;
+            let new = latest.voters;
             old.difference(new).len() + new.difference(old).len() <= 1
         };
         let last_committed =
@@ -638,7 +641,9 @@ fn check_ordering(change: &ServerChange<'_>) -> Option<Text> {
         }
     }
     let server = change.server?;
-    let (applied, commit, last) = (server.last_applied, server.commit_index, disk.last_index());
+    let applied = server.last_applied;
+    let commit = server.commit_index;
+    let last = disk.last_index();
     if disk.compacted.index > applied {
         let arguments = [node.into(), disk.compacted.index.into(), applied.into()];
         return Some(texts::COMPACTED_UNAPPLIED.with(arguments));

@@ -47,7 +47,8 @@ fn supersedes(later: &Command, earlier: &Command) -> bool {
 impl Raft {
     /// Handles a client read that bypasses the log.
     pub(crate) fn on_read(&mut self, command: &Command, cx: &mut Cx<'_, Self>) {
-        let (me, operation) = (cx.me, command.operation.into());
+        let me = cx.me;
+        let operation = command.operation.into();
         if Settings::of(cx).reads == ReadMode::Local {
             cx.rule(&rules::READS_LOCALLY, [me.into(), operation]);
             return self.serve_read(command, cx);
@@ -123,7 +124,8 @@ impl Raft {
         if leadership.reads.pending.is_empty() {
             return;
         }
-        let (term, round) = (cx.durable().current_term, leadership.reads.round);
+        let term = cx.durable().current_term;
+        let round = leadership.reads.round;
         if !self.has_current_commit_index(cx) {
             self.ensure_current_term_entry(cx);
         }

@@ -15,7 +15,8 @@ impl Raft {
     /// Removes a voter from this server's configuration without the agreement of a quorum. The new
     /// configuration reaches the other servers if this server then wins an election.
     pub(crate) fn force_remove(&mut self, server: NodeId, cx: &mut Cx<'_, Self>) {
-        let (me, latest) = (cx.me, self.configurations.latest);
+        let me = cx.me;
+        let latest = self.configurations.latest;
         if let Some(leader) = self.leader.filter(|leader| *leader != me) {
             cx.rule(&rules::FORCE_NEEDS_LEADER, [me.into(), leader.into()]);
             return cx.decline();

@@ -42,7 +42,8 @@ impl ReferenceStateMachine {
             Payload::Configuration(next) => configuration = Some(next),
             Payload::Command(_) | Payload::NoOp => {}
         }
-        let (store, digest) = (self.machine.store().clone(), Digest::of(&self.machine));
+        let store = self.machine.store().clone();
+        let digest = Digest::of(&self.machine);
         self.states.push(AppliedState { term: entry.term, configuration, store, digest });
     }
 

@@ -48,7 +48,8 @@ impl Raft {
             Some(Payload::NoOp) | None => Argument::Phrase(&texts::NO_OP),
         };
         let voters = self.configurations.latest.voters_lacking_majority(replicas);
-        let (me, count) = (cx.me.into(), intersection(replicas, voters).len().into());
+        let me = cx.me.into();
+        let count = intersection(replicas, voters).len().into();
         if voters.len() == cx.nodes {
             cx.rule(&rules::LACKS_MAJORITY, [me, entry, count, voters.len().into()]);
         } else {
@@ -225,7 +226,8 @@ impl Raft {
         }
         let Some(quorum_index) = self.quorum_index(cx) else { return };
         let index = quorum_index.min(acknowledged_index);
-        let (me, current_term) = (cx.me, cx.durable().current_term);
+        let me = cx.me;
+        let current_term = cx.durable().current_term;
         let is_current_term = cx.durable().term_at(index) == Some(current_term);
         // An entry of an older term is never committed by counting replicas (§5.4.2, Figure 8).
         if !is_current_term && !cx.bug(meta::COMMITS_OLD_TERM) {
@@ -233,8 +235,8 @@ impl Raft {
             return;
         }
         cx.rule(&rules::COMMITS, [me.into(), index.into(), current_term.into()]);
-        let (previous_commit_index, was_reconfiguring) =
-            (self.commit_index, self.is_reconfiguring());
+        let previous_commit_index = self.commit_index;
+        let was_reconfiguring = self.is_reconfiguring();
         self.commit_to(index, cx);
         self.release_confirmed_reads(cx);
         if was_reconfiguring {
@@ -247,7 +249,8 @@ impl Raft {
 /// can be sent now. Flow control allows one unacknowledged message while probing, and up to
 /// `max_in_flight` messages while streaming.
 fn reserve_batch(progress: &mut Progress, cx: &Cx<'_, Raft>) -> Option<u64> {
-    let (disk, settings) = (cx.durable(), Settings::of(cx));
+    let disk = cx.durable();
+    let settings = Settings::of(cx);
     let previous_index = progress.next_index - 1;
     let limit = if progress.streaming { settings.max_in_flight } else { 1 };
     let count = disk.last_index().saturating_sub(previous_index).min(settings.max_batch_size);
@@ -270,7 +273,8 @@ fn reserve_batch(progress: &mut Progress, cx: &Cx<'_, Raft>) -> Option<u64> {
 fn append_entries(after_index: u64, count: u64, leader_commit: u64, cx: &Cx<'_, Raft>) -> Message {
     let disk = cx.durable();
     let prev_log_index = after_index.max(disk.compacted.index);
-    let (term, prev_log_term) = (disk.current_term, disk.term_at(prev_log_index).unwrap_or(0));
+    let term = disk.current_term;
+    let prev_log_term = disk.term_at(prev_log_index).unwrap_or(0);
     let entries = disk.entries_after(prev_log_index).take(count as usize);
     let entries = entries.map(|(_, entry)| *entry).collect();
     Message::AppendEntries { term, prev_log_index, prev_log_term, entries, leader_commit }

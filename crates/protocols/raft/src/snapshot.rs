@@ -130,7 +130,8 @@ impl Raft {
             return;
         }
         let snapshot = cx.durable().snapshot.clone().expect("a compacted log has a snapshot");
-        let (next, last) = (progress.next_index.into(), snapshot.last.index.into());
+        let next = progress.next_index.into();
+        let last = snapshot.last.index.into();
         cx.rule(&rules::SENDS_SNAPSHOT, [cx.me.into(), peer.into(), next, last]);
         progress.streaming = false;
         progress.in_flight.clear();
@@ -193,7 +194,8 @@ impl Raft {
         chunk: &SnapshotChunk,
         cx: &mut Cx<'_, Self>,
     ) {
-        let (term, index) = (chunk.term, chunk.data.last.index);
+        let term = chunk.term;
+        let index = chunk.data.last.index;
         if !self.accept_leader(leader, term, 0, cx) {
             return;
         }

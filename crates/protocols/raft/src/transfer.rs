@@ -18,7 +18,8 @@ impl Raft {
     /// complete within an election timeout. As in etcd, a repeated command is ignored, and a
     /// transfer to the leader itself cancels the pending transfer.
     pub(crate) fn transfer_to(&mut self, target: Option<NodeId>, cx: &mut Cx<'_, Self>) {
-        let (me, voters) = (cx.me, self.other_voters(cx.me));
+        let me = cx.me;
+        let voters = self.other_voters(cx.me);
         let (Role::Leader(leadership), Some(target)) = (&mut self.role, target) else {
             return decline_transfer(cx);
         };

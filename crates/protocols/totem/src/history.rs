@@ -249,7 +249,8 @@ impl History {
             return None;
         }
         let record = self.processor_mut(from);
-        let (configuration, sender_delivered_seq) = (record.configuration, record.delivered_seq);
+        let configuration = record.configuration;
+        let sender_delivered_seq = record.delivered_seq;
         if record.ring == message_id.ring {
             record.undelivered_own_seqs.push(regular.seq);
         }
@@ -308,7 +309,8 @@ impl History {
             is_own = sent.regular.sender == node;
         }
         let record = self.processor_mut(node);
-        let (configuration, previous_seq) = (record.configuration, record.delivered_seq);
+        let configuration = record.configuration;
+        let previous_seq = record.delivered_seq;
         if record.ring == message_id.ring {
             record.skipped_seqs.extend((previous_seq + 1..message_id.seq).take(MAX_SEQ_GAP));
             record.delivered_seq = previous_seq.max(message_id.seq);

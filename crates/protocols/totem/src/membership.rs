@@ -258,7 +258,8 @@ impl Totem {
         let Some(position) = token.members.iter().position(|member| member == cx.me) else {
             return;
         };
-        let (position, size) = (position as u64, token.members.len() as u64);
+        let position = position as u64;
+        let size = token.members.len() as u64;
         match &self.phase {
             Phase::Gather { .. } if token.hop_count == position => {
                 let members_match = token.members == self.proposed_members()

@@ -101,7 +101,8 @@ impl Totem {
         ring.high_seq = ring.high_seq.max(token.seq);
         ring.update_token_aru(token, me, may_raise);
         let missing: Vec<u64> = ring.gaps().filter(|number| !token.rtr.contains(number)).collect();
-        let (aru, first_requested) = (token.aru, missing.first().copied());
+        let aru = token.aru;
+        let first_requested = missing.first().copied();
         token.rtr.extend(missing);
         let broadcasts = retransmitted + sent;
         token.fcc = (token.fcc + broadcasts).saturating_sub(ring.broadcasts);
@@ -191,7 +192,8 @@ impl Totem {
             }
         }
         // Each member's share of the window is proportional to its share of the backlog.
-        let (queued, window) = (self.send_queue.len() as u32, Settings::of(cx).window);
+        let queued = self.send_queue.len() as u32;
+        let window = Settings::of(cx).window;
         let previous_backlog = self.ring_of_held_token().backlog;
         let backlog = (token.backlog + queued).saturating_sub(previous_backlog).max(1);
         let share = u64::from(window) * u64::from(queued) / u64::from(backlog);

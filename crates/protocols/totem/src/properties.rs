@@ -245,7 +245,8 @@ impl History {
 
     fn check_failure_atomicity(&mut self, installation: &InstallEvent) -> Option<Text> {
         let InstallEvent { node, configuration, previous, .. } = *installation;
-        let (from, deliveries) = (previous.configuration, previous.deliveries);
+        let from = previous.configuration;
+        let deliveries = previous.deliveries;
         let transition = || Transition { node, deliveries };
         let first = *self.transitions.get_or_insert_with((from, configuration), transition);
         let has_same_deliveries = from == 0 || first.deliveries == deliveries;

@@ -79,7 +79,8 @@ impl Log {
 
     /// Counts the log entries up to and including `zxid`.
     fn count_up_to(&self, zxid: Zxid) -> usize {
-        let (mut low, mut high) = (0, self.transactions.len());
+        let mut low = 0;
+        let mut high = self.transactions.len();
         while low < high {
             let middle = usize::midpoint(low, high);
             if self.transactions.get(middle).is_some_and(|transaction| transaction.zxid <= zxid) {

@@ -45,7 +45,8 @@ impl Zab {
         self.vote = self.initial_vote(cx);
         let interval = Settings::of(cx).final_wait;
         self.role = RoleState::Looking(Election { interval, ..Election::default() });
-        let (me, round) = (cx.me.into(), self.round.into());
+        let me = cx.me.into();
+        let round = self.round.into();
         if self.is_observer {
             cx.rule(&rules::OBSERVER_LOOKS, [me, round]);
         } else {
@@ -61,13 +62,15 @@ impl Zab {
         if self.is_observer {
             return Vote::default();
         }
-        let (epoch, zxid) = (cx.durable().current_epoch, self.committed_log.last());
+        let epoch = cx.durable().current_epoch;
+        let zxid = self.committed_log.last();
         Vote { epoch, zxid, leader: Some(cx.me) }
     }
 
     /// Sends the current vote to all other voters and records it locally.
     fn broadcast_vote(&mut self, cx: &mut Cx<'_, Self>) {
-        let (ballot, quorums) = (self.ballot(), Quorums::of(cx));
+        let ballot = self.ballot();
+        let quorums = Quorums::of(cx);
         for peer in cx.peers().filter(|peer| quorums.is_voter(*peer)) {
             cx.send(peer, Message::Notification(ballot));
         }
@@ -117,7 +120,8 @@ impl Zab {
 
     /// Handles a vote from another LOOKING server.
     fn on_looking_vote(&mut self, from: NodeId, ballot: Notification, cx: &mut Cx<'_, Self>) {
-        let (me, previous_vote) = (cx.me, self.vote);
+        let me = cx.me;
+        let previous_vote = self.vote;
         if ballot.round < self.round {
             cx.rule(&rules::IGNORES_OLD_ROUND, [me.into(), from.into(), ballot.round.into()]);
             cx.send(from, Message::Notification(self.ballot()));
@@ -189,7 +193,9 @@ impl Zab {
         cx: &mut Cx<'_, Self>,
     ) {
         let Some(leader) = ballot.vote.leader else { return };
-        let (me, round, quorums) = (cx.me, self.round, Quorums::of(cx));
+        let me = cx.me;
+        let round = self.round;
+        let quorums = Quorums::of(cx);
         let leads_in_any_round = cx.bug(meta::LEADS_IN_ANY_ROUND);
         let requires_exact_match = cx.bug(meta::JOINS_EQUAL_VOTES_ONLY);
         let election = self.role.election();
@@ -277,7 +283,8 @@ pub(crate) fn history_rank(epoch: u32, zxid: Zxid, cx: &Cx<'_, Zab>) -> (u32, Zx
 
 /// Reports a vote change and the deciding field (epoch, zxid or server ID).
 fn report_vote_change(current_vote: &Vote, new_vote: &Vote, cx: &mut Cx<'_, Zab>) {
-    let (me, leader) = (cx.me, new_vote.leader.unwrap_or(cx.me));
+    let me = cx.me;
+    let leader = new_vote.leader.unwrap_or(cx.me);
     let Some(previous_leader) = current_vote.leader else {
         cx.rule(&rules::TAKES_FIRST_VOTE, [me.into(), leader.into()]);
         return;

@@ -294,7 +294,8 @@ impl History {
         led_epoch: Option<u32>,
         change: &mut ServerChange,
     ) {
-        let (log, committed) = (&disk.log, &self.committed);
+        let log = &disk.log;
+        let committed = &self.committed;
         let epochs = (disk.accepted_epoch, disk.current_epoch);
         let last = (log.last(), log.last_slot());
         let index = node.index();

@@ -58,7 +58,8 @@ pub fn initial_disk(text: &str) -> Option<Disk> {
         log.transactions.push(Transaction { zxid: Zxid::new(epoch, counter), command });
     }
     let last = log.last().epoch;
-    let (mut accepted, mut current) = (None, None);
+    let mut accepted = None;
+    let mut current = None;
     for (kind, value) in notation.fields {
         match kind {
             'a' => accepted = Some(value),
@@ -192,7 +193,8 @@ fn check_common_prefix(
     other: NodeId,
     other_disk: &Disk,
 ) -> Option<DiskProblem> {
-    let (log, other_log) = (&disk.log, &other_disk.log);
+    let log = &disk.log;
+    let other_log = &other_disk.log;
     let common_len = log.last_slot().min(other_log.last_slot());
     let fork = (1..=common_len).find(|slot| log.zxid_at(*slot) != other_log.zxid_at(*slot))?;
     let is_shared = |slot: &u64| log.zxid_at(*slot).is_some_and(|it| other_log.find(it).is_some());
@@ -212,7 +214,8 @@ fn check_common_prefix(
 fn check_committed(node: NodeId, disk: &Disk, starts: &[EpochStart]) -> Option<DiskProblem> {
     let reached = disk.current_epoch.max(disk.log.last().epoch);
     starts.iter().filter(|start| start.epoch <= reached).find_map(|start| {
-        let (reached, epoch) = (reached.into(), start.epoch.into());
+        let reached = reached.into();
+        let epoch = start.epoch.into();
         let last = start.slot - 1;
         if disk.log.zxid_at(last) != Some(start.previous_zxid) {
             let details = [reached, last.into(), start.node.into(), epoch];

@@ -166,7 +166,8 @@ impl Zab {
     /// Updates the proposed epoch based on a server's `acceptedEpoch` (`getEpochToPropose`). Once a
     /// quorum has connected, finalizes the epoch and sends LEADERINFO.
     fn choose_epoch(&mut self, server: NodeId, accepted: u32, cx: &mut Cx<'_, Self>) {
-        let (me, quorums) = (cx.me, Quorums::of(cx));
+        let me = cx.me;
+        let quorums = Quorums::of(cx);
         let reuses_epoch = cx.bug(meta::REUSES_ACCEPTED_EPOCH);
         let leadership = self.role.leadership();
         let must_increase = if reuses_epoch && leadership.epoch > 0 {
@@ -202,7 +203,8 @@ impl Zab {
         summary: &HistorySummary,
         cx: &mut Cx<'_, Self>,
     ) {
-        let (me, quorums) = (cx.me, Quorums::of(cx));
+        let me = cx.me;
+        let quorums = Quorums::of(cx);
         let own_rank = history_rank(cx.durable().current_epoch, self.committed_log.last(), cx);
         let RoleState::Leading(leadership) = &mut self.role else { return };
         if let Some(handler) = leadership.learners.get_mut(&from) {
@@ -294,8 +296,8 @@ impl Zab {
         let count = message.transactions.len() as u32;
         report_synchronization(learner, &message, cx);
         let is_voter = Quorums::of(cx).is_voter(learner);
-        let (proposes_after_ack, new_leader_first) =
-            (cx.bug(meta::PROPOSES_AFTER_ACK), cx.bug(meta::NEW_LEADER_FIRST));
+        let proposes_after_ack = cx.bug(meta::PROPOSES_AFTER_ACK);
+        let new_leader_first = cx.bug(meta::NEW_LEADER_FIRST);
         let leadership = self.role.leadership();
         // The learner has persisted the proposals up to `learner_zxid`, so count them as
         // acknowledged even if its ACKs were lost.
@@ -383,7 +385,8 @@ impl Zab {
 
     /// Handles an ACK of NEWLEADER (`waitForNewLeaderAck`).
     fn on_ack_new_leader(&mut self, from: NodeId, cx: &mut Cx<'_, Self>) {
-        let (me, quorums) = (cx.me, Quorums::of(cx));
+        let me = cx.me;
+        let quorums = Quorums::of(cx);
         let leadership = self.role.leadership();
         if let Some(handler) = leadership.learners.get_mut(&from) {
             handler.stage = HandshakeStage::Ready;
@@ -427,7 +430,8 @@ impl Zab {
 impl Zab {
     /// Proposes a client's write.
     pub(crate) fn propose(&mut self, command: &Command, cx: &mut Cx<'_, Self>) {
-        let (me, quorums) = (cx.me, Quorums::of(cx));
+        let me = cx.me;
+        let quorums = Quorums::of(cx);
         let counter_max = Settings::of(cx).counter_max;
         let proposes_after_ack = cx.bug(meta::PROPOSES_AFTER_ACK);
         let RoleState::Leading(leadership) = &mut self.role else { return };
@@ -522,7 +526,8 @@ impl Zab {
     /// Pings the learners and disconnects those that have timed out. Steps down if the leader and
     /// the remaining learners do not form a quorum.
     pub(crate) fn on_ping_timer(&mut self, cx: &mut Cx<'_, Self>) {
-        let (me, quorums) = (cx.me, Quorums::of(cx));
+        let me = cx.me;
+        let quorums = Quorums::of(cx);
         let sync_limit = 2 * Settings::of(cx).sync_limit;
         let init_limit = 2 * Settings::of(cx).init_limit;
         let RoleState::Leading(leadership) = &mut self.role else { return };
@@ -581,16 +586,19 @@ impl Zab {
             leadership.ping_round += 1;
             leadership.ping_all(cx);
         }
-        let (last_proposed, ping_round) = (leadership.last_proposed, leadership.ping_round);
+        let last_proposed = leadership.last_proposed;
+        let ping_round = leadership.ping_round;
         leadership.pending_syncs.push(PendingSync { from, request, last_proposed, ping_round });
         self.complete_syncs(cx);
     }
 
     fn complete_syncs(&mut self, cx: &mut Cx<'_, Self>) {
-        let (me, quorums) = (cx.me, Quorums::of(cx));
+        let me = cx.me;
+        let quorums = Quorums::of(cx);
         let skips_confirmation = cx.bug(meta::SYNC_WITHOUT_QUORUM);
         let leadership = self.role.leadership();
-        let (learners, first) = (&leadership.learners, leadership.outstanding.first());
+        let learners = &leadership.learners;
+        let first = leadership.outstanding.first();
         let is_done = |sync: &PendingSync| {
             let has_responded =
                 |(_, handler): &&(NodeId, LearnerHandler)| handler.ping_round >= sync.ping_round;
@@ -665,7 +673,9 @@ impl LearnerHandler {
 
 /// Reports the synchronization method chosen for a learner.
 fn report_synchronization(learner: NodeId, message: &Synchronization, cx: &mut Cx<'_, Zab>) {
-    let (me, learner, count) = (cx.me.into(), learner.into(), message.transactions.len());
+    let me = cx.me.into();
+    let learner = learner.into();
+    let count = message.transactions.len();
     match &message.repair {
         Repair::Keep if count == 0 => cx.rule(&rules::SENDS_EMPTY_DIFF, [me, learner]),
         Repair::Keep => cx.rule(&rules::SENDS_DIFF, [me, learner, count.into()]),

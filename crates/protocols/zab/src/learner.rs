@@ -41,7 +41,8 @@ impl Zab {
     /// Connects to the elected leader by sending FOLLOWERINFO.
     pub(crate) fn start_following(&mut self, leader: NodeId, cx: &mut Cx<'_, Self>) {
         cx.rule(&rules::FOLLOWS, [cx.me.into(), leader.into()]);
-        let (pending_sync, queued_proposals) = (None, Vec::new());
+        let pending_sync = None;
+        let queued_proposals = Vec::new();
         let learner =
             Learner { leader, phase: Phase::Discovery, epoch: 0, pending_sync, queued_proposals };
         self.role = RoleState::Learning(learner);
@@ -227,7 +228,8 @@ impl Zab {
     /// consecutive.
     fn write_proposals(&mut self, transactions: &[Transaction], cx: &mut Cx<'_, Self>) {
         let Learner { leader, epoch, .. } = *self.role.learner();
-        let (me, counter_max) = (cx.me, Settings::of(cx).counter_max);
+        let me = cx.me;
+        let counter_max = Settings::of(cx).counter_max;
         let mut last = cx.durable().log.last().max(Zxid::new(epoch, 0));
         for Transaction { zxid, .. } in transactions {
             if !is_expected_zxid(*zxid, last.successor(counter_max), cx) {

@@ -133,7 +133,8 @@ impl Protocol for Zab {
     /// Loads the durable state and starts an election.
     fn boot(cx: &mut Cx<'_, Self>) -> Self {
         let log = &cx.durable().log;
-        let (slot, state) = (log.snapshot.slot, log.snapshot.state.clone());
+        let slot = log.snapshot.slot;
+        let state = log.snapshot.state.clone();
         let mut server = Self {
             me: cx.me,
             nodes: cx.nodes as u16,
@@ -196,7 +197,8 @@ impl Protocol for Zab {
 
     /// Handles a client request. Reads are served locally, and writes are forwarded to the leader.
     fn on_request(&mut self, command: &Command, cx: &mut Cx<'_, Self>) {
-        let (me, id) = (cx.me, command.id);
+        let me = cx.me;
+        let id = command.id;
         let Some(leader) = self.active_leader() else {
             cx.rule(&rules::REFUSES_CLIENT, [me.into()]);
             cx.reply(id, Outcome::Redirect(None));

@@ -66,10 +66,12 @@ impl Quorums {
 
     /// Returns true if `servers` is a quorum.
     pub(crate) fn is_quorum(&self, servers: NodeSet) -> bool {
-        let (mut majority_groups, mut weighted_groups) = (0, 0);
+        let mut majority_groups = 0;
+        let mut weighted_groups = 0;
         for group in 0..self.groups {
             let members = (0..self.counted_servers).filter(|index| self.group(*index) == group);
-            let (mut present, mut total) = (0, 0);
+            let mut present = 0;
+            let mut total = 0;
             for index in members {
                 let node = NodeId::new(index as u16);
                 let weight = self.weight(node);

@@ -363,7 +363,8 @@ impl History {
             let Some(certificate) = update.certificate() else { continue };
             if self.deleted.get(&update.key).is_none_or(|snapshot| *snapshot < update.timestamp) {
                 self.deleted.insert(update.key, update.timestamp);
-                let (timestamp, deleted_at) = (update.timestamp, certificate.activated_at);
+                let timestamp = update.timestamp;
+                let deleted_at = certificate.activated_at;
                 self.retained_deletions
                     .insert(update.key, Deletion { timestamp, deleted_at, is_retained: false });
                 self.deletions_changed = true;

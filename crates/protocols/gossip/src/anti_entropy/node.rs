@@ -292,7 +292,9 @@ impl AntiEntropy {
     /// Discards expired death certificates. A retention site keeps them for the dormant period
     /// before discarding them.
     fn expire_certificates(&mut self, settings: Settings, cx: &mut Cx<'_, Self>) {
-        let (clock, site, nodes) = (cx.clock, cx.me, cx.nodes);
+        let clock = cx.clock;
+        let site = cx.me;
+        let nodes = cx.nodes;
         let retention = if cx.bug(meta::NO_RETENTION) { 0 } else { settings.retention_sites };
         let classify_expired = |item: &Item| {
             let certificate =

@@ -177,10 +177,11 @@ impl History {
             return;
         };
         let Some(snapshot) = self.site_mut(node) else { return };
-        let (reported_sent, sent) = (snapshot.reported_sent, snapshot.sent);
+        let reported_sent = snapshot.reported_sent;
+        let sent = snapshot.sent;
         snapshot.reported_sent = site.sent;
-        let (known, cycle_ended) =
-            (snapshot.stored_count as usize, snapshot.cycle_count != site.cycle_count);
+        let known = snapshot.stored_count as usize;
+        let cycle_ended = snapshot.cycle_count != site.cycle_count;
         snapshot.cycle_count = site.cycle_count;
         snapshot.stored_count = disk.rumors.len() as u32;
         let is_idle = snapshot.tracked_rumors.is_empty() && site.hot_rumors.is_empty();
@@ -284,7 +285,8 @@ impl History {
                             texts::VIOLATION_INFECTIVE_COUNT.with(arguments),
                         );
                     }
-                    let (rumor, id) = (index as u32, Unhashed(rumor.id));
+                    let id = Unhashed(rumor.id);
+                    let rumor = index as u32;
                     tracked_rumors.push(TrackedRumor {
                         rumor,
                         id,

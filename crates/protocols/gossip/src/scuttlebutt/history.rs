@@ -138,7 +138,8 @@ impl quorate_core::PropertyMonitor<Scuttlebutt> for History {
     }
 
     fn measure(&self, cluster: &View<'_>) -> Vec<Ratio> {
-        let (mut stale, mut oldest_write_time) = (0, cluster.now);
+        let mut stale = 0;
+        let mut oldest_write_time = cluster.now;
         let active_participants = cluster.nodes().filter(|node| is_active(*node, cluster));
         for holder in active_participants.filter_map(|node| cluster.volatile(node)) {
             for (owner_id, owner) in cluster.nodes().zip(self.participants.iter()) {

@@ -320,7 +320,8 @@ impl Scuttlebutt {
         let mut live: Vec<NodeId> =
             active_peers().filter(|it| !is_dead(&it.1)).map(id_of).collect();
         let dead: Vec<NodeId> = active_peers().filter(|it| is_dead(&it.1)).map(id_of).collect();
-        let (live_count, known_count) = (live.len(), live.len() + dead.len());
+        let live_count = live.len();
+        let known_count = live.len() + dead.len();
         let mut partners = Vec::new();
         while partners.len() < settings.fanout && !live.is_empty() {
             partners.push(live.swap_remove(cx.choose(live.len() as u32) as usize));
@@ -467,7 +468,8 @@ impl Scuttlebutt {
                 action = DeltaAction::Replace;
             }
             replica.apply(delta, action, cx.clock);
-            let (me, owner) = (cx.me.into(), delta.participant.into());
+            let me = cx.me.into();
+            let owner = delta.participant.into();
             match action {
                 DeltaAction::Apply => {
                     cx.rule(&rules::LEARNS, [me, owner, delta.to.into(), from.into()]);

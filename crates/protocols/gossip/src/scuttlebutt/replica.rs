@@ -142,7 +142,8 @@ impl Replica {
     /// reset the replica first.
     #[must_use]
     pub fn classify(&self, delta: &Delta) -> DeltaAction {
-        let (local, remote) = (self.version, delta.version);
+        let local = self.version;
+        let remote = delta.version;
         if remote.generation != local.generation {
             return DeltaAction::Ignore;
         }

@@ -125,7 +125,8 @@ impl UpdateQueue {
     /// have reached `max_transmissions`.
     pub(super) fn record_transmissions(&mut self, count: usize, max_transmissions: usize) {
         debug_assert!(count <= self.len(), "only pending updates can be sent");
-        let (initial_len, mut position) = (self.len(), 0);
+        let initial_len = self.len();
+        let mut position = 0;
         self.members.retain_mut(|(transmissions, _)| {
             position += 1;
             let was_sent = position <= count;

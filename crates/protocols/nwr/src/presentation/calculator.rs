@@ -48,7 +48,8 @@ pub(crate) fn calculate(
 fn enumeration_matrix(settings: &Settings, ring: Ring, latest: Option<QuorumPair>) -> Matrix {
     let row = latest.map_or(Key::X, |pair| pair.row);
     let replicas = ring.replicas(row);
-    let (mut writes, mut reads) = (subsets(replicas, settings.w), subsets(replicas, settings.r));
+    let mut writes = subsets(replicas, settings.w);
+    let mut reads = subsets(replicas, settings.r);
     let common_replicas = writes
         .iter()
         .flat_map(|write| reads.iter().map(|read_quorum| intersection(*write, *read_quorum)));

@@ -103,7 +103,8 @@ impl Proposer {
         if promises.len() < layout.effective_quorum(cx) {
             return;
         }
-        let (id, promises) = (*id, std::mem::take(promises));
+        let id = *id;
+        let promises = std::mem::take(promises);
         cx.rule(&rules::LEADS, [cx.me.into(), id.argument(), promises.len().into()]);
         self.propose(id, &promises, layout, cx);
     }

@@ -198,7 +198,8 @@ mod tests {
         let mut outcome_counts = [[0_u32; 2]; 2];
         for seed in 0..4_000 {
             let state = State::generate(seed);
-            let (votes, quorum) = (state.history(), state.quorum());
+            let votes = state.history();
+            let quorum = state.quorum();
             for index in 0..NUMBERS {
                 let proposal = Proposal { id: number(index), value: value(seed % 2) };
                 let safe = safe_at(&votes, &state.promised, quorum, &proposal);

@@ -174,7 +174,8 @@ fn check_round(
     cx: &mut Cx<'_, FastPaxos>,
 ) -> Option<(Option<Round>, Option<Proposal>)> {
     let disk = cx.durable();
-    let (promised, last_vote) = (disk.promised, disk.last_vote);
+    let promised = disk.promised;
+    let last_vote = disk.last_vote;
     if let Some(promised) = promised.filter(|promised| *promised > round) {
         cx.rule(&rules::REFUSES, [cx.me.into(), round.argument(), promised.argument()]);
         cx.send(from, Message::Nack { promised });

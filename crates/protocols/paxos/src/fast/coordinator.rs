@@ -113,7 +113,8 @@ impl Coordinator {
         if promises.len() < quorums.size_for(*round) {
             return None;
         }
-        let (round, selection) = (*round, ValueSelection::from_promises(promises, quorums));
+        let round = *round;
+        let selection = ValueSelection::from_promises(promises, quorums);
         let selected_value =
             selection.value().filter(|_| !(round.is_fast && cx.bug(meta::SENDS_ANY_DESPITE_VOTES)));
         match selected_value {

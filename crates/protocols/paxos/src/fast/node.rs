@@ -81,8 +81,8 @@ impl Protocol for FastPaxos {
         match *message {
             Message::Prepare { round } => Acceptor::on_prepare(from, round, cx),
             Message::Promise { round, last_vote } => {
-                let (client_value, quorums) =
-                    (self.acceptor.first_proposal(), self.quorums.effective(cx));
+                let client_value = self.acceptor.first_proposal();
+                let quorums = self.quorums.effective(cx);
                 let selection =
                     self.coordinator.on_promise(from, round, last_vote, client_value, quorums, cx);
                 self.selection = selection.or_else(|| self.selection.take());

@@ -36,7 +36,8 @@ impl MultiPaxos {
         first_slot: u64,
         cx: &mut Cx<'_, Self>,
     ) {
-        let (me, promised) = (cx.me, cx.durable().promised);
+        let me = cx.me;
+        let promised = cx.durable().promised;
         if self.rejects_non_member(from, first_slot, cx) {
             return;
         }

@@ -190,7 +190,8 @@ impl History {
         if !disk.log.shares_storage_with(&before.log) {
             let chosen_up_to = disk.chosen.max(disk.log.compacted_up_to);
             for slot in chosen_up_to + 1..=disk.log.last_slot().max(before.log.last_slot()) {
-                let (old, new) = (before.log.get(slot), disk.log.get(slot));
+                let old = before.log.get(slot);
+                let new = disk.log.get(slot);
                 let old_ballot = old.map_or(Ballot::NONE, |old| old.ballot);
                 match new {
                     Some(new) if old_ballot <= new.ballot => {
@@ -316,7 +317,8 @@ impl History {
         report: &mut PropertyReport,
     ) {
         let record = self.server_mut(node);
-        let (before, after) = (record.executed, server.last_executed);
+        let before = record.executed;
+        let after = server.last_executed;
         if after < before {
             let arguments = [node.into(), before.into(), after.into()];
             report.violated(property::R4, texts::EXECUTED_SLOT_DECREASED.with(arguments));
@@ -416,7 +418,8 @@ impl History {
                 continue;
             }
             let Some(slot_record) = self.slot_mut(slot) else { continue };
-            let (chosen, proposed) = (slot_record.chosen, slot_record.tally_mut(ballot).proposed);
+            let chosen = slot_record.chosen;
+            let proposed = slot_record.tally_mut(ballot).proposed;
             if let Some(decree) = proposed {
                 self.record_vote(from, slot, Proposal { ballot, decree }, report);
             }

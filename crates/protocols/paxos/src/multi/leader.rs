@@ -167,7 +167,8 @@ impl MultiPaxos {
     /// Phase 1a (`p1a`): picks a higher ballot and broadcasts one Prepare for all slots.
     pub(super) fn campaign(&mut self, cx: &mut Cx<'_, Self>) {
         debug_assert!(!self.role.is_leader(), "a leader does not campaign");
-        let (me, first_slot) = (cx.me, self.last_executed + 1);
+        let me = cx.me;
+        let first_slot = self.last_executed + 1;
         let promised = cx.durable().promised;
         let ballot = if cx.bug(meta::REUSES_BALLOT) && promised.is_owned_by(me, cx.nodes) {
             promised
@@ -227,8 +228,10 @@ impl MultiPaxos {
 
     /// Becomes leader after a quorum has promised the ballot (`adopted`).
     fn become_leader(&mut self, scout: Scout, cx: &mut Cx<'_, Self>) {
-        let (me, next) = (cx.me, self.last_executed + 1);
-        let (ballot, count) = (cx.durable().promised, scout.promised_by.len());
+        let me = cx.me;
+        let next = self.last_executed + 1;
+        let ballot = cx.durable().promised;
+        let count = scout.promised_by.len();
         cx.rule(&rules::LEADS, [me.into(), ballot.into(), count.into()]);
         let last_reported = scout.accepted.keys().next_back().copied().unwrap_or(0);
         let last_chosen = self.chosen_slots.iter().next_back().copied().unwrap_or(0);
@@ -406,7 +409,8 @@ impl MultiPaxos {
     /// Requests more promises if a membership change has left the next slot without a phase 1
     /// quorum.
     fn prepare_new_members(&mut self, cx: &mut Cx<'_, Self>) {
-        let (ballot, first_slot) = (cx.durable().promised, self.last_executed + 1);
+        let ballot = cx.durable().promised;
+        let first_slot = self.last_executed + 1;
         let leadership = self.role.leadership();
         let promised = leadership.scout.promised_by;
         if !self.config.is_phase_1_quorum(leadership.slot_in, promised) {

@@ -125,7 +125,8 @@ impl MultiPaxos {
                 self.granted_lease_expiry.max(cx.clock.saturating_add(lease));
         }
         rounds.peers[cx.me.index()].round = number;
-        let (ballot, chosen) = (cx.durable().promised, self.last_executed);
+        let ballot = cx.durable().promised;
+        let chosen = self.last_executed;
         cx.broadcast_unsynced(Message::Heartbeat { ballot, round: number, chosen, lease });
         self.serve_reads(cx);
     }

@@ -23,7 +23,8 @@ impl MultiPaxos {
     /// Restores the snapshot and replays the slots known to be chosen.
     pub(super) fn start(cx: &mut Cx<'_, Self>) -> Self {
         let disk = cx.durable();
-        let (promised, chosen) = (disk.promised, disk.chosen);
+        let promised = disk.promised;
+        let chosen = disk.chosen;
         let Snapshot { slot, state, members } = (*disk.log.snapshot).clone();
         let config =
             QuorumConfig { nodes: cx.nodes as u16, quorums: QuorumSizes::load(cx), members };
@@ -55,7 +56,8 @@ impl MultiPaxos {
     /// chosen.
     pub(super) fn execute(&mut self, cx: &mut Cx<'_, Self>) {
         let previous_last_executed = self.last_executed;
-        let (mut chosen, mut last_visited) = (std::mem::take(&mut self.chosen_slots), 0);
+        let mut chosen = std::mem::take(&mut self.chosen_slots);
+        let mut last_visited = 0;
         for &slot in chosen.iter() {
             if slot > self.last_executed + 1 && !cx.bug(meta::SKIPS_GAPS) {
                 break;
@@ -111,7 +113,8 @@ impl MultiPaxos {
         slot: u64,
         cx: &mut Cx<'_, Self>,
     ) {
-        let (first_slot, nodes) = (slot.saturating_add(Settings::of(cx).window), cx.nodes);
+        let first_slot = slot.saturating_add(Settings::of(cx).window);
+        let nodes = cx.nodes;
         self.config.members.apply_change(node, is_addition, first_slot, nodes);
         cx.rule(&rules::CHANGES_MEMBERS, [cx.me.into(), first_slot.into()]);
         // Persist the end of the chosen prefix now, so that a restarted server can recover the new
@@ -198,7 +201,8 @@ impl MultiPaxos {
             return;
         }
         cx.rule(&rules::TAKES_SNAPSHOT, [cx.me.into(), self.last_executed.into()]);
-        let (state, members) = (self.state_machine.clone(), self.config.members.clone());
+        let state = self.state_machine.clone();
+        let members = self.config.members.clone();
         let log = &mut cx.durable_mut().log;
         log.drop_up_to(previous_snapshot_slot);
         log.snapshot = Rc::new(Snapshot { slot: self.last_executed, state, members });

@@ -149,8 +149,8 @@ fn meter(node: &FastPaxos) -> Option<Meter> {
     };
     let phrase = if round.is_fast { &texts::VOTES_FOR_FAST } else { &texts::VOTES_FOR_CLASSIC };
     let label = phrase.with([short_label(&value.operation)]);
-    let (voters, needed) =
-        (voters.iter().collect::<Vec<_>>(), node.effective_quorums.0.size_for(round));
+    let voters = voters.iter().collect::<Vec<_>>();
+    let needed = node.effective_quorums.0.size_for(round);
     // Show the quorum as complete once the value is learned, even if an injectable bug let the node
     // learn it with too few votes.
     let needed = if learned.is_some() { needed.min(voters.len()) } else { needed };
