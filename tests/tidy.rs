@@ -64,7 +64,8 @@ enum AllowedDependencies {
 /// Dependency rules for non-protocol packages. Any unlisted `quorate-` package is treated as a
 /// protocol crate.
 const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
-    ("quorate-core", AllowedDependencies::Nothing),
+    ("quorate-derive", AllowedDependencies::Nothing),
+    ("quorate-core", AllowedDependencies::Only(&["quorate-derive"])),
     ("quorate-catalog", AllowedDependencies::Protocols),
     ("quorate-pseudocode", AllowedDependencies::Only(&["quorate-catalog"])),
     ("quorate-simulator", AllowedDependencies::Only(&[])),

@@ -1,9 +1,8 @@
 //! The messages that scripts send.
 
 use std::fmt;
-use std::hash::{Hash, Hasher};
 
-use quorate_core::{KindCode, Message, MessageView};
+use quorate_core::{Digest, KindCode, Message, MessageView, StableHash};
 use rhai::Dynamic;
 
 use crate::definition::Definition;
@@ -46,9 +45,9 @@ impl Message for RhaiMessage {
     }
 }
 
-impl Hash for RhaiMessage {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.value.hash(hasher);
+impl StableHash for RhaiMessage {
+    fn stable_hash(&self, digest: &mut Digest) {
+        self.value.stable_hash(digest);
     }
 }
 

@@ -2,12 +2,11 @@
 
 use std::cell::Cell;
 use std::fmt::{self, Write};
-use std::hash::{Hash, Hasher};
 use std::iter::Sum;
 use std::ops::Add;
 use std::rc::Rc;
 
-use quorate_core::{Command, Digest};
+use quorate_core::{Command, Digest, StableHash};
 use rhai::{Array, Dynamic, Identifier, ImmutableString, Map};
 
 use crate::diagnostic::{Localized, localized, sanitize_line};
@@ -15,7 +14,7 @@ use crate::limits::{DEPTH_MAX, STRING_BYTES_MAX, TEMPORARY_DEPTH_MAX, VALUES_MAX
 use crate::request;
 
 /// A plain data value. Cloning or hashing an array or a map takes constant time.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum Value {
     Unit,
     Bool(bool),
@@ -63,25 +62,40 @@ impl Sum for Size {
     }
 }
 
-impl<T> Hash for ContainerData<T> {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u64(self.digest);
+// Not derived, because Rhai's string types cannot implement the trait.
+impl StableHash for Value {
+    fn stable_hash(&self, digest: &mut Digest) {
+        match self {
+            Self::Unit => digest.word(0),
+            Self::Bool(value) => (1, value).stable_hash(digest),
+            Self::Int(value) => (2, value).stable_hash(digest),
+            Self::Char(value) => (3, value).stable_hash(digest),
+            Self::String(text) => (4, text.as_str()).stable_hash(digest),
+            Self::Request(command) => (5, command).stable_hash(digest),
+            Self::Array(array) => (6, array.digest).stable_hash(digest),
+            Self::Map(map) => (7, map.digest).stable_hash(digest),
+        }
     }
 }
 
-impl<T: Hash> ContainerData<T> {
-    fn new(items: Vec<T>, value: fn(&T) -> &Value) -> Rc<Self> {
+impl<T> ContainerData<T> {
+    fn new(digest: u64, items: Vec<T>, value: fn(&T) -> &Value) -> Rc<Self> {
         let Size { values: size, longest_string } =
             items.iter().map(|item| value(item).measure()).sum();
         let string_bytes = items.iter().map(|item| value(item).string_bytes()).sum();
-        Rc::new(Self { digest: Digest::of(&items), size, string_bytes, longest_string, items })
+        Rc::new(Self { digest, size, string_bytes, longest_string, items })
     }
 }
 
 impl Value {
     /// Creates a map. The entries must be sorted by key.
     pub(crate) fn map(entries: Vec<(Identifier, Self)>) -> Self {
-        Self::Map(ContainerData::new(entries, |(_, value)| value))
+        let mut digest = Digest::default();
+        entries.len().stable_hash(&mut digest);
+        for (key, value) in &entries {
+            (key.as_str(), value).stable_hash(&mut digest);
+        }
+        Self::Map(ContainerData::new(digest.finish(), entries, |(_, value)| value))
     }
 
     /// Converts a Rhai value. Fails if it is too large or is not plain data.
@@ -179,7 +193,9 @@ impl Value {
                 (None, None) => {}
             }
         }
-        Ok(new.map(|elements| Self::Array(ContainerData::new(elements, |element| element))))
+        Ok(new.map(|elements| {
+            Self::Array(ContainerData::new(Digest::of(&elements), elements, |element| element))
+        }))
     }
 
     fn diff_map(&self, map: &Map, depth: usize) -> Result<Option<Self>, Localized> {

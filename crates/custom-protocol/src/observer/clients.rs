@@ -1,10 +1,8 @@
 //! The built-in checks on client requests and replies.
 
-use std::hash::{Hash, Hasher};
-
 use quorate_core::{
     Argument, Command, DeliveredContent, Digest, Finding, NodeId, OperationResult, PooledString,
-    RequestId, Service, SharedVec, Text,
+    RequestId, Service, SharedVec, StableHash, Text,
 };
 
 use super::store::StoreChecker;
@@ -44,12 +42,12 @@ enum Specification {
     Store(Box<StoreChecker>),
 }
 
-impl Hash for ClientLog {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u64(self.digest);
+impl StableHash for ClientLog {
+    fn stable_hash(&self, digest: &mut Digest) {
+        self.digest.stable_hash(digest);
         match &self.specification {
-            Specification::Decision(Some((_, result))) => result.hash(hasher),
-            Specification::Store(store) => hasher.write_u64(store.digest),
+            Specification::Decision(Some((_, result))) => result.stable_hash(digest),
+            Specification::Store(store) => digest.word(store.digest),
             Specification::Decision(None) | Specification::None => {}
         }
     }

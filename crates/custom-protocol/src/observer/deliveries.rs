@@ -1,11 +1,10 @@
 //! The built-in checks on delivered values.
 
 use std::collections::BTreeMap;
-use std::hash::{Hash, Hasher};
 
 use quorate_core::{
     AnyCluster, Argument, DeliveredContent, Delivery, Digest, NodeId, PooledString, PropertyReport,
-    SharedVec, Status, Text,
+    SharedVec, StableHash, Status, Text,
 };
 
 use crate::limits::NODES_MAX;
@@ -48,9 +47,9 @@ struct NodeLog {
     digest: u64,
 }
 
-impl Hash for DeliveryLog {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.nodes.iter().for_each(|node| hasher.write_u64(node.digest));
+impl StableHash for DeliveryLog {
+    fn stable_hash(&self, digest: &mut Digest) {
+        self.nodes.iter().for_each(|node| digest.word(node.digest));
     }
 }
 

@@ -4,9 +4,8 @@
 //! those fields changes.
 
 use std::cell::Cell;
-use std::hash::{Hash, Hasher};
 
-use quorate_core::{AnyCluster, Digest, PropertyKind, PropertyReport, Text};
+use quorate_core::{AnyCluster, Digest, PropertyKind, PropertyReport, StableHash, Text};
 use rhai::Dynamic;
 
 use super::clients::ClientLog;
@@ -69,9 +68,9 @@ pub(super) struct FunctionState {
     operations: RateCounter,
 }
 
-impl Hash for FunctionState {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.this_state.value().hash(hasher);
+impl StableHash for FunctionState {
+    fn stable_hash(&self, digest: &mut Digest) {
+        self.this_state.value().stable_hash(digest);
     }
 }
 
@@ -126,10 +125,10 @@ impl FunctionState {
     /// Returns a digest of the function's inputs, excluding `this`.
     fn digest(&mut self, reads: &ReadSet, inputs: &Inputs<'_>) -> u64 {
         let mut digest = Digest::default();
-        self.nodes.refresh(reads, inputs.cluster).hash(&mut digest);
-        reads.delivered.then_some(inputs.deliveries).hash(&mut digest);
-        reads.client_history.then_some(inputs.clients).hash(&mut digest);
-        inputs.cluster.parameters.hash(&mut digest);
+        self.nodes.refresh(reads, inputs.cluster).stable_hash(&mut digest);
+        reads.delivered.then_some(inputs.deliveries).stable_hash(&mut digest);
+        reads.client_history.then_some(inputs.clients).stable_hash(&mut digest);
+        inputs.cluster.parameters.stable_hash(&mut digest);
         digest.finish()
     }
 

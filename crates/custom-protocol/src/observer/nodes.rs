@@ -4,9 +4,8 @@
 //! therefore kept between calls, and only the parts that have changed are rebuilt.
 
 use std::cell::Cell;
-use std::hash::{Hash, Hasher};
 
-use quorate_core::{AnyCluster, Digest, Process, Status};
+use quorate_core::{AnyCluster, Digest, Process, StableHash, Status};
 use rhai::{Array, Dynamic, Identifier};
 
 use super::functions::Inputs;
@@ -65,7 +64,7 @@ impl NodesArgument {
             if element.fingerprint != fingerprint {
                 (element.fingerprint, element.digest) = (fingerprint, digest(node, status, reads));
             }
-            all.write_u64(element.digest);
+            all.word(element.digest);
         }
         all.finish()
     }
@@ -156,10 +155,12 @@ fn referenced_entries<'a>(
 
 fn digest(node: &RhaiNode, status: Status, reads: &ReadSet) -> u64 {
     let mut digest = Digest::default();
-    status.hash(&mut digest);
-    referenced_entries(node.state(), reads).for_each(|entry| entry.hash(&mut digest));
-    reads.whole_disk.then(|| node.disk()).hash(&mut digest);
-    referenced_entries(node.disk(), reads).for_each(|entry| entry.hash(&mut digest));
+    status.stable_hash(&mut digest);
+    referenced_entries(node.state(), reads)
+        .for_each(|(key, value)| (key.as_str(), value).stable_hash(&mut digest));
+    reads.whole_disk.then(|| node.disk()).stable_hash(&mut digest);
+    referenced_entries(node.disk(), reads)
+        .for_each(|(key, value)| (key.as_str(), value).stable_hash(&mut digest));
     digest.finish()
 }
 

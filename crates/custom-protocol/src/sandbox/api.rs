@@ -6,7 +6,7 @@ use std::rc::Rc;
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{
     AnyMessage, Command, Delivery, Effect, NodeId, Operation, OperationResult, Outcome, Parameters,
-    SharedVec, Tick, TimerCode, Unit, majority,
+    SharedVec, StableHash, Tick, TimerCode, Unit, majority,
 };
 use rhai::{Array, Dynamic, Engine, Map};
 
@@ -76,7 +76,7 @@ pub(crate) enum Caller {
 }
 
 /// A successful response to a client.
-#[derive(Clone, Copy, Hash)]
+#[derive(Clone, Copy, StableHash)]
 pub(crate) struct Reply {
     pub(crate) node: NodeId,
     pub(crate) request: Command,

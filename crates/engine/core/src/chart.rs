@@ -2,6 +2,7 @@
 //!
 //! Experiments produce a [`Chart`], and renderers draw it without depending on the experiment.
 
+use crate::StableHash;
 use crate::text::{Phrase, Text};
 
 /// A line or scatter chart.
@@ -55,7 +56,7 @@ pub struct Series {
 }
 
 /// The data source of a series.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum Origin {
     /// Measured by Quorate.
     Measured,
@@ -66,7 +67,7 @@ pub enum Origin {
 }
 
 /// The line style of a series.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Stroke {
     /// A step function: each value stays constant until the next point.
     Steps,

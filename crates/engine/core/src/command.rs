@@ -6,10 +6,10 @@
 use std::fmt;
 use std::rc::Rc;
 
-use crate::{NodeId, NodeSet, SortedMap};
+use crate::{NodeId, NodeSet, SortedMap, StableHash};
 
 /// A key in the store: one to eight characters from `a`–`z` and `0`–`9`, starting with a letter.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash)]
 #[repr(align(8))] // Commands are copied at every step, and word-aligned copies are faster.
 pub struct Key([u8; 8]);
 
@@ -54,7 +54,7 @@ impl fmt::Debug for Key {
 }
 
 /// An operation on the key-value store. A missing key reads as `None`, and `Add` treats it as 0.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 #[repr(u64)] // Word-aligned for faster copies, like `Key`.
 pub enum Operation {
     /// Stores a value.
@@ -140,7 +140,7 @@ impl fmt::Display for Operation {
 }
 
 /// Uniquely identifies a client request. Retries reuse the ID of the first attempt.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 #[repr(align(8))] // Word-aligned for faster copies, like `Key`.
 pub struct RequestId {
     /// The client.
@@ -150,7 +150,7 @@ pub struct RequestId {
 }
 
 /// An operation with a request ID, which lets servers detect duplicates.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub struct Command {
     /// The request ID.
     pub id: RequestId,
@@ -159,7 +159,7 @@ pub struct Command {
 }
 
 /// The result of applying an operation to the state machine.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum OperationResult {
     /// The operation succeeded. Contains the key's value after the operation.
     Value(Option<i64>),
@@ -168,7 +168,7 @@ pub enum OperationResult {
 }
 
 /// A node's response to a client request.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum Outcome {
     /// The operation took effect with this result.
     Done(OperationResult),
@@ -180,7 +180,7 @@ pub enum Outcome {
 
 /// Records that a node decided a value, or that it applied or delivered a command. These records
 /// are the input to the property checkers.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub struct Delivery {
     /// The ID of the log that contains the slot, or 0 if the protocol has only one log. Totem, for
     /// example, has one log per ring.
@@ -194,7 +194,7 @@ pub struct Delivery {
 }
 
 /// The content of a [`Delivery`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum DeliveredContent {
     /// A client's command.
     Command(Command),
@@ -211,7 +211,7 @@ pub enum DeliveredContent {
 }
 
 /// The subject of a notice.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum Subject {
     /// The cluster as a whole.
     Cluster,
@@ -248,7 +248,7 @@ impl Delivery {
 
 /// Opaque session state, such as the last seen transaction ID or a version vector. A client copies
 /// it from each response to its next request.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Context(Option<Rc<[u64]>>);
 
 impl Context {
@@ -267,7 +267,7 @@ impl Context {
 
 /// An operator's command to a node, such as adding a member, transferring leadership or leaving the
 /// cluster.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct AdminCommand {
     /// An index into [`Meta::admin_commands`](crate::Meta::admin_commands).
     pub kind: u8,
@@ -276,7 +276,7 @@ pub struct AdminCommand {
 }
 
 /// The key-value store. It is also the sequential specification that the checkers use.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 #[repr(align(8))] // Word-aligned for faster copies, like `Key`.
 pub struct KeyValue {
     values: SortedMap<Key, i64>,

@@ -6,10 +6,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::{Command, DeliveredContent, Delivery, NodeId};
+use crate::{Command, DeliveredContent, Delivery, NodeId, StableHash};
 
 /// Two conflicting deliveries for the same slot.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Disagreement {
     /// The log.
     pub log: u64,
@@ -37,7 +37,7 @@ pub fn agreement(deliveries: impl IntoIterator<Item = (NodeId, Delivery)>) -> Op
 /// A cycle in the delivery order, which proves that no total order exists. Each command is paired
 /// with a node that delivered it before the next command in the cycle. The last command is followed
 /// by the first.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Cycle(pub Vec<(Command, NodeId)>);
 
 /// Checks that the delivery orders of all nodes are consistent with one total order. Returns a
@@ -144,7 +144,7 @@ fn cycle_through(
 }
 
 /// A command that one node delivered and another did not.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct MissingCommand {
     /// The command.
     pub command: Command,

@@ -1,10 +1,8 @@
 //! A platform-independent hasher, used for all digests.
 //!
-//! `Hash` writes lengths and enum discriminants at pointer width, which differs between 64-bit
-//! targets and wasm32. This hasher widens both to 64 bits. It is neither keyed nor cryptographic,
-//! so it does not resist deliberate collisions.
+//! It is neither keyed nor cryptographic, so it does not resist deliberate collisions.
 
-use std::hash::{Hash, Hasher};
+use crate::StableHash;
 
 /// An incremental, order-dependent 64-bit hasher.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,9 +24,9 @@ impl Default for Digest {
 impl Digest {
     /// Returns the digest of a value.
     #[must_use]
-    pub fn of<T: Hash + ?Sized>(value: &T) -> u64 {
+    pub fn of<T: StableHash + ?Sized>(value: &T) -> u64 {
         let mut digest = Self::default();
-        value.hash(&mut digest);
+        value.stable_hash(&mut digest);
         digest.finish()
     }
 
@@ -39,60 +37,11 @@ impl Digest {
         let product = (self.state.rotate_left(23) ^ word).wrapping_mul(MULTIPLIER);
         self.state = product ^ (product >> 32);
     }
-}
 
-impl Hasher for Digest {
-    fn finish(&self) -> u64 {
+    /// Returns the digest of the words hashed so far.
+    #[must_use]
+    pub fn finish(&self) -> u64 {
         crate::random::mix(self.state)
-    }
-
-    fn write(&mut self, bytes: &[u8]) {
-        for chunk in bytes.chunks(8) {
-            let mut word = [0; 8];
-            word[..chunk.len()].copy_from_slice(chunk);
-            self.word(u64::from_le_bytes(word));
-        }
-        self.word(bytes.len() as u64);
-    }
-
-    fn write_u8(&mut self, value: u8) {
-        self.word(u64::from(value));
-    }
-
-    fn write_u16(&mut self, value: u16) {
-        self.word(u64::from(value));
-    }
-
-    fn write_u32(&mut self, value: u32) {
-        self.word(u64::from(value));
-    }
-
-    fn write_u64(&mut self, value: u64) {
-        self.word(value);
-    }
-
-    fn write_usize(&mut self, value: usize) {
-        self.word(value as u64);
-    }
-
-    fn write_i8(&mut self, value: i8) {
-        self.word(value as u64);
-    }
-
-    fn write_i16(&mut self, value: i16) {
-        self.word(value as u64);
-    }
-
-    fn write_i32(&mut self, value: i32) {
-        self.word(value as u64);
-    }
-
-    fn write_i64(&mut self, value: i64) {
-        self.word(value as u64);
-    }
-
-    fn write_isize(&mut self, value: isize) {
-        self.word(value as u64);
     }
 }
 
@@ -102,7 +51,7 @@ mod tests {
 
     #[test]
     fn digests_match_golden_values() {
-        #[derive(Hash)]
+        #[derive(StableHash)]
         enum Shape {
             Point,
             Line(u32, Vec<u8>),

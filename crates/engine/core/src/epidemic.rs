@@ -4,14 +4,14 @@
 //! messages. To support this view, a protocol provides an [`Epidemic`] description, and its monitor
 //! exposes the [`Propagation`] of the latest update.
 
-use crate::NodeId;
 use crate::meta::Parameters;
 use crate::shared_vec::SharedVec;
 use crate::text::Phrase;
 use crate::time::Tick;
+use crate::{NodeId, StableHash};
 
 /// A node's state with respect to one update. A node moves through the states in this order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub enum Compartment {
     /// The node has not received the update.
     #[default]

@@ -6,7 +6,6 @@
 //! cloning copies only pointers. Nodes are copy-on-write.
 
 use std::any::Any;
-use std::hash::Hash;
 use std::marker::PhantomData;
 use std::rc::Rc;
 
@@ -25,7 +24,9 @@ use crate::protocol::{Cx, DiskNotation, Durable, ModelRequest, Protocol, TimerKi
 use crate::text::Phrase;
 use crate::time::Tick;
 use crate::view::{NodeView, Summary};
-use crate::{AdminCommand, AnyMessage, Command, Effect, Faults, NodeId, ProtocolSource, Ratio};
+use crate::{
+    AdminCommand, AnyMessage, Command, Effect, Faults, NodeId, ProtocolSource, Ratio, StableHash,
+};
 
 /// The input to a handler.
 #[derive(Clone, Copy, Debug)]
@@ -209,9 +210,9 @@ impl<P: Protocol> AnyNode for Node<P> {
 
     fn digest(&self) -> u64 {
         let mut digest = Digest::default();
-        self.volatile.hash(&mut digest);
-        self.durable.hash(&mut digest);
-        std::hash::Hasher::finish(&digest)
+        self.volatile.stable_hash(&mut digest);
+        self.durable.stable_hash(&mut digest);
+        digest.finish()
     }
 
     fn as_any(&self) -> &dyn Any {

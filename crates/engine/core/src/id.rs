@@ -2,12 +2,14 @@
 
 use std::fmt;
 
+use crate::StableHash;
+
 /// Identifies a cluster node or a client. Both are indexed from 0.
 ///
 /// Nodes are displayed as `A` … `W`, then `A1` … `W1` and so on. Clients are displayed as `X`, `Y`,
 /// `Z`, `X1` and so on, so node names and client names never overlap. `L` is skipped because
 /// scenarios use it for the current leader.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash)]
 pub struct NodeId(u16);
 
 /// The bit that is set in client IDs.
@@ -90,7 +92,7 @@ impl fmt::Debug for NodeId {
 }
 
 /// A bit set of nodes. Only the first 64 nodes of a cluster can be members.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Default)]
 pub struct NodeSet(u64);
 
 impl NodeSet {

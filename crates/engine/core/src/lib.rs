@@ -37,6 +37,9 @@
 //! **Types are erased at the crate boundary.** [`erase`] wraps a typed protocol in trait objects,
 //! so the rest of the engine is compiled once, regardless of the number of protocols.
 
+// The derive macro refers to this crate by name.
+extern crate self as quorate_core;
+
 mod any_message;
 mod calculator;
 pub mod chart;
@@ -64,6 +67,7 @@ mod settings;
 mod shared_vec;
 mod sorted;
 mod spine;
+mod stable_hash;
 mod state_machine;
 mod string_pool;
 pub mod text;
@@ -101,10 +105,12 @@ pub use protocol::{
     Cx, DiskNotation, Durable, Inspect, Message, ModelRequest, Protocol, Rename, Symmetry,
     TimerKind,
 };
+pub use quorate_derive::StableHash;
 pub use ratio::Ratio;
 pub use settings::Setting;
 pub use shared_vec::SharedVec;
 pub use sorted::{SortedMap, SortedSet};
+pub use stable_hash::StableHash;
 pub use state_machine::{NO_CLIENT, RequestStatus, StateMachine};
 pub use string_pool::PooledString;
 pub use text::{Argument, Language, Phrase, Template, Text};

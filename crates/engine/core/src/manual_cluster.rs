@@ -267,7 +267,7 @@ impl ManualCluster {
         for process in &self.processes {
             digest.word(process.node.digest());
         }
-        std::hash::Hasher::finish(&digest)
+        digest.finish()
     }
 
     fn step(&mut self, node: NodeId, input: Input<'_>) {

@@ -3,11 +3,12 @@
 use std::any::Any;
 use std::rc::Rc;
 
+use crate::StableHash;
 use crate::erase::{AnyNode, AnyProtocol, Env, Input};
 use crate::meta::{Bugs, Parameters};
 
 /// The status of a node.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Status {
     /// The node is running.
     Up,

@@ -4,7 +4,6 @@
 //! can report a violation at the event that caused it.
 
 use std::any::Any;
-use std::hash::Hash;
 use std::rc::Rc;
 
 use crate::any_message::AnyMessage;
@@ -15,7 +14,7 @@ use crate::meta::{Bugs, Parameters};
 use crate::process::{NodeSettings, Process, Status};
 use crate::text::{Phrase, Text};
 use crate::time::Tick;
-use crate::{Command, Delivery, NodeId, Outcome, Protocol, Ratio, RequestId};
+use crate::{Command, Delivery, NodeId, Outcome, Protocol, Ratio, RequestId, StableHash};
 
 /// A property that is checked in every run. Declared by [`properties!`](crate::properties).
 #[derive(Clone, Copy, Debug)]
@@ -212,9 +211,9 @@ impl PropertyReport {
 /// invisible to the protocol.
 ///
 /// The monitor is cloned for every snapshot, so cloning must be cheap. The model checker uses the
-/// monitor's digest to distinguish states, so `Hash` must cover everything that later findings
-/// depend on. Wrap other fields in [`Unhashed`](crate::Unhashed).
-pub trait PropertyMonitor<P: Protocol>: Clone + Default + Hash + 'static {
+/// monitor's digest to distinguish states, so `StableHash` must cover everything that later
+/// findings depend on. Wrap other fields in [`Unhashed`](crate::Unhashed).
+pub trait PropertyMonitor<P: Protocol>: Clone + Default + StableHash + 'static {
     /// Processes an observation and adds any findings to `report`.
     fn observe(
         &mut self,

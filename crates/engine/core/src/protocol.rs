@@ -2,7 +2,6 @@
 
 use std::convert::Infallible;
 use std::fmt::Debug;
-use std::hash::Hash;
 use std::ops::RangeInclusive;
 
 use crate::any_message::AnyMessage;
@@ -16,7 +15,9 @@ use crate::property::{AnyObservation, Cluster, Property, PropertyMonitor};
 use crate::text::{Argument, Phrase, Text};
 use crate::time::Tick;
 use crate::view::{MessageView, NodeView, Summary};
-use crate::{AdminCommand, Command, Context, Delivery, NodeId, Outcome, RequestId, majority};
+use crate::{
+    AdminCommand, Command, Context, Delivery, NodeId, Outcome, RequestId, StableHash, majority,
+};
 
 /// Documents the syntax for initial disk contents in scenarios.
 #[derive(Debug)]
@@ -50,7 +51,7 @@ pub enum ModelRequest {
 /// State must hash identically on every platform. Build the state from `Vec`,
 /// [`SortedMap`](crate::SortedMap) and [`SharedVec`](crate::SharedVec), and avoid hash maps, floats
 /// and `usize` fields.
-pub trait Protocol: Inspect<Self::Durable> + Clone + Hash + 'static {
+pub trait Protocol: Inspect<Self::Durable> + Clone + StableHash + 'static {
     /// The messages that nodes exchange.
     type Message: Message;
     /// A node's timers.
@@ -205,7 +206,7 @@ pub struct Symmetry<P: Protocol> {
 pub type Rename<V> = fn(&V, map: &dyn Fn(NodeId) -> NodeId) -> V;
 
 /// A message between nodes.
-pub trait Message: Clone + Hash + Debug + 'static {
+pub trait Message: Clone + StableHash + Debug + 'static {
     /// The message's kind.
     fn kind(&self) -> KindCode;
 
@@ -225,7 +226,7 @@ impl Message for Infallible {
 }
 
 /// Durable state.
-pub trait Durable: Clone + Default + Hash + Debug + 'static {
+pub trait Durable: Clone + Default + StableHash + Debug + 'static {
     /// Returns the disk contents after a torn write. The node crashed while replacing `before` with
     /// `self`, and `parts` is the number of parts that reached the disk. By default, writes are
     /// atomic.

@@ -3,10 +3,11 @@
 
 use std::fmt;
 
+use crate::StableHash;
 use crate::random::below;
 
 /// The fraction `numerator / denominator`. A zero denominator is treated as 1.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Ratio {
     /// The numerator.
     pub numerator: u64,

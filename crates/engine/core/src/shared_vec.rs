@@ -11,11 +11,11 @@
 
 use std::cell::OnceCell;
 use std::fmt;
-use std::hash::{Hash, Hasher};
 use std::ops::Range;
 use std::rc::Rc;
 
 use crate::spine::Spine;
+use crate::{Digest, StableHash};
 
 /// Each chunk holds `2^BITS` items.
 const BITS: u32 = 5;
@@ -233,11 +233,11 @@ impl<T: Clone + PartialEq + 'static> PartialEq for SharedVec<T> {
 
 impl<T: Clone + Eq + 'static> Eq for SharedVec<T> {}
 
-impl<T: Clone + Hash + 'static> Hash for SharedVec<T> {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        state.write_usize(self.length);
+impl<T: Clone + StableHash + 'static> StableHash for SharedVec<T> {
+    fn stable_hash(&self, digest: &mut Digest) {
+        self.length.stable_hash(digest);
         for item in self.iter() {
-            item.hash(state);
+            item.stable_hash(digest);
         }
     }
 }

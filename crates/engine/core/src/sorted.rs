@@ -16,8 +16,10 @@ use std::borrow::Borrow;
 use std::fmt;
 use std::{slice, vec};
 
+use crate::StableHash;
+
 /// A map backed by a vector of entries sorted by key.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash)]
 pub struct SortedMap<K, V> {
     entries: Vec<(K, V)>,
 }
@@ -220,7 +222,7 @@ impl<K, V> IntoIterator for SortedMap<K, V> {
 }
 
 /// A set backed by a sorted vector.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash)]
 pub struct SortedSet<T> {
     items: SortedMap<T, ()>,
 }
@@ -314,7 +316,6 @@ impl<T: Ord> Extend<T> for SortedSet<T> {
 #[cfg(test)]
 mod tests {
     use std::collections::{BTreeMap, BTreeSet};
-    use std::hash::Hash;
 
     use proptest::prelude::*;
 
@@ -338,7 +339,7 @@ mod tests {
         prop::collection::vec(step, 0..120)
     }
 
-    fn assert_equivalent<Actual: Hash + fmt::Debug, Expected: Hash + fmt::Debug>(
+    fn assert_equivalent<Actual: StableHash + fmt::Debug, Expected: StableHash + fmt::Debug>(
         actual: &Actual,
         expected: &Expected,
     ) {

@@ -5,7 +5,7 @@
 
 use std::collections::VecDeque;
 
-use crate::{Command, KeyValue, NodeId, OperationResult, RequestId, SortedMap};
+use crate::{Command, KeyValue, NodeId, OperationResult, RequestId, SortedMap, StableHash};
 
 /// The placeholder client ID for commands in a node's initial log. This client has no session and
 /// never waits for a response.
@@ -16,14 +16,14 @@ pub const NO_CLIENT: NodeId = NodeId::client(0x7fff);
 const CACHED_RESULTS_MAX: usize = 8;
 
 /// The state that results from applying the committed log entries in order.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct StateMachine {
     store: KeyValue,
     sessions: SortedMap<NodeId, Session>,
 }
 
 /// A client's most recent results, sorted by sequence number.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 struct Session {
     results: VecDeque<(u32, OperationResult)>,
 }

@@ -7,11 +7,11 @@
 
 use crate::command::{Key, Operation};
 use crate::time::{MILLISECOND, SECOND, Tick};
-use crate::{NodeId, NodeSet, PooledString, Ratio};
+use crate::{NodeId, NodeSet, PooledString, Ratio, StableHash};
 
 /// A UI language. Add new variants at the end, because the discriminant is used as an index into a
 /// phrase's translations.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub enum Language {
     /// English.
     #[default]

@@ -1,15 +1,16 @@
 //! A wrapper that excludes a field from digests.
 
-use std::hash::{Hash, Hasher};
 use std::ops::{Deref, DerefMut};
+
+use crate::{Digest, StableHash};
 
 /// A value that is ignored by hashing and equality. Property monitors use it for timestamps and for
 /// scratch data that is overwritten on every update.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Unhashed<T>(pub T);
 
-impl<T> Hash for Unhashed<T> {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
+impl<T> StableHash for Unhashed<T> {
+    fn stable_hash(&self, _: &mut Digest) {}
 }
 
 impl<T> PartialEq for Unhashed<T> {

@@ -11,11 +11,11 @@
 
 use std::ops::Range;
 
-use crate::NodeId;
 use crate::command::{Key, Operation, RequestId};
 use crate::meta::{Role, Tone};
 use crate::text::{Argument, Language, Phrase, Text};
 use crate::time::Tick;
+use crate::{NodeId, StableHash};
 
 /// The maximum number of entries to show from a growing list. Views show the most recent entries.
 pub const ENTRIES_SHOWN_MAX: usize = 200;
@@ -136,7 +136,7 @@ pub struct CellRow {
 
 /// Determines whether cells at the same position on different nodes match. Mismatches are
 /// highlighted when cell rows are compared.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum CellEquality {
     /// Both the epoch and the value must be equal, as for log entries.
     EpochAndValue,
@@ -148,7 +148,7 @@ pub enum CellEquality {
 }
 
 /// The position of a cell. Cells at the same position are compared across nodes.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum Position {
     /// A slot, an index or a sequence number.
     Number(u64),
@@ -313,7 +313,7 @@ impl Table {
 }
 
 /// The index of the row or column that determined the outcome shown in a [`Table`].
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum DecidingIndex {
     /// A row, such as the first rule that matched.
     Row(usize),

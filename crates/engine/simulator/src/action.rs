@@ -10,14 +10,14 @@ use std::fmt;
 use std::rc::Rc;
 
 use quorate_core::{
-    AdminCommand, AnyProtocol, Argument, NodeId, NodeSet, Operation, Process, Ratio, Tick,
-    TimerCode, Transport,
+    AdminCommand, AnyProtocol, Argument, NodeId, NodeSet, Operation, Process, Ratio, StableHash,
+    Tick, TimerCode, Transport,
 };
 
 use crate::pattern::{MessageFault, MessagePattern, MessageRule, MessageSelector};
 
 /// A point in a run: a tick, and an event index within that tick.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub struct Timestamp {
     /// The simulated time.
     pub tick: Tick,
@@ -54,7 +54,7 @@ impl ScheduledAction {
 
 /// A stable message ID: the `number`-th message on a directed link. In clusters of more than 64
 /// nodes, messages are numbered per sender instead.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub struct MessageId {
     /// The sender.
     pub from: NodeId,
@@ -74,7 +74,7 @@ impl fmt::Display for MessageId {
 }
 
 /// A sorted set of nodes or clients.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Group(Vec<NodeId>);
 
 impl Group {
@@ -159,7 +159,7 @@ impl fmt::Display for Group {
 }
 
 /// A disk's fault mode.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub enum DiskMode {
     /// Acknowledged writes are durable.
     #[default]
@@ -187,7 +187,7 @@ impl DiskMode {
 }
 
 /// A change to the global network settings.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum NetworkChange {
     /// The minimum and maximum message delay.
     Delay(Tick, Tick),

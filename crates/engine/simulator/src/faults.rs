@@ -7,7 +7,9 @@
 //! the others are crashed or isolated. The protocol must then make progress within its time limit.
 
 use quorate_core::time::{MILLISECOND, SECOND};
-use quorate_core::{AdminCommand, Key, NodeId, Operation, PropertyKind, Ratio, Service, Tick};
+use quorate_core::{
+    AdminCommand, Key, NodeId, Operation, PropertyKind, Ratio, Service, StableHash, Tick,
+};
 
 use crate::action::{Action, DiskMode, Group, NetworkChange, ScheduledAction, Timestamp};
 use crate::random_stream::{RandomStream, StreamId};
@@ -15,7 +17,7 @@ use crate::setup::Setup;
 use crate::world::World;
 
 /// The intensity of faults in a random run.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub enum FaultIntensity {
     /// No faults. Only the seed varies.
     None,

@@ -94,7 +94,7 @@ impl World {
             digest.word(*hash);
         }
         digest.word(messages.len() as u64);
-        std::hash::Hasher::finish(&digest)
+        digest.finish()
     }
 
     /// Returns a hash of the volatile and durable state of all nodes.
@@ -107,7 +107,7 @@ impl World {
             digest.word(process.node.digest());
             digest.word(protocol.disk_digest(&*process.image));
         }
-        std::hash::Hasher::finish(&digest)
+        digest.finish()
     }
 }
 

@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 
 use quorate_core::{
-    Delivery, NodeId, RuleFired, RuleLogging, Status, Summary, Text, Tick, TimerCode,
+    Delivery, NodeId, RuleFired, RuleLogging, StableHash, Status, Summary, Text, Tick, TimerCode,
 };
 
 use crate::action::{Action, MessageId, Timestamp};
@@ -94,7 +94,7 @@ pub struct Lost {
 }
 
 /// The reason why a message was lost.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum LossReason {
     /// Random packet loss.
     Network,
@@ -123,7 +123,7 @@ pub struct SentMessage {
 }
 
 /// The level of detail of a [`Record`].
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub enum Detail {
     /// No events.
     #[default]

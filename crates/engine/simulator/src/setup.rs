@@ -3,7 +3,7 @@
 use std::fmt;
 
 use quorate_core::time::MILLISECOND;
-use quorate_core::{AnyProtocol, Bugs, Parameters, Ratio, Tick, Transport};
+use quorate_core::{AnyProtocol, Bugs, Parameters, Ratio, StableHash, Tick, Transport};
 
 use crate::action::NetworkChange;
 
@@ -112,7 +112,7 @@ impl fmt::Debug for Setup {
 /// Real timers fire slightly late, and many programs round timeouts to whole milliseconds. The
 /// jitter is small, but it is the only thing that breaks ties between nodes with identical
 /// timeouts.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct TimerAccuracy {
     /// Timeouts are rounded to a nonzero multiple of this value. 0 disables rounding.
     pub granularity: Tick,
@@ -140,7 +140,7 @@ impl TimerAccuracy {
 }
 
 /// The network settings.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Network {
     /// The transport.
     pub transport: Transport,

@@ -120,7 +120,7 @@ impl World {
     /// A hash of all events so far (the trace digest).
     #[must_use]
     pub fn digest(&self) -> u64 {
-        std::hash::Hasher::finish(&self.kernel.digest)
+        self.kernel.digest.finish()
     }
 
     /// The process of each node.

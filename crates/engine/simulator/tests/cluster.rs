@@ -6,8 +6,8 @@ use quorate_core::erase::Node;
 use quorate_core::{
     AdminCommand, AdminCommandInfo, Cluster, Command, Cx, DeliveredContent, Delivery, Inspect, Key,
     KindCode, Message, MessageView, Meta, NodeId, NodeSet, NodeView, NoticeInfo, Operation,
-    OperationResult, Outcome, Parameters, Property, Protocol, Recipients, Subject, Summary, Tick,
-    entry, majority,
+    OperationResult, Outcome, Parameters, Property, Protocol, Recipients, StableHash, Subject,
+    Summary, Tick, entry, majority,
 };
 use quorate_simulator::{
     Action, Detail, FaultIntensity, Group, PropertyStatus, Record, Run, ScheduledAction, Setup,
@@ -47,7 +47,7 @@ const fn time_limit(_: &Parameters, _: usize) -> Tick {
 }
 
 /// A message that lists the removed members.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 struct RemovalNotice(NodeSet);
 
 impl Message for RemovalNotice {
@@ -61,7 +61,7 @@ impl Message for RemovalNotice {
 }
 
 /// A node that tracks the membership and records client contexts. It responds only to reads.
-#[derive(Clone, Hash, Default)]
+#[derive(Clone, StableHash, Default)]
 struct MembershipNode<const ALL: bool> {
     removed: NodeSet,
     contexts: Vec<Vec<u64>>,

@@ -5,7 +5,7 @@ use std::convert::Infallible;
 use quorate_core::{
     Cluster, Command, Cx, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
     Observation, Operation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol,
-    Summary, Tick, entry,
+    StableHash, Summary, Tick, entry,
 };
 use quorate_simulator::{
     Action, LivenessObligation, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
@@ -37,14 +37,14 @@ const fn time_limit(_: &Parameters, _: usize) -> Tick {
 static META: Meta = Meta { id: "token", ..common::META };
 
 /// A protocol that passes a token for a fixed number of hops and never responds to clients.
-#[derive(Clone, Hash, Default)]
+#[derive(Clone, StableHash, Default)]
 struct TokenRing;
 
 /// The number of hops after which the token is lost.
 const HOPS: u32 = 40;
 
 /// The token, with its hop count.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 struct Hop(u32);
 
 impl Message for Hop {
@@ -101,7 +101,7 @@ impl Inspect<()> for TokenRing {
 }
 
 /// Checks that each node forwards the token after receiving it.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct TokenChecker;
 
 impl PropertyMonitor<TokenRing> for TokenChecker {

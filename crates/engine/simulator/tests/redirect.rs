@@ -4,7 +4,7 @@ use std::convert::Infallible;
 
 use quorate_core::{
     Command, Cx, Inspect, Key, Language, Meta, NodeId, NodeView, Operation, OperationResult,
-    Outcome, Parameters, Property, Protocol, Summary, Tick, entry,
+    Outcome, Parameters, Property, Protocol, StableHash, Summary, Tick, entry,
 };
 use quorate_simulator::{Action, Detail, Packet, Record, Run, ScheduledAction, Setup, Timestamp};
 
@@ -21,7 +21,7 @@ static META: Meta = Meta { id: "leader", ..common::META };
 
 /// A protocol with a fixed leader. Node A responds to requests, and the other nodes redirect
 /// clients to A.
-#[derive(Clone, Hash, Default)]
+#[derive(Clone, StableHash, Default)]
 struct FixedLeader;
 
 impl Protocol for FixedLeader {

@@ -1,5 +1,7 @@
 //! Messages of the bully algorithm.
 
+use quorate_core::StableHash;
+
 use crate::presentation::texts;
 
 quorate_core::kinds! {
@@ -16,7 +18,7 @@ quorate_core::kinds! {
 }
 
 /// A message between nodes. The variants are in the order of `META.kinds`.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Probes a higher-ID node during an election. The paper calls it `AreYouThere`.
     Election,

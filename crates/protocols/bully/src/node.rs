@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AnyObservation, Cluster, Command, Cx, Meta, NodeId, NodeSet, Parameters, Phrase, Property,
-    Protocol, SharedVec, Status as Running, Tick, Unhashed,
+    Protocol, SharedVec, StableHash, Status as Running, Tick, Unhashed,
 };
 
 use crate::message::Message;
@@ -12,7 +12,7 @@ use crate::properties::{self, History};
 use crate::settings::{Settings, Variant};
 
 /// The volatile state of a node. The algorithm has no durable state.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct Bully {
     /// This node's ID, which is also its priority. Node A has the lowest priority.
     pub me: NodeId,
@@ -31,7 +31,7 @@ pub struct Bully {
 }
 
 /// The state of a node. The first three variants refine the paper's Election state.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Status {
     /// Probing the higher-ID nodes.
     Probing,

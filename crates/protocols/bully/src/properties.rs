@@ -13,7 +13,7 @@
 use quorate_core::time::SECOND;
 use quorate_core::{
     Cluster, NodeId, NodeSet, Observation, Parameters, PropertyReport, Ratio, SortedMap,
-    Status as Running, Tick, Unhashed,
+    StableHash, Status as Running, Tick, Unhashed,
 };
 
 use crate::message::Message;
@@ -70,7 +70,7 @@ fn election_time_limit(parameters: &Parameters, nodes: usize) -> Tick {
 }
 
 /// The monitor: the state that the property checks accumulate during a run.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct History {
     /// The peers that each node presumed down at the end of its latest step.
     presumed_down: SortedMap<NodeId, NodeSet>,

@@ -1,6 +1,6 @@
 //! Ballots: numbered attempts to reach a majority decision in three-phase commit and Paxos Commit.
 
-use quorate_core::{Meter, NodeId, NodeSet, majority};
+use quorate_core::{Meter, NodeId, NodeSet, StableHash, majority};
 
 use crate::disk::TransactionId;
 use crate::node::{Cx, Site};
@@ -42,7 +42,7 @@ impl<V: Variant> Site<V> {
 }
 
 /// The two phases of a ballot.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(crate) enum Phase {
     /// The leader collects the results of earlier ballots.
     Collect,
@@ -51,7 +51,7 @@ pub(crate) enum Phase {
 }
 
 /// The replies that a leader has collected in one phase of its ballot.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub struct QuorumTracker {
     pub(crate) ballot: Ballot,
     phase: Phase,

@@ -1,9 +1,10 @@
 //! The durable state of a site: its accounts and its transaction log.
 
 use std::fmt::Debug;
-use std::hash::Hash;
 
-use quorate_core::{Command, Durable, KeyValue, NodeId, NodeSet, Outcome, SharedVec, SortedMap};
+use quorate_core::{
+    Command, Durable, KeyValue, NodeId, NodeSet, Outcome, SharedVec, SortedMap, StableHash,
+};
 
 /// A transaction number, starting at 1.
 pub(crate) type TransactionId = u32;
@@ -40,7 +41,7 @@ pub(crate) fn transaction_slot_mut<T: Clone + Default + 'static>(
 }
 
 /// The outcome of a transaction.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Decision {
     /// The transfer takes effect at every site.
     Commit,
@@ -49,7 +50,7 @@ pub enum Decision {
 }
 
 /// One site's share of a transfer.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub(crate) struct Transfer {
     /// The client request that started the transfer.
     pub(crate) command: Command,
@@ -58,7 +59,7 @@ pub(crate) struct Transfer {
 }
 
 /// The log records of one transaction.
-#[derive(Clone, Copy, Default, Hash, Debug)]
+#[derive(Clone, Copy, Default, StableHash, Debug)]
 pub(crate) struct Entry<R> {
     /// A participant's prepared record, or the coordinator's begin record.
     pub(crate) prepared: Option<Transfer>,
@@ -68,14 +69,14 @@ pub(crate) struct Entry<R> {
 }
 
 /// The result of a client's latest write, used to deduplicate retries.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub(crate) struct Session {
     pub(crate) sequence: u32,
     pub(crate) outcome: Outcome,
 }
 
 /// The durable state of a site. `R` is the protocol-specific transaction record.
-#[derive(Clone, Default, Hash, Debug)]
+#[derive(Clone, Default, StableHash, Debug)]
 pub struct Disk<R: Clone + 'static> {
     /// The site that owns this disk, or `None` before its first start.
     pub(crate) owner: Option<NodeId>,
@@ -90,7 +91,7 @@ pub struct Disk<R: Clone + 'static> {
     log: SharedVec<Entry<R>>,
 }
 
-impl<R: Copy + Default + Hash + Debug> Durable for Disk<R> {}
+impl<R: Copy + Default + StableHash + Debug> Durable for Disk<R> {}
 
 impl<R: Copy + Default> Disk<R> {
     /// The highest transaction number in the log, or 0 if the log is empty.

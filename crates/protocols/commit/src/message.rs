@@ -1,6 +1,6 @@
 //! The messages that all three protocols share.
 
-use quorate_core::{Command, Field, KindCode, MessageView, Value};
+use quorate_core::{Command, Field, KindCode, MessageView, StableHash, Value};
 
 use crate::disk::{Decision, TransactionId, Transfer};
 use crate::presentation::texts;
@@ -26,14 +26,14 @@ pub(crate) use commit_kinds;
 commit_kinds! {}
 
 /// A message that belongs to one transaction. `M` is the protocol-specific message type.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub struct Message<M> {
     pub(crate) transaction: TransactionId,
     pub(crate) body: Body<M>,
 }
 
 /// The content of a [`Message`].
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub(crate) enum Body<M> {
     /// A vote request, with the receiver's share of the transfer.
     Prepare(Transfer),

@@ -2,7 +2,8 @@
 
 use quorate_core::{
     AdminCommand, AnyObservation, Cluster, Command, DeliveredContent, Delivery, Meta, ModelRequest,
-    NodeId, NodeSet, Parameters, Phrase, Property, Protocol, SortedMap, Status, Subject, Tick,
+    NodeId, NodeSet, Parameters, Phrase, Property, Protocol, SortedMap, StableHash, Status,
+    Subject, Tick,
 };
 
 use crate::disk::{
@@ -32,7 +33,7 @@ quorate_core::timers! {
 }
 
 /// The volatile state of a site that runs the protocol `V`.
-#[derive(Clone, Default, Hash, Debug)]
+#[derive(Clone, Default, StableHash, Debug)]
 pub struct Site<V> {
     /// The requests waiting for the coordinator's lock, at most one per client.
     pub(crate) requests: Vec<Command>,

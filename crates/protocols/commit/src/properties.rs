@@ -6,7 +6,7 @@
 use quorate_core::time::SECOND;
 use quorate_core::{
     Cluster, Message as _, NodeId, NodeSet, Observation, Parameters, PropertyReport, Ratio,
-    SharedVec, Status, Tick, Unhashed,
+    SharedVec, StableHash, Status, Tick, Unhashed,
 };
 
 use crate::disk::{
@@ -77,7 +77,7 @@ fn termination_bound(parameters: &Parameters, nodes: usize) -> Tick {
 }
 
 /// The votes and decisions of all transactions.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct History {
     transactions: SharedVec<TransactionHistory>,
     /// The oldest transaction that is still open at a running site.
@@ -85,7 +85,7 @@ pub struct History {
 }
 
 /// The votes and decisions of one transaction.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct TransactionHistory {
     yes_voters: NodeSet,
     committed: NodeSet,

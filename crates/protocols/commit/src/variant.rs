@@ -1,9 +1,10 @@
 //! The hooks that distinguish two-phase commit, three-phase commit and Paxos Commit.
 
 use std::fmt::Debug;
-use std::hash::Hash;
 
-use quorate_core::{AdminCommand, Cluster, Meta, NodeId, NodeSet, NodeView, Property, Role};
+use quorate_core::{
+    AdminCommand, Cluster, Meta, NodeId, NodeSet, NodeView, Property, Role, StableHash,
+};
 
 use crate::ballot::QuorumTracker;
 use crate::bugs::SharedBugs;
@@ -12,11 +13,11 @@ use crate::message::{Body, Message};
 use crate::node::{Cx, Site};
 
 /// An atomic commit protocol. `Self` is the volatile state that it adds to a [`Site`].
-pub trait Variant: Clone + Default + Hash + 'static {
+pub trait Variant: Clone + Default + StableHash + 'static {
     /// The protocol-specific message type.
     type Message: quorate_core::Message + Copy;
     /// The protocol-specific log record for a transaction.
-    type Record: Copy + Default + Hash + Debug;
+    type Record: Copy + Default + StableHash + Debug;
 
     /// The protocol's metadata.
     const META: &'static Meta;

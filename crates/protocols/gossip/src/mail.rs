@@ -1,8 +1,8 @@
 //! Bounded per-recipient queues that hold updates until they are acknowledged.
 
 use quorate_core::{
-    Cx, ENTRIES_SHOWN_MAX, Field, MessageView, NodeId, Protocol, Row, SharedVec, Table, Text, Tick,
-    Value,
+    Cx, ENTRIES_SHOWN_MAX, Field, MessageView, NodeId, Protocol, Row, SharedVec, StableHash, Table,
+    Text, Tick, Value,
 };
 
 use crate::presentation::{rules, texts};
@@ -10,7 +10,7 @@ use crate::store::{Payload, Store, Update};
 use crate::update::Timestamp;
 
 /// A queued update and its recipient.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct QueuedMail<C> {
     /// The recipient.
     pub to: NodeId,
@@ -26,7 +26,7 @@ impl<C: Payload> QueuedMail<C> {
 }
 
 /// A site's outgoing mail. The outbox is durable, so it survives a crash.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct Outbox<C: Payload> {
     /// Unacknowledged messages, oldest first.
     pub unacked: Vec<QueuedMail<C>>,

@@ -5,10 +5,10 @@
 //! update or suspicion as an *obligation* that must be met within the deadline. It picks one
 //! obligation, waits until it is met, and then picks the next.
 
-use quorate_core::PropertyReport;
+use quorate_core::{PropertyReport, StableHash};
 
 /// The pending obligation of a liveness property, if any.
-#[derive(Clone, Hash)]
+#[derive(Clone, StableHash)]
 pub(crate) struct Obligation<T>(Option<T>);
 
 impl<T> Default for Obligation<T> {

@@ -2,13 +2,12 @@
 //! mail and anti-entropy both use this store, but they represent deletions differently.
 
 use std::fmt::Debug;
-use std::hash::Hash;
 
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
     Argument, Cell, CellEquality, CellRow, Cluster, Command, Cx, Durable, ENTRIES_SHOWN_MAX, Key,
     NodeId, NodeView, Operation, Phrase, Position, Protocol, RequestId, Role, Shape, SharedVec,
-    SortedMap, Summary, Tick, Tone, Value,
+    SortedMap, StableHash, Summary, Tick, Tone, Value,
 };
 
 use crate::mail::Outbox;
@@ -16,7 +15,7 @@ use crate::presentation::{rules, texts};
 use crate::update::{Timestamp, value_written};
 
 /// The content of an update: a value or a tombstone.
-pub trait Payload: Copy + Hash + Debug + 'static {
+pub trait Payload: Copy + StableHash + Debug + 'static {
     /// Returns the value, or `None` for a tombstone.
     fn value(&self) -> Option<i64>;
 }
@@ -28,7 +27,7 @@ impl Payload for Option<i64> {
 }
 
 /// An update to one key.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Update<C> {
     /// The key.
     pub key: Key,
@@ -72,7 +71,7 @@ impl<C: Payload> Update<C> {
 }
 
 /// The durable state of a site.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct Store<C: Payload> {
     /// The latest known update to each key, including deletions.
     pub items: SortedMap<Key, Update<C>>,

@@ -1,9 +1,9 @@
 //! Timestamps and values for client updates.
 
-use quorate_core::{NodeId, Operation, Tick};
+use quorate_core::{NodeId, Operation, StableHash, Tick};
 
 /// A unique timestamp that totally orders updates across all sites.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub struct Timestamp {
     /// The local time at the originating site. It is advanced if necessary, so that it exceeds
     /// every timestamp that the site has seen.

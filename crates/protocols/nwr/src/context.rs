@@ -1,12 +1,12 @@
 //! The causal context, which a client receives in a response and sends with its next request
 //! (Dynamo §4.4).
 
-use quorate_core::{Digest, Key, NodeId, RequestId, SortedMap};
+use quorate_core::{Digest, Key, NodeId, RequestId, SortedMap, StableHash};
 
 use crate::version::{VersionVector, Versions};
 
 /// The writes that a client has observed, keyed by a hash of the row key.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub(crate) struct CausalContext(SortedMap<u64, VersionVector>);
 
 impl CausalContext {

@@ -7,6 +7,7 @@
 
 use quorate_core::{
     Command, Cx, Delivery, Key, NodeId, NodeSet, Operation, OperationResult, Outcome, SortedMap,
+    StableHash,
 };
 
 use crate::context::CausalContext;
@@ -19,7 +20,7 @@ use crate::version::{Stamp, Version, VersionVector, Versions};
 use crate::{meta, replica};
 
 /// A client request that this node is coordinating.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(crate) struct Request {
     pub(crate) command: Command,
     pub(crate) level: ConsistencyLevel,
@@ -38,7 +39,7 @@ pub(crate) struct Request {
 }
 
 /// The progress of one phase of a request.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub(crate) struct Phase {
     /// The versions being written, or `None` in the read phase.
     pub(crate) writes: Option<Versions>,
@@ -55,7 +56,7 @@ pub(crate) struct Phase {
 }
 
 /// A response to a client, together with the quorum and versions that produced it.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(crate) struct Response {
     pub(crate) command: Command,
     pub(crate) level: ConsistencyLevel,

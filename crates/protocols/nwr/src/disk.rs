@@ -1,11 +1,11 @@
 //! The durable state of a node: its rows and the hints that it stores for other nodes.
 
-use quorate_core::{Durable, Key, NodeId, NodeSet, SortedMap, Tick};
+use quorate_core::{Durable, Key, NodeId, NodeSet, SortedMap, StableHash, Tick};
 
 use crate::version::Versions;
 
 /// The durable state of a node.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub struct Disk {
     /// True if this node replicates the key `x`. The flag is durable so that the cluster view can
     /// group the replicas of `x` even while they are down.
@@ -19,14 +19,14 @@ pub struct Disk {
 impl Durable for Disk {}
 
 /// Identifies a hint by its target replica and row.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(crate) struct HintId {
     pub(crate) replica: NodeId,
     pub(crate) row: Key,
 }
 
 /// The stored state of a row or a hint.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(crate) struct StoredRow {
     pub(crate) versions: Versions,
     /// The local time at which the versions last changed.

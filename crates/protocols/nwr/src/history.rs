@@ -3,7 +3,7 @@
 
 use quorate_core::{
     Argument, Calculator, Cluster, Key, NodeId, NodeSet, Observation, Operation, Parameters,
-    PropertyReport, Ratio, RequestId, SortedMap, SortedSet, Unhashed,
+    PropertyReport, Ratio, RequestId, SortedMap, SortedSet, StableHash, Unhashed,
 };
 
 use crate::coordinator::Response;
@@ -22,7 +22,7 @@ use crate::settings::Settings;
 use crate::version::{Version, Versions};
 
 /// The state that the monitor accumulates during a run.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct History {
     rows: SortedMap<Key, RowHistory>,
     /// The latest request of each client.
@@ -33,7 +33,7 @@ pub struct History {
 }
 
 /// The history of one row.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct RowHistory {
     written: CompletedVersions,
     read: CompletedVersions,
@@ -55,7 +55,7 @@ struct RowHistory {
 
 /// The versions read or written by completed requests. The map key is the number of replicas that
 /// are guaranteed to store them.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct CompletedVersions(SortedMap<u16, Versions>);
 
 impl CompletedVersions {
@@ -75,7 +75,7 @@ impl CompletedVersions {
 }
 
 /// A client request, with a snapshot of the row's completed reads and writes at invocation time.
-#[derive(Clone, Hash)]
+#[derive(Clone, StableHash)]
 struct Invocation {
     request: RequestId,
     written: CompletedVersions,

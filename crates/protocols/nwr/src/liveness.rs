@@ -1,7 +1,9 @@
 //! Preconditions and time bounds for the liveness properties.
 
 use quorate_core::time::{MILLISECOND, SECOND};
-use quorate_core::{Cluster, Key, NodeId, NodeSet, Parameters, PropertyReport, Status, Tick};
+use quorate_core::{
+    Cluster, Key, NodeId, NodeSet, Parameters, PropertyReport, StableHash, Status, Tick,
+};
 
 use crate::disk::HintId;
 use crate::node::Nwr;
@@ -55,7 +57,7 @@ fn running(cluster: &Cluster<'_, Nwr>) -> NodeSet {
 }
 
 /// A version that a running node still has to send to a running replica.
-#[derive(Clone, PartialEq, Hash)]
+#[derive(Clone, PartialEq, StableHash)]
 pub(crate) struct Transfer {
     from: NodeId,
     to: NodeId,
@@ -99,7 +101,7 @@ pub(crate) fn pending_repairs(cluster: &Cluster<'_, Nwr>) -> Vec<Transfer> {
 /// A snapshot of the transfers that were outstanding when a property became pending. Under a steady
 /// write load, there are always outstanding transfers, so the property requires only those in the
 /// snapshot to finish. When they have finished, a new snapshot is taken.
-#[derive(Clone, Hash, Default)]
+#[derive(Clone, StableHash, Default)]
 pub(crate) struct Backlog(Vec<Transfer>);
 
 impl Backlog {

@@ -1,6 +1,6 @@
 //! The messages between nodes.
 
-use quorate_core::{Key, NodeId, NodeSet, RequestId};
+use quorate_core::{Key, NodeId, NodeSet, RequestId, StableHash};
 
 use crate::presentation::texts;
 use crate::version::Versions;
@@ -19,14 +19,14 @@ quorate_core::kinds! {
 }
 
 /// A set of versions of one row.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Update {
     pub(crate) row: Key,
     pub(crate) versions: Versions,
 }
 
 /// A row in an anti-entropy exchange.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct SharedRow {
     pub(crate) update: Update,
     /// See [`StoredRow::tombstone_holders`](crate::disk::StoredRow::tombstone_holders).
@@ -35,7 +35,7 @@ pub struct SharedRow {
 
 /// Identifies the client request that a message belongs to, and the recipient's role in that
 /// request.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct RequestHeader {
     pub(crate) request: RequestId,
     /// The replica that the recipient stands in for, or `None` if the recipient is a replica.
@@ -43,7 +43,7 @@ pub struct RequestHeader {
 }
 
 /// A message between nodes.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// A write request from the coordinator. A fallback node stores the write as a hint.
     Write(RequestHeader, Update),

@@ -3,7 +3,7 @@
 
 use quorate_core::{
     Cluster, Command, Cx, Key, Meta, ModelRequest, NodeId, Parameters, Phrase, Property, Protocol,
-    SortedMap, Tick,
+    SortedMap, StableHash, Tick,
 };
 
 use crate::coordinator::{Request, Response};
@@ -28,7 +28,7 @@ quorate_core::timers! {
 }
 
 /// The volatile state of a node. Only the coordinator role needs volatile state.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub struct Nwr {
     /// The requests that are waiting for replies, oldest first.
     pub(crate) requests: Vec<Request>,

@@ -1,12 +1,12 @@
 //! The hash ring, which assigns keys to nodes (Dynamo §4.2, §4.3).
 
-use quorate_core::{Cx, Key, NodeId, NodeSet, Parameters};
+use quorate_core::{Cx, Key, NodeId, NodeSet, Parameters, StableHash};
 
 use crate::node::Nwr;
 use crate::settings::Settings;
 
 /// A ring of all nodes, in ID order.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub(crate) struct Ring {
     nodes: u16,
     /// The number of replicas per key (N).

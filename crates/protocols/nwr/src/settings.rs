@@ -1,6 +1,6 @@
 //! The settings of the store.
 
-use quorate_core::{Key, Parameter, Tick};
+use quorate_core::{Key, Parameter, StableHash, Tick};
 
 use crate::presentation::texts;
 
@@ -98,7 +98,7 @@ impl Settings {
 }
 
 /// A request's consistency level, which is unaffected by later changes to the settings.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub(crate) struct ConsistencyLevel {
     pub(crate) w: u16,
     pub(crate) r: u16,

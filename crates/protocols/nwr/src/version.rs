@@ -3,10 +3,10 @@
 use std::cmp::Ordering;
 use std::rc::Rc;
 
-use quorate_core::{Key, NodeId, RequestId, SortedMap, Tick};
+use quorate_core::{Key, NodeId, RequestId, SortedMap, StableHash, Tick};
 
 /// Maps each client to the sequence number of its latest write in a version's causal history.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub(crate) struct VersionVector(SortedMap<NodeId, u32>);
 
 impl VersionVector {
@@ -28,7 +28,7 @@ impl VersionVector {
 }
 
 /// A timestamp or counter that orders versions whose vectors are equal.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(crate) enum Stamp {
     /// A timestamp from the coordinator's clock.
     Time(Tick),
@@ -37,7 +37,7 @@ pub(crate) enum Stamp {
 }
 
 /// The result of one write to one key.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub(crate) struct Version {
     pub(crate) key: Key,
     pub(crate) stamp: Stamp,
@@ -82,7 +82,7 @@ impl Version {
 }
 
 /// The sorted versions of one row. Multiple versions of the same key are siblings.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Versions(Rc<[Version]>);
 
 impl FromIterator<Version> for Versions {

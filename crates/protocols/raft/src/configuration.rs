@@ -1,9 +1,9 @@
 //! Cluster configurations and their quorums (Raft thesis §4).
 
-use quorate_core::{NodeId, NodeSet, majority};
+use quorate_core::{NodeId, NodeSet, StableHash, majority};
 
 /// The members of the cluster.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Configuration {
     /// The voting members. In a joint configuration, these are the new voters.
     pub voters: NodeSet,
@@ -71,7 +71,7 @@ pub(crate) const fn intersection(left: NodeSet, right: NodeSet) -> NodeSet {
 }
 
 /// The two most recent configurations in a log.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub(crate) struct Configurations {
     /// The active configuration, whether or not it is committed (thesis §4.1).
     pub(crate) latest: Configuration,

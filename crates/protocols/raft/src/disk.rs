@@ -3,14 +3,14 @@
 
 use std::rc::Rc;
 
-use quorate_core::{Durable, NodeId, SharedVec};
+use quorate_core::{Durable, NodeId, SharedVec, StableHash};
 
 use crate::configuration::{Configuration, Configurations};
 use crate::entry::{Entry, EntryId, Payload};
 use crate::snapshot::Snapshot;
 
 /// The state that a server must persist before it responds to a message.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Disk {
     /// The latest term the server has seen.
     pub current_term: u64,

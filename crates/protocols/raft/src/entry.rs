@@ -1,11 +1,11 @@
 //! Log entries and their identifiers.
 
-use quorate_core::Command;
+use quorate_core::{Command, StableHash};
 
 use crate::configuration::Configuration;
 
 /// A log entry. Its index is its 1-based position in the log.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Entry {
     /// The term of the leader that created the entry.
     pub term: u64,
@@ -15,7 +15,7 @@ pub struct Entry {
 
 /// The payload of a log entry. Do not reorder the variants: a shared link contains a digest of the
 /// run, and reordering them would change that digest.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Payload {
     /// The no-op that a leader appends at the start of its term.
     NoOp,
@@ -27,7 +27,7 @@ pub enum Payload {
 
 /// A term and an index, which together identify an entry and all entries before it (Raft paper
 /// §5.3). A log is more up-to-date than another if its last entry has a greater ID (§5.4.1).
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub struct EntryId {
     /// The term of the entry.
     pub term: u64,

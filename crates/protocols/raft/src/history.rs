@@ -5,7 +5,7 @@
 
 use quorate_core::{
     Cluster, DeliveredContent, Key, NodeId, NodeSet, OperationResult, Phrase, RequestId, SharedVec,
-    SortedMap, Unhashed,
+    SortedMap, StableHash, Unhashed,
 };
 
 use crate::configuration::{Configuration, Configurations};
@@ -18,7 +18,7 @@ use crate::replay::ReferenceStateMachine;
 use crate::settings::Settings;
 
 /// The state that the property checks keep between events.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub struct History {
     /// The last observed state of each server, by server index.
     pub(crate) servers: Vec<ServerRecord>,
@@ -46,7 +46,7 @@ pub struct History {
 }
 
 /// The last observed state of a server.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub(crate) struct ServerRecord {
     /// True if the server is the leader.
     pub(crate) is_leader: bool,
@@ -169,7 +169,7 @@ impl<'a> ServerChange<'a> {
 }
 
 /// An entry as observed in a log.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(crate) struct ObservedEntry {
     /// The entry.
     pub(crate) entry: Entry,
@@ -178,7 +178,7 @@ pub(crate) struct ObservedEntry {
 }
 
 /// A committed entry.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(crate) struct CommittedEntry {
     /// The term of the entry.
     pub(crate) term: u64,
@@ -187,7 +187,7 @@ pub(crate) struct CommittedEntry {
 }
 
 /// An applied entry.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(crate) struct AppliedEntry {
     /// The term of the entry.
     pub(crate) term: u64,
@@ -196,7 +196,7 @@ pub(crate) struct AppliedEntry {
 }
 
 /// The record of one request.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub(crate) struct RequestRecord {
     /// The index at which the request was applied, or 0 if it has not been.
     pub(crate) index: u64,
@@ -207,7 +207,7 @@ pub(crate) struct RequestRecord {
 }
 
 /// The details of a read, recorded when the client first sends it.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(crate) struct ReadRecord {
     /// The key that is read.
     pub(crate) key: Key,

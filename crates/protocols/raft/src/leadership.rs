@@ -1,6 +1,6 @@
 //! Leader state, heartbeats and CheckQuorum (Raft thesis §6.2).
 
-use quorate_core::{Cx, NodeId, NodeSet, RequestId, SortedMap, Tick, Unhashed};
+use quorate_core::{Cx, NodeId, NodeSet, RequestId, SortedMap, StableHash, Tick, Unhashed};
 
 use crate::configuration::intersection;
 use crate::disk::Disk;
@@ -14,7 +14,7 @@ use crate::settings::Settings;
 use crate::snapshot::SnapshotTransfer;
 
 /// The volatile state of a leader.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(crate) struct LeaderState {
     /// Replication progress by server index, including the leader and non-members.
     pub(crate) progress: Vec<Progress>,
@@ -35,7 +35,7 @@ pub(crate) struct LeaderState {
 }
 
 /// The leader's view of one follower's replication progress.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(crate) struct Progress {
     /// `nextIndex`: the next entry to send. While streaming, it advances without waiting for
     /// responses.

@@ -5,7 +5,7 @@
 //! and then the leader appends configurations until it reaches the target. The target is volatile:
 //! after a leader change, the operator must repeat the commands.
 
-use quorate_core::{Cx, NodeId, NodeSet, Tick, majority};
+use quorate_core::{Cx, NodeId, NodeSet, StableHash, Tick, majority};
 
 use crate::configuration::{Configuration, intersection, is_majority};
 use crate::entry::Payload;
@@ -20,7 +20,7 @@ use crate::settings::{MembershipAlgorithm, Settings};
 const MAX_CATCH_UP_ROUNDS: u32 = 10;
 
 /// A server's status in a configuration.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub(crate) enum MemberStatus {
     /// Counts toward quorums.
     #[default]
@@ -32,7 +32,7 @@ pub(crate) enum MemberStatus {
 }
 
 /// Membership changes that a leader has accepted but not yet appended.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(crate) struct Reconfiguration {
     /// The target configuration.
     pub(crate) target: Option<Configuration>,
@@ -44,7 +44,7 @@ pub(crate) struct Reconfiguration {
 
 /// The catch-up progress of a new voter. Each round replicates the entries that were in the
 /// leader's log when the round started.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 struct CatchUp {
     server: NodeId,
     /// The round number, starting at 1.

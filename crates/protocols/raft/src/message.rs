@@ -1,6 +1,6 @@
 //! The RPC requests and responses that servers exchange.
 
-use quorate_core::{Command, KindCode, MessageView, NodeId, Tick, Unhashed};
+use quorate_core::{Command, KindCode, MessageView, NodeId, StableHash, Tick, Unhashed};
 
 use crate::entry::Entry;
 use crate::presentation::{message_view, texts};
@@ -34,7 +34,7 @@ quorate_core::kinds! {
 ///
 /// Add new variants at the end: a shared link contains a digest of the run, and reordering variants
 /// or fields would change that digest.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// A candidate requests a vote.
     RequestVote(VoteRequest),
@@ -139,7 +139,7 @@ pub enum Message {
 }
 
 /// The arguments of a RequestVote or PreVote request.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct VoteRequest {
     /// The term that the candidate is campaigning for.
     pub term: u64,
@@ -150,7 +150,7 @@ pub struct VoteRequest {
 }
 
 /// The response to a [`VoteRequest`].
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct VoteReply {
     /// The term of the request if the vote is granted, and otherwise the voter's current term.
     pub term: u64,
@@ -170,7 +170,7 @@ impl VoteReply {
 }
 
 /// The backtracking hint that a follower includes in a rejection.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct BacktrackingHint {
     /// An index in the follower's log. Its meaning depends on the `backoff` setting.
     pub index: u64,

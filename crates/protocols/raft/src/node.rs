@@ -8,7 +8,7 @@ use quorate_core::initial::DiskProblem;
 use quorate_core::{
     AdminCommand, Cluster, Command, Cx, DeliveredContent, Delivery, DiskNotation, Meta, NO_CLIENT,
     NodeId, NodeSet, Operation, Outcome, Parameters, Phrase, Property, Protocol, RequestId,
-    RequestStatus, StateMachine, Subject, Tick,
+    RequestStatus, StableHash, StateMachine, Subject, Tick,
 };
 
 use crate::configuration::Configurations;
@@ -29,7 +29,7 @@ use crate::snapshot::SnapshotTransfer;
 
 /// The volatile state of a Raft server (Raft paper, Figure 2). It is lost in a crash and rebuilt
 /// from the snapshot and the log.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Raft {
     /// The role in the current term.
     pub(crate) role: Role,
@@ -58,7 +58,7 @@ pub struct Raft {
 }
 
 /// The role of a server in its current term.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(crate) enum Role {
     /// Responds to candidates and leaders.
     #[default]

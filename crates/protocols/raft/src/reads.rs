@@ -1,6 +1,6 @@
 //! Reads that bypass the log (Raft thesis §6.4): ReadIndex, lease reads and local reads.
 
-use quorate_core::{Command, Cx, NodeId, OperationResult, Outcome, Tick};
+use quorate_core::{Command, Cx, NodeId, OperationResult, Outcome, StableHash, Tick};
 
 use crate::message::Message;
 use crate::meta;
@@ -9,7 +9,7 @@ use crate::presentation::rules;
 use crate::settings::{ReadMode, Settings};
 
 /// A leader's state for serving reads.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(crate) struct ReadState {
     /// The latest confirmation round in this term.
     round: u64,
@@ -21,7 +21,7 @@ pub(crate) struct ReadState {
 }
 
 /// A read that is waiting for a quorum to confirm that this server is still the leader.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(crate) struct PendingRead {
     command: Command,
     /// The server that received the client's request.
@@ -31,7 +31,7 @@ pub(crate) struct PendingRead {
 }
 
 /// A read and its read index. A follower must apply its log up to that index before it responds.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct IndexedRead {
     /// The client's read command.
     pub command: Command,

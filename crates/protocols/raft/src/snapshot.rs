@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use quorate_core::{Command, Cx, Key, NO_CLIENT, NodeId, Operation, RequestId, StateMachine};
+use quorate_core::{
+    Command, Cx, Key, NO_CLIENT, NodeId, Operation, RequestId, StableHash, StateMachine,
+};
 
 use crate::configuration::Configuration;
 use crate::entry::EntryId;
@@ -17,7 +19,7 @@ use crate::presentation::rules;
 const MAX_VALUE_CHUNKS: usize = 3;
 
 /// The state that results from applying a committed prefix of the log.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Snapshot {
     /// The last entry included in the snapshot.
     pub last: EntryId,
@@ -28,7 +30,7 @@ pub struct Snapshot {
 }
 
 /// The arguments of InstallSnapshot: one chunk of a snapshot.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct SnapshotChunk {
     /// The leader's term.
     pub term: u64,
@@ -42,7 +44,7 @@ pub struct SnapshotChunk {
 }
 
 /// A snapshot that is being sent or received.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub(crate) struct SnapshotTransfer {
     /// On the leader, this is the complete snapshot, which is retained even if a newer one is
     /// taken. On the follower, it contains only the chunks received so far.

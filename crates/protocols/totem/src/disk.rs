@@ -1,9 +1,9 @@
 //! The durable state of a node.
 
-use quorate_core::Durable;
+use quorate_core::{Durable, StableHash};
 
 /// The state that survives a crash.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Disk {
     /// The sequence number of the last ring that this processor (node) joined.
     pub ring_number: u64,

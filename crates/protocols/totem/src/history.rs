@@ -3,11 +3,9 @@
 //! Processors (nodes) never read this state. Extended virtual synchrony defines four kinds of
 //! event: sending a message, delivering a message, delivering a configuration, and failing.
 
-use std::hash::{Hash, Hasher};
-
 use quorate_core::{
     Cluster, Command, DeliveredContent, Delivery, Digest, NodeId, NodeSet, SharedVec, SortedMap,
-    Status, Subject,
+    StableHash, Status, Subject,
 };
 
 use crate::message::{RegularMessage, RingId};
@@ -18,7 +16,7 @@ use crate::ring::Ring;
 type ClusterState<'a> = Cluster<'a, Totem>;
 
 /// The state that the property checks keep between events.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub struct History {
     /// Every configuration that a processor has agreed to join or has installed. The key is the
     /// ring ID, packed into a `u64`.
@@ -40,7 +38,7 @@ pub struct History {
 }
 
 /// A regular or transitional configuration.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub(crate) struct Configuration {
     /// The members, as reported by the first processor that installed the configuration.
     pub(crate) members: NodeSet,
@@ -57,7 +55,7 @@ pub(crate) struct Configuration {
 }
 
 /// The global record of a sent message.
-#[derive(Clone, Copy, Debug, Hash)]
+#[derive(Clone, Copy, Debug, StableHash)]
 pub(crate) struct MessageRecord {
     /// The message.
     pub(crate) regular: RegularMessage,
@@ -71,7 +69,7 @@ pub(crate) struct MessageRecord {
 }
 
 /// The state tracked for one processor. It is reset on restart.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub(crate) struct ProcessorRecord {
     /// The last configuration installed.
     pub(crate) configuration: u64,
@@ -95,7 +93,7 @@ pub(crate) struct ProcessorRecord {
 }
 
 /// A summary of a sequence of deliveries.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, StableHash)]
 pub(crate) struct DeliverySummary {
     /// The number of deliveries.
     pub(crate) count: u64,
@@ -104,7 +102,7 @@ pub(crate) struct DeliverySummary {
 }
 
 /// A transition from one configuration to the next.
-#[derive(Clone, Copy, Debug, Hash)]
+#[derive(Clone, Copy, Debug, StableHash)]
 pub(crate) struct Transition {
     /// The first processor to make the transition.
     pub(crate) node: NodeId,
@@ -179,7 +177,7 @@ pub(crate) struct TokenVisitEvent {
 }
 
 /// Identifies a message by packed ring ID and sequence number.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(crate) struct MessageId {
     pub(crate) ring: u64,
     pub(crate) seq: u64,
@@ -318,7 +316,7 @@ impl History {
         }
         record.own_delivery_count += u64::from(is_own);
         let mut digest = Digest::default();
-        (record.deliveries.digest, message_id, command).hash(&mut digest);
+        (record.deliveries.digest, message_id, command).stable_hash(&mut digest);
         record.deliveries =
             DeliverySummary { count: record.deliveries.count + 1, digest: digest.finish() };
         DeliveryEvent { node, configuration, message_id, command, previous_seq, is_duplicate }

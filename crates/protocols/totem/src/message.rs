@@ -1,6 +1,6 @@
 //! Protocol messages.
 
-use quorate_core::{Command, KindCode, MessageView, NodeId, NodeSet, SortedMap};
+use quorate_core::{Command, KindCode, MessageView, NodeId, NodeSet, SortedMap, StableHash};
 
 use crate::presentation::texts;
 use crate::presentation::view;
@@ -15,7 +15,7 @@ quorate_core::kinds! {
 }
 
 /// A unique configuration ID: a sequence number and the processor that proposed it.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub struct RingId {
     /// The ring's sequence number. Regular configurations use multiples of [`RING_STEP`], which
     /// leaves the numbers in between for transitional configurations.
@@ -60,7 +60,7 @@ impl RingId {
 }
 
 /// A sequenced message: a client's command and its delivery guarantee.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct RegularMessage {
     /// The ring in which the message was assigned its sequence number.
     pub ring: RingId,
@@ -75,7 +75,7 @@ pub struct RegularMessage {
 }
 
 /// The content of a sequenced message.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Content {
     /// A message that originated in this ring.
     New(RegularMessage),
@@ -84,7 +84,7 @@ pub enum Content {
 }
 
 /// The regular token. Only its holder may broadcast.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Token {
     /// The ring that the token belongs to.
     pub ring: RingId,
@@ -110,7 +110,7 @@ pub struct Token {
 }
 
 /// A member's entry in the commit token.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct MemberEntry {
     /// The member's old ring.
     pub old_ring: RingId,
@@ -124,7 +124,7 @@ pub struct MemberEntry {
 }
 
 /// The token that establishes a new ring. It circulates twice before recovery begins.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct CommitToken {
     /// The proposed ring.
     pub ring: RingId,
@@ -137,7 +137,7 @@ pub struct CommitToken {
 }
 
 /// A Totem message.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// A broadcast or retransmission of a sequenced message.
     Regular(RegularMessage),

@@ -2,7 +2,8 @@
 
 use quorate_core::{
     AdminCommand, AnyObservation, Cluster, Command, Cx, DiskNotation, KeyValue, Meta, NodeId,
-    NodeSet, Operation, Parameters, Phrase, Property, Protocol, SharedVec, Tick, Unhashed,
+    NodeSet, Operation, Parameters, Phrase, Property, Protocol, SharedVec, StableHash, Tick,
+    Unhashed,
 };
 
 use crate::disk::Disk;
@@ -16,7 +17,7 @@ use crate::ring::Ring;
 use crate::settings::{Guarantee, Settings};
 
 /// The volatile state of a processor. Only the ring number is durable.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct Totem {
     /// The processor's ID.
     pub me: NodeId,
@@ -54,7 +55,7 @@ pub struct Totem {
 }
 
 /// The phase of a processor.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Phase {
     /// The ring is installed and the token is circulating.
     Operational,
@@ -78,7 +79,7 @@ pub enum Phase {
 }
 
 /// A queued message that has no sequence number yet.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct QueuedMessage {
     /// The client's command.
     pub command: Command,
@@ -87,7 +88,7 @@ pub struct QueuedMessage {
 }
 
 /// A record of one token visit, captured when the token is forwarded.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct TokenVisit {
     /// The token's `token_seq`.
     pub token_seq: u64,

@@ -1,7 +1,7 @@
 //! The recovery protocol: members exchange messages from their old rings, then install the new ring
 //! atomically (§7).
 
-use quorate_core::{Cx, DeliveredContent, Delivery, NodeId, NodeSet, Subject};
+use quorate_core::{Cx, DeliveredContent, Delivery, NodeId, NodeSet, StableHash, Subject};
 
 use crate::message::{CommitToken, Content, Message, RegularMessage, RingId, Token};
 use crate::meta::{self, notice};
@@ -10,7 +10,7 @@ use crate::presentation::rules;
 use crate::ring::Ring;
 
 /// The state of a new ring that has not been installed yet.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Recovery {
     /// The new ring.
     pub ring: Ring,

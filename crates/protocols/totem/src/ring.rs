@@ -1,12 +1,12 @@
 //! A member's state for one ring: the message buffer, delivery progress, and token fields from the
 //! last visit.
 
-use quorate_core::{NodeId, NodeSet};
+use quorate_core::{NodeId, NodeSet, StableHash};
 
 use crate::message::{Content, Message, RingId, Token};
 
 /// A ring and its messages.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Ring {
     /// The ring's identifier.
     pub id: RingId,

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use quorate_core::{Command, Durable, SharedVec, StateMachine};
+use quorate_core::{Command, Durable, SharedVec, StableHash, StateMachine};
 
 use crate::zxid::Zxid;
 
 /// A log entry.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Transaction {
     /// The transaction ID.
     pub zxid: Zxid,
@@ -16,7 +16,7 @@ pub struct Transaction {
 }
 
 /// The state after applying a prefix of the transaction history.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Snapshot {
     /// The zxid of the last included transaction.
     pub last_zxid: Zxid,
@@ -28,7 +28,7 @@ pub struct Snapshot {
 }
 
 /// A transaction history: a snapshot followed by log entries.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Log {
     /// The compacted prefix.
     pub snapshot: Rc<Snapshot>,
@@ -109,7 +109,7 @@ impl Log {
 }
 
 /// The durable state of a server.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Disk {
     /// `acceptedEpoch` (f.p in the paper): the highest epoch that the server has accepted. The
     /// server rejects lower epochs.

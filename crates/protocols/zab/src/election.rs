@@ -1,7 +1,7 @@
 //! Fast Leader Election (ZooKeeper's `FastLeaderElection.java`). Each server adopts the
 //! highest-ranked vote that it receives, and ends its election when a quorum agrees.
 
-use quorate_core::{Argument, Cx, NodeId, NodeSet, SortedMap, Tick, Unhashed};
+use quorate_core::{Argument, Cx, NodeId, NodeSet, SortedMap, StableHash, Tick, Unhashed};
 
 use crate::message::{Message, Notification, ServerState, Vote};
 use crate::meta;
@@ -12,7 +12,7 @@ use crate::settings::Settings;
 use crate::zxid::Zxid;
 
 /// The state of a LOOKING server.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub(crate) struct Election {
     /// `recvset`: each voter's latest vote in this round, including this server's own vote.
     pub(crate) received_votes: SortedMap<NodeId, Notification>,

@@ -5,7 +5,7 @@
 
 use quorate_core::{
     Cluster, Command, Digest, Key, NodeId, NodeSet, Phrase, RequestId, RequestStatus, SharedVec,
-    SortedMap, StateMachine, Status,
+    SortedMap, StableHash, StateMachine, Status,
 };
 
 use crate::disk::{Disk, Log, Transaction};
@@ -16,7 +16,7 @@ use crate::sync::Repair;
 use crate::zxid::Zxid;
 
 /// The state that the property checks keep between events.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub struct History {
     /// Per-server records, indexed by node.
     pub(crate) servers: Vec<ServerRecord>,
@@ -44,7 +44,7 @@ pub struct History {
 }
 
 /// The last observed state of one server.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub(crate) struct ServerRecord {
     /// The epoch in which the server is the leader. It is set when synchronization starts.
     pub(crate) led_epoch: Option<u32>,
@@ -67,7 +67,7 @@ pub(crate) struct ServerRecord {
 }
 
 /// The transactions that a server applied after diverging from the committed log.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, StableHash)]
 pub(crate) struct Divergence {
     /// The first divergent slot.
     pub(crate) first_slot: u64,
@@ -76,7 +76,7 @@ pub(crate) struct Divergence {
 }
 
 /// The leaders and proposals of one epoch.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub(crate) struct EpochRecord {
     /// The servers that have been the leader in this epoch. A second leader violates `Leadership2`.
     pub(crate) leaders: NodeSet,
@@ -87,7 +87,7 @@ pub(crate) struct EpochRecord {
 }
 
 /// The last zxids that a leader sent to a learner.
-#[derive(Clone, Copy, Debug, Default, Hash)]
+#[derive(Clone, Copy, Debug, Default, StableHash)]
 pub(crate) struct SentZxids {
     /// The last zxid of the history sent during synchronization.
     pub(crate) history: Zxid,
@@ -98,7 +98,7 @@ pub(crate) struct SentZxids {
 }
 
 /// A client's latest request and the zxids observed before it was sent.
-#[derive(Clone, Copy, Debug, Hash)]
+#[derive(Clone, Copy, Debug, StableHash)]
 pub(crate) struct ClientRecord {
     /// The request.
     pub(crate) command: Command,

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use quorate_core::{
     Command, Cx, KeyValue, NodeId, NodeSet, Operation, OperationResult, RequestId, SortedMap,
-    StateMachine,
+    StableHash, StateMachine,
 };
 
 use crate::disk::{Log, Snapshot, Transaction};
@@ -20,7 +20,7 @@ use crate::sync::{CommittedLog, LeaderHistory, Repair, SyncDecision, Synchroniza
 use crate::zxid::Zxid;
 
 /// The volatile state of a leader.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(crate) struct Leadership {
     /// The current phase.
     pub(crate) phase: Phase,
@@ -53,7 +53,7 @@ pub(crate) struct Leadership {
 }
 
 /// The leader's state for one learner.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(crate) struct LearnerHandler {
     /// The learner's progress through the handshake.
     pub(crate) stage: HandshakeStage,
@@ -70,7 +70,7 @@ pub(crate) struct LearnerHandler {
 }
 
 /// The stages of the handshake between a learner and its leader.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(crate) enum HandshakeStage {
     /// The learner has sent FOLLOWERINFO.
     Connected,
@@ -85,7 +85,7 @@ pub(crate) enum HandshakeStage {
 }
 
 /// An uncommitted proposal.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub(crate) struct OutstandingProposal {
     /// The proposal's zxid.
     pub(crate) zxid: Zxid,
@@ -97,7 +97,7 @@ pub(crate) struct OutstandingProposal {
 
 /// A sync request that is waiting for earlier proposals to commit and for a quorum to confirm
 /// leadership.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 struct PendingSync {
     from: NodeId,
     request: RequestId,

@@ -1,7 +1,7 @@
 //! The learner's side of discovery, synchronization and broadcast (`Learner.java`, `Follower.java`,
 //! `Observer.java`). A learner is a follower or an observer.
 
-use quorate_core::{Command, Cx, NodeId, Operation, OperationResult, RequestId};
+use quorate_core::{Command, Cx, NodeId, Operation, OperationResult, RequestId, StableHash};
 
 use crate::disk::{Log, Transaction};
 use crate::leader::accepted_epoch;
@@ -15,7 +15,7 @@ use crate::sync::{CommittedLog, Repair, Synchronization};
 use crate::zxid::Zxid;
 
 /// The state of a follower or observer after it has chosen a leader.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(crate) struct Learner {
     /// The leader that this server follows.
     pub(crate) leader: NodeId,

@@ -1,6 +1,6 @@
 //! Protocol messages, named after ZooKeeper's packet types.
 
-use quorate_core::{Command, KindCode, MessageView, NodeId, RequestId};
+use quorate_core::{Command, KindCode, MessageView, NodeId, RequestId, StableHash};
 
 use crate::disk::{Log, Transaction};
 use crate::presentation::texts;
@@ -30,7 +30,7 @@ quorate_core::kinds! {
 }
 
 /// A ZAB message. The transport identifies the sender.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// An election notification, which carries the sender's vote or current leader.
     Notification(Notification),
@@ -102,7 +102,7 @@ pub enum Message {
 }
 
 /// The contents of an election notification.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Notification {
     /// The sender's state.
     pub state: ServerState,
@@ -113,7 +113,7 @@ pub struct Notification {
 }
 
 /// ZooKeeper's server states.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum ServerState {
     /// Taking part in an election.
     Looking,
@@ -126,7 +126,7 @@ pub enum ServerState {
 }
 
 /// A vote. Votes are compared field by field, in declaration order.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub struct Vote {
     /// The candidate's `currentEpoch` (`peerEpoch`).
     pub epoch: u32,
@@ -137,7 +137,7 @@ pub struct Vote {
 }
 
 /// A summary of a server's history.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct HistorySummary {
     /// The server's `currentEpoch`. It is `None` if the server had already accepted the proposed
     /// epoch, in which case the server does not count toward the quorum.

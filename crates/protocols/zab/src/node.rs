@@ -8,7 +8,7 @@ use quorate_core::initial::DiskProblem;
 use quorate_core::{
     Cluster, Command, Cx, Delivery, DiskNotation, Meta, NodeId, Operation, OperationResult,
     Outcome, Parameters, Phrase, Property, Protocol, RequestId, RequestStatus, SortedMap,
-    StateMachine, Tick,
+    StableHash, StateMachine, Tick,
 };
 
 use crate::disk::{Disk, Transaction};
@@ -26,7 +26,7 @@ use crate::zxid::Zxid;
 use crate::{meta, properties};
 
 /// The volatile state of a server. After a crash, it is rebuilt from the snapshot and log.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct Zab {
     /// The server's ID. This field and the next two are stored for the views, which have no access
     /// to a `Cx`.
@@ -50,7 +50,7 @@ pub struct Zab {
 }
 
 /// A server's role, with the state for that role.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(crate) enum RoleState {
     /// LOOKING.
     Looking(Election),
@@ -80,7 +80,7 @@ impl RoleState {
 }
 
 /// The protocol phase of a leader or learner.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(crate) enum Phase {
     /// The leader and a quorum agree on a new epoch.
     Discovery,

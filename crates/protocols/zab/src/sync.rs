@@ -5,14 +5,14 @@
 
 use std::rc::Rc;
 
-use quorate_core::{KindCode, SharedVec};
+use quorate_core::{KindCode, SharedVec, StableHash};
 
 use crate::disk::{Log, Snapshot, Transaction};
 use crate::message::kind;
 use crate::zxid::Zxid;
 
 /// The payload of a DIFF, TRUNC or SNAP message.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Synchronization {
     /// The change to make to the learner's existing history.
     pub repair: Repair,
@@ -21,7 +21,7 @@ pub struct Synchronization {
 }
 
 /// A change to a learner's existing history.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Repair {
     /// DIFF: keep the history.
     Keep,
@@ -43,7 +43,7 @@ impl Repair {
 }
 
 /// The choice of DIFF, TRUNC or SNAP, with its reason.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(crate) enum SyncDecision {
     /// DIFF: send the committed transactions up to this zxid.
     Diff(Zxid, SyncReason),
@@ -63,7 +63,7 @@ impl SyncDecision {
 }
 
 /// The reasons for a decision, in the order in which they are checked.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(crate) enum SyncReason {
     /// The learner's last zxid equals the leader's.
     Equal,
@@ -220,7 +220,7 @@ impl LogScan {
 }
 
 /// The in-memory cache of recent transactions (ZooKeeper's `committedLog`).
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(crate) struct CommittedLog {
     /// The zxid that precedes the first entry of `recent`.
     base: Zxid,

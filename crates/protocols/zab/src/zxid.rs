@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use quorate_core::{Argument, Value};
+use quorate_core::{Argument, StableHash, Value};
 
 /// A transaction ID, which consists of the proposing leader's epoch and a counter that starts at 1
 /// in each epoch. Counter 0 is reserved for NEWLEADER. Zxids are ordered by epoch first, so all
 /// transactions of an earlier leader precede those of a later leader.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Default)]
 pub struct Zxid {
     /// The leader's epoch: the upper 32 bits.
     pub epoch: u32,

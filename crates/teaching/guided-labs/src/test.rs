@@ -1,6 +1,6 @@
 //! The definition of a test, and the number of runs at each depth.
 
-use quorate_core::{Language, Phrase};
+use quorate_core::{Language, Phrase, StableHash};
 use serde::{Deserialize, Serialize};
 
 use crate::schedule::Schedule;
@@ -12,7 +12,7 @@ const INHERITED_RUNS_DIVISOR: u32 = 4;
 
 /// The amount of testing. Each depth has a fixed list of runs, so the result does not depend on the
 /// speed of the machine.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Depth {
     /// The step's own tests, and a sample of the runs of earlier steps.

@@ -9,7 +9,7 @@ use std::borrow::Cow;
 use std::cmp::Ordering;
 use std::collections::{BTreeSet, VecDeque};
 use std::fmt;
-use std::hash::{Hash, Hasher};
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::rc::Rc;
 
 use quorate_core::{
@@ -294,14 +294,14 @@ pub fn count_reachable(model: &ActorModel<ProtocolActor>, depth_max: u32) -> (u6
 
 /// Fingerprints a state. Ignores the volatile state of crashed nodes, which `stateright` retains.
 fn fingerprint(state: &ActorModelState<ProtocolActor>) -> u64 {
-    let mut digest = Digest::default();
+    let mut hasher = DefaultHasher::new();
     for (index, actor_state) in state.actor_states.iter().enumerate() {
         let crashed = state.crashed[index];
-        digest.word(if crashed { 0 } else { actor_state.digest });
-        Hash::hash(&crashed, &mut digest);
-        Hash::hash(&state.actor_storages.get(index).cloned().flatten(), &mut digest);
-        Hash::hash(&state.timers_set[index], &mut digest);
+        hasher.write_u64(if crashed { 0 } else { actor_state.digest });
+        Hash::hash(&crashed, &mut hasher);
+        Hash::hash(&state.actor_storages.get(index).cloned().flatten(), &mut hasher);
+        Hash::hash(&state.timers_set[index], &mut hasher);
     }
-    Hash::hash(&state.network, &mut digest);
-    digest.finish()
+    Hash::hash(&state.network, &mut hasher);
+    hasher.finish()
 }

@@ -3,13 +3,15 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use quorate_core::{Command, NodeId, Operation, OperationResult, Outcome, SortedMap, Tick};
+use quorate_core::{
+    Command, NodeId, Operation, OperationResult, Outcome, SortedMap, StableHash, Tick,
+};
 
 /// A logical timestamp: a simulator tick or a line number. Only the order matters.
 pub type LogicalTime = u64;
 
 /// One operation, as observed by the calling process.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Call<I, O> {
     /// The calling process: a client, thread or session.
     pub process: u32,

@@ -55,6 +55,6 @@ impl Message {
         digest.word(u64::from(map(self.from).code()) << 16 | u64::from(map(self.to).code()));
         digest.word(kind);
         digest.word(content);
-        std::hash::Hasher::finish(&digest)
+        digest.finish()
     }
 }

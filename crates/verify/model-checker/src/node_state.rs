@@ -8,14 +8,15 @@ use std::rc::Rc;
 use quorate_core::fifo::take_first;
 use quorate_core::{
     AdminCommand, AnyMessage, Choices, Command, Context, Delivery, Digest, Effect, Env, Executor,
-    Input, NodeId, Outcome, Process, RequestId, RuleLogging, Status, Text, Tick, TimerCode,
+    Input, NodeId, Outcome, Process, RequestId, RuleLogging, StableHash, Status, Text, Tick,
+    TimerCode,
 };
 use quorate_simulator::DiskMode;
 
 use crate::config::SearchConfig;
 
 /// A running timer with its minimum and maximum duration.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(crate) struct Timer {
     pub(crate) code: TimerCode,
     pub(crate) min: Tick,
@@ -60,7 +61,7 @@ impl NodeState {
             &|node| node,
             &mut digest,
         );
-        std::hash::Hasher::finish(&digest)
+        digest.finish()
     }
 
     /// Returns the fingerprint that this state would have if node IDs were remapped with `map`.
@@ -75,7 +76,7 @@ impl NodeState {
         let message =
             |_: NodeId, message: &AnyMessage| config.protocol.renamed_message_digest(message, map);
         self.hash_timers_and_writes(config, &message, map, &mut digest);
-        std::hash::Hasher::finish(&digest)
+        digest.finish()
     }
 
     fn hash_timers_and_writes(

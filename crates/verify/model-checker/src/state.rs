@@ -115,7 +115,7 @@ fn queues_digest(messages: &[u32], cache: &TransitionCache) -> u64 {
         let mut digest = Digest::default();
         digest.word(cached.digest);
         digest.word(earlier.count() as u64);
-        sum = sum.wrapping_add(std::hash::Hasher::finish(&digest));
+        sum = sum.wrapping_add(digest.finish());
     }
     sum
 }

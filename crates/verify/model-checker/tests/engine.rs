@@ -3,7 +3,7 @@
 use quorate_core::{
     AnyProtocol, Cluster, Command, Cx, Durable, Environment, Inspect, KindCode, MessageView, Meta,
     NodeId, NodeView, Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol,
-    Summary, Tick, TimerCode, TimerInfo, TimerKind, entry,
+    StableHash, Summary, Tick, TimerCode, TimerInfo, TimerKind, entry,
 };
 use quorate_model_checker::{
     Exploration, Limits, Move, Network, Replay, Search, StateSpace, Status,
@@ -57,7 +57,7 @@ static KNOCKING: &dyn AnyProtocol = entry::<Knocking>();
 const GUEST: NodeId = NodeId::new(0);
 const DOOR: NodeId = NodeId::new(1);
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum Message {
     Knock,
     Open,
@@ -80,14 +80,14 @@ impl quorate_core::Message for Message {
 
 /// Volatile state. The guest tracks whether it is inside, and the door counts the knocks since it
 /// last opened.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 struct Knocking {
     inside: bool,
     knocks: u8,
 }
 
 /// Durable state: whether a guest was ever admitted.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 struct AdmissionRecord(bool);
 
 impl Durable for AdmissionRecord {}
@@ -173,7 +173,7 @@ impl Inspect<AdmissionRecord> for Knocking {
     }
 }
 
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct Checker;
 
 impl PropertyMonitor<Knocking> for Checker {

@@ -7,7 +7,7 @@ use std::convert::Infallible;
 use quorate_core::{
     AdminCommand, AdminCommandInfo, AnyProtocol, Cluster, Command, Cx, Inspect, KindCode,
     MessageView, Meta, NodeId, NodeView, Observation, Parameters, Property, PropertyMonitor,
-    PropertyReport, Protocol, Summary, Tick, Transport, entry,
+    PropertyReport, Protocol, StableHash, Summary, Tick, Transport, entry,
 };
 use quorate_model_checker::{
     Content, Counterexample, Exploration, Limits, Move, StateSpace, Status,
@@ -58,7 +58,7 @@ static META: Meta = Meta {
 
 static GREETING_PROTOCOL: &dyn AnyProtocol = entry::<Greeting>();
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum Message {
     Hello,
     Retry,
@@ -79,7 +79,7 @@ impl quorate_core::Message for Message {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 struct Greeting {
     is_waiting: bool,
     is_acknowledged: bool,
@@ -145,7 +145,7 @@ impl Inspect<()> for Greeting {
     }
 }
 
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct Checker;
 
 impl PropertyMonitor<Greeting> for Checker {

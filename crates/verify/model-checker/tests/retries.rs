@@ -6,7 +6,8 @@ use std::convert::Infallible;
 use quorate_core::{
     AnyProtocol, Cluster, Command, Cx, Environment, Inspect, Key, KindCode, Language, MessageView,
     Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome, Parameters, Property,
-    PropertyMonitor, PropertyReport, Protocol, RequestId, Service, Summary, Tick, entry,
+    PropertyMonitor, PropertyReport, Protocol, RequestId, Service, StableHash, Summary, Tick,
+    entry,
 };
 use quorate_model_checker::{
     Counterexample, Exploration, Limits, Move, Replay, StateSpace, Status,
@@ -58,7 +59,7 @@ static FORWARDING: &dyn AnyProtocol = entry::<Forwarding>();
 const SERVER: NodeId = NodeId::new(0);
 const X: NodeId = NodeId::client(0);
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum Message {
     Forward(RequestId),
     Busy,
@@ -80,7 +81,7 @@ impl quorate_core::Message for Message {
 }
 
 /// A node's state. A proxy forwards one request at a time.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 struct Forwarding {
     is_waiting: bool,
     granted: u8,
@@ -145,7 +146,7 @@ impl Inspect<()> for Forwarding {
     }
 }
 
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct Checker;
 
 impl PropertyMonitor<Forwarding> for Checker {

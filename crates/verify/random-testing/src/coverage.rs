@@ -38,7 +38,7 @@ impl Coverage {
         digest.word(input_hash(&event.kind));
         digest.word(output_hash(event));
         digest.word(u64::from(epoch(before) < epoch(Some(after))));
-        self.features.insert(std::hash::Hasher::finish(&digest));
+        self.features.insert(digest.finish());
         if before != Some(after) {
             if let Some(node) = self.nodes.get_mut(node_id.index()) {
                 *node = Some(after);
@@ -116,5 +116,5 @@ fn output_hash(event: &Event) -> u64 {
     for fired in &event.rules {
         digest.word(Digest::of(fired.rule.id));
     }
-    std::hash::Hasher::finish(&digest)
+    digest.finish()
 }

@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use quorate_core::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport, StableHash};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, size_parameter};
@@ -22,7 +22,7 @@ quorate_core::properties! {
 }
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct AlternatingBit {
     messages: VecDeque<(bool, u8)>,
     acks: VecDeque<bool>,

@@ -9,7 +9,7 @@
 //! applying it. It is then safe to abort once the coordinator has crashed and no surviving
 //! participant can still receive a decision.
 
-use quorate_core::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport, StableHash};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -33,7 +33,7 @@ quorate_core::properties! {
 }
 
 /// The outcome of the transaction.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum Decision {
     Commit,
     Abort,
@@ -41,7 +41,7 @@ enum Decision {
 
 use Decision::{Abort, Commit};
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 struct Participant {
     votes_yes: bool,
     alive: bool,
@@ -53,7 +53,7 @@ struct Participant {
     forward: Vec<Option<Decision>>,
 }
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 struct Coordinator {
     alive: bool,
     requested: Vec<bool>,
@@ -63,7 +63,7 @@ struct Coordinator {
 }
 
 /// The state of the coordinator and the participants.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct AtomicCommit<const RELIABLE: bool> {
     coordinator: Coordinator,
     participants: Vec<Participant>,

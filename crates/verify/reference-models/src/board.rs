@@ -11,18 +11,18 @@
 use std::cell::Cell;
 use std::convert::Infallible;
 use std::fmt::{self, Debug};
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use quorate_core::{
-    Cluster, Command, Cx, Inspect, Meta, NodeId, NodeView, Observation, Parameters, Property,
-    PropertyMonitor, PropertyReport, Protocol, Summary, Symmetry, TimerCode, TimerKind,
+    Cluster, Command, Cx, Digest, Inspect, Meta, NodeId, NodeView, Observation, Parameters,
+    Property, PropertyMonitor, PropertyReport, Protocol, StableHash, Summary, Symmetry, TimerCode,
+    TimerKind,
 };
 
 use crate::meta::{SUMMARY, placeholder_view};
 
 /// A specification: its initial states and its next-state relation.
-pub trait Spec: Clone + Hash + Debug + 'static {
+pub trait Spec: Clone + StableHash + Debug + 'static {
     /// The model's metadata.
     const META: &'static Meta;
     /// The model's invariants.
@@ -58,7 +58,7 @@ pub trait Spec: Clone + Hash + Debug + 'static {
 pub type Name = u8;
 
 /// A node in the single-node encoding of a specification.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub enum SpecNode<S> {
     /// The first node, which stores the state.
     State(Rc<S>, SuccessorCache<S>),
@@ -87,8 +87,8 @@ impl<S> Default for SuccessorCache<S> {
     }
 }
 
-impl<S> Hash for SuccessorCache<S> {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
+impl<S> StableHash for SuccessorCache<S> {
+    fn stable_hash(&self, _: &mut Digest) {}
 }
 
 impl<S> Debug for SuccessorCache<S> {
@@ -207,7 +207,7 @@ impl<S: Spec> Inspect<()> for SpecNode<S> {
 }
 
 /// Checks the specification's state invariants.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct Checker;
 
 impl<S: Spec> PropertyMonitor<SpecNode<S>> for Checker {

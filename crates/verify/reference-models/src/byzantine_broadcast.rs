@@ -12,7 +12,7 @@
 //! The broadcaster is not modeled: the initial state determines which processes received its
 //! message. Faulty processes take no steps, and their echoes can be received at any time.
 
-use quorate_core::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport, StableHash};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -35,7 +35,7 @@ quorate_core::properties! {
 }
 
 /// The state of a process.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum ProcessState {
     Idle,
     Initiated,
@@ -47,7 +47,7 @@ enum ProcessState {
 type ProcessSet = u16;
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct ByzantineBroadcast {
     honest: ProcessSet,
     states: Vec<ProcessState>,

@@ -7,7 +7,8 @@
 
 use quorate_core::{
     Cluster, Command, Cx, Inspect, KindCode, Message, MessageView, Meta, NodeId, NodeView,
-    Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol, Summary,
+    Observation, Parameters, Property, PropertyMonitor, PropertyReport, Protocol, StableHash,
+    Summary,
 };
 
 use crate::board::StepTimer;
@@ -26,7 +27,7 @@ quorate_core::properties! {
 }
 
 /// The ID of an initiator.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub struct RingId(u16);
 
 quorate_core::kinds! {
@@ -44,7 +45,7 @@ impl Message for RingId {
 }
 
 /// A node in the ring.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct RingNode {
     initiator: bool,
     /// True once the node has taken its first step.
@@ -52,7 +53,7 @@ pub struct RingNode {
     state: ElectionState,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum ElectionState {
     Candidate,
     Lost,
@@ -138,7 +139,7 @@ fn next_in_ring(cx: &Cx<'_, RingNode>) -> NodeId {
 }
 
 /// Checks the state invariant.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct Checker;
 
 impl PropertyMonitor<RingNode> for Checker {

@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 
 use quorate_core::{
     Cluster, Command, Cx, Inspect, KindCode, MessageView, Meta, NodeId, NodeView, Observation,
-    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, Summary,
+    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, StableHash, Summary,
 };
 
 use crate::board::StepTimer;
@@ -30,7 +30,7 @@ quorate_core::properties! {
 }
 
 /// A message.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Propagates the wave to a neighbor.
     Wave,
@@ -58,7 +58,7 @@ impl quorate_core::Message for Message {
 }
 
 /// The program counter of a node.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum ProgramCounter {
     Start,
     Receiving,
@@ -67,7 +67,7 @@ enum ProgramCounter {
 }
 
 /// A node in the graph.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct EchoNode {
     pc: ProgramCounter,
     parent: Option<NodeId>,
@@ -166,7 +166,7 @@ impl Inspect<()> for EchoNode {
 }
 
 /// Checks the state invariant.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct Checker;
 
 impl PropertyMonitor<EchoNode> for Checker {

@@ -14,7 +14,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_core::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, StableHash, majority};
 
 use crate::board::{Name, Spec};
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -66,7 +66,7 @@ struct Constants {
 }
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct MultiPaxos {
     /// The replicas, indexed by ID.
     replicas: Vec<Replica>,

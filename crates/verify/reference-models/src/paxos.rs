@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_core::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, StableHash, majority};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -26,7 +26,7 @@ quorate_core::properties! {
 }
 
 /// A message. Ballot -1 means no ballot.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 enum Message {
     Phase1a { ballot: i8 },
     Phase1b { acceptor: u8, ballot: i8, voted: i8, value: u8 },
@@ -35,7 +35,7 @@ enum Message {
 }
 
 /// An acceptor's highest promised ballot and latest vote.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 struct Acceptor {
     max_ballot: i8,
     voted_ballot: i8,
@@ -43,7 +43,7 @@ struct Acceptor {
 }
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Paxos {
     acceptors: Vec<Acceptor>,
     messages: BTreeSet<Message>,

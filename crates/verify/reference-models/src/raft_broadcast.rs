@@ -16,10 +16,9 @@
 //! single-threaded BFS.
 
 use std::collections::BTreeSet;
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use quorate_core::{Meta, Parameters, Property, PropertyReport};
+use quorate_core::{Digest, Meta, Parameters, Property, PropertyReport, StableHash};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -60,16 +59,16 @@ pub struct RaftBroadcast {
     messages: Vec<Rc<Message>>,
 }
 
-impl Hash for RaftBroadcast {
-    fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.messages.hash(hasher);
+impl StableHash for RaftBroadcast {
+    fn stable_hash(&self, digest: &mut Digest) {
+        self.messages.stable_hash(digest);
         if self.exact {
-            self.servers.hash(hasher);
+            self.servers.stable_hash(digest);
             return;
         }
-        self.servers.iter().for_each(|server| server.state.hash(hasher));
+        self.servers.iter().for_each(|server| server.state.stable_hash(digest));
         let timeout_actions = self.servers.iter().flat_map(|server| &server.timers);
-        timeout_actions.for_each(|timer| timer.hash(hasher));
+        timeout_actions.for_each(|timer| timer.stable_hash(digest));
     }
 }
 

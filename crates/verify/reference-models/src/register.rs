@@ -13,11 +13,10 @@ pub mod shared;
 pub mod single;
 
 use std::fmt::Debug;
-use std::hash::Hash;
 
 use quorate_core::{
     Cluster, Command, Cx, Delivery, Inspect, KindCode, MessageView, Meta, NodeId, NodeView,
-    Observation, Parameters, Property, PropertyReport, Protocol, Summary,
+    Observation, Parameters, Property, PropertyReport, Protocol, StableHash, Summary,
 };
 use quorate_model_checker::Network;
 
@@ -50,7 +49,7 @@ pub type Value = u8;
 pub type RequestId = u32;
 
 /// A message.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Message<W> {
     /// A write request.
     Put(RequestId, Value),
@@ -86,20 +85,20 @@ impl<W: Internal> quorate_core::Message for Message<W> {
 }
 
 /// A message between servers.
-pub trait Internal: Copy + Eq + Hash + Debug + 'static {
+pub trait Internal: Copy + Eq + StableHash + Debug + 'static {
     /// True if the message is a response.
     fn is_response(&self) -> bool;
 }
 
 /// A client's pending request and operation count.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 struct Client {
     pending: Option<RequestId>,
     operation_count: u32,
 }
 
 /// A server that implements the register.
-pub trait Server: Clone + Eq + Hash + Debug + 'static {
+pub trait Server: Clone + Eq + StableHash + Debug + 'static {
     /// A message between servers.
     type Internal: Internal;
 
@@ -119,10 +118,10 @@ pub trait Server: Clone + Eq + Hash + Debug + 'static {
 }
 
 /// A server or client node. Servers have the lower IDs.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Register<S>(Role<S>);
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 enum Role<S> {
     Client(Client),
     Server(S),

@@ -10,7 +10,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_core::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, StableHash, majority};
 
 use crate::board::{Name, Spec};
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -39,7 +39,7 @@ quorate_core::properties! {
 /// A sentinel for the absence of a value.
 const NONE: Name = Name::MAX;
 
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 enum Message {
     Prepare { ballot: u8 },
     Promise { ballot: u8, replica: Name, voted: u8, value: Name },
@@ -48,7 +48,7 @@ enum Message {
 }
 
 /// A replica's highest promised ballot and latest vote.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 struct Replica {
     id: Name,
     max_ballot: u8,
@@ -57,7 +57,7 @@ struct Replica {
 }
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct SimplifiedPaxos {
     /// The replicas, indexed by ID.
     replicas: Vec<Replica>,

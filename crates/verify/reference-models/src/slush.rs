@@ -12,7 +12,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_core::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport, StableHash};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, size_parameter};
@@ -35,14 +35,14 @@ quorate_core::properties! {
 }
 
 /// The values that nodes choose between.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 enum Color {
     Red,
     Blue,
 }
 
 /// A message between nodes.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 enum Message {
     Query { from: u8, to: u8, color: Color },
     Response { from: u8, to: u8, color: Color },
@@ -50,7 +50,7 @@ enum Message {
 }
 
 /// The program counter of a node's response process.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum ResponderPc {
     LoopStart,
     Waiting,
@@ -59,7 +59,7 @@ enum ResponderPc {
 }
 
 /// The program counter of a node's query process.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum QueryPc {
     Uncolored,
     LoopStart,
@@ -70,14 +70,14 @@ enum QueryPc {
 }
 
 /// The program counter of the clients.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum ClientPc {
     LoopStart,
     Assigning,
     Done,
 }
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 struct Node {
     color: Option<Color>,
     responder_pc: ResponderPc,
@@ -88,7 +88,7 @@ struct Node {
 }
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Slush {
     nodes: Vec<Node>,
     messages: BTreeSet<Message>,

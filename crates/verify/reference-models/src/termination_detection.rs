@@ -15,7 +15,7 @@
 //! checker finds a run in which termination is detected prematurely. The counters are unbounded, so
 //! the model excludes states in which a counter exceeds the `ahead` parameter.
 
-use quorate_core::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport, StableHash};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -42,7 +42,7 @@ quorate_core::properties! {
         "检测到计算终止";
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 struct Node {
     active: bool,
     black: bool,
@@ -52,7 +52,7 @@ struct Node {
     pending: u16,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 struct Token {
     holder: u8,
     sum: i16,
@@ -60,7 +60,7 @@ struct Token {
 }
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct TerminationDetection {
     nodes: Vec<Node>,
     token: Token,

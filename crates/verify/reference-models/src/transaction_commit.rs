@@ -4,7 +4,7 @@
 //! participant may commit once all participants are prepared, and may abort as long as no
 //! participant has committed.
 
-use quorate_core::{Meta, Property, PropertyReport};
+use quorate_core::{Meta, Property, PropertyReport, StableHash};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -21,7 +21,7 @@ quorate_core::properties! {
 }
 
 /// The state of a participant.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum ParticipantState {
     /// The participant has not prepared yet.
     Working,
@@ -34,7 +34,7 @@ pub enum ParticipantState {
 }
 
 /// The states of all participants.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct TransactionCommit(Vec<ParticipantState>);
 
 static META: Meta = model_meta(

@@ -8,8 +8,8 @@
 
 use quorate_core::{
     Cluster, Command, Cx, Inspect, KindCode, MessageView, Meta, NodeId, NodeView, Observation,
-    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, Summary, Symmetry, TimerCode,
-    TimerInfo, TimerKind,
+    Parameters, Property, PropertyMonitor, PropertyReport, Protocol, StableHash, Summary, Symmetry,
+    TimerCode, TimerInfo, TimerKind,
 };
 
 use crate::meta::{SUMMARY, model_meta, placeholder_view, require, size_parameter};
@@ -33,7 +33,7 @@ quorate_core::properties! {
 }
 
 /// A message.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// The sender is prepared.
     Prepared,
@@ -78,7 +78,7 @@ pub enum Timer {
 }
 
 /// A node.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum TwoPhase {
     /// The transaction manager.
     Manager {
@@ -92,7 +92,7 @@ pub enum TwoPhase {
 }
 
 /// The state of a participant.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum ParticipantState {
     /// The participant has not prepared yet.
     Working,
@@ -237,7 +237,7 @@ impl Inspect<()> for TwoPhase {
 }
 
 /// Checks the state invariant.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct Checker;
 
 impl PropertyMonitor<TwoPhase> for Checker {

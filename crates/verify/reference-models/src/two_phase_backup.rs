@@ -6,7 +6,7 @@
 //! certain failures are enabled, so no invariant is checked. The state count matches the published
 //! result when both participant and manager failures are enabled.
 
-use quorate_core::{Meta, Property};
+use quorate_core::{Meta, Property, StableHash};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, size_parameter};
@@ -19,7 +19,7 @@ quorate_core::phrases! {
 }
 
 /// The state of a participant.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum ParticipantState {
     Working,
     Prepared,
@@ -29,7 +29,7 @@ enum ParticipantState {
 }
 
 /// The transaction manager's state, as observed by the other processes.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum ManagerState {
     Undecided,
     Commit,
@@ -38,7 +38,7 @@ enum ManagerState {
 }
 
 /// The program counter of a process.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 enum ProgramCounter {
     Choosing,
     Committing,
@@ -51,7 +51,7 @@ enum ProgramCounter {
 }
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct TwoPhaseBackup {
     states: Vec<ParticipantState>,
     /// Whether each participant has exited its loop.

@@ -8,7 +8,7 @@
 //! earlier ballot, the most recent such vote was for this value. Paxos refines this specification
 //! by collecting the quorum's state through promise messages.
 
-use quorate_core::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, StableHash, majority};
 
 use crate::board::Spec;
 use crate::meta::{TIMERS, model_meta, require, size_parameter};
@@ -37,7 +37,7 @@ type Ballot = i8;
 type Value = u8;
 
 /// An acceptor. It never votes in a ballot lower than `max_ballot`, which is initially -1.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 struct Acceptor {
     max_ballot: Ballot,
     /// The acceptor's votes, indexed by ballot.
@@ -45,7 +45,7 @@ struct Acceptor {
 }
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Voting(Vec<Acceptor>);
 
 static META: Meta = model_meta(

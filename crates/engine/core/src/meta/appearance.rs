@@ -1,9 +1,10 @@
 //! The visual styles of roles and messages.
 
+use crate::StableHash;
 use crate::text::Phrase;
 
 /// A semantic category, from which the UI derives a color, glyph and line style.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum Tone {
     /// The default style.
     Neutral,
@@ -24,7 +25,7 @@ pub enum Tone {
 }
 
 /// The outline of a node. For accessibility, roles differ in shape and label as well as color.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Shape {
     /// A plain ring.
     Ring,

@@ -1,6 +1,7 @@
 //! Injectable bugs that a scenario can enable.
 
 use super::Transport;
+use crate::StableHash;
 use crate::text::Phrase;
 
 /// An injectable bug: a common implementation mistake, reproduced by disabling one rule at a single
@@ -65,7 +66,7 @@ macro_rules! bugs {
 }
 
 /// The set of enabled bugs. Bit `k` corresponds to [`Meta::bugs`](crate::Meta::bugs)`[k]`.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Bugs(pub u64);
 
 impl Bugs {

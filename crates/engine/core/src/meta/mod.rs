@@ -15,6 +15,7 @@ pub use self::message::{Heartbeat, Kind, KindCode};
 pub use self::parameter::{Choice, PARAMETERS_MAX, Parameter, Parameters, Unit};
 pub use self::rule::{Mark, Rule, RuleInfo};
 pub use self::timer::{TimerCode, TimerInfo};
+use crate::StableHash;
 use crate::example::Example;
 use crate::text::{Phrase, Text};
 use crate::time::Tick;
@@ -81,7 +82,7 @@ impl Meta {
 }
 
 /// The transport between nodes.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Transport {
     /// Messages may be lost, duplicated and reordered.
     Datagram,
@@ -112,7 +113,7 @@ impl Transport {
 }
 
 /// How a protocol responds to client requests.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Service {
     /// Every request gets a response. The client retries until it receives one.
     RequestResponse,
@@ -123,7 +124,7 @@ pub enum Service {
 }
 
 /// The nodes that receive each client request.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Recipients {
     /// One node. The client switches to another node only after a redirect or a timeout.
     One,
@@ -213,7 +214,7 @@ pub struct Metric {
 }
 
 /// The unit of a [`Metric`].
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum MetricUnit {
     /// A fraction, displayed as a percentage.
     Fraction,

@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use super::Meta;
+use crate::StableHash;
 use crate::text::Phrase;
 use crate::time::{MILLISECOND, Tick};
 
@@ -163,7 +164,7 @@ pub struct Choice {
 }
 
 /// The unit of a parameter.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Unit {
     /// A dimensionless count.
     Count,
@@ -179,7 +180,7 @@ pub enum Unit {
 pub const PARAMETERS_MAX: usize = 24;
 
 /// The values of a protocol's parameters, in the order of [`Meta::parameters`].
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Parameters([u32; PARAMETERS_MAX]);
 
 impl AsRef<Self> for Parameters {

@@ -1,5 +1,6 @@
 //! The rules that handlers cite to explain an event.
 
+use crate::StableHash;
 use crate::effect::RuleFired;
 use crate::text::{Argument, Phrase, Template, Text};
 
@@ -52,7 +53,7 @@ impl<const N: usize> Rule<N> {
 }
 
 /// The kind of a timeline marker.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum Mark {
     /// A node became leader.
     Election,

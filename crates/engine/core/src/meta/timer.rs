@@ -1,5 +1,6 @@
 //! The timer kinds of a protocol.
 
+use crate::StableHash;
 use crate::text::Phrase;
 
 /// The metadata of a timer kind.
@@ -84,7 +85,7 @@ macro_rules! timers {
 }
 
 /// Identifies one of a node's timers by its kind and, if applicable, its peer or slot.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, StableHash, Debug)]
 pub struct TimerCode {
     /// An index into [`Meta::timers`](crate::Meta::timers).
     pub kind: u8,

@@ -7,7 +7,8 @@ use quorate_core::{
     AnyProtocol, Cell, CellEquality, CellRow, Command, Cx, Delivery, Durable, Environment, Field,
     Heartbeat, Inspect, KindCode, MessageView, Meta, Meter, NodeGroup, NodeId, NodeView,
     OperationResult, Outcome, Parameters, Position, Property, Protocol, Recipients, Relation, Role,
-    Service, Shape, Summary, TimerCode, TimerInfo, TimerKind, Tone, Transport, Value, entry,
+    Service, Shape, StableHash, Summary, TimerCode, TimerInfo, TimerKind, Tone, Transport, Value,
+    entry,
 };
 use quorate_core::{phrases, rules};
 
@@ -78,7 +79,7 @@ pub(crate) fn relay() -> &'static dyn AnyProtocol {
     entry::<Relay>()
 }
 
-#[derive(Clone, Hash)]
+#[derive(Clone, StableHash)]
 struct Relay {
     me: NodeId,
     is_leader: bool,
@@ -88,14 +89,14 @@ struct Relay {
     responders: Vec<NodeId>,
 }
 
-#[derive(Clone, Default, Hash, Debug)]
+#[derive(Clone, Default, StableHash, Debug)]
 struct Disk {
     entries: Vec<(u64, i64)>,
 }
 
 impl Durable for Disk {}
 
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 enum Message {
     Ping(u64),
     Pong(u64),

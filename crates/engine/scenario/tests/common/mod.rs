@@ -6,7 +6,7 @@ use std::convert::Infallible;
 use quorate_core::{
     AdminCommandInfo, AnyProtocol, Bug, Choice, Command, Cx, DiskNotation, Environment, Example,
     Inspect, Kind, Meta, NodeId, NodeView, Parameter, Parameters, Property, Protocol, Recipients,
-    Role, Service, Shape, Summary, TimerInfo, Tone, Transport, Unit, entry,
+    Role, Service, Shape, StableHash, Summary, TimerInfo, Tone, Transport, Unit, entry,
 };
 
 quorate_core::phrases! {
@@ -106,7 +106,7 @@ static META: Meta = Meta {
 /// The protocols available to the tests.
 pub(crate) static PROTOCOLS: &[&dyn AnyProtocol] = &[entry::<NoOpProtocol>()];
 
-#[derive(Clone, Hash)]
+#[derive(Clone, StableHash)]
 struct NoOpProtocol;
 
 impl Protocol for NoOpProtocol {

@@ -4,7 +4,9 @@
 use std::ops::{Index, IndexMut};
 use std::rc::Rc;
 
-use quorate_core::{AnyMessage, Command, Context, Digest, Meta, Outcome, RequestId, Tick};
+use quorate_core::{
+    AnyMessage, Command, Context, Digest, Meta, Outcome, RequestId, StableHash, Tick,
+};
 
 use crate::action::MessageId;
 use crate::record::LossReason;
@@ -29,7 +31,7 @@ pub enum Packet {
 }
 
 /// A client request. Like [`Reply`], it is stored behind a pointer to keep packets small.
-#[derive(Hash, Debug)]
+#[derive(StableHash, Debug)]
 pub struct Request {
     /// The command.
     pub command: Command,
@@ -38,7 +40,7 @@ pub struct Request {
 }
 
 /// A response to a client request.
-#[derive(Hash, Debug)]
+#[derive(StableHash, Debug)]
 pub struct Reply {
     /// The request ID.
     pub request: RequestId,

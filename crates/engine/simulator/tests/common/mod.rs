@@ -5,7 +5,7 @@ use quorate_core::{
     AnyProtocol, Cluster, Command, Cx, Durable, Environment, Inspect, KindCode, Message,
     MessageView, Meta, NodeId, NodeView, Observation, Operation, OperationResult, Outcome,
     Parameters, Property, PropertyMonitor, PropertyReport, Protocol, Recipients, Role, Service,
-    Shape, Summary, TimerCode, TimerInfo, TimerKind, Tone, Transport, entry,
+    Shape, StableHash, Summary, TimerCode, TimerInfo, TimerKind, Tone, Transport, entry,
 };
 
 quorate_core::phrases! {
@@ -69,13 +69,13 @@ pub(crate) static BEATS: &dyn AnyProtocol = entry::<Beats>();
 
 /// A node's volatile state. It records the received counter values in arrival order and counts
 /// disconnects.
-#[derive(Clone, Hash, Default)]
+#[derive(Clone, StableHash, Default)]
 pub(crate) struct Beats {
     pub(crate) received: Vec<(NodeId, u32)>,
     pub(crate) disconnects: u32,
 }
 
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub(crate) struct Count(pub(crate) u32);
 
 impl Durable for Count {
@@ -85,7 +85,7 @@ impl Durable for Count {
 }
 
 /// A heartbeat that carries the sender's counter value.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(crate) struct Beat(pub(crate) u32);
 
 quorate_core::kinds! {
@@ -173,7 +173,7 @@ impl Inspect<Count> for Beats {
 }
 
 /// Checks that a node sends a counter value only after that value is durable.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub(crate) struct DurabilityChecker;
 
 impl PropertyMonitor<Beats> for DurabilityChecker {

@@ -1,6 +1,6 @@
 //! Messages specific to Paxos Commit. Each message covers the Paxos instances of all participants.
 
-use quorate_core::{Field, KindCode, MessageView, NodeSet, Value};
+use quorate_core::{Field, KindCode, MessageView, NodeSet, StableHash, Value};
 
 use super::presentation::texts;
 use crate::ballot::Ballot;
@@ -14,7 +14,7 @@ crate::message::commit_kinds! {
 }
 
 /// The values of all Paxos instances (one per participant) in one ballot.
-#[derive(Clone, Copy, Default, Hash, Debug)]
+#[derive(Clone, Copy, Default, StableHash, Debug)]
 pub struct Votes {
     pub(super) ballot: Ballot,
     /// The instances whose value is *prepared*. In ballot 0, the other instances have no value. In
@@ -45,7 +45,7 @@ impl Votes {
 }
 
 /// A message between a leader and an acceptor.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub enum PaxosMessage {
     /// A leader's request for a promise.
     Phase1a(Ballot),

@@ -1,7 +1,8 @@
 //! The acceptors and leaders of Paxos Commit.
 
 use quorate_core::{
-    Cluster, Field, Meta, NodeId, NodeSet, NodeView, Parameters, Property, Value, majority,
+    Cluster, Field, Meta, NodeId, NodeSet, NodeView, Parameters, Property, StableHash, Value,
+    majority,
 };
 
 use super::message::{PaxosMessage, Votes};
@@ -18,7 +19,7 @@ use crate::variant::Variant;
 type Cx<'a> = crate::node::Cx<'a, Paxos>;
 
 /// A site's durable Paxos state for one transaction.
-#[derive(Clone, Copy, Default, Hash, Debug)]
+#[derive(Clone, Copy, Default, StableHash, Debug)]
 pub struct AcceptorRecord {
     /// The highest ballot promised. Sites that are not acceptors also store this ballot, so that a
     /// leader never reuses a ballot number.
@@ -28,7 +29,7 @@ pub struct AcceptorRecord {
 }
 
 /// The volatile state of the ballot that this site is leading.
-#[derive(Clone, Default, Hash, Debug)]
+#[derive(Clone, Default, StableHash, Debug)]
 pub struct Paxos {
     tally: Option<QuorumTracker>,
     /// The values reported in phase 1.

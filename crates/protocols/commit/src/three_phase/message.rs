@@ -1,6 +1,6 @@
 //! Messages specific to three-phase commit.
 
-use quorate_core::{Field, KindCode, MessageView, Value};
+use quorate_core::{Field, KindCode, MessageView, StableHash, Value};
 
 use super::presentation::texts;
 use crate::ballot::Ballot;
@@ -16,7 +16,7 @@ crate::message::commit_kinds! {
 }
 
 /// An attempt to reach a decision: a precommit or a preabort.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub(super) struct Attempt {
     pub(super) ballot: Ballot,
     pub(super) decision: Decision,
@@ -31,14 +31,14 @@ impl Attempt {
 }
 
 /// A message tagged with its ballot.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub struct BallotMessage {
     pub(super) ballot: Ballot,
     pub(super) body: BallotBody,
 }
 
 /// The content of a [`BallotMessage`].
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub(super) enum BallotBody {
     /// The sender is taking over and requests the receiver's state.
     StateRequest,

@@ -1,7 +1,7 @@
 //! The precommit phase and the termination protocols (quorum-based and timeout-based).
 
 use quorate_core::{
-    Cluster, Field, Meta, NodeId, NodeSet, NodeView, Property, Role, Value, majority,
+    Cluster, Field, Meta, NodeId, NodeSet, NodeView, Property, Role, StableHash, Value, majority,
 };
 
 use super::message::{Attempt, BallotBody, BallotMessage};
@@ -17,7 +17,7 @@ use crate::variant::Variant;
 type Cx<'a> = crate::node::Cx<'a, ThreePhase>;
 
 /// A site's durable ballot state for one transaction.
-#[derive(Clone, Copy, Default, Hash, Debug)]
+#[derive(Clone, Copy, Default, StableHash, Debug)]
 pub struct Record {
     /// The highest ballot that this site has joined.
     last_elected: Ballot,
@@ -26,7 +26,7 @@ pub struct Record {
 }
 
 /// The volatile state of the ballot that this site is leading.
-#[derive(Clone, Default, Hash, Debug)]
+#[derive(Clone, Default, StableHash, Debug)]
 pub struct ThreePhase {
     tally: Option<QuorumTracker>,
     /// The precommit or preabort with the highest ballot known to this leader, from its own log or

@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AdminCommand, Cluster, Field, KindCode, MessageView, Meta, NodeId, NodeSet, NodeView, Property,
-    SortedMap, Value,
+    SortedMap, StableHash, Value,
 };
 
 use super::meta::{self, Settings};
@@ -22,7 +22,7 @@ commit_kinds! {
 const MAX_RESEND_BATCH: usize = 4;
 
 /// A participant's acknowledgment that it has logged the decision.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub struct Ack;
 
 impl quorate_core::Message for Ack {
@@ -36,13 +36,13 @@ impl quorate_core::Message for Ack {
 }
 
 /// The coordinator's end record.
-#[derive(Clone, Copy, Default, Hash, Debug)]
+#[derive(Clone, Copy, Default, StableHash, Debug)]
 pub struct EndRecord {
     is_ended: bool,
 }
 
 /// The volatile state of two-phase commit.
-#[derive(Clone, Default, Hash, Debug)]
+#[derive(Clone, Default, StableHash, Debug)]
 pub struct TwoPhase {
     /// Maps each decided transaction to the participants that have not acknowledged the decision.
     unacknowledged: SortedMap<TransactionId, NodeSet>,

@@ -1,6 +1,6 @@
 //! The durable state of a site: values and death certificates.
 
-use quorate_core::{Digest, NodeId, Tick};
+use quorate_core::{Digest, NodeId, StableHash, Tick};
 
 use crate::store::{Payload, Store, Update};
 
@@ -8,7 +8,7 @@ use crate::store::{Payload, Store, Update};
 pub type Item = Update<Content>;
 
 /// The content of a key after an update.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Content {
     /// A live value.
     Value(i64),
@@ -26,7 +26,7 @@ impl Payload for Content {
 }
 
 /// A death certificate (Demers et al. §2): a tombstone that records the deletion of an item.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Certificate {
     /// The time at which the certificate was created or last reactivated, on the clock of the site
     /// that did so. This time determines only when the certificate expires. Conflict resolution

@@ -4,7 +4,7 @@
 //! differences are found. Each message carries all the state needed to continue its exchange. A
 //! site can therefore run several exchanges at once, and an interrupted exchange is harmless.
 
-use quorate_core::{Cx, NodeId, Tick};
+use quorate_core::{Cx, NodeId, StableHash, Tick};
 
 use super::presentation::rules;
 use super::settings::{Exchange, Settings};
@@ -13,7 +13,7 @@ use super::{AntiEntropy, Disk, Item, Message, checksum, meta};
 use crate::cycle::Mode;
 
 /// An exchange that this site initiated.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Session {
     /// The peer.
     pub partner: NodeId,
@@ -25,7 +25,7 @@ pub struct Session {
 }
 
 /// The mismatched Merkle tree nodes at the deepest level compared.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct TreeDiff {
     /// The tree level, where 0 is the root.
     pub level: u8,

@@ -1,11 +1,9 @@
 //! The property monitor for anti-entropy. It keeps a snapshot of each site's state and checks the
 //! properties against those snapshots.
 
-use std::hash::Hasher;
-
 use quorate_core::{
     Cluster, Digest, Key, NodeId, Observation, PropertyReport, Ratio, RequestId, SharedVec,
-    SortedMap, Text, Tick, Unhashed,
+    SortedMap, StableHash, Text, Tick, Unhashed,
 };
 
 use super::presentation::texts;
@@ -20,7 +18,7 @@ use crate::obligation::Obligation;
 type View<'a> = Cluster<'a, AntiEntropy>;
 
 /// The monitor's state for one run.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct History {
     sites: SharedVec<SiteSnapshot>,
     /// The newest version of each key across all sites. The cluster has converged when every site
@@ -55,7 +53,7 @@ pub struct History {
 }
 
 /// A snapshot of a site after its latest step.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct SiteSnapshot {
     items: SortedMap<Key, Item>,
     /// A counter that is incremented whenever the site's items change or the site restarts.
@@ -75,7 +73,7 @@ struct SiteSnapshot {
 }
 
 /// The state of both sites at the start of an exchange.
-#[derive(Clone, Copy, Hash)]
+#[derive(Clone, Copy, StableHash)]
 struct ExchangeSnapshot {
     /// The initiator's local start time, and the peer.
     id: (Tick, NodeId),
@@ -85,7 +83,7 @@ struct ExchangeSnapshot {
 }
 
 /// A deletion whose certificate must be retained.
-#[derive(Clone, Copy, Hash)]
+#[derive(Clone, Copy, StableHash)]
 struct Deletion {
     timestamp: Timestamp,
     /// The time of the deletion, on the clock of the site that accepted it.

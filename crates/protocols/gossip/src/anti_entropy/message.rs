@@ -1,6 +1,8 @@
 //! Anti-entropy messages.
 
-use quorate_core::{Field, KindCode, MessageView, Phrase, RequestId, Text, Tick, Value};
+use quorate_core::{
+    Field, KindCode, MessageView, Phrase, RequestId, StableHash, Text, Tick, Value,
+};
 
 use super::presentation::texts;
 use super::tree::NodeHash;
@@ -20,7 +22,7 @@ quorate_core::kinds! {
 }
 
 /// A message between sites.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Carries one update by direct mail.
     Mail(Item),

@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AnyObservation, Cluster, Command, Cx, Key, Meta, ModelRequest, NodeId, Parameters, Phrase,
-    Property, Protocol, RequestId, Tick,
+    Property, Protocol, RequestId, StableHash, Tick,
 };
 
 use super::exchange::{Session, TreeDiff};
@@ -15,7 +15,7 @@ use crate::mail::{Mailer, QueuedMail};
 use crate::store;
 
 /// The volatile state of a site.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct AntiEntropy {
     /// The local time at which the current cycle started.
     pub cycle_started_at: Tick,
@@ -36,7 +36,7 @@ pub struct AntiEntropy {
 }
 
 /// An item that the site is spreading as a rumor.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct HotRumor {
     /// The item's key.
     pub key: Key,

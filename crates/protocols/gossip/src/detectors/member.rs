@@ -1,13 +1,13 @@
 //! The state that a node keeps for each monitored member.
 
-use quorate_core::{NodeId, Tick, Unhashed};
+use quorate_core::{NodeId, StableHash, Tick, Unhashed};
 
 use super::accrual::Window;
 use super::presentation::texts;
 
 /// A heartbeat counter. Only the node that owns the counter increments it, so a higher value is
 /// always newer.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub struct Counter {
     /// The number of times the owner has started. A counter from a new generation supersedes all
     /// counters from earlier generations.
@@ -36,7 +36,7 @@ impl Detector {
 }
 
 /// The state of one monitored member.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub struct Member {
     /// The highest counter received.
     pub counter: Counter,
@@ -56,7 +56,7 @@ pub struct Member {
 }
 
 /// Another node's vote on whether a member has failed.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 pub struct Vote {
     /// The voter.
     pub voter: NodeId,

@@ -1,6 +1,6 @@
 //! Failure detector messages.
 
-use quorate_core::{Field, KindCode, MessageView, NodeId, Value};
+use quorate_core::{Field, KindCode, MessageView, NodeId, StableHash, Value};
 
 use super::Counter;
 use super::presentation::texts;
@@ -13,7 +13,7 @@ quorate_core::kinds! {
 }
 
 /// A message between nodes.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// The sender's heartbeat table, excluding failed members.
     Gossip(Vec<(NodeId, Counter)>),

@@ -2,7 +2,8 @@
 
 use quorate_core::{
     AnyObservation, Argument, Cluster, Command, Cx, DeliveredContent, Delivery, Meta, NodeId,
-    NodeSet, Parameters, Phrase, Property, Protocol, SortedMap, Status, Subject, Tick, Unhashed,
+    NodeSet, Parameters, Phrase, Property, Protocol, SortedMap, StableHash, Status, Subject, Tick,
+    Unhashed,
 };
 
 use super::accrual::Window;
@@ -15,7 +16,7 @@ use super::{Counter, Detector, Member, Message, Vote};
 use crate::pause::PauseDetector;
 
 /// The volatile state of a node.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct Heartbeats {
     /// This node's ID.
     pub me: NodeId,

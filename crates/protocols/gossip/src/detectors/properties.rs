@@ -9,7 +9,7 @@
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
     Argument, Cluster, NodeId, NodeSet, Observation, Parameters, PropertyReport, Ratio, SharedVec,
-    SortedMap, SortedSet, Status, Text, Tick, Unhashed,
+    SortedMap, SortedSet, StableHash, Status, Text, Tick, Unhashed,
 };
 
 use super::presentation::texts;
@@ -88,7 +88,7 @@ fn detection_deadline(parameters: &Parameters, nodes: usize) -> Tick {
 }
 
 /// The checker's state for one run.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct History {
     /// A snapshot of each node after its latest step.
     observers: SharedVec<Observer>,
@@ -108,7 +108,7 @@ pub struct History {
 }
 
 /// A snapshot of a node after its latest step.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct Observer {
     /// The highest value that the node's own counter has reached.
     max_counter: Counter,
@@ -122,7 +122,7 @@ struct Observer {
 }
 
 /// A snapshot of a node's state for one peer.
-#[derive(Clone, Copy, Hash)]
+#[derive(Clone, Copy, StableHash)]
 struct PeerSnapshot {
     counter: Counter,
     suspected: [bool; Detector::ALL.len()],
@@ -134,7 +134,7 @@ struct PeerSnapshot {
 /// A batch of detector mistakes (false positives or false negatives) that must be corrected by the
 /// deadline. Mistakes that are made or repeated in the meantime belong to a later batch. A liveness
 /// property can therefore hold even if the cluster is never free of mistakes.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct TrackedMistakes(Obligation<Vec<(NodeId, NodeId)>>);
 
 impl TrackedMistakes {

@@ -1,6 +1,6 @@
 //! Direct mail messages.
 
-use quorate_core::{KindCode, MessageView};
+use quorate_core::{KindCode, MessageView, StableHash};
 
 use super::presentation::texts;
 use super::{Timestamp, Update};
@@ -12,7 +12,7 @@ quorate_core::kinds! {
 }
 
 /// A message between sites.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Carries one update.
     Mail(Update),

@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AnyObservation, Cluster, Command, Cx, Meta, NodeId, Parameters, Phrase, Property, Protocol,
-    Tick,
+    StableHash, Tick,
 };
 
 use super::presentation::{rules, texts};
@@ -13,7 +13,7 @@ use crate::mail::{Mailer, QueuedMail};
 use crate::store;
 
 /// The volatile state of a site.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct DirectMail {
     /// True while the retry timer is running.
     pub retry_armed: bool,

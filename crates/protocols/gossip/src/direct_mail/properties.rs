@@ -3,7 +3,7 @@
 
 use quorate_core::{
     Cluster, Key, NodeId, Observation, Parameters, PropertyReport, Ratio, SharedVec, SortedMap,
-    SortedSet, Text, Tick, Unhashed,
+    SortedSet, StableHash, Text, Tick, Unhashed,
 };
 
 use super::presentation::texts;
@@ -44,7 +44,7 @@ type View<'a> = Cluster<'a, DirectMail>;
 type MailId = (NodeId, Timestamp);
 
 /// The monitor's state for one run, including a snapshot of each site.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct History {
     sites: SharedVec<SiteSnapshot>,
     /// The sender and ID of the message currently tracked for liveness.
@@ -56,7 +56,7 @@ pub struct History {
 }
 
 /// A snapshot of a site after its latest step.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct SiteSnapshot {
     updates: SortedMap<Key, Update>,
     /// The number of updates accepted from clients.

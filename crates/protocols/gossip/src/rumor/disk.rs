@@ -1,12 +1,12 @@
 //! The durable state of a site.
 
-use quorate_core::{Durable, Key, NodeId, RequestId, SharedVec, SortedMap, Unhashed};
+use quorate_core::{Durable, Key, NodeId, RequestId, SharedVec, SortedMap, StableHash, Unhashed};
 
 use super::message::Update;
 use super::rumor_index::RumorIndex;
 
 /// The durable state of a site.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub struct Disk {
     /// Every rumor that the site has received, in arrival order.
     pub rumors: SharedVec<StoredRumor>,
@@ -23,7 +23,7 @@ struct Index {
 }
 
 /// A stored rumor.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct StoredRumor {
     /// The update.
     pub update: Update,

@@ -1,6 +1,8 @@
 //! Rumor mongering messages.
 
-use quorate_core::{Field, Key, KindCode, MessageView, Operation, RequestId, Tick, Value};
+use quorate_core::{
+    Field, Key, KindCode, MessageView, Operation, RequestId, StableHash, Tick, Value,
+};
 
 use super::presentation::texts;
 use super::rumor_index::CHANGED_ID_BIT;
@@ -15,7 +17,7 @@ quorate_core::kinds! {
 }
 
 /// A client's update, which is the payload of a rumor.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Update {
     /// The client request that created the update. It identifies the rumor.
     pub id: RequestId,
@@ -51,7 +53,7 @@ impl Update {
 }
 
 /// A message between sites.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Carries one hot rumor, as a push or in reply to a pull. The traffic metric includes only
     /// these messages.

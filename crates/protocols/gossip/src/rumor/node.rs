@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AnyObservation, Cluster, Command, Cx, Epidemic, Meta, NodeId, Operation, OperationResult,
-    Outcome, Phrase, Property, Protocol, RequestId,
+    Outcome, Phrase, Property, Protocol, RequestId, StableHash,
 };
 
 use super::disk::{Disk, StoredRumor};
@@ -13,7 +13,7 @@ use super::{Message, Update, meta};
 use crate::cycle::{FirstRound, Timing, next_round_delay, random_peer};
 
 /// The volatile state of a site: its hot rumors and its connections in the current cycle.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct RumorMongering {
     /// The rumors that the site is spreading, in arrival order.
     pub hot_rumors: Vec<HotRumor>,
@@ -33,7 +33,7 @@ pub struct RumorMongering {
 }
 
 /// A rumor that the site is spreading.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct HotRumor {
     /// The update.
     pub update: Update,
@@ -47,7 +47,7 @@ pub struct HotRumor {
 }
 
 /// The combined feedback for a rumor within one cycle.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub enum CycleFeedback {
     /// No feedback has arrived.
     #[default]
@@ -60,7 +60,7 @@ pub enum CycleFeedback {
 }
 
 /// The state of a site's outgoing contact in one cycle.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub enum Contact {
     /// No contact has been attempted.
     #[default]

@@ -5,7 +5,7 @@
 
 use quorate_core::{
     Arrival, Cluster, NodeId, Observation, Outcome, Propagation, PropertyReport, Ratio, RequestId,
-    SharedVec, Text, Transmission, Unhashed,
+    SharedVec, StableHash, Text, Transmission, Unhashed,
 };
 
 use super::presentation::propagation::PropagationLog;
@@ -43,7 +43,7 @@ quorate_core::properties! {
 }
 
 /// The property monitor, which keeps a record of each rumor and a snapshot of each site.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct History {
     rumors: SharedVec<Rumor>,
     positions: Unhashed<RumorIndex>,
@@ -53,7 +53,7 @@ pub struct History {
 }
 
 /// The global state of one rumor.
-#[derive(Clone, Hash)]
+#[derive(Clone, StableHash)]
 struct Rumor {
     id: RequestId,
     /// The number of sites that have the rumor.
@@ -84,7 +84,7 @@ struct Delays {
 }
 
 /// A snapshot of a site after its latest step.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct Site {
     /// The number of stored rumors that the monitor has already processed for this site.
     stored_count: u32,
@@ -100,7 +100,7 @@ struct Site {
 }
 
 /// The monitor's state for one hot rumor at one site.
-#[derive(Clone, Copy, Hash)]
+#[derive(Clone, Copy, StableHash)]
 struct TrackedRumor {
     /// The rumor's index in [`History::rumors`].
     rumor: u32,
@@ -431,7 +431,7 @@ impl TrackedRumor {
 }
 
 /// A bit set of sites.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct SiteSet(SharedVec<u32>);
 
 impl SiteSet {

@@ -1,13 +1,13 @@
 //! Computes the deltas that a peer needs, and selects which entries to send when they do not all
 //! fit in one message.
 
-use quorate_core::{NodeId, SortedMap};
+use quorate_core::{NodeId, SortedMap, StableHash};
 
 use super::settings::SendOrder;
 use super::{Entry, HeartbeatState, Replica, ReplicaVersion, Version};
 
 /// A summary of the sender's replica of one participant's state.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Digest {
     /// The participant.
     pub participant: NodeId,
@@ -18,7 +18,7 @@ pub struct Digest {
 }
 
 /// The entries of one participant with versions in `from + 1..=to`.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Delta {
     /// The participant.
     pub participant: NodeId,

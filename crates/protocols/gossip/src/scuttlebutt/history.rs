@@ -3,8 +3,8 @@
 
 use quorate_core::time::SECOND;
 use quorate_core::{
-    Cluster, Key, NodeId, Observation, PropertyReport, Ratio, SharedVec, SortedMap, Status, Tick,
-    Unhashed,
+    Cluster, Key, NodeId, Observation, PropertyReport, Ratio, SharedVec, SortedMap, StableHash,
+    Status, Tick, Unhashed,
 };
 
 use super::node::RateTransfers;
@@ -19,7 +19,7 @@ use super::{Entry, HeartbeatState, Replica, ReplicaVersion, Scuttlebutt, Version
 type View<'a> = Cluster<'a, Scuttlebutt>;
 
 /// The monitor's state for one run.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct History {
     participants: SharedVec<Participant>,
     /// The convergence target: for each participant, the generation and version that all replicas
@@ -39,7 +39,7 @@ pub struct History {
 }
 
 /// A participant's writes and a snapshot of its replica versions.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct Participant {
     /// All of the participant's writes, in order.
     log: SharedVec<WriteRecord>,
@@ -56,7 +56,7 @@ struct Participant {
 }
 
 /// A recorded write.
-#[derive(Clone, Copy, Hash)]
+#[derive(Clone, Copy, StableHash)]
 struct WriteRecord {
     generation: u32,
     entry: Entry,

@@ -1,6 +1,8 @@
 //! Scuttlebutt messages: the three-way exchange and the leave announcement.
 
-use quorate_core::{ENTRIES_SHOWN_MAX, Field, KindCode, MessageView, NodeId, Text, Value};
+use quorate_core::{
+    ENTRIES_SHOWN_MAX, Field, KindCode, MessageView, NodeId, StableHash, Text, Value,
+};
 
 use super::presentation::texts;
 use super::{Delta, Digest};
@@ -13,7 +15,7 @@ quorate_core::kinds! {
 }
 
 /// Uniquely identifies an exchange that a node initiated. IDs remain unique across restarts.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct ExchangeId {
     /// The initiator's generation.
     pub generation: u32,
@@ -22,7 +24,7 @@ pub struct ExchangeId {
 }
 
 /// A message between participants.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Starts an exchange and carries the initiator's digests.
     Syn {

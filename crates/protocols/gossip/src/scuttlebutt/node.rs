@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AdminCommand, AnyObservation, Cluster, Command, Cx, Meta, ModelRequest, NodeId, Operation,
-    Parameters, Phrase, Property, Protocol, Ratio, SortedMap, Tick,
+    Parameters, Phrase, Property, Protocol, Ratio, SortedMap, StableHash, Tick,
 };
 
 use super::delta::{DeltaLimits, reconcile};
@@ -15,7 +15,7 @@ use crate::cycle::{FirstRound, Timing, next_round_delay};
 use crate::update::value_written;
 
 /// The volatile state of a participant. Only the generation survives a crash.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct Scuttlebutt {
     /// This node's ID.
     pub me: NodeId,
@@ -36,7 +36,7 @@ pub struct Scuttlebutt {
 }
 
 /// The total write quota that a participant has sent and received in its current generation.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct RateTransfers {
     /// The quota transferred to peers.
     pub given: u64,

@@ -6,6 +6,8 @@
 //! message, and halves when a delta does not fit. During an exchange, a participant that has unused
 //! write quota transfers some of it to its peer.
 
+use quorate_core::StableHash;
+
 /// A rate of one write per round. Rates are measured in thousandths of a write per round.
 pub const ONE_WRITE: u32 = 1_000;
 /// The minimum rate, which prevents starvation.
@@ -16,7 +18,7 @@ const MAX_RATE: u32 = 64 * ONE_WRITE;
 const RATE_INCREMENT: u32 = ONE_WRITE / 10;
 
 /// The rates of one participant, in thousandths of a write per round.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Rate {
     /// The maximum allowed rate.
     pub max: u32,

@@ -1,6 +1,6 @@
 //! A node's replica of one participant's state, and the rules for applying deltas to it.
 
-use quorate_core::{Key, Operation, SortedMap, Tick};
+use quorate_core::{Key, Operation, SortedMap, StableHash, Tick};
 
 use super::Delta;
 
@@ -9,7 +9,7 @@ pub type Version = u64;
 
 /// The version of a replica. Versions are ordered by generation, then by the highest purged
 /// tombstone version, then by the highest write version.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub struct ReplicaVersion {
     /// The participant's generation. Only the participant increments it, once per start.
     pub generation: u32,
@@ -43,7 +43,7 @@ impl ReplicaVersion {
 }
 
 /// A participant's latest write to a key.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Entry {
     /// The key.
     pub key: Key,
@@ -64,7 +64,7 @@ impl Entry {
 
 /// A participant's heartbeat state. A higher heartbeat supersedes a lower one, and a departure
 /// supersedes any heartbeat.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub struct HeartbeatState {
     /// True if the participant has left the cluster.
     pub has_left: bool,
@@ -86,7 +86,7 @@ pub enum DeltaAction {
 }
 
 /// A node's copy of one participant's state. That participant is called the replica's owner.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Replica {
     /// The replica's version.
     pub version: ReplicaVersion,

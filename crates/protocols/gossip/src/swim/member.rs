@@ -1,9 +1,9 @@
 //! The membership list and the precedence rules for its entries.
 
-use quorate_core::{NodeId, SortedMap};
+use quorate_core::{NodeId, SortedMap, StableHash};
 
 /// The state of a member. For the same incarnation, later variants take precedence.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum State {
     /// The member is considered healthy.
     Alive,
@@ -25,7 +25,7 @@ impl State {
 
 /// A member's incarnation. Only the member itself increments it, in order to refute a report that
 /// it is suspect or dead.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub struct Incarnation {
     /// The incarnation number at which the member adopted its current identity. The identity
     /// changes only under the `Final` death policy, which requires a dead member to rejoin with a
@@ -44,7 +44,7 @@ impl Incarnation {
 }
 
 /// A member's state at a given incarnation.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct MemberStatus {
     /// The member's state.
     pub state: State,
@@ -70,7 +70,7 @@ impl MemberStatus {
 }
 
 /// A membership update that is disseminated by gossip.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Update {
     /// The member that the update describes.
     pub member: NodeId,
@@ -84,7 +84,7 @@ pub struct Update {
 ///
 /// In a large cluster, almost all members are alive in their first incarnation. Each such member is
 /// stored as a single bit, and only the other members need a map entry.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct StatusMap {
     /// A bit set of the members that are alive in their first incarnation.
     initial_bits: Vec<u64>,
@@ -160,7 +160,7 @@ impl StatusMap {
 }
 
 /// A membership list.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Members {
     statuses: StatusMap,
     member_count: u32,

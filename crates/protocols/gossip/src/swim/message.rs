@@ -1,6 +1,6 @@
 //! SWIM messages.
 
-use quorate_core::{Argument, Field, KindCode, MessageView, NodeId, Value};
+use quorate_core::{Argument, Field, KindCode, MessageView, NodeId, StableHash, Value};
 
 use super::presentation::texts;
 use super::{Incarnation, MemberStatus, StatusMap, Update};
@@ -16,7 +16,7 @@ quorate_core::kinds! {
 
 /// A message between members. Every message implies that its sender is alive. Any message can also
 /// carry piggybacked membership updates.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Message {
     /// The sender's own incarnation.
     pub incarnation: Incarnation,
@@ -27,7 +27,7 @@ pub struct Message {
 }
 
 /// The type-specific part of a message.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Body {
     /// Probes the receiver.
     Ping {

@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AdminCommand, AnyObservation, Cluster, Command, Cx, DeliveredContent, Delivery, Meta, NodeId,
-    Parameters, Phrase, Property, Protocol, SortedMap, Subject, Tick, Unhashed,
+    Parameters, Phrase, Property, Protocol, SortedMap, StableHash, Subject, Tick, Unhashed,
 };
 
 use super::meta::{self, admin_command, notice};
@@ -19,7 +19,7 @@ use crate::pause::PauseDetector;
 
 /// The state of a member. Nothing is durable: a restarted member learns its previous incarnation
 /// from its peers.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct Swim {
     /// This node's ID.
     pub me: NodeId,

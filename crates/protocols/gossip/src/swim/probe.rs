@@ -1,6 +1,6 @@
 //! The failure detector: direct and indirect probes (SWIM §3.1).
 
-use quorate_core::{Cx, NodeId, NodeSet, Tick};
+use quorate_core::{Cx, NodeId, NodeSet, StableHash, Tick};
 
 use super::node::Timer;
 use super::presentation::rules;
@@ -8,7 +8,7 @@ use super::settings::{MAX_HEALTH_MULTIPLIER, Settings};
 use super::{Body, State, Swim, meta};
 
 /// An unacknowledged probe.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Probe {
     /// The member being probed.
     pub target: NodeId,
@@ -24,7 +24,7 @@ pub struct Probe {
 }
 
 /// A helper's state for an indirect probe.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct IndirectProbe {
     /// The member being probed.
     pub target: NodeId,

@@ -4,12 +4,10 @@
 //! states its assumptions. The liveness properties apply only while all members are connected with
 //! bounded delay. The invariants hold under any faults.
 
-use std::hash::{Hash, Hasher};
-
 use quorate_core::time::Tick;
 use quorate_core::{
-    Cluster, Digest, NodeId, Observation, Parameters, PropertyReport, Ratio, SharedVec, Status,
-    Text, Unhashed,
+    Cluster, Digest, NodeId, Observation, Parameters, PropertyReport, Ratio, SharedVec, StableHash,
+    Status, Text, Unhashed,
 };
 
 use super::presentation::texts;
@@ -97,7 +95,7 @@ fn agreement_deadline(parameters: &Parameters, nodes: usize) -> Tick {
 }
 
 /// The monitor's state for one run.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 pub struct History {
     /// A snapshot of each node after its latest step.
     observers: SharedVec<Observer>,
@@ -107,7 +105,7 @@ pub struct History {
 }
 
 /// A snapshot of a node after its latest step.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default, StableHash)]
 struct Observer {
     /// The highest incarnation number that the node has ever had.
     max_incarnation: u32,
@@ -419,7 +417,7 @@ impl Observer {
         self.statuses.resize(nodes.max(self.statuses.len()), None);
         let mut digest = Digest::default();
         for (peer, status) in member.members.iter() {
-            (peer, status).hash(&mut digest);
+            (peer, status).stable_hash(&mut digest);
             let previous = self.statuses[peer.index()].replace(status);
             if previous == Some(status) || is_first {
                 continue;

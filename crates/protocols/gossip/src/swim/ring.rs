@@ -1,6 +1,6 @@
 //! The probe order and the queue of updates to disseminate.
 
-use quorate_core::{Cx, NodeId};
+use quorate_core::{Cx, NodeId, StableHash};
 
 use super::{Members, Swim, meta};
 
@@ -9,7 +9,7 @@ use super::{Members, Swim, meta};
 /// If targets were chosen independently at random, a member could go unprobed for a long time.
 /// Instead, each pass visits all members in a newly shuffled order, so two probes of a member are
 /// less than two passes apart (SWIM §4.3).
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct ProbeOrder {
     order: Vec<NodeId>,
     next: u32,
@@ -92,7 +92,7 @@ impl ProbeOrder {
 ///
 /// Statuses are looked up at send time, so each member needs only one entry. A newer status resets
 /// the count.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct UpdateQueue {
     members: Vec<(u8, NodeId)>,
 }

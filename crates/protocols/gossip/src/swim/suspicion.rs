@@ -1,7 +1,7 @@
 //! The suspicion mechanism, which gives a member time to prove that it is alive before it is
 //! declared dead (SWIM §4.2).
 
-use quorate_core::{Cx, NodeId, Tick, Unhashed};
+use quorate_core::{Cx, NodeId, StableHash, Tick, Unhashed};
 
 use super::node::Timer;
 use super::presentation::rules;
@@ -9,7 +9,7 @@ use super::settings::Settings;
 use super::{Incarnation, MemberStatus, State, Swim, Update, meta};
 
 /// An active suspicion of a member.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct Suspicion {
     /// The members whose probes of the suspect failed. The first of these members raised the
     /// suspicion, and the others confirmed it.

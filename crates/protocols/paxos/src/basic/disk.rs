@@ -1,13 +1,13 @@
 //! The durable state.
 
-use quorate_core::{Durable, NodeId, initial};
+use quorate_core::{Durable, NodeId, StableHash, initial};
 
 use super::message::Proposal;
 use super::number::{ProposalId, ROUND_MAX};
 use crate::notation::InitialDisk;
 
 /// The durable state of a node, covering all roles. Writes are atomic.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Disk {
     /// Proposer: the highest round used in a proposal number, or 0 if the node has never proposed.
     pub last_tried: u64,

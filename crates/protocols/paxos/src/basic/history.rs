@@ -4,10 +4,11 @@
 //! processes one observation and stores the resulting changes in [`History::changes`]. The property
 //! checks examine only those changes, unless a disk lost data.
 
-use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use quorate_core::{Cluster, Command, NodeId, Observation, SortedMap, SortedSet, Unhashed};
+use quorate_core::{
+    Cluster, Command, Digest, NodeId, Observation, SortedMap, SortedSet, StableHash, Unhashed,
+};
 
 use super::BasicPaxos;
 use super::layout::RoleLayout;
@@ -33,7 +34,7 @@ pub type AcceptorMask = u64;
 pub type Ballot = Vec<(Command, AcceptorMask)>;
 
 /// All votes, by proposal number.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub struct Votes(Rc<SortedMap<ProposalId, Ballot>>);
 
 /// The requested commands, grouped by client. A client's sequence numbers increase, so a new
@@ -55,7 +56,7 @@ pub struct Changes {
 }
 
 /// The monitor state for one run.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub struct History {
     /// The changes made by the latest observation.
     pub changes: Unhashed<Changes>,
@@ -79,10 +80,10 @@ pub struct History {
 }
 
 /// Hashes the commands as one flat set, independent of the grouping.
-impl Hash for RequestedCommands {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.values().map(SortedSet::len).sum::<usize>().hash(state);
-        self.0.values().flat_map(SortedSet::iter).for_each(|command| command.hash(state));
+impl StableHash for RequestedCommands {
+    fn stable_hash(&self, digest: &mut Digest) {
+        self.0.values().map(SortedSet::len).sum::<usize>().stable_hash(digest);
+        self.0.values().flat_map(SortedSet::iter).for_each(|command| command.stable_hash(digest));
     }
 }
 

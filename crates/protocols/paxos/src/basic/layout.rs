@@ -1,6 +1,6 @@
 //! The assignment of proposer, acceptor and learner roles to nodes.
 
-use quorate_core::{Cx, NodeId, Parameters, majority};
+use quorate_core::{Cx, NodeId, Parameters, StableHash, majority};
 
 use super::settings::{Roles, Settings};
 use super::{BasicPaxos, meta};
@@ -9,7 +9,7 @@ use super::{BasicPaxos, meta};
 ///
 /// In the separate layout, the acceptors come first (`A B C …`), followed by the proposers and then
 /// the learners.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct RoleLayout {
     nodes: u16,
     acceptors: u16,

@@ -1,6 +1,6 @@
 //! The learner, which counts votes to find the chosen value.
 
-use quorate_core::{Command, Cx, NodeId, SortedMap, SortedSet};
+use quorate_core::{Command, Cx, NodeId, SortedMap, SortedSet, StableHash};
 
 use super::BasicPaxos;
 use super::layout::RoleLayout;
@@ -10,7 +10,7 @@ use super::number::ProposalId;
 
 /// The volatile state of a learner. After a crash, the learner learns the value again only if a new
 /// proposal is made.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) struct Learner {
     /// The votes for each proposal number. Votes for older proposals are kept because messages can
     /// be reordered. A late vote for an older proposal can still complete a quorum.
@@ -20,7 +20,7 @@ pub(super) struct Learner {
 }
 
 /// The votes for one proposal number.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 struct Votes {
     value: Command,
     acceptors: SortedSet<NodeId>,

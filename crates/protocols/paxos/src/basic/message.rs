@@ -1,6 +1,8 @@
 //! The messages of Basic Paxos.
 
-use quorate_core::{Argument, Command, Field, KindCode, MessageView, Operation, Text, Value};
+use quorate_core::{
+    Argument, Command, Field, KindCode, MessageView, Operation, StableHash, Text, Value,
+};
 
 use super::number::ProposalId;
 use super::presentation::texts;
@@ -15,7 +17,7 @@ quorate_core::kinds! {
 }
 
 /// A value with a proposal number.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Proposal {
     /// The proposal number.
     pub id: ProposalId,
@@ -24,7 +26,7 @@ pub struct Proposal {
 }
 
 /// A protocol message. The names in parentheses are the message types in `Paxos.tla`.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Asks an acceptor to reject all lower proposal numbers (1a).
     Prepare {

@@ -3,7 +3,7 @@
 use quorate_core::initial::DiskProblem;
 use quorate_core::{
     Cluster, Command, Cx, Delivery, DiskNotation, Meta, NodeId, Outcome, Parameters, Phrase,
-    Property, Protocol, SortedMap, Tick, Unhashed,
+    Property, Protocol, SortedMap, StableHash, Tick, Unhashed,
 };
 
 use super::disk::Disk;
@@ -18,7 +18,7 @@ use super::settings::{Learning, Settings};
 use super::{acceptor, meta, properties};
 
 /// The volatile state of a node.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct BasicPaxos {
     pub(super) me: NodeId,
     pub(super) layout: RoleLayout,

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use quorate_core::time::MILLISECOND;
-use quorate_core::{Argument, Cx, NodeId, Value};
+use quorate_core::{Argument, Cx, NodeId, StableHash, Value};
 
 use super::presentation::texts;
 use super::settings::{Numbering, Settings};
@@ -13,7 +13,7 @@ use super::{BasicPaxos, meta};
 ///
 /// The round orders attempts, and the ID breaks ties. [`next`] ensures that a node never reuses a
 /// round, which makes proposal numbers unique.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash)]
 pub struct ProposalId {
     /// High bits: the round, which is a counter or the proposer's clock reading in milliseconds.
     pub round: u64,

@@ -1,6 +1,8 @@
 //! The proposer, which runs both phases and retries with random backoff.
 
-use quorate_core::{Command, Cx, KeyValue, NodeId, Operation, OperationResult, Outcome, SortedMap};
+use quorate_core::{
+    Command, Cx, KeyValue, NodeId, Operation, OperationResult, Outcome, SortedMap, StableHash,
+};
 
 use super::layout::RoleLayout;
 use super::message::{Message, Proposal, short_label};
@@ -10,7 +12,7 @@ use super::settings::Settings;
 use super::{BasicPaxos, Timer, meta};
 
 /// The volatile state of a proposer. Only the highest proposal number used is stored on disk.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) struct Proposer {
     /// Pending client requests, in arrival order. The first request is proposed if no promise
     /// reports a value.
@@ -24,7 +26,7 @@ pub(super) struct Proposer {
 }
 
 /// The phase of an attempt.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) enum Phase {
     /// There is nothing to propose.
     #[default]

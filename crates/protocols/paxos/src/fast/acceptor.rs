@@ -4,7 +4,7 @@
 //! The promise and the vote are stored on [`Disk`](super::Disk). The client proposals and the
 //! record of which fast round is open are volatile.
 
-use quorate_core::{Command, Cx, Key, NodeId, NodeSet, Operation, RequestId};
+use quorate_core::{Command, Cx, Key, NodeId, NodeSet, Operation, RequestId, StableHash};
 
 use super::message::{Message, Proposal};
 use super::node::{is_collision, send_to_all};
@@ -17,7 +17,7 @@ use super::{FastPaxos, meta};
 use crate::basic::message::short_label;
 
 /// The volatile state of an acceptor.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) struct Acceptor {
     /// Client proposals in arrival order.
     pub(super) proposals: Vec<Command>,
@@ -26,7 +26,7 @@ pub(super) struct Acceptor {
 }
 
 /// A fast round opened by an Any message.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(super) struct OpenRound {
     /// The round.
     pub(super) round: Round,

@@ -3,7 +3,7 @@
 //! The clients act as proposers. Once the coordinator has sent Any, they send their values directly
 //! to the acceptors. The coordinator intervenes again only if votes collide or the round times out.
 
-use quorate_core::{Command, Cx, NodeId, NodeSet, SortedMap};
+use quorate_core::{Command, Cx, NodeId, NodeSet, SortedMap, StableHash};
 
 use super::message::{Message, Proposal};
 use super::node::{is_collision, send_to_all};
@@ -18,7 +18,7 @@ use crate::basic::message::short_label;
 
 /// The volatile state of a coordinator. Its only durable state is the number of the last round that
 /// it started.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) struct Coordinator {
     /// The phase of the current round.
     phase: Phase,
@@ -30,7 +30,7 @@ pub(super) struct Coordinator {
 
 /// The phase of a round. In the Fast Paxos paper, the round is `crnd` and the proposed value is
 /// `cval`.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) enum Phase {
     /// The node is not coordinating a round.
     #[default]

@@ -1,13 +1,13 @@
 //! The durable state.
 
-use quorate_core::{Durable, initial};
+use quorate_core::{Durable, StableHash, initial};
 
 use super::message::Proposal;
 use super::round::{ROUNDS_MAX, Round};
 use crate::notation::InitialDisk;
 
 /// The durable state of a node. Writes are atomic.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Disk {
     /// Coordinator: the last round started, or 0 if the node has never started one.
     pub last_tried: u64,

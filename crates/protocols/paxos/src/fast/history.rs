@@ -5,7 +5,9 @@
 
 use std::rc::Rc;
 
-use quorate_core::{Cluster, Command, NodeId, NodeSet, Observation, SortedMap, Unhashed};
+use quorate_core::{
+    Cluster, Command, NodeId, NodeSet, Observation, SortedMap, StableHash, Unhashed,
+};
 
 use super::message::{Message, Proposal};
 use super::quorums::Quorums;
@@ -15,7 +17,7 @@ use super::{Disk, FastPaxos};
 use crate::basic::history::RequestedCommands;
 
 /// All votes, by round.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub struct Votes(Rc<SortedMap<Round, Tally>>);
 
 /// The changes made by one observation.
@@ -30,7 +32,7 @@ pub struct Changes {
 }
 
 /// The monitor state for one run.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub struct History {
     /// The changes made by the latest observation.
     pub changes: Unhashed<Changes>,

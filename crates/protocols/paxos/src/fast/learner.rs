@@ -1,6 +1,6 @@
 //! The learner, which counts votes per round and value.
 
-use quorate_core::{Cx, NodeId, NodeSet, SortedMap};
+use quorate_core::{Cx, NodeId, NodeSet, SortedMap, StableHash};
 
 use super::coordinator::set_random_timer;
 use super::message::{Message, Proposal};
@@ -12,7 +12,7 @@ use super::{FastPaxos, Timer, meta};
 use crate::basic::message::short_label;
 
 /// The volatile state of a learner.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) struct Learner {
     /// The votes of each round.
     votes: SortedMap<Round, Tally>,

@@ -1,6 +1,6 @@
 //! The messages of Fast Paxos. Client proposals arrive as requests, not as messages.
 
-use quorate_core::{Field, KindCode, MessageView, NodeSet, Phrase, Text, Value};
+use quorate_core::{Field, KindCode, MessageView, NodeSet, Phrase, StableHash, Text, Value};
 
 use super::presentation::texts;
 use super::round::Round;
@@ -17,7 +17,7 @@ quorate_core::kinds! {
 }
 
 /// A value paired with a round. Represents a coordinator's proposal or an acceptor's vote.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub struct Proposal {
     /// The round.
     pub round: Round,
@@ -27,7 +27,7 @@ pub struct Proposal {
 
 /// A protocol message. The labels in parentheses, such as 1a, are the message types in the Fast
 /// Paxos paper.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Asks an acceptor to join a round and reject all lower rounds (1a).
     Prepare {

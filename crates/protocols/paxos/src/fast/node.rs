@@ -3,7 +3,7 @@
 use quorate_core::initial::DiskProblem;
 use quorate_core::{
     Cluster, Command, Cx, Delivery, DiskNotation, Meta, NodeId, Parameters, Phrase, Property,
-    Protocol, Tick, Unhashed,
+    Protocol, StableHash, Tick, Unhashed,
 };
 
 use super::acceptor::{Acceptor, OpenRound};
@@ -23,7 +23,7 @@ use crate::basic::client_response;
 use crate::basic::message::short_label;
 
 /// The volatile state of a node.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct FastPaxos {
     pub(super) me: NodeId,
     pub(super) quorums: Quorums,

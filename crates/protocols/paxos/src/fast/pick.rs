@@ -6,7 +6,7 @@
 //! values. For each of these values, the rule assumes that all acceptors outside the quorum voted
 //! for it, and checks whether it would then have been chosen.
 
-use quorate_core::{Command, NodeId, NodeSet, SortedMap};
+use quorate_core::{Command, NodeId, NodeSet, SortedMap, StableHash};
 
 use super::message::Proposal;
 use super::quorums::Quorums;
@@ -14,7 +14,7 @@ use super::round::Round;
 use super::tally::Tally;
 
 /// The result of applying the rule to one quorum. The notation follows Figure 2.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct ValueSelection {
     /// Q: the acceptors that reported their votes.
     pub quorum: NodeSet,

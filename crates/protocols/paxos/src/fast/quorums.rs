@@ -1,6 +1,6 @@
 //! Classic and fast quorum sizes.
 
-use quorate_core::{Cx, Parameters, Phrase, majority};
+use quorate_core::{Cx, Parameters, Phrase, StableHash, majority};
 
 use super::presentation::texts;
 use super::round::Round;
@@ -11,7 +11,7 @@ use super::{FastPaxos, meta};
 ///
 /// A classic round tolerates F failed acceptors, and a fast round tolerates E. Any N − F acceptors
 /// form a classic quorum, and any N − E form a fast quorum (Fast Paxos §3.4.1).
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Quorums {
     /// N: the number of acceptors.
     pub nodes: u16,

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use quorate_core::{Argument, Cx, NodeId, Value};
+use quorate_core::{Argument, Cx, NodeId, StableHash, Value};
 
 use super::FastPaxos;
 use super::presentation::texts;
@@ -16,7 +16,7 @@ use crate::round_robin;
 /// promise only for round i + 1.
 ///
 /// Messages also state whether the round is fast, but the number alone identifies the round.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash)]
 pub struct Round {
     /// The round number, starting at 1.
     pub number: u64,

@@ -1,9 +1,9 @@
 //! The votes in one round, grouped by value.
 
-use quorate_core::{Command, NodeId, NodeSet, SortedMap};
+use quorate_core::{Command, NodeId, NodeSet, SortedMap, StableHash};
 
 /// The voters for each value in one round. In a fast round there may be several values.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Tally(SortedMap<Command, NodeSet>);
 
 impl Tally {

@@ -1,12 +1,12 @@
 //! Ballot numbers.
 
-use quorate_core::{Argument, NodeId, Value};
+use quorate_core::{Argument, NodeId, StableHash, Value};
 
 use crate::round_robin;
 
 /// A ballot number, which identifies one attempt to become leader. 0 means no ballot. See
 /// [`round_robin`] for how ballots are assigned to nodes.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub struct Ballot(pub u64);
 
 impl Ballot {

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use quorate_core::{Command, Durable, NodeId, SharedVec, StateMachine, initial};
+use quorate_core::{Command, Durable, NodeId, SharedVec, StableHash, StateMachine, initial};
 
 use super::ballot::Ballot;
 use super::members::Members;
 
 /// The content of a slot.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Decree {
     /// A no-op that fills a gap.
     NoOp,
@@ -19,7 +19,7 @@ pub enum Decree {
 }
 
 /// A decree and the ballot in which it was proposed.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Proposal {
     /// The proposer's ballot.
     pub ballot: Ballot,
@@ -28,7 +28,7 @@ pub struct Proposal {
 }
 
 /// The state after executing a prefix of the log.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Snapshot {
     /// The last slot included in the snapshot.
     pub slot: u64,
@@ -39,7 +39,7 @@ pub struct Snapshot {
 }
 
 /// The log: a snapshot of a prefix, followed by accepted proposals. Slots are numbered from 1.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Log {
     /// The latest snapshot.
     pub snapshot: Rc<Snapshot>,
@@ -108,7 +108,7 @@ impl Log {
 }
 
 /// The durable state of a server.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Disk {
     /// The highest promised ballot (`ballot_num` in *Paxos Made Moderately Complex*).
     pub promised: Ballot,

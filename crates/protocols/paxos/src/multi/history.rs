@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 
 use quorate_core::{
     Cluster, DeliveredContent, Digest, NodeId, NodeSet, Observation, Operation, Outcome,
-    PropertyReport, RequestId, SharedVec, SortedMap, StateMachine, Text,
+    PropertyReport, RequestId, SharedVec, SortedMap, StableHash, StateMachine, Text,
 };
 
 use super::ballot::Ballot;
@@ -22,7 +22,7 @@ use super::settings::Settings;
 type Servers<'a> = Cluster<'a, MultiPaxos>;
 
 /// The state needed to check the properties.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub struct History {
     /// One record per server, by index.
     servers: Vec<ServerRecord>,
@@ -41,7 +41,7 @@ pub struct History {
 }
 
 /// The record of one server.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 struct ServerRecord {
     /// The contents of the server's disk.
     disk: Disk,
@@ -60,7 +60,7 @@ struct ServerRecord {
 }
 
 /// The record of one slot.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 struct Slot {
     ballots: Vec<Tally>,
     /// The proposal that a quorum accepted in one ballot.
@@ -70,7 +70,7 @@ struct Slot {
 }
 
 /// The proposal and the votes for one slot in one ballot.
-#[derive(Clone, Debug, Hash)]
+#[derive(Clone, Debug, StableHash)]
 struct Tally {
     ballot: Ballot,
     proposed: Option<Decree>,

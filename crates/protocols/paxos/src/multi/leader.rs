@@ -6,7 +6,7 @@
 
 use std::collections::VecDeque;
 
-use quorate_core::{Cx, NodeId, NodeSet, RequestId, SortedMap, Tick};
+use quorate_core::{Cx, NodeId, NodeSet, RequestId, SortedMap, StableHash, Tick};
 
 use super::ballot::Ballot;
 use super::disk::{Decree, Proposal};
@@ -18,7 +18,7 @@ use super::settings::Settings;
 use super::{Timer, meta};
 
 /// The phase 1 state of a ballot.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) struct Scout {
     /// The servers that promised.
     pub(super) promised_by: NodeSet,
@@ -41,7 +41,7 @@ impl Scout {
 }
 
 /// The volatile state of a leader.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub(super) struct LeaderState {
     /// The promises received, and the reported proposals that have not been re-proposed yet.
     pub(super) scout: Scout,
@@ -98,7 +98,7 @@ impl LeaderState {
 }
 
 /// The phase 2 state: the servers that have accepted each slot's proposal.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) struct Commanders {
     first: u64,
     voters: Vec<NodeSet>,

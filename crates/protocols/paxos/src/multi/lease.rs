@@ -17,7 +17,7 @@
 use std::ops::Range;
 
 use quorate_core::time::SECOND;
-use quorate_core::{Command, Cx, NodeId, NodeSet, Outcome, Tick};
+use quorate_core::{Command, Cx, NodeId, NodeSet, Outcome, StableHash, Tick};
 
 use super::message::Message;
 use super::meta;
@@ -26,7 +26,7 @@ use super::presentation::rules;
 use super::settings::{ReadMode, Settings};
 
 /// A leader's heartbeat rounds and their acknowledgments. A round is one heartbeat broadcast.
-#[derive(Clone, Hash, Debug, Default)]
+#[derive(Clone, StableHash, Debug, Default)]
 pub(super) struct HeartbeatRounds {
     last_round: u64,
     /// The rounds whose leases may still be valid, oldest first.
@@ -39,7 +39,7 @@ pub(super) struct HeartbeatRounds {
 }
 
 /// A heartbeat round that requested a lease.
-#[derive(Clone, Copy, Hash, Debug)]
+#[derive(Clone, Copy, StableHash, Debug)]
 struct LeaseRound {
     number: u64,
     /// The time at which the heartbeat was sent, on the leader's clock.
@@ -49,7 +49,7 @@ struct LeaseRound {
 }
 
 /// A leader's record of one server.
-#[derive(Clone, Copy, Hash, Debug, Default)]
+#[derive(Clone, Copy, StableHash, Debug, Default)]
 struct PeerState {
     /// The latest round acknowledged.
     round: u64,

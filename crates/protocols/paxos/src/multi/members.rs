@@ -4,13 +4,13 @@
 //! (*Paxos Made Simple* §3). A leader cannot know the membership for slot i + α until it has
 //! executed slot i, so the window α limits how far ahead it may propose.
 
-use quorate_core::{Cx, NodeId, NodeSet, Parameters, majority};
+use quorate_core::{Cx, NodeId, NodeSet, Parameters, StableHash, majority};
 
 use super::settings::Settings;
 use super::{MultiPaxos, meta};
 
 /// The cluster membership for each slot. Initially, every server is a member.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Members {
     /// The first slot and the non-members of each configuration, in ascending slot order.
     non_members: Vec<(u64, NodeSet)>,
@@ -66,7 +66,7 @@ impl Members {
 }
 
 /// The configured quorum size of each phase. 0 means that the size is chosen automatically.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct QuorumSizes {
     promises: u16,
     accepts: u16,
@@ -112,7 +112,7 @@ impl QuorumSizes {
 }
 
 /// The membership and quorum sizes needed to recognize a quorum.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub(super) struct QuorumConfig {
     /// The total number of servers, including non-members.
     pub(super) nodes: u16,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_core::{KindCode, MessageView, Tick};
+use quorate_core::{KindCode, MessageView, StableHash, Tick};
 
 use super::ballot::Ballot;
 use super::disk::{Decree, Proposal, Snapshot};
@@ -23,7 +23,7 @@ quorate_core::kinds! {
 }
 
 /// A contiguous range of chosen slots.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct ChosenSlots {
     /// A snapshot of the slots before [`Self::first_slot`]. It is included only if the recipient
     /// needs slots that were compacted.
@@ -44,7 +44,7 @@ impl ChosenSlots {
 
 /// A Multi-Paxos message. The transport identifies the sender. The names in parentheses are the
 /// message names in *Paxos Made Moderately Complex*.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub enum Message {
     /// Phase 1a (`p1a`): asks an acceptor to promise to reject lower ballots in all slots.
     Prepare {

@@ -3,7 +3,7 @@
 use quorate_core::initial::DiskProblem;
 use quorate_core::{
     AdminCommand, Cluster, Command, Cx, DiskNotation, Meta, NodeId, NodeSet, Parameters, Phrase,
-    Property, Protocol, SortedSet, StateMachine, Tick,
+    Property, Protocol, SortedSet, StableHash, StateMachine, Tick,
 };
 
 use super::acceptor::{Accept, Heartbeat};
@@ -19,7 +19,7 @@ use super::settings::{ReadMode, Settings};
 use super::{meta, properties};
 
 /// The volatile state of a server. Most of it is rebuilt from disk after a crash.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub struct MultiPaxos {
     /// The server's ID, for views and property checks.
     pub(super) me: NodeId,
@@ -48,7 +48,7 @@ pub struct MultiPaxos {
 }
 
 /// The election role of a server.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(super) enum Role {
     /// Follows a leader.
     Follower,

@@ -1,5 +1,7 @@
 //! The linearizability checker, which searches each key's subhistory in round-robin order.
 
+use quorate_core::StableHash;
+
 use super::explain::Explainer;
 use super::partition::by_key;
 use super::report::linearization_points;
@@ -25,7 +27,7 @@ impl Default for Bounds {
 }
 
 /// The progress of a check.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct CheckProgress {
     /// The number of steps taken.
     pub steps: u64,

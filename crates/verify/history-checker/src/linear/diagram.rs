@@ -1,10 +1,12 @@
 //! The data for a timeline diagram of a checked history, with one bar per operation.
 
+use quorate_core::StableHash;
+
 use super::ConsistencyReport;
 use crate::history::{History, LogicalTime};
 
 /// The role of an operation in a verdict.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Mark {
     /// The operation is part of the linearization.
     Linearized,
@@ -20,7 +22,7 @@ pub enum Mark {
 }
 
 /// The bar that represents one operation.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct Bar {
     /// The index of the operation in the history.
     pub call: usize,

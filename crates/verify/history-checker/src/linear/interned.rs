@@ -1,9 +1,7 @@
 //! Wraps a model and interns its states and inputs, so that the search only needs to compare
 //! indices.
 
-use std::hash::Hash;
-
-use quorate_core::Digest;
+use quorate_core::{Digest, StableHash};
 
 use crate::model::Model;
 
@@ -131,7 +129,7 @@ impl<T> Default for Interner<T> {
     }
 }
 
-impl<T: Hash + Eq> Interner<T> {
+impl<T: StableHash + Eq> Interner<T> {
     fn get(&self, id: u32) -> Option<&T> {
         self.items.get(id as usize)
     }

@@ -1,7 +1,5 @@
 //! The memoization cache of visited search states.
 
-use std::hash::Hasher;
-
 use quorate_core::Digest;
 
 use super::interned::NO_INDEX;

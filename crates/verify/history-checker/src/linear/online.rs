@@ -8,9 +8,7 @@
 
 mod fallback;
 
-use std::hash::Hash;
-
-use quorate_core::{SharedVec, SortedMap, SortedSet};
+use quorate_core::{SharedVec, SortedMap, SortedSet, StableHash};
 
 use super::interned::Interner;
 use super::{Bounds, Verdict, check};
@@ -22,7 +20,7 @@ use crate::model::{HistoryOf, Model};
 const CONFIGURATIONS_MAX: usize = 4_096;
 
 /// The verdict on the history recorded so far.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum OnlineStatus {
     /// The history is linearizable so far.
     Linearizable,
@@ -70,7 +68,7 @@ struct PendingCall<I> {
 
 /// The outcome of linearizing some of the calls. It contains the object's state and the expected
 /// result of each pending call that has taken effect.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash)]
 struct PartialLinearization<S, O> {
     state: S,
     linearized: SortedMap<usize, O>,
@@ -91,7 +89,7 @@ struct Frontier<S, O> {
     count: usize,
 }
 
-impl<S: Clone + Ord + Hash, O: Clone + Ord + Hash> Frontier<S, O> {
+impl<S: Clone + Ord + StableHash, O: Clone + Ord + StableHash> Frontier<S, O> {
     fn new() -> Self {
         Self { partials: Interner::default(), abandoned_sets: Vec::new(), count: 0 }
     }

@@ -1,9 +1,11 @@
 //! The result types of consistency checks.
 
+use quorate_core::StableHash;
+
 use crate::history::{History, LogicalTime};
 
 /// Whether a history satisfies a consistency model.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Verdict {
     /// The history satisfies the model.
     Yes,
@@ -14,7 +16,7 @@ pub enum Verdict {
 }
 
 /// The linearization point of an operation.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub struct LinearizationPoint {
     /// The index of the operation in the history.
     pub call: usize,

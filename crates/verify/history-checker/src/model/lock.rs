@@ -1,5 +1,7 @@
 //! A mutex.
 
+use quorate_core::StableHash;
+
 use super::{Model, format_call};
 
 /// A lock that does not track its owner, so any client can release it.
@@ -7,7 +9,7 @@ use super::{Model, format_call};
 pub struct Lock;
 
 /// An operation on a lock.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum LockInput {
     /// Acquires the lock.
     Acquire,
@@ -16,7 +18,7 @@ pub enum LockInput {
 }
 
 /// The result of an operation on a lock.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum LockOutput {
     /// The lock was acquired or released.
     Done,

@@ -13,7 +13,8 @@ mod text;
 mod unpartitioned;
 
 use std::fmt::Debug;
-use std::hash::Hash;
+
+use quorate_core::StableHash;
 
 use crate::history::History;
 
@@ -34,13 +35,13 @@ pub use unpartitioned::Unpartitioned;
 /// A model is deterministic. An unknown result is represented by an absent output in the history.
 pub trait Model: Clone {
     /// An operation.
-    type Input: Clone + Eq + Hash + Debug + 'static;
+    type Input: Clone + Eq + StableHash + Debug + 'static;
     /// The result of an operation.
-    type Output: Clone + Eq + Ord + Hash + Debug + 'static;
+    type Output: Clone + Eq + Ord + StableHash + Debug + 'static;
     /// The state of the object.
-    type State: Clone + Eq + Ord + Hash + Debug;
+    type State: Clone + Eq + Ord + StableHash + Debug;
     /// The key that an operation acts on. Operations on different keys are independent.
-    type Key: Clone + Eq + Ord + Hash + Debug;
+    type Key: Clone + Eq + Ord + StableHash + Debug;
 
     /// Whether the search can be pruned with [`Self::is_output_reachable`] and
     /// [`Self::is_destructive`]. This requires that only destructive operations remove data.

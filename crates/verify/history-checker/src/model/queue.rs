@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use quorate_core::SortedMap;
+use quorate_core::{SortedMap, StableHash};
 
 use super::{Model, Symbols, format_call};
 
@@ -11,7 +11,7 @@ use super::{Model, Symbols, format_call};
 pub struct Queue;
 
 /// An operation on a queue.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum QueueInput {
     /// Appends a value to the back.
     Enqueue(i64),
@@ -28,7 +28,7 @@ pub enum QueueInput {
 }
 
 /// The state of a queue.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug, Default)]
 pub struct QueueState {
     /// The items, front first.
     pub items: VecDeque<i64>,
@@ -37,7 +37,7 @@ pub struct QueueState {
 }
 
 /// The result of an operation on a queue.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum QueueOutput {
     /// The value was enqueued.
     Done,

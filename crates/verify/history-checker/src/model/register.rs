@@ -1,5 +1,7 @@
 //! A single register with compare-and-set.
 
+use quorate_core::StableHash;
+
 use super::{Model, Symbols, format_call};
 
 /// A register that stores a number. It is empty before the first write.
@@ -7,7 +9,7 @@ use super::{Model, Symbols, format_call};
 pub struct Register;
 
 /// An operation on a register.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum RegisterInput {
     /// Reads the value.
     Read,
@@ -19,7 +21,7 @@ pub enum RegisterInput {
 }
 
 /// The result of an operation on a register.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum RegisterOutput {
     /// The value read.
     Value(Option<i64>),

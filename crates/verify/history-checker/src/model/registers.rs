@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use quorate_core::SortedMap;
+use quorate_core::{SortedMap, StableHash};
 
 use super::{Model, Symbols, format_call};
 
@@ -20,7 +20,7 @@ pub struct Registers {
 }
 
 /// A step of a transaction.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum Access {
     /// Reads a register.
     Read(u32),

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use quorate_core::StableHash;
+
 use super::{Model, Symbols, format_call};
 
 /// A set of numbers. A read returns all elements, so the history cannot be partitioned by element.
@@ -9,7 +11,7 @@ use super::{Model, Symbols, format_call};
 pub struct Set;
 
 /// An operation on a set.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum SetInput {
     /// Inserts an element.
     Add(i64),
@@ -22,7 +24,7 @@ pub enum SetInput {
 }
 
 /// The result of an operation on a set.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum SetOutput {
     /// Whether the set changed or, for `Contains`, whether the element is present.
     Bool(bool),

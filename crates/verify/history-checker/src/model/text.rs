@@ -1,5 +1,7 @@
 //! A string key-value store that supports appends.
 
+use quorate_core::StableHash;
+
 use super::{Model, format_call, quoted};
 
 /// A store that maps string keys to string values.
@@ -10,7 +12,7 @@ pub struct TextStore {
 }
 
 /// An operation on the store. The first field is the key.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum TextInput {
     /// Reads the value.
     Get(String),
@@ -21,7 +23,7 @@ pub enum TextInput {
 }
 
 /// The result of an operation on the store.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub enum TextOutput {
     /// The value read.
     Value(String),

@@ -23,7 +23,7 @@ mod transactions;
 mod value;
 mod warnings;
 
-use quorate_core::{Language, Text};
+use quorate_core::{Language, StableHash, Text};
 
 use crate::history::LogicalTime;
 use crate::model::{
@@ -35,7 +35,7 @@ use table::Table;
 use value::{Records, Value};
 
 /// The file format of a history.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Format {
     /// Quorate's native JSON or CSV format.
     Quorate,
@@ -79,7 +79,7 @@ impl Format {
 }
 
 /// The kind of object in a history.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum ModelKind {
     /// A read/write register.
     Register,

@@ -13,13 +13,15 @@
 //! 4,096 operations. The verdict is then `Unknown` unless the search finds a linearization. Every
 //! reported violation is real.
 
+use quorate_core::StableHash;
+
 use super::ConsistencyResult;
 use super::accesses::{Access, Accesses, ReadsFrom, Source};
 use super::closure::TransitiveClosure;
 use crate::history::ClientHistory;
 
 /// A violation of causal consistency. Operations are identified by history index.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum CausalViolation {
     /// A read returned a value that was never written.
     OutOfThinAir {

@@ -1,9 +1,11 @@
 //! The client history and a single-key linearizability check.
 
+use quorate_core::StableHash;
+
 use super::{Command, NONE};
 
 /// A client-visible event.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(super) enum Event {
     /// A leader received the command.
     Invoked(Command),

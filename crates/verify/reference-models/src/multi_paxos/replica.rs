@@ -1,10 +1,12 @@
 //! A replica, its log, and its messages.
 
+use quorate_core::StableHash;
+
 use super::{Ballot, Command, NONE, SLOTS_MAX, Slot};
 use crate::board::Name;
 
 /// The status of a slot.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(super) enum Status {
     Empty,
     /// The slot was in the accept phase when the replica adopted a higher ballot.
@@ -14,14 +16,14 @@ pub(super) enum Status {
 }
 
 /// A vote for a command. Ballot 0 means no vote.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(super) struct Vote {
     pub(super) ballot: Ballot,
     pub(super) command: Command,
 }
 
 /// The log entry for one slot.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(super) struct Entry {
     pub(super) status: Status,
     pub(super) command: Command,
@@ -30,7 +32,7 @@ pub(super) struct Entry {
 }
 
 /// A message.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(super) enum Message {
     Prepare { from: Name, ballot: Ballot },
     Promise { from: Name, ballot: Ballot, votes: [Vote; SLOTS_MAX] },
@@ -40,7 +42,7 @@ pub(super) enum Message {
 }
 
 /// A replica.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(super) struct Replica {
     pub(super) id: Name,
     /// The last known leader.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_core::majority;
+use quorate_core::{StableHash, majority};
 
 /// A server's ID.
 pub(super) type ServerId = u8;
@@ -11,14 +11,14 @@ pub(super) type ServerId = u8;
 pub(super) type Payload = u8;
 
 /// A log entry.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(super) struct Entry {
     term: u32,
     pub(super) payload: Payload,
 }
 
 /// The body of a message. The model checker explores deliveries in the order of the derived `Ord`.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(super) enum Body {
     VoteRequest {
         term: u32,
@@ -45,14 +45,14 @@ pub(super) enum Body {
 }
 
 /// A message in flight.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(super) struct Message {
     pub(super) from: ServerId,
     pub(super) to: ServerId,
     pub(super) body: Body,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(super) enum Role {
     Follower,
     Candidate,
@@ -60,14 +60,14 @@ pub(super) enum Role {
 }
 
 /// The timers, ordered by timer code.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, StableHash, Debug)]
 pub(super) enum Timer {
     Replication,
     Election,
 }
 
 /// A server.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(super) struct Server {
     pub(super) state: ServerState,
     pub(super) timers: BTreeSet<Timer>,
@@ -76,7 +76,7 @@ pub(super) struct Server {
 }
 
 /// A server's state. After a crash, the checker can still read it until the server restarts.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, StableHash, Debug)]
 pub(super) struct ServerState {
     id: ServerId,
     pub(super) down: bool,

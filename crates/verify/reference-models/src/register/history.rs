@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_core::NodeId;
+use quorate_core::{NodeId, StableHash};
 
 use super::Value;
 
 /// A client operation.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub(super) enum Operation {
     Write(Value),
     /// A read. The value is `None` until the read returns.
@@ -19,7 +19,7 @@ pub(super) enum Operation {
 type Predecessors = BTreeMap<NodeId, usize>;
 
 /// The history of all clients.
-#[derive(Clone, Debug, Default, Hash)]
+#[derive(Clone, Debug, Default, StableHash)]
 pub struct History {
     completed: BTreeMap<NodeId, Vec<(Predecessors, Operation)>>,
     pending: BTreeMap<NodeId, (Predecessors, Operation)>,

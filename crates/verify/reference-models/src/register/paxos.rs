@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_core::{Cx, Meta, NodeId, majority};
+use quorate_core::{Cx, Meta, NodeId, StableHash, majority};
 
 use super::{
     CLIENTS, FIFO_LINKS, KINDS, Message, Register, RequestId, SERVER_COUNT_PARAM, SERVERS, Server,
@@ -27,7 +27,7 @@ type Proposal = (RequestId, NodeId, Value);
 type Accepted = Option<(Ballot, Proposal)>;
 
 /// A message between servers.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Internal {
     /// Phase 1a: starts a ballot.
     Prepare(Ballot),
@@ -42,7 +42,7 @@ pub enum Internal {
 }
 
 /// An acceptor that also acts as the proposer for at most one write.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Acceptor {
     /// The highest ballot seen.
     ballot: Ballot,

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use quorate_core::{Cx, Meta, NodeId, majority};
+use quorate_core::{Cx, Meta, NodeId, StableHash, majority};
 
 use super::{
     CLIENTS, FIFO_LINKS, KINDS, Message, Register, RequestId, SERVER_COUNT_PARAM, SERVERS, Server,
@@ -20,7 +20,7 @@ quorate_core::phrases! {
 type Timestamp = (u32, u16);
 
 /// A message between servers.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
 pub enum Internal {
     /// Requests a replica's timestamp and value.
     Query(RequestId),
@@ -33,7 +33,7 @@ pub enum Internal {
 }
 
 /// The phase of a server's current operation.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 enum Phase {
     Querying {
         request_id: RequestId,
@@ -50,7 +50,7 @@ enum Phase {
 }
 
 /// A replica of the register.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct Replica {
     timestamp: Timestamp,
     value: Value,

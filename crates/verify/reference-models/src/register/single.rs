@@ -3,7 +3,7 @@
 
 use std::convert::Infallible;
 
-use quorate_core::{Cx, Meta, NodeId};
+use quorate_core::{Cx, Meta, NodeId, StableHash};
 
 use super::{CLIENTS, FIFO_LINKS, KINDS, Message, Register, SERVERS, Server, Value};
 use crate::meta::{TIMERS, model_meta, size_parameter};
@@ -13,7 +13,7 @@ quorate_core::phrases! {
 }
 
 /// A server that stores one value.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct SingleCopy(Value);
 
 static META: Meta = model_meta(

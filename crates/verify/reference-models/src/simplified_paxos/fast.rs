@@ -8,7 +8,7 @@
 //! proposes that value. Otherwise, it proposes any value that received a vote. Any two fast quorums
 //! and any classic quorum must have a replica in common.
 
-use quorate_core::{Meta, Property, PropertyReport, majority};
+use quorate_core::{Meta, Property, PropertyReport, StableHash, majority};
 
 use super::{Message, NONE, Replica, SimplifiedPaxos, VALUES, quorums};
 use crate::board::{Name, Spec};
@@ -37,7 +37,7 @@ quorate_core::properties! {
 const ANY: Name = NONE - 1;
 
 /// The state of the specification.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, StableHash, Debug)]
 pub struct FastPaxos {
     paxos: SimplifiedPaxos,
     /// The value that the coordinator proposed after a collision.

@@ -1,0 +1,46 @@
+//! The derive macro for `quorate_core::StableHash`.
+
+use proc_macro::TokenStream;
+use quote::{format_ident, quote};
+use syn::{Data, DeriveInput, Error, Fields, parse_macro_input, parse_quote};
+
+/// Hashes the fields in declaration order. An enum with several variants first hashes the variant's
+/// position, so add new variants at the end.
+#[proc_macro_derive(StableHash)]
+pub fn derive_stable_hash(input: TokenStream) -> TokenStream {
+    let DeriveInput { ident, mut generics, data, .. } = parse_macro_input!(input);
+    let variants: Vec<(_, Fields)> = match data {
+        Data::Struct(data) => vec![(quote!(Self), data.fields)],
+        Data::Enum(data) => {
+            let variants = data.variants.into_iter().map(|variant| (variant.ident, variant.fields));
+            variants.map(|(name, fields)| (quote!(Self::#name), fields)).collect()
+        }
+        Data::Union(_) => {
+            return Error::new(ident.span(), "cannot hash a union").into_compile_error().into();
+        }
+    };
+    let arms = variants.iter().zip(0_u64..).map(|((path, fields), position)| {
+        let tag = (variants.len() > 1).then(|| quote!(digest.word(#position);));
+        let members = fields.members();
+        let names: Vec<_> = (0..fields.len()).map(|index| format_ident!("field_{index}")).collect();
+        quote! {
+            #path { #(#members: ref #names),* } => {
+                #tag
+                #(::quorate_core::StableHash::stable_hash(#names, digest);)*
+            }
+        }
+    });
+    for parameter in generics.type_params_mut() {
+        parameter.bounds.push(parse_quote!(::quorate_core::StableHash));
+    }
+    let (parameters, arguments, bounds) = generics.split_for_impl();
+    TokenStream::from(quote! {
+        #[automatically_derived]
+        impl #parameters ::quorate_core::StableHash for #ident #arguments #bounds {
+            #[inline]
+            fn stable_hash(&self, digest: &mut ::quorate_core::Digest) {
+                match *self { #(#arms)* }
+            }
+        }
+    })
+}
