@@ -24,7 +24,8 @@ impl Scenario {
     /// Adds a second run that uses `protocol`. The new run has the same nodes, clients, disks,
     /// network settings and seed as the first run. It also inherits every action for which
     /// [`applies_to_both`] is true. A cluster with more than `NODES_MAX` nodes is reduced to that
-    /// size, and actions that target the removed nodes are dropped. Streams use TCP.
+    /// size, and actions that target the removed nodes are dropped. If both runs use streams, they
+    /// use the same stream transport. Otherwise, a built-in protocol's streams use TCP.
     #[must_use]
     pub fn compared_with(mut self, protocol: &'static dyn AnyProtocol) -> Self {
         if self.setup.nodes > NODES_MAX {
@@ -32,7 +33,10 @@ impl Scenario {
             let Self { setup, actions, .. } = &mut self;
             actions.retain(|scheduled| is_valid(&scheduled.action, setup));
         }
-        let setup = inherited_setup(&self.setup, protocol).with_tcp_streams();
+        let mut setup = inherited_setup(&self.setup, protocol).with_tcp_streams();
+        if setup.network.transport.is_stream() && self.setup.network.transport.is_stream() {
+            setup.network.transport = self.setup.network.transport;
+        }
         let shared_actions = self.actions.iter().filter(|it| applies_to_both(&it.action, &setup));
         let second_run =
             SecondRun { actions: shared_actions.cloned().collect(), setup, digest: None };

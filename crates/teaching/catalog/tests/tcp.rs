@@ -103,3 +103,14 @@ fn held_messages_are_drawn_as_a_short_stationary_queue() {
     assert_eq!(now, later);
     assert!(now.iter().all(|position| position.opacity > 0.0));
 }
+
+#[test]
+fn compared_runs_use_the_same_stream_transport() {
+    let bully = scenario("bully").setup.protocol;
+    for (first, expected) in
+        [("zab", Transport::Stream), ("zab ttcp", Transport::Tcp), ("raft", Transport::Tcp)]
+    {
+        let second = scenario(first).compared_with(bully).second_run.expect("a second run");
+        assert_eq!(second.setup.network.transport, expected, "{first}");
+    }
+}
