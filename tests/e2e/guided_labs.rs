@@ -44,11 +44,11 @@ fn replay_failure(page: &Page) {
     page.select(".violation-banner");
 }
 
-/// Waits for tests that may take longer than the usual timeout, as long as they make progress.
-fn wait_for_tests(page: &Page) {
+/// Waits for the "Quick" or "Thorough" test to end. It may take any time while it makes progress.
+fn wait_for_tests(page: &Page, depth: &str) {
     let progress = || page.evaluate("return document.querySelector('.step-progress')?.innerText");
     page.select(".step-progress, .step-passed, .step-failure");
-    while let Some(previous) = progress().as_str() {
+    while let Some(previous) = progress().as_str().filter(|text| text.starts_with(depth)) {
         page.wait(|| (progress() != previous).then_some(())).expect("the tests have stalled");
     }
 }
@@ -114,7 +114,7 @@ fn minimized_safety_violations_can_be_replayed() {
         go_to(&page, step(name));
         paste(&page, &solution("raft/6").replace(correct, faulty));
         page.find("button", "Test").click();
-        wait_for_tests(&page);
+        wait_for_tests(&page, "Quick");
         replay_failure(&page);
     }
 }
@@ -125,6 +125,7 @@ fn lab_is_complete_only_after_the_thorough_test() {
     paste(&page, &solution("broadcast/4"));
     page.select(".earlier-tests > details:not([open])");
     page.find("button", "Test").click();
+    wait_for_tests(&page, "Quick");
     page.wait_for_text("Thorough test:");
     assert_eq!(page.evaluate("return workers"), 3);
     page.find("button", "Stop").click();
@@ -133,7 +134,7 @@ fn lab_is_complete_only_after_the_thorough_test() {
     assert_eq!(page.evaluate(IS_COMPLETED), false);
 
     page.find("button", "Test thoroughly").click();
-    wait_for_tests(&page);
+    wait_for_tests(&page, "Thorough");
     page.wait_for_text("The thorough test passed. This was the last step.");
     page.select(".earlier-tests.is-passed");
     assert_eq!(page.evaluate("return workers"), 0);
