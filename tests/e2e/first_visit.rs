@@ -83,7 +83,8 @@ fn failed_chunk_load_is_retried() {
         let failed = false;
         addEventListener('quorate-part-failed', () => failed = true);
         globalThis.fetch = (url, ...options) => {
-            if (failed || !String(url).endsWith('_simulator.wasm')) return realFetch(url, ...options);
+            if (failed || !String(url).endsWith('_simulator.wasm'))
+                return realFetch(url, ...options);
             return Promise.reject(new TypeError('Failed to fetch'));
         };";
     let page = PageBuilder::new("").with_script(fail_once).open();

@@ -495,7 +495,7 @@ impl AppState {
         self.selection = selection;
         // Keep these tabs open, because the user alternates between them and the cluster view while
         // building a scenario.
-        let is_building = matches!(self.panel, Panel::Script | Panel::SpaceTimeDiagram)
+        let is_building = matches!(self.panel, Panel::Script | Panel::Diagram)
             || (self.is_manual && self.panel == Panel::Messages);
         if selection != Selection::Nothing && !self.panel.affects_layout() && !is_building {
             self.panel = Panel::Inspector;
@@ -507,7 +507,7 @@ impl AppState {
     fn set_manual(&mut self, is_manual: bool) {
         self.is_manual = is_manual;
         if is_manual
-            && matches!(self.panel, Panel::SpaceTimeDiagram | Panel::Inspector)
+            && matches!(self.panel, Panel::Diagram | Panel::Inspector)
             && self.selection == Selection::Nothing
         {
             self.panel = Panel::Messages;

@@ -14,7 +14,8 @@ macro_rules! commit_kinds {
             NO = "no" Rejection &$crate::presentation::texts::NO;
             COMMIT = "commit" Leader &$crate::presentation::texts::COMMIT;
             ABORT = "abort" Rejection &$crate::presentation::texts::ABORT;
-            DECISION_REQUEST = "decision-request" Request &$crate::presentation::texts::DECISION_REQUEST;
+            DECISION_REQUEST = "decision-request" Request
+                &$crate::presentation::texts::DECISION_REQUEST;
             UNCERTAIN = "uncertain" Neutral &$crate::presentation::texts::UNCERTAIN;
             REQUEST = "forward" Neutral &$crate::presentation::texts::FORWARD;
             $($own)*

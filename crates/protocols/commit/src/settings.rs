@@ -12,7 +12,9 @@ macro_rules! commit_settings {
             /// The decision timeout of the participant with the lowest ID. Participants with higher
             /// IDs wait longer.
             decision_timeout: quorate_core::Tick =
-                $crate::settings::timeout("decision", &$crate::presentation::texts::DECISION_TIMEOUT, 200);
+                $crate::settings::timeout(
+                    "decision", &$crate::presentation::texts::DECISION_TIMEOUT, 200
+                );
             $($own)*
         }
     };

@@ -44,9 +44,11 @@ quorate_core::settings! {
     max_drift_percent: u64 = Parameter::count("drift", &texts::DRIFT, 20..=50, 20).fixed();
     /// True if CheckQuorum also makes a server reject candidates while its leader is active, as in
     /// etcd.
-    sticky_leader: bool = Parameter::switch("sticky", &texts::STICKY_LEADER_SWITCH, false).drawn_separately();
+    sticky_leader: bool =
+        Parameter::switch("sticky", &texts::STICKY_LEADER_SWITCH, false).drawn_separately();
     /// True if a leader's timer always lasts the minimum election timeout, as in etcd.
-    fixed_quorum_check: bool = Parameter::switch("fixedcheck", &texts::FIXED_CHECK_SWITCH, false).drawn_separately();
+    fixed_quorum_check: bool =
+        Parameter::switch("fixedcheck", &texts::FIXED_CHECK_SWITCH, false).drawn_separately();
 }
 
 impl Settings {

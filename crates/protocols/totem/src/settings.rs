@@ -29,7 +29,8 @@ quorate_core::settings! {
         Parameter::count("failrecv", &texts::RECEIVE_FAILURES, 5..=10_000, 50);
     /// The consensus timeout, or 0 to derive it from the token timeout.
     consensus: Tick =
-        Parameter::milliseconds("consensus", &texts::CONSENSUS_TIMEOUT, 0..=60_000, 0).drawn_separately();
+        Parameter::milliseconds("consensus", &texts::CONSENSUS_TIMEOUT, 0..=60_000, 0)
+            .drawn_separately();
 }
 
 quorate_core::choices! {

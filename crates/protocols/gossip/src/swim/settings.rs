@@ -36,7 +36,8 @@ quorate_core::settings! {
     seeds: u16 = Parameter::count("seeds", &texts::SEEDS, 0..=16, 2).fixed();
     /// Whether the period is constant, like memberlist's ticker. Poor local health then gives an
     /// unanswered probe more periods, whereas the Lifeguard paper lengthens every period.
-    fixed_ticker: bool = Parameter::switch("ticker", &texts::FIXED_TICKER, false).fixed().drawn_separately();
+    fixed_ticker: bool =
+        Parameter::switch("ticker", &texts::FIXED_TICKER, false).fixed().drawn_separately();
 }
 
 quorate_core::choices! {

@@ -64,7 +64,8 @@ pub(super) fn RandomizedTestingForm(props: &FormProps) -> Html {
     let (target, options) = (props.target.clone(), *draft);
     let protocol = sim.session.read(Session::protocol_key);
     let state = Some(sim.search.state()).filter(|state| {
-        matches!(state.request.as_deref(), Some(JobRequest::RandomTest(it)) if it.protocol == protocol)
+        matches!(state.request.as_deref(),
+            Some(JobRequest::RandomTest(it)) if it.protocol == protocol)
     });
     let faults = FAULT_LEVELS.iter().enumerate();
     let faults = faults.map(|(index, (_, label))| (index.to_string(), sim.tr(label).to_owned()));
