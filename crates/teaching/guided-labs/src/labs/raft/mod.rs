@@ -20,6 +20,8 @@ const CAMPAIGN: &str = include_str!("../../../labs/raft/properties/campaign.rhai
 const ELECTION_SAFETY: &str = include_str!("../../../labs/raft/properties/election_safety.rhai");
 const VOTES: &str = include_str!("../../../labs/raft/properties/votes.rhai");
 const HEARTBEATS: &str = include_str!("../../../labs/raft/properties/heartbeats.rhai");
+/// The safety clause of [`HEARTBEATS`], which later steps check without its conventions.
+const LEADER_APPENDS: &str = include_str!("../../../labs/raft/properties/leader_appends.rhai");
 const STABLE_LEADER: &str = include_str!("../../../labs/raft/properties/stable_leader.rhai");
 const LOG: &str = include_str!("../../../labs/raft/properties/log.rhai");
 const REPLICATION: &str = include_str!("../../../labs/raft/properties/replication.rhai");
@@ -141,7 +143,7 @@ const LOG_REPLICATION: StepDefinition = StepDefinition {
     api: &["send", "redirect", "filled", "node_count", "peers"],
     faults: FAULTS,
     checks: &[],
-    properties: &[LOG],
+    properties: &[LOG, LEADER_APPENDS],
     local_properties: &[REPLICATION],
     tests: &[
         Test::new("replicates", &REPLICATES, 15, three_writes).repeated(),
