@@ -84,6 +84,7 @@ fn client_sends_custom_request() {
 #[test]
 fn pending_request_can_be_retried() {
     let page = open(&IDLE_CLUSTER.replace("150 end", "150 X B S42\n151 end"));
+    page.tab("Inspector");
     page.click_node_menu_item("A", "Retry X's request on this node");
     page.wait_for_action("retry X A");
     page.open_menu_of("Client X, waiting for A to complete SET x 42");

@@ -44,6 +44,7 @@ fn log_view_highlights_differences() {
 #[test]
 fn crashed_node_shows_disk_contents() {
     let page = open(FIVE_NODES);
+    page.tab("Inspector");
     page.click_node_menu_item("B", "Crash");
     page.find_by_prefix("image", "Node B, crashed").click();
     page.wait_for_panel_text("Only its durable state remains.");

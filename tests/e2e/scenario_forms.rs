@@ -38,6 +38,7 @@ fn message_rule_is_added_listed_and_removed() {
 #[test]
 fn forms_inject_partitions_link_loss_and_slow_disks() {
     let page = open(IDLE_CLUSTER);
+    page.tab("Inspector");
     click_fault_menu_item(&page, "Partition into groups…");
     for (node, group) in [("C", 2), ("D", 2), ("E", 3)] {
         page.select_option(&format!("Group of {node}"), &format!("Group {group}"));

@@ -1,7 +1,7 @@
 //! Decides which rows and columns of a matrix to show.
 
 use quorate_core::diagrams::{Header, Look, Matrix, Row, Tile};
-use quorate_core::tr;
+use quorate_core::{Status, tr};
 
 use super::canvas::{Canvas, Pen};
 
@@ -107,7 +107,9 @@ fn limit(
     count: usize,
 ) -> Visible {
     let is_prominent = |index: usize| headers[index].node.is_some_and(|it| canvas.is_prominent(it));
-    groups.sort_by_key(|group| (!is_prominent(group[0]), group.len() == 1));
+    let process = |index: usize| canvas.run.state.processes.get(headers[index].node?.index());
+    let is_up = |index| process(index).is_none_or(|it| it.status == Status::Up);
+    groups.sort_by_key(|it| (!is_prominent(it[0]), is_up(it[0]), std::cmp::Reverse(it.len())));
     let omitted = groups.iter().skip(count).map(Vec::len).sum();
     groups.truncate(count);
     groups.sort_by_key(|group| (group.len() > 1, group[0]));
