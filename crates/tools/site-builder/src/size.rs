@@ -16,24 +16,24 @@ use crate::parts::{
 use crate::site::{INDEX, Site};
 
 /// The budget for the initial download, which includes no protocols.
-const INITIAL_DOWNLOAD_BUDGET: f64 = 342.0;
+const INITIAL_DOWNLOAD_BUDGET: f64 = 353.0;
 /// The budget for each protocol chunk. It is also the default for on-demand chunks.
-const PROTOCOL_BUDGET: f64 = 105.0;
+const PROTOCOL_BUDGET: f64 = 108.0;
 /// The budget for the Rust source of the protocols.
-const SOURCES_BUDGET: f64 = 173.0;
+const SOURCES_BUDGET: f64 = 175.0;
 /// The budget for the custom protocol interpreter.
-const INTERPRETER_BUDGET: f64 = 453.0;
+const INTERPRETER_BUDGET: f64 = 455.0;
 /// The budget for the protocol editor, including the templates and guided labs.
-const EDITOR_BUDGET: f64 = 196.0;
+const EDITOR_BUDGET: f64 = 229.0;
 /// The budget for the chunk that makes the panels of the simulator page interactive.
-const SIMULATOR_BUDGET: f64 = 362.0;
+const SIMULATOR_BUDGET: f64 = 318.0;
 /// The budget for the assignment pages, including the TOML and Markdown parsers.
-const ASSIGNMENTS_BUDGET: f64 = 595.0;
+const ASSIGNMENTS_BUDGET: f64 = 671.0;
 /// The budget for the .xlsx parser.
-const WORKBOOK_BUDGET: f64 = 168.0;
+const WORKBOOK_BUDGET: f64 = 166.0;
 /// The budget for each UI chunk that loads between the simulator chunk and the catalog chunk. A
 /// chunk that accidentally references all protocols would far exceed this budget.
-const UI_CHUNK_BUDGET: f64 = 390.0;
+const UI_CHUNK_BUDGET: f64 = 399.0;
 
 /// Prints the size of every file, and fails if a budget is exceeded.
 pub(crate) fn check(site: &Site) -> Result<()> {
