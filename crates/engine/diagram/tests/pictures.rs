@@ -75,7 +75,7 @@ fn output_matches_golden_files() {
         plain::assert_portable_svg(|document_options| {
             svg::cluster(&diagram, &frame, document_options)
         });
-        let diagram = diagram(&timeline, language, None);
+        let diagram = space_time(&timeline, language, None);
         assert_golden(
             &format!("diagram-{}.svg", language.tag()),
             &svg::diagram(&diagram, &document_options),
@@ -88,7 +88,11 @@ fn assert_golden(name: &str, text: &str) {
     expect_file![format!("golden/{name}")].assert_eq(text);
 }
 
-fn diagram(timeline: &Timeline, language: Language, cone: Option<&CausalCone>) -> SpaceTimeDiagram {
+fn space_time(
+    timeline: &Timeline,
+    language: Language,
+    cone: Option<&CausalCone>,
+) -> SpaceTimeDiagram {
     let options = SpaceTimeOptions {
         window: (200 * MILLISECOND, 800 * MILLISECOND),
         now: timeline.clock(),
@@ -376,7 +380,7 @@ fn diagram_shows_roles_losses_and_markers() {
     let selected = record.events.iter().rev().find(|event| !event.rules.is_empty());
     let selected = selected.expect("the run contains a leader change").number;
     let cone = CausalCone::new(timeline.world(), record, selected);
-    let diagram = diagram(&timeline, Language::English, cone.as_ref());
+    let diagram = space_time(&timeline, Language::English, cone.as_ref());
     let bar = |letter, status| {
         diagram.bars.iter().any(|bar| bar.id == node(letter) && bar.status == status)
     };

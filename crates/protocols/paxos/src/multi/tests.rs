@@ -536,7 +536,9 @@ fn late_promise_for_proposed_slot_does_not_block_reads() {
     }
     server.request(Command { operation: Operation::Get { key: Key::X }, ..write(2) });
     assert!(server.fired("READS_BY_LEASE"));
-    assert!(server.view().fields.iter().all(|field| *field.label != texts::FAST_CLOCKS));
+    assert!(
+        server.view().fields.iter().all(|field| *field.label != presentation::texts::FAST_CLOCKS)
+    );
 }
 
 #[test]
