@@ -17,7 +17,7 @@ const PARTITION: &str = "#/lab?s=1.raft.n5.c2.x1.w0~100.fire.B.election~400.cut.
 #[ignore = "overwrites a tracked file"]
 fn readme_picture() {
     let page = PageBuilder::new(PARTITION).size(1280, 800).open();
-    page.find("heading", "Raft"); // Wait for the side panel, which loads last.
+    page.select(".protocol-view svg"); // Wait for the side panel, which loads last.
     let screenshot = page.screenshot("readme");
     fs::copy(screenshot, repository().join(".github/picture.png"))
         .expect("failed to copy the screenshot");

@@ -76,7 +76,7 @@ fn click_at_random(seeds: Range<usize>, actions: usize) {
         let builder =
             PageBuilder::new(url).with_script(&RANDOM_USER.replace("SEED", &seed.to_string()));
         let page = if seed % 3 == 1 { builder.phone() } else { builder }.open();
-        page.select(".stage-tools");
+        page.select(".scrubber");
         let mut history = Vec::new();
         for _ in 0..actions {
             let act = "const action = act(); requestAnimationFrame(() => arguments[0](action))";
