@@ -55,7 +55,7 @@ fn every_rule_and_bug_has_a_line_in_a_rust_function() {
 #[test]
 fn rust_lines_match_the_repository() {
     for file in metas().flat_map(rust_files) {
-        let path = format!("{}/../protocols/{}", env!("CARGO_MANIFEST_DIR"), file.path);
+        let path = format!("{}/../../protocols/{}", env!("CARGO_MANIFEST_DIR"), file.path);
         let text = std::fs::read_to_string(path).expect(file.path);
         let lines: Vec<&str> = text.lines().collect();
         for function in file.functions() {
