@@ -87,7 +87,8 @@ fn merge_style_sheets(site: &mut Site, index: &str) -> Result<(String, DeferredS
     // cascade order.
     let initial = merge("styles", &links[..initial_end])?;
     let deferred = DeferredStyles::from([
-        (SIMULATOR, merge("styles_simulator", &links[initial_end..simulator_end])?),
+        // The single-file page applies the style sheets in the order of their names.
+        (SIMULATOR, merge("styles_controls", &links[initial_end..simulator_end])?),
         (TOOLS, merge("styles_rest", &links[simulator_end..])?),
     ]);
     let link = format!(r#"<link rel="stylesheet" href="./{initial}">"#);
