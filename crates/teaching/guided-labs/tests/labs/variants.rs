@@ -94,7 +94,9 @@ fn sample_of_faulty_variants_fails_the_last_step() {
         "paxos-largest-value",
         "raft-figure-8",
         "raft-match-index-kept",
+        "raft-pre-vote-then-votes-twice",
         "raft-read-index-old-replies",
+        "raft-votes-kept-on-retry",
     ];
     assert_verdicts(|name, _| sample.contains(&name), thorough);
 }
@@ -110,6 +112,12 @@ fn safe_designs_pass_the_steps_that_they_depart_from() {
     for (name, step_name) in [
         ("raft-pre-vote", "raft/1"),
         ("raft-pre-vote", "raft/3"),
+        ("raft-pre-vote-current-term", "raft/1"),
+        ("raft-pre-vote-current-term", "raft/5"),
+        ("raft-pre-vote-next-term", "raft/4"),
+        ("raft-pre-vote-next-term", "raft/6"),
+        ("raft-renamed-vote-field", "raft/4"),
+        ("raft-renamed-vote-messages", "raft/4"),
         ("raft-read-index", "raft/4"),
         ("raft-entry-has-local-field", "raft/6"),
     ] {

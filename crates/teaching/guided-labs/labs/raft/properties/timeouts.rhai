@@ -9,7 +9,9 @@ fn invariant_term_changes(nodes, event) {
     this[who] = term;
     if event.type == "start" { return; }
     // With pre-vote, a timeout only polls the peers. The election starts with RequestVote.
-    if event.type == "timer" && event.name == "election" && term == before { this[`expired ${who}`] = term; }
+    if event.type == "timer" && event.name == "election" && node.role == "candidate" && term == before {
+        this[`expired ${who}`] = term;
+    }
     if event.type == "send" && event.msg.type == "RequestVote" && this[`expired ${who}`] == term {
         return #{
             en: `Lab convention: Node ${who} must increment its term before it sends RequestVote. For a pre-vote, use a different message type.`,

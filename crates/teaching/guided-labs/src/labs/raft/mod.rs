@@ -19,6 +19,8 @@ const TIMEOUTS: &str = include_str!("../../../labs/raft/properties/timeouts.rhai
 const CAMPAIGN: &str = include_str!("../../../labs/raft/properties/campaign.rhai");
 const ELECTION_SAFETY: &str = include_str!("../../../labs/raft/properties/election_safety.rhai");
 const VOTES: &str = include_str!("../../../labs/raft/properties/votes.rhai");
+/// The properties of [`VOTES`] for later steps, which accept any format of vote messages.
+const INFERRED_VOTES: &str = include_str!("../../../labs/raft/properties/inferred_votes.rhai");
 const HEARTBEATS: &str = include_str!("../../../labs/raft/properties/heartbeats.rhai");
 /// The safety clause of [`HEARTBEATS`], which later steps check without its conventions.
 const LEADER_APPENDS: &str = include_str!("../../../labs/raft/properties/leader_appends.rhai");
@@ -94,7 +96,7 @@ const ELECTION_TIMEOUTS: StepDefinition = StepDefinition {
     properties: &[TERMS],
     local_properties: &[TIMEOUTS, CAMPAIGN],
     tests: &[
-        Test::new("campaigns", &STARTS_ELECTION, 20, five_idle_nodes).with_properties(CAMPAIGN),
+        Test::new("campaigns", &STARTS_ELECTION, 20, five_idle_nodes).with_variations(0),
         Test::new("retries", &RETRIES, 25, lost_vote_requests),
         Test::new("higher-term", &HIGHER_TERM, 25, higher_term),
         Test::new("restarts", &RESTARTS, 30, restarts),
@@ -106,8 +108,8 @@ const VOTING: StepDefinition = StepDefinition {
     api: &["send", "me", "majority", "set_timer"],
     faults: FAULTS,
     checks: &[],
-    properties: &[ELECTION_SAFETY, VOTES],
-    local_properties: &[],
+    properties: &[ELECTION_SAFETY],
+    local_properties: &[VOTES],
     tests: &[
         Test::new("elects", &ELECTS_LEADER, 5, five_idle_nodes),
         Test::new("split-vote", &SPLIT_VOTE, 15, split_vote),
@@ -128,7 +130,7 @@ const LEADERSHIP: StepDefinition = StepDefinition {
     faults: FAULTS,
     checks: &[],
     properties: &[],
-    local_properties: &[TIMEOUTS, HEARTBEATS],
+    local_properties: &[VOTES, TIMEOUTS, HEARTBEATS],
     tests: &[
         Test::new("stable", &KEEPS_LEADER, 15, three_idle_nodes).with_properties(STABLE_LEADER),
         Test::new("failover", &FAILOVER, 20, leader_crashes),
@@ -143,7 +145,7 @@ const LOG_REPLICATION: StepDefinition = StepDefinition {
     api: &["send", "redirect", "filled", "node_count", "peers"],
     faults: FAULTS,
     checks: &[],
-    properties: &[LOG, LEADER_APPENDS],
+    properties: &[INFERRED_VOTES, LOG, LEADER_APPENDS],
     local_properties: &[REPLICATION],
     tests: &[
         Test::new("replicates", &REPLICATES, 15, three_writes).repeated(),
