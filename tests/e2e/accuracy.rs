@@ -42,7 +42,7 @@ fn search_result_shows_its_topic_but_not_its_keywords() {
 #[test]
 fn anomaly_is_not_counted_among_properties_that_hold() {
     let page = PageBuilder::new("#/lab?preset=nwr/inversion&stop=99").open();
-    page.find("button", "Finish").click();
+    page.find("button", "Explore freely").click();
     page.tab("Properties");
     page.wait_for_panel_text("Occurred in this run: ReadInversion");
     let statuses = page.evaluate(
@@ -65,10 +65,11 @@ fn anomaly_is_not_counted_among_properties_that_hold() {
 fn latency_task_is_completed_from_node_menu() {
     let page = PageBuilder::new("#/lab?preset=bully/slow&stop=1").open();
     page.find("button", "Continue").click();
-    page.find("heading", "Delay all messages to and from E by 300 ms.");
-    page.select("#stage [data-node=E]").click();
+    page.wait_for_prompt("bully/slow", 2);
+    page.state();
+    page.select("#lesson-node-E").click();
     page.find("menuitem", "Set link latency to 300 ms").click();
-    page.find("heading", "The delay exceeds the bound");
+    page.wait_for_step("bully/slow", 2);
     page.find("button", "Explore freely").click();
     page.click_node_menu_item("E", "Reset link latency");
     page.wait_for_action("delay E-ABCD");

@@ -65,7 +65,7 @@ fn bug_switch_injects_the_bug_and_finds_a_failing_run() {
 #[test]
 fn lesson_step_links_to_its_line_on_a_phone() {
     let page = PageBuilder::new("#/lab?preset=raft/figure-8&stop=3").phone().open();
-    page.select(".story-card .line-link").click();
+    page.select(".story-strip .line-link").click();
     wait_for_text(&page, ".is-current", "role ← leader");
     page.wait_until(
         "the line to scroll into view",

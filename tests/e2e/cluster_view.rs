@@ -2,22 +2,28 @@
 
 use serde_json::json;
 
-use crate::page::PageBuilder;
+use crate::page::{Page, PageBuilder};
 
 const POSITIONS: &str = "return [...document.querySelectorAll('#stage .node')]
     .map((node) => node.getAttribute('transform'))";
 
+/// Waits until the cluster view has been drawn in the area that the diagrams leave for it.
+fn wait_for_layout(page: &Page) {
+    page.select(".story-cluster[style]");
+    page.evaluate_async("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
+}
+
 #[test]
 fn partition_shows_labeled_regions_without_moving_nodes() {
     let page = PageBuilder::new("#/lab?preset=raft/partition&stop=1").open();
-    page.select(".story-card.is-placed");
+    wait_for_layout(&page);
     let before = page.evaluate(POSITIONS);
     drop(page);
     let page = PageBuilder::new("#/lab?preset=raft/partition&stop=4").open();
     page.find("image", "minority: 2 of 5, cannot elect a leader or commit");
     page.find("image", "majority: 3 of 5, can elect a leader and commit");
     page.find_by_prefix("image", "Node B, leader (stale)");
-    page.select(".story-card.is-placed");
+    wait_for_layout(&page);
     let line_count = "return document.querySelectorAll('#stage .partition-line').length";
     assert_eq!(page.evaluate(line_count), json!(1));
     assert_eq!(page.evaluate(POSITIONS), before);

@@ -166,7 +166,7 @@ fn main_pages_have_large_touch_targets() {
     for (fragment, css) in [
         ("#/", "section.live .node"),
         ("#/gallery", "main.gallery a"),
-        ("#/lab?preset=raft/election&stop=2", ".story-card.is-placed"),
+        ("#/lab?preset=raft/election&stop=2", ".story-strip.is-step"),
         ("#/experiment/raft-election", "main.gallery button"),
         ("#/lab?s=1.raft~500.end", ".stage-tools"),
         ("#/gallery/protocol/raft", "main.gallery a"),
@@ -182,14 +182,14 @@ fn main_pages_have_large_touch_targets() {
 #[test]
 fn clicker_reveals_answer_before_moving_on() {
     let page = PageBuilder::new("?ui=slide#/lab?preset=raft/election&stop=2").open();
-    page.find("heading", "One vote per term");
+    page.wait_for_step("raft/election", 2);
     page.key(Key::PageDown);
     page.select(".story-answers.is-concealed");
     page.key(Key::PageDown);
     assert_eq!(page.select(".story-answers .is-met").text(), "One");
     page.assert_accessible();
     page.key(Key::PageDown);
-    page.find("heading", "Three of five votes win the election");
+    page.wait_for_step("raft/election", 3);
 }
 
 #[test]
@@ -199,7 +199,7 @@ fn lesson_and_handout_end_with_takeaway() {
         builder.with_script("window.print = () => dispatchEvent(new Event('beforeprint'));").open();
     page.find("heading", "Takeaway");
     page.assert_accessible();
-    let text = page.select(".story-card .takeaway p").text();
+    let text = page.select(".story-strip .takeaway p").text();
     page.find("button", "Present").click();
     page.wait_until_gone("heading", "Takeaway");
     page.key(Key::PageDown);

@@ -169,20 +169,23 @@ fn presentation_text_is_at_least_18_px() {
         let builder = PageBuilder::new(&format!("?ui=slide#/lab?preset={step}")).size(1024, 768);
         let page = builder.reduced_motion().open();
         page.state();
-        page.select(".story-card:not(.is-opening)");
+        page.select(".lesson-picture");
         assert_eq!(page.evaluate(too_small), json!([]), "{step}");
         page.assert_accessible();
     }
 }
 
 #[test]
-fn presentation_shows_full_logs_with_differences() {
+fn presentation_shows_full_logs() {
     let page =
         PageBuilder::new("?ui=slide#/lab?preset=raft/figure-7&stop=1").size(1024, 768).open();
-    page.select(".slide-logs table .is-different");
-    let is_clipped = "const logs = document.querySelector('.slide-logs');
-        return logs.scrollHeight > logs.clientHeight";
-    assert_eq!(page.evaluate(is_clipped), json!(false));
+    for cell in ["logs/A/1", "logs/G/11"] {
+        let (left, top, width, height) =
+            page.select(&format!("[data-element='{cell}']")).rectangle();
+        assert!(
+            left + width <= 1024.0 && top + height <= page.select(".story-strip").rectangle().1
+        );
+    }
 }
 
 #[test]

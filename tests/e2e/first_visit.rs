@@ -118,9 +118,9 @@ fn example_is_found_by_keyword_and_marked_completed() {
     let page = PageBuilder::new("#/gallery").open();
     page.find("searchbox", "Search examples").press("split brain");
     page.find_by_prefix("link", "Network partition and split brain").click();
-    page.find("heading", "B is the leader of term 1");
+    page.wait_for_step("raft/partition", 1);
     page.evaluate("location.hash = '#/lab?preset=raft/single&stop=4'");
-    page.find("heading", "No fault tolerance");
+    page.wait_for_step("raft/single", 4);
     page.evaluate("location.hash = '#/gallery'");
     page.find("link", "A single server · completed");
     page.wait_until("the count", "return /\\b1 of \\d+ completed/.test(document.body.innerText)");

@@ -1,6 +1,7 @@
 //! Tests for gallery search and navigation.
 
 use quorate_core::Language::English;
+use quorate_core::Phrase;
 use serde_json::json;
 
 use crate::page::{Page, PageBuilder};
@@ -52,8 +53,13 @@ fn assert_search_finds_answers(cases: &[(&str, &str, &str)]) {
         let mut steps = steps
             .filter(|it| it.title.as_str(English).starts_with(example))
             .flat_map(|it| it.steps);
-        let step = steps.find(|step| step.text.as_str(English).contains(answer)).expect(answer);
+        let answers = |text: &'static Phrase<0>| text.as_str(English).contains(answer);
+        let step =
+            steps.find(|it| answers(it.text) || it.details.is_some_and(answers)).expect(answer);
         page.find("link", step.title.as_str(English)).click(); // third interaction
+        if !answers(step.text) {
+            page.find("button", "Explain more").click();
+        }
         page.wait_for_text(answer);
     }
 }
@@ -99,7 +105,7 @@ fn bug_demo_links_back_to_rule() {
 #[test]
 fn bug_demo_links_back_to_lesson() {
     let page = PageBuilder::new("#/lab?preset=raft/figure-8&stop=2").reduced_motion().open();
-    let step = page.select(".story-card:not(.is-opening) h2").text();
+    let step = page.select(".story-strip.is-step h2").text();
     page.find("button", "Explore freely").click();
     page.tab("Properties");
     page.find("button", "Show counterexample").click();

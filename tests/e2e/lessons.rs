@@ -1,132 +1,156 @@
 //! End-to-end tests for playing and authoring lessons.
 
-use quorate_catalog::DEFAULT_PROTOCOL;
-use quorate_core::{Language, LessonPrompt};
+use quorate_core::Language::English;
+use quorate_core::{Example, Language, LessonPrompt};
 use serde_json::json;
 
 use crate::page::{Key, Page, PageBuilder};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, run_fragment};
 
-#[test]
-fn tour_completes_with_space_bar() {
-    let steps = DEFAULT_PROTOCOL.meta().examples[0].steps;
-    for (language, width, height) in [
-        (Language::English, 1280, 800),
-        (Language::English, 360, 740),
-        (Language::Chinese, 1280, 800),
-        (Language::Chinese, 360, 740),
-    ] {
-        let builder = PageBuilder::new("").size(width, height);
-        let is_chinese = language == Language::Chinese;
-        let page = if is_chinese { builder.chinese() } else { builder }.open();
-        let tour = if is_chinese { "1 分钟快速入门" } else { "Take the 1-minute tour" };
-        page.find("link", tour).click();
-        for step in steps {
-            if let Some(LessonPrompt::Question { question, .. }) = step.prompt {
-                page.find("heading", question.as_str(language));
-                page.press(" ");
-            }
-            page.find("heading", step.title.as_str(language));
-            let covered_nodes = page.evaluate(COVERED_NODES);
-            assert_eq!(covered_nodes, json!([]), "{}: {width} pixels", step.trigger);
-            page.press(" ");
-        }
-        page.find("button", if is_chinese { "返回教程" } else { "Back to lesson" });
+pub(crate) fn lesson(name: &str) -> &'static Example {
+    quorate_catalog::example(name).expect("the lesson should exist").example
+}
+
+impl Page {
+    /// Waits for a step of a built-in lesson. Step numbers start at 1.
+    pub(crate) fn wait_for_step(&self, name: &str, number: usize) {
+        self.find("heading", lesson(name).steps[number - 1].title.as_str(English));
+    }
+
+    /// Waits for the question or task that precedes a step.
+    pub(crate) fn wait_for_prompt(&self, name: &str, number: usize) {
+        let prompt = lesson(name).steps[number - 1].prompt.as_ref();
+        let text =
+            prompt.and_then(|it| it.phrases().next()).expect("the step should have a prompt");
+        self.wait_for_strip(text.as_str(English));
+    }
+
+    /// Waits until the strip's main text is exactly this one.
+    pub(crate) fn wait_for_strip(&self, text: &str) {
+        let shown = "document.querySelector('.story-text')?.textContent";
+        self.wait_until(text, &format!("return {shown} === {}", json!(text)));
     }
 }
 
-/// JavaScript that lists the nodes and clients that are hidden behind the lesson card.
-const COVERED_NODES: &str = "
-    const card = document.querySelector('.story-card.is-placed')?.getBoundingClientRect();
-    if (!card) return [];
-    const overlaps = (it) => it.left < card.right && card.left < it.right
-        && it.top < card.bottom && card.top < it.bottom;
-    return [...document.querySelectorAll('#stage [data-node] .body')]
-        .filter((body) => overlaps(body.getBoundingClientRect()))
-        .map((body) => body.parentElement.dataset.node)";
+#[test]
+fn space_bar_leads_through_the_tour_to_the_next_lesson() {
+    let tour = quorate_catalog::example("raft/tour").expect("the tour should exist");
+    for (language, width, height) in [
+        (English, 1280, 800),
+        (English, 360, 740),
+        (Language::Chinese, 1280, 800),
+        (Language::Chinese, 360, 740),
+    ] {
+        let url = format!("?lang={}#/lab?preset=raft/tour", language.tag());
+        let page = PageBuilder::new(&url).size(width, height).reduced_motion().open();
+        page.wait_for_strip(tour.example.summary.as_str(language));
+        page.state();
+        let strip = page.select(".story-strip").rectangle();
+        let (_, top, _, height) = page.select(".lab-stage").rectangle();
+        assert!(top + height <= strip.1 + 1.0, "the strip covers the picture");
+        page.press(" ");
+        for step in tour.example.steps {
+            if let Some(prompt) = step.prompt.as_ref().and_then(|it| it.phrases().next()) {
+                page.wait_for_strip(prompt.as_str(language));
+                page.press(" ");
+            }
+            page.wait_for_strip(step.text.as_str(language));
+            assert_eq!(page.select(".story-strip").rectangle(), strip, "{}", step.id);
+            page.press(" ");
+        }
+        let next = tour.next().expect("a lesson should follow the tour");
+        page.wait_for_strip(next.example.summary.as_str(language));
+    }
+}
 
 #[test]
 fn lesson_resumes_after_exploring() {
     let page = PageBuilder::new("#/lab?preset=raft/three").open();
-    page.find("heading", "A requests votes");
+    page.wait_for_step("raft/three", 1);
     page.assert_accessible();
     let digest_before = page.state()["digest"].clone();
     page.find("button", "Explore freely").click();
     page.click_node_menu_item("B", "Crash");
     page.wait_for("a crash", |state| state["nodes"][1]["status"] == json!("crashed"));
     page.find("button", "Back to lesson").click();
-    page.find("heading", "A requests votes");
+    page.wait_for_step("raft/three", 1);
     assert_eq!(page.state()["digest"], digest_before, "the run should be restored");
     page.find("button", "Continue").click();
-    page.find("heading", "A is the leader of term 1");
+    page.wait_for_step("raft/three", 2);
     page.find("button", "Back").click();
-    page.find("heading", "A requests votes");
+    page.wait_for_step("raft/three", 1);
 }
 
 #[test]
-fn wrong_answer_shows_correct_answer() {
+fn wrong_answer_appears_with_its_question_and_explanation() {
     let page = PageBuilder::new("#/lab?preset=raft/election").open();
-    page.find("heading", "The first timeout starts an election");
+    page.wait_for_step("raft/election", 1);
     page.key(Key::PageDown);
-    page.find("heading", "One vote per term");
+    page.wait_for_step("raft/election", 2);
     page.key(Key::PageDown);
-    page.find("heading", "If there were several candidates, how many could be elected in term 1?");
+    page.wait_for_prompt("raft/election", 3);
     page.assert_accessible();
     page.press("1");
-    page.find("heading", "Three of five votes win the election");
+    page.wait_for_step("raft/election", 3);
     let outcome = page.select(".story-outcome").text();
-    assert!(outcome.contains("Incorrect: Two"), "{outcome}");
-    assert!(outcome.contains("Answer: One"), "{outcome}");
+    let prompt = &lesson("raft/election").steps[2].prompt;
+    let Some(LessonPrompt::Question { question, options, explanations, correct }) = prompt else {
+        panic!("the step should have a question");
+    };
+    let explanation = explanations[0].expect("a wrong answer should be explained");
+    let [question, chosen, explanation, answer] =
+        [*question, options[0], explanation, options[*correct]].map(|it| it.as_str(English));
+    assert_eq!(outcome, format!("{question} Incorrect: {chosen} {explanation} Answer: {answer}"));
 }
 
 #[test]
 fn completing_task_advances_lesson() {
     let page = PageBuilder::new("#/lab?preset=raft/re-election").open();
-    page.find("heading", "Normal operation");
+    page.wait_for_step("raft/re-election", 1);
     page.find("button", "Continue").click();
-    page.find("heading", "Crash the leader, A.");
+    page.wait_for_prompt("raft/re-election", 2);
     page.find("button", "Do it for me");
     page.find_by_prefix("image", "Node A,").click();
     page.find("menuitem", "Crash").click();
-    page.find("heading", "The leader crashes");
+    page.wait_for_step("raft/re-election", 2);
 }
 
 #[test]
 fn wrong_action_can_be_undone() {
-    // Reduced motion disables autoplay, so the title card stays visible.
+    // Reduced motion disables autoplay, so the introduction stays visible.
     let page = PageBuilder::new("#/lab?preset=raft/partition").reduced_motion().open();
     page.find("heading", "Network partition and split brain");
     page.find("button", "Continue").click();
-    page.find("heading", "B is the leader of term 1");
+    page.wait_for_step("raft/partition", 1);
     page.key(Key::PageDown);
-    page.find("heading", "Cut A and B off from the other servers.");
+    page.wait_for_prompt("raft/partition", 2);
     page.find_by_prefix("image", "Node B,").click();
     page.find("menuitem", "Isolate").click();
     page.find("heading", "The lesson cannot continue");
     page.assert_accessible();
     page.find("button", "Undo").click();
-    page.find("heading", "Cut A and B off from the other servers.");
+    page.wait_for_prompt("raft/partition", 2);
     page.find("button", "Do it for me").click();
-    page.find("heading", "The network is partitioned");
+    page.wait_for_step("raft/partition", 2);
     page.key(Key::PageUp);
-    page.find("heading", "B is the leader of term 1");
+    page.wait_for_step("raft/partition", 1);
 }
 
 /// Playback normally pauses on a violation, but in a lesson it continues to the next step.
 #[test]
 fn violation_does_not_end_lesson() {
     let page = PageBuilder::new("#/lab?preset=vs/raft-rule&stop=2").open();
-    page.find("heading", "E wins both elections");
+    page.wait_for_step("vs/raft-rule", 2);
     page.find("button", "Continue").click();
-    page.find("heading", "E overwrites entry 2");
-    page.find("button", "Finish");
+    page.wait_for_step("vs/raft-rule", 3);
+    page.find("button", "Next lesson");
 }
 
 #[test]
 fn lesson_step_can_be_embedded() {
     let page = PageBuilder::new("#/gallery").open();
     page.find_by_prefix("link", "Network partition and split brain").click(); // first click
-    page.find("heading", "B is the leader of term 1");
+    page.wait_for_step("raft/partition", 1);
     page.find("button", "Share").click(); // second click
     page.find("button", "Copy embed code").click(); // third click
     let before = page.state();
@@ -147,34 +171,6 @@ fn lesson_step_can_be_embedded() {
 }
 
 #[test]
-fn lesson_card_covers_no_node() {
-    const VISIBLE_NODES: &str = "
-        const card = document.querySelector('.story-card').getBoundingClientRect();
-        return [...document.querySelectorAll('.stage .node')]
-            .map((node) => node.getBoundingClientRect())
-            .filter((node) => node.right <= card.left || node.left >= card.right
-                || node.bottom <= card.top || node.top >= card.bottom).length";
-    for (query, width, height) in
-        [("", 1920, 1080), ("", 1280, 800), ("", 390, 844), ("?ui=slide", 1920, 1080)]
-    {
-        let url = format!("{query}#/lab?preset=raft/partition&stop=3");
-        let page = PageBuilder::new(&url).size(width, height).reduced_motion().open();
-        page.select(".story-card.is-placed");
-        page.state();
-        page.wait_until(
-            &format!("five uncovered nodes in {url} at {width} px"),
-            &format!("{VISIBLE_NODES} === 5"),
-        );
-    }
-}
-
-/// Waits until the lesson card shows this text.
-fn wait_for_card(page: &Page, text: &str) {
-    let script = format!("return document.querySelector('.story-card')?.innerText === '{text}'");
-    page.wait_until(text, &script);
-}
-
-#[test]
 fn authored_lesson_is_stored_in_link() {
     let page = PageBuilder::new(&run_fragment(IDLE_CLUSTER)).open();
     page.find("button", "Add a step here").click();
@@ -183,29 +179,29 @@ fn authored_lesson_is_stored_in_link() {
     page.wait_until("the URL to update", "return location.hash.includes('.say.')");
     let lesson_url = page.url();
     page.reload();
-    wait_for_card(&page, "B leads: 100 % sure, #1 & \"first\".");
+    page.wait_for_strip("B leads: 100 % sure, #1 & \"first\".");
     assert_eq!(page.state()["time"], json!(150));
     drop(page);
 
     let fragment = lesson_url.split_once('#').map_or("", |(_, fragment)| fragment);
     let embedded = PageBuilder::new(&format!("?embed=1#{fragment}")).size(600, 480).open();
     embedded.find("button", "Continue").click();
-    wait_for_card(&embedded, "B leads: 100 % sure, #1 & \"first\".");
+    embedded.wait_for_strip("B leads: 100 % sure, #1 & \"first\".");
     embedded.assert_accessible();
 }
 
 #[test]
 fn presentation_mode_supports_clicker() {
     let page = PageBuilder::new("#/lab?preset=raft/three").open();
-    page.find("heading", "A requests votes");
+    page.wait_for_step("raft/three", 1);
     page.find("button", "Present").click();
     let buttons = "return [...document.querySelectorAll('button')]
         .every((button) => !button.checkVisibility())";
     page.wait_until("the buttons to be hidden", buttons);
     page.key(Key::PageDown);
-    page.find("heading", "A is the leader of term 1");
+    page.wait_for_step("raft/three", 2);
     page.key(Key::PageUp);
-    page.find("heading", "A requests votes");
+    page.wait_for_step("raft/three", 1);
     page.key(Key::Escape);
     page.find("button", "Continue");
     drop(page);

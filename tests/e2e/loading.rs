@@ -90,31 +90,29 @@ fn simulator_loads_without_layout_shift() {
 }
 
 #[test]
-fn lesson_with_logs_loads_without_layout_shift() {
-    let layout = "return [...document.querySelectorAll('.stage, .side, .stage .node')]
-        .map((it) => it.getScreenCTM?.().f ?? it.offsetHeight).map(Math.round)";
-    let open = |lesson: &str| {
-        let builder = PageBuilder::new(&format!("?play=0#/lab?preset={lesson}")).phone();
-        builder.with_script(&delay_fetch("_simulator.wasm")).open()
-    };
-    let page = open("raft/figure-8");
-    page.wait_until("the nodes", "return !!document.querySelector('.first-picture .node')");
-    let first = page.evaluate(layout);
-    page.evaluate("release()");
-    page.select(".aligned");
+fn lesson_controls_work_before_the_diagrams_load() {
+    let builder = PageBuilder::new("#/lab?preset=raft/three&stop=1").reduced_motion();
+    let page = builder.with_script(&delay_fetch("_tools.wasm")).open();
     page.find_by_prefix("image", "Node A");
-    assert_eq!(page.evaluate(layout), first);
-    drop(page);
-
-    // If the URL specifies a lesson step, the preview that is shown during loading omits the nodes.
-    // Their positions depend on the lesson card for that step, which has not been rendered yet.
-    let page = open("raft/figure-8&stop=3");
-    page.wait_until("the preview", "return !!document.querySelector('.first-picture .stage')");
-    let first = page.evaluate(layout);
+    page.find("button", "Continue").click();
+    page.wait_for_step("raft/three", 2);
     page.evaluate("release()");
-    page.select(".aligned");
-    let last = page.evaluate(layout);
-    assert_eq!(first, json!([last[0], last.as_array().and_then(|it| it.last())]));
+    page.select(".lesson-picture");
+}
+
+#[test]
+fn lesson_strip_loads_without_layout_shift() {
+    let layout = "return [...document.querySelectorAll('.lab-stage, .story-strip, .story-bar')]
+        .map((it) => it.offsetHeight)";
+    for lesson in ["raft/figure-8", "raft/figure-8&stop=3"] {
+        let builder = PageBuilder::new(&format!("?play=0#/lab?preset={lesson}")).phone();
+        let page = builder.with_script(&delay_fetch("_simulator.wasm")).open();
+        page.wait_until("the nodes", "return !!document.querySelector('.first-picture .node')");
+        let first = page.evaluate(layout);
+        page.evaluate("release()");
+        page.select(".lesson-picture");
+        assert_eq!(page.evaluate(layout), first);
+    }
 }
 
 #[test]

@@ -28,6 +28,7 @@
 mod accessibility;
 mod accuracy;
 mod algorithm;
+mod animation;
 mod assignments;
 mod browser;
 mod builds;
@@ -52,6 +53,7 @@ mod hosts;
 mod initial_state;
 mod inspector;
 mod keyboard;
+mod lesson_picture;
 mod lessons;
 mod limits;
 mod links;

@@ -178,12 +178,3 @@ fn calculator_updates_on_input() {
     page.wait_for_panel_text("The read misses the write in 3 of 9 quorum pairs.");
     page.assert_accessible();
 }
-
-#[test]
-fn lesson_uses_full_width_after_lesson_with_logs() {
-    let page = PageBuilder::new("#/lab?preset=nwr/overlap&stop=1").reduced_motion().open();
-    page.select(".has-logs .side.is-open");
-    page.evaluate("location.hash = '#/lab?preset=nwr/inversion&stop=1'");
-    let is_wide = "return document.querySelector('.lab-stage').clientWidth > 0.9 * innerWidth";
-    page.wait_until("a full-width cluster view", is_wide);
-}

@@ -10,12 +10,12 @@ fn diagram_is_the_default_tab_and_has_menus() {
     let page = open(IDLE_CLUSTER);
     page.select(".side [data-element='votes/B']");
     page.assert_accessible();
-    page.select("#figure-node-C").click();
+    page.select("#protocol-node-C").click();
     page.menu_item("Crash").click();
     page.find("image", "C, crashed");
     page.wait_until("the focus", "return document.activeElement.id === 'protocol-view'");
     page.key(Key::Right);
-    page.select("#figure-node-D .fig-selection");
+    page.select("#protocol-node-D .fig-selection");
     page.key(Key::Enter);
     page.menu_item("Crash").click();
     page.find("image", "D, crashed");

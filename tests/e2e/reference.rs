@@ -50,7 +50,7 @@ fn lesson_links_a_term_to_its_concept() {
     page.wait_until("the title", "return document.title.startsWith('Split brain')");
     page.assert_accessible();
     page.evaluate("history.back()");
-    page.find("heading", "Two leaders at once");
+    page.wait_for_step("raft/partition", 3);
 }
 
 #[test]

@@ -28,19 +28,20 @@ use crate::platform::deferred::{
     Catalog, Chunk, Deferred, DeferredComponent, Loaded, UiChunk, enter, try_load_interpreter,
 };
 use crate::script_api::ScriptApi;
+use crate::simulator::animation::AnimationButtons;
 use crate::simulator::comparison::{Comparison, FaultTrack};
 use crate::simulator::custom_code::CustomCodeLabel;
-use crate::simulator::exercise::{CustomStepCard, ExercisePanel, LessonEditor, open_lesson};
+use crate::simulator::exercise::{CustomStep, ExercisePanel, LessonEditor, open_lesson};
 use crate::simulator::grid_view::{GridSummary, GridView, SpreadChart};
 use crate::simulator::handout::HandoutButtons;
-use crate::simulator::lesson::{NextLesson, PresentButton};
+use crate::simulator::lesson::{LessonDiagrams, NextLesson, PresentButton, find_sequel};
 use crate::simulator::panels::{
     AlgorithmPanel, CalculatorSection, Details, EventsPanel, HistoryPanel, InitialStateButton,
     MessagesPanel, NewRunForm, NodeSettings, PropertiesPanel, ScriptPanel, SettingsPanel,
     VerifyPanel,
 };
-use crate::simulator::protocol_view::{DiagramPanel, MainDiagram};
-use crate::simulator::sharing::{FileDrop, HistoryDialog, OpenForm, ShareButton};
+use crate::simulator::protocol_view::{DiagramPanel, LogsPanel, MainDiagram};
+use crate::simulator::sharing::{DiagramButtons, FileDrop, HistoryDialog, OpenForm, ShareButton};
 use crate::simulator::timeline::Clocks;
 use crate::simulator::toolbar::Toolbar;
 
@@ -72,6 +73,7 @@ const CATALOG: Chunk = Chunk {
         protocols: PROTOCOLS,
         comparison: side_by_side_example,
         lesson: open_lesson,
+        sequel: find_sequel,
     }),
     ..SIMULATOR
 };
@@ -147,13 +149,17 @@ fn render_catalog(part: DeferredComponent) -> Option<Html> {
         DeferredComponent::AlgorithmPanel => html! { <AlgorithmPanel /> },
         DeferredComponent::DiagramPanel => html! { <DiagramPanel /> },
         DeferredComponent::MainDiagram => html! { <MainDiagram /> },
+        DeferredComponent::LessonDiagrams => html! { <LessonDiagrams /> },
+        DeferredComponent::LogsPanel => html! { <LogsPanel /> },
         DeferredComponent::NewRunForm => html! { <NewRunForm /> },
         DeferredComponent::ScriptPanel => html! { <ScriptPanel /> },
         DeferredComponent::OpenForm => html! { <OpenForm /> },
         DeferredComponent::NextLesson => html! { <NextLesson /> },
-        DeferredComponent::CustomStep => html! { <CustomStepCard /> },
+        DeferredComponent::CustomStep => html! { <CustomStep /> },
         DeferredComponent::Exercise => html! { <ExercisePanel /> },
         DeferredComponent::LessonEditor => html! { <LessonEditor /> },
+        DeferredComponent::Animation => html! { <AnimationButtons /> },
+        DeferredComponent::DiagramExport => html! { <DiagramButtons /> },
         DeferredComponent::Handout => html! { <HandoutButtons /> },
         DeferredComponent::Assignment(part) => html! { <AssignmentChunk {part} /> },
         DeferredComponent::ScriptApi => html! { <ScriptApi /> },

@@ -9,7 +9,7 @@ use std::pin::Pin;
 use std::time::Duration;
 
 use js_sys::Promise;
-use quorate_catalog::{side_by_side_example, side_by_side_protocols};
+use quorate_catalog::{CatalogExample, side_by_side_example, side_by_side_protocols};
 use quorate_core::{AnyProtocol, Example, NodeId, Tick};
 use quorate_lesson::Lesson;
 use quorate_scenario::{ParseWarning, Scenario, uses_custom_protocol};
@@ -71,6 +71,16 @@ pub(crate) struct Catalog {
     pub(crate) comparison: FindComparison,
     /// Parses an exercise, or a link whose lesson steps contain more than plain text.
     pub(crate) lesson: fn(&Source) -> Option<OpenedLesson>,
+    /// Finds the lesson that follows the named one.
+    pub(crate) sequel: fn(&str) -> Option<Sequel>,
+}
+
+/// The lesson that follows another.
+#[derive(Clone, Copy)]
+pub(crate) struct Sequel {
+    pub(crate) example: CatalogExample,
+    /// True if both lessons are parts of one chapter of the course.
+    pub(crate) is_same_chapter: bool,
 }
 
 /// Looks up a comparison or an incident by its full name. An incident must use one of the given
@@ -365,6 +375,10 @@ pub(crate) enum DeferredComponent {
     DiagramPanel,
     /// The protocol's diagram as the main view.
     MainDiagram,
+    /// The protocol's diagrams in the picture of a lesson.
+    LessonDiagrams,
+    /// The table of all nodes' logs.
+    LogsPanel,
     /// The grid view's node counts by state.
     GridSummary,
     /// The grid view's time-series chart of node states.
@@ -401,7 +415,7 @@ pub(crate) enum DeferredComponent {
     OpenForm,
     /// The links at the end of a lesson.
     NextLesson,
-    /// The lesson card's content for a user-authored step.
+    /// The lesson strip's content for a user-authored step.
     CustomStep,
     /// The exercise or quiz panel.
     Exercise,
@@ -409,6 +423,10 @@ pub(crate) enum DeferredComponent {
     LessonEditor,
     /// The buttons that print handouts.
     Handout,
+    /// The buttons that export a lesson as a GIF.
+    Animation,
+    /// The buttons that export the protocol's diagram.
+    DiagramExport,
     /// A component from the on-demand chunk for assignments.
     Assignment(AssignmentPart),
     /// The scripting API.

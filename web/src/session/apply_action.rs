@@ -34,7 +34,10 @@ impl SessionHandle {
         // Seek to the exercise's start time if necessary. An action before that time would count as
         // part of the exercise's setup.
         self.go_to(self.exercise_start().filter(|start| self.now().clock < *start));
-        self.undoable(|| actions.into_iter().for_each(|action| self.apply_one(action)));
+        self.undoable(|| {
+            self.run_pending_event();
+            actions.into_iter().for_each(|action| self.apply_one(action));
+        });
         self.publish_change(change);
     }
 

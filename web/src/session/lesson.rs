@@ -3,14 +3,16 @@
 use std::rc::Rc;
 
 use quorate_core::time::SECOND;
-use quorate_core::{NodeId, Table, Tick};
-use quorate_lesson::{Lesson, LessonPlayer, RunSide, TimedStep};
+use quorate_core::{NodeId, Tick};
+use quorate_lesson::{Lesson, LessonPlayer, Pace, RunSide, TimedStep};
 use quorate_scenario::Annotation;
 use quorate_scenario::limits::NODES_MAX;
-use quorate_simulator::{Action, Event, EventKind, Timeline};
+use quorate_simulator::{Action, Event, EventKind, Run, Timeline};
 
 use super::lesson_state::{Blocker, ContinueOutcome, LessonState, RunPositions, ShownStep};
+use super::transition::Transition;
 use super::{Session, SessionHandle};
+use crate::state::Pacing;
 
 /// The maximum delay that a user action may add to a lesson, for example by forcing a new election.
 const DELAY_MAX: Tick = 10 * SECOND;
@@ -59,7 +61,7 @@ impl SessionHandle {
         self.lesson_matches(Lesson::mentions_commands)
     }
 
-    /// True if the active lesson shows logs side by side.
+    /// True if the active lesson's author asked for the logs.
     pub(crate) fn lesson_shows_logs(&self) -> bool {
         self.lesson_matches(Lesson::shows_logs)
     }
@@ -78,12 +80,6 @@ impl SessionHandle {
         self.first().read(|session| session.lesson.as_ref().map_or((0, 0), LessonState::progress))
     }
 
-    /// True if any step of the lesson asks the user to perform an action.
-    pub(crate) fn requests_actions(&self) -> bool {
-        self.first()
-            .read(|session| session.lesson.as_ref().is_some_and(LessonState::requests_actions))
-    }
-
     /// The action that the lesson is waiting for, if any.
     pub(crate) fn requested_action(&self) -> Option<Action> {
         self.first().read(|session| session.lesson.as_ref()?.requested_action().cloned())
@@ -94,13 +90,16 @@ impl SessionHandle {
         self.first().read(|session| session.lesson.as_ref()?.shown_step())
     }
 
-    /// If the current step explains a node's decision, returns the fields that the node compared.
-    pub(crate) fn decision(&self) -> Option<Table> {
-        let shown_step = self.current_step()?;
-        let lesson =
-            self.first().read(|session| session.lesson.as_ref().map(LessonState::lesson))?;
-        let side = self.sessions().find(|side| side.side() == shown_step.side())?;
-        side.read(|session| lesson.decision(&shown_step.triggered_step, session.world()))
+    /// Sets how the lesson moves from one step to the next.
+    pub(crate) fn set_pacing(&self, pacing: Pacing) {
+        self.first().session().borrow_mut().pacing = pacing;
+    }
+
+    /// True while the lesson fast-forwards.
+    pub(crate) fn is_skipping(&self) -> bool {
+        self.first().read(|session| {
+            session.lesson.as_ref().is_some_and(|it| it.transition.is_skipping(session.pacing))
+        })
     }
 
     /// Advances playback like [`Session::run`], up to the next lesson step or breakpoint.
@@ -118,6 +117,9 @@ impl SessionHandle {
         let run = |session: &mut Session| session.run(real_ms, speed, in_budget);
         let Some(second) = first.other_session() else {
             let has_advanced = first.update_silently(run);
+            if self.current_step().is_some() {
+                self.seek_to_step();
+            }
             self.record_position();
             return has_advanced;
         };
@@ -135,19 +137,44 @@ impl SessionHandle {
         let is_triggered = !is_at_step && state.as_mut().is_some_and(advance_second);
         first.session().borrow_mut().lesson = state;
         if is_triggered || is_at_step {
-            // Move both runs to the end of this tick, because positions within a tick are not
-            // comparable across runs.
-            let triggered_session = if is_triggered { &second } else { &first };
-            let clock = triggered_session.read(|session| session.world().now());
-            self.sessions().for_each(|side| side.session().borrow_mut().seek(clock));
-            first.update_silently(|session| {
-                if let Some(state) = &mut session.lesson {
-                    state.update_step_position(&session.timeline);
-                }
-            });
+            self.seek_to_step();
         } else {
             first.update_silently(|_| ());
         }
+        self.record_position();
+        true
+    }
+
+    /// Moves the runs to the moment that the latest step shows.
+    fn seek_to_step(&self) {
+        let Some(step) = self.first().read(|it| it.lesson.as_ref()?.step_position()) else {
+            return;
+        };
+        for side in self.sessions() {
+            let session = &mut *side.session().borrow_mut();
+            let is_before = step.stops_before && step.side == side.side();
+            if is_before || self.other_session().is_none() {
+                let events = step.events.saturating_sub(is_before.into());
+                session.timeline.seek_position(events, step.clock);
+                session.cancel_seek();
+            } else {
+                // Positions within a tick are not comparable across runs, so go to its end.
+                session.seek(step.clock);
+            }
+        }
+        self.record_position();
+    }
+
+    /// If the lesson has paused just before a step's event, runs that event and returns true. The
+    /// step already counts as reached, so later triggers and actions must come after its event.
+    pub(super) fn run_pending_event(&self) -> bool {
+        let step = self.first().read(|it| it.lesson.as_ref()?.step_position());
+        let Some(step) = step.filter(|step| step.stops_before) else { return false };
+        let is_pending = |side: &Self| {
+            side.side() == step.side && side.read(|it| it.world().events() + 1 == step.events)
+        };
+        let Some(side) = self.sessions().find(is_pending) else { return false };
+        side.session().borrow_mut().timeline.seek_position(step.events, step.clock);
         self.record_position();
         true
     }
@@ -171,11 +198,14 @@ impl SessionHandle {
             Some(ContinueOutcome::Ask | ContinueOutcome::End) => false,
             Some(ContinueOutcome::Act(action)) => {
                 first.act_for_lesson(action);
-                self.look_ahead();
                 self.current_step().is_none()
             }
             Some(ContinueOutcome::Run) => {
+                self.run_pending_event();
                 let is_triggered = first.update_silently(Session::check_step_trigger);
+                if is_triggered {
+                    self.seek_to_step();
+                }
                 self.look_ahead();
                 !is_triggered
             }
@@ -210,23 +240,34 @@ impl SessionHandle {
         if self.unblock() {
             return;
         }
-        let first = self.first();
-        let current_step =
-            first.session().borrow_mut().lesson.as_mut().and_then(LessonState::go_back);
-        if let Some((events, clock)) = current_step {
-            let is_single_run = first.other_session().is_none();
-            for side in self.sessions() {
-                let session = &mut *side.session().borrow_mut();
-                if is_single_run {
-                    session.timeline.seek_position(events, clock);
-                    session.cancel_seek();
-                } else {
-                    session.seek(clock);
-                }
-            }
-        }
-        self.record_position();
+        self.first().session().borrow_mut().lesson.iter_mut().for_each(LessonState::go_back);
+        self.seek_to_step();
         self.publish();
+    }
+
+    /// True if time has passed in the current or latest transition.
+    pub(crate) fn can_replay(&self) -> bool {
+        self.first().read(|session| {
+            let state = session.lesson.as_ref().filter(|state| !state.is_blocked());
+            state.is_some_and(|state| state.transition_start() < session.timeline.clock())
+        })
+    }
+
+    /// Rewinds to the start of that transition. Returns whether playback should resume.
+    pub(crate) fn replay_transition(&self) -> bool {
+        if !self.can_replay() {
+            return false;
+        }
+        if let Some(state) = &mut self.first().session().borrow_mut().lesson {
+            state.restart_transition();
+        }
+        if self.progress().0 == 0 {
+            self.update_silently(|session| session.seek(0));
+            self.record_position();
+        } else {
+            self.seek_to_step();
+        }
+        self.continue_lesson()
     }
 
     /// Jumps to the step at `position`, applying any actions that earlier steps request.
@@ -310,9 +351,12 @@ impl SessionHandle {
         self.publish();
     }
 
-    /// Predicts the time of the next step. The prediction is skipped in the grid view, where it
-    /// would be as expensive as playback itself.
+    /// Predicts the time of the next step, and plans the motion to it. The prediction is skipped in
+    /// the grid view, where it would be as expensive as playback itself.
     fn look_ahead(&self) {
+        if self.current_step().is_some() {
+            return;
+        }
         let first = self.first();
         let now = first.read(Session::now).clock;
         let Some(state) = first.read(|session| session.lesson.clone()) else { return };
@@ -326,7 +370,17 @@ impl SessionHandle {
             }
             None => None,
         };
-        first.session().borrow_mut().lesson.iter_mut().for_each(|it| it.set_wait_span(now, next));
+        let transition = next.map(|next| {
+            let pace = Pace::new(self.runs_from_now(), now, next, &lesson.staging(position));
+            Transition::new(pace, now, next)
+        });
+        if let Some(state) = &mut first.session().borrow_mut().lesson {
+            state.transition = transition.unwrap_or_default();
+        }
+    }
+
+    fn runs_from_now(&self) -> Vec<Run> {
+        self.first().sessions().map(|side| side.read(|it| it.timeline.run_from_now())).collect()
     }
 
     /// Creates a lesson player that runs the rest of the lesson, applying each requested action.
@@ -337,15 +391,13 @@ impl SessionHandle {
         until: Tick,
     ) -> LessonPlayer<'a> {
         let first = self.first();
-        let sides = [Some(first.clone()), first.other_session()];
-        let runs = sides.iter().flatten().map(|side| side.read(|it| it.timeline.run_from_now()));
         let is_second = lesson.side(position) == RunSide::Second;
         let triggering_session = first.other_session().filter(|_| is_second).unwrap_or(first);
         let latest = triggering_session.read(|session| latest_event(&session.timeline).cloned());
         LessonPlayer::from_step(
             lesson,
             position,
-            runs.collect(),
+            self.runs_from_now(),
             latest.as_ref(),
             until,
             LOOK_AHEAD_EVENTS,
@@ -440,8 +492,14 @@ impl SessionHandle {
             ChangeKind::LessonAction => {}
         }
         state.run_positions = run_positions;
+        first.session().borrow_mut().lesson = Some(state.clone());
+        let was_before_event = self.run_pending_event();
         state.set_blocker(self.find_blocker(&state));
         first.session().borrow_mut().lesson = Some(state);
+        if was_before_event {
+            self.seek_to_step();
+        }
+        self.look_ahead();
     }
 
     /// Replays the lesson from the start to find the steps that precede the playback position.
@@ -463,9 +521,10 @@ impl SessionHandle {
             // printed handout.
             lesson_player = lesson_player.limited_to(super::start::EVENTS_MAX);
         }
-        let reached_steps: Vec<_> = lesson_player
-            .take_while(|current_step| second.is_some() || current_step.events <= events)
-            .collect();
+        let is_reached =
+            |it: &TimedStep| it.events <= events + u64::from(lesson.stops_before(it.step.index));
+        let reached_steps: Vec<_> =
+            lesson_player.take_while(|step| second.is_some() || is_reached(step)).collect();
         // The lesson still counts as paused at a step if every event since that step is an action.
         let only_actions_since = |current_step: &TimedStep| {
             let is_action = |event: &Event| matches!(event.kind, EventKind::Action(_));

@@ -6,6 +6,7 @@ use quorate_core::{LessonPrompt, NodeId, Tick};
 use quorate_lesson::{Lesson, RunSide, StepText, TimedStep, TriggeredStep};
 use quorate_simulator::{Action, Timeline, Timestamp};
 
+use super::transition::Transition;
 use crate::state::Side;
 
 /// The state of an active lesson. Playback pauses at each step.
@@ -19,10 +20,7 @@ pub(crate) struct LessonState {
     phase: Phase,
     /// The user's answer to the next step's question.
     user_answer: Option<usize>,
-    /// The time at which the user resumed the lesson, and the predicted time of the next step.
-    wait_span: Option<(Tick, Tick)>,
-    /// True if the user is fast-forwarding to the next step.
-    is_fast_forwarding: bool,
+    pub(super) transition: Transition,
     /// Set if a user action has made a remaining step unreachable.
     blocker: Option<Blocker>,
     /// True if the user has applied no actions other than those in the lesson's scenario.
@@ -35,9 +33,27 @@ pub(crate) struct LessonState {
 /// The position of each run: the branch, the event count and the time.
 pub(super) type RunPositions = [Option<(usize, u64, Tick)>; 2];
 
+/// The point at which a step triggered.
+#[derive(Clone, Copy)]
+pub(super) struct StepPosition {
+    pub(super) side: Side,
+    /// The event count of that side, including the triggering event.
+    pub(super) events: u64,
+    pub(super) clock: Tick,
+    /// True if the step is shown just before the triggering event.
+    pub(super) stops_before: bool,
+}
+
+const fn side_of(step: &TriggeredStep) -> Side {
+    match step.side {
+        RunSide::First => Side::First,
+        RunSide::Second => Side::Second,
+    }
+}
+
 #[derive(Clone)]
 struct ReachedStep {
-    /// The event count when the step triggered.
+    /// The event count of the run that triggered the step.
     events: u64,
     clock: Tick,
     triggered_step: TriggeredStep,
@@ -78,13 +94,6 @@ pub(super) enum ContinueOutcome {
     End,
 }
 
-/// The maximum wait for the next step, in wall-clock milliseconds.
-const WAIT_MS_MAX: f64 = 4_000.0;
-/// The maximum wait when fast-forwarding.
-const FAST_FORWARD_MS: f64 = 300.0;
-/// The fast-forward factor if the time of the next step is unknown.
-const FAST_FORWARD_FACTOR: f64 = 20.0;
-
 /// The step at which the lesson is paused.
 #[derive(Clone, Debug)]
 pub(crate) struct ShownStep {
@@ -108,10 +117,7 @@ pub(crate) struct ShownStep {
 impl ShownStep {
     /// The side of the comparison that the step refers to.
     pub(crate) const fn side(&self) -> Side {
-        match self.triggered_step.side {
-            RunSide::First => Side::First,
-            RunSide::Second => Side::Second,
-        }
+        side_of(&self.triggered_step)
     }
 
     /// True if the lesson is waiting for the user to perform an action.
@@ -137,8 +143,7 @@ impl LessonState {
             steps: Vec::new(),
             phase,
             user_answer: None,
-            wait_span: None,
-            is_fast_forwarding: false,
+            transition: Transition::default(),
             blocker: None,
             follows_scenario: true,
             run_positions,
@@ -160,10 +165,14 @@ impl LessonState {
         self.steps.len()
     }
 
-    /// Records the current time and the predicted time of the next step, if known.
-    pub(super) fn set_wait_span(&mut self, now: Tick, next: Option<Tick>) {
-        self.is_fast_forwarding = false;
-        self.wait_span = next.map(|next| (now, next));
+    /// The position of the latest step.
+    pub(super) fn step_position(&self) -> Option<StepPosition> {
+        self.steps.last().map(|step| StepPosition {
+            side: side_of(&step.triggered_step),
+            events: step.events,
+            clock: step.clock,
+            stops_before: self.lesson.stops_before(step.triggered_step.index),
+        })
     }
 
     /// The run in which the next step triggers.
@@ -174,16 +183,6 @@ impl LessonState {
     /// The time of the next step, if that step triggers at a fixed time instead of on an event.
     pub(super) fn next_step_time(&self) -> Option<Timestamp> {
         self.lesson.time(self.steps.len()).map(|(at, _)| at)
-    }
-
-    /// The speed multiplier needed to reach the next step within the maximum wait. A predicted step
-    /// time in the past is ignored, because a user action must have invalidated it.
-    pub(super) fn speed_multiplier(&self, clock: Tick, speed: f64) -> f64 {
-        let wait_ms = |(from, to): (Tick, Tick)| to.saturating_sub(from) as f64 / 1_000.0 / speed;
-        let wait_ms_max = if self.is_fast_forwarding { FAST_FORWARD_MS } else { WAIT_MS_MAX };
-        let wait_span = self.wait_span.filter(|(_, to)| clock < *to);
-        let default_factor = if self.is_fast_forwarding { FAST_FORWARD_FACTOR } else { 1.0 };
-        wait_span.map_or(default_factor, |wait_span| (wait_ms(wait_span) / wait_ms_max).max(1.0))
     }
 
     /// The step at which the lesson is paused, if any.
@@ -270,11 +269,10 @@ impl LessonState {
         self.phase = Phase::Explaining;
     }
 
-    /// Records this run's event count and time in the latest step. Used when the other run
-    /// triggered the step.
-    pub(super) fn update_step_position(&mut self, timeline: &Timeline) {
+    /// Moves the latest step to a time after its event.
+    pub(super) fn postpone_step(&mut self, clock: Tick) {
         if let Some(last) = self.steps.last_mut() {
-            (last.events, last.clock) = (timeline.world().events(), timeline.clock());
+            last.clock = clock;
         }
     }
 
@@ -292,7 +290,6 @@ impl LessonState {
             })
             .collect();
         self.user_answer = None;
-        self.wait_span = None;
         let all_reached = self.steps.len() == self.lesson.len();
         self.phase = if is_at_step || all_reached {
             Phase::Explaining
@@ -319,11 +316,6 @@ impl LessonState {
         (self.steps.len(), self.lesson.len())
     }
 
-    /// True if any step asks the user to perform an action.
-    pub(super) fn requests_actions(&self) -> bool {
-        (0..self.lesson.len()).any(|position| self.lesson.requested_action(position).is_some())
-    }
-
     /// The action that the lesson is waiting for, if any.
     pub(super) fn requested_action(&self) -> Option<&Action> {
         (self.phase == Phase::Prompting)
@@ -338,7 +330,7 @@ impl LessonState {
 
     /// Fast-forwards to the next step.
     pub(super) const fn fast_forward(&mut self) {
-        self.is_fast_forwarding = true;
+        self.transition.is_fast_forwarding = true;
     }
 
     /// Continues past the current step, or skips its question.
@@ -359,16 +351,29 @@ impl LessonState {
         ContinueOutcome::Run
     }
 
-    /// Goes back to the previous step or, during playback, to the last step reached. Returns that
-    /// step's event count and time.
-    pub(super) fn go_back(&mut self) -> Option<(u64, Tick)> {
+    /// Goes back to the previous step or, during playback, to the last step reached.
+    pub(super) fn go_back(&mut self) {
         if self.phase == Phase::Explaining && self.steps.len() > 1 {
             self.steps.pop();
         }
-        let last = self.steps.last()?;
-        self.user_answer = None;
-        self.phase = Phase::Explaining;
-        Some((last.events, last.clock))
+        if !self.steps.is_empty() {
+            self.user_answer = None;
+            self.phase = Phase::Explaining;
+        }
+    }
+
+    /// The time at which the current or latest transition began.
+    pub(super) fn transition_start(&self) -> Tick {
+        let skipped = usize::from(self.phase != Phase::Playing);
+        self.steps.iter().nth_back(skipped).map_or(0, |step| step.clock)
+    }
+
+    /// Returns to the start of that transition. Its question is not asked again.
+    pub(super) fn restart_transition(&mut self) {
+        if self.phase != Phase::Playing {
+            self.user_answer = self.steps.pop().and_then(|step| step.user_answer);
+        }
+        self.phase = Phase::Playing;
     }
 }
 

@@ -16,15 +16,17 @@ mod narration;
 mod open;
 mod playback;
 mod properties;
+mod scene;
 mod seek;
 mod start;
 mod task;
+mod transition;
 mod undo;
 
 use quorate_core::{Bugs, Meta, NodeId, NodeView, ProtocolSource, Status, Tick};
 use quorate_scenario::Scenario;
 use quorate_scenario::limits::NODES_MAX;
-use quorate_simulator::{Action, Timeline, World};
+use quorate_simulator::{Timeline, World};
 
 pub(crate) use breakpoints::Breakpoints;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -39,10 +41,11 @@ pub(crate) use lesson_state::{Blocker, ShownStep};
 pub(crate) use open::open_with;
 pub(crate) use open::{OpenedSession, open, open_without_catalog};
 pub(crate) use properties::has_occurred;
+pub(crate) use scene::Scene;
 pub(crate) use start::LEAD_IN_TO_VIOLATION;
 use undo::{SessionSnapshot, UndoHistory};
 
-use crate::state::Citation;
+use crate::state::{Citation, Pacing};
 
 /// An interactive simulation run.
 pub(crate) struct Session {
@@ -59,6 +62,7 @@ pub(crate) struct Session {
     revision_opened: Option<u64>,
     /// The active lesson, if any. In a comparison, the first session owns it.
     lesson: Option<LessonState>,
+    pacing: Pacing,
     /// The run, lesson state and undo history that were saved when the user left the lesson.
     suspended_lesson: Option<Box<(SessionSnapshot, UndoHistory)>>,
     undo_history: UndoHistory,
@@ -161,12 +165,6 @@ impl Session {
     /// True if this session owns an active lesson.
     pub(crate) const fn has_lesson(&self) -> bool {
         self.lesson.is_some()
-    }
-
-    /// True if the run starts by setting a node's initial durable state.
-    pub(crate) fn has_initial_state(&self) -> bool {
-        let first = self.opened_scenario.actions.first();
-        first.is_some_and(|it| matches!(it.action, Action::InitialDisk { .. }))
     }
 
     /// True if the run is in manual mode, in which the user delivers each message and fires each

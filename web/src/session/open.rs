@@ -29,9 +29,7 @@ impl OpenedSession {
 
     /// The action that configures the UI for this session.
     pub(crate) fn action(&self) -> AppAction {
-        let (has_lesson, shows_logs) =
-            (self.session.has_active_lesson(), self.session.lesson_shows_logs());
-        AppAction::Opened { speed: self.speed, has_lesson, shows_logs }
+        AppAction::Opened { speed: self.speed, has_lesson: self.session.has_active_lesson() }
     }
 }
 

@@ -12,11 +12,10 @@ impl Session {
     /// Returns whether simulated time advanced. Always returns false during a seek.
     pub(crate) fn run(&mut self, real_ms: f64, speed: f64, in_budget: impl Fn() -> bool) -> bool {
         let clock = self.timeline.clock();
-        let multiplier = self
-            .lesson
-            .as_ref()
-            .map_or(1.0, |lesson_state| lesson_state.speed_multiplier(clock, speed));
-        self.tick_remainder += real_ms * speed * multiplier * 1_000.0;
+        self.tick_remainder += match &mut self.lesson {
+            Some(lesson) => lesson.transition.advance(clock, real_ms, speed, self.pacing),
+            None => real_ms * speed * 1_000.0,
+        };
         let span = self.tick_remainder.floor().max(0.0);
         self.tick_remainder -= span;
         if span < 1.0 || self.pending_seek.is_some() {
@@ -73,7 +72,7 @@ impl Session {
         let is_triggered = lesson_state.check_trigger(RunSide::First, &self.timeline);
         if is_triggered && is_overdue {
             // Do not rewind to the event, because it precedes the previous lesson step.
-            lesson_state.update_step_position(&self.timeline);
+            lesson_state.postpone_step(self.timeline.clock());
         } else if is_triggered {
             // The clock may have advanced past the event during this frame.
             self.timeline.seek_event(self.world().events());

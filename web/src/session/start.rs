@@ -9,6 +9,7 @@ use super::Session;
 use super::budget::{self, SeekPurpose};
 use super::undo::UndoHistory;
 use crate::platform::browser;
+use crate::state::Pacing;
 
 /// The maximum number of events to simulate when looking for a new run's first marked event.
 pub(super) const EVENTS_MAX: u64 = 60_000;
@@ -38,6 +39,7 @@ impl Session {
             stall_reason: None,
             revision_opened: None,
             lesson: None,
+            pacing: Pacing::default(),
             suspended_lesson: None,
             undo_history: UndoHistory::default(),
             exercise_start: None,

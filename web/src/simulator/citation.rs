@@ -41,7 +41,9 @@ pub(crate) fn step_link(sim: &SimulatorContext) -> Option<Html> {
     let is_trigger_rule =
         |id| step.trigger.split(|it: char| !it.is_alphanumeric() && it != '_').any(|it| it == id);
     let citation = sim.session.read(|session| {
-        let event = session.timeline().window().find(session.world().events())?;
+        // The window also holds the event that a step pauses before.
+        let number = session.world().events() + u64::from(step.stops_before);
+        let event = session.timeline().window().find(number)?;
         let event = Some(event).filter(|event| event.timestamp.tick == session.now().clock)?;
         let trigger_citation = session.cite(event, |_, fired| is_trigger_rule(fired.rule.id));
         trigger_citation
@@ -55,9 +57,9 @@ pub(crate) fn step_link(sim: &SimulatorContext) -> Option<Html> {
     })
 }
 
-/// Returns true if the page has a side panel. Embedded views and comparison lessons do not.
-fn has_side_panel(sim: &SimulatorContext) -> bool {
+/// Returns true if the page has a side panel. Embeds, comparison lessons and the course do not.
+pub(crate) fn has_side_panel(sim: &SimulatorContext) -> bool {
     let is_comparison_lesson =
         sim.session.has_active_lesson() && sim.session.other_session().is_some();
-    !sim.app.presentation.is_embedded() && !is_comparison_lesson
+    !sim.app.presentation.is_embedded() && !is_comparison_lesson && !sim.app.route.is_course()
 }

@@ -88,12 +88,12 @@ impl SimulatorContext {
     }
 
     /// Continues the lesson from the current step, or skips to the next step if the lesson is
-    /// already playing. In presentation mode, any hidden answer or takeaway on the lesson card is
+    /// already playing. In presentation mode, any hidden answer or takeaway in the lesson strip is
     /// revealed first, and the lesson does not advance.
     pub(crate) fn continue_lesson(&self) {
         // Built-in and custom steps store their state separately but use the same markup, so query
         // the DOM for hidden content.
-        if self.is_presenting() && browser::has_element(".story-card .is-concealed") {
+        if self.is_presenting() && browser::has_element(".story-strip .is-concealed") {
             let step = self.session.current_step().map(|current| current.triggered_step.index);
             return self.app.dispatch(AppAction::Reveal(step));
         }

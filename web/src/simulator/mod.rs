@@ -2,19 +2,20 @@
 //!
 //! - `cluster_view` shows individual nodes and messages, and `grid_view` shows large clusters.
 //!   `rendering` draws the cluster view without Yew, because the view changes on every frame.
-//! - `protocol_view` shows the protocol's own diagram.
+//! - `protocol_view` shows the protocol's own diagram, and `diagram_surface` makes it interactive.
 //! - `timeline`, `toolbar` and `panels` surround the view. `actions` defines the faults and
 //!   client requests offered by their menus and buttons.
 //! - `lesson` and `exercise` implement lessons and graded tasks, and `bug_demo` demonstrates an
 //!   injectable bug.
 //! - `comparison` shows two protocols side by side, and `sharing` exports and imports runs.
-//! - `handout` prints lessons and exercises.
+//! - `handout` prints lessons and exercises, and `animation` exports lessons as GIFs.
 //! - `context` gives the components access to the session, and `use_simulation` drives playback.
 //! - `custom_code` indicates when a run uses a custom protocol.
 //! - `demo` configures the cluster view on the home page.
 //! - `citation` links the narration and lessons to the Algorithm tab.
 
 pub(crate) mod actions;
+pub(crate) mod animation;
 pub(crate) mod bug_demo;
 mod citation;
 pub(crate) mod cluster_view;
@@ -22,6 +23,7 @@ pub(crate) mod comparison;
 pub(crate) mod context;
 pub(crate) mod custom_code;
 pub(crate) mod demo;
+mod diagram_surface;
 pub(crate) mod exercise;
 pub(crate) mod grid_view;
 pub(crate) mod handout;

@@ -1,33 +1,18 @@
 //! The protocol's own diagram, in the side panel or swapped with the cluster view.
 
-use std::cell::RefCell;
-use std::rc::Rc;
-
-use gloo::utils::document;
-use quorate_core::NodeId;
 use quorate_diagram::{ProtocolDiagram, ProtocolDiagramOptions};
-use web_sys::Element;
-use yew::{
-    Callback, Html, KeyboardEvent, MouseEvent, TargetCast, component, html, use_effect_with,
-    use_mut_ref, use_node_ref,
-};
+use yew::{Callback, Html, component, html, use_node_ref};
 
 use crate::navigation::set_main_view;
-use crate::platform::browser::svg::ShapeElement;
-use crate::platform::browser::{self, use_element_size};
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::Session;
 use crate::simulator::cluster_view::{
-    ActionMenu, ClusterView, can_swap, handle_shortcut, is_swapped, main_view_position, next_focus,
-    shows_toolbar, use_shortcuts,
+    ActionMenu, ClusterView, can_swap, is_swapped, shows_toolbar, use_shortcuts,
 };
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::state::{AppAction, MainView, MenuTarget, Selection};
+use crate::simulator::diagram_surface::{Draw, Drawing, use_surface};
+use crate::state::MainView;
 use crate::text::protocol_view as texts;
-
-const HOST_ID: &str = "protocol-view";
-const TEXT_ID: &str = "protocol-view-text";
-const ID_PREFIX: &str = "figure-";
 
 /// The first tab of the side panel: the view that is not the main one, and the swap button.
 #[component]
@@ -70,161 +55,44 @@ pub(crate) fn MainDiagram() -> Html {
             if sim.session.read(Session::custom_source).is_some() {
                 <Deferred part={DeferredComponent::CustomCodeLabel} />
             }
-            if sim.app.menu.is_some() {
+            if sim.app.menu.is_some() && sim.is_active() {
                 <ActionMenu />
             }
         </>
     }
 }
 
-/// The SVG, which changes on every frame and is therefore updated without Yew.
-#[derive(Default)]
-struct Surface {
-    svg: Option<ShapeElement>,
-    targets: Vec<Selection>,
-    description: Vec<String>,
-    /// True while a menu that was opened from the diagram is open.
-    owns_menu: bool,
-}
-
-impl Surface {
-    fn draw(&mut self, session: &Session, options: ProtocolDiagramOptions) {
-        let Some(svg) = self.svg.as_mut().filter(|_| options.width > 0.0) else { return };
-        let timeline = session.timeline();
-        let describe = quorate_catalog::diagrams(session.meta().id);
-        let drawing = ProtocolDiagram::new(
-            describe,
-            timeline.world(),
-            timeline.diagram_record(),
-            timeline.clock(),
-            options,
-        );
-        svg.update(&drawing.shape);
-        self.targets = drawing.targets;
-        self.description = drawing.description;
-    }
-
-    fn open_menu(&mut self, sim: &SimulatorContext, target: Selection, window_position: [i32; 2]) {
-        self.owns_menu = true;
-        sim.app.dispatch(AppAction::OpenMenu(
-            MenuTarget::Selection(target),
-            main_view_position(window_position),
-        ));
-    }
-}
-
 #[component]
 fn ProtocolView() -> Html {
     let sim = use_simulator();
-    let host = use_node_ref();
-    let surface =
-        use_mut_ref(|| Surface { svg: ShapeElement::root(ID_PREFIX), ..Surface::default() });
+    use_surface(&sim, ["protocol-", "second-protocol-"], draw(&sim, false))
+}
+
+/// The Logs tab: the diagram's table of all nodes, without the other panels.
+#[component]
+pub(crate) fn LogsPanel() -> Html {
+    let sim = use_simulator();
+    let surface = use_surface(&sim, ["logs-"; 2], draw(&sim, true));
+    html! { <div class="logs-panel">{ surface }</div> }
+}
+
+fn draw(sim: &SimulatorContext, main_only: bool) -> Draw {
     let options = ProtocolDiagramOptions {
-        width: use_element_size(&host).map_or(0.0, |(width, _)| width.into()),
         language: sim.language(),
         selection: sim.selection(),
         animates: sim.app.animates(),
+        main_only,
+        ..ProtocolDiagramOptions::default()
     };
-    sim.session.read(|session| surface.borrow_mut().draw(session, options));
-    let shared = Rc::clone(&surface);
-    use_effect_with((options, sim.renderer.clone()), move |(_, renderer)| {
-        let draw: Rc<dyn Fn(&Session)> =
-            Rc::new(move |session| shared.borrow_mut().draw(session, options));
-        renderer.set_diagram_renderer(&draw);
-        move || drop(draw)
-    });
-    let shared = Rc::clone(&surface);
-    use_effect_with(sim.app.menu.is_some(), move |is_open| {
-        if !is_open && std::mem::take(&mut shared.borrow_mut().owns_menu) {
-            browser::focus(HOST_ID);
-        }
-    });
-    let onclick = onclick(&sim, &surface);
-    let oncontextmenu = onclick.clone();
-    let onkeydown = onkeydown(&sim, &surface);
-    let surface = surface.borrow();
-    let active =
-        element_id(options.selection).filter(|_| surface.targets.contains(&options.selection));
-    html! {
-        <>
-            <div class="protocol-view" id={HOST_ID} ref={host} tabindex="0" role="application"
-                aria-label={sim.accessible_name(&texts::NAME)} aria-describedby={TEXT_ID}
-                aria-activedescendant={active} {oncontextmenu} {onclick} {onkeydown}>
-                { for surface.svg.as_ref().map(ShapeElement::html) }
-            </div>
-            <p id={TEXT_ID} hidden=true>{ surface.description.join("; ") }</p>
-        </>
-    }
-}
-
-fn element_id(target: Selection) -> Option<String> {
-    Some(format!("{ID_PREFIX}{}", target.shape_id()?))
-}
-
-fn onclick(sim: &SimulatorContext, surface: &Rc<RefCell<Surface>>) -> Callback<MouseEvent> {
-    let sim = sim.clone();
-    let surface = Rc::clone(surface);
-    Callback::from(move |event: MouseEvent| {
-        let element = event.target_dyn_into::<Element>();
-        let id =
-            element.and_then(|it| it.closest("[data-target]").ok()??.get_attribute("data-target"));
-        let target = surface.borrow().targets.iter().copied().find(|it| it.shape_id() == id);
-        match target {
-            Some(Selection::Node(node)) if event.shift_key() => {
-                sim.app.dispatch(AppAction::TogglePartition(node));
-            }
-            Some(target) => {
-                event.prevent_default();
-                sim.app.dispatch(AppAction::Select(target));
-                surface.borrow_mut().open_menu(&sim, target, [event.client_x(), event.client_y()]);
-            }
-            None => sim.app.dispatch(AppAction::Select(Selection::Nothing)),
-        }
-    })
-}
-
-/// The keys work as in the cluster view.
-fn onkeydown(sim: &SimulatorContext, surface: &Rc<RefCell<Surface>>) -> Callback<KeyboardEvent> {
-    let sim = sim.clone();
-    let surface = Rc::clone(surface);
-    Callback::from(move |event: KeyboardEvent| {
-        let selected = sim.selection();
-        match event.key().as_str() {
-            _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
-            key @ ("ArrowRight" | "ArrowLeft" | "ArrowUp" | "ArrowDown" | "Home" | "End") => {
-                // Selecting a node also brings it out of a merged row.
-                let count = sim.session.read(|session| session.world().processes().len() as u16);
-                let nodes = (0..count).map(|index| Selection::Node(NodeId::new(index))).collect();
-                let messages = surface
-                    .borrow()
-                    .targets
-                    .iter()
-                    .copied()
-                    .filter(|it| it.node().is_none())
-                    .collect();
-                sim.app.dispatch(AppAction::Select(next_focus(
-                    &[nodes, messages, Vec::new()],
-                    selected,
-                    key,
-                )));
-            }
-            "Enter" => {
-                let Some(element) =
-                    element_id(selected).and_then(|id| document().get_element_by_id(&id))
-                else {
-                    return;
-                };
-                let bounds = element.get_bounding_client_rect();
-                surface.borrow_mut().open_menu(
-                    &sim,
-                    selected,
-                    [bounds.left() as i32, bounds.bottom() as i32],
-                );
-            }
-            key if sim.app.has_shortcuts()
-                && handle_shortcut(&sim, selected, key, event.shift_key()) => {}
-            _ => return,
-        }
-        event.prevent_default();
+    Box::new(move |session, size| {
+        let timeline = session.timeline();
+        let ProtocolDiagram { shape, targets, description, .. } = ProtocolDiagram::new(
+            quorate_catalog::diagrams(session.meta().id),
+            timeline.world(),
+            timeline.diagram_record(),
+            timeline.clock(),
+            ProtocolDiagramOptions { width: size.width, ..options },
+        );
+        Drawing { shape, targets, description }
     })
 }

@@ -16,6 +16,7 @@ use crate::state::AppAction;
 #[hook]
 pub(crate) fn use_simulation(sim: &SimulatorContext, view: &NodeRef) {
     let (is_in_view, page_is_visible) = (use_is_in_view(view, true), use_page_is_visible());
+    sim.session.set_pacing(sim.app.pacing());
     let active = sim.app.playing && is_in_view && page_is_visible;
     let sides = sim.sides().map(|sim| (sim.session.clone(), sim.renderer.clone()));
     let deps = (sides.collect::<Vec<_>>(), sim.app.speed, active);

@@ -10,7 +10,7 @@ use quorate_simulator::Group;
 use yew::{Reducible, UseReducerDispatcher, UseReducerHandle, hook, use_context};
 
 use crate::state::{
-    Citation, DisplayMode, MainView, Motion, Preferences, Presentation, Route, Selection,
+    Citation, DisplayMode, MainView, Motion, Pacing, Preferences, Presentation, Route, Selection,
     Shortcuts, Side, Source, Speed, Theme,
 };
 
@@ -63,8 +63,10 @@ pub(crate) struct AppState {
     /// The rule that the user looked up in the Algorithm tab, and a click counter. The counter
     /// makes the tab scroll to the rule on every click.
     pub(crate) citation: Option<(Citation, u32)>,
-    /// The height of the current lesson card, in pixels.
-    pub(crate) card_height: u32,
+    /// True if the user has switched a lesson's picture to the cluster view.
+    pub(crate) lesson_shows_cluster: bool,
+    /// True if the user has changed the speed since the run was opened.
+    pub(crate) has_changed_speed: bool,
     /// True during playback.
     pub(crate) playing: bool,
     /// True while the lesson editor is open.
@@ -157,9 +159,8 @@ impl Panel {
         Self::Script,
     ];
 
-    /// True if the tab changes the layout of the cluster view. Such a tab stays open when the user
-    /// selects a node, because switching to the inspector would move the node on screen.
-    const fn affects_layout(self) -> bool {
+    /// True if the tab shows the selected node, and therefore stays open when the user selects one.
+    const fn follows_selection(self) -> bool {
         matches!(self, Self::Algorithm | Self::Logs)
     }
 }
@@ -241,11 +242,9 @@ pub(crate) enum AppAction {
         speed: Option<Speed>,
         /// True if the run has a lesson. Such a run opens at its start instead of at its end.
         has_lesson: bool,
-        /// True if the lesson shows the logs panel.
-        shows_logs: bool,
     },
-    /// Records the measured height of the lesson card.
-    SetCardHeight(u32),
+    /// Switches a lesson's picture to the cluster view, or back to its diagrams.
+    ShowLessonCluster(bool),
     /// Enters presentation mode.
     EnterPresentation,
     /// Exits presentation mode.
@@ -318,7 +317,8 @@ impl AppState {
             sheet_open: false,
             shows_rust: false,
             citation: None,
-            card_height: 0,
+            lesson_shows_cluster: false,
+            has_changed_speed: false,
             playing: false,
             is_editing: false,
             speed: presentation.speed.unwrap_or_default(),
@@ -355,6 +355,17 @@ impl AppState {
     /// True if messages are animated along their links. Otherwise, they are drawn as arrows.
     pub(crate) fn animates(&self) -> bool {
         !self.system_reduces_motion && self.preferences.motion == Motion::Auto
+    }
+
+    /// How a lesson moves from one step to the next.
+    pub(crate) fn pacing(&self) -> Pacing {
+        if !self.animates() {
+            Pacing::Jump
+        } else if self.has_changed_speed || self.presentation.speed.is_some() {
+            Pacing::Constant
+        } else {
+            Pacing::Content
+        }
     }
 
     /// True if single-key shortcuts are enabled while the cluster view has the focus.
@@ -396,17 +407,18 @@ impl AppState {
             AppAction::ShowRule(citation) => self.show_rule(citation),
             AppAction::ShowRust(shows_rust) => self.shows_rust = shows_rust,
             AppAction::SetSheetOpen(open) => self.sheet_open = open,
-            AppAction::SetCardHeight(height) => self.card_height = height,
+            AppAction::ShowLessonCluster(shows) => self.lesson_shows_cluster = shows,
             AppAction::SetPlaying(playing) => self.playing = playing,
             AppAction::SetEditing(is_editing) => {
                 (self.is_editing, self.playing) = (is_editing, false);
             }
-            AppAction::SetSpeed(speed) => self.speed = speed,
+            AppAction::SetSpeed(speed) => {
+                self.speed = speed;
+                self.has_changed_speed = true;
+            }
             AppAction::SetClocks(clocks) => self.presentation.clocks = clocks,
             AppAction::SetMainView(view) => self.presentation.main_view = view,
-            AppAction::Opened { speed, has_lesson, shows_logs } => {
-                self.on_opened(speed, has_lesson, shows_logs);
-            }
+            AppAction::Opened { speed, has_lesson } => self.on_opened(speed, has_lesson),
             AppAction::EnterPresentation => {
                 self.previous_display_mode.get_or_insert(self.presentation.display_mode);
                 self.presentation.display_mode = DisplayMode::Slide;
@@ -440,15 +452,12 @@ impl AppState {
         }
     }
 
-    fn on_opened(&mut self, speed: Option<Speed>, has_lesson: bool, shows_logs: bool) {
+    fn on_opened(&mut self, speed: Option<Speed>, has_lesson: bool) {
         self.apply_example_speed(speed);
         self.playing |= has_lesson && self.autoplays();
-        if shows_logs {
-            self.panel = Panel::Logs;
-        }
-        if has_lesson {
-            self.sheet_open = shows_logs;
-        }
+        self.sheet_open &= !has_lesson;
+        self.lesson_shows_cluster = false;
+        self.has_changed_speed = false;
     }
 
     fn update_preferences(&mut self, change: impl Fn(&mut Preferences)) {
@@ -497,7 +506,7 @@ impl AppState {
         // building a scenario.
         let is_building = matches!(self.panel, Panel::Script | Panel::Diagram)
             || (self.is_manual && self.panel == Panel::Messages);
-        if selection != Selection::Nothing && !self.panel.affects_layout() && !is_building {
+        if selection != Selection::Nothing && !self.panel.follows_selection() && !is_building {
             self.panel = Panel::Inspector;
         }
     }
@@ -623,7 +632,7 @@ mod tests {
     fn example_speed_applies_only_while_open() {
         let default = state(Route::Home);
         let fast = Speed::nearest(2, 1);
-        let opened = |speed| AppAction::Opened { speed, has_lesson: false, shows_logs: false };
+        let opened = |speed| AppAction::Opened { speed, has_lesson: false };
         let open = after(opened(Some(fast)), &default);
         assert_eq!(open.speed, fast);
         let open = after(opened(Some(Speed::nearest(1, 1))), &open);
@@ -633,7 +642,7 @@ mod tests {
     #[test]
     fn lesson_link_autoplays() {
         let link = state(Route::Simulator(Source::Link("1.some".to_owned())));
-        let opened = |has_lesson| AppAction::Opened { speed: None, has_lesson, shows_logs: false };
+        let opened = |has_lesson| AppAction::Opened { speed: None, has_lesson };
         assert!(!after(opened(false), &link).playing);
         assert!(after(opened(true), &link).playing);
         let embed = Presentation { display_mode: DisplayMode::Embed, ..Default::default() };

@@ -4,6 +4,18 @@
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct Speed(usize);
 
+/// How a lesson moves from one step to the next.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) enum Pacing {
+    /// Visible messages are slow, and idle time is skipped.
+    #[default]
+    Content,
+    /// At the speed that the user or the URL chose.
+    Constant,
+    /// Without motion.
+    Jump,
+}
+
 /// The speeds as numerator and denominator, slowest first.
 const SPEEDS: [(u32, u32); 10] =
     [(1, 100), (1, 50), (1, 20), (1, 10), (1, 5), (1, 2), (1, 1), (2, 1), (5, 1), (10, 1)];

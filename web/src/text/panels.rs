@@ -29,14 +29,6 @@ quorate_core::phrases! {
     LOG_COPIES(count, total) = "on {count} of {total} nodes", "已写入 {count}/{total} 个节点";
     LOG_SHOW_ALL(count) = "Show all {count}", "显示全部 {count} 条";
     LOG_SHOW_LATEST = "Show latest only", "仅显示最新条目";
-    LOGS_EMPTY = "All logs are empty.", "各节点的日志均为空。";
-    LOGS_MORE(count) = "and {count} more nodes", "另有 {count} 个节点";
-    LOGS_SUMMARIZED = "not shown individually", "未逐条显示";
-    LOGS_COMMITTED = "committed", "已提交";
-    LOGS_UNCOMMITTED = "not known to be committed", "尚未确认提交";
-    LOGS_DIFFERS = "differs", "不一致";
-    LOGS_DIFFER = "differs from other nodes", "与其他节点不一致";
-    LOGS_DIFFER_FROM(node) = "differs from leader {node}", "与 Leader {node} 不一致";
     CURRENT_TALLY = "Current tally", "当前计数";
     DECIDING_FACTOR = "deciding factor", "决定因素";
     PEER_STATE = "Peer state", "对端状态";

@@ -48,6 +48,8 @@ pub(crate) enum Icon {
     Copy,
     Undo,
     Redo,
+    Replay,
+    FastForward,
 }
 
 impl Icon {
@@ -114,6 +116,8 @@ impl Icon {
             Self::External => "M14 4h6v6M20 4l-9 9M17 14v5.5H4.5V7H10",
             Self::Undo => "M8.5 5L4 9.5L8.5 14M4 9.5H14.5a5 5 0 0 1 0 10H9",
             Self::Redo => "M15.5 5L20 9.5L15.5 14M20 9.5H9.5a5 5 0 0 0 0 10H15",
+            Self::Replay => "M4 4v5h5M4.6 9A8 8 0 1 1 4.3 14",
+            Self::FastForward => "M5 6l6 6l-6 6M13 6l6 6l-6 6",
             Self::Copy => "M8.5 8.5H20V20H8.5zM15.5 8.5V4H4v11.5h4.5",
         }
     }

@@ -29,5 +29,5 @@ pub(crate) use local_link_warning::LocalLinkWarning;
 pub(crate) use menu_keyboard::{focus_first_item, menu_keyboard};
 pub(crate) use picture::Picture;
 pub(crate) use portal::{HEADER_BUTTONS, HEADER_TITLE, Portal};
-pub(crate) use terms::{step_text, terms_of};
+pub(crate) use terms::{marked_text, step_text, terms_of};
 pub(crate) use text_box::TextBox;

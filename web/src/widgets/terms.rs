@@ -5,14 +5,12 @@
 
 use std::ops::Range;
 
+use quorate_core::staging::{Highlight, split};
 use quorate_core::{Language, LessonStep};
+use quorate_reference::TERMS;
 use yew::{Html, html};
 
 use crate::state::{AppState, GalleryPage};
-
-/// Maps each concept ID to one comma-separated list of terms per language, in the order of
-/// [`Language::ALL`].
-static TERMS: &[(&str, [&str; 2])] = include!(concat!(env!("OUT_DIR"), "/terms.rs"));
 
 /// The terms that refer to a concept.
 pub(crate) fn terms_of(concept: &str, language: Language) -> impl Iterator<Item = &'static str> {
@@ -25,18 +23,40 @@ fn all_terms(language: Language) -> impl Iterator<Item = (&'static str, &'static
     })
 }
 
-/// Renders a step's text, with a link for each concept that no earlier step has mentioned.
+/// Renders a step's text with its highlights, and with a link for each concept that no earlier step
+/// has mentioned.
 pub(crate) fn step_text(step: &'static LessonStep, lesson: &[LessonStep], app: &AppState) -> Html {
     let language = app.language();
     let text = step.text.as_str(language);
     // The gallery is not available in an embed, so omit the links.
     if app.presentation.is_embedded() {
-        return text.into();
+        return marked_text(text, step.highlights, language);
     }
     let earlier = lesson.iter().take_while(|it| !std::ptr::eq(*it, step));
+    let mut earlier: Vec<_> = earlier.map(|it| it.text.as_str(language)).collect();
+    let parts = split(text, step.highlights, language).into_iter().map(|(part, number)| {
+        let content = with_links(part, &earlier, language);
+        earlier.push(part);
+        mark(content, number)
+    });
+    parts.collect()
+}
+
+/// Renders a text with its numbered highlights.
+pub(crate) fn marked_text(text: &str, highlights: &[Highlight], language: Language) -> Html {
+    let parts = split(text, highlights, language).into_iter();
+    parts.map(|(part, number)| mark(part.into(), number)).collect()
+}
+
+fn mark(content: Html, number: Option<usize>) -> Html {
+    let Some(number) = number else { return content };
+    html! { <mark class="story-mark" data-number={number.to_string()}>{ content }</mark> }
+}
+
+fn with_links(text: &str, earlier: &[&str], language: Language) -> Html {
     let mut parts = Vec::new();
     let mut end = 0;
-    for (range, id) in first_uses(text, earlier.map(|it| it.text.as_str(language)), language) {
+    for (range, id) in first_uses(text, earlier.iter().copied(), language) {
         let href = GalleryPage::Concept(id).fragment();
         parts.push(text[end..range.start].into());
         end = range.end;

@@ -35,7 +35,6 @@ pub(crate) fn ProtocolMenu() -> Html {
         browser::focus(BUTTON_ID);
     });
     let title = sim.session.read(|session| session.opened_scenario().title.clone());
-    // During a lesson, show the same title and summary as on the lesson's gallery card.
     let lesson_example = current_example(&sim).filter(|_| sim.session.has_active_lesson());
     let name = comparison::title(&sim)
         .unwrap_or_else(|| sim.tr(sim.session.read(Session::meta).title).to_owned());
@@ -50,7 +49,7 @@ pub(crate) fn ProtocolMenu() -> Html {
             </button>
             if let Some(example) = lesson_example {
                 <span class="picker-title" title={sim.tr(example.summary)}>
-                    <b>{ sim.tr(example.title) }</b>{ sim.tr(example.summary) }
+                    <b>{ sim.tr(example.title) }</b>
                 </span>
             } else if let Some(title) = title {
                 <span class="picker-title">{ title }</span>

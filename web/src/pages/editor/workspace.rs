@@ -304,7 +304,7 @@ fn use_initial_view(workspace: &Workspace, is_fallback: bool) {
     use_effect_with((), move |()| {
         let notice = is_fallback.then(|| Notice::Text(texts::NOT_FOUND.text()));
         for action in [
-            AppAction::Opened { speed: None, has_lesson: false, shows_logs: false },
+            AppAction::Opened { speed: None, has_lesson: false },
             AppAction::Select(Selection::Nothing),
             AppAction::SetSide(Side::First),
             AppAction::ShowPanel(Panel::Inspector),

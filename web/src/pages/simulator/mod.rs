@@ -23,12 +23,10 @@ use crate::jobs::use_job;
 use crate::navigation::assignment_item;
 use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
 use crate::session::{OpenedSession, Session, SessionHandle, open};
-use crate::simulator::cluster_view::{
-    ClusterView, Narration, NoticeBar, has_logs_below, is_swapped,
-};
+use crate::simulator::cluster_view::{ClusterView, Narration, NoticeBar, is_swapped};
 use crate::simulator::context::{SimulatorContext, use_simulator};
-use crate::simulator::lesson::{LessonBar, LessonCard};
-use crate::simulator::panels::{LogsPanel, SidePanel};
+use crate::simulator::lesson::{LessonBar, LessonStage, LessonStrip};
+use crate::simulator::panels::SidePanel;
 use crate::simulator::rendering::ClusterRenderer;
 use crate::simulator::timeline::{Announcer, Timeline};
 use crate::simulator::toolbar::ManualPlayback;
@@ -148,6 +146,7 @@ fn SimulatorLayout() -> Html {
     use_simulation(&sim, &main);
 
     let is_embedded = sim.app.presentation.is_embedded();
+    let is_course = sim.app.route.is_course();
     let is_comparison = sim.second.is_some();
     let has_lesson = sim.session.has_active_lesson();
     let main_view = main_view(&sim);
@@ -155,23 +154,30 @@ fn SimulatorLayout() -> Html {
     let (class, task_panel) = (page_classes(&sim), task_panel(&sim));
     html! {
         <main {class} ref={main}>
+            if is_course {
+                <Deferred part={DeferredComponent::CourseNavigation} />
+            }
             { task_panel }
             if is_comparison {
                 <Deferred part={DeferredComponent::Comparison} />
-                if has_lesson {
-                    <LessonCard />
-                }
                 <NoticeBar />
             } else {
                 { main_view }
             }
-            if !is_embedded {
+            if has_lesson && !sim.app.is_editing {
+                <LessonStrip />
+            }
+            if !is_embedded && !is_course {
                 <ContextProvider<SimulatorContext> context={active_side}>
                     <SidePanel />
                 </ContextProvider<SimulatorContext>>
+            }
+            if !is_embedded {
                 <Deferred part={DeferredComponent::SimulatorTools} />
             }
-            <Timeline />
+            if !is_course {
+                <Timeline />
+            }
             <LessonBar />
             <UrlSync />
             <Deferred part={DeferredComponent::RunTitle} />
@@ -189,7 +195,8 @@ fn page_classes(sim: &SimulatorContext) -> Classes {
     classes!(
         "lab",
         sim.second.is_some().then_some("is-comparison"),
-        preview::lesson_classes(&sim.app, &sim.session),
+        sim.session.has_active_lesson().then_some("is-story"),
+        sim.app.route.is_course().then_some("is-course"),
         (sim.app.is_editing || sim.session.has_exercise()).then_some("has-task"),
         sim.app.is_editing.then_some("is-editing"),
     )
@@ -205,11 +212,13 @@ fn task_panel(sim: &SimulatorContext) -> Html {
     html! { <Deferred {part} /> }
 }
 
-/// Renders the cluster view or grid view, with notices and narration on top.
+/// Renders the lesson's picture or the main view, with notices and narration on top.
 fn main_view(sim: &SimulatorContext) -> Html {
     html! {
         <div class="lab-stage">
-            if sim.session.read(Session::uses_grid_view) {
+            if sim.session.has_active_lesson() {
+                <LessonStage />
+            } else if sim.session.read(Session::uses_grid_view) {
                 <Deferred part={DeferredComponent::GridView} />
             } else if is_swapped(&sim.app, &sim.session) {
                 <Deferred part={DeferredComponent::MainDiagram} />
@@ -217,12 +226,7 @@ fn main_view(sim: &SimulatorContext) -> Html {
                 <ClusterView />
             }
             <NoticeBar />
-            if has_logs_below(&sim.app, &sim.session) {
-                <div class="side-body slide-logs"><LogsPanel /></div>
-            }
-            if sim.session.has_active_lesson() {
-                <LessonCard />
-            } else {
+            if !sim.session.has_active_lesson() {
                 <Narration />
             }
         </div>

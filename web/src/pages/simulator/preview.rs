@@ -12,10 +12,9 @@ use yew::Callback;
 use crate::navigation::initial_state;
 use crate::platform::browser::{self, AnimationFrames};
 use crate::session::{OpenedSession, Session, SessionHandle, open_without_catalog};
-use crate::simulator::actions::crash_leader_label;
-use crate::simulator::cluster_view::{has_card_below, view_options};
+use crate::simulator::cluster_view::view_options;
 use crate::simulator::demo;
-use crate::simulator::panels::{has_calculator, tab_label};
+use crate::simulator::panels::tab_label;
 use crate::simulator::rendering::{ClusterRenderer, run_frame};
 use crate::simulator::timeline::diagram_class;
 use crate::state::{AppState, DisplayMode, Panel, Side, Source};
@@ -45,13 +44,14 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
     let opened = open_without_catalog(&source).await?;
     let session = opened.session.clone();
     app.apply(opened.action());
+    session.set_pacing(app.pacing());
     PREVIEW_RUN.set(Some((source, opened)));
     for _ in 0..SEEK_SLICES_MAX {
         if session.is_seeking() {
             session.continue_seek();
         }
     }
-    if needs_full_ui(&session) {
+    if needs_full_ui(&session) || app.route.is_course() {
         return None;
     }
 
@@ -65,11 +65,6 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
     }
     let host = body().query_selector(".stage").ok()??;
     let size = (host.client_width() as u32, host.client_height() as u32);
-    // The node positions depend on the size of the lesson card, which only the full simulator page
-    // can measure.
-    if has_card_below(&session, size.0) {
-        return None;
-    }
     let renderer = ClusterRenderer::new(Side::First);
     renderer.with_svg(|svg| host.append_child(svg.element()))?.ok()?;
     renderer.set_view(if app.shows_home() {
@@ -95,33 +90,6 @@ fn needs_full_ui(session: &SessionHandle) -> bool {
     session.other_session().is_some()
         || session.read(Session::uses_grid_view)
         || session.is_seeking()
-}
-
-/// The CSS classes for a lesson's layout. On phones, they determine the height of the logs panel,
-/// so the skeleton can reserve space for the panel.
-pub(crate) fn lesson_classes(app: &AppState, session: &SessionHandle) -> String {
-    if !session.has_active_lesson() {
-        return String::new();
-    }
-    if !session.lesson_shows_logs() || app.panel != Panel::Logs {
-        return "is-story".to_owned();
-    }
-    let rows = match session.read(|session| session.world().processes().len()) {
-        0..=3 => " has-few-logs",
-        4..=5 => "",
-        _ => " has-many-logs",
-    };
-    // The panel needs extra space if it shows a parameter calculator, or the several tables of a
-    // leaderless protocol.
-    let is_leaderless = crash_leader_label(session.read(Session::meta)).is_none();
-    let content = if is_leaderless || session.read(has_calculator) {
-        " has-log-tables"
-    } else if session.lesson_mentions_commands() {
-        " has-log-commands"
-    } else {
-        ""
-    };
-    format!("is-story has-logs{rows}{content}")
 }
 
 fn div(class: &str, content: &str) -> String {
@@ -151,7 +119,8 @@ fn layout(app: &AppState, session: &SessionHandle, logo: &str) -> String {
     }
     sim += &div("transport", &playback_bar);
     if session.has_active_lesson() {
+        sim += &div("story-strip", "");
         sim += &div("story-bar", shell::LOADING.as_str(language));
     }
-    page(app, logo, &div(&format!("lab {}", lesson_classes(app, session)), &sim))
+    page(app, logo, &div(if session.has_active_lesson() { "lab is-story" } else { "lab" }, &sim))
 }

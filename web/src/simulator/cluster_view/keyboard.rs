@@ -3,6 +3,7 @@
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
 use quorate_core::NodeId;
+use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_lesson::ActionKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlBodyElement};
@@ -30,7 +31,9 @@ impl ClusterViewInput {
             let key = event.key();
             let handled = match key.as_str() {
                 "ArrowRight" | "ArrowLeft" | "ArrowUp" | "ArrowDown" | "Home" | "End" => {
-                    let next = next_focus(&sim.session.read(focusable_rows), focused, &key);
+                    let staging = sim.session.scene().staging;
+                    let rows = sim.session.read(|session| focusable_rows(session, &staging));
+                    let next = next_focus(&rows, focused, &key);
                     focus.set(next);
                     sim.app.dispatch(AppAction::Select(next));
                     true
@@ -108,7 +111,7 @@ fn open_menu(sim: &SimulatorContext, focused: Selection) {
         Selection::Nothing | Selection::Event(_) => (MenuTarget::Cluster, DEFAULT_MENU_POSITION),
         focused => (MenuTarget::Selection(focused), menu_position(sim, focused)),
     };
-    sim.app.dispatch(AppAction::OpenMenu(target, menu_anchor(at)));
+    sim.app.dispatch(AppAction::OpenMenu(target, menu_anchor(sim.session.side(), at)));
 }
 
 /// Handles a shortcut key. Returns false if the key is not bound.
@@ -141,12 +144,16 @@ pub(crate) fn handle_shortcut(
 }
 
 /// Returns all focusable items in the cluster view.
-fn focusable_rows(session: &Session) -> FocusRows {
+fn focusable_rows(session: &Session, staging: &Staging) -> FocusRows {
     let world = session.world();
     let count = world.processes().len() as u16;
     let nodes = (0..count).map(NodeId::new);
     let clients = (0..world.clients().len()).map(|index| NodeId::client(index as u16));
-    let mut messages: Vec<_> = world.in_flight().map(|flight| flight.id).collect();
+    let clients = clients.filter(|_| !staging.hides(ClusterDetail::Clients));
+    let visible = world.in_flight().filter(|it| {
+        staging.shows_message(it.id.from, it.id.to, it.packet.kind_id(session.meta()))
+    });
+    let mut messages: Vec<_> = visible.map(|flight| flight.id).collect();
     messages.sort();
     let links = (0..count).flat_map(|one| {
         (one + 1..count).map(move |other| Selection::link(NodeId::new(one), NodeId::new(other)))

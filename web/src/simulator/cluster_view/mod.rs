@@ -14,10 +14,11 @@ mod notice;
 mod pointer;
 mod swap;
 
-use quorate_core::SortedSet;
 use quorate_diagram::{EntryText, Highlights, Sides};
-use quorate_simulator::{Group, MessageFilter, MessageId, PropertyStatus};
-use yew::{Callback, Html, component, html, use_effect_with, use_node_ref, use_state_eq};
+use quorate_simulator::{Group, PropertyStatus};
+use yew::{
+    Callback, Html, Properties, component, html, use_effect_with, use_node_ref, use_state_eq,
+};
 
 use crate::platform::browser::{use_element_size, use_media_query};
 use crate::platform::deferred::{Deferred, DeferredComponent};
@@ -29,13 +30,12 @@ use crate::text::cluster_view as texts;
 pub(crate) use arrow_keys::next_focus;
 pub(crate) use cut::partition;
 pub(crate) use keyboard::{handle_shortcut, use_shortcuts};
-pub(crate) use layout::{callout, has_card_below, has_logs_below, overlay_margins};
-use layout::{has_custom_code_label, has_log_table, is_presenting};
+pub(crate) use layout::{has_custom_code_label, is_presenting, overlay_margins};
 pub(crate) use menu::ActionMenu;
 pub(crate) use narration::Narration;
 pub(crate) use notice::NoticeBar;
 use pointer::ClusterViewInput;
-pub(crate) use swap::{can_swap, is_swapped, main_view_position};
+pub(crate) use swap::{can_swap, is_swapped, main_view_position, menu_anchor};
 
 /// Default position of a menu that has no anchor in the view, in pixels.
 pub(crate) const DEFAULT_MENU_POSITION: [i32; 2] = [24, 64];
@@ -43,23 +43,26 @@ pub(crate) const DEFAULT_MENU_POSITION: [i32; 2] = [24, 64];
 /// A media query that matches narrow screens. On these screens, the side panel is below the cluster
 /// view and covers the narration when open. Keep this query in sync with the style sheets.
 const NARROW_SCREEN_QUERY: &str = "(max-width: 760px)";
-/// A media query that matches screens too narrow to show the narration in a side-by-side lesson.
-/// Keep it in sync with the style sheets.
-const NARROW_LESSON_QUERY: &str = "(max-width: 779px)";
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ClusterViewProps {
+    /// The scale of the lesson picture that contains the view.
+    #[prop_or_default]
+    pub(crate) scale: Option<f64>,
+}
 
 /// Renders the cluster diagram and its toolbar.
 #[component]
-pub(crate) fn ClusterView() -> Html {
+pub(crate) fn ClusterView(props: &ClusterViewProps) -> Html {
     let sim = use_simulator();
     let host = use_node_ref();
     let size = use_element_size(&host);
     let focus = use_state_eq(Selection::default);
     let drag_start = use_state_eq(|| None);
-    let is_covered_by_panel = use_media_query(NARROW_SCREEN_QUERY) && sim.app.sheet_open;
-    let is_narrow_lesson = use_media_query(NARROW_LESSON_QUERY) && sim.session.has_active_lesson();
-    let narration_is_hidden = is_covered_by_panel || is_narrow_lesson;
+    let narration_is_hidden = use_media_query(NARROW_SCREEN_QUERY) && sim.app.sheet_open;
     let mut view =
         view_options(&sim.app, &sim.session, size.unwrap_or_default(), narration_is_hidden);
+    view.picture_scale = props.scale;
     (view.highlights.selection, view.highlights.focus) = (sim.selection(), *focus);
     let deps = (view, sim.now, sim.session.clone(), sim.renderer.clone());
     use_effect_with(deps, |(view, _, session, renderer)| {
@@ -77,7 +80,7 @@ pub(crate) fn ClusterView() -> Html {
     });
     use_shortcuts(&sim, &host);
 
-    let is_main = !is_swapped(&sim.app, &sim.session);
+    let is_main = !is_swapped(&sim.app, &sim.session) && !sim.session.has_active_lesson();
     let class = if sim.app.tool == Tool::Cut { "stage tool-is-cut" } else { "stage" };
     let onblur = {
         let focus = focus.setter();
@@ -133,16 +136,18 @@ pub(crate) fn view_options(
     size: (u32, u32),
     narration_is_hidden: bool,
 ) -> ViewOptions {
-    let step = session.current_step().filter(|step| step.side() == session.side());
+    let scene = session.scene();
     // Hide violations in a lesson step at time zero. Such a step may ask why the initial state is
     // unreachable, and highlighting the violations would reveal the answer.
-    let is_initial_step = step.is_some() && session.now().clock == 0;
+    let is_initial_step = scene.is_paused && session.now().clock == 0;
     let violations =
         if is_initial_step { Group::default() } else { session.read(nodes_with_violations) };
     ViewOptions {
         size,
         margins: overlay_margins(app, session, size, narration_is_hidden),
         is_presenting: is_presenting(app, session, size.0),
+        picture_scale: None,
+        staging: scene.staging,
         sides: session.read(node_arrangement),
         language: app.language(),
         entries: if session.lesson_mentions_commands() || session.exercise_shows_commands() {
@@ -155,13 +160,10 @@ pub(crate) fn view_options(
             focus: Selection::Nothing,
             partition: app.partition.clone(),
             violations,
-            is_static: session.current_step().is_some(),
-            has_log_table: has_log_table(app, session, size.0),
-            hidden_messages: session
-                .current_step()
-                .map(|_| session.read(heartbeats))
-                .unwrap_or_default(),
-            subjects: Group::new(step.into_iter().flat_map(|step| step.triggered_step.nodes)),
+            is_static: scene.is_paused,
+            marks: scene.highlights.to_vec(),
+            is_second: session.side() == Side::Second,
+            subjects: scene.subjects,
         },
         animates: app.animates(),
     }
@@ -172,17 +174,6 @@ pub(crate) fn view_options(
 pub(crate) fn node_arrangement(session: &Session) -> Sides {
     let original_scenario = session.opened_scenario();
     Sides::new(original_scenario.setup.nodes, &original_scenario.actions)
-}
-
-/// Returns the in-flight heartbeats and heartbeat responses.
-fn heartbeats(session: &Session) -> SortedSet<MessageId> {
-    let meta = session.meta();
-    let mut heartbeat_filter = MessageFilter::new(meta, MessageFilter::default_kinds(meta));
-    session.timeline().window().events.iter().for_each(|event| heartbeat_filter.observe(event));
-    let in_flight_messages = session.world().in_flight();
-    let in_flight_messages =
-        in_flight_messages.filter(|flight| heartbeat_filter.hides(&flight.packet, flight.cause));
-    in_flight_messages.map(|flight| flight.id).collect()
 }
 
 /// Returns the nodes at which a property was violated.

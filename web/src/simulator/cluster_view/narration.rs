@@ -29,7 +29,6 @@ pub(crate) fn Narration() -> Html {
         return html! { <p class="narration is-empty">{ sim.tr(text) }</p> };
     };
     let text = text.render(sim.language());
-    let text = if sim.session.has_active_lesson() { without_script_hint(&text) } else { &text };
     html! {
         <p class="narration">
             <span>{ text }</span>
@@ -37,24 +36,5 @@ pub(crate) fn Narration() -> Html {
                 { narration_link(&sim, event, source) }
             }
         </p>
-    }
-}
-
-/// Strips the last clause of a sentence if it quotes script syntax. Such hints are irrelevant in a
-/// lesson.
-fn without_script_hint(sentence: &str) -> &str {
-    let clauses = sentence.rsplit_once([';', '；']);
-    clauses.filter(|(_, last)| last.contains('`')).map_or(sentence, |(first, _)| first)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::without_script_hint;
-
-    #[test]
-    fn strips_only_clauses_with_script_syntax() {
-        assert_eq!(without_script_hint("X times out; `ask X A` retries"), "X times out");
-        assert_eq!(without_script_hint("放弃；用 `ask X A` 继续"), "放弃");
-        assert_eq!(without_script_hint("A leads; B follows"), "A leads; B follows");
     }
 }

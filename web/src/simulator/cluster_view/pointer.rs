@@ -31,6 +31,7 @@ impl ClusterViewInput {
     /// for a partition.
     pub(super) fn onclick(&self) -> Callback<MouseEvent> {
         let (app, host) = (self.sim.app.clone(), self.host.clone());
+        let side = self.sim.session.side();
         Callback::from(move |event: MouseEvent| {
             if app.tool == Tool::Cut {
                 return;
@@ -40,7 +41,7 @@ impl ClusterViewInput {
                     app.dispatch(AppAction::TogglePartition(node));
                 }
                 target if target != Selection::Nothing => {
-                    let position = menu_anchor(pixel_position(&host, &event));
+                    let position = menu_anchor(side, pixel_position(&host, &event));
                     app.dispatch(AppAction::Select(target));
                     app.dispatch(AppAction::OpenMenu(MenuTarget::Selection(target), position));
                 }
@@ -55,12 +56,13 @@ impl ClusterViewInput {
     /// A right-click selects an item and opens its menu in place of the browser's context menu.
     pub(super) fn oncontextmenu(&self) -> Callback<MouseEvent> {
         let (dispatcher, host) = (self.sim.app.dispatcher(), self.host.clone());
+        let side = self.sim.session.side();
         Callback::from(move |event: MouseEvent| {
             let target = event_target(&event);
             if target != Selection::Nothing {
                 event.prevent_default();
                 dispatcher.dispatch(AppAction::Select(target));
-                let position = menu_anchor(pixel_position(&host, &event));
+                let position = menu_anchor(side, pixel_position(&host, &event));
                 dispatcher.dispatch(AppAction::OpenMenu(MenuTarget::Selection(target), position));
             }
         })

@@ -9,24 +9,39 @@ mod fault_track;
 
 use quorate_core::Argument;
 use quorate_simulator::PropertyStatus;
-use yew::{Callback, ContextProvider, FocusEvent, Html, PointerEvent, component, html};
+use web_sys::Element;
+use yew::{
+    Callback, ContextProvider, FocusEvent, Html, PointerEvent, component, html, use_effect_with,
+    use_node_ref,
+};
 
+use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::Session;
-use crate::simulator::cluster_view::{ClusterView, Narration};
+use crate::simulator::cluster_view::{ClusterView, Narration, is_swapped};
 use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::simulator::lesson::LessonStage;
 use crate::state::{AppAction, Side};
 use crate::text::{comparison as texts, exercise};
 use answers::DesignComparison;
-pub(crate) use difference::difference;
+use difference::difference;
+pub(crate) use difference::run_name;
 pub(crate) use fault_track::FaultTrack;
 
 /// Shows both cluster views above the comparison table.
 #[component]
 pub(crate) fn Comparison() -> Html {
     let sim = use_simulator();
+    // On a phone, a lesson has room for one picture at a time, so scroll to the step's side.
+    let stages = use_node_ref();
+    let side = sim.session.current_step().map(|step| step.side());
+    use_effect_with((stages.clone(), side), |(stages, side)| {
+        if let Some((stages, side)) = stages.cast::<Element>().zip(*side) {
+            stages.set_scroll_top(if side == Side::First { 0 } else { stages.scroll_height() });
+        }
+    });
     html! {
         <>
-            <div class="stages">{ for sim.sides().map(side_view) }</div>
+            <div class="stages" ref={stages}>{ for sim.sides().map(side_view) }</div>
             if !sim.app.presentation.is_embedded() {
                 <DesignComparison />
             }
@@ -57,8 +72,16 @@ fn side_view(sim: &SimulatorContext) -> Html {
                     <p>{ difference(sim) }</p>
                     { sim.session.has_exercise().then(|| exercise_requirement(sim)) }
                 </header>
-                <ClusterView />
-                <Narration />
+                if sim.session.has_active_lesson() {
+                    <LessonStage />
+                } else {
+                    if is_swapped(&sim.app, &sim.session) {
+                        <Deferred part={DeferredComponent::MainDiagram} />
+                    } else {
+                        <ClusterView />
+                    }
+                    <Narration />
+                }
             </section>
         </ContextProvider<SimulatorContext>>
     }

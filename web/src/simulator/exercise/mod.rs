@@ -28,7 +28,7 @@ pub(crate) use checklist::limits_line;
 pub(crate) use editor::LessonEditor;
 pub(crate) use open::open_lesson;
 pub(crate) use panel::ExercisePanel;
-pub(crate) use step::CustomStepCard;
+pub(crate) use step::CustomStep;
 pub(crate) use submission_form::Attempt;
 
 pub(crate) const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };

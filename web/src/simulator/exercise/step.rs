@@ -1,4 +1,4 @@
-//! The content of the lesson card for a user-authored step.
+//! The content of the lesson strip for a user-authored step.
 
 use quorate_lesson::{AuthoredStep, StepText, Task};
 use yew::{Html, component, html, use_effect_with};
@@ -7,12 +7,12 @@ use super::question::graded_question;
 use super::submission_form::SubmitAnswers;
 use super::{open_attempt, use_assignment};
 use crate::simulator::context::use_simulator;
-use crate::simulator::panels::table;
+use crate::simulator::lesson::{strip_heading, strip_parts};
 use crate::text::exercise as texts;
 
 /// Shows the step's heading, text and question. If the step has a goal, starts the exercise.
 #[component]
-pub(crate) fn CustomStepCard() -> Html {
+pub(crate) fn CustomStep() -> Html {
     let sim = use_simulator();
     let assignment = use_assignment(&sim);
     let current = sim.session.current_step();
@@ -36,17 +36,14 @@ pub(crate) fn CustomStepCard() -> Html {
     let Some(step) = steps.get(position) else { return Html::default() };
     let has_question = |step: &&AuthoredStep| matches!(step.task, Task::Question(_));
     let questions_before = steps.iter().take(position).filter(has_question).count();
-    html! {
+    let (heading, text) = match (&current.step_text, &step.task) {
+        (StepText::ActionResult(_), Task::PerformAction { explanation, .. }) => {
+            (sim.tr(&texts::DONE), explanation)
+        }
+        _ => (step.heading.as_str(), &step.text),
+    };
+    let controls = html! {
         <>
-            if let (StepText::ActionResult(_), Task::PerformAction { explanation, .. }) =
-                (&current.step_text, &step.task)
-            {
-                <h2 id="story-title" aria-live="polite">{ sim.tr(&texts::DONE) }</h2>
-                <p>{ explanation }</p>
-            } else {
-                { step_text(step) }
-                { sim.session.decision().map(|decision| table(&sim, &decision)) }
-            }
             if has_question(&step) {
                 { graded_question(&sim, &assignment, questions_before) }
             }
@@ -54,17 +51,16 @@ pub(crate) fn CustomStepCard() -> Html {
                 <SubmitAnswers assignment={assignment.clone()} />
             }
         </>
-    }
+    };
+    step_parts(heading, text, controls)
 }
 
-/// Renders a step's heading and text.
-pub(super) fn step_text(step: &AuthoredStep) -> Html {
-    html! {
-        <div id="story-title" aria-live="polite">
-            if !step.heading.is_empty() {
-                <h2>{ &step.heading }</h2>
-            }
-            <p>{ &step.text }</p>
-        </div>
+/// Renders a step's optional heading, its text, and the controls below the text.
+pub(super) fn step_parts(heading: &str, text: &str, controls: Html) -> Html {
+    let id = heading.is_empty().then_some("story-title");
+    let body = html! { <><p class="story-text" {id}>{ text }</p>{ controls }</> };
+    if heading.is_empty() {
+        return html! { <div class="story-body">{ body }</div> };
     }
+    strip_parts(strip_heading(heading), body)
 }

@@ -121,7 +121,7 @@ pub(super) fn QuizResult(attempt: &Attempt) -> Html {
 }
 
 /// Renders a button for submitting the answers to a lesson's questions. The form opens in a dialog,
-/// because it may not fit on the lesson card. The lesson's Finish button also opens the dialog.
+/// because it may not fit in the lesson strip. The lesson's Finish button also opens the dialog.
 #[component]
 pub(super) fn SubmitAnswers(attempt: &Attempt) -> Html {
     let sim = use_simulator();

@@ -25,7 +25,7 @@ const LEGEND_HEIGHT: f64 = 28.0;
 pub(super) struct GridCanvas {
     pub(super) diagram: GridDiagram,
     canvas: NodeRef,
-    size: (u32, u32),
+    pub(super) size: (u32, u32),
     context: Option<CanvasRenderingContext2d>,
     /// The timeline branch index and the event count when the grid was last updated.
     synced_to: Option<(usize, u64)>,

@@ -6,8 +6,9 @@ use web_sys::Element;
 use yew::{Callback, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, UseStateHandle};
 
 use super::SharedCanvas;
+use crate::simulator::cluster_view::menu_anchor;
 use crate::simulator::context::SimulatorContext;
-use crate::state::{AppAction, MenuTarget, Selection, Tool};
+use crate::state::{AppAction, MenuTarget, Selection, Side, Tool};
 
 /// The state of a drag that partitions the network. Contains the start point and the resulting
 /// partition, or is `None` if no drag is in progress.
@@ -40,7 +41,7 @@ impl GridInput {
             if node.is_some() {
                 app.dispatch(AppAction::OpenMenu(
                     MenuTarget::Selection(target),
-                    to_pixels(location),
+                    menu_position(location),
                 ));
             }
         })
@@ -58,7 +59,7 @@ impl GridInput {
                 dispatcher.dispatch(AppAction::Select(target));
                 dispatcher.dispatch(AppAction::OpenMenu(
                     MenuTarget::Selection(target),
-                    to_pixels(location),
+                    menu_position(location),
                 ));
             }
         })
@@ -91,7 +92,7 @@ impl GridInput {
                     let position = selected.and_then(|node| canvas.borrow().diagram.place(node));
                     if let (Some(node), Some(location)) = (selected, position) {
                         let target = MenuTarget::Selection(Selection::Node(node));
-                        sim.app.dispatch(AppAction::OpenMenu(target, to_pixels(location)));
+                        sim.app.dispatch(AppAction::OpenMenu(target, menu_position(location)));
                     }
                 }
                 "Escape" => {
@@ -171,6 +172,6 @@ fn event_position(host: &NodeRef, event: &MouseEvent) -> Point {
     Point::new(f64::from(event.client_x()) - left, f64::from(event.client_y()) - top)
 }
 
-const fn to_pixels(location: Point) -> [i32; 2] {
-    [location.x as i32, location.y as i32]
+fn menu_position(location: Point) -> [i32; 2] {
+    menu_anchor(Side::First, [location.x as i32, location.y as i32])
 }

@@ -80,11 +80,12 @@ pub(crate) fn GridView() -> Html {
     });
     use_shortcuts(&sim, &host);
 
+    let is_main = !sim.session.has_active_lesson();
     let input = GridInput { sim: sim.clone(), host: host.clone(), canvas: grid, cut };
     let class = if sim.app.tool == Tool::Cut { "stage field tool-is-cut" } else { "stage field" };
     html! {
         <>
-            if shows_toolbar(&sim) {
+            if is_main && shows_toolbar(&sim) {
                 <Deferred part={DeferredComponent::Toolbar} />
             }
             <div {class} id="stage" ref={host} tabindex="0" role="application"
@@ -98,7 +99,7 @@ pub(crate) fn GridView() -> Html {
                 { legend(&sim) }
             </div>
             <p id="stage-help" class="visually-hidden">{ sim.tr(&texts::HELP) }</p>
-            if sim.app.menu.is_some() {
+            if is_main && sim.app.menu.is_some() {
                 <ActionMenu />
             }
         </>

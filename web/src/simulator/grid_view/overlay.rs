@@ -2,7 +2,9 @@
 //! selected node's gossip path.
 
 use quorate_core::{Argument, NodeId, Ratio};
-use quorate_diagram::{Coordinate, Font, Point, PropagationTrace, Shape, SpreadCurves};
+use quorate_diagram::{
+    Area, Coordinate, Element, Font, Point, PropagationTrace, Shape, Size, SpreadCurves, marks,
+};
 use yew::{Html, html};
 
 use super::canvas::GridCanvas;
@@ -26,8 +28,19 @@ pub(super) fn overlay(sim: &SimulatorContext, canvas: &GridCanvas, gesture: Part
         .set("aria-hidden", "true")
         .with_all(residue.map(|residue| predicted_extent(sim, canvas, residue)))
         .with_all(selected.and_then(|node| propagation_path(sim, canvas, node)))
+        .with(lesson_marks(sim, canvas))
         .with_all(cut);
     html! { <Picture {shape} /> }
+}
+
+/// Marks the grid if the lesson's text refers to it.
+fn lesson_marks(sim: &SimulatorContext, canvas: &GridCanvas) -> Shape {
+    let Point { x, y } = canvas.diagram.center;
+    let Size { width, height } = canvas.diagram.radii;
+    let area = Area { left: x - width, top: y - height, right: x + width, bottom: y + height };
+    let grid = Element::new("cluster/grid".to_owned(), area, String::new());
+    let size = Size::new(canvas.size.0.into(), canvas.size.1.into());
+    marks(&[grid], sim.session.scene().highlights, size)
 }
 
 /// Outlines the cells that the update is predicted to reach, labeled with the expected residue (the

@@ -1,23 +1,28 @@
-//! The lesson bar below the cluster view, with a progress indicator and navigation buttons.
+//! The lesson bar below the strip, with a progress indicator and navigation buttons.
 
 use gloo::utils::document;
+use quorate_core::staging::CLUSTER_PANEL;
 use quorate_core::text::format_duration;
 use quorate_core::{LessonPrompt, Phrase};
 use web_sys::HtmlElement;
 use yew::{
-    Callback, Html, MouseEvent, NodeRef, component, hook, html, use_effect_with, use_node_ref,
+    Callback, Html, MouseEvent, NodeRef, classes, component, hook, html, use_effect_with,
+    use_node_ref,
 };
 
+use super::ending::{finish, finish_label};
 use super::keys::use_lesson_keys;
 use super::links::back_link;
 use super::presentation::FullscreenExitListener;
 use super::undo::{UndoButtons, use_undo_keys};
-use super::{exit_lesson, go_back, resume_lesson};
-use crate::platform::browser::{self, load_from_storage, save_to_storage};
+use super::{exit_lesson, go_back, replay, resume_lesson};
+use crate::platform::browser::{load_from_storage, save_to_storage};
+use crate::platform::deferred::{self, use_next_chunk};
 use crate::session::ShownStep;
+use crate::simulator::citation::has_side_panel;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, CompletedLessons, DisplayMode, Source};
-use crate::text::lesson as texts;
+use crate::text::{lesson as texts, protocol_view};
 use crate::widgets::{Icon, icon};
 
 /// Shows the lesson controls. If no lesson is active, offers to resume the lesson that the user
@@ -28,6 +33,7 @@ pub(crate) fn LessonBar() -> Html {
     let continue_button = use_node_ref();
     use_lesson_keys(&sim);
     use_undo_keys(&sim);
+    use_next_chunk(deferred::catalog().is_none());
     let step = sim.session.current_step();
     use_continue_focus(&sim, step.as_ref(), &continue_button);
     use_save_completion(&sim, step.as_ref());
@@ -43,60 +49,80 @@ pub(crate) fn LessonBar() -> Html {
     if !sim.session.has_active_lesson() {
         return return_bar(&sim);
     }
-    let on_continue = {
-        let sim = sim.clone();
-        let is_last = step.as_ref().is_some_and(ShownStep::is_last);
-        Callback::from(
-            move |_: MouseEvent| if is_last { finish(&sim) } else { sim.continue_lesson() },
-        )
-    };
-    let can_go_back = sim.session.can_go_back();
-    let label = step.as_ref().map_or(&texts::CONTINUE, continue_label);
-    let is_question =
-        step.as_ref().is_some_and(|step| step.is_prompting && !step.requests_action());
-    let kind = if is_question { "" } else { " is-primary" };
-    let should_open_details = !sim.app.sheet_open;
-    // If a user action has made the next step unreachable, the continue button undoes that action.
-    let is_blocked = step.as_ref().is_some_and(|step| step.blocker.is_some());
+    let is_course = sim.app.route.is_course();
+    let toggle_details = sim.dispatch_on_click(AppAction::SetSheetOpen(!sim.app.sheet_open));
     html! {
-        <footer class="story-bar" aria-label={sim.tr(&texts::LESSON)}>
-            <button type="button" class="button story-exit" onclick={on_click(&sim, exit_lesson)}>
-                { icon(Icon::Compass) }{ sim.tr(&texts::LEAVE) }
-            </button>
+        <footer class="story-bar">
+            if !is_course {
+                <button type="button" class="button story-exit" title={sim.tr(&texts::LEAVE)}
+                    onclick={on_click(&sim, exit_lesson)}>
+                    { icon(Icon::Compass) }<span>{ sim.tr(&texts::LEAVE) }</span>
+                </button>
+                { view_switch(&sim) }
+            }
             { progress(&sim, step.as_ref()) }
-            if !sim.app.presentation.is_embedded() {
+            if has_side_panel(&sim) {
                 <button type="button" class="button is-quiet story-details"
-                    aria-pressed={sim.app.sheet_open.to_string()}
-                    onclick={sim.dispatch_on_click(AppAction::SetSheetOpen(should_open_details))}>
+                    aria-pressed={sim.app.sheet_open.to_string()} onclick={toggle_details}>
                     { sim.tr(&texts::DETAILS) }
                 </button>
             }
-            <div class="story-nav">
-                if !is_blocked {
-                    <UndoButtons />
-                }
-                <button type="button" class="button is-icon" disabled={!can_go_back}
-                    onclick={on_click(&sim, go_back)} aria-label={sim.tr(&texts::GO_BACK)}
-                    title={sim.tr(&texts::GO_BACK)}>
-                    { icon(Icon::ChevronLeft) }
-                </button>
-                <button type="button" class={format!("button story-continue{kind}")}
-                    ref={continue_button} onclick={on_continue}>
-                    { sim.tr(label) }<kbd aria-hidden="true">{ "Space" }</kbd>
-                </button>
-            </div>
+            { navigation(&sim, step.as_ref(), continue_button) }
         </footer>
     }
 }
 
-/// Finishes the lesson. If the page has a follow-up button, such as one that submits answers or
-/// returns to an assignment, this function clicks it. Otherwise, it exits the lesson.
-///
-/// The button is rendered by a lazily loaded chunk, so it is looked up by its `data-finish`
-/// attribute.
-fn finish(sim: &SimulatorContext) {
-    if !browser::click("[data-finish]") {
-        exit_lesson(sim);
+/// Renders the switch between the step's diagrams and the cluster view, if the two differ.
+fn view_switch(sim: &SimulatorContext) -> Option<Html> {
+    let button = |label, shows_cluster: bool| {
+        let is_pressed = sim.app.lesson_shows_cluster == shows_cluster;
+        html! {
+            <button type="button" aria-pressed={is_pressed.to_string()}
+                onclick={sim.dispatch_on_click(AppAction::ShowLessonCluster(shows_cluster))}>
+                { sim.tr(label) }
+            </button>
+        }
+    };
+    (sim.session.scene().staging.panels != [CLUSTER_PANEL]).then(|| {
+        html! {
+            <div class="segmented story-views" role="group" aria-label={sim.tr(&texts::VIEWS)}>
+                { button(&protocol_view::TAB, false) }{ button(&protocol_view::CLUSTER_TAB, true) }
+            </div>
+        }
+    })
+}
+
+fn navigation(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button: NodeRef) -> Html {
+    let is_course = sim.app.route.is_course();
+    let is_last = step.is_some_and(ShownStep::is_last);
+    let on_continue =
+        on_click(sim, if is_last { finish } else { SimulatorContext::continue_lesson });
+    let label = step.map_or(&texts::CONTINUE, |step| continue_label(sim, step));
+    let skips = step.is_some_and(|it| it.is_prompting && (is_course || !it.requests_action()));
+    let class = classes!("button", "story-continue", (!skips).then_some("is-primary"));
+    // If a user action has made the next step unreachable, the continue button undoes that action.
+    let is_blocked = step.is_some_and(|step| step.blocker.is_some());
+    let replay_label = sim.tr(if is_course { &texts::WATCH_AGAIN } else { &texts::REPLAY });
+    html! {
+        <div class="story-nav">
+            if !is_blocked && !is_course {
+                <UndoButtons />
+            }
+            if sim.app.animates() {
+                <button type="button" class="button is-quiet story-replay" title={replay_label}
+                    disabled={!sim.session.can_replay()} onclick={on_click(sim, replay)}>
+                    { icon(Icon::Replay) }<span>{ replay_label }</span>
+                </button>
+            }
+            <button type="button" class="button is-icon story-back" title={sim.tr(&texts::GO_BACK)}
+                aria-label={sim.tr(&texts::GO_BACK)} disabled={!sim.session.can_go_back()}
+                onclick={on_click(sim, go_back)}>
+                { icon(Icon::ChevronLeft) }
+            </button>
+            <button type="button" {class} ref={continue_button} onclick={on_continue}>
+                { sim.tr(label) }<kbd aria-hidden="true">{ "Space" }</kbd>
+            </button>
+        </div>
     }
 }
 
@@ -137,12 +163,15 @@ fn use_continue_focus(sim: &SimulatorContext, step: Option<&ShownStep>, continue
 }
 
 /// Returns the label of the continue button.
-fn continue_label(step: &ShownStep) -> &'static Phrase<0> {
+fn continue_label(sim: &SimulatorContext, step: &ShownStep) -> &'static Phrase<0> {
     match step.prompt {
         _ if step.blocker.is_some() => &texts::UNDO,
+        Some(LessonPrompt::Question { .. }) if step.is_prompting && sim.app.route.is_course() => {
+            &texts::SKIP_QUESTION
+        }
         Some(LessonPrompt::Question { .. }) if step.is_prompting => &texts::SHOW_ANSWER,
         Some(LessonPrompt::Task(_)) if step.is_prompting => &texts::APPLY_FOR_ME,
-        _ if step.is_last() => &texts::FINISH,
+        _ if step.is_last() => finish_label(sim),
         _ => &texts::CONTINUE,
     }
 }
@@ -165,7 +194,7 @@ fn progress(sim: &SimulatorContext, step: Option<&ShownStep>) -> Html {
     html! {
         <div class="story-progress">
             if count > 0 {
-                <span><b>{ step }</b>{ total }</span>
+                <span><b>{ step }</b><span class="story-total">{ total }</span></span>
                 <ol aria-hidden="true">{ for dots }</ol>
             }
             <output>{ format_duration(sim.now.clock) }</output>

@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 use yew::{hook, use_effect_with};
 
+use super::ending::finish;
 use super::presentation::exit_presentation;
 use super::{exit_lesson, go_back, resume_lesson};
 use crate::platform::browser::{self, is_typing};
@@ -46,7 +47,7 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
     let is_within = |selector: &str| {
         target.as_ref().is_some_and(|it| it.closest(selector).ok().flatten().is_some())
     };
-    let is_key_available = !is_within(INTERACTIVE) || is_within(".story-nav");
+    let is_key_available = !is_within(INTERACTIVE) || is_within(".story-nav, .story-strip:focus");
     // An open dialog handles all key presses, even if its focused element has been removed.
     if browser::has_element("dialog[open]") {
         return false;
@@ -71,17 +72,17 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
         // Presentation remotes send Page Up and Page Down. Few elements use these keys, so the
         // shortcuts work unless a form field, dialog or slider has focus.
         "PageDown" if !is_within("input, textarea, select, dialog, [role=slider]") => {
-            sim.continue_lesson();
+            go_forward(sim);
         }
         "PageUp" if !is_within("input, textarea, select, dialog, [role=slider]") => go_back(sim),
-        "ArrowRight" if is_key_available => sim.continue_lesson(),
+        "ArrowRight" if is_key_available => go_forward(sim),
         "ArrowLeft" if is_key_available => go_back(sim),
         // A focused button handles Space itself.
-        " " if !is_within(INTERACTIVE) => sim.continue_lesson(),
-        "Escape" if is_key_available => exit_lesson(sim),
+        " " if !is_within(INTERACTIVE) || is_within(".story-strip:focus") => go_forward(sim),
+        "Escape" if is_key_available && !sim.app.route.is_course() => exit_lesson(sim),
         digit if digit.parse::<u8>().is_ok() && is_key_available && sim.app.has_shortcuts() => {
             // Built-in and custom questions use the same markup.
-            let selector = format!(".story-card .story-answers li:nth-child({digit}) button");
+            let selector = format!(".story-strip .story-answers li:nth-child({digit}) button");
             let Ok(Some(button)) = document().query_selector(&selector) else { return false };
             button.unchecked_into::<HtmlElement>().click();
         }
@@ -90,13 +91,20 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
     true
 }
 
+/// Continues the lesson. In the course, the keys also lead from one lesson to the next.
+fn go_forward(sim: &SimulatorContext) {
+    let is_last = sim.session.current_step().is_some_and(|step| step.is_last());
+    if is_last && sim.app.route.is_course() && (!sim.is_presenting() || sim.is_revealed()) {
+        finish(sim);
+    } else {
+        sim.continue_lesson();
+    }
+}
+
 /// Dismisses the topmost menu, mode, notification, selection or side panel. Returns false if there
 /// is nothing to dismiss.
 fn dismiss_topmost(sim: &SimulatorContext, is_typing: bool) -> bool {
     let app = &sim.app;
-    // Some lessons show the node logs in the side panel. Escape must not close the panel during
-    // those lessons.
-    let can_close_panel = app.sheet_open && !sim.session.lesson_shows_logs();
     let action = match () {
         () if app.menu.is_some() => AppAction::CloseMenu,
         () if app.tool == Tool::Cut => AppAction::SetTool(Tool::Select),
@@ -105,7 +113,7 @@ fn dismiss_topmost(sim: &SimulatorContext, is_typing: bool) -> bool {
         () if is_typing => return false,
         () if app.notice.is_some() => AppAction::SetNotice(None),
         () if app.selection != Selection::Nothing => AppAction::Select(Selection::Nothing),
-        () if can_close_panel => AppAction::SetSheetOpen(false),
+        () if app.sheet_open => AppAction::SetSheetOpen(false),
         () => return false,
     };
     app.dispatch(action);

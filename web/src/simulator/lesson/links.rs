@@ -1,15 +1,28 @@
 //! Links to the next lesson, and the link that leads from a bug demo back to the previous page.
 
-use quorate_catalog::{CatalogExample, example, find};
+use quorate_catalog::{COURSE, CatalogExample, example, find};
 use yew::{Html, MouseEvent, component, html};
 
 use super::example_name;
 use crate::navigation::{assignment_item, route_to_example, route_to_step};
+use crate::platform::deferred::Sequel;
 use crate::simulator::bug_demo::{self, BugDemo};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{Category, GalleryPage};
 use crate::text::{gallery, incident, lesson as texts, panels};
 use crate::widgets::{Icon, icon};
+
+/// Returns the lesson that follows the named one.
+pub(crate) fn find_sequel(name: &str) -> Option<Sequel> {
+    let current = example(name)?;
+    let next = current.next()?;
+    let chapter = |it: CatalogExample| {
+        let chapter = COURSE.chapter_of(it.example.id);
+        chapter.filter(|_| it.group == CatalogExample::COURSE).map(|chapter| chapter.id)
+    };
+    let is_same_chapter = chapter(current).is_some() && chapter(current) == chapter(next);
+    Some(Sequel { example: next, is_same_chapter })
+}
 
 /// Shows links to the next lesson and to the current lesson's gallery page.
 #[component]
@@ -50,7 +63,9 @@ pub(crate) fn NextLesson() -> Html {
 /// Renders a button that opens a bug demo, if the lesson's last step mentions an injectable bug.
 fn bug_demo_button(sim: &SimulatorContext, current: CatalogExample) -> Option<Html> {
     let (protocol, steps) = (find(current.group)?, current.example.steps);
-    let mut words = sim.tr(steps.last()?.text).split(|it: char| !it.is_ascii_alphanumeric());
+    let last = steps.last()?;
+    let texts = [last.text].into_iter().chain(last.details).map(|text| sim.tr(text));
+    let mut words = texts.flat_map(|text| text.split(|it: char| !it.is_ascii_alphanumeric()));
     let bug_index =
         words.find_map(|word| protocol.meta().bugs.iter().position(|it| it.id == word))?;
     let (app, origin) = (sim.app.clone(), route_to_step(current, steps.len()));

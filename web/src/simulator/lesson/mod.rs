@@ -1,23 +1,26 @@
 //! The lesson UI: step text and navigation.
 //!
 //! The session tracks the current step; see
-//! [`SessionHandle::current_step`](crate::session::SessionHandle::current_step). [`LessonCard`]
-//! appears next to the relevant nodes and explains what happened or asks for a prediction.
+//! [`SessionHandle::current_step`](crate::session::SessionHandle::current_step). [`LessonStage`]
+//! shows the picture, and [`LessonStrip`] explains what happened or asks for a prediction.
 //! [`LessonBar`] keeps the navigation buttons in a fixed position and handles input from the
 //! keyboard and presentation remotes. Presentation mode shows a lesson in full screen for classroom
 //! use.
 
 mod backup;
 mod bar;
-mod card;
+mod ending;
 mod keys;
 mod links;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod navigation_tests;
+mod picture;
 mod presentation;
 mod progress;
 mod progress_file;
 mod question;
+mod stage;
+mod strip;
 mod takeaway;
 mod undo;
 
@@ -29,8 +32,8 @@ use crate::simulator::context::SimulatorContext;
 use crate::state::AppAction;
 pub(crate) use backup::RESTORED_PREFIX;
 pub(crate) use bar::LessonBar;
-pub(crate) use card::{Card, LessonCard};
-pub(crate) use links::NextLesson;
+pub(crate) use links::{NextLesson, find_sequel};
+pub(crate) use picture::LessonDiagrams;
 pub(crate) use presentation::PresentButton;
 pub(crate) use progress::{
     Achievement, StoredProgress, notify_achievement, on_achievement, record_achievement,
@@ -40,6 +43,8 @@ pub(crate) use progress_file::{
     ImportResult, export_progress, import_progress, import_progress_file, is_progress_file,
     is_progress_text,
 };
+pub(crate) use stage::LessonStage;
+pub(crate) use strip::{LessonStrip, strip_heading, strip_parts};
 pub(crate) use undo::UndoButtons;
 
 /// Returns the built-in example that is currently open, if any.
@@ -63,6 +68,11 @@ fn go_back(sim: &SimulatorContext) {
         sim.session.go_back();
     }
     sim.app.dispatch(AppAction::Reveal(None));
+}
+
+/// Repeats the motion that led to the current step.
+fn replay(sim: &SimulatorContext) {
+    sim.app.dispatch(AppAction::SetPlaying(sim.session.replay_transition()));
 }
 
 /// Records an answer and resumes playback to reveal the outcome.

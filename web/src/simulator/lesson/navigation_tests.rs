@@ -6,6 +6,7 @@ use std::fmt::Debug;
 use quorate_catalog::{PROTOCOLS, examples, side_by_side_example};
 use quorate_core::random::{Purpose, Random, below};
 use quorate_core::{LessonPrompt, NodeId, Tick};
+use quorate_lesson::Storyboard;
 use quorate_scenario::limits::NODES_MAX;
 use quorate_simulator::Action;
 
@@ -14,7 +15,7 @@ use crate::session::{
 };
 use crate::simulator::actions::{MenuItem, menu_items};
 use crate::simulator::cluster_view::partition;
-use crate::state::{MenuTarget, Selection, Source};
+use crate::state::{MenuTarget, Pacing, Selection, Source};
 
 /// The number of simulated users per lesson, and the number of random inputs per user.
 const USERS: u64 = 2;
@@ -39,8 +40,8 @@ fn open(source: &Source) -> SessionHandle {
     session
 }
 
-/// Runs the simulation until a lesson card is shown. Returns false if no card appears.
-fn wait_for_card(session: &SessionHandle) -> bool {
+/// Runs the simulation until the lesson pauses. Returns false if it does not.
+fn wait_for_step(session: &SessionHandle) -> bool {
     session.fast_forward();
     (0..FRAMES_MAX)
         .any(|_| session.current_step().is_some() || !session.run(FRAME_MS, 0.1, || true))
@@ -49,7 +50,7 @@ fn wait_for_card(session: &SessionHandle) -> bool {
 
 /// Returns the current step index, the trace digest of each run and the playback time.
 fn snapshot(session: &SessionHandle) -> (usize, Vec<u64>, Tick) {
-    let lesson_step = session.current_step().expect("a card is shown");
+    let lesson_step = session.current_step().expect("a step is shown");
     let digests = session.sessions().map(|side| side.read(|it| it.world().digest())).collect();
     (lesson_step.triggered_step.index, digests, session.now().clock)
 }
@@ -58,7 +59,7 @@ fn snapshot(session: &SessionHandle) -> (usize, Vec<u64>, Tick) {
 fn next_step(session: &SessionHandle, name: &dyn Debug) {
     for _ in 0..STEPS_MAX {
         session.continue_lesson();
-        assert!(wait_for_card(session), "{name:?}: no card after continuing");
+        assert!(wait_for_step(session), "{name:?}: no step after continuing");
         if session
             .current_step()
             .is_some_and(|lesson_step| !lesson_step.is_prompting && lesson_step.blocker.is_none())
@@ -75,7 +76,7 @@ fn lesson_steps_match_forward_and_backward() {
     for (name, source) in lessons() {
         let session = open(&source);
         let (_, count) = session.progress();
-        assert!(wait_for_card(&session), "{name}: the first step was never reached");
+        assert!(wait_for_step(&session), "{name}: the first step was never reached");
         if session.current_step().is_some_and(|lesson_step| lesson_step.is_prompting) {
             next_step(&session, &name);
         }
@@ -104,6 +105,63 @@ fn lesson_steps_match_forward_and_backward() {
     }
 }
 
+/// Plays frame by frame until the lesson pauses, and returns the wall-clock time that this takes.
+fn play(session: &SessionHandle, speed: f64) -> f64 {
+    let frames = (0..FRAMES_MAX).take_while(|_| session.current_step().is_none());
+    frames.fold(0.0, |elapsed_ms, _| {
+        session.run(FRAME_MS, speed, || true);
+        elapsed_ms + FRAME_MS
+    })
+}
+
+/// Exports and the tests of highlights use the storyboard, so the page must show the same moments.
+#[test]
+fn steps_and_replays_arrive_at_the_storyboards_moments_within_six_seconds() {
+    let _guard = MEMORY_TEST_LOCK.lock();
+    let mut mismatches = Vec::new();
+    for ((name, source), example) in lessons().zip(examples()) {
+        let session = open(&source);
+        // The grid view plays at a constant speed.
+        if session.read(Session::uses_grid_view) {
+            continue;
+        }
+        let decoded = quorate_scenario::decode(example.example.script, PROTOCOLS);
+        let scenario = decoded.expect("the script should parse").scenario;
+        let lesson = session.lesson().expect("a lesson should be active");
+        let mut storyboard = Storyboard::new(&lesson, &scenario);
+        for index in 0..lesson.len() {
+            storyboard.seek_step(index);
+            let timelines = storyboard.timelines();
+            let digests = timelines.iter().map(|it| it.world().digest()).collect();
+            let expected = (index, digests, timelines[0].clock());
+            if session.current_step().is_some_and(|step| step.is_prompting) {
+                session.answer(1);
+            }
+            assert!(play(&session, 0.01) <= 6_000.0, "{name}, step {}", index + 1);
+            let shown = snapshot(&session);
+            let answer = session.current_step().map(|step| step.user_answer);
+            assert_eq!(session.can_replay(), session.replay_transition(), "{name}");
+            play(&session, 0.01);
+            assert_eq!(session.current_step().map(|step| step.user_answer), answer, "{name}");
+            if shown != expected || snapshot(&session) != expected {
+                mismatches.push(format!("{name}, step {}", index + 1));
+            }
+            session.continue_lesson();
+        }
+    }
+    assert_eq!(mismatches, [""; 0]);
+}
+
+#[test]
+fn a_chosen_speed_or_reduced_motion_overrides_the_pace() {
+    let link = format!("1.{}.n3.x1~1600.say.One", PROTOCOLS[0].meta().id);
+    for (pacing, expected_ms) in [(Pacing::Constant, 800.0), (Pacing::Jump, FRAME_MS)] {
+        let session = open(&Source::Link(link.clone()));
+        session.set_pacing(pacing);
+        assert!((play(&session, 2.0) - expected_ms).abs() < 1.0, "{pacing:?}");
+    }
+}
+
 /// Returns every action that the user can perform by choosing a menu item, drawing a partition or
 /// toggling a bug.
 fn available_actions(session: &SessionHandle, requested: &Action) -> Vec<Action> {
@@ -128,11 +186,12 @@ fn every_lesson_task_is_achievable_in_the_ui() {
     let mut tasks = 0;
     for (name, source) in lessons() {
         let session = open(&source);
-        if !session.requests_actions() {
+        let lesson = session.lesson().expect("a lesson should be active");
+        if (0..lesson.len()).all(|index| lesson.requested_action(index).is_none()) {
             continue;
         }
         for _ in 0..STEPS_MAX {
-            assert!(wait_for_card(&session), "{name}: no step was reached");
+            assert!(wait_for_step(&session), "{name}: no step was reached");
             let lesson_step = session.current_step().expect("a step should be shown");
             if !lesson_step.requests_action() {
                 session.continue_lesson();
@@ -219,11 +278,11 @@ fn random_input_never_leaves_a_lesson_stuck() {
             for _ in 0..INPUTS_PER_USER {
                 user.random_input(&session);
                 let context = (&name, seed, &user.inputs);
-                let has_card = session.current_step().is_some();
-                if !has_card {
+                let is_paused = session.current_step().is_some();
+                if !is_paused {
                     session.continue_lesson();
                 }
-                assert!(has_card || wait_for_card(&session), "no card appeared: {context:?}");
+                assert!(is_paused || wait_for_step(&session), "no step appeared: {context:?}");
             }
             let context = (&name, seed, &user.inputs);
             for _ in 0..STEPS_MAX {
@@ -232,8 +291,8 @@ fn random_input_never_leaves_a_lesson_stuck() {
                 }
                 session.continue_lesson();
                 assert!(
-                    wait_for_card(&session),
-                    "no card appeared while finishing the lesson: {context:?}"
+                    wait_for_step(&session),
+                    "no step appeared while finishing the lesson: {context:?}"
                 );
             }
             let last = session.current_step();

@@ -7,30 +7,41 @@ use quorate_simulator::Action;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 use super::answer;
+use super::strip::strip_heading;
+use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::{Session, ShownStep};
+use crate::simulator::cluster_view::shows_toolbar;
 use crate::simulator::context::SimulatorContext;
 use crate::text::lesson as texts;
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Icon, icon, marked_text};
 
-/// Renders a question with its choices, or the task that the user must perform.
-pub(super) fn question(sim: &SimulatorContext, prompt: &'static LessonPrompt) -> Html {
-    let concealed_class = (!sim.is_revealed()).then_some("is-concealed");
-    match prompt {
-        LessonPrompt::Question { question, options, correct } => html! {
-            <>
-                <h2 id="story-title" aria-live="polite">{ sim.tr(question) }</h2>
-                <ol class={classes!("story-answers", concealed_class)}>
-                    { for options.iter().enumerate().map(|(i, it)| choice(sim, i, it, *correct)) }
-                </ol>
-            </>
-        },
-        LessonPrompt::Task(task) => html! {
-            <>
-                <h2 id="story-title" aria-live="polite">{ sim.tr(task) }</h2>
-                { custom_task(sim) }
-                <p>{ sim.tr(task_instructions(sim)) }</p>
-            </>
-        },
+/// Renders the strip's head and body for a question with its choices, or for a task.
+pub(super) fn prompt_parts(sim: &SimulatorContext, prompt: &'static LessonPrompt) -> (Html, Html) {
+    let is_course = sim.app.route.is_course();
+    let (label, text, controls) = match prompt {
+        LessonPrompt::Question { question, options, correct, .. } => {
+            let class = classes!("story-answers", (!sim.is_revealed()).then_some("is-concealed"));
+            let choices = options.iter().enumerate().map(|(i, it)| choice(sim, i, it, *correct));
+            (&texts::PREDICT, *question, html! { <ol {class}>{ for choices }</ol> })
+        }
+        LessonPrompt::Task(task) if is_course => (&texts::YOUR_TURN, *task, Html::default()),
+        LessonPrompt::Task(task) => (&texts::YOUR_TURN, *task, task_controls(sim)),
+    };
+    let text = custom_task(sim).unwrap_or_else(|| {
+        marked_text(sim.tr(text), sim.session.scene().highlights, sim.language())
+    });
+    let body = html! { <><p class="story-text">{ text }</p>{ controls }</> };
+    (strip_heading(sim.tr(label)), body)
+}
+
+fn task_controls(sim: &SimulatorContext) -> Html {
+    html! {
+        <>
+            if shows_toolbar(sim) {
+                <Deferred part={DeferredComponent::Toolbar} />
+            }
+            <p class="story-hint">{ sim.tr(task_instructions(sim)) }</p>
+        </>
     }
 }
 
@@ -49,14 +60,13 @@ fn task_instructions(sim: &SimulatorContext) -> &'static Phrase<0> {
     }
 }
 
-/// Describes the action required by a step of a custom lesson. Built-in lessons describe the action
-/// in the step's heading instead.
+/// Describes the action required by a step of a custom lesson. Built-in lessons have their own text.
 fn custom_task(sim: &SimulatorContext) -> Option<Html> {
     sim.session
         .current_step()
         .filter(|step| matches!(step.step_text, StepText::ActionResult(_)))?;
     let text = describe_action(&sim.session.requested_action()?, sim.session.read(Session::meta));
-    Some(html! { <p><strong>{ text.render(sim.language()) }</strong></p> })
+    Some(text.render(sim.language()).into())
 }
 
 fn choice(
@@ -82,30 +92,31 @@ fn choice(
     }
 }
 
-/// Renders the correct answer, preceded by the user's prediction if it was wrong.
-pub(super) fn answer_feedback(sim: &SimulatorContext, step: &ShownStep) -> Html {
-    let Some(LessonPrompt::Question { options, correct, .. }) = step.prompt else {
-        return Html::default();
+/// Renders the question, the user's prediction with its explanation, and the correct answer.
+pub(super) fn answer_feedback(sim: &SimulatorContext, step: &ShownStep) -> Option<Html> {
+    let LessonPrompt::Question { question, options, explanations, correct } = step.prompt? else {
+        return None;
     };
-    let row = |class: &'static str, symbol, label, index: usize| {
-        html! {
-            <li {class}>
-                { icon(symbol) }
-                <span><b>{ sim.tr(label) }</b>{ options.get(index).map(|it| sim.tr(it)) }</span>
-            </li>
-        }
+    let verdict = |class: &'static str, label, index: usize| {
+        let option = options.get(index).map(|it| sim.tr(it));
+        html! { <b {class}>{ " " }{ sim.tr(label) }{ option }{ " " }</b> }
     };
-    let rows = match step.user_answer {
-        // The presenter has already revealed the answer on the question's card.
-        None if sim.is_presenting() => return Html::default(),
-        None => row("", Icon::Info, &texts::ANSWER, *correct),
-        Some(guess) if guess == *correct => row("is-true", Icon::Check, &texts::CORRECT, guess),
-        Some(guess) => html! {
-            <>
-                { row("is-false", Icon::Close, &texts::INCORRECT, guess) }
-                { row("", Icon::Info, &texts::ANSWER, *correct) }
-            </>
-        },
+    let chosen = step.user_answer.unwrap_or(*correct);
+    let (class, label) = match step.user_answer {
+        // The presenter has already revealed the answer below the question.
+        None if sim.is_presenting() => return None,
+        None => ("", &texts::ANSWER),
+        Some(_) if chosen == *correct => ("is-true", &texts::CORRECT),
+        Some(_) => ("is-false", &texts::INCORRECT),
     };
-    html! { <ul class="story-outcome" aria-live="polite">{ rows }</ul> }
+    Some(html! {
+        <p class="story-outcome">
+            <span class="story-question">{ sim.tr(question) }</span>
+            { verdict(class, label, chosen) }
+            { explanations.get(chosen).copied().flatten().map(|it| sim.tr(it)) }
+            if chosen != *correct {
+                { verdict("", &texts::ANSWER, *correct) }
+            }
+        </p>
+    })
 }

@@ -21,7 +21,7 @@ pub(super) fn calculator(sim: &SimulatorContext) -> Html {
 }
 
 /// Returns true if the protocol has a calculator.
-pub(crate) fn has_calculator(session: &Session) -> bool {
+fn has_calculator(session: &Session) -> bool {
     calculate(session).is_some()
 }
 

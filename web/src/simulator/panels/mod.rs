@@ -8,7 +8,6 @@ mod events;
 mod history;
 mod initial_state;
 mod inspector;
-mod logs;
 mod messages;
 mod properties;
 mod script;
@@ -26,13 +25,12 @@ use crate::state::{AppAction, Panel, Selection, Side};
 use crate::text::{comparison, controls, shell};
 use crate::widgets::{Icon, icon};
 pub(crate) use algorithm::AlgorithmPanel;
-pub(crate) use calculator::{CalculatorSection, has_calculator};
+pub(crate) use calculator::CalculatorSection;
 pub(crate) use event_text::describe as describe_event;
 pub(crate) use events::EventsPanel;
 pub(crate) use history::{HistoryFile, HistoryPanel, OpenedHistory};
 pub(crate) use initial_state::InitialStateButton;
-pub(crate) use inspector::{Details, table, timer_list};
-pub(crate) use logs::{LogsPanel, logs};
+pub(crate) use inspector::{Details, timer_list};
 pub(crate) use messages::MessagesPanel;
 pub(crate) use properties::PropertiesPanel;
 pub(crate) use script::ScriptPanel;
@@ -64,7 +62,10 @@ pub(crate) fn SidePanel() -> Html {
             </div>
             <div class="side-body" role="tabpanel" id="panel" tabindex="0"
                 aria-labelledby={tab_id(sim.app.panel)}>
-                { content(&sim) }
+                // A lesson hides the closed panel, whose diagram would be drawn on every frame.
+                if open || !sim.session.has_active_lesson() {
+                    { content(&sim) }
+                }
             </div>
         </aside>
     }
@@ -92,7 +93,8 @@ fn content(sim: &SimulatorContext) -> Html {
         Panel::Algorithm => deferred(DeferredComponent::AlgorithmPanel),
         Panel::Logs => html! {
             <>
-                <LogsPanel />
+                { deferred(DeferredComponent::LogsPanel) }
+                { calculator::calculator(sim) }
                 if !sim.session.has_active_lesson() {
                     <Deferred part={DeferredComponent::InitialState} />
                 }

@@ -4,6 +4,7 @@
 mod playback;
 mod renderer;
 mod static_image;
+mod step_pictures;
 
 use quorate_core::{NodeId, Tick};
 use quorate_diagram::{
@@ -15,8 +16,11 @@ use crate::platform::browser::svg::ShapeElement;
 use crate::session::Session;
 use crate::state::Selection;
 pub(crate) use playback::run_frame;
-pub(crate) use renderer::{ClusterRenderer, OverlayMargins, ViewOptions, id_prefix};
+pub(crate) use renderer::{
+    ClusterRenderer, OverlayMargins, PRESENTATION_SCALES, ViewOptions, id_prefix,
+};
 pub(crate) use static_image::static_svg;
+pub(crate) use step_pictures::step_pictures;
 
 /// The cluster view's SVG element and the diagram that it displays.
 pub(crate) struct ClusterSvg {

@@ -5,6 +5,7 @@ use std::ops::RangeInclusive;
 use std::rc::{Rc, Weak};
 
 use quorate_core::Language;
+use quorate_core::staging::Staging;
 use quorate_diagram::{ClusterOptions, EntryText, Highlights, Insets, Point, Shape, Sides, Size};
 
 use super::ClusterSvg;
@@ -29,6 +30,10 @@ pub(crate) struct ViewOptions {
     pub(crate) margins: OverlayMargins,
     /// True in presentation mode, where everything is drawn larger.
     pub(crate) is_presenting: bool,
+    /// The scale of the lesson picture that contains the view.
+    pub(crate) picture_scale: Option<f64>,
+    /// The messages and details that a lesson shows.
+    pub(crate) staging: Staging,
     /// The side of the view on which each node and client is drawn.
     pub(crate) sides: Sides,
     /// The language of the labels.
@@ -55,7 +60,7 @@ struct Inner {
     svg: RefCell<Option<ClusterSvg>>,
     /// The callback that draws the grid view. It is set while that view is mounted.
     draw_grid: RefCell<Option<DrawGrid>>,
-    draw_diagram: RefCell<Option<DrawDiagram>>,
+    draw_diagrams: RefCell<Vec<DrawDiagram>>,
     view: RefCell<ViewOptions>,
     published_ms: Cell<f64>,
 }
@@ -72,7 +77,7 @@ impl ClusterRenderer {
         Self(Rc::new(Inner {
             svg: RefCell::new(ClusterSvg::new(id_prefix(side))),
             draw_grid: RefCell::default(),
-            draw_diagram: RefCell::default(),
+            draw_diagrams: RefCell::default(),
             view: RefCell::default(),
             published_ms: Cell::new(0.0),
         }))
@@ -89,18 +94,20 @@ impl ClusterRenderer {
     }
 
     /// Calls `draw` on every frame, until the caller drops it.
-    pub(crate) fn set_diagram_renderer(&self, draw: &Rc<dyn Fn(&Session)>) {
-        *self.0.draw_diagram.borrow_mut() = Some(Rc::downgrade(draw));
+    pub(crate) fn add_diagram_renderer(&self, draw: &Rc<dyn Fn(&Session)>) {
+        let mut diagrams = self.0.draw_diagrams.borrow_mut();
+        diagrams.retain(|it| it.strong_count() > 0);
+        diagrams.push(Rc::downgrade(draw));
     }
 
     /// Draws the session at its current playback time.
     pub(crate) fn draw(&self, session: &Session) {
+        for draw in self.0.draw_diagrams.borrow().iter().filter_map(Weak::upgrade) {
+            draw(session);
+        }
         if session.uses_grid_view() {
             let draw_grid = self.0.draw_grid.borrow().clone();
             return draw_grid.into_iter().for_each(|draw| draw(session));
-        }
-        if let Some(draw) = self.0.draw_diagram.borrow().as_ref().and_then(Weak::upgrade) {
-            draw(session);
         }
         let view = self.0.view.borrow();
         if view.size.0 == 0 || view.size.1 == 0 {
@@ -157,10 +164,15 @@ pub(crate) const fn id_prefix(side: Side) -> &'static str {
 const UNSCALED_SIZE_MAX: (f64, f64) = (1_000.0, 600.0);
 /// The allowed scale factors. In presentation mode, a 12-unit label is at least 18 pixels high.
 const SCALES: RangeInclusive<f64> = 1.0..=1.5;
-const PRESENTATION_SCALES: RangeInclusive<f64> = 1.5..=2.5;
+pub(crate) const PRESENTATION_SCALES: RangeInclusive<f64> = 1.5..=2.5;
 
 impl ViewOptions {
     pub(crate) fn scale(&self) -> f64 {
+        let scale = self.picture_scale.unwrap_or_else(|| self.window_scale());
+        scale * self.options_at(scale).scale()
+    }
+
+    fn window_scale(&self) -> f64 {
         let (width, height) = (f64::from(self.size.0), f64::from(self.size.1));
         let fit_scale = (width / UNSCALED_SIZE_MAX.0).min(height / UNSCALED_SIZE_MAX.1);
         let scales = if self.is_presenting { PRESENTATION_SCALES } else { SCALES };
@@ -168,7 +180,10 @@ impl ViewOptions {
     }
 
     pub(crate) fn options(&self) -> ClusterOptions {
-        let scale = self.scale();
+        self.options_at(self.scale())
+    }
+
+    fn options_at(&self, scale: f64) -> ClusterOptions {
         let units = |pixels: u32| (f64::from(pixels) / scale).floor();
         ClusterOptions {
             size: Size::new(units(self.size.0), units(self.size.1)),
@@ -179,6 +194,7 @@ impl ViewOptions {
                 left: units(self.margins.left),
             },
             sides: self.sides,
+            staging: self.staging,
             language: self.language,
             entries: self.entries,
             shows_unsent: self.highlights.is_static,

@@ -38,7 +38,8 @@ fn use_actual_speed(sim: &SimulatorContext) -> Option<Argument> {
         restart.take();
     });
     let speed = sim.app.speed;
-    let playing = sim.app.playing && !sim.session.is_seeking();
+    // A lesson sets its own pace.
+    let playing = sim.app.playing && !sim.session.is_seeking() && !sim.session.has_active_lesson();
     use_effect_with((sim.now.clock, playing), move |(clock, _)| {
         let now = (now_ms(), *clock);
         let interval_start = *start.borrow_mut().get_or_insert(now);

@@ -6,13 +6,12 @@ mod property_status;
 use quorate_core::Phrase;
 use quorate_lesson::ActionKind;
 use quorate_simulator::Action;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, component, html};
 
 use crate::session::Session;
 use crate::simulator::actions::{crash_leader, crash_leader_label};
-use crate::simulator::cluster_view::{DEFAULT_MENU_POSITION, partition};
+use crate::simulator::cluster_view::{DEFAULT_MENU_POSITION, main_view_position, partition};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::lesson::UndoButtons;
 use crate::state::{AppAction, MenuTarget, Side, Tool};
@@ -21,8 +20,8 @@ use crate::widgets::{Icon, icon};
 pub(crate) use manual::{ManualButton, ManualPlayback};
 use property_status::PropertyIndicator;
 
-/// The distance from the left edge of the cluster view to the toolbar, in pixels.
-const TOOLBAR_INSET: i32 = 16;
+/// The gap between a button and its menu, in pixels.
+const MENU_GAP: i32 = 8;
 
 /// Shows the buttons for injecting faults and sending requests. In a comparison, the buttons appear
 /// in the first view and apply to both runs. The second view shows the property status of both
@@ -114,15 +113,20 @@ fn menu_button(
     let is_open = sim.app.menu.is_some_and(|(open, _)| open == target);
     let dispatcher = sim.app.dispatcher();
     let onclick = move |event: MouseEvent| {
-        let [x, y] = DEFAULT_MENU_POSITION;
         let button = event.target_dyn_into::<Element>().and_then(|it| it.closest("button").ok()?);
-        let x = button.map_or(x, |button| {
-            button.unchecked_into::<HtmlElement>().offset_left() + TOOLBAR_INSET
+        let at = button.map_or(DEFAULT_MENU_POSITION, |button| {
+            let bounds = button.get_bounding_client_rect();
+            main_view_position(
+                Side::First,
+                [bounds.left() as i32, bounds.bottom() as i32 + MENU_GAP],
+            )
         });
+        // In a comparison, the menu opens in the first view.
+        dispatcher.dispatch(AppAction::SetSide(Side::First));
         dispatcher.dispatch(if is_open {
             AppAction::CloseMenu
         } else {
-            AppAction::OpenMenu(target, [x, y])
+            AppAction::OpenMenu(target, at)
         });
     };
     let popup = if target == MenuTarget::Cluster { "menu" } else { "dialog" };

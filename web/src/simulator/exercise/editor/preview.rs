@@ -10,8 +10,7 @@ use crate::platform::browser::use_sliced_memo;
 use crate::simulator::context::use_simulator;
 use crate::simulator::exercise::checklist::{goal_rows, limits_line};
 use crate::simulator::exercise::question::question;
-use crate::simulator::exercise::step::step_text;
-use crate::simulator::lesson::Card;
+use crate::simulator::exercise::step::step_parts;
 use crate::text::editor as texts;
 
 #[derive(Properties, PartialEq)]
@@ -19,7 +18,7 @@ pub(super) struct PreviewProps {
     pub(super) step: AuthoredStep,
 }
 
-/// Shows the lesson card, with a warning if the goal is reached even when the student does nothing.
+/// Shows the strip, with a warning if the goal is reached even when the student does nothing.
 #[component]
 pub(super) fn Preview(PreviewProps { step }: &PreviewProps) -> Html {
     let sim = use_simulator();
@@ -32,10 +31,8 @@ pub(super) fn Preview(PreviewProps { step }: &PreviewProps) -> Html {
         let judgment = exercise.judge_incrementally(&[], at + 5 * SECOND).await;
         Some((exercise, judgment))
     });
-    html! {
-        <Card target_nodes={Vec::from_iter(step.highlighted_node)}>
-            <small class="faint">{ sim.tr(&texts::PREVIEW) }</small>
-            { step_text(step) }
+    let controls = html! {
+        <>
             if let Task::Question(step_question) = &step.task {
                 { question(&sim, step_question, *selected_answer,
                     &selected_answer.setter().to_callback().reform(Some)) }
@@ -50,6 +47,12 @@ pub(super) fn Preview(PreviewProps { step }: &PreviewProps) -> Html {
                     </p>
                 }
             }
-        </Card>
+        </>
+    };
+    html! {
+        <section class="story-strip" tabindex="0" aria-label={sim.tr(&texts::PREVIEW)}>
+            <small class="story-label">{ sim.tr(&texts::PREVIEW) }</small>
+            { step_parts(&step.heading, &step.text, controls) }
+        </section>
     }
 }

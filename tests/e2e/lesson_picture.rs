@@ -1,0 +1,102 @@
+//! Tests of a lesson's picture, and of the strip's references to it.
+
+use quorate_core::Language::English;
+use quorate_core::LessonStep;
+use serde_json::json;
+
+use crate::lessons::lesson;
+use crate::page::{Key, PageBuilder};
+
+/// Returns the URL of the catalog's first matching step, and the step.
+fn find_step(matches: fn(&LessonStep) -> bool) -> (String, &'static LessonStep) {
+    let found = quorate_catalog::examples().find_map(|it| {
+        let index = it.example.steps.iter().position(matches)?;
+        Some((format!("#/lab?preset={}&stop={}", it.name(), index + 1), &it.example.steps[index]))
+    });
+    found.expect("some step should match")
+}
+
+#[test]
+fn phrases_and_elements_share_their_numbers() {
+    let (url, _) = find_step(|step| {
+        let in_cluster = step.highlights.iter().map(|it| it.elements.starts_with("cluster/"));
+        in_cluster.eq([true, false])
+    });
+    for (query, width, height) in
+        [("", 1280, 800), ("?embed=1", 800, 500), ("?ui=slide", 1920, 1080)]
+    {
+        let page = PageBuilder::new(&format!("{query}{url}")).size(width, height).open();
+        page.select(".story-text mark[data-number='2']");
+        page.select("#lesson-view [data-mark='2']");
+        page.select(".story-cluster:not([hidden]) [data-mark='1']");
+        page.assert_accessible();
+    }
+    let page = PageBuilder::new(&url).phone().open();
+    page.select(".story-tabs button:has([data-number='2'])").click();
+    page.select(".story-tabs [data-number='1']");
+    page.select("#lesson-view [data-mark='2']");
+    page.assert_accessible();
+}
+
+#[test]
+fn both_views_of_a_lesson_have_menus() {
+    let page = PageBuilder::new("#/lab?preset=basic-paxos/simple&stop=99").open();
+    page.select("#lesson-node-B").click();
+    page.menu_item("Crash").click();
+    page.wait_for("a crash", |state| state["nodes"][1]["status"] == json!("crashed"));
+    page.wait_until("the focus", "return document.activeElement.id === 'lesson-view'");
+    page.key(Key::Right);
+    page.select("#lesson-node-C .fig-selection");
+    page.find("button", "Cluster").click();
+    page.wait_until("the cluster", "return document.querySelector('#stage').clientWidth > 600");
+    page.click_node_menu_item("B", "Restart");
+    page.wait_for("a restart", |state| state["nodes"][1]["status"] != json!("crashed"));
+}
+
+#[test]
+fn replay_says_what_to_watch_and_returns_to_the_step() {
+    let page = PageBuilder::new("#/lab?preset=raft/three&stop=2").open();
+    let digest = page.state()["digest"].clone();
+    // Without animation frames, the motion stays at its start.
+    page.evaluate(
+        "const request = requestAnimationFrame, pending = [];
+         window.requestAnimationFrame = (callback) => pending.push(callback);
+         window.resume = () => pending.forEach(window.requestAnimationFrame = request, window)",
+    );
+    page.find("button", "Replay").click();
+    let watch = lesson("raft/three").steps[1].watch.expect("the step should say what to watch");
+    page.wait_for_strip(watch.as_str(English));
+    assert_ne!(page.state()["digest"], digest);
+    page.evaluate("resume()");
+    page.wait_for_step("raft/three", 2);
+    assert_eq!(page.state()["digest"], digest);
+}
+
+#[test]
+fn further_explanation_opens_on_request() {
+    let (url, step) = find_step(|step| step.details.is_some());
+    let page = PageBuilder::new(&url).open();
+    page.find("button", "Explain more").click();
+    let shown = page.select(".story-explanation").text();
+    assert_eq!(Some(shown.as_str()), step.details.map(|it| it.as_str(English)));
+    page.find("button", "Back to the step").click();
+    page.wait_for_strip(step.text.as_str(English));
+}
+
+#[test]
+fn a_users_lesson_gets_the_default_panels() {
+    let page = PageBuilder::new("#/lab?s=1.raft.n3.x1~600.say.Look&stop=1").open();
+    page.wait_for_strip("Look");
+    page.select("#lesson-view [data-element^='logs/']");
+    page.select(".story-cluster:not([hidden]) .node");
+}
+
+#[test]
+fn side_by_side_runs_show_their_diagrams_outside_lessons() {
+    let page = PageBuilder::new("#/lab?s=1.raft.n3.x1~vs.zab~600.end&view=protocol").open();
+    page.select("#protocol-node-C");
+    page.select("#second-protocol-node-C").click();
+    page.menu_item("Crash").click();
+    page.wait_for("a crash", |state| state["nodes"][2]["status"] == json!("crashed"));
+    page.assert_accessible();
+}

@@ -1,0 +1,43 @@
+//! What the picture of a lesson shows at the playback position.
+
+use quorate_core::staging::{Highlight, Staging};
+use quorate_simulator::Group;
+
+use super::SessionHandle;
+
+/// The direction of one run's picture. Outside lessons, it is empty.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(crate) struct Scene {
+    pub(crate) staging: Staging,
+    pub(crate) highlights: &'static [Highlight],
+    /// The nodes of a step that has no highlights.
+    pub(crate) subjects: Group,
+    /// True while the lesson is paused at a step, a question or a task.
+    pub(crate) is_paused: bool,
+}
+
+impl SessionHandle {
+    /// The scene of the current step or, during motion, of the next one. A question or task keeps
+    /// the previous step's picture, because the next one could give away the answer.
+    pub(crate) fn scene(&self) -> Scene {
+        let Some(lesson) = self.lesson() else { return Scene::default() };
+        let (reached, _) = self.progress();
+        let Some(shown) = self.current_step() else {
+            return Scene { staging: lesson.staging(reached), ..Scene::default() };
+        };
+        let step = lesson.builtin(shown.triggered_step.index).filter(|_| shown.blocker.is_none());
+        let highlights = match step {
+            Some(step) if shown.is_prompting => step.prompt_highlights,
+            Some(step) => step.highlights,
+            None => &[],
+        };
+        let has_subjects =
+            highlights.is_empty() && !shown.is_prompting && shown.side() == self.side();
+        Scene {
+            staging: lesson.staging(reached.saturating_sub(1)),
+            highlights,
+            subjects: Group::new(shown.triggered_step.nodes.into_iter().filter(|_| has_subjects)),
+            is_paused: true,
+        }
+    }
+}

@@ -1,0 +1,189 @@
+//! An interactive drawing of a protocol's diagrams, with selection, menus and a text alternative.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use gloo::utils::document;
+use quorate_core::NodeId;
+use quorate_diagram::{Shape, Size};
+use web_sys::Element;
+use yew::{
+    Callback, Html, KeyboardEvent, MouseEvent, TargetCast, hook, html, use_effect, use_effect_with,
+    use_memo, use_node_ref,
+};
+
+use crate::platform::browser::svg::ShapeElement;
+use crate::platform::browser::{self, use_element_size};
+use crate::session::Session;
+use crate::simulator::cluster_view::{handle_shortcut, main_view_position, next_focus};
+use crate::simulator::context::SimulatorContext;
+use crate::state::{AppAction, MenuTarget, Selection, Side};
+use crate::text::protocol_view as texts;
+
+/// The diagrams at one moment.
+pub(super) struct Drawing {
+    pub(super) shape: Shape,
+    pub(super) targets: Vec<Selection>,
+    pub(super) description: Vec<String>,
+}
+
+/// Draws a session for an element of the given size.
+pub(super) type Draw = Box<dyn Fn(&Session, Size) -> Drawing>;
+
+/// The SVG, which changes on every frame and is therefore updated without Yew.
+#[derive(Default)]
+struct Surface {
+    svg: Option<ShapeElement>,
+    id_prefix: &'static str,
+    targets: Vec<Selection>,
+    description: Vec<String>,
+    /// True while a menu that was opened from the diagram is open.
+    owns_menu: bool,
+}
+
+impl Surface {
+    fn show(&mut self, drawing: Drawing) {
+        if let Some(svg) = &mut self.svg {
+            svg.update(&drawing.shape);
+        }
+        self.targets = drawing.targets;
+        self.description = drawing.description;
+    }
+
+    fn element_id(&self, target: Selection) -> Option<String> {
+        let id = target.shape_id().filter(|_| self.targets.contains(&target))?;
+        Some(format!("{}{id}", self.id_prefix))
+    }
+
+    fn open_menu(&mut self, sim: &SimulatorContext, target: Selection, window_position: [i32; 2]) {
+        self.owns_menu = true;
+        sim.app.dispatch(AppAction::OpenMenu(
+            MenuTarget::Selection(target),
+            main_view_position(sim.session.side(), window_position),
+        ));
+    }
+}
+
+/// Renders a surface, and redraws it on every frame. `id_prefixes` has an entry for each side of a
+/// comparison, and must differ between surfaces that can be shown together.
+#[hook]
+pub(super) fn use_surface(
+    sim: &SimulatorContext,
+    id_prefixes: [&'static str; 2],
+    draw: Draw,
+) -> Html {
+    let id_prefix = id_prefixes[usize::from(sim.session.side() == Side::Second)];
+    let host = use_node_ref();
+    let surface = use_memo(id_prefix, |&id_prefix| {
+        RefCell::new(Surface {
+            svg: ShapeElement::root(id_prefix),
+            id_prefix,
+            ..Surface::default()
+        })
+    });
+    let size = use_element_size(&host).filter(|(width, _)| *width > 0);
+    let shared = Rc::clone(&surface);
+    let draw: Rc<dyn Fn(&Session)> = Rc::new(move |session| {
+        if let Some((width, height)) = size {
+            shared.borrow_mut().show(draw(session, Size::new(width.into(), height.into())));
+        }
+    });
+    sim.session.read(&*draw);
+    let renderer = sim.renderer.clone();
+    use_effect(move || {
+        renderer.add_diagram_renderer(&draw);
+        move || drop(draw)
+    });
+    let id = format!("{id_prefix}view");
+    let shared = Rc::clone(&surface);
+    use_effect_with((sim.app.menu.is_some(), id.clone()), move |(is_open, id)| {
+        if !is_open && std::mem::take(&mut shared.borrow_mut().owns_menu) {
+            browser::focus(id);
+        }
+    });
+    let onclick = onclick(sim, &surface);
+    let oncontextmenu = onclick.clone();
+    let onkeydown = onkeydown(sim, &surface);
+    let surface = surface.borrow();
+    let text_id = format!("{id}-text");
+    // A lesson's picture may consist of the cluster view alone, which is a separate element.
+    let tabindex = if surface.description.is_empty() { "-1" } else { "0" };
+    html! {
+        <>
+            <div class="protocol-view" {id} ref={host} {tabindex} role="application"
+                aria-label={sim.accessible_name(&texts::NAME)} aria-describedby={text_id.clone()}
+                aria-activedescendant={surface.element_id(sim.selection())}
+                {oncontextmenu} {onclick} {onkeydown}>
+                { for surface.svg.as_ref().map(ShapeElement::html) }
+            </div>
+            <p id={text_id} hidden=true>{ surface.description.join("; ") }</p>
+        </>
+    }
+}
+
+fn onclick(sim: &SimulatorContext, surface: &Rc<RefCell<Surface>>) -> Callback<MouseEvent> {
+    let sim = sim.clone();
+    let surface = Rc::clone(surface);
+    Callback::from(move |event: MouseEvent| {
+        let element = event.target_dyn_into::<Element>();
+        let id =
+            element.and_then(|it| it.closest("[data-target]").ok()??.get_attribute("data-target"));
+        let target = surface.borrow().targets.iter().copied().find(|it| it.shape_id() == id);
+        match target {
+            Some(Selection::Node(node)) if event.shift_key() => {
+                sim.app.dispatch(AppAction::TogglePartition(node));
+            }
+            Some(target) => {
+                event.prevent_default();
+                sim.app.dispatch(AppAction::Select(target));
+                surface.borrow_mut().open_menu(&sim, target, [event.client_x(), event.client_y()]);
+            }
+            None => sim.app.dispatch(AppAction::Select(Selection::Nothing)),
+        }
+    })
+}
+
+/// The keys work as in the cluster view.
+fn onkeydown(sim: &SimulatorContext, surface: &Rc<RefCell<Surface>>) -> Callback<KeyboardEvent> {
+    let sim = sim.clone();
+    let surface = Rc::clone(surface);
+    Callback::from(move |event: KeyboardEvent| {
+        let selected = sim.selection();
+        match event.key().as_str() {
+            _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
+            key @ ("ArrowRight" | "ArrowLeft" | "ArrowUp" | "ArrowDown" | "Home" | "End") => {
+                // Selecting a node also brings it out of a merged row.
+                let count = sim.session.read(|session| session.world().processes().len() as u16);
+                let nodes = (0..count).map(|index| Selection::Node(NodeId::new(index))).collect();
+                let messages = surface
+                    .borrow()
+                    .targets
+                    .iter()
+                    .copied()
+                    .filter(|it| it.node().is_none())
+                    .collect();
+                sim.app.dispatch(AppAction::Select(next_focus(
+                    &[nodes, messages, Vec::new()],
+                    selected,
+                    key,
+                )));
+            }
+            "Enter" => {
+                let id = surface.borrow().element_id(selected);
+                let Some(element) = id.and_then(|id| document().get_element_by_id(&id)) else {
+                    return;
+                };
+                let bounds = element.get_bounding_client_rect();
+                surface.borrow_mut().open_menu(
+                    &sim,
+                    selected,
+                    [bounds.left() as i32, bounds.bottom() as i32],
+                );
+            }
+            key if sim.app.has_shortcuts()
+                && handle_shortcut(&sim, selected, key, event.shift_key()) => {}
+            _ => return,
+        }
+        event.prevent_default();
+    })
+}

@@ -1,0 +1,112 @@
+//! The protocol's diagrams in the picture of a lesson, and their tabs in a narrow window.
+
+use quorate_core::staging::CLUSTER_PANEL;
+use quorate_diagram::{LessonPicture, LessonPictureOptions, PictureTab, Size};
+use yew::{Callback, Html, component, html, use_context, use_effect_with, use_state_eq};
+
+use super::stage::ClusterPlace;
+use crate::session::Scene;
+use crate::simulator::cluster_view::is_presenting;
+use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::simulator::diagram_surface::{Draw, Drawing, use_surface};
+use crate::simulator::rendering::PRESENTATION_SCALES;
+use crate::state::{AppAction, Side, Tool};
+use crate::text::lesson as texts;
+
+#[derive(PartialEq, Default)]
+struct Tabs {
+    /// Empty if all panels fit side by side.
+    all: Vec<PictureTab>,
+    active: String,
+}
+
+/// Draws the current scene, and reports the place of the cluster view to the enclosing stage.
+#[component]
+pub(crate) fn LessonDiagrams() -> Html {
+    let sim = use_simulator();
+    let on_place = use_context::<Callback<ClusterPlace>>().unwrap_or_default();
+    let tabs = use_state_eq(Tabs::default);
+    let chosen_tab = use_state_eq(|| None::<String>);
+    let choose = chosen_tab.setter().to_callback();
+    // Each scene opens on the panel that it highlights.
+    use_effect_with(sim.session.scene(), {
+        let choose = choose.clone();
+        move |_| choose.emit(None)
+    });
+    let tab = if sim.app.lesson_shows_cluster || sim.app.tool == Tool::Cut {
+        Some(CLUSTER_PANEL.to_owned())
+    } else {
+        let logs = tabs.all.iter().find(|tab| tab.id != CLUSTER_PANEL);
+        let logs = logs.filter(|_| sim.session.lesson_shows_logs());
+        (*chosen_tab).clone().or_else(|| logs.map(|tab| tab.id.clone()))
+    };
+    let draw = draw(&sim, tab, on_place, tabs.setter().to_callback());
+    let surface = use_surface(&sim, ["lesson-", "second-lesson-"], draw);
+    html! { <>{ tab_bar(&sim, &tabs, &choose) }{ surface }</> }
+}
+
+fn draw(
+    sim: &SimulatorContext,
+    tab: Option<String>,
+    on_place: Callback<ClusterPlace>,
+    on_tabs: Callback<Tabs>,
+) -> Draw {
+    let Scene { staging, highlights, subjects, is_paused } = sim.session.scene();
+    let subjects: Vec<_> = subjects.iter().collect();
+    let options = LessonPictureOptions {
+        language: sim.language(),
+        staging,
+        highlights,
+        is_paused,
+        is_second: sim.session.side() == Side::Second,
+        skips_missing: sim.session.other_session().is_some(),
+        selection: sim.selection(),
+        animates: sim.app.animates(),
+        draws_cluster: false,
+        ..LessonPictureOptions::default()
+    };
+    let sim = sim.clone();
+    Box::new(move |session, size| {
+        let is_enlarged = is_presenting(&sim.app, &sim.session, size.width as u32);
+        let zoom = if is_enlarged { *PRESENTATION_SCALES.start() } else { 1.0 };
+        let size = Size::new(size.width / zoom, size.height / zoom);
+        let picture = LessonPicture::new(
+            quorate_catalog::diagrams(session.meta().id),
+            session.timeline(),
+            LessonPictureOptions { size, subjects: &subjects, tab: tab.as_deref(), ..options },
+        );
+        let area = picture.cluster_area.map(|it| {
+            [it.left, it.top, it.right - it.left, it.bottom - it.top].map(|length| length * zoom)
+        });
+        on_place.emit(ClusterPlace { area, scale: picture.scale * zoom });
+        let all = if picture.is_tabbed { picture.tabs } else { Vec::new() };
+        on_tabs.emit(Tabs { all, active: picture.active_tab });
+        Drawing { shape: picture.shape, targets: picture.targets, description: picture.description }
+    })
+}
+
+/// Renders a button for each panel. A hidden panel's button shows the numbers of its highlights.
+fn tab_bar(sim: &SimulatorContext, tabs: &Tabs, choose: &Callback<Option<String>>) -> Option<Html> {
+    let buttons = tabs.all.iter().map(|tab| {
+        let is_active = tab.id == tabs.active;
+        let id = tab.id.clone();
+        let dispatcher = sim.app.dispatcher();
+        let onclick = choose.reform(move |_| {
+            dispatcher.dispatch(AppAction::ShowLessonCluster(false));
+            Some(id.clone())
+        });
+        let numbers = tab.marks.iter().filter(|_| !is_active);
+        html! {
+            <button type="button" aria-pressed={is_active.to_string()} {onclick}>
+                { for numbers.map(|number| html! { <i data-number={number.to_string()} /> }) }
+                <span>{ &tab.title }</span>
+            </button>
+        }
+    });
+    let label = sim.accessible_name(&texts::VIEWS);
+    (tabs.all.len() > 1).then(|| {
+        html! {
+            <div class="segmented story-tabs" role="group" aria-label={label}>{ for buttons }</div>
+        }
+    })
+}

@@ -1,0 +1,98 @@
+//! The picture of a lesson: the protocol's diagrams, with the interactive cluster view in the area
+//! that they leave for it. Until the diagrams have loaded, the cluster view fills the picture.
+
+use quorate_core::staging::{Highlight, matches};
+use quorate_diagram::Coordinate;
+use web_sys::HtmlElement;
+use yew::{
+    Callback, ContextProvider, Html, component, hook, html, use_effect_with, use_memo,
+    use_node_ref, use_state_eq,
+};
+
+use crate::platform::deferred::{Deferred, DeferredComponent};
+use crate::session::Session;
+use crate::simulator::cluster_view::{ActionMenu, ClusterView, has_custom_code_label};
+use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::state::{AppAction, MenuTarget, Selection};
+
+/// The place of the cluster view in the picture.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub(super) struct ClusterPlace {
+    /// The left, top, width and height in pixels, or `None` if the picture omits the cluster view.
+    pub(super) area: Option<[f64; 4]>,
+    /// The number of pixels per unit of the other panels.
+    pub(super) scale: f64,
+}
+
+/// Shows the picture of one run, and its menus.
+#[component]
+pub(crate) fn LessonStage() -> Html {
+    let sim = use_simulator();
+    let cluster = use_node_ref();
+    let place = use_state_eq(|| None::<ClusterPlace>);
+    let set_place = use_memo(place.setter(), |it| it.clone().to_callback().reform(Some));
+    let area = place.and_then(|place| place.area);
+    use_effect_with((cluster.clone(), area), |(cluster, area)| {
+        if let (Some(cluster), Some(area)) = (cluster.cast::<HtmlElement>(), area) {
+            for (name, value) in ["left", "top", "width", "height"].into_iter().zip(*area) {
+                // The Content Security Policy allows CSSOM updates but not `style` attributes.
+                let _ = cluster.style().set_property(name, &format!("{}px", Coordinate(value)));
+            }
+        }
+    });
+    use_course_tasks(&sim);
+    html! {
+        <>
+            <div class="story-picture">
+                <ContextProvider<Callback<ClusterPlace>> context={(*set_place).clone()}>
+                    <Deferred part={DeferredComponent::LessonDiagrams} />
+                </ContextProvider<Callback<ClusterPlace>>>
+                <div class="story-cluster" ref={cluster} hidden={place.is_some() && area.is_none()}>
+                    if sim.session.read(Session::uses_grid_view) {
+                        <Deferred part={DeferredComponent::GridView} />
+                    } else {
+                        <ClusterView scale={place.map(|place| place.scale)} />
+                    }
+                </div>
+            </div>
+            if has_custom_code_label(&sim.app, &sim.session) {
+                <Deferred part={DeferredComponent::CustomCodeLabel} />
+            }
+            if sim.app.menu.is_some() && sim.is_active() && !sim.app.route.is_course() {
+                <ActionMenu />
+            }
+        </>
+    }
+}
+
+/// The course has no menus. Instead, activating a task's highlighted element performs the task.
+#[hook]
+fn use_course_tasks(sim: &SimulatorContext) {
+    let sim = sim.clone();
+    let menu = sim.app.menu.filter(|_| sim.app.route.is_course() && sim.is_active());
+    use_effect_with(menu, move |menu| {
+        let Some((target, _)) = *menu else { return };
+        sim.app.dispatch(AppAction::CloseMenu);
+        sim.app.dispatch(AppAction::Select(Selection::Nothing));
+        if let MenuTarget::Selection(target) = target
+            && sim.session.requested_action().is_some()
+            && is_highlighted(target, sim.session.scene().highlights)
+        {
+            sim.continue_lesson();
+        }
+    });
+}
+
+/// True if a highlight names the target's node or link, in any panel.
+fn is_highlighted(target: Selection, highlights: &[Highlight]) -> bool {
+    let link = |one, other| vec![format!("{one}-{other}"), format!("{other}-{one}")];
+    let names = match target {
+        Selection::Node(node) => vec![node.to_string()],
+        Selection::Link(one, other) => link(one, other),
+        Selection::Message(id) => link(id.from, id.to),
+        Selection::Nothing | Selection::Event(_) => return false,
+    };
+    let patterns = highlights.iter().flat_map(Highlight::patterns);
+    let mut subjects = patterns.filter_map(|pattern| pattern.split('/').nth(1));
+    subjects.any(|subject| names.iter().any(|name| matches(subject, name)))
+}
