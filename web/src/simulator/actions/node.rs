@@ -130,8 +130,12 @@ fn changes_state(action: &Action, node: NodeId, session: &Session) -> bool {
 
 /// Returns the action that fires a timer immediately, or `None` if the timer kind is unknown.
 pub(crate) fn fire_timer(node: NodeId, meta: &Meta, timer: TimerCode) -> Option<ActionItem> {
-    let label = meta.timers.get(usize::from(timer.kind))?.label;
+    let info = meta.timers.get(usize::from(timer.kind))?;
+    let label = info.label;
     let name = match timer.subject {
+        subject if info.per_node => {
+            texts::FIRE_TIMER_FOR_SUBJECT.with([label.into(), NodeId::new(subject).into()])
+        }
         0 => texts::FIRE_TIMER.with([label.into()]),
         subject => texts::FIRE_TIMER_FOR_SUBJECT.with([label.into(), subject.into()]),
     };

@@ -14,6 +14,7 @@ mod notice;
 mod pointer;
 mod swap;
 
+use quorate_core::staging::ClusterDetail;
 use quorate_diagram::{EntryText, Highlights, Sides};
 use quorate_simulator::{Group, PropertyStatus};
 use yew::{
@@ -140,8 +141,11 @@ pub(crate) fn view_options(
     // Hide violations in a lesson step at time zero. Such a step may ask why the initial state is
     // unreachable, and highlighting the violations would reveal the answer.
     let is_initial_step = scene.is_paused && session.now().clock == 0;
-    let violations =
-        if is_initial_step { Group::default() } else { session.read(nodes_with_violations) };
+    let violations = if is_initial_step || scene.staging.hides(ClusterDetail::Notes) {
+        Group::default()
+    } else {
+        session.read(nodes_with_violations)
+    };
     ViewOptions {
         size,
         margins: overlay_margins(app, session, size, narration_is_hidden),

@@ -60,7 +60,7 @@ fn task_instructions(sim: &SimulatorContext) -> &'static Phrase<0> {
     }
 }
 
-/// Describes the action required by a step of a custom lesson. Built-in lessons have their own text.
+/// Describes the action required by a step of a custom lesson.
 fn custom_task(sim: &SimulatorContext) -> Option<Html> {
     sim.session
         .current_step()

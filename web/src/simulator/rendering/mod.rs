@@ -111,6 +111,9 @@ impl ClusterSvg {
         if self.diagram_key.as_ref() != Some(&diagram_key) {
             diagram.set_options(world, options);
             diagram.update(world);
+            if highlights.is_static {
+                diagram.show_losses(timeline);
+            }
             self.drawing.update(diagram, highlights);
             self.diagram_key = Some(diagram_key);
         }

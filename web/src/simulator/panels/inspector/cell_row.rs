@@ -95,7 +95,7 @@ fn row(sim: &SimulatorContext, props: &CellRowTableProps, cell: &Cell) -> Html {
     let state = if cell.committed { &texts::LOG_COMMITTED } else { &texts::LOG_PENDING };
     html! {
         <tr class={classes!((!cell.committed).then_some("is-open"))}>
-            <td class="number">{ cell.position.render() }</td>
+            <td class="number">{ cell.position.label() }</td>
             if cell_row.epoch.is_some() {
                 <td>{ epoch_chip(cell.epoch, &cell.epoch.to_string()) }</td>
             }

@@ -61,11 +61,8 @@ pub(in crate::simulator::panels) fn timer_name(
     meta: &'static Meta,
     code: TimerCode,
 ) -> String {
-    let label = meta.timers.get(usize::from(code.kind)).map_or("", |timer| sim.tr(timer.label));
-    match code.subject {
-        0 => label.to_owned(),
-        subject => format!("{label} {subject}"),
-    }
+    let timer = meta.timers.get(usize::from(code.kind));
+    timer.map(|timer| timer.name(code.subject, sim.language())).unwrap_or_default()
 }
 
 /// Rounds a duration down, because its last digits change too fast to read during playback.
