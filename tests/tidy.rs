@@ -102,6 +102,8 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
             "quorate-custom-protocol",
         ]),
     ),
+    ("quorate-reference", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
+    ("page-builder", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
     ("quorate-bench", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
     ("quorate-cli", AllowedDependencies::AllExcept(&["quorate-web"])),
     ("quorate-web", AllowedDependencies::AllExcept(&["quorate-cli"])),

@@ -2,9 +2,6 @@
 
 quorate_core::phrases! {
     TAB = "Algorithm", "算法";
-    FULL_LISTING = "Full listing, with all optional features", "完整伪代码（含所有可选功能）";
-    ON = "on", "开";
-    OFF = "off", "关";
     SHOW_LINE = "Show in the Algorithm tab", "在“算法”页中查看";
 
     NODE_TO_FOLLOW = "Node to follow", "跟踪的节点";

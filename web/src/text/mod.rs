@@ -3,6 +3,7 @@
 pub(crate) mod ace;
 pub(crate) mod actions;
 pub(crate) mod algorithm;
+pub(crate) mod animation;
 pub(crate) mod assignment;
 pub(crate) mod class;
 pub(crate) mod clocks;
@@ -21,15 +22,15 @@ pub(crate) mod guided_labs;
 pub(crate) mod handout;
 pub(crate) mod history_file;
 pub(crate) mod home;
-pub(crate) mod incident;
 pub(crate) mod jobs;
 pub(crate) mod lesson;
 pub(crate) mod panels;
 pub(crate) mod protocol_view;
-pub(crate) mod reference;
 pub(crate) mod scenario;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod shell;
 pub(crate) mod timeline;
 pub(crate) mod verification;
+
+pub(crate) use quorate_reference::texts::{incident, reference};

@@ -2,7 +2,12 @@
 
 use std::cmp::Reverse;
 
-use quorate_core::{Bugs, Language, Parameters};
+use quorate_core::{Bugs, Language, Meta, Parameters, Unit};
+
+quorate_core::phrases! {
+    ON = "on", "开";
+    OFF = "off", "关";
+}
 
 /// A protocol's handlers.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -58,6 +63,23 @@ pub struct Condition {
     /// True if the parameter must differ from all of the values, and false if it must equal one of
     /// them.
     pub is_negated: bool,
+}
+
+impl Condition {
+    /// Describes a condition, using the same labels as the settings panel.
+    #[must_use]
+    pub fn describe(&self, meta: &Meta, language: Language) -> Option<String> {
+        let parameter = meta.parameters.get(self.parameter)?;
+        let name = |value: u32| match (parameter.choices.get(value as usize), parameter.unit) {
+            (Some(choice), _) => choice.label.as_str(language).to_owned(),
+            (None, Unit::Switch) if value == 0 => OFF.as_str(language).to_owned(),
+            (None, Unit::Switch) => ON.as_str(language).to_owned(),
+            (None, _) => value.to_string(),
+        };
+        let values: Vec<String> = self.values.iter().copied().map(name).collect();
+        let operator = if self.is_negated { '≠' } else { '=' };
+        Some(format!("{} {operator} {}", parameter.label.as_str(language), values.join(" / ")))
+    }
 }
 
 impl Line {

@@ -35,6 +35,21 @@ const PSEUDOCODE_KEYWORDS: &str = "if else return while";
 const PSEUDOCODE_STATEMENTS: &str = "for once on repeat wait send reply broadcast persist";
 const LITERALS: &str = "true false none None";
 
+impl TokenKind {
+    /// The CSS class, or `None` for plain text.
+    #[must_use]
+    pub const fn class(self) -> Option<&'static str> {
+        match self {
+            Self::Plain => None,
+            Self::Keyword => Some("token-keyword"),
+            Self::Function => Some("token-function"),
+            Self::Literal => Some("token-literal"),
+            Self::String => Some("token-string"),
+            Self::Comment => Some("token-comment"),
+        }
+    }
+}
+
 impl Syntax {
     /// Splits a line into tokens. Concatenating the tokens reproduces the original line.
     #[must_use]

@@ -3,11 +3,12 @@
 use gloo::events::EventListener;
 use gloo::utils::document;
 use quorate_core::Phrase;
+use quorate_reference::manual::{self, ManualPage};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::{Callback, Html, component, html, use_effect_with};
 
-use super::manual::{Manual, PAGES, Page};
+use super::manual::Manual;
 use crate::platform::browser::{is_typing, license_url};
 use crate::state::{AppAction, AppContext, HelpPage, Motion, Shortcuts, use_app};
 use crate::text::share as texts;
@@ -55,8 +56,10 @@ pub(crate) fn Help() -> Html {
         move || drop(listener)
     });
     let label = texts::HELP.as_str(app.language());
-    let page = PAGES.iter().find(|page| app.help == Some(HelpPage::Manual(page.name)));
-    let open_page = show.reform(|to: Option<&'static Page>| to.map(|to| HelpPage::Manual(to.name)));
+    let page =
+        manual::pages().into_iter().find(|page| app.help == Some(HelpPage::Manual(page.name)));
+    let open_page =
+        show.reform(|to: Option<&'static ManualPage>| to.map(|to| HelpPage::Manual(to.name)));
     let title = page.map_or(label, |page| page.title(app.language()));
     html! {
         if app.help.is_some() {
@@ -77,9 +80,9 @@ pub(crate) fn Help() -> Html {
     }
 }
 
-fn help_contents(app: &AppContext, open_page: &Callback<Option<&'static Page>>) -> Html {
+fn help_contents(app: &AppContext, open_page: &Callback<Option<&'static ManualPage>>) -> Html {
     let language = app.language();
-    let pages = PAGES.iter().map(|page| {
+    let pages = manual::pages().into_iter().map(|page| {
         let onclick = open_page.reform(move |_| Some(page));
         html! {
             <li>

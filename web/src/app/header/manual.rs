@@ -1,175 +1,71 @@
-//! The built-in manual. `build.rs` renders its pages from `docs/`.
+//! The viewer for the built-in manual.
 
-use quorate_catalog::{PROTOCOLS, example};
-use quorate_core::Language;
-use quorate_scenario::{decode, link};
-use wasm_bindgen::JsCast;
+use gloo::utils::document;
+use quorate_reference::manual::ManualPage;
 use web_sys::Element;
 use yew::{
-    AttrValue, Callback, Html, MouseEvent, Properties, component, html, use_effect_with,
-    use_node_ref,
+    AttrValue, Callback, Html, MouseEvent, Properties, TargetCast, component, html,
+    use_effect_with, use_mut_ref, use_node_ref,
 };
 
 use crate::state::use_app;
 
-/// A page of the manual.
-pub(super) struct Page {
-    /// The file name, without the extension.
-    pub(super) name: &'static str,
-    /// The HTML for each language, in the order of [`Language::ALL`].
-    html_by_language: [&'static str; 2],
-}
-
-macro_rules! page {
-    ($name:literal, $english:literal, $chinese:literal) => {
-        Page {
-            name: $name,
-            html_by_language: [
-                include_str!(concat!(env!("OUT_DIR"), "/", $name, ".", $english, ".html")),
-                include_str!(concat!(env!("OUT_DIR"), "/", $name, ".", $chinese, ".html")),
-            ],
-        }
-    };
-}
-
-/// All manual pages. Untranslated pages use the English text for both languages.
-pub(super) static PAGES: [Page; 10] = [
-    page!("teaching", "en", "zh-CN"),
-    page!("custom-protocols", "en", "zh-CN"),
-    page!("links-and-scripts", "en", "zh-CN"),
-    page!("protocols", "en", "zh-CN"),
-    page!("incidents", "en", "zh-CN"),
-    page!("hosting", "en", "zh-CN"),
-    page!("embedding", "en", "en"),
-    page!("command", "en", "en"),
-    page!("measurements", "en", "en"),
-    page!("architecture", "en", "en"),
-];
-
-impl Page {
-    pub(super) fn title(&self, language: Language) -> &'static str {
-        self.title_and_body(language).0
-    }
-
-    /// Splits the page into its title and body.
-    fn title_and_body(&self, language: Language) -> (&'static str, &'static str) {
-        let text = self.html_by_language[language as usize].trim_start_matches("<h1>");
-        text.split_once("</h1>").unwrap_or((self.name, text))
-    }
-}
-
-impl PartialEq for Page {
-    fn eq(&self, other: &Self) -> bool {
-        self.name == other.name
-    }
-}
+/// Keeps the IDs of headings distinct from those of the page behind the dialog.
+const ID_PREFIX: &str = "manual-section-";
 
 #[derive(Properties, PartialEq)]
 pub(super) struct ManualProps {
-    pub(super) page: &'static Page,
+    pub(super) page: &'static ManualPage,
     /// Called when the user follows a link. The argument is the target manual page, or `None` if
     /// the link opens the simulator.
-    pub(super) onleave: Callback<Option<&'static Page>>,
+    pub(super) onleave: Callback<Option<&'static ManualPage>>,
 }
 
 /// Renders the body of a manual page.
 #[component]
 pub(super) fn Manual(props: &ManualProps) -> Html {
+    let page = props.page;
     let top = use_node_ref();
-    use_effect_with((props.page.name, top.clone()), |(_, top)| {
+    let pending_fragment = use_mut_ref(String::new);
+    let fragment = pending_fragment.clone();
+    use_effect_with((page.name, top.clone()), move |(_, top)| {
         let dialog = top.cast::<Element>().and_then(|top| top.closest("dialog").ok()?);
         if let Some(dialog) = dialog {
             dialog.set_scroll_top(0);
         }
+        scroll_to(&fragment.take());
     });
     let onleave = props.onleave.clone();
     let onclick = move |event: MouseEvent| {
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let link = target.and_then(|target| target.closest("a").ok()?);
+        let link = event.target_dyn_into::<Element>().and_then(|it| it.closest("a").ok()?);
         let to = link.and_then(|link| link.get_attribute("href")).unwrap_or_default();
         if to.starts_with('#') {
             onleave.emit(None);
-        } else if let Some(page) = linked_page(&to) {
+        } else if let Some((name, fragment)) = to.split_once(".md")
+            && let Some(target) = ManualPage::find(name)
+        {
             event.prevent_default();
-            onleave.emit(Some(page));
+            if name == page.name {
+                scroll_to(fragment);
+            } else {
+                pending_fragment.replace(fragment.to_owned());
+                onleave.emit(Some(target));
+            }
         }
     };
-    let (_, text) = props.page.title_and_body(use_app().language());
+    let language = page.language(use_app().language());
+    let text = page.html(language, ID_PREFIX, |link| format!("{}.md{}", link.name, link.fragment));
     html! {
-        <div class="manual" ref={top} {onclick}>
-            { Html::from_html_unchecked(AttrValue::from(add_links(text))) }
+        <div class="manual" lang={language.tag()} ref={top} {onclick}>
+            { Html::from_html_unchecked(AttrValue::from(text)) }
         </div>
     }
 }
 
-/// Returns the manual page that a Markdown link points to. Links from Chinese pages to English
-/// pages start with `../`.
-fn linked_page(href: &str) -> Option<&'static Page> {
-    let file = href.trim_start_matches("../").split('#').next()?;
-    let name = file.strip_suffix(".md")?;
-    PAGES.iter().find(|page| page.name == name)
-}
-
-/// Wraps each code span or code block in a link if it contains an example name or a scenario.
-fn add_links(html: &str) -> String {
-    let mut parts = html.split("<code");
-    let mut text = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        let (code, rest) = part.split_once("</code>").unwrap_or((part, ""));
-        let link_target = code.split_once('>').and_then(|(_, code)| link_target(code));
-        let code = format!("<code{code}</code>");
-        text += &link_target.map_or(code.clone(), |to| format!("<a href=\"{to}\">{code}</a>"));
-        text += rest;
-    }
-    text
-}
-
-/// Returns the URL fragment that opens the example or scenario in `code`.
-fn link_target(code: &str) -> Option<String> {
-    if example(code).is_some() {
-        return Some(format!("#/lab?preset={code}"));
-    }
-    // A bare protocol name is also a valid scenario, but should not become a link.
-    let scenario = code.contains(['~', '\n']).then(|| decode(code, PROTOCOLS).ok()).flatten()?;
-    Some(format!("#/lab?s={}", link(&scenario.scenario)))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn scenarios_and_examples_are_linked() {
-        let first = PROTOCOLS[0].meta();
-        let (protocol, example) = (first.id, first.examples[0].id);
-        let text = format!("<p><code>{protocol}/{example}</code>, <code>{protocol}</code></p>");
-        let linked_html = add_links(&text);
-        assert!(
-            linked_html.contains(&format!("<a href=\"#/lab?preset={protocol}/{example}\"><code>"))
-        );
-        assert_eq!(linked_html.matches("<a ").count(), 1, "{linked_html}");
-        let block = format!("<pre><code class=\"x\">{protocol} n3\n400 end\n</code></pre>");
-        assert!(add_links(&block).contains("#/lab?s=1."), "{}", add_links(&block));
-    }
-
-    #[test]
-    fn links_between_pages_resolve() {
-        for text in PAGES.iter().flat_map(|page| page.html_by_language) {
-            let hrefs = text.split("href=\"").skip(1).filter_map(|rest| rest.split('"').next());
-            for href in hrefs.filter(|href| !href.contains("://")) {
-                assert!(linked_page(href).is_some(), "broken link: {href}");
-            }
-        }
-    }
-
-    #[test]
-    fn page_titles_are_unique() {
-        for language in Language::ALL {
-            let mut titles: Vec<_> = PAGES.iter().map(|page| page.title(language)).collect();
-            assert!(titles.iter().all(|title| !title.is_empty() && !title.contains('-')));
-            titles.sort_unstable();
-            titles.dedup();
-            assert_eq!(titles.len(), PAGES.len());
-        }
+fn scroll_to(fragment: &str) {
+    if let Ok(id) = js_sys::decode_uri_component(&fragment.replace('#', ID_PREFIX))
+        && let Some(heading) = document().get_element_by_id(&String::from(id))
+    {
+        heading.scroll_into_view();
     }
 }

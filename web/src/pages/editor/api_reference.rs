@@ -1,6 +1,8 @@
 //! The API reference, which is extracted from the manual page on custom protocols.
 
 use quorate_core::Language;
+use quorate_reference::html::escape;
+use quorate_reference::manual::{ManualPage, ManualSection};
 use web_sys::Element;
 use yew::{AttrValue, Html, MouseEvent, Properties, TargetCast, component, html, use_state_eq};
 
@@ -11,21 +13,30 @@ use crate::widgets::{Dialog, Icon, icon};
 /// The name of the manual page.
 const PAGE: &str = "custom-protocols";
 
-/// Returns the HTML of the manual's API reference section.
-fn section(language: Language) -> Option<&'static str> {
-    let page = match language {
-        Language::English => include_str!(concat!(env!("OUT_DIR"), "/custom-protocols.en.html")),
-        Language::Chinese => include_str!(concat!(env!("OUT_DIR"), "/custom-protocols.zh-CN.html")),
-    };
-    let heading = format!("<h2>{}</h2>", texts::API_REFERENCE.as_str(language));
-    page.split_once(&heading)?.1.split("<h2>").next()
+/// Returns the manual's API reference section, followed by its subsections.
+fn sections(language: Language) -> &'static [ManualSection] {
+    let title = texts::API_REFERENCE.as_str(language);
+    let sections = ManualPage::find(PAGE).map(|page| page.sections(language)).unwrap_or_default();
+    let mut groups = sections.chunk_by(|_, next| next.level > 2);
+    groups.find(|group| group[0].title == title).unwrap_or_default()
+}
+
+fn reference_html(language: Language) -> String {
+    let parts = sections(language).iter().map(|section| match section.level {
+        ..=2 => section.html.to_owned(),
+        _ => format!("<h3>{}</h3>{}", escape(section.title), section.html),
+    });
+    parts.collect()
 }
 
 /// Returns a function's signature and description as HTML, extracted from the reference table.
 pub(super) fn function_row(name: &str, language: Language) -> Option<(&'static str, &'static str)> {
     let calls = [format!("<code>{name}("), format!(".{name}(")];
-    let rows = section(language)?.split("<tr><td>").skip(1);
-    let mut rows = rows.filter_map(|row| row.split_once("</td></tr>")?.0.split_once("</td><td>"));
+    let rows = sections(language).iter().flat_map(|section| section.html.split("<tr><td").skip(1));
+    let mut rows = rows.filter_map(|row| {
+        let (signature, description) = row.split_once("</td></tr>")?.0.split_once("</td>")?;
+        Some((signature.split_once('>')?.1, description.split_once('>')?.1))
+    });
     rows.find(|(signature, _)| calls.iter().any(|call| signature.contains(call.as_str())))
 }
 
@@ -56,7 +67,6 @@ pub(super) fn ApiReferenceButton(props: &ApiReferenceProps) -> Html {
         }
     };
     let title = texts::API_REFERENCE.as_str(language);
-    let text = section(language).unwrap_or_default();
     html! {
         <>
             <button type="button" class={props.class} aria-haspopup="dialog"
@@ -66,7 +76,7 @@ pub(super) fn ApiReferenceButton(props: &ApiReferenceProps) -> Html {
             if *is_open {
                 <Dialog {title} onclose={set_open.reform(|()| false)}>
                     <div class="manual api-reference" {onclick}>
-                        { Html::from_html_unchecked(AttrValue::Static(text)) }
+                        { Html::from_html_unchecked(AttrValue::from(reference_html(language))) }
                     </div>
                     <div class="buttons">
                         <button type="button" class="button" onclick={onmanual}>
@@ -97,7 +107,7 @@ mod tests {
     #[test]
     fn reference_covers_every_function_in_both_languages() {
         for language in Language::ALL {
-            let section = section(language).expect("the manual should have the section");
+            let section = reference_html(language);
             let missing = API_FUNCTIONS.iter().filter(|name| !section.contains(*name));
             assert_eq!(missing.collect::<Vec<_>>(), [&""; 0]);
         }

@@ -5,7 +5,7 @@ mod list;
 mod recording;
 mod time_axis;
 
-use quorate_catalog::{Incident, Verification, VerificationStatus, example, find, incident};
+use quorate_catalog::{Incident, Verification, example, find, incident};
 use quorate_core::{AnyProtocol, Language};
 use yew::{Html, Properties, component, html, use_memo};
 
@@ -89,11 +89,7 @@ fn step_list(recording: &Recording, language: Language) -> Html {
 
 /// Describes how the reproduction compares with the upstream fix, and links to the source.
 fn verification(verification: &Verification, language: Language) -> Html {
-    let link = match verification.status {
-        VerificationStatus::Confirmed => &texts::READ_FIX,
-        VerificationStatus::Unconfirmed => &texts::READ_RELATED_CHANGE,
-        VerificationStatus::Hypothetical => &texts::READ_EVIDENCE,
-    };
+    let link = texts::verification_link(verification.status);
     html! {
         <>
             <h3>{ texts::VERIFICATION.as_str(language) }</h3>

@@ -1,9 +1,11 @@
 //! The list of concepts and the page for each one.
 
 use quorate_core::Language;
+use quorate_reference::html::paragraphs;
+use quorate_reference::{CONCEPTS, Concept};
 use yew::{Html, html};
 
-use super::content::{CONCEPTS, Concept, paragraphs};
+use super::markup;
 use super::step_card::StepCard;
 use crate::pages::gallery::HEADING_ID;
 use crate::state::GalleryPage;
@@ -54,11 +56,11 @@ pub(super) fn concept_page(id: &str, language: Language) -> Option<Html> {
                 <header class="page-head">
                     <h2 id={HEADING_ID} tabindex="-1">{ concept.title.get(language) }</h2>
                 </header>
-                <div class="markdown definition">{ concept.definition.html(language) }</div>
-                <div class="markdown">{ concept.explanation.html(language) }</div>
+                <div class="markdown definition">{ markup(concept.definition.get(language)) }</div>
+                <div class="markdown">{ markup(concept.explanation.get(language)) }</div>
                 <h3>{ texts::RUNS.as_str(language) }</h3>
                 <ul class="cards">{ for runs }</ul>
-                <div class="concept-source">{ concept.source.html(language) }</div>
+                <div class="concept-source">{ markup(concept.source.get(language)) }</div>
             </article>
             <nav class="contents" aria-labelledby="contents-title">
                 <h3 id="contents-title">{ texts::ALL_CONCEPTS.as_str(language) }</h3>

@@ -4,7 +4,6 @@
 //! access it only through [`DeferredComponent`](crate::platform::deferred::DeferredComponent).
 
 mod concepts;
-mod content;
 mod normal_case;
 mod protocol;
 mod search;
@@ -15,7 +14,8 @@ mod tests;
 
 use quorate_catalog::find;
 use quorate_core::Phrase;
-use yew::{Html, component, html, use_effect_with};
+use quorate_reference::CONCEPT_TITLES;
+use yew::{AttrValue, Html, component, html, use_effect_with};
 
 use super::{HEADING_ID, not_found, rules};
 use crate::platform::browser;
@@ -46,8 +46,12 @@ pub(crate) fn ReferencePage() -> Html {
 /// Returns a concept's title. Titles are stored separately from the concepts, because the document
 /// title is set before the reference chunk loads.
 pub(super) fn concept_title(id: &str) -> Option<&'static Phrase<0>> {
-    static TITLES: &[(&str, &Phrase<0>)] = include!(concat!(env!("OUT_DIR"), "/concept_titles.rs"));
-    TITLES.iter().find(|(concept, _)| *concept == id).map(|(_, title)| *title)
+    CONCEPT_TITLES.iter().find(|(concept, _)| *concept == id).map(|(_, title)| *title)
+}
+
+/// Displays HTML from [`quorate_reference`], which never contains user input.
+fn markup(html: impl Into<AttrValue>) -> Html {
+    Html::from_html_unchecked(html.into())
 }
 
 /// Scrolls to the section or bug specified in the URL, or else to the top of the page.

@@ -1,25 +1,22 @@
 //! A protocol's reference page: the reference text, pseudocode, lessons, bugs and sources.
 
-use quorate_catalog::{CatalogExample, TABLE_COLUMNS, comparisons, incidents};
 use quorate_core::{AnyProtocol, Bug, Language, Meta, Phrase, Property};
-use quorate_scenario::parameter_value;
+use quorate_reference::appendix::{
+    INCIDENTS_SECTION, MISCONCEPTIONS_SECTION, comparisons, incidents, misconceptions, settings,
+    sources,
+};
+use quorate_reference::{Reference, Section, algorithm};
 use yew::{Html, MouseEvent, html};
 
-use super::content::{Reference, Section};
+use super::markup;
 use super::normal_case::NormalCase;
-use crate::navigation::route_to_example;
 use crate::pages::gallery::learn::{Progress, completed_lessons, new_run_button};
 use crate::pages::gallery::rules::bug_list;
 use crate::pages::gallery::{HEADING_ID, breadcrumb};
 use crate::platform::browser;
 use crate::state::{AppContext, Category, GalleryPage};
 use crate::text::{comparison, gallery as texts, reference};
-use crate::widgets::listing::pseudocode;
 
-/// The ID of the section that lists a protocol's incidents.
-pub(super) const INCIDENTS_SECTION: &str = "incidents";
-/// The ID of the section that lists common misconceptions.
-pub(super) const MISCONCEPTIONS_SECTION: &str = "misconceptions";
 /// The ID of the correctness section. The pseudocode is inserted before this section, which refers
 /// to it.
 pub(super) const CORRECTNESS_SECTION: &str = "why-it-is-correct";
@@ -106,10 +103,10 @@ fn reference_sections(meta: &'static Meta, language: Language) -> Vec<PageSectio
         is_nested: section.is_nested,
         content: html! {
             <>
-                <div class="markdown">{ section.html.html(language) }</div>
+                <div class="markdown">{ markup(section.html.get(language)) }</div>
                 if let Some(rest) = section.after_diagram {
                     <NormalCase protocol={meta.id} {language} />
-                    <div class="markdown">{ rest.html(language) }</div>
+                    <div class="markdown">{ markup(rest.get(language)) }</div>
                 }
             </>
         },
@@ -120,7 +117,7 @@ fn reference_sections(meta: &'static Meta, language: Language) -> Vec<PageSectio
         id: "pseudocode",
         title: reference::PSEUDOCODE.as_str(language),
         is_nested: false,
-        content: pseudocode(meta, language),
+        content: markup(algorithm::html(meta, language)),
     };
     page_sections
         .insert(sections.iter().take_while(|it| it.id != CORRECTNESS_SECTION).count(), listing);
@@ -134,18 +131,16 @@ fn appendices(
     app: &AppContext,
 ) -> impl Iterator<Item = PageSection> + use<> {
     let (meta, language) = (protocol.meta(), app.language());
-    let list = |items: Vec<Html>| {
-        (!items.is_empty()).then(|| html! { <ul class="entries">{ for items }</ul> })
-    };
+    let list = |html: Option<String>| html.map(markup);
     let lessons = html! { <div class="path">{ progress.lesson_list(language) }</div> };
     let all: [(_, &Phrase<0>, _); 7] = [
-        (MISCONCEPTIONS_SECTION, &texts::MISCONCEPTIONS, list(misconceptions(meta, language))),
+        (MISCONCEPTIONS_SECTION, &reference::MISCONCEPTIONS, list(misconceptions(meta, language))),
         ("lessons", &reference::LESSONS, Some(lessons)),
-        ("comparisons", &comparison::GALLERY, list(comparison_items(meta, language))),
-        ("bugs", &texts::PROPERTIES, Some(properties(protocol, app))),
-        (INCIDENTS_SECTION, &texts::RELATED_INCIDENTS, list(incident_items(meta, language))),
-        ("settings", &texts::SETTINGS, list(settings(meta, language))),
-        ("sources", &texts::SOURCES, list(sources(meta))),
+        ("comparisons", &comparison::GALLERY, list(comparisons(meta, language))),
+        ("bugs", &reference::PROPERTIES, Some(properties(protocol, app))),
+        (INCIDENTS_SECTION, &reference::RELATED_INCIDENTS, list(incidents(meta, language))),
+        ("settings", &reference::SETTINGS, list(settings(meta, language))),
+        ("sources", &reference::SOURCES, list(sources(meta))),
     ];
     all.into_iter().filter_map(move |(id, title, content)| {
         Some(PageSection { id, title: title.as_str(language), is_nested: false, content: content? })
@@ -184,77 +179,4 @@ fn properties(protocol: &'static dyn AnyProtocol, app: &AppContext) -> Html {
             }
         </div>
     }
-}
-
-fn misconceptions(meta: &Meta, language: Language) -> Vec<Html> {
-    let items = meta.misconceptions.iter().map(|misconception| {
-        html! {
-            <li class="misconception">
-                <s class="faint">{ misconception.claim.as_str(language) }</s>
-                <p>{ misconception.correction.as_str(language) }</p>
-            </li>
-        }
-    });
-    items.collect()
-}
-
-fn incident_items(meta: &Meta, language: Language) -> Vec<Html> {
-    let items = incidents().filter(|incident| incident.protocol == meta.id).map(|incident| {
-        html! {
-            <li>
-                <a href={GalleryPage::Incident(incident.id).fragment()}>
-                    { incident.title.as_str(language) }
-                </a>
-                { " " }<span class="faint">{ incident.report.system }</span>
-            </li>
-        }
-    });
-    items.collect()
-}
-
-fn comparison_items(meta: &Meta, language: Language) -> Vec<Html> {
-    let items = comparisons().filter(|it| it.protocols.contains(&meta.id)).map(|it| {
-        let route = route_to_example(CatalogExample {
-            group: CatalogExample::COMPARISON,
-            example: it.example,
-        });
-        html! { <li><a href={route.fragment()}>{ it.example.title.as_str(language) }</a></li> }
-    });
-    let table = TABLE_COLUMNS.iter().any(|column| column.protocol == meta.id).then(|| {
-        let title = reference::TABLE_LINK.as_str(language);
-        html! { <li><a href={GalleryPage::Table.fragment()}>{ title }</a></li> }
-    });
-    table.into_iter().chain(items).collect()
-}
-
-fn settings(meta: &Meta, language: Language) -> Vec<Html> {
-    let items = meta.parameters.iter().map(|parameter| {
-        html! {
-            <li class="setting">
-                <span>
-                    { parameter.label.as_str(language) }{ " " }
-                    <code class="faint">{ parameter.id }</code>
-                </span>
-                <span>{ parameter_value(parameter, parameter.default).render(language) }</span>
-            </li>
-        }
-    });
-    items.collect()
-}
-
-/// The bibliography. An entry that contains a URL is rendered as a link.
-fn sources(meta: &Meta) -> Vec<Html> {
-    let items = meta.sources.iter().map(|source| {
-        let url = source.split([' ', ',']).find(|word| word.starts_with("https://"));
-        html! {
-            <li>
-                if let Some(href) = url {
-                    <a {href} target="_blank" rel="noopener noreferrer">{ *source }</a>
-                } else {
-                    { *source }
-                }
-            </li>
-        }
-    });
-    items.collect()
 }

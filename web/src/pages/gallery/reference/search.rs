@@ -8,14 +8,15 @@ use std::rc::Rc;
 
 use quorate_catalog::{PROTOCOLS, TABLE_ROWS};
 use quorate_core::{Language, Meta};
+use quorate_reference::appendix::MISCONCEPTIONS_SECTION;
+use quorate_reference::html::paragraphs;
+use quorate_reference::table::row_text;
+use quorate_reference::{CONCEPTS, Concept, Reference};
 use yew::{ContextProvider, Html, component, html, use_context, use_memo};
 
-use super::content::{CONCEPTS, Concept, Reference, paragraphs};
-use super::protocol::MISCONCEPTIONS_SECTION;
-use super::table::row_text;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::state::{GalleryPage, use_app};
-use crate::text::{gallery, reference as texts};
+use crate::text::reference as texts;
 use crate::widgets::terms_of;
 
 const RESULTS_MAX: usize = 3;
@@ -107,7 +108,7 @@ impl Document {
         });
         let corrections =
             meta.misconceptions.iter().map(|it| it.correction.as_str(language).to_owned());
-        let title = gallery::MISCONCEPTIONS.as_str(language);
+        let title = texts::MISCONCEPTIONS.as_str(language);
         sections.chain([new(MISCONCEPTIONS_SECTION, title, corrections.collect())])
     }
 

@@ -7,13 +7,14 @@ use quorate_catalog::{
 use quorate_core::Language::{self, Chinese, English};
 use quorate_experiment::tradeoffs::MEASURED_PROTOCOLS;
 use quorate_lesson::Condition;
+use quorate_reference::appendix::INCIDENTS_SECTION;
+use quorate_reference::html::{paragraphs, unescape};
+use quorate_reference::table::cells;
+use quorate_reference::{CONCEPTS, LocalizedText, REFERENCES, Recording, Reference};
 use quorate_simulator::{Detail, Record, Run};
 
-use super::content::{CONCEPTS, LocalizedText, REFERENCES, Reference, paragraphs, unescape};
-use super::normal_case::Recording;
-use super::protocol::{CORRECTNESS_SECTION, INCIDENTS_SECTION};
+use super::protocol::CORRECTNESS_SECTION;
 use super::step_card::StepSnapshot;
-use super::table::cells;
 use crate::state::{GalleryPage, Route, Source};
 
 /// All HTML fragments, each with a name for failure messages.

@@ -4,7 +4,13 @@ quorate_core::phrases! {
     CONTENTS = "Contents", "目录";
     PRINT = "Print", "打印";
     LESSONS = "Lessons", "教程";
-    PSEUDOCODE = "Pseudocode", "伪代码";
+    PSEUDOCODE = "The algorithm on one screen", "算法一览";
+    PROPERTIES = "Properties and injectable bugs", "性质与可注入的缺陷";
+    RELATED_INCIDENTS = "Real-world incidents", "故障案例";
+    SETTINGS = "Default settings", "默认设置";
+    MISCONCEPTIONS = "Common misconceptions", "常见误解";
+    SOURCES = "Sources", "参考文献";
+    FULL_LISTING = "Full listing, with all optional features", "完整伪代码（含所有可选功能）";
     NORMAL_CASE = "Space-time diagram of normal operation", "正常流程的时空图";
     NORMAL_CASE_CAPTION(lesson, from, to) =
         "The lesson “{lesson}”, simulated from {from} to {to}. Time runs from left to right. ",
@@ -37,6 +43,7 @@ quorate_core::phrases! {
         "Every server has applied the write. This took {count} messages between servers, not \
          counting heartbeats and checksums.",
         "所有节点都已应用这次写入。不计心跳和校验和，节点间共发送了 {count} 条消息。";
+    COLON = ": ", "：";
     LIST_SEPARATOR = ", ", "，";
     FAILOVER_CAPTION(time) =
         "The paused node stopped responding {time} ago. The other nodes have detected the failure \

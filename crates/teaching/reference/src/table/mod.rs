@@ -1,4 +1,6 @@
-//! The content and link of each table cell.
+//! The content and link of each cell of the comparison table.
+
+mod measured;
 
 use std::rc::Rc;
 
@@ -7,39 +9,41 @@ use quorate_catalog::{
     incidents,
 };
 use quorate_core::Language;
-use yew::{Html, html};
 
-use super::measured::{failover_cell, messages_cell};
-use crate::pages::gallery::reference::protocol::INCIDENTS_SECTION;
-use crate::state::{GalleryPage, Route, Source};
-use crate::text::{gallery, reference as texts};
+use crate::appendix::INCIDENTS_SECTION;
+use crate::html::escape;
+use crate::texts::reference as texts;
+pub use measured::measurement_conditions;
+use measured::{failover_cell, messages_cell};
 
 /// A table cell.
 #[derive(Default)]
-pub(crate) struct Cell {
-    pub(super) answer: Html,
-    pub(super) note: String,
-    pub(crate) link: Rc<str>,
+pub struct Cell {
+    /// The answer, as HTML.
+    pub answer: String,
+    /// A qualification of the answer, as plain text.
+    pub note: String,
+    /// The link to the evidence.
+    pub link: Rc<str>,
     /// The link to the previewed run. It equals `link`, unless `link` points to the incident list.
-    pub(crate) preview: Rc<str>,
+    pub preview: Rc<str>,
 }
 
 impl Cell {
-    pub(super) fn new(answer: Html, note: String, route: &Route) -> Self {
-        let link: Rc<str> = route.fragment().into();
-        Self { answer, note, preview: Rc::clone(&link), link }
+    fn new(answer: String, note: String, link: &str) -> Self {
+        Self { answer, note, preview: link.into(), link: link.into() }
     }
 }
 
 /// Builds a row's cells. This simulates one run for each cell that shows a measurement.
-pub(crate) fn cells(row: &TableRow, language: Language) -> Vec<Cell> {
+pub fn cells(row: &TableRow, language: Language) -> Vec<Cell> {
     let cells = TABLE_COLUMNS.iter().enumerate().map(|(index, column)| {
         let protocol = column.protocol;
         match &row.answers {
             TableAnswers::Claims(claims) => Some(claim_cell(&claims[index], protocol, language)),
             TableAnswers::Identifiers(claims) => {
                 let fields = claims[index].answer.as_str(language).split(", ");
-                let answer = fields.map(|field| html! { <><code>{ field }</code>{ " " }</> });
+                let answer = fields.map(|field| format!("<code>{}</code> ", escape(field)));
                 let cell = claim_cell(&claims[index], protocol, language);
                 Some(Cell { answer: answer.collect(), ..cell })
             }
@@ -53,7 +57,7 @@ pub(crate) fn cells(row: &TableRow, language: Language) -> Vec<Cell> {
 }
 
 /// The text of a row's cells as one paragraph, for the search index.
-pub(crate) fn row_text(row: &TableRow, language: Language) -> String {
+pub fn row_text(row: &TableRow, language: Language) -> String {
     let answers: Vec<&str> = match &row.answers {
         TableAnswers::Claims(claims) | TableAnswers::Identifiers(claims) => {
             claims.iter().map(|claim| claim.answer.as_str(language)).collect()
@@ -64,27 +68,27 @@ pub(crate) fn row_text(row: &TableRow, language: Language) -> String {
         }
     };
     let answers = TABLE_COLUMNS.iter().zip(answers).map(|(column, answer)| {
-        [column.title.as_str(language), gallery::COLON.as_str(language), answer].concat()
+        [column.title.as_str(language), texts::COLON.as_str(language), answer].concat()
     });
     answers.collect::<Vec<_>>().join(" · ")
 }
 
 fn claim_cell(claim: &TableClaim, protocol: &str, language: Language) -> Cell {
-    let step = Source::Step(protocol.to_owned(), claim.example.to_owned(), claim.step);
+    let step = step_link(protocol, claim.example, claim.step);
     let note = claim.note.as_str(language).to_owned();
-    Cell::new(claim.answer.as_str(language).into(), note, &Route::Simulator(step))
+    Cell::new(escape(claim.answer.as_str(language)), note, &step)
 }
 
 fn users_cell(users: &TableAdopters, language: Language) -> Option<Cell> {
     let meta = find(users.incident_protocol)?.meta();
     let protocol_incidents = || incidents().filter(|incident| incident.protocol == meta.id);
     let note = texts::INCIDENT_COUNT.with([meta.title.into(), protocol_incidents().count().into()]);
-    let first = Source::Step(
-        CatalogExample::INCIDENT.to_owned(),
-        protocol_incidents().next()?.id.into(),
-        1,
-    );
-    let cell = Cell::new(users.systems.into(), note.render(language), &Route::Simulator(first));
-    let list = GalleryPage::Section { protocol: meta.id, section: INCIDENTS_SECTION };
-    Some(Cell { link: list.fragment().into(), ..cell })
+    let first = step_link(CatalogExample::INCIDENT, protocol_incidents().next()?.id, 1);
+    let cell = Cell::new(escape(users.systems), note.render(language), &first);
+    let list = format!("#/gallery/protocol/{}/section/{INCIDENTS_SECTION}", meta.id);
+    Some(Cell { link: list.into(), ..cell })
+}
+
+fn step_link(group: &str, example: &str, step: usize) -> String {
+    format!("#/lab?preset={group}/{example}&stop={step}")
 }

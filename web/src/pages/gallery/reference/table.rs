@@ -1,22 +1,20 @@
 //! The comparison table. Each cell links to a simulation step that demonstrates the cell's claim.
 
-mod cell;
-mod measured;
-
 use std::rc::Rc;
 
 use quorate_catalog::{TABLE_COLUMNS, TABLE_ROWS, TableColumn};
-use quorate_core::{Argument, Language};
-use quorate_experiment::tradeoffs::{BASELINE_TRIALS, DELAY, NODES, TRADEOFFS};
+use quorate_core::Language;
+use quorate_experiment::tradeoffs::TRADEOFFS;
+use quorate_reference::table::{Cell, cells, measurement_conditions};
 use yew::use_state_eq;
 use yew::{Callback, FocusEvent, Html, MouseEvent, Properties, component, html, use_memo};
 
+use super::markup;
 use super::step_card::StepSnapshot;
 use crate::pages::gallery::HEADING_ID;
 use crate::state::{Category, GalleryPage, Route, use_app};
 use crate::text::reference as texts;
 use crate::widgets::{Icon, icon};
-pub(super) use cell::{Cell, cells, row_text};
 
 /// The table, with a preview of the hovered or focused cell.
 #[component]
@@ -79,7 +77,8 @@ fn table_cell(
                 // Column headings are hidden on narrow screens, so each cell repeats its heading.
                 <span class="column-name">{ column.title.as_str(language) }</span>
                 <strong>
-                    <span>{ cell.answer.clone() }</span><i class="play">{ icon(Icon::Play) }</i>
+                    <span>{ markup(cell.answer.clone()) }</span>
+                    <i class="play">{ icon(Icon::Play) }</i>
                 </strong>
                 <span class="note-line">{ &cell.note }</span>
             </a>
@@ -88,12 +87,10 @@ fn table_cell(
 }
 
 fn footer(language: Language) -> Html {
-    let [min, max] = [DELAY.0, DELAY.1].map(Argument::Duration);
-    let conditions = [usize::from(NODES).into(), min, max, (BASELINE_TRIALS as usize).into()];
     let experiment = Route::Experiment(TRADEOFFS.id.to_owned(), String::new());
     html! {
         <footer>
-            <p>{ texts::MEASUREMENT_CONDITIONS.with(conditions).render(language) }</p>
+            <p>{ measurement_conditions(language) }</p>
             <a href={experiment.fragment()}>{ texts::RERUN.as_str(language) }</a>
             <a href={GalleryPage::Category(Category::Compare).fragment()}>
                 { texts::SIDE_BY_SIDE.as_str(language) }

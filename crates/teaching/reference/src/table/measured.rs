@@ -4,17 +4,24 @@
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Argument, Language, Text, Tick};
 use quorate_diagram::class;
-use quorate_experiment::tradeoffs::{Baseline, MEASURED_PROTOCOLS, MeasuredProtocol, MeasuredRun};
+use quorate_experiment::tradeoffs::{
+    BASELINE_TRIALS, Baseline, DELAY, MEASURED_PROTOCOLS, MeasuredProtocol, MeasuredRun, NODES,
+};
 use quorate_scenario::{Annotation, Scenario, link};
-use yew::html;
 
 use super::Cell;
-use crate::state::{Route, Source};
-use crate::text::reference as texts;
+use crate::texts::reference as texts;
 
 /// The horizontal distance between the left edges of adjacent message squares.
 const SQUARE_PITCH: usize = 9;
 const BAR_WIDTH: u64 = 96;
+
+/// Describes how the measurements were taken.
+pub fn measurement_conditions(language: Language) -> String {
+    let [min, max] = [DELAY.0, DELAY.1].map(Argument::Duration);
+    let conditions = [usize::from(NODES).into(), min, max, (BASELINE_TRIALS as usize).into()];
+    texts::MEASUREMENT_CONDITIONS.with(conditions).render(language)
+}
 
 fn measured_protocol(protocol: &str) -> Option<&'static MeasuredProtocol> {
     MEASURED_PROTOCOLS.iter().find(|measured_protocol| measured_protocol.protocol == protocol)
@@ -34,18 +41,15 @@ pub(super) fn messages_cell(protocol: &str, language: Language) -> Option<Cell> 
     }
     let tones = counts.iter().flat_map(|(_, count, tone)| std::iter::repeat_n(*tone, *count));
     let squares = tones.enumerate().map(|(index, class)| {
-        let x = (index * SQUARE_PITCH).to_string();
-        html! { <rect {class} {x} width="7" height="12" rx="2" /> }
+        let x = index * SQUARE_PITCH;
+        format!(r#"<rect class="{class}" x="{x}" width="7" height="12" rx="2"/>"#)
     });
-    let answer = html! {
-        <>
-            { messages.len() }
-            <svg class="squares" width={(messages.len() * SQUARE_PITCH).to_string()} height="12"
-                aria-hidden="true">
-                { for squares }
-            </svg>
-        </>
-    };
+    let answer = format!(
+        r#"{}<svg class="squares" width="{}" height="12" aria-hidden="true">{}</svg>"#,
+        messages.len(),
+        messages.len() * SQUARE_PITCH,
+        squares.collect::<String>(),
+    );
     let parts: Vec<_> =
         counts.iter().map(|(label, count, _)| format!("{count}\u{a0}×\u{a0}{label}")).collect();
     let caption = texts::WRITE_CAPTION.with([messages.len().into()]);
@@ -65,30 +69,27 @@ pub(super) fn failover_cell(protocol: &str, language: Language) -> Option<Cell> 
     let median_ms = (duration + MILLISECOND / 2) / MILLISECOND;
     let scale = MEASURED_PROTOCOLS.iter().map(|it| it.baseline.failover_p99_ms).max()?;
     let bar = |class: &'static str, milliseconds: u64| {
-        let width = (milliseconds * BAR_WIDTH / scale.max(1)).to_string();
-        html! { <rect {class} {width} height="6" rx="3" /> }
+        let width = milliseconds * BAR_WIDTH / scale.max(1);
+        format!(r#"<rect class="{class}" width="{width}" height="6" rx="3"/>"#)
     };
     let time = |milliseconds: Tick| Argument::Duration(milliseconds * MILLISECOND);
-    let answer = html! {
-        <>
-            { time(median_ms).render(language) }
-            <svg class="bar" width={BAR_WIDTH.to_string()} height="6" aria-hidden="true">
-                { bar("scale", scale) }{ bar("p99", failover_p99_ms) }{ bar("median", median_ms) }
-            </svg>
-        </>
-    };
+    let answer = format!(
+        r#"{}<svg class="bar" width="{BAR_WIDTH}" height="6" aria-hidden="true">{}</svg>"#,
+        time(median_ms).render(language),
+        [bar("scale", scale), bar("p99", failover_p99_ms), bar("median", median_ms)].concat(),
+    );
     let note = texts::FAILOVER_NOTE.with([time(failover_p99_ms)]).render(language);
     let caption = texts::FAILOVER_CAPTION.with([time(median_ms)]);
     Some(Cell::new(answer, note, &route(run, &caption, language)))
 }
 
 /// Returns a route that opens the measured run at its end time and shows `caption`.
-fn route(run: MeasuredRun, caption: &Text, language: Language) -> Route {
+fn route(run: MeasuredRun, caption: &Text, language: Language) -> String {
     let scenario = Scenario {
         actions: run.actions,
         end: Some(run.end),
         annotations: Annotation::new(run.end, &caption.render(language)).into_iter().collect(),
         ..Scenario::new(run.setup)
     };
-    Route::Simulator(Source::Link(format!("?s={}&stop=1", link(&scenario))))
+    format!("#/lab?s={}&stop=1", link(&scenario))
 }

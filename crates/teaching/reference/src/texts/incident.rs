@@ -1,5 +1,8 @@
 //! Strings for reproductions of real-world incidents.
 
+use quorate_catalog::VerificationStatus;
+use quorate_core::Phrase;
+
 quorate_core::phrases! {
     READ_REPORT = "Read the original report", "阅读原报告";
     VERIFICATION = "Comparison with the upstream fix", "与上游修复的对照";
@@ -39,4 +42,13 @@ quorate_core::phrases! {
         "{client}: {operation} is rejected", "{client}：{operation} 被拒绝";
     NO_RESPONSE(client, operation) =
         "{client}: no response to {operation}", "{client}：{operation} 无响应";
+}
+
+/// The text of the link to the source against which an incident was verified.
+pub fn verification_link(status: VerificationStatus) -> &'static Phrase<0> {
+    match status {
+        VerificationStatus::Confirmed => &READ_FIX,
+        VerificationStatus::Unconfirmed => &READ_RELATED_CHANGE,
+        VerificationStatus::Hypothetical => &READ_EVIDENCE,
+    }
 }

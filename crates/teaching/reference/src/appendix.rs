@@ -1,0 +1,77 @@
+//! The lists at the end of a protocol's page. Each function returns `None` if its list is empty.
+
+use quorate_catalog::{CatalogExample, TABLE_COLUMNS};
+use quorate_core::{Language, Meta};
+use quorate_scenario::parameter_value;
+
+use crate::html::escape;
+use crate::texts::reference as texts;
+
+/// The ID of the section that lists a protocol's incidents.
+pub const INCIDENTS_SECTION: &str = "incidents";
+/// The ID of the section that lists common misconceptions.
+pub const MISCONCEPTIONS_SECTION: &str = "misconceptions";
+
+/// Lists the common misconceptions with their corrections.
+pub fn misconceptions(meta: &Meta, language: Language) -> Option<String> {
+    list(meta.misconceptions.iter().map(|it| {
+        let claim = escape(it.claim.as_str(language));
+        let correction = escape(it.correction.as_str(language));
+        format!(r#"<li class="misconception"><s class="faint">{claim}</s><p>{correction}</p></li>"#)
+    }))
+}
+
+/// Links to the protocol's incidents.
+pub fn incidents(meta: &Meta, language: Language) -> Option<String> {
+    list(quorate_catalog::incidents().filter(|it| it.protocol == meta.id).map(|it| {
+        let link = link(&format!("#/gallery/incident/{}", it.id), it.title.as_str(language));
+        format!(r#"<li>{link} <span class="faint">{}</span></li>"#, escape(it.report.system))
+    }))
+}
+
+/// Links to the comparison table and to the side-by-side lessons.
+pub fn comparisons(meta: &Meta, language: Language) -> Option<String> {
+    let lessons = quorate_catalog::comparisons().filter(|it| it.protocols.contains(&meta.id));
+    let lessons = lessons.map(|it| {
+        let route = format!("#/lab?preset={}/{}", CatalogExample::COMPARISON, it.example.id);
+        link(&route, it.example.title.as_str(language))
+    });
+    let is_in_table = TABLE_COLUMNS.iter().any(|column| column.protocol == meta.id);
+    let table = is_in_table.then(|| link("#/gallery/table", texts::TABLE_LINK.as_str(language)));
+    list(table.into_iter().chain(lessons).map(|link| format!("<li>{link}</li>")))
+}
+
+/// Lists the default settings.
+pub fn settings(meta: &Meta, language: Language) -> Option<String> {
+    list(meta.parameters.iter().map(|parameter| {
+        format!(
+            "<li class=\"setting\"><span>{} <code class=\"faint\">{}</code></span>\
+             <span>{}</span></li>",
+            escape(parameter.label.as_str(language)),
+            parameter.id,
+            escape(&parameter_value(parameter, parameter.default).render(language)),
+        )
+    }))
+}
+
+/// Lists the bibliography. An entry that contains a URL is rendered as a link.
+pub fn sources(meta: &Meta) -> Option<String> {
+    list(meta.sources.iter().map(|source| {
+        let source = escape(source);
+        match source.split([' ', ',']).find(|word| word.starts_with("https://")) {
+            Some(url) => format!(
+                r#"<li><a href="{url}" target="_blank" rel="noopener noreferrer">{source}</a></li>"#
+            ),
+            None => format!("<li>{source}</li>"),
+        }
+    }))
+}
+
+fn link(route: &str, text: &str) -> String {
+    format!(r#"<a href="{route}">{}</a>"#, escape(text))
+}
+
+fn list(items: impl Iterator<Item = String>) -> Option<String> {
+    let items: String = items.collect();
+    (!items.is_empty()).then(|| format!(r#"<ul class="entries">{items}</ul>"#))
+}

@@ -1,0 +1,78 @@
+//! The reference texts, which the build script renders from Markdown.
+
+use quorate_core::{Language, Phrase};
+
+/// The reference text of each protocol, from `content/reference`.
+pub static REFERENCES: &[Reference] = include!(concat!(env!("OUT_DIR"), "/references.rs"));
+/// All concepts, in reading order.
+pub static CONCEPTS: &[Concept] = include!(concat!(env!("OUT_DIR"), "/concepts.rs"));
+/// The ID and title of each concept. The web app needs them before it has loaded [`CONCEPTS`].
+pub static CONCEPT_TITLES: &[(&str, &Phrase<0>)] =
+    include!(concat!(env!("OUT_DIR"), "/concept_titles.rs"));
+/// Maps each concept ID to one comma-separated list of terms per language, in the order of
+/// [`Language::ALL`].
+pub static TERMS: &[(&str, [&str; 2])] = include!(concat!(env!("OUT_DIR"), "/terms.rs"));
+
+/// A string in each language, in the order of [`Language::ALL`].
+#[derive(Clone, Copy)]
+pub struct LocalizedText([&'static str; 2]);
+
+impl LocalizedText {
+    /// Returns one translation.
+    pub const fn get(self, language: Language) -> &'static str {
+        self.0[language as usize]
+    }
+}
+
+/// A protocol's reference text.
+pub struct Reference {
+    /// The protocol ID.
+    pub protocol: &'static str,
+    /// The title of the plain page.
+    pub title: LocalizedText,
+    /// The lesson ID and step number of the plain page's opening figure.
+    pub figure: (&'static str, usize),
+    /// The ID of the example that shows the normal case.
+    pub example: &'static str,
+    /// The time range shown in the normal-case diagram, in milliseconds.
+    pub window_ms: (u64, u64),
+    /// The sections, in reading order.
+    pub sections: &'static [Section],
+}
+
+impl Reference {
+    /// Looks up a reference by protocol ID.
+    pub fn find(protocol: &str) -> Option<&'static Self> {
+        REFERENCES.iter().find(|reference| reference.protocol == protocol)
+    }
+}
+
+/// A section of a protocol's reference text.
+pub struct Section {
+    /// The ID used in URLs, derived from the English title.
+    pub id: &'static str,
+    /// True for a subsection.
+    pub is_nested: bool,
+    /// The title, as plain text.
+    pub title: LocalizedText,
+    /// The text, up to the normal-case diagram.
+    pub html: LocalizedText,
+    /// The HTML that follows the normal-case diagram, or `None` if this section has no diagram.
+    pub after_diagram: Option<LocalizedText>,
+}
+
+/// The reference entry for a concept. The definition, explanation and source are HTML.
+pub struct Concept {
+    /// The ID used in URLs.
+    pub id: &'static str,
+    /// The title, as plain text.
+    pub title: LocalizedText,
+    /// The first paragraph.
+    pub definition: LocalizedText,
+    /// The remaining paragraphs.
+    pub explanation: LocalizedText,
+    /// The link and caption of each run that demonstrates the concept.
+    pub runs: &'static [(&'static str, LocalizedText)],
+    /// The citation.
+    pub source: LocalizedText,
+}

@@ -1,0 +1,192 @@
+//! The manual. The build script finds its pages in `docs`.
+
+use quorate_catalog::{PROTOCOLS, example};
+use quorate_core::Language;
+use quorate_scenario::{decode, link};
+
+use crate::html::{escape, rewrite_links};
+
+static PAGES: &[ManualPage] = include!(concat!(env!("OUT_DIR"), "/manual.rs"));
+
+/// A page of the manual.
+#[derive(PartialEq)]
+pub struct ManualPage {
+    /// The path in `docs`, without the extension.
+    pub name: &'static str,
+    english: &'static [ManualSection],
+    chinese: Option<&'static [ManualSection]>,
+}
+
+/// A heading and the text up to the next heading.
+#[derive(PartialEq)]
+pub struct ManualSection {
+    /// The anchor that GitHub gives the heading.
+    pub id: &'static str,
+    /// The heading level. The page's title has level 1.
+    pub level: u8,
+    /// The heading, as plain text.
+    pub title: &'static str,
+    /// The text, with its links as they are written in the Markdown file.
+    pub html: &'static str,
+}
+
+/// The target of a link within the manual.
+pub struct ManualLink<'a> {
+    /// The [`ManualPage::name`].
+    pub name: &'a str,
+    /// The language of the linked file.
+    pub language: Language,
+    /// The percent-encoded fragment with its `#`, or an empty string.
+    pub fragment: &'a str,
+}
+
+/// Returns the guides, then the reference pages, then the pages for contributors.
+pub fn pages() -> Vec<&'static ManualPage> {
+    let rank = |page: &ManualPage| match page.name {
+        "teaching" => 0,
+        "architecture" | "measurements" => 3,
+        name => 1 + usize::from(name.contains('/')),
+    };
+    (0..4).flat_map(|it| PAGES.iter().filter(move |page| rank(page) == it)).collect()
+}
+
+impl ManualPage {
+    /// Looks up a page by name.
+    pub fn find(name: &str) -> Option<&'static Self> {
+        PAGES.iter().find(|page| page.name == name)
+    }
+
+    /// Returns `preferred` if the page has that translation, and English otherwise.
+    pub fn language(&self, preferred: Language) -> Language {
+        if self.chinese.is_some() { preferred } else { Language::English }
+    }
+
+    /// Returns the sections, starting with the title and the introduction.
+    pub fn sections(&self, language: Language) -> &'static [ManualSection] {
+        self.chinese.filter(|_| language == Language::Chinese).unwrap_or(self.english)
+    }
+
+    /// Returns the title, as plain text.
+    pub fn title(&self, language: Language) -> &'static str {
+        self.sections(language).first().map_or(self.name, |section| section.title)
+    }
+
+    /// Renders the page without its title. `url` gives the URL of each link within the manual.
+    /// Links to other files of the repository become plain text, because the site lacks them.
+    pub fn html(
+        &self,
+        language: Language,
+        id_prefix: &str,
+        url: impl Fn(ManualLink<'_>) -> String,
+    ) -> String {
+        let mut body = String::new();
+        for ManualSection { id, level, title, html } in self.sections(language) {
+            if *level > 1 {
+                body += &format!(r#"<h{level} id="{id_prefix}{id}">{}</h{level}>"#, escape(title));
+            }
+            body += html;
+        }
+        let file = match self.language(language) {
+            Language::English => format!("docs/{}.md", self.name),
+            Language::Chinese => format!("docs/zh-CN/{}.md", self.name),
+        };
+        let body = rewrite_links(&body, |href| {
+            if href.contains("://") || href.starts_with("#/") {
+                return Some(href.to_owned());
+            }
+            let (path, fragment) = href.split_at(href.find('#').unwrap_or(href.len()));
+            let path = resolve(&file, path);
+            let name = path.strip_prefix("docs/")?.strip_suffix(".md")?;
+            let translation = name.strip_prefix("zh-CN/").map(|name| (name, Language::Chinese));
+            let (name, language) = translation.unwrap_or((name, Language::English));
+            (!name.ends_with("README")).then(|| url(ManualLink { name, language, fragment }))
+        });
+        // Code blocks scroll sideways, which must also be possible with the keyboard.
+        add_links(&body).replace("<pre>", r#"<pre tabindex="0">"#)
+    }
+}
+
+/// Resolves a path relative to the file that contains it. An empty path means that file.
+fn resolve(file: &str, path: &str) -> String {
+    let mut segments: Vec<&str> = file.split('/').collect();
+    segments.pop_if(|_| !path.is_empty());
+    for segment in path.split('/') {
+        match segment {
+            ".." => _ = segments.pop(),
+            "." | "" => {}
+            name => segments.push(name),
+        }
+    }
+    segments.join("/")
+}
+
+/// Wraps each code span or code block in a link if it contains an example name or a scenario.
+fn add_links(html: &str) -> String {
+    let mut parts = html.split("<code");
+    let mut text = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (code, rest) = part.split_once("</code>").unwrap_or((part, ""));
+        let link_target = code.split_once('>').and_then(|(_, code)| link_target(code));
+        let code = format!("<code{code}</code>");
+        text += &link_target.map_or(code.clone(), |to| format!("<a href=\"{to}\">{code}</a>"));
+        text += rest;
+    }
+    text
+}
+
+/// Returns the URL fragment that opens the example or scenario in `code`.
+fn link_target(code: &str) -> Option<String> {
+    if example(code).is_some() {
+        return Some(format!("#/lab?preset={code}"));
+    }
+    // A bare protocol name is also a valid scenario, but should not become a link.
+    let scenario = code.contains(['~', '\n']).then(|| decode(code, PROTOCOLS).ok()).flatten()?;
+    Some(format!("#/lab?s={}", link(&scenario.scenario)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn scenarios_and_examples_are_linked() {
+        let first = PROTOCOLS[0].meta();
+        let (protocol, example) = (first.id, first.examples[0].id);
+        let text = format!("<p><code>{protocol}/{example}</code>, <code>{protocol}</code></p>");
+        let linked_html = add_links(&text);
+        assert!(
+            linked_html.contains(&format!("<a href=\"#/lab?preset={protocol}/{example}\"><code>"))
+        );
+        assert_eq!(linked_html.matches("<a ").count(), 1, "{linked_html}");
+        let block = format!("<pre><code class=\"x\">{protocol} n3\n400 end\n</code></pre>");
+        assert!(add_links(&block).contains("#/lab?s=1."), "{}", add_links(&block));
+    }
+
+    #[test]
+    fn paths_are_relative_to_their_file() {
+        assert_eq!(resolve("docs/zh-CN/a.md", "../reference/b.md"), "docs/reference/b.md");
+        assert_eq!(resolve("docs/a.md", ""), "docs/a.md");
+    }
+
+    #[test]
+    fn links_between_pages_resolve() {
+        for (page, language) in PAGES.iter().flat_map(|page| Language::ALL.map(|it| (page, it))) {
+            page.html(language, "", |link| {
+                let target = ManualPage::find(link.name).map(|it| it.language(link.language));
+                assert_eq!(target, Some(link.language), "{} links to {}", page.name, link.name);
+                String::new()
+            });
+        }
+    }
+
+    #[test]
+    fn page_titles_are_unique() {
+        for language in Language::ALL {
+            let mut titles: Vec<_> = PAGES.iter().map(|page| page.title(language)).collect();
+            assert!(PAGES.iter().all(|page| page.sections(language)[0].level == 1));
+            titles.sort_unstable();
+            titles.dedup();
+            assert_eq!(titles.len(), PAGES.len());
+        }
+    }
+}
