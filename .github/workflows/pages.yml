@@ -1,6 +1,6 @@
 name: pages
 
-# All URLs are relative, so no base path is needed.
+# Links are relative. Only the sitemap, canonical links and preview tags need the public URL.
 on:
   push:
     branches: [main]
@@ -19,7 +19,10 @@ jobs:
 
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v6
       - uses: actions/cache@v5
@@ -29,7 +32,11 @@ jobs:
             target
           key: pages-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
           restore-keys: pages-${{ runner.os }}-
+      - id: pages
+        uses: actions/configure-pages@v5
       - run: cargo xtask build
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

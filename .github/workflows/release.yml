@@ -18,7 +18,7 @@ jobs:
 
   site:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v6
       - run: cargo xtask dist

@@ -63,6 +63,7 @@ mod offline;
 mod page;
 mod panels;
 mod pictures;
+mod plain_pages;
 mod preferences;
 mod progress;
 mod protocol_view;

@@ -37,10 +37,11 @@ fn main() -> Result<()> {
             let site = assemble::assemble(Site::read(Path::new(trunk_output))?, program, notices)?;
             site.write(Path::new(out))
         }
-        ["pack", site, out] => {
-            let (site, out) = (Site::read(Path::new(site))?, Path::new(out));
+        ["pack", directory, out] => {
+            let [directory, out] = [directory, out].map(Path::new);
+            let site = Site::read(directory)?;
             fs::create_dir_all(out)?;
-            fs::write(out.join("quorate-site.zip"), archive::zip(&site)?)?;
+            fs::write(out.join("quorate-site.zip"), archive::zip(directory)?)?;
             fs::write(out.join("quorate.html"), single_file::document(&site)?)?;
             Ok(())
         }

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use eyre::{OptionExt, Result};
 
-use crate::site::{INDEX, LICENSES, Site};
+use crate::site::{INDEX, LICENSES, Site, replace};
 
 const LOADER: &str = include_str!("../../../../web/static/portable.js");
 
@@ -31,7 +31,10 @@ pub(crate) fn document(site: &Site) -> Result<String> {
             writeln!(html, r#"<script type="text/plain" data-file="{name}">{content}</script>"#)?;
         }
     }
-    writeln!(html, "<body>{}<script>{LOADER}</script>", home_page(site.text(INDEX)?)?)?;
+    // The plain pages are not included. The app shows the same material.
+    let home =
+        replace(home_page(site.text(INDEX)?)?, r#"<a href="read/"#, r#"<a hidden href="read/"#)?;
+    writeln!(html, "<body>{home}<script>{LOADER}</script>")?;
     Ok(html)
 }
 

@@ -11,16 +11,20 @@ use sha2::{Digest, Sha256};
 pub(crate) const INDEX: &str = "index.html";
 pub(crate) const LICENSES: &str = "licenses.txt";
 
-/// Maps file names to their contents. A site has no subdirectories.
+/// Maps file names to their contents. The web app has no subdirectories.
 #[derive(Default)]
 pub(crate) struct Site(BTreeMap<String, Vec<u8>>);
 
 impl Site {
+    /// Reads the web app, without the directory of plain pages.
     pub(crate) fn read(directory: &Path) -> Result<Self> {
         let mut site = Self::default();
         let entries = fs::read_dir(directory);
         for entry in entries.wrap_err_with(|| format!("cannot read {}", directory.display()))? {
             let path = entry?.path();
+            if path.is_dir() {
+                continue;
+            }
             let bytes = fs::read(&path).wrap_err_with(|| path.display().to_string())?;
             site.add(&path.file_name().unwrap_or_default().to_string_lossy(), bytes);
         }

@@ -35,8 +35,10 @@ pub(crate) fn all(repository: &Repository) -> Result<(), Failure> {
     run_concurrently(repository, tests, |repository| {
         site::build_unsplit(repository)?;
         step("wasm tests", || wasm_tests(repository))?;
-        build(repository)
+        site::build_app(repository)
     })?;
+    // By now the tests have compiled the protocols and released Cargo's lock.
+    site::build_pages(repository)?;
     site::check_size(repository)?;
     site::pack(repository)?;
     // Use an extra test thread, because tests spend much of their time waiting for the browser.
@@ -65,6 +67,7 @@ fn documentation(repository: &Repository) -> Result<(), Failure> {
         repository
             .cargo(["doc", "--no-deps", "--document-private-items", "--lib", "--examples"])
             .args(["--bin", "quorate", "--bin", "web", "--bin", "xtask", "--bin", "site-builder"])
+            .args(["--bin", "page-builder"])
             .args(WORKSPACE_ARGS)
             .env("RUSTDOCFLAGS", "-D warnings")
             .run()

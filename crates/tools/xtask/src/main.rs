@@ -6,6 +6,7 @@ mod download;
 mod fuzz;
 mod install;
 mod package;
+mod page_watcher;
 mod shell;
 mod site;
 
@@ -22,7 +23,8 @@ cargo xtask test               run every check
 cargo xtask test --fast        run only rustfmt, Clippy and the native tests
 cargo xtask test --platform    run only the CLI's tests, and replay the released links
 cargo xtask test --ignored     run the slow tests and generators that no other command runs
-cargo xtask build              write the production site to dist/
+cargo xtask build              write the production site to dist/; set SITE_URL to its public URL
+                               to add a sitemap, canonical links and preview tags
 cargo xtask ace                download the Ace editor, before you run Trunk directly
 cargo xtask dist               write the site as a zip and as a single HTML file to target/dist/
 cargo xtask package TARGET     build the CLI for TARGET, run it, and archive it in target/package/

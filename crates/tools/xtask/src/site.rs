@@ -11,6 +11,7 @@ use xshell::Cmd;
 
 use crate::checks::WORKSPACE_ARGS;
 use crate::install::{self, WASM};
+use crate::page_watcher;
 use crate::shell::{Failure, Repository, step};
 
 /// Serves the development build, and rebuilds it when a file changes.
@@ -19,6 +20,7 @@ pub(crate) fn serve(repository: &Repository, port: u16) -> Result<(), Failure> {
     install::web_tools(repository)?;
     // Use a separate directory so that `dist/` keeps the last production build.
     let out = repository.target("site/serve");
+    page_watcher::start(repository, &out)?;
     trunk(repository, "serve")
         .args(["--port", &port.to_string(), "--dist"])
         .arg(out)
@@ -51,6 +53,22 @@ pub(crate) fn build_unsplit(repository: &Repository) -> Result<(), Failure> {
 
 /// Builds the production site into `dist/`.
 pub(crate) fn build(repository: &Repository) -> Result<(), Failure> {
+    build_app(repository)?;
+    build_pages(repository)
+}
+
+/// Adds the plain pages to `dist/`. The service worker's list of files is already final, so it does
+/// not precache them.
+pub(crate) fn build_pages(repository: &Repository) -> Result<(), Failure> {
+    let public_url = std::env::var_os("SITE_URL").filter(|url| !url.is_empty());
+    step("plain pages", || {
+        let builder = build_tool(repository, "page-builder")?;
+        builder.arg("dist").args(public_url).run().map_err(Failure::from)
+    })
+}
+
+/// Replaces `dist/` with the production build of the web app.
+pub(crate) fn build_app(repository: &Repository) -> Result<(), Failure> {
     install::web_tools(repository)?;
     step("production build", || {
         let trunk_output = repository.target("site/trunk");

@@ -1,0 +1,105 @@
+//! Draws the steps of a lesson as inline SVG.
+
+use eyre::{OptionExt, Result, eyre};
+use minijinja::{Value, context};
+use quorate_catalog::{CatalogExample, PROTOCOLS, diagrams};
+use quorate_core::Language;
+use quorate_diagram::svg::{self, DocumentOptions};
+use quorate_diagram::{LessonPicture, LessonPictureOptions, Size};
+use quorate_lesson::{Lesson, Storyboard};
+use quorate_reference::texts::incident::{WITH_BUG, WITH_FIX};
+use quorate_scenario::decode;
+use quorate_simulator::Timeline;
+
+/// The size of a figure on a laptop. Scaling it to a phone would make its text illegible, so each
+/// figure is also laid out at the [`NARROW`] size, and the style sheet shows one of the two.
+pub(crate) const WIDE: Size = Size::new(970.0, 460.0);
+pub(crate) const NARROW: Size = Size::new(356.0, 360.0);
+/// The size of each of two side-by-side runs.
+const HALF: Size = Size::new(484.0, 360.0);
+const THUMBNAIL: Size = Size::new(490.0, 315.0);
+
+/// A lesson that has been played, so that any of its steps can be drawn.
+pub(crate) struct Figures {
+    lesson: CatalogExample,
+    language: Language,
+    storyboard: Storyboard,
+}
+
+impl Figures {
+    pub(crate) fn new(lesson: CatalogExample, language: Language) -> Result<Self> {
+        let name = lesson.name();
+        let decoded = decode(lesson.example.script, PROTOCOLS);
+        let scenario = decoded.map_err(|error| eyre!("{name}: {error:?}"))?.scenario;
+        let steps = Lesson::from_example(lesson.example, &scenario)
+            .map_err(|error| eyre!("{name}: {error:?}"))?
+            .ok_or_eyre(format!("{name} has no steps"))?;
+        Ok(Self { lesson, language, storyboard: Storyboard::new(&steps, &scenario) })
+    }
+
+    /// Draws each run at a step, with the step's highlights.
+    pub(crate) fn runs(&mut self, index: usize) -> Vec<Value> {
+        let Some(options) = self.seek(index) else { return Vec::new() };
+        let step = &self.lesson.example.steps[index];
+        let title = step.title.as_str(self.language);
+        let timelines = self.storyboard.timelines();
+        let is_pair = timelines.len() > 1;
+        let runs = timelines.iter().zip([false, true]).map(|(timeline, is_second)| {
+            let options =
+                LessonPictureOptions { highlights: step.highlights, is_second, ..options };
+            let draw = |size| panels(timeline, LessonPictureOptions { size, ..options }, title);
+            let label = match (self.lesson.group, is_second) {
+                (CatalogExample::INCIDENT, false) => &WITH_BUG,
+                (CatalogExample::INCIDENT, true) => &WITH_FIX,
+                _ => timeline.world().setup().protocol.meta().title,
+            };
+            context! {
+                label => is_pair.then(|| label.as_str(self.language)),
+                wide => draw(if is_pair { HALF } else { WIDE }),
+                narrow => draw(NARROW),
+            }
+        });
+        runs.collect()
+    }
+
+    /// Draws the main panel of a step, without highlights.
+    pub(crate) fn thumbnail(&mut self, index: usize) -> Option<String> {
+        let options = LessonPictureOptions { size: THUMBNAIL, ..self.seek(index)? };
+        let title = self.lesson.example.title.as_str(self.language);
+        Some(panels(self.storyboard.timelines().first()?, options, title))
+    }
+
+    fn seek(&mut self, index: usize) -> Option<LessonPictureOptions<'static>> {
+        // The catalog's tests reject such a lesson. Its author can still preview the other pages.
+        if index >= self.storyboard.steps().len() {
+            eprintln!("warning: {} does not reach step {}", self.lesson.name(), index + 1);
+            return None;
+        }
+        self.storyboard.seek_step(index);
+        Some(LessonPictureOptions {
+            language: self.language,
+            staging: self.lesson.example.steps[index].staging,
+            animates: false,
+            skips_missing: true,
+            ..LessonPictureOptions::default()
+        })
+    }
+}
+
+/// Draws one run. Where the web app would offer tabs, every highlighted panel is drawn.
+fn panels(timeline: &Timeline, options: LessonPictureOptions<'_>, title: &str) -> String {
+    let describe = diagrams(timeline.world().setup().protocol.meta().id);
+    let serialize = |picture: &LessonPicture| {
+        let document = DocumentOptions { title, style: None };
+        svg::document(picture.shape.clone(), &picture.description.join(" "), &document)
+    };
+    let first = LessonPicture::new(describe, timeline, options);
+    let mut html = serialize(&first);
+    for tab in &first.tabs {
+        if first.is_tabbed && tab.id != first.active_tab && !tab.marks.is_empty() {
+            let options = LessonPictureOptions { tab: Some(&tab.id), ..options };
+            html += &serialize(&LessonPicture::new(describe, timeline, options));
+        }
+    }
+    html
+}

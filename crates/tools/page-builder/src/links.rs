@@ -1,0 +1,105 @@
+//! The URLs of the pages.
+//!
+//! Templates and texts write two kinds of internal link. `/PATH` is relative to the site's root, so
+//! `/#/ROUTE` always opens the web app. `#/ROUTE` opens the equivalent plain page if there is one.
+//! Both become relative URLs, so that the site works under any path.
+
+use std::collections::BTreeSet;
+
+use eyre::{Result, ensure};
+use quorate_catalog::CatalogExample;
+use quorate_core::Language;
+
+/// The directory of the site that holds all pages.
+pub(crate) const DIRECTORY: &str = "read";
+
+/// Returns the file of a page, relative to the site's root.
+pub(crate) fn file(language: Language, path: &str) -> String {
+    format!("{DIRECTORY}/{}/{path}.html", language.tag())
+}
+
+/// Validates the site's public URL, and returns it with a trailing slash.
+pub(crate) fn public_url(url: &str) -> Result<String> {
+    let url = url.trim_end_matches('/');
+    let has_scheme = url.starts_with("https://") || url.starts_with("http://");
+    ensure!(
+        has_scheme && !url.contains(|it: char| it.is_whitespace() || matches!(it, '?' | '#')),
+        "invalid site URL `{url}`; expected one such as https://example.org/quorate"
+    );
+    Ok(format!("{url}/"))
+}
+
+/// Resolves a link on a page from which `root` leads to the site's root.
+pub(crate) fn resolve(
+    link: &str,
+    root: &str,
+    language: Language,
+    files: &BTreeSet<String>,
+) -> String {
+    let page = equivalent_page(link).map(|(path, fragment)| (file(language, &path), fragment));
+    if let Some((file, fragment)) = page.filter(|(file, _)| files.contains(file)) {
+        return format!("{root}{file}{fragment}");
+    }
+    let path = link.trim_start_matches('/');
+    if path.starts_with("#/") {
+        let separator = if path.contains('?') { '&' } else { '?' };
+        format!("{root}{path}{separator}lang={}", language.tag())
+    } else if link.starts_with('/') {
+        format!("{root}{path}")
+    } else {
+        link.to_owned()
+    }
+}
+
+/// Returns the path and fragment of the page that would show the same text as a route.
+fn equivalent_page(route: &str) -> Option<(String, String)> {
+    if let Some(query) = route.strip_prefix("#/lab?preset=") {
+        let (name, fragment) = match query.split_once("&stop=") {
+            Some((name, step)) => (name, format!("#step-{}", step.parse::<usize>().ok()?)),
+            None => (query, String::new()),
+        };
+        return Some(match name.split_once('/')? {
+            (CatalogExample::INCIDENT, id) => (format!("incidents/{id}"), fragment),
+            _ => (format!("lessons/{name}"), fragment),
+        });
+    }
+    let path = match route.strip_prefix("#/")?.split('/').collect::<Vec<_>>()[..] {
+        ["gallery", "protocol", id, "section", section] => {
+            return Some((format!("protocols/{id}"), format!("#{section}")));
+        }
+        ["gallery", "protocol", id] => format!("protocols/{id}"),
+        ["gallery", "concepts", id] => format!("concepts/{id}"),
+        ["gallery", "incident", id] => format!("incidents/{id}"),
+        ["gallery", "table"] => "comparison".to_owned(),
+        ["learn", id] => format!("course/{id}"),
+        _ => return None,
+    };
+    Some((path, String::new()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_route_opens_a_page_only_if_the_page_shows_the_same_thing() {
+        let files = [file(Language::Chinese, "lessons/p/a")].into();
+        for (link, expected) in [
+            ("#/lab?preset=p/a&stop=2", "../read/zh-CN/lessons/p/a.html#step-2"),
+            ("/#/lab?preset=p/a", "../#/lab?preset=p/a&lang=zh-CN"),
+            ("#/lab?preset=p/b", "../#/lab?preset=p/b&lang=zh-CN"),
+            ("#/lab?preset=p/a&stop=2&speed=2", "../#/lab?preset=p/a&stop=2&speed=2&lang=zh-CN"),
+            ("#costs", "#costs"),
+        ] {
+            assert_eq!(resolve(link, "../", Language::Chinese, &files), expected);
+        }
+    }
+
+    #[test]
+    fn the_public_url_must_be_an_absolute_directory() {
+        for url in ["example.org", "https://", "https://example.org/#/", "https://example.org/a b"]
+        {
+            assert!(public_url(url).is_err(), "{url}");
+        }
+    }
+}

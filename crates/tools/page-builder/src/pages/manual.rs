@@ -1,0 +1,48 @@
+//! The pages of the manual, and their list.
+
+use minijinja::{Value, context};
+use quorate_core::Language;
+use quorate_reference::html::paragraphs;
+use quorate_reference::manual::{self, ManualPage};
+
+use super::Page;
+use crate::links;
+
+quorate_core::phrases! {
+    TITLE = "Manual", "使用手册";
+    DESCRIPTION =
+        "How to teach with Quorate, write scenarios and protocols, use the CLI and host the site.",
+        "如何用 Quorate 教学、编写场景与协议、使用命令行以及部署站点。";
+}
+
+pub(super) fn pages(language: Language) -> Vec<Page> {
+    let mut pages: Vec<Page> =
+        manual::pages().into_iter().map(|it| page(it, it.language(language))).collect();
+    // The list links to the English version of an untranslated page.
+    let group = context! { cards => Value::from_iter(pages.iter().map(Page::card)) };
+    pages.retain(|page| page.language == language);
+    pages.push(Page::index(language, "manual", [&TITLE, &DESCRIPTION], [group]));
+    pages
+}
+
+fn page(page: &ManualPage, language: Language) -> Page {
+    let sections = page.sections(language);
+    let introduction = sections.iter().flat_map(|it| paragraphs(it.html)).next();
+    let contents = sections.iter().filter(|it| it.level == 2);
+    let contents = contents.map(|it| context! { id => it.id, title => it.title });
+    let html = page.html(language, "", |link| {
+        format!("/{}{}", links::file(link.language, &path(link.name)), link.fragment)
+    });
+    Page {
+        language,
+        path: path(page.name),
+        template: "manual.html",
+        title: page.title(language).to_owned(),
+        description: introduction.unwrap_or_default(),
+        content: context! { html, contents => Value::from_iter(contents) },
+    }
+}
+
+fn path(name: &str) -> String {
+    format!("manual/{name}")
+}
