@@ -61,6 +61,29 @@ const RECORD_FRAME_TIMES: &str = "
     addEventListener('keydown', () => requestAnimationFrame(record),
         { capture: true, once: true });";
 
+const FRAME_INTERVALS: &str = "
+    const spans = frame_times.slice(1).map((now, index) => now - frame_times[index]);
+    const median = spans.toSorted((one, other) => one - other)[spans.length >> 1];
+    const late = spans.filter((span) => span > 1.5 * median).length;
+    const per_second = Math.round(1000 * spans.length / (frame_times.at(-1) - frame_times[0]));
+    return { frames: spans.length, per_second, median, late, longest: Math.max(...spans) }";
+
+#[test]
+#[ignore = "benchmark: cargo xtask bench"]
+fn frame_times_of_every_protocol() {
+    for protocol in quorate_catalog::PROTOCOLS {
+        let id = protocol.meta().id;
+        let run = run_fragment(&format!("{id}\n1000 end"));
+        let page = PageBuilder::new(&run).with_script(RECORD_FRAME_TIMES).open();
+        page.select(".protocol-diagram");
+        page.pause(Duration::from_secs(1));
+        page.key(Key::Space);
+        page.pause(Duration::from_secs(4));
+        println!("{id}; frame intervals in ms: {}", page.evaluate(FRAME_INTERVALS));
+        assert!(page.state()["time"].as_f64() > Some(1_000.0), "{id} did not play");
+    }
+}
+
 #[test]
 #[ignore = "benchmark: cargo xtask bench"]
 fn frame_times_with_ten_thousand_nodes() {
@@ -82,11 +105,10 @@ fn play_ten_thousand_nodes(per_frame_script: &str) {
     page.pause(Duration::from_secs(1));
     page.key(Key::Space);
     page.pause(Duration::from_secs(6));
-    let script = "const spans = frame_times.slice(1).map((now, index) => now - frame_times[index]);
-        const median = spans.toSorted((one, other) => one - other)[spans.length >> 1];
-        const late = spans.filter((span) => span > 1.5 * median).length;
-        return { frames: spans.length, median, late, longest: Math.max(...spans) }";
-    println!("10000 nodes {per_frame_script}; frame intervals in ms: {}", page.evaluate(script));
+    println!(
+        "10000 nodes {per_frame_script}; frame intervals in ms: {}",
+        page.evaluate(FRAME_INTERVALS)
+    );
     let time = page.state()["time"].as_f64();
     assert!(time > Some(4_000.0) || per_frame_script.contains("state"), "{time:?}");
 }

@@ -307,7 +307,11 @@ fn run_exports_in_each_format() {
     assert!(text.starts_with("sequenceDiagram"), "{text}");
     assert!(text.contains("participant A") && text.contains("B->>"), "{text}");
 
-    for (button, marker) in [("Cluster view (SVG)", "A"), ("Space-time diagram (SVG)", "E")] {
+    for (button, marker) in [
+        ("Cluster view (SVG)", "A"),
+        ("Protocol diagram (SVG)", "A"),
+        ("Space-time diagram (SVG)", "E"),
+    ] {
         let (name, text) = download(&page, button);
         assert!(name.ends_with(".svg"), "{name}");
         let script = "const read = new DOMParser().parseFromString(arguments[0], 'image/svg+xml');

@@ -284,9 +284,9 @@ pub(crate) async fn load_comparisons() -> Option<Comparisons> {
 }
 
 /// Looks up a comparison or incident. Requires either the comparisons chunk or the catalog to be
-/// loaded.
+/// loaded. The catalog also has the lessons of the course.
 pub(crate) fn comparison(name: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'static Example> {
-    let find = COMPARISONS.get().map(|it| it.find).or_else(|| Some(catalog()?.comparison))?;
+    let find = catalog().map(|it| it.comparison).or_else(|| Some(COMPARISONS.get()?.find))?;
     find(name, protocols)
 }
 
@@ -337,6 +337,12 @@ pub(crate) fn use_next_chunk(is_missing: bool) {
 pub(crate) enum DeferredComponent {
     /// The home page. `is_live` is true once the demo run has loaded.
     Home { is_live: bool },
+    /// The overview of the course.
+    CoursePage,
+    /// The list of chapters beside a lesson of the course.
+    CourseNavigation,
+    /// The links at the end of a chapter.
+    ChapterLinks,
     /// The example gallery.
     Gallery,
     /// A protocol's reference page, the comparison table or the concepts page.

@@ -21,6 +21,7 @@ quorate_core::phrases! {
     AT_STEP(number, title) = "Step {number}: {title}", "第 {number} 步：{title}";
     TOPIC(title) = "Topic: {title}", "所属主题：{title}";
     FINISHED_COUNT(count, all) = "{count} of {all} completed", "已完成 {count} / {all}";
+    ESSENTIAL = "Essential", "必学";
     FINISHED = "completed", "已完成";
     START_LESSON(title) = "Start: {title}", "开始：{title}";
     CONTINUE_LESSON(title) = "Continue: {title}", "继续：{title}";

@@ -12,6 +12,7 @@ pub(crate) mod code_editor;
 pub(crate) mod comparison;
 pub(crate) mod composer;
 pub(crate) mod controls;
+pub(crate) mod course;
 pub(crate) mod editor;
 pub(crate) mod exercise;
 pub(crate) mod experiment;

@@ -6,6 +6,7 @@ quorate_core::phrases! {
     LOADING = "Loading…", "正在加载……";
     SKIP_TO_CLUSTER_VIEW = "Skip to cluster view", "跳转到集群视图";
     GALLERY = "Examples", "示例";
+    LEARN = "Learn", "入门";
     PROTOCOLS = "Protocols", "协议";
     COMPARE = "Compare", "对比";
     CONCEPTS = "Concepts", "概念";

@@ -46,6 +46,8 @@ struct StepReport {
     title: &'static str,
     #[serde(skip)]
     text: &'static str,
+    #[serde(skip)]
+    details: Option<&'static str>,
     /// For a step of an incident, whether it describes the run with the bug or the run with the
     /// fix.
     #[serde(skip)]
@@ -141,6 +143,7 @@ fn play(
             id: step.id,
             title: step.title.as_str(globals.language),
             text: step.text.as_str(globals.language),
+            details: step.details.map(|it| it.as_str(globals.language)),
             run_label,
             reached: reached.map(|it| it.tick),
         }
@@ -167,7 +170,9 @@ fn print(lesson: &LessonReport, globals: &GlobalOptions, out: &mut Out) {
                 .plain(&format!("{} ({})", step.title, step.id)),
         });
         if globals.verbose {
-            out.print(&start_line(style::PLAIN, "").styled(style::DIM, step.text));
+            for text in [step.text].into_iter().chain(step.details) {
+                out.print(&start_line(style::PLAIN, "").styled(style::DIM, text));
+            }
         }
     }
     if let Some(takeaway) = lesson.takeaway {

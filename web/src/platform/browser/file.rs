@@ -16,22 +16,29 @@ use crate::text::share as texts;
 
 /// Downloads text as a file.
 pub(crate) fn save_file(name: &str, media_type: &str, text: &str) {
-    // This fails in an iframe that blocks downloads, and there is no fallback.
-    let _ = try_save(name, media_type, text);
+    save_bytes(name, media_type, text.as_bytes());
 }
 
-fn try_save(name: &str, media_type: &str, text: &str) -> Result<(), JsValue> {
-    let url = object_url(media_type, text)?;
+/// Downloads a binary file.
+pub(crate) fn save_bytes(name: &str, media_type: &str, bytes: &[u8]) {
+    // This fails in an iframe that blocks downloads, and there is no fallback.
+    let _ = try_save(name, media_type, bytes);
+}
+
+fn try_save(name: &str, media_type: &str, bytes: &[u8]) -> Result<(), JsValue> {
+    let url = object_url(media_type, bytes)?;
     download(name, &url)?;
     // The download has started, so the object URL is no longer needed.
     Url::revoke_object_url(&url)
 }
 
-fn object_url(media_type: &str, text: &str) -> Result<String, JsValue> {
+fn object_url(media_type: &str, bytes: &[u8]) -> Result<String, JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
-    let parts = Array::of1(&JsValue::from_str(text));
-    Url::create_object_url_with_blob(&Blob::new_with_str_sequence_and_options(&parts, &options)?)
+    let parts = Array::of1(&Uint8Array::from(bytes));
+    Url::create_object_url_with_blob(&Blob::new_with_u8_array_sequence_and_options(
+        &parts, &options,
+    )?)
 }
 
 fn download(name: &str, url: &str) -> Result<(), JsValue> {
@@ -56,21 +63,34 @@ pub(crate) fn save_png(name: String, svg: String) {
 }
 
 async fn try_save_png(name: &str, svg: &str) -> Result<(), JsValue> {
+    let image = decode_svg(svg).await?;
+    let [width, height] =
+        [image.natural_width(), image.natural_height()].map(|it| it * PIXELS_PER_UNIT);
+    let context = canvas_context(width, height)?;
+    let [width, height] = [width, height].map(f64::from);
+    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
+    download(name, &context.canvas().ok_or(JsValue::NULL)?.to_data_url()?)
+}
+
+/// Converts an SVG document to an image that a canvas can draw.
+pub(crate) async fn decode_svg(svg: &str) -> Result<HtmlImageElement, JsValue> {
     let image = HtmlImageElement::new()?;
-    let url = object_url("image/svg+xml", svg)?;
+    let url = object_url("image/svg+xml", svg.as_bytes())?;
     image.set_src(&url);
     let decoded = JsFuture::from(image.decode()).await;
     Url::revoke_object_url(&url)?;
-    decoded?;
+    decoded.and(Ok(image))
+}
+
+/// Creates a canvas outside the document, whose pixels are meant to be read back.
+pub(crate) fn canvas_context(width: u32, height: u32) -> Result<CanvasRenderingContext2d, JsValue> {
     let canvas = gloo::utils::document().create_element("canvas")?;
     let canvas: HtmlCanvasElement = canvas.unchecked_into();
-    canvas.set_width(image.natural_width() * PIXELS_PER_UNIT);
-    canvas.set_height(image.natural_height() * PIXELS_PER_UNIT);
-    let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
-    let context: CanvasRenderingContext2d = context.unchecked_into();
-    let (width, height) = (canvas.width().into(), canvas.height().into());
-    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
-    download(name, &canvas.to_data_url()?)
+    canvas.set_width(width);
+    canvas.set_height(height);
+    let options = js_sys::JSON::parse(r#"{"willReadFrequently": true}"#)?;
+    let context = canvas.get_context_with_context_options("2d", &options)?;
+    Ok(context.ok_or(JsValue::NULL)?.unchecked_into())
 }
 
 /// Reads a scenario file. Fails if the file is not UTF-8 or exceeds the script size limit.

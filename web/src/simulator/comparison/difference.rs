@@ -9,6 +9,15 @@ use crate::simulator::context::SimulatorContext;
 use crate::state::Side;
 use crate::text::{comparison as texts, incident};
 
+/// Returns the protocol's name, followed by the [`difference`] from the other run.
+pub(crate) fn run_name(sim: &SimulatorContext) -> String {
+    let protocol = sim.tr(sim.session.read(|session| session.meta().title));
+    match difference(sim).as_str() {
+        "" => protocol.to_owned(),
+        difference => format!("{protocol} · {difference}"),
+    }
+}
+
 /// Lists the enabled bugs and parameter values that distinguish this run from the other run.
 /// Returns an empty string if the runs use different protocols.
 pub(crate) fn difference(sim: &SimulatorContext) -> String {

@@ -1,25 +1,29 @@
 //! The printable handout for the lesson, exercise or quiz that is open on the simulator page.
 
-use quorate_core::{LessonPrompt, Tick};
-use quorate_diagram::{ClusterOptions, EntryText};
-use quorate_lesson::{Assignment, AuthoredStep, Lesson, LessonPlayer, StepText, Task};
+use quorate_core::LessonPrompt;
+use quorate_diagram::{LessonPictureOptions, Size};
+use quorate_lesson::{Assignment, AuthoredStep, Lesson, StepText, Storyboard, Task, TriggeredStep};
 use quorate_scenario::limits::TIME_MAX;
 use quorate_scenario::{Scenario, address};
-use quorate_simulator::{Timestamp, World};
+use quorate_simulator::Timestamp;
 use yew::{Callback, Html, component, html};
 
-use super::parts::{answer_lines, choices, diagram, exercise, final_state_diagram, header};
+use super::parts::{answer_lines, choices, exercise, final_state_diagram, header};
 use super::{Audience, PrintButtons};
 use crate::platform::browser;
 use crate::session::Session;
-use crate::simulator::comparison::difference;
+use crate::simulator::comparison::run_name;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::exercise::{LIBRARY, builtin_key};
 use crate::simulator::lesson::current_example;
-use crate::simulator::panels::logs;
+use crate::simulator::rendering::step_pictures;
 use crate::simulator::sharing::anonymize;
 use crate::state::{Route, Source};
 use crate::text::{handout as texts, lesson};
+use crate::widgets::marked_text;
+
+/// Two steps fit on a page.
+const PICTURE_SIZE: Size = Size::new(1120.0, 520.0);
 
 /// The buttons that print the current lesson or exercise, if there is one.
 #[component]
@@ -141,9 +145,8 @@ fn lesson_steps(
     let mut steps = Vec::from_iter(predict(0).map(|it| html! { <li><div>{ it }</div></li> }));
     let mut question_count = steps.len();
     let unbounded_scenario = Scenario { end: Some(Timestamp::at(TIME_MAX)), ..scenario.clone() };
-    let mut player = LessonPlayer::from_scenario(lesson, &unbounded_scenario, true);
-    while let Some(upcoming) = player.next() {
-        let position = upcoming.step.index;
+    let mut storyboard = Storyboard::new(lesson, &unbounded_scenario);
+    for position in 0..storyboard.steps().len() {
         let Some(text) = lesson.text(position) else { continue };
         let task = match text {
             StepText::Authored(index) => authored.and_then(|it| it.lesson.steps.get(*index)),
@@ -163,17 +166,14 @@ fn lesson_steps(
         if visibility == Visibility::Hidden {
             continue;
         }
-        let worlds = player.worlds();
-        let figures = sim.sides().zip(&worlds);
+        storyboard.seek_step(position);
+        let step = &storyboard.steps()[position].step;
         steps.push(html! {
             <li>
-                { for figures.map(|(sim, world)| figure(sim, lesson, world, upcoming.tick)) }
+                { figures(sim, lesson, &storyboard, step, visibility) }
                 <div>
                     if visibility == Visibility::Full {
                         { step_content(sim, text, authored, audience) }
-                    }
-                    if let ([world], true) = (&worlds[..], lesson.shows_logs()) {
-                        <div class="side-body">{ logs(sim, world) }</div>
                     }
                     { next_question }
                 </div>
@@ -183,24 +183,33 @@ fn lesson_steps(
     steps
 }
 
-fn figure(sim: &SimulatorContext, lesson: &Lesson, world: &World, tick: Tick) -> Html {
-    let options = ClusterOptions {
+fn figures(
+    sim: &SimulatorContext,
+    lesson: &Lesson,
+    storyboard: &Storyboard,
+    step: &TriggeredStep,
+    visibility: Visibility,
+) -> Html {
+    let text = lesson.builtin(step.index).filter(|_| visibility == Visibility::Full);
+    let options = LessonPictureOptions {
+        size: PICTURE_SIZE,
         language: sim.language(),
-        entries: if lesson.mentions_commands() { EntryText::Command } else { EntryText::Epoch },
-        sides: sim.session.read(crate::simulator::cluster_view::node_arrangement),
-        ..ClusterOptions::default()
+        staging: lesson.staging(step.index),
+        highlights: text.map(|it| it.highlights).unwrap_or_default(),
+        ..LessonPictureOptions::default()
     };
-    html! {
-        <figure>
-            if sim.session.other_session().is_some() {
-                <b>{ sim.tr(world.setup().protocol.meta().title) }</b>{ " " }{ difference(sim) }
-            }
-            { diagram(world, tick, options) }
-            if lesson.shows_logs() && sim.session.other_session().is_some() {
-                <div class="side-body">{ logs(sim, world) }</div>
-            }
-        </figure>
-    }
+    let pictures = step_pictures(storyboard, step.side, &options, None);
+    let figures = sim.sides().zip(pictures).map(|(sim, svg)| {
+        html! {
+            <figure>
+                if sim.session.other_session().is_some() {
+                    <b>{ run_name(sim) }</b>
+                }
+                { Html::from_html_unchecked(svg.into()) }
+            </figure>
+        }
+    });
+    html! { <section class="handout-pictures">{ for figures }</section> }
 }
 
 fn heading_and_text(heading: &str, text: &str) -> Html {
@@ -215,7 +224,15 @@ fn step_content(
 ) -> Option<Html> {
     let step = |position: usize| authored?.lesson.steps.get(position);
     Some(match text {
-        StepText::Builtin(step) => heading_and_text(sim.tr(step.title), sim.tr(step.text)),
+        StepText::Builtin(step) => html! {
+            <>
+                <h2>{ sim.tr(step.title) }</h2>
+                <p>{ marked_text(sim.tr(step.text), step.highlights, sim.language()) }</p>
+                if let Some(details) = step.details.filter(|_| audience == Audience::Teacher) {
+                    <p class="faint">{ sim.tr(details) }</p>
+                }
+            </>
+        },
         StepText::Annotation(annotation) => heading_and_text("", annotation),
         StepText::Authored(position) => authored_step(sim, step(*position)?, authored, audience),
         StepText::ActionResult(position) => {
@@ -251,8 +268,12 @@ fn prediction(
     prompt: Option<&'static LessonPrompt>,
     audience: Audience,
 ) -> Option<Html> {
-    let LessonPrompt::Question { question, options, correct } = prompt? else { return None };
-    let options = options.iter().enumerate().map(|(index, it)| (sim.tr(it), index == *correct, ""));
+    let LessonPrompt::Question { question, options, explanations, correct } = prompt? else {
+        return None;
+    };
+    let options = options.iter().zip(*explanations).enumerate().map(|(index, (text, reason))| {
+        (sim.tr(text), index == *correct, reason.map_or("", |it| sim.tr(it)))
+    });
     Some(multiple_choice(sim, sim.tr(question), options, audience))
 }
 

@@ -72,7 +72,7 @@ pub(crate) fn final_state_diagram(scenario: &Scenario, language: Language) -> Ht
     diagram(run.world(), end.tick, options)
 }
 
-pub(super) fn diagram(world: &World, tick: Tick, options: ClusterOptions) -> Html {
+fn diagram(world: &World, tick: Tick, options: ClusterOptions) -> Html {
     let svg = if world.setup().nodes > NODES_MAX {
         thumbnail(world, DIAGRAM_SIZE)
     } else {

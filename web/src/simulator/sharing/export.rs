@@ -44,8 +44,11 @@ pub(super) fn truncation_warning(session: &Session) -> Option<Text> {
 
 /// Returns a theme's styles for inlining in exported images.
 pub(crate) fn export_style(theme: Theme) -> Style<'static> {
-    let sheets =
-        [include_str!("../../../styles/tokens.css"), include_str!("../../../styles/picture.css")];
+    let sheets = [
+        include_str!("../../../styles/tokens.css"),
+        include_str!("../../../styles/picture.css"),
+        include_str!("../../../styles/figures.css"),
+    ];
     let is_dark = match theme {
         Theme::Auto => media_query(PREFERS_DARK).is_some_and(|media| media.matches()),
         Theme::Light => false,

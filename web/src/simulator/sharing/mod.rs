@@ -1,5 +1,6 @@
 //! Shares runs as links, QR codes, embeds and files, and opens shared runs.
 
+mod diagram_buttons;
 mod excerpt;
 mod export;
 mod file_drop;
@@ -15,6 +16,7 @@ use crate::simulator::context::use_simulator;
 use crate::state::AppAction;
 use crate::text::share as texts;
 use crate::widgets::{HEADER_BUTTONS, Icon, Portal, icon};
+pub(crate) use diagram_buttons::DiagramButtons;
 pub(crate) use export::export_style;
 pub(crate) use file_drop::FileDrop;
 pub(crate) use history_file::HistoryDialog;

@@ -127,7 +127,10 @@ fn link_section(sim: &SimulatorContext, scenario: &Scenario) -> Html {
 /// Returns a URL without a fragment, for chat apps that truncate URLs at `#`. Returns `None` if the
 /// result would be too long.
 fn without_fragment(address: &str) -> Option<String> {
-    let address = address.replacen("#/lab?", "?", 1);
+    let address = match address.split_once("#/learn/") {
+        Some((base, lesson)) => format!("{base}?preset=learn/{}", lesson.replace('?', "&")),
+        None => address.replacen("#/lab?", "?", 1),
+    };
     (address.len() <= QUERY_CHARACTERS_MAX).then_some(address)
 }
 
@@ -178,7 +181,7 @@ fn escape_attribute(text: &str) -> String {
 }
 
 /// Returns the session of the active side. Images and traces are exported from this session.
-fn active_session(sim: &SimulatorContext) -> SessionHandle {
+pub(super) fn active_session(sim: &SimulatorContext) -> SessionHandle {
     let session = sim.session.sessions().find(|session| session.side() == sim.app.side);
     session.unwrap_or_else(|| sim.session.clone())
 }
@@ -199,7 +202,11 @@ fn files(sim: &SimulatorContext, scenario: &Scenario, excerpt: &UseStateHandle<E
     html! {
         <section class="part">
             <h3>{ sim.tr(&texts::EXPORT) }<small>{ sim.tr(&texts::EXPORT_DESCRIPTION) }</small></h3>
-            <div class="buttons">{ for buttons }</div>
+            <div class="buttons">
+                { for buttons }
+                <Deferred part={DeferredComponent::DiagramExport} />
+            </div>
+            <Deferred part={DeferredComponent::Animation} />
             <Deferred part={DeferredComponent::Handout} />
             { excerpt.form(sim, &excerpt.setter().to_callback()) }
             if let Some(warning) = warning {

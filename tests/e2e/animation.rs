@@ -1,0 +1,60 @@
+//! Tests for the export of lessons as animated GIFs.
+
+use serde_json::json;
+
+use crate::page::{Page, PageBuilder};
+
+/// Decodes each GIF with the browser's own decoder. A frame is described by its duration and by
+/// whether the picture and the caption contain the highlight color.
+const DECODE_DOWNLOADS: &str = "
+    window.gifs = [];
+    HTMLAnchorElement.prototype.click = function () { window.fileName = this.download };
+    const createUrl = URL.createObjectURL;
+    async function decode(blob) {
+        const decoder = new ImageDecoder({ data: await blob.arrayBuffer(), type: blob.type });
+        await decoder.tracks.ready;
+        const context = new OffscreenCanvas(1280, 720).getContext('2d');
+        const isMarked = (top, height) => new Uint32Array(
+            context.getImageData(0, top, 1280, height).data.buffer).includes(0xff4dd8ff);
+        const frames = [];
+        for (const frameIndex of [0, decoder.tracks.selectedTrack.frameCount - 1]) {
+            const { image } = await decoder.decode({ frameIndex });
+            context.drawImage(image, 0, 0);
+            frames.push([image.duration > 1e6, isMarked(0, 580), isMarked(580, 140)]);
+            image.close();
+        }
+        window.gifs.push(frames);
+    }
+    URL.createObjectURL = (blob) => {
+        if (blob.type === 'image/gif') decode(blob);
+        return createUrl(blob);
+    };";
+
+fn open_share_dialog(fragment: &str) -> Page {
+    let page = PageBuilder::new(fragment).with_script(DECODE_DOWNLOADS).open();
+    page.find("button", "Share").click();
+    page
+}
+
+#[test]
+fn step_exports_its_motion_and_highlights_after_a_canceled_export() {
+    let page = open_share_dialog("#/lab?preset=raft/election&stop=1");
+    page.find("button", "Whole lesson (GIF)").click();
+    page.select("progress[aria-label='Export progress']");
+    page.find("button", "Cancel export").click();
+    page.find("button", "Whole lesson (GIF)");
+    page.find("button", "This step (GIF)").click();
+    let gifs =
+        page.wait(|| Some(page.evaluate("return window.gifs")).filter(|it| it[0].is_array()));
+    assert_eq!(gifs, Some(json!([[[false, false, false], [true, true, true]]])));
+    assert_eq!(page.evaluate("return window.fileName"), "raft.step-1.gif");
+}
+
+#[test]
+fn long_lesson_is_rejected() {
+    let steps: Vec<_> = (1..=40).map(|second| format!("{second}000.say.Look")).collect();
+    let page = open_share_dialog(&format!("#/lab?s=1.raft.n3~{}&stop=1", steps.join("~")));
+    page.find("button", "Whole lesson (GIF)").click();
+    let error = page.select("dialog .is-error").property("textContent").unwrap_or_default();
+    assert!(error.contains("at most 180 seconds"), "{error}");
+}

@@ -1,0 +1,105 @@
+//! Exports a lesson, or one of its steps, as an animated GIF.
+
+mod caption;
+mod encoder;
+mod recording;
+
+use std::cell::Cell;
+use std::ops::Range;
+use std::pin::Pin;
+use std::rc::Rc;
+
+use quorate_core::{Phrase, Text};
+use yew::platform::spawn_local;
+use yew::{Html, MouseEvent, component, html, use_effect_with, use_state_eq};
+
+use crate::platform::browser::save_bytes;
+use crate::platform::deferred::{Loaded, enter};
+use crate::session::Session;
+use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::text::animation as texts;
+
+type Recorded<'a> = Pin<Box<dyn Future<Output = Result<Option<Vec<u8>>, Text>> + 'a>>;
+type Record =
+    for<'a> fn(&'a SimulatorContext, Range<usize>, &'a dyn Fn(f64) -> bool) -> Recorded<'a>;
+
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(animation, fallible))]
+fn animation() -> Loaded<Record> {
+    Ok(|sim, steps, report| Box::pin(recording::record(sim, steps, report)))
+}
+
+async fn export(
+    sim: &SimulatorContext,
+    steps: Range<usize>,
+    report: &dyn Fn(f64) -> bool,
+) -> Result<(), Text> {
+    let protocol = sim.session.read(Session::meta).id;
+    let part = if steps.len() == 1 { format!("step-{}", steps.end) } else { "lesson".to_owned() };
+    let record = enter!(animation).ok_or(texts::ENCODER_UNAVAILABLE.text())?;
+    if let Some(bytes) = record(sim, steps, report).await? {
+        save_bytes(&format!("{protocol}.{part}.gif"), "image/gif", &bytes);
+    }
+    Ok(())
+}
+
+/// The export buttons. The button that started an export cancels it, as does closing the dialog.
+#[component]
+pub(crate) fn AnimationButtons() -> Html {
+    let sim = use_simulator();
+    let running = use_state_eq(|| None::<Range<usize>>);
+    let progress = use_state_eq(|| 0.0);
+    let error = use_state_eq(|| None::<Text>);
+    use_effect_with((*running).clone(), {
+        let sim = sim.clone();
+        let running = running.setter();
+        let progress = progress.setter();
+        let error = error.setter();
+        move |steps| {
+            let is_wanted = Rc::new(Cell::new(true));
+            if let Some(steps) = steps.clone() {
+                let is_wanted = Rc::clone(&is_wanted);
+                error.set(None);
+                progress.set(0.0);
+                spawn_local(async move {
+                    let report = |fraction| {
+                        progress.set(fraction);
+                        is_wanted.get()
+                    };
+                    let result = export(&sim, steps, &report).await;
+                    if is_wanted.get() {
+                        error.set(result.err());
+                        running.set(None);
+                    }
+                });
+            }
+            move || is_wanted.set(false)
+        }
+    });
+    if !sim.session.has_active_lesson() {
+        return Html::default();
+    }
+    let button = |steps: Range<usize>, label: &'static Phrase<0>| {
+        let next = Some(steps).filter(|it| running.as_ref() != Some(it));
+        let label = if next.is_some() { label } else { &texts::CANCEL };
+        let running = running.setter();
+        let onclick = move |_: MouseEvent| running.set(next.clone());
+        html! { <button type="button" class="button" {onclick}>{ sim.tr(label) }</button> }
+    };
+    let (reached, count) = sim.session.progress();
+    html! {
+        <>
+            <div class="buttons">
+                if reached > 0 && count > 1 {
+                    { button(reached - 1..reached, &texts::SAVE_STEP) }
+                }
+                { button(0..count, &texts::SAVE_LESSON) }
+                if running.is_some() {
+                    <progress value={progress.to_string()} aria-label={sim.tr(&texts::PROGRESS)} />
+                }
+            </div>
+            if let Some(error) = *error {
+                <p class="note is-error" role="alert">{ error.render(sim.language()) }</p>
+            }
+        </>
+    }
+}

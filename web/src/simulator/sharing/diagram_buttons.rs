@@ -1,0 +1,54 @@
+//! Exports the protocol's diagram. Unlike the other formats, it needs the catalog's chunk.
+
+use quorate_catalog::diagrams;
+use quorate_diagram::svg::{self, DocumentOptions};
+use quorate_diagram::{ProtocolDiagram, ProtocolDiagramOptions};
+use yew::{Html, MouseEvent, component, html};
+
+use super::export_style;
+use super::share_dialog::active_session;
+use crate::platform::browser::{save_file, save_png};
+use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::text::share as texts;
+
+#[component]
+pub(crate) fn DiagramButtons() -> Html {
+    let sim = use_simulator();
+    let button = |label, save: fn(String, String)| {
+        let label = sim.tr(label);
+        let sim = sim.clone();
+        let onclick = move |_: MouseEvent| {
+            let (name, image) = draw(&sim);
+            save(name, image);
+        };
+        html! { <button type="button" class="button" {onclick}>{ label }</button> }
+    };
+    let save_svg = |name, image: String| save_file(&format!("{name}.svg"), "image/svg+xml", &image);
+    html! {
+        <>
+            { button(&texts::SAVE_PROTOCOL_VIEW, save_svg) }
+            { button(&texts::SAVE_PROTOCOL_VIEW_PNG, save_png) }
+        </>
+    }
+}
+
+/// Returns the file name without its extension, and the SVG document.
+fn draw(sim: &SimulatorContext) -> (String, String) {
+    let style = export_style(sim.app.preferences.theme);
+    let options =
+        ProtocolDiagramOptions { language: sim.language(), ..ProtocolDiagramOptions::default() };
+    active_session(sim).read(|session| {
+        let meta = session.meta();
+        let run = session.timeline();
+        let diagram = ProtocolDiagram::new(
+            diagrams(meta.id),
+            run.world(),
+            run.diagram_record(),
+            run.clock(),
+            options,
+        );
+        let document = DocumentOptions { title: sim.tr(meta.title), style: Some(&style) };
+        let image = svg::document(diagram.shape, &diagram.description.join("\n"), &document);
+        (format!("{}.protocol", meta.id), image)
+    })
+}
