@@ -1,6 +1,7 @@
 //! Built-in examples and their lesson steps. Build scripts generate them from `content`.
 
 use crate::Phrase;
+use crate::staging::{Highlight, Staging};
 
 /// A built-in scenario. An example with narrated steps is a lesson.
 #[derive(Debug)]
@@ -15,12 +16,23 @@ pub struct Example {
     pub script: &'static str,
     /// The playback speed, as the ratio of simulated time to real time. `None` selects the default.
     pub speed: Option<(u32, u32)>,
-    /// True if the example opens with the log panel next to the cluster view.
-    pub shows_logs: bool,
+    /// The example's place in the gallery.
+    pub listing: Listing,
     /// The lesson steps.
     pub steps: &'static [LessonStep],
     /// The lesson's main point in one sentence, shown after the last step.
     pub takeaway: Option<&'static Phrase<0>>,
+}
+
+/// The place of an [`Example`] in the gallery.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Listing {
+    /// One of the two or three lessons to take first.
+    Essential,
+    /// Listed after the essential lessons.
+    Regular,
+    /// Replaced by another lesson, and kept so that links to it still work.
+    Unlisted,
 }
 
 /// A point at which a lesson pauses to explain an event.
@@ -34,6 +46,18 @@ pub struct LessonStep {
     pub title: &'static Phrase<0>,
     /// The explanation, in a sentence or two.
     pub text: &'static Phrase<0>,
+    /// The highlights of `text`.
+    pub highlights: &'static [Highlight],
+    /// Further explanation, shown on request.
+    pub details: Option<&'static Phrase<0>>,
+    /// What to watch during the motion that leads to the step.
+    pub watch: Option<&'static Phrase<0>>,
+    /// The contents of the picture.
+    pub staging: Staging,
+    /// True if the lesson pauses just before the triggering event, rather than after it.
+    pub stops_before: bool,
+    /// The highlights of the question or task. They refer to the previous step's picture.
+    pub prompt_highlights: &'static [Highlight],
     /// An optional question or task, shown before the step.
     pub prompt: Option<LessonPrompt>,
     /// True if the heading or the explanation mentions a client command.
@@ -49,6 +73,8 @@ pub enum LessonPrompt {
         question: &'static Phrase<0>,
         /// Two or three options.
         options: &'static [&'static Phrase<0>],
+        /// For each option, the reason why it is right or wrong.
+        explanations: &'static [Option<&'static Phrase<0>>],
         /// The zero-based index of the correct option.
         correct: usize,
     },

@@ -68,6 +68,7 @@ mod shared_vec;
 mod sorted;
 mod spine;
 mod stable_hash;
+pub mod staging;
 mod state_machine;
 mod string_pool;
 pub mod text;
@@ -89,7 +90,7 @@ pub use epidemic::{
     Arrival, Compartment, Epidemic, Fractions, Propagation, Trajectory, Transmission,
 };
 pub use erase::{AnyNode, AnyProtocol, Choices, Env, Input, RuleLogging, entry};
-pub use example::{Example, LessonPrompt, LessonStep};
+pub use example::{Example, LessonPrompt, LessonStep, Listing};
 pub use id::{NodeId, NodeSet, majority};
 pub use meta::{
     AdminCommandInfo, Bug, Bugs, Choice, Environment, Heartbeat, Kind, KindCode, Mark, Meta,

@@ -6,7 +6,7 @@ mod views;
 use std::fmt;
 
 use quorate_core::{
-    Language, Meta, NodeId, Operation, OperationResult, Outcome, Phrase, Status, Table, Tick,
+    Language, Meta, NodeId, Operation, OperationResult, Outcome, Phrase, Status, Tick,
 };
 use quorate_scenario::{ErrorDetail, parse_action, parse_duration, verbs};
 use quorate_simulator::{
@@ -139,11 +139,6 @@ impl Condition {
     #[must_use]
     pub fn mentions_command(&self) -> bool {
         self.clauses.iter().any(|clause| matches!(clause, Clause::HasOperation { .. }))
-    }
-
-    /// True if the condition contains a [`Clause::FieldsCompared`].
-    pub(crate) fn mentions_decision(&self) -> bool {
-        self.clauses.contains(&Clause::FieldsCompared)
     }
 
     /// Returns the time and the node to highlight if the condition is a single time clause.
@@ -368,13 +363,6 @@ impl NodeSelector {
             }
         }
     }
-}
-
-/// Returns the table that shows a node's latest decision.
-pub(crate) fn decision_table(world: &World, node: NodeId) -> Option<Table> {
-    let process = world.processes().get(node.index()).filter(|_| !node.is_client())?;
-    let tables = process.node.view(&world.setup().parameters).tables;
-    tables.into_iter().find(|table| table.deciding_index.is_some())
 }
 
 /// Returns the error for a name that is not in `choices`.

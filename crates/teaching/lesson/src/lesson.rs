@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use quorate_core::{Example, LessonPrompt, LessonStep, NodeId, Table};
+use quorate_core::staging::Staging;
+use quorate_core::{Example, LessonPrompt, LessonStep, NodeId};
 use quorate_scenario::{Annotation, ErrorDetail, Scenario};
 use quorate_simulator::{Action, Event, Timestamp, World};
 
 use crate::authored::{AuthoredLesson, Task};
-use crate::condition::{Condition, ConditionError, decision_table};
+use crate::condition::{Condition, ConditionError};
 
 /// The steps of a scenario, in trigger order.
 #[derive(Clone, Debug)]
@@ -106,8 +107,7 @@ impl Lesson {
             Ok(PlannedStep { trigger, text: StepText::Builtin(step) })
         };
         let steps = example.steps.iter().map(read).collect::<Result<Vec<_>, _>>()?;
-        let shows_logs = example.shows_logs;
-        Ok((!steps.is_empty()).then_some(Self { steps, shows_logs }))
+        Ok((!steps.is_empty()).then_some(Self { steps, shows_logs: false }))
     }
 
     /// Builds a lesson from plain annotations, or returns `None` if there are none.
@@ -162,7 +162,7 @@ impl Lesson {
         self.steps.is_empty()
     }
 
-    /// True if the lesson shows the logs side by side.
+    /// True if the author of a script asked for the logs with `show logs`.
     #[must_use]
     pub const fn shows_logs(&self) -> bool {
         self.shows_logs
@@ -177,16 +177,25 @@ impl Lesson {
         })
     }
 
-    /// Returns the table of compared fields if the step explains a node's decision. `world` must be
-    /// the state at that step.
+    /// Returns the step at this index, if it belongs to a built-in example.
     #[must_use]
-    pub fn decision(&self, step: &TriggeredStep, world: &World) -> Option<Table> {
-        match &self.steps.get(step.index)?.trigger {
-            Trigger::Event(_, condition) if condition.mentions_decision() => {
-                step.nodes.iter().find_map(|node| decision_table(world, *node))
-            }
-            Trigger::Event(..) | Trigger::Time(..) => None,
+    pub fn builtin(&self, index: usize) -> Option<&'static LessonStep> {
+        match self.text(index)? {
+            StepText::Builtin(step) => Some(step),
+            StepText::Annotation(_) | StepText::Authored(_) | StepText::ActionResult(_) => None,
         }
+    }
+
+    /// Returns the contents of the picture for the step at this index.
+    #[must_use]
+    pub fn staging(&self, index: usize) -> Staging {
+        self.builtin(index).map(|step| step.staging).unwrap_or_default()
+    }
+
+    /// True if the step at this index pauses just before the event that triggers it.
+    #[must_use]
+    pub fn stops_before(&self, index: usize) -> bool {
+        self.builtin(index).is_some_and(|step| step.stops_before) && self.time(index).is_none()
     }
 
     /// Returns the text of the step at this index.

@@ -1,7 +1,7 @@
 //! # Lessons
 //!
 //! A *lesson* is a scenario with narrated steps. At each step, the simulation pauses, and a short
-//! caption next to the relevant nodes explains what just happened.
+//! text explains the highlighted parts of the picture.
 //!
 //! Steps are usually triggered by events, such as "a second server becomes leader" or "SET 3 is in
 //! three logs", rather than by the clock. A step therefore stays accurate if the user cuts a link
@@ -25,7 +25,9 @@ mod authored;
 mod condition;
 mod exercise;
 mod lesson;
+mod pace;
 mod player;
+mod storyboard;
 
 pub use authored::{
     AuthoredGoal, AuthoredLesson, AuthoredStep, CHOICES_MAX, Choice, Question, Task,
@@ -36,4 +38,6 @@ pub use exercise::{
     Limits, PlagiarismDetector, Progress, Rejection, Submission, Timing,
 };
 pub use lesson::{Lesson, RunSide, StepText, TriggeredStep};
+pub use pace::Pace;
 pub use player::{LessonPlayer, TimedStep};
+pub use storyboard::Storyboard;

@@ -8,7 +8,7 @@ use quorate_simulator::{Detail, Event, Record, Run, Timestamp, World};
 use crate::{Lesson, RunSide, TriggeredStep};
 
 /// The event limit. It is high enough for every built-in example.
-const EVENTS_MAX: u64 = 200_000;
+pub(crate) const EVENTS_MAX: u64 = 200_000;
 /// The end time used if the scenario does not specify one.
 const DEFAULT_END: Timestamp = Timestamp::at(10 * SECOND);
 
@@ -142,6 +142,10 @@ impl<'a> LessonPlayer<'a> {
             run.world().clone()
         };
         self.runs.iter().cloned().map(world).collect()
+    }
+
+    pub(crate) fn runs(&self) -> &[Run] {
+        &self.runs
     }
 
     fn run(&mut self, side: RunSide) -> Option<&mut Run> {

@@ -6,6 +6,7 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use crate::files::{Content, Result, Source};
+use crate::highlight::Highlighted;
 use crate::incident::Incident;
 use crate::question::{Choice, Question};
 use crate::rust;
@@ -24,11 +25,40 @@ pub(crate) struct Lesson {
     pub(crate) summary: Text,
     pub(crate) takeaway: Option<Spanned<Text>>,
     speed: Option<Spanned<Speed>>,
-    show_logs: Option<Spanned<bool>>,
+    listing: Option<Spanned<Listing>>,
+    panels: Option<Spanned<Vec<Line>>>,
+    messages: Option<Spanned<Vec<Line>>>,
+    hide: Option<Spanned<Vec<ClusterDetail>>>,
+    focus: Option<Spanned<Line>>,
     pub(crate) protocols: Option<Spanned<ProtocolPair>>,
     pub(crate) incident: Option<Spanned<Incident>>,
     #[serde(rename = "step")]
     pub(crate) steps: Vec<Spanned<Step>>,
+}
+
+impl Lesson {
+    /// Rejects the fields that a script cannot express.
+    fn forbid_staging(&self, source: &Source) -> Result<()> {
+        let steps = self.steps.iter().map(Spanned::get_ref);
+        let fields = steps.map(|it| (&it.panels, &it.messages, &it.hide, &it.focus));
+        for (panels, messages, hide, focus) in
+            fields.chain([(&self.panels, &self.messages, &self.hide, &self.focus)])
+        {
+            source.forbid("panels", panels)?;
+            source.forbid("messages", messages)?;
+            source.forbid("hide", hide)?;
+            source.forbid("focus", focus)?;
+        }
+        for step in &self.steps {
+            let Step { highlights, prompt_highlights, details, watch, before, .. } = step.get_ref();
+            let has_highlights = !highlights.is_empty() || !prompt_highlights.is_empty();
+            if has_highlights || details.is_some() || watch.is_some() || *before {
+                let message = "a template's step has no highlights, `details`, `watch` or `before`";
+                return Err(source.error(step, message));
+            }
+        }
+        Ok(())
+    }
 }
 
 #[derive(Deserialize)]
@@ -39,10 +69,45 @@ pub(crate) struct Step {
     pub(crate) when: Spanned<Line>,
     pub(crate) heading: Text,
     pub(crate) text: Text,
+    #[serde(default)]
+    highlights: Vec<Line>,
+    #[serde(default)]
+    prompt_highlights: Vec<Line>,
+    details: Option<Text>,
+    watch: Option<Text>,
+    #[serde(default)]
+    before: bool,
+    panels: Option<Spanned<Vec<Line>>>,
+    messages: Option<Spanned<Vec<Line>>>,
+    hide: Option<Spanned<Vec<ClusterDetail>>>,
+    focus: Option<Spanned<Line>>,
     pub(crate) task: Option<Spanned<Text>>,
     question: Option<Spanned<Text>>,
     #[serde(default, rename = "choice")]
     choices: Vec<Choice>,
+}
+
+/// The variants have the same names as in `quorate_core`.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Listing {
+    Essential,
+    Regular,
+    Unlisted,
+}
+
+/// The variants have the same names as in `quorate_core`.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum ClusterDetail {
+    Clients,
+    Links,
+    Timers,
+    Terms,
+    Logs,
+    Roles,
+    Notes,
+    Fields,
 }
 
 /// The ratio of simulated time to real time.
@@ -78,6 +143,7 @@ impl TryFrom<Vec<String>> for ProtocolPair {
 pub(crate) enum Kind<'a> {
     Protocol(&'a str),
     Comparison,
+    Course,
     Incident,
     Template,
 }
@@ -87,6 +153,7 @@ impl Kind<'_> {
         match self {
             Self::Protocol(id) => format!("lessons/{id}"),
             Self::Comparison => "comparisons".to_owned(),
+            Self::Course => "course".to_owned(),
             Self::Incident => "incidents".to_owned(),
             Self::Template => "templates".to_owned(),
         }
@@ -129,10 +196,11 @@ impl LessonFile {
         }
         if matches!(kind, Kind::Incident | Kind::Template) {
             source.forbid("speed", &lesson.speed)?;
-            source.forbid("show_logs", &lesson.show_logs)?;
+            source.forbid("listing", &lesson.listing)?;
         }
         if kind == Kind::Template {
             source.forbid("takeaway", &lesson.takeaway)?;
+            lesson.forbid_staging(&source)?;
         }
         Ok(Self { id: id.to_owned(), source, lesson, stem })
     }
@@ -147,13 +215,14 @@ impl LessonFile {
         let lesson = &self.lesson;
         Ok(format!(
             "::quorate_core::Example {{ id: {:?}, title: {}, summary: {}, script: {:?}, \
-             speed: {:?}, shows_logs: {}, steps: {}, takeaway: Some({}) }}",
+             speed: {:?}, listing: ::quorate_core::Listing::{:?}, steps: {}, \
+             takeaway: Some({}) }}",
             self.id,
             lesson.title.phrase(),
             lesson.summary.phrase(),
             self.read_sibling(content, "script")?.without_comments(),
             lesson.speed.as_ref().map(|it| it.get_ref().0),
-            lesson.show_logs.as_ref().is_some_and(|it| *it.get_ref()),
+            lesson.listing.as_ref().map_or(Listing::Regular, |it| *it.get_ref()),
             self.steps()?,
             self.source.require("takeaway", &lesson.takeaway)?.phrase(),
         ))
@@ -161,33 +230,81 @@ impl LessonFile {
 
     /// Generates a `&[LessonStep]`.
     pub(crate) fn steps(&self) -> Result<String> {
-        rust::try_slice(self.lesson.steps.iter().map(|step| {
-            let prompt = self.prompt(step)?;
-            let step = step.get_ref();
+        rust::try_slice(self.lesson.steps.iter().map(|spanned| {
+            let step = spanned.get_ref();
+            let (prompt, prompt_highlights) = self.prompt(spanned)?.unzip();
+            let text = Highlighted::new(&step.text, &step.highlights)
+                .map_err(|message| self.source.error(spanned, message))?;
             Ok(format!(
                 "::quorate_core::LessonStep {{ id: {:?}, trigger: {:?}, title: {}, text: {}, \
-                 prompt: {}, mentions_command: {} }}",
+                 highlights: {}, details: {}, watch: {}, staging: {}, stops_before: {}, \
+                 prompt: {}, prompt_highlights: {}, mentions_command: {} }}",
                 step.id.0,
                 step.when.get_ref().0,
                 step.heading.phrase(),
-                step.text.phrase(),
+                text.phrase,
+                text.highlights,
+                rust::option(step.details.as_ref().map(Text::phrase)),
+                rust::option(step.watch.as_ref().map(Text::phrase)),
+                self.staging(step)?,
+                step.before,
                 rust::option(prompt),
+                prompt_highlights.as_deref().unwrap_or("&[]"),
                 mentions_command(&step.heading) || mentions_command(&step.text),
             ))
         }))
     }
 
-    fn prompt(&self, step: &Spanned<Step>) -> Result<Option<String>> {
-        match (self.question(step)?, &step.get_ref().task) {
-            (None, None) => Ok(None),
-            (Some(question), None) => question.prompt(&self.source).map(Some),
-            (None, Some(task)) => {
-                Ok(Some(format!("::quorate_core::LessonPrompt::Task({})", task.get_ref().phrase())))
+    /// Generates a `Staging`. A step inherits each field that it omits from the lesson.
+    fn staging(&self, step: &Step) -> Result<String> {
+        let lesson = &self.lesson;
+        let strings = |lines: &Spanned<Vec<Line>>| {
+            rust::slice(lines.get_ref().iter().map(|Line(text)| format!("{text:?}")))
+        };
+        let panels = step.panels.as_ref().or(lesson.panels.as_ref());
+        // Each side of a comparison skips the panels of the other protocol.
+        let panels_max = if lesson.protocols.is_some() { 6 } else { 3 };
+        if let Some(panels) = panels.filter(|it| it.get_ref().len() > panels_max) {
+            return Err(self.source.error(panels, "a run shows at most three panels"));
+        }
+        let hidden = step.hide.as_ref().or(lesson.hide.as_ref());
+        let hidden = hidden.into_iter().flat_map(Spanned::get_ref);
+        Ok(format!(
+            "::quorate_core::staging::Staging {{ panels: {}, messages: {}, hidden: {}, \
+             focus: {:?} }}",
+            panels.map_or("&[]".to_owned(), strings),
+            rust::option(step.messages.as_ref().or(lesson.messages.as_ref()).map(strings)),
+            rust::slice(hidden.map(|it| format!("::quorate_core::staging::ClusterDetail::{it:?}"))),
+            step.focus.as_ref().or(lesson.focus.as_ref()).map(|it| &it.get_ref().0),
+        ))
+    }
+
+    /// Generates a `LessonPrompt` and its highlights.
+    fn prompt(&self, step: &Spanned<Step>) -> Result<Option<(String, String)>> {
+        let Step { question, task, prompt_highlights, before, .. } = step.get_ref();
+        let choices = self.question(step)?;
+        let error = |place, message| Err(self.source.error(place, message));
+        let text = match (question, task) {
+            (None, None) if prompt_highlights.is_empty() => return Ok(None),
+            (None, None) => {
+                let message = "`prompt_highlights` needs a `question` or a `task`";
+                return Err(self.source.error(step, message));
             }
             (Some(_), Some(task)) => {
-                Err(self.source.error(task, "a step cannot have both a `task` and a `question`"))
+                return error(task, "a step cannot have both a `task` and a `question`");
             }
-        }
+            (None, Some(task)) if *before => {
+                return error(task, "a step cannot stop `before` its own `task`");
+            }
+            (Some(text), None) | (None, Some(text)) => text,
+        };
+        let text = Highlighted::new(text.get_ref(), prompt_highlights)
+            .map_err(|message| self.source.error(text, message))?;
+        let prompt = match choices {
+            Some(choices) => choices.prompt(&self.source, &text.phrase)?,
+            None => format!("::quorate_core::LessonPrompt::Task({})", text.phrase),
+        };
+        Ok(Some((prompt, text.highlights)))
     }
 
     pub(crate) fn question<'a>(&self, step: &'a Spanned<Step>) -> Result<Option<Question<'a>>> {
@@ -204,5 +321,5 @@ impl LessonFile {
 /// needs the result before the lesson text is loaded.
 fn mentions_command(text: &Text) -> bool {
     let [english, _] = text.translations();
-    english.split(' ').any(|word| matches!(word, "SET" | "ADD" | "CAS"))
+    english.split([' ', '[', ']']).any(|word| matches!(word, "SET" | "ADD" | "CAS"))
 }

@@ -13,8 +13,10 @@
 
 mod comparison;
 mod concept;
+mod course;
 mod exercise;
 mod files;
+mod highlight;
 mod incident;
 mod lab;
 mod lesson;
@@ -61,6 +63,15 @@ pub fn catalog() {
         write("unlisted_exercises", &unlisted);
         write("variants", &exercise::variants(content)?);
         write("topics", &topic::topics(content)?);
+        Ok(())
+    });
+}
+
+/// Writes the introductory course and its assignments.
+pub fn course() {
+    build(|content| {
+        write("course", &course::course(content)?);
+        write("course_assignments", &course::assignments(content)?);
         Ok(())
     });
 }

@@ -16,7 +16,7 @@ pub(crate) struct Choice {
     text: Text,
     #[serde(default)]
     correct: bool,
-    explanation: Option<Spanned<Text>>,
+    explanation: Option<Text>,
 }
 
 /// A question that has exactly one correct choice.
@@ -43,17 +43,16 @@ impl<'a> Question<'a> {
     }
 
     /// Generates a `LessonPrompt`.
-    pub(crate) fn prompt(&self, source: &Source) -> Result<String> {
+    pub(crate) fn prompt(&self, source: &Source, phrase: &str) -> Result<String> {
         if self.choices.len() > 3 {
             return Err(source.error(self.text, "a lesson's question has at most three choices"));
         }
-        for choice in self.choices {
-            source.forbid("explanation", &choice.explanation)?;
-        }
+        let explanation = |it: &Choice| rust::option(it.explanation.as_ref().map(Text::phrase));
         Ok(format!(
-            "::quorate_core::LessonPrompt::Question {{ question: {}, options: {}, correct: {} }}",
-            self.text.get_ref().phrase(),
+            "::quorate_core::LessonPrompt::Question {{ question: {phrase}, options: {}, \
+             explanations: {}, correct: {} }}",
             rust::slice(self.choices.iter().map(|choice| choice.text.phrase())),
+            rust::slice(self.choices.iter().map(explanation)),
             self.correct,
         ))
     }
@@ -63,7 +62,7 @@ impl<'a> Question<'a> {
         let mut annotations = vec![("question", self.text.get_ref())];
         for choice in self.choices {
             annotations.push((if choice.correct { "right" } else { "wrong" }, &choice.text));
-            annotations.extend(choice.explanation.iter().map(|it| ("because", it.get_ref())));
+            annotations.extend(choice.explanation.iter().map(|it| ("because", it)));
         }
         annotations
     }

@@ -153,7 +153,6 @@ fn lesson_mistakes_are_reported_with_file_and_line() {
         ("\"否\" }", "\"否\" }\ncorrect = true", "25: exactly one choice"),
         ("question.en = \"Ready?\"\n", "#", "19: the step has choices but no"),
         ("# second", "\ntask = { en = 'a', zh-CN = 'b' }", "20: a step cannot have both"),
-        ("correct", "explanation = { en = 'a', zh-CN = 'b' }\ncorrect", "31: this kind of"),
         ("summary", "speed = '1/0'\nsummary", "3: expected a speed"),
         ("summary", "protocols = ['p', 'p']\nsummary", "3: this kind of lesson has no"),
     ] {
@@ -238,4 +237,26 @@ fn damaged_files_cause_no_panic() {
         }
         fixture.write(name, text);
     }
+}
+
+#[test]
+fn highlights_become_ranges_of_plain_text() {
+    let old = r#"text = { en = "Text", zh-CN = "正文" }"#;
+    let new = "text = { en = 'A [log[3]](1).', zh-CN = '[正](1)文' }\nhighlights = ['logs/A/3']";
+    let fixture = Fixture::new();
+    fixture.write("lessons/p/a.toml", LESSON.replace(old, new));
+    let generated = fixture.generate().expect("the lesson should be valid");
+    assert!(generated.contains(r#"("A log[3].", "正文")"#));
+    assert!(generated.contains(r#""logs/A/3", ranges: [(2, 8), (0, 3)]"#));
+    for (mistake, expected) in [
+        ("正", "highlight 1 needs exactly one phrase"),
+        ("[](1)", "highlight 1 needs exactly one phrase"),
+        ("[正](1)[正](1)", "highlight 1 needs exactly one phrase"),
+        ("[正](0)", "has no item `0`"),
+        ("[正](2)", "has no item `2`"),
+        ("正](1)", "write a highlight as"),
+    ] {
+        assert_rejected("lessons/p/a.toml", old, &new.replace("[正](1)", mistake), expected);
+    }
+    assert_rejected("templates/a.toml", old, new, "has no highlights");
 }

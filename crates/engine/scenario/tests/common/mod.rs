@@ -94,7 +94,7 @@ static META: Meta = Meta {
         summary: &NAME,
         script: "still n5\n",
         speed: None,
-        shows_logs: false,
+        listing: quorate_core::Listing::Regular,
         steps: &[],
         takeaway: None,
     }],

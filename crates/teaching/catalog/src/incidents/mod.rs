@@ -201,7 +201,7 @@ pub(crate) fn example(id: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'stat
         summary: incident.summary,
         script: incident.replay.script(protocol).unwrap_or_default().leak(),
         speed: None,
-        shows_logs: false,
+        listing: quorate_core::Listing::Regular,
         steps: incident.steps,
         takeaway: Some(incident.rule),
     }))

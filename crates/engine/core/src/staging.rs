@@ -1,0 +1,142 @@
+//! What a lesson step shows: its panels, its messages and its highlights.
+
+use crate::{Language, NodeId};
+
+/// The ID of the panel that holds the cluster view.
+pub const CLUSTER_PANEL: &str = "cluster";
+/// The prefix of an element ID that refers to the second of two side-by-side runs.
+pub const SECOND_RUN: &str = "second/";
+
+/// The contents of the picture during a step, and during the motion that leads to it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Staging {
+    /// The IDs of the main panel and up to two supporting panels. If empty, the picture shows the
+    /// cluster and the protocol's main panel.
+    pub panels: &'static [&'static str],
+    /// Patterns for the messages to draw, such as `A-*/RequestVote`. `None` draws all messages.
+    pub messages: Option<&'static [&'static str]>,
+    /// The details that the cluster view omits.
+    pub hidden: &'static [ClusterDetail],
+    /// The name of the node whose decisions and exchanges the panels follow.
+    pub focus: Option<&'static str>,
+}
+
+impl Staging {
+    /// True if a message of this kind is drawn on this link.
+    #[must_use]
+    pub fn shows_message(&self, from: NodeId, to: NodeId, kind: &str) -> bool {
+        if self.hides(ClusterDetail::Clients) && (from.is_client() || to.is_client()) {
+            return false;
+        }
+        self.messages.is_none_or(|patterns| {
+            let id = format!("{from}-{to}/{kind}");
+            patterns.iter().any(|pattern| matches(pattern, &id))
+        })
+    }
+
+    /// True if the cluster view omits the detail.
+    #[must_use]
+    pub fn hides(&self, detail: ClusterDetail) -> bool {
+        self.hidden.contains(&detail)
+    }
+}
+
+/// A part of the cluster view that a lesson can omit.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ClusterDetail {
+    /// The clients and their messages.
+    Clients,
+    /// The healthy links that carry no visible message.
+    Links,
+    /// The timer rings.
+    Timers,
+    /// The term, ballot or epoch of each node.
+    Terms,
+    /// The cells beside each node. A node with a state machine shows its values instead.
+    Logs,
+    /// The role of each node, with its color and crown.
+    Roles,
+    /// Progress notes, such as vote counts and disk writes, and the labels of groups.
+    Notes,
+    /// The fields in the labels of messages between nodes.
+    Fields,
+}
+
+/// A phrase of a lesson's text and the elements that it names. Both are marked with the
+/// highlight's position in its list.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Highlight {
+    /// Patterns for element IDs, separated by commas.
+    pub elements: &'static str,
+    /// The phrase's byte range in each translation, in the order of [`Language::ALL`].
+    pub ranges: [(u16, u16); 2],
+}
+
+impl Highlight {
+    /// The patterns, each of which must match an element of the picture.
+    pub fn patterns(&self) -> impl Iterator<Item = &'static str> + use<> {
+        self.elements.split(',').map(str::trim)
+    }
+
+    /// True if the highlight includes the element.
+    #[must_use]
+    pub fn includes(&self, id: &str) -> bool {
+        self.patterns().any(|pattern| matches(pattern, id))
+    }
+}
+
+/// Splits a text into parts. A highlighted part comes with its number, starting at 1.
+#[must_use]
+pub fn split<'a>(
+    text: &'a str,
+    highlights: &[Highlight],
+    language: Language,
+) -> Vec<(&'a str, Option<usize>)> {
+    let mut ranges: Vec<_> =
+        highlights.iter().map(|it| it.ranges[language as usize]).zip(1..).collect();
+    ranges.sort_unstable();
+    let mut parts = Vec::new();
+    let mut position = 0;
+    for ((start, end), number) in ranges {
+        let before = text.get(position..start.into());
+        if let Some((before, phrase)) = before.zip(text.get(start.into()..end.into())) {
+            parts.extend([(before, None), (phrase, Some(number))]);
+            position = end.into();
+        }
+    }
+    parts.push((&text[position..], None));
+    parts.retain(|(part, _)| !part.is_empty());
+    parts
+}
+
+/// True if an ID matches a pattern, in which `*` stands for any text without a slash.
+#[must_use]
+pub fn matches(pattern: &str, id: &str) -> bool {
+    let Some((prefix, pattern)) = pattern.split_once('*') else { return pattern == id };
+    let Some(id) = id.strip_prefix(prefix) else { return false };
+    let longest = id.find('/').unwrap_or(id.len());
+    (0..=longest).filter_map(|length| id.get(length..)).any(|rest| matches(pattern, rest))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_wildcard_stays_within_one_segment() {
+        assert!(matches("logs/*/3", "logs/B/3"));
+        assert!(matches("*-B/Vote*", "A-B/Vote"));
+        assert!(!matches("logs/*", "logs/B/3"));
+        assert!(!matches("logs/*/3", "logs/B/31"));
+    }
+
+    #[test]
+    fn a_translation_can_reorder_its_highlights() {
+        let highlights = [[(0, 1), (6, 9)], [(2, 3), (0, 3)]];
+        let highlights = highlights.map(|ranges| Highlight { elements: "", ranges });
+        assert_eq!(
+            split("乙和甲。", &highlights, Language::Chinese),
+            [("乙", Some(2)), ("和", None), ("甲", Some(1)), ("。", None)]
+        );
+    }
+}

@@ -1,0 +1,109 @@
+//! The introductory course. A chapter is a sequence of ordinary lessons.
+
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::files::{Content, Result, Source};
+use crate::lesson::{Kind, LessonFile};
+use crate::rust;
+use crate::text::{Line, Text};
+
+const INDEX: &str = "course/index.toml";
+/// The comment with which a script names its Rhai file. Several lessons can share that file.
+const PROTOCOL_COMMENT: &str = "# protocol: ";
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Index {
+    title: Text,
+    summary: Text,
+    assignments: Vec<Line>,
+    #[serde(rename = "part")]
+    parts: Vec<Part>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Part {
+    title: Text,
+    #[serde(rename = "chapter")]
+    chapters: Vec<Chapter>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Chapter {
+    title: Text,
+    summary: Text,
+    lessons: Spanned<Vec<Spanned<String>>>,
+    related: Vec<String>,
+    exercise: Line,
+}
+
+/// The part of an assignment definition that is shown before the definition is opened.
+#[derive(Deserialize)]
+struct Assignment {
+    title: Line,
+}
+
+/// Generates a `Course`.
+pub(crate) fn course(content: &Content) -> Result<String> {
+    let source = content.read(INDEX)?;
+    let index: Index = source.parse()?;
+    let chapters = index.parts.iter().flat_map(|part| &part.chapters);
+    content.check_index(&source, chapters.flat_map(|it| it.lessons.get_ref()))?;
+    let parts = rust::try_slice(index.parts.iter().map(|part| {
+        let chapters = part.chapters.iter().map(|it| chapter(content, &source, it));
+        let chapters = rust::try_slice(chapters)?;
+        Ok(format!("CoursePart {{ title: {}, chapters: {chapters} }}", part.title.phrase()))
+    }))?;
+    Ok(format!(
+        "Course {{ title: {}, summary: {}, parts: {parts} }}",
+        index.title.phrase(),
+        index.summary.phrase(),
+    ))
+}
+
+fn chapter(content: &Content, index: &Source, chapter: &Chapter) -> Result<String> {
+    let ids = chapter.lessons.get_ref();
+    let Some(first) = ids.first() else {
+        return Err(index.error(&chapter.lessons, "a chapter needs at least one lesson"));
+    };
+    Ok(format!(
+        "Chapter {{ id: {:?}, title: {}, summary: {}, lessons: {}, related: &{:?}, \
+         exercise: {:?} }}",
+        first.get_ref(),
+        chapter.title.phrase(),
+        chapter.summary.phrase(),
+        rust::try_slice(ids.iter().map(|id| lesson(content, id.get_ref())))?,
+        chapter.related,
+        chapter.exercise.0,
+    ))
+}
+
+fn lesson(content: &Content, id: &str) -> Result<String> {
+    let file = LessonFile::read(content, Kind::Course, id)?;
+    let example = file.example(content)?;
+    let script = file.read_sibling(content, "script")?;
+    let Some(name) = script.text.lines().find_map(|it| it.strip_prefix(PROTOCOL_COMMENT)) else {
+        return Ok(example);
+    };
+    let code = content.read(&format!("course/{}", name.trim()))?.text;
+    let script = format!("{}\n--- protocol ---\n{code}", script.without_comments().trim_end());
+    Ok(format!("::quorate_core::Example {{ script: {script:?}, ..{example} }}"))
+}
+
+/// Generates a `&[CourseAssignment]`.
+pub(crate) fn assignments(content: &Content) -> Result<String> {
+    let index: Index = content.read(INDEX)?.parse()?;
+    rust::try_slice(index.assignments.iter().map(|Line(id)| {
+        let english = content.read(&format!("course/assignments/{id}.toml"))?;
+        let chinese = content.read(&format!("course/assignments/{id}.zh-CN.toml"))?;
+        let headers: [Assignment; 2] = [english.parse()?, chinese.parse()?];
+        Ok(format!(
+            "CourseAssignment {{ title: {}, definitions: {:?} }}",
+            rust::phrase(headers.each_ref().map(|it| it.title.0.as_str())),
+            [english.text, chinese.text],
+        ))
+    }))
+}
