@@ -20,6 +20,7 @@ mod highlight;
 mod incident;
 mod lab;
 mod lesson;
+mod manual;
 mod markdown;
 mod question;
 mod reference;
@@ -87,7 +88,7 @@ pub fn labs() {
     });
 }
 
-/// Writes the reference pages and the concepts.
+/// Writes the reference pages, the concepts and the manual.
 pub fn reference() {
     build(|content| {
         write("references", &reference::pages(content)?);
@@ -95,6 +96,7 @@ pub fn reference() {
         write("concepts", &concepts);
         write("concept_titles", &titles);
         write("terms", &terms);
+        write("manual", &manual::pages(content)?);
         Ok(())
     });
 }

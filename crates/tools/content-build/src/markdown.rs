@@ -1,9 +1,12 @@
 //! Splits a Markdown document into sections and renders them to HTML.
 
-use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
+use pulldown_cmark::{Alignment, Event, Options, Parser, Tag, TagEnd, html};
 
 use crate::files::{Result, Source};
 use crate::text::line_separator;
+
+/// The attribute of a right-aligned cell. The content security policy forbids inline styles.
+const NUMBER: &str = r#" class="number""#;
 
 /// A heading and the text up to the next heading.
 pub(crate) struct Section<'a> {
@@ -12,8 +15,8 @@ pub(crate) struct Section<'a> {
     /// The explicit heading ID (`{#id}`), if any.
     pub(crate) id: Option<String>,
     pub(crate) title: String,
-    /// True for a `###` heading.
-    pub(crate) is_nested: bool,
+    /// The number of `#` signs in the heading.
+    pub(crate) level: u8,
     pub(crate) body: Vec<Event<'a>>,
 }
 
@@ -29,9 +32,9 @@ pub(crate) fn paired_sections(sources: &[Source; 2]) -> Result<Vec<[Section<'_>;
     let english = sections(&sources[0], false)?;
     let chinese = sections(&sources[1], true)?;
     let outlines = [&english, &chinese].map(|sections| {
-        let outline = sections.iter().map(|it| {
-            (it.offset, (&it.id, it.is_nested, it.directive("diagram"), it.body.is_empty()))
-        });
+        let outline = sections
+            .iter()
+            .map(|it| (it.offset, (&it.id, it.level, it.directive("diagram"), it.body.is_empty())));
         outline.collect()
     });
     compare_outlines(sources, &outlines, "ID, heading level or diagram, or only one has text")?;
@@ -63,7 +66,7 @@ pub(crate) fn localized<T>(pair: &[T; 2], text: impl Fn(&T) -> String) -> String
     format!("LocalizedText({:?})", pair.each_ref().map(text))
 }
 
-fn sections(source: &Source, is_chinese: bool) -> Result<Vec<Section<'_>>> {
+pub(crate) fn sections(source: &Source, is_chinese: bool) -> Result<Vec<Section<'_>>> {
     let options = Options::ENABLE_TABLES | Options::ENABLE_HEADING_ATTRIBUTES;
     let parser = Parser::new_ext(&source.text, options);
     let (mut events, spans): (Vec<_>, Vec<_>) = parser.into_offset_iter().unzip();
@@ -82,7 +85,7 @@ fn sections(source: &Source, is_chinese: bool) -> Result<Vec<Section<'_>>> {
             offset: span.start,
             id: id.map(String::from),
             title: plain_text(&title.collect::<Vec<_>>()),
-            is_nested: level > HeadingLevel::H2,
+            level: level as u8,
             body: Vec::new(),
         });
     }
@@ -133,11 +136,13 @@ pub(crate) fn find_directive<'a>(events: &'a [Event<'_>], name: &str) -> Option<
 /// so that rows can be displayed as lists on narrow screens.
 pub(crate) fn render(events: &[Event<'_>]) -> String {
     let mut headings: Vec<String> = Vec::new();
+    let mut alignments = Vec::new();
     let mut is_in_head = false;
     let mut column = 0;
     let events = events.iter().enumerate().filter_map(|(index, event)| {
         match event {
             Event::Html(_) => return None,
+            Event::Start(Tag::Table(columns)) => alignments.clone_from(columns),
             Event::Start(Tag::TableHead) => (is_in_head, headings) = (true, Vec::new()),
             Event::Start(Tag::TableRow) => (is_in_head, column) = (false, 0),
             Event::Start(Tag::TableCell) if is_in_head => {
@@ -145,8 +150,9 @@ pub(crate) fn render(events: &[Event<'_>]) -> String {
                 headings.push(plain_text(cell.unwrap_or_default()).replace('"', "&quot;"));
             }
             Event::Start(Tag::TableCell) => {
+                let class = if alignments[column] == Alignment::Right { NUMBER } else { "" };
+                let cell = format!("<td{class} data-label=\"{}\">", headings[column]);
                 column += 1;
-                let cell = format!("<td data-label=\"{}\">", headings[column - 1]);
                 return Some(Event::InlineHtml(cell.into()));
             }
             _ => {}
@@ -155,5 +161,5 @@ pub(crate) fn render(events: &[Event<'_>]) -> String {
     });
     let mut text = String::new();
     html::push_html(&mut text, events);
-    text
+    text.replace(r#" style="text-align: right""#, NUMBER)
 }

@@ -23,11 +23,21 @@ fn page(content: &Content, protocol: &str) -> Result<String> {
         let message = format!("the diagram's lesson `{protocol}/{lesson}` does not exist");
         return Err(sources[0].error_at(offset, message));
     }
+    let figure = sections[0][0].directive("figure").map_or(Some((lesson, 1)), parse_figure);
+    let Some(figure) = figure else {
+        return Err(sources[0].error_at(0, "expected `<!-- figure: LESSON STEP -->`"));
+    };
     Ok(format!(
         "Reference {{ protocol: {protocol:?}, example: {lesson:?}, window_ms: {window_ms:?}, \
-         sections: {} }}",
+         figure: {figure:?}, title: {}, sections: {} }}",
+        localized(&sections[0], |it| it.directive("title").unwrap_or(protocol).to_owned()),
         rust::slice(sections.iter().map(section)),
     ))
+}
+
+fn parse_figure(directive: &str) -> Option<(&str, usize)> {
+    let (lesson, step) = directive.split_once(' ')?;
+    Some((lesson, step.parse().ok()?))
 }
 
 fn parse_diagram(directive: &str) -> Option<(&str, (u64, u64))> {
@@ -46,7 +56,7 @@ fn section(pair: &[Section<'_>; 2]) -> String {
     let after = localized(pair, |it| render(&it.body[end(it)..]));
     format!(
         "Section {{ id: {id:?}, is_nested: {}, title: {}, html: {}, after_diagram: {} }}",
-        pair[0].is_nested,
+        pair[0].level > 2,
         localized(pair, |it| it.title.clone()),
         localized(pair, |it| render(&it.body[..end(it)])),
         rust::option(diagram(&pair[0]).map(|_| after)),
