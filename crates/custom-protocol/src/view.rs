@@ -1,8 +1,8 @@
 //! Builds the views of nodes and messages. Fields are recognized by their conventional names.
 
 use quorate_core::{
-    Cell, CellEquality, CellRow, DeliveredContent, ENTRIES_SHOWN_MAX, Field, MessageView, Meter,
-    NodeId, NodeView, PooledString, Position, Summary, Text, Value as Shown, majority,
+    Cell, CellEquality, CellRow, DeliveredContent, ENTRIES_SHOWN_MAX, Field, Key, MessageView,
+    Meter, NodeId, NodeView, PooledString, Position, Summary, Text, Value as Shown, majority,
 };
 
 use crate::definition::Definition;
@@ -118,7 +118,24 @@ pub(crate) fn node(node: &RhaiNode) -> NodeView {
         .extend(log.filter(|log| matches!(log, Value::Array(_))).map(|it| log_row(node, it)));
     view.cell_rows.extend((!node.delivered.is_empty()).then(|| delivered_row(node)));
     view.meter = quorum_meter(node, &view);
+    view.store = store(node, headline);
     view
+}
+
+/// Returns the application's data: the map `store`, or else a status label that the script chose.
+fn store(node: &RhaiNode, headline: Text) -> Option<Vec<Shown>> {
+    let Some(store) = node.lookup("store") else {
+        return node
+            .definition
+            .declarations
+            .show
+            .headline
+            .as_ref()
+            .map(|_| vec![Shown::Text(headline)]);
+    };
+    let entries = store.entries().iter().take(ENTRIES_SHOWN_MAX);
+    let bindings = entries.filter_map(|(key, value)| Key::new(key.as_str()).zip(value.as_int()));
+    Some(bindings.map(|(key, value)| Shown::Binding(key, value)).collect())
 }
 
 /// Returns the node's progress toward a majority. Followers and leaders are skipped, because their

@@ -119,5 +119,5 @@ pub use time::Tick;
 pub use unhashed::Unhashed;
 pub use view::{
     Cell, CellEquality, CellRow, DecidingIndex, ENTRIES_SHOWN_MAX, Field, Lease, MessageView,
-    Meter, NodeGroup, NodeView, Position, Relation, Row, Summary, Table, Value,
+    Meter, NodeGroup, NodeView, Position, Relation, RingMember, Row, Summary, Table, Value,
 };

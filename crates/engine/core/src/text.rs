@@ -143,6 +143,8 @@ pub enum Argument {
     /// A pair that is rendered as `a.b`, such as (time, node) for a proposal number or (index,
     /// term) for a log entry.
     Pair(u64, u64),
+    /// An epoch and a counter that restarts in each epoch, such as a zxid. Rendered as `2:3`.
+    EpochCounter(u64, u64),
     /// A set of nodes, rendered as their concatenated names.
     Nodes(NodeSet),
     /// A set of nodes and a set of client indexes, rendered as their concatenated names.
@@ -169,6 +171,7 @@ impl Argument {
             Self::Phrase(phrase) => phrase.as_str(language).to_owned(),
             Self::Literal(literal) => (*literal).to_owned(),
             Self::Pair(first, second) => format!("{first}.{second}"),
+            Self::EpochCounter(epoch, counter) => format!("{epoch}:{counter}"),
             Self::Nodes(nodes) => nodes.to_string(),
             Self::Participants(nodes, clients) => {
                 let clients = clients.iter().map(|index| NodeId::client(index.code()));

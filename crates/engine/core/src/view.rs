@@ -45,6 +45,10 @@ pub struct NodeView {
     pub fields: Vec<Field>,
     /// Sequences, such as the log or the received votes. The cluster view shows only the first.
     pub cell_rows: Vec<CellRow>,
+    /// The meaning of the labels in the first cell row. Defaults to the row's own headings.
+    pub cell_caption: Option<&'static Phrase<0>>,
+    /// The application's data, such as `x = 8`. `None` if the node has no state machine.
+    pub store: Option<Vec<Value>>,
     /// The progress toward a quorum, if the node is waiting for responses.
     pub meter: Option<Meter>,
     /// One meter per quorum, for decisions that need several quorums, as in joint consensus. The
@@ -52,9 +56,8 @@ pub struct NodeView {
     pub joint_meters: Vec<Meter>,
     /// The leader's lease, if reads rely on one.
     pub lease: Option<Lease>,
-    /// In a token-passing protocol, the sequence number that the token had when this node last held
-    /// it. In each group, the node with the highest number is labeled as the last holder.
-    pub token: Option<u64>,
+    /// The node's place on the ring, in a token-passing protocol.
+    pub ring: Option<RingMember>,
     /// The node's group, if the cluster is divided into groups.
     pub group: Option<NodeGroup>,
     /// Tabular state.
@@ -74,14 +77,22 @@ impl NodeView {
             epoch: summary.epoch,
             fields: Vec::new(),
             cell_rows: Vec::new(),
+            cell_caption: None,
+            store: None,
             meter: None,
             joint_meters: Vec::new(),
             lease: None,
-            token: None,
+            ring: None,
             group: None,
             tables: Vec::new(),
             relations: Vec::new(),
         }
+    }
+
+    /// Sets [`Self::store`] to the contents of a key-value store.
+    pub fn set_store(&mut self, entries: impl Iterator<Item = (Key, i64)>) {
+        let entries = entries.take(ENTRIES_SHOWN_MAX);
+        self.store = Some(entries.map(|(key, value)| Value::Binding(key, value)).collect());
     }
 }
 
@@ -171,7 +182,16 @@ impl Position {
         Self::Request(id.sequence, id.client)
     }
 
-    /// Formats the position. The result is language-independent.
+    /// Formats the position for readers, who could mistake `2.3` for a decimal.
+    #[must_use]
+    pub fn label(self) -> String {
+        match self {
+            Self::Pair(epoch, counter) => format!("{epoch}:{counter}"),
+            _ => self.render(),
+        }
+    }
+
+    /// Formats the position for IDs and JSON. The result is language-independent.
     #[must_use]
     pub fn render(self) -> String {
         match self {
@@ -273,6 +293,17 @@ pub struct Lease {
     pub valid_interval: Range<Tick>,
     /// The lease duration that the leader requests.
     pub duration: Tick,
+}
+
+/// A node's place on a token ring. The cluster view draws the ring instead of the links.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct RingMember {
+    /// The node to which this node forwards the token. `None` until the members are agreed.
+    pub successor: Option<NodeId>,
+    /// False while the ring is forming.
+    pub is_installed: bool,
+    /// The IDs of the message kinds that travel along the ring.
+    pub tokens: &'static [&'static str],
 }
 
 /// A group of nodes, which the cluster view draws on a shared shaded background.

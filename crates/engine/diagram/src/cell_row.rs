@@ -3,8 +3,10 @@
 
 use std::borrow::Cow;
 
+use quorate_core::staging::ClusterDetail;
 use quorate_core::{
-    Cell, Key, Language, Meter, NodeId, NodeView, Operation, Position, Tone, Value,
+    Argument, Cell, CellRow, Key, Language, Meter, NodeId, NodeView, Operation, Position, Tone,
+    Value,
 };
 
 use crate::cluster::{ClusterOptions, EntryText};
@@ -22,6 +24,10 @@ pub struct CellRowVisual {
     /// The protocol's name for an epoch, such as "term". `None` unless the cell row is a replicated
     /// log.
     pub epoch_name: Option<&'static str>,
+    /// The meaning of the cells' labels, for the legend.
+    pub caption: String,
+    /// The protocol's name for a position, if the cells' own labels do not already identify them.
+    pub(crate) position_name: Option<&'static str>,
 }
 
 /// One cell of a node's cell row.
@@ -33,6 +39,8 @@ pub struct CellVisual {
     pub epoch: u64,
     /// The short text shown in the cell.
     pub text: String,
+    /// The text that the cell shows when commands are not shown.
+    pub(crate) label: String,
     /// The command, abbreviated to fit in a wide cell.
     pub command: String,
     /// The full formatted value.
@@ -90,17 +98,51 @@ impl CellRowVisual {
             return None;
         }
         let hidden_count = cells.len().saturating_sub(CELLS_MAX);
-        let visual = |cell: &Cell| CellVisual::new(cell, options.language, options.entries);
+        let entries = if options.staging.hides(ClusterDetail::Terms) {
+            EntryText::Command
+        } else {
+            options.entries
+        };
+        let visual = |cell: &Cell| CellVisual::new(cell, options.language, entries);
         // A snapshot is shown as one cell before the remaining entries.
         let base = cell_row.base.filter(|_| hidden_count == 0).map(|base| CellVisual {
-            text: format!("≤{}", base.render()),
+            text: format!("≤{}", base.label()),
             ..visual(&Cell::new(base, 0, Value::Phrase(&labels::SNAPSHOT)))
         });
         let cells = base.into_iter().chain(cells.iter().skip(hidden_count).map(visual)).collect();
         let epoch_name =
             cell_row.epoch.filter(|_| has_log(view)).map(|it| it.as_str(options.language));
-        Some(Self { cells, hidden_count, is_by_node, epoch_name })
+        let is_operation = |cell: &Cell| matches!(cell.value, Value::Operation(_));
+        let shows_commands =
+            entries == EntryText::Command && cell_row.cells.iter().any(is_operation);
+        let caption = match view.cell_caption.filter(|_| !shows_commands) {
+            Some(caption) => caption.as_str(options.language).to_owned(),
+            None => default_caption(cell_row, entries, options.language),
+        };
+        let is_self_labeled =
+            |it: &Cell| matches!(it.position, Position::Pair(..)) && it.label.is_some();
+        let position_name = (!cell_row.cells.iter().any(is_self_labeled))
+            .then(|| cell_row.position.as_str(options.language));
+        Some(Self { cells, hidden_count, is_by_node, epoch_name, caption, position_name })
     }
+}
+
+/// Names a row and the field that its cells show, as in "log (term)".
+fn default_caption(row: &CellRow, entries: EntryText, language: Language) -> String {
+    let field = match row.cells.last().and_then(|cell| cell.label) {
+        _ if entries == EntryText::Command => row.value,
+        Some(Argument::EpochCounter(..)) => row.position,
+        None | Some(Argument::Literal("±")) => row.epoch.unwrap_or(row.value),
+        Some(_) => row.value,
+    };
+    let [title, name] = [row.title, field].map(|it| it.as_str(language).to_lowercase());
+    if title.contains(&name) {
+        return title;
+    }
+    labels::CELL_FIELD
+        .with([Argument::Phrase(row.title), Argument::Phrase(field)])
+        .render(language)
+        .to_lowercase()
 }
 
 /// True if a node's first cell row is a sequence of numbered entries.
@@ -165,9 +207,10 @@ impl CellVisual {
 
     pub(crate) fn new(cell: &Cell, language: Language, entries: EntryText) -> Self {
         Self {
-            position: cell.position.render(),
+            position: cell.position.label(),
             epoch: cell.epoch,
             text: short_text(cell, language, entries),
+            label: short_text(cell, language, EntryText::Epoch),
             command: short_text(cell, language, EntryText::Command),
             value: cell.value.render(language),
             remark: cell.legend.map_or("", |remark| remark.as_str(language)),

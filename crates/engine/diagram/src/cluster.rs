@@ -1,19 +1,21 @@
 //! The view model for the cluster view. It contains everything that stays the same from one
 //! simulation event until the next.
 
+use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_core::{Language, Meta, NodeId, Parameters, SortedSet, Status, Tick};
-use quorate_simulator::World;
+use quorate_simulator::{EventKind, Timeline, World};
 
 use crate::class::{TONES, tone_index};
 use crate::geometry::{Area, Point, Size};
 use crate::group_background::{GroupBackground, group_backgrounds};
 use crate::labels;
-use crate::layout::{DetailLevel, Insets, Layout};
-use crate::message::{MessageBuilder, MessageVisual, PILL_HEIGHT, describe_outcome};
+use crate::layout::{Arrangement, DetailLevel, Insets, Layout};
+use crate::message::{MessageBuilder, MessageVisual, PILL_HEIGHT, describe_outcome, is_staged};
 use crate::node::{NodeSource, NodeVisual};
 use crate::number::{push_line, push_point};
 use crate::partition::Partition;
 use crate::sides::Sides;
+use crate::token_ring::RingArc;
 
 /// Options for the cluster view.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -34,6 +36,19 @@ pub struct ClusterOptions {
     pub dots_max: usize,
     /// True to include messages that will be sent once the sender's disk write completes.
     pub shows_unsent: bool,
+    /// The messages and details that a lesson step shows.
+    pub staging: Staging,
+}
+
+impl ClusterOptions {
+    /// The factor by which to enlarge a view that shows too few details to fill its space.
+    #[must_use]
+    pub fn scale(&self) -> f64 {
+        let is_sparse =
+            self.staging.hides(ClusterDetail::Logs) && self.staging.hides(ClusterDetail::Fields);
+        let fit = (self.size.width / SPARSE_SIZE.width).min(self.size.height / SPARSE_SIZE.height);
+        if is_sparse { fit.clamp(1.0, SPARSE_SCALE_MAX) } else { 1.0 }
+    }
 }
 
 impl Default for ClusterOptions {
@@ -46,6 +61,7 @@ impl Default for ClusterOptions {
             entries: EntryText::default(),
             dots_max: 500,
             shows_unsent: false,
+            staging: Staging::default(),
         }
     }
 }
@@ -98,6 +114,8 @@ pub struct ClusterDiagram {
     pub density: Density,
     /// The number of events so far.
     pub events: u64,
+    /// The arcs of the token rings.
+    pub(crate) arcs: Vec<RingArc>,
     /// The time of the latest event.
     pub(crate) now: Tick,
     pub(crate) meta: &'static Meta,
@@ -171,6 +189,9 @@ pub enum LinkState {
     Partitioned,
 }
 
+/// The space that a view without logs and message fields needs, and its maximum enlargement.
+const SPARSE_SIZE: Size = Size::new(720.0, 390.0);
+const SPARSE_SCALE_MAX: f64 = 1.5;
 /// The offset of a relation arrow from the link, so that arrows in opposite directions do not
 /// overlap.
 const RELATION_OFFSET: f64 = 4.0;
@@ -202,10 +223,11 @@ impl ClusterDiagram {
 
     /// Builds a diagram in which every node's revision number is higher than `revision`.
     fn with_revision(world: &World, options: &ClusterOptions, revision: u64) -> Self {
-        let (nodes, clients) = (world.processes().len(), world.clients().len());
+        let nodes = world.processes().len();
+        let clients = shown_clients(world, options);
         let mut diagram = Self {
             options: *options,
-            layout: Layout::new(nodes, clients, options.size, &options.insets, options.sides),
+            layout: Layout::for_view(nodes, clients, options, arrangement(world, options)),
             nodes: Vec::with_capacity(nodes),
             clients: Vec::with_capacity(clients),
             links: Vec::new(),
@@ -215,6 +237,7 @@ impl ClusterDiagram {
             messages: Vec::new(),
             density: Density::Pills,
             events: 0,
+            arcs: Vec::new(),
             now: 0,
             meta: world.setup().protocol.meta(),
             sources: Vec::with_capacity(nodes),
@@ -237,16 +260,44 @@ impl ClusterDiagram {
         self.update_nodes(world);
         self.mark_leaders();
         self.partition = Partition::new(world, &self.layout, self.options.language);
-        self.clients = (0..world.clients().len()).filter_map(|at| self.client(world, at)).collect();
+        self.clients.clear();
+        for index in 0..self.layout.clients.len() {
+            self.clients.extend(self.client(world, index));
+        }
+        self.arcs = self.nodes.iter().filter_map(|node| RingArc::new(node, self)).collect();
         let mut cuts = SortedSet::new();
         cuts.extend(world.cut_links());
         self.update_links(world, &cuts);
         self.update_relations();
         self.group_backgrounds =
             group_backgrounds(&self.nodes, &self.layout, self.options.language);
-        self.density = self.density_of(world.in_flight_count());
+        let shown = world.in_flight().filter(|it| is_staged(it.id, &it.packet, self));
+        self.density = self.density_of(shown.take(self.options.dots_max.saturating_add(1)).count());
         let previous = std::mem::take(&mut self.messages);
         self.messages = MessageBuilder { diagram: self, world, cuts: &cuts }.update(previous);
+    }
+
+    /// Adds the messages that were lost at the current time, which the simulator no longer holds.
+    /// Call this after [`Self::update`] when a lesson pauses.
+    pub fn show_losses(&mut self, timeline: &Timeline) {
+        let world = timeline.world();
+        let past =
+            timeline.window().events.iter().rev().skip_while(|it| it.number > world.events());
+        for event in past.take_while(|it| it.timestamp.tick == timeline.clock()) {
+            let ((EventKind::Lost(lost), _) | (_, Some(lost))) = (&event.kind, &event.lost) else {
+                continue;
+            };
+            let builder = MessageBuilder { diagram: self, world, cuts: &SortedSet::new() };
+            if let Some(visual) = builder.lost(lost)
+                && let Err(index) = self.messages.binary_search_by_key(&visual.id, |it| it.id)
+            {
+                self.messages.insert(index, visual);
+            }
+        }
+    }
+
+    pub(crate) fn hides(&self, detail: ClusterDetail) -> bool {
+        self.options.staging.hides(detail)
     }
 
     /// Chooses the rendering mode for messages. Pills are used only if they would cover no more
@@ -258,6 +309,12 @@ impl ClusterDiagram {
         let covered = in_flight as f64 * PILL_AREA;
         match self.layout.detail {
             _ if in_flight > self.options.dots_max => Density::Merged,
+            DetailLevel::Letter
+                if self.options.staging.messages.is_some()
+                    && covered <= area * PILL_COVERAGE_MAX =>
+            {
+                Density::Pills
+            }
             DetailLevel::Headline | DetailLevel::Full if covered <= area * PILL_COVERAGE_MAX => {
                 Density::Pills
             }
@@ -275,6 +332,9 @@ impl ClusterDiagram {
     /// The position of a participant.
     #[must_use]
     pub fn position(&self, participant: NodeId) -> Option<Point> {
+        if participant.is_client() {
+            return self.clients.get(participant.index()).map(|client| client.at);
+        }
         self.layout.position(participant)
     }
 
@@ -285,7 +345,7 @@ impl ClusterDiagram {
 
     fn is_compatible_with(&self, world: &World) -> bool {
         self.layout.nodes.len() == world.processes().len()
-            && self.layout.clients.len() == world.clients().len()
+            && self.layout.clients.len() == shown_clients(world, &self.options)
             && std::ptr::eq(self.meta, world.setup().protocol.meta())
     }
 
@@ -303,11 +363,10 @@ impl ClusterDiagram {
                 continue;
             }
             let view = process.node.view(world.parameters_of(id));
-            let mut visual = NodeVisual::new(id, &view, process, host, self);
+            let mut visual = NodeVisual::new(id, view, process, host, self);
             let previous = self.nodes.get(index);
             visual.revision = previous.map_or(0, |previous| previous.revision);
             visual.is_stale = previous.is_some_and(|previous| previous.is_stale);
-            visual.holds_token = previous.is_some_and(|previous| previous.holds_token);
             if previous.is_none_or(|previous| *previous != visual) {
                 self.revision += 1;
                 visual.revision = self.revision;
@@ -317,29 +376,39 @@ impl ClusterDiagram {
         }
     }
 
-    /// Marks stale leaders and token holders. Both markers depend on the state of other nodes.
+    /// Marks the leaders of past epochs, which depends on the state of other nodes.
     fn mark_leaders(&mut self) {
         let leaders = self.nodes.iter().filter(|node| node.is_leader);
         let latest = leaders.map(|node| node.epoch).max().unwrap_or(0);
-        let token = |node: &NodeVisual| Some((node.group?.id, node.token?));
-        let tokens: Vec<_> = self.nodes.iter().filter_map(token).collect();
         for node in &mut self.nodes {
             let is_stale = node.is_leader && node.has_epochs && node.epoch < latest;
-            let holds_token = token(node).is_some_and(|(group, number)| {
-                !tokens.iter().any(|other| other.0 == group && other.1 > number)
-            });
-            if (node.is_stale, node.holds_token) != (is_stale, holds_token) {
+            if node.is_stale != is_stale {
                 self.revision += 1;
-                (node.is_stale, node.holds_token) = (is_stale, holds_token);
+                node.is_stale = is_stale;
                 node.revision = self.revision;
             }
         }
     }
 
+    /// Keeps a client on the side of a partition on which it reaches its server, or any node.
+    fn client_position(&self, world: &World, id: NodeId) -> Option<Point> {
+        let home = self.layout.position(id)?;
+        let is_reachable = |node: &NodeId| !world.is_cut(id, *node) || !world.is_cut(*node, id);
+        let server = world.clients().get(id.index())?.server().filter(is_reachable);
+        let regions = self.partition.regions.iter().filter(|region| match server {
+            Some(server) => region.members.contains(&server),
+            None => region.members.iter().any(is_reachable),
+        });
+        let mut others: Vec<_> = self.clients.iter().map(|it| it.at).collect();
+        others.extend(self.layout.clients.iter().skip(id.index() + 1));
+        let places = regions.filter_map(|region| region.place_client(home, &others, &self.layout));
+        Some(places.min_by_key(|it| it.distance(home) as u32).unwrap_or(home))
+    }
+
     fn client(&self, world: &World, index: usize) -> Option<ClientVisual> {
         let id = NodeId::client(index as u16);
         let language = self.options.language;
-        let at = *self.layout.clients.get(index)?;
+        let at = self.client_position(world, id)?;
         let client = world.clients().get(index)?;
         let pending_request = client.pending_request();
         let last_completed = client.operations().last().and_then(|latest| {
@@ -461,6 +530,21 @@ impl ClusterDiagram {
             angle: direction.degrees(),
             name,
         });
+    }
+}
+
+fn shown_clients(world: &World, options: &ClusterOptions) -> usize {
+    if options.staging.hides(ClusterDetail::Clients) { 0 } else { world.clients().len() }
+}
+
+/// Chooses the arrangement. It must not depend on the nodes' state, or seeking would change it.
+fn arrangement(world: &World, options: &ClusterOptions) -> Arrangement {
+    Arrangement {
+        is_plain: options.staging.hides(ClusterDetail::Logs),
+        is_ring: world
+            .processes()
+            .first()
+            .is_some_and(|it| it.node.view(&world.setup().parameters).ring.is_some()),
     }
 }
 

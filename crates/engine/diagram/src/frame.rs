@@ -104,7 +104,7 @@ impl ClusterDiagram {
             } else {
                 REDUCED_MOTION_PROGRESS.min(message.stop_fraction)
             };
-            let at = message.start.lerp(message.end, progress);
+            let at = message.at(progress);
             *position =
                 MessagePosition { at, trail: message.origin, progress, opacity: 1.0, ..*position };
         }
@@ -123,6 +123,9 @@ impl ClusterDiagram {
             Density::Pills => (PILL_LATERAL_OFFSET, PILL_SPACING),
             Density::Dots | Density::Merged => (DOT_LATERAL_OFFSET, DOT_SPACING),
         };
+        if message.arc.is_some() {
+            return 0.0;
+        }
         if message.is_waiting() {
             return right;
         }
@@ -183,7 +186,7 @@ fn position(message: &MessageVisual, time: Tick) -> MessagePosition {
         1.0
     };
     let progress = progress.min(end);
-    let at = message.start.lerp(message.end, progress);
+    let at = message.at(progress);
     MessagePosition {
         at,
         trail: message.origin,

@@ -45,7 +45,12 @@ pub(crate) fn group_backgrounds(
         let (members, others): (Vec<_>, Vec<_>) = nodes.iter().partition(is_member);
         let to_points =
             |nodes: &[&NodeVisual]| nodes.iter().map(|node| node.at).collect::<Vec<_>>();
-        let (path, connectors) = outline(&to_points(&members), &to_points(&others), layout);
+        let (path, connectors) = if layout.arrangement.is_ring {
+            // The arcs of the ring already connect the members.
+            (members.iter().map(|it| outline(&[it.at], &[], layout).0).collect(), String::new())
+        } else {
+            outline(&to_points(&members), &to_points(&others), layout)
+        };
         GroupBackground {
             tint,
             label: group.label.render(language),

@@ -52,7 +52,17 @@ quorate_core::phrases! {
          operations: {operations}",
         "客户端历史：{clients} 个客户端各占一列，共 {operations} 个操作，时间自上而下";
     STALE = " (stale)", "（已过期）";
-    TOKEN_HOLDER = "sent token", "已传出令牌";
+    NO_ROLE = "node", "节点";
+    VERBATIM(text) = "{text}", "{text}";
+    NO_DATA = "no data", "无数据";
+    CELLS = "Boxes: ", "方框：";
+    CELL_FIELD(row, field) = "{row} ({field})", "{row}（{field}）";
+    CELL_POSITION(position) = "below: {position}", "下方：{position}";
+    SUSCEPTIBLE(count) = "susceptible {count}", "易感 {count}";
+    INFECTIVE(count) = "infective {count}", "传播中 {count}";
+    REMOVED(count) = "removed {count}", "已停止传播 {count}";
+    DOWN(count) = "down {count}", "宕机 {count}";
+    GRID(count) = "{count} nodes, one square each", "{count} 个节点，每个方格代表一个";
     LEASE(milliseconds) = "lease {milliseconds} ms", "租约 {milliseconds} ms";
     NO_LEASE = "no lease", "无有效租约";
     LEGEND_COMMITTED = "committed", "已提交";

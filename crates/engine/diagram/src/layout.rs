@@ -7,6 +7,7 @@
 
 use quorate_core::NodeId;
 
+use crate::cluster::ClusterOptions;
 use crate::geometry::{Area, Point, Size};
 use crate::sides::Sides;
 use crate::slot::CaptionPosition;
@@ -67,6 +68,18 @@ pub struct Layout {
     pub(crate) bounds: Area,
     /// The position of each node's caption. Empty if no space is reserved for captions.
     slots: Vec<CaptionPosition>,
+    /// The space reserved for the legend, below [`Self::bounds`].
+    pub(crate) legend: Option<Area>,
+    pub(crate) arrangement: Arrangement,
+}
+
+/// The properties of a view's content that affect its layout.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Arrangement {
+    /// True if the captions show values instead of cell rows, which leaves more room for the nodes.
+    pub(crate) is_plain: bool,
+    /// True if the captions must leave room for arcs between neighboring nodes.
+    pub(crate) is_ring: bool,
 }
 
 /// A range of node radii, and the space required by nodes in that range.
@@ -90,6 +103,16 @@ const SIZE_CLASSES: [SizeClass; 7] = [
     SizeClass { radii: (15, 5), caption: Size::new(0.0, 0.0), spacing: 2.9, nodes_max: 64 },
 ];
 
+/// In a plain arrangement, these replace the largest size classes.
+const PLAIN_SIZE_CLASSES: [SizeClass; 3] = [
+    SizeClass { radii: (48, 40), caption: Size::new(112.0, 66.0), spacing: 4.6, nodes_max: 7 },
+    SizeClass { radii: (38, 34), caption: Size::new(96.0, 52.0), spacing: 4.2, nodes_max: 9 },
+    SizeClass { radii: (32, 26), caption: Size::new(84.0, 46.0), spacing: 4.0, nodes_max: 12 },
+];
+/// The height of a line of the legend.
+pub(crate) const LEGEND_LINE_HEIGHT: f64 = 17.0;
+/// The width reserved for a client and its messages, if the client faces the nodes from the side.
+const CLIENT_LANE_WIDTH: f64 = 210.0;
 /// Clusters with up to this many nodes always use a single ellipse.
 pub(crate) const CIRCLE_NODES_MAX: usize = 12;
 /// The minimum height of a caption that shows log entries or votes.
@@ -113,14 +136,53 @@ impl Layout {
     /// Lays out the nodes and clients.
     #[must_use]
     pub fn new(nodes: usize, clients: usize, size: Size, insets: &Insets, sides: Sides) -> Self {
-        let bounds = inner_area(size, insets);
+        Self::arranged(nodes, clients, inner_area(size, insets), sides, Arrangement::default())
+    }
+
+    /// Lays out a view, with space for a legend unless that would cost the nodes their cell rows.
+    pub(crate) fn for_view(
+        nodes: usize,
+        clients: usize,
+        options: &ClusterOptions,
+        arrangement: Arrangement,
+    ) -> Self {
+        let bounds = inner_area(options.size, &options.insets);
+        let arranged = |bounds| Self::arranged(nodes, clients, bounds, options.sides, arrangement);
+        let lines = if bounds.width() < 640.0 && bounds.height() > 340.0 { 2.0 } else { 1.0 };
+        let edge = bounds.bottom - lines * LEGEND_LINE_HEIGHT - GAP;
+        if !arrangement.is_plain && nodes <= CIRCLE_NODES_MAX && edge > bounds.top {
+            let layout = arranged(Area { bottom: edge, ..bounds });
+            if layout.has_cell_rows {
+                return Self { legend: Some(Area { top: edge + GAP, ..bounds }), ..layout };
+            }
+        }
+        arranged(bounds)
+    }
+
+    fn arranged(
+        nodes: usize,
+        clients: usize,
+        bounds: Area,
+        mut sides: Sides,
+        arrangement: Arrangement,
+    ) -> Self {
         let mut inner = bounds.expanded(if bounds.width() < 480.0 { 0.0 } else { -8.0 });
         if sides.left != 0 && inner.height() > 380.0 {
             inner.top += TITLE_HEIGHT.min(inner.width() / 11.0);
         }
         let width = inner.width().min((inner.height() * 2.2).max(640.0));
-        let inner = Area::around(inner.center(), Size::new(width, inner.height()));
-        let (clients, client) = place_clients(clients, &inner, sides);
+        let mut inner = Area::around(inner.center(), Size::new(width, inner.height()));
+        let (mut clients, client) = place_clients(clients, &inner, sides);
+        // With more nodes, a request from the side would pass behind the first node.
+        if let ([client], 1 | 3, 0) = (&mut clients[..], nodes, sides.left)
+            && arrangement.is_plain
+            && width > 3.0 * CLIENT_LANE_WIDTH
+        {
+            *client =
+                Point::new(client.x + if nodes == 1 { width / 6.0 } else { 8.0 }, inner.center().y);
+            inner.left += CLIENT_LANE_WIDTH;
+            sides.left = u16::from(nodes > 1);
+        }
         let mut layout = Self {
             nodes: Vec::new(),
             clients,
@@ -131,8 +193,14 @@ impl Layout {
             caption: Size::new(0.0, 0.0),
             bounds,
             slots: Vec::new(),
+            legend: None,
+            arrangement,
         };
-        for size_class in SIZE_CLASSES.iter().filter(|size_class| nodes <= size_class.nodes_max) {
+        let (large, small) = SIZE_CLASSES.split_at(PLAIN_SIZE_CLASSES.len());
+        let large = if arrangement.is_plain { &PLAIN_SIZE_CLASSES } else { large };
+        for size_class in
+            large.iter().chain(small).filter(|size_class| nodes <= size_class.nodes_max)
+        {
             let has_no_caption = size_class.caption.width == 0.0;
             let rings_max = if has_no_caption && nodes > CIRCLE_NODES_MAX { 4 } else { 1 };
             layout.caption = size_class.caption;
@@ -196,11 +264,8 @@ impl Layout {
         center: Point,
         inner: &Area,
     ) -> Option<Vec<CaptionPosition>> {
-        // A client's caption shows its name and, if the view is large enough, its operation.
-        let lines = if self.caption.height > 50.0 { 46.0 } else { 17.0 };
-        let size = Size::new(self.client.width * 1.3, self.client.height + lines);
-        let client = |at: &Point| Area::around(Point::new(at.x, at.y + lines / 2.0), size);
-        let mut occupied_areas: Vec<_> = self.clients.iter().map(client).collect();
+        let mut occupied_areas: Vec<_> =
+            self.clients.iter().map(|at| self.client_area(*at)).collect();
         let bodies = || nodes.iter().map(|node| self.node_body(*node));
         if bodies().any(|body| occupied_areas.iter().any(|client| client.overlaps(&body))) {
             return None;
@@ -217,12 +282,27 @@ impl Layout {
                         && !occupied_areas.iter().any(|other| other.overlaps(&area))
                         && !nodes
                             .iter()
-                            .any(|other| area.expanded(GAP).is_crossed_by(*node, *other))
+                            .any(|other| self.is_in_the_way(area, [*node, *other], center))
                 })?;
             occupied_areas.push(area(slot).expanded(GAP));
             slots.push(slot);
         }
         Some(slots)
+    }
+
+    /// True if a caption covers the link between two nodes, or the start of a ring's arc.
+    fn is_in_the_way(&self, caption: Area, [node, other]: [Point; 2], center: Point) -> bool {
+        let middle = node.lerp(other, 0.5);
+        let apex = middle.translated(center.direction(middle), node.distance(other) * 0.2);
+        let is_crossed = |end| caption.expanded(GAP).is_crossed_by(node, end);
+        is_crossed(other) || self.arrangement.is_ring && is_crossed(apex)
+    }
+
+    /// The area reserved for a client, its name and, if the view is large enough, its operation.
+    pub(crate) fn client_area(&self, at: Point) -> Area {
+        let lines = if self.caption.height > 50.0 { 46.0 } else { 17.0 };
+        let size = Size::new(self.client.width * 1.3, self.client.height + lines);
+        Area::around(Point::new(at.x, at.y + lines / 2.0), size)
     }
 
     /// The outer radius of a node, including the ring around a leader.

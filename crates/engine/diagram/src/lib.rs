@@ -29,19 +29,18 @@
 //! **All protocols use the same elements** ([`quorate_core::view`]). A row of cells shows a node's
 //! log or collected votes, and a meter shows progress toward a quorum. A wide arrow shows a
 //! relation between two nodes, and a tinted background marks a group. Relation arrows are static;
-//! only messages move. [`AlignedRows`] compares the nodes' logs or votes position by position.
+//! only messages move.
 //!
 //! **Color is never the only cue.** A role has an outline, a label and a tone (a semantic color). A
 //! message has a label, a direction and a tone. Lost messages have a dashed trail. Every element
 //! has an accessible name.
 
-mod aligned;
-mod callout;
 mod causality;
 mod cell_row;
 pub mod class;
 mod clocks;
 mod cluster;
+mod cluster_picture;
 mod curve;
 mod draw;
 mod figures;
@@ -53,6 +52,7 @@ mod group_background;
 mod history;
 mod labels;
 mod layout;
+mod marks;
 mod message;
 mod node;
 mod number;
@@ -67,10 +67,9 @@ mod space_time;
 mod spread;
 mod style;
 pub mod svg;
+mod token_ring;
 mod track;
 
-pub use aligned::{AlignedCell, AlignedColumn, AlignedRow, AlignedRows};
-pub use callout::Callout;
 pub use causality::{CausalCone, CausalRelation};
 pub use cell_row::{CellRowVisual, CellVisual, MeterVisual};
 pub use clocks::{ClockKind, EventTimestamps, LogicalClocks, Timestamp};
@@ -78,6 +77,7 @@ pub use cluster::{
     ClientVisual, ClusterDiagram, ClusterOptions, Density, EntryText, LinkState, LinkVisual,
     RelationPaths,
 };
+pub use cluster_picture::ClusterPicture;
 pub use curve::{curve, round_upper_bound};
 pub use draw::{ClockLabel, ClusterDrawing, Highlights, Selection};
 pub use figures::{ProtocolDiagram, ProtocolDiagramOptions};
@@ -88,6 +88,7 @@ pub use grid::{GridCell, GridCut, GridDiagram, count_cells};
 pub use group_background::GroupBackground;
 pub use history::{Anomaly, HistoryBar, HistoryDiagram, HistoryOptions, OperationVerdict};
 pub use layout::{DetailLevel, Insets, Layout};
+pub use marks::{Element, Outline, marks, unnumbered_marks};
 pub use message::{Delivery, MessageVisual};
 pub use node::{NodeVisual, TimerVisual};
 pub use number::Coordinate;

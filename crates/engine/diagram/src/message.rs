@@ -1,16 +1,18 @@
 //! The static properties of an in-flight message: endpoints, label and expected outcome.
 
+use quorate_core::staging::ClusterDetail;
 use quorate_core::{
     Effect, Language, Meta, NodeId, OperationResult, Outcome, SortedSet, Status, Text, Tick, Tone,
     Transport,
 };
-use quorate_simulator::{DiskMode, InFlightMessage, MessageId, Packet, World};
+use quorate_simulator::{DiskMode, InFlightMessage, LossReason, Lost, MessageId, Packet, World};
 
 use crate::cell_row::truncated;
 use crate::cluster::{ClusterDiagram, Density, join_phrases, status_of};
 use crate::font::Font;
 use crate::geometry::{Direction, Point, Size};
 use crate::labels;
+use crate::token_ring::RingArc;
 
 /// The display data for a message.
 #[derive(Clone, PartialEq, Debug)]
@@ -53,9 +55,24 @@ pub struct MessageVisual {
     pub(crate) queue_fraction: Option<f64>,
     /// A hash of the payload.
     pub(crate) payload_hash: u64,
+    /// The arc along which the message travels, if it is the token of a ring.
+    pub(crate) arc: Option<RingArc>,
+    /// True if the message has already been lost.
+    pub(crate) is_gone: bool,
 }
 
 impl MessageVisual {
+    /// The point at a fraction of the message's path.
+    pub(crate) fn at(&self, fraction: f64) -> Point {
+        // A token stays clear of the nodes, which would otherwise hide it.
+        self.arc.map_or(self.start.lerp(self.end, fraction), |arc| arc.at(0.1 + 0.8 * fraction))
+    }
+
+    /// The last part of the message's element ID.
+    pub(crate) fn element_name(&self) -> String {
+        format!("{}-{}/{}", self.id.from, self.id.to, self.kind)
+    }
+
     /// True if the message is awaiting manual delivery or held by a partition.
     #[must_use]
     pub const fn is_waiting(&self) -> bool {
@@ -136,7 +153,7 @@ const QUEUE_FRONT: f64 = 0.2;
 const QUEUE_SPACING: f64 = 14.0;
 /// The maximum number of messages drawn in the queue that a partition holds on one link.
 const HELD_PER_LINK_MAX: usize = 3;
-const LABEL_CHARACTERS_MAX: usize = 28;
+const LABEL_CHARACTERS_MAX: usize = 32;
 /// The maximum number of messages drawn. Drawing more would take longer and make no visible
 /// difference.
 const VISIBLE_MESSAGES_MAX: usize = 4_000;
@@ -145,6 +162,11 @@ const VISIBLE_MESSAGES_MAX: usize = 4_000;
 pub(crate) fn visible_messages(world: &World) -> impl Iterator<Item = &InFlightMessage> {
     let stride = (world.in_flight_count() / VISIBLE_MESSAGES_MAX + 1) as u32;
     world.in_flight().filter(move |in_flight| in_flight.id.number.is_multiple_of(stride))
+}
+
+/// True if the lesson step, if any, shows this message.
+pub(crate) fn is_staged(id: MessageId, packet: &Packet, diagram: &ClusterDiagram) -> bool {
+    diagram.options.staging.shows_message(id.from, id.to, packet.kind_id(diagram.meta))
 }
 
 /// Returns the packets that will be sent once a pending write is durable. Nodes with a stalled disk
@@ -195,9 +217,10 @@ impl MessageBuilder<'_> {
         let mut sources: Vec<_> =
             visible_messages(self.world).map(|it| (it.id, &it.packet, Some(it))).collect();
         sources.extend(unsent_packets.iter().map(|(id, packet)| (*id, packet, None)));
+        sources.retain(|(id, packet, _)| is_staged(*id, packet, self.diagram));
         sources.sort_by_key(|(id, ..)| *id);
         let mut visuals: Vec<MessageVisual> = Vec::with_capacity(sources.len());
-        for source @ (id, ..) in sources {
+        for source @ (id, _, in_flight) in sources {
             let is_queue_full = visuals.iter().nth_back(HELD_PER_LINK_MAX - 1).is_some_and(|it| {
                 it.delivery == Delivery::Held && (it.id.from, it.id.to) == (id.from, id.to)
             });
@@ -206,12 +229,34 @@ impl MessageBuilder<'_> {
             }
             let cached = previous_visuals.binary_search_by_key(&id, |cached| cached.id).ok();
             let cached = cached.and_then(|index| previous_visuals.get_mut(index));
-            if let Some(mut visual) = self.visual(source, cached) {
+            if let Some(mut visual) = self.visual(source, self.delivery(id, in_flight), cached) {
                 visual.queue_behind(visuals.last());
                 visuals.push(visual);
             }
         }
         visuals
+    }
+
+    /// Returns a lost message at the point at which it disappeared.
+    pub(crate) fn lost(&self, lost: &Lost) -> Option<MessageVisual> {
+        let delivery = match lost.reason {
+            LossReason::Down => Delivery::ReceiverDown,
+            LossReason::Cut => Delivery::CutWhenSent,
+            _ => Delivery::LostByNetwork,
+        };
+        let visual = self.visual((lost.message, &lost.packet, None), delivery, None)?;
+        let visual = MessageVisual {
+            sent: lost.sent_at,
+            arrives: self.diagram.now,
+            is_gone: true,
+            ..visual
+        };
+        is_staged(lost.message, &lost.packet, self.diagram).then_some(visual)
+    }
+
+    fn arc(&self, id: MessageId, kind: &str) -> Option<RingArc> {
+        let mut arcs = self.diagram.arcs.iter().copied();
+        arcs.find(|it| (it.from, it.to) == (id.from, id.to) && it.tokens.contains(&kind))
     }
 
     fn is_merged(&self) -> bool {
@@ -227,13 +272,14 @@ impl MessageBuilder<'_> {
     fn visual(
         &self,
         (id, packet, in_flight): MessageSource<'_>,
+        delivery: Delivery,
         cached: Option<&mut MessageVisual>,
     ) -> Option<MessageVisual> {
         let (from, to) = (self.diagram.position(id.from)?, self.diagram.position(id.to)?);
         let direction = from.direction(to);
         let payload_hash = packet.digest();
         let is_waiting = in_flight.is_some_and(|it| it.is_waiting() || it.is_held);
-        let delivery = self.delivery(id, in_flight);
+
         let cached = cached.filter(|it| {
             (it.payload_hash, it.delivery, it.is_waiting()) == (payload_hash, delivery, is_waiting)
         });
@@ -290,6 +336,8 @@ impl MessageBuilder<'_> {
             is_receiver_paused: status_of(self.world, id.to) == Status::Paused,
             queue_fraction: is_waiting.then_some(QUEUE_FRONT),
             payload_hash,
+            arc: self.arc(id, kind),
+            is_gone: false,
         })
     }
 
@@ -302,7 +350,15 @@ impl MessageBuilder<'_> {
     ) -> (Tone, &'static str, String, String) {
         let language = self.diagram.options.language;
         let description = describe(packet, self.diagram.meta);
-        let label = description.label.render(language);
+        let label = match packet {
+            Packet::Message(message)
+                if self.diagram.hides(ClusterDetail::Fields)
+                    && let Some(kind) = self.diagram.meta.message_kinds.get(message.kind()) =>
+            {
+                kind.label.as_str(language).to_owned()
+            }
+            _ => description.label.render(language),
+        };
         let mut parts = vec![label];
         let ends = [id.from.into(), id.to.into()];
         parts.push(labels::FROM_TO.with(ends).render(language));

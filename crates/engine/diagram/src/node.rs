@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
+use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_core::{
-    AnyNode, Language, Lease, Meta, NodeGroup, NodeId, NodeView, Parameters, Phrase, Process, Role,
-    Shape, Status, Tick, TimerCode, Tone, Value,
+    AnyNode, Language, Lease, Meta, NodeGroup, NodeId, NodeView, Parameters, Phrase, Process,
+    RingMember, Role, Shape, Status, Tick, TimerCode, Tone, Value,
 };
 use quorate_simulator::{Clock, DiskMode, Host, Timer};
 
@@ -49,6 +50,8 @@ pub struct NodeVisual {
     pub epoch: u64,
     /// The last cells of the node's row of log entries or votes.
     pub cell_row: Option<CellRowVisual>,
+    /// The values in the node's state machine, which replace the cell row if a lesson hides it.
+    pub values: Option<Vec<String>>,
     /// The progress toward a quorum. `None` if [`Self::cell_row`] already shows this progress.
     pub meter: Option<MeterVisual>,
     /// The progress toward each part of a joint quorum. These meters are drawn instead of
@@ -56,10 +59,8 @@ pub struct NodeVisual {
     pub joint_meters: Vec<MeterVisual>,
     /// The node's lease and the local clock that measures it.
     pub(crate) lease: Option<(Lease, Clock)>,
-    /// The sequence number that the token had when this node last held it.
-    pub(crate) token: Option<u64>,
-    /// True if this node is the most recent token holder in its group.
-    pub holds_token: bool,
+    /// The node's place on a token ring.
+    pub(crate) ring: Option<RingMember>,
     /// The node's group.
     pub group: Option<NodeGroup>,
     /// The timer that expires next.
@@ -134,6 +135,42 @@ impl PartialEq for NodeSource {
     }
 }
 
+/// The role of every node while a lesson hides roles.
+static NO_ROLE: Role = Role::new("", &labels::NO_ROLE, Shape::Ring, Tone::Neutral);
+/// The maximum number of lines in a value box.
+const VALUES_MAX: usize = 3;
+
+/// Removes the details that a lesson hides.
+fn staged(mut view: NodeView, staging: &Staging) -> NodeView {
+    if staging.hides(ClusterDetail::Logs) {
+        view.cell_rows.clear();
+        view.tables.clear();
+    } else {
+        view.store = None;
+    }
+    let is_in_value_box = view.store.iter().flatten().any(|it| *it == Value::Text(view.headline));
+    if is_in_value_box || staging.hides(ClusterDetail::Terms) {
+        view.headline = labels::VERBATIM.with(["".into()]);
+    }
+    if staging.hides(ClusterDetail::Roles) {
+        view.role = &NO_ROLE;
+    }
+    if staging.hides(ClusterDetail::Notes) {
+        view = NodeView { badge: None, meter: None, lease: None, group: None, ..view };
+        view.joint_meters.clear();
+        view.relations.clear();
+    }
+    view
+}
+
+fn values(view: &NodeView, language: Language) -> Option<Vec<String>> {
+    let store = view.store.as_ref()?;
+    if store.len() > VALUES_MAX {
+        return Some(vec![labels::KEYS.with([store.len().into()]).render(language)]);
+    }
+    Some(store.iter().map(|it| it.render(language)).filter(|it| !it.is_empty()).collect())
+}
+
 fn relations(view: &NodeView) -> Vec<(NodeId, Tone)> {
     let arrows = view.relations.iter().filter(|relation| relation.has_arrow);
     arrows.map(|relation| (relation.to, relation.tone)).collect()
@@ -142,7 +179,7 @@ fn relations(view: &NodeView) -> Vec<(NodeId, Tone)> {
 impl NodeVisual {
     pub(crate) fn new(
         id: NodeId,
-        view: &NodeView,
+        view: NodeView,
         process: &Process,
         host: &Host,
         diagram: &ClusterDiagram,
@@ -150,12 +187,16 @@ impl NodeVisual {
         let ClusterDiagram { layout, options, meta, .. } = diagram;
         let language = options.language;
         let status = process.status;
-        let label = stopped_label(status).unwrap_or(view.role.label).as_str(language).to_owned();
+        let has_epochs = !diagram.hides(ClusterDetail::Terms)
+            && view.cell_rows.first().is_some_and(|cell_row| cell_row.epoch.is_some());
+        let view = &staged(view, &options.staging);
+        let role = (!diagram.hides(ClusterDetail::Roles)).then_some(view.role.label);
+        let label = stopped_label(status).or(role).map_or("", |it| it.as_str(language)).to_owned();
         let at = layout.nodes.get(id.index()).copied().unwrap_or_default();
         let cell_row = CellRowVisual::new(view, layout.nodes.len(), options);
         let headline = view.headline.render(language);
         let (headline, secondary_text) = match state_summary(view, language) {
-            Some(state) if !has_log(view) => (state, Some(headline)),
+            Some(state) if !has_log(view) => (state, Some(headline).filter(|it| !it.is_empty())),
             state => (headline, state),
         };
         let badge = secondary_text.into_iter().chain(badge(view, cell_row.as_ref(), language));
@@ -176,7 +217,7 @@ impl NodeVisual {
             status,
             is_leader: !is_down(status) && is_leader(view.role),
             is_stale: false,
-            has_epochs: view.cell_rows.first().is_some_and(|cell_row| cell_row.epoch.is_some()),
+            has_epochs,
             headline,
             label,
             badge: if is_down(status) { String::new() } else { badge },
@@ -184,11 +225,13 @@ impl NodeVisual {
             meter: separate_meter.map(meter),
             joint_meters: view.joint_meters.iter().map(meter).collect(),
             lease: view.lease.clone().map(|lease| (lease, *host.clock())),
-            token: view.token,
-            holds_token: false,
+            ring: view.ring,
             cell_row,
+            values: values(view, language),
             group: view.group,
-            timer: next_timer(host).map(|timer| timer_visual(timer, meta, language)),
+            timer: next_timer(host)
+                .filter(|_| !diagram.hides(ClusterDetail::Timers))
+                .map(|timer| timer_visual(timer, meta, language)),
             timers_total: host.timers().count(),
             writes_pending: host.writes_pending(),
             faults: faults(process, host, language),
@@ -226,9 +269,7 @@ impl NodeVisual {
 
     /// The role or status as shown in the caption.
     pub(crate) fn role_text(&self, language: Language) -> String {
-        if self.holds_token && self.status == Status::Up {
-            labels::TOKEN_HOLDER.as_str(language).to_owned()
-        } else if self.is_stale {
+        if self.is_stale {
             format!("{}{}", self.label, labels::STALE.as_str(language))
         } else {
             self.label.clone()
@@ -250,6 +291,7 @@ impl NodeVisual {
         parts.extend(badge.map(|badge| badge.render(language)));
         parts.push(view.headline.render(language));
         parts.extend(state_summary(view, language));
+        parts.extend(self.values.iter().flatten().cloned());
         let meter = view.meter.iter().filter(|_| view.joint_meters.is_empty());
         parts.extend(meter.chain(&view.joint_meters).map(|meter| meter_text(meter, language)));
         let is_by_node = self.cell_row.as_ref().is_some_and(|cell_row| cell_row.is_by_node);

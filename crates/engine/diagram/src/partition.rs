@@ -43,6 +43,8 @@ const DIRECTIONS: u32 = 48;
 const AXIS_ALIGNED_BONUS: f64 = 40.0;
 /// The score penalty for each client that a boundary line crosses.
 const CLIENT_PENALTY: f64 = 120.0;
+/// The number of candidate positions for a client along each axis.
+const CLIENT_GRID: u32 = 28;
 const NODES_MAX: usize = 64;
 
 impl Partition {
@@ -94,6 +96,44 @@ impl Partition {
 }
 
 impl Region {
+    /// True if a point lies inside the region, at least `margin` from its edges.
+    #[must_use]
+    pub fn contains(&self, point: Point, margin: f64) -> bool {
+        let mut edges = self.outline.iter().zip(self.outline.iter().cycle().skip(1));
+        edges.all(|(from, to)| from.direction(*to).right().dot(point.relative_to(*from)) > margin)
+    }
+
+    /// Returns `home` if it is in the region, or else the place with the most room for a client.
+    pub(crate) fn place_client(
+        &self,
+        home: Point,
+        clients: &[Point],
+        layout: &Layout,
+    ) -> Option<Point> {
+        if self.contains(home, layout.client.height / 3.0) {
+            return Some(home);
+        }
+        let mut bodies: Vec<_> = layout.nodes.iter().map(|it| layout.node_body(*it)).collect();
+        bodies.extend(clients.iter().map(|it| layout.client_area(*it)));
+        let captions: Vec<_> =
+            self.members.iter().filter_map(|it| layout.caption_area(*it)).collect();
+        let [first, _, last, _] = layout.bounds.corners();
+        let step = |index: u32| first.lerp(last, f64::from(index) / f64::from(CLIENT_GRID));
+        let places = (0..CLIENT_GRID * CLIENT_GRID)
+            .map(|it| Point::new(step(it % CLIENT_GRID).x, step(it / CLIENT_GRID).y));
+        let is_free = |at: &Point| {
+            let area = Area::around(*at, layout.client).expanded(4.0);
+            area.corners().iter().all(|it| self.contains(*it, 0.0))
+                && !bodies.iter().any(|it| it.overlaps(&area))
+        };
+        places.filter(is_free).max_by_key(|at| {
+            let area = layout.client_area(*at);
+            let has_room = area.corners().iter().all(|it| self.contains(*it, 0.0))
+                && !captions.iter().chain(&bodies).any(|it| it.overlaps(&area));
+            (has_room, bodies.iter().map(|it| it.center().distance(*at) as u32).min())
+        })
+    }
+
     fn new(members: Vec<NodeId>, outline: Vec<Point>, world: &World, language: Language) -> Self {
         let (setup, processes, bugs) = (world.setup(), world.processes(), world.bugs());
         let can_progress = |nodes: &[NodeId]| {

@@ -7,6 +7,8 @@ use crate::slot::CaptionPosition;
 
 /// The minimum horizontal gap between labels, so that adjacent labels do not run together.
 const SPACING: f64 = 3.0;
+/// The distance between the circles on which [`Placement::claim_near`] looks for space.
+const SEARCH_STEP: f64 = 12.0;
 
 /// The occupied areas of a view.
 #[derive(Clone, Debug, Default)]
@@ -24,7 +26,7 @@ pub(crate) enum Owner {
     Caption(usize),
     Group(usize),
     Region(usize),
-    Legend,
+    Ring,
     Boundary(usize),
     Violation(usize),
     Message(usize),
@@ -69,6 +71,27 @@ impl Placement {
         let slots = CaptionPosition::candidates(body.center().relative_to(bounds.center()));
         let mut areas = slots.into_iter().map(|slot| slot.area(body, size, &bounds));
         areas.find(|area| is_clear(area, body.center(), peers) && self.claim(owner, &[*area]))
+    }
+
+    /// Claims the free area that is closest to `center`, at most `reach` away.
+    pub(crate) fn claim_near(
+        &mut self,
+        owner: Owner,
+        center: Point,
+        size: Size,
+        reach: f64,
+    ) -> Option<Area> {
+        let steps = (0..=(reach / SEARCH_STEP) as u32).map(|step| f64::from(step) * SEARCH_STEP);
+        let circle = |radius| {
+            (0..16)
+                .map(move |it| center.on_ellipse(Size::new(radius, radius), f64::from(it) / 16.0))
+        };
+        steps.flat_map(circle).map(|at| Area::around(at, size)).find(|it| self.claim(owner, &[*it]))
+    }
+
+    /// The occupied areas, except those of the participants themselves.
+    pub(crate) fn labels(&self) -> impl Iterator<Item = Area> {
+        self.taken.iter().filter(|it| !matches!(it.0, Owner::Body(_))).map(|it| it.1)
     }
 
     /// True if `area` does not overlap any occupied area.

@@ -130,6 +130,7 @@ impl<C: Payload> Store<C> {
             updates => texts::KEY_COUNT.with([updates.len().into()]),
         };
         let mut view = NodeView::new(summary, headline);
+        view.set_store(self.items.values().filter_map(|it| Some((it.key, it.value()?))));
         view.cell_rows.push(CellRow {
             title: &texts::STORE,
             position: &texts::KEY,

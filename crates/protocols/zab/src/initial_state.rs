@@ -15,9 +15,9 @@ pub static DISK_FORM: DiskForm = DiskForm {
     log: Some(LogForm {
         position: phrase!("Position", "位置"),
         help: phrase!(
-            "Enter the epoch of each transaction. For example, 1 1 2 produces the zxids 1.1, 1.2 \
-             and 2.1.",
-            "请填写每个事务的 epoch。例如 1 1 2 对应的 zxid 为 1.1、1.2 和 2.1。"
+            "Enter the epoch of each transaction. For example, 1 1 2 produces the zxids 1:1, 1:2 \
+             and 2:1.",
+            "请填写每个事务的 epoch。例如 1 1 2 对应的 zxid 为 1:1、1:2 和 2:1。"
         ),
     }),
     fields: &[

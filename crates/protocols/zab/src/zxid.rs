@@ -4,6 +4,8 @@ use std::fmt;
 
 use quorate_core::{Argument, StableHash, Value};
 
+use crate::presentation::texts;
+
 /// A transaction ID, which consists of the proposing leader's epoch and a counter that starts at 1
 /// in each epoch. Counter 0 is reserved for NEWLEADER. Zxids are ordered by epoch first, so all
 /// transactions of an earlier leader precede those of a later leader.
@@ -51,12 +53,12 @@ impl fmt::Debug for Zxid {
 
 impl From<Zxid> for Argument {
     fn from(zxid: Zxid) -> Self {
-        Self::Pair(zxid.epoch.into(), zxid.counter.into())
+        Self::EpochCounter(zxid.epoch.into(), zxid.counter.into())
     }
 }
 
 impl From<Zxid> for Value {
     fn from(zxid: Zxid) -> Self {
-        Self::Pair(zxid.epoch.into(), zxid.counter.into())
+        Self::Text(texts::ZXID_VALUE.with([zxid.into()]))
     }
 }

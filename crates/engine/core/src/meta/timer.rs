@@ -1,7 +1,7 @@
 //! The timer kinds of a protocol.
 
-use crate::StableHash;
-use crate::text::Phrase;
+use crate::text::{Language, Phrase};
+use crate::{NodeId, StableHash};
 
 /// The metadata of a timer kind.
 #[derive(Debug)]
@@ -12,6 +12,19 @@ pub struct TimerInfo {
     pub label: &'static Phrase<0>,
     /// True if there is one timer per peer, identified by the peer's index.
     pub per_node: bool,
+}
+
+impl TimerInfo {
+    /// The display name of one timer of this kind, with the peer or slot that it concerns.
+    #[must_use]
+    pub fn name(&self, subject: u16, language: Language) -> String {
+        let label = self.label.as_str(language);
+        match subject {
+            _ if self.per_node => format!("{label} ({})", NodeId::new(subject)),
+            0 => label.to_owned(),
+            _ => format!("{label} {subject}"),
+        }
+    }
 }
 
 /// Declares a protocol's timer enum and lists its kinds in `TIMERS`. Use it at most once per

@@ -81,13 +81,12 @@ impl Detail {
         }
     }
 
-    /// The label for this detail, or `None` if the node has nothing to show. If `cells` is `None`,
-    /// the cell row is omitted.
+    /// The label for this detail, or `None` if the node has nothing to show.
     pub(super) fn label(
         self,
         node: &NodeVisual,
         diagram: &ClusterDiagram,
-        cells: Option<CellStyle>,
+        cells: CellStyle,
     ) -> Option<Label> {
         let layout = &diagram.layout;
         let role = || {
@@ -101,7 +100,7 @@ impl Detail {
             }
         };
         let note = |text: &str| Label::text("remark", Font::LABEL, text);
-        let cell_row = |width: f64| Some(Label::cell_row(node.cell_row.as_ref()?, width, cells?));
+        let cell_row = |width: f64| Some(Label::cell_row(node.cell_row.as_ref()?, width, cells));
         let meters = |is_short: bool| {
             let single = node.meter.iter().filter(|_| node.joint_meters.is_empty());
             let meters = single.chain(&node.joint_meters);
@@ -110,7 +109,12 @@ impl Detail {
             Some(Label::join(false, &meters.collect::<Vec<_>>())).filter(|it| it.size.width > 0.0)
         };
         match self {
-            Self::Role => Some(role()),
+            Self::Role => (!node.label.is_empty()).then(role),
+            Self::ShortCellRow | Self::CellRow if let Some(values) = &node.values => {
+                let is_large = self == Self::CellRow && layout.detail == DetailLevel::Full;
+                let font = if is_large { Font::bold(15.0) } else { Font::LABEL_BOLD };
+                Some(Label::values(values, font, diagram.options.language))
+            }
             Self::Headline => (headline_font(node, layout).is_none() && node.has_headline())
                 .then(|| note(&node.headline)),
             Self::BadgeBelowRole | Self::BadgeBesideRole if node.badge.is_empty() => None,
@@ -137,6 +141,8 @@ pub(super) struct Caption {
     slot: CaptionPosition,
     /// True if the caption may be moved when it outgrows its reserved position.
     may_move: bool,
+    /// True if a lesson names the caption, which may then overlap links rather than lose a row.
+    pub(super) is_marked: bool,
     /// The last detail that was passed to [`Self::try_add_detail`].
     last_attempted: Option<Detail>,
     rows: [Option<Label>; ROWS],
@@ -147,7 +153,7 @@ pub(super) struct Caption {
 impl Caption {
     pub(super) fn new(owner: Owner, body: Area, slot: CaptionPosition, may_move: bool) -> Self {
         let (rows, areas) = Default::default();
-        Self { owner, body, slot, may_move, last_attempted: None, rows, areas }
+        Self { owner, body, slot, may_move, is_marked: false, last_attempted: None, rows, areas }
     }
 
     /// Adds a detail if the enlarged caption still fits and does not overlap the links to `peers`.
@@ -172,7 +178,9 @@ impl Caption {
         let others = CaptionPosition::candidates(center.relative_to(bounds.center()));
         let may_move = self.may_move || detail == Detail::Role;
         // The role label is required, so it may overlap a link if no position is free.
-        let passes = if detail == Detail::Role { &[peers, &[]][..] } else { &[peers] };
+        let is_required = detail == Detail::Role
+            || self.is_marked && detail != Detail::LongCellRow && detail != Detail::BadgeBesideRole;
+        let passes = if is_required { &[peers, &[]][..] } else { &[peers] };
         for peers in passes {
             for slot in [self.slot].into_iter().chain(others.into_iter().filter(|_| may_move)) {
                 let areas = self.row_areas(slot.area(self.body, size, &bounds), slot);
@@ -205,6 +213,13 @@ impl Caption {
     pub(super) fn area_of(&self, detail: Detail) -> Option<Area> {
         self.rows[detail.row()].as_ref()?;
         self.areas.get(self.rows[..detail.row()].iter().flatten().count()).copied()
+    }
+
+    /// The rows that were placed. The flag is true for the row of cells or values.
+    pub(super) fn rows(&self) -> impl Iterator<Item = (bool, &Label, Area)> {
+        let rows = self.rows.iter().enumerate().filter_map(|(row, it)| Some((row, it.as_ref()?)));
+        rows.zip(&self.areas)
+            .map(|((row, label), area)| (row == Detail::CellRow.row(), label, *area))
     }
 
     /// Adds the rows to the participant's shape group.

@@ -2,12 +2,15 @@
 
 use std::f64::consts::FRAC_1_SQRT_2;
 
-use quorate_core::{Phrase, Service};
+use quorate_core::Service;
+use quorate_core::staging::ClusterDetail;
 
 use super::caption::{Caption, Detail};
+use super::elements::fixed_elements;
 use super::label::{CellStyle, Label};
+use super::legend::cell_legend;
 use super::link::{links, requests};
-use super::message::MessageDrawing;
+use super::message::{MessageDrawing, MessageLayers};
 use super::{Highlights, Selection, participant, partition};
 use crate::class::{self, TONES};
 use crate::cluster::{ClusterDiagram, EntryText};
@@ -16,6 +19,7 @@ use crate::frame::Frame;
 use crate::geometry::{Area, Point, Size};
 use crate::labels;
 use crate::layout::{CIRCLE_NODES_MAX, DetailLevel};
+use crate::marks::{Element, marks_avoiding, unnumbered_marks};
 use crate::placement::{Owner, Placement};
 use crate::shape::Shape;
 use crate::slot::CaptionPosition;
@@ -23,6 +27,8 @@ use crate::slot::CaptionPosition;
 /// The minimum caption heights needed to show log positions and two-line cells, respectively.
 const POSITIONS_HEIGHT_MIN: f64 = 70.0;
 const TWO_LINES_HEIGHT_MIN: f64 = 80.0;
+/// The maximum number of unnumbered marks. More would no longer stand out.
+const MARKED_SUBJECTS_MAX: usize = 3;
 
 /// A cache of the [`ClusterDiagram`] shapes that do not change between events. All frames share
 /// these shapes.
@@ -36,8 +42,8 @@ pub struct ClusterDrawing {
     background: Vec<Shape>,
     /// The shapes of the nodes, followed by the shapes of the clients.
     participants: Vec<Shape>,
-    /// The position of each node's lease bar.
-    leases: Vec<Option<Area>>,
+    /// The captions, in the same order.
+    captions: Vec<Caption>,
     messages: MessageDrawing,
 }
 
@@ -66,6 +72,14 @@ impl ClusterDrawing {
                 .for_each(|it| self.try_add_detail(diagram, &mut captions, node.index(), *it));
         }
         self.try_add_details(diagram, &mut captions, roles);
+        for (index, node) in diagram.nodes.iter().enumerate() {
+            if ["caption", "cells"]
+                .iter()
+                .any(|it| highlights.is_marked(&format!("{}/{it}", node.id)))
+            {
+                captions[index].is_marked = true;
+            }
+        }
         let client_captions = captions.iter_mut().skip(diagram.nodes.len());
         for (client, caption) in diagram.clients.iter().zip(client_captions) {
             for (detail, label) in participant::client_labels(client, diagram.options.language) {
@@ -76,16 +90,15 @@ impl ClusterDrawing {
         for (caption, group) in captions.iter().zip(&mut self.participants) {
             caption.draw(group);
         }
-        self.leases = captions.iter().map(|caption| caption.area_of(Detail::Lease)).collect();
-        if highlights.is_static {
+        if highlights.is_static && !diagram.hides(ClusterDetail::Notes) {
             self.label_violations(diagram, &captions);
         }
         let (regions, titles) = partition::regions(diagram, &mut self.placement);
         let groups = self.group_backgrounds(diagram, &captions);
         let links = links(diagram, highlights).with(requests(diagram, &self.placement));
         self.background = vec![regions, groups, links, walls, titles];
-        let legend = self.legend(diagram);
-        self.background.extend(legend);
+        self.background.extend(cell_legend(diagram, cells));
+        self.captions = captions;
         self.messages.update(diagram, highlights);
     }
 
@@ -106,42 +119,6 @@ impl ClusterDrawing {
         }
     }
 
-    /// Draws a legend in a bottom corner to explain the outlines of committed and uncommitted
-    /// entries. The legend appears only in a static view, and only if an uncommitted entry is
-    /// visible.
-    fn legend(&mut self, diagram: &ClusterDiagram) -> Option<Shape> {
-        let cell_rows = diagram.nodes.iter().filter_map(|node| node.cell_row.as_ref());
-        let mut cells = cell_rows.filter(|it| it.epoch_name.is_some()).flat_map(|it| &it.cells);
-        let is_needed = self.highlights.is_static
-            && !self.highlights.has_log_table
-            && diagram.meta.service != Service::SingleDecision
-            && diagram.layout.caption.height >= POSITIONS_HEIGHT_MIN
-            && cells.any(|cell| !cell.committed);
-        if !is_needed {
-            return None;
-        }
-        let size = Size::new(18.0, 13.0);
-        let entry = |class, text: &Phrase<0>| {
-            let swatch = Shape::rect("", Area::around(Point::default(), size), 3.5);
-            let swatch = Label { shape: Shape::group(class).with(swatch), size };
-            let text = Label::text("remark", Font::LABEL, text.as_str(diagram.options.language));
-            Label::join(true, &[swatch, text])
-        };
-        let entries = [
-            entry("cell epoch-0 is-committed", &labels::LEGEND_COMMITTED),
-            entry("cell epoch-0", &labels::LEGEND_UNCOMMITTED),
-        ];
-        let (legend, available_area) =
-            (Label::join(true, &entries), diagram.layout.bounds.expanded(-10.0));
-        let at = |left| {
-            Area::at(Point::new(left, available_area.bottom - legend.size.height), legend.size)
-        };
-        let mut corners =
-            [available_area.left, available_area.right - legend.size.width].into_iter().map(at);
-        let area = corners.find(|area| self.placement.claim(Owner::Legend, &[*area]))?;
-        Some(legend.centered_in(area, Point::default()))
-    }
-
     /// Renders one frame of the diagram that was last passed to [`Self::update`].
     #[must_use]
     pub fn shape(&self, diagram: &ClusterDiagram, frame: &Frame) -> Shape {
@@ -159,22 +136,66 @@ impl ClusterDrawing {
             {
                 shape.push(participant::timer(node, *left, &diagram.layout));
             }
-            if let Some((node, Some(area))) = diagram.nodes.get(index).zip(self.leases.get(index))
+            if let Some((node, caption)) = diagram.nodes.get(index).zip(self.captions.get(index))
+                && let Some(area) = caption.area_of(Detail::Lease)
                 && let Some(lease) = node.lease_at(frame.time)
             {
                 shape.push(
-                    participant::lease(lease, diagram.options.language).centered_in(*area, node.at),
+                    participant::lease(lease, diagram.options.language).centered_in(area, node.at),
                 );
             }
             nodes.push(shape);
         }
         let messages = self.messages.layers(diagram, frame, &self.highlights, &self.placement);
-        root.with_all(messages).with(nodes)
+        let marks = self.marks(diagram, &messages);
+        root.with(messages.trails)
+            .with(messages.messages)
+            .with(nodes)
+            .with_all(messages.on_top)
+            .with_all(marks)
+    }
+
+    /// Lists the parts of a frame that a lesson can name.
+    #[must_use]
+    pub fn elements(&self, diagram: &ClusterDiagram, frame: &Frame) -> Vec<Element> {
+        let messages = self.messages.layers(diagram, frame, &self.highlights, &self.placement);
+        self.elements_with(diagram, &messages)
+    }
+
+    fn elements_with(
+        &self,
+        diagram: &ClusterDiagram,
+        messages: &MessageLayers<'_>,
+    ) -> Vec<Element> {
+        let mut elements = fixed_elements(diagram, &self.captions, &self.highlights);
+        elements.extend(messages.areas.iter().map(|(message, area)| {
+            Element::new(
+                self.highlights.element_id(&message.element_name()),
+                *area,
+                message.name.clone(),
+            )
+        }));
+        elements
+    }
+
+    fn marks(&self, diagram: &ClusterDiagram, messages: &MessageLayers<'_>) -> Option<Shape> {
+        let Highlights { marks, subjects, .. } = &self.highlights;
+        if marks.is_empty() && !(1..=MARKED_SUBJECTS_MAX).contains(&subjects.len()) {
+            return None;
+        }
+        let elements = self.elements_with(diagram, messages);
+        if marks.is_empty() {
+            let ids: Vec<_> =
+                subjects.iter().map(|it| self.highlights.element_id(&it.to_string())).collect();
+            return Some(unnumbered_marks(elements.iter().filter(|it| ids.contains(&it.id))));
+        }
+        let obstacles = self.placement.labels().chain(messages.areas.iter().map(|it| it.1));
+        Some(marks_avoiding(&elements, marks, self.placement.bounds, obstacles.collect()))
     }
 
     fn update_labels(&mut self, diagram: &ClusterDiagram) {
         let highlights = &self.highlights;
-        let cells = (!highlights.has_log_table).then_some(self.cells);
+        let cells = self.cells;
         let mut previous_labels = std::mem::take(&mut self.labels).into_iter();
         for node in &diagram.nodes {
             let cached = previous_labels.next().filter(|labels| labels.revision == node.revision);
@@ -199,6 +220,12 @@ impl ClusterDrawing {
         let (layout, highlights) = (&diagram.layout, &self.highlights);
         self.placement =
             Placement::new(diagram.options.insets.inner_area(diagram.options.size).expanded(-1.0));
+        if let Some(legend) = layout.legend {
+            self.placement.bounds.bottom = legend.top;
+        }
+        for area in diagram.arcs.iter().flat_map(|arc| arc.samples()) {
+            self.placement.reserve(Owner::Ring, area);
+        }
         self.participants.clear();
         let mut captions = Vec::new();
         let mut add = |shape, body: Area, is_round, slot, may_move| {
@@ -217,8 +244,8 @@ impl ClusterDrawing {
             let is_selected = highlights.selection == Selection::Node(node.id);
             let may_move = highlights.is_static || is_selected && !layout.has_cell_rows;
             let shape = participant::node(node, diagram, highlights);
-            let is_round = !highlights.subjects.contains(node.id);
-            add(shape, layout.node_body(node.at), is_round, layout.slot(node.id.index()), may_move);
+
+            add(shape, layout.node_body(node.at), true, layout.slot(node.id.index()), may_move);
         }
         for client in &diagram.clients {
             let shape = participant::client(client, layout.client, highlights);
@@ -244,7 +271,8 @@ impl ClusterDrawing {
         for detail in details {
             for is_subject in [true, false] {
                 for node in &diagram.nodes {
-                    if self.highlights.subjects.contains(node.id) == is_subject {
+                    let is_marked = captions[node.id.index()].is_marked;
+                    if (is_marked || self.highlights.subjects.contains(node.id)) == is_subject {
                         self.try_add_detail(diagram, captions, node.id.index(), *detail);
                     }
                 }
@@ -301,6 +329,7 @@ fn cell_style(diagram: &ClusterDiagram) -> CellStyle {
     let two_lines = CellStyle { is_large: true, has_positions, has_two_lines: true };
     let mut cell_rows = diagram.nodes.iter().filter_map(|node| node.cell_row.as_ref());
     if caption.height >= TWO_LINES_HEIGHT_MIN
+        && !diagram.hides(ClusterDetail::Terms)
         && cell_rows.all(|it| {
             it.epoch_name.is_some() && two_lines.cells_fitting(it, caption.width) == it.cells.len()
         })

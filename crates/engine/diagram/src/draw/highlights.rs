@@ -1,6 +1,7 @@
 //! Selection, focus and lesson highlights in the cluster view.
 
-use quorate_core::{NodeId, SortedSet};
+use quorate_core::NodeId;
+use quorate_core::staging::{CLUSTER_PANEL, Highlight, SECOND_RUN};
 use quorate_simulator::{Group, MessageId};
 
 use crate::shape::Shape;
@@ -49,7 +50,7 @@ impl Selection {
     }
 }
 
-/// The elements of the cluster view to emphasize or hide.
+/// The elements of the cluster view to emphasize.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Highlights {
     /// The selected element.
@@ -64,17 +65,26 @@ pub struct Highlights {
     /// labels wherever they fit. Playback uses fixed positions to keep labels from moving between
     /// frames.
     pub is_static: bool,
-    /// True if logs are shown in a separate table and should be omitted from the cluster view.
-    pub has_log_table: bool,
-    /// The messages to hide. A message in this set is shown anyway if a node in `subjects` has just
-    /// sent it.
-    pub hidden_messages: SortedSet<MessageId>,
-    /// The participants that the current lesson step describes. Each is framed with corner
-    /// brackets.
+    /// The numbered highlights of a lesson step.
+    pub marks: Vec<Highlight>,
+    /// True for the second of two side-by-side runs, whose element IDs have a prefix.
+    pub is_second: bool,
+    /// The participants that the current lesson step describes. If the step has no
+    /// [`Self::marks`], they get an unnumbered mark.
     pub subjects: Group,
 }
 
 impl Highlights {
+    /// The full ID of the element with this name, such as `A/cells`.
+    pub(crate) fn element_id(&self, name: &str) -> String {
+        format!("{}{CLUSTER_PANEL}/{name}", if self.is_second { SECOND_RUN } else { "" })
+    }
+
+    /// True if a numbered highlight includes the element with this name.
+    pub(super) fn is_marked(&self, name: &str) -> bool {
+        self.marks.iter().any(|mark| mark.includes(&self.element_id(name)))
+    }
+
     /// Creates the shape group for a selectable element, adding highlight classes to `class`.
     pub(super) fn group(&self, target: Selection, class: &str) -> Shape {
         let is_in = |group: &Group| target.node().is_some_and(|node| group.contains(node));

@@ -1,12 +1,14 @@
 //! Labels that have been measured but not yet positioned: text, rows of cells (such as log
 //! entries) and quorum meters.
 
+use quorate_core::Language;
+
 use crate::cell_row::{CellRowVisual, CellVisual, MeterVisual};
-use crate::class;
 use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::number::push_point;
 use crate::shape::Shape;
+use crate::{class, labels};
 
 /// The line height, and the offset from a line's center to its baseline.
 pub(super) const LINE_HEIGHT: f64 = 14.0;
@@ -47,23 +49,25 @@ impl CellStyle {
         CELL_HEIGHTS[usize::from(self.is_large) + usize::from(self.has_two_lines)]
     }
 
-    fn shows_positions(self, cell_row: &CellRowVisual) -> bool {
-        // Cells that are labeled with a zxid already show their position.
-        let includes_position = |cell: &CellVisual| cell.text.contains('.') && !self.has_two_lines;
+    pub(super) fn shows_positions(self, cell_row: &CellRowVisual) -> bool {
         cell_row.is_by_node
             || self.has_positions
                 && cell_row.epoch_name.is_some()
-                && !cell_row.cells.iter().any(includes_position)
+                && cell_row.position_name.is_some()
     }
 
     /// The text of a cell.
     fn text(self, cell: &CellVisual, cell_row: &CellRowVisual) -> Label {
         let font = Font { is_bold: cell.is_highlighted(), ..Font::LABEL };
+        let heading = |name| match cell_row.position_name {
+            Some(_) => format!("{name} {}", cell.epoch),
+            None => cell.label.clone(),
+        };
         match cell_row.epoch_name.filter(|_| self.has_two_lines && cell.epoch > 0) {
             Some(name) => Label::join(
                 false,
                 &[
-                    Label::text("epoch", Font::LABEL, &format!("{name} {}", cell.epoch)),
+                    Label::text("epoch", Font::LABEL, &heading(name)),
                     Label::text("", Font::LABEL_BOLD, &cell.command),
                 ],
             ),
@@ -130,6 +134,23 @@ impl Label {
         let radius = if size.height > 2.0 * LINE_HEIGHT { 9.0 } else { size.height / 2.0 };
         let frame = Shape::rect(class, Area::around(Point::default(), size), radius);
         Self { shape: Shape::group("boxed").with(frame).with(self.shape), size }
+    }
+
+    /// A box with one line per value of a node's state machine.
+    pub(super) fn values(values: &[String], font: Font, language: Language) -> Self {
+        let mut lines: Vec<_> = values.iter().map(|it| Self::text("", font, it)).collect();
+        if values.is_empty() {
+            lines.push(Self::text(
+                "remark",
+                Font::regular(font.size),
+                labels::NO_DATA.as_str(language),
+            ));
+        }
+        let text = Self::join(false, &lines);
+        let size = Size::new(text.size.width + 1.4 * font.size, text.size.height + 0.7 * font.size);
+        let class = if values.is_empty() { "value-box is-empty" } else { "value-box" };
+        let frame = Shape::rect("", Area::around(Point::default(), size), 6.0);
+        Self { shape: Shape::group(class).with(frame).with(text.shape), size }
     }
 
     /// Draws the end of a row, with as many cells as fit in `width`.

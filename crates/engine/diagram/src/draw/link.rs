@@ -2,14 +2,16 @@
 //! nodes.
 
 use quorate_core::NodeId;
+use quorate_core::staging::ClusterDetail;
 
 use super::{Highlights, Selection};
 use crate::class::{self, TONES};
 use crate::cluster::{ClusterDiagram, LinkState, LinkVisual};
 use crate::geometry::{Area, Size};
-use crate::number::{Coordinate, push_line};
+use crate::number::{Coordinate, push_line, push_point};
 use crate::placement::Placement;
 use crate::shape::Shape;
+use crate::token_ring::RingArc;
 
 const DOT_SPACING: f64 = 6.0;
 
@@ -17,10 +19,9 @@ const DOT_SPACING: f64 = 6.0;
 pub(super) fn links(diagram: &ClusterDiagram, highlights: &Highlights) -> Shape {
     let mut layer = Shape::group("links");
     for visual in &diagram.links {
-        let is_leader =
-            |node: NodeId| diagram.nodes.get(node.index()).is_some_and(|it| it.is_leader);
-        layer.push(link(visual, is_leader(visual.from) || is_leader(visual.to), highlights));
+        layer.push(link(visual, diagram, highlights));
     }
+    diagram.arcs.iter().for_each(|it| layer.push(arc(it)));
     for (tone, paths) in TONES.into_iter().zip(&diagram.relations) {
         layer.push(Shape::path(&format!("relation {}", class::tone(tone)), &paths.lines));
         layer.push(Shape::path(&format!("relation-head {}", class::tone(tone)), &paths.heads));
@@ -43,8 +44,36 @@ pub(super) fn requests(diagram: &ClusterDiagram, placement: &Placement) -> Shape
     Shape::path("request-line", &dots)
 }
 
-fn link(link: &LinkVisual, has_leader: bool, highlights: &Highlights) -> Shape {
+fn arc(arc: &RingArc) -> Shape {
+    let mut path = String::new();
+    for (command, point) in ['M', 'Q', ' '].into_iter().zip(arc.points) {
+        push_point(&mut path, command, point);
+    }
+    let [_, control, end] = arc.points;
+    let head = Shape::path("ring-head", "M3 0L-9 6V-6Z");
+    Shape::group(if arc.is_installed { "ring-link" } else { "ring-link is-forming" })
+        .with(Shape::path("ring-line", &path))
+        .with(rotated(head, control.direction(end).degrees()).at(end))
+}
+
+/// True if an intact link appears only when it is hovered or selected.
+fn is_hidden(link: &LinkVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> bool {
+    let is_used = |(from, to): (NodeId, NodeId)| {
+        let mut messages = diagram.messages.iter().filter(|it| it.arc.is_none());
+        messages.any(|it| (it.id.from, it.id.to) == (from, to))
+            || highlights.is_marked(&format!("{from}-{to}"))
+    };
+    (diagram.layout.arrangement.is_ring || diagram.hides(ClusterDetail::Links))
+        && ![(link.from, link.to), (link.to, link.from)].into_iter().any(is_used)
+}
+
+fn link(link: &LinkVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> Shape {
+    let is_leader = |node: NodeId| diagram.nodes.get(node.index()).is_some_and(|it| it.is_leader);
+    let has_leader = is_leader(link.from) || is_leader(link.to);
     let (class, icon) = match link.state {
+        LinkState::Intact if is_hidden(link, diagram, highlights) => {
+            ("link is-sound is-idle", None)
+        }
         LinkState::Partitioned => ("link is-partitioned", None),
         LinkState::Intact if has_leader => ("link is-sound has-leader", None),
         LinkState::Intact => ("link is-sound", None),

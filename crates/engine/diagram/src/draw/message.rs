@@ -2,6 +2,7 @@
 //! pill (a rounded label).
 
 use quorate_core::Tone;
+use quorate_core::staging::ClusterDetail;
 
 use super::label::Label;
 use super::link::rotated;
@@ -31,6 +32,11 @@ const OFFSETS: [f64; 11] = [0.0, 13.0, -13.0, 26.0, -26.0, 44.0, -44.0, 62.0, -6
 const NEAR_OFFSETS: usize = 3;
 /// An arrowhead with its tip at the origin.
 const HEAD: &str = "M0 0L-12 5.5L-10 0L-12-5.5Z";
+/// A token, centered on the origin.
+const TOKEN: &str = "M0-10L10 0L0 10L-10 0Z";
+/// The maximum distance from a stationary label to its message. A marked label may go farther.
+const LABEL_REACH: f64 = 48.0;
+const MARKED_LABEL_REACH: f64 = 200.0;
 /// The disk icon, a cylinder.
 const DISK: &str = "M-4 -3a4 2 0 0 0 8 0a4 2 0 0 0-8 0v6a4 2 0 0 0 8 0v-6";
 
@@ -49,6 +55,27 @@ struct CachedMessage {
     /// The alternative pills for this message. The first shows the full label. If the label
     /// includes details, a second pill shows only the message name.
     pills: Vec<Pill>,
+    /// True if a lesson step names the message.
+    is_marked: bool,
+}
+
+/// A message with its pill.
+struct Labeled {
+    shape: Shape,
+    /// The pill's bounds.
+    area: Area,
+    /// True if the pill found no free space and is drawn over the nodes.
+    is_on_top: bool,
+}
+
+/// The messages of one frame.
+pub(super) struct MessageLayers<'a> {
+    pub(super) trails: Shape,
+    pub(super) messages: Shape,
+    /// The messages to draw over the nodes.
+    pub(super) on_top: Vec<Shape>,
+    /// The bounds of each visible message's pill, or of its arrowhead if it has no pill.
+    pub(super) areas: Vec<(&'a MessageVisual, Area)>,
 }
 
 struct Pill {
@@ -69,25 +96,35 @@ impl CachedMessage {
             let shape = highlights.group(Selection::Message(message.id), &class);
             shape.set("data-message", &message.id.to_string())
         };
-        let arrowhead = group
-            .with_accessible_name(&message.name)
-            .with(rotated(Shape::path("head", HEAD), message.angle));
-        let mut cached = Self { visual: message.clone(), arrowhead, pills: Vec::new() };
+        let head = match message.arc {
+            Some(_) => Shape::path("head is-token", TOKEN),
+            None => rotated(Shape::path("head", HEAD), message.angle),
+        };
+        let arrowhead = group.with_accessible_name(&message.name).with(head);
+        let is_marked =
+            !highlights.marks.is_empty() && highlights.is_marked(&message.element_name());
+        let mut cached = Self { visual: message.clone(), arrowhead, pills: Vec::new(), is_marked };
         if has_pills(diagram, highlights) {
             let (name, details) = split_label(&message.label);
             let dropped = labels::DROPPED.as_str(diagram.options.language);
-            let details = if message.is_blocked_by_partition { dropped } else { details };
-            cached.add_pill(name, details);
-            if !details.is_empty() {
-                cached.add_pill(name, "");
+            let details =
+                if message.is_blocked_by_partition || message.is_gone { dropped } else { details };
+            let has_disk = message.is_unsent() && !diagram.hides(ClusterDetail::Notes);
+            cached.add_pill(name, details, has_disk);
+            if !details.is_empty() && !is_marked {
+                cached.add_pill(name, "", has_disk);
             }
         }
         cached
     }
 
-    fn add_pill(&mut self, name: &str, details: &str) {
+    fn add_pill(&mut self, name: &str, details: &str, has_disk: bool) {
         let mut name = Label::text("message-label", Font::LABEL_BOLD, name);
-        if self.visual.is_unsent() {
+        if self.visual.arc.is_some() {
+            let shape = Shape::path("token-icon", "M0-5L5 0L0 5L-5 0Z");
+            name = Label::join(true, &[Label { shape, size: Size::new(8.0, 10.0) }, name]);
+        }
+        if has_disk {
             let disk = Label { shape: Shape::path("disk", DISK), size: Size::new(8.0, 10.0) };
             name = Label::join(true, &[name, disk]);
         }
@@ -105,7 +142,7 @@ impl CachedMessage {
 
     /// Returns the message's shape with a pill directly behind the arrowhead, or `None` if that
     /// space is occupied.
-    fn with_pill(&self, at: Point, owner: Owner, placement: &mut Placement) -> Option<Shape> {
+    fn with_pill(&self, at: Point, owner: Owner, placement: &mut Placement) -> Option<Labeled> {
         // Use the short pill only on links that are too short for the full pill. The choice depends
         // only on the link, because switching pills in flight would cause flicker.
         let length = self.visual.origin.distance(self.visual.end) * self.visual.stop_fraction;
@@ -116,7 +153,65 @@ impl CachedMessage {
             .or(self.pills.last())?;
         let area =
             Area::around(at.translated(self.forward(), -pill.center_offset), pill.label.size);
-        placement.claim(owner, &[area]).then(|| pill.shape.clone())
+        placement.claim(owner, &[area]).then(|| Labeled {
+            shape: pill.shape.clone(),
+            area,
+            is_on_top: false,
+        })
+    }
+
+    /// True if the path is too short for a pill to travel along it.
+    fn is_cramped(&self) -> bool {
+        let length = self.visual.origin.distance(self.visual.end) * self.visual.stop_fraction;
+        self.pills.iter().all(|pill| 3.5 * pill.center_offset >= length)
+    }
+
+    /// Places a stationary pill near the middle of the path, or in the center of a token's ring.
+    fn park(
+        &self,
+        at: Point,
+        reach: f64,
+        owner: Owner,
+        placement: &mut Placement,
+    ) -> Option<Labeled> {
+        let center = self.visual.arc.map_or(self.middle(), |arc| arc.center);
+        self.pills.iter().find_map(|pill| {
+            let area = placement.claim_near(owner, center, self.footprint(pill), reach)?;
+            Some(self.labeled(pill, area.center(), at))
+        })
+    }
+
+    /// Places the pill in the middle of the path, whatever it covers.
+    fn force(&self, at: Point, bounds: Area) -> Option<Labeled> {
+        let pill = self.pills.first()?;
+        let Size { width, height } = self.footprint(pill);
+        let x = self.middle().x.min(bounds.right - width / 2.0).max(bounds.left + width / 2.0);
+        let y = self.middle().y.min(bounds.bottom - height / 2.0).max(bounds.top + height / 2.0);
+        Some(Labeled { is_on_top: true, ..self.labeled(pill, Point::new(x, y), at) })
+    }
+
+    fn middle(&self) -> Point {
+        self.visual.origin.lerp(self.visual.at(self.visual.stop_fraction), 0.5)
+    }
+
+    /// The size of a pill, including the space for its mark.
+    fn footprint(&self, pill: &Pill) -> Size {
+        let margin = if self.is_marked { 6.0 } else { 2.0 };
+        Size::new(pill.label.size.width + margin, pill.label.size.height + margin)
+    }
+
+    /// Draws the message at `at` with its pill at `center`. A pill beside the path is tied to the
+    /// arrowhead, so that it cannot be mistaken for a message on another link.
+    fn labeled(&self, pill: &Pill, center: Point, at: Point) -> Labeled {
+        let area = Area::around(center, pill.label.size);
+        let mut shape = self.arrowhead.clone();
+        if self.visual.arc.is_none()
+            && !area.expanded(-3.0).is_crossed_by(self.visual.origin, self.visual.end)
+        {
+            let head = Point::default().translated(self.forward(), -8.0);
+            shape.push(Shape::line("tether", head, center.relative_to(at)));
+        }
+        Labeled { shape: shape.with(pill.label.centered_in(area, at)), area, is_on_top: false }
     }
 
     /// Points on the message's path, nearest to `at` first.
@@ -139,7 +234,7 @@ impl CachedMessage {
         offsets: &[f64],
         owner: Owner,
         placement: &mut Placement,
-    ) -> Option<Shape> {
+    ) -> Option<Labeled> {
         let forward = self.forward();
         for pill in &self.pills {
             for &offset in offsets {
@@ -147,18 +242,14 @@ impl CachedMessage {
                     let center = tip
                         .translated(forward, -pill.center_offset)
                         .translated(forward.right(), offset);
-                    let areas = [
-                        Area::around(center, pill.label.size).expanded(1.0),
-                        head_area(tip, forward),
-                    ];
+                    let areas =
+                        [Area::around(center, self.footprint(pill)), head_area(tip, forward)];
                     if forward.dot(center.relative_to(self.visual.origin))
                         > -CANDIDATE_SPACING - offset.abs()
                         && placement.claim(owner, &areas)
                     {
                         *at = if self.visual.is_blocked_by_partition { *at } else { tip };
-                        return Some(
-                            self.arrowhead.clone().with(pill.label.centered_in(areas[0], *at)),
-                        );
+                        return Some(self.labeled(pill, center, *at));
                     }
                 }
             }
@@ -171,6 +262,7 @@ impl CachedMessage {
 /// messages are in flight.
 fn has_pills(diagram: &ClusterDiagram, highlights: &Highlights) -> bool {
     diagram.density == Density::Pills
+        || !highlights.marks.is_empty()
         || highlights.is_static && diagram.layout.detail >= DetailLevel::Headline
 }
 
@@ -210,22 +302,29 @@ impl MessageDrawing {
         frame: &Frame,
         highlights: &Highlights,
         placement: &Placement,
-    ) -> [Shape; 2] {
+    ) -> MessageLayers<'_> {
         let mut placement = placement.clone();
         let all = self.cached.iter().zip(frame.messages.iter().copied());
         let mut shown: Vec<VisibleMessage<'_>> = all
             .filter(|(it, position)| {
-                position.opacity > 0.0 && is_shown(&it.visual, diagram, highlights)
+                // A static view also shows where a message was lost.
+                position.opacity > 0.0 || highlights.is_static && frame.time >= it.visual.sent
             })
             .map(|(it, position)| (it, position, None))
             .collect();
         if self.has_pills {
             add_pills(&mut shown, diagram, highlights, &mut placement);
         }
-        let (mut trails, mut messages) = (Shape::group("trails"), Shape::group("messages"));
+        let mut layers = MessageLayers {
+            trails: Shape::group("trails"),
+            messages: Shape::group("messages"),
+            on_top: Vec::new(),
+            areas: Vec::new(),
+        };
         for (index, (message, mut position, shape)) in shown.into_iter().enumerate() {
             let (visual, forward) = (&message.visual, message.forward());
-            let is_stationary = highlights.is_static || visual.is_waiting();
+            let is_stationary =
+                (highlights.is_static || visual.is_waiting()) && visual.arc.is_none();
             if is_stationary && shape.is_none() && !visual.is_blocked_by_partition {
                 let is_free = |tip: &Point| {
                     placement.claim(Owner::Message(index), &[head_area(*tip, forward)])
@@ -242,22 +341,35 @@ impl MessageDrawing {
             };
             if (diagram.density == Density::Pills || shape.is_some())
                 && visual.id.from != visual.id.to
+                && visual.arc.is_none()
             {
                 let class = format!("trail {}{}", class::tone(visual.tone), state_class(visual));
-                trails.push(fade(Shape::line(
+                layers.trails.push(fade(Shape::line(
                     &class,
                     position.trail,
                     position.at.translated(forward, -9.0),
                 )));
             }
-            messages.push(fade(shape.unwrap_or_else(|| message.arrowhead.clone())).at(position.at));
+            let head = head_area(position.at, forward).expanded(5.0);
+            let Labeled { shape, area, is_on_top } = shape.unwrap_or_else(|| Labeled {
+                shape: message.arrowhead.clone(),
+                area: head,
+                is_on_top: false,
+            });
+            layers.areas.push((visual, area));
+            let shape = fade(shape).at(position.at);
+            if is_on_top {
+                layers.on_top.push(shape);
+            } else {
+                layers.messages.push(shape);
+            }
         }
-        [trails, messages]
+        layers
     }
 }
 
 /// A visible message, its position, and its shape if it has a pill.
-type VisibleMessage<'a> = (&'a CachedMessage, MessagePosition, Option<Shape>);
+type VisibleMessage<'a> = (&'a CachedMessage, MessagePosition, Option<Labeled>);
 
 fn add_pills(
     shown: &mut [VisibleMessage<'_>],
@@ -273,6 +385,8 @@ fn add_pills(
             placement.reserve(Owner::Boundary(0), Area::around(position.at, Size::new(16.0, 16.0)));
         }
     }
+    // The messages that a lesson has chosen all deserve a label.
+    let is_directed = diagram.options.staging.messages.is_some();
     let mut labeled: Vec<&MessageVisual> = Vec::new();
     for priority in LabelPriority::ALL {
         for (index, (message, position, shape)) in shown.iter_mut().enumerate() {
@@ -281,7 +395,9 @@ fn add_pills(
             // labels are allowed.
             let is_held = visual.delivery == Delivery::Held;
             let max = if visual.is_waiting() && !is_held { WAITING_LABELS_MAX } else { LABELS_MAX };
-            if labeled.len() >= max || LabelPriority::of(visual, diagram, highlights) != priority {
+            if labeled.len() >= max && !message.is_marked
+                || LabelPriority::of(message, diagram, highlights) != priority
+            {
                 continue;
             }
             let is_repeated = labeled.iter().any(|it| {
@@ -291,33 +407,37 @@ fn add_pills(
             let is_minor = visual.is_blocked_by_partition
                 || visual.tone == Tone::Heartbeat
                 || diagram.density != Density::Pills;
-            *shape = if is_held && is_repeated {
+            *shape = if visual.arc.is_some() {
+                message.park(position.at, 2.0 * LABEL_REACH, owner, placement)
+            } else if message.is_marked {
+                message.slide(&mut position.at, &OFFSETS, owner, placement)
+            } else if is_held && is_repeated {
                 None
             } else if visual.is_waiting() {
                 message.slide(&mut position.at, &OFFSETS[..NEAR_OFFSETS], owner, placement)
+            } else if !highlights.is_static && is_directed && message.is_cramped() {
+                message.park(position.at, LABEL_REACH, owner, placement)
             } else if !highlights.is_static {
                 message.with_pill(position.at, owner, placement)
-            } else if is_repeated && is_minor {
+            } else if is_repeated && is_minor && !is_directed {
                 None
             } else {
-                let is_needed = priority <= LabelPriority::ToSubject && !is_repeated;
+                let is_needed =
+                    (is_directed || priority <= LabelPriority::ToSubject) && !is_repeated;
                 let offsets = if is_needed { &OFFSETS } else { &OFFSETS[..NEAR_OFFSETS] };
                 message.slide(&mut position.at, offsets, owner, placement)
             };
+            if message.is_marked && shape.is_none() {
+                *shape = message
+                    .park(position.at, MARKED_LABEL_REACH, owner, placement)
+                    // One label can stand for all copies of a broadcast.
+                    .or_else(|| {
+                        message.force(position.at, placement.bounds).filter(|_| !is_repeated)
+                    });
+            }
             labeled.extend(shape.is_some().then_some(visual));
         }
     }
-}
-
-/// True if the message is drawn. A static view hides routine messages, except those just sent by a
-/// highlighted participant.
-fn is_shown(message: &MessageVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> bool {
-    let is_routine =
-        highlights.hidden_messages.contains(&message.id) && !message.is_blocked_by_partition;
-    !highlights.is_static
-        || message.is_waiting()
-        || is_just_sent_by_subject(message, diagram, highlights)
-        || !(message.is_unsent() || is_routine)
 }
 
 /// True if a highlighted participant sent the message in the current tick. A tick may contain
@@ -334,7 +454,8 @@ fn is_just_sent_by_subject(
 /// from highest to lowest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum LabelPriority {
-    /// The selected message, or a response that a client is about to receive.
+    Marked,
+    /// The selected message, a token, or a response that a client is about to receive.
     Selected,
     JustSent,
     ToSubject,
@@ -344,7 +465,8 @@ enum LabelPriority {
 }
 
 impl LabelPriority {
-    const ALL: [Self; 6] = [
+    const ALL: [Self; 7] = [
+        Self::Marked,
         Self::Selected,
         Self::JustSent,
         Self::ToSubject,
@@ -353,13 +475,19 @@ impl LabelPriority {
         Self::Routine,
     ];
 
-    fn of(message: &MessageVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> Self {
+    fn of(cached: &CachedMessage, diagram: &ClusterDiagram, highlights: &Highlights) -> Self {
+        let message = &cached.visual;
         let (from, to) = (message.id.from, message.id.to);
         // During playback, the priority must not change from one event to the next.
         let is_new = highlights.is_static
             && (message.cause == diagram.events
                 || is_just_sent_by_subject(message, diagram, highlights));
-        if highlights.selection == Selection::Message(message.id) || is_new && to.is_client() {
+        if cached.is_marked {
+            Self::Marked
+        } else if highlights.selection == Selection::Message(message.id)
+            || message.arc.is_some()
+            || is_new && to.is_client()
+        {
             Self::Selected
         } else if from == to {
             Self::Routine

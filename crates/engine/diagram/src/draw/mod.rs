@@ -4,9 +4,12 @@
 mod caption;
 mod clocks;
 mod cluster;
+mod elements;
+mod grid;
 mod highlights;
 mod history;
 mod label;
+mod legend;
 mod link;
 mod message;
 mod participant;
@@ -16,4 +19,5 @@ mod space_time;
 
 pub use clocks::ClockLabel;
 pub use cluster::ClusterDrawing;
+pub(crate) use grid::grid;
 pub use highlights::{Highlights, Selection};

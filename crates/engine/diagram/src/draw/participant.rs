@@ -13,7 +13,7 @@ use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::layout::{DetailLevel, Layout};
 use crate::node::NodeVisual;
-use crate::number::{Coordinate, push_point};
+use crate::number::Coordinate;
 use crate::shape::Shape;
 use crate::{class, labels};
 
@@ -31,9 +31,6 @@ const PAUSE: &str = "M-3-4V4M3-4V4";
 const PROMPT: &str = "M-13-11L-6-5L-13 1M-2 3H8";
 const ICON_RADIUS: f64 = 40.0;
 pub(super) const LEASE_SIZE: Size = Size::new(96.0, 17.0);
-/// The maximum number of participants that a lesson step highlights with brackets. Above this
-/// limit, the brackets would no longer stand out.
-const FRAMED_SUBJECTS_MAX: usize = 3;
 
 fn group(id: NodeId, class: &str, name: &str, highlights: &Highlights) -> Shape {
     highlights
@@ -45,19 +42,6 @@ fn group(id: NodeId, class: &str, name: &str, highlights: &Highlights) -> Shape 
 fn icon(class: &str, path: &str, scale: f64, at: Point) -> Shape {
     let scale = format!("scale({})", Coordinate(scale));
     Shape::group("").with(Shape::path(class, path).set("transform", &scale)).at(at)
-}
-
-/// Draws corner brackets around a participant that the lesson step highlights.
-fn brackets(id: NodeId, area: Area, highlights: &Highlights) -> Shape {
-    let mut path = String::new();
-    if highlights.subjects.contains(id) && highlights.subjects.len() <= FRAMED_SUBJECTS_MAX {
-        for corner in area.corners() {
-            push_point(&mut path, 'M', Point::new(corner.x, corner.y * 0.62));
-            push_point(&mut path, 'L', corner);
-            push_point(&mut path, 'L', Point::new(corner.x * 0.62, corner.y));
-        }
-    }
-    Shape::path("spotlight", &path)
 }
 
 /// Renders a client as a laptop, without its caption.
@@ -72,7 +56,6 @@ pub(super) fn client(client: &ClientVisual, size: Size, highlights: &Highlights)
         .with(Shape::rect("body", screen, 4.0 * unit))
         .with(Shape::rect("base", Area { top: area.bottom - 5.0 * unit, ..area }, 2.5 * unit))
         .with(icon("prompt", PROMPT, unit, Point::default()))
-        .with(brackets(client.id, area.expanded(4.0), highlights))
 }
 
 /// The alternative versions of a client's caption, in priority order. The caption shows the
@@ -124,7 +107,6 @@ pub(super) fn node(node: &NodeVisual, diagram: &ClusterDiagram, highlights: &Hig
     let name = node.name.replacen(&node.label, &role, 1);
     let mut shape = group(node.id, &class.join(" "), &name, highlights).at(node.at);
     shape.push(Shape::circle("halo", layout.outer_radius() + 2.0));
-    shape.push(brackets(node.id, layout.node_body(Point::default()), highlights));
     if node.is_crowned() {
         shape.push(Shape::circle("glow", layout.outer_radius()));
     }

@@ -1,6 +1,8 @@
 //! Renders a network partition. Each side is a tinted, labeled region, and each boundary between
 //! regions is drawn as a brick wall.
 
+use quorate_core::staging::ClusterDetail;
+
 use super::label::Label;
 use crate::cluster::ClusterDiagram;
 use crate::font::Font;
@@ -46,7 +48,9 @@ pub(super) fn regions(diagram: &ClusterDiagram, placement: &mut Placement) -> (S
         let tone = class::tone(region.tone);
         regions
             .push(Shape::path(&format!("region {tone}"), &rounded_polygon_path(&region.outline)));
-        if let Some(title) = title(region, Owner::Region(index), diagram, placement) {
+        if !diagram.hides(ClusterDetail::Notes)
+            && let Some(title) = title(region, Owner::Region(index), diagram, placement)
+        {
             let name = format!("{}, {}", region.title, region.progress_label);
             titles.push(
                 title.set("class", &format!("region-title {tone}")).with_accessible_name(&name),
@@ -89,10 +93,7 @@ fn title(
         vec![heading.clone(), first, second],
         vec![heading],
     ];
-    let edges = || region.outline.iter().zip(region.outline.iter().cycle().skip(1));
-    let is_inside = |corner: &Point| {
-        edges().all(|(from, to)| from.direction(*to).right().dot(corner.relative_to(*from)) > 6.0)
-    };
+    let is_inside = |corner: &Point| region.contains(*corner, 6.0);
     let is_left = region.outline.iter().any(|corner| corner.x <= bounds.left + 1.0);
     for lines in variants {
         let size = Label::join(false, &lines).size;

@@ -71,6 +71,8 @@ pub struct Client {
     pub(crate) pending: Option<PendingRequest>,
     /// The presumed leader.
     leader_hint: Option<NodeId>,
+    /// The node that handled the latest completed request.
+    last_server: Option<NodeId>,
     /// The last node at which a request timed out. The client ignores redirects to this node,
     /// because it may be a deposed leader that its followers still recognize.
     last_timed_out: Option<NodeId>,
@@ -136,6 +138,7 @@ impl Client {
             sequence: 0,
             pending: None,
             leader_hint: None,
+            last_server: None,
             last_timed_out: None,
             attempts: Attempts::default(),
             backlog: Vec::new(),
@@ -175,6 +178,12 @@ impl Client {
     #[must_use]
     pub const fn leader_hint(&self) -> Option<NodeId> {
         self.leader_hint
+    }
+
+    /// The node that is handling the pending request, or else the one that handled the last.
+    #[must_use]
+    pub fn server(&self) -> Option<NodeId> {
+        self.pending_request().map(|(_, node)| node).or(self.last_server)
     }
 
     /// The number of requests that are queued behind the pending one and have not been sent.
@@ -266,6 +275,7 @@ impl Client {
                 });
             }
             Outcome::Done(_) | Outcome::Rejected => {
+                self.last_server = Some(pending.to);
                 if !pending.pinned {
                     (self.leader_hint, self.last_timed_out) = (Some(pending.to), None);
                 }

@@ -49,6 +49,7 @@ phrases! {
     STATE_REORGANIZATION = "Reorganization", "Reorganization（重组）";
     STATE_NORMAL = "Normal", "Normal（正常）";
     FIELD_COORDINATOR = "Coordinator", "协调者";
+    CELL_CAPTION = "coordinators so far, oldest first", "历任协调者（从早到晚）";
     COORDINATOR_HISTORY = "Coordinator history", "历任协调者";
     INDEX = "Index", "序号";
 

@@ -46,6 +46,7 @@ impl Inspect<()> for Bully {
                 coordinator.map_or(Value::Nothing, Value::Node),
             ),
         ];
+        view.cell_caption = Some(&texts::CELL_CAPTION);
         view.cell_rows.push(history_row(self));
         view.meter = meter(self);
         let follows = coordinator.filter(|coordinator| *coordinator != self.me);

@@ -44,6 +44,7 @@ quorate_core::phrases! {
     CHANGE = "Balance change", "余额变动";
     STATE = "State", "状态";
     UNCERTAIN_PEERS = "Uncertain peers", "同样不知道结果的节点";
+    CELL_CAPTION = "participants' votes known to each node", "各节点已知的参与者投票";
     VOTES = "Votes", "投票";
     VOTE = "vote", "投票";
     LOG = "Transaction log", "事务日志";

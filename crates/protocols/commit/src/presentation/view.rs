@@ -82,6 +82,8 @@ fn site<V: Variant>(site: &Site<V>, disk: &Disk<V::Record>) -> NodeView {
     let entry = disk.entry(displayed_transaction(disk));
     let state = state::<V>(&entry);
     view.fields.push(Field::durable(&texts::BALANCE, Value::Number(disk.balance)));
+    view.store = Some(vec![Value::Text(view.headline)]);
+    view.cell_caption = Some(&texts::CELL_CAPTION);
     view.cell_rows = vec![votes_row(site, disk), log_row::<V>(disk)];
     view.meter = site.variant.tally().map(QuorumTracker::meter);
     if disk.owner == Some(COORDINATOR) {

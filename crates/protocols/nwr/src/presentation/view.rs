@@ -47,6 +47,7 @@ impl Inspect<Disk> for Nwr {
 
 fn node(node: &Nwr, disk: &Disk) -> NodeView {
     let mut view = NodeView::new(node.summary(disk), headline(disk));
+    view.store = Some(vec![Value::Text(view.headline)]);
     let operations = node.requests.iter().map(|it| Value::Operation(it.command.operation));
     view.fields.push(Field::volatile(&texts::ACTIVE_REQUESTS, Value::List(operations.collect())));
     view.cell_rows.push(data_row(disk));

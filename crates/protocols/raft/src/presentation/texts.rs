@@ -277,7 +277,11 @@ phrases! {
     KNOWN_LEADER = "leader", "Leader";
     VOTES = "votes", "得票";
     PRE_VOTES = "pre-votes", "PreVote 票数";
-    COPIES(index) = "copies of #{index}", "#{index} 的副本";
+    COPIES(index) = "disks have #{index}", "#{index} 已落盘";
+    VOTERS_IN_LOG(voters) = "their logs list voters {voters}", "其日志中的投票成员：{voters}";
+    JOINT_VOTERS_IN_LOG(old, new) =
+        "their logs list voters {old} + {new}", "其日志中的投票成员：{old} + {new}";
+    MEMBERSHIP_CHANGE = "± membership change", "± 成员变更";
     LOG = "Log", "日志";
     INDEX = "index", "索引";
     COMMAND = "command", "命令";

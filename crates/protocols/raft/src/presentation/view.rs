@@ -106,7 +106,7 @@ impl Inspect<Disk> for Raft {
             // one group.
             let digits = all_voters.map(|voter| voter.index() as u64 + 1);
             let id = digits.fold(0, |id: u64, digit| id.wrapping_mul(131).wrapping_add(digit));
-            view.group = Some(NodeGroup { id, label: voters(latest) });
+            view.group = Some(NodeGroup { id, label: group_label(latest) });
         }
         let incoming_badge = self
             .incoming_snapshot
@@ -116,6 +116,7 @@ impl Inspect<Disk> for Raft {
             disk.snapshot.as_ref().map(|it| texts::SNAPSHOT_BADGE.with([it.last.index.into()]));
         view.badge = incoming_badge.or(own_progress);
         view.cell_rows.push(log_row(disk, self.commit_index, durable_index));
+        view.set_store(self.state_machine.store().iter());
         view.tables.push(store_table(self));
         view.tables.push(sessions_table(self));
         view
@@ -163,6 +164,16 @@ pub(crate) fn voters(configuration: &Configuration) -> Text {
         texts::JOINT_VOTERS.with([old_voters.into(), voters.into()])
     } else {
         texts::VOTER_LIST.with([voters.into()])
+    }
+}
+
+/// Names the servers that use a configuration, which need not be all of its voters.
+fn group_label(configuration: &Configuration) -> Text {
+    let Configuration { voters, old_voters, .. } = *configuration;
+    if configuration.is_joint() {
+        texts::JOINT_VOTERS_IN_LOG.with([old_voters.into(), voters.into()])
+    } else {
+        texts::VOTERS_IN_LOG.with([voters.into()])
     }
 }
 
@@ -283,6 +294,8 @@ fn log_row(disk: &Disk, commit: u64, durable_index: u64) -> CellRow {
         committed: index <= commit,
         durable: index <= durable_index,
         label: matches!(entry.content, Payload::Configuration(_)).then_some(Argument::Literal("±")),
+        legend: matches!(entry.content, Payload::Configuration(_))
+            .then_some(&texts::MEMBERSHIP_CHANGE),
         ..Cell::new(Position::Number(index), entry.term, format_payload(entry))
     };
     CellRow {

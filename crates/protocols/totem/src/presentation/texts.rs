@@ -81,12 +81,12 @@ phrases! {
     FORWARDS_TO(node) = "forwards the token to {node}", "把令牌传给 {node}";
 
     VISITS = "Recent token visits", "最近的令牌传递记录";
+    CELL_CAPTION = "messages by sequence number", "消息（按序号）";
     MESSAGES = "Messages", "消息";
-    CELL_SAFE =
-        "delivered and safe: every member has received it", "已交付，且确定所有成员均已收到";
-    CELL_DELIVERED = "delivered in agreed order", "已按 Agreed 顺序交付";
-    CELL_UNDELIVERED = "received, but not yet deliverable", "已收到，但还不能交付";
-    CELL_MISSING = "missing: lost or still in flight", "未收到：已丢失或仍在传输中";
+    CELL_SAFE = "safe: every member has it", "Safe：所有成员均已收到";
+    CELL_DELIVERED = "delivered (agreed)", "已交付（Agreed）";
+    CELL_UNDELIVERED = "not yet deliverable", "还不能交付";
+    CELL_MISSING = "not received", "未收到";
     TOKEN_SEQ = "token_seq", "token_seq";
     SENT = "sent", "新发送";
     RETRANSMITTED = "retransmitted", "重传";
@@ -105,6 +105,9 @@ phrases! {
 
     LABEL_REGULAR(number, operation) = "Msg #{number} {operation}", "Msg #{number} {operation}";
     LABEL_RECOVERED(number) = "Recovered #{number}", "Recovered #{number}";
+    LABEL_TOKEN_RTR(seq, aru, first, more) =
+        "Token seq {seq}, aru {aru}, rtr {first}{more}",
+        "Token seq {seq}, aru {aru}, rtr {first}{more}";
     LABEL_TOKEN(seq, aru) = "Token seq {seq}, aru {aru}", "Token seq {seq}, aru {aru}";
     LABEL_JOIN(members) = "Join {members}", "Join {members}";
     LABEL_COMMIT(members) = "Commit token {members}", "Commit Token {members}";

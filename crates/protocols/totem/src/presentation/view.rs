@@ -1,9 +1,10 @@
 //! Builds the node and message views for the UI.
 
+use quorate_core::diagrams::Note;
 use quorate_core::{
     Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, MessageView, Meter, NodeGroup,
-    NodeId, NodeSet, NodeView, Parameters, Position, Relation, Role, Row, Shape, Summary, Table,
-    Tone, Value,
+    NodeId, NodeSet, NodeView, Parameters, Position, Relation, RingMember, Role, Row, RuleFired,
+    Shape, Summary, Table, Tone, Value,
 };
 
 use crate::disk::Disk;
@@ -39,6 +40,10 @@ impl Inspect<Disk> for Totem {
         Summary { role, epoch: self.ring.id.number }
     }
 
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        super::diagrams::note(self, fired)
+    }
+
     fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {
         let ring = &self.ring;
         let headline = texts::STATUS_ARU.with([ring.aru.into()]);
@@ -62,9 +67,7 @@ impl Inspect<Disk> for Totem {
             view.fields.push(Field::volatile(&texts::OBLIGATION_SET, nodes(self.obligation_set)));
         }
         match &self.phase {
-            Phase::Operational => {
-                view.token = Some(ring.token_seq).filter(|seq| *seq > 0 && !self.has_left);
-            }
+            Phase::Operational => {}
             Phase::Gather { agreed } => {
                 view.fields.extend([
                     Field::volatile(&texts::PROC_SET, nodes(self.proc_set)),
@@ -86,6 +89,7 @@ impl Inspect<Disk> for Totem {
             }
             Phase::Recovery(recovery) => view.fields.extend(recovery_fields(recovery)),
         }
+        view.cell_caption = Some(&texts::CELL_CAPTION);
         view.cell_rows = vec![message_row(self)];
         view.group = Some(NodeGroup {
             id: ring.id.code(),
@@ -93,6 +97,12 @@ impl Inspect<Disk> for Totem {
         });
         view.tables = vec![visits(&self.visits), store_table(self)];
         view.relations = successor_relation(self).into_iter().collect();
+        view.ring = Some(RingMember {
+            successor: view.relations.first().map(|it| it.to).filter(|_| !self.has_left),
+            is_installed: matches!(self.phase, Phase::Operational),
+            tokens: &["token", "commit"],
+        });
+        view.set_store(self.store.iter());
         view
     }
 
@@ -100,6 +110,7 @@ impl Inspect<Disk> for Totem {
         let summary = Summary { role: &GATHER, epoch: disk.ring_number };
         let mut view = NodeView::new(summary, texts::STATUS_RING.with([disk.ring_number.into()]));
         view.fields = vec![Field::durable(&texts::RING_NUMBER, Value::Epoch(disk.ring_number))];
+        view.ring = Some(RingMember { successor: None, is_installed: false, tokens: &[] });
         view
     }
 }
@@ -123,17 +134,18 @@ fn recovery_fields(recovery: &Recovery) -> [Field; 3] {
 
 /// Returns the edge from this processor to its successor in the ring.
 fn successor_relation(node: &Totem) -> Option<Relation> {
-    let ring = match &node.phase {
-        Phase::Operational => &node.ring,
-        Phase::Recovery(recovery) => &recovery.ring,
-        Phase::Gather { .. } | Phase::Commit { .. } => return None,
+    let members = match &node.phase {
+        Phase::Operational => node.ring.members,
+        Phase::Recovery(recovery) => recovery.ring.members,
+        Phase::Commit { members, .. } => *members,
+        Phase::Gather { .. } => return None,
     };
-    let to = ring.next_member(node.me);
+    let to = members.iter().find(|it| *it > node.me).or(members.iter().next())?;
     (to != node.me).then(|| Relation {
         to,
         text: texts::FORWARDS_TO.with([to.into()]),
         tone: Tone::Leader,
-        has_arrow: true,
+        has_arrow: false,
     })
 }
 
@@ -263,7 +275,12 @@ fn regular_fields(regular: &RegularMessage, ring: RingId) -> Vec<Field> {
 
 fn token_view(token: &Token) -> MessageView {
     let node_or_none = |node: Option<NodeId>| node.map_or(Value::Nothing, Value::Node);
-    let label = texts::LABEL_TOKEN.with([token.seq.into(), token.aru.into()]);
+    let [seq, aru] = [token.seq.into(), token.aru.into()];
+    let label = match token.rtr[..] {
+        [] => texts::LABEL_TOKEN.with([seq, aru]),
+        [only] => texts::LABEL_TOKEN_RTR.with([seq, aru, only.into(), "".into()]),
+        [first, ..] => texts::LABEL_TOKEN_RTR.with([seq, aru, first.into(), "…".into()]),
+    };
     MessageView {
         label,
         fields: vec![

@@ -4,9 +4,9 @@ use quorate_core::phrases;
 
 phrases! {
     DISK_NOTATION =
-        "The epoch of each transaction, separated by hyphens (the example has zxids 1.1, 1.2 and \
-         2.1). Append _aN to set acceptedEpoch and _cN to set currentEpoch",
-        "依次写出各事务的 epoch，用 - 分隔（此例的 zxid 为 1.1、1.2 和 2.1）。用 _aN 指定 \
+        "The epoch of each transaction, separated by hyphens (the example has zxids 1:1, 1:2 and \
+         2:1). Append _aN to set acceptedEpoch and _cN to set currentEpoch",
+        "依次写出各事务的 epoch，用 - 分隔（此例的 zxid 为 1:1、1:2 和 2:1）。用 _aN 指定 \
          acceptedEpoch，用 _cN 指定 currentEpoch";
     TITLE = "ZAB", "ZAB";
 
@@ -59,6 +59,7 @@ phrases! {
 
     // Node view.
     STATUS_LOOKING(leader) = "votes for {leader}", "投给 {leader}";
+    ZXID_VALUE(zxid) = "{zxid}", "{zxid}";
     STATUS_EPOCH(epoch) = "epoch {epoch}", "epoch {epoch}";
     VOTES_FOR_RELATION(node) = "votes for {node}", "投票给 {node}";
     FOLLOWS_RELATION(node) = "follows {node}", "跟随 {node}";

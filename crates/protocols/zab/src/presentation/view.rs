@@ -93,6 +93,7 @@ impl Inspect<Disk> for Zab {
             }
         }
         view.cell_rows.push(log(&disk.log, self.applied_slot, first_unpersisted_zxid));
+        view.set_store(self.state_machine.store().iter());
         view.tables.push(store_table(self));
         view
     }

@@ -2,7 +2,8 @@
 //! the rendered shapes, not the areas that the layout reserved for them.
 
 use quorate_core::Language;
-use quorate_diagram::{AttributeValue, Font, Point, Shape, Size};
+use quorate_core::staging::{CLUSTER_PANEL, ClusterDetail};
+use quorate_diagram::{AttributeValue, ClusterDiagram, ClusterOptions, Font, Point, Shape, Size};
 
 use super::{StepContext, check_every_step};
 
@@ -14,11 +15,11 @@ const DESCENT: f64 = 0.24;
 /// In clusters up to this size, a highlighted node must always show its role.
 const SMALL_CLUSTER_MAX: usize = 5;
 
-/// The space that the lesson card and toolbars leave for the cluster view, in SVG units.
+/// The space that the rest of the page leaves for the cluster view, in SVG units.
 struct Screen {
     name: &'static str,
     single_view: Size,
-    beside_logs: Size,
+    supporting_panel: Size,
     side_by_side: Size,
 }
 
@@ -26,25 +27,25 @@ const SCREENS: [Screen; 4] = [
     Screen {
         name: "1280 × 800",
         single_view: Size::new(838.0, 549.0),
-        beside_logs: Size::new(533.0, 484.0),
+        supporting_panel: Size::new(400.0, 280.0),
         side_by_side: Size::new(640.0, 400.0),
     },
     Screen {
         name: "1024 × 768",
         single_view: Size::new(684.0, 583.0),
-        beside_logs: Size::new(427.0, 452.0),
+        supporting_panel: Size::new(427.0, 452.0),
         side_by_side: Size::new(512.0, 368.0),
     },
     Screen {
         name: "390 × 844",
         single_view: Size::new(390.0, 452.0),
-        beside_logs: Size::new(390.0, 220.0),
+        supporting_panel: Size::new(390.0, 220.0),
         side_by_side: Size::new(390.0, 220.0),
     },
     Screen {
         name: "a 1024 × 768 slide",
         single_view: Size::new(430.0, 502.0),
-        beside_logs: Size::new(430.0, 292.0),
+        supporting_panel: Size::new(430.0, 292.0),
         side_by_side: Size::new(341.0, 330.0),
     },
 ];
@@ -99,7 +100,9 @@ fn collect_text_boxes<'a>(
 
 /// Returns the label layout problems in one cluster view.
 fn problems(context: &StepContext<'_>, side: usize, size: Size, language: Language) -> Vec<String> {
-    let diagram = context.diagram(&context.worlds[side], size, language);
+    let staging = context.lesson.staging(context.timed_step.step.index);
+    let options = ClusterOptions { staging, ..context.options(size, language) };
+    let diagram = ClusterDiagram::new(&context.worlds[side], &options);
     let highlights = context.highlights(side);
     let shape = context.shape(&diagram, &highlights);
     let (mut boxes, mut problems) = (Vec::new(), Vec::new());
@@ -123,7 +126,10 @@ fn problems(context: &StepContext<'_>, side: usize, size: Size, language: Langua
     for node in diagram.nodes.iter().filter(|node| highlights.subjects.contains(node.id)) {
         let id = format!("node-{}", node.id);
         let has_role = boxes.iter().any(|it| it.owner == id && it.text.class() == "label");
-        if !has_role && diagram.nodes.len() <= SMALL_CLUSTER_MAX {
+        if !has_role
+            && !staging.hides(ClusterDetail::Roles)
+            && diagram.nodes.len() <= SMALL_CLUSTER_MAX
+        {
             problems.push(format!("the role of {} is missing", node.id));
         }
     }
@@ -133,9 +139,12 @@ fn problems(context: &StepContext<'_>, side: usize, size: Size, language: Langua
 #[test]
 fn labels_are_legible_and_do_not_overlap() {
     check_every_step(|context, failures| {
+        let panels = context.lesson.staging(context.timed_step.step.index).panels;
         for screen in &SCREENS {
             let size = match context.worlds.len() {
-                1 if context.lesson.shows_logs() => screen.beside_logs,
+                1 if panels.first().is_some_and(|it| *it != CLUSTER_PANEL) => {
+                    screen.supporting_panel
+                }
                 1 => screen.single_view,
                 _ => screen.side_by_side,
             };

@@ -4,9 +4,12 @@ mod claims;
 mod labels;
 mod partitions;
 mod playback;
+mod staging;
 mod subjects;
+mod wording;
 
 use quorate_catalog::{CatalogExample, examples};
+use quorate_core::time::MILLISECOND;
 use quorate_core::{Language, LessonStep};
 use quorate_diagram::{
     ClusterDiagram, ClusterDrawing, ClusterOptions, EntryText, Frame, Highlights, Shape, Sides,
@@ -14,7 +17,7 @@ use quorate_diagram::{
 };
 use quorate_lesson::{Lesson, LessonPlayer, TimedStep};
 use quorate_scenario::limits::NODES_MAX;
-use quorate_simulator::{Group, World};
+use quorate_simulator::{Group, Timeline, World};
 
 use crate::common::{Failures, scenario};
 
@@ -32,13 +35,14 @@ struct StepContext<'a> {
 
 impl StepContext<'_> {
     fn diagram(&self, world: &World, size: Size, language: Language) -> ClusterDiagram {
+        ClusterDiagram::new(world, &self.options(size, language))
+    }
+
+    fn options(&self, size: Size, language: Language) -> ClusterOptions {
         let entries =
             if self.lesson.mentions_commands() { EntryText::Command } else { EntryText::Epoch };
         let defaults = ClusterOptions { shows_unsent: true, ..ClusterOptions::default() };
-        ClusterDiagram::new(
-            world,
-            &ClusterOptions { size, language, entries, sides: self.sides, ..defaults },
-        )
+        ClusterOptions { size, language, entries, sides: self.sides, ..defaults }
     }
 
     fn highlights(&self, side: usize) -> Highlights {
@@ -83,4 +87,26 @@ fn check_steps(
         }
     }
     failures.report();
+}
+
+/// Returns all shapes with the given CSS class.
+fn find_by_class<'a>(shape: &'a Shape, class: &str) -> Vec<&'a Shape> {
+    let own = shape.class().split(' ').any(|it| it == class).then_some(shape);
+    shape.children().iter().flat_map(|child| find_by_class(child, class)).chain(own).collect()
+}
+
+/// Returns all text in a shape.
+fn texts(shape: &Shape) -> Vec<&str> {
+    shape.children().iter().flat_map(texts).chain([shape.content()]).collect()
+}
+
+/// Runs a scenario for this many milliseconds.
+fn timeline(script: &'static str, milliseconds: u64) -> Timeline {
+    let mut failures = Failures::default();
+    let scenario = scenario(script, script, &mut failures);
+    failures.report();
+    let scenario = scenario.expect("the script is valid");
+    let mut timeline = Timeline::new(&scenario.setup, &scenario.actions);
+    timeline.advance(milliseconds * MILLISECOND, u64::MAX);
+    timeline
 }

@@ -1,10 +1,10 @@
 //! Checks how network partitions are drawn in lessons.
 
 use quorate_catalog::examples;
-use quorate_core::{Language, Tone};
-use quorate_diagram::{Frame, LinkState, Size};
+use quorate_core::{Language, NodeId, Tone};
+use quorate_diagram::{ClusterDiagram, ClusterOptions, Frame, LinkState, Size};
 
-use super::{check_every_step, check_steps};
+use super::{check_every_step, check_steps, timeline};
 
 const SIZES: [Size; 2] = [Size::new(840.0, 550.0), Size::new(390.0, 452.0)];
 
@@ -65,4 +65,25 @@ fn partition_boundaries_avoid_nodes_and_block_messages() {
         }
     });
     assert!(dropped > 20, "only {dropped} messages were dropped at a partition boundary");
+}
+
+#[test]
+fn a_client_is_on_the_side_of_the_server_that_it_reaches() {
+    for (script, server) in [
+        ("nwr n5 c1 w0~10 cut AB-CDE~20 X A S1", 0),
+        ("nwr n5 c1 w0~10 cut AB-CDE~20 X D S1", 3),
+        ("nwr n5 c1 w0~10 cut ABX-CDE", 0),
+        ("nwr n5 c1 w0~10 cut AB-CDEX", 3),
+    ] {
+        for (size, time) in SIZES.into_iter().zip([25, 900]) {
+            let options = ClusterOptions { size, ..ClusterOptions::default() };
+            let diagram = ClusterDiagram::new(timeline(script, time).world(), &options);
+            let side =
+                diagram.partition.regions.iter().find(|it| it.contains(diagram.clients[0].at, 0.0));
+            assert!(
+                side.is_some_and(|it| it.members.contains(&NodeId::new(server))),
+                "{script}, {size:?}"
+            );
+        }
+    }
 }

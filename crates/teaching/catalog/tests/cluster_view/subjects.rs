@@ -5,7 +5,7 @@ use quorate_core::Language;
 use quorate_diagram::{ClusterDiagram, Highlights, Shape, Size};
 use quorate_simulator::Group;
 
-use super::check_steps;
+use super::{check_steps, find_by_class, texts};
 
 const PHONE: Size = Size::new(390.0, 452.0);
 
@@ -27,17 +27,6 @@ fn render(example: &str, number: usize, adjust: fn(&ClusterDiagram, &mut Highlig
     shape.expect("step exists")
 }
 
-/// Returns all shapes with the given CSS class.
-fn find_by_class<'a>(shape: &'a Shape, class: &str) -> Vec<&'a Shape> {
-    let own = shape.class().split(' ').any(|it| it == class).then_some(shape);
-    shape.children().iter().flat_map(|child| find_by_class(child, class)).chain(own).collect()
-}
-
-/// Returns all text in a shape.
-fn texts(shape: &Shape) -> Vec<&str> {
-    shape.children().iter().flat_map(texts).chain([shape.content()]).collect()
-}
-
 fn assert_shown(example: &str, number: usize, class: &str, text: &str) {
     let shape = render(example, number, |_, _| ());
     let texts: Vec<_> = find_by_class(&shape, class).into_iter().flat_map(texts).collect();
@@ -56,14 +45,6 @@ fn step_message_is_labeled() {
 }
 
 #[test]
-fn step_heartbeat_is_not_hidden() {
-    let shape = render("detectors/spread", 1, |diagram, highlights| {
-        highlights.hidden_messages.extend(diagram.messages.iter().map(|it| it.id));
-    });
-    assert_eq!(find_by_class(&shape, "message").len(), 1);
-}
-
-#[test]
 fn message_awaiting_flush_is_drawn() {
     assert_shown("zab/synchronization", 1, "message-label", "DIFF");
 }
@@ -71,7 +52,7 @@ fn message_awaiting_flush_is_drawn() {
 #[test]
 fn only_subjects_are_highlighted() {
     let highlight_count =
-        |adjust| find_by_class(&render("incident/etcd-741", 3, adjust), "spotlight").len();
+        |adjust| find_by_class(&render("incident/etcd-741", 3, adjust), "mark").len();
     assert_eq!(highlight_count(|diagram, it| it.subjects = Group::new([diagram.clients[0].id])), 1);
     assert_eq!(highlight_count(|_, highlights| highlights.subjects = Group::default()), 0);
 }
@@ -107,16 +88,6 @@ fn violation_marker_is_labeled() {
 fn joint_configuration_shows_both_majorities() {
     assert_shown("raft/joint-consensus", 2, "meter", "of 2");
     assert_shown("raft/joint-consensus", 2, "meter", "of 3");
-}
-
-#[test]
-fn each_ring_has_one_token_holder_and_every_node_shows_its_aru() {
-    let shape = render("totem/agreed-and-safe", 1, |_, _| ());
-    assert!(find_by_class(&shape, "crown").is_empty(), "Totem has no leader");
-    assert_eq!(texts(&shape).iter().filter(|it| it.contains("sent token")).count(), 1);
-    assert_shown("totem/agreed-and-safe", 1, "label", "sent token");
-    let shows_aru = |node: &&Shape| texts(node).iter().any(|it| it.starts_with("aru "));
-    assert!(find_by_class(&shape, "node").iter().all(shows_aru));
 }
 
 #[test]

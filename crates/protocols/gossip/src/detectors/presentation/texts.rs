@@ -99,6 +99,8 @@ quorate_core::phrases! {
     NO_STATE = "–", "–";
     LOCAL_HEARTBEAT = "Local heartbeat", "本地心跳计数";
     GENERATION = "Generation", "generation";
+    CELL_CAPTION =
+        "suspicion of each member, in % of the threshold", "对各成员的怀疑程度（占阈值的 %）";
     SUSPICION_LEVELS = "Suspicion", "怀疑程度";
     PERCENT_OF_THRESHOLD = "percent of threshold", "占阈值的比例";
     PERCENT(share) = "{share}", "{share}";

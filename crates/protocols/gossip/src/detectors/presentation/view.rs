@@ -54,6 +54,7 @@ impl Inspect<Disk> for Heartbeats {
             Field::volatile(&texts::LOCAL_HEARTBEAT, Value::Number(self.counter.beat.into())),
             Field::durable(&texts::GENERATION, Value::Number(self.counter.generation.into())),
         ];
+        view.cell_caption = Some(&texts::CELL_CAPTION);
         view.cell_rows.push(suspicion_row(self, settings));
         view.meter = votes_meter(self, settings);
         view.tables.push(members_table(self, settings));
@@ -150,7 +151,7 @@ fn votes_meter(node: &Heartbeats, settings: Settings) -> Option<Meter> {
 fn members_table(node: &Heartbeats, settings: Settings) -> Table {
     let row = |(subject, member): &(NodeId, Member)| {
         let phi = phi(node, member, settings).map_or(Value::Nothing, |phi| {
-            let tenths = (phi * 10.0) as u64;
+            let tenths = (phi * 10.0).round() as u64;
             Value::Text(texts::DECIMAL.with([Argument::Pair(tenths / 10, tenths % 10)]))
         });
         let mut values = vec![

@@ -1,8 +1,9 @@
 //! Renders a site's state for the UI.
 
+use quorate_core::diagrams::Note;
 use quorate_core::{
     Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, NodeView, Parameters, Position,
-    Relation, Role, Row, Shape, Summary, Table, Tone, Value,
+    Relation, Role, Row, RuleFired, Shape, Summary, Table, Tone, Value,
 };
 
 use super::texts;
@@ -27,6 +28,10 @@ impl Inspect<Disk> for RumorMongering {
             (true, true) => &SUSCEPTIBLE,
         };
         Summary { role, epoch: disk.rumors.len() as u64 }
+    }
+
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        super::diagrams::note(fired)
     }
 
     /// Renders a running site. A site with any hot rumor is shown as infective, even if it has not
@@ -68,6 +73,7 @@ fn durable_view(summary: Summary, disk: &Disk, is_hot: impl Fn(&StoredRumor) -> 
         None => texts::NO_RUMORS.text(),
     };
     let mut view = NodeView::new(summary, headline);
+    view.set_store(disk.store().values().map(|update| (update.key, update.value)));
     view.cell_rows.push(updates_row(disk, is_hot));
     let bindings =
         disk.store().values().map(|update| Value::Binding(update.key, update.value)).collect();

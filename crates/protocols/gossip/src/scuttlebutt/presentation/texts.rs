@@ -13,7 +13,7 @@ quorate_core::phrases! {
          因此两个节点只需比较各参与者的版本号就能找出差异。新节点通过种子节点加入，\
          重启的节点使用新的 generation。";
 
-    ROLE_UP_TO_DATE = "up to date", "已同步";
+    ROLE_UP_TO_DATE = "no known lag", "未发现落后";
     BEHIND = "behind", "落后";
     ISOLATED = "alone", "孤立";
     LEFT = "left", "已退出";
@@ -61,6 +61,7 @@ quorate_core::phrases! {
     LOCAL_WRITES = "Local writes", "本地写入次数";
     RATE = "Maximum rate (writes per 1,000 rounds)", "最大速率（每千轮写入次数）";
     DESIRED_RATE = "Desired rate", "期望速率";
+    CELL_CAPTION = "latest version held from each node", "持有的各节点最新版本";
     VERSIONS = "Versions", "版本";
     VERSION = "Version", "版本";
     KEYS = "Keys", "键";
@@ -71,12 +72,12 @@ quorate_core::phrases! {
     MAX_ADVERTISED = "Highest advertised version", "已知的最高版本";
     LAST_GC = "Purged through version", "墓碑已回收至";
     STATUS = "Status", "状态";
-    STATUS_CURRENT = "up to date", "已同步";
+    STATUS_CURRENT = "no known lag", "未发现落后";
     STATUS_BEHIND = "behind", "落后";
     STATUS_DOWN = "considered down", "判定为宕机";
     HAS_LEFT = "left", "已退出";
     IS_TOMBSTONE = "tombstone", "墓碑";
-    UP_TO_DATE = "participants up to date", "已同步的参与者";
+    UP_TO_DATE = "with no known lag", "未发现落后的副本";
     CONSIDERS_DOWN = "considers down", "判定其宕机";
     RECONCILING_WITH = "reconciling with", "正在同步";
 

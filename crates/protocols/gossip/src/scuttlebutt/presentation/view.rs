@@ -1,8 +1,10 @@
 //! Renders a participant's state for the UI.
 
+use quorate_core::diagrams::Note;
 use quorate_core::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Meter, NodeId,
-    NodeView, Parameters, Position, Relation, Role, Row, Shape, Summary, Table, Tone, Value,
+    NodeView, Parameters, Position, Relation, Role, Row, RuleFired, Shape, Summary, Table, Tone,
+    Value,
 };
 
 use super::texts;
@@ -35,6 +37,10 @@ impl Inspect<Disk> for Scuttlebutt {
         Summary { role, epoch: self.generation().into() }
     }
 
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        super::diagrams::note(fired)
+    }
+
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
         let settings = Settings::of(parameters);
         let local_writes = self.own_replica().version.max;
@@ -56,6 +62,7 @@ impl Inspect<Disk> for Scuttlebutt {
             view.fields
                 .push(Field::volatile(&texts::DESIRED_RATE, Value::Number(rates.desired.into())));
         }
+        view.cell_caption = Some(&texts::CELL_CAPTION);
         view.cell_rows = vec![versions_row(self, settings), keys_row(self)];
         let current = self.replicas.iter().filter(|(_, replica)| !replica.is_behind());
         let current = current.map(|(participant, _)| *participant).collect();

@@ -97,6 +97,7 @@ quorate_core::phrases! {
     DEATHS_DECLARED = "Members declared dead", "由本节点判定死亡的次数";
     HEALTH = "Local health multiplier (0–7)", "本地健康系数（0–7）";
     CHANGES = "List changes", "列表变更次数";
+    CELL_CAPTION = "each member's incarnation number", "各成员的 incarnation";
     MEMBERS = "Members", "成员列表";
     STATE = "State", "状态";
     SUSPECTED_BY = "Suspected by", "怀疑方";

@@ -1,8 +1,9 @@
 //! Renders a member's state for the UI.
 
+use quorate_core::diagrams::Note;
 use quorate_core::{
     Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Meter, NodeId, NodeView,
-    Parameters, Position, Relation, Role, Row, Shape, Summary, Table, Tone, Value,
+    Parameters, Position, Relation, Role, Row, RuleFired, Shape, Summary, Table, Tone, Value,
 };
 
 use super::texts;
@@ -31,6 +32,10 @@ impl Inspect<()> for Swim {
             &MEMBER
         };
         Summary { role, epoch: self.incarnation().number.into() }
+    }
+
+    fn diagram_note(&self, _: &(), fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
+        super::diagrams::note(self, fired, parameters)
     }
 
     fn inspect(&self, disk: &(), parameters: &Parameters) -> NodeView {
@@ -63,6 +68,7 @@ impl Inspect<()> for Swim {
         if let Some(probe) = self.probe {
             view.fields.push(Field::volatile(&texts::TARGET, Value::Node(probe.target)));
         }
+        view.cell_caption = Some(&texts::CELL_CAPTION);
         view.cell_rows.push(members_row(self));
         view.meter = confirmations_meter(self, settings);
         view.tables =

@@ -92,6 +92,9 @@ phrases! {
     SLOT = "slot", "槽位";
     BALLOT = "ballot", "提案编号";
     DECREE = "command", "命令";
+    CELL_CHOSEN = "chosen", "已选定";
+    CELL_ACCEPTED = "accepted", "已接受";
+    CELL_MEMBERSHIP = "± membership change", "± 成员变更";
     KNOWN_CHOSEN = "chosen, blocked by an earlier gap", "已选定，被前面的空洞阻塞";
     PROMISED = "promised (ballot_num)", "已承诺编号（ballot_num）";
     EXECUTED = "executed up to", "已执行至";

@@ -131,6 +131,7 @@ impl Inspect<Disk> for MultiPaxos {
         }
         let is_chosen = |slot| slot <= self.last_executed || self.chosen_slots.contains(&slot);
         view.cell_rows.push(log_row(disk, self.last_executed, durable_up_to, &is_chosen));
+        view.set_store(self.state_machine.store().iter());
         view.tables.push(store_table(self));
         view
     }
@@ -211,7 +212,12 @@ fn log_row(
             committed: is_chosen(slot),
             durable: slot <= durable_up_to,
             tone: if is_blocked { Tone::Success } else { Tone::Neutral },
-            legend: is_blocked.then_some(&texts::KNOWN_CHOSEN),
+            legend: Some(match decree {
+                _ if is_blocked => &texts::KNOWN_CHOSEN,
+                Decree::Member(..) => &texts::CELL_MEMBERSHIP,
+                _ if is_chosen(slot) => &texts::CELL_CHOSEN,
+                _ => &texts::CELL_ACCEPTED,
+            }),
             label: matches!(decree, Decree::Member(..)).then_some(Argument::Literal("±")),
             ..Cell::new(position, ballot.0, decree.value())
         }

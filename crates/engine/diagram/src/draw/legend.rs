@@ -1,0 +1,78 @@
+//! The legends below the cluster view and the grid.
+
+use quorate_core::{Argument, Service};
+
+use super::label::{CellStyle, Label};
+use crate::cell_row::CellVisual;
+use crate::cluster::ClusterDiagram;
+use crate::font::Font;
+use crate::geometry::{Area, Point, Size};
+use crate::layout::LEGEND_LINE_HEIGHT;
+use crate::shape::Shape;
+use crate::{class, labels};
+
+const ENTRY_GAP: f64 = 12.0;
+
+/// Explains the labels and the styles of the cells, in the protocol's own words.
+pub(super) fn cell_legend(diagram: &ClusterDiagram, style: CellStyle) -> Option<Shape> {
+    let area = diagram.layout.legend?;
+    let language = diagram.options.language;
+    let mut captions = Vec::new();
+    let mut styles: Vec<(&str, &CellVisual)> = Vec::new();
+    for row in diagram.nodes.iter().filter_map(|node| node.cell_row.as_ref()) {
+        let position = row.position_name.filter(|_| style.shows_positions(row) && !row.is_by_node);
+        let position =
+            position.map(|it| labels::CELL_POSITION.with([Argument::Literal(it)]).render(language));
+        for caption in [row.caption.clone()].into_iter().chain(position) {
+            if !captions.contains(&caption) {
+                captions.push(caption);
+            }
+        }
+        let is_log = row.epoch_name.is_some() && diagram.meta.service != Service::SingleDecision;
+        for cell in &row.cells {
+            let meaning = match cell.remark {
+                "" if !is_log || cell.epoch == 0 => continue,
+                "" if cell.committed => labels::LEGEND_COMMITTED.as_str(language),
+                "" => labels::LEGEND_UNCOMMITTED.as_str(language),
+                remark => remark,
+            };
+            if styles.iter().all(|it| it.0 != meaning) {
+                styles.push((meaning, cell));
+            }
+        }
+    }
+    captions.first_mut()?.insert_str(0, labels::CELLS.as_str(language));
+    // Sorting keeps the entries in place while the cells change.
+    styles.sort_by_key(|it| it.0);
+    let swatches = styles.into_iter().map(|(meaning, cell)| {
+        entry(&class::cell(&CellVisual { epoch: 0, ..cell.clone() }), 13.0, meaning)
+    });
+    Some(flow(captions.iter().map(|it| remark(it)).chain(swatches).collect(), area))
+}
+
+pub(super) fn remark(text: &str) -> Label {
+    Label::text("remark", Font::LABEL, text)
+}
+
+/// A square swatch and its meaning.
+pub(super) fn entry(class: &str, side: f64, meaning: &str) -> Label {
+    let size = Size::new(side, side);
+    let swatch = Shape::rect("", Area::around(Point::default(), size), side / 4.0);
+    Label::join(true, &[Label { shape: Shape::group(class).with(swatch), size }, remark(meaning)])
+}
+
+/// Fills an area with entries, line by line. Entries that do not fit are omitted.
+pub(super) fn flow(entries: Vec<Label>, area: Area) -> Shape {
+    let mut legend = Shape::group("cell-legend");
+    let mut at = Point::new(area.left, area.top);
+    for entry in entries {
+        let size = Size::new(entry.size.width, LEGEND_LINE_HEIGHT);
+        let next_line = Point::new(area.left, at.y + LEGEND_LINE_HEIGHT);
+        let mut places = [at, next_line].into_iter().map(|it| Area::at(it, size));
+        if let Some(place) = places.find(|it| area.expanded(0.5).contains(it)) {
+            legend.push(entry.centered_in(place, Point::default()));
+            at = Point::new(place.right + ENTRY_GAP, place.top);
+        }
+    }
+    legend
+}

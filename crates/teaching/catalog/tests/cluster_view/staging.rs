@@ -1,0 +1,101 @@
+//! Checks what a lesson step can hide and mark in the cluster view.
+
+use quorate_core::staging::{ClusterDetail, Highlight, Staging};
+use quorate_diagram::{ClusterOptions, ClusterPicture, Highlights, Size};
+use quorate_simulator::Timeline;
+
+use super::{find_by_class, texts, timeline};
+
+const RAFT: &str = "raft n3 c1 w0~600 X S8";
+const LARGE: Size = Size::new(1000.0, 520.0);
+const SMALL: Size = Size::new(400.0, 280.0);
+
+fn picture(run: &Timeline, size: Size, staging: Staging, elements: &'static str) -> ClusterPicture {
+    let marks = vec![Highlight { elements, ranges: [(0, 0); 2] }];
+    let highlights = Highlights { is_static: true, marks, ..Highlights::default() };
+    ClusterPicture::new(
+        run,
+        &ClusterOptions { size, staging, ..ClusterOptions::default() },
+        &highlights,
+        true,
+    )
+}
+
+fn description<'a>(picture: &'a ClusterPicture, id: &str) -> Option<&'a str> {
+    picture.elements.iter().find(|it| it.id == id).map(|it| &*it.description)
+}
+
+#[test]
+fn each_detail_can_be_hidden() {
+    let mut run = timeline(RAFT, 600);
+    let meta = run.world().setup().protocol.meta();
+    while !run.world().in_flight().any(|it| it.packet.kind_id(meta) == "append-entries") {
+        assert!(run.step());
+    }
+    let count = |hidden, messages, class| {
+        let staging = Staging { hidden, messages, ..Staging::default() };
+        find_by_class(&picture(&run, LARGE, staging, "").shape, class).len()
+    };
+    for (hidden, class) in [
+        (&[ClusterDetail::Clients][..], "client"),
+        (&[ClusterDetail::Timers], "timer"),
+        (&[ClusterDetail::Terms], "headline"),
+        (&[ClusterDetail::Logs], "cell"),
+        (&[ClusterDetail::Roles], "crown"),
+        (&[ClusterDetail::Notes], "meter"),
+        (&[ClusterDetail::Fields], "details"),
+    ] {
+        assert!(count(&[], None, class) > 0, "{class}");
+        assert_eq!(count(hidden, None, class), 0, "{class}");
+    }
+    assert_eq!(count(&[ClusterDetail::Links], None, "is-idle"), 1);
+    assert_eq!(count(&[], Some(&["*/append-entries"]), "message"), 2);
+    assert_eq!(count(&[], Some(&["*/vote"]), "message"), 0);
+}
+
+#[test]
+fn value_boxes_show_the_state_machine() {
+    let staging = Staging { hidden: &[ClusterDetail::Logs], ..Staging::default() };
+    for script in [RAFT, "zab n3 c1 w0~600 X S8", "direct-mail n3 c1 w0~600 X S8"] {
+        for (time, value) in [(590, "no data"), (1500, "x = 8")] {
+            let picture = picture(&timeline(script, time), SMALL, staging, "");
+            assert_eq!(description(&picture, "cluster/B/cells"), Some(value), "{script}");
+        }
+    }
+}
+
+#[test]
+fn a_marked_message_is_labeled_from_departure_to_arrival() {
+    let mut run = timeline("raft n9 c1 w0~600 X A S8", 600);
+    let request = run.world().in_flight().find(|it| it.id.from.is_client()).expect("sent");
+    for tick in [request.sent_at, request.arrives_at - 1] {
+        run.advance(tick, u64::MAX);
+        for size in [LARGE, SMALL, Size::new(200.0, 140.0)] {
+            let picture = picture(&run, size, Staging::default(), "cluster/X-A/request");
+            let labels = find_by_class(&picture.shape, "message-label");
+            assert!(labels.iter().any(|it| it.content() == "SET x 8"), "{tick}, {size:?}");
+            assert_eq!(find_by_class(&picture.shape, "mark").len(), 1);
+        }
+    }
+}
+
+#[test]
+fn a_lost_message_remains_at_the_instant_of_its_loss() {
+    let mut run = timeline("raft n3 c1 w0~1 crash A~10 X A S8", 10);
+    let arrival = run.world().in_flight().next().expect("sent").arrives_at;
+    for (tick, is_shown) in [(arrival, true), (arrival + 1, false)] {
+        run.advance(tick, u64::MAX);
+        let picture = picture(&run, LARGE, Staging::default(), "");
+        assert_eq!(description(&picture, "cluster/X-A/request").is_some(), is_shown);
+        assert_eq!(texts(&picture.shape).contains(&"dropped"), is_shown);
+    }
+}
+
+#[test]
+fn a_large_cluster_is_a_grid() {
+    let run = timeline("rumor n100 c1 w0~1 crash A", 2);
+    let picture = picture(&run, SMALL, Staging::default(), "cluster/grid");
+    assert!(texts(&picture.shape).contains(&"susceptible 99"));
+    assert!(description(&picture, "cluster/grid").is_some_and(|it| it.ends_with("down 1")));
+    assert_eq!(find_by_class(&picture.shape, "mark").len(), 1);
+}
