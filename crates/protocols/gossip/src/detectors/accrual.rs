@@ -49,6 +49,11 @@ impl Window {
         self.sum_of_squares += square(interval);
     }
 
+    /// Returns the intervals, in no particular order.
+    pub(super) fn intervals(&self) -> &[Tick] {
+        &self.intervals
+    }
+
     /// Returns the number of intervals.
     #[must_use]
     pub const fn len(&self) -> usize {

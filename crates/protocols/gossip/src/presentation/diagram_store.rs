@@ -1,13 +1,33 @@
-//! The table of keys at each replica, which direct mail and anti-entropy share.
+//! The panels that direct mail and anti-entropy share.
 
-use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Panel, Tile};
+use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Panel, Step, Tile};
 use quorate_core::text::format_duration;
-use quorate_core::{Protocol, SortedMap, Tone, tr};
+use quorate_core::{Key, NodeId, Protocol, SortedMap, Tone, tr};
 
-use crate::store::{Payload, Store};
+use crate::mail::QueuedMail;
+use crate::store::{Payload, Store, Update};
 
+const UPDATES_MAX: usize = 4;
+
+/// A site's items right after a step.
+pub(crate) struct Snapshot<C> {
+    pub(crate) items: Vec<Update<C>>,
+    /// The keys that the site withholds until its next cycle.
+    pub(crate) fresh_keys: Vec<Key>,
+}
+
+pub(crate) fn binding<C: Payload>(run: &DiagramSource<'_>, item: &Update<C>) -> String {
+    let key = item.key;
+    item.value().map_or_else(
+        || tr!(run, "{key} deleted", "{key} 已删除"),
+        |value| format!("{key} = {value}"),
+    )
+}
+
+/// The keys at each replica. `deletion` describes an item that has no value.
 pub(crate) fn replicas<C: Payload, P: Protocol<Durable = Store<C>>>(
     run: &DiagramSource<'_>,
+    deletion: &dyn Fn(&Update<C>) -> Tile,
 ) -> Panel {
     let cluster = run.cluster::<P>();
     let mut newest = SortedMap::new();
@@ -17,11 +37,11 @@ pub(crate) fn replicas<C: Payload, P: Protocol<Durable = Store<C>>>(
         let version = newest.get_or_insert_with(item.key, || item.version());
         *version = item.version().max(*version);
     }
-    let columns = newest.keys().map(|key| Header::new(key, key.to_string()));
+    let columns = newest.keys().map(|key| Header::new(key, tr!(run, "key {key}", "键 {key}")));
     let matrix = run.node_matrix(columns.collect(), &|node, column| {
         let (key, version) = newest.iter().as_slice()[column];
         let Some(item) = cluster.durable(node).and_then(|it| it.items.get(&key)) else {
-            return Tile::new(Look::Empty, "");
+            return Tile::new(Look::Empty, tr!(run, "no {key}", "没有 {key}"));
         };
         let look = if item.version() == version {
             Look::Solid(Tone::Success)
@@ -30,13 +50,95 @@ pub(crate) fn replicas<C: Payload, P: Protocol<Durable = Store<C>>>(
         };
         let tile = match item.value() {
             Some(value) => Tile::new(look, format!("{key} = {value}")).symbol(value),
-            None => Tile::new(look, tr!(run, "deleted", "已删除")).symbol("×"),
+            None => deletion(item),
         };
-        tile.note(format_duration(item.timestamp.time))
+        let time = format_duration(item.timestamp.time);
+        tile.note(tr!(run, "written at {time}", "写于 {time}"))
     });
+    let is_current = |store: &&Store<C>| {
+        newest
+            .iter()
+            .all(|(key, version)| store.items.get(key).map(Update::version) == Some(*version))
+    };
+    let count = run.nodes().filter_map(|it| cluster.durable(it)).filter(is_current).count();
+    let total = cluster.len();
+    let tone = if count == total { Tone::Success } else { Tone::Request };
     Panel::new("replicas", tr!(run, "Replicas", "副本"), Figure::Matrix(matrix))
         .note(tr!(run, "Each key's value and timestamp.", "每个键的值和时间戳。"))
         .key(Look::Solid(Tone::Success), tr!(run, "newest", "最新"))
         .key(Look::Pending(Tone::Request), tr!(run, "stale", "已过期"))
-        .key(Look::Empty, tr!(run, "missing", "缺失"))
+        .verdict(
+            tone,
+            tr!(
+                run,
+                "Replicas with every newest item: {count} of {total}",
+                "数据最新的副本：{count}/{total}"
+            ),
+        )
+}
+
+/// The fate of the latest updates that a site has mailed.
+pub(crate) fn queues<C: Payload>(
+    run: &DiagramSource<'_>,
+    sender: NodeId,
+    store: &Store<C>,
+    is_listed: &dyn Fn(NodeId) -> bool,
+) -> Panel {
+    let count = store.accepted.len();
+    let first = count.saturating_sub(UPDATES_MAX);
+    let updates: Vec<_> = store.accepted.range(first, count).collect();
+    let columns = updates.iter().zip(first + 1..).map(|(it, id)| Header::new(id, binding(run, it)));
+    let mut matrix = run.node_matrix(columns.collect(), &|to, column| {
+        let matches = |mail: &QueuedMail<C>| mail.id() == (to, updates[column].timestamp);
+        let mut dropped =
+            store.outbox.dropped.iter().rev().take(UPDATES_MAX * run.state.processes.len());
+        if store.outbox.unacked.iter().any(matches) {
+            Tile::new(Look::Pending(Tone::Request), tr!(run, "queued", "排队中"))
+        } else if dropped.any(matches) {
+            Tile::new(Look::Solid(Tone::Rejection), tr!(run, "dropped", "已丢弃"))
+        } else if is_listed(to) {
+            Tile::new(Look::Quiet, tr!(run, "cleared", "已出队"))
+        } else {
+            Tile::new(Look::Empty, tr!(run, "not listed", "不在列表中"))
+        }
+    });
+    matrix.rows.remove(sender.index());
+    matrix.arrows = None;
+    Panel::new(
+        "queues",
+        tr!(run, "{sender}'s outgoing queues", "{sender} 的发送队列"),
+        Figure::Matrix(matrix),
+    )
+    .note(tr!(run, "An Ack clears a message.", "收到 Ack 后消息出队。"))
+}
+
+/// Compares an item that arrived in `step` with the one that the site had before.
+pub(crate) fn timestamps<C: Payload>(
+    run: &DiagramSource<'_>,
+    step: &Step,
+    (from, received): (NodeId, &Update<C>),
+) -> Panel {
+    let node = step.node;
+    let stored = |step: &Step| {
+        let snapshot: &Snapshot<C> = step.note.downcast_ref()?;
+        snapshot.items.iter().find(|it| it.key == received.key).copied()
+    };
+    let previous = run.steps.iter().rfind(|it| it.node == node && it.event < step.event);
+    let is_stored = stored(step).is_some_and(|it| it.version() == received.version());
+    let row = |name, item: Option<Update<C>>| match item {
+        Some(item) => [name, binding(run, &item), format_duration(item.timestamp.time)],
+        None => [name, tr!(run, "nothing", "无"), "–".to_owned()],
+    };
+    let table = Figure::text_table(
+        [tr!(run, "Source", "来源"), tr!(run, "Item", "数据"), tr!(run, "Timestamp", "时间戳")],
+        vec![
+            (
+                row(tr!(run, "{node} had", "{node} 原有"), previous.and_then(|it| stored(it))),
+                !is_stored,
+            ),
+            (row(tr!(run, "{from} sent", "{from} 发来"), Some(*received)), is_stored),
+        ],
+    );
+    Panel::new("timestamps", tr!(run, "{node} compares timestamps", "{node} 比较时间戳"), table)
+        .narrating(run, Some(step))
 }

@@ -1,11 +1,12 @@
-//! The diagrams: the quorums of the latest read and write, and the responses to the read.
+//! The diagrams: the quorums of the latest read and write, their results, and the stored data.
 
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Arrow, Candidate, Comparison, DiagramSource, Figure, Look, NamedSet, Note, Panel, Sets, Step,
-    Tile, names,
+    Arrow, Candidate, Comparison, DiagramSource, Figure, Header, Look, Matrix, NamedSet, Note,
+    Panel, Row, Sets, Step, Tile, names,
 };
+use quorate_core::text::format_duration;
 use quorate_core::{Command, Key, NodeId, NodeSet, Operation, RuleFired, Tone, tr};
 
 use crate::coordinator::Response;
@@ -16,12 +17,29 @@ use crate::ring::{Ring, intersection};
 use crate::settings::Settings;
 use crate::version::Versions;
 
-/// Remembers each response to a client, with its quorum.
+/// Remembers each response to a client, with its quorum, and each decision of a replica.
 pub(crate) fn note(node: &Nwr, fired: &RuleFired) -> Option<Note> {
     let responds = fired.is(&rules::ACKNOWLEDGES)
         || fired.is(&rules::RETURNS)
         || fired.is(&rules::RETURNS_SIBLINGS);
-    responds.then(|| Rc::new(node.responses.values().cloned().collect::<Vec<_>>()) as Note)
+    if responds {
+        return Some(Rc::new(node.responses.values().cloned().collect::<Vec<_>>()));
+    }
+    is_storage(fired).then(|| Rc::new(()) as Note)
+}
+
+fn is_storage(fired: &RuleFired) -> bool {
+    let rules = [
+        &rules::STORES,
+        &rules::KEEPS,
+        &rules::KEEPS_HINT,
+        &rules::DROPS_HINT,
+        &rules::HINT_EXPIRES,
+        &rules::KEEPS_TOMBSTONE,
+    ];
+    rules.into_iter().any(|it| fired.is(it))
+        || fired.is(&rules::KEEPS_SIBLINGS)
+        || fired.is(&rules::PURGES)
 }
 
 /// A read or write that is in progress or complete.
@@ -30,6 +48,8 @@ struct Access<'a> {
     command: Command,
     quorum: NodeSet,
     needed: usize,
+    /// True while a read is writing its result back.
+    writes_back: bool,
     end: Option<(&'a Step, &'a Response)>,
 }
 
@@ -54,20 +74,22 @@ fn accesses<'a>(run: &DiagramSource<'a>) -> Vec<Access<'a>> {
             command,
             quorum,
             needed,
+            writes_back: false,
             end: Some((*step, response)),
         })
     });
     let pending = run.nodes().flat_map(|coordinator| {
         let requests =
             run.cluster::<Nwr>().volatile(coordinator).into_iter().flat_map(|it| &it.requests);
-        // The first phase of a write and the write-back of a read collect a different quorum.
+        // The first phase of a write collects a different quorum.
         requests
-            .filter(|it| !it.has_responded && is_read(it.command) == it.phase.writes.is_none())
+            .filter(|it| !it.has_responded && (is_read(it.command) || it.phase.writes.is_some()))
             .map(move |it| Access {
                 coordinator,
                 command: it.command,
                 quorum: it.phase.responders,
                 needed: it.quorum_size(),
+                writes_back: is_read(it.command) && it.phase.writes.is_some(),
                 end: None,
             })
     });
@@ -82,32 +104,28 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let accesses = accesses(run);
     let key = accesses.last().map_or(Key::X, |it| it.command.operation.key());
     let row = settings.row(key);
-    let read = accesses.last().filter(|it| is_read(it.command));
+    // A slow write does not hide the reads that overtake it.
+    let pending_since =
+        |access: &Access<'_>| quorum(run, access).arrows.first().map(|it| it.transit.sent_at);
+    let started = accesses.last().filter(|it| it.end.is_none()).and_then(pending_since);
+    let read = accesses.last().filter(|it| is_read(it.command)).or_else(|| {
+        let read =
+            accesses.iter().rfind(|it| is_read(it.command) && it.command.operation.key() == key)?;
+        read.end.map_or(Some(read), |(step, _)| (step.at > started?).then_some(read))
+    });
     let write = accesses
         .iter()
         .rfind(|it| !is_read(it.command) && settings.row(it.command.operation.key()) == row);
     let replicas = Ring::new(cluster.parameters, cluster.len()).replicas(row);
-    let nodes = write.iter().chain(&read).fold(replicas, |nodes, it| nodes.union(it.quorum));
-    let stored =
-        |node| cluster.durable(node).map(|disk| disk.read(row).for_key(key)).unwrap_or_default();
-    let members = nodes.iter().map(|node| {
-        let versions = stored(node);
-        let value = view::siblings(&versions).render(run.language);
-        let (look, note) = if !replicas.contains(node) {
-            (Look::Plain, tr!(run, "fallback", "替补节点"))
-        } else if !nodes.iter().all(|other| versions.covers_all(&stored(other))) {
-            (Look::Quiet, tr!(run, "stale", "已过期"))
-        } else if versions.is_empty() {
-            (Look::Empty, tr!(run, "no value", "没有值"))
-        } else {
-            (Look::Solid(Tone::Success), tr!(run, "newest", "最新"))
-        };
-        (node, Tile::new(look, format!("{key} = {value}")).note(note).symbol(value))
+    let sets: Vec<_> = write.iter().chain(&read).map(|it| quorum(run, it)).collect();
+    let contacted = sets.iter().flat_map(|set| {
+        set.arrows.iter().filter(|it| it.transit.from == set.owner).map(|it| it.transit.to)
     });
-    let sets = Sets {
-        members: members.collect(),
-        sets: write.iter().chain(&read).map(|it| quorum(run, it)).collect(),
-    };
+    let nodes = write
+        .iter()
+        .chain(&read)
+        .fold(replicas.union(contacted.collect()), |nodes, it| nodes.union(it.quorum));
+    let sets = Sets { members: nodes.iter().map(|it| (it, stored(run, it, key))).collect(), sets };
     let Settings { n, w, r, .. } = settings;
     let mut panel =
         Panel::new("replicas", tr!(run, "Replicas of {key}", "{key} 的副本"), Figure::Sets(sets))
@@ -133,12 +151,171 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
             )
         };
     }
-    [panel].into_iter().chain(read.and_then(|read| responses(run, read))).collect()
+    let panels = [
+        Some(panel),
+        read.and_then(|read| responses(run, read)),
+        write
+            .filter(|it| it.end.is_some())
+            .and_then(|write| possible_quorums(run, replicas, write, read)),
+        history(run, &accesses),
+        Some(storage(run, key)),
+    ];
+    panels.into_iter().flatten().collect()
+}
+
+fn stamps(run: &DiagramSource<'_>, versions: &Versions) -> String {
+    let stamps: Vec<_> =
+        versions.iter().map(|it| view::ordering_key(it).render(run.language)).collect();
+    if stamps.is_empty() { "–".to_owned() } else { stamps.join(" | ") }
+}
+
+/// A node's value of a key.
+fn stored(run: &DiagramSource<'_>, node: NodeId, key: Key) -> Tile {
+    let cluster = run.cluster::<Nwr>();
+    let row = Settings::of(cluster.parameters).row(key);
+    let read =
+        |node| cluster.durable(node).map(|disk| disk.read(row).for_key(key)).unwrap_or_default();
+    let versions = read(node);
+    let value = view::siblings(&versions).render(run.language);
+    let text = if versions.is_deleted() {
+        tr!(run, "tombstone †", "墓碑 †")
+    } else {
+        format!("{key} = {value}")
+    };
+    let stamps = stamps(run, &versions);
+    let is_replica = Ring::new(cluster.parameters, cluster.len()).replicas(row).contains(node);
+    let tile = if versions.is_empty() {
+        let note =
+            if is_replica { String::new() } else { tr!(run, "not a replica", "不是副本") };
+        Tile::new(Look::Empty, tr!(run, "no value", "没有值")).note(note)
+    } else if !is_replica {
+        let hints = cluster.durable(node).into_iter().flat_map(|disk| disk.hints.keys());
+        let replicas = names(hints.filter(|it| it.row == row).map(|it| it.replica));
+        Tile::new(Look::Pending(Tone::Repair), text).note(tr!(
+            run,
+            "hint for {replicas}",
+            "代 {replicas} 暂存"
+        ))
+    } else if run.nodes().all(|other| versions.covers_all(&read(other))) {
+        Tile::new(Look::Solid(Tone::Success), text).note(tr!(
+            run,
+            "version {stamps}",
+            "版本 {stamps}"
+        ))
+    } else {
+        Tile::new(Look::Quiet, text).note(tr!(run, "stale: {stamps}", "已过期：{stamps}"))
+    };
+    tile.symbol(value)
+}
+
+/// Every node's disk, with the background traffic that repairs it.
+fn storage(run: &DiagramSource<'_>, key: Key) -> Panel {
+    let columns = vec![Header::new(key, tr!(run, "key {key}", "键 {key}"))];
+    let matrix = run.node_matrix(columns, &|node, _| stored(run, node, key));
+    Panel::new("storage", tr!(run, "Stored data", "存储的数据"), Figure::Matrix(matrix))
+        .narrating(run, run.latest(&|it| is_storage(&it.fired)))
+}
+
+/// The latest completed requests.
+fn history(run: &DiagramSource<'_>, accesses: &[Access<'_>]) -> Option<Panel> {
+    const ROWS_MAX: usize = 4;
+    let completed: Vec<_> = accesses.iter().filter_map(|it| it.end).collect();
+    let rows = completed.iter().rev().take(ROWS_MAX).rev().map(|(step, response)| {
+        let Command { id, operation } = response.command;
+        let versions = response.versions.for_key(operation.key());
+        let result = match versions.value(operation.key()) {
+            _ if !is_read(response.command) => tr!(run, "ok", "成功"),
+            Some(_) => view::siblings(&versions).render(run.language),
+            None => tr!(run, "not set", "未设置"),
+        };
+        (
+            [
+                format!("{}: {operation}", id.client),
+                result,
+                stamps(run, &versions),
+                format_duration(step.at),
+            ],
+            false,
+        )
+    });
+    let headings = [
+        tr!(run, "Request", "请求"),
+        tr!(run, "Result", "结果"),
+        tr!(run, "Version", "版本"),
+        tr!(run, "Done at", "完成于"),
+    ];
+    let table = Figure::text_table(headings, rows.collect());
+    (!completed.is_empty())
+        .then(|| Panel::new("history", tr!(run, "Completed requests", "已完成的请求"), table))
+}
+
+/// The sets of R replicas, starting with those that overlap least with the write quorum.
+fn possible_quorums(
+    run: &DiagramSource<'_>,
+    replicas: NodeSet,
+    write: &Access<'_>,
+    read: Option<&Access<'_>>,
+) -> Option<Panel> {
+    const ROWS_MAX: usize = 6;
+    let size = u32::from(Settings::of(run.state.parameters).r);
+    let subset = |bits: u32| {
+        replicas.iter().enumerate().filter(|it| bits >> it.0 & 1 == 1).map(|it| it.1).collect()
+    };
+    let mut quorums: Vec<NodeSet> =
+        (0..1_u32 << replicas.len()).filter(|it| it.count_ones() == size).map(subset).collect();
+    quorums.sort_by_key(|it| intersection(*it, write.quorum).len());
+    let nodes: Vec<_> = intersection(replicas, write.quorum)
+        .iter()
+        .chain(replicas.difference(write.quorum).iter())
+        .collect();
+    let columns = nodes.iter().map(|node| {
+        let group = if write.quorum.contains(*node) {
+            tr!(run, "write quorum", "写 Quorum")
+        } else {
+            String::new()
+        };
+        Header { group, ..Header::new(node, node.to_string()) }
+    });
+    let rows = quorums.iter().take(ROWS_MAX).map(|quorum| {
+        let id: String = quorum.iter().map(|it| it.to_string()).collect();
+        let is_actual = read.is_some_and(|it| it.end.is_some() && it.quorum == *quorum);
+        let note = if is_actual { tr!(run, "this read", "本次读取") } else { String::new() };
+        let tiles =
+            nodes.iter().map(|node| match (quorum.contains(*node), write.quorum.contains(*node)) {
+                (true, true) => {
+                    Tile::new(Look::Solid(Tone::Success), tr!(run, "overlap", "相交")).symbol("✓")
+                }
+                (true, false) => Tile::new(Look::Plain, tr!(run, "read", "读取")).symbol("–"),
+                (false, _) => Tile::default(),
+            });
+        Row::new(Header::new(id, names(quorum.iter())).note(note), tiles)
+    });
+    let matrix = Matrix { columns: columns.collect(), rows: rows.collect(), ..Matrix::default() };
+    let panel = Panel::new(
+        "quorums",
+        tr!(run, "Possible read quorums", "可能的读 Quorum"),
+        Figure::Matrix(matrix),
+    );
+    let total = quorums.len();
+    let misses = quorums.iter().filter(|it| intersection(**it, write.quorum).is_empty()).count();
+    let tone = if misses == 0 { Tone::Success } else { Tone::Rejection };
+    (total > 0).then(|| {
+        panel.verdict(
+            tone,
+            tr!(
+                run,
+                "Quorums that miss the write: {misses} of {total}",
+                "与写入不相交的 Quorum：{misses}/{total}"
+            ),
+        )
+    })
 }
 
 fn quorum(run: &DiagramSource<'_>, access: &Access<'_>) -> NamedSet {
     let Access { coordinator: owner, command, needed, .. } = *access;
-    let (id, name, tone) = if is_read(command) {
+    let (id, name, tone) = if access.writes_back {
+        ("read", tr!(run, "Write-back quorum", "写回 Quorum"), Tone::Repair)
+    } else if is_read(command) {
         ("read", tr!(run, "Read quorum", "读 Quorum"), Tone::Leader)
     } else {
         ("write", tr!(run, "Write quorum", "写 Quorum"), Tone::Success)
@@ -151,6 +328,13 @@ fn quorum(run: &DiagramSource<'_>, access: &Access<'_>) -> NamedSet {
             if header.request == command.id =>
         {
             Some(Arrow { tone, ..run.arrow(transit) })
+        }
+        Message::Repair(_)
+            if is_read(command)
+                && transit.from == owner
+                && access.end.is_some_and(|it| transit.sent_at >= it.0.at) =>
+        {
+            Some(run.arrow(transit))
         }
         _ => None,
     });
@@ -182,7 +366,7 @@ fn responses(run: &DiagramSource<'_>, read: &Access<'_>) -> Option<Panel> {
             }
             _ => None,
         })?;
-        let stamps = names(versions.iter().map(|it| view::ordering_key(it).render(run.language)));
+        let stamps = stamps(run, &versions);
         let wins = versions.iter().any(|own| result.iter().any(|it| it == own));
         Some(Candidate::of(
             from,

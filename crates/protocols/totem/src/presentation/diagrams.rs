@@ -1,15 +1,57 @@
 //! The diagrams: the membership phases, the rings with their tokens, and message delivery.
 
-use quorate_core::diagrams::{
-    DiagramSource, Field, Figure, Header, Look, Panel, Ring, Tile, Token, names,
-};
-use quorate_core::{NodeSet, SortedMap, Tone, tr};
+use std::rc::Rc;
 
+use quorate_core::diagrams::{
+    DiagramSource, Field, Figure, Header, Look, Note, Panel, Ring, Step, Tile, Token, names,
+};
+use quorate_core::{Argument, NodeId, NodeSet, RuleFired, SortedMap, Tone, tr};
+
+use super::{diagram_membership, rules};
 use crate::message::{Content, Message, RegularMessage, RingId};
 use crate::node::{Phase, Totem};
 
 const RINGS_MAX: usize = 2;
 const MESSAGES_MAX: usize = 8;
+
+/// A processor's state right after a step.
+pub(super) struct Snapshot {
+    pub(super) ring: RingId,
+    pub(super) members: NodeSet,
+    /// The message that the step sent or delivered.
+    message: Option<RegularMessage>,
+    /// The token's `aru` on the last two visits.
+    arus: Vec<u64>,
+}
+
+pub(super) fn snapshot(step: &Step) -> Option<&Snapshot> {
+    step.note.downcast_ref()
+}
+
+fn last_arus(node: &Totem) -> Vec<u64> {
+    node.visits.iter().rev().take(2).rev().map(|it| it.aru.0).collect()
+}
+
+fn is_delivery(fired: &RuleFired) -> bool {
+    fired.is(&rules::DELIVERS) || fired.is(&rules::DELIVERS_SAFE)
+}
+
+/// Remembers the membership changes, and the messages, which a crash would erase.
+pub(crate) fn note(node: &Totem, fired: &RuleFired) -> Option<Note> {
+    let message = match *fired.text.arguments() {
+        _ if fired.is(&rules::WAITS_FOR_TOKEN) || fired.is(&rules::LEARNS_SETS) => return None,
+        [_, _, Argument::Number(seq)] if is_delivery(fired) || fired.is(&rules::SENDS) => {
+            known_messages(node).find(|it| (it.ring, it.seq) == (node.ring.id, seq as u64)).copied()
+        }
+        _ => None,
+    };
+    Some(Rc::new(Snapshot {
+        ring: node.ring.id,
+        members: node.ring.members,
+        message,
+        arus: last_arus(node),
+    }))
+}
 
 /// Describes the diagrams of Totem.
 #[must_use]
@@ -30,14 +72,28 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
             rings.push(node);
         }
     }
-    rings.sort_by_key(|node| ring_of(node).1.first());
-    let mut panels: Vec<_> = rings.iter().map(|node| ring(run, node)).collect();
-    panels.extend([deliveries(run, &nodes), phases(run, &nodes)]);
+    rings.sort_by_key(|node| (Some(node.me) != run.selected, ring_of(node).1.first()));
+    let named = rings.iter().zip(["ring", "other-ring"]);
+    let mut panels: Vec<_> = named.map(|(node, id)| ring(run, id, node, &nodes)).collect();
+    if rings.len() > 1 {
+        for (panel, node) in panels.iter_mut().zip(&rings) {
+            if let Figure::Ring(ring) = &mut panel.figure {
+                ring.milestones = diagram_membership::milestones(run, node);
+            }
+        }
+    }
+    panels.push(deliveries(run, &nodes));
+    if let Some(node) = rings.first() {
+        panels.extend(conditions(run, node));
+        panels.push(diagram_membership::configurations(run, node));
+    }
+    panels.push(diagram_membership::members(run, &nodes));
+    panels.extend(diagram_membership::timeline(run));
     panels
 }
 
 /// The ring that a node is on or is forming. It has no ID until its members agree.
-fn ring_of(node: &Totem) -> (Option<RingId>, NodeSet) {
+pub(super) fn ring_of(node: &Totem) -> (Option<RingId>, NodeSet) {
     match &node.phase {
         Phase::Operational => (Some(node.ring.id), node.ring.members),
         Phase::Gather { .. } => (None, node.proposed_members()),
@@ -46,31 +102,31 @@ fn ring_of(node: &Totem) -> (Option<RingId>, NodeSet) {
     }
 }
 
-fn ring_name(run: &DiagramSource<'_>, RingId { number, representative }: RingId) -> String {
+pub(super) fn ring_name(
+    run: &DiagramSource<'_>,
+    RingId { number, representative }: RingId,
+) -> String {
     tr!(run, "Ring ({number}, {representative})", "环 ({number}, {representative})")
 }
 
-fn phases(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
+fn phases(run: &DiagramSource<'_>, nodes: &[&Totem], members: NodeSet) -> Figure {
     let stages = vec![
         ("gather", "Gather".to_owned(), tr!(run, "find peers", "商定成员")),
         ("commit", "Commit".to_owned(), tr!(run, "confirm ring", "确认新环")),
         ("recovery", "Recovery".to_owned(), tr!(run, "fill gaps", "补齐消息")),
         ("operational", "Operational".to_owned(), tr!(run, "order messages", "为消息排序")),
     ];
-    let positions = nodes.iter().map(|node| match node.phase {
-        Phase::Gather { .. } => (node.me, 0),
-        Phase::Commit { .. } => (node.me, 1),
-        Phase::Recovery(_) => (node.me, 2),
-        Phase::Operational => (node.me, 3),
-    });
-    Panel::new(
-        "phases",
-        tr!(run, "Membership", "成员协议"),
-        Figure::phases(stages, &positions.collect::<Vec<_>>()),
-    )
+    let positions =
+        nodes.iter().filter(|it| members.contains(it.me)).map(|node| match node.phase {
+            Phase::Gather { .. } => (node.me, 0),
+            Phase::Commit { .. } => (node.me, 1),
+            Phase::Recovery(_) => (node.me, 2),
+            Phase::Operational => (node.me, 3),
+        });
+    Figure::phases(stages, &positions.collect::<Vec<_>>())
 }
 
-fn ring(run: &DiagramSource<'_>, node: &Totem) -> Panel {
+fn ring(run: &DiagramSource<'_>, panel_id: &str, node: &Totem, nodes: &[&Totem]) -> Panel {
     let (id, members) = ring_of(node);
     let me = node.me;
     let is_installed = node.phase == Phase::Operational;
@@ -79,20 +135,16 @@ fn ring(run: &DiagramSource<'_>, node: &Totem) -> Panel {
         !matches!(it.transit.message.downcast_ref(), Some(Message::Token(_) | Message::Commit(_)))
     });
     let token = id.and_then(|id| token(run, id));
-    let figure =
-        Figure::Ring(Ring { members: members.iter().collect(), is_installed, token, arrows });
-    let panel = match id {
-        Some(id) => Panel::new(
-            &format!("ring-{}{}", id.number, id.representative),
-            ring_name(run, id),
-            figure,
-        ),
-        None => Panel::new(
-            &format!("proposal-{me}"),
-            tr!(run, "{me} proposes a ring", "{me} 提议的环"),
-            figure,
-        ),
-    };
+    let figure = Figure::Ring(Ring {
+        members: members.iter().collect(),
+        is_installed,
+        token,
+        arrows,
+        milestones: Vec::new(),
+    });
+    let title = id
+        .map_or_else(|| tr!(run, "{me} proposes a ring", "{me} 提议的环"), |id| ring_name(run, id));
+    let panel = Panel::new(panel_id, title, figure).phases(phases(run, nodes, members));
     panel.note(if is_installed {
         tr!(run, "Only the token holder may broadcast.", "只有持有令牌的成员才能广播。")
     } else {
@@ -109,9 +161,10 @@ fn token(run: &DiagramSource<'_>, id: RingId) -> Option<Token> {
         Message::Token(token) if token.ring == id => Some(((1, token.token_seq), transit, message)),
         _ => None,
     });
-    let (_, transit, message) = tokens.max_by_key(|it| it.0)?;
-    let field = |name, meaning, value| Field { name, meaning, value };
-    let fields = match message {
+    let (position, transit, message) = tokens.clone().max_by_key(|it| it.0)?;
+    let previous = tokens.filter(|it| it.0 < position).max_by_key(|it| it.0);
+    let field = |name, meaning, value| Field { name, meaning, value, note: String::new() };
+    let mut fields = match message {
         Message::Token(token) => vec![
             field(
                 "seq",
@@ -136,6 +189,13 @@ fn token(run: &DiagramSource<'_>, id: RingId) -> Option<Token> {
         )],
         _ => Vec::new(),
     };
+    if let (Some((_, _, Message::Token(old))), Message::Token(new)) = (previous, message) {
+        for (field, (old, new)) in fields.iter_mut().zip([(old.seq, new.seq), (old.aru, new.aru)]) {
+            if old != new {
+                field.note = tr!(run, "was {old}", "原为 {old}");
+            }
+        }
+    }
     Some(Token { arrow: run.arrow(transit), fields })
 }
 
@@ -143,28 +203,55 @@ fn recently_delivered(node: &Totem) -> impl Iterator<Item = &RegularMessage> {
     node.log.iter().rev().take(MESSAGES_MAX)
 }
 
+fn known_messages(node: &Totem) -> impl Iterator<Item = &RegularMessage> {
+    let buffered = node.ring.messages().filter_map(|(_, content)| match content {
+        Content::New(message) => Some(message),
+        Content::Recovered(_) => None,
+    });
+    recently_delivered(node).chain(buffered)
+}
+
+fn label(RegularMessage { seq, safe, .. }: &RegularMessage) -> String {
+    if *safe { format!("#{seq} safe") } else { format!("#{seq} agreed") }
+}
+
+fn delivery_step<'a>(
+    run: &DiagramSource<'a>,
+    node: NodeId,
+    message: &RegularMessage,
+) -> Option<&'a Step> {
+    run.latest(&|it| {
+        it.node == node
+            && is_delivery(&it.fired)
+            && snapshot(it).is_some_and(|it| it.message == Some(*message))
+    })
+}
+
 fn deliveries(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
     let mut known = SortedMap::new();
-    for node in nodes {
-        let buffered = node.ring.messages().filter_map(|(_, content)| match content {
-            Content::New(message) => Some(message),
-            Content::Recovered(_) => None,
-        });
-        for message in recently_delivered(node).chain(buffered) {
-            known.insert((message.ring.code(), message.seq), message);
-        }
+    let sent = run.steps.iter().rev().filter(|it| it.fired.is(&rules::SENDS)).take(MESSAGES_MAX);
+    let sent = sent.filter_map(|it| snapshot(it)?.message.as_ref());
+    for message in sent.chain(nodes.iter().flat_map(|node| known_messages(node))) {
+        known.insert((message.ring.code(), message.seq), message);
     }
     let messages: Vec<_> = known.values().skip(known.len().saturating_sub(MESSAGES_MAX)).collect();
     let columns = messages.iter().map(|message| {
         let RegularMessage { ring, seq, command, .. } = message;
-        let text = if message.safe { format!("#{seq} safe") } else { format!("#{seq} agreed") };
+        let text = label(message);
         let header = Header::new(format!("{}{}.{seq}", ring.number, ring.representative), text);
         Header { group: ring_name(run, *ring), ..header.note(command.operation.to_string()) }
     });
     let state = |id| nodes.iter().find(|node| node.me == id);
     let mut matrix = run.node_matrix(columns.collect(), &|node, column| {
         state(node).map_or_else(
-            || Tile::new(Look::Empty, ""),
+            || match delivery_step(run, node, messages[column]) {
+                Some(_) => Tile::new(Look::Quiet, tr!(run, "delivered", "已交付")).note(tr!(
+                    run,
+                    "before it stopped",
+                    "停止运行之前"
+                )),
+                None => Tile::new(Look::Empty, ""),
+            },
             |node| delivery(run, node, messages[column]),
         )
     });
@@ -213,4 +300,48 @@ fn delivery(run: &DiagramSource<'_>, node: &Totem, message: &RegularMessage) -> 
         String::new()
     };
     Tile::new(Look::Pending(Tone::Neutral), tr!(run, "received", "已收到")).note(reason)
+}
+
+/// The evidence for a processor's latest delivery, and for the message that it must deliver next.
+fn conditions(run: &DiagramSource<'_>, node: &Totem) -> Option<Panel> {
+    let me = node.me;
+    let row = |message: &RegularMessage, arus: &[u64], is_delivered| {
+        let seq = message.seq;
+        let gap = node.ring.gaps().next().filter(|gap| *gap < seq);
+        let condition = if message.safe {
+            tr!(run, "token aru ≥ {seq} twice", "令牌 aru 连续两次 ≥ {seq}")
+        } else {
+            tr!(run, "no earlier gap", "之前没有缺口")
+        };
+        let evidence = match (gap, arus) {
+            (Some(gap), _) => tr!(run, "#{gap} missing", "缺少 #{gap}"),
+            (None, [first, second]) if message.safe => {
+                tr!(run, "aru {first}, then {second}", "aru 先 {first} 后 {second}")
+            }
+            _ => tr!(run, "no gap", "没有缺口"),
+        };
+        let result =
+            if is_delivered { tr!(run, "deliver", "交付") } else { tr!(run, "wait", "等待") };
+        ([label(message), condition, evidence, result], is_delivered)
+    };
+    let delivered = node.log.last().filter(|it| it.ring == node.ring.id).and_then(|message| {
+        Some(row(message, &snapshot(delivery_step(run, me, message)?)?.arus, true))
+    });
+    let next =
+        known_messages(node).find(|it| it.ring == node.ring.id && it.seq > node.ring.delivered_seq);
+    let rows: Vec<_> =
+        delivered.into_iter().chain(next.map(|it| row(it, &last_arus(node), false))).collect();
+    let headings = [
+        tr!(run, "Message", "消息"),
+        tr!(run, "Condition", "条件"),
+        tr!(run, "At {me}", "{me} 的情况"),
+        tr!(run, "Result", "结果"),
+    ];
+    (!rows.is_empty()).then(|| {
+        Panel::new(
+            "delivery",
+            tr!(run, "Can {me} deliver?", "{me} 能否交付？"),
+            Figure::text_table(headings, rows),
+        )
+    })
 }

@@ -1,103 +1,180 @@
-//! The diagrams: the keys at each replica, one exchange, and the Merkle trees that it compares.
+//! The diagrams: the keys at each replica, one exchange, and the comparisons that it makes.
 
 use std::rc::Rc;
 
-use quorate_core::diagrams::{
-    self, DiagramSource, Fate, Figure, Look, Note, Panel, Tile, Transit, names,
-};
-use quorate_core::{Argument, NodeId, RuleFired, Tone, tr};
+use quorate_core::diagrams::{DiagramSource, Fate, Figure, Look, Note, Panel, Step, Tile, Transit};
+use quorate_core::{Argument, NodeId, Tone, tr};
 
-use super::rules;
+use super::{diagram_trees, rules};
+use crate::anti_entropy::disk::{Disk, Item};
 use crate::anti_entropy::message::{Message, last_digits};
 use crate::anti_entropy::node::AntiEntropy;
 use crate::anti_entropy::settings::{Exchange, Settings};
-use crate::anti_entropy::tree::{DEPTH, Tree, leaf};
-use crate::presentation::diagram_store::replicas;
+use crate::anti_entropy::tree::DEPTH;
+use crate::presentation::diagram_store::{Snapshot, queues, replicas, timestamps};
 
-/// Remembers the start of each exchange.
-pub(crate) fn note(fired: &RuleFired) -> Option<Note> {
-    fired.is(&rules::COMPARES).then(|| Rc::new(()) as Note)
+/// Remembers the items that the site compared or stored.
+pub(crate) fn note(site: &AntiEntropy, disk: &Disk) -> Note {
+    Rc::new(Snapshot {
+        items: disk.items.values().copied().collect(),
+        fresh_keys: site.fresh_keys.clone(),
+    })
+}
+
+/// One exchange between two sites.
+pub(super) struct Conversation<'a> {
+    pub(super) start: &'a Step,
+    pub(super) partner: NodeId,
+    pub(super) hops: Vec<Hop<'a>>,
+}
+
+/// A message of an exchange, and the last rule that it fired.
+pub(super) struct Hop<'a> {
+    pub(super) transit: &'a Transit,
+    pub(super) message: &'a Message,
+    pub(super) step: Option<&'a Step>,
 }
 
 /// Describes the diagrams of anti-entropy.
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
-    let mut panels = vec![replicas::<_, AntiEntropy>(run)];
-    // Following one node keeps the picture steady while many exchanges overlap.
-    let node = run.selected.unwrap_or(NodeId::new(0));
-    let Some(start) = run.steps.iter().rfind(|step| step.node == node) else { return panels };
-    let Some([_, Argument::Node(partner)]) = start.of(&rules::COMPARES) else { return panels };
-    let mut messages = run.transits();
-    messages.retain(|it| {
-        it.sent_at >= start.at && [(node, partner), (partner, node)].contains(&(it.from, it.to))
-    });
-    let lanes = run.lanes(vec![(node, String::new()), (partner, String::new())], &messages, &[]);
-    let title = tr!(run, "{node}'s exchange with {partner}", "{node} 与 {partner} 的同步");
-    panels.push(Panel::new("exchange", title, lanes).note(tr!(
-        run,
-        "Select a node to follow it.",
-        "选中节点即可跟踪它。"
-    )));
-    if Settings::of(run.state.parameters).exchange == Exchange::Merkle {
-        panels.swap(0, 1);
-        panels.insert(0, trees(run, [node, partner], &messages));
-    }
-    panels
-}
-
-fn trees(run: &DiagramSource<'_>, nodes: [NodeId; 2], messages: &[&Transit]) -> Panel {
-    let cluster = run.cluster::<AntiEntropy>();
-    let items = nodes.map(|node| {
-        let state = cluster.volatile(node);
-        let live =
-            cluster.durable(node).into_iter().flat_map(crate::anti_entropy::disk::Disk::live_items);
-        live.filter(move |item| state.is_none_or(|it| !it.fresh_keys.contains(&item.key)))
-    });
-    let hashes = items.clone().map(Tree::from_items);
-    let differs = |level, index| hashes[0].hash(level, index) != hashes[1].hash(level, index);
-    let look = |level: u8, index: u8| {
-        let carriers = messages.iter().filter(|it| match it.message.downcast_ref() {
-            Some(Message::Hashes { level: sent, nodes }) => {
-                *sent == level && nodes.iter().any(|it| it.0 == index)
-            }
-            _ => false,
-        });
-        if carriers.clone().any(|it| it.arrived_by(u64::MAX)) {
-            Look::Solid(if differs(level, index) { Tone::Rejection } else { Tone::Success })
-        } else if carriers.clone().any(|it| it.fate == Fate::InFlight) {
-            Look::Pending(Tone::Leader)
+    let certificate = |item: &Item| {
+        if item.is_live() {
+            Tile::new(Look::Solid(Tone::Rejection), tr!(run, "death certificate", "死亡证明"))
+                .symbol("×")
         } else {
-            Look::Quiet
+            Tile::new(Look::Plain, tr!(run, "dormant certificate", "休眠的证明")).symbol("(×)")
         }
     };
-    let trees = (0..2).map(|side| {
-        let hash = |level, index| {
-            let digits = format!("{:04}", last_digits(hashes[side].hash(level, index)));
-            let sign = if differs(level, index) { '≠' } else { '=' };
-            match look(level, index) {
-                look @ Look::Solid(_) => Tile::new(look, format!("{sign}{digits}")).symbol(sign),
-                look => Tile::new(look, digits),
-            }
-        };
-        let keys = |index| {
-            let under_leaf = items[side].clone().filter(|item| leaf(item.key) == index);
-            let mut entries =
-                under_leaf.map(|item| format!("{}={}", item.key, names(item.value())));
-            let Some(first) = entries.next() else { return Tile::new(Look::Empty, "") };
-            let look = Some(look(DEPTH, index)).filter(|it| *it == Look::Solid(Tone::Rejection));
-            Tile::new(look.unwrap_or(Look::Plain), first)
-                .note(entries.collect::<Vec<_>>().join(" "))
-        };
-        let mut levels: Vec<Vec<_>> = (0..=DEPTH)
-            .map(|level| (0..1 << level).map(|index| hash(level, index)).collect())
-            .collect();
-        levels.push((0..1 << DEPTH).map(keys).collect());
-        diagrams::Tree { owner: nodes[side], levels }
+    let conversation = conversation(run);
+    let is_merkle = Settings::of(run.state.parameters).exchange == Exchange::Merkle;
+    let outbox = run.latest(&|it| it.fired.is(&rules::MAILS)).and_then(|step| {
+        Some(queues(run, step.node, run.cluster::<AntiEntropy>().durable(step.node)?, &|_| true))
     });
-    Panel::new("trees", tr!(run, "Merkle trees", "Merkle 树"), Figure::Tree(trees.collect()))
-        .note(tr!(run, "A hash covers all the keys below it.", "每个哈希值涵盖其下方所有的键。"))
-        .key(Look::Solid(Tone::Rejection), tr!(run, "≠ differs", "≠ 不同"))
-        .key(Look::Solid(Tone::Success), tr!(run, "= matches", "= 相同"))
-        .key(Look::Pending(Tone::Leader), tr!(run, "in flight", "传输中"))
-        .key(Look::Quiet, tr!(run, "not compared", "未比较"))
+    let panels = [
+        conversation.as_ref().filter(|_| is_merkle).map(|it| diagram_trees::trees(run, it)),
+        Some(replicas::<_, AntiEntropy>(run, &certificate)),
+        conversation.map(|it| exchange(run, &it)),
+        decision(run),
+        outbox,
+        rumor(run),
+    ];
+    panels.into_iter().flatten().collect()
+}
+
+/// True if `next` can follow `previous` in an exchange. Most messages carry no exchange ID, and
+/// the partner may have started an exchange of its own.
+fn continues(previous: Option<&Message>, next: &Message) -> bool {
+    use Message::{Checksum, Entries, Hashes, Pull, Recent};
+    match (previous, next) {
+        (Some(Hashes { level, .. }), Hashes { level: next, .. }) => level + 1 == *next,
+        (Some(Hashes { level, .. }), Pull { leaves } | Entries { leaves, .. }) => {
+            *level == DEPTH && !leaves.is_empty()
+        }
+        (Some(Recent { started_at, .. }), Recent { started_at: next, .. }) => started_at == next,
+        (None, Checksum(_) | Hashes { level: 0, .. })
+        | (
+            None | Some(Checksum(_)),
+            Pull { .. } | Entries { .. } | Recent { checksum: None, .. },
+        )
+        | (
+            Some(Pull { .. } | Entries { wants_reply: true, .. }),
+            Entries { wants_reply: false, .. },
+        ) => true,
+        _ => false,
+    }
+}
+
+/// The latest exchange that the selected or first site started. Following one site keeps the
+/// picture steady while many exchanges overlap.
+fn conversation<'a>(run: &'a DiagramSource<'_>) -> Option<Conversation<'a>> {
+    let node = run.selected.unwrap_or(NodeId::new(0));
+    let start = *run.steps.iter().rfind(|it| it.node == node && it.fired.is(&rules::COMPARES))?;
+    let [_, Argument::Node(partner)] = start.of(&rules::COMPARES)? else { return None };
+    let mut hops: Vec<Hop<'_>> = Vec::new();
+    for (transit, message) in run.messages::<Message>() {
+        let last = hops.last();
+        let link = last.map_or((node, partner), |it| (it.transit.to, it.transit.from));
+        if (transit.from, transit.to) == link
+            && transit.sent_at >= last.map_or(start.at, |it| it.transit.ends_at)
+            && continues(last.map(|it| it.message), message)
+        {
+            let step =
+                run.steps.iter().copied().rfind(|it| transit.fate == Fate::Delivered(it.event));
+            hops.push(Hop { transit, message, step });
+            if !transit.arrived_by(u64::MAX) || step.is_some_and(|it| it.fired.is(&rules::SAME)) {
+                break;
+            }
+        }
+    }
+    Some(Conversation { start, partner, hops })
+}
+
+fn exchange(
+    run: &DiagramSource<'_>,
+    Conversation { start, partner, hops }: &Conversation<'_>,
+) -> Panel {
+    let node = start.node;
+    let transits: Vec<_> = hops.iter().map(|it| it.transit).collect();
+    let mut figure =
+        run.lanes(vec![(node, String::new()), (*partner, String::new())], &transits, &[]);
+    if let Figure::Lanes(lanes) = &mut figure {
+        for (arrow, hop) in lanes.arrows.iter_mut().zip(hops) {
+            if let Message::Checksum(checksum) = hop.message {
+                arrow.details.push(format!("{:04}", last_digits(*checksum)));
+            }
+        }
+    }
+    Panel::new(
+        "exchange",
+        tr!(run, "{node}'s exchange with {partner}", "{node} 与 {partner} 的同步"),
+        figure,
+    )
+    .narrating(run, hops.iter().rev().find_map(|it| it.step).or(Some(start)))
+}
+
+fn decision(run: &DiagramSource<'_>) -> Option<Panel> {
+    let merge = |step: &Step| {
+        [&rules::LEARNS, &rules::DELETES, &rules::REACTIVATES]
+            .into_iter()
+            .find_map(|it| step.of(it))
+    };
+    let step = run.latest(&|it| merge(it).is_some())?;
+    let [_, Argument::Operation(operation), _] = merge(step)? else { return None };
+    let (from, message) = step.message()?;
+    let item = match message {
+        Message::Mail(item) | Message::Rumor(item) => item,
+        Message::Recent { items, .. } | Message::Entries { items, .. } => {
+            items.iter().find(|it| it.key == operation.key())?
+        }
+        _ => return None,
+    };
+    Some(timestamps(run, step, (from, item)))
+}
+
+/// The latest push of a rumor, and the feedback to it.
+fn rumor(run: &DiagramSource<'_>) -> Option<Panel> {
+    let push = run.latest(&|it| it.fired.is(&rules::TELLS))?;
+    let [Argument::Node(node), Argument::Node(partner)] = push.of(&rules::TELLS)? else {
+        return None;
+    };
+    let mut transits = run.transits();
+    transits.retain(|it| match it.message.downcast_ref() {
+        _ if it.sent_at < push.at => false,
+        Some(Message::Rumor(_)) => (it.from, it.to) == (node, partner),
+        Some(Message::Feedback { .. }) => (it.from, it.to) == (partner, node),
+        _ => false,
+    });
+    let lanes = run.lanes(vec![(node, String::new()), (partner, String::new())], &transits, &[]);
+    let stop = run.latest(&|it| {
+        it.node == node && it.event > push.event && it.fired.is(&rules::LOSES_INTEREST)
+    });
+    Some(
+        Panel::new(
+            "contact",
+            tr!(run, "{node} contacts {partner}", "{node} 联系 {partner}"),
+            lanes,
+        )
+        .narrating(run, stop.or(Some(push))),
+    )
 }

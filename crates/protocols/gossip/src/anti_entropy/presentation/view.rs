@@ -23,8 +23,8 @@ impl Inspect<Disk> for AntiEntropy {
         disk.summary(is_spreading.then_some(&SPREADING))
     }
 
-    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
-        super::diagrams::note(fired)
+    fn diagram_note(&self, disk: &Disk, _: &RuleFired, _: &Parameters) -> Option<Note> {
+        Some(super::diagrams::note(self, disk))
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

@@ -1,20 +1,20 @@
-//! The diagrams: one node's suspicion of a member over time, and every node's verdicts.
+//! The diagrams: one node's suspicion of a member over time, and the gaps that explain it.
 
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Band, DiagramRecord, DiagramSource, Figure, Header, Look, Note, Panel, Plot, Span, Tile,
+    Band, Bar, DiagramRecord, DiagramSource, Figure, Look, Marker, Note, Panel, Plot, Span, Tile,
 };
-use quorate_core::text::format_decimal;
+use quorate_core::text::{format_decimal, format_duration};
 use quorate_core::time::SECOND;
 use quorate_core::{
-    Axis, Chart, NodeId, Origin, Parameters, RuleFired, Scale, Series, SortedMap, Status, Stroke,
-    Tick, Tone, phrase, tr,
+    Argument, Axis, Chart, NodeId, Origin, Parameters, Phrase, RuleFired, Scale, Series, SortedMap,
+    Status, Stroke, Tick, Tone, phrase, tr,
 };
 
-use super::{rules, texts};
+use super::{diagram_tables, rules, texts};
 use crate::detectors::accrual::Distribution;
-use crate::detectors::member::Detector;
+use crate::detectors::member::{Detector, Member};
 use crate::detectors::node::Heartbeats;
 use crate::detectors::settings::Settings;
 
@@ -34,7 +34,7 @@ type Period = (Tick, Tick, Sample);
 
 /// Remembers the inputs of φ and the verdicts whenever they may have changed.
 pub(crate) fn note(node: &Heartbeats, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
-    if fired.is(&rules::GOSSIPS) || fired.is(&rules::TAKES_IN) || fired.is(&rules::STAYS_FAILED) {
+    if fired.is(&rules::GOSSIPS) {
         return None;
     }
     let settings = Settings::of(parameters);
@@ -52,7 +52,41 @@ pub(crate) fn note(node: &Heartbeats, fired: &RuleFired, parameters: &Parameters
 /// Describes the diagrams of the failure detectors.
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
-    suspicion(run).into_iter().chain([verdicts(run)]).collect()
+    let mut panels = Vec::new();
+    if let Some(pair) = pair(run) {
+        panels.extend(suspicion(run, &pair));
+        panels.extend(gaps(run, &pair));
+        panels.push(diagram_tables::detectors(run, &pair));
+        panels.extend(diagram_tables::levels(run, &pair));
+        panels.extend(diagram_tables::votes(run, &pair));
+    }
+    panels.extend([diagram_tables::verdicts(run), diagram_tables::heartbeats(run)]);
+    panels
+}
+
+/// An observer and the member that it monitors.
+pub(super) struct Pair<'a> {
+    pub(super) node: NodeId,
+    pub(super) member: NodeId,
+    pub(super) entry: &'a Member,
+    pub(super) settings: Settings,
+}
+
+/// The selected or first running node, with a member that is down or was suspected last.
+fn pair<'a>(run: &DiagramSource<'a>) -> Option<Pair<'a>> {
+    let cluster = run.cluster::<Heartbeats>();
+    let node =
+        run.selected.into_iter().chain(run.nodes()).find(|it| cluster.status(*it) == Status::Up)?;
+    let suspected = run.latest(&|it| it.node == node && diagram_tables::detector_of(it).is_some());
+    let suspected = suspected.and_then(|it| it.fired.text.arguments().get(1));
+    let (member, entry) = cluster.volatile(node)?.members.iter().min_by_key(|(id, _)| {
+        (cluster.status(*id) == Status::Up, suspected != Some(&Argument::Node(*id)))
+    })?;
+    Some(Pair { node, member: *member, entry, settings: Settings::of(cluster.parameters_of(node)) })
+}
+
+fn axis(label: &'static Phrase<0>, unit: &'static str, bounds: (f64, f64)) -> Axis {
+    Axis { label, unit, scale: Scale::Linear, bounds: Some(bounds) }
 }
 
 fn seconds(tick: Tick) -> f64 {
@@ -76,19 +110,11 @@ fn periods(run: &DiagramSource<'_>, node: NodeId, member: NodeId) -> Vec<Period>
     periods.collect()
 }
 
-/// Follows the selected member or else one that is down or has been declared failed.
-fn suspicion(run: &DiagramSource<'_>) -> Option<Panel> {
-    let cluster = run.cluster::<Heartbeats>();
-    let node =
-        run.nodes().find(|it| cluster.status(*it) == Status::Up && Some(*it) != run.selected)?;
-    let members = cluster.volatile(node)?.members.iter();
-    let notable =
-        members.min_by_key(|(id, it)| (cluster.status(*id) == Status::Up, !it.has_failed));
-    let member = run.selected.or(notable.map(|it| it.0))?;
+fn suspicion(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
+    let Pair { node, member, settings, .. } = *pair;
     let periods = periods(run, node, member);
     let start = periods.first()?.0;
     let end = run.state.now.max(start + SECOND);
-    let settings = Settings::of(cluster.parameters_of(node));
     let threshold = settings.threshold;
     let top = f64::from(threshold) * 1.25;
     let mut points = Vec::new();
@@ -103,8 +129,6 @@ fn suspicion(run: &DiagramSource<'_>) -> Option<Panel> {
         }
     }
     let name = phrase!("φ, the suspicion level", "怀疑程度 φ");
-    let axis =
-        |label, unit, bounds| Axis { label, unit, scale: Scale::Linear, bounds: Some(bounds) };
     let chart = Chart {
         title: name.text(),
         x_axis: axis(phrase!("Time", "时间"), "s", (seconds(start), seconds(end))),
@@ -122,7 +146,6 @@ fn suspicion(run: &DiagramSource<'_>) -> Option<Panel> {
     let detectors = detectors
         .filter(|it| [Detector::Fixed, Detector::Accrual, settings.detector].contains(&it.1));
     let plot = Plot {
-        chart,
         threshold: Some((
             threshold.into(),
             tr!(run, "Threshold: φ = {threshold}", "阈值：φ = {threshold}"),
@@ -132,6 +155,8 @@ fn suspicion(run: &DiagramSource<'_>) -> Option<Panel> {
             heartbeats,
         )),
         bands: detectors.map(|(index, detector)| band(run, &periods, index, detector)).collect(),
+        markers: markers(run, pair, start, phi.map(|it| it.min(top))),
+        ..Plot::new(chart)
     };
     let note = match phi.map(|phi| (phi > top, format_decimal(phi, 1))) {
         Some((true, _)) => tr!(run, "φ is off the scale.", "φ 已超出量程。"),
@@ -154,7 +179,8 @@ fn band(run: &DiagramSource<'_>, periods: &[Period], index: usize, detector: Det
         } else {
             Tile::new(Look::Solid(Tone::Success), run.word(&texts::ALIVE))
         };
-        Span { from: same[0].0, to: same[same.len() - 1].1, tile }
+        let id = if same[0].2.is_suspected[index] { "suspected" } else { "alive" };
+        Span { id, from: same[0].0, to: same[same.len() - 1].1, tile }
     });
     Band {
         id: Detector::CHOICES[index].id.to_owned(),
@@ -163,29 +189,100 @@ fn band(run: &DiagramSource<'_>, periods: &[Period], index: usize, detector: Det
     }
 }
 
-fn verdicts(run: &DiagramSource<'_>) -> Panel {
-    let columns = run.nodes().map(|member| Header {
-        text: tr!(run, "about {member}", "关于 {member}"),
-        ..Header::of(member)
+/// Marks the member's fault and the current value of φ.
+fn markers(run: &DiagramSource<'_>, pair: &Pair<'_>, start: Tick, phi: Option<f64>) -> Vec<Marker> {
+    let fault = run.record.roles(pair.member).rfind(|it| it.status != Status::Up && it.at >= start);
+    let fault = fault.map(|it| Marker {
+        id: "fault",
+        x: seconds(it.at),
+        y: None,
+        tile: Tile::new(
+            Look::Pending(Tone::Down),
+            format!("{} {}", pair.member, run.status_name(it.status)),
+        ),
     });
-    let matrix = run.node_matrix(columns.collect(), &|node, column| {
-        let member = NodeId::new(column as u16);
-        let Some(state) = run.cluster::<Heartbeats>().volatile(node) else {
-            return Tile::new(Look::Empty, "");
-        };
-        let (look, text, symbol) = match state.members.get(&member) {
-            None if member != node => return Tile::new(Look::Empty, ""),
-            Some(it) if it.has_failed => (Look::Solid(Tone::Rejection), &texts::STATE_FAILED, "×"),
-            Some(it) if it.suspicions.iter().any(Option::is_some) => {
-                (Look::Pending(Tone::Request), &texts::STATE_SUSPECTED, "?")
-            }
-            _ => (Look::Quiet, &texts::ALIVE, "✓"),
-        };
-        Tile::new(look, run.word(text)).symbol(symbol)
+    let silence = format_duration(pair.entry.silence((run.clock)(pair.node)));
+    let tone =
+        if pair.entry.is_suspected_by(Detector::Accrual) { Tone::Rejection } else { Tone::Leader };
+    let now = phi.map(|phi| Marker {
+        id: "now",
+        x: seconds(run.state.now),
+        y: Some(phi),
+        tile: Tile::new(Look::Solid(tone), tr!(run, "{silence} of silence", "静默 {silence}")),
     });
-    Panel::new("verdicts", tr!(run, "Verdicts", "判定结果"), Figure::Matrix(matrix)).note(tr!(
-        run,
-        "Select a node to plot the suspicion of it.",
-        "选中节点即可查看对它的怀疑曲线。"
-    ))
+    fault.into_iter().chain(now).collect()
+}
+
+/// A histogram of the sampling window.
+fn gaps(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
+    const BINS: Tick = 16;
+    let Pair { node, member, entry, settings } = *pair;
+    let gaps = entry.window.intervals();
+    let silence = entry.silence((run.clock)(node));
+    let timeout = settings.fail_timeout;
+    let longest = settings
+        .timeout_range(Detector::Accrual, &entry.window)
+        .0
+        .max(timeout)
+        .max(*gaps.iter().max()?);
+    // The fixed timeout falls between two bins.
+    let width = (timeout / (BINS * timeout / longest).max(1)).max(longest / (2 * BINS)).max(1);
+    let bins = longest / width + 2;
+    let bars = (0..bins).filter_map(|bin| {
+        let count = gaps.iter().filter(|gap| **gap / width == bin).count();
+        let (id, tone) = if bin * width + width / 2 > timeout {
+            ("late", Tone::Rejection)
+        } else {
+            ("timely", Tone::Heartbeat)
+        };
+        let range = (seconds(bin * width), seconds((bin + 1) * width));
+        (count > 0).then(|| Bar { id, range, count: count as f64, label: String::new(), tone })
+    });
+    let bars: Vec<_> = bars.collect();
+    let name = phrase!("Gap between heartbeats", "心跳间隔");
+    let chart = Chart {
+        title: name.text(),
+        x_axis: axis(name, "s", (0.0, seconds(bins * width))),
+        y_axis: axis(
+            phrase!("Count", "次数"),
+            "",
+            (0.0, bars.iter().map(|it| it.count).fold(4.0, f64::max) * 1.25),
+        ),
+        series: Vec::new(),
+    };
+    let line = |id, at, look, text: String| Marker {
+        id,
+        x: seconds(at),
+        y: None,
+        tile: Tile::new(look, text),
+    };
+    let mut markers = vec![line(
+        "timeout",
+        timeout,
+        Look::Pending(Tone::Neutral),
+        run.word(texts::detector(Detector::Fixed)),
+    )];
+    if silence <= bins * width {
+        markers.push(line(
+            "silence",
+            silence,
+            Look::Solid(Tone::Leader),
+            tr!(run, "this silence", "本次静默"),
+        ));
+    }
+    let Distribution { mean, deviation } = entry.window.distribution();
+    let [mean, deviation] = [mean, deviation].map(|it| format_duration(it as Tick));
+    let plot = Figure::Plot(Box::new(Plot { bars, markers, ..Plot::new(chart) }));
+    Some(
+        Panel::new(
+            "gaps",
+            tr!(run, "{member}'s gaps, measured by {node}", "{node} 测得的 {member} 心跳间隔"),
+            plot,
+        )
+        .note(tr!(
+            run,
+            "Mean {mean}, deviation {deviation}",
+            "均值 {mean}，标准差 {deviation}"
+        )),
+    )
 }

@@ -1,18 +1,49 @@
-//! The diagrams: the delivery of the latest update, and the keys at each replica.
+//! The diagrams: the delivery of the latest update, the replicas and the sender's queues.
 
-use quorate_core::diagrams::{DiagramSource, Panel};
-use quorate_core::tr;
+use std::rc::Rc;
 
+use quorate_core::diagrams::{DiagramSource, Look, Note, Panel, Tile};
+use quorate_core::{RuleFired, tr};
+
+use super::rules;
+use crate::direct_mail::Disk;
 use crate::direct_mail::message::Message;
 use crate::direct_mail::node::DirectMail;
-use crate::presentation::diagram_store::replicas;
+use crate::direct_mail::settings::Settings;
+use crate::presentation::diagram_store::{Snapshot, binding, queues, replicas, timestamps};
+
+/// Remembers the site's items whenever it handles an update.
+pub(crate) fn note(disk: &Disk, fired: &RuleFired) -> Option<Note> {
+    let is_update =
+        fired.is(&rules::TAKES_UPDATE) || fired.is(&rules::LEARNS) || fired.is(&rules::KEEPS_LATER);
+    let snapshot =
+        || Snapshot { items: disk.items.values().copied().collect(), fresh_keys: Vec::new() };
+    is_update.then(|| Rc::new(snapshot()) as Note)
+}
 
 /// Describes the diagrams of direct mail.
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
-    delivery(run).into_iter().chain([replicas::<_, DirectMail>(run)]).collect()
+    let replicas =
+        replicas::<_, DirectMail>(run, &|item| Tile::new(Look::Plain, binding(run, item)));
+    [delivery(run), Some(replicas), outbox(run), decision(run)].into_iter().flatten().collect()
 }
 
+fn outbox(run: &DiagramSource<'_>) -> Option<Panel> {
+    let cluster = run.cluster::<DirectMail>();
+    let sender = run.latest(&|it| it.fired.is(&rules::TAKES_UPDATE))?.node;
+    let settings = Settings::of(cluster.parameters_of(sender));
+    let is_listed = |node| settings.recipients(sender, cluster.len()).any(|it| it == node);
+    Some(queues(run, sender, cluster.durable(sender)?, &is_listed))
+}
+
+fn decision(run: &DiagramSource<'_>) -> Option<Panel> {
+    let step = run.latest(&|it| it.input.is_some())?;
+    let (from, Message::Mail(update)) = step.message()? else { return None };
+    Some(timestamps(run, step, (from, update)))
+}
+
+/// The messages of the latest update, and any older Mail that it may overtake.
 fn delivery(run: &DiagramSource<'_>) -> Option<Panel> {
     let messages = run.messages::<Message>();
     let updates = messages.iter().filter_map(|(transit, message)| match message {
@@ -20,8 +51,14 @@ fn delivery(run: &DiagramSource<'_>) -> Option<Panel> {
         Message::Ack(_) => None,
     });
     let (sender, update) = updates.max_by_key(|it| (Some(it.0) == run.selected, it.1.timestamp))?;
+    let first = messages
+        .iter()
+        .find(|it| matches!(it.1, Message::Mail(other) if other.timestamp == update.timestamp))?
+        .0;
     let related = messages.iter().filter(|it| match it.1 {
-        Message::Mail(other) => other.timestamp == update.timestamp,
+        Message::Mail(other) => {
+            it.0.from == sender && other.key == update.key && it.0.ends_at >= first.sent_at
+        }
         Message::Ack(timestamp) => *timestamp == update.timestamp,
     });
     let related: Vec<_> = related.map(|it| it.0).collect();

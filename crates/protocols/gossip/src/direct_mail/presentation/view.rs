@@ -1,6 +1,7 @@
 //! Renders a site's state for the UI.
 
-use quorate_core::{Inspect, NodeView, Parameters, Role, Shape, Summary, Tone};
+use quorate_core::diagrams::Note;
+use quorate_core::{Inspect, NodeView, Parameters, Role, RuleFired, Shape, Summary, Tone};
 
 use super::texts;
 use crate::direct_mail::{DirectMail, Disk, Update};
@@ -11,6 +12,10 @@ pub(crate) static SENDING: Role = Role::new("waiting", &texts::SENDING, Shape::D
 impl Inspect<Disk> for DirectMail {
     fn summary(&self, disk: &Disk) -> Summary {
         disk.summary((!disk.outbox.unacked.is_empty()).then_some(&SENDING))
+    }
+
+    fn diagram_note(&self, disk: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        super::diagrams::note(disk, fired)
     }
 
     fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {

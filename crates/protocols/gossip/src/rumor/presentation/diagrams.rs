@@ -1,22 +1,37 @@
-//! The diagrams: the epidemic curve, and the rumors at each node.
+//! The diagrams: the epidemic curve, the rumors at each node, and one contact.
+
+use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    DiagramRecord, DiagramSource, Figure, Header, Look, Panel, Plot, Tile,
+    DiagramRecord, DiagramSource, Fate, Figure, Header, Look, Note, Panel, Plot, Tile,
 };
 use quorate_core::time::SECOND;
 use quorate_core::{
-    Axis, Chart, Origin, Role, Scale, Series, SortedMap, Stroke, Tick, Tone, phrase, tr,
+    Axis, Chart, NodeId, Origin, Role, RuleFired, Scale, Series, SortedMap, Stroke, Tick, Tone,
+    phrase, tr,
 };
 
+use super::rules;
 use super::view::{INFECTIVE, REMOVED, SUSCEPTIBLE};
+use crate::rumor::message::Message;
 use crate::rumor::node::RumorMongering;
+use crate::rumor::settings::Settings;
 
 const RUMORS_MAX: usize = 3;
+
+/// Remembers the outcome of each contact.
+pub(crate) fn note(fired: &RuleFired) -> Option<Note> {
+    let is_outcome = fired.is(&rules::LEARNS)
+        || fired.is(&rules::WAS_NEEDED)
+        || fired.is(&rules::WAS_KNOWN)
+        || fired.is(&rules::LOSES_INTEREST);
+    is_outcome.then(|| Rc::new(()) as Note)
+}
 
 /// Describes the diagrams of rumor mongering.
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
-    vec![curve(run), rumors(run)]
+    [curve(run), rumors(run)].into_iter().chain(contact(run)).collect()
 }
 
 fn curve(run: &DiagramSource<'_>) -> Panel {
@@ -61,12 +76,55 @@ fn curve(run: &DiagramSource<'_>) -> Panel {
         y_axis: axis(phrase!("Nodes", "节点数"), "", (0.0, run.state.processes.len() as f64)),
         series: [(&INFECTIVE, 0), (&SUSCEPTIBLE, 4), (&REMOVED, 2)].map(series).into(),
     };
-    let plot = Plot { chart, threshold: None, events: None, bands: Vec::new() };
-    Panel::new("curve", run.word(title), Figure::Plot(Box::new(plot))).note(tr!(
-        run,
-        "Only infective nodes spread a rumor.",
-        "只有处于传播状态的节点才转发更新。"
-    ))
+    let total = run.state.processes.len();
+    let disks = run.nodes().filter_map(|it| run.cluster::<RumorMongering>().durable(it));
+    let count = disks.filter(|it| !it.rumors.is_empty()).count();
+    let roles = run.nodes().filter_map(|it| run.record.roles(it).next_back()?.role);
+    let infective = roles.filter(|it| **it == INFECTIVE).count();
+    Panel::new("curve", run.word(title), Figure::Plot(Box::new(Plot::new(chart)))).verdict(
+        Tone::Leader,
+        tr!(
+            run,
+            "{count} of {total} nodes reached, {infective} still spreading",
+            "已传到 {count}/{total} 个节点，{infective} 个仍在传播"
+        ),
+    )
+}
+
+/// The latest contact that the selected or first site made.
+fn contact(run: &DiagramSource<'_>) -> Option<Panel> {
+    let node = run.selected.unwrap_or(NodeId::new(0));
+    let messages = run.messages::<Message>();
+    let sent = messages.iter().filter(|it| it.0.from == node);
+    // A site that pulls also sends rumors in response to its peers' contacts.
+    let pulls = Settings::of(run.cluster::<RumorMongering>().parameters_of(node)).mode.pulls();
+    let (first, _) = sent
+        .rev()
+        .find(|it| matches!((it.1, pulls), (Message::Pull, true) | (Message::Rumor(_), false)))?;
+    let partner = first.to;
+    let related = messages.iter().filter(|(it, message)| {
+        let link = if matches!(message, Message::Feedback { .. }) {
+            (it.to, it.from)
+        } else {
+            (it.from, it.to)
+        };
+        it.sent_at >= first.sent_at && (link == (node, partner) || pulls && link == (partner, node))
+    });
+    let related: Vec<_> = related.map(|it| it.0).collect();
+    let outcome = run.latest(&|step| {
+        let stops =
+            step.node == node && step.at > first.sent_at && step.fired.is(&rules::LOSES_INTEREST);
+        stops || related.iter().any(|it| it.fate == Fate::Delivered(step.event))
+    });
+    let lanes = run.lanes(vec![(node, String::new()), (partner, String::new())], &related, &[]);
+    Some(
+        Panel::new(
+            "contact",
+            tr!(run, "{node} contacts {partner}", "{node} 联系 {partner}"),
+            lanes,
+        )
+        .narrating(run, outcome),
+    )
 }
 
 fn rumors(run: &DiagramSource<'_>) -> Panel {

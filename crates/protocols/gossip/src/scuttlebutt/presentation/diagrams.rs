@@ -1,124 +1,168 @@
-//! The diagrams: each node's version of every owner's state, and one exchange of digests.
+//! The diagrams: each node's copy of every owner's state, one exchange, and flow control.
 
-use quorate_core::diagrams::{
-    Candidate, Comparison, DiagramSource, Figure, Header, Look, Panel, Tile, names,
-};
-use quorate_core::{NodeId, Tone, tr};
+use std::rc::Rc;
 
-use crate::scuttlebutt::delta::Digest;
-use crate::scuttlebutt::message::Message;
-use crate::scuttlebutt::node::Scuttlebutt;
+use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Note, Panel, Tile, names};
+use quorate_core::text::format_decimal;
+use quorate_core::{NodeId, RuleFired, SortedMap, Tone, tr};
+
+use super::{diagram_exchange, rules};
+use crate::scuttlebutt::rate::ONE_WRITE;
+use crate::scuttlebutt::settings::Settings;
+use crate::scuttlebutt::{Entry, Replica, Scuttlebutt};
+
+const KEYS_MAX: usize = 9;
+
+/// Remembers the steps of exchanges and of flow control.
+pub(crate) fn note(fired: &RuleFired) -> Option<Note> {
+    (!fired.is(&rules::WRITES)).then(|| Rc::new(()) as Note)
+}
 
 /// Describes the diagrams of Scuttlebutt.
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
-    [versions(run)].into_iter().chain(exchange(run).into_iter().flatten()).collect()
+    let mut panels = vec![versions(run)];
+    panels.extend(diagram_exchange::panels(run).into_iter().flatten());
+    panels.extend(entries(run));
+    panels.extend(rates(run));
+    panels
+}
+
+fn replica<'a>(run: &DiagramSource<'a>, node: NodeId, owner: NodeId) -> Option<&'a Replica> {
+    run.cluster::<Scuttlebutt>().volatile(node)?.replicas.get(&owner)
+}
+
+pub(super) fn binding(run: &DiagramSource<'_>, Entry { key, value, .. }: &Entry) -> String {
+    value.map_or_else(
+        || tr!(run, "{key} deleted", "{key} 已删除"),
+        |value| format!("{key} = {value}"),
+    )
 }
 
 fn versions(run: &DiagramSource<'_>) -> Panel {
-    let version = |node, owner| {
-        let replica = run.cluster::<Scuttlebutt>().volatile(node)?.replicas.get(&owner)?;
-        Some((replica.version.generation, replica.version.max))
-    };
-    let newest: Vec<_> =
-        run.nodes().map(|owner| run.nodes().filter_map(|it| version(it, owner)).max()).collect();
+    let version = |it: &Replica| (it.version.generation, it.version.max);
+    let newest = |owner| run.nodes().filter_map(|it| replica(run, it, owner)).map(version).max();
+    let newest: Vec<_> = run.nodes().map(newest).collect();
     let columns = run.nodes().map(|owner| Header {
-        text: tr!(run, "{owner}'s keys", "{owner} 的键"),
+        text: tr!(run, "owner {owner}", "所有者 {owner}"),
         ..Header::of(owner)
     });
     let matrix = run.node_matrix(columns.collect(), &|node, column| {
-        let Some((own, newest)) = version(node, NodeId::new(column as u16)).zip(newest[column])
+        let Some((replica, newest)) =
+            replica(run, node, NodeId::new(column as u16)).zip(newest[column])
         else {
             return Tile::new(Look::Empty, "");
         };
-        let tile = |look| Tile::new(look, format!("v{}", own.1));
-        match newest.1.saturating_sub(own.1) {
-            _ if own.0 < newest.0 => {
-                tile(Look::Pending(Tone::Request)).note(tr!(run, "pre-restart", "重启之前"))
-            }
-            0 if own.1 == 0 => tile(Look::Quiet),
-            0 => tile(Look::Solid(Tone::Success)),
-            lag => tile(Look::Pending(Tone::Request)).note(tr!(run, "{lag} behind", "落后 {lag}")),
+        let (generation, max) = version(replica);
+        if replica.heartbeat_state.has_left {
+            return Tile::new(Look::Plain, tr!(run, "left", "已离开")).note(tr!(
+                run,
+                "generation {generation}",
+                "第 {generation} 代"
+            ));
         }
+        let look = match (generation, max) {
+            own if own < newest => Look::Pending(Tone::Request),
+            (1, 0) => Look::Quiet,
+            _ => Look::Solid(Tone::Success),
+        };
+        let purged = replica.version.last_gc;
+        let note = match replica.entries().len() {
+            _ if newest.0 > 1 => tr!(run, "generation {generation}", "第 {generation} 代"),
+            _ if purged > 0 => tr!(run, "v{purged} purged", "v{purged} 已清除"),
+            0 => String::new(),
+            1 | 2 => names(replica.entries().map(|it| binding(run, it))),
+            count => tr!(run, "{count} keys", "{count} 个键"),
+        };
+        Tile::new(look, tr!(run, "version {max}", "版本 {max}"))
+            .symbol(format!("v{max}"))
+            .note(note)
     });
-    Panel::new("versions", tr!(run, "Versions", "版本"), Figure::Matrix(matrix))
-        .note(tr!(
-            run,
-            "Each row is a digest: the highest version (v) from each owner.",
-            "每行是一份摘要：各所有者的最大版本号（v）。"
-        ))
-        .key(Look::Solid(Tone::Success), tr!(run, "newest", "最新"))
-        .key(Look::Pending(Tone::Request), tr!(run, "behind", "落后"))
-        .key(Look::Empty, tr!(run, "unknown", "未知"))
+    Panel::new(
+        "versions",
+        tr!(run, "Versions at each node", "各节点的版本"),
+        Figure::Matrix(matrix),
+    )
+    .note(tr!(run, "A digest lists the versions in one row.", "摘要就是一行中的版本号。"))
+    .key(Look::Solid(Tone::Success), tr!(run, "newest", "最新"))
+    .key(Look::Pending(Tone::Request), tr!(run, "behind", "落后"))
+    .key(Look::Empty, tr!(run, "unknown", "未知"))
 }
 
-/// The latest exchange that the selected or first node started, with the digests as they were sent.
-fn exchange(run: &DiagramSource<'_>) -> Option<[Panel; 2]> {
-    let node = run.selected.unwrap_or(NodeId::new(0));
-    let messages = run.messages::<Message>();
-    let (syn, id, offered) = messages.iter().rev().find_map(|(it, message)| match message {
-        Message::Syn { exchange, digests, .. } if it.from == node => Some((*it, exchange, digests)),
-        _ => None,
-    })?;
-    let partner = syn.to;
-    let response = messages.iter().find_map(|(it, message)| match message {
-        Message::SynAck { exchange, digests, deltas, .. }
-            if (it.from, it.to) == (partner, node) && exchange == id =>
-        {
-            Some((*it, digests, deltas))
+/// The first keys of the selected owner and the owners after it.
+fn entries(run: &DiagramSource<'_>) -> Option<Panel> {
+    let mut newest = SortedMap::new();
+    let first = run.selected.unwrap_or(NodeId::new(0));
+    for owner in run.nodes().skip(first.index()).chain(run.nodes().take(first.index())) {
+        for replica in run.nodes().filter_map(|node| replica(run, node, owner)) {
+            for entry in replica.entries() {
+                let key = (owner, entry.key);
+                let version = (replica.version.generation, entry.version);
+                if newest.get(&key).map_or(newest.len() < KEYS_MAX, |it| *it < version) {
+                    newest.insert(key, version);
+                }
+            }
         }
-        _ => None,
+    }
+    let columns = newest.keys().map(|(owner, key)| Header {
+        group: tr!(run, "owner {owner}", "所有者 {owner}"),
+        ..Header::new(format!("{owner}.{key}"), key.to_string())
     });
-    let ack = messages.iter().find(|(it, message)| {
-        (it.from, it.to) == (node, partner)
-            && matches!(message, Message::Ack { .. })
-            && response.is_some_and(|response| it.sent_at == response.0.ends_at)
-    });
-    let candidates = run.nodes().map(|owner| {
-        let version = |digests: &Vec<Digest>| {
-            digests
-                .iter()
-                .find(|it| it.participant == owner)
-                .map(|it| format!("v{}", it.version.max))
+    let matrix = run.node_matrix(columns.collect(), &|node, column| {
+        let ((owner, key), newest) = newest.iter().as_slice()[column];
+        let copy = replica(run, node, owner);
+        let Some((copy, entry)) = copy.zip(copy.and_then(|it| it.entry(key))) else {
+            return Tile::new(Look::Empty, "");
         };
-        let received = response.into_iter().flat_map(|it| it.2).map(|delta| (delta, node));
-        let sent = ack.into_iter().flat_map(|it| it.1.deltas()).map(|delta| (delta, partner));
-        let deltas =
-            received.chain(sent).filter(|it| it.0.participant == owner && !it.0.entries.is_empty());
-        let deltas: Vec<_> =
-            deltas.map(|(delta, to)| format!("{} → {to}", delta.entries.len())).collect();
-        Candidate::of(
-            owner,
-            vec![
-                names(version(offered)),
-                names(response.and_then(|it| version(it.1))),
-                names(&deltas),
-            ],
-            !deltas.is_empty(),
-        )
+        let is_purged = replica(run, owner, owner).is_some_and(|it| it.entry(key).is_none());
+        let tile = match entry.value {
+            None => {
+                Tile::new(Look::Solid(Tone::Rejection), tr!(run, "tombstone", "墓碑")).symbol("×")
+            }
+            Some(value) => {
+                let is_stale = is_purged || (copy.version.generation, entry.version) < newest;
+                let look = if is_stale {
+                    Look::Pending(Tone::Request)
+                } else {
+                    Look::Solid(Tone::Success)
+                };
+                Tile::new(look, binding(run, entry)).symbol(value)
+            }
+        };
+        tile.note(format!("v{}", entry.version))
     });
-    let comparison = Comparison {
-        headings: vec![
-            tr!(run, "Owner", "所有者"),
-            tr!(run, "{node}'s digest", "{node} 的摘要"),
-            tr!(run, "{partner}'s digest", "{partner} 的摘要"),
-            tr!(run, "Entries sent", "发送条目数"),
-        ],
-        candidates: candidates.collect(),
-        deciding_field: None,
-    };
-    let transits: Vec<_> =
-        [syn].into_iter().chain(response.map(|it| it.0)).chain(ack.map(|it| it.0)).collect();
-    let lanes = run.lanes(vec![(node, String::new()), (partner, String::new())], &transits, &[]);
-    Some([
-        Panel::new(
-            "exchange",
-            tr!(run, "{node}'s exchange with {partner}", "{node} 与 {partner} 的同步"),
-            lanes,
-        )
-        .note(tr!(run, "Select a node to follow it.", "选中节点即可跟踪它。")),
-        Panel::new("digests", tr!(run, "Digests", "摘要"), Figure::Comparison(comparison)).note(
-            tr!(run, "The node that is ahead sends the difference.", "版本较新的一方发送差异。"),
-        ),
-    ])
+    let panel = Panel::new(
+        "entries",
+        tr!(run, "Entries at each node", "各节点的条目"),
+        Figure::Matrix(matrix),
+    )
+    .note(tr!(run, "v is the version of the write.", "v 是写入的版本号。"))
+    .key(Look::Pending(Tone::Request), tr!(run, "stale", "已过期"))
+    .key(Look::Empty, tr!(run, "no entry", "没有条目"));
+    (!newest.is_empty()).then_some(panel)
+}
+
+/// The write rates, once flow control has intervened.
+fn rates(run: &DiagramSource<'_>) -> Option<Panel> {
+    let step = run.steps.iter().rfind(|it| {
+        it.fired.is(&rules::DELAYS)
+            || it.fired.is(&rules::GIVES_RATE)
+            || it.fired.is(&rules::LEAVES_OUT)
+    })?;
+    let writes = |rate: u32| format_decimal(f64::from(rate) / f64::from(ONE_WRITE), 2);
+    let rows = run.nodes().filter_map(|node| {
+        let state = run.cluster::<Scuttlebutt>().volatile(node)?;
+        Some(([node.to_string(), writes(state.rate), state.queued_writes.len().to_string()], false))
+    });
+    let headings = [
+        tr!(run, "Node", "节点"),
+        tr!(run, "Writes per round", "每轮写入配额"),
+        tr!(run, "Queued writes", "排队的写入"),
+    ];
+    let panel = Panel::new(
+        "rates",
+        tr!(run, "Flow control", "流量控制"),
+        Figure::text_table(headings, rows.collect()),
+    );
+    Settings::of(run.state.parameters).flow_control.then(|| panel.narrating(run, Some(step)))
 }

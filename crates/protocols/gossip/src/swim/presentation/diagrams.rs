@@ -1,12 +1,44 @@
-//! The diagrams: every member's membership list, and one probe.
+//! The diagrams: every member's membership list, one probe, one update and one failure.
 
-use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Panel, Tile};
-use quorate_core::{NodeId, TimerKind, Tone, tr};
+use std::rc::Rc;
 
-use super::texts;
-use crate::swim::member::State;
+use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Note, Panel, Step, Tile, names};
+use quorate_core::text::{format_decimal, format_duration};
+use quorate_core::time::SECOND;
+use quorate_core::{Argument, NodeId, Parameters, RuleFired, Status, Tick, TimerKind, Tone, tr};
+
+use super::{rules, texts};
+use crate::swim::member::{MemberStatus, State, StatusMap};
 use crate::swim::message::{Body, Message};
 use crate::swim::node::{Swim, Timer};
+use crate::swim::settings::Settings;
+
+/// A member's state right after a step.
+struct Snapshot {
+    statuses: StatusMap,
+    /// The confirmations and the timeout of the suspicion that the step concerns.
+    suspicion: Option<(usize, Tick)>,
+}
+
+/// Remembers the outcomes of probes and the changes to the membership list.
+pub(crate) fn note(node: &Swim, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
+    if fired.is(&rules::PINGS) || fired.is(&rules::HELPS) || fired.is(&rules::PUSHES_AND_PULLS) {
+        return None;
+    }
+    let suspicion = subject(fired).and_then(|it| node.suspicions.get(&it)).map(|it| {
+        let count = it.confirmations();
+        (count, Settings::of(parameters).suspicion_timeout(node.members.member_count(), count))
+    });
+    Some(Rc::new(Snapshot { statuses: node.members.statuses().clone(), suspicion }))
+}
+
+/// The member whose status a rule changes.
+fn subject(fired: &RuleFired) -> Option<NodeId> {
+    match *fired.text.arguments() {
+        [_, Argument::Node(member), ..] | [Argument::Node(member), ..] => Some(member),
+        _ => None,
+    }
+}
 
 /// Describes the diagrams of SWIM.
 #[must_use]
@@ -29,7 +61,7 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
                 Look::Pending(Tone::Request),
                 tr!(run, "the bar is the time left to refute", "横条表示留给反驳的剩余时间"),
             );
-    [lists].into_iter().chain(probe(run)).collect()
+    [Some(lists), probe(run), update(run), detection(run)].into_iter().flatten().collect()
 }
 
 fn belief(run: &DiagramSource<'_>, node: NodeId, member: NodeId) -> Option<Tile> {
@@ -43,12 +75,24 @@ fn belief(run: &DiagramSource<'_>, node: NodeId, member: NodeId) -> Option<Tile>
         State::Dead => (Look::Solid(Tone::Rejection), "×"),
         State::Left => (Look::Plain, "–"),
     };
-    let remaining = state.suspicions.get(&member).and_then(|suspicion| {
-        let left = (run.timer)(node, Timer::Suspicion(member).code())?;
-        let elapsed = (run.clock)(node).saturating_sub(*suspicion.started_at);
-        Some(left as f64 / left.saturating_add(elapsed).max(1) as f64)
+    let left = state
+        .suspicions
+        .get(&member)
+        .and_then(|_| (run.timer)(node, Timer::Suspicion(member).code()));
+    // All bars share the scale of an unconfirmed suspicion.
+    let remaining = left.map(|left| {
+        let longest =
+            Settings::of(run.state.parameters).suspicion_timeout(run.state.processes.len(), 0);
+        left as f64 / longest.max(left).max(1) as f64
     });
-    let tile = Tile::new(look, run.word(texts::state(status.state))).note(format!("inc. {number}"));
+    let note = match (left, status.incarnation.identity) {
+        (Some(left), _) => {
+            format!("inc. {number} · {} s", format_decimal(left as f64 / SECOND as f64, 1))
+        }
+        (None, 0) => format!("inc. {number}"),
+        (None, identity) => tr!(run, "identity {identity}", "身份 {identity}"),
+    };
+    let tile = Tile::new(look, run.word(texts::state(status.state))).note(note);
     Some(Tile { remaining, ..tile.symbol(symbol) })
 }
 
@@ -92,5 +136,108 @@ fn probe(run: &DiagramSource<'_>) -> Option<Panel> {
     );
     nodes.push((target, tr!(run, "target", "目标")));
     let title = tr!(run, "{prober}'s probe of {target}", "{prober} 对 {target} 的探测");
-    Some(Panel::new("probe", title, run.lanes(nodes, &related, &[])))
+    let outcome = run.steps.iter().copied().find(|it| {
+        let ends = it.fired.is(&rules::IS_ANSWERED)
+            || it.fired.is(&rules::IS_REACHED)
+            || it.fired.is(&rules::IS_NOT_ANSWERED);
+        ends && it.node == prober
+            && it.at > ping.sent_at
+            && it.fired.text.arguments().contains(&target.into())
+    });
+    let mut figure = run.lanes(nodes, &related, &[]);
+    if let Figure::Lanes(lanes) = &mut figure {
+        // The piggybacked updates have no bearing on the probe.
+        for arrow in &mut lanes.arrows {
+            arrow.name.clone_into(&mut arrow.label);
+        }
+    }
+    Some(Panel::new("probe", title, figure).narrating(run, outcome))
+}
+
+/// The latest change that a message made to a membership list.
+fn update(run: &DiagramSource<'_>) -> Option<Panel> {
+    let changes = [
+        &rules::TRUSTS_AGAIN,
+        &rules::TAKES_BACK,
+        &rules::HEARS_OF_DEATH,
+        &rules::HEARS_OF_LEAVE,
+        &rules::CONTRADICTS,
+        &rules::CONTRADICTS_DEATH,
+        &rules::TAKES_NEW_IDENTITY,
+    ];
+    let is_change = |step: &Step| changes.iter().any(|rule| step.fired.is(rule));
+    let latest = run.latest(&|it| is_change(it) || it.fired.is(&rules::HEARS_SUSPICION))?;
+    // One message can change several entries, of which a new suspicion is the least notable.
+    let step = run.latest(&|it| it.event == latest.event && is_change(it)).unwrap_or(latest);
+    let node = step.node;
+    let member = subject(&step.fired)?;
+    let (from, message) = step.message::<Message>()?;
+    let status = |step: &Step| step.note.downcast_ref::<Snapshot>()?.statuses.get(member);
+    let row = |name, status: Option<MemberStatus>| {
+        [
+            name,
+            names(status.map(|it| run.word(texts::state(it.state)))),
+            names(status.map(|it| it.incarnation.number)),
+        ]
+    };
+    let kind = run.word(run.meta.message_kinds.get(step.input.as_ref()?.1.kind())?.label);
+    let source = tr!(run, "{from}'s {kind}", "{from} 的 {kind}");
+    let [old, new] = if member == node {
+        let claim = match &message.body {
+            Body::PushPull { list, .. } => list.get(member),
+            _ => message.updates.iter().find(|it| it.member == member).map(|it| it.status),
+        };
+        [row(source, claim), row(tr!(run, "{node} announces", "{node} 声明"), status(step))]
+    } else {
+        let previous = run.latest(&|it| it.node == node && it.event < step.event);
+        [
+            row(tr!(run, "{node}'s list", "{node} 的列表"), previous.and_then(status)),
+            row(source, status(step)),
+        ]
+    };
+    let headings =
+        [tr!(run, "Source", "来源"), tr!(run, "State", "状态"), "Incarnation".to_owned()];
+    let table = Figure::text_table(headings, vec![(old, false), (new, true)]);
+    let title = tr!(run, "{node} updates its entry for {member}", "{node} 更新 {member} 的状态");
+    Some(Panel::new("update", title, table).narrating(run, Some(step)))
+}
+
+/// The stages in the detection of the latest crash or pause.
+fn detection(run: &DiagramSource<'_>) -> Option<Panel> {
+    let states = run.nodes().filter_map(|it| Some((it, run.record.roles(it).next_back()?)));
+    let (member, fault) = states.filter(|it| it.1.status != Status::Up).max_by_key(|it| it.1.at)?;
+    let steps =
+        run.steps.iter().filter(|it| it.at >= fault.at && subject(&it.fired) == Some(member));
+    let suspected = steps.clone().find(|it| it.fired.is(&rules::SUSPECTS));
+    let declared = steps.clone().find(|it| it.fired.is(&rules::DECLARES_DEAD));
+    let mut events = vec![(fault.at, format!("{member} {}", run.status_name(fault.status)))];
+    events.extend(suspected.map(|Step { at, node, .. }| {
+        (*at, tr!(run, "{node} suspects {member}", "{node} 怀疑 {member}"))
+    }));
+    events.extend(declared.map(|Step { at, node, .. }| {
+        (*at, tr!(run, "{node} declares {member} dead", "{node} 宣告 {member} 死亡"))
+    }));
+    let panel = Panel::timeline(
+        run,
+        tr!(run, "Detecting {member}'s failure", "{member} 的故障检测过程"),
+        events,
+    );
+    let Some(Step { node, .. }) = declared.or(suspected) else { return Some(panel) };
+    let timeouts = steps
+        .filter(|it| it.node == *node)
+        .filter_map(|it| it.note.downcast_ref::<Snapshot>()?.suspicion);
+    let timeouts: Vec<_> = timeouts.collect();
+    let verdict = timeouts.first().zip(timeouts.last()).map(|(first, (count, last))| {
+        let [first, last] = [first.1, *last].map(format_duration);
+        Tile::new(
+            Look::Solid(Tone::Request),
+            tr!(run, "{node}'s suspicion timeout: {last}", "{node} 的怀疑超时：{last}"),
+        )
+        .note(tr!(
+            run,
+            "initially {first}; confirmations: {count}",
+            "最初为 {first}，已获 {count} 次确认"
+        ))
+    });
+    Some(Panel { verdict, ..panel })
 }

@@ -1,0 +1,57 @@
+//! Panels that present recorded steps as text.
+
+use super::{Candidate, Comparison, DiagramSource, Figure, Look, Panel, Step, Tile};
+use crate::text::format_duration;
+use crate::{Tick, Tone, tr};
+
+impl Figure {
+    /// Creates a comparison from rows of text. A row's flag is true if the row was picked.
+    #[must_use]
+    pub fn text_table<const N: usize>(
+        headings: [String; N],
+        rows: Vec<([String; N], bool)>,
+    ) -> Self {
+        let candidates = rows.into_iter().map(|(texts, wins)| {
+            let mut texts = texts.into_iter();
+            let name = texts.next().unwrap_or_default();
+            Candidate { name, node: None, fields: texts.collect(), wins }
+        });
+        Self::Comparison(Comparison {
+            headings: headings.into(),
+            candidates: candidates.collect(),
+            deciding_field: None,
+        })
+    }
+}
+
+impl Panel {
+    /// Uses the narration and time of a step as the verdict.
+    #[must_use]
+    pub fn narrating(self, run: &DiagramSource<'_>, step: Option<&Step>) -> Self {
+        let verdict =
+            step.map(|step| {
+                let time = format_duration(step.at);
+                Tile::new(Look::Solid(Tone::Leader), step.fired.text.render(run.language))
+                    .note(tr!(run, "at {time}", "发生于 {time}"))
+            });
+        Self { verdict, ..self }
+    }
+
+    /// Creates the panel `timeline`, which lists events with the time since the first one.
+    #[must_use]
+    pub fn timeline(
+        run: &DiagramSource<'_>,
+        title: String,
+        mut events: Vec<(Tick, String)>,
+    ) -> Self {
+        events.sort_by_key(|it| it.0);
+        let start = events.first().map_or(0, |it| it.0);
+        let rows = events.into_iter().map(|(at, text)| {
+            let elapsed = if at == start { "–".to_owned() } else { format_duration(at - start) };
+            ([text, format_duration(at), elapsed], false)
+        });
+        let headings =
+            [tr!(run, "Event", "事件"), tr!(run, "Time", "时刻"), tr!(run, "Elapsed", "累计耗时")];
+        Self::new("timeline", title, Figure::text_table(headings, rows.collect()))
+    }
+}

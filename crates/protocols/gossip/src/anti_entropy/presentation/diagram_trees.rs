@@ -1,0 +1,137 @@
+//! The Merkle trees of two sites, with the hashes that one exchange compared.
+
+use quorate_core::diagrams::{self, Arrow, DiagramSource, Figure, Look, Panel, Step, Tile, names};
+use quorate_core::{NodeId, SortedMap, Tone, tr};
+
+use super::diagrams::{Conversation, Hop};
+use crate::anti_entropy::disk::{Content, Disk, Item};
+use crate::anti_entropy::message::{Message, last_digits};
+use crate::anti_entropy::node::AntiEntropy;
+use crate::anti_entropy::tree::{DEPTH, Tree, leaf};
+use crate::presentation::diagram_store::Snapshot;
+
+/// A hash that arrived, and the receiver's own hash at that moment.
+struct Compared {
+    sender: NodeId,
+    sent: u64,
+    own: u64,
+}
+
+/// The comparisons by level and index.
+type Comparisons = SortedMap<(u8, u8), Compared>;
+
+fn snapshot(step: &Step) -> Option<&Snapshot<Content>> {
+    step.note.downcast_ref()
+}
+
+pub(super) fn trees(run: &DiagramSource<'_>, conversation: &Conversation<'_>) -> Panel {
+    let mut compared = Comparisons::new();
+    let mut hashes = 0;
+    for hop in &conversation.hops {
+        let Message::Hashes { level, nodes } = hop.message else { continue };
+        hashes += nodes.len();
+        let Some(Snapshot { items, fresh_keys }) = hop.step.and_then(snapshot) else { continue };
+        let offered = Tree::from_items(
+            items.iter().filter(|it| it.is_live() && !fresh_keys.contains(&it.key)),
+        );
+        for &(index, sent) in nodes {
+            compared.insert(
+                (*level, index),
+                Compared { sender: hop.transit.from, sent, own: offered.hash(*level, index) },
+            );
+        }
+    }
+    let mut nodes = [conversation.start.node, conversation.partner];
+    nodes.sort_unstable();
+    let trees = nodes.map(|node| tree(run, node, conversation, &compared));
+    let keys: usize = conversation.hops.iter().map(|it| it.message.items()).sum();
+    let total = (2 << DEPTH) - 1;
+    Panel::new("trees", tr!(run, "Merkle trees", "Merkle 树"), Figure::Tree(trees.into()))
+        .note(tr!(run, "A hash covers all the keys below it.", "每个哈希值涵盖其下方所有的键。"))
+        .key(Look::Solid(Tone::Rejection), tr!(run, "≠ differs: descend", "≠ 不同：继续向下"))
+        .key(Look::Solid(Tone::Success), tr!(run, "= matches: skip", "= 相同：跳过"))
+        .key(Look::Pending(Tone::Request), tr!(run, "changed since", "此后已改变"))
+        .key(Look::Plain, tr!(run, "not compared", "未比较"))
+        .verdict(
+            Tone::Leader,
+            tr!(
+                run,
+                "Hashes sent: {hashes} of {total}. Keys sent: {keys}.",
+                "已发送 {total} 个哈希值中的 {hashes} 个，以及 {keys} 个键。"
+            ),
+        )
+}
+
+fn tree(
+    run: &DiagramSource<'_>,
+    owner: NodeId,
+    Conversation { start, hops, .. }: &Conversation<'_>,
+    compared: &Comparisons,
+) -> diagrams::Tree {
+    let disk = run.cluster::<AntiEntropy>().durable(owner);
+    let items: Vec<&Item> = disk.into_iter().flat_map(Disk::live_items).collect();
+    let current = Tree::from_items(items.iter().copied());
+    let first_step = [*start]
+        .into_iter()
+        .chain(hops.iter().filter_map(|it| it.step))
+        .find(|it| it.node == owner);
+    let earlier = first_step
+        .and_then(snapshot)
+        .map(|it| Tree::from_items(it.items.iter().filter(|item| item.is_live())));
+    let digits = |hash| format!("{:04}", last_digits(hash));
+    let hash = |level, index| {
+        let now = current.hash(level, index);
+        if earlier.as_ref().is_some_and(|it| it.hash(level, index) != now) {
+            return Tile::new(Look::Pending(Tone::Request), digits(now));
+        }
+        let Some(&Compared { sender, sent, own }) = compared.get(&(level, index)) else {
+            return Tile::new(Look::Plain, digits(now));
+        };
+        let (tone, sign) =
+            if sent == own { (Tone::Success, '=') } else { (Tone::Rejection, '≠') };
+        let hash = digits(if sender == owner { sent } else { own });
+        Tile::new(Look::Solid(tone), format!("{sign}{hash}")).symbol(sign)
+    };
+    let below = |level: u8, index: u8| {
+        items.iter().filter(move |it| leaf(it.key) >> (DEPTH - level) == index)
+    };
+    let keys = |index| {
+        let mut entries =
+            below(DEPTH, index).map(|item| format!("{}={}", item.key, names(item.value())));
+        let Some(first) = entries.next() else { return Tile::new(Look::Empty, "") };
+        let look = Some(hash(DEPTH, index).look).filter(|it| *it != Look::Solid(Tone::Success));
+        Tile::new(look.unwrap_or(Look::Plain), first).note(entries.collect::<Vec<_>>().join(" "))
+    };
+    let mut levels: Vec<Vec<_>> = (0..=DEPTH)
+        .map(|level| (0..1 << level).map(|index| hash(level, index)).collect())
+        .collect();
+    levels.push((0..1 << DEPTH).map(keys).collect());
+    let skipped = compared.keys().filter(|(level, index)| {
+        *level < DEPTH && hash(*level, *index).look == Look::Solid(Tone::Success)
+    });
+    let shaded = skipped.map(|&(level, index)| {
+        let count = below(level, index).count();
+        (level.into(), index.into(), tr!(run, "keys skipped: {count}", "跳过 {count} 个键"))
+    });
+    // A reply to the entries has no level of its own.
+    let sent = hops.iter().take(levels.len()).enumerate().filter(|it| it.1.transit.from == owner);
+    let arrows = sent.map(|(level, hop)| (level, arrow(run, hop, compared))).collect();
+    let count = items.len();
+    diagrams::Tree {
+        owner,
+        note: tr!(run, "keys stored: {count}", "共 {count} 个键"),
+        levels,
+        arrows,
+        shaded: shaded.collect(),
+    }
+}
+
+fn arrow(run: &DiagramSource<'_>, hop: &Hop<'_>, compared: &Comparisons) -> Arrow {
+    let mut arrow = run.arrow(hop.transit);
+    if let (Message::Hashes { level, nodes }, Some(_)) = (hop.message, hop.step) {
+        let count = compared.iter().filter(|(at, it)| at.0 == *level && it.sent != it.own).count();
+        let total = nodes.len();
+        arrow.details.push(tr!(run, "{count} of {total} different", "{total} 个中 {count} 个不同"));
+    }
+    arrow
+}

@@ -1,0 +1,208 @@
+//! The tables of heartbeats, verdicts and votes.
+
+use quorate_core::diagrams::{
+    DiagramRecord, DiagramSource, Figure, Header, Look, Panel, Step, Tile, names,
+};
+use quorate_core::text::format_duration;
+use quorate_core::{Argument, NodeId, Status, Tone, tr};
+
+use super::diagrams::Pair;
+use super::{rules, texts};
+use crate::detectors::accrual::Model;
+use crate::detectors::member::{Detector, Member};
+use crate::detectors::node::Heartbeats;
+
+/// The detector that raised a suspicion in this step.
+pub(super) fn detector_of(step: &Step) -> Option<Detector> {
+    let rules = [
+        (&rules::FIXED_EXPIRES, Detector::Fixed),
+        (&rules::RANDOM_EXPIRES, Detector::Random),
+        (&rules::PHI_EXCEEDS, Detector::Accrual),
+        (&rules::PHI_FALLS_BACK, Detector::Accrual),
+        (&rules::ENOUGH_REPORT, Detector::Quorum),
+    ];
+    rules.into_iter().find(|it| step.fired.is(it.0)).map(|it| it.1)
+}
+
+fn concerns(step: &Step, member: NodeId) -> bool {
+    step.fired.text.arguments().get(1) == Some(&Argument::Node(member))
+}
+
+/// The detectors of one node, side by side.
+pub(super) fn detectors(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Panel {
+    let Pair { node, member, entry, settings } = *pair;
+    let was_running = |at| {
+        run.record.roles(member).rfind(|it| it.at <= at).is_some_and(|it| it.status == Status::Up)
+    };
+    let enabled =
+        Detector::ALL.into_iter().filter(|it| *it != Detector::Quorum || settings.quorum > 0);
+    let rows = enabled.map(|detector| {
+        let (min, max) = settings.timeout_range(detector, &entry.window);
+        let quorum = settings.quorum;
+        let (verdict, limit) = match (entry.suspicions[detector as usize], detector) {
+            (Some(silence), _) => (&texts::STATE_SUSPECTED, format_duration(*silence)),
+            (None, Detector::Quorum) => (&texts::ALIVE, tr!(run, "{quorum} votes", "{quorum} 票")),
+            (None, Detector::Random) => (&texts::ALIVE, format!("< {}", format_duration(max + 1))),
+            (None, _) => (&texts::ALIVE, format_duration(min)),
+        };
+        let steps =
+            run.steps.iter().filter(|it| it.node == node && detector_of(it) == Some(detector));
+        let bound = if steps.clone().count() >= DiagramRecord::QUEUE_LENGTH { "≥ " } else { "" };
+        let mistakes = steps.filter(|it| concerns(it, member) && was_running(it.at)).count();
+        (
+            [
+                run.word(texts::detector(detector)),
+                limit,
+                run.word(verdict),
+                format!("{bound}{mistakes}"),
+            ],
+            entry.is_suspected_by(detector),
+        )
+    });
+    let headings = [
+        tr!(run, "Detector", "检测器"),
+        tr!(run, "Waits for", "等待"),
+        tr!(run, "Verdict", "判定"),
+        tr!(run, "Mistakes", "误判"),
+    ];
+    let primary = run.word(texts::detector(settings.detector));
+    Panel::new(
+        "detectors",
+        tr!(run, "{node}'s detectors for {member}", "{node} 对 {member} 的各检测器"),
+        Figure::text_table(headings, rows.collect()),
+    )
+    .note(tr!(run, "Primary: {primary}", "主检测器：{primary}"))
+}
+
+/// The silence at which φ reaches several levels.
+pub(super) fn levels(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
+    let Pair { member, entry, settings, .. } = *pair;
+    // The ratio is not the logarithm of a probability.
+    let intervals = settings.intervals(&entry.window).filter(|_| settings.model != Model::Ratio)?;
+    let levels =
+        [1, 3].into_iter().filter(|it| *it < settings.threshold).chain([settings.threshold]);
+    let rows = levels.map(|phi| {
+        let odds =
+            format!("1{}{}", "0".repeat(usize::from(phi % 3)), ",000".repeat(usize::from(phi / 3)));
+        let silence = format_duration(settings.model.timeout(phi, intervals));
+        (
+            [phi.to_string(), silence, tr!(run, "1 in {odds}", "1/{odds}")],
+            phi == settings.threshold && entry.is_suspected_by(Detector::Accrual),
+        )
+    });
+    let headings = [
+        "φ".to_owned(),
+        tr!(run, "Silence", "静默时长"),
+        tr!(run, "Estimated chance if {member} is alive", "{member} 存活时的估计概率"),
+    ];
+    Some(Panel::new(
+        "levels",
+        tr!(run, "What φ means", "φ 的含义"),
+        Figure::text_table(headings, rows.collect()),
+    ))
+}
+
+/// The votes on a timeout that the node has reported.
+pub(super) fn votes(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
+    let Pair { node, member, entry, settings } = *pair;
+    let quorum = settings.quorum;
+    if quorum == 0 || !entry.is_suspected_by(Detector::Fixed) {
+        return None;
+    }
+    let voters = |timed_out| entry.voters(timed_out, (run.clock)(node), settings.vote_validity);
+    let rows = vec![
+        (
+            [tr!(run, "Timed out", "已超时"), names([node].into_iter().chain(voters(true)))],
+            entry.is_suspected_by(Detector::Quorum),
+        ),
+        ([tr!(run, "Denied", "已否认"), names(voters(false))], false),
+    ];
+    let table = Figure::text_table([tr!(run, "Vote", "投票"), tr!(run, "Nodes", "节点")], rows);
+    Some(
+        Panel::new(
+            "votes",
+            tr!(run, "{node}'s report on {member}", "{node} 对 {member} 的超时报告"),
+            table,
+        )
+        .note(tr!(
+            run,
+            "Needs Q = {quorum} timeouts and no denial.",
+            "需要 Q = {quorum} 个节点超时，且没有节点否认。"
+        )),
+    )
+}
+
+fn status(run: &DiagramSource<'_>, entry: Option<&Member>) -> Tile {
+    let (look, text, symbol) = match entry {
+        Some(it) if it.has_failed => (Look::Solid(Tone::Rejection), &texts::STATE_FAILED, "×"),
+        Some(it) if it.suspicions.iter().any(Option::is_some) => {
+            (Look::Pending(Tone::Request), &texts::STATE_SUSPECTED, "?")
+        }
+        _ => (Look::Quiet, &texts::ALIVE, "✓"),
+    };
+    Tile::new(look, run.word(text)).symbol(symbol)
+}
+
+/// A matrix with a tile for each member that a node knows, including the node itself.
+fn member_matrix(run: &DiagramSource<'_>, tile: &dyn Fn(&Heartbeats, NodeId) -> Tile) -> Figure {
+    let columns = run.nodes().map(|member| Header {
+        text: tr!(run, "about {member}", "关于 {member}"),
+        ..Header::of(member)
+    });
+    Figure::Matrix(run.node_matrix(columns.collect(), &|node, column| {
+        let member = NodeId::new(column as u16);
+        let state = run
+            .cluster::<Heartbeats>()
+            .volatile(node)
+            .filter(|it| member == node || it.members.contains_key(&member));
+        state.map_or_else(|| Tile::new(Look::Empty, ""), |state| tile(state, member))
+    }))
+}
+
+pub(super) fn verdicts(run: &DiagramSource<'_>) -> Panel {
+    let failures: Vec<_> = run.steps.iter().filter(|it| it.fired.is(&rules::FAILS)).collect();
+    let matrix = member_matrix(run, &|state, member| {
+        let entry = state.members.get(&member);
+        let failure = entry
+            .filter(|it| it.has_failed)
+            .and_then(|_| failures.iter().rfind(|it| it.node == state.me && concerns(it, member)));
+        let time = failure.map(|it| format_duration(it.at));
+        status(run, entry)
+            .note(time.map(|time| tr!(run, "at {time}", "于 {time}")).unwrap_or_default())
+    });
+    Panel::new("verdicts", tr!(run, "Verdicts", "判定结果"), matrix).note(tr!(
+        run,
+        "Each row is one node's view.",
+        "每行是一个节点的判断。"
+    ))
+}
+
+pub(super) fn heartbeats(run: &DiagramSource<'_>) -> Panel {
+    let matrix = member_matrix(run, &|state, member| {
+        let entry = state.members.get(&member);
+        let counter = entry.map_or(state.counter, |it| it.counter);
+        let Tile { look, text, .. } = status(run, entry);
+        let note = match counter.generation {
+            generation @ 2.. if look == Look::Quiet => {
+                tr!(run, "generation {generation}", "第 {generation} 代")
+            }
+            _ if entry.is_none() => tr!(run, "own", "自身"),
+            _ => text,
+        };
+        Tile::new(if entry.is_none() { Look::Plain } else { look }, counter.beat).note(note)
+    });
+    // A failure or a removal says more than the other rules that fire in the same event.
+    let latest = run.latest(&|_| true).map(|it| it.event);
+    let steps = run.steps.iter().copied().filter(|it| Some(it.event) == latest);
+    let step = steps.min_by_key(|it| {
+        (!it.fired.is(&rules::STOOD_STILL), it.fired.is(&rules::HEARS), detector_of(it).is_some())
+    });
+    Panel::new("heartbeats", tr!(run, "Heartbeat tables", "心跳表"), matrix)
+        .note(tr!(
+            run,
+            "Each row holds the highest counters that one node has seen.",
+            "每行是一个节点见过的最大心跳计数。"
+        ))
+        .key(Look::Empty, tr!(run, "no entry", "没有记录"))
+        .narrating(run, step)
+}

@@ -1,0 +1,146 @@
+//! One exchange, with the digests as they were sent.
+
+use quorate_core::diagrams::{
+    Candidate, Comparison, DiagramSource, Fate, Figure, Panel, Transit, names,
+};
+use quorate_core::{NodeId, tr};
+
+use super::diagrams::binding;
+use crate::scuttlebutt::delta::{Delta, Digest};
+use crate::scuttlebutt::message::Message;
+
+/// The length of the longest list in a label.
+const ITEMS_MAX: usize = 5;
+
+type Sent<'a> = (&'a Transit, &'a Message);
+
+fn responds_to(response: Sent<'_>, request: Sent<'_>) -> bool {
+    (response.0.from, response.0.to) == (request.0.to, request.0.from)
+        && match (request.1, response.1) {
+            (Message::Syn { exchange, .. }, Message::SynAck { exchange: other, .. }) => {
+                exchange == other
+            }
+            (Message::SynAck { .. }, Message::Ack { .. }) => {
+                response.0.sent_at == request.0.ends_at
+            }
+            _ => false,
+        }
+}
+
+fn digests_of(message: &Message) -> &[Digest] {
+    match message {
+        Message::Syn { digests, .. } | Message::SynAck { digests, .. } => digests,
+        Message::Ack { .. } | Message::Leave { .. } => &[],
+    }
+}
+
+/// The latest exchange that the selected or first node started, or in which it found a difference.
+pub(super) fn panels(run: &DiagramSource<'_>) -> Option<[Panel; 2]> {
+    let followed = run.selected.unwrap_or(NodeId::new(0));
+    let messages = run.messages::<Message>();
+    let find =
+        |matches: &dyn Fn(Sent<'_>) -> bool| messages.iter().copied().rfind(|it| matches(*it));
+    let own = find(&|it| it.0.from == followed && matches!(it.1, Message::Syn { .. }));
+    let step = run.latest(&|it| {
+        it.node == followed && it.input.is_some() && Some(it.at) >= own.map(|it| it.0.sent_at)
+    });
+    let handled = step.and_then(|step| find(&|it| it.0.fate == Fate::Delivered(step.event)));
+    let first = std::iter::successors(handled, |last| find(&|it| responds_to(*last, it))).last();
+    let syn = first.filter(|it| matches!(it.1, Message::Syn { .. })).or(own)?;
+    let chain: Vec<_> =
+        std::iter::successors(Some(syn), |last| find(&|it| responds_to(it, *last))).collect();
+    let Transit { from: node, to: partner, .. } = *syn.0;
+    let transits: Vec<_> = chain.iter().map(|it| it.0).collect();
+    let mut figure =
+        run.lanes(vec![(node, String::new()), (partner, String::new())], &transits, &[]);
+    if let Figure::Lanes(lanes) = &mut figure {
+        for (arrow, (_, message)) in lanes.arrows.iter_mut().zip(&chain) {
+            arrow.name.clone_into(&mut arrow.label);
+            arrow.details = contents(run, message);
+        }
+    }
+    let outcome =
+        run.latest(&|step| transits.iter().any(|it| it.fate == Fate::Delivered(step.event)));
+    Some([
+        Panel::new(
+            "exchange",
+            tr!(run, "{node}'s exchange with {partner}", "{node} 与 {partner} 的同步"),
+            figure,
+        ),
+        digests(run, [node, partner], &chain).narrating(run, outcome),
+    ])
+}
+
+fn contents(run: &DiagramSource<'_>, message: &Message) -> Vec<String> {
+    let mut lines = Vec::new();
+    let digests = digests_of(message);
+    if (1..=ITEMS_MAX).contains(&digests.len()) {
+        let versions: Vec<_> =
+            digests.iter().map(|it| format!("{}:{}", it.participant, it.version.max)).collect();
+        let versions = versions.join(" ");
+        lines.push(tr!(run, "digest {versions}", "摘要 {versions}"));
+    }
+    if !message.deltas().is_empty() {
+        let entries = entries(run, message.deltas());
+        lines.push(tr!(run, "delta {entries}", "增量 {entries}"));
+    }
+    lines
+}
+
+fn entries(run: &DiagramSource<'_>, deltas: &[Delta]) -> String {
+    let entries: Vec<_> = deltas.iter().flat_map(|it| &it.entries).collect();
+    match entries.len() {
+        1 => format!("{} (v{})", binding(run, entries[0]), entries[0].version),
+        2..=ITEMS_MAX if deltas.len() == 1 => {
+            names(entries.iter().map(|it| format!("v{}", it.version)))
+        }
+        count => tr!(run, "{count} entries", "{count} 个条目"),
+    }
+}
+
+fn digests(run: &DiagramSource<'_>, [node, partner]: [NodeId; 2], chain: &[Sent<'_>]) -> Panel {
+    let candidates = run.nodes().map(|owner| {
+        let versions = [0, 1].map(|index| {
+            Some(digests_of(chain.get(index)?.1).iter().find(|it| it.participant == owner)?.version)
+        });
+        let has_restarted = versions.iter().flatten().any(|it| it.generation > 1);
+        let versions = versions.map(|version| {
+            names(version.map(|version| {
+                let generation = version.generation;
+                let max = version.max;
+                if has_restarted {
+                    tr!(run, "gen. {generation}, v{max}", "第 {generation} 代 v{max}")
+                } else {
+                    format!("v{max}")
+                }
+            }))
+        });
+        let deltas = chain.iter().filter_map(|(Transit { from, .. }, message)| {
+            let delta = message.deltas().iter().find(|it| it.participant == owner)?;
+            let entries = entries(run, std::slice::from_ref(delta));
+            Some(tr!(run, "{from} sends {entries}", "{from} 发送 {entries}"))
+        });
+        let deltas: Vec<_> = deltas.collect();
+        Candidate::of(
+            owner,
+            versions.into_iter().chain([names(&deltas)]).collect(),
+            !deltas.is_empty(),
+        )
+    });
+    let comparison = Comparison {
+        headings: vec![
+            tr!(run, "Owner", "所有者"),
+            tr!(run, "{node}'s digest", "{node} 的摘要"),
+            tr!(run, "{partner}'s digest", "{partner} 的摘要"),
+            tr!(run, "Delta", "增量"),
+        ],
+        candidates: candidates.collect(),
+        deciding_field: None,
+    };
+    Panel::new(
+        "digests",
+        tr!(run, "Digests as sent", "发出时的摘要"),
+        Figure::Comparison(comparison),
+    )
+    .note(tr!(run, "v is the version.", "v 是版本号。"))
+}

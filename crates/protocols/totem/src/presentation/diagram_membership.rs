@@ -1,0 +1,129 @@
+//! The diagrams of membership changes.
+
+use quorate_core::diagrams::{
+    Candidate, Comparison, DiagramSource, Figure, Look, Milestone, Panel, Step, Tile, names,
+};
+use quorate_core::{Argument, NodeSet, Status, Tone, tr};
+
+use super::diagrams::{ring_name, ring_of, snapshot};
+use super::rules;
+use crate::message::RingId;
+use crate::meta;
+use crate::node::{Phase, Totem};
+
+/// The configurations that a processor delivered in its latest membership change, or is about to.
+pub(super) fn milestones(run: &DiagramSource<'_>, node: &Totem) -> Vec<Milestone> {
+    let regular = |id: &str, look, ring: RingId, members: NodeSet| Milestone {
+        id: id.to_owned(),
+        tile: Tile::new(look, tr!(run, "Regular configuration", "常规配置"))
+            .note(ring_name(run, ring)),
+        members: members.iter().collect(),
+    };
+    let is_installed = node.phase == Phase::Operational;
+    let step = run
+        .latest(&|it| it.node == node.me && it.fired.is(&rules::RECOVERS))
+        .filter(|_| matches!(node.phase, Phase::Operational | Phase::Recovery(_)));
+    let (Some(old), Some([_, Argument::Nodes(survivors), ..]), (Some(ring), members)) =
+        (step.and_then(snapshot), step.and_then(|it| it.of(&rules::RECOVERS)), ring_of(node))
+    else {
+        return vec![regular("old", Look::Plain, node.ring.id, node.ring.members)];
+    };
+    let look = |tone| if is_installed { Look::Solid(tone) } else { Look::Pending(Tone::Neutral) };
+    let number = old.ring.number;
+    let mut milestones = vec![regular("old", Look::Plain, old.ring, old.members)];
+    if !run.cluster::<Totem>().bugs_of(node.me).contains(meta::SKIPS_TRANSITIONAL_CONFIGURATION) {
+        milestones.push(Milestone {
+            id: "transitional".to_owned(),
+            tile: Tile::new(look(Tone::Repair), tr!(run, "Transitional configuration", "过渡配置"))
+                .note(tr!(run, "leaving ring {number} together", "一同离开环 {number} 的成员")),
+            members: survivors.iter().collect(),
+        });
+    }
+    milestones.push(regular("new", look(Tone::Success), ring, members));
+    milestones
+}
+
+pub(super) fn configurations(run: &DiagramSource<'_>, node: &Totem) -> Panel {
+    let me = node.me;
+    Panel::new(
+        "configurations",
+        tr!(run, "Configurations at {me}", "{me} 的配置"),
+        Figure::VerticalPhases(milestones(run, node)),
+    )
+    .note(tr!(run, "Delivered in this order.", "按此顺序交付给应用。"))
+}
+
+/// The ring that each processor is on or proposes, with its send queue and its data.
+pub(super) fn members(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
+    let candidates = nodes.iter().map(|node| {
+        let (ring, members) = ring_of(node);
+        let ring = ring.map_or_else(
+            || "Gather".to_owned(),
+            |it| format!("({}, {})", it.number, it.representative),
+        );
+        let queued = match node.send_queue.len() {
+            0 | 1 => names(node.send_queue.first().map(|it| it.command.operation)),
+            count => tr!(run, "{count} messages", "{count} 条消息"),
+        };
+        let data = names(node.store.iter().take(3).map(|(key, value)| format!("{key} = {value}")));
+        Candidate::of(node.me, vec![ring, members.to_string(), queued, data], false)
+    });
+    let headings = vec![
+        tr!(run, "Node", "节点"),
+        tr!(run, "Ring", "环"),
+        tr!(run, "Members", "成员"),
+        tr!(run, "Queued", "待发送"),
+        tr!(run, "Data", "数据"),
+    ];
+    let table = Comparison { headings, candidates: candidates.collect(), deciding_field: None };
+    Panel::new("members", tr!(run, "State of each node", "各节点的状态"), Figure::Comparison(table))
+}
+
+fn milestone_name(run: &DiagramSource<'_>, Step { node, fired, .. }: &Step) -> Option<String> {
+    let argument = || fired.text.arguments().get(1).map(|it| it.render(run.language));
+    Some(if fired.is(&rules::STARTS) {
+        tr!(run, "{node} starts", "{node} 启动")
+    } else if fired.is(&rules::LOSES_TOKEN) {
+        tr!(run, "{node} detects token loss", "{node} 发现令牌丢失")
+    } else if fired.is(&rules::HEARS_STRANGER) {
+        let peer = argument()?;
+        tr!(run, "{node} discovers {peer}'s ring", "{node} 发现 {peer} 所在的环")
+    } else if fired.is(&rules::CONSIDERS_FAILED) {
+        let failed = argument()?;
+        tr!(run, "{node} marks {failed} as failed", "{node} 判定 {failed} 失效")
+    } else if fired.is(&rules::PROPOSES_RING) {
+        tr!(run, "{node} sends the commit token", "{node} 发出提交令牌")
+    } else if fired.is(&rules::STARTS_TOKEN) {
+        tr!(run, "{node} creates the token", "{node} 创建令牌")
+    } else if fired.is(&rules::INSTALLS) {
+        tr!(run, "{node} installs the ring", "{node} 安装新环")
+    } else {
+        return None;
+    })
+}
+
+/// The first occurrence of each stage of the latest membership change.
+pub(super) fn timeline(run: &DiagramSource<'_>) -> Option<Panel> {
+    let states = run.nodes().filter_map(|it| Some((it, run.record.roles(it).next_back()?)));
+    let fault = states.filter(|it| it.1.status != Status::Up).max_by_key(|it| it.1.at);
+    let trigger = run.steps.iter().rfind(|it| {
+        it.fired.is(&rules::STARTS)
+            || it.fired.is(&rules::LOSES_TOKEN)
+            || it.fired.is(&rules::HEARS_STRANGER)
+            || it.fired.is(&rules::JOINS_GATHERING)
+    });
+    let trigger = trigger.map(|it| it.at).max(fault.map(|it| it.1.at))?;
+    let previous = run.steps.iter().rfind(|it| it.at < trigger && it.fired.is(&rules::INSTALLS))?;
+    let fault = fault.filter(|it| it.1.at > previous.at);
+    let mut events = Vec::from_iter(
+        fault.map(|(node, it)| (it.at, format!("{node} {}", run.status_name(it.status)))),
+    );
+    let mut seen = Vec::new();
+    for step in run.steps.iter().filter(|it| it.event > previous.event) {
+        if !seen.contains(&step.fired.rule.id) {
+            seen.push(step.fired.rule.id);
+            events.extend(milestone_name(run, step).map(|name| (step.at, name)));
+        }
+    }
+    Some(Panel::timeline(run, tr!(run, "Latest membership change", "最近一次成员变更"), events))
+}
