@@ -2,8 +2,9 @@
 
 use std::fmt::Debug;
 
+use quorate_core::diagrams::Note;
 use quorate_core::{
-    AdminCommand, Cluster, Meta, NodeId, NodeSet, NodeView, Property, Role, StableHash,
+    AdminCommand, Cluster, Meta, NodeId, NodeSet, NodeView, Property, Role, RuleFired, StableHash,
 };
 
 use crate::ballot::QuorumTracker;
@@ -120,6 +121,11 @@ pub trait Variant: Clone + Default + StableHash + 'static {
 
     /// Returns the replies to the current ballot, or `None` if this site is not leading a ballot.
     fn tally(&self) -> Option<QuorumTracker> {
+        None
+    }
+
+    /// Returns the diagram note for a rule, given the record of the site's current transaction.
+    fn diagram_note(_record: Self::Record, _fired: &RuleFired) -> Option<Note> {
         None
     }
 

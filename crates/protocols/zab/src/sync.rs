@@ -224,7 +224,7 @@ impl LogScan {
 pub(crate) struct CommittedLog {
     /// The zxid that precedes the first entry of `recent`.
     base: Zxid,
-    recent: SharedVec<Transaction>,
+    pub(crate) recent: SharedVec<Transaction>,
 }
 
 impl CommittedLog {

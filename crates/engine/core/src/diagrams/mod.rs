@@ -7,18 +7,24 @@
 //! An element's ID is its panel's ID followed by its own, such as `ballots/5.4/B`. IDs do not
 //! depend on the language, the layout or the time.
 
+mod common_panels;
 mod figure;
+mod logs;
 mod matrix;
+mod narration;
 mod node_views;
 mod record;
 mod source;
 
+pub use common_panels::{LeaseState, ReadNote};
 pub use figure::{
-    Arrow, Band, Candidate, Comparison, Field, Figure, Lane, Lanes, Look, NamedSet, Panel, Plot,
-    Progress, Ring, Sets, Span, Stage, Tile, Token, Tree,
+    Arrow, Band, Bar, CHIP_DELIMITERS, Candidate, Comparison, Field, Figure, Lane, Lanes, Look,
+    Marker, Milestone, NamedSet, Panel, Plot, Progress, Ring, Sets, Span, Stage, Tile, Token, Tree,
+    chip,
 };
-pub use matrix::{Header, Matrix, Row};
-pub use node_views::{LogWords, log_panel, node_state};
+pub use logs::{LogTail, LogWords, LoggedEntry, log_panel};
+pub use matrix::{ColumnSet, Header, Matrix, Row};
+pub use node_views::node_state;
 pub use record::{DiagramRecord, Fate, Note, RoleChange, Step, Transit};
 pub use source::{DiagramSource, names};
 
@@ -26,7 +32,7 @@ pub use source::{DiagramSource, names};
 /// main one.
 pub type Describe = fn(&DiagramSource<'_>) -> Vec<Panel>;
 
-/// The size of the largest cluster that has protocol diagrams.
+/// The size of the largest cluster for which a [`Describe`] function is called.
 pub const NODES_MAX: usize = 64;
 
 /// Formats an English or a Chinese label, according to the `language` field of the first argument.

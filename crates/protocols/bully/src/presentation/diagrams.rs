@@ -1,7 +1,7 @@
 //! The diagrams: each node's phase, and the messages of the latest election.
 
-use quorate_core::diagrams::{DiagramSource, Figure, Panel};
-use quorate_core::{Tick, tr};
+use quorate_core::diagrams::{DiagramSource, Figure, Look, Panel, Tile};
+use quorate_core::{Tick, Tone, tr};
 
 use crate::message::Message;
 use crate::node::{Bully, Status};
@@ -38,17 +38,32 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         .map(|it| it.0)
         .collect();
     let nodes = run.nodes().rev().map(|node| (node, String::new())).collect();
-    let lanes = run.lanes(nodes, &messages, &[&ELECTING, &COORDINATOR]);
-    let count = messages.len();
-    let note = tr!(
-        run,
-        "The highest ID is on top. Messages: {count}.",
-        "ID 最大的节点在最上方。消息数：{count}。"
-    );
+    let lanes = run.lanes(nodes, &messages, &[&ELECTING, &WAITING, &COORDINATOR]);
+
+    let note = tr!(run, "The highest ID is on top.", "ID 最大的节点在最上方。");
     vec![
         Panel::new("phases", tr!(run, "Phases", "阶段"), phases),
-        Panel::new("election", tr!(run, "Latest election", "最近一次选举"), lanes).note(note),
+        Panel::new("election", tr!(run, "Latest election", "最近一次选举"), lanes)
+            .note(note)
+            .count_messages(run, &messages),
+        coordinators(run),
     ]
+}
+
+/// The coordinator that each node has accepted.
+fn coordinators(run: &DiagramSource<'_>) -> Panel {
+    let columns = vec![("coordinator", tr!(run, "Its coordinator", "它认可的协调者"))];
+    let table = run.node_table(columns, &|node| {
+        Some(vec![match run.cluster::<Bully>().volatile(node)?.status {
+            Status::Normal(it) if it == node => {
+                Tile::new(Look::Solid(Tone::Leader), tr!(run, "{it} (itself)", "{it}（自己）"))
+            }
+            Status::Normal(it) => Tile::new(Look::Plain, it),
+            Status::Reorganizing(it) => Tile::new(Look::Pending(Tone::Leader), it),
+            _ => Tile::new(Look::Empty, tr!(run, "none", "无")),
+        }])
+    });
+    Panel::new("coordinators", tr!(run, "Coordinators", "协调者"), table)
 }
 
 /// The start of the latest period throughout which some node had no coordinator.

@@ -1,6 +1,6 @@
 //! The diagrams of the latest transaction: its phase, its messages and each site's state.
 
-use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Matrix, Panel, Row, Tile};
+use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Matrix, Panel, Row, Span, Tile};
 use quorate_core::{NodeId, Tone, majority, tr};
 
 use crate::Site;
@@ -8,7 +8,7 @@ use crate::disk::{COORDINATOR, TransactionId, participants};
 use crate::message::{Body, Message};
 use crate::paxos::Paxos;
 use crate::presentation::view;
-use crate::three_phase::ThreePhase;
+use crate::three_phase::{ThreePhase, termination};
 use crate::two_phase::TwoPhase;
 use crate::variant::Variant;
 
@@ -21,7 +21,10 @@ pub fn two_phase(run: &DiagramSource<'_>) -> Vec<Panel> {
 /// Describes the diagrams of three-phase commit.
 #[must_use]
 pub fn three_phase(run: &DiagramSource<'_>) -> Vec<Panel> {
-    vec![phases::<ThreePhase>(run, true), lanes::<ThreePhase>(run), sites::<ThreePhase>(run)]
+    let mut panels =
+        vec![phases::<ThreePhase>(run, true), lanes::<ThreePhase>(run), sites::<ThreePhase>(run)];
+    panels.extend(termination::describe(run, transaction::<ThreePhase>(run)));
+    panels
 }
 
 /// Describes the diagrams of Paxos Commit.
@@ -70,9 +73,12 @@ fn lanes<V: Variant>(run: &DiagramSource<'_>) -> Panel {
     let number = transaction::<V>(run);
     let mut messages = run.messages::<Message<V::Message>>();
     messages.retain(|it| it.1.transaction == number);
-    // Blocked participants all repeat the same query, so only the latest one is shown.
-    let query =
-        messages.iter().rfind(|it| matches!(it.1.body, Body::DecisionRequest)).map(|it| it.0);
+    // Blocked participants all repeat the same query, so only one is drawn in full.
+    let query = messages
+        .iter()
+        .filter(|it| matches!(it.1.body, Body::DecisionRequest))
+        .map(|it| it.0)
+        .max_by_key(|it| Some(it.from) == run.selected);
     let shown = messages.iter().filter(|(transit, message)| {
         let asker = match message.body {
             Body::DecisionRequest => transit.from,
@@ -92,19 +98,39 @@ fn lanes<V: Variant>(run: &DiagramSource<'_>) -> Panel {
     let unlocked = [&view::COORDINATING, &view::IDLE, &view::COMMITTED, &view::ABORTED];
     let locked: Vec<_> =
         V::META.roles.iter().copied().filter(|it| !unlocked.contains(it)).collect();
-    let lanes = run.lanes(run.nodes().map(|node| (node, role(node))).collect(), &shown, &locked);
-    Panel::new("messages", tr!(run, "Messages", "消息时序"), lanes).note(match query {
-        Some(_) => tr!(
-            run,
-            "Only the latest query for the decision is shown.",
-            "只画出最近一次对结果的查询。"
-        ),
-        None => tr!(
-            run,
-            "After voting yes, a participant keeps its lock.",
-            "参与者投出赞成票后一直持锁。"
-        ),
-    })
+    let mut lanes =
+        run.lanes(run.nodes().map(|node| (node, role(node))).collect(), &shown, &locked);
+    if let Figure::Lanes(lanes) = &mut lanes {
+        for lane in
+            lanes.lanes.iter_mut().filter(|it| query.is_some_and(|query| query.from != it.node))
+        {
+            let own = messages
+                .iter()
+                .rfind(|it| it.0.from == lane.node && matches!(it.1.body, Body::DecisionRequest));
+            let tile = Tile::new(Look::Bare, tr!(run, "query", "查询"));
+            lane.spans.extend(own.map(|(it, _)| Span {
+                id: "query",
+                from: it.sent_at,
+                to: it.sent_at,
+                tile,
+            }));
+        }
+    }
+    let all: Vec<_> = messages.iter().map(|it| it.0).collect();
+    Panel::new("messages", tr!(run, "Messages", "消息时序"), lanes).count_messages(run, &all).note(
+        match query {
+            Some(_) => tr!(
+                run,
+                "Only one query for the decision is drawn in full.",
+                "只完整画出一次对结果的查询。"
+            ),
+            None => tr!(
+                run,
+                "After voting yes, a participant keeps its lock.",
+                "参与者投出赞成票后一直持锁。"
+            ),
+        },
+    )
 }
 
 fn sites<V: Variant>(run: &DiagramSource<'_>) -> Panel {
@@ -156,11 +182,11 @@ fn sites<V: Variant>(run: &DiagramSource<'_>) -> Panel {
         Header::new("balance", tr!(run, "Balance", "余额")),
     ];
     let matrix = Matrix { columns, rows: rows.collect(), ..Matrix::default() };
-    Panel::new("sites", tr!(run, "Sites", "各节点"), Figure::Matrix(matrix)).note(tr!(
-        run,
-        "A commit needs a yes from every participant.",
-        "全部参与者赞成才能提交。"
-    ))
+    let total: i128 = run.nodes().filter_map(disk).map(|it| i128::from(it.balance)).sum();
+    let total = tr!(run, "Total balance: {total}", "余额合计：{total}");
+    Panel::new("sites", tr!(run, "Sites", "各节点"), Figure::Matrix(matrix))
+        .verdict(Tone::Neutral, total)
+        .note(tr!(run, "A commit needs a yes from every participant.", "全部参与者赞成才能提交。"))
 }
 
 fn accepted_votes(run: &DiagramSource<'_>) -> Panel {
@@ -188,10 +214,7 @@ fn accepted_votes(run: &DiagramSource<'_>) -> Panel {
                 .symbol(&text[..1])
         });
         let caption = chosen.map(|it| name(it.1)).map(|(value, tone)| {
-            Tile::new(
-                Look::Solid(tone),
-                tr!(run, "A quorum accepted {value}", "Quorum 已接受 {value}"),
-            )
+            Tile::new(Look::Solid(tone), value).note(tr!(run, "chosen", "已选定"))
         });
         let set = chosen.into_iter().flat_map(agreeing).map(|it| it.to_string()).collect();
         Row { caption, set, ..Row::new(Header::of(participant), tiles) }

@@ -1,8 +1,10 @@
 //! Renders a site's balance, state, known votes and log for the UI.
 
+use quorate_core::diagrams::Note;
 use quorate_core::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Meter, NodeId,
-    NodeSet, NodeView, Parameters, Phrase, Position, Relation, Role, Shape, Summary, Tone, Value,
+    NodeSet, NodeView, Parameters, Phrase, Position, Relation, Role, RuleFired, Shape, Summary,
+    Tone, Value,
 };
 
 use crate::ballot::QuorumTracker;
@@ -66,6 +68,15 @@ impl<V: Variant> Inspect<Disk<V::Record>> for Site<V> {
 
     fn is_inactive_leader(&self, disk: &Disk<V::Record>) -> bool {
         self.is_blocked && (disk.owner == Some(COORDINATOR) || self.variant.tally().is_some())
+    }
+
+    fn diagram_note(
+        &self,
+        disk: &Disk<V::Record>,
+        fired: &RuleFired,
+        _: &Parameters,
+    ) -> Option<Note> {
+        V::diagram_note(disk.entry(displayed_transaction(disk)).record, fired)
     }
 
     fn inspect(&self, disk: &Disk<V::Record>, _: &Parameters) -> NodeView {

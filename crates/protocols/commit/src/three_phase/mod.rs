@@ -13,3 +13,4 @@ mod node;
 mod presentation;
 
 pub use node::ThreePhase;
+pub(crate) use presentation::termination;

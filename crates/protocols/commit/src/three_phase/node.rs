@@ -1,7 +1,9 @@
 //! The precommit phase and the termination protocols (quorum-based and timeout-based).
 
+use quorate_core::diagrams::Note;
 use quorate_core::{
-    Cluster, Field, Meta, NodeId, NodeSet, NodeView, Property, Role, StableHash, Value, majority,
+    Cluster, Field, Meta, NodeId, NodeSet, NodeView, Property, Role, RuleFired, StableHash, Value,
+    majority,
 };
 
 use super::message::{Attempt, BallotBody, BallotMessage};
@@ -157,6 +159,10 @@ impl Variant for ThreePhase {
 
     fn tally(&self) -> Option<QuorumTracker> {
         self.tally
+    }
+
+    fn diagram_note(record: Record, fired: &RuleFired) -> Option<Note> {
+        super::termination::note(record, fired)
     }
 
     fn add_record_fields(record: Record, view: &mut NodeView) {

@@ -4,7 +4,7 @@
 //! write, so a vote that a crash erased in the meantime never counts toward a quorum.
 
 use quorate_core::diagrams::{
-    DiagramSource, Fate, Figure, Header, Look, Matrix, Panel, Row, Tile, Transit, names,
+    DiagramSource, Fate, Figure, Header, Look, Matrix, Panel, Row, Tile, Transit, chip, names,
 };
 use quorate_core::{Command, NodeId, Tone, tr};
 
@@ -35,6 +35,14 @@ pub(crate) struct Ballot<'a> {
     pub(crate) rejections: Vec<(NodeId, String)>,
     /// The nodes that learned a value from this ballot.
     pub(crate) learners: Vec<NodeId>,
+}
+
+/// The result of a ballot, and the acceptors that it rests on.
+struct Outcome {
+    caption: Tile,
+    set: Vec<NodeId>,
+    /// The name of the set, if it is a quorum.
+    name: Option<String>,
 }
 
 /// An acceptor's current state.
@@ -84,7 +92,8 @@ impl Ballot<'_> {
                 Look::Pending(Tone::Leader)
             };
             let value = value_name(run, &vote);
-            return Tile::new(look, tr!(run, "accepted {value}", "接受 {value}")).symbol(value);
+            let boxed = chip(&value);
+            return Tile::new(look, tr!(run, "accepted {boxed}", "接受 {boxed}")).symbol(value);
         }
         let promise = self.messages.iter().find_map(|(transit, act)| match act {
             Act::Promise(report) if transit.from == node => Some(report),
@@ -116,60 +125,49 @@ impl Ballot<'_> {
         }
     }
 
-    /// The ballot's outcome so far, and the acceptors that it rests on.
-    fn outcome(&self, run: &DiagramSource<'_>, is_latest: bool) -> (Tone, String, Vec<NodeId>) {
+    /// The ballot's outcome so far.
+    fn outcome(&self, run: &DiagramSource<'_>, is_latest: bool) -> Outcome {
         let quorum = self.quorum;
-        if let Some((value, voters)) = self.tally(run) {
+        let tile = |tone, text, note| Tile::new(Look::Solid(tone), text).note(note);
+        if let Some((value, set)) = self.tally(run) {
             let value = value_name(run, &value);
-            let count = voters.len();
+            let count = set.len();
             let learners = names(&self.learners);
-            let (tone, text) = match (count >= quorum, self.learners.is_empty()) {
-                (true, true) => (
-                    Tone::Success,
-                    tr!(
-                        run,
-                        "A quorum accepted: {value} is chosen",
-                        "Quorum 已接受，{value} 被选定"
-                    ),
-                ),
-                (true, false) => (
-                    Tone::Success,
-                    tr!(
-                        run,
-                        "{value} is chosen, learned by {learners}",
-                        "{value} 被选定，{learners} 已得知"
-                    ),
-                ),
-                (false, false) => (
-                    Tone::Request,
-                    tr!(run, "{learners} learned a value here", "{learners} 据此认定值已选定"),
-                ),
-                (false, true) => (
-                    Tone::Leader,
-                    tr!(
-                        run,
-                        "Value {value} has {count} of {quorum} votes needed",
-                        "值 {value} 得到 {count} 票，需要 {quorum} 票"
-                    ),
-                ),
+            let note = if self.learners.is_empty() {
+                tr!(run, "needs {quorum}, has {count}", "需 {quorum} 票，得 {count} 票")
+            } else {
+                tr!(run, "learned by {learners}", "{learners} 已得知")
             };
-            return (tone, text, voters);
+            let (tone, text) = match (count >= quorum, self.learners.is_empty()) {
+                (true, _) => (Tone::Success, tr!(run, "{value} is chosen", "{value} 被选定")),
+                (false, false) => (Tone::Request, tr!(run, "taken as chosen", "被当作已选定")),
+                (false, true) => (Tone::Leader, tr!(run, "{value} not chosen", "{value} 未选定")),
+            };
+            let name = (count >= quorum)
+                .then(|| tr!(run, "Quorum that chose {value}", "选定 {value} 的 Quorum"));
+            return Outcome { caption: tile(tone, text, note), set, name };
         }
         if !is_latest {
-            return (
-                Tone::Neutral,
-                tr!(run, "A higher number is in use", "已出现更大的编号"),
-                Vec::new(),
-            );
+            let note = tr!(run, "by a higher number", "已有更大的编号");
+            let caption = tile(Tone::Neutral, tr!(run, "overtaken", "被超越"), note);
+            return Outcome { caption, set: Vec::new(), name: None };
         }
         let promises = self
             .messages
             .iter()
             .filter(|it| matches!(it.1, Act::Promise(_)) && it.0.arrived_by(u64::MAX));
-        let nodes: Vec<_> =
+        let set: Vec<_> =
             run.nodes().filter(|node| promises.clone().any(|it| it.0.from == *node)).collect();
-        let count = nodes.len();
-        (Tone::Leader, tr!(run, "Promises received: {count}", "已收到 {count} 个承诺"), nodes)
+        let count = set.len();
+        let is_proposing = self.messages.iter().any(|it| matches!(it.1, Act::Accept));
+        let text = if is_proposing {
+            tr!(run, "awaiting votes", "等待投票")
+        } else {
+            tr!(run, "preparing", "准备中")
+        };
+        let note = tr!(run, "promises: {count}", "已收到 {count} 个承诺");
+        let name = (count >= quorum).then(|| tr!(run, "Quorum that promised", "作出承诺的 Quorum"));
+        Outcome { caption: tile(Tone::Leader, text, note), set, name }
     }
 
     /// The ballot's messages.
@@ -178,6 +176,7 @@ impl Ballot<'_> {
         let others = run.nodes().filter(|node| messages.iter().any(|it| it.to == *node));
         let nodes = self.header.node.into_iter().chain(others).map(|node| (node, String::new()));
         Panel::new("messages", title, run.lanes(nodes.collect(), &messages, &[]))
+            .phases(phases(run, Some(self)).figure)
     }
 }
 
@@ -245,7 +244,7 @@ pub(crate) fn table(
         if !is_first_choice && index + BALLOTS_MAX < ballots.len() {
             continue;
         }
-        let (tone, text, set) = ballot.outcome(run, index + 1 == ballots.len());
+        let Outcome { caption, set, name } = ballot.outcome(run, index + 1 == ballots.len());
         let conflicts =
             value.is_some() && chosen.iter().any(|other| other.is_some() && other != value);
         let tiles = acceptors.iter().map(|it| Tile {
@@ -253,11 +252,18 @@ pub(crate) fn table(
             ..ballot.tile(run, it.node)
         });
         rows.push(Row {
-            caption: Some(Tile::new(Look::Solid(tone), text)),
+            caption: Some(caption),
+            set_name: name.unwrap_or_default(),
             set: set.iter().map(ToString::to_string).collect(),
             ..Row::new(ballot.header.clone(), tiles)
         });
     }
     let columns = acceptors.iter().map(|it| Header::of(it.node)).collect();
-    Figure::Matrix(Matrix { columns, rows, ..Matrix::default() })
+    Figure::Matrix(Matrix {
+        columns,
+        rows,
+        corner: tr!(run, "Acceptors →", "Acceptor →"),
+        caption_heading: tr!(run, "Outcome", "结果"),
+        ..Matrix::default()
+    })
 }

@@ -1,111 +1,107 @@
-//! The diagrams: the logs, and the votes of the latest election.
+//! The list of diagrams, and those of each server's state.
 
-use std::rc::Rc;
+use quorate_core::diagrams::{DiagramSource, LeaseState, Look, Note, Panel, ReadNote, Tile, names};
+use quorate_core::{NodeSet, RuleFired, majority, tr};
 
-use quorate_core::diagrams::{
-    Candidate, Comparison, DiagramSource, Figure, LogWords, Note, Panel, Step, log_panel,
-};
-use quorate_core::{RuleFired, Tone, tr};
-
+use super::{diagram_elections, diagram_logs, rules, view};
 use crate::disk::Disk;
-use crate::entry::EntryId;
-use crate::message::Message;
-use crate::presentation::{rules, texts};
+use crate::node::{Raft, Role};
+use crate::settings::{ReadMode, Settings};
 
-/// Remembers each server's last entry as it was at the vote.
-pub(crate) fn note(disk: &Disk, fired: &RuleFired) -> Option<Note> {
-    let is_election = fired.is(&rules::STARTS_ELECTION)
-        || fired.is(&rules::WINS_ELECTION)
-        || fired.is(&rules::GRANTS_VOTE)
-        || fired.is(&rules::REFUSES_STALE_LOG)
-        || fired.is(&rules::REFUSES_SECOND_VOTE)
-        || fired.is(&rules::REFUSES_OLD_TERM)
-        || fired.is(&rules::REFUSES_OUTSIDER)
-        || fired.is(&rules::HEARS_LEADER);
-    is_election.then(|| Rc::new(disk.last_id()) as Note)
+/// Remembers the facts that later events overwrite.
+pub(crate) fn note(server: &Raft, disk: &Disk, fired: &RuleFired) -> Option<Note> {
+    let is_read = fired.is(&rules::READS_LOCALLY)
+        || fired.is(&rules::READS_BY_LEASE)
+        || fired.is(&rules::READS_AT_INDEX)
+        || fired.is(&rules::CONFIRMS_LEADERSHIP)
+        || fired.is(&rules::IS_CONFIRMED);
+    if is_read {
+        return ReadNote::of(fired, &server.state_machine);
+    }
+    diagram_elections::note(disk, fired).or_else(|| diagram_logs::note(server, disk, fired))
 }
 
 /// Describes the diagrams of Raft.
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
-    let words = LogWords {
-        row: &texts::LOG,
-        title: tr!(run, "Logs", "日志"),
-        epoch: tr!(run, "term", "任期"),
-        position: tr!(run, "index", "索引"),
-        committed: tr!(run, "committed", "已提交"),
-        uncommitted: tr!(run, "not known to be committed", "尚不知是否提交"),
-    };
-    let note =
-        tr!(run, "Each server's current term and latest entries.", "各节点的当前任期和最新条目。");
-    [log_panel(run, words).note(note)].into_iter().chain(election(run)).collect()
+    let panels = [
+        Some(diagram_logs::logs(run)),
+        diagram_elections::votes(run),
+        configurations(run),
+        leases(run),
+        reads(run),
+        diagram_logs::replication(run),
+        diagram_logs::consistency_check(run),
+        Some(state(run)),
+        Some(diagram_elections::timers(run)),
+        Some(run.latest_messages(run.transits(), &[&view::CANDIDATE, &view::LEADER])),
+    ];
+    panels.into_iter().flatten().collect()
 }
 
-fn election(run: &DiagramSource<'_>) -> Option<Panel> {
-    let latest = run
-        .latest(&|it| it.fired.is(&rules::STARTS_ELECTION) || it.fired.is(&rules::WINS_ELECTION))?;
-    let candidate = latest.node;
-    let start = *run
-        .steps
-        .iter()
-        .rfind(|it| it.node == candidate && it.fired.is(&rules::STARTS_ELECTION))?;
-    let [_, term, _] = start.of(&rules::STARTS_ELECTION)?;
-    let is_response = |step: &Step| match step.message() {
-        Some((from, Message::RequestVote(request) | Message::RequestVoteInTransfer(request))) => {
-            from == candidate && term == request.term.into()
-        }
-        _ => false,
-    };
-    let votes = run.nodes().filter_map(|node| {
-        run.steps
-            .iter()
-            .copied()
-            .find(|it| it.node == node && it.event > start.event && is_response(it))
+fn state(run: &DiagramSource<'_>) -> Panel {
+    let columns = vec![
+        ("commit", tr!(run, "Commit index", "提交索引")),
+        ("data", tr!(run, "Applied data", "状态机数据")),
+    ];
+    let table = run.node_table(columns, &|node| {
+        let server = run.cluster::<Raft>().volatile(node)?;
+        Some(vec![
+            Tile::new(Look::Plain, server.commit_index),
+            Tile::new(Look::Plain, run.store_text(&server.state_machine)),
+        ])
     });
-    let rows = [start].into_iter().chain(votes).filter_map(|step| {
-        let last: &EntryId = step.note.downcast_ref()?;
-        let fields = vec![last.term.to_string(), last.index.to_string(), vote(run, step)];
-        Some(Candidate::of(
-            step.node,
-            fields,
-            step.node == candidate || step.fired.is(&rules::GRANTS_VOTE),
-        ))
+    Panel::new("state", tr!(run, "State machines", "状态机"), table)
+}
+
+/// The configuration that each server uses, if the membership varies.
+fn configurations(run: &DiagramSource<'_>) -> Option<Panel> {
+    let cluster = run.cluster::<Raft>();
+    let of = |node| Some(cluster.volatile(node)?.configurations);
+    run.nodes().filter_map(of).find(|it| it.index > 0 || it.latest.voters.len() < cluster.len())?;
+    let columns = vec![
+        ("voters", tr!(run, "Voters", "投票成员")),
+        ("quorum", tr!(run, "Majority", "多数派")),
+    ];
+    let table = run.node_table(columns, &|node| {
+        let configurations = of(node)?;
+        let latest = configurations.latest;
+        let sets = [latest.old_voters, latest.voters].into_iter().filter(|it| !it.is_empty());
+        let needed = |voters: NodeSet| {
+            let count = voters.len();
+            let needed = majority(count);
+            tr!(run, "{needed} of {count}", "{needed}/{count}")
+        };
+        let voters: Vec<_> = sets.clone().map(|it| it.to_string()).collect();
+        let look = if latest.all_voters().contains(node) { Look::Plain } else { Look::Quiet };
+        Some(vec![Tile::new(look, voters.join(" + ")), Tile::new(look, names(sets.map(needed)))])
     });
-    let comparison = Comparison {
-        headings: vec![
-            tr!(run, "Server", "节点"),
-            tr!(run, "Last term", "末条任期"),
-            tr!(run, "Last index", "末条索引"),
-            tr!(run, "Vote", "投票"),
-        ],
-        candidates: rows.collect(),
-        deciding_field: None,
-    };
-    let term = term.render(run.language);
-    let title =
-        tr!(run, "Votes for {candidate} in term {term}", "{candidate} 在任期 {term} 的得票");
-    let panel = Panel::new("votes", title, Figure::Comparison(comparison)).note(tr!(
-        run,
-        "A voter compares the last log entries: first the term, then the index.",
-        "投票者比较双方的最后一条日志：先比任期，再比索引。"
-    ));
-    Some(if latest.fired.is(&rules::WINS_ELECTION) {
-        panel.verdict(Tone::Success, latest.fired.text.render(run.language))
-    } else {
-        panel
+    let title = tr!(run, "Each server's configuration", "各节点使用的配置");
+    Some(Panel::new("configurations", title, table))
+}
+
+fn leases(run: &DiagramSource<'_>) -> Option<Panel> {
+    let cluster = run.cluster::<Raft>();
+    let settings = Settings::of(cluster.parameters);
+    if settings.reads != ReadMode::Lease {
+        return None;
+    }
+    Some(run.leases(settings.lease, &|node| {
+        let server = cluster.volatile(node)?;
+        let held = match &server.role {
+            Role::Leader(leadership) => view::lease(leadership, server, cluster.parameters),
+            _ => None,
+        };
+        let held = held.map(|it| it.valid_interval);
+        Some(LeaseState { held, granted_until: server.granted_lease_expiry })
+    }))
+}
+
+fn reads(run: &DiagramSource<'_>) -> Option<Panel> {
+    run.reads(&|fired| match fired {
+        it if it.is(&rules::READS_LOCALLY) => Some(tr!(run, "none", "无")),
+        it if it.is(&rules::READS_BY_LEASE) => Some(tr!(run, "lease", "租约")),
+        it if it.is(&rules::READS_AT_INDEX) => Some(tr!(run, "read index", "readIndex")),
+        it => it.is(&rules::IS_CONFIRMED).then(|| tr!(run, "confirmed", "已获确认")),
     })
-}
-
-fn vote(run: &DiagramSource<'_>, step: &Step) -> String {
-    if let Some([_, _, other, _]) = step.of(&rules::REFUSES_SECOND_VOTE) {
-        let other = other.render(run.language);
-        return tr!(run, "voted for {other}", "已投给 {other}");
-    }
-    match &step.fired {
-        it if it.is(&rules::STARTS_ELECTION) => tr!(run, "candidate", "候选人"),
-        it if it.is(&rules::GRANTS_VOTE) => tr!(run, "granted", "同意"),
-        it if it.is(&rules::REFUSES_STALE_LOG) => tr!(run, "no: newer log", "拒绝：日志更新"),
-        it if it.is(&rules::REFUSES_OLD_TERM) => tr!(run, "no: higher term", "拒绝：任期更大"),
-        _ => tr!(run, "rejected", "拒绝"),
-    }
 }

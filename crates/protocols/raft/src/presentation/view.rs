@@ -54,7 +54,7 @@ impl Inspect<Disk> for Raft {
     }
 
     fn diagram_note(&self, disk: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
-        crate::presentation::diagrams::note(disk, fired)
+        crate::presentation::diagrams::note(self, disk, fired)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
@@ -265,7 +265,11 @@ fn replication_tally(leadership: &LeaderState, server: &Raft, disk: &Disk) -> Op
 
 /// Returns the leader's lease, which is valid while the leader holds unexpired grants from a
 /// quorum. Returns `None` if the leader alone forms a quorum, because it then needs no lease.
-fn lease(leadership: &LeaderState, server: &Raft, parameters: &Parameters) -> Option<Lease> {
+pub(super) fn lease(
+    leadership: &LeaderState,
+    server: &Raft,
+    parameters: &Parameters,
+) -> Option<Lease> {
     let Settings { reads, lease: duration, .. } = Settings::of(parameters);
     let me = server.leader.filter(|_| reads == ReadMode::Lease)?;
     let is_valid_until = |time: &u64| {

@@ -1,36 +1,68 @@
-//! The diagrams: the phases, the histories, and the latest vote change or synchronization.
+//! The list of diagrams, and those of the phases, the histories and their synchronization.
 
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Candidate, Comparison, DiagramSource, Figure, LogWords, Note, Panel, Step, log_panel, names,
+    Candidate, Comparison, DiagramSource, Figure, LogTail, LogWords, LoggedEntry, Look, Matrix,
+    Note, Panel, ReadNote, Step, Tile, log_panel, names,
 };
-use quorate_core::{Argument, RuleFired, Tone, tr};
+use quorate_core::{Argument, NodeId, Position, RuleFired, Tick, TimerKind, Tone, tr};
 
+use super::{diagram_elections, rules, texts, view};
 use crate::disk::Disk;
-use crate::election;
-use crate::message::{Message, Vote};
-use crate::node::{Phase, RoleState, Zab};
-use crate::presentation::{rules, texts};
+use crate::message::Message;
+use crate::node::{Phase, RoleState, Timer, Zab};
+use crate::settings::Settings;
+use crate::sync::{Repair, SyncReason, Synchronization};
 use crate::zxid::Zxid;
 
-/// Remembers the votes that a server compared, and the leader's last zxid at a synchronization.
-pub(crate) fn note(server: &Zab, disk: &Disk, fired: &RuleFired) -> Option<Note> {
-    match &server.role {
-        RoleState::Looking(election) if deciding_field(fired).is_some() => {
-            Some(Rc::new((*election.last_comparison)?))
-        }
-        _ => sync_method(fired).map(|_| Rc::new((disk.accepted_epoch, disk.log.last())) as Note),
-    }
+/// The inputs from which a leader picked a synchronization method.
+#[derive(Clone, Copy)]
+struct SyncChoice {
+    epoch: u32,
+    learner: NodeId,
+    reported: Zxid,
+    leader_last: Zxid,
+    reason: SyncReason,
 }
 
-fn deciding_field(fired: &RuleFired) -> Option<usize> {
-    let rules = [
-        rules::CHANGES_VOTE_BY_EPOCH.info(),
-        rules::CHANGES_VOTE_BY_ZXID.info(),
-        rules::CHANGES_VOTE_BY_SERVER.info(),
-    ];
-    rules.iter().position(|rule| rule.id == fired.rule.id)
+/// The note of a step that handles a client's request.
+struct RequestNote;
+
+/// Remembers the facts that later events overwrite.
+pub(crate) fn note(server: &Zab, disk: &Disk, fired: &RuleFired) -> Option<Note> {
+    if fired.is(&rules::READS) || fired.is(&rules::READS_AFTER_SYNC) {
+        return ReadNote::of(fired, &server.state_machine);
+    }
+    // A server can lose transactions only after it has entered an election.
+    if fired.is(&rules::LOOKS) || fired.is(&rules::OBSERVER_LOOKS) {
+        return Some(LogTail::note(disk.log.entries_after(Zxid::ZERO).rev().map(|it| {
+            LoggedEntry {
+                position: view::position(it.zxid),
+                epoch: it.zxid.epoch.into(),
+                value: Some(it.command.operation.into()),
+            }
+        })));
+    }
+    let is_request = fired.is(&rules::WORKS_OUT_CHANGE)
+        || fired.is(&rules::ANSWERS_AGAIN)
+        || fired.is(&rules::REFUSES_CLIENT);
+    match (&server.role, fired.text.arguments()) {
+        _ if is_request => Some(Rc::new(RequestNote)),
+        (RoleState::Leading(leadership), [_, Argument::Node(learner), ..])
+            if sync_method(fired).is_some() =>
+        {
+            let handler = leadership.learners.get(learner)?;
+            Some(Rc::new(SyncChoice {
+                epoch: leadership.epoch,
+                learner: *learner,
+                reported: handler.last_zxid,
+                leader_last: disk.log.last(),
+                reason: handler.decision?.0.reason(),
+            }))
+        }
+        _ => diagram_elections::note(server, fired),
+    }
 }
 
 fn sync_method(fired: &RuleFired) -> Option<&'static str> {
@@ -44,6 +76,25 @@ fn sync_method(fired: &RuleFired) -> Option<&'static str> {
 /// Describes the diagrams of ZAB.
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
+    let reads = run.reads(&|fired| {
+        Some(if fired.is(&rules::READS) { tr!(run, "none", "无") } else { "SYNC".to_owned() })
+    });
+    let panels = [
+        Some(phases(run)),
+        Some(histories(run)),
+        synchronization(run),
+        diagram_elections::vote_change(run),
+        Some(diagram_elections::election(run)),
+        Some(epochs(run)),
+        Some(state(run)),
+        reads,
+        Some(timers(run)),
+        Some(messages(run)),
+    ];
+    panels.into_iter().flatten().collect()
+}
+
+fn histories(run: &DiagramSource<'_>) -> Panel {
     let words = LogWords {
         row: &texts::LOG,
         title: tr!(run, "Histories", "事务历史"),
@@ -57,13 +108,46 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         "A zxid numbers a transaction as epoch:counter.",
         "zxid 是事务的编号，写作 epoch:计数器。"
     );
-    let decision = run
-        .latest(&|_| true)
-        .and_then(|step| vote_change(run, step).or_else(|| synchronization(run, step)));
-    [phases(run), log_panel(run, words).note(note)].into_iter().chain(decision).collect()
+    log_panel(run, words, &|matrix, positions| annotate(run, matrix, positions)).note(note)
 }
 
-fn zxid(Zxid { epoch, counter }: Zxid) -> String {
+/// Adds the snapshots' contents, a leader's cache, and the effect of a TRUNC in flight.
+fn annotate(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position]) {
+    let cluster = run.cluster::<Zab>();
+    for (node, row) in run.nodes().zip(&mut matrix.rows) {
+        let Some(disk) = cluster.durable(node) else { continue };
+        let leader = cluster.volatile(node).filter(|it| matches!(it.role, RoleState::Leading(_)));
+        // The cache matters only if it omits part of the history.
+        let cache = leader.map(|it| &it.committed_log.recent).filter(|cache| {
+            cache.len() < LogTail::LENGTH
+                && leader.is_some_and(|it| (cache.len() as u64) < it.applied_slot)
+        });
+        let incoming = run.in_flight.iter().filter(|it| it.to == node);
+        let kept = incoming.filter_map(|it| it.message.downcast_ref()).find_map(|it| match it {
+            &Message::Synchronize(Synchronization { repair: Repair::Truncate(last), .. }) => {
+                Some(view::position(last))
+            }
+            _ => None,
+        });
+        for (tile, position) in row.tiles.iter_mut().zip(positions) {
+            if tile.spans {
+                tile.note = run.store_text(&disk.log.snapshot.state);
+            } else if tile.look != Look::Empty && kept.is_some_and(|last| last < *position) {
+                tile.look = Look::Pending(Tone::Rejection);
+                tile.note = tr!(run, "to be deleted", "将被删除");
+            } else if cache
+                .is_some_and(|it| it.iter().any(|it| view::position(it.zxid) == *position))
+            {
+                tile.note = tr!(run, "cached", "在缓存中");
+            }
+        }
+        if let Some(last) = kept {
+            matrix.divider = Some((last.render(), String::new()));
+        }
+    }
+}
+
+pub(super) fn zxid(Zxid { epoch, counter }: Zxid) -> String {
     format!("{epoch}:{counter}")
 }
 
@@ -97,76 +181,112 @@ fn phases(run: &DiagramSource<'_>) -> Panel {
     )
 }
 
-fn vote_change(run: &DiagramSource<'_>, step: &Step) -> Option<Panel> {
-    let election::Comparison { own_vote, peer_vote, from } = *step.note.downcast_ref()?;
-    let node = step.node;
-    let fields = |vote: Vote| vec![vote.epoch.to_string(), zxid(vote.zxid), names(vote.leader)];
-    let comparison = Comparison {
-        headings: vec![
-            tr!(run, "Vote of", "投票者"),
-            "epoch".to_owned(),
-            "zxid".to_owned(),
-            tr!(run, "Server ID", "服务器 ID"),
-        ],
-        candidates: vec![
-            Candidate::of(node, fields(own_vote), false),
-            Candidate::of(from, fields(peer_vote), true),
-        ],
-        deciding_field: deciding_field(&step.fired),
-    };
-    let leader = names(peer_vote.leader);
-    let panel = Panel::new(
-        "votes",
-        tr!(run, "{node} compares two votes", "{node} 比较两张选票"),
-        Figure::Comparison(comparison),
-    )
-    .note(tr!(run, "The first field that differs decides.", "由第一个不同的字段决定。"))
-    .verdict(Tone::Leader, tr!(run, "{node} changes its vote to {leader}", "{node} 改投 {leader}"));
-    Some(panel)
-}
-
-fn synchronization(run: &DiagramSource<'_>, latest: &Step) -> Option<Panel> {
+fn synchronization(run: &DiagramSource<'_>) -> Option<Panel> {
+    let choice = |step: &Step| step.note.downcast_ref::<SyncChoice>().copied();
+    let choices = run.steps.iter().filter_map(|step| Some((*step, choice(step)?)));
+    let (latest, SyncChoice { epoch, learner, leader_last, reason, .. }) =
+        choices.clone().max_by_key(|(_, it)| Some(it.learner) == run.selected)?;
     let leader = latest.node;
-    let state = |step: &Step| step.note.downcast_ref::<(u32, Zxid)>().copied();
-    let (epoch, _) = state(latest)?;
-    let messages = run.messages::<Message>();
-    let steps = run
-        .steps
-        .iter()
-        .filter(|it| it.node == leader && state(it).is_some_and(|it| it.0 == epoch));
-    let candidates = run.nodes().filter_map(|node| {
-        let step = steps
-            .clone()
-            .rfind(|it| it.fired.text.arguments().get(1) == Some(&Argument::Node(node)))?;
-        let reported = messages.iter().rev().find_map(|(it, message)| match message {
-            Message::AckEpoch(history)
-                if (it.from, it.to) == (node, leader) && it.arrived_by(step.event) =>
-            {
-                Some(zxid(history.last_zxid))
-            }
-            _ => None,
-        });
-        let method = if step.fired.is(&rules::SENDS_EMPTY_DIFF) {
+    let method = |step: &Step| {
+        if step.fired.is(&rules::SENDS_EMPTY_DIFF) {
             tr!(run, "empty DIFF", "空 DIFF")
         } else {
-            sync_method(&step.fired)?.to_owned()
-        };
-        Some(Candidate::of(node, vec![names(reported), zxid(state(step)?.1), method], false))
+            names(sync_method(&step.fired))
+        }
+    };
+    let candidates = run.nodes().filter_map(|node| {
+        let (step, it) = choices
+            .clone()
+            .rfind(|(step, it)| (step.node, it.epoch, it.learner) == (leader, epoch, node))?;
+        Some(Candidate::of(
+            node,
+            vec![zxid(it.reported), zxid(it.leader_last), method(step)],
+            node == learner,
+        ))
     });
     let comparison = Comparison {
         headings: vec![
             tr!(run, "Server", "节点"),
             tr!(run, "Its last zxid", "其最新 zxid"),
-            tr!(run, "{leader}'s last zxid", "{leader} 的 zxid"),
+            tr!(run, "{leader}'s last", "{leader} 的 zxid"),
             tr!(run, "Method", "方式"),
         ],
         candidates: candidates.collect(),
         deciding_field: Some(2),
     };
+    let last = zxid(leader_last);
+    let reason = match reason {
+        SyncReason::Equal | SyncReason::Proposed => {
+            tr!(run, "{learner} is up to date", "{learner} 已是最新")
+        }
+        SyncReason::Ahead => tr!(run, "{learner} has extra transactions", "{learner} 有多余的事务"),
+        SyncReason::InMemory | SyncReason::OnDisk => {
+            tr!(run, "{learner} is behind {last}", "{learner} 落后于 {last}")
+        }
+        SyncReason::TooOld => tr!(run, "No common zxid is available", "找不到可用的公共 zxid"),
+    };
     let title = tr!(run, "{leader} synchronizes epoch {epoch}", "{leader} 在 epoch {epoch} 的同步");
-    Some(Panel::new("synchronization", title, Figure::Comparison(comparison)).note(tr!(
+    let panel = Panel::new("synchronization", title, Figure::Comparison(comparison)).note(tr!(
         run,
         "DIFF appends, TRUNC deletes, and SNAP replaces the history.",
         "DIFF 追加事务，TRUNC 截断日志，SNAP 用快照替换。"
-    )))
+    ));
+    Some(panel.verdict(Tone::Leader, format!("{reason} → {}", method(latest))))
+}
+
+fn epochs(run: &DiagramSource<'_>) -> Panel {
+    let columns =
+        vec![("accepted", "acceptedEpoch".to_owned()), ("current", "currentEpoch".to_owned())];
+    let table = run.node_table(columns, &|node| {
+        let disk = run.cluster::<Zab>().image(node)?;
+        Some([disk.accepted_epoch, disk.current_epoch].map(|it| Tile::new(Look::Plain, it)).into())
+    });
+    Panel::new("epochs", tr!(run, "Epochs on disk", "已落盘的 epoch"), table)
+}
+
+fn state(run: &DiagramSource<'_>) -> Panel {
+    let columns =
+        vec![("commit", tr!(run, "Last applied", "已应用到")), ("data", tr!(run, "Data", "数据"))];
+    let table = run.node_table(columns, &|node| {
+        let (server, disk) = run.cluster::<Zab>().state(node)?;
+        Some(vec![
+            Tile::new(Look::Plain, zxid(server.applied_zxid(disk))),
+            Tile::new(Look::Plain, run.store_text(&server.state_machine)),
+        ])
+    });
+    let request = run.latest(&|it| it.note.is::<RequestNote>());
+    Panel::new("state", tr!(run, "State machines", "状态机"), table).narrate(
+        run,
+        Tone::Leader,
+        request,
+    )
+}
+
+fn timers(run: &DiagramSource<'_>) -> Panel {
+    let settings = Settings::of(run.cluster::<Zab>().parameters);
+    let longest = settings.tick * Tick::from(settings.sync_limit);
+    let columns = vec![("timer", tr!(run, "Time until a new election", "距重新选举"))];
+    let table = run.node_table(columns, &|node| {
+        let left = (run.timer)(node, Timer::Timeout.code())?;
+        Some(vec![run.countdown(Tone::Request, left, longest)])
+    });
+    Panel::new("timers", tr!(run, "Timeouts", "超时"), table)
+}
+
+/// The messages since the last pause in the traffic, apart from votes and heartbeats.
+fn messages(run: &DiagramSource<'_>) -> Panel {
+    let all = run.messages::<Message>().into_iter();
+    let relevant =
+        all.filter(|it| !matches!(it.1, Message::Ping { .. } | Message::Notification(_)));
+    let pause = Settings::of(run.cluster::<Zab>().parameters).final_wait;
+    let mut exchange = Vec::new();
+    let mut end = 0;
+    for (transit, _) in relevant {
+        if transit.sent_at.saturating_sub(end) > pause / 2 {
+            exchange.clear();
+        }
+        end = end.max(transit.ends_at);
+        exchange.push(transit);
+    }
+    run.latest_messages(exchange, &[&view::LOOKING])
 }

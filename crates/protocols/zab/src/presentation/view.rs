@@ -163,7 +163,7 @@ fn log(log: &Log, applied: u64, first_unpersisted_zxid: Option<Zxid>) -> CellRow
     }
 }
 
-fn position(zxid: Zxid) -> Position {
+pub(super) fn position(zxid: Zxid) -> Position {
     Position::Pair(zxid.epoch.into(), zxid.counter.into())
 }
 

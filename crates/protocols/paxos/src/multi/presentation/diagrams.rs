@@ -3,19 +3,57 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Candidate, Comparison, DiagramSource, Figure, LogWords, Note, Panel, log_panel,
+    Candidate, Comparison, DiagramSource, Figure, Header, LogTail, LogWords, LoggedEntry, Look,
+    Matrix, Note, Panel, ReadNote, Row, Step, Tile, log_panel, names,
 };
-use quorate_core::{Argument, RuleFired, SortedMap, tr};
+use quorate_core::{Argument, NodeId, Position, RuleFired, SortedMap, Tone, tr};
 
-use super::{rules, texts};
+use super::{diagram_state, rules, texts, view};
 use crate::multi::MultiPaxos;
+use crate::multi::disk::{Decree, Disk};
+use crate::multi::message::Message;
 use crate::multi::node::Role;
 use crate::presentation::diagram_ballots::stages;
 
-/// Remembers the steps of a takeover.
-pub(crate) fn note(fired: &RuleFired) -> Option<Note> {
-    (fired.is(&rules::LEADS) || fired.is(&rules::ADOPTS) || fired.is(&rules::FILLS_GAP))
-        .then(|| Rc::new(()) as Note)
+/// Remembers accepted proposals, reads, and the steps of a takeover.
+pub(crate) fn note(server: &MultiPaxos, disk: &Disk, fired: &RuleFired) -> Option<Note> {
+    let reads = [&rules::READS_BY_LEASE, &rules::ASKS_QUORUM, &rules::READS_BY_QUORUM];
+    if reads.into_iter().any(|rule| fired.is(rule)) {
+        return ReadNote::of(fired, &server.state_machine);
+    }
+    let extends_log = fired.is(&rules::STARTS)
+        || fired.is(&rules::PROPOSES)
+        || fired.is(&rules::ACCEPTS)
+        || fired.is(&rules::ACCEPTS_SEVERAL);
+    if extends_log {
+        let tail =
+            disk.log.proposals_after(disk.log.last_slot().saturating_sub(LogTail::LENGTH as u64));
+        // All membership changes share one name, so a replaced one could not be recognized.
+        let tail = tail.filter(|it| !matches!(it.1.decree, Decree::Member(..)));
+        return Some(LogTail::note(tail.map(|(slot, proposal)| LoggedEntry {
+            position: Position::Number(slot),
+            epoch: proposal.ballot.0,
+            value: Some(proposal.decree.to_argument()),
+        })));
+    }
+    if fired.is(&rules::PREPARES) {
+        return Some(Rc::new(server.config.quorum_sizes(server.last_executed + 1).0));
+    }
+    let is_takeover =
+        fired.is(&rules::LEADS) || fired.is(&rules::ADOPTS) || fired.is(&rules::FILLS_GAP);
+    (is_takeover || is_catch_up(fired) || is_about_members(fired)).then(|| Rc::new(()) as Note)
+}
+
+pub(super) fn is_catch_up(fired: &RuleFired) -> bool {
+    fired.is(&rules::TAKES_SNAPSHOT)
+        || fired.is(&rules::SENDS_SNAPSHOT)
+        || fired.is(&rules::INSTALLS_SNAPSHOT)
+}
+
+pub(super) fn is_about_members(fired: &RuleFired) -> bool {
+    fired.is(&rules::CHANGES_MEMBERS)
+        || fired.is(&rules::IGNORES_REFUSAL)
+        || fired.is(&rules::TURNS_AWAY)
 }
 
 /// Describes the diagrams of Multi-Paxos.
@@ -34,7 +72,104 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         "Each acceptor's promised ballot, and its slots.",
         "各 Acceptor 承诺的编号及其槽位。"
     );
-    [phases(run), log_panel(run, words).note(note)].into_iter().chain(takeover(run)).collect()
+    let logs = log_panel(run, words, &|matrix, positions| add_tally(run, matrix, positions));
+    let mut messages = run.messages::<Message>();
+    messages.retain(|it| {
+        !matches!(it.1, Message::Heartbeat { .. } | Message::HeartbeatResponse { .. })
+    });
+    let messages = messages.iter().map(|it| it.0).collect();
+    let panels = [
+        Some(phases(run)),
+        Some(logs.note(note)),
+        takeover(run),
+        promises(run),
+        diagram_state::configurations(run),
+        diagram_state::leases(run),
+        diagram_state::reads(run),
+        Some(diagram_state::state(run)),
+        Some(run.latest_messages(messages, &[&view::CANDIDATE, &view::LEADER])),
+    ];
+    panels.into_iter().flatten().collect()
+}
+
+/// Adds a row with the leader's knowledge of each slot, and brackets the slots that it took over.
+fn add_tally(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position]) {
+    let states = run.nodes().filter_map(|node| run.cluster::<MultiPaxos>().state(node));
+    let leaders = states.filter(|it| it.0.role.is_leader());
+    let leader = leaders.max_by_key(|(it, disk)| (Some(it.me) == run.selected, disk.promised));
+    let Some((server, _)) = leader.filter(|_| !positions.is_empty()) else { return };
+    let node = server.me;
+    let elected = run.steps.iter().rfind(|it| it.node == node && it.fired.is(&rules::LEADS));
+    let recovered = elected.map(|it| recovered_slots(run, it)).unwrap_or_default();
+    let tiles = positions.iter().zip(&mut matrix.columns).map(|(position, column)| {
+        let Position::Number(slot) = *position else { return Tile::default() };
+        if recovered.contains_key(&(slot as i64)) {
+            column.group = tr!(run, "taken over by {node}", "由 {node} 接手");
+        }
+        let voters = server.role.leadership().commanders.voters(slot);
+        let count = voters.difference(server.config.members.non_members(slot)).len();
+        let needed = server.config.quorum_sizes(slot).1;
+        if slot <= server.last_executed || server.chosen_slots.contains(&slot) {
+            Tile::new(Look::Bare, tr!(run, "chosen", "已选定"))
+        } else {
+            Tile::new(Look::Bare, tr!(run, "{count} of {needed} votes", "{count}/{needed} 票"))
+        }
+    });
+    let header =
+        Header::new("known", String::new()).note(tr!(run, "Known to {node}", "据 {node} 所知"));
+    matrix.rows.push(Row::new(header, tiles));
+}
+
+/// The promises that the latest candidate had received when it won, or has received so far.
+fn promises(run: &DiagramSource<'_>) -> Option<Panel> {
+    let latest = run.latest(&|it| it.fired.is(&rules::PREPARES) || it.fired.is(&rules::LEADS))?;
+    let node = latest.node;
+    let start = run.steps.iter().rfind(|it| it.node == node && it.fired.is(&rules::PREPARES))?;
+    let [_, number, slot] = start.of(&rules::PREPARES)?;
+    let end = if latest.fired.is(&rules::LEADS) { latest.event } else { u64::MAX };
+    let messages = run.messages::<Message>();
+    let report = |from: NodeId| {
+        let mut received = messages
+            .iter()
+            .filter(|(it, _)| (it.from, it.to) == (from, node) && it.arrived_by(end));
+        received.find_map(|it| match it.1 {
+            Message::Promise { ballot, chosen, accepted } if number == (*ballot).into() => {
+                let chosen = (chosen.first_slot..).zip(chosen.proposals.iter().copied());
+                Some(chosen.chain(accepted.iter().copied()).collect::<Vec<_>>())
+            }
+            _ => None,
+        })
+    };
+    let candidates = run.nodes().filter_map(|from| {
+        let report = report(from)?;
+        let proposals = report.iter().map(|(slot, it)| {
+            format!("{slot}: {} ({})", it.decree.to_argument().render(run.language), it.ballot.0)
+        });
+        let text = if report.is_empty() { tr!(run, "nothing", "无") } else { names(proposals) };
+        Some(Candidate::of(from, vec![text], false))
+    });
+    let candidates: Vec<_> = candidates.collect();
+    let count = candidates.len();
+    let needed: &usize = start.note.downcast_ref()?;
+    let headings =
+        vec![tr!(run, "From", "来自"), tr!(run, "Slot: command (ballot)", "槽位: 命令 (编号)")];
+    let comparison = Comparison { headings, candidates, deciding_field: None };
+    let [number, slot] = [number, slot].map(|it| it.render(run.language));
+    let title =
+        tr!(run, "Promises for {node}'s ballot {number}", "{node} 的编号 {number} 收到的承诺");
+    let note = tr!(
+        run,
+        "One Prepare covers slots {slot} and up.",
+        "一次 Prepare 覆盖从 {slot} 起的所有槽位。"
+    );
+    let verdict =
+        tr!(run, "Promises: {count}. Needed: {needed}", "已有 {count} 个承诺，需要 {needed} 个");
+    let tone = if count >= *needed { Tone::Success } else { Tone::Request };
+    Some(
+        Panel::new("promises", title, Figure::Comparison(comparison))
+            .note(note)
+            .verdict(tone, verdict),
+    )
 }
 
 fn phases(run: &DiagramSource<'_>) -> Panel {
@@ -61,14 +196,7 @@ fn phases(run: &DiagramSource<'_>) -> Panel {
 fn takeover(run: &DiagramSource<'_>) -> Option<Panel> {
     let elected = run.latest(&|step| step.fired.is(&rules::LEADS))?;
     let node = elected.node;
-    let mut slots = SortedMap::new();
-    for step in run.steps.iter().filter(|it| it.node == node && it.event >= elected.event) {
-        if let Some([_, Argument::Number(slot), decree, ballot]) = step.of(&rules::ADOPTS) {
-            slots.insert(slot, vec![ballot.render(run.language), decree.render(run.language)]);
-        } else if let Some([_, Argument::Number(slot)]) = step.of(&rules::FILLS_GAP) {
-            slots.insert(slot, vec![tr!(run, "none", "无"), tr!(run, "no-op", "空操作")]);
-        }
-    }
+    let slots = recovered_slots(run, elected);
     if slots.is_empty() {
         return None;
     }
@@ -90,4 +218,17 @@ fn takeover(run: &DiagramSource<'_>) -> Option<Panel> {
     let title = tr!(run, "{node} picks the values", "{node} 选值");
     let rule = tr!(run, "The highest reported ballot wins.", "应沿用编号最大的提案的值。");
     Some(Panel::new("values", title, Figure::Comparison(comparison)).note(rule))
+}
+
+/// The adopted ballot and the proposed command of each slot that a new leader recovered.
+fn recovered_slots(run: &DiagramSource<'_>, elected: &Step) -> SortedMap<i64, Vec<String>> {
+    let mut slots = SortedMap::new();
+    for step in run.steps.iter().filter(|it| it.node == elected.node && it.event >= elected.event) {
+        if let Some([_, Argument::Number(slot), decree, ballot]) = step.of(&rules::ADOPTS) {
+            slots.insert(slot, vec![ballot.render(run.language), decree.render(run.language)]);
+        } else if let Some([_, Argument::Number(slot)]) = step.of(&rules::FILLS_GAP) {
+            slots.insert(slot, vec![tr!(run, "none", "无"), tr!(run, "no-op", "空操作")]);
+        }
+    }
+    slots
 }

@@ -62,8 +62,8 @@ impl Inspect<Disk> for MultiPaxos {
         Summary { role, epoch: disk.promised.0 }
     }
 
-    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
-        super::diagrams::note(fired)
+    fn diagram_note(&self, disk: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
+        super::diagrams::note(self, disk, fired)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

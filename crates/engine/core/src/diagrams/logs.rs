@@ -1,0 +1,163 @@
+//! The matrix of a replicated log, with its snapshots and overwritten entries.
+
+use std::rc::Rc;
+
+use super::node_views::views;
+use super::{DiagramSource, Figure, Header, Look, Matrix, Note, Panel, Tile};
+use crate::{Argument, Cell, CellEquality, CellRow, NodeId, Phrase, Position, SortedSet, tr};
+
+/// A protocol's terms for its replicated log.
+pub struct LogWords {
+    /// The title of the [`CellRow`] that holds the log.
+    pub row: &'static Phrase<0>,
+    /// The panel's title.
+    pub title: String,
+    /// The name of an entry's term, ballot or epoch.
+    pub epoch: String,
+    /// The name of a position.
+    pub position: String,
+    /// The legend for committed entries.
+    pub committed: String,
+    /// The legend for the other entries.
+    pub uncommitted: String,
+}
+
+/// An entry that a log once held.
+pub struct LoggedEntry {
+    /// The position.
+    pub position: Position,
+    /// The term, ballot or epoch.
+    pub epoch: u64,
+    /// The content. An entry without one is named by its epoch.
+    pub value: Option<Argument>,
+}
+
+/// The note of a step that loads or extends a log. [`log_panel`] compares it with the current log
+/// to find the entries that have since been deleted.
+pub struct LogTail(Vec<LoggedEntry>);
+
+impl LogTail {
+    /// The maximum number of log positions in a note or a matrix.
+    pub const LENGTH: usize = 12;
+
+    /// Creates the note from the last [`Self::LENGTH`] entries of a log.
+    #[must_use]
+    pub fn note(entries: impl Iterator<Item = LoggedEntry>) -> Note {
+        Rc::new(Self(entries.take(Self::LENGTH).collect()))
+    }
+}
+
+fn cell_at(log: &CellRow, position: Position) -> Option<&Cell> {
+    log.cells.iter().rfind(|cell| cell.position == position && !cell.is_gap())
+}
+
+struct Logs<'a> {
+    run: &'a DiagramSource<'a>,
+    words: &'a LogWords,
+    rows: Vec<Option<&'a CellRow>>,
+}
+
+impl Logs<'_> {
+    /// The recorded entries that a node's log no longer holds, latest first.
+    fn deleted(&self, node: NodeId) -> Vec<&LoggedEntry> {
+        const TAILS_MAX: usize = 8;
+        let Some(log) = self.rows[node.index()] else { return Vec::new() };
+        let steps = self.run.steps.iter().rev().filter(|it| it.node == node);
+        let tails = steps.filter_map(|it| it.note.downcast_ref::<LogTail>()).take(TAILS_MAX);
+        let is_deleted = |entry: &&LoggedEntry| match cell_at(log, entry.position) {
+            None => log.base < Some(entry.position),
+            Some(cell) if cell.epoch == entry.epoch => false,
+            Some(cell) => {
+                log.equality == CellEquality::EpochAndValue
+                    || cell.value.render(self.run.language) != self.name(entry)
+            }
+        };
+        tails.flat_map(|tail| &tail.0).filter(is_deleted).collect()
+    }
+
+    fn name(&self, entry: &LoggedEntry) -> String {
+        let epoch = || format!("{} {}", self.words.epoch, entry.epoch);
+        entry.value.map_or_else(epoch, |value| value.render(self.run.language))
+    }
+
+    fn tile(&self, node: NodeId, position: Position) -> Tile {
+        let run = self.run;
+        let Some(log) = self.rows[node.index()] else { return Tile::default() };
+        let Some(cell) = cell_at(log, position) else {
+            let is_committed = |log: &&CellRow| {
+                log.base == Some(position) || cell_at(log, position).is_some_and(|it| it.committed)
+            };
+            let is_in_snapshot = match (log.base, position) {
+                // A snapshot from a later epoch omits the entries that were discarded.
+                (Some(Position::Pair(base, _)), Position::Pair(epoch, _)) if base > epoch => {
+                    self.rows.iter().flatten().any(is_committed)
+                }
+                _ => log.base >= Some(position),
+            };
+            return if is_in_snapshot {
+                Tile { spans: true, ..Tile::new(Look::Quiet, tr!(run, "snapshot", "快照")) }
+            } else {
+                Tile::new(Look::Empty, "")
+            };
+        };
+        let note = match position {
+            _ if !cell.durable => tr!(run, "unsynced", "未落盘"),
+            Position::Pair(..) => String::new(),
+            _ if cell.epoch == 0 => String::new(),
+            _ => format!("{} {}", self.words.epoch, cell.epoch),
+        };
+        let mut others = self.rows.iter().flatten().filter_map(|log| cell_at(log, position));
+        let is_conflicting = others.any(|other| {
+            let epochs_differ =
+                log.equality == CellEquality::EpochAndValue && other.epoch != cell.epoch;
+            (other.committed || cell.committed) && (epochs_differ || other.value != cell.value)
+        });
+        let look = if cell.committed { Look::Committed } else { Look::Uncommitted };
+        Tile {
+            note,
+            is_conflicting,
+            ..Tile::new(look(cell.epoch), cell.value.render(run.language))
+        }
+    }
+}
+
+/// Describes the end of each node's log, aligned by position. `annotate` receives the matrix, which
+/// has one row per node, and the position of each column.
+#[must_use]
+pub fn log_panel(
+    run: &DiagramSource<'_>,
+    words: LogWords,
+    annotate: &dyn Fn(&mut Matrix, &[Position]),
+) -> Panel {
+    let views = views(run);
+    let rows = views.iter().map(|view| view.cell_rows.iter().find(|it| it.title == words.row));
+    let logs = Logs { run, words: &words, rows: rows.collect() };
+    let deleted: Vec<_> = run.nodes().map(|node| logs.deleted(node)).collect();
+    let mut positions: SortedSet<_> = deleted.iter().flatten().map(|it| it.position).collect();
+    for log in logs.rows.iter().flatten() {
+        let latest_first = log.cells.iter().rev().map(|cell| cell.position).chain(log.base);
+        positions.extend(latest_first.take(LogTail::LENGTH));
+    }
+    let skipped = positions.len().saturating_sub(LogTail::LENGTH);
+    let positions: Vec<_> = positions.iter().copied().skip(skipped).collect();
+    let columns = positions.iter().map(|position| Header {
+        group: match position {
+            Position::Pair(epoch, _) => format!("{} {epoch}", words.epoch),
+            _ => String::new(),
+        },
+        ..Header::new(position.render(), format!("{} {}", words.position, position.label()))
+    });
+    let mut matrix = run.node_matrix(columns.collect(), &|node, column| {
+        let former = deleted[node.index()].iter().find(|it| it.position == positions[column]);
+        logs.tile(node, positions[column])
+            .former(former.map(|it| logs.name(it)).unwrap_or_default())
+    });
+    matrix.is_sequence = true;
+    for (row, view) in matrix.rows.iter_mut().zip(&views).filter(|(_, view)| view.epoch > 0) {
+        row.header.note = format!("{} {}", words.epoch, view.epoch);
+    }
+    annotate(&mut matrix, &positions);
+    Panel::new("logs", words.title, Figure::Matrix(matrix))
+        .key(Look::Committed(0), words.committed)
+        .key(Look::Uncommitted(0), words.uncommitted)
+}

@@ -1,0 +1,112 @@
+//! The diagram of the termination protocol: the states from which a site derived its decision.
+
+use std::rc::Rc;
+
+use quorate_core::diagrams::{Candidate, Comparison, DiagramSource, Figure, Note, Panel, Step};
+use quorate_core::{NodeId, RuleFired, Tone, majority, tr};
+
+use super::rules;
+use crate::Site;
+use crate::disk::TransactionId;
+use crate::message::{Body, Message};
+use crate::presentation::rules::DECIDES_ALONE;
+use crate::presentation::view::PREPARED;
+use crate::three_phase::ThreePhase;
+use crate::three_phase::message::{BallotBody, BallotMessage};
+use crate::three_phase::node::Record;
+use crate::variant::Variant;
+
+/// Remembers a site's state when it starts or joins a termination attempt.
+pub(crate) fn note(record: Record, fired: &RuleFired) -> Option<Note> {
+    let is_relevant =
+        fired.is(&rules::TAKES_OVER) || fired.is(&rules::REPORTS_STATE) || is_choice(fired);
+    is_relevant.then(|| Rc::new(record) as Note)
+}
+
+fn is_choice(fired: &RuleFired) -> bool {
+    fired.is(&rules::RESUMES_ATTEMPT) || fired.is(&rules::PREABORTS) || fired.is(&DECIDES_ALONE)
+}
+
+fn state(run: &DiagramSource<'_>, record: Record) -> String {
+    run.word(ThreePhase::role(record).unwrap_or(&PREPARED).label)
+}
+
+/// Describes the latest attempt to finish a transaction after a timeout.
+pub(crate) fn describe(run: &DiagramSource<'_>, number: TransactionId) -> Option<Panel> {
+    let start =
+        run.latest(&|it| it.of(&rules::TAKES_OVER).is_some_and(|it| it[1] == number.into()));
+    start.map_or_else(|| by_timeout(run, number), |start| by_quorum(run, number, start))
+}
+
+fn by_timeout(run: &DiagramSource<'_>, number: TransactionId) -> Option<Panel> {
+    let rows = run.steps.iter().filter_map(|step| {
+        let [_, _, decision] = step.of(&DECIDES_ALONE).filter(|it| it[1] == number.into())?;
+        let record = run.cluster::<Site<ThreePhase>>().durable(step.node)?.entry(number).record;
+        Some(Candidate::of(
+            step.node,
+            vec![state(run, record), decision.render(run.language)],
+            false,
+        ))
+    });
+    let candidates = Some(rows.collect::<Vec<_>>()).filter(|it| !it.is_empty())?;
+    let headings = vec![
+        tr!(run, "Node", "节点"),
+        tr!(run, "State at timeout", "超时时的状态"),
+        tr!(run, "Decision", "决定"),
+    ];
+    let comparison = Comparison { headings, candidates, deciding_field: Some(0) };
+    let title = tr!(run, "Each node decides alone", "各节点自行决定");
+    Some(Panel::new("termination", title, Figure::Comparison(comparison)))
+}
+
+fn by_quorum(run: &DiagramSource<'_>, number: TransactionId, start: &Step) -> Option<Panel> {
+    let leader = start.node;
+    let [_, _, ballot] = start.of(&rules::TAKES_OVER)?;
+    let later = run.steps.iter().copied().filter(|it| it.event >= start.event);
+    let choice = later.clone().find(|it| it.node == leader && is_choice(&it.fired));
+    let messages = run.messages::<Message<BallotMessage>>();
+    let has_replied = |node: NodeId| {
+        messages.iter().any(|(transit, message)| {
+            let Body::VariantSpecific(reply) = message.body else { return false };
+            (transit.from, transit.to, message.transaction) == (node, leader, number)
+                && matches!(reply.body, BallotBody::State(_))
+                && ballot == reply.ballot.into()
+                && transit.arrived_by(choice.map_or(u64::MAX, |it| it.event))
+        })
+    };
+    let candidates = run.nodes().map(|node| {
+        let report = later
+            .clone()
+            .find(|it| it.node == node && it.fired.text.arguments().last() == Some(&ballot));
+        let record = report
+            .filter(|_| node == leader || has_replied(node))
+            .and_then(|it| it.note.downcast_ref());
+        let text = record.map_or_else(|| tr!(run, "no reply", "未响应"), |it| state(run, *it));
+        Candidate::of(node, vec![text], record.is_some())
+    });
+    let candidates: Vec<_> = candidates.collect();
+    let count = candidates.iter().filter(|it| it.wins).count();
+    let needed = majority(candidates.len());
+    let verdict = match choice.and_then(|it| it.fired.text.arguments().last()) {
+        Some(decision) => {
+            let decision = decision.render(run.language);
+            tr!(
+                run,
+                "{leader} has a quorum and starts a pre{decision}",
+                "{leader} 凑齐 Quorum，发起预{decision}"
+            )
+        }
+        None => tr!(
+            run,
+            "States known: {count}. Needed: {needed}",
+            "已知 {count} 个状态，需要 {needed} 个"
+        ),
+    };
+    let headings = vec![tr!(run, "Node", "节点"), tr!(run, "Reported state", "报告的状态")];
+    let comparison = Comparison { headings, candidates, deciding_field: Some(0) };
+    let title = tr!(run, "{leader} collects the states", "{leader} 收集各节点的状态");
+    Some(
+        Panel::new("termination", title, Figure::Comparison(comparison))
+            .verdict(Tone::Leader, verdict),
+    )
+}

@@ -1,0 +1,156 @@
+//! The diagrams of elections: the latest candidate's votes, and each server's vote and timer.
+
+use std::rc::Rc;
+
+use quorate_core::diagrams::{
+    Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, Step, Tile, names,
+};
+use quorate_core::{Argument, RuleFired, TimerKind, Tone, tr};
+
+use super::rules;
+use crate::disk::Disk;
+use crate::entry::EntryId;
+use crate::message::Message;
+use crate::node::{Raft, Timer};
+use crate::settings::Settings;
+
+/// Remembers each server's last entry as it was at the vote.
+pub(super) fn note(disk: &Disk, fired: &RuleFired) -> Option<Note> {
+    let is_election = campaign_term(fired).is_some()
+        || is_grant(fired)
+        || is_timeout_without_election(fired)
+        || fired.is(&rules::WINS_ELECTION)
+        || fired.is(&rules::REFUSES_STALE_LOG)
+        || fired.is(&rules::REFUSES_SECOND_VOTE)
+        || fired.is(&rules::REFUSES_OLD_TERM)
+        || fired.is(&rules::REFUSES_OUTSIDER)
+        || fired.is(&rules::HEARS_LEADER);
+    is_election.then(|| Rc::new(disk.last_id()) as Note)
+}
+
+/// The term of the election or PreVote round that a rule starts.
+fn campaign_term(fired: &RuleFired) -> Option<Argument> {
+    let position = match fired {
+        it if it.is(&rules::STARTS_ELECTION) || it.is(&rules::ASKS_FOR_PRE_VOTES) => 1,
+        it if it.is(&rules::TAKES_OVER) => 2,
+        _ => return None,
+    };
+    fired.text.arguments().get(position).copied()
+}
+
+fn is_grant(fired: &RuleFired) -> bool {
+    fired.is(&rules::GRANTS_VOTE) || fired.is(&rules::GRANTS_PRE_VOTE)
+}
+
+fn is_timeout_without_election(fired: &RuleFired) -> bool {
+    fired.is(&rules::AWAITS_LEASE) || fired.is(&rules::LACKS_ANSWERS)
+}
+
+pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
+    let is_start = |step: &Step| campaign_term(&step.fired).is_some();
+    let latest = run.latest(&|it| is_start(it) || it.fired.is(&rules::WINS_ELECTION))?;
+    let candidate = latest.node;
+    let start = *run.steps.iter().rfind(|it| it.node == candidate && is_start(it))?;
+    let term = campaign_term(&start.fired)?;
+    let is_pre_vote = start.fired.is(&rules::ASKS_FOR_PRE_VOTES);
+    let is_response = |step: &Step| {
+        let Some((from, message)) = step.message() else { return false };
+        let request = match message {
+            Message::RequestPreVote(request) if is_pre_vote => request,
+            Message::RequestVote(it) | Message::RequestVoteInTransfer(it) if !is_pre_vote => it,
+            _ => return false,
+        };
+        from == candidate && term == request.term.into() && step.event > start.event
+    };
+    let responses: Vec<_> = run.steps.iter().copied().filter(|it| is_response(it)).collect();
+    let voters = run.nodes().filter(|node| *node != candidate);
+    let rows = [candidate].into_iter().chain(voters).map(|node| {
+        // A duplicate request that arrives after the election did not affect it.
+        let mut own = responses.iter().copied().filter(|it| it.node == node);
+        let in_time = own.clone().rfind(|it| is_start(latest) || it.event < latest.event);
+        let step = if node == candidate { Some(start) } else { in_time.or_else(|| own.next()) };
+        let last = step.and_then(|it| it.note.downcast_ref::<EntryId>());
+        let fields = vec![
+            names(last.map(|it| it.term)),
+            names(last.map(|it| it.index)),
+            step.map_or_else(|| tr!(run, "no reply", "未响应"), |it| vote(run, it)),
+        ];
+        Candidate::of(node, fields, node == candidate || step.is_some_and(|it| is_grant(&it.fired)))
+    });
+    let comparison = Comparison {
+        headings: vec![
+            tr!(run, "Server", "节点"),
+            tr!(run, "Last term", "末条任期"),
+            tr!(run, "Last index", "末条索引"),
+            tr!(run, "Vote", "投票"),
+        ],
+        candidates: rows.collect(),
+        deciding_field: None,
+    };
+    let term = term.render(run.language);
+    let title = if is_pre_vote {
+        tr!(run, "Pre-votes for {candidate} in term {term}", "{candidate} 为任期 {term} 预投票")
+    } else {
+        tr!(run, "Votes for {candidate} in term {term}", "{candidate} 在任期 {term} 的得票")
+    };
+    let panel = Panel::new("votes", title, Figure::Comparison(comparison)).note(tr!(
+        run,
+        "Voters compare last log entries: term, then index.",
+        "投票时比较最后一条日志：先比任期，再比索引。"
+    ));
+    let Some([_, _, count]) = latest.of(&rules::WINS_ELECTION) else { return Some(panel) };
+    let count = count.render(run.language);
+    let verdict = tr!(
+        run,
+        "{candidate} won term {term}. Votes counted: {count}",
+        "{candidate} 收到 {count} 票，在任期 {term} 当选"
+    );
+    Some(panel.verdict(Tone::Success, verdict))
+}
+
+fn vote(run: &DiagramSource<'_>, step: &Step) -> String {
+    if let Some([_, _, other, _]) = step.of(&rules::REFUSES_SECOND_VOTE) {
+        let other = other.render(run.language);
+        return tr!(run, "no: voted for {other}", "拒绝：已投 {other}");
+    }
+    match &step.fired {
+        it if is_grant(it) => tr!(run, "granted", "同意"),
+        it if it.is(&rules::REFUSES_STALE_LOG) => tr!(run, "no: newer log", "拒绝：日志更新"),
+        it if it.is(&rules::REFUSES_OLD_TERM) => tr!(run, "no: higher term", "拒绝：任期更大"),
+        it if it.is(&rules::HEARS_LEADER) => tr!(run, "no: has leader", "拒绝：有 Leader"),
+        it if it.is(&rules::REFUSES_OUTSIDER) => tr!(run, "no: non-voter", "拒绝：非成员"),
+        it if it.is(&rules::AWAITS_LEASE) => tr!(run, "no: lease", "拒绝：租约未满"),
+        _ => tr!(run, "own vote", "投给自己"),
+    }
+}
+
+pub(super) fn timers(run: &DiagramSource<'_>) -> Panel {
+    let cluster = run.cluster::<Raft>();
+    let longest = Settings::of(cluster.parameters).election_max;
+    let columns = vec![
+        ("term", tr!(run, "Term", "任期")),
+        ("vote", tr!(run, "Voted for", "投票给")),
+        ("timer", tr!(run, "Election timer", "选举定时器")),
+    ];
+    let table = run.node_table(columns, &|node| {
+        let disk = cluster.durable(node)?;
+        let mut tiles = vec![
+            Tile::new(Look::Plain, disk.current_term),
+            Tile::new(Look::Plain, names(disk.voted_for)),
+        ];
+        // A leader uses this timer for CheckQuorum instead.
+        if cluster.volatile(node).is_some_and(|it| !it.role.is_leader()) {
+            let left = (run.timer)(node, Timer::Election.code());
+            tiles.extend(left.map(|left| run.countdown(Tone::Request, left, longest)));
+        }
+        Some(tiles)
+    });
+    let latest = run
+        .latest(&|it| is_timeout_without_election(&it.fired) || it.fired.is(&rules::WINS_ELECTION));
+    let timeout = latest.filter(|it| is_timeout_without_election(&it.fired));
+    Panel::new("timers", tr!(run, "Terms and timers", "任期与定时器"), table).narrate(
+        run,
+        Tone::Request,
+        timeout,
+    )
+}

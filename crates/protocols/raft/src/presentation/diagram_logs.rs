@@ -1,0 +1,195 @@
+//! The diagrams of replication: the logs, a leader's progress, and the consistency check.
+
+use std::rc::Rc;
+
+use quorate_core::diagrams::{
+    Candidate, ColumnSet, Comparison, DiagramSource, Figure, LogTail, LogWords, LoggedEntry, Look,
+    Note, Panel, Tile, log_panel,
+};
+use quorate_core::{Argument, NO_CLIENT, NodeId, NodeSet, Position, RuleFired, Tone, majority, tr};
+
+use super::{rules, texts};
+use crate::configuration::intersection;
+use crate::disk::Disk;
+use crate::entry::{Entry, EntryId, Payload};
+use crate::node::{Raft, Role};
+
+/// An entry, and the voters that had acknowledged it when the leader counted a majority.
+struct Majority {
+    entry: EntryId,
+    servers: NodeSet,
+    voters: usize,
+}
+
+/// The term that a follower found at `prevLogIndex` when it rejected a request.
+struct Mismatch(Option<u64>);
+
+pub(super) fn note(server: &Raft, disk: &Disk, fired: &RuleFired) -> Option<Note> {
+    let extends_log = fired.is(&rules::STARTS)
+        || fired.is(&rules::TAKES_ENTRIES)
+        || fired.is(&rules::APPENDS_NO_OP)
+        || fired.is(&rules::APPENDS_FOR_CLIENT)
+        || fired.is(&rules::APPENDS_CONFIGURATION)
+        || fired.is(&rules::APPENDS_JOINT);
+    if extends_log {
+        let tail = disk.entries_after(disk.last_index().saturating_sub(LogTail::LENGTH as u64));
+        return Some(LogTail::note(tail.map(|(index, entry)| LoggedEntry {
+            position: Position::Number(index),
+            epoch: entry.term,
+            value: match entry.content {
+                Payload::Command(it) if !is_placeholder(entry) => Some(it.operation.into()),
+                _ => None,
+            },
+        })));
+    }
+    let Argument::Number(index) = *fired.text.arguments().get(1)? else { return None };
+    let index = u64::try_from(index).ok()?;
+    match &server.role {
+        _ if fired.is(&rules::REFUSES_ENTRIES) => Some(Rc::new(Mismatch(disk.term_at(index)))),
+        Role::Leader(leadership)
+            if fired.is(&rules::COMMITS) || fired.is(&rules::WAITS_FOR_OWN_TERM) =>
+        {
+            let voters = server.configurations.latest.all_voters();
+            let servers =
+                intersection(leadership.servers_where(|it| it.match_index >= index), voters);
+            Some(Rc::new(Majority { entry: disk.id_at(index)?, servers, voters: voters.len() }))
+        }
+        _ => None,
+    }
+}
+
+/// True for an entry of a scenario's initial state, which specifies only the term.
+fn is_placeholder(entry: &Entry) -> bool {
+    matches!(entry.content, Payload::Command(command) if command.id.client == NO_CLIENT)
+}
+
+pub(super) fn logs(run: &DiagramSource<'_>) -> Panel {
+    let words = LogWords {
+        row: &texts::LOG,
+        title: tr!(run, "Logs", "日志"),
+        epoch: tr!(run, "term", "任期"),
+        position: tr!(run, "index", "索引"),
+        committed: tr!(run, "committed", "已提交"),
+        uncommitted: tr!(run, "not known to be committed", "尚不知是否提交"),
+    };
+    let panel = log_panel(run, words, &|matrix, positions| {
+        for (node, row) in run.nodes().zip(&mut matrix.rows) {
+            let Some(disk) = run.cluster::<Raft>().durable(node) else { continue };
+            for (tile, position) in row.tiles.iter_mut().zip(positions) {
+                let Position::Number(index) = *position else { continue };
+                if let Some(snapshot) = disk.snapshot.as_ref().filter(|_| tile.spans) {
+                    tile.note = run.store_text(&snapshot.state_machine);
+                } else if disk.entry(index).is_some_and(is_placeholder) && !tile.note.is_empty() {
+                    tile.text = std::mem::take(&mut tile.note);
+                }
+            }
+        }
+        matrix.column_sets.extend(old_majority(run));
+    });
+    panel.note(tr!(run, "Each entry shows the term that created it.", "条目上标有创建它的任期。"))
+}
+
+/// The latest majority that a leader counted, if the entry was from an earlier term (Figure 8).
+fn old_majority(run: &DiagramSource<'_>) -> Option<ColumnSet> {
+    let step = run.steps.iter().rfind(|it| it.note.is::<Majority>())?;
+    let Majority { entry: EntryId { term, index }, servers, voters } = *step.note.downcast_ref()?;
+    let count = servers.len();
+    let label =
+        tr!(run, "Term {term} reached {count} of {voters}", "任期 {term} 曾有 {count}/{voters} 份");
+    (step.fired.text.arguments().last() != Some(&term.into())).then(|| ColumnSet {
+        column: index.to_string(),
+        rows: servers.iter().map(|it| it.to_string()).collect(),
+        label: Tile::new(Look::Solid(Tone::Request), label),
+    })
+}
+
+/// The progress of the selected leader, or else of the leader with the highest term.
+pub(super) fn replication(run: &DiagramSource<'_>) -> Option<Panel> {
+    let states = run.nodes().filter_map(|node| Some((node, run.cluster::<Raft>().state(node)?)));
+    let (leader, (server, disk)) = states
+        .filter(|(_, (server, _))| server.role.is_leader())
+        .max_by_key(|(node, (_, disk))| (Some(*node) == run.selected, disk.current_term))?;
+    let leadership = server.role.leadership();
+    let followers = server.followers(leader);
+    let columns = vec![("match", "matchIndex".to_owned()), ("next", "nextIndex".to_owned())];
+    let table = run.node_table(columns, &|node| {
+        let progress = leadership.progress.get(node.index())?;
+        let is_current = progress.match_index == disk.last_index();
+        let look = if is_current { Look::Solid(Tone::Success) } else { Look::Plain };
+        let mut tiles = vec![Tile::new(look, progress.match_index)];
+        tiles.extend((node != leader).then(|| Tile::new(Look::Plain, progress.next_index)));
+        (node == leader || followers.contains(node)).then_some(tiles)
+    });
+    let title = tr!(run, "Acknowledgments at {leader}", "{leader} 收到的确认");
+    let note = tr!(
+        run,
+        "matchIndex: last entry stored. nextIndex: next to send.",
+        "matchIndex：已落盘到哪一条；nextIndex：下次发哪一条。"
+    );
+    let verdict = Some(tally(run, server, disk));
+    Some(Panel { verdict, ..Panel::new("replication", title, table).note(note) })
+}
+
+/// The status of a leader's last entry, with the acknowledgments from each set of voters.
+fn tally(run: &DiagramSource<'_>, server: &Raft, disk: &Disk) -> Tile {
+    let leadership = server.role.leadership();
+    let EntryId { term, index } = disk.last_id();
+    let stored = leadership.servers_where(|it| it.match_index >= index);
+    let latest = server.configurations.latest;
+    let sets = [latest.old_voters, latest.voters].into_iter().filter(|it| !it.is_empty());
+    let counts = sets.map(|voters| {
+        let count = intersection(stored, voters).len();
+        let needed = majority(voters.len());
+        tr!(
+            run,
+            "On {count} of {voters}, needs {needed}.",
+            "{voters} 中有 {count} 份，需 {needed} 份。"
+        )
+    });
+    let (tone, text) = match leadership.transfer_target {
+        Some(target) => (
+            Tone::Leader,
+            tr!(run, "Transferring leadership to {target}", "正在向 {target} 转移领导权"),
+        ),
+        None if index == 0 => (Tone::Neutral, tr!(run, "The log is empty", "日志为空")),
+        None if server.commit_index >= index => {
+            (Tone::Success, tr!(run, "Entry {index} is committed", "条目 {index} 已提交"))
+        }
+        None => (
+            Tone::Request,
+            tr!(
+                run,
+                "Entry {index} (term {term}) is not committed",
+                "条目 {index}（任期 {term}）未提交"
+            ),
+        ),
+    };
+    let counts: Vec<_> =
+        counts.filter(|_| index > 0 && leadership.transfer_target.is_none()).collect();
+    Tile::new(Look::Solid(tone), text).note(counts.join(" "))
+}
+
+/// The latest consistency check that failed.
+pub(super) fn consistency_check(run: &DiagramSource<'_>) -> Option<Panel> {
+    let step = run.latest(&|it| it.note.is::<Mismatch>())?;
+    let Mismatch(found) = step.note.downcast_ref()?;
+    let [node, index, term] = step.of(&rules::REFUSES_ENTRIES)?.map(|it| it.render(run.language));
+    let found = found.map_or_else(|| tr!(run, "no entry", "没有条目"), |it| it.to_string());
+    let row = |node: NodeId, term| Candidate::of(node, vec![index.clone(), term], false);
+    let comparison = Comparison {
+        headings: vec![
+            tr!(run, "Log of", "节点"),
+            "prevLogIndex".to_owned(),
+            tr!(run, "Term there", "该处的任期"),
+        ],
+        candidates: vec![row(step.input.as_ref()?.0, term), row(step.node, found)],
+        deciding_field: Some(1),
+    };
+    let time = run.milliseconds(step.at);
+    let title = tr!(run, "Consistency check at {time}", "{time} 时的一致性检查");
+    let verdict = tr!(run, "{node} rejects AppendEntries", "{node} 拒绝 AppendEntries");
+    Some(
+        Panel::new("check", title, Figure::Comparison(comparison))
+            .verdict(Tone::Rejection, verdict),
+    )
+}

@@ -1,0 +1,88 @@
+//! The diagrams of fast leader election: each server's vote, and the latest change of a vote.
+
+use std::rc::Rc;
+
+use quorate_core::diagrams::{
+    Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, Tile, names,
+};
+use quorate_core::{RuleFired, Tone, tr};
+
+use super::diagrams::zxid;
+use super::rules;
+use crate::election;
+use crate::message::Vote;
+use crate::node::{RoleState, Zab};
+
+/// The note of a step that explains the state of an election.
+struct Milestone;
+
+/// Remembers the votes that a server compared.
+pub(super) fn note(server: &Zab, fired: &RuleFired) -> Option<Note> {
+    let is_milestone = fired.is(&rules::WAITS)
+        || fired.is(&rules::IGNORES_OLD_ROUND)
+        || fired.is(&rules::PREPARES_TO_LEAD)
+        || fired.is(&rules::LEADS)
+        || fired.is(&rules::LOSES_QUORUM)
+        || fired.is(&rules::LOSES_LEADER);
+    match &server.role {
+        RoleState::Looking(election) if deciding_field(fired).is_some() => {
+            Some(Rc::new((*election.last_comparison)?))
+        }
+        _ => is_milestone.then(|| Rc::new(Milestone) as Note),
+    }
+}
+
+pub(super) fn election(run: &DiagramSource<'_>) -> Panel {
+    let columns =
+        vec![("round", tr!(run, "Round", "轮次")), ("vote", tr!(run, "Votes for", "投票给"))];
+    let table = run.node_table(columns, &|node| {
+        let server = run.cluster::<Zab>().volatile(node)?;
+        let is_looking = matches!(server.role, RoleState::Looking(_));
+        let look = if is_looking { Look::Pending(Tone::Request) } else { Look::Plain };
+        Some(vec![Tile::new(Look::Plain, server.round), Tile::new(look, names(server.vote.leader))])
+    });
+    let latest = run.latest(&|it| it.note.is::<Milestone>());
+    Panel::new("election", tr!(run, "Latest votes", "最新选票"), table).narrate(
+        run,
+        Tone::Leader,
+        latest,
+    )
+}
+
+fn deciding_field(fired: &RuleFired) -> Option<usize> {
+    let rules = [
+        rules::CHANGES_VOTE_BY_EPOCH.info(),
+        rules::CHANGES_VOTE_BY_ZXID.info(),
+        rules::CHANGES_VOTE_BY_SERVER.info(),
+    ];
+    rules.iter().position(|rule| rule.id == fired.rule.id)
+}
+
+pub(super) fn vote_change(run: &DiagramSource<'_>) -> Option<Panel> {
+    let step = run.latest(&|it| it.note.is::<election::Comparison>())?;
+    let election::Comparison { own_vote, peer_vote, from } = *step.note.downcast_ref()?;
+    let node = step.node;
+    let fields = |vote: Vote| vec![vote.epoch.to_string(), zxid(vote.zxid), names(vote.leader)];
+    let comparison = Comparison {
+        headings: vec![
+            tr!(run, "Vote of", "投票者"),
+            "epoch".to_owned(),
+            "zxid".to_owned(),
+            tr!(run, "Server ID", "服务器 ID"),
+        ],
+        candidates: vec![
+            Candidate::of(node, fields(own_vote), false),
+            Candidate::of(from, fields(peer_vote), true),
+        ],
+        deciding_field: deciding_field(&step.fired),
+    };
+    let leader = names(peer_vote.leader);
+    let panel = Panel::new(
+        "votes",
+        tr!(run, "{node} compares two votes", "{node} 比较两张选票"),
+        Figure::Comparison(comparison),
+    )
+    .note(tr!(run, "The first field that differs decides.", "由第一个不同的字段决定。"))
+    .verdict(Tone::Leader, tr!(run, "{node} changes its vote to {leader}", "{node} 改投 {leader}"));
+    Some(panel)
+}
