@@ -50,7 +50,12 @@ impl Font {
         let widths = if self.is_bold { &WIDTHS_BOLD } else { &WIDTHS };
         let mut hundredths = 0.0;
         for character in text.chars() {
-            let character = if character == '·' { '.' } else { character };
+            let character = match character {
+                '·' => '.',
+                // The delimiters of a chip stand for its padding.
+                '\u{2068}' | '\u{2069}' => '[',
+                other => other,
+            };
             let index = (character as usize).wrapping_sub(' ' as usize);
             hundredths += f64::from(*widths.get(index).unwrap_or(&WIDTH_OTHER));
         }

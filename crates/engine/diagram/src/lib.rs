@@ -18,7 +18,8 @@
 //! **Logical time.** [`EventTimestamps`] assigns Lamport timestamps and vector clocks to events. A
 //! [`CausalCone`] represents an event's causal past and future.
 //!
-//! **Protocol diagrams.** A [`ProtocolDiagram`] lays out the figures that a protocol describes.
+//! **Protocol diagrams.** A [`ProtocolDiagram`] lays out the figures that a protocol describes. A
+//! [`LessonPicture`] shows those that a lesson step chose, and marks the [`Element`]s it names.
 //!
 //! **Charts.** A [`Plot`] is computed from the plain data in [`quorate_core::chart`].
 //!
@@ -54,6 +55,7 @@ mod labels;
 mod layout;
 mod marks;
 mod message;
+mod message_paths;
 mod node;
 mod number;
 mod operation_timeline;
@@ -80,7 +82,9 @@ pub use cluster::{
 pub use cluster_picture::ClusterPicture;
 pub use curve::{curve, round_upper_bound};
 pub use draw::{ClockLabel, ClusterDrawing, Highlights, Selection};
-pub use figures::{ProtocolDiagram, ProtocolDiagramOptions};
+pub use figures::{
+    LessonPicture, LessonPictureOptions, PictureTab, ProtocolDiagram, ProtocolDiagramOptions,
+};
 pub use font::Font;
 pub use frame::{Frame, MessagePosition};
 pub use geometry::{Area, Direction, Point, Size};

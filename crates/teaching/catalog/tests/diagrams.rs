@@ -98,7 +98,8 @@ fn check_run(protocol: &'static dyn AnyProtocol, nodes: u16, seed: u64) {
             } else {
                 Selection::Nothing
             };
-            let options = ProtocolDiagramOptions { width, language, selection, animates: true };
+            let options =
+                ProtocolDiagramOptions { width, language, selection, ..Default::default() };
             let case =
                 format!("{} n{nodes} seed {seed} at {}, {width} px", meta.id, timeline.clock());
             let drawing = draw(&timeline, options);

@@ -18,6 +18,8 @@ pub struct Panel {
     pub legend: Vec<(Look, String)>,
     /// The conclusion, shown below the figure.
     pub verdict: Option<Tile>,
+    /// Stages that are shown in a band above the figure.
+    pub phases: Vec<Stage>,
 }
 
 impl Panel {
@@ -31,6 +33,7 @@ impl Panel {
             figure,
             legend: Vec::new(),
             verdict: None,
+            phases: Vec::new(),
         }
     }
 
@@ -45,6 +48,13 @@ impl Panel {
     pub fn key(mut self, look: Look, meaning: String) -> Self {
         self.legend.push((look, meaning));
         self
+    }
+
+    /// Shows the stages of a [`Figure::Phases`] above the panel's own figure.
+    #[must_use]
+    pub fn phases(self, figure: Figure) -> Self {
+        let Figure::Phases(phases) = figure else { return self };
+        Self { phases, ..self }
     }
 
     /// Sets the verdict.
@@ -73,6 +83,18 @@ pub enum Figure {
     Plot(Box<Plot>),
     /// The stages of a procedure, in order.
     Phases(Vec<Stage>),
+    /// Phases from top to bottom.
+    VerticalPhases(Vec<Milestone>),
+}
+
+/// The invisible characters that enclose a [`chip`].
+pub const CHIP_DELIMITERS: [char; 2] = ['\u{2068}', '\u{2069}'];
+
+/// Formats a value so that it is drawn in a small box, as part of any text of a figure.
+#[must_use]
+pub fn chip(value: impl std::fmt::Display) -> String {
+    let [start, end] = CHIP_DELIMITERS;
+    format!("{start}{value}{end}")
 }
 
 /// The status of an element, from which the drawing derives its fill and outline.
@@ -108,6 +130,10 @@ pub struct Tile {
     pub note: String,
     /// A symbol that replaces the text in a narrow matrix. The drawing adds it to the legend.
     pub symbol: String,
+    /// The overwritten content, which is shown struck out.
+    pub former: String,
+    /// True if the tile forms one box with equal neighbors in its row.
+    pub spans: bool,
     /// The fraction of a timer that remains.
     pub remaining: Option<f64>,
     /// True if the tile contradicts another one. It is marked once a safety property is violated.
@@ -127,6 +153,12 @@ impl Tile {
         Self { note, ..self }
     }
 
+    /// Sets the overwritten content.
+    #[must_use]
+    pub fn former(self, former: String) -> Self {
+        Self { former, ..self }
+    }
+
     /// Sets the symbol.
     #[must_use]
     pub fn symbol(self, symbol: impl ToString) -> Self {
@@ -143,6 +175,8 @@ pub struct Arrow {
     pub name: &'static str,
     /// The name and the main fields.
     pub label: String,
+    /// Further lines, which lanes and trees show if there is room.
+    pub details: Vec<String>,
     /// The semantic color.
     pub tone: Tone,
 }
@@ -188,6 +222,8 @@ pub struct Ring {
     pub token: Option<Token>,
     /// The other messages in flight.
     pub arrows: Vec<Arrow>,
+    /// Vertical phases beside the ring.
+    pub milestones: Vec<Milestone>,
 }
 
 /// The token of a [`Ring`].
@@ -208,6 +244,8 @@ pub struct Field {
     pub meaning: String,
     /// The value.
     pub value: String,
+    /// A remark beside the value, such as the previous value.
+    pub note: String,
 }
 
 /// One exchange of messages.
@@ -230,9 +268,11 @@ pub struct Lane {
     pub spans: Vec<Span>,
 }
 
-/// A labeled period.
+/// A labeled period. In a lane, a span with [`Look::Bare`] is an event at its start.
 #[derive(Debug)]
 pub struct Span {
+    /// The ID, which spans with the same meaning share.
+    pub id: &'static str,
     /// The start.
     pub from: Tick,
     /// The end, which is the current time if the period continues.
@@ -281,6 +321,12 @@ pub struct Tree {
     /// The levels, starting at the root. The tiles of a level are divided evenly among those of
     /// the level above.
     pub levels: Vec<Vec<Tile>>,
+    /// A remark beside the owner.
+    pub note: String,
+    /// The messages that the owner sent to the other tree's owner, each with its level.
+    pub arrows: Vec<(usize, Arrow)>,
+    /// The shaded subtrees, each with its root's level and index, and a caption.
+    pub shaded: Vec<(usize, usize, String)>,
 }
 
 /// A chart with annotations. Both axes must be linear and have bounds.
@@ -294,6 +340,64 @@ pub struct Plot {
     pub events: Option<(String, Vec<Tick>)>,
     /// The status bands below the chart.
     pub bands: Vec<Band>,
+    /// The bars of a histogram.
+    pub bars: Vec<Bar>,
+    /// The labeled points and vertical lines.
+    pub markers: Vec<Marker>,
+}
+
+impl Plot {
+    /// Creates a plot without annotations.
+    #[must_use]
+    pub const fn new(chart: Chart) -> Self {
+        Self {
+            chart,
+            threshold: None,
+            events: None,
+            bands: Vec::new(),
+            bars: Vec::new(),
+            markers: Vec::new(),
+        }
+    }
+}
+
+/// A bar of a histogram, in the units of the axes.
+#[derive(Debug)]
+pub struct Bar {
+    /// The ID, which bars with the same meaning share.
+    pub id: &'static str,
+    /// The interval on the horizontal axis.
+    pub range: (f64, f64),
+    /// The height.
+    pub count: f64,
+    /// An optional name above the bar.
+    pub label: String,
+    /// The semantic color.
+    pub tone: Tone,
+}
+
+/// A labeled point or vertical line in a [`Plot`], in the units of the axes.
+#[derive(Debug)]
+pub struct Marker {
+    /// The ID, which markers with the same meaning share.
+    pub id: &'static str,
+    /// The horizontal position.
+    pub x: f64,
+    /// The vertical position, or `None` for a line.
+    pub y: Option<f64>,
+    /// The label, note and color.
+    pub tile: Tile,
+}
+
+/// One of the [`Figure::VerticalPhases`].
+#[derive(Debug)]
+pub struct Milestone {
+    /// The ID.
+    pub id: String,
+    /// The name, note and status.
+    pub tile: Tile,
+    /// The nodes involved.
+    pub members: Vec<NodeId>,
 }
 
 /// A status over time.

@@ -14,6 +14,25 @@ pub struct Matrix {
     pub is_sequence: bool,
     /// The messages in flight between the nodes of the rows.
     pub arrows: Option<Vec<Arrow>>,
+    /// The text above the row headers.
+    pub corner: String,
+    /// The heading of the rows' captions.
+    pub caption_heading: String,
+    /// The sets of cells within a column.
+    pub column_sets: Vec<ColumnSet>,
+    /// The ID of the column that a vertical line follows, and the line's label.
+    pub divider: Option<(String, String)>,
+}
+
+/// A labeled set of cells in one column, such as the majority that stores an entry.
+#[derive(Debug)]
+pub struct ColumnSet {
+    /// The ID of the column.
+    pub column: String,
+    /// The IDs of the rows.
+    pub rows: Vec<String>,
+    /// The label and color.
+    pub label: Tile,
 }
 
 /// The header of a row or column.
@@ -58,16 +77,19 @@ pub struct Row {
     pub header: Header,
     /// One tile per column.
     pub tiles: Vec<Tile>,
-    /// The outcome, shown below the row.
+    /// The outcome, shown beside the row, or below it in a narrow panel.
     pub caption: Option<Tile>,
     /// The IDs of the columns that form the set that the caption describes, such as a quorum.
     pub set: Vec<String>,
+    /// The label of the set.
+    pub set_name: String,
 }
 
 impl Row {
     /// Creates a row without a caption.
     #[must_use]
     pub fn new(header: Header, tiles: impl IntoIterator<Item = Tile>) -> Self {
-        Self { header, tiles: tiles.into_iter().collect(), caption: None, set: Vec::new() }
+        let tiles = tiles.into_iter().collect();
+        Self { header, tiles, caption: None, set: Vec::new(), set_name: String::new() }
     }
 }

@@ -80,6 +80,7 @@ impl<'a> DiagramSource<'a> {
             transit: transit.clone(),
             name: kind.map_or("", |kind| kind.label.as_str(self.language)),
             label: transit.message.view().label.render(self.language),
+            details: Vec::new(),
             tone: kind.map_or(Tone::Neutral, |kind| kind.tone),
         }
     }
@@ -101,7 +102,7 @@ impl<'a> DiagramSource<'a> {
     ) -> Matrix {
         let row = |node| Row::new(Header::of(node), (0..columns.len()).map(|it| tile(node, it)));
         let rows = self.nodes().map(row).collect();
-        Matrix { columns, rows, is_sequence: false, arrows: Some(self.arrows_in_flight()) }
+        Matrix { columns, rows, arrows: Some(self.arrows_in_flight()), ..Matrix::default() }
     }
 
     /// Creates the lanes of an exchange from its participants and their roles in it. Spans show
@@ -126,13 +127,13 @@ impl<'a> DiagramSource<'a> {
     fn spans(&self, node: NodeId, roles: &[&Role]) -> Vec<Span> {
         let ends = self.record.roles(node).skip(1).map(|it| it.at).chain([self.state.now]);
         let spans = self.record.roles(node).zip(ends).filter_map(|(change, to)| {
-            let tile = if change.status == Status::Up {
+            let (id, tile) = if change.status == Status::Up {
                 let role = change.role.filter(|role| roles.contains(role))?;
-                Tile::new(Look::Solid(role.tone), self.word(role.label))
+                (role.id, Tile::new(Look::Solid(role.tone), self.word(role.label)))
             } else {
-                Tile::new(Look::Pending(Tone::Down), self.status_name(change.status))
+                ("down", Tile::new(Look::Pending(Tone::Down), self.status_name(change.status)))
             };
-            Some(Span { from: change.at, to, tile })
+            Some(Span { id, from: change.at, to, tile })
         });
         spans.collect()
     }

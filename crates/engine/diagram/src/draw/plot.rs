@@ -18,15 +18,11 @@ impl Plot {
     #[must_use]
     pub fn shape(&self, readout: Option<&PointReadout>) -> Shape {
         let mut root = Shape::root("plot", self.options.size)
-            .with(Shape::path("grid", &self.grid))
+            .with(self.grid_shape("grid"))
             .with(self.axes_shape());
-        for line in &self.lines {
-            root.push(Shape::path(&self.class_of(line.series, "line"), &line.path));
-        }
-        for dot in &self.dots {
-            let shape = Shape::circle(&self.class_of(dot.series, "dot"), DOT_RADIUS);
-            root.push(shape.at(dot.at).with_tooltip(&dot.name));
-        }
+        let series = (0..self.legend.len()).flat_map(|it| self.series_shapes(it, ["line", "dot"]));
+        let (lines, dots): (Vec<_>, Vec<_>) = series.partition(|shape| shape.tag() == "path");
+        root = root.with_all(lines).with_all(dots);
         if !self.options.is_compact {
             root.push(self.badges_shape());
         }
@@ -34,6 +30,19 @@ impl Plot {
             root.push(Shape::circle("reading", 7.5).at(readout.at));
         }
         root
+    }
+
+    pub(crate) fn grid_shape(&self, class: &str) -> Shape {
+        Shape::path(class, &self.grid)
+    }
+
+    /// Renders the line or the dots of a series, with the given classes.
+    pub(crate) fn series_shapes(&self, series: usize, [line, dot]: [&str; 2]) -> Vec<Shape> {
+        let lines = self.lines.iter().filter(|it| it.series == series);
+        let lines = lines.map(|it| Shape::path(&self.class_of(series, line), &it.path));
+        let dot = Shape::circle(&self.class_of(series, dot), DOT_RADIUS);
+        let dots = self.dots.iter().filter(|it| it.series == series);
+        lines.chain(dots.map(|it| dot.clone().at(it.at).with_tooltip(&it.name))).collect()
     }
 
     /// Renders the legend at the bottom right, because that corner is empty in a CDF plot.

@@ -1,121 +1,123 @@
-//! The surface on which a panel is drawn, and the fitting of text.
+//! The surface on which a panel is drawn.
 
-use quorate_core::diagrams::{DiagramSource, Look, Panel};
-use quorate_core::{Language, Tone};
+use quorate_core::NodeId;
+use quorate_core::diagrams::{CHIP_DELIMITERS, DiagramSource, Panel};
+use quorate_core::staging::{Highlight, SECOND_RUN, matches};
 
-use super::ProtocolDiagramOptions;
-use crate::{Area, Font, Point, Selection, Shape, Size, class};
+use super::LessonPictureOptions;
+use crate::{Area, Element, Outline, Point, Selection, Shape, Size};
 
 pub(super) fn area(left: f64, top: f64, width: f64, height: f64) -> Area {
     Area::at(Point::new(left, top), Size::new(width, height))
 }
 
-/// The style and alignment of text.
+/// Removes the markup of chips.
+pub(super) fn plain(text: &str) -> String {
+    text.chars().filter(|it| !CHIP_DELIMITERS.contains(it)).collect()
+}
+
+/// The inputs that all panels of a picture share.
 #[derive(Clone, Copy)]
-pub(super) struct Pen {
-    font: Font,
-    class: &'static str,
-    anchor: Anchor,
+pub(super) struct Scene<'a> {
+    pub(super) run: &'a DiagramSource<'a>,
+    pub(super) options: &'a LessonPictureOptions<'a>,
+    /// True if the cluster view already shows the messages in flight.
+    pub(super) has_cluster: bool,
 }
 
-#[derive(Clone, Copy)]
-enum Anchor {
-    Start,
-    Middle,
-    End,
-}
-
-impl Pen {
-    pub(super) const NOTE: Self = Self::regular(12.0).dim();
-
-    pub(super) const fn regular(size: f64) -> Self {
-        Self { font: Font::regular(size), class: "", anchor: Anchor::Middle }
+impl Scene<'_> {
+    pub(super) fn full_id(&self, panel: &str) -> String {
+        format!("{}{panel}", if self.options.is_second { SECOND_RUN } else { "" })
     }
 
-    pub(super) const fn bold(size: f64) -> Self {
-        Self { font: Font::bold(size), ..Self::regular(size) }
-    }
-
-    pub(super) const fn start(self) -> Self {
-        Self { anchor: Anchor::Start, ..self }
-    }
-
-    pub(super) const fn end(self) -> Self {
-        Self { anchor: Anchor::End, ..self }
-    }
-
-    pub(super) const fn toned(self, tone: Tone) -> Self {
-        Self {
-            class: class::tone(if matches!(tone, Tone::Down) { Tone::Neutral } else { tone }),
-            ..self
-        }
-    }
-
-    pub(super) const fn dim(self) -> Self {
-        self.toned(Tone::Neutral)
-    }
-
-    /// For text that lines may cross.
-    pub(super) const fn outlined(self) -> Self {
-        Self { class: "is-outlined", ..self }
-    }
-
-    /// For text on a solid fill.
-    pub(super) const fn inverse(self) -> Self {
-        Self { class: "is-inverse", ..self }
+    /// The patterns of a highlight that refer to a panel, without the panel's ID.
+    pub(super) fn patterns(&self, highlight: &Highlight, panel: &str) -> Vec<&'static str> {
+        let patterns = highlight.patterns().filter_map(|pattern| {
+            let own = pattern.strip_prefix(if self.options.is_second { SECOND_RUN } else { "" })?;
+            let (head, rest) = own.split_once('/').unwrap_or((own, ""));
+            matches(head, panel).then_some(rest)
+        });
+        patterns.collect()
     }
 }
 
-/// Collects the shapes of one panel at a time. The origin is the top left corner of its content.
+/// Collects the shapes of one panel. The origin is the top left corner of its content.
 pub(super) struct Canvas<'a> {
     pub(super) run: &'a DiagramSource<'a>,
-    pub(super) options: ProtocolDiagramOptions,
+    pub(super) scene: Scene<'a>,
+    pub(super) panel: &'a Panel,
     pub(super) width: f64,
     /// The top of the unused space.
     pub(super) y: f64,
+    /// The bottom of the figure's space, or `None` if the content determines the height.
+    pub(super) bottom: Option<f64>,
+    /// True if space is so short that explanations are omitted.
+    pub(super) is_compact: bool,
     pub(super) shapes: Vec<Shape>,
     /// The shapes that move, which are painted last and may cover text.
     pub(super) moving: Vec<Shape>,
     pub(super) description: Vec<String>,
+    pub(super) elements: Vec<Element>,
     pub(super) targets: Vec<Selection>,
-    /// The labels of moving messages.
-    pub(super) pills: Vec<Area>,
-    /// The panel's legend, for the text alternative.
-    pub(super) meanings: Vec<(Look, String)>,
-    panel: String,
-    labels: Vec<Area>,
+    /// The bounds of the text and labels so far, which optional labels avoid.
+    pub(super) occupied: Vec<Area>,
+    patterns: Vec<&'static str>,
+    id: String,
 }
 
 impl<'a> Canvas<'a> {
-    pub(super) const fn new(run: &'a DiagramSource<'a>, options: ProtocolDiagramOptions) -> Self {
+    pub(super) fn new(scene: Scene<'a>, panel: &'a Panel, width: f64) -> Self {
+        let highlights = scene.options.highlights.iter();
         Self {
-            run,
-            options,
-            width: 0.0,
+            run: scene.run,
+            scene,
+            panel,
+            width,
             y: 0.0,
+            bottom: None,
+            is_compact: false,
             shapes: Vec::new(),
             moving: Vec::new(),
             description: Vec::new(),
+            elements: Vec::new(),
             targets: Vec::new(),
-            pills: Vec::new(),
-            meanings: Vec::new(),
-            panel: String::new(),
-            labels: Vec::new(),
+            occupied: Vec::new(),
+            patterns: highlights.flat_map(|it| scene.patterns(it, &panel.id)).collect(),
+            id: scene.full_id(&panel.id),
         }
     }
 
-    pub(super) fn start_panel(&mut self, panel: &Panel, width: f64) {
-        self.panel.clone_from(&panel.id);
-        self.meanings.clone_from(&panel.legend);
-        self.width = width;
-        self.y = 0.0;
-        self.labels.clear();
-        self.pills.clear();
+    /// The height that `draw` would use.
+    pub(super) fn height_of(&self, draw: &dyn Fn(&mut Self)) -> f64 {
+        let mut scratch = Self::new(self.scene, self.panel, self.width);
+        scratch.is_compact = self.is_compact;
+        draw(&mut scratch);
+        scratch.y
     }
 
-    pub(super) fn finish_panel(&mut self, group: Shape) -> Shape {
-        let moving = Shape::group("fig-moving").with_all(self.moving.drain(..));
-        group.with_all(self.shapes.drain(..)).with(moving)
+    /// Divides the unused height, less `reserved`, into `count` parts.
+    pub(super) fn share(&self, reserved: f64, count: usize, [min, natural, max]: [f64; 3]) -> f64 {
+        let part = |bottom: f64| (bottom - self.y - reserved) / count.max(1) as f64;
+        self.bottom.map_or(natural, |bottom| part(bottom).min(max).max(min))
+    }
+
+    /// True if a highlight includes the element.
+    pub(super) fn is_marked(&self, id: &str) -> bool {
+        self.patterns.iter().any(|pattern| matches(pattern, id))
+    }
+
+    /// True if a highlight singles out `id` in the given segment of its pattern.
+    pub(super) fn is_named(&self, segment: usize, id: &str) -> bool {
+        let mut segments = self.patterns.iter().filter_map(|it| it.split('/').nth(segment));
+        segments.any(|pattern| pattern != "*" && matches(pattern, id))
+    }
+
+    /// True for a node that a figure must not merge with others or omit.
+    pub(super) fn is_prominent(&self, node: NodeId) -> bool {
+        let mut words = self.patterns.iter().flat_map(|it| it.split(['/', '-']));
+        self.run.selected == Some(node)
+            || self.run.record.violators.contains(node)
+            || words.any(|word| word == node.to_string())
     }
 
     /// Returns the shapes that `draw` adds as a group.
@@ -125,16 +127,42 @@ impl<'a> Canvas<'a> {
         Shape::group(class).with_all(self.shapes.drain(start..))
     }
 
-    /// Draws an element with an ID, a tooltip and a line in the text alternative.
-    pub(super) fn element(&mut self, id: &str, description: String, draw: impl FnOnce(&mut Self)) {
-        let group = self.group("fig-element", draw);
-        let id = format!("{}/{id}", self.panel);
-        self.shapes.push(group.set("data-element", &id).with_tooltip(&description));
-        self.description.push(description);
+    /// Lets lessons refer to an area.
+    pub(super) fn name(&mut self, id: &str, area: Area, outline: Outline, description: &str) {
+        let id = format!("{}/{id}", self.id);
+        self.elements.push(Element { id, area, description: plain(description), outline });
+    }
+
+    /// Draws a rectangular element with an ID, a tooltip and a line in the text alternative.
+    pub(super) fn element(
+        &mut self,
+        id: &str,
+        area: Area,
+        text: &str,
+        draw: impl FnOnce(&mut Self),
+    ) {
+        let start = self.shapes.len();
+        self.name(id, area, Outline::Box, text);
+        draw(self);
+        self.describe_from(start, id, text);
+    }
+
+    /// Groups the shapes from index `start`, with a tooltip and a line in the text alternative.
+    pub(super) fn describe_from(&mut self, start: usize, id: &str, text: &str) {
+        let text = plain(text);
+        let group = Shape::group("fig-element").with_all(self.shapes.drain(start..));
+        self.shapes
+            .push(group.set("data-element", &format!("{}/{id}", self.id)).with_tooltip(&text));
+        self.description.push(text);
     }
 
     pub(super) fn line(&mut self, class: &str, from: Point, to: Point) {
         self.shapes.push(Shape::line(class, from, to));
+    }
+
+    /// Draws a thin horizontal line.
+    pub(super) fn rule(&mut self, left: f64, right: f64, y: f64) {
+        self.line("fig-rule", Point::new(left, y), Point::new(right, y));
     }
 
     pub(super) fn rect(&mut self, class: &str, area: Area, radius: f64) {
@@ -145,97 +173,13 @@ impl<'a> Canvas<'a> {
         self.shapes.push(Shape::path(class, path));
     }
 
-    fn font(&self, pen: Pen) -> Font {
-        Font { size: pen.font.size.max(self.min_font_size()), ..pen.font }
+    /// An area that is centered as close to `at` as the panel's width allows.
+    pub(super) fn inside(&self, at: Point, size: Size) -> Area {
+        let half = size.width / 2.0;
+        Area::around(Point::new(at.x.min(self.width + 6.0 - half).max(half - 6.0), at.y), size)
     }
 
-    const fn min_font_size(&self) -> f64 {
-        match self.options.language {
-            Language::English => 12.0,
-            Language::Chinese => 13.0,
-        }
+    pub(super) fn is_free(&self, bounds: Area) -> bool {
+        !self.occupied.iter().any(|other| other.overlaps(&bounds))
     }
-
-    pub(super) fn measure(&self, pen: Pen, text: &str) -> f64 {
-        self.font(pen).width(text).ceil()
-    }
-
-    /// Draws a line of text that is vertically centered on `at`. Text that exceeds `width` is set
-    /// in the smallest font, and then cut off.
-    pub(super) fn text(&mut self, pen: Pen, at: Point, width: f64, text: &str) {
-        let preferred = self.font(pen);
-        let smallest = Font::regular(self.min_font_size());
-        let fonts = [preferred, Font { size: smallest.size, ..preferred }];
-        let font = fonts.into_iter().find(|it| it.width(text) <= width).unwrap_or(smallest);
-        let text = if font.width(text) <= width {
-            text.to_owned()
-        } else {
-            match fitting_prefix(font, text, width - font.width("…")) {
-                "" => return,
-                prefix => format!("{}…", prefix.trim_end()),
-            }
-        };
-        let baseline = Point::new(at.x, at.y + 0.35 * font.size);
-        let shape =
-            Shape::text(format!("fig-text {}", pen.class).trim_end(), baseline, font, &text);
-        self.shapes.push(match pen.anchor {
-            Anchor::Start => shape.set("text-anchor", "start"),
-            Anchor::Middle => shape,
-            Anchor::End => shape.set("text-anchor", "end"),
-        });
-    }
-
-    /// Draws an optional label, centered as close to `at` as the panel allows. Returns false if it
-    /// would touch an earlier optional label.
-    pub(super) fn label(&mut self, pen: Pen, at: Point, text: &str) -> bool {
-        let width = self.measure(pen, text).min(self.width);
-        let at = Point::new(at.x.min(self.width - width / 2.0).max(width / 2.0), at.y);
-        let bounds = Area::around(at, Size::new(width + 8.0, 15.0));
-        let is_free = !self.labels.iter().any(|other| other.overlaps(&bounds));
-        if is_free {
-            self.labels.push(bounds);
-            self.text(pen, at, width, text);
-        }
-        is_free
-    }
-
-    /// Breaks text into lines, at spaces or between Chinese characters.
-    pub(super) fn wrap<'t>(&self, pen: Pen, mut text: &'t str, width: f64) -> Vec<&'t str> {
-        let mut lines = Vec::new();
-        while let Some(first) = text.chars().next() {
-            let fitting = fitting_prefix(self.font(pen), text, width).len().max(first.len_utf8());
-            let breaks = text.char_indices().chain([(text.len(), ' ')]).skip(1);
-            let breaks = breaks
-                .take_while(|(index, _)| *index <= fitting)
-                .filter(|(_, next)| matches!(next, ' ' | '\u{4e00}'..='\u{9fff}'));
-            let (line, rest) = text.split_at(breaks.last().map_or(fitting, |(index, _)| index));
-            lines.push(line);
-            text = rest.trim_start();
-        }
-        lines
-    }
-
-    /// Draws wrapped text in the unused space. The pen must be aligned to the start.
-    pub(super) fn paragraph(&mut self, pen: Pen, text: &str) {
-        let height = self.font(pen).size + 5.0;
-        for line in self.wrap(pen, text, self.width) {
-            self.text(pen, Point::new(0.0, self.y + height / 2.0), self.width, line);
-            self.y += height;
-        }
-    }
-
-    /// Draws a remark about the figure, such as what it omits.
-    pub(super) fn remark(&mut self, text: String) {
-        self.y += 4.0;
-        self.paragraph(Pen::NOTE.start(), &text);
-        self.description.push(text);
-    }
-}
-
-fn fitting_prefix(font: Font, text: &str, mut width: f64) -> &str {
-    let end = text.find(|character: char| {
-        width -= font.width(character.encode_utf8(&mut [0; 4]));
-        width < 0.0
-    });
-    &text[..end.unwrap_or(text.len())]
 }

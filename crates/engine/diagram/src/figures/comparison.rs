@@ -1,59 +1,145 @@
 //! Draws the candidates of a decision.
 
-use quorate_core::diagrams::Comparison;
+use quorate_core::diagrams::{Candidate, Comparison};
 use quorate_core::{Tone, tr};
 
-use super::canvas::{Canvas, Pen, area};
-use crate::Point;
+use super::canvas::{Canvas, area};
+use super::elements::narrowed;
+use super::text::Pen;
+use crate::{Area, Outline, Point};
 
 const CANDIDATES_MAX: usize = 9;
-const ROW_HEIGHT: f64 = 34.0;
 const INSET: f64 = 10.0;
+
+fn cell(candidate: &Candidate, column: usize) -> &str {
+    match column.checked_sub(1) {
+        Some(field) => candidate.fields.get(field).map_or("", String::as_str),
+        None if candidate.node.is_some() => "",
+        None => &candidate.name,
+    }
+}
+
+/// The width of each column. If `wraps` is set, long texts take two lines.
+fn widths(canvas: &Canvas<'_>, comparison: &Comparison, wraps: bool) -> Vec<f64> {
+    let measure = |text: &str, limit: f64| {
+        let width = canvas.measure(Pen::NOTE, text);
+        let words =
+            text.split(' ').filter(|it| it.is_ascii()).map(|it| canvas.measure(Pen::NOTE, it));
+        if wraps { words.fold(width.min(limit).max(0.6 * width), f64::max) } else { width }
+    };
+    let widths = comparison.headings.iter().enumerate().map(|(column, heading)| {
+        let cells = comparison.candidates.iter().map(|it| measure(cell(it, column), 90.0));
+        cells.fold(measure(heading, 0.0).max(28.0), f64::max) + INSET
+    });
+    widths.collect()
+}
+
+/// The width and height at which the comparison is comfortable to read.
+pub(super) fn demand(canvas: &Canvas<'_>, comparison: &Comparison) -> (f64, f64) {
+    let rows = comparison.candidates.len().clamp(2, CANDIDATES_MAX);
+    (widths(canvas, comparison, true).iter().sum::<f64>() + 40.0, 36.0 + 32.0 * rows as f64)
+}
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, comparison: &Comparison) {
     let Comparison { headings, candidates, deciding_field } = comparison;
-    let shown = &candidates[..candidates.len().min(CANDIDATES_MAX)];
-    let widths = headings.iter().enumerate().map(|(column, heading)| {
-        let texts = shown
-            .iter()
-            .map(|it| column.checked_sub(1).map_or(&it.name, |field| &it.fields[field]));
-        texts.chain([heading]).map(|it| canvas.measure(Pen::NOTE, it)).fold(28.0, f64::max) + INSET
-    });
-    let widths: Vec<f64> = widths.collect();
-    let scale = (canvas.width - 3.0 * INSET) / widths.iter().sum::<f64>();
-    let write = |canvas: &mut Canvas<'_>, column: usize, y, pen: Pen, text: &str| {
-        let x = INSET + widths[..column].iter().sum::<f64>() * scale;
-        canvas.text(pen.start(), Point::new(x, y), widths[column] * scale - 4.0, text);
+    let mut shown: Vec<_> = (1_usize..).zip(candidates).collect();
+    let is_needed = |(number, it): &(usize, &Candidate)| {
+        canvas.is_named(0, &it.name) || canvas.is_named(0, &format!("row-{number}"))
     };
+    while shown.len() > CANDIDATES_MAX {
+        let optional = (0..shown.len()).filter(|it| !is_needed(&shown[*it]));
+        let Some(index) = optional.max_by_key(|it| !shown[*it].1.wins) else { break };
+        shown.remove(index);
+    }
+    let available = canvas.width - INSET - 18.0 * f64::from(candidates.iter().any(|it| it.wins));
+    let wraps = widths(canvas, comparison, false).iter().sum::<f64>() > available;
+    let widths = widths(canvas, comparison, wraps);
+    let scale = available / widths.iter().sum::<f64>();
+    let column_in = |column: usize, row: Area| {
+        let left = INSET + widths[..column].iter().sum::<f64>() * scale;
+        Area { left, right: left + widths[column] * scale - 6.0, ..row }
+    };
+    let is_cut = |column, text: &str| {
+        canvas.measure(Pen::NOTE, text) > column_in(column, Area::default()).width()
+    };
+    let has_long_cell =
+        shown.iter().any(|row| (0..widths.len()).any(|it| is_cut(it, cell(row.1, it))));
+    let has_long_heading = headings.iter().enumerate().any(|it| is_cut(it.0, it.1));
+    let head = area(0.0, canvas.y, canvas.width, if has_long_heading { 31.0 } else { 16.0 });
+    canvas.y = head.bottom + 4.0;
+    let omitted = candidates.len() - shown.len();
+    let min = if has_long_cell {
+        35.0
+    } else if canvas.is_compact {
+        24.0
+    } else {
+        28.0
+    };
+    let pitch = canvas.share(if omitted > 0 { 22.0 } else { 0.0 }, shown.len(), [min, 38.0, 64.0]);
+    let size = if pitch >= 44.0 && scale > 1.25 && !wraps { 15.0 } else { 13.0 };
     let decides = |column| deciding_field.is_some_and(|field| field + 1 == column);
     for (column, heading) in headings.iter().enumerate() {
         let pen = if decides(column) { Pen::bold(12.0).toned(Tone::Leader) } else { Pen::NOTE };
-        write(canvas, column, canvas.y + 7.0, pen, heading);
+        canvas.block(pen.start(), column_in(column, head), heading, "");
+        let bounds = Area { bottom: canvas.y + pitch * shown.len() as f64 - 4.0, ..head };
+        canvas.name(
+            &format!("column/{column}"),
+            narrowed(column_in(column, bounds), -2.0),
+            Outline::Tint,
+            heading,
+        );
     }
-    canvas.y += 20.0;
-    for candidate in shown {
-        let values = [&candidate.name].into_iter().chain(&candidate.fields);
-        let mut parts: Vec<_> =
-            headings.iter().zip(values).map(|(name, value)| format!("{name}: {value}")).collect();
-        parts.extend(candidate.wins.then(|| tr!(canvas.run, "picked", "被选中")));
-        let y = canvas.y + ROW_HEIGHT / 2.0;
-        canvas.element(&candidate.name, parts.join(", "), |canvas| {
-            if candidate.wins {
-                canvas.rect("fig-winner", area(0.0, canvas.y, canvas.width, ROW_HEIGHT), 7.0);
-                canvas.check_mark(Point::new(canvas.width - 14.0, y));
-            }
-            match candidate.node {
-                Some(node) => canvas.node(node, Point::new(INSET + 13.0, y), 13.0),
-                None => write(canvas, 0, y, Pen::bold(13.0), &candidate.name),
-            }
-            for (column, field) in (1..).zip(&candidate.fields) {
-                let pen = if decides(column) { Pen::bold(13.0) } else { Pen::regular(13.0) };
-                write(canvas, column, y, pen, field);
-            }
+    for (number, candidate) in shown {
+        let row = area(0.0, canvas.y, canvas.width, pitch - 4.0);
+        let cells = (0..headings.len()).map(|column| {
+            let pen = if column == 0 || decides(column) { Pen::bold } else { Pen::regular };
+            (column_in(column, row), pen(size).start())
         });
-        canvas.y += ROW_HEIGHT + 2.0;
+        draw_candidate(canvas, headings, (number, candidate), row, &cells.collect::<Vec<_>>());
+        canvas.y += pitch;
     }
-    if let count @ 1.. = candidates.len() - shown.len() {
-        canvas.remark(tr!(canvas.run, "Rows not shown: {count}", "另有 {count} 行未显示"));
+    if omitted > 0 {
+        canvas.remark(tr!(canvas.run, "Rows not shown: {omitted}", "另有 {omitted} 行未显示"));
     }
+}
+
+fn draw_candidate(
+    canvas: &mut Canvas<'_>,
+    headings: &[String],
+    (number, candidate): (usize, &Candidate),
+    row: Area,
+    cells: &[(Area, Pen)],
+) {
+    let values = [&candidate.name].into_iter().chain(&candidate.fields);
+    let mut parts: Vec<_> =
+        headings.iter().zip(values).map(|(name, value)| format!("{name}: {value}")).collect();
+    parts.extend(candidate.wins.then(|| tr!(canvas.run, "picked", "被选中")));
+    let description = parts.join(", ");
+    let alias = format!("row-{number}");
+    let y = row.center().y;
+    canvas.element(&candidate.name, row, &description, |canvas| {
+        canvas.name(&alias, row, Outline::Box, &description);
+        if candidate.wins {
+            canvas.name("winner", row, Outline::Box, &description);
+            canvas.rect("fig-winner", row, 7.0);
+            canvas.check_mark(Point::new(row.right - 13.0, y));
+        } else {
+            canvas.rule(6.0, row.right - 6.0, row.top - 2.0);
+        }
+        if let Some(node) = candidate.node {
+            let width = cells.first().map_or(0.0, |it| it.0.width());
+            let radius = (row.height().min(width + 10.0) / 2.0 - 3.0).clamp(10.0, 17.0);
+            canvas.node(node, Point::new(INSET - 4.0 + radius, y), radius);
+        }
+        for (column, (&(bounds, pen), part)) in cells.iter().zip(&parts).enumerate() {
+            let text = cell(candidate, column);
+            canvas.block(pen, bounds, text, "");
+            let width = canvas.measure(pen, text).min(bounds.width());
+            let height = (row.height() - 4.0).min(32.0);
+            let bounds = area(bounds.left - 4.0, y - height / 2.0, width + 8.0, height);
+            for id in [&candidate.name, &alias].into_iter().filter(|_| column > 0) {
+                canvas.name(&format!("{id}/{column}"), bounds, Outline::Box, part);
+            }
+        }
+    });
 }

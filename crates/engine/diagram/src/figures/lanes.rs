@@ -1,17 +1,20 @@
 //! Draws one exchange of messages on a time axis that compresses idle periods.
 
-use quorate_core::diagrams::{Arrow, Fate, Lane, Lanes, Span};
+use quorate_core::diagrams::{Arrow, Fate, Lane, Lanes, Look, Span};
 use quorate_core::text::format_duration;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Tick, tr};
 
-use super::canvas::{Canvas, Pen, area};
-use super::elements::box_class;
-use crate::{Area, Point};
+use super::arrows::{PILL_HEIGHT, Route};
+use super::canvas::{Canvas, area};
+use super::elements::{box_class, disc, full_text};
+use super::text::Pen;
+use crate::{Area, Outline, Point, Shape, Size};
 
 const LANES_MAX: usize = 9;
 const ARROWS_MAX: usize = 48;
-const RADIUS: f64 = 13.0;
+const AXIS_HEIGHT: f64 = 20.0;
+const LABEL: Pen = Pen::bold(12.0);
 
 /// Maps time to a position. No gap between two instants is drawn much longer than a message.
 struct TimeAxis {
@@ -44,55 +47,124 @@ impl TimeAxis {
     }
 }
 
-pub(super) fn draw(canvas: &mut Canvas<'_>, exchange: &Lanes) {
+/// The lanes and messages to draw, and the number of messages for which there is no room.
+fn visible<'a>(canvas: &Canvas<'_>, exchange: &'a Lanes) -> (Vec<&'a Lane>, Vec<&'a Arrow>, usize) {
     let mut lanes: Vec<_> = exchange.lanes.iter().collect();
     while lanes.len() > LANES_MAX {
-        lanes.remove(
-            lanes.iter().rposition(|it| !canvas.is_prominent(it.node)).unwrap_or(LANES_MAX),
-        );
+        let index = lanes.iter().rposition(|it| !canvas.is_prominent(it.node));
+        lanes.remove(index.unwrap_or(LANES_MAX));
     }
+    let has_lane = |node| lanes.iter().any(|lane| lane.node == node);
+    let mut arrows: Vec<_> = exchange.arrows.iter().filter(|it| canvas.shows(it)).collect();
+    let total = arrows.len();
+    arrows.retain(|it| has_lane(it.transit.from) && has_lane(it.transit.to));
+    let middle = ARROWS_MAX / 2..arrows.len().saturating_sub(ARROWS_MAX / 2);
+    let kept =
+        (0..).zip(arrows).filter(|it| !middle.contains(&it.0) || canvas.is_arrow_marked(it.1));
+    let arrows: Vec<_> = kept.map(|it| it.1).collect();
+    let omitted = total - arrows.len();
+    (lanes, arrows, omitted)
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>, exchange: &Lanes) {
+    let (lanes, arrows, omitted) = visible(canvas, exchange);
     let index_of = |node| lanes.iter().position(|lane| lane.node == node);
-    let arrows = exchange
-        .arrows
-        .iter()
-        .filter_map(|it| Some((it, index_of(it.transit.from)?, index_of(it.transit.to)?)));
-    let mut arrows: Vec<_> = arrows.collect();
-    if arrows.len() > ARROWS_MAX {
-        arrows.drain(ARROWS_MAX / 2..arrows.len() - ARROWS_MAX / 2);
+    let ends = |it: &Arrow| index_of(it.transit.from).zip(index_of(it.transit.to));
+    let radius =
+        if canvas.width > 600.0 && lanes.len() <= 6 && !canvas.is_compact { 17.0 } else { 12.0 };
+    let roles = lanes.iter().map(|it| canvas.measure(Pen::NOTE, &it.role));
+    let role_width = roles.fold(0.0, f64::max).min(canvas.width / 4.0);
+    let left = role_width + 2.0 * radius + 6.0;
+    let axis = time_axis(canvas, &lanes, &arrows, left + 12.0);
+    let reserved = 2.0 * radius + AXIS_HEIGHT + 14.0 + if omitted > 0 { 22.0 } else { 0.0 };
+    let has_details = arrows.iter().any(|it| !it.details.is_empty());
+    let natural = if has_details {
+        84.0
+    } else if radius > 12.0 {
+        66.0
+    } else {
+        44.0
+    };
+    let gaps = lanes.len().saturating_sub(1);
+    let pitches = [2.0 * radius + if canvas.is_compact { 0.0 } else { 6.0 }, natural, 170.0];
+    // Pills would hide the arrows of a small figure, so the names go above it.
+    let has_pills =
+        has_details || canvas.width > 520.0 && canvas.share(reserved, gaps, pitches) >= 48.0;
+    if !has_pills {
+        name_messages(canvas, &arrows, &axis);
     }
-    let role_width = lanes.iter().map(|it| canvas.measure(Pen::NOTE, &it.role)).fold(0.0, f64::max);
-    let left = role_width + 2.0 * RADIUS + 8.0;
-    let messages: Vec<_> = arrows.iter().map(|it| it.0).collect();
-    let axis = time_axis(canvas, &lanes, &messages, left + 10.0);
-    name_messages(canvas, &messages, &axis);
-    let pitch = if canvas.width > 600.0 && lanes.len() <= 6 { 62.0 } else { 42.0 };
-    let top = canvas.y + RADIUS;
+    let pitch = canvas.share(reserved, gaps, pitches);
+    let top = canvas.y + radius + 10.0;
     let y_of = |index: usize| top + pitch * index as f64;
-    let mut span_labels = Vec::new();
+    let mut spans = Vec::new();
     for (index, lane) in lanes.iter().enumerate() {
-        let y = y_of(index);
-        canvas.text(Pen::NOTE.start(), Point::new(0.0, y), role_width, &lane.role);
-        canvas.line("fig-rule", Point::new(left, y), Point::new(canvas.width, y));
-        canvas.node(lane.node, Point::new(left - RADIUS, y), RADIUS);
-        for span in lane.spans.iter().filter(|span| span.to > axis.stops[0].0) {
-            let bounds =
-                area(axis.x(span.from), y - 11.0, axis.x(span.to) - axis.x(span.from), 22.0);
-            draw_span(canvas, &lane.node.to_string(), span, bounds);
-            span_labels.push((span, bounds));
+        let row = area(0.0, y_of(index) - radius, canvas.width, 2.0 * radius);
+        spans.extend(draw_lane(canvas, lane, &axis, row, left));
+    }
+    let routes = arrows.iter().filter_map(|arrow| {
+        let (from, to) = ends(arrow)?;
+        let crossed =
+            if has_pills || canvas.is_arrow_marked(arrow) { from.abs_diff(to) } else { 0 };
+        let gaps = |part: f64| (0..crossed).map(move |it| (it as f64 + part) / crossed as f64);
+        let stops = [0.5, 0.3, 0.7].into_iter().flat_map(gaps).collect();
+        let from = Point::new(axis.x(arrow.transit.sent_at), y_of(from));
+        Some(Route { arrow, from, to: Point::new(axis.x(arrow.transit.ends_at), y_of(to)), stops })
+    });
+    let routes: Vec<_> = routes.collect();
+    canvas.y = y_of(gaps) + radius + 4.0;
+    draw_axis(canvas, &axis, top - radius);
+    if omitted > 0 {
+        canvas.remark(tr!(
+            canvas.run,
+            "Messages not shown: {omitted}",
+            "另有 {omitted} 条消息未显示"
+        ));
+    }
+    for route in &routes {
+        canvas.route(route);
+    }
+    for (owner, span, bounds) in spans {
+        label_span(canvas, &owner, span, bounds);
+    }
+    canvas.label_routes(&routes, Size::new(300.0, (pitch - 6.0).max(PILL_HEIGHT)), false);
+}
+
+/// Draws a lane whose line starts at `left`. Returns its spans, which are labeled later.
+fn draw_lane<'a>(
+    canvas: &mut Canvas<'_>,
+    lane: &'a Lane,
+    axis: &TimeAxis,
+    row: Area,
+    left: f64,
+) -> Vec<(String, &'a Span, Area)> {
+    let name = lane.node.to_string();
+    let radius = row.height() / 2.0;
+    let y = row.center().y;
+    canvas.name(&name, row, Outline::Tint, &format!("{name} {}", lane.role));
+    canvas.block(
+        Pen::NOTE.start(),
+        Area { right: left - 2.0 * radius - 5.0, ..row },
+        &lane.role,
+        "",
+    );
+    canvas.rule(left, row.right, y);
+    canvas.node(lane.node, Point::new(left - radius, y), radius);
+    let mut spans = Vec::new();
+    for span in &lane.spans {
+        let is_current = span.to >= canvas.run.state.now;
+        if span.to > axis.stops[0].0 || is_current || is_pinned(canvas, lane, span) {
+            let right = if is_current { row.right } else { axis.x(span.to) };
+            let bounds = Area { left: axis.x(span.from), right, ..row.expanded(-2.5) };
+            draw_span(canvas, &name, span, bounds);
+            spans.push((name.clone(), span, bounds));
         }
     }
-    for (arrow, from, to) in &arrows {
-        let from = Point::new(axis.x(arrow.transit.sent_at), y_of(*from));
-        canvas.arrow(arrow, from, Point::new(axis.x(arrow.transit.ends_at), y_of(*to)), 0.0);
-    }
-    for (span, bounds) in span_labels {
-        label_span(canvas, span, bounds);
-    }
-    canvas.y = y_of(lanes.len().saturating_sub(1)) + RADIUS + 4.0;
-    draw_axis(canvas, &axis, top - RADIUS);
-    if let count @ 1.. = exchange.arrows.len() - arrows.len() {
-        canvas.remark(tr!(canvas.run, "Messages not shown: {count}", "另有 {count} 条消息未显示"));
-    }
+    spans
+}
+
+/// True for a span that is shown even if it precedes the messages.
+fn is_pinned(canvas: &Canvas<'_>, lane: &Lane, span: &Span) -> bool {
+    span.tile.look == Look::Bare || canvas.is_marked(&format!("{}/{}", lane.node, span.id))
 }
 
 fn time_axis(canvas: &Canvas<'_>, lanes: &[&Lane], arrows: &[&Arrow], left: f64) -> TimeAxis {
@@ -103,13 +175,19 @@ fn time_axis(canvas: &Canvas<'_>, lanes: &[&Lane], arrows: &[&Arrow], left: f64)
     delays.sort_unstable();
     let typical = delays.get(delays.len() / 2).map_or(0, |delay| *delay).max(MILLISECOND);
     let mut ticks: Vec<_> = transits.clone().flat_map(|it| [it.sent_at, it.ends_at]).collect();
+    for lane in lanes {
+        ticks.extend(lane.spans.iter().filter(|it| is_pinned(canvas, lane, it)).map(|it| it.from));
+    }
     let start = ticks.iter().copied().min().unwrap_or(now);
     let spans = lanes.iter().flat_map(|lane| &lane.spans);
-    ticks.extend(spans.flat_map(|span| [span.from, span.to]).filter(|tick| *tick > start));
+    ticks.extend(spans.clone().flat_map(|span| [span.from, span.to]).filter(|tick| *tick > start));
+    // A span that has only just begun continues past "now", which leaves room for its label.
+    let continues = spans.clone().any(|it| it.to >= now && it.tile.look != Look::Bare);
+    let margin = if continues { (canvas.width * 0.17).min(100.0) } else { 10.0 };
     if ticks.is_empty() || transits.clone().any(|it| it.fate == Fate::InFlight) {
         ticks.push(now);
     }
-    TimeAxis::new(ticks, typical.saturating_mul(2), left, canvas.width - 6.0)
+    TimeAxis::new(ticks, typical.saturating_mul(2), left, canvas.width - margin)
 }
 
 /// Names each kind of message above its first arrow.
@@ -119,7 +197,7 @@ fn name_messages(canvas: &mut Canvas<'_>, arrows: &[&Arrow], axis: &TimeAxis) {
     for arrow in arrows {
         if !named.contains(&arrow.name) {
             named.push(arrow.name);
-            let pen = Pen::bold(12.0).toned(arrow.tone);
+            let pen = LABEL.toned(arrow.tone);
             let x = axis.x(arrow.transit.sent_at).midpoint(axis.x(arrow.transit.ends_at));
             let row = (1..=4).find(|row| {
                 canvas.label(
@@ -131,31 +209,48 @@ fn name_messages(canvas: &mut Canvas<'_>, arrows: &[&Arrow], axis: &TimeAxis) {
             rows = rows.max(row.unwrap_or(0));
         }
     }
-    canvas.y += 16.0 * f64::from(rows) + 2.0;
+    canvas.y += 16.0 * f64::from(rows) - 8.0;
 }
 
 pub(super) fn draw_span(canvas: &mut Canvas<'_>, owner: &str, span: &Span, bounds: Area) {
-    let text = &span.tile.text;
+    let text = full_text(&span.tile);
     let since = format_duration(span.from);
     let description =
         tr!(canvas.run, "{owner}: {text} from {since}", "{owner}：自 {since} 起{text}");
-    canvas.element(&format!("{owner}/{}", span.from), description, |canvas| {
-        canvas.rect(
-            &box_class(span.tile.look),
-            Area { right: bounds.right.max(bounds.left + 3.0), ..bounds },
-            4.0,
-        );
+    let id = format!("{owner}/{}", span.id);
+    if span.tile.look == Look::Bare {
+        let at = Point::new(bounds.left, bounds.center().y);
+        canvas.element(&id, disc(at, 6.0), &description, |canvas| {
+            canvas.shapes.push(Shape::circle("fig-fill tone-ask", 5.0).at(at));
+        });
+        return canvas.occupied.push(disc(at, 5.0));
+    }
+    let bounds = Area { right: bounds.right.max(bounds.left + 3.0), ..bounds };
+    canvas.element(&id, bounds, &description, |canvas| {
+        canvas.rect(&box_class(span.tile.look), bounds, 4.0);
     });
 }
 
-pub(super) fn label_span(canvas: &mut Canvas<'_>, span: &Span, bounds: Area) {
-    if canvas.measure(Pen::NOTE, &span.tile.text) + 4.0 <= bounds.width() {
-        canvas.text(
-            Pen::bold(12.0).outlined(),
-            bounds.center(),
-            bounds.width() - 4.0,
-            &span.tile.text,
-        );
+/// Labels a span inside its box. An event or a narrow highlighted span is labeled beside it.
+pub(super) fn label_span(canvas: &mut Canvas<'_>, owner: &str, span: &Span, bounds: Area) {
+    let is_event = span.tile.look == Look::Bare;
+    let text = &span.tile.text;
+    let Point { x, y } = bounds.center();
+    for (pen, text) in [(LABEL, &full_text(&span.tile)), (LABEL, text), (Pen::NOTE, text)] {
+        let spare = bounds.width() - canvas.measure(pen, text) - 4.0;
+        let mut places = [0.0, 0.4, -0.4].into_iter().map(|it| Point::new(x + it * spare, y));
+        if !is_event && spare >= 0.0 && places.any(|at| canvas.label(pen.outlined(), at, text)) {
+            return;
+        }
+    }
+    if is_event || canvas.is_marked(&format!("{owner}/{}", span.id)) {
+        let x = if is_event { bounds.left } else { x };
+        let dx = canvas.measure(LABEL, text) / 2.0 + 12.0;
+        let dy = bounds.height() / 2.0 + 9.0;
+        let places = [(x, y - dy), (x, y + dy), (bounds.left - dx, y), (x + dx, y)];
+        places.into_iter().any(|(x, y)| {
+            y < canvas.y + 30.0 && canvas.label(LABEL.outlined(), Point::new(x, y), text)
+        });
     }
 }
 
@@ -165,6 +260,10 @@ fn draw_axis(canvas: &mut Canvas<'_>, axis: &TimeAxis, top: f64) {
         canvas.line("fig-now", Point::new(x, top), Point::new(x, y + 4.0));
         canvas.label(Pen::bold(12.0), Point::new(x, y + 13.0), &tr!(canvas.run, "now", "现在"));
     }
+    if axis.is_compressed {
+        let text = tr!(canvas.run, "not to scale", "未按比例");
+        canvas.label(Pen::NOTE, Point::new(0.0, y + 13.0), &text);
+    }
     let mut next = 0.0;
     for &(tick, x) in axis.stops.iter().filter(|it| it.0 != Tick::MAX) {
         if x >= next && canvas.label(Pen::NOTE, Point::new(x, y + 13.0), &format_duration(tick)) {
@@ -172,8 +271,5 @@ fn draw_axis(canvas: &mut Canvas<'_>, axis: &TimeAxis, top: f64) {
             next = x + 80.0;
         }
     }
-    canvas.y += 20.0;
-    if axis.is_compressed {
-        canvas.remark(tr!(canvas.run, "Idle time is not to scale.", "空闲时间未按比例绘制。"));
-    }
+    canvas.y += AXIS_HEIGHT;
 }

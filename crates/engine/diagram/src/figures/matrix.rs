@@ -1,74 +1,169 @@
 //! Draws a matrix.
 
-use quorate_core::diagrams::{Arrow, Header, Look, Matrix, Row};
-use quorate_core::{NodeId, Tone, tr};
+use quorate_core::diagrams::{Arrow, ColumnSet, Header, Look, Matrix, Row};
+use quorate_core::{Tone, tr};
 
-use super::canvas::{Canvas, Pen, area};
-use super::elements::{polyline, tone_of};
-use super::matrix_fit::{self, Line};
-use crate::{Area, Point, class};
+use super::arrows::PILL_HEIGHT;
+use super::canvas::{Canvas, area, plain};
+use super::elements::{full_text, narrowed, polyline, tone_of};
+use super::matrix_fit::{self, HEADING, Line, is_slim};
+use super::text::Pen;
+use crate::marks::enclosing;
+use crate::{Area, Outline, Point, Size, class};
 
-const RADIUS: f64 = 15.0;
-const NODE_WIDTH: f64 = 2.0 * RADIUS + 7.0;
-const HEADING: Pen = Pen::bold(13.0);
+/// The height of a line of text between rows.
+const LINE: f64 = 20.0;
+const LABEL: Pen = Pen::bold(12.0);
 
 struct Grid {
     /// The width of the space for messages, to the left of the row headers.
     gutter: f64,
-    /// The left edge of the first column.
-    left: f64,
-    column_width: f64,
-    row_height: f64,
+    /// The left edge of each column, followed by the right edge of the last.
+    edges: Vec<f64>,
+    /// The width of the captions, or 0 if they are below their rows.
+    caption_width: f64,
+    radius: f64,
     columns: Vec<Line>,
+    omitted_columns: usize,
 }
 
 impl Grid {
-    fn cell(&self, column: usize, top: f64, height: f64) -> Area {
-        let gap = (self.column_width / 12.0).min(8.0);
-        area(
-            self.left + column as f64 * self.column_width + gap / 2.0,
-            top,
-            self.column_width - gap,
-            height,
-        )
+    fn new(canvas: &Canvas<'_>, matrix: &Matrix, lines: &[Line], rows: &[&Row]) -> Self {
+        let spare = canvas.width - matrix_fit::demand(canvas, matrix).0;
+        let is_wide = canvas.width >= 680.0;
+        let gutter = match &matrix.arrows {
+            Some(arrows) if arrows.iter().any(|it| canvas.is_arrow_marked(it)) => {
+                (canvas.width * 0.26).min(136.0)
+            }
+            Some(_) if is_wide && spare > 60.0 && !canvas.scene.has_cluster => 136.0,
+            Some(_) => 14.0,
+            None => 0.0,
+        };
+        let radius = if is_wide {
+            19.0
+        } else if canvas.width < 380.0 {
+            13.0
+        } else {
+            15.0
+        };
+        let headers = lines.iter().map(|it| matrix_fit::header_width(canvas, &it.1, radius));
+        let left = gutter + headers.fold(0.0, f64::max).min(canvas.width * 0.3);
+        let mut caption_width = matrix_fit::caption_width(canvas, matrix);
+        if spare < -40.0 && caption_width > 0.24 * canvas.width {
+            let is_short = canvas.is_compact && canvas.width > 420.0;
+            caption_width = if is_short { 0.22 * canvas.width } else { 0.0 };
+        }
+        let width = canvas.width - left - caption_width;
+        let (visible, widths) = matrix_fit::columns(canvas, matrix, rows, width);
+        let mut edges = vec![left];
+        for width in if widths.is_empty() { vec![width] } else { widths } {
+            edges.push(edges[edges.len() - 1] + width);
+        }
+        let omitted_columns = visible.omitted;
+        Self { gutter, edges, caption_width, radius, columns: visible.lines, omitted_columns }
+    }
+
+    fn right(&self) -> f64 {
+        self.edges[self.edges.len() - 1]
+    }
+
+    /// The part of `row` that lies in a column.
+    fn cell(&self, column: usize, row: Area) -> Area {
+        let bounds = Area { left: self.edges[column], right: self.edges[column + 1], ..row };
+        narrowed(bounds, (bounds.width() / 26.0).min(5.0))
+    }
+
+    fn position(&self, id: &str) -> Option<usize> {
+        self.columns.iter().position(|it| it.1.id == id)
+    }
+
+    /// The lines of a caption that is shown below its row.
+    fn caption_lines(&self, canvas: &Canvas<'_>, row: &Row) -> Vec<String> {
+        let text = row.caption.as_ref().filter(|_| self.caption_width == 0.0).map(full_text);
+        let text = text.unwrap_or_default();
+        let lines = canvas.wrap_within(&text, canvas.width - self.edges[0] - 4.0, 3);
+        lines.into_iter().map(str::to_owned).collect()
     }
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, matrix: &Matrix) {
     let visible = matrix_fit::rows(canvas, matrix);
     let rows: Vec<_> = visible.lines.iter().map(|(index, _)| &matrix.rows[*index]).collect();
-    let is_wide = canvas.width >= 680.0;
-    let gutter = match &matrix.arrows {
-        Some(_) if is_wide => 124.0,
-        Some(_) => 12.0,
-        None => 0.0,
-    };
-    let header_widths = visible.lines.iter().map(|(_, header)| {
-        let text =
-            canvas.measure(HEADING, &header.text).max(canvas.measure(Pen::NOTE, &header.note));
-        text + if header.node.is_some() { NODE_WIDTH } else { 0.0 }
-    });
-    let left = gutter + header_widths.fold(0.0, f64::max).min(canvas.width * 0.32) + 4.0;
-    let (columns, column_width) = matrix_fit::columns(canvas, matrix, &rows, canvas.width - left);
-    let row_height = if is_wide && rows.len() <= 6 { 50.0 } else { 42.0 };
-    let grid = Grid { gutter, left, column_width, row_height, columns: columns.lines };
+    let grid = Grid::new(canvas, matrix, &visible.lines, &rows);
     draw_groups(canvas, &grid);
-    draw_column_headers(canvas, &grid);
-    let mut nodes = Vec::new();
-    for ((_, header), row) in visible.lines.iter().zip(&rows) {
-        nodes.extend(header.node.map(|node| (node, canvas.y + row_height / 2.0)));
-        draw_row(canvas, &grid, header, row);
+    let top = canvas.y;
+    draw_column_headers(canvas, &grid, matrix);
+    let label_y = canvas.y + 7.0;
+    let has_sets = matrix.column_sets.iter().any(|it| grid.position(&it.column).is_some());
+    canvas.y += if has_sets { LINE + 2.0 } else { 0.0 };
+    let divider = matrix.divider.as_ref().and_then(|it| Some((grid.position(&it.0)?, &it.1)));
+    let remarks = |canvas: &mut Canvas<'_>| {
+        canvas.y += if divider.is_some() { LINE } else { 0.0 };
+        draw_remarks(canvas, &grid, &rows, visible.omitted);
+    };
+    let reserved = canvas.height_of(&|it| remarks(it));
+    let bands = place_rows(canvas, &grid, &rows, reserved);
+    for set in &matrix.column_sets {
+        draw_column_set(canvas, &grid, set, (&visible.lines, &bands), label_y);
     }
-    for arrow in matrix.arrows.iter().flatten() {
-        draw_message(canvas, gutter, &nodes, arrow);
+    for (((_, header), row), band) in visible.lines.iter().zip(&rows).zip(&bands) {
+        draw_row(canvas, &grid, header, row, *band);
     }
-    explain_symbols(canvas, &grid, &rows);
-    if let count @ 1.. = visible.omitted {
-        canvas.remark(tr!(canvas.run, "Rows not shown: {count}", "另有 {count} 行未显示"));
+    let body =
+        Area { top, bottom: bands.last().map_or(canvas.y, |it| it.bottom), ..Area::default() };
+    for (column, (_, header)) in grid.columns.iter().enumerate() {
+        let bounds = grid.cell(column, body).expanded(1.0);
+        canvas.name(&format!("column/{}", header.id), bounds, Outline::Tint, &full_name(header));
     }
-    if let count @ 1.. = columns.omitted {
-        canvas.remark(tr!(canvas.run, "Columns not shown: {count}", "另有 {count} 列未显示"));
+    if let Some((column, label)) = divider {
+        let [from, to] = [top, canvas.y + 3.0].map(|y| Point::new(grid.edges[column + 1], y));
+        let size = Size::new(canvas.measure(LABEL, label).min(canvas.width) + 8.0, 16.0);
+        let bounds = canvas.inside(Point::new(to.x, to.y + 9.0), size);
+        canvas.element("divider", bounds, label, |canvas| {
+            canvas.line("fig-stroke", from, to);
+            canvas.text(LABEL, bounds.center(), size.width, label);
+        });
     }
+    remarks(canvas);
+    let arrows = matrix.arrows.iter().flatten().filter(|it| canvas.shows(it));
+    let (marked, others): (Vec<_>, Vec<_>) = arrows.partition(|it| canvas.is_arrow_marked(it));
+    let y_of =
+        |node| Some(bands[visible.lines.iter().position(|it| it.1.node == Some(node))?].center().y);
+    for arrow in marked.into_iter().chain(others) {
+        if let Some((from, to)) = y_of(arrow.transit.from).zip(y_of(arrow.transit.to)) {
+            draw_message(canvas, grid.gutter, arrow, from, to);
+        }
+    }
+}
+
+fn shows_set_name(canvas: &Canvas<'_>, row: &Row) -> bool {
+    !row.set_name.is_empty()
+        && !row.set.is_empty()
+        && (!canvas.is_compact || canvas.is_marked(&format!("{}/set", row.header.id)))
+}
+
+/// Divides the height among the rows, and returns their bounds.
+fn place_rows(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row], reserved: f64) -> Vec<Area> {
+    let margins = rows.iter().enumerate().map(|(index, row)| {
+        let follows_text = index > 0 && is_slim(rows[index - 1]) && !is_slim(row);
+        let above = LINE * f64::from(shows_set_name(canvas, row)) + 4.0 * f64::from(follows_text);
+        (above, 18.0 * grid.caption_lines(canvas, row).len() as f64)
+    });
+    let margins: Vec<_> = margins.collect();
+    let slim = rows.iter().filter(|it| is_slim(it)).count();
+    let fixed = margins.iter().map(|it| it.0 + it.1).sum::<f64>() + LINE * slim as f64;
+    let natural = if canvas.width >= 680.0 && rows.len() <= 6 { 58.0 } else { 48.0 };
+    let min = if canvas.is_compact { 24.0 } else { 36.0 };
+    let pitch = canvas.share(reserved + fixed, rows.len() - slim, [min, natural, 92.0]);
+    let bands = rows.iter().zip(margins).map(|(row, (above, below))| {
+        let pitch = if is_slim(row) { LINE } else { pitch };
+        let gap = ((pitch - 20.0) / 4.0).clamp(3.0, 14.0);
+        let width = grid.right() + grid.caption_width - grid.gutter;
+        let band = area(grid.gutter, canvas.y + above + gap / 2.0, width, pitch - gap);
+        canvas.y += above + pitch + below;
+        band
+    });
+    bands.collect()
 }
 
 fn draw_groups(canvas: &mut Canvas<'_>, grid: &Grid) {
@@ -76,17 +171,30 @@ fn draw_groups(canvas: &mut Canvas<'_>, grid: &Grid) {
         return;
     }
     let mut first = 0;
-    let y = canvas.y + 17.0;
-    for group in grid.columns.chunk_by(|one, other| one.1.group == other.1.group) {
-        let left = grid.cell(first, y, 0.0).left;
+    let y = canvas.y + 8.0;
+    let groups = grid.columns.chunk_by(|one, other| one.1.group == other.1.group);
+    for (group, tone) in groups.zip([Tone::Leader, Tone::Request].into_iter().cycle()) {
+        let left = grid.edges[first] + 4.0;
         first += group.len();
-        let right = grid.cell(first - 1, y, 0.0).right;
-        let corners = [(left, y + 5.0), (left, y), (right, y), (right, y + 5.0)];
-        canvas.path("fig-stroke tone-lead", &polyline(&corners.map(|(x, y)| Point::new(x, y))));
-        let at = Point::new(left.midpoint(right), y - 10.0);
-        canvas.text(Pen::bold(12.0).toned(Tone::Leader), at, right - left, &group[0].1.group);
+        let right = grid.edges[first] - 4.0;
+        let name = &group[0].1.group;
+        if name.is_empty() {
+            continue;
+        }
+        let text = canvas.text(
+            LABEL.toned(tone),
+            Point::new(left.midpoint(right), y),
+            right - left - 4.0,
+            name,
+        );
+        for (end, inner) in
+            [(left, left.max(text.left - 5.0)), (right, right.min(text.right + 5.0))]
+        {
+            let corners = [Point::new(end, y + 6.0), Point::new(end, y), Point::new(inner, y)];
+            canvas.path(&format!("fig-stroke {}", class::tone(tone)), &polyline(&corners));
+        }
     }
-    canvas.y += 22.0;
+    canvas.y += 18.0;
 }
 
 fn name(header: &Header) -> String {
@@ -96,137 +204,207 @@ fn name(header: &Header) -> String {
     }
 }
 
-fn draw_column_headers(canvas: &mut Canvas<'_>, grid: &Grid) {
-    let width = grid.column_width - 4.0;
-    // A node with a text is only referred to, so it gets a disc only if the text is too wide.
-    let uses_discs = grid.columns.iter().any(|(_, it)| {
-        it.node.is_some()
-            && (it.text.is_empty() || canvas.measure(Pen::bold(12.0), &it.text) > width)
-    });
-    let height = if uses_discs { 34.0 } else { 20.0 };
-    for (column, (_, header)) in grid.columns.iter().enumerate() {
-        let at = grid.cell(column, canvas.y, height).center();
-        canvas.element(
-            &format!("column/{}", header.id),
-            format!("{} {}", name(header), header.note),
-            |canvas| {
-                match header.node.filter(|_| uses_discs) {
-                    Some(node) => canvas.node(node, at, RADIUS.min(width / 2.0).max(10.0)),
-                    None => canvas.text(HEADING, at, width, &header.text),
-                }
-                canvas.text(
-                    Pen::NOTE,
-                    Point::new(at.x, canvas.y + height + 7.0),
-                    width,
-                    &header.note,
-                );
-            },
-        );
-    }
-    let has_notes = grid.columns.iter().any(|(_, header)| !header.note.is_empty());
-    canvas.y += height + if has_notes { 20.0 } else { 4.0 };
+fn full_name(header: &Header) -> String {
+    format!("{} {}", name(header), header.note).trim().to_owned()
 }
 
-fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row) {
-    let is_text = header.node.is_none()
-        && !row.tiles.is_empty()
-        && row.tiles.iter().all(|it| it.look == Look::Bare)
-        && header.text.is_empty();
-    let height = if is_text { 18.0 } else { grid.row_height };
-    let top = canvas.y;
-    let name = format!("{} {}", name(header), header.note).trim().to_owned();
-    canvas.element(&header.id, name.clone(), |canvas| {
-        draw_row_header(canvas, grid, header, top + height / 2.0);
+fn draw_column_headers(canvas: &mut Canvas<'_>, grid: &Grid, matrix: &Matrix) {
+    let width = |column: usize| grid.edges[column + 1] - grid.edges[column] - 4.0;
+    let headers = || grid.columns.iter().map(|it| &it.1).enumerate();
+    let is_cut =
+        |(column, it): (usize, &Header)| canvas.measure(Pen::NOTE, &it.text) > width(column);
+    // A node with a text is only referred to, so it gets a disc only if the text is too wide.
+    let uses_discs =
+        headers().any(|it| it.1.node.is_some() && (it.1.text.is_empty() || is_cut(it)));
+    let radius = if canvas.is_compact { 12.0 } else { grid.radius };
+    let height = if uses_discs {
+        2.0 * radius + 4.0
+    } else if headers().any(is_cut) {
+        32.0
+    } else {
+        LINE
+    };
+    let band = area(grid.gutter, canvas.y, grid.edges[0] - grid.gutter - 2.0, height);
+    if canvas.measure(Pen::NOTE, &matrix.corner) <= band.width() {
+        canvas.block(Pen::NOTE.start(), band, &matrix.corner, "");
+    }
+    if grid.caption_width > 0.0 {
+        let bounds = area(grid.right() + 10.0, band.top, grid.caption_width - 10.0, height);
+        canvas.block(Pen::NOTE.start(), bounds, &matrix.caption_heading, "");
+    }
+    for (column, header) in headers() {
+        let at = grid.cell(column, band).center();
+        let width = width(column);
+        let start = canvas.shapes.len();
+        match header.node.filter(|_| uses_discs) {
+            Some(node) => canvas.node(node, at, radius.min(width / 2.0 + 1.5)),
+            None => {
+                canvas.block(HEADING, Area::around(at, Size::new(width, height)), &header.text, "");
+            }
+        }
+        canvas.text(Pen::NOTE, Point::new(at.x, band.bottom + 7.0), width, &header.note);
+        canvas.describe_from(start, &format!("column/{}", header.id), &full_name(header));
+    }
+    canvas.y += height + if headers().any(|it| !it.1.note.is_empty()) { 18.0 } else { 2.0 };
+}
+
+fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, band: Area) {
+    let name = full_name(header);
+    let mut heading = Area { right: grid.edges[0] - 4.0, ..band };
+    canvas.name(&format!("{}/header", header.id), narrowed(heading, -1.0), Outline::Box, &name);
+    canvas.element(&header.id, narrowed(band, -2.0), &name, |canvas| {
+        if let Some(node) = header.node {
+            let radius = grid.radius.min(band.height() / 2.0 + 0.5);
+            canvas.node(node, Point::new(band.left + radius, band.center().y), radius);
+            heading.left += 2.0 * radius + 6.0;
+        }
+        canvas.block(HEADING.start(), heading, &header.text, &header.note);
     });
+    draw_row_set(canvas, grid, row, band);
+    let mut column = 0;
+    let is_joined =
+        |one: &Line, other: &Line| row.tiles[one.0].spans && row.tiles[one.0] == row.tiles[other.0];
+    for joined in grid.columns.chunk_by(is_joined) {
+        let bounds = enclosing(grid.cell(column, band), grid.cell(column + joined.len() - 1, band));
+        column += joined.len();
+        let id = |line: &Line| format!("{}/{}", header.id, line.1.id);
+        let mut tile = row.tiles[joined[0].0].clone();
+        // The timer of one node says nothing about the others in a merged row.
+        tile.remaining.take_if(|_| header.node != row.header.node);
+        canvas.tile(
+            &id(&joined[0]),
+            &format!("{name}, {}", self::name(&joined[0].1)),
+            bounds,
+            &tile,
+        );
+        for line in &joined[1..] {
+            canvas.name(&id(line), bounds, Outline::Box, &full_text(&tile));
+        }
+    }
+    if grid.columns.is_empty() && !is_slim(row) {
+        canvas.rect("fig-box is-absent", grid.cell(0, band), 7.0);
+        canvas.block(Pen::NOTE, grid.cell(0, band), &tr!(canvas.run, "empty", "暂无内容"), "");
+    }
+    let Some(caption) = &row.caption else { return };
+    let lines = grid.caption_lines(canvas, row);
+    let bounds = if lines.is_empty() {
+        Area { left: grid.right() + 6.0, ..band }
+    } else {
+        let width = lines.iter().map(|it| canvas.measure(HEADING, it)).fold(0.0, f64::max) + 8.0;
+        let left = grid.edges[0];
+        area(left, band.bottom + 5.0, width.min(canvas.width - left), 15.5 * lines.len() as f64)
+    };
+    let text = full_text(caption);
+    canvas.element(&format!("{}/outcome", header.id), bounds, &text, |canvas| {
+        let pen = HEADING.toned(tone_of(caption.look)).start();
+        let inner = Area { left: bounds.left + 4.0, ..bounds };
+        if lines.is_empty() {
+            canvas.block(pen, inner, &caption.text, &caption.note);
+        } else {
+            canvas.block(pen, inner, &text, "");
+        }
+    });
+}
+
+fn draw_row_set(canvas: &mut Canvas<'_>, grid: &Grid, row: &Row, band: Area) {
     let tone = row.caption.as_ref().map_or(Tone::Neutral, |caption| tone_of(caption.look));
     let members: Vec<_> =
         (0..grid.columns.len()).filter(|it| row.set.contains(&grid.columns[*it].1.id)).collect();
-    draw_set(canvas, &members, tone, &|column| grid.cell(column, top, height).expanded(3.0));
-    for (column, (index, heading)) in grid.columns.iter().enumerate() {
-        let id = format!("{}/{}", header.id, heading.id);
-        let context = format!("{name}, {}", self::name(heading));
-        let mut tile = row.tiles[*index].clone();
-        // The timer of one node says nothing about the others in a merged row.
-        tile.remaining.take_if(|_| header.node != row.header.node);
-        canvas.tile(&id, &context, grid.cell(column, top, height), &tile);
+    let margin = (band.height() / 14.0).min(4.5);
+    let outlines = draw_set(canvas, &members, tone, &|it| grid.cell(it, band).expanded(margin));
+    let Some(first) = outlines.first() else { return };
+    let id = format!("{}/set", row.header.id);
+    let description = format!("{} ({})", row.set_name, row.set.join(", "));
+    if shows_set_name(canvas, row) {
+        let x = first.left + 16.0 + canvas.measure(LABEL, &row.set_name) / 2.0;
+        canvas.label(LABEL.toned(tone), Point::new(x, first.top - 12.0), &row.set_name);
+        canvas.description.push(plain(&description));
     }
-    if grid.columns.is_empty() {
-        let bounds = area(grid.left, top, canvas.width - grid.left, height);
-        canvas.rect("fig-box is-absent", bounds, 7.0);
-        canvas.text(
-            Pen::NOTE,
-            bounds.center(),
-            bounds.width(),
-            &tr!(canvas.run, "empty", "暂无内容"),
-        );
-    }
-    canvas.y += height + 6.0;
-    if let Some(caption) = &row.caption {
-        let pen = Pen::bold(12.0).toned(tone).start();
-        let width = canvas.width - grid.left - 4.0;
-        canvas.element(&format!("{}/outcome", header.id), caption.text.clone(), |canvas| {
-            for line in canvas.wrap(pen, &caption.text, width) {
-                canvas.text(pen, Point::new(grid.left + 4.0, canvas.y + 11.0), width, line);
-                canvas.y += 17.0;
-            }
-        });
-        canvas.y += 14.0;
+    for outline in outlines {
+        canvas.name(&id, outline, Outline::Box, &description);
     }
 }
 
-fn draw_row_header(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, y: f64) {
-    let mut x = grid.gutter;
-    if let Some(node) = header.node {
-        canvas.node(node, Point::new(x + RADIUS, y), RADIUS);
-        x += NODE_WIDTH;
+fn draw_column_set(
+    canvas: &mut Canvas<'_>,
+    grid: &Grid,
+    set: &ColumnSet,
+    (lines, bands): (&[Line], &[Area]),
+    label_y: f64,
+) {
+    let Some(column) = grid.position(&set.column) else { return };
+    let tone = tone_of(set.label.look);
+    let members: Vec<_> =
+        (0..lines.len()).filter(|it| set.rows.contains(&lines[*it].1.id)).collect();
+    let description = format!("{} ({})", full_text(&set.label), set.rows.join(", "));
+    for outline in
+        draw_set(canvas, &members, tone, &|it| grid.cell(column, bands[it]).expanded(3.0))
+    {
+        canvas.name(&format!("column/{}/set", set.column), outline, Outline::Box, &description);
     }
-    let offset = if header.text.is_empty() || header.note.is_empty() { 0.0 } else { 8.5 };
-    canvas.text(HEADING.start(), Point::new(x, y - offset), grid.left - x - 2.0, &header.text);
-    canvas.text(Pen::NOTE.start(), Point::new(x, y + offset), grid.left - x - 2.0, &header.note);
+    let x = grid.edges[column].midpoint(grid.edges[column + 1]);
+    canvas.label(LABEL.toned(tone), Point::new(x, label_y + 2.0), &set.label.text);
+    canvas.description.push(plain(&description));
 }
 
-/// Outlines each run of adjacent members, and joins the outlines with a line below them.
+/// Outlines each run of adjacent members, and joins the outlines with a line. Returns the outlines.
 pub(super) fn draw_set(
     canvas: &mut Canvas<'_>,
     members: &[usize],
     tone: Tone,
     bounds: &dyn Fn(usize) -> Area,
-) {
+) -> Vec<Area> {
     let tone = class::tone(tone);
-    let mut previous_right = None;
-    for adjacent in members.chunk_by(|one, other| one + 1 == *other) {
-        let outline =
-            Area { right: bounds(adjacent[adjacent.len() - 1]).right, ..bounds(adjacent[0]) };
-        canvas.rect(&format!("fig-set {tone}"), outline, (outline.height() / 6.0).max(10.0));
-        if let Some(left) = previous_right.replace(outline.right) {
-            let [from, to] =
-                [left - 18.0, outline.left + 18.0].map(|x| Point::new(x, outline.bottom));
-            canvas.line(&format!("fig-stroke is-thick {tone}"), from, to);
-        }
+    let runs = members.chunk_by(|one, other| one + 1 == *other);
+    let outlines: Vec<_> =
+        runs.map(|it| enclosing(bounds(it[0]), bounds(it[it.len() - 1]))).collect();
+    for outline in &outlines {
+        canvas.rect(&format!("fig-set {tone}"), *outline, 10.0);
     }
+    for (one, other) in outlines.iter().zip(outlines.iter().skip(1)) {
+        let [from, to] = if other.left > one.left {
+            [one.right - 10.0, other.left + 10.0].map(|x| Point::new(x, one.bottom))
+        } else {
+            [one.bottom - 10.0, other.top + 10.0].map(|y| Point::new(one.right, y))
+        };
+        canvas.line(&format!("fig-stroke is-thick {tone}"), from, to);
+    }
+    outlines
 }
 
-fn draw_message(canvas: &mut Canvas<'_>, gutter: f64, nodes: &[(NodeId, f64)], arrow: &Arrow) {
-    let y_of = |node| nodes.iter().find(|it| it.0 == node).map(|it| it.1);
-    let Some((from, to)) = y_of(arrow.transit.from).zip(y_of(arrow.transit.to)) else { return };
-    let x = gutter / 2.0 - 8.0;
+fn draw_message(canvas: &mut Canvas<'_>, gutter: f64, arrow: &Arrow, from: f64, to: f64) {
+    let x = gutter / 2.0 - 7.0;
     let corners = [(gutter - 2.0, from), (x, from), (x, to), (gutter - 2.0, to)]
         .map(|(x, y)| Point::new(x, y));
     canvas.path(&format!("fig-stroke is-faint {}", class::tone(arrow.tone)), &polyline(&corners));
     canvas.arrowhead(arrow.tone, corners[2], corners[3]);
-    canvas.pill(arrow, corners[1].lerp(corners[2], canvas.progress(&arrow.transit)), gutter);
+    let y = from + (to - from) * canvas.progress(&arrow.transit);
+    // Messages that were sent together line up along their path.
+    let places = [0.0, 1.0, -1.0, 2.0, -2.0].map(|shift| {
+        Point::new(x, (y + shift * (PILL_HEIGHT + 7.0)).clamp(from.min(to), from.max(to)))
+    });
+    canvas.pill(arrow, &places, gutter + 2.0);
 }
 
-fn explain_symbols(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row]) {
+/// Explains the symbols, and says what was omitted.
+fn draw_remarks(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row], omitted_rows: usize) {
     const SYMBOLS_MAX: usize = 8;
-    let width = grid.cell(0, 0.0, 0.0).width();
-    let tiles = rows.iter().flat_map(|row| grid.columns.iter().map(|it| &row.tiles[it.0]));
     let mut entries = Vec::new();
-    for tile in tiles.filter(|tile| tile.look != Look::Bare && canvas.uses_symbol(tile, width)) {
-        let entry = format!("{} = {}", tile.symbol, tile.text);
-        if entries.len() < SYMBOLS_MAX && !entries.contains(&entry) {
-            entries.push(entry);
+    for (column, (index, _)) in grid.columns.iter().enumerate() {
+        let bounds = grid.cell(column, Area::default());
+        let tiles = rows.iter().map(|row| &row.tiles[*index]);
+        for tile in tiles.filter(|it| it.look != Look::Bare && canvas.uses_symbol(it, bounds)) {
+            let entry = plain(&format!("{} = {}", tile.symbol, tile.text));
+            if entries.len() < SYMBOLS_MAX && !entries.contains(&entry) {
+                entries.push(entry);
+            }
         }
+    }
+    if let count @ 1.. = omitted_rows {
+        entries.push(tr!(canvas.run, "Rows not shown: {count}", "另有 {count} 行未显示"));
+    }
+    if let count @ 1.. = grid.omitted_columns {
+        entries.push(tr!(canvas.run, "Columns not shown: {count}", "另有 {count} 列未显示"));
     }
     if !entries.is_empty() {
         canvas.remark(entries.join(" · "));

@@ -1,15 +1,18 @@
-//! Decides which rows and columns of a matrix to show.
+//! Decides which rows and columns of a matrix to show, and how wide they are.
+
+use std::cmp::Reverse;
 
 use quorate_core::diagrams::{Header, Look, Matrix, Row, Tile};
 use quorate_core::{Status, tr};
 
-use super::canvas::{Canvas, Pen};
+use super::canvas::Canvas;
+use super::text::Pen;
 
 /// Up to this many nodes, every node has its own row or column.
 const UNMERGED_MAX: usize = 10;
 const ROWS_MAX: usize = 12;
 const SYMBOL_COLUMN_WIDTH: f64 = 26.0;
-const COLUMN_WIDTH_MAX: f64 = 220.0;
+pub(super) const HEADING: Pen = Pen::bold(13.0);
 
 /// A visible row or column: its index in the matrix, and its header.
 pub(super) type Line = (usize, Header);
@@ -21,17 +24,87 @@ pub(super) struct Visible {
 }
 
 /// The parts of a tile that must be equal for a merge. Timers never are.
-fn content(tile: &Tile) -> (Look, &str, &str) {
-    (tile.look, &tile.text, &tile.note)
+fn content(tile: &Tile) -> (Look, &str, &str, &str) {
+    (tile.look, &tile.text, &tile.note, &tile.former)
+}
+
+/// True for a row that is a single line of text.
+pub(super) fn is_slim(row: &Row) -> bool {
+    row.header.node.is_none()
+        && row.header.text.is_empty()
+        && row.tiles.iter().all(|it| it.look == Look::Bare)
+}
+
+pub(super) fn header_width(canvas: &Canvas<'_>, header: &Header, radius: f64) -> f64 {
+    let disc = if header.node.is_some() { 2.0 * radius + 7.0 } else { 0.0 };
+    disc + canvas.measure_block(HEADING, &header.text, &header.note) + 6.0
+}
+
+/// The width of the column of captions, which is 0 if there are none.
+pub(super) fn caption_width(canvas: &Canvas<'_>, matrix: &Matrix) -> f64 {
+    let heading = canvas.measure(Pen::NOTE, &matrix.caption_heading);
+    let captions = matrix.rows.iter().filter_map(|row| row.caption.as_ref());
+    let widths = captions.map(|it| canvas.measure_block(HEADING, &it.text, &it.note));
+    widths.map(|it| it.max(heading) + 12.0).fold(0.0, f64::max).min(150.0)
+}
+
+/// The width and height at which the matrix is comfortable to read.
+pub(super) fn demand(canvas: &Canvas<'_>, matrix: &Matrix) -> (f64, f64) {
+    let rows: Vec<_> = matrix.rows.iter().take(UNMERGED_MAX).collect();
+    let headers = rows.iter().map(|it| header_width(canvas, &it.header, 15.0)).fold(0.0, f64::max);
+    let columns = matrix.columns.iter().enumerate().rev().take(8);
+    let columns = columns.map(|(index, header)| widths(canvas, matrix, &rows, index, header));
+    let columns: f64 = columns.map(|(min, full)| min.max(full.min(135.0))).sum();
+    let has_pill = matrix.arrows.iter().flatten().any(|it| canvas.is_arrow_marked(it));
+    let heights = rows.iter().map(|row| match is_slim(row) {
+        true => 20.0,
+        false => 42.0 + 20.0 * f64::from(!row.set_name.is_empty()),
+    });
+    let width = headers + columns + caption_width(canvas, matrix) + 110.0 * f64::from(has_pill);
+    (width + 14.0, heights.sum::<f64>() + 34.0 + 22.0 * f64::from(!matrix.column_sets.is_empty()))
 }
 
 pub(super) fn rows(canvas: &Canvas<'_>, matrix: &Matrix) -> Visible {
     let headers: Vec<_> = matrix.rows.iter().map(|row| &row.header).collect();
     let tiles = |index: usize| matrix.rows[index].tiles.iter().map(content);
-    let groups = merge(canvas, &headers, &|one, other| {
-        headers[one].note == headers[other].note && tiles(one).eq(tiles(other))
+    let mut groups = merge(canvas, &headers, &|one, other| {
+        headers[one].note == headers[other].note
+            && matrix.rows[one].caption == matrix.rows[other].caption
+            && tiles(one).eq(tiles(other))
     });
-    limit(canvas, &headers, groups, ROWS_MAX)
+    let is_kept = |index: usize| canvas.is_named(0, &headers[index].id);
+    prioritize(canvas, &headers, &mut groups, &is_kept);
+    let fitting = (canvas.share(50.0, 1, [0.0, f64::MAX, f64::MAX]) / 26.0) as usize;
+    let count = if headers.len() > UNMERGED_MAX { fitting.clamp(4, ROWS_MAX) } else { ROWS_MAX };
+    limit(canvas, &headers, groups, count, &is_kept)
+}
+
+/// The smallest useful width of a column, and the width that shows everything.
+fn widths(
+    canvas: &Canvas<'_>,
+    matrix: &Matrix,
+    rows: &[&Row],
+    index: usize,
+    header: &Header,
+) -> (f64, f64) {
+    let small = |text: &str| canvas.measure(Pen::NOTE, text) + 11.0;
+    let mut min = if header.node.is_some() { 0.0 } else { small(&header.text) - 6.0 };
+    let mut full = canvas.measure_block(HEADING, &header.text, &header.note) + 8.0;
+    let mut former: f64 = 0.0;
+    for tile in rows.iter().map(|row| &row.tiles[index]).filter(|tile| !tile.spans) {
+        min = min.max(match (matrix.is_sequence, tile.symbol.as_str()) {
+            (true, _) => small(&tile.text).max(small(&tile.note).min(80.0)),
+            (false, "") => small(&tile.text).min(80.0),
+            (false, symbol) => small(symbol),
+        });
+        full = full.max(canvas.measure_block(HEADING, &tile.text, &tile.note) + 16.0);
+        if !tile.former.is_empty() {
+            former = former.max(small(&tile.former) + 12.0);
+        }
+    }
+    // One long text is cut off rather than allowed to displace the other columns.
+    let min = min.clamp(SYMBOL_COLUMN_WIDTH, 110.0) + former.min(70.0);
+    (min, (full + former).min(280.0).max(min))
 }
 
 /// Returns the columns that fit in `width`, and the width of each.
@@ -40,40 +113,53 @@ pub(super) fn columns(
     matrix: &Matrix,
     rows: &[&Row],
     width: f64,
-) -> (Visible, f64) {
+) -> (Visible, Vec<f64>) {
     let headers: Vec<_> = matrix.columns.iter().collect();
     let mut groups = merge(canvas, &headers, &|one, other| {
         rows.iter().all(|it| content(&it.tiles[one]) == content(&it.tiles[other]))
     });
-    let text_width = |text: &str| canvas.measure(Pen::NOTE, text) + 12.0;
-    let tile_width = |tile: &Tile| match (matrix.is_sequence, tile.symbol.as_str()) {
-        (true, _) => text_width(&tile.text).max(text_width(&tile.note)),
-        (false, "") => text_width(&tile.text),
-        (false, symbol) => text_width(symbol),
-    };
-    let widths = groups.iter().map(|group| {
-        let header = header(canvas, &headers, group);
-        let name = if header.node.is_some() {
-            0.0
-        } else {
-            text_width(&header.text).max(text_width(&header.note))
-        };
-        rows.iter().map(|row| tile_width(&row.tiles[group[0]])).fold(name, f64::max)
-    });
-    // One long text is cut off rather than allowed to displace the other columns.
-    let needed = widths.fold(SYMBOL_COLUMN_WIDTH, f64::max).min(110.0);
-    let keeps_all = headers.len() <= UNMERGED_MAX && headers.iter().all(|it| it.node.is_some());
-    let count = if keeps_all { UNMERGED_MAX } else { ((width / needed) as usize).max(3) };
-    let skipped = if matrix.is_sequence { groups.len().saturating_sub(count) } else { 0 };
     // Keep the evidence of a violation in view.
     let conflict =
-        groups.iter().position(|group| rows.iter().any(|row| row.tiles[group[0]].is_conflicting));
+        (0..headers.len()).find(|it| rows.iter().any(|row| row.tiles[*it].is_conflicting));
     let conflict = conflict.filter(|_| !canvas.run.record.violators.is_empty());
-    groups.drain(..conflict.map_or(skipped, |first| first.min(skipped)));
-    let visible = limit(canvas, &headers, groups, count);
-    let max = if matrix.is_sequence { 150.0 } else { COLUMN_WIDTH_MAX };
-    let column_width = (width / visible.lines.len().max(1) as f64).min(max);
-    (visible, column_width)
+    let divided = matrix.divider.as_ref().filter(|_| canvas.is_marked("divider")).map(|it| &it.0);
+    let is_kept = |index: usize| {
+        let id = &headers[index].id;
+        conflict == Some(index) || divided == Some(id) || canvas.is_named(1, id)
+    };
+    if matrix.is_sequence {
+        let anchor = (0..headers.len()).rfind(|it| is_kept(*it)).unwrap_or(headers.len());
+        groups.sort_by_key(|group| group[0].abs_diff(anchor));
+    }
+    prioritize(canvas, &headers, &mut groups, &is_kept);
+    let mut used = 0.0;
+    let fitting = groups.iter().take_while(|group| {
+        used += widths(canvas, matrix, rows, group[0], &header(canvas, &headers, group)).0;
+        used <= width
+    });
+    let keeps_all = headers.len() <= UNMERGED_MAX && headers.iter().all(|it| it.node.is_some());
+    let count = fitting.count().max(if matrix.is_sequence { 2 } else { 3 });
+    let visible =
+        limit(canvas, &headers, groups, if keeps_all { UNMERGED_MAX } else { count }, &is_kept);
+    let needs: Vec<_> =
+        visible.lines.iter().map(|it| widths(canvas, matrix, rows, it.0, &it.1)).collect();
+    (visible, distribute(&needs, width, if matrix.is_sequence { 150.0 } else { 260.0 }))
+}
+
+/// Makes the columns as equal as their smallest and full widths allow.
+fn distribute(needs: &[(f64, f64)], width: f64, max: f64) -> Vec<f64> {
+    let is_roomy = needs.iter().map(|it| it.1).sum::<f64>() <= width;
+    let at = |level: f64| {
+        needs.iter().map(
+            move |&(min, full)| if is_roomy { level.max(full) } else { level.clamp(min, full) },
+        )
+    };
+    let mut level = max;
+    while level > 0.0 && at(level).sum::<f64>() > width {
+        level -= 1.0;
+    }
+    let scale = (width / at(level).sum::<f64>()).min(1.0);
+    at(level).map(|it| it * scale).collect()
 }
 
 /// In a large cluster, groups the nodes that have the same status and content.
@@ -82,13 +168,18 @@ fn merge(
     headers: &[&Header],
     is_same: &dyn Fn(usize, usize) -> bool,
 ) -> Vec<Vec<usize>> {
+    if headers.len() <= UNMERGED_MAX {
+        return (0..headers.len()).map(|index| vec![index]).collect();
+    }
     let status = |index: usize| {
-        let node = headers[index].node.filter(|node| !canvas.is_prominent(*node))?;
+        let node = headers[index].node.filter(|node| {
+            !canvas.is_prominent(*node) && !canvas.is_named(0, &headers[index].id)
+        })?;
         Some(canvas.run.state.processes.get(node.index())?.status)
     };
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for index in 0..headers.len() {
-        let may_merge = headers.len() > UNMERGED_MAX && status(index).is_some();
+        let may_merge = status(index).is_some();
         match groups
             .iter_mut()
             .find(|it| may_merge && status(it[0]) == status(index) && is_same(it[0], index))
@@ -100,16 +191,28 @@ fn merge(
     groups
 }
 
+/// Moves the groups that matter most to the front.
+fn prioritize(
+    canvas: &Canvas<'_>,
+    headers: &[&Header],
+    groups: &mut [Vec<usize>],
+    is_kept: &dyn Fn(usize) -> bool,
+) {
+    let is_prominent = |index: usize| headers[index].node.is_some_and(|it| canvas.is_prominent(it));
+    let process = |index: usize| canvas.run.state.processes.get(headers[index].node?.index());
+    let is_up = |index| process(index).is_none_or(|it| it.status == Status::Up);
+    groups
+        .sort_by_key(|it| (!is_kept(it[0]), !is_prominent(it[0]), is_up(it[0]), Reverse(it.len())));
+}
+
 fn limit(
     canvas: &Canvas<'_>,
     headers: &[&Header],
     mut groups: Vec<Vec<usize>>,
     count: usize,
+    is_kept: &dyn Fn(usize) -> bool,
 ) -> Visible {
-    let is_prominent = |index: usize| headers[index].node.is_some_and(|it| canvas.is_prominent(it));
-    let process = |index: usize| canvas.run.state.processes.get(headers[index].node?.index());
-    let is_up = |index| process(index).is_none_or(|it| it.status == Status::Up);
-    groups.sort_by_key(|it| (!is_prominent(it[0]), is_up(it[0]), std::cmp::Reverse(it.len())));
+    let count = count.max(groups.iter().filter(|it| is_kept(it[0])).count());
     let omitted = groups.iter().skip(count).map(Vec::len).sum();
     groups.truncate(count);
     groups.sort_by_key(|group| (group.len() > 1, group[0]));

@@ -1,45 +1,61 @@
-//! Draws stages as a row of chevrons, which wraps in a narrow panel.
+//! Draws stages as a row of chevrons, which wraps in a narrow panel, or as a column of boxes.
 
-use quorate_core::diagrams::{Progress, Stage, names};
-use quorate_core::tr;
+use quorate_core::diagrams::{Milestone, Progress, Stage, names};
+use quorate_core::{NodeId, Tone, tr};
 
-use super::canvas::{Canvas, Pen, area};
-use super::elements::polyline;
+use super::canvas::{Canvas, area};
+use super::elements::{box_class, full_text, narrowed, polyline};
+use super::text::Pen;
 use crate::{Area, Point};
 
 const TIP: f64 = 9.0;
-const HEIGHT: f64 = 44.0;
+pub(super) const HEIGHT: f64 = 46.0;
 const NAME: Pen = Pen::bold(13.0).start();
-/// The width of a chevron that its name cannot use.
-const MARGINS: f64 = 36.0;
+/// The width of a chevron that its text cannot use.
+const MARGINS: f64 = 34.0;
 
-pub(super) fn draw(canvas: &mut Canvas<'_>, stages: &[Stage]) {
-    let natural = |stage: &Stage| {
-        canvas
-            .measure(Pen::bold(12.0), &stage.name)
-            .max(canvas.measure(Pen::NOTE, &stage.note) - 14.0)
-            + MARGINS
+fn stage_width(canvas: &Canvas<'_>, stage: &Stage) -> f64 {
+    let note = canvas.measure(Pen::NOTE, &stage.note);
+    canvas.measure(Pen::bold(12.0), &stage.name).max(0.6 * note) + MARGINS
+}
+
+/// The width that one row of stages needs.
+pub(super) fn width(canvas: &Canvas<'_>, stages: &[Stage]) -> f64 {
+    stages.iter().map(|it| stage_width(canvas, it)).sum::<f64>() + 16.0
+}
+
+fn member_names(canvas: &Canvas<'_>, members: &[NodeId]) -> String {
+    match members.len() {
+        0..=8 => names(members),
+        count => tr!(canvas.run, "{count} nodes", "{count} 个节点"),
+    }
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>, stages: &[Stage], start: f64) {
+    let available = canvas.width - start - TIP + 3.0;
+    let fits = 0.92 * (width(canvas, stages) - 16.0) <= available;
+    let is_plain = |it: &Stage| {
+        it.members.is_empty()
+            && (it.note.is_empty() || canvas.is_compact && !canvas.is_marked(it.id))
     };
-    let widths: Vec<f64> = stages.iter().map(natural).collect();
-    let fits = widths.iter().sum::<f64>() <= canvas.width;
-    let per_row = if fits { stages.len().max(1) } else { 2 };
-    for (row, widths) in stages.chunks(per_row).zip(widths.chunks(per_row)) {
-        let available = canvas.width - TIP + 3.0;
-        let mut left = 0.0;
-        for (stage, width) in row.iter().zip(widths) {
-            let width = available * if fits { width / widths.iter().sum::<f64>() } else { 0.5 };
-            draw_stage(canvas, stage, area(left, canvas.y, width - 3.0, HEIGHT));
+    let height = if start == 0.0 && stages.iter().all(is_plain) { 28.0 } else { HEIGHT };
+    for row in stages.chunks(if fits { stages.len().max(1) } else { 2 }) {
+        let total = width(canvas, row) - 16.0;
+        let mut left = start;
+        for stage in row {
+            let width = available * if fits { stage_width(canvas, stage) / total } else { 0.5 };
+            let notch = if left > start { TIP } else { 0.0 };
+            draw_stage(canvas, stage, area(left, canvas.y, width - 3.0, height), notch);
             left += width;
         }
-        canvas.y += HEIGHT + 4.0;
+        canvas.y += height + 4.0;
     }
     canvas.y -= 4.0;
 }
 
-fn draw_stage(canvas: &mut Canvas<'_>, stage: &Stage, bounds: Area) {
+fn draw_stage(canvas: &mut Canvas<'_>, stage: &Stage, bounds: Area, notch: f64) {
     let Area { left, top, right, bottom } = bounds;
     let y = bounds.center().y;
-    let notch = if left > 0.0 { TIP } else { 0.0 };
     let corners = [
         (left, top),
         (right, top),
@@ -48,32 +64,71 @@ fn draw_stage(canvas: &mut Canvas<'_>, stage: &Stage, bounds: Area) {
         (left, bottom),
         (left + notch, y),
     ];
-    let note = Pen::NOTE.start();
-    let (class, name, note, status) = match stage.progress {
-        Progress::Done => ("fig-box is-plain", NAME, note, tr!(canvas.run, "done", "已完成")),
-        Progress::Current => (
-            "fig-fill tone-lead",
-            NAME.inverse(),
-            note.inverse(),
-            tr!(canvas.run, "current", "进行中"),
-        ),
-        Progress::Ahead => {
-            ("fig-box is-absent", NAME.dim(), note, tr!(canvas.run, "not reached", "未开始"))
-        }
+    let run = canvas.run;
+    let (class, pen, status) = match stage.progress {
+        Progress::Done => ("fig-box is-plain", NAME, tr!(run, "done", "已完成")),
+        Progress::Current => ("fig-fill tone-lead", NAME.inverse(), tr!(run, "current", "进行中")),
+        Progress::Ahead => ("fig-box is-absent", NAME.dim(), tr!(run, "not reached", "未开始")),
     };
-    let detail = match stage.members.len() {
-        0 => stage.note.clone(),
-        1..=8 => names(&stage.members),
-        count => tr!(canvas.run, "{count} nodes", "{count} 个节点"),
+    let detail = if stage.members.is_empty() {
+        stage.note.clone()
+    } else {
+        member_names(canvas, &stage.members)
     };
-    canvas.element(stage.id, format!("{} ({status}): {detail}", stage.name), |canvas| {
+    let description = format!("{} ({status}): {detail}", stage.name);
+    canvas.element(stage.id, Area { right: right + TIP - 2.0, ..bounds }, &description, |canvas| {
         canvas.path(class, &(polyline(&corners.map(|(x, y)| Point::new(x, y))) + "Z"));
-        let mut x = left + 14.0;
-        canvas.text(note, Point::new(x, y + 9.0), right - x, &detail);
+        let mut inner = Area { left: left + 14.0, ..bounds };
         if stage.progress == Progress::Done {
-            canvas.check_mark(Point::new(x + 5.0, y - 9.0));
-            x += 15.0;
+            canvas.check_mark(Point::new(inner.left + 4.0, y));
+            inner.left += 14.0;
         }
-        canvas.text(name, Point::new(x, y - 9.0), right - x, &stage.name);
+        canvas.block(pen, inner, &stage.name, &detail);
     });
+}
+
+/// Draws the latest milestones, and any highlighted ones, between `left` and the right edge.
+pub(super) fn draw_vertical(canvas: &mut Canvas<'_>, milestones: &[Milestone], left: f64) {
+    const GAP: f64 = 14.0;
+    let fitting = (canvas.share(8.0, 1, [96.0, 300.0, 480.0]) / 48.0) as usize;
+    let mut shown: Vec<_> = milestones.iter().collect();
+    while shown.len() > fitting
+        && let Some(index) = shown.iter().position(|it| !canvas.is_marked(&it.id))
+    {
+        shown.remove(index);
+    }
+    let width = canvas.width - left;
+    if let count @ 1.. = milestones.len() - shown.len() {
+        let text = tr!(canvas.run, "Rows not shown: {count}", "另有 {count} 行未显示");
+        canvas.text(Pen::NOTE.start(), Point::new(left, canvas.y + 8.0), width, &text);
+        canvas.y += 22.0;
+    }
+    let large = shown.iter().filter(|it| !it.members.is_empty()).count();
+    let pitch = canvas.share(48.0 * (shown.len() - large) as f64 - GAP, large, [48.0, 84.0, 98.0]);
+    for (index, Milestone { id, tile, members }) in shown.into_iter().enumerate() {
+        if index > 0 {
+            let x = left + width / 2.0;
+            canvas.arrowhead(Tone::Down, Point::new(x, canvas.y), Point::new(x, canvas.y + 12.0));
+            canvas.y += GAP;
+        }
+        let bounds =
+            area(left, canvas.y, width, if members.is_empty() { 48.0 } else { pitch } - GAP);
+        let list = member_names(canvas, members);
+        canvas.element(id, bounds, &format!("{}: {list}", full_text(tile)), |canvas| {
+            canvas.rect(&box_class(tile.look), bounds, 8.0);
+            let mut inner = narrowed(bounds, 11.0);
+            let mut note = tile.note.clone();
+            if bounds.height() >= 62.0 && 27.0 * members.len() as f64 <= inner.width() {
+                inner.bottom -= 28.0;
+                for (index, member) in members.iter().enumerate() {
+                    let x = inner.left + 11.0 + 27.0 * index as f64;
+                    canvas.node(*member, Point::new(x, inner.bottom + 11.0), 11.5);
+                }
+            } else if !members.is_empty() {
+                note = if note.is_empty() { list.clone() } else { format!("{list} · {note}") };
+            }
+            canvas.block(NAME, inner, &tile.text, &note);
+        });
+        canvas.y = bounds.bottom;
+    }
 }

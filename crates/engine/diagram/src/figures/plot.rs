@@ -1,118 +1,279 @@
-//! Draws a chart with a threshold, events and status bands. [`crate::Plot`] lays out the chart.
+//! Annotates a chart with a threshold, bars, markers, events and status bands. [`crate::Plot`]
+//! lays out the chart and draws its grid and curves.
 
-use quorate_core::diagrams::Plot;
+use quorate_core::diagrams::{Bar, Marker, Plot};
 use quorate_core::text::format_decimal;
 use quorate_core::time::SECOND;
-use quorate_core::{Axis, Tick, Tone, tr};
+use quorate_core::{Axis, Chart, Tick, Tone, tr};
 
-use super::canvas::{Canvas, Pen, area};
+use super::canvas::{Canvas, area};
+use super::elements::{disc, full_text, tone_of};
 use super::lanes::{draw_span, label_span};
-use crate::{Area, Coordinate, PlotOptions, Point, Shape, Size, class};
+use super::text::Pen;
+use crate::marks::enclosing;
+use crate::{Area, Coordinate, Outline, PlotOptions, Point, Shape, Size, class};
 
-/// The shift that removes the part of the chart's left margin that is meant for an axis name.
-const SHIFT: f64 = -28.0;
+const LABEL: Pen = Pen::bold(12.0);
+const AXIS_HEIGHT: f64 = 38.0;
 
-fn fraction(axis: &Axis, value: f64) -> f64 {
-    let (min, max) = axis.bounds.unwrap_or((0.0, 1.0));
-    ((value - min) / (max - min)).clamp(0.0, 1.0)
+/// Maps the chart's values to positions.
+struct Frame<'a> {
+    chart: &'a Chart,
+    bounds: Area,
+}
+
+impl Frame<'_> {
+    fn point(&self, x: f64, y: f64) -> Point {
+        let fraction = |axis: &Axis, value: f64| {
+            let (min, max) = axis.bounds.unwrap_or((0.0, 1.0));
+            ((value - min) / (max - min).max(f64::EPSILON)).clamp(0.0, 1.0)
+        };
+        Point::new(
+            self.bounds.left + self.bounds.width() * fraction(&self.chart.x_axis, x),
+            self.bounds.bottom - self.bounds.height() * fraction(&self.chart.y_axis, y),
+        )
+    }
+
+    fn x(&self, tick: Tick) -> f64 {
+        self.point(tick as f64 / SECOND as f64, 0.0).x
+    }
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, plot: &Plot) {
-    let size = Size::new(canvas.width - SHIFT + 16.0, (canvas.width * 0.4).clamp(160.0, 280.0));
-    let options = PlotOptions { size, language: canvas.options.language, is_compact: true };
-    let layout = crate::Plot::new(&plot.chart, options);
-    let left = layout.plot_origin.x + SHIFT;
-    let width = layout.plot_size.width;
-    let x_of =
-        |tick: Tick| left + width * fraction(&plot.chart.x_axis, tick as f64 / SECOND as f64);
+    let chart = &plot.chart;
+    let language = canvas.run.language;
+    let has_margin = canvas.width >= 560.0 && !plot.bands.is_empty();
+    let left = if has_margin { 124.0 } else { 40.0 };
+    let band_pitch = if has_margin { 38.0 } else { 42.0 };
+    let names: Vec<_> = chart.series.iter().map(|it| it.name.render(language)).collect();
+    let classes = chart.series.iter().map(|it| format!("fig-series {}", class::group(it.group)));
+    let legend: Vec<_> =
+        classes.zip(names.iter().map(String::as_str)).filter(|_| names.len() > 1).collect();
+    let top = canvas.y;
+    canvas.y += if plot.events.is_some() { 58.0 } else { 26.0 };
+    let below = AXIS_HEIGHT
+        + band_pitch * plot.bands.len() as f64
+        + canvas.height_of(&|it| it.swatches(&legend, 0.1));
+    let min = if canvas.is_compact { 50.0 } else { 90.0 };
+    let height = canvas.share(below, 1, [min, (canvas.width * 0.35).clamp(130.0, 250.0), 520.0]);
+    let bounds = area(left, canvas.y, canvas.width - left - 8.0, height);
+    let frame = Frame { chart, bounds };
+    let layout = crate::Plot::within(chart, PlotOptions { language, ..Default::default() }, bounds);
+    canvas.shapes.push(layout.grid_shape("fig-rule"));
     if let Some((name, ticks)) = &plot.events {
-        canvas.element("events", format!("{name}: {}", ticks.len()), |canvas| {
-            canvas.paragraph(Pen::NOTE.start(), name);
-            let y = canvas.y + 7.0;
-            canvas.line("fig-rule", Point::new(left, y), Point::new(left + width, y));
-            let dots = ticks.iter().map(|tick| {
-                Shape::circle("fig-fill tone-beat", 3.5).at(Point::new(x_of(*tick), y))
-            });
+        let row = area(left - 4.0, top + 16.0, bounds.width() + 8.0, 14.0);
+        canvas.element("events", row, &format!("{name}: {}", ticks.len()), |canvas| {
+            let label = if has_margin {
+                area(0.0, top + 2.0, left - 12.0, 32.0)
+            } else {
+                area(0.0, top - 2.0, canvas.width, 15.0)
+            };
+            canvas.block(LABEL.start(), label, name, "");
+            canvas.rule(left, bounds.right, row.center().y);
+            let dot = Shape::circle("fig-fill tone-beat", 3.5);
+            let dots =
+                ticks.iter().map(|it| dot.clone().at(Point::new(frame.x(*it), row.center().y)));
             canvas.shapes.extend(dots);
         });
-        canvas.y += 18.0;
     }
-    canvas.paragraph(Pen::NOTE.start(), &layout.y_axis.name);
-    let frame = area(left, canvas.y + layout.plot_origin.y, width, layout.plot_size.height);
-    draw_chart(canvas, plot, &layout, frame);
+    draw_axes(canvas, plot, &layout, bounds);
+    for bar in &plot.bars {
+        draw_bar(canvas, &frame, bar);
+    }
+    for index in 0..chart.series.len() {
+        draw_series(canvas, &frame, &layout, index, index == 0 && plot.bars.is_empty());
+    }
+    canvas.y = bounds.bottom + AXIS_HEIGHT;
+    draw_bands(canvas, plot, &frame, has_margin, band_pitch);
+    canvas.swatches(&legend, 0.1);
     if let Some((value, name)) = &plot.threshold {
-        let y = frame.bottom - frame.height() * fraction(&plot.chart.y_axis, *value);
-        canvas.element("threshold", name.clone(), |canvas| {
-            canvas.line(
-                "fig-stroke is-dashed tone-refuse",
-                Point::new(left, y),
-                Point::new(frame.right, y),
-            );
-            canvas.text(
-                Pen::bold(12.0).toned(Tone::Rejection).start(),
-                Point::new(left + 6.0, y - 10.0),
-                width - 6.0,
-                name,
-            );
+        let y = frame.point(0.0, *value).y;
+        let width = canvas.measure(LABEL, name).min(bounds.width());
+        let label = area(
+            left + 4.0,
+            y + if y - bounds.top < 14.0 { 2.0 } else { -19.0 },
+            width + 8.0,
+            17.0,
+        );
+        canvas.element("threshold", label, name, |canvas| {
+            let [from, to] = [left, bounds.right].map(|x| Point::new(x, y));
+            canvas.line("fig-stroke is-dashed tone-refuse", from, to);
+            canvas.label(LABEL.toned(Tone::Rejection), label.center(), name);
         });
     }
-    for band in &plot.bands {
-        canvas.text(Pen::bold(12.0).start(), Point::new(left, canvas.y + 10.0), width, &band.name);
-        for span in &band.spans {
-            let bounds =
-                area(x_of(span.from), canvas.y + 20.0, x_of(span.to) - x_of(span.from), 22.0);
-            draw_span(canvas, &band.id, span, bounds);
-            label_span(canvas, span, bounds);
-        }
-        canvas.y += 46.0;
+    let (marked, others): (Vec<_>, Vec<_>) =
+        plot.markers.iter().partition(|it| canvas.is_marked(it.id));
+    for marker in marked.into_iter().chain(others) {
+        draw_marker(canvas, &frame, marker);
     }
-    if layout.legend.len() > 1 {
-        let entries = layout
-            .legend
-            .iter()
-            .map(|it| (format!("fig-series {}", class::group(it.group)), it.name.as_str()));
-        canvas.swatches(&entries.collect::<Vec<_>>(), 0.1);
+    for index in 0..chart.series.len() {
+        name_extremes(canvas, &frame, index);
     }
 }
 
-fn draw_chart(canvas: &mut Canvas<'_>, plot: &Plot, layout: &crate::Plot, frame: Area) {
-    let origin = Point::new(SHIFT, canvas.y);
-    canvas.shapes.push(Shape::path("fig-rule", &layout.grid).at(origin));
+fn draw_axes(canvas: &mut Canvas<'_>, plot: &Plot, layout: &crate::Plot, bounds: Area) {
+    let at = Point::new(bounds.left - 40.0, bounds.top - 16.0);
+    canvas.text(Pen::NOTE.start(), at, bounds.width(), &layout.y_axis.name);
+    let at = Point::new(bounds.right, bounds.bottom + 30.0);
+    canvas.text(Pen::NOTE.end(), at, bounds.width(), &layout.x_axis.name);
     for tick in &layout.y_axis.ticks {
-        canvas.label(Pen::NOTE, Point::new(frame.left - 16.0, origin.y + tick.at), &tick.label);
+        let x = bounds.left - 7.0 - canvas.measure(Pen::NOTE, &tick.label) / 2.0;
+        canvas.label(Pen::NOTE, Point::new(x, tick.at), &tick.label);
     }
-    for tick in &layout.x_axis.ticks {
-        canvas.label(Pen::NOTE, Point::new(origin.x + tick.at, frame.bottom + 15.0), &tick.label);
+    // Named bars are categories, whose positions mean nothing.
+    if plot.bars.iter().all(|it| it.label.is_empty()) {
+        for tick in &layout.x_axis.ticks {
+            canvas.label(Pen::NOTE, Point::new(tick.at, bounds.bottom + 15.0), &tick.label);
+        }
     }
-    canvas.text(
-        Pen::NOTE.end(),
-        Point::new(frame.right, frame.bottom + 31.0),
-        frame.width(),
-        &layout.x_axis.name,
-    );
-    for line in &layout.lines {
-        let series = &plot.chart.series[line.series];
-        let name = &layout.legend[line.series].name;
-        let last = format_decimal(series.points.last().map_or(0.0, |point| point.1), 1);
-        let max = format_decimal(series.points.iter().map(|point| point.1).fold(0.0, f64::max), 1);
-        let description = tr!(
-            canvas.run,
-            "{name}: highest point shown {max}, last point shown {last}",
-            "{name}：图中最高点 {max}，图中末点 {last}"
-        );
-        canvas.element(&format!("series-{}", line.series), description, |canvas| {
-            let tint = class::group(series.group);
-            if let (0, Some(first)) = (line.series, layout.points_of(0).first()) {
-                let outline = format!(
-                    "{}V{}H{}Z",
-                    line.path,
-                    Coordinate(frame.bottom - origin.y),
-                    Coordinate(first.at.x)
-                );
-                canvas.shapes.push(Shape::path(&format!("fig-area {tint}"), &outline).at(origin));
-            }
-            canvas.shapes.push(Shape::path(&format!("fig-series {tint}"), &line.path).at(origin));
+}
+
+fn draw_bands(
+    canvas: &mut Canvas<'_>,
+    plot: &Plot,
+    frame: &Frame<'_>,
+    has_margin: bool,
+    pitch: f64,
+) {
+    let left = frame.bounds.left;
+    let width = frame.bounds.width();
+    for band in &plot.bands {
+        let y = canvas.y;
+        let (label, row) = if has_margin {
+            (area(0.0, y + 5.0, left - 10.0, 32.0), area(left, y + 7.0, width, 28.0))
+        } else {
+            (area(left, y + 2.0, width, 15.0), area(left, y + 19.0, width, 22.0))
+        };
+        canvas.element(&band.id, enclosing(label, row), &band.name, |canvas| {
+            canvas.block(LABEL.start(), label, &band.name, "");
         });
+        let spans = band
+            .spans
+            .iter()
+            .map(|it| (it, Area { left: frame.x(it.from), right: frame.x(it.to), ..row }));
+        for (span, bounds) in spans.clone() {
+            draw_span(canvas, &band.id, span, bounds);
+        }
+        for (span, bounds) in spans {
+            label_span(canvas, &band.id, span, bounds);
+        }
+        canvas.y += pitch;
     }
-    canvas.y = frame.bottom + 38.0;
+}
+
+fn draw_bar(canvas: &mut Canvas<'_>, frame: &Frame<'_>, bar: &Bar) {
+    let corner = frame.point(bar.range.0, bar.count);
+    let right = frame.point(bar.range.1, 0.0).x - 1.0;
+    let bounds = Area { left: corner.x + 1.0, top: corner.y, right, ..frame.bounds };
+    let [from, to, count] = [bar.range.0, bar.range.1, bar.count].map(number);
+    let name = if bar.label.is_empty() { &format!("{from}–{to}") } else { &bar.label };
+    canvas.element(bar.id, bounds, &format!("{name}: {count}"), |canvas| {
+        canvas.rect(&format!("fig-bar {}", class::tone(bar.tone)), bounds, 2.0);
+        if !bar.label.is_empty() {
+            let at = |y| Point::new(bounds.center().x, y);
+            canvas.label(Pen::NOTE, at(bounds.bottom + 15.0), name);
+            let mut places = [bounds.top - 9.0, bounds.top + 10.0].into_iter();
+            places.any(|y| canvas.label(LABEL, at(y), &count));
+        }
+    });
+}
+
+fn number(value: f64) -> String {
+    format_decimal(
+        value,
+        if value.fract() == 0.0 {
+            0
+        } else if value < 1.0 {
+            2
+        } else {
+            1
+        },
+    )
+}
+
+fn draw_marker(canvas: &mut Canvas<'_>, frame: &Frame<'_>, Marker { id, x, y, tile }: &Marker) {
+    let tone = tone_of(tile.look);
+    let pen = LABEL.toned(tone);
+    let at = frame.point(*x, y.unwrap_or(f64::MAX));
+    let start = canvas.shapes.len();
+    if y.is_some() {
+        canvas.shapes.push(Shape::circle(&format!("fig-fill {}", class::tone(tone)), 4.5).at(at));
+        canvas.name(id, disc(at, 6.0), Outline::Round, &full_text(tile));
+    } else {
+        let end = Point::new(at.x, frame.bounds.bottom);
+        canvas.line(&format!("fig-stroke is-dashed {}", class::tone(tone)), at, end);
+        let bounds = enclosing(disc(at, 1.0), disc(end, 1.0));
+        canvas.name(id, bounds, Outline::Line(at, end), &full_text(tile));
+    }
+    let width = canvas.measure_block(pen, &tile.text, &tile.note).min(frame.bounds.width());
+    let size = Size::new(width + 4.0, if tile.note.is_empty() { 16.0 } else { 31.0 });
+    let side = width / 2.0 + if y.is_some() { 14.0 } else { 6.0 };
+    let above = (0.0, -size.height / 2.0 - if y.is_some() { 12.0 } else { 1.0 });
+    let beside = [16.0, 34.0, 52.0, 84.0].into_iter().flat_map(|dy| [(side, dy), (-side, dy)]);
+    let offsets =
+        [above].into_iter().chain(beside.filter(|it| at.x + 2.0 * it.0 < canvas.width + 12.0));
+    let mut places = offsets.map(|(dx, dy)| canvas.inside(Point::new(at.x + dx, at.y + dy), size));
+    let is_in_chart =
+        |it: &Area| it.top > frame.bounds.top - 26.0 && it.bottom < frame.bounds.bottom;
+    if let Some(bounds) = places.find(|it| is_in_chart(it) && canvas.is_free(*it)) {
+        canvas.block(pen, bounds, &tile.text, &tile.note);
+    }
+    canvas.describe_from(start, id, &full_text(tile));
+}
+
+fn draw_series(
+    canvas: &mut Canvas<'_>,
+    frame: &Frame<'_>,
+    layout: &crate::Plot,
+    index: usize,
+    is_shaded: bool,
+) {
+    let series = &frame.chart.series[index];
+    let points = layout.points_of(index);
+    let Some(bounds) = points.iter().map(|it| disc(it.at, 2.0)).reduce(enclosing) else { return };
+    let name = &layout.legend[index].name;
+    let last = format_decimal(series.points.last().map_or(0.0, |point| point.1), 1);
+    let max = format_decimal(series.points.iter().map(|point| point.1).fold(0.0, f64::max), 1);
+    let description = tr!(
+        canvas.run,
+        "{name}: highest point shown {max}, last point shown {last}",
+        "{name}：图中最高点 {max}，图中末点 {last}"
+    );
+    let id = format!("series-{index}");
+    let start = canvas.shapes.len();
+    let tint = class::group(series.group);
+    if let Some(line) = layout.lines.iter().find(|it| it.series == index) {
+        if is_shaded {
+            let [x, y] = [points[0].at.x, frame.bounds.bottom].map(Coordinate);
+            canvas.path(&format!("fig-area {tint}"), &format!("{}V{y}H{x}Z", line.path));
+        }
+        if canvas.is_marked(&id) {
+            canvas.path("mark-stroke", &line.path);
+        }
+    }
+    canvas.shapes.extend(layout.series_shapes(index, ["fig-series", "fig-dot"]));
+    // The whole curve is traced above, so the mark only adds the number.
+    let middle = points.iter().find(|it| it.at.x >= bounds.center().x).unwrap_or(&points[0]).at;
+    canvas.name(&id, bounds, Outline::Line(middle, middle), &description);
+    canvas.describe_from(start, &id, &description);
+}
+
+/// Names a curve's last and highest points. A highlighted point shows its value.
+fn name_extremes(canvas: &mut Canvas<'_>, frame: &Frame<'_>, index: usize) {
+    let series = &frame.chart.series[index];
+    let peak = series.points.iter().max_by(|one, other| one.1.total_cmp(&other.1));
+    for (part, point) in [("end", series.points.last()), ("peak", peak)] {
+        let Some(&(x, y)) = point else { continue };
+        let id = format!("series-{index}/{part}");
+        let at = frame.point(x, y);
+        let name = series.name.render(canvas.run.language);
+        let text = format!("{name}: {}{}", number(y), frame.chart.y_axis.unit);
+        canvas.name(&id, disc(at, 6.0), Outline::Round, &text);
+        if canvas.is_marked(&id) {
+            let class = format!("fig-dot {}", class::group(series.group));
+            canvas.shapes.push(Shape::circle(&class, 4.5).at(at));
+            let mut places = [-20.0, 20.0, -36.0].into_iter().map(|dy| Point::new(at.x, at.y + dy));
+            places.any(|at| canvas.label(LABEL.outlined(), at, &text));
+        }
+    }
 }

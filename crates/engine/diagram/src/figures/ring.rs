@@ -2,15 +2,17 @@
 
 use std::f64::consts::TAU;
 
-use quorate_core::diagrams::{Fate, Ring, Token, Transit, names};
+use quorate_core::diagrams::{Fate, Field, Ring, Token, Transit, names};
 use quorate_core::{NodeId, Tone, tr};
 
-use super::canvas::{Canvas, Pen};
-use super::elements::{message_id, polyline};
-use crate::{Area, Point, Selection, Shape, Size};
+use super::arrows::{PILL_HEIGHT, Route, message_id};
+use super::canvas::{Canvas, area};
+use super::elements::{disc, narrowed, polyline};
+use super::phases::draw_vertical;
+use super::text::Pen;
+use crate::{Area, Outline, Point, Selection, Shape, Size};
 
 const DIAMOND: &str = "M0-13L13 0L0 13L-13 0Z";
-const FIELD_HEIGHT: f64 = 36.0;
 
 struct Circle<'a> {
     members: &'a [NodeId],
@@ -37,52 +39,73 @@ impl Circle<'_> {
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, ring: &Ring) {
-    let size = canvas.width.min(if canvas.width > 480.0 { 420.0 } else { 330.0 });
-    let node_radius = (size / ring.members.len() as f64).min(size / 15.0);
-    let center = Point::new(canvas.width / 2.0, canvas.y + size / 2.0);
-    let circle =
-        Circle { members: &ring.members, center, radius: size / 2.0 - node_radius, node_radius };
-    let order = names(&ring.members);
-    canvas.element(
-        "members",
-        tr!(canvas.run, "Ring order: {order}", "环上的顺序：{order}"),
-        |canvas| {
-            for (index, member) in ring.members.iter().enumerate() {
-                let turns = index as f64 / ring.members.len() as f64;
-                let arc = circle.arc(turns, 1.0);
-                let class = if ring.is_installed { "fig-orbit" } else { "fig-orbit is-dashed" };
-                canvas.path(class, &polyline(&arc));
-                if ring.members.len() <= 16 {
-                    canvas.arrowhead(Tone::Down, arc[23], arc[24]);
-                }
-                canvas.node(*member, circle.point(turns), node_radius);
-            }
-        },
-    );
-    for arrow in &ring.arrows {
-        let ends = circle.turns(arrow.transit.from).zip(circle.turns(arrow.transit.to));
-        let Some((from, to)) = ends.map(|(from, to)| (circle.point(from), circle.point(to))) else {
-            continue;
-        };
+    let has_column = !ring.milestones.is_empty() && canvas.width >= 480.0;
+    let is_stacked = !has_column
+        && (canvas.bottom.is_none() || ring.milestones.iter().any(|it| canvas.is_marked(&it.id)));
+    let width =
+        if has_column { (canvas.width * 0.54).max(canvas.width - 340.0) } else { canvas.width };
+    let natural = width.min(if width > 480.0 { 420.0 } else { 330.0 });
+    let height = canvas.share(if is_stacked { 150.0 } else { 0.0 }, 1, [190.0, natural, 620.0]);
+    let size = width.min(height) - 6.0;
+    let node_radius = (size / ring.members.len() as f64).min(size / 14.0);
+    let center = Point::new(width / 2.0, canvas.y + height / 2.0);
+    let radius = size / 2.0 - node_radius;
+    let circle = Circle { members: &ring.members, center, radius, node_radius };
+    draw_members(canvas, &circle, ring.is_installed);
+    let routes = ring.arrows.iter().filter(|it| canvas.shows(it)).filter_map(|arrow| {
+        let from = circle.point(circle.turns(arrow.transit.from)?);
+        let to = circle.point(circle.turns(arrow.transit.to)?);
         let inset = |one: Point, other| one.translated(one.direction(other), node_radius + 3.0);
-        canvas.arrow(
-            arrow,
-            inset(from, to),
-            inset(to, from),
-            if ring.token.is_some() { 0.0 } else { 110.0 },
-        );
+        let stops = vec![canvas.progress(&arrow.transit).clamp(0.15, 0.85), 0.5, 0.2, 0.8, 0.08];
+        Some(Route { arrow, from: inset(from, to), to: inset(to, from), stops })
+    });
+    let routes: Vec<_> = routes.collect();
+    for route in &routes {
+        canvas.route(route);
     }
     if let Some(token) = &ring.token {
         draw_fields(canvas, &circle, token);
         draw_token(canvas, &circle, token);
     }
-    canvas.y += size;
+    let bottom = canvas.y + height;
+    if has_column {
+        draw_vertical(canvas, &ring.milestones, width + 14.0);
+    } else if is_stacked {
+        canvas.y = bottom + 4.0;
+        draw_vertical(canvas, &ring.milestones, 0.0);
+    }
+    canvas.label_routes(&routes, Size::new(150.0, PILL_HEIGHT), routes.len() <= 4);
+    canvas.y = canvas.y.max(bottom);
+}
+
+fn draw_members(canvas: &mut Canvas<'_>, circle: &Circle<'_>, is_installed: bool) {
+    let start = canvas.shapes.len();
+    for (index, member) in circle.members.iter().enumerate() {
+        let turns = index as f64 / circle.members.len() as f64;
+        let arc = circle.arc(turns, 1.0);
+        canvas
+            .path(if is_installed { "fig-orbit" } else { "fig-orbit is-dashed" }, &polyline(&arc));
+        if circle.members.len() <= 16 {
+            canvas.arrowhead(Tone::Down, arc[23], arc[24]);
+        }
+        let at = circle.point(turns);
+        let name = member.to_string();
+        canvas.node(*member, at, circle.node_radius);
+        canvas.name(&name, disc(at, circle.node_radius), Outline::Round, &name);
+    }
+    let order = names(circle.members);
+    let description = tr!(canvas.run, "Ring order: {order}", "环上的顺序：{order}");
+    let bounds = disc(circle.center, circle.radius + circle.node_radius);
+    canvas.name("members", bounds, Outline::Round, &description);
+    canvas.describe_from(start, "members", &description);
 }
 
 fn draw_token(canvas: &mut Canvas<'_>, circle: &Circle<'_>, token: &Token) {
     let transit = &token.arrow.transit;
     let Some(turns) = circle.turns(transit.from) else { return };
     let arc = circle.arc(turns, canvas.progress(transit));
+    let id = canvas.arrow_id(&token.arrow);
+    canvas.name(&id, disc(arc[24], 14.0), Outline::Round, &canvas.describe(&token.arrow));
     if transit.fate == Fate::Lost {
         canvas.path("fig-stroke is-thick is-dashed tone-refuse", &polyline(&arc));
         return canvas.cross(arc[24]);
@@ -92,7 +115,8 @@ fn draw_token(canvas: &mut Canvas<'_>, circle: &Circle<'_>, token: &Token) {
     let mut shape = Shape::group("fig-message")
         .with(Shape::path("fig-fill tone-ask", DIAMOND))
         .with_all(
-            (canvas.options.selection == target).then(|| Shape::circle("fig-selection", 16.0)),
+            (canvas.scene.options.selection == target)
+                .then(|| Shape::circle("fig-selection", 16.0)),
         )
         .with_accessible_name(&canvas.describe(&token.arrow));
     if transit.fate == Fate::InFlight {
@@ -102,10 +126,15 @@ fn draw_token(canvas: &mut Canvas<'_>, circle: &Circle<'_>, token: &Token) {
 }
 
 fn draw_fields(canvas: &mut Canvas<'_>, circle: &Circle<'_>, token: &Token) {
-    let height = 32.0 + FIELD_HEIGHT * token.fields.len() as f64;
     let inner = circle.radius - circle.node_radius - 2.0;
-    let width = (2.0 * (inner * inner - height * height / 4.0).max(0.0).sqrt()).min(230.0);
+    // With four members or fewer, the corners of the card point between the nodes.
+    let reach = if circle.members.len() <= 4 { circle.radius - 14.0 } else { inner };
+    let count = token.fields.len() as f64;
+    let pitch = ((1.3 * reach - 28.0) / count.max(1.0)).clamp(16.0, 48.0);
+    let height = 30.0 + pitch * count;
+    let width = 2.0 * (reach * reach - height * height / 4.0).max(0.0).sqrt().min(inner).min(128.0);
     let card = Area::around(circle.center, Size::new(width, height));
+    canvas.occupied.push(card.expanded(-6.0));
     let left = |y| Point::new(card.left + 10.0, y);
     let right = |y| Point::new(card.right - 10.0, y);
     let Transit { from, to, fate, .. } = token.arrow.transit;
@@ -114,7 +143,7 @@ fn draw_fields(canvas: &mut Canvas<'_>, circle: &Circle<'_>, token: &Token) {
         Fate::Delivered(_) => tr!(canvas.run, "reached {to}", "已到 {to}"),
         Fate::Lost => tr!(canvas.run, "lost", "已丢失"),
     };
-    canvas.element("token", canvas.describe(&token.arrow), |canvas| {
+    canvas.element("token", card, &canvas.describe(&token.arrow), |canvas| {
         canvas.rect("fig-token", card, 10.0);
         let rest = width - 24.0 - canvas.measure(Pen::NOTE, &place);
         canvas.text(
@@ -123,22 +152,46 @@ fn draw_fields(canvas: &mut Canvas<'_>, circle: &Circle<'_>, token: &Token) {
             rest,
             token.arrow.name,
         );
-        canvas.text(Pen::NOTE.end(), right(card.top + 15.0), width, &place);
+        canvas.text(Pen::NOTE.end(), right(card.top + 15.0), width - 20.0, &place);
     });
     for (index, field) in token.fields.iter().enumerate() {
-        let top = card.top + 28.0 + FIELD_HEIGHT * index as f64;
-        let description = format!("{} ({}): {}", field.name, field.meaning, field.value);
-        canvas.element(&format!("token/{}", field.name), description, |canvas| {
-            canvas.line(
-                "fig-rule",
-                Point::new(card.left + 1.0, top),
-                Point::new(card.right - 1.0, top),
-            );
-            let name = Pen::bold(13.0).start();
-            let rest = width - 28.0 - canvas.measure(name, field.name);
-            canvas.text(name, left(top + 11.0), width, field.name);
-            canvas.text(Pen::bold(15.0).end(), right(top + 11.0), rest, &field.value);
-            canvas.text(Pen::NOTE.start(), left(top + 26.0), width - 14.0, &field.meaning);
-        });
+        let row = area(card.left, card.top + 28.0 + pitch * index as f64, width, pitch);
+        draw_field(canvas, field, row);
     }
+}
+
+fn draw_field(canvas: &mut Canvas<'_>, Field { name, meaning, value, note }: &Field, row: Area) {
+    let description = format!("{name} ({meaning}): {value} {note}");
+    canvas.element(
+        &format!("token/{name}"),
+        row.expanded(-3.0),
+        description.trim_end(),
+        |canvas| {
+            canvas.rule(row.left + 1.0, row.right - 1.0, row.top);
+            let inner = narrowed(row, 10.0);
+            let is_high = row.height() >= 35.0;
+            let y = row.center().y - if is_high { 7.5 } else { 0.0 };
+            let name = canvas.text(
+                Pen::bold(13.0).start(),
+                Point::new(inner.left, y),
+                inner.width(),
+                name,
+            );
+            let pen = Pen::bold(if is_high { 17.0 } else { 14.0 }).end();
+            let value =
+                canvas.text(pen, Point::new(inner.right, y), inner.right - name.right - 6.0, value);
+            let rest = value.left - name.right - 14.0;
+            if canvas.measure(Pen::NOTE, note) <= rest {
+                canvas.text(Pen::NOTE.end(), Point::new(value.left - 8.0, y), rest, note);
+            }
+            if is_high {
+                canvas.text(
+                    Pen::NOTE.start(),
+                    Point::new(inner.left, y + 16.0),
+                    inner.width() + 6.0,
+                    meaning,
+                );
+            }
+        },
+    );
 }

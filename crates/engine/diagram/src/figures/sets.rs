@@ -1,79 +1,85 @@
 //! Draws overlapping sets of nodes, below the nodes that collect them.
 
-use quorate_core::diagrams::{Sets, names};
+use quorate_core::diagrams::{NamedSet, Sets, names};
 use quorate_core::tr;
 
-use super::canvas::{Canvas, Pen, area};
+use super::arrows::{PILL_HEIGHT, Route};
+use super::canvas::{Canvas, area};
+use super::elements::disc;
 use super::matrix::draw_set;
-use crate::Point;
+use super::text::Pen;
+use crate::{Area, Outline, Point, Size};
 
-const OWNER_RADIUS: f64 = 21.0;
+const LABEL_HEIGHT: f64 = 32.0;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>, Sets { members, sets }: &Sets) {
-    let pitch = (canvas.width / members.len().max(1) as f64).min(210.0);
+    let height = canvas.share(2.0 * LABEL_HEIGHT + 16.0, 1, [170.0, 290.0, 420.0]);
+    let pitch = (canvas.width / members.len().max(1) as f64).min(230.0);
     let left = (canvas.width - pitch * members.len() as f64) / 2.0;
-    let radius = (pitch / 2.0 - 4.0).clamp(10.0, 25.0);
-    let owners_top = canvas.y;
-    let top = canvas.y + if sets.is_empty() { 0.0 } else { 140.0 };
-    let center = |index: usize| Point::new(left + pitch * (index as f64 + 0.5), top + 44.0);
-    canvas.y = top + 152.0;
+    let owner_radius = height * 0.075;
+    let radius = (pitch / 2.0 - 4.0).min(height * 0.09);
+    let start = canvas.y;
+    let has_owners = !sets.is_empty() || canvas.bottom.is_some();
+    let top = start + if has_owners { LABEL_HEIGHT + height * 0.5 } else { 0.0 };
+    let center =
+        |index: usize| Point::new(left + pitch * (index as f64 + 0.5), top + height * 0.16);
+    let bottom = top + height * 0.5;
+    let mut routes = Vec::new();
     for (number, set) in sets.iter().enumerate() {
         let shift = number as f64;
         let inside: Vec<_> =
             (0..members.len()).filter(|it| set.members.contains(&members[*it].0)).collect();
-        let name = &set.name;
-        let nodes = names(&set.members);
-        let needed = set.needed;
-        let label = tr!(
-            canvas.run,
-            "{name}: {nodes} ({needed} needed)",
-            "{name}：{nodes}（需要 {needed} 个）"
-        );
-        canvas.element(set.id, label.clone(), |canvas| {
-            draw_set(canvas, &inside, set.tone, &|index| {
-                area(
-                    left + pitch * index as f64 + 4.0 * shift,
-                    top + 9.0 * shift,
-                    pitch - 4.0,
-                    134.0,
-                )
-            });
-            canvas.paragraph(Pen::bold(13.0).toned(set.tone).start(), &label);
+        draw_set(canvas, &inside, set.tone, &|index| {
+            let x = left + pitch * index as f64 + 5.0 * shift;
+            area(x, top + 8.0 * shift, pitch - 5.0, bottom - top)
         });
         let share = canvas.width / sets.len() as f64;
-        let owner = Point::new(share * (shift + 0.5), owners_top + 20.0 + OWNER_RADIUS);
-        canvas.text(
-            Pen::bold(13.0).toned(set.tone),
-            Point::new(owner.x, owners_top + 7.0),
-            share - 8.0,
+        let column = |top| area(share * shift + 6.0, top, share - 12.0, LABEL_HEIGHT);
+        draw_name(canvas, set, column(bottom + 16.0));
+        let owner = Point::new(share * (shift + 0.5), start + LABEL_HEIGHT + owner_radius);
+        canvas.block(Pen::bold(14.0).toned(set.tone), column(start - 2.0), &set.task, "");
+        canvas.node(set.owner, owner, owner_radius);
+        canvas.name(
+            &format!("{}/owner", set.id),
+            disc(owner, owner_radius),
+            Outline::Round,
             &set.task,
         );
-        canvas.node(set.owner, owner, OWNER_RADIUS);
         for (index, (node, _)) in members.iter().enumerate() {
             let links = [(set.owner, *node), (*node, set.owner)];
-            let latest =
-                set.arrows.iter().rfind(|it| links.contains(&(it.transit.from, it.transit.to)));
-            let Some(arrow) = latest else { continue };
+            let arrows = set
+                .arrows
+                .iter()
+                .filter(|it| links.contains(&(it.transit.from, it.transit.to)) && canvas.shows(it));
+            let Some(arrow) = arrows.max_by_key(|it| canvas.is_arrow_marked(it)) else { continue };
             let direction = owner.direction(center(index));
-            let mut ends = [
-                owner.translated(direction, OWNER_RADIUS + 3.0),
-                center(index).translated(direction, -radius - 3.0),
-            ];
-            if arrow.transit.to == set.owner {
-                ends.reverse();
-            }
-            canvas.arrow(arrow, ends[0], ends[1], 130.0);
+            let near = owner.translated(direction, owner_radius + 3.0);
+            let far = center(index).translated(direction, -radius - 3.0);
+            let (from, to) = if arrow.transit.to == set.owner { (far, near) } else { (near, far) };
+            routes.push(Route { arrow, from, to, stops: vec![0.5, 0.3, 0.7, 0.18, 0.82] });
         }
+    }
+    for route in &routes {
+        canvas.route(route);
     }
     for (index, (node, value)) in members.iter().enumerate() {
         let width = pitch * 0.82;
         canvas.node(*node, center(index), radius);
         let name = node.to_string();
-        canvas.tile(
-            &name,
-            &name,
-            area(center(index).x - width / 2.0, top + 78.0, width, 44.0),
-            value,
-        );
+        let bounds = area(center(index).x - width / 2.0, top + height * 0.28, width, height * 0.18);
+        canvas.tile(&name, &name, bounds, value);
     }
+    canvas.label_routes(&routes, Size::new(170.0, PILL_HEIGHT), true);
+    canvas.y = bottom + 16.0 + LABEL_HEIGHT;
+}
+
+fn draw_name(canvas: &mut Canvas<'_>, set: &NamedSet, space: Area) {
+    let NamedSet { name, needed, .. } = set;
+    let nodes = names(&set.members);
+    let label =
+        tr!(canvas.run, "{name}: {nodes} ({needed} needed)", "{name}：{nodes}（需要 {needed} 个）");
+    let pen = Pen::bold(14.0).toned(set.tone);
+    let width = (canvas.measure(pen, &label) + 16.0).min(space.width());
+    let bounds = Area::around(space.center(), Size::new(width, space.height()));
+    canvas.element(set.id, bounds, &label, |canvas| canvas.block(pen, bounds, &label, ""));
 }

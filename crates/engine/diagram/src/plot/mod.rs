@@ -8,7 +8,7 @@ mod axis;
 
 use quorate_core::{Axis, Chart, Language, Origin, Series, Stroke};
 
-use crate::geometry::{Point, Size};
+use crate::geometry::{Area, Point, Size};
 use crate::number::{push_line, push_point};
 
 pub use axis::PlotTick;
@@ -141,29 +141,26 @@ impl Plot {
     /// Lays out a chart.
     #[must_use]
     pub fn new(chart: &Chart, options: PlotOptions) -> Self {
-        let plot_origin = Point::new(MARGIN_LEFT, MARGIN_TOP);
         let width = (options.size.width - MARGIN_LEFT - MARGIN_RIGHT).max(1.0);
         let bottom = if options.is_compact { COMPACT_MARGIN_BOTTOM } else { MARGIN_BOTTOM };
         let height = (options.size.height - MARGIN_TOP - bottom).max(1.0);
+        let area = Area::at(Point::new(MARGIN_LEFT, MARGIN_TOP), Size::new(width, height));
+        Self::within(chart, options, area)
+    }
+
+    /// Lays out a chart whose curves fill `area`.
+    pub(crate) fn within(chart: &Chart, options: PlotOptions, area: Area) -> Self {
         let points = || chart.series.iter().flat_map(|series| series.points.iter());
-        let x_axis = AxisScale::new(
-            &chart.x_axis,
-            points().map(|point| point.0),
-            MARGIN_LEFT,
-            MARGIN_LEFT + width,
-        );
-        let y_axis = AxisScale::new(
-            &chart.y_axis,
-            points().map(|point| point.1),
-            MARGIN_TOP + height,
-            MARGIN_TOP,
-        );
+        let x_axis =
+            AxisScale::new(&chart.x_axis, points().map(|point| point.0), area.left, area.right);
+        let y_axis =
+            AxisScale::new(&chart.y_axis, points().map(|point| point.1), area.bottom, area.top);
         let language = options.language;
         let mut plot = Self {
             options,
             title: chart.title.render(language),
-            plot_origin,
-            plot_size: Size::new(width, height),
+            plot_origin: Point::new(area.left, area.top),
+            plot_size: Size::new(area.width(), area.height()),
             x_axis: PlotAxis {
                 name: name(&chart.x_axis, language),
                 unit: chart.x_axis.unit,

@@ -1,0 +1,57 @@
+//! Reads the inputs of the diagrams from the simulator.
+
+use quorate_core::diagrams::{DiagramRecord, DiagramSource, Look, NODES_MAX, Tile};
+use quorate_core::{AnyCluster, NodeId, Tick, Tone, tr};
+use quorate_simulator::{InFlightMessage, PropertyStatus, World};
+
+use super::LessonPictureOptions;
+
+/// Calls `draw` with the run at time `now`.
+pub(super) fn read<T>(
+    world: &World,
+    record: &DiagramRecord,
+    now: Tick,
+    options: &LessonPictureOptions<'_>,
+    draw: impl FnOnce(&DiagramSource<'_>) -> T,
+) -> T {
+    let setup = world.setup();
+    let count = world.processes().len();
+    let mut in_flight = Vec::new();
+    if count <= NODES_MAX {
+        in_flight.extend(world.in_flight().filter_map(InFlightMessage::transit));
+        in_flight.sort_by_key(|it| (it.sent_at, it.from, it.to, it.number, it.copy));
+    }
+    let mut nodes = (0..count as u16).map(NodeId::new);
+    let focus = options.staging.focus.and_then(|name| nodes.find(|it| it.to_string() == name));
+    // The highlights refer to the panels as the lesson staged them, so a selection cannot
+    // redirect those panels.
+    let selected = options.selection.node().filter(|_| options.highlights.is_empty());
+    draw(&DiagramSource {
+        meta: setup.protocol.meta(),
+        state: AnyCluster {
+            processes: world.processes(),
+            parameters: &setup.parameters,
+            bugs: setup.bugs,
+            now,
+        },
+        record,
+        steps: record.steps(),
+        in_flight,
+        clock: &|node| world.hosts()[node.index()].clock().read(now),
+        timer: &|node, code| {
+            let mut timers = world.hosts()[node.index()].timers();
+            Some(timers.find(|timer| timer.code == code)?.remaining(now))
+        },
+        selected: focus.or(selected.filter(|node| !node.is_client() && node.index() < count)),
+        language: options.language,
+    })
+}
+
+/// Describes the first violation.
+pub(super) fn violation(world: &World, run: &DiagramSource<'_>) -> Option<Tile> {
+    let violated = world.verdicts().iter().filter(|it| it.status == PropertyStatus::Violated);
+    let site = violated.filter_map(|it| it.site).min_by_key(|site| site.event)?;
+    let report = site.text?.render(run.language);
+    let text = tr!(run, "Property violated: {report}", "性质被违反：{report}");
+    Some(Tile::new(Look::Solid(Tone::Rejection), text))
+}

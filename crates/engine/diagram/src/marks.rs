@@ -1,0 +1,168 @@
+//! The yellow outlines and numbers that link the elements of a picture to a lesson's text.
+
+use quorate_core::staging::Highlight;
+
+use crate::{Area, Font, Point, Shape, Size};
+
+const BADGE_RADIUS: f64 = 10.0;
+/// The distance between an element and the middle of its outline.
+const MARGIN: f64 = 3.0;
+/// Aligned boxes of one highlight share an outline if they are at most this far apart.
+const JOINED_GAP_MAX: f64 = 15.0;
+/// The number of outlines per highlight that carry its number.
+const BADGES_MAX: usize = 6;
+
+/// A visible part of a picture that a lesson can name.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Element {
+    /// The ID, such as `ballots/5.4/B`. Elements with the same meaning share it.
+    pub id: String,
+    /// The bounds.
+    pub area: Area,
+    /// The content as text.
+    pub description: String,
+    /// The form of the element's mark.
+    pub outline: Outline,
+}
+
+/// The form of a mark.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub enum Outline {
+    /// A rectangle with rounded corners.
+    Box,
+    /// A circle or a pill.
+    Round,
+    /// A translucent stroke along a line.
+    Line(Point, Point),
+    /// A translucent fill, for a region that contains other elements.
+    Tint,
+}
+
+impl Element {
+    /// Creates an element with a rectangular mark.
+    #[must_use]
+    pub const fn new(id: String, area: Area, description: String) -> Self {
+        Self { id, area, description, outline: Outline::Box }
+    }
+
+    /// Moves the element by `offset`, then scales it about the origin.
+    pub(crate) fn transform(&mut self, offset: Point, scale: f64) {
+        let map = |it: Point| Point::new((it.x + offset.x) * scale, (it.y + offset.y) * scale);
+        let [start, _, end, _] = self.area.corners().map(map);
+        self.area = Area { left: start.x, top: start.y, right: end.x, bottom: end.y };
+        if let Outline::Line(from, to) = self.outline {
+            self.outline = Outline::Line(map(from), map(to));
+        }
+    }
+}
+
+/// Marks the elements that the highlights name. The numbers stay inside a picture of this size.
+#[must_use]
+pub fn marks(elements: &[Element], highlights: &[Highlight], size: Size) -> Shape {
+    marks_avoiding(elements, highlights, Area::at(Point::default(), size), Vec::new())
+}
+
+/// Marks elements without numbering them.
+#[must_use]
+pub fn unnumbered_marks<'a>(elements: impl IntoIterator<Item = &'a Element>) -> Shape {
+    let outlines = elements.into_iter().map(|it| outline(it.area, it.outline));
+    Shape::group("marks").with_all(outlines.map(|it| Shape::group("mark").with(it)))
+}
+
+/// Like [`marks`], but the numbers also cover as little of the obstacles as they can.
+pub(crate) fn marks_avoiding(
+    elements: &[Element],
+    highlights: &[Highlight],
+    frame: Area,
+    mut obstacles: Vec<Area>,
+) -> Shape {
+    let mut layer = Shape::group("marks");
+    let mut badges = Vec::new();
+    for (number, highlight) in (1_usize..).zip(highlights) {
+        let number = number.to_string();
+        let named = elements.iter().filter(|it| highlight.includes(&it.id));
+        let mut parts = join(join(named.map(|it| (it.area, it.outline)).collect()));
+        let is_line = |form| matches!(form, Outline::Line(..));
+        parts.sort_by_key(|it| is_line(it.1));
+        for (index, (area, form)) in parts.into_iter().enumerate() {
+            layer.push(Shape::group("mark").set("data-mark", &number).with(outline(area, form)));
+            // Lines run close together, so one number serves all of them.
+            if index < if is_line(form) { 1 } else { BADGES_MAX } {
+                let bounds = place_badge(area, form, frame, &obstacles);
+                // Covering a number is worse than covering text, so it counts several times.
+                obstacles.extend([bounds; 4]);
+                badges.push(badge(&number).at(bounds.center()));
+            }
+        }
+    }
+    layer.with_all(badges)
+}
+
+/// Joins neighboring boxes of a row or column. A second pass joins the rows of a block.
+fn join(parts: Vec<(Area, Outline)>) -> Vec<(Area, Outline)> {
+    let mut joined: Vec<(Area, Outline)> = Vec::new();
+    for (area, form) in parts {
+        let neighbor = joined.iter_mut().find(|(other, other_form)| {
+            let is_row = (area.top - other.top).abs() + (area.bottom - other.bottom).abs() < 1.0;
+            let is_column = (area.left - other.left).abs() + (area.right - other.right).abs() < 1.0;
+            (form, *other_form) == (Outline::Box, Outline::Box)
+                && (is_row || is_column)
+                && area.expanded(JOINED_GAP_MAX).overlaps(other)
+        });
+        match neighbor {
+            Some((other, _)) => *other = enclosing(*other, area),
+            None => joined.push((area, form)),
+        }
+    }
+    joined
+}
+
+/// The smallest area that contains both.
+pub(crate) const fn enclosing(one: Area, other: Area) -> Area {
+    Area {
+        left: one.left.min(other.left),
+        top: one.top.min(other.top),
+        right: one.right.max(other.right),
+        bottom: one.bottom.max(other.bottom),
+    }
+}
+
+fn outline(area: Area, form: Outline) -> Shape {
+    let area = area.expanded(MARGIN);
+    let radius = area.width().min(area.height()) / 2.0;
+    match form {
+        Outline::Box => Shape::rect("mark-outline", area, radius.min(10.0)),
+        Outline::Round => Shape::rect("mark-outline", area, radius),
+        Outline::Line(from, to) => Shape::line("mark-stroke", from, to),
+        Outline::Tint => Shape::rect("mark-tint", area, radius.min(10.0)),
+    }
+}
+
+fn place_badge(area: Area, form: Outline, frame: Area, obstacles: &[Area]) -> Area {
+    let extent = area.width().min(area.height());
+    let corners = match form {
+        Outline::Line(from, to) => [0.5, 0.3, 0.7, 0.15].map(|it| from.lerp(to, it)),
+        Outline::Round => area.expanded(8.0 - 0.15 * extent).corners(),
+        _ => area.expanded(if extent < 24.0 { 6.0 } else { 2.0 }).corners(),
+    };
+    let sides = [area.left - 12.0, area.right + 12.0].map(|x| Point::new(x, area.center().y));
+    let sides = sides.into_iter().filter(|_| !matches!(form, Outline::Line(..)));
+    let inner = frame.expanded(-BADGE_RADIUS - 1.0);
+    let candidates = corners.into_iter().chain(sides).map(|Point { x, y }| {
+        let at = Point::new(x.min(inner.right).max(inner.left), y.min(inner.bottom).max(inner.top));
+        Area::around(at, Size::new(2.0 * BADGE_RADIUS, 2.0 * BADGE_RADIUS))
+    });
+    let covered = |one: &Area| {
+        let shared = obstacles.iter().map(|other| {
+            (one.right.min(other.right) - one.left.max(other.left)).max(0.0)
+                * (one.bottom.min(other.bottom) - one.top.max(other.top)).max(0.0)
+        });
+        shared.sum::<f64>() as u32 / 16
+    };
+    candidates.min_by_key(covered).unwrap_or(area)
+}
+
+fn badge(number: &str) -> Shape {
+    let text = Shape::text("mark-digit", Point::new(0.0, 4.3), Font::bold(12.0), number);
+    Shape::group("mark-badge").with(Shape::circle("mark-disc", BADGE_RADIUS)).with(text)
+}
