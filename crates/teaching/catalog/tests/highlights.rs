@@ -1,0 +1,114 @@
+//! Checks that the picture of every lesson step shows the elements that its text names.
+
+use quorate_catalog::{diagrams, examples};
+use quorate_core::staging::{Highlight, Staging, matches};
+use quorate_core::{Example, Language};
+use quorate_diagram::{Element, LessonPicture, LessonPictureOptions, Size};
+use quorate_lesson::{Lesson, Storyboard};
+use quorate_simulator::Timeline;
+
+use crate::common::{Failures, scenario};
+
+/// For a laptop and a phone, the size of a single run's picture and of each side of two runs.
+const SCREENS: [[Size; 2]; 2] = [
+    [Size::new(1280.0, 575.0), Size::new(640.0, 575.0)],
+    [Size::new(390.0, 440.0), Size::new(390.0, 300.0)],
+];
+
+#[test]
+fn every_step_highlights_visible_elements() {
+    let mut failures = Failures::default();
+    for example in examples() {
+        check(&example.name(), example.example, &mut failures);
+    }
+    failures.report();
+}
+
+pub(crate) fn check(name: &str, example: &'static Example, failures: &mut Failures) {
+    let Some(scenario) = scenario(name, example.script, failures) else { return };
+    let lesson = Lesson::from_example(example, &scenario).expect(name).expect(name);
+    let mut storyboard = Storyboard::new(&lesson, &scenario);
+    for (index, step) in example.steps.iter().enumerate() {
+        let duration_ms = storyboard.pace(index).duration_ms();
+        storyboard.seek_step(index);
+        let runs = storyboard.timelines();
+        let prompt = example.steps.get(index + 1).map_or(&[][..], |next| next.prompt_highlights);
+        let problems = [
+            step.highlights.is_empty().then(|| "has no highlight".to_owned()),
+            (duration_ms > 6_000.0).then(|| format!("takes {duration_ms} ms to reach")),
+            unknown_message(runs, step.staging),
+            invisible_element(runs, step.staging, step.highlights),
+            invisible_element(runs, step.staging, prompt),
+        ];
+        for problem in problems.into_iter().flatten() {
+            failures.add(format!("{name}: step {} {problem}", index + 1));
+        }
+    }
+}
+
+fn unknown_message(runs: &[Timeline], staging: Staging) -> Option<String> {
+    let kinds = runs.iter().flat_map(|run| run.world().setup().protocol.meta().message_kinds);
+    let kinds: Vec<_> = kinds.map(|kind| kind.id).chain(["request", "reply"]).collect();
+    let is_known = |(_, pattern)| kinds.iter().any(|kind| matches(pattern, kind));
+    let unknown = staging.messages?.iter().find(|it| !it.split_once('/').is_some_and(is_known))?;
+    Some(format!("shows the unknown message `{unknown}`; the kinds are {kinds:?}"))
+}
+
+fn invisible_element(
+    runs: &[Timeline],
+    staging: Staging,
+    highlights: &[Highlight],
+) -> Option<String> {
+    highlights.first()?;
+    let mut views = SCREENS.iter().flat_map(|sizes| Language::ALL.map(|it| (sizes, it)));
+    views.find_map(|(sizes, language)| {
+        let size = sizes[runs.len() - 1];
+        let elements = runs.iter().zip([false, true]).flat_map(|(run, is_second)| {
+            let options = LessonPictureOptions {
+                size,
+                language,
+                staging,
+                highlights,
+                is_second,
+                skips_missing: runs.len() > 1,
+                ..LessonPictureOptions::default()
+            };
+            visible_elements(run, &options)
+        });
+        let ids: Vec<_> = elements.map(|element| element.id).collect();
+        let mut patterns = highlights.iter().flat_map(Highlight::patterns);
+        let missing = patterns.find(|pattern| !ids.iter().any(|id| matches(pattern, id)))?;
+        let panels = runs.iter().flat_map(|run| {
+            LessonPicture::panel_ids(
+                diagrams(run.world().setup().protocol.meta().id),
+                run,
+                &staging,
+            )
+        });
+        Some(format!(
+            "does not show `{missing}` at {} px in {language:?}\n  panels: {}\n  elements: {}",
+            size.width,
+            Vec::from_iter(panels).join(" "),
+            ids.join(" "),
+        ))
+    })
+}
+
+/// Includes the elements of the tabs that announce a highlight.
+fn visible_elements(run: &Timeline, options: &LessonPictureOptions<'_>) -> Vec<Element> {
+    let describe = diagrams(run.world().setup().protocol.meta().id);
+    let picture = LessonPicture::new(describe, run, *options);
+    let mut elements = picture.elements;
+    for tab in &picture.tabs {
+        if picture.is_tabbed && tab.id != picture.active_tab && !tab.marks.is_empty() {
+            let options = LessonPictureOptions { tab: Some(&tab.id), ..*options };
+            elements.extend(LessonPicture::new(describe, run, options).elements);
+        }
+    }
+    elements.retain(|element| {
+        let center = element.area.center();
+        (0.0..=options.size.width).contains(&center.x)
+            && (0.0..=options.size.height).contains(&center.y)
+    });
+    elements
+}
