@@ -18,7 +18,8 @@
 //! **Logical time.** [`EventTimestamps`] assigns Lamport timestamps and vector clocks to events. A
 //! [`CausalCone`] represents an event's causal past and future.
 //!
-//! **Protocol diagrams.** A [`ProtocolDiagram`] lays out the figures that a protocol describes.
+//! **Protocol diagrams.** A [`ProtocolDiagram`] lays out the figures that a protocol describes. A
+//! [`LessonPicture`] shows those that a lesson step chose, and marks the [`Element`]s it names.
 //!
 //! **Charts.** A [`Plot`] is computed from the plain data in [`quorate_core::chart`].
 //!
@@ -29,19 +30,18 @@
 //! **All protocols use the same elements** ([`quorate_core::view`]). A row of cells shows a node's
 //! log or collected votes, and a meter shows progress toward a quorum. A wide arrow shows a
 //! relation between two nodes, and a tinted background marks a group. Relation arrows are static;
-//! only messages move. [`AlignedRows`] compares the nodes' logs or votes position by position.
+//! only messages move.
 //!
 //! **Color is never the only cue.** A role has an outline, a label and a tone (a semantic color). A
 //! message has a label, a direction and a tone. Lost messages have a dashed trail. Every element
 //! has an accessible name.
 
-mod aligned;
-mod callout;
 mod causality;
 mod cell_row;
 pub mod class;
 mod clocks;
 mod cluster;
+mod cluster_picture;
 mod curve;
 mod draw;
 mod figures;
@@ -53,7 +53,9 @@ mod group_background;
 mod history;
 mod labels;
 mod layout;
+mod marks;
 mod message;
+mod message_paths;
 mod node;
 mod number;
 mod operation_timeline;
@@ -67,10 +69,9 @@ mod space_time;
 mod spread;
 mod style;
 pub mod svg;
+mod token_ring;
 mod track;
 
-pub use aligned::{AlignedCell, AlignedColumn, AlignedRow, AlignedRows};
-pub use callout::Callout;
 pub use causality::{CausalCone, CausalRelation};
 pub use cell_row::{CellRowVisual, CellVisual, MeterVisual};
 pub use clocks::{ClockKind, EventTimestamps, LogicalClocks, Timestamp};
@@ -78,9 +79,12 @@ pub use cluster::{
     ClientVisual, ClusterDiagram, ClusterOptions, Density, EntryText, LinkState, LinkVisual,
     RelationPaths,
 };
+pub use cluster_picture::ClusterPicture;
 pub use curve::{curve, round_upper_bound};
 pub use draw::{ClockLabel, ClusterDrawing, Highlights, Selection};
-pub use figures::{ProtocolDiagram, ProtocolDiagramOptions};
+pub use figures::{
+    LessonPicture, LessonPictureOptions, PictureTab, ProtocolDiagram, ProtocolDiagramOptions,
+};
 pub use font::Font;
 pub use frame::{Frame, MessagePosition};
 pub use geometry::{Area, Direction, Point, Size};
@@ -88,6 +92,7 @@ pub use grid::{GridCell, GridCut, GridDiagram, count_cells};
 pub use group_background::GroupBackground;
 pub use history::{Anomaly, HistoryBar, HistoryDiagram, HistoryOptions, OperationVerdict};
 pub use layout::{DetailLevel, Insets, Layout};
+pub use marks::{Element, Outline, marks, unnumbered_marks};
 pub use message::{Delivery, MessageVisual};
 pub use node::{NodeVisual, TimerVisual};
 pub use number::Coordinate;

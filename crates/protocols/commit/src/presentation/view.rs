@@ -1,8 +1,10 @@
 //! Renders a site's balance, state, known votes and log for the UI.
 
+use quorate_core::diagrams::Note;
 use quorate_core::{
     Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Meter, NodeId,
-    NodeSet, NodeView, Parameters, Phrase, Position, Relation, Role, Shape, Summary, Tone, Value,
+    NodeSet, NodeView, Parameters, Phrase, Position, Relation, Role, RuleFired, Shape, Summary,
+    Tone, Value,
 };
 
 use crate::ballot::QuorumTracker;
@@ -68,6 +70,15 @@ impl<V: Variant> Inspect<Disk<V::Record>> for Site<V> {
         self.is_blocked && (disk.owner == Some(COORDINATOR) || self.variant.tally().is_some())
     }
 
+    fn diagram_note(
+        &self,
+        disk: &Disk<V::Record>,
+        fired: &RuleFired,
+        _: &Parameters,
+    ) -> Option<Note> {
+        V::diagram_note(disk.entry(displayed_transaction(disk)).record, fired)
+    }
+
     fn inspect(&self, disk: &Disk<V::Record>, _: &Parameters) -> NodeView {
         site(self, disk)
     }
@@ -82,6 +93,8 @@ fn site<V: Variant>(site: &Site<V>, disk: &Disk<V::Record>) -> NodeView {
     let entry = disk.entry(displayed_transaction(disk));
     let state = state::<V>(&entry);
     view.fields.push(Field::durable(&texts::BALANCE, Value::Number(disk.balance)));
+    view.store = Some(vec![Value::Text(view.headline)]);
+    view.cell_caption = Some(&texts::CELL_CAPTION);
     view.cell_rows = vec![votes_row(site, disk), log_row::<V>(disk)];
     view.meter = site.variant.tally().map(QuorumTracker::meter);
     if disk.owner == Some(COORDINATOR) {

@@ -93,6 +93,7 @@ impl Inspect<Disk> for Zab {
             }
         }
         view.cell_rows.push(log(&disk.log, self.applied_slot, first_unpersisted_zxid));
+        view.set_store(self.state_machine.store().iter());
         view.tables.push(store_table(self));
         view
     }
@@ -162,7 +163,7 @@ fn log(log: &Log, applied: u64, first_unpersisted_zxid: Option<Zxid>) -> CellRow
     }
 }
 
-fn position(zxid: Zxid) -> Position {
+pub(super) fn position(zxid: Zxid) -> Position {
     Position::Pair(zxid.epoch.into(), zxid.counter.into())
 }
 
