@@ -85,3 +85,16 @@ fn listing_follows_the_settings() {
     assert!(!has_pre_vote("raft n3\n10 end"));
     assert!(has_pre_vote("raft n3\n5 set prevote 1\n10 end"));
 }
+
+#[test]
+fn extension_appears_when_the_run_uses_it() {
+    let shows_transfer = |actions: &str| {
+        let page = open(&format!("raft n3 c0\n10 fire A election\n{actions}600 end"));
+        show_tab(&page);
+        let text = page.select(".algorithm-body").text();
+        assert!(!text.contains("reconfigure()"), "{text}");
+        text.contains("send TimeoutNow")
+    };
+    assert!(!shows_transfer(""));
+    assert!(shows_transfer("300 order A transfer B\n"));
+}

@@ -51,6 +51,22 @@ impl Session {
         })
     }
 
+    /// Returns the IDs of the rules that fired in the latest events, without duplicates.
+    pub(crate) fn recent_rules(&self) -> Vec<&'static str> {
+        // The Algorithm tab calls this on every frame, so the search is bounded.
+        const EVENTS_MAX: usize = 3_000;
+        let now = self.world().events();
+        let events = self.timeline.window().events.iter().rev();
+        let past_events = events.skip_while(|event| event.number > now).take(EVENTS_MAX);
+        let mut rules = Vec::new();
+        for fired in past_events.flat_map(|event| &event.rules) {
+            if !rules.contains(&fired.rule.id) {
+                rules.push(fired.rule.id);
+            }
+        }
+        rules
+    }
+
     /// Returns a citation for the most significant matching rule in an event. As in the narration,
     /// this is the last rule with a timeline marker or, if none has a marker, the last rule.
     pub(crate) fn cite(

@@ -30,6 +30,7 @@
 //! | `@bug r1 r2` | These bugs remove or corrupt this line. |
 //! | `@if id=1,2` | Show the line, and those nested below it, only for these parameter values. |
 //! | `@if id!=0` | The negated form. All `@if` annotations on a line must hold. |
+//! | `@extension NAME` | Hide the line or handler until a run uses a rule or bug of `NAME`. |
 //! | `@source TEXT` | The paper and section. Allowed only on a heading. |
 //!
 //! Write each handler in your own words, with the paper's variable names, and with the same checks
@@ -37,6 +38,9 @@
 //! characters. Put optional features in their own handlers, so that the default listing reads like
 //! the paper. Every rule and bug needs an annotated line. Prefer exactly one line per rule, because
 //! a run records which rule fired but not on which line (see [`Listing::locate`]).
+//!
+//! The first handler is `State`, with initial values. The lines that apply by default and belong to
+//! no extension form the [core](Listing::core), which must make sense alone and fit on one screen.
 //!
 //! ## The Rust source
 //!

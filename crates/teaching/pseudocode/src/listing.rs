@@ -42,6 +42,8 @@ pub struct Line {
     pub bugs: Vec<usize>,
     /// The conditions under which the line applies, excluding those of enclosing lines.
     pub conditions: Vec<Condition>,
+    /// The extension that this line, and those nested below it, belong to.
+    pub extension: Option<&'static str>,
 }
 
 /// A line in a file of the repository.
@@ -85,7 +87,15 @@ impl Condition {
 impl Line {
     pub(crate) const fn new(location: Location, depth: usize, text: &'static str) -> Self {
         let texts = [text; Language::ALL.len()];
-        Self { location, depth, texts, rules: Vec::new(), bugs: Vec::new(), conditions: Vec::new() }
+        Self {
+            location,
+            depth,
+            texts,
+            rules: Vec::new(),
+            bugs: Vec::new(),
+            conditions: Vec::new(),
+            extension: None,
+        }
     }
 
     /// Returns the text in a language.
@@ -133,7 +143,8 @@ impl Listing {
     /// changing a setting during a run could hide every line of such a rule or bug.
     #[must_use]
     pub fn for_settings(&self, parameters: &Parameters, fired: &[&str], bugs: Bugs) -> Self {
-        let (visible, mut all) = (self.clone().filter(parameters), self.clone());
+        let visible = self.clone().filter(&|line| line.applies(parameters));
+        let mut all = self.clone();
         let mut keep_visible = |matches: &dyn Fn(&Line) -> bool| {
             let mut handlers = all.handlers.iter_mut().filter(|_| !visible.lines().any(matches));
             let first = handlers.find_map(|it| Some((it.lines.iter().position(matches)?, it)));
@@ -147,19 +158,48 @@ impl Listing {
         for bug in (0..u64::BITS as usize).filter(|bug| bugs.contains(*bug)) {
             keep_visible(&|line| line.bugs.contains(&bug));
         }
-        all.filter(parameters)
+        all.filter(&|line| line.applies(parameters))
     }
 
-    fn filter(mut self, parameters: &Parameters) -> Self {
+    /// Returns the state and the core handlers: the default settings, without any extension.
+    #[must_use]
+    pub fn core(&self, meta: &Meta) -> Self {
+        let defaults = Parameters::defaults(meta);
+        self.clone().filter(&|line| line.extension.is_none() && line.applies(&defaults))
+    }
+
+    /// Keeps only the extensions that contain an enabled bug, or a rule in `fired` that has no line
+    /// in the core.
+    #[must_use]
+    pub fn without_unused_extensions(self, fired: &[&str], bugs: Bugs) -> Self {
+        let core = self.clone().filter(&|line| line.extension.is_none());
+        let is_in_core = |rule| core.handlers.iter().any(|handler| handler.reports(rule));
+        let mut used = Vec::new();
+        for handler in &self.handlers {
+            let mut enclosing = vec![handler.heading.extension];
+            for line in &handler.lines {
+                enclosing.truncate(line.depth + 1);
+                enclosing.push(line.extension);
+                if line.rules.iter().any(|rule| fired.contains(rule) && !is_in_core(rule))
+                    || line.bugs.iter().any(|bug| bugs.contains(*bug))
+                {
+                    used.extend_from_slice(&enclosing);
+                }
+            }
+        }
+        self.filter(&|line| line.extension.is_none() || used.contains(&line.extension))
+    }
+
+    fn filter(mut self, is_shown: &dyn Fn(&Line) -> bool) -> Self {
         self.handlers.retain_mut(|handler| {
             let mut hidden_below = usize::MAX;
             handler.lines.retain(|line| {
                 if line.depth <= hidden_below {
-                    hidden_below = if line.applies(parameters) { usize::MAX } else { line.depth };
+                    hidden_below = if is_shown(line) { usize::MAX } else { line.depth };
                 }
                 hidden_below == usize::MAX
             });
-            handler.heading.applies(parameters) && !handler.lines.is_empty()
+            is_shown(&handler.heading) && !handler.lines.is_empty()
         });
         self
     }

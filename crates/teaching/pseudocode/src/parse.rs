@@ -63,6 +63,7 @@ fn add_line(
     for annotation in parts {
         match (annotation.split_once(' '), heading) {
             (Some(("if", condition)), _) => line.conditions.push(parse_condition(condition, meta)?),
+            (Some(("extension", name)), _) => line.extension = Some(name),
             (Some(("source", citation)), Some(_)) => source = citation,
             (Some(("rule", ids)), None) => {
                 for id in ids.split(' ') {

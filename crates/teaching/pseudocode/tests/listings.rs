@@ -200,3 +200,69 @@ fn a_rule_with_several_lines_is_located_by_its_event() {
     assert_eq!(lines(&["STARTS"], "AppendEntries"), [8]);
     assert_eq!(lines(&["STARTS"], "restart"), [2, 8]);
 }
+
+/// The maximum number of lines and headings in a core: three columns of 26.
+const CORE_ROWS_MAX: usize = 78;
+
+#[test]
+fn every_core_is_short() {
+    assert_no_problems(metas().filter_map(|meta| {
+        let core = listing(meta).core(meta);
+        let rows = core.handlers.len() + core.lines().count();
+        (rows > CORE_ROWS_MAX).then(|| format!("{}: {rows} rows", meta.id))
+    }));
+}
+
+#[test]
+fn every_core_starts_with_its_initial_state() {
+    for meta in metas() {
+        let state = &listing(meta).core(meta).handlers[0];
+        assert_eq!(state.heading.texts[0], "State", "{}", meta.id);
+        assert!(state.lines[0].texts[0].contains('←'), "{}", meta.id);
+    }
+}
+
+#[test]
+fn no_core_calls_a_hidden_handler_or_has_an_empty_block() {
+    let mut problems = Vec::new();
+    for meta in metas() {
+        let full = listing(meta);
+        let core = full.core(meta);
+        let functions = |listing: &Listing| -> BTreeSet<&'static str> {
+            let headings = listing.handlers.iter().map(|it| it.heading.texts[0]);
+            let names = headings.filter_map(|it| it[..=it.find('(')?].rsplit(' ').next());
+            names.filter(|name| name.starts_with(char::is_lowercase)).collect()
+        };
+        let hidden = &functions(&full) - &functions(&core);
+        let next_depths = core.lines().skip(1).map(|line| line.depth).chain([0]);
+        for (line, next_depth) in core.lines().zip(next_depths) {
+            let text = line.texts[0];
+            let is_empty_block = text.ends_with(':') && next_depth <= line.depth;
+            if is_empty_block || hidden.iter().any(|name| text.contains(name)) {
+                problems.push(format!("{}: {text}", meta.id));
+            }
+        }
+    }
+    assert_no_problems(problems);
+}
+
+const EXTENDED_SAMPLE: &str = "\
+== Core
+a  @rule STARTS
+b  @extension first
+  c  @rule YIELDS
+== Extra  @extension first
+d  @rule STARTS
+e  @bug r1  @extension second
+";
+
+#[test]
+fn a_rule_or_bug_reveals_its_whole_extension() {
+    let shown = |fired: &[&str], bugs: Bugs| -> String {
+        let all = parse("test", EXTENDED_SAMPLE, raft()).expect("a valid listing");
+        all.without_unused_extensions(fired, bugs).lines().map(|line| line.texts[0]).collect()
+    };
+    assert_eq!(shown(&["STARTS"], Bugs::default()), "a");
+    assert_eq!(shown(&["YIELDS"], Bugs::default()), "abcd");
+    assert_eq!(shown(&[], Bugs::default().with(0, true)), "abcde");
+}

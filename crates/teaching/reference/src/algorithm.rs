@@ -1,6 +1,6 @@
 //! A protocol's pseudocode, as a card that fits on one screen.
 
-use quorate_core::{Bugs, Language, Meta, Parameters};
+use quorate_core::{Language, Meta};
 use quorate_pseudocode::{Handler, Line, Listing, Syntax, pseudocode};
 
 use crate::html::escape;
@@ -10,7 +10,7 @@ use crate::texts::reference as texts;
 /// section.
 pub fn html(meta: &'static Meta, language: Language) -> String {
     let full = pseudocode(meta).unwrap_or_default();
-    let core = full.for_settings(&Parameters::defaults(meta), &[], Bugs::default());
+    let core = full.core(meta);
     let mut html = card(&core, None, language);
     if core != full {
         html += &format!(

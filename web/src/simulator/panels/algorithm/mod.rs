@@ -46,6 +46,9 @@ pub(crate) fn AlgorithmPanel() -> Html {
             fired_rules,
             session.bugs(),
         );
+        let mut used_rules = session.recent_rules();
+        used_rules.extend(fired_rules);
+        let active_listing = active_listing.without_unused_extensions(&used_rules, session.bugs());
         let searched_listing = if sim.app.shows_rust { rust.functions() } else { &active_listing };
         let highlight =
             execution.map(|it| Highlight::new(&it, searched_listing, session, sim.language()));
