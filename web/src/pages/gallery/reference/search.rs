@@ -112,6 +112,21 @@ impl Document {
         sections.chain([new(MISCONCEPTIONS_SECTION, title, corrections.collect())])
     }
 
+    /// Like [`Self::score_tokens`], but ranks a document first if it contains the whole `phrase`.
+    /// The tokens of a term such as 提议者 also occur separately in many unrelated paragraphs.
+    fn score(&self, tokens: &[String], phrase: &str) -> Option<((bool, usize), usize)> {
+        let (score, best) = self.score_tokens(tokens)?;
+        let has_phrase = |text: &String| normalize(text).contains(phrase);
+        let exact_match = if [&self.names, &self.paragraphs[best]].into_iter().any(has_phrase) {
+            Some(best)
+        } else {
+            self.paragraphs.iter().position(has_phrase)
+        };
+        // A single word matches by its stem, so its exact form earns no preference.
+        let exact_match = exact_match.filter(|_| tokens.len() > 1);
+        Some(((exact_match.is_some(), score), exact_match.unwrap_or(best)))
+    }
+
     /// Returns the document's score and the index of its best-matching paragraph, or `None` if too
     /// few tokens match.
     fn score_tokens(&self, tokens: &[String]) -> Option<(usize, usize)> {
@@ -160,10 +175,11 @@ impl Index {
     /// excerpt.
     fn find(&self, keywords: &[String], language: Language) -> Vec<(&Document, &str)> {
         let tokens = tokens(keywords);
+        let phrase = normalize(&keywords.concat());
         let scored_documents =
             self.0[language as usize].iter().enumerate().filter_map(|(index, document)| {
                 let (score, paragraph_index) =
-                    self.0.iter().filter_map(|all| all[index].score_tokens(&tokens)).max()?;
+                    self.0.iter().filter_map(|all| all[index].score(&tokens, &phrase)).max()?;
                 Some((score, document, document.paragraphs.get(paragraph_index)?.as_str()))
             });
         let mut scored_documents: Vec<_> = scored_documents.collect();
@@ -176,6 +192,11 @@ impl Index {
         }
         hits
     }
+}
+
+/// Removes case and spaces, which Chinese text uses inconsistently around English words.
+fn normalize(text: &str) -> String {
+    text.to_lowercase().replace(' ', "")
 }
 
 /// Splits keywords into English word stems and two-character Chinese tokens.
@@ -245,6 +266,19 @@ mod tests {
             }
         }
         assert!(unanswered.is_empty(), "{unanswered:#?}");
+    }
+
+    #[test]
+    fn study_topics_are_found_under_their_usual_names() {
+        let index = Index::new();
+        let is_found = |term: &str| {
+            let mut hits = Language::ALL.into_iter().flat_map(|it| index.find(&keywords(term), it));
+            hits.any(|(document, excerpt)| {
+                normalize(&format!("{}\n{excerpt}", document.names)).contains(&normalize(term))
+            })
+        };
+        let terms = include_str!("study_topics.txt").lines().flat_map(|line| line.split(", "));
+        assert_eq!(terms.filter(|term| !is_found(term)).collect::<Vec<_>>(), [""; 0]);
     }
 
     #[test]
