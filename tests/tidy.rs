@@ -175,6 +175,7 @@ const WEB_LAYERS: &[&str] = &[
     "app::header",
     "script_api",
     "pages::assignment",
+    "pages::course",
     "pages::gallery",
     "pages::editor",
     "pages::experiments",

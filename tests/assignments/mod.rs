@@ -3,6 +3,7 @@
 mod classes;
 mod common;
 mod copies;
+mod course;
 mod formats;
 mod gradebook;
 mod review;

@@ -36,6 +36,7 @@ mod clocks;
 mod cluster_view;
 mod comparison;
 mod controls;
+mod course;
 mod custom_protocols;
 mod driver;
 mod editor;

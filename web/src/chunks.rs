@@ -13,13 +13,14 @@
 
 use std::pin::Pin;
 
-use quorate_catalog::{PROTOCOLS, side_by_side_example};
+use quorate_catalog::{PROTOCOLS, standalone_example};
 use yew::{Html, html};
 
 use crate::app::App;
 use crate::app::header::{Help, PageTitle, ProtocolMenu, RunTitle};
 use crate::jobs;
 use crate::pages::assignment::AssignmentChunk;
+use crate::pages::course::{ChapterLinks, CourseNavigation, CoursePage};
 use crate::pages::editor::{Editor, SourcePanel};
 use crate::pages::experiments::Experiments;
 use crate::pages::gallery::{Gallery, ReferencePage, ReferenceResults};
@@ -71,7 +72,7 @@ const CATALOG: Chunk = Chunk {
     render: render_catalog,
     catalog: Some(Catalog {
         protocols: PROTOCOLS,
-        comparison: side_by_side_example,
+        comparison: standalone_example,
         lesson: open_lesson,
         sequel: find_sequel,
     }),
@@ -145,6 +146,9 @@ fn render_tools(part: DeferredComponent) -> Option<Html> {
 fn render_catalog(part: DeferredComponent) -> Option<Html> {
     Some(match part {
         DeferredComponent::PageTools => html! { <><PageTitle /><FileDrop /></> },
+        DeferredComponent::CoursePage => html! { <CoursePage /> },
+        DeferredComponent::CourseNavigation => html! { <CourseNavigation /> },
+        DeferredComponent::ChapterLinks => html! { <ChapterLinks /> },
         DeferredComponent::Gallery => html! { <Gallery /> },
         DeferredComponent::AlgorithmPanel => html! { <AlgorithmPanel /> },
         DeferredComponent::DiagramPanel => html! { <DiagramPanel /> },

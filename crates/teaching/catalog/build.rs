@@ -1,5 +1,6 @@
-//! Compiles the comparisons, incidents, exercises and topics from `content`.
+//! Compiles the course, comparisons, incidents, exercises and topics from `content`.
 
 fn main() {
     content_build::catalog();
+    content_build::course();
 }

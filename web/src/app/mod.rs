@@ -64,6 +64,9 @@ pub(crate) fn App() -> Html {
                 if has_simulator {
                     <SimulatorPage />
                 }
+                if app.route == Route::Course {
+                    { deferred_page(DeferredComponent::CoursePage) }
+                }
                 if has_experiments {
                     { deferred_page(DeferredComponent::Experiments) }
                 }

@@ -43,6 +43,11 @@ pub(crate) async fn open(source: &Source) -> OpenedSession {
     }
     deferred::load_interpreter_for(source.text()).await;
     let Catalog { protocols, comparison, lesson } = deferred::load_catalog().await;
+    if let Some((group, id)) = source.example()
+        && let Ok(example) = lookup_example(group, id, protocols, comparison)
+    {
+        deferred::load_interpreter_for(example.script).await;
+    }
     if let Some(OpenedLesson { scenario, parsed_lesson, exercise_start, warning }) = lesson(source)
     {
         let session = start_session(scenario, Session::open, parsed_lesson);
@@ -59,6 +64,7 @@ pub(crate) async fn open(source: &Source) -> OpenedSession {
 /// Opens a source, loading only the protocols that it uses. This is the common fast path.
 pub(crate) async fn open_without_catalog(source: &Source) -> Option<OpenedSession> {
     let text = match (source, source.example()) {
+        _ if source.is_course() => return None,
         (Source::NewRun(None), _) => DEFAULT_LESSON.0,
         (_, Some((group @ (CatalogExample::COMPARISON | CatalogExample::INCIDENT), id))) => {
             (deferred::load_comparisons().await?.protocols)(group, id)?

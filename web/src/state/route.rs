@@ -1,5 +1,6 @@
 //! Routes, which are encoded in the URL fragment.
 
+use quorate_catalog::CatalogExample;
 use quorate_scenario::unescape;
 
 use crate::state::editor_page::LABS_PATH;
@@ -10,6 +11,8 @@ use crate::state::url::{pairs, split_fragment};
 pub(crate) enum Route {
     /// The home page: an introduction, a running cluster and links to the other pages.
     Home,
+    /// The overview of the course. Its lessons open on the simulator page.
+    Course,
     /// The gallery, with the path of a subpage such as `/incidents`.
     Gallery(String),
     /// The simulator page, with the run to open.
@@ -64,6 +67,13 @@ impl Route {
         if let Some(page) = path.strip_prefix("editor") {
             return Self::Editor(page.trim_end_matches('/').to_owned());
         }
+        match path.trim_end_matches('/').split_once('/') {
+            None if path.trim_end_matches('/') == CatalogExample::COURSE => return Self::Course,
+            Some((group @ CatalogExample::COURSE, id)) => {
+                return Self::Simulator(Source::lesson(group.into(), unescape(id), fragment_query));
+            }
+            _ => {}
+        }
         // The query string stays in the URL after the user navigates away from the run that it
         // describes, so ignore it on gallery pages.
         let query = if path.starts_with("gallery") { "" } else { query };
@@ -89,8 +99,19 @@ impl Route {
 
     /// The URL fragment for this route.
     pub(crate) fn fragment(&self) -> String {
+        // Paths are normalized, so a malformed ID would not survive in one.
+        let is_id_byte = |it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-');
+        let is_course_path =
+            |id: &str| self.is_course() && !id.is_empty() && id.bytes().all(is_id_byte);
         match self {
             Self::Home => "#/".to_owned(),
+            Self::Course => "#/learn".to_owned(),
+            Self::Simulator(Source::Example(_, id)) if is_course_path(id) => {
+                format!("#/learn/{id}")
+            }
+            Self::Simulator(Source::Step(_, id, step_number)) if is_course_path(id) => {
+                format!("#/learn/{id}?stop={step_number}")
+            }
             Self::Gallery(page) => format!("#/gallery{page}"),
             Self::Editor(page) => format!("#/editor{page}"),
             Self::Simulator(Source::NewRun(None) | Source::Script(_)) => "#/lab".to_owned(),
@@ -141,6 +162,11 @@ impl Route {
         Some(unescape(title)).filter(|title| !title.trim().is_empty())
     }
 
+    /// True if the page plays a lesson of the course.
+    pub(crate) fn is_course(&self) -> bool {
+        matches!(self, Self::Simulator(source) if source.is_course())
+    }
+
     /// True if the page is a full-window view of a run.
     pub(crate) fn fills_window(&self) -> bool {
         matches!(self, Self::Simulator(_))
@@ -151,9 +177,11 @@ impl Route {
     pub(crate) fn source(&self) -> Option<Source> {
         match self {
             Self::Home => Some(Source::NewRun(None)),
-            Self::Gallery(_) | Self::Experiment(..) | Self::Assignment(..) | Self::Editor(_) => {
-                None
-            }
+            Self::Course
+            | Self::Gallery(_)
+            | Self::Experiment(..)
+            | Self::Assignment(..)
+            | Self::Editor(_) => None,
             Self::Simulator(source) => Some(source.clone()),
         }
     }
@@ -203,6 +231,20 @@ impl Source {
         }
     }
 
+    /// True if this is a lesson of the course.
+    pub(crate) fn is_course(&self) -> bool {
+        self.example().is_some_and(|(group, _)| group == CatalogExample::COURSE)
+    }
+
+    /// A built-in lesson, at the step that the query string specifies.
+    fn lesson(group: String, id: String, query: &str) -> Self {
+        let stop = pairs(query).find(|(name, _)| name.eq_ignore_ascii_case("stop"));
+        match stop.and_then(|(_, step_number)| step_number.parse().ok()) {
+            Some(step_number) => Self::Step(group, id, step_number),
+            None => Self::Example(group, id),
+        }
+    }
+
     /// Parses the source from a query string. Like the link parser, this uses the first source if
     /// there are several.
     fn parse(query: &str) -> Option<Self> {
@@ -218,10 +260,7 @@ impl Source {
                 let example_ids = split_example_name(value);
                 let (protocol, example_id) =
                     example_ids.unwrap_or_else(|| (unescape(value), String::new()));
-                Some(match first("stop").and_then(|(_, step_number)| step_number.parse().ok()) {
-                    Some(step_number) => Self::Step(protocol, example_id, step_number),
-                    None => Self::Example(protocol, example_id),
-                })
+                Some(Self::lesson(protocol, example_id, query))
             }
             _ => None,
         })?;
@@ -251,6 +290,14 @@ fn split_example_name(name: &str) -> Option<(String, String)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn course_routes_round_trip_and_ignore_a_leftover_query() {
+        for fragment in ["#/learn", "#/learn/log", "#/learn/log?stop=3"] {
+            assert_eq!(Route::parse(fragment, "?s=1.some").fragment(), fragment);
+        }
+        assert_eq!(Route::parse("#/lab?preset=learn/log", ""), Route::parse("#/learn/log/", ""));
+    }
 
     #[test]
     fn routes_round_trip_through_fragments() {

@@ -1,13 +1,13 @@
-//! Functions for looking up protocol examples, comparisons and incidents.
+//! Functions for looking up protocol examples, comparisons, incidents and course lessons.
 
-use quorate_core::{AnyProtocol, Example, Meta};
+use quorate_core::{AnyProtocol, Example, Listing, Meta};
 
-use crate::{PROTOCOLS, comparisons, incidents};
+use crate::{COURSE, PROTOCOLS, comparisons, incidents};
 
 /// An example together with its group.
 #[derive(Clone, Copy, Debug)]
 pub struct CatalogExample {
-    /// A protocol ID, [`CatalogExample::COMPARISON`] or [`CatalogExample::INCIDENT`].
+    /// A protocol ID, [`Self::COMPARISON`], [`Self::INCIDENT`] or [`Self::COURSE`].
     pub group: &'static str,
     /// The scenario and its lesson.
     pub example: &'static Example,
@@ -18,10 +18,25 @@ impl CatalogExample {
     pub const COMPARISON: &'static str = "vs";
     /// The group for examples that replay a publicly reported incident.
     pub const INCIDENT: &'static str = "incident";
+    /// The group for the lessons of the introductory course.
+    pub const COURSE: &'static str = "learn";
 
-    /// Returns a protocol's examples in reading order.
+    /// Returns all of a protocol's examples, in the order of its index.
     pub fn for_protocol(meta: &'static Meta) -> impl Iterator<Item = Self> {
         meta.examples.iter().map(|example| Self { group: meta.id, example })
+    }
+
+    /// Returns a protocol's listed examples in reading order, starting with the essential ones.
+    pub fn listed(meta: &'static Meta) -> impl Iterator<Item = Self> {
+        [Listing::Essential, Listing::Regular].into_iter().flat_map(move |listing| {
+            Self::for_protocol(meta).filter(move |it| it.example.listing == listing)
+        })
+    }
+
+    /// False if the example is kept only so that links to it still work.
+    #[must_use]
+    pub fn is_listed(&self) -> bool {
+        self.example.listing != Listing::Unlisted
     }
 
     /// Returns the name used in URLs and the CLI: `GROUP/ID`.
@@ -30,10 +45,18 @@ impl CatalogExample {
         format!("{}/{}", self.group, self.example.id)
     }
 
-    /// Returns the next example in reading order.
+    /// Returns the next example in reading order. The course is a sequence of its own.
     #[must_use]
     pub fn next(&self) -> Option<Self> {
-        examples().skip_while(|other| !other.is_named(self.group, self.example.id)).nth(1)
+        let is_other = |other: &Self| !other.is_named(self.group, self.example.id);
+        if self.group == Self::COURSE {
+            return COURSE.examples().skip_while(is_other).nth(1);
+        }
+        if !self.is_listed() {
+            return examples().skip_while(is_other).find(Self::is_listed);
+        }
+        let listed = PROTOCOLS.iter().flat_map(|protocol| Self::listed(protocol.meta()));
+        listed.chain(side_by_side_examples().filter(Self::is_listed)).skip_while(is_other).nth(1)
     }
 
     fn is_named(&self, group: &str, id: &str) -> bool {
@@ -41,23 +64,35 @@ impl CatalogExample {
     }
 }
 
-/// Returns all examples in reading order: by protocol, then comparisons, then incidents.
+/// Returns all examples outside the course: by protocol, then comparisons, then incidents.
 pub fn examples() -> impl Iterator<Item = CatalogExample> {
     let protocol_examples =
         PROTOCOLS.iter().flat_map(|protocol| CatalogExample::for_protocol(protocol.meta()));
+    protocol_examples.chain(side_by_side_examples())
+}
+
+fn side_by_side_examples() -> impl Iterator<Item = CatalogExample> {
     let comparison_examples = comparisons()
         .map(|it| CatalogExample { group: CatalogExample::COMPARISON, example: it.example });
     let incident_examples = incidents().filter_map(|it| incidents::example(it.id, PROTOCOLS));
     let incident_examples = incident_examples
         .map(|example| CatalogExample { group: CatalogExample::INCIDENT, example });
-    protocol_examples.chain(comparison_examples).chain(incident_examples)
+    comparison_examples.chain(incident_examples)
 }
 
 /// Looks up an example by name.
 #[must_use]
 pub fn example(name: &str) -> Option<CatalogExample> {
     let (group, id) = name.trim().split_once('/')?;
-    examples().find(|example| example.is_named(group, id))
+    COURSE.examples().chain(examples()).find(|example| example.is_named(group, id))
+}
+
+/// Like [`side_by_side_example`], but also finds the lessons of the course.
+#[must_use]
+pub fn standalone_example(name: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'static Example> {
+    let (group, id) = name.trim().split_once('/')?;
+    let lesson = COURSE.examples().find(|it| it.is_named(group, id));
+    lesson.map(|it| it.example).or_else(|| side_by_side_example(name, protocols))
 }
 
 /// Looks up a comparison, or an incident whose protocol is in `protocols`. Unlike [`example`], this

@@ -7,6 +7,7 @@
 mod admin_commands;
 mod comparisons;
 mod correct_rules;
+mod course;
 mod diagrams;
 mod disk_forms;
 mod examples;
@@ -25,10 +26,12 @@ pub use comparisons::table::{
 };
 pub use comparisons::{Answer, Comparison, QUESTIONS, Question, comparisons};
 pub use correct_rules::correct_rule;
+pub use course::{COURSE, COURSE_ASSIGNMENTS, Chapter, Course, CourseAssignment, CoursePart};
 pub use diagrams::diagrams;
 pub use disk_forms::disk_form;
 pub use examples::{
     CatalogExample, example, examples, side_by_side_example, side_by_side_protocols,
+    standalone_example,
 };
 pub use exercises::{BuiltinExercise, exercise_script, exercise_variants, exercises};
 pub use incidents::{

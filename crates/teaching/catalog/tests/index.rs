@@ -31,15 +31,16 @@ fn topic_examples_exist() {
 }
 
 #[test]
-fn reading_order_covers_all_examples() {
-    let count = examples().count();
-    let sequence = std::iter::successors(examples().next(), CatalogExample::next);
+fn reading_order_covers_all_listed_examples() {
+    let count = examples().filter(CatalogExample::is_listed).count();
+    let first = CatalogExample::listed(DEFAULT_PROTOCOL.meta()).next();
+    let sequence = std::iter::successors(first, CatalogExample::next);
     // Duplicate example names would create a cycle.
     assert_eq!(sequence.take(count + 1).count(), count);
 }
 
 #[test]
 fn paxos_follows_last_raft_lesson() {
-    let last = examples().filter(|example| example.group == "raft").last();
+    let last = CatalogExample::listed(DEFAULT_PROTOCOL.meta()).last();
     assert_eq!(last.and_then(|last| last.next()).map(|next| next.group), Some("basic-paxos"));
 }

@@ -6,6 +6,7 @@ mod comparisons;
 mod conformance;
 mod consensus_diagrams;
 mod counterexamples;
+mod course;
 mod diagrams;
 mod exercises;
 mod headers;

@@ -17,7 +17,8 @@ const MENU_BUTTON_ID: &str = "site-menu";
 
 /// The navigation links. Each entry has a label, a URL and a list of URL prefixes. A link is
 /// highlighted if the current URL matches one of its prefixes.
-const LINKS: [(&Phrase<0>, &str, &[&str]); 7] = [
+const LINKS: [(&Phrase<0>, &str, &[&str]); 8] = [
+    (&shell::LEARN, "#/learn", &["#/learn"]),
     (&shell::PROTOCOLS, "#/gallery", &["#/gallery/protocol/"]),
     (&shell::COMPARE, "#/gallery/table", &["#/gallery/table", "#/gallery/compare"]),
     (&shell::CONCEPTS, "#/gallery/concepts", &["#/gallery/concepts"]),

@@ -1,5 +1,6 @@
 //! The menu for choosing a protocol or an example.
 
+use quorate_catalog::CatalogExample;
 use quorate_core::AnyProtocol;
 use quorate_scenario::Scenario;
 use yew::{
@@ -90,7 +91,7 @@ fn ProtocolList(ProtocolListProps { close }: &ProtocolListProps) -> Html {
     use_effect_with((menu.clone(), deferred::protocols().len()), |(it, _)| focus_first_item(it));
     use_next_chunk(deferred::catalog().is_none());
     let meta = sim.session.read(Session::meta);
-    let example_items = meta.examples.iter().map(|example| {
+    let example_items = CatalogExample::listed(meta).map(|CatalogExample { example, .. }| {
         let source = Source::Example(meta.id.to_owned(), example.id.to_owned());
         menu_item(sim, sim.tr(example.title), close, move || Route::Simulator(source.clone()))
     });

@@ -1,5 +1,6 @@
 //! Sets the document title.
 
+use quorate_catalog::COURSE;
 use quorate_experiment::find;
 use yew::{Html, component, use_effect_with};
 
@@ -19,6 +20,7 @@ pub(crate) fn PageTitle() -> Html {
     let language = app.language();
     let name = match &app.route {
         Route::Home => Some(shell::TAGLINE.as_str(language)),
+        Route::Course => Some(COURSE.title.as_str(language)),
         Route::Gallery(_) => Some(gallery::title(&app.route).as_str(language)),
         Route::Experiment(id, _) => {
             Some(find(id).map_or(&experiment::TITLE, |it| it.title).as_str(language))

@@ -8,6 +8,7 @@ use yew::{
     use_state_eq,
 };
 
+use super::composer::CourseAssignments;
 use super::documents::{self, use_documents};
 use super::student::saved_assignments;
 use super::view::{alert, button, page_head, use_title};
@@ -95,6 +96,7 @@ fn teacher_links(language: Language) -> Html {
         <section class="sheet">
             <h3>{ texts::FOR_TEACHERS.as_str(language) }</h3>
             <ul class="link-list">{ for links }</ul>
+            <CourseAssignments />
         </section>
     }
 }

@@ -1,7 +1,7 @@
 //! The learning path for each protocol: its lessons in order, and the user's progress.
 
 use quorate_catalog::{CatalogExample, PROTOCOLS};
-use quorate_core::{AnyProtocol, Language, Meta};
+use quorate_core::{AnyProtocol, Language, Listing, Meta};
 use yew::{Callback, Html, MouseEvent, component, html, use_memo, use_state_eq};
 
 use crate::navigation::route_to_example;
@@ -50,7 +50,7 @@ impl Progress {
         protocol: &'static dyn AnyProtocol,
         completed_lessons: &CompletedLessons,
     ) -> Self {
-        let examples = CatalogExample::for_protocol(protocol.meta());
+        let examples = CatalogExample::listed(protocol.meta());
         let examples: Vec<_> =
             examples.map(|it| (it, completed_lessons.contains(&it.name()))).collect();
         let next = examples.iter().position(|(_, is_completed)| !is_completed).unwrap_or(0);
@@ -89,6 +89,9 @@ impl Progress {
                                 </span>
                             }
                         </a>
+                        if example.example.listing == Listing::Essential {
+                            <small class="essential">{ texts::ESSENTIAL.as_str(language) }</small>
+                        }
                     </li>
                 }
             });

@@ -148,6 +148,7 @@ fn find(query: &str) -> Vec<SearchResult> {
     if found.is_empty() {
         found.extend(examples().filter_map(|example| match_fuzzy(example, &search_terms)));
     }
+    found.retain(|found| found.example.is_listed());
     found.sort_by_key(|found| (found.rank, course_order(found)));
     found
 }

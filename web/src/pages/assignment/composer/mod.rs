@@ -6,6 +6,7 @@ mod hand_out;
 mod item;
 mod picker;
 mod question;
+mod ready_made;
 mod sharing;
 
 use std::rc::Rc;
@@ -27,6 +28,7 @@ use files::FileButtons;
 use hand_out::{HandOutDialog, PreviewDialog};
 use item::{ItemAction, ItemEditor};
 use picker::{CustomItemDialog, Picker};
+pub(super) use ready_made::CourseAssignments;
 
 const TITLE_FIELD: &str = "assignment-title";
 const UNDO_BUTTON: &str = "undo-delete";

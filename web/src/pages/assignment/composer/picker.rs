@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorate_assignment::limits::{DOCUMENT_BYTES_MAX, ITEMS_MAX};
 use quorate_assignment::{Assignment, Content, VariantPool};
-use quorate_catalog::{examples, exercises, find};
+use quorate_catalog::{COURSE, CatalogExample, examples, exercises, find};
 use quorate_core::{Language, Phrase};
 use quorate_guided_labs::{LABS, Lab};
 use yew::platform::spawn_local;
@@ -75,14 +75,20 @@ fn entries(language: Language) -> Vec<PickerEntry> {
         description: it.task.as_str(language),
         variant_note: (!it.is_quiz()).then(|| variant_note(it.id, language)),
     });
-    let lessons = examples().filter(|it| !it.example.steps.is_empty()).map(|it| PickerEntry {
-        content: Content::Lesson { source: it.name() },
-        kind: assignment::LESSON.as_str(language),
-        title: it.example.title.as_str(language).to_owned(),
-        group: protocol(it.group),
-        description: it.example.summary.as_str(language),
-        variant_note: None,
-    });
+    let chapter = |id| COURSE.chapter_of(id).map_or("", |it| it.title.as_str(language));
+    let lessons = COURSE.examples().chain(examples());
+    let lessons =
+        lessons.filter(|it| it.is_listed() && !it.example.steps.is_empty()).map(|it| PickerEntry {
+            content: Content::Lesson { source: it.name() },
+            kind: assignment::LESSON.as_str(language),
+            title: it.example.title.as_str(language).to_owned(),
+            group: match it.group {
+                CatalogExample::COURSE => chapter(it.example.id),
+                group => protocol(group),
+            },
+            description: it.example.summary.as_str(language),
+            variant_note: None,
+        });
     let labs = LABS.iter().flat_map(Lab::steps).map(|step| PickerEntry {
         content: Content::Lab { name: step.to_string(), partial_credit: false },
         kind: assignment::LAB.as_str(language),

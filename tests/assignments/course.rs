@@ -1,0 +1,23 @@
+//! Tests the assignments that follow the course.
+
+use quorate_assignment::{Activity, Assignment};
+use quorate_catalog::{COURSE, COURSE_ASSIGNMENTS};
+use quorate_core::Language;
+
+use super::common::{CATALOG, tasks};
+
+#[test]
+fn ready_made_assignments_publish_and_cover_the_course_in_order() {
+    for language in Language::ALL {
+        let tasks = COURSE_ASSIGNMENTS.iter().flat_map(|assignment| {
+            let assignment = Assignment::read(assignment.definition(language));
+            let published = assignment.and_then(|it| it.publish(&CATALOG));
+            tasks(&published.unwrap_or_else(|error| panic!("{error}")), "1001")
+        });
+        let lessons = tasks.filter_map(|task| match task.activity {
+            Some(Activity::Example(name)) => Some(name),
+            _ => None,
+        });
+        assert_eq!(Vec::from_iter(lessons), Vec::from_iter(COURSE.examples().map(|it| it.name())));
+    }
+}

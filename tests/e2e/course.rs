@@ -1,0 +1,132 @@
+//! End-to-end tests for the introductory course.
+
+use quorate_catalog::{COURSE, COURSE_ASSIGNMENTS};
+use quorate_core::{Language, LessonPrompt, Phrase};
+use serde_json::json;
+
+use crate::page::{Key, Page, PageBuilder};
+
+/// An input that advances the course.
+enum Input {
+    Continue,
+    /// Choices are numbered from 1.
+    Choose(usize),
+    PerformTask,
+}
+
+/// Waits until the strip shows a text, and checks that the reader need not scroll.
+fn wait_for_text(page: &Page, phrase: &Phrase<0>, language: Language) {
+    const FITS: &str = "
+        const strip = document.querySelector('.story-strip');
+        if (!strip?.textContent.includes(arguments[0])) return null;
+        return strip.scrollHeight <= strip.clientHeight + 1
+            && document.documentElement.scrollWidth <= innerWidth";
+    let text = phrase.as_str(language);
+    let fits = page.wait(|| page.evaluate_with(FITS, vec![json!(text)]).as_bool());
+    assert_eq!(fits, Some(true), "{text}");
+}
+
+/// Plays every chapter, with a wrong answer to every question.
+fn complete_course(page: &Page, language: Language, send: impl Fn(Input)) {
+    let wait_for = |phrase| wait_for_text(page, phrase, language);
+    for lesson in COURSE.chapters().flat_map(|chapter| chapter.lessons) {
+        for step in lesson.steps {
+            match step.prompt {
+                Some(LessonPrompt::Question { question, explanations, correct, .. }) => {
+                    let wrong = usize::from(correct == 0);
+                    wait_for(question);
+                    send(Input::Choose(wrong + 1));
+                    wait_for(explanations[wrong].expect("a wrong answer has an explanation"));
+                }
+                Some(LessonPrompt::Task(task)) => {
+                    wait_for(task);
+                    send(Input::PerformTask);
+                }
+                None => {}
+            }
+            wait_for(step.text);
+            send(Input::Continue);
+        }
+        wait_for(lesson.takeaway.expect("a lesson has a takeaway"));
+        send(Input::Continue);
+    }
+    page.select(".course-page");
+    page.reload();
+    assert_eq!(completed_chapters(page), COURSE.chapters().count());
+}
+
+fn completed_chapters(page: &Page) -> usize {
+    let value = page.select(".course-progress progress").attribute("value");
+    value.and_then(|it| it.parse().ok()).expect("the progress bar has a value")
+}
+
+#[test]
+fn course_completes_by_keyboard_in_english() {
+    let page = PageBuilder::new("").size(390, 844).reduced_motion().open();
+    page.find("link", "Start the course").press(&Key::Enter);
+    complete_course(&page, Language::English, |input| match input {
+        Input::Choose(number) => page.press(&number.to_string()),
+        Input::Continue | Input::PerformTask => page.press(" "),
+    });
+}
+
+#[test]
+fn course_completes_by_touch_in_chinese() {
+    let page = PageBuilder::new("#/learn").size(390, 844).reduced_motion().chinese().open();
+    let tap = |selector: &str| {
+        let (x, y) = page.select(selector).center();
+        for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))]
+        {
+            page.devtools(
+                "Input.dispatchTouchEvent",
+                json!({ "type": kind, "touchPoints": points }),
+            );
+        }
+    };
+    tap(".course-page .is-primary");
+    complete_course(&page, Language::Chinese, |input| match input {
+        Input::Continue => tap(".story-continue"),
+        Input::Choose(number) => tap(&format!(".story-answers li:nth-child({number}) button")),
+        Input::PerformTask => tap(".story-picture .mark"),
+    });
+}
+
+#[test]
+fn a_task_responds_only_to_its_own_element() {
+    let page = PageBuilder::new("#/learn/replicas?stop=3").reduced_motion().open();
+    page.find("heading", "Replicas");
+    page.press(" ");
+    page.find("heading", "Your turn");
+    page.assert_accessible();
+    page.select("#stage [data-node=B] .body").click();
+    page.find("heading", "Your turn");
+    page.select("#stage").press(&Key::Home);
+    page.press(&Key::Enter);
+    page.find("heading", "Two replicas remain");
+}
+
+#[test]
+fn the_overview_resumes_at_the_first_unfinished_lesson() {
+    let last = COURSE.parts[0].chapters[0].lessons[0].steps.len();
+    let page = PageBuilder::new(&format!("#/learn/one-server?stop={last}")).open();
+    for heading in ["Data loss", "Summary"] {
+        page.find("heading", heading);
+        page.press(" ");
+    }
+    page.find("heading", "Three servers");
+    page.find("link", "Consensus from zero").click();
+    let link = page.select(".course-page .is-primary").attribute("href");
+    assert_eq!(link.as_deref(), Some("#/learn/replicas"));
+    assert_eq!(completed_chapters(&page), 0);
+    page.assert_accessible();
+}
+
+#[test]
+fn a_teacher_copies_a_ready_made_assignment() {
+    let page = PageBuilder::new("#/assignment").open();
+    assert!(page.select(".course-assignments").text().contains("answer keys are public"));
+    let title = COURSE_ASSIGNMENTS[1].title.as_str(Language::English);
+    page.find("button", title).click();
+    let script = format!("return document.querySelector('#assignment-title')?.value === {title:?}");
+    page.wait_until("the composer shows the copy", &script);
+}

@@ -1,0 +1,120 @@
+//! The course's table of contents, with the reader's progress.
+
+use quorate_catalog::{COURSE, CatalogExample, Chapter};
+use quorate_core::Language;
+use yew::{Html, classes, html};
+
+use crate::navigation::route_to_example;
+use crate::platform::browser::load_from_storage;
+use crate::session::SessionHandle;
+use crate::state::CompletedLessons;
+use crate::text::{course as texts, gallery};
+use crate::widgets::{Icon, icon};
+
+/// The reader's place in a chapter. Steps are counted from 1, across all of its lessons.
+#[derive(Clone, Copy)]
+pub(super) struct Position {
+    pub(super) chapter: &'static Chapter,
+    pub(super) step: usize,
+    pub(super) steps: usize,
+}
+
+impl Position {
+    /// Uses the session rather than the route, which changes before the next lesson has opened.
+    pub(super) fn of(session: &SessionHandle) -> Option<Self> {
+        let (reached, _) = session.progress();
+        let current = session.lesson()?.builtin(reached.saturating_sub(1))?;
+        COURSE.chapters().find_map(|chapter| {
+            let steps = || chapter.lessons.iter().flat_map(|lesson| lesson.steps);
+            let index = steps().position(|step| std::ptr::eq(step, current))?;
+            Some(Self { chapter, step: index + 1, steps: steps().count() })
+        })
+    }
+
+    fn render(self, language: Language) -> Html {
+        let dashes = (0..self.steps).map(|index| {
+            html! { <i class={(index < self.step).then_some("is-past")} /> }
+        });
+        let text = texts::POSITION.with([self.step.into(), self.steps.into()]).render(language);
+        html! { <small class="course-steps">{ for dashes }<span>{ text }</span></small> }
+    }
+}
+
+pub(super) struct Contents {
+    completed: CompletedLessons,
+    /// `None` on the overview page.
+    position: Option<Position>,
+    language: Language,
+}
+
+impl Contents {
+    pub(super) fn load(position: Option<Position>, language: Language) -> Self {
+        let stored = load_from_storage(CompletedLessons::STORAGE_KEY).unwrap_or_default();
+        Self { completed: CompletedLessons::parse(&stored), position, language }
+    }
+
+    pub(super) fn is_started(&self) -> bool {
+        COURSE.examples().any(|it| self.completed.contains(&it.name()))
+    }
+
+    /// The first lesson that the reader has not completed.
+    pub(super) fn next_lesson(&self) -> Option<CatalogExample> {
+        COURSE.examples().find(|it| !self.completed.contains(&it.name()))
+    }
+
+    fn is_complete(&self, chapter: &Chapter) -> bool {
+        chapter.examples().all(|it| self.completed.contains(&it.name()))
+    }
+
+    pub(super) fn progress(&self) -> Html {
+        let count = COURSE.chapters().filter(|it| self.is_complete(it)).count();
+        let total = COURSE.chapters().count();
+        html! {
+            <label class="course-progress">
+                { texts::COMPLETED.with([count.into(), total.into()]).render(self.language) }
+                <progress max={total.to_string()} value={count.to_string()} />
+            </label>
+        }
+    }
+
+    pub(super) fn chapters(&self) -> Html {
+        let mut numbers = 1..;
+        let parts = COURSE.parts.iter().map(|part| {
+            let chapters = part.chapters.iter().zip(&mut numbers);
+            html! {
+                <div>
+                    <p>{ part.title.as_str(self.language) }</p>
+                    <ol>{ for chapters.map(|(it, number)| self.chapter(it, number)) }</ol>
+                </div>
+            }
+        });
+        html! { <div class="course-parts">{ for parts }</div> }
+    }
+
+    fn chapter(&self, chapter: &Chapter, number: usize) -> Html {
+        let position = self.position.filter(|it| it.chapter.id == chapter.id);
+        let is_complete = self.is_complete(chapter);
+        let href = chapter.examples().next().map(|it| route_to_example(it).fragment());
+        html! {
+            <li>
+                <a {href} aria-current={position.map(|_| "step")}>
+                    <span class={classes!("course-number", is_complete.then_some("is-complete"))}>
+                        if is_complete {
+                            { icon(Icon::Check) }
+                            <span class="visually-hidden">
+                                { gallery::FINISHED.as_str(self.language) }
+                            </span>
+                        } else {
+                            { number }
+                        }
+                    </span>
+                    <span>{ chapter.title.as_str(self.language) }</span>
+                    { position.map(|it| it.render(self.language)) }
+                    if self.position.is_none() {
+                        <small>{ chapter.summary.as_str(self.language) }</small>
+                    }
+                </a>
+            </li>
+        }
+    }
+}
