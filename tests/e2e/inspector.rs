@@ -30,15 +30,10 @@ const DIVERGENT_LOGS: &str = "raft n3 c1 x1 w0 d5-6 k1\n0 init A 1-1-4-4_t7\n0 i
     0 init C 1-1-2-3-3_t7\n60 fire A election\n76 end";
 
 #[test]
-fn log_view_highlights_differences() {
+fn log_view_aligns_conflicting_entries() {
     let page = open(DIVERGENT_LOGS);
-    page.tab("Logs");
-    page.wait_for_panel_text("differs from leader A");
-    let rows = "return [...document.querySelectorAll('[role=tabpanel] tbody tr')]
-        .map((row) => row.textContent)";
-    let rows: Vec<String> = serde_json::from_value(page.evaluate(rows)).unwrap_or_default();
-    let differing: Vec<_> = rows.iter().map(|row| row.matches("differs").count()).collect();
-    assert_eq!(differing, [0, 0, 3], "{rows:?}");
+    let terms = crate::manual_delivery::log_terms(&page);
+    assert_eq!(terms, serde_json::json!(["11448", "114", "11233"]));
 }
 
 #[test]

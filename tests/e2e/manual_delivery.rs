@@ -36,12 +36,17 @@ fn campaign(page: &Page, node: &str) {
 }
 
 /// Returns the terms of the entries in each node's log, as shown in the Logs tab.
-fn log_terms(page: &Page) -> serde_json::Value {
+pub(crate) fn log_terms(page: &Page) -> serde_json::Value {
     page.tab("Logs");
+    page.select("#logs-view [data-element='logs/A/1']");
     let log_terms = page.evaluate(
-        "return [...document.querySelector('.aligned').tBodies[0].rows]
-            .map((row) => [...row.querySelectorAll('td strong')])
-            .map((cells) => cells.map((cell) => cell.textContent).join(''))",
+        r"const logs = {};
+        for (const cell of document.querySelectorAll('#logs-view [data-element]')) {
+            const node = cell.dataset.element.match(/^logs\/([A-Z])\/\d+$/)?.[1];
+            const text = cell.querySelector(':scope > title')?.textContent;
+            if (node) logs[node] = (logs[node] ?? '') + (text.match(/:.*?term (\d+)/)?.[1] ?? '');
+        }
+        return Object.values(logs)",
     );
     page.tab("Messages");
     log_terms
@@ -106,13 +111,9 @@ fn two_paxos_proposers_are_scheduled_by_clicking() {
     deliver(&page, "EY");
     page.find_by_prefix("image", "Client Y, idle");
     page.tab("Logs");
-    page.wait_for_panel_text("learned");
-    assert_eq!(
-        page.panel_text().matches("SET x 3").count(),
-        3,
-        "A and C should accept the value, and E should learn it"
-    );
-    assert!(!page.panel_text().contains("SET x 7"));
+    page.wait_for_panel_text("learned by E");
+    let table = page.select("#logs-view-text").property("textContent").unwrap_or_default();
+    assert!(table.contains("accepted 3") && !table.contains("accepted 7"), "{table}");
 }
 
 #[test]

@@ -42,7 +42,7 @@ pub(crate) async fn open(source: &Source) -> OpenedSession {
         return opened;
     }
     deferred::load_interpreter_for(source.text()).await;
-    let Catalog { protocols, comparison, lesson } = deferred::load_catalog().await;
+    let Catalog { protocols, comparison, lesson, .. } = deferred::load_catalog().await;
     if let Some((group, id)) = source.example()
         && let Ok(example) = lookup_example(group, id, protocols, comparison)
     {

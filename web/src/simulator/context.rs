@@ -93,7 +93,9 @@ impl SimulatorContext {
     pub(crate) fn continue_lesson(&self) {
         // Built-in and custom steps store their state separately but use the same markup, so query
         // the DOM for hidden content.
-        if self.is_presenting() && browser::has_element(".story-strip .is-concealed") {
+        let is_concealed =
+            self.is_presenting() && browser::has_element(".story-strip .is-concealed");
+        if is_concealed || self.precedes_summary() {
             let step = self.session.current_step().map(|current| current.triggered_step.index);
             return self.app.dispatch(AppAction::Reveal(step));
         }
@@ -107,6 +109,12 @@ impl SimulatorContext {
         self.app.dispatch(AppAction::SetPlaying(is_playing));
     }
 
+    /// Returns true at the last step of a lesson of the course, whose takeaway has its own screen.
+    pub(crate) fn precedes_summary(&self) -> bool {
+        let is_last = self.session.current_step().is_some_and(|step| step.is_last());
+        is_last && self.app.route.is_course() && !self.is_revealed()
+    }
+
     /// Returns true in presentation mode.
     pub(crate) fn is_presenting(&self) -> bool {
         self.app.presentation.display_mode == DisplayMode::Slide
@@ -116,7 +124,8 @@ impl SimulatorContext {
     pub(crate) fn is_revealed(&self) -> bool {
         let is_current =
             |step| self.session.current_step().is_some_and(|it| it.triggered_step.index == step);
-        self.is_presenting() && self.app.revealed_step.is_some_and(is_current)
+        (self.is_presenting() || self.app.route.is_course())
+            && self.app.revealed_step.is_some_and(is_current)
     }
 
     /// Returns false if the current exercise forbids this kind of action.

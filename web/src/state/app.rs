@@ -385,7 +385,8 @@ impl AppState {
 
     /// True if a run that opens at its start should autoplay.
     fn autoplays(&self) -> bool {
-        let by_default = !self.presentation.is_embedded() && self.animates();
+        let by_default =
+            self.route.is_course() || (!self.presentation.is_embedded() && self.animates());
         self.presentation.play.unwrap_or(by_default)
     }
 
@@ -458,6 +459,7 @@ impl AppState {
         self.sheet_open &= !has_lesson;
         self.lesson_shows_cluster = false;
         self.has_changed_speed = false;
+        self.revealed_step = None;
     }
 
     fn update_preferences(&mut self, change: impl Fn(&mut Preferences)) {

@@ -19,6 +19,7 @@ quorate_core::phrases! {
     YOUR_TURN = "Your turn", "轮到你了";
     EXPLAIN_MORE = "Explain more", "详细解释";
     EXPLAIN_LESS = "Back to the step", "收起解释";
+    SUMMARY = "Summary", "小结";
     VIEWS = "Views", "视图";
     FINISH = "Finish", "完成";
     LEAVE = "Explore freely", "自由探索";

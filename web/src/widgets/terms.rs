@@ -28,8 +28,8 @@ fn all_terms(language: Language) -> impl Iterator<Item = (&'static str, &'static
 pub(crate) fn step_text(step: &'static LessonStep, lesson: &[LessonStep], app: &AppState) -> Html {
     let language = app.language();
     let text = step.text.as_str(language);
-    // The gallery is not available in an embed, so omit the links.
-    if app.presentation.is_embedded() {
+    // The gallery is not available in an embed, and the course defines its own terms.
+    if app.presentation.is_embedded() || app.route.is_course() {
         return marked_text(text, step.highlights, language);
     }
     let earlier = lesson.iter().take_while(|it| !std::ptr::eq(*it, step));

@@ -127,6 +127,7 @@ pub(crate) fn handle_shortcut(
     };
     match key {
         " " if !shift => sim.play_or_pause(),
+        _ if sim.app.route.is_course() => return false,
         " " | "m" => {
             let Some(node) = focused.node().filter(|node| !node.is_client()) else { return false };
             sim.app.dispatch(AppAction::TogglePartition(node));

@@ -94,7 +94,7 @@ fn view_switch(sim: &SimulatorContext) -> Option<Html> {
 
 fn navigation(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button: NodeRef) -> Html {
     let is_course = sim.app.route.is_course();
-    let is_last = step.is_some_and(ShownStep::is_last);
+    let is_last = step.is_some_and(ShownStep::is_last) && !sim.precedes_summary();
     let on_continue =
         on_click(sim, if is_last { finish } else { SimulatorContext::continue_lesson });
     let label = step.map_or(&texts::CONTINUE, |step| continue_label(sim, step));
@@ -134,8 +134,9 @@ fn use_save_completion(sim: &SimulatorContext, step: Option<&ShownStep>) {
     let source = sim.app.source().filter(|_| is_finished && !sim.app.presentation.is_embedded());
     let example = source.as_ref().and_then(Source::example);
     let name = example.map(|(group, id)| format!("{group}/{id}"));
-    use_effect_with(name, |name| {
-        if let Some(name) = name {
+    // The route changes before the next lesson has loaded, so the name must not be a dependency.
+    use_effect_with((sim.session.clone(), name.is_some()), move |_| {
+        if let Some(name) = &name {
             let stored = load_from_storage(CompletedLessons::STORAGE_KEY).unwrap_or_default();
             let mut completed_lessons = CompletedLessons::parse(&stored);
             completed_lessons.add(name);
@@ -171,7 +172,7 @@ fn continue_label(sim: &SimulatorContext, step: &ShownStep) -> &'static Phrase<0
         }
         Some(LessonPrompt::Question { .. }) if step.is_prompting => &texts::SHOW_ANSWER,
         Some(LessonPrompt::Task(_)) if step.is_prompting => &texts::APPLY_FOR_ME,
-        _ if step.is_last() => finish_label(sim),
+        _ if step.is_last() && !sim.precedes_summary() => finish_label(sim),
         _ => &texts::CONTINUE,
     }
 }

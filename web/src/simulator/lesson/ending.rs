@@ -56,7 +56,7 @@ pub(super) fn finish(sim: &SimulatorContext) {
             None if !sim.app.route.is_course() => exit_lesson(&sim),
             // The course has no controls for exploring.
             None if is_embed(&sim) => {}
-            None => open(Route::GALLERY, &sim.app.dispatcher()),
+            None => open(Route::Course, &sim.app.dispatcher()),
         }
     });
 }

@@ -11,7 +11,7 @@ use yew::{Html, classes, component, html, use_effect_with, use_node_ref, use_sta
 use super::current_example;
 use super::links::back_link;
 use super::question::{answer_feedback, prompt_parts};
-use super::takeaway::takeaway;
+use super::takeaway::{summary, takeaway};
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::{Blocker, Session, ShownStep};
 use crate::simulator::citation::step_link;
@@ -117,6 +117,9 @@ fn paused(sim: &SimulatorContext, current: &ShownStep) -> Html {
         let (head, body) = prompt_parts(sim, prompt);
         return strip_parts(head, html! { <>{ introduction(sim, current) }{ body }</> });
     }
+    if sim.app.route.is_course() && sim.is_revealed() {
+        return summary(sim);
+    }
     match &current.step_text {
         // The key closes the further explanation when the step changes.
         StepText::Builtin(step) => html! { <BuiltinStep key={format!("{:p}", *step)} /> },
@@ -167,11 +170,6 @@ fn BuiltinStep() -> Html {
 }
 
 fn step_body(sim: &SimulatorContext, current: &ShownStep, step: &'static LessonStep) -> Html {
-    let links = if sim.app.route.is_course() {
-        DeferredComponent::ChapterLinks
-    } else {
-        DeferredComponent::NextLesson
-    };
     html! {
         <>
             { introduction(sim, current) }
@@ -179,9 +177,9 @@ fn step_body(sim: &SimulatorContext, current: &ShownStep, step: &'static LessonS
             <p class="story-text">
                 { step_text(step, current_example(sim).map_or(&[], |it| it.steps), &sim.app) }
             </p>
-            if current.is_last() {
+            if current.is_last() && !sim.app.route.is_course() {
                 { takeaway(sim) }
-                <Deferred part={links} />
+                <Deferred part={DeferredComponent::NextLesson} />
             }
         </>
     }

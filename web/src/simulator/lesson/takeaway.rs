@@ -3,6 +3,8 @@
 use yew::{Html, classes, html};
 
 use super::current_example;
+use super::strip::{strip_heading, strip_parts};
+use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::context::SimulatorContext;
 use crate::text::lesson as texts;
 
@@ -17,6 +19,18 @@ pub(super) fn takeaway(sim: &SimulatorContext) -> Option<Html> {
             <p>{ sim.tr(text) }</p>
         </div>
     })
+}
+
+/// Renders the screen that ends a lesson of the course.
+pub(super) fn summary(sim: &SimulatorContext) -> Html {
+    let text = current_example(sim).and_then(|example| example.takeaway);
+    let body = html! {
+        <>
+            <p class="story-text">{ text.map(|text| sim.tr(text)) }</p>
+            <Deferred part={DeferredComponent::ChapterLinks} />
+        </>
+    };
+    strip_parts(strip_heading(sim.tr(&texts::SUMMARY)), body)
 }
 
 #[cfg(test)]

@@ -22,7 +22,6 @@ use crate::simulator::context::use_simulator;
 use crate::state::{AppAction, Selection};
 use crate::text::panels as texts;
 pub(super) use event::seek_on_click;
-pub(crate) use facts::table;
 pub(super) use overview::overview;
 pub(crate) use timers::timers as timer_list;
 pub(super) use timers::{round_for_display, timer_name};
