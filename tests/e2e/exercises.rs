@@ -176,10 +176,10 @@ fn presentation_text_is_at_least_18_px() {
 }
 
 #[test]
-fn presentation_shows_full_logs() {
+fn presentation_shows_where_the_logs_differ() {
     let page =
         PageBuilder::new("?ui=slide#/lab?preset=raft/figure-7&stop=1").size(1024, 768).open();
-    for cell in ["logs/A/1", "logs/G/11"] {
+    for cell in ["logs/A/4", "logs/G/11"] {
         let (left, top, width, height) =
             page.select(&format!("[data-element='{cell}']")).rectangle();
         assert!(
