@@ -1,7 +1,7 @@
 //! `quorate export`: writes a run in the file formats of other tools.
 
 use clap::{Args, ValueEnum};
-use quorate_core::diagrams::{self, DiagramRecord};
+use quorate_core::diagrams::DiagramRecord;
 use quorate_core::time::SECOND;
 use quorate_core::{Language, Tick};
 use quorate_diagram::{
@@ -146,11 +146,6 @@ pub(super) fn export(
     }
     let mut scenario = input::require_single_run(options.source.read(globals)?)?;
     options.format.check_size(&scenario)?;
-    if matches!((options.format, options.svg_options.picture), (Format::Svg, SvgContent::Protocol))
-        && usize::from(scenario.setup.nodes) > diagrams::NODES_MAX
-    {
-        return Err(CliError::with(&TOO_LARGE_FOR_VIEW, [&diagrams::NODES_MAX.to_string()]));
-    }
     if let Some(note) = scenario.warning_for_actions_after_end() {
         warning(&note.render(globals.language));
     }
@@ -332,7 +327,5 @@ quorate_core::phrases! {
     TOO_MANY_NODES(nodes, max) =
         "the run has {nodes} nodes, but the tools that read this format support at most {max}",
         "本次运行有 {nodes} 个节点，而读取该格式的工具最多支持 {max} 个节点";
-    TOO_LARGE_FOR_VIEW(max) =
-        "--view protocol supports at most {max} nodes", "--view protocol 最多支持 {max} 个节点";
     USE_NDJSON = "use fewer nodes, or --format ndjson", "请减少节点数，或改用 --format ndjson";
 }
