@@ -36,7 +36,7 @@ pub(crate) const ASSIGNMENTS: &str = "assignments";
 /// The chunk with the .xlsx parser.
 pub(crate) const WORKBOOK: &str = "workbook";
 /// On-demand chunks that are requested only after the catalog chunk has loaded.
-const AFTER_CATALOG: [&str; 2] = [ASSIGNMENTS, WORKBOOK];
+const AFTER_CATALOG: [&str; 3] = [ASSIGNMENTS, WORKBOOK, "animation"];
 
 /// Maps each chunk to the names of the modules that it needs.
 pub(crate) type Dependencies = BTreeMap<String, Vec<String>>;
