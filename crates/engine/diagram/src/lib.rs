@@ -94,6 +94,7 @@ pub use history::{Anomaly, HistoryBar, HistoryDiagram, HistoryOptions, Operation
 pub use layout::{DetailLevel, Insets, Layout};
 pub use marks::{Element, Outline, marks, unnumbered_marks};
 pub use message::{Delivery, MessageVisual};
+pub use message_paths::MessageLines;
 pub use node::{NodeVisual, TimerVisual};
 pub use number::Coordinate;
 pub use operation_timeline::{OperationTimeline, TimelineOperation, TimelineRole};
@@ -104,8 +105,7 @@ pub use plot::{
 pub use shape::{AttributeValue, Shape};
 pub use sides::Sides;
 pub use space_time::{
-    AxisTick, ConePaths, EventMarker, EventPoint, Lane, MessageLines, RoleBar, SpaceTimeDiagram,
-    SpaceTimeOptions,
+    AxisTick, ConePaths, EventMarker, EventPoint, Lane, RoleBar, SpaceTimeDiagram, SpaceTimeOptions,
 };
 pub use spread::{PropagationTrace, SpreadCurves, compartments};
 pub use style::Style;

@@ -19,6 +19,7 @@ use crate::font::Font;
 use crate::geometry::{Point, Size};
 use crate::labels;
 use crate::message::{describe, tone_of, visible_messages};
+use crate::message_paths::MessageLines;
 use crate::node::stopped_label;
 use crate::number::{push_line, push_point};
 use crate::track::RoleTrack;
@@ -86,8 +87,6 @@ pub struct SpaceTimeDiagram {
     pub lines: Vec<MessageLines>,
     /// The message labels.
     pub labels: Vec<LineLabel>,
-    /// A single SVG path that draws a cross for each lost message.
-    pub crosses: String,
     /// Markers for notable events.
     pub marks: Vec<EventMarker>,
     /// The causal past and future of the selected event, if there is one.
@@ -130,17 +129,6 @@ pub struct RoleBar {
     pub epoch: u64,
     /// The process status.
     pub status: Status,
-}
-
-/// All message lines with the same tone and outcome.
-#[derive(Clone, PartialEq, Debug)]
-pub struct MessageLines {
-    /// The tone of the messages.
-    pub tone: Tone,
-    /// True if the messages were lost.
-    pub lost: bool,
-    /// The combined SVG path.
-    pub path: String,
 }
 
 /// The label on a message line.
@@ -214,6 +202,8 @@ const MARK_SPACING: f64 = 5.0;
 const CROSS_HALF_SIZE: f64 = 3.0;
 /// The font for message labels.
 pub(crate) const LABEL_FONT: Font = Font::regular(10.0);
+/// With less width than this per message, arrowheads would hide the lines.
+const ARROW_SPACING_MIN: f64 = 10.0;
 /// The minimum gap between message labels.
 const LABEL_SPACE: f64 = 4.0;
 /// The fraction of a lost message's line that is drawn.
@@ -550,14 +540,13 @@ impl<'a> SpaceTimeBuilder<'a> {
         let cone = self.cone.map(|cone| self.cone_paths(cone));
         let bars = self.bars();
         self.merge_lines();
-        let (lines, crosses) = self.paths();
+        let lines = self.paths();
         let labels = self.labels();
         SpaceTimeDiagram {
             options: self.options,
             bars,
             lines,
             labels,
-            crosses,
             cone,
             axis: self.axis(),
             now: self.scale.x(self.now),
@@ -581,36 +570,25 @@ impl<'a> SpaceTimeBuilder<'a> {
         }
     }
 
-    fn paths(&self) -> (Vec<MessageLines>, String) {
+    fn paths(&self) -> Vec<MessageLines> {
         let mut paths = Vec::with_capacity(2 * TONES.len());
         for lost in [false, true] {
-            paths.extend(TONES.map(|tone| MessageLines { tone, lost, path: String::new() }));
+            paths.extend(TONES.map(|tone| MessageLines::new(tone, lost)));
         }
-        let mut crosses = String::new();
+        let width = self.options.size.width;
+        let has_arrowheads = self.lines.len() as f64 * ARROW_SPACING_MIN <= width;
         for line in &self.lines {
             let Some((start, end)) = self.endpoints(line) else { continue };
-            let index = tone_index(line.tone) + if line.lost { TONES.len() } else { 0 };
-            if let Some(lines) = paths.get_mut(index) {
-                self.push_clipped(&mut lines.path, start, end);
-            }
-            if line.lost
-                && (SpaceTimeDiagram::LANES_LEFT..=self.options.size.width).contains(&end.x)
+            let lines = &mut paths[tone_index(line.tone) + if line.lost { TONES.len() } else { 0 }];
+            self.push_clipped(&mut lines.path, start, end);
+            if (line.lost || has_arrowheads)
+                && (SpaceTimeDiagram::LANES_LEFT..=width).contains(&end.x)
             {
-                let corner = |dx: f64, dy: f64| Point::new(end.x + dx, end.y + dy);
-                push_line(
-                    &mut crosses,
-                    corner(-CROSS_HALF_SIZE, -CROSS_HALF_SIZE),
-                    corner(CROSS_HALF_SIZE, CROSS_HALF_SIZE),
-                );
-                push_line(
-                    &mut crosses,
-                    corner(CROSS_HALF_SIZE, -CROSS_HALF_SIZE),
-                    corner(-CROSS_HALF_SIZE, CROSS_HALF_SIZE),
-                );
+                lines.push_end(start, end, 2.0 * CROSS_HALF_SIZE);
             }
         }
         paths.retain(|lines| !lines.path.is_empty());
-        (paths, crosses)
+        paths
     }
 
     /// Places each label at the midpoint of its line, skipping labels that would overlap.

@@ -385,7 +385,7 @@ fn diagram_shows_roles_losses_and_markers() {
         diagram.bars.iter().any(|bar| bar.id == node(letter) && bar.status == status)
     };
     assert!(bar("E", Status::Crashed) && bar("C", Status::Paused) && bar("A", Status::Up));
-    assert!(!diagram.crosses.is_empty());
+    assert!(diagram.lines.iter().any(|lines| lines.lost && !lines.ends.is_empty()));
     assert!(diagram.marks.iter().any(|mark| mark.name.ends_with("takes over")));
     assert!(diagram.cone.as_ref().is_some_and(|cone| !cone.past_messages.is_empty()));
     for bar in &diagram.bars {

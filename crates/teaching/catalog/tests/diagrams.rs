@@ -2,14 +2,18 @@
 
 use quorate_catalog::{PROTOCOLS, diagrams, find};
 use quorate_core::diagrams::{Describe, DiagramRecord, node_state};
+use quorate_core::staging::{Highlight, Staging};
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{AnyProtocol, Digest, Language, NodeId};
 use quorate_diagram::{
-    Area, Font, Point, ProtocolDiagram, ProtocolDiagramOptions, Selection, Shape,
+    Area, Font, LessonPicture, LessonPictureOptions, Point, ProtocolDiagram,
+    ProtocolDiagramOptions, Selection, Shape, Size,
 };
 use quorate_simulator::{FaultIntensity, Setup, Timeline, generate_trial};
 
 const WIDTHS: [f64; 4] = [390.0, 800.0, 1280.0, 1920.0];
+/// The height of a lesson's picture at each width.
+const HEIGHTS: [f64; 4] = [470.0, 343.0, 540.0, 757.0];
 
 fn draw_with(
     describe: Describe,
@@ -54,15 +58,25 @@ fn fixed_text<'a>(shape: &'a Shape, origin: Point, texts: &mut Vec<(&'a str, Are
             Area { left, top, right: left + width, bottom: top + font.size },
         ));
     }
-    for child in shape.children().iter().filter(|it| it.class() != "fig-moving") {
+    for child in shape.children().iter().filter(|it| !matches!(it.class(), "fig-moving" | "marks"))
+    {
         let offset = child.offset().unwrap_or_default();
         fixed_text(child, Point::new(origin.x + offset.x, origin.y + offset.y), texts);
     }
 }
 
-fn assert_legible(drawing: &ProtocolDiagram, case: &str) {
-    assert!(!drawing.shape.children().is_empty(), "{case}: no panels");
-    for panel in drawing.shape.children() {
+fn find_all<'a>(shape: &'a Shape, class: &str) -> Vec<&'a Shape> {
+    if shape.class() == class {
+        return vec![shape];
+    }
+    shape.children().iter().flat_map(|it| find_all(it, class)).collect()
+}
+
+fn assert_legible(drawing: &Shape, case: &str) {
+    let panels = find_all(drawing, "fig-panel");
+    assert!(!panels.is_empty(), "{case}: no panels");
+    for panel in panels {
+        let case = format!("{case}, {}", panel.attribute("data-element").expect("an ID"));
         let [x, y, width, height] =
             ["x", "y", "width", "height"].map(|it| number(&panel.children()[0], it));
         let mut texts = Vec::new();
@@ -77,6 +91,42 @@ fn assert_legible(drawing: &ProtocolDiagram, case: &str) {
                 assert!(!overlaps, "{case}: {text:?} overlaps {other_text:?}");
             }
         }
+    }
+}
+
+fn picture(timeline: &Timeline, options: LessonPictureOptions<'_>) -> LessonPicture {
+    let describe = diagrams(timeline.world().setup().protocol.meta().id);
+    LessonPicture::new(describe, timeline, LessonPictureOptions { draws_cluster: false, ..options })
+}
+
+fn staged(panels: &'static [&'static str], width: f64) -> LessonPictureOptions<'static> {
+    let staging = Staging { panels, ..Staging::default() };
+    LessonPictureOptions { staging, size: Size::new(width, 540.0), ..Default::default() }
+}
+
+const fn highlight(elements: &'static str) -> Highlight {
+    Highlight { elements, ranges: [(0, 0); 2] }
+}
+
+/// Stages random panels, and highlights a random element of them.
+fn check_lesson_picture(timeline: &Timeline, mut options: LessonPictureOptions<'_>, case: &str) {
+    let random = |count: usize| Digest::of(&(timeline.clock(), count as u64)) as usize % count;
+    let describe = diagrams(timeline.world().setup().protocol.meta().id);
+    let mut ids = LessonPicture::panel_ids(describe, timeline, &Staging::default());
+    let panels = (0..ids.len().min(3)).map(|_| &*ids.remove(random(ids.len())).leak());
+    options.staging.panels = panels.collect::<Vec<_>>().leak();
+    let elements = picture(timeline, options).elements;
+    let id = &*elements[random(elements.len())].id.clone().leak();
+    let drawing =
+        picture(timeline, LessonPictureOptions { highlights: &[highlight(id)], ..options });
+    let case = format!("{case}, highlighting {id}");
+    assert_legible(&drawing.shape, &case);
+    assert!(!find_all(&drawing.shape, "mark").is_empty(), "{case}: no mark");
+    for element in &drawing.elements {
+        let Area { left, top, right, bottom } = element.area;
+        let is_inside =
+            left.min(top) >= 0.0 && right <= options.size.width && bottom <= options.size.height;
+        assert!(is_inside, "{case}: {} leaves the picture", element.id);
     }
 }
 
@@ -103,9 +153,12 @@ fn check_run(protocol: &'static dyn AnyProtocol, nodes: u16, seed: u64) {
             let case =
                 format!("{} n{nodes} seed {seed} at {}, {width} px", meta.id, timeline.clock());
             let drawing = draw(&timeline, options);
-            assert_legible(&drawing, &case);
+            assert_legible(&drawing.shape, &case);
             if index == usize::from(moment) {
-                assert_legible(&draw_with(node_state, &timeline, options), &case);
+                assert_legible(&draw_with(node_state, &timeline, options).shape, &case);
+                let size = Size::new(width, HEIGHTS[index]);
+                let lesson = LessonPictureOptions { size, language, ..Default::default() };
+                check_lesson_picture(&timeline, lesson, &case);
                 played.push((timeline.world().events(), timeline.clock(), options, drawing, case));
             }
         }
@@ -208,10 +261,7 @@ fn quorums_show_their_overlap() {
 
 #[test]
 fn a_violation_is_reported_and_marked_until_the_run_is_rewound() {
-    fn marks(shape: &Shape) -> usize {
-        usize::from(shape.class() == "fig-violation")
-            + shape.children().iter().map(marks).sum::<usize>()
-    }
+    let marks = |shape: &Shape| find_all(shape, "fig-violation").len();
     let bugs = find("basic-paxos").expect("a protocol").meta().bugs;
     let mut timeline = play(bugs[quorate_paxos::basic::meta::KEEPS_OWN_VALUE].script);
     let drawing = draw(&timeline, ProtocolDiagramOptions::default());
@@ -220,4 +270,66 @@ fn a_violation_is_reported_and_marked_until_the_run_is_rewound() {
     assert!(marks(&drawing.shape) > 0);
     timeline.seek_event(5);
     assert_eq!(marks(&draw(&timeline, ProtocolDiagramOptions::default()).shape), 0);
+}
+
+fn bounds(picture: &LessonPicture, id: &str) -> Option<Area> {
+    picture.elements.iter().find(|it| it.id == id).map(|it| it.area)
+}
+
+#[test]
+fn a_phone_keeps_a_highlighted_column_and_counts_the_omitted_ones() {
+    let requests = "~1000 X A S1".repeat(8);
+    let timeline = play(&format!("raft n3 c1 x1 w0{requests}~3000 end"));
+    let options = staged(&["logs"], 390.0);
+    let unmarked = picture(&timeline, options);
+    assert_eq!(bounds(&unmarked, "logs/A/1"), None);
+    assert!(unmarked.description.iter().any(|it| it.contains("Columns not shown")));
+    let options = LessonPictureOptions { highlights: &[highlight("logs/*/1")], ..options };
+    let marked = picture(&timeline, options);
+    assert!(bounds(&marked, "logs/A/1").is_some());
+    assert_eq!(find_all(&marked.shape, "mark").len(), 1, "adjacent cells share an outline");
+}
+
+#[test]
+fn a_phone_opens_the_tab_with_the_first_highlight_of_its_run() {
+    let timeline = play("raft n3 x1 w0~1000 end");
+    let highlights = &[highlight("second/logs/A"), highlight("cluster/A")];
+    let options = LessonPictureOptions { highlights, ..staged(&["cluster", "logs"], 390.0) };
+    assert_eq!(picture(&timeline, options).active_tab, "cluster");
+    let second = picture(&timeline, LessonPictureOptions { is_second: true, ..options });
+    assert!(second.cluster_area.is_none() && bounds(&second, "second/logs/A").is_some());
+    assert_eq!(second.tabs[1].marks, [1]);
+}
+
+#[test]
+fn a_missing_panel_keeps_its_space() {
+    let timeline = play("raft n3 x1 w0~1 end");
+    let right = |skips_missing| {
+        let options = LessonPictureOptions { skips_missing, ..staged(&["logs", "later"], 1280.0) };
+        bounds(&picture(&timeline, options), "logs").expect("a panel").right
+    };
+    assert!(right(false) < 900.0 && right(true) > 1200.0);
+}
+
+#[test]
+fn figures_omit_the_messages_that_a_step_hides() {
+    let timeline = play("basic-paxos n3 c1 x1 w0~100 X A S3~1000 end");
+    let mut options = staged(&["messages"], 1280.0);
+    let links = |options| {
+        let elements = picture(&timeline, options).elements;
+        ["messages/A-B/", "messages/A-C/"]
+            .map(|link| elements.iter().any(|it| it.id.starts_with(link)))
+    };
+    assert_eq!(links(options), [true, true]);
+    options.staging.messages = Some(&["A-B/*"]);
+    assert_eq!(links(options), [true, false]);
+}
+
+#[test]
+fn a_large_cluster_shows_counts_by_state() {
+    let script = "rumor n100 x1 w0~10 crash B~20 end";
+    assert_describes(script, &["not running: 1", ": 99"]);
+    let drawing = picture(&play(script), staged(&["curve", "states"], 1280.0));
+    assert!(bounds(&drawing, "curve/series-0/end").is_some());
+    assert_legible(&drawing.shape, script);
 }

@@ -31,12 +31,7 @@ impl SpaceTimeDiagram {
             root.push(Shape::path("future-lanes", &cone.future_area));
         }
         root = root.with(self.lanes_shape()).with(self.bars_shape());
-        for lines in &self.lines {
-            let lost = if lines.lost { " is-lost" } else { "" };
-            let class = format!("lines {}{lost}", class::tone(lines.tone));
-            root.push(Shape::path(&class, &lines.path));
-        }
-        root.push(Shape::path("crosses", &self.crosses));
+        root = root.with_all(self.lines.iter().flat_map(|lines| lines.shapes("lines")));
         if let Some(cone) = &self.cone {
             root.push(Shape::path("past-messages", &cone.past_messages));
             root.push(Shape::path("future-messages", &cone.future_messages));

@@ -9,7 +9,8 @@ use super::elements::disc;
 use super::text::Pen;
 use crate::geometry::elapsed_fraction;
 use crate::marks::enclosing;
-use crate::message_paths::{push_arrowhead, push_cross};
+use crate::message_paths::{MessageLines, push_arrowhead, push_cross};
+use crate::number::push_line;
 use crate::{Area, Outline, Point, Selection, Size, class};
 
 const LABEL: Pen = Pen::bold(12.0);
@@ -85,7 +86,10 @@ impl Canvas<'_> {
     fn reach(&self, route: &Route<'_>) -> f64 {
         match route.arrow.transit.fate {
             // Stop just short of the receiver, so that it is clear which node missed the message.
-            Fate::Lost => 1.0 - (20.0 / (route.to.y - route.from.y).abs()).min(0.35),
+            Fate::Lost => {
+                1.0 - (self.width / 30.0).clamp(19.0, 27.0)
+                    / (route.to.y - route.from.y).abs().max(60.0)
+            }
             _ => self.progress(&route.arrow.transit),
         }
     }
@@ -96,13 +100,15 @@ impl Canvas<'_> {
         let tone = class::tone(arrow.tone);
         let tip = from.lerp(to, self.reach(route));
         let start = self.shapes.len();
-        let dashes = if arrow.transit.fate == Fate::Lost { " is-dashed" } else { "" };
-        self.line(&format!("fig-stroke {tone}{dashes}"), from, tip);
-        match arrow.transit.fate {
-            Fate::Delivered(_) => self.arrowhead(arrow.tone, from, to),
-            Fate::Lost => self.cross(tip),
-            Fate::InFlight => self.line(&format!("fig-stroke is-ahead {tone}"), tip, to),
+        let mut lines = MessageLines::new(arrow.tone, arrow.transit.fate == Fate::Lost);
+        push_line(&mut lines.path, from, tip);
+        if arrow.transit.fate == Fate::InFlight {
+            self.line(&format!("fig-stroke is-ahead {tone}"), tip, to);
+        } else {
+            lines.push_end(from, tip, 9.0);
         }
+        self.occupied.extend(lines.lost.then(|| disc(tip, 4.0)));
+        self.shapes.extend(lines.shapes("fig-stroke"));
         self.describe_from(start, &self.arrow_id(arrow), &self.describe(arrow));
     }
 
@@ -145,7 +151,8 @@ impl Canvas<'_> {
     /// Draws a message as a pill at the first free place, or else as a dot.
     pub(super) fn pill(&mut self, arrow: &Arrow, places: &[Point], max_width: f64) {
         let pill = self.fit_pill(arrow, places, Size::new(max_width, PILL_HEIGHT));
-        let pill = pill.unwrap_or(Pill { text: "", details: &[], bounds: disc(places[0], 5.0) });
+        let at = places.iter().find(|it| self.is_free(disc(**it, 5.0))).unwrap_or(&places[0]);
+        let pill = pill.unwrap_or(Pill { text: "", details: &[], bounds: disc(*at, 5.0) });
         self.draw_pill(arrow, &pill);
         self.name_pill(arrow, &pill);
     }

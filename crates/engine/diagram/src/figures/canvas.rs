@@ -21,8 +21,8 @@ pub(super) fn plain(text: &str) -> String {
 pub(super) struct Scene<'a> {
     pub(super) run: &'a DiagramSource<'a>,
     pub(super) options: &'a LessonPictureOptions<'a>,
-    /// True if the cluster view already shows the messages in flight.
-    pub(super) has_cluster: bool,
+    /// True if the cluster view or a panel of lanes labels the messages in flight.
+    pub(super) has_traffic: bool,
 }
 
 impl Scene<'_> {

@@ -86,7 +86,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, exchange: &Lanes) {
         44.0
     };
     let gaps = lanes.len().saturating_sub(1);
-    let pitches = [2.0 * radius + if canvas.is_compact { 0.0 } else { 6.0 }, natural, 170.0];
+    let pitches = [2.0 * radius + if canvas.is_compact { 0.0 } else { 6.0 }, natural, 220.0];
     // Pills would hide the arrows of a small figure, so the names go above it.
     let has_pills =
         has_details || canvas.width > 520.0 && canvas.share(reserved, gaps, pitches) >= 48.0;
@@ -124,7 +124,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, exchange: &Lanes) {
         canvas.route(route);
     }
     for (owner, span, bounds) in spans {
-        label_span(canvas, &owner, span, bounds);
+        label_span(canvas, &owner, span, bounds, &routes);
     }
     canvas.label_routes(&routes, Size::new(300.0, (pitch - 6.0).max(PILL_HEIGHT)), false);
 }
@@ -187,7 +187,7 @@ fn time_axis(canvas: &Canvas<'_>, lanes: &[&Lane], arrows: &[&Arrow], left: f64)
     if ticks.is_empty() || transits.clone().any(|it| it.fate == Fate::InFlight) {
         ticks.push(now);
     }
-    TimeAxis::new(ticks, typical.saturating_mul(2), left, canvas.width - margin)
+    TimeAxis::new(ticks, typical.saturating_add(typical / 4), left, canvas.width - margin)
 }
 
 /// Names each kind of message above its first arrow.
@@ -232,14 +232,25 @@ pub(super) fn draw_span(canvas: &mut Canvas<'_>, owner: &str, span: &Span, bound
 }
 
 /// Labels a span inside its box. An event or a narrow highlighted span is labeled beside it.
-pub(super) fn label_span(canvas: &mut Canvas<'_>, owner: &str, span: &Span, bounds: Area) {
+pub(super) fn label_span(
+    canvas: &mut Canvas<'_>,
+    owner: &str,
+    span: &Span,
+    bounds: Area,
+    routes: &[Route<'_>],
+) {
     let is_event = span.tile.look == Look::Bare;
     let text = &span.tile.text;
     let Point { x, y } = bounds.center();
     for (pen, text) in [(LABEL, &full_text(&span.tile)), (LABEL, text), (Pen::NOTE, text)] {
-        let spare = bounds.width() - canvas.measure(pen, text) - 4.0;
-        let mut places = [0.0, 0.4, -0.4].into_iter().map(|it| Point::new(x + it * spare, y));
-        if !is_event && spare >= 0.0 && places.any(|at| canvas.label(pen.outlined(), at, text)) {
+        let size = Size::new(canvas.measure(pen, text) + 4.0, 14.0);
+        let spare = bounds.width() - size.width;
+        let places = [0.0, 0.25, -0.25, 0.47, -0.47].map(|it| Point::new(x + it * spare, y));
+        let is_clear = |at: &&Point| {
+            !routes.iter().any(|it| Area::around(**at, size).is_crossed_by(it.from, it.to))
+        };
+        let mut places = places.iter().filter(is_clear).chain(&places);
+        if !is_event && spare >= 0.0 && places.any(|at| canvas.label(pen.outlined(), *at, text)) {
             return;
         }
     }

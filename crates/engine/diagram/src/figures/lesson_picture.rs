@@ -127,6 +127,10 @@ impl<'a> Slot<'a> {
         matches!(self.figure(), Some(Figure::Phases(_)))
     }
 
+    const fn has_traffic(self) -> bool {
+        matches!(self, Self::Cluster) || matches!(self.figure(), Some(Figure::Lanes(_)))
+    }
+
     fn marks(self, scene: Scene<'_>) -> Vec<usize> {
         let highlights = (1..).zip(scene.options.highlights);
         highlights.filter(|it| !scene.patterns(it.1, self.id()).is_empty()).map(|it| it.0).collect()
@@ -163,7 +167,7 @@ impl LessonPicture {
                 let is_needed = options.staging.panels != [CLUSTER_PANEL];
                 let panels = if is_needed { panels(describe, timeline, run) } else { Vec::new() };
                 Self::compose(
-                    Scene { run, options: &options, has_cluster: false },
+                    Scene { run, options: &options, has_traffic: false },
                     &panels,
                     timeline,
                 )
@@ -229,7 +233,7 @@ impl LessonPicture {
             _ => true,
         });
         let frames = fit(scene, &mut slots, frame, gap);
-        scene.has_cluster = slots.iter().any(|it| it.id() == CLUSTER_PANEL);
+        scene.has_traffic = slots.iter().any(|it| it.has_traffic());
         let cluster_area = draw_slots(&mut sheet, scene, timeline, &slots, &frames).map(|it| {
             area(it.left * scale, it.top * scale, it.width() * scale, it.height() * scale)
         });
@@ -255,7 +259,7 @@ impl LessonPicture {
 /// On a projector, 1920 pixels wide, the smallest text grows from 12 to 21 pixels.
 fn scale(Size { width, height }: Size) -> f64 {
     let by_width = (1.0 + 0.75 * (width - 1280.0) / 640.0).min(width / 1097.0);
-    let enlarged = by_width.min(height / 457.0).max(1.0);
+    let enlarged = by_width.min(height / 432.0).max(1.0);
     enlarged.min(width / SIZE_MIN.width).min(height / SIZE_MIN.height)
 }
 
@@ -293,10 +297,7 @@ fn active_slot<'a>(scene: Scene<'_>, slots: &[Slot<'a>], is_tabbed: bool) -> Slo
 /// The last supporting panel without a highlight. Panels with moving messages are kept longest.
 fn dispensable(scene: Scene<'_>, slots: &[Slot<'_>]) -> Option<usize> {
     let unmarked = (1..slots.len()).filter(|it| slots[*it].marks(scene).is_empty());
-    unmarked.max_by_key(|index| {
-        let slot = slots[*index];
-        slot.id() != CLUSTER_PANEL && !matches!(slot.figure(), Some(Figure::Lanes(_)))
-    })
+    unmarked.max_by_key(|index| !slots[*index].has_traffic())
 }
 
 /// Returns the frame of each slot, after removing those for which a small picture has no room.
@@ -309,7 +310,10 @@ fn fit(scene: Scene<'_>, slots: &mut Vec<Slot<'_>>, frame: Area, gap: f64) -> Ve
         _ => 0.66,
     };
     loop {
-        let demands: Vec<_> = slots.iter().map(|it| it.demand(scene)).collect();
+        let mut demands: Vec<_> = slots.iter().map(|it| it.demand(scene)).collect();
+        if let Some(main) = demands.first_mut() {
+            main.width = main.width.max(0.75 * main_share * frame.width());
+        }
         let frames = arrange(frame, gap, &demands, main_share);
         let tolerance = if slots.len() > 2 { 0.25 } else { 0.5 };
         let is_cramped = frame.width() * frame.height() < EMBED_AREA

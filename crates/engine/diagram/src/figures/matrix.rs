@@ -22,6 +22,8 @@ struct Grid {
     edges: Vec<f64>,
     /// The width of the captions, or 0 if they are below their rows.
     caption_width: f64,
+    /// True if the space between the rows is only for highlighted captions.
+    omits_captions: bool,
     radius: f64,
     columns: Vec<Line>,
     omitted_columns: usize,
@@ -33,9 +35,11 @@ impl Grid {
         let is_wide = canvas.width >= 680.0;
         let gutter = match &matrix.arrows {
             Some(arrows) if arrows.iter().any(|it| canvas.is_arrow_marked(it)) => {
-                (canvas.width * 0.26).min(136.0)
+                let marked = arrows.iter().filter(|it| canvas.is_arrow_marked(it));
+                let names = marked.map(|it| canvas.measure(LABEL, it.name) + 12.0);
+                names.fold(canvas.width * 0.2, f64::max).min(canvas.width * 0.35).min(170.0)
             }
-            Some(_) if is_wide && spare > 60.0 && !canvas.scene.has_cluster => 136.0,
+            Some(_) if is_wide && spare > 60.0 && !canvas.scene.has_traffic => 136.0,
             Some(_) => 14.0,
             None => 0.0,
         };
@@ -60,7 +64,17 @@ impl Grid {
             edges.push(edges[edges.len() - 1] + width);
         }
         let omitted_columns = visible.omitted;
-        Self { gutter, edges, caption_width, radius, columns: visible.lines, omitted_columns }
+        let omits_captions =
+            canvas.bottom.is_some() && rows.iter().any(|it| shows_set_name(canvas, it));
+        Self {
+            gutter,
+            edges,
+            omits_captions,
+            caption_width,
+            radius,
+            columns: visible.lines,
+            omitted_columns,
+        }
     }
 
     fn right(&self) -> f64 {
@@ -79,7 +93,10 @@ impl Grid {
 
     /// The lines of a caption that is shown below its row.
     fn caption_lines(&self, canvas: &Canvas<'_>, row: &Row) -> Vec<String> {
-        let text = row.caption.as_ref().filter(|_| self.caption_width == 0.0).map(full_text);
+        let is_shown =
+            !self.omits_captions || canvas.is_marked(&format!("{}/outcome", row.header.id));
+        let text =
+            row.caption.as_ref().filter(|_| self.caption_width == 0.0 && is_shown).map(full_text);
         let text = text.unwrap_or_default();
         let lines = canvas.wrap_within(&text, canvas.width - self.edges[0] - 4.0, 3);
         lines.into_iter().map(str::to_owned).collect()
@@ -97,11 +114,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, matrix: &Matrix) {
     let has_sets = matrix.column_sets.iter().any(|it| grid.position(&it.column).is_some());
     canvas.y += if has_sets { LINE + 2.0 } else { 0.0 };
     let divider = matrix.divider.as_ref().and_then(|it| Some((grid.position(&it.0)?, &it.1)));
-    let remarks = |canvas: &mut Canvas<'_>| {
-        canvas.y += if divider.is_some() { LINE } else { 0.0 };
-        draw_remarks(canvas, &grid, &rows, visible.omitted);
+    let remarks = |canvas: &mut Canvas<'_>, band| {
+        canvas.y += if divider.is_some_and(|it| !it.1.is_empty()) { LINE } else { 0.0 };
+        draw_remarks(canvas, &grid, &rows, band, visible.omitted);
     };
-    let reserved = canvas.height_of(&|it| remarks(it));
+    let reserved = canvas.height_of(&|it| remarks(it, Area::default()));
     let bands = place_rows(canvas, &grid, &rows, reserved);
     for set in &matrix.column_sets {
         draw_column_set(canvas, &grid, set, (&visible.lines, &bands), label_y);
@@ -119,12 +136,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, matrix: &Matrix) {
         let [from, to] = [top, canvas.y + 3.0].map(|y| Point::new(grid.edges[column + 1], y));
         let size = Size::new(canvas.measure(LABEL, label).min(canvas.width) + 8.0, 16.0);
         let bounds = canvas.inside(Point::new(to.x, to.y + 9.0), size);
-        canvas.element("divider", bounds, label, |canvas| {
+        let marked = if label.is_empty() { area(to.x - 1.0, top, 2.0, to.y - top) } else { bounds };
+        canvas.element("divider", marked, label, |canvas| {
             canvas.line("fig-stroke", from, to);
             canvas.text(LABEL, bounds.center(), size.width, label);
         });
     }
-    remarks(canvas);
+    remarks(canvas, bands.last().copied().unwrap_or_default());
     let arrows = matrix.arrows.iter().flatten().filter(|it| canvas.shows(it));
     let (marked, others): (Vec<_>, Vec<_>) = arrows.partition(|it| canvas.is_arrow_marked(it));
     let y_of =
@@ -153,8 +171,13 @@ fn place_rows(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row], reserved: f64
     let slim = rows.iter().filter(|it| is_slim(it)).count();
     let fixed = margins.iter().map(|it| it.0 + it.1).sum::<f64>() + LINE * slim as f64;
     let natural = if canvas.width >= 680.0 && rows.len() <= 6 { 58.0 } else { 48.0 };
-    let min = if canvas.is_compact { 24.0 } else { 36.0 };
-    let pitch = canvas.share(reserved + fixed, rows.len() - slim, [min, natural, 92.0]);
+    let has_timers = rows.iter().flat_map(|it| &it.tiles).any(|it| it.remaining.is_some());
+    let min = if canvas.is_compact { 24.0 } else { 36.0 + 6.0 * f64::from(has_timers) };
+    let pitch = canvas.share(
+        reserved + fixed,
+        rows.len() - slim,
+        [min, natural, (canvas.width / 8.0).clamp(72.0, 100.0)],
+    );
     let bands = rows.iter().zip(margins).map(|(row, (above, below))| {
         let pitch = if is_slim(row) { LINE } else { pitch };
         let gap = ((pitch - 20.0) / 4.0).clamp(3.0, 14.0);
@@ -287,6 +310,9 @@ fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, ba
     }
     let Some(caption) = &row.caption else { return };
     let lines = grid.caption_lines(canvas, row);
+    if lines.is_empty() && grid.caption_width == 0.0 {
+        return canvas.description.push(plain(&full_text(caption)));
+    }
     let bounds = if lines.is_empty() {
         Area { left: grid.right() + 6.0, ..band }
     } else {
@@ -317,7 +343,7 @@ fn draw_row_set(canvas: &mut Canvas<'_>, grid: &Grid, row: &Row, band: Area) {
     let description = format!("{} ({})", row.set_name, row.set.join(", "));
     if shows_set_name(canvas, row) {
         let x = first.left + 16.0 + canvas.measure(LABEL, &row.set_name) / 2.0;
-        canvas.label(LABEL.toned(tone), Point::new(x, first.top - 12.0), &row.set_name);
+        canvas.label(LABEL.toned(tone), Point::new(x, first.top - 13.0), &row.set_name);
         canvas.description.push(plain(&description));
     }
     for outline in outlines {
@@ -387,11 +413,17 @@ fn draw_message(canvas: &mut Canvas<'_>, gutter: f64, arrow: &Arrow, from: f64, 
 }
 
 /// Explains the symbols, and says what was omitted.
-fn draw_remarks(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row], omitted_rows: usize) {
+fn draw_remarks(
+    canvas: &mut Canvas<'_>,
+    grid: &Grid,
+    rows: &[&Row],
+    band: Area,
+    omitted_rows: usize,
+) {
     const SYMBOLS_MAX: usize = 8;
     let mut entries = Vec::new();
     for (column, (index, _)) in grid.columns.iter().enumerate() {
-        let bounds = grid.cell(column, Area::default());
+        let bounds = grid.cell(column, band);
         let tiles = rows.iter().map(|row| &row.tiles[*index]);
         for tile in tiles.filter(|it| it.look != Look::Bare && canvas.uses_symbol(it, bounds)) {
             let entry = plain(&format!("{} = {}", tile.symbol, tile.text));

@@ -90,9 +90,11 @@ fn widths(
     let small = |text: &str| canvas.measure(Pen::NOTE, text) + 11.0;
     let mut min = if header.node.is_some() { 0.0 } else { small(&header.text) - 6.0 };
     let mut full = canvas.measure_block(HEADING, &header.text, &header.note) + 8.0;
+    let is_named = canvas.is_named(1, &header.id) && matrix.columns.len() <= 6;
     let mut former: f64 = 0.0;
     for tile in rows.iter().map(|row| &row.tiles[index]).filter(|tile| !tile.spans) {
         min = min.max(match (matrix.is_sequence, tile.symbol.as_str()) {
+            _ if is_named => small(&tile.text).max(small(&tile.note)).min(canvas.width / 4.0),
             (true, _) => small(&tile.text).max(small(&tile.note).min(80.0)),
             (false, "") => small(&tile.text).min(80.0),
             (false, symbol) => small(symbol),

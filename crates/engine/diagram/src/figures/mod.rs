@@ -100,7 +100,7 @@ impl ProtocolDiagram {
             let width = options.width.clamp(UNSCALED_WIDTHS.0, UNSCALED_WIDTHS.1);
             let violation = source::violation(world, run);
             let mut sheet = Sheet { violation, is_flush: width < CARD_WIDTH, ..Sheet::default() };
-            let scene = Scene { run, options: &shared, has_cluster: false };
+            let scene = Scene { run, options: &shared, has_traffic: false };
             let height = stack(&mut sheet, scene, panels, width);
             let shape = Shape::root("protocol-diagram", Size::new(width, height))
                 .number("width", options.width)
@@ -124,9 +124,10 @@ fn stack(sheet: &mut Sheet, scene: Scene<'_>, panels: &[Panel], width: f64) -> f
     let mut bottoms = [gap; 2];
     for (index, panel) in panels.iter().enumerate() {
         let split = main_share.filter(|_| index >= main).map(|share| (share * width).round());
-        let column = usize::from(
-            split.is_some() && index > main && !matches!(panel.figure, Figure::Ring(_)),
-        );
+        // Two panels fit beside the main one, and the rest alternate between the columns.
+        let is_beside = index > main && (index == main + 1 || (index - main).is_multiple_of(2));
+        let is_wide = matches!(panel.figure, Figure::Ring(_) | Figure::Tree(_));
+        let column = usize::from(split.is_some() && is_beside && !is_wide);
         let (left, right) = match (split, column) {
             (None, _) => (gap, width - gap),
             (Some(split), 0) => (gap, split),

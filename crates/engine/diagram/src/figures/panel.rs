@@ -30,24 +30,25 @@ impl Sheet {
     pub(super) fn add(&mut self, scene: Scene<'_>, panel: &Panel, frame: Area) -> f64 {
         let violation = self.violation.take_if(|_| !matches!(panel.figure, Figure::Phases(_)));
         let padding = Point::new(if frame.width() < 480.0 { 12.0 } else { 18.0 }, 11.0);
-        let mut is_compact = false;
+        let mut attempt = 0;
         let mut scale = 1.0;
-        // A panel that is too high first loses its explanations. Shrinking is the last resort.
+        // A panel that is too high first loses its explanations, and then the parts around the
+        // figure that have no highlight. Shrinking is the last resort.
         let canvas = loop {
             let mut canvas = Canvas::new(scene, panel, frame.width() / scale - 2.0 * padding.x);
             let bottom = (frame.height() > 0.0).then(|| frame.height() / scale - 2.0 * padding.y);
             canvas.bottom = bottom;
-            canvas.is_compact = is_compact;
+            canvas.is_compact = attempt > 0;
             canvas.targets.clone_from(&self.targets);
-            draw(&mut canvas, violation.as_ref());
+            draw(&mut canvas, violation.as_ref(), attempt > 1);
             if bottom.is_none_or(|bottom| canvas.y <= bottom + 5.0) || scale < 0.2 {
                 break canvas;
             }
-            if is_compact {
+            if attempt > 1 {
                 scale = (frame.height() / (canvas.y + 2.0 * padding.y))
                     .clamp(0.8 * scale, 0.97 * scale);
             }
-            is_compact = true;
+            attempt += 1;
         };
         let height = if frame.height() > 0.0 { frame.height() } else { canvas.y + 2.0 * padding.y };
         let card = area(-padding.x, -padding.y, frame.width() / scale, height / scale);
@@ -116,7 +117,7 @@ impl Sheet {
     }
 }
 
-fn draw(canvas: &mut Canvas<'_>, violation: Option<&Tile>) {
+fn draw(canvas: &mut Canvas<'_>, violation: Option<&Tile>, is_bare: bool) {
     let panel = canvas.panel;
     let heading = plain(&format!("{}. {}", panel.title, panel.note));
     canvas.description.push(heading.clone());
@@ -132,17 +133,19 @@ fn draw(canvas: &mut Canvas<'_>, violation: Option<&Tile>) {
         _ => draw_title(canvas),
     };
     canvas.name("title", title, Outline::Box, &heading);
-    if !panel.phases.is_empty() {
+    if panel.phases.iter().any(|it| !is_bare || canvas.is_marked(it.id)) {
         phases::draw(canvas, &panel.phases, 0.0);
         canvas.y += 8.0;
     }
     let footer = |canvas: &mut Canvas<'_>| {
-        if !canvas.is_compact || canvas.height_of(&|it| it.legend(&panel.legend)) < 30.0 {
+        if !canvas.is_compact || !is_bare && canvas.height_of(&|it| it.legend(&panel.legend)) < 30.0
+        {
             canvas.legend(&panel.legend);
         }
         for (id, tile) in [("verdict", panel.verdict.as_ref()), ("violation", violation)] {
-            if let Some(tile) = tile {
-                canvas.banner(id, tile);
+            match tile {
+                Some(tile) if !is_bare || canvas.is_marked(id) => canvas.banner(id, tile),
+                _ => canvas.description.extend(tile.map(|it| plain(&it.text))),
             }
         }
     };

@@ -155,7 +155,7 @@ fn draw_bands(
             draw_span(canvas, &band.id, span, bounds);
         }
         for (span, bounds) in spans {
-            label_span(canvas, &band.id, span, bounds);
+            label_span(canvas, &band.id, span, bounds, &[]);
         }
         canvas.y += pitch;
     }

@@ -45,7 +45,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, ring: &Ring) {
     let width =
         if has_column { (canvas.width * 0.54).max(canvas.width - 340.0) } else { canvas.width };
     let natural = width.min(if width > 480.0 { 420.0 } else { 330.0 });
-    let height = canvas.share(if is_stacked { 150.0 } else { 0.0 }, 1, [190.0, natural, 620.0]);
+    let height = canvas.share(
+        if is_stacked { 150.0 } else { 0.0 },
+        1,
+        [if canvas.is_compact { 200.0 } else { natural.min(250.0) }, natural, 620.0],
+    );
     let size = width.min(height) - 6.0;
     let node_radius = (size / ring.members.len() as f64).min(size / 14.0);
     let center = Point::new(width / 2.0, canvas.y + height / 2.0);

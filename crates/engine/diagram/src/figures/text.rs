@@ -97,7 +97,7 @@ impl Canvas<'_> {
     /// Draws a line of text that is vertically centered on `at`, and returns its bounds. Text that
     /// exceeds `width` is set in a smaller font, and then cut off.
     pub(super) fn text(&mut self, pen: Pen, at: Point, width: f64, text: &str) -> Area {
-        let smallest = self.font(Pen::NOTE);
+        let smallest = if text.is_ascii() { Pen::NOTE.font } else { self.font(Pen::NOTE) };
         let mut font = self.font(pen);
         font.size = (font.size * width / font.width(text).max(1.0)).floor().min(font.size);
         if font.size < smallest.size {
