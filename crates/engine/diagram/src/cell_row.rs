@@ -64,6 +64,8 @@ pub struct MeterVisual {
     pub text: String,
     /// The count alone, such as "2 of 3".
     pub count: String,
+    /// The name of the items that are counted.
+    pub label: String,
     /// The number of nodes counted so far.
     pub counted: usize,
     /// The quorum size.
@@ -98,11 +100,10 @@ impl CellRowVisual {
             return None;
         }
         let hidden_count = cells.len().saturating_sub(CELLS_MAX);
-        let entries = if options.staging.hides(ClusterDetail::Terms) {
-            EntryText::Command
-        } else {
-            options.entries
-        };
+        let is_simplified = [ClusterDetail::Terms, ClusterDetail::Fields]
+            .into_iter()
+            .any(|it| options.staging.hides(it));
+        let entries = if is_simplified { EntryText::Command } else { options.entries };
         let visual = |cell: &Cell| CellVisual::new(cell, options.language, entries);
         // A snapshot is shown as one cell before the remaining entries.
         let base = cell_row.base.filter(|_| hidden_count == 0).map(|base| CellVisual {
@@ -227,6 +228,7 @@ impl MeterVisual {
         Self {
             text: meter_text(meter, language),
             count: meter_count(meter, language),
+            label: meter.label.render(language),
             counted: meter.counted.len(),
             needed: meter.needed,
             eligible: if meter.eligible.is_empty() { nodes } else { meter.eligible.len() },

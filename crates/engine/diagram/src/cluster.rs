@@ -44,8 +44,7 @@ impl ClusterOptions {
     /// The factor by which to enlarge a view that shows too few details to fill its space.
     #[must_use]
     pub fn scale(&self) -> f64 {
-        let is_sparse =
-            self.staging.hides(ClusterDetail::Logs) && self.staging.hides(ClusterDetail::Fields);
+        let is_sparse = self.staging.hides(ClusterDetail::Notes);
         let fit = (self.size.width / SPARSE_SIZE.width).min(self.size.height / SPARSE_SIZE.height);
         if is_sparse { fit.clamp(1.0, SPARSE_SCALE_MAX) } else { 1.0 }
     }
@@ -189,7 +188,7 @@ pub enum LinkState {
     Partitioned,
 }
 
-/// The space that a view without logs and message fields needs, and its maximum enlargement.
+/// The space that a view without notes needs, and its maximum enlargement.
 const SPARSE_SIZE: Size = Size::new(720.0, 390.0);
 const SPARSE_SCALE_MAX: f64 = 1.5;
 /// The offset of a relation arrow from the link, so that arrows in opposite directions do not
@@ -362,7 +361,9 @@ impl ClusterDiagram {
             if same_parameters && cached.is_some_and(|cached| *cached == source) {
                 continue;
             }
-            let view = process.node.view(world.parameters_of(id));
+            let mut view = process.node.view(world.parameters_of(id));
+            // A run without clients is not about data.
+            view.store.take_if(|store| store.is_empty() && world.clients().is_empty());
             let mut visual = NodeVisual::new(id, view, process, host, self);
             let previous = self.nodes.get(index);
             visual.revision = previous.map_or(0, |previous| previous.revision);
@@ -540,7 +541,8 @@ fn shown_clients(world: &World, options: &ClusterOptions) -> usize {
 /// Chooses the arrangement. It must not depend on the nodes' state, or seeking would change it.
 fn arrangement(world: &World, options: &ClusterOptions) -> Arrangement {
     Arrangement {
-        is_plain: options.staging.hides(ClusterDetail::Logs),
+        is_plain: options.staging.hides(ClusterDetail::Logs)
+            || options.staging.hides(ClusterDetail::Notes),
         is_ring: world
             .processes()
             .first()

@@ -150,7 +150,9 @@ impl Area {
         ]
     }
 
-    pub(crate) fn center(&self) -> Point {
+    /// The center.
+    #[must_use]
+    pub fn center(&self) -> Point {
         Point::new((self.left + self.right) / 2.0, (self.top + self.bottom) / 2.0)
     }
 

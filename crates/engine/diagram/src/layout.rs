@@ -76,7 +76,7 @@ pub struct Layout {
 /// The properties of a view's content that affect its layout.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Arrangement {
-    /// True if the captions show values instead of cell rows, which leaves more room for the nodes.
+    /// True if the captions omit the notes or the cell rows, which leaves more room for the nodes.
     pub(crate) is_plain: bool,
     /// True if the captions must leave room for arcs between neighboring nodes.
     pub(crate) is_ring: bool,
@@ -112,7 +112,7 @@ const PLAIN_SIZE_CLASSES: [SizeClass; 3] = [
 /// The height of a line of the legend.
 pub(crate) const LEGEND_LINE_HEIGHT: f64 = 17.0;
 /// The width reserved for a client and its messages, if the client faces the nodes from the side.
-const CLIENT_LANE_WIDTH: f64 = 210.0;
+const CLIENT_LANE_WIDTH: f64 = 190.0;
 /// Clusters with up to this many nodes always use a single ellipse.
 pub(crate) const CIRCLE_NODES_MAX: usize = 12;
 /// The minimum height of a caption that shows log entries or votes.
@@ -180,7 +180,8 @@ impl Layout {
         {
             *client =
                 Point::new(client.x + if nodes == 1 { width / 6.0 } else { 8.0 }, inner.center().y);
-            inner.left += CLIENT_LANE_WIDTH;
+            // The margin for captions provides the rest of the lane.
+            inner.left += CLIENT_LANE_WIDTH * 0.7;
             sides.left = u16::from(nodes > 1);
         }
         let mut layout = Self {
@@ -233,7 +234,8 @@ impl Layout {
             [(width / 2.0).max(ring), (width - ring / 2.0).max(ring), width + ring + 8.0];
         let margins = if width == 0.0 { 1 } else { 12 };
         let mut fits = false;
-        for margin in 0..margins {
+        let first = if self.has_side_captions() { 8 } else { 0 };
+        for margin in first..margins {
             let top = inner.top + ring + height * (margin & 1) as f64;
             let bottom = inner.bottom - ring - height * (margin >> 1 & 1) as f64;
             let available =
@@ -257,6 +259,13 @@ impl Layout {
         fits
     }
 
+    /// True if the captions go beside the nodes, out of the way of the clients' messages.
+    fn has_side_captions(&self) -> bool {
+        self.arrangement.is_plain
+            && self.caption.width > 0.0
+            && self.bounds.width() > 3.0 * CLIENT_LANE_WIDTH
+    }
+
     /// Finds a free caption position for each node, away from its links.
     fn assign_slots(
         &self,
@@ -275,15 +284,19 @@ impl Layout {
         for node in nodes.iter().filter(|_| self.caption.width > 0.0) {
             let area =
                 |slot: CaptionPosition| slot.area(self.node_body(*node), self.caption, inner);
-            let slot =
-                CaptionPosition::candidates(node.relative_to(center)).into_iter().find(|slot| {
-                    let area = area(*slot);
-                    inner.contains(&area)
-                        && !occupied_areas.iter().any(|other| other.overlaps(&area))
-                        && !nodes
-                            .iter()
-                            .any(|other| self.is_in_the_way(area, [*node, *other], center))
-                })?;
+            let mut candidates = CaptionPosition::candidates(node.relative_to(center));
+            // A node that faces a client keeps that side free for requests.
+            if self.has_side_captions()
+                && self.clients.iter().all(|it| (it.y - node.y).abs() > self.radius)
+            {
+                candidates.sort_by_key(|it| !it.is_beside);
+            }
+            let slot = candidates.into_iter().find(|slot| {
+                let area = area(*slot);
+                inner.contains(&area)
+                    && !occupied_areas.iter().any(|other| other.overlaps(&area))
+                    && !nodes.iter().any(|other| self.is_in_the_way(area, [*node, *other], center))
+            })?;
             occupied_areas.push(area(slot).expanded(GAP));
             slots.push(slot);
         }

@@ -11,7 +11,7 @@ pub(crate) struct CaptionPosition {
     horizontal: f64,
     vertical: f64,
     /// True if the caption is next to the participant rather than above or below it.
-    is_beside: bool,
+    pub(crate) is_beside: bool,
 }
 
 impl CaptionPosition {

@@ -37,6 +37,8 @@ pub(super) enum Detail {
     /// The node's status label, if it does not fit inside the node.
     Headline,
     ShortMeter,
+    /// A meter with its label on a second line.
+    WrappedMeter,
     BadgeBelowRole,
     BadgeBesideRole,
     CellRow,
@@ -46,12 +48,13 @@ pub(super) enum Detail {
 
 impl Detail {
     /// All details, in priority order.
-    pub(super) const ALL: [Self; 10] = [
+    pub(super) const ALL: [Self; 11] = [
         Self::Role,
         Self::Lease,
         Self::ShortCellRow,
         Self::Headline,
         Self::ShortMeter,
+        Self::WrappedMeter,
         Self::BadgeBelowRole,
         Self::BadgeBesideRole,
         Self::CellRow,
@@ -65,7 +68,7 @@ impl Detail {
             Self::ShortCellRow | Self::CellRow | Self::LongCellRow => 3,
             Self::Lease => 2,
             Self::Headline => 1,
-            Self::ShortMeter | Self::Meter => 4,
+            Self::ShortMeter | Self::WrappedMeter | Self::Meter => 4,
         }
     }
 
@@ -100,18 +103,28 @@ impl Detail {
             }
         };
         let note = |text: &str| Label::text("remark", Font::LABEL, text);
-        let cell_row = |width: f64| Some(Label::cell_row(node.cell_row.as_ref()?, width, cells));
-        let meters = |is_short: bool| {
+        // The padding keeps a mark from hiding whether an outline is dashed.
+        let padding = if layout.arrangement.is_plain && cells.is_large { 6.0 } else { 0.0 };
+        let cell_row = |width: f64| {
+            let Label { shape, size } = Label::cell_row(node.cell_row.as_ref()?, width, cells);
+            Some(Label { shape, size: Size::new(size.width + padding, size.height + padding) })
+        };
+        let meters = || {
             let single = node.meter.iter().filter(|_| node.joint_meters.is_empty());
             let meters = single.chain(&node.joint_meters);
-            let meters =
-                meters.map(|it| Label::meter(it, if is_short { &it.count } else { &it.text }));
+            let meters = meters.map(|it| match self {
+                Self::Meter => Label::meter(it, &it.text),
+                Self::WrappedMeter => {
+                    Label::join(false, &[Label::meter(it, &it.count), note(&it.label)])
+                }
+                _ => Label::meter(it, &it.count),
+            });
             Some(Label::join(false, &meters.collect::<Vec<_>>())).filter(|it| it.size.width > 0.0)
         };
         match self {
             Self::Role => (!node.label.is_empty()).then(role),
             Self::ShortCellRow | Self::CellRow if let Some(values) = &node.values => {
-                let is_large = self == Self::CellRow && layout.detail == DetailLevel::Full;
+                let is_large = self == Self::CellRow && layout.radius >= 30.0;
                 let font = if is_large { Font::bold(15.0) } else { Font::LABEL_BOLD };
                 Some(Label::values(values, font, diagram.options.language))
             }
@@ -124,7 +137,7 @@ impl Detail {
             Self::ShortCellRow => cell_row(CELL_ROW_WIDTH_SHORT),
             Self::CellRow => cell_row(layout.caption.width.max(CELL_ROW_WIDTH_SHORT)),
             Self::LongCellRow => cell_row((1.5 * layout.caption.width).max(CELL_ROW_WIDTH_LONG)),
-            Self::ShortMeter | Self::Meter => meters(self == Self::ShortMeter),
+            Self::ShortMeter | Self::WrappedMeter | Self::Meter => meters(),
             Self::Lease => {
                 node.lease.as_ref().map(|_| Label { shape: Shape::group(""), size: LEASE_SIZE })
             }
@@ -191,6 +204,12 @@ impl Caption {
                     return;
                 }
             }
+        }
+        if detail == Detail::Role
+            && let Some(area) = placement.claim_near(self.owner, center, size, self.body.height())
+        {
+            self.areas = vec![area];
+            return;
         }
         self.rows[detail.row()] = previous_label;
     }

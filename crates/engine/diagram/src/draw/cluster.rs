@@ -168,12 +168,9 @@ impl ClusterDrawing {
         messages: &MessageLayers<'_>,
     ) -> Vec<Element> {
         let mut elements = fixed_elements(diagram, &self.captions, &self.highlights);
-        elements.extend(messages.areas.iter().map(|(message, area)| {
-            Element::new(
-                self.highlights.element_id(&message.element_name()),
-                *area,
-                message.name.clone(),
-            )
+        elements.extend(messages.areas.iter().map(|&(message, area, outline)| {
+            let id = self.highlights.element_id(&message.element_name());
+            Element { id, area, outline, description: message.name.clone() }
         }));
         elements
     }
@@ -189,8 +186,16 @@ impl ClusterDrawing {
                 subjects.iter().map(|it| self.highlights.element_id(&it.to_string())).collect();
             return Some(unnumbered_marks(elements.iter().filter(|it| ids.contains(&it.id))));
         }
-        let obstacles = self.placement.labels().chain(messages.areas.iter().map(|it| it.1));
-        Some(marks_avoiding(&elements, marks, self.placement.bounds, obstacles.collect()))
+        let bodies = self.captions.iter().map(|it| it.body.expanded(-it.body.height() / 7.0));
+        let obstacles =
+            self.placement.labels().chain(bodies).chain(messages.areas.iter().map(|it| it.1));
+        let layer = marks_avoiding(&elements, marks, self.placement.bounds, obstacles.collect());
+        // In the simplest pictures, a lone number could be mistaken for a value.
+        let is_numbered = marks.len() > 1
+            || !diagram.hides(ClusterDetail::Notes)
+            || diagram.options.staging.panels.len() > 1;
+        let parts = layer.children().iter().filter(|it| is_numbered || it.class() != "mark-badge");
+        Some(Shape::group(layer.class()).with_all(parts.cloned()))
     }
 
     fn update_labels(&mut self, diagram: &ClusterDiagram) {
@@ -336,11 +341,14 @@ fn cell_style(diagram: &ClusterDiagram) -> CellStyle {
     {
         return two_lines;
     }
+    let has_room = if diagram.layout.arrangement.is_plain {
+        diagram.layout.radius >= 40.0
+    } else {
+        caption.height >= POSITIONS_HEIGHT_MIN && diagram.options.entries == EntryText::Epoch
+    };
     CellStyle {
         is_large: diagram.layout.detail == DetailLevel::Full,
-        has_positions: has_positions
-            && caption.height >= POSITIONS_HEIGHT_MIN
-            && diagram.options.entries == EntryText::Epoch,
+        has_positions: has_positions && has_room,
         has_two_lines: false,
     }
 }

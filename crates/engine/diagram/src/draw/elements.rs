@@ -55,7 +55,8 @@ pub(super) fn fixed_elements(
     }
     let sides: Vec<_> = diagram.partition.regions.iter().map(|it| it.title.clone()).collect();
     for &[from, to] in &diagram.partition.boundaries {
-        let [from, to] = [0.02, 0.98].map(|it| from.lerp(to, it));
+        // The wall's label is at one of its ends.
+        let [from, to] = [0.1, 0.9].map(|it| from.lerp(to, it));
         let area = span(from, to);
         let is_upright = area.width().min(area.height()) < 10.0;
         let outline = if is_upright { Outline::Round } else { Outline::Line(from, to) };

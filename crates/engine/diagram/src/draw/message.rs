@@ -12,6 +12,7 @@ use crate::font::Font;
 use crate::frame::{Frame, MessagePosition};
 use crate::geometry::{Area, Direction, Point, Size};
 use crate::layout::DetailLevel;
+use crate::marks::Outline;
 use crate::message::{
     Delivery, HEAD_LENGTH, MessageVisual, PILL_PADDING, half_extent, split_label,
 };
@@ -75,7 +76,7 @@ pub(super) struct MessageLayers<'a> {
     /// The messages to draw over the nodes.
     pub(super) on_top: Vec<Shape>,
     /// The bounds of each visible message's pill, or of its arrowhead if it has no pill.
-    pub(super) areas: Vec<(&'a MessageVisual, Area)>,
+    pub(super) areas: Vec<(&'a MessageVisual, Area, Outline)>,
 }
 
 struct Pill {
@@ -111,7 +112,7 @@ impl CachedMessage {
                 if message.is_blocked_by_partition || message.is_gone { dropped } else { details };
             let has_disk = message.is_unsent() && !diagram.hides(ClusterDetail::Notes);
             cached.add_pill(name, details, has_disk);
-            if !details.is_empty() && !is_marked {
+            if !details.is_empty() && !is_marked && message.arc.is_none() {
                 cached.add_pill(name, "", has_disk);
             }
         }
@@ -130,7 +131,10 @@ impl CachedMessage {
         }
         let label = Label::join(false, &[name, Label::text("details", Font::LABEL, details)]);
         let label = label.boxed("pill", Size::new(PILL_PADDING, 8.0));
-        let center_offset = half_extent(label.size, self.forward()) + HEAD_LENGTH;
+        // Neither the pill nor its mark may hide the arrowhead.
+        let margin = if self.is_marked { 14.0 } else { 4.0 };
+        let padded = Size::new(label.size.width + margin, label.size.height + margin);
+        let center_offset = half_extent(padded, self.forward()) + HEAD_LENGTH;
         let center = Point::default().translated(self.forward(), -center_offset);
         let shape = self.arrowhead.clone().with(label.shape.clone().at(center));
         self.pills.push(Pill { label, center_offset, shape });
@@ -246,6 +250,7 @@ impl CachedMessage {
                         [Area::around(center, self.footprint(pill)), head_area(tip, forward)];
                     if forward.dot(center.relative_to(self.visual.origin))
                         > -CANDIDATE_SPACING - offset.abs()
+                        && !areas[0].overlaps(&areas[1])
                         && placement.claim(owner, &areas)
                     {
                         *at = if self.visual.is_blocked_by_partition { *at } else { tip };
@@ -350,13 +355,18 @@ impl MessageDrawing {
                     position.at.translated(forward, -9.0),
                 )));
             }
+            let outline = if shape.is_some() || visual.arc.is_some() {
+                Outline::Box
+            } else {
+                Outline::Line(position.trail, position.at)
+            };
             let head = head_area(position.at, forward).expanded(5.0);
             let Labeled { shape, area, is_on_top } = shape.unwrap_or_else(|| Labeled {
                 shape: message.arrowhead.clone(),
                 area: head,
                 is_on_top: false,
             });
-            layers.areas.push((visual, area));
+            layers.areas.push((visual, area, outline));
             let shape = fade(shape).at(position.at);
             if is_on_top {
                 layers.on_top.push(shape);

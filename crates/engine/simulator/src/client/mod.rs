@@ -71,7 +71,7 @@ pub struct Client {
     pub(crate) pending: Option<PendingRequest>,
     /// The presumed leader.
     leader_hint: Option<NodeId>,
-    /// The node that handled the latest completed request.
+    /// The node that handled the latest completed or abandoned request.
     last_server: Option<NodeId>,
     /// The last node at which a request timed out. The client ignores redirects to this node,
     /// because it may be a deposed leader that its followers still recognize.
@@ -216,6 +216,7 @@ impl Client {
         let pending = self.pending.as_mut().expect("a timeout requires a pending request");
         let node = pending.to;
         if pending.pinned {
+            self.last_server = self.server();
             self.pending = None;
             record.record_rule(|| NOT_ANSWERED.fired([self.id.into(), node.into()]));
             return ClientAction::StartRequest;
@@ -275,7 +276,6 @@ impl Client {
                 });
             }
             Outcome::Done(_) | Outcome::Rejected => {
-                self.last_server = Some(pending.to);
                 if !pending.pinned {
                     (self.leader_hint, self.last_timed_out) = (Some(pending.to), None);
                 }
@@ -284,6 +284,7 @@ impl Client {
                     Some((kernel.now, reply.outcome));
             }
         }
+        self.last_server = self.server();
         self.pending = None;
         ClientAction::StartRequest
     }

@@ -100,10 +100,10 @@ fn texts(shape: &Shape) -> Vec<&str> {
     shape.children().iter().flat_map(texts).chain([shape.content()]).collect()
 }
 
-/// Runs a scenario for this many milliseconds.
+/// Runs a scenario for this many milliseconds. `script` is a link with spaces instead of dots.
 fn timeline(script: &'static str, milliseconds: u64) -> Timeline {
     let mut failures = Failures::default();
-    let scenario = scenario(script, script, &mut failures);
+    let scenario = scenario(script, &format!("1.{}", script.replace(' ', ".")), &mut failures);
     failures.report();
     let scenario = scenario.expect("the script is valid");
     let mut timeline = Timeline::new(&scenario.setup, &scenario.actions);

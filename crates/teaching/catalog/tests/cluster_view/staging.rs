@@ -6,7 +6,7 @@ use quorate_simulator::Timeline;
 
 use super::{find_by_class, texts, timeline};
 
-const RAFT: &str = "raft n3 c1 w0~600 X S8";
+const RAFT: &str = "raft n3 c1 w0~600 X L S8";
 const LARGE: Size = Size::new(1000.0, 520.0);
 const SMALL: Size = Size::new(400.0, 280.0);
 
@@ -56,7 +56,7 @@ fn each_detail_can_be_hidden() {
 #[test]
 fn value_boxes_show_the_state_machine() {
     let staging = Staging { hidden: &[ClusterDetail::Logs], ..Staging::default() };
-    for script in [RAFT, "zab n3 c1 w0~600 X S8", "direct-mail n3 c1 w0~600 X S8"] {
+    for script in [RAFT, "zab n3 c1 w0~600 X L S8", "direct-mail n3 c1 w0~600 X L S8"] {
         for (time, value) in [(590, "no data"), (1500, "x = 8")] {
             let picture = picture(&timeline(script, time), SMALL, staging, "");
             assert_eq!(description(&picture, "cluster/B/cells"), Some(value), "{script}");

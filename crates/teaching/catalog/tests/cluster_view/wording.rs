@@ -23,8 +23,8 @@ fn the_legend_explains_the_cells() {
         ("bully n3", "coordinators so far"),
         ("three-phase-commit n3", "votes"),
         ("scuttlebutt n3", "no known lag"),
-        ("totem n3 c1 w0~600 X S8", "every member has it"),
-        ("multi-paxos n3 c1 w0~600 X S8", "chosen"),
+        ("totem n3 c1 w0~600 X L S8", "every member has it"),
+        ("multi-paxos n3 c1 w0~600 X L S8", "chosen"),
     ] {
         let legend = text_of(&draw(script, 1500), "cell-legend");
         assert!(legend.contains(words) && !legend.contains("committed"), "{script}: {legend}");
@@ -61,7 +61,7 @@ fn totem_has_a_ring_and_a_token_on_each_side() {
 
 #[test]
 fn a_zxid_is_written_with_a_colon() {
-    let script = "zab n3 c1 w0~600 X S8";
+    let script = "zab n3 c1 w0~600 X L S8";
     let run = timeline(script, 1500);
     let view = quorate_testing::view(run.run(), NodeId::new(0));
     let fields: String = view.fields.iter().map(|it| it.value.render(Language::English)).collect();

@@ -217,7 +217,7 @@ fn entry_text(world: &World, node: NodeId, position: &str, language: Language) -
     let view = world.processes().get(node.index())?.node.view(&world.setup().parameters);
     view.cell_rows.iter().find_map(|cell_row| {
         let cell =
-            cell_row.cells.iter().find(|it| !it.is_gap() && it.position.render() == position)?;
+            cell_row.cells.iter().find(|it| !it.is_gap() && it.position.label() == position)?;
         let epoch = cell_row.epoch?.as_str(language);
         Some(format!("{} · {epoch} {}", cell.value.render(language), cell.epoch))
     })
