@@ -198,7 +198,9 @@ fn record_stops_growing() {
         let setup =
             Setup { nodes: 2, workload: 100 * MILLISECOND, ..Setup::new(find(id).expect(id), 1) };
         let mut timeline = Timeline::new(&setup, &[]);
-        let [early, late] = [40, 60].map(|seconds| {
+        // Anti-entropy records rare rules, whose queues take longer to fill.
+        let start = if id == "anti-entropy" { 120 } else { 40 };
+        let [early, late] = [start, start + 20].map(|seconds| {
             timeline.advance(seconds * SECOND, u64::MAX);
             let record = timeline.diagram_record();
             record.messages().count() + record.steps().len() + record.roles(NodeId::new(0)).count()
@@ -208,7 +210,7 @@ fn record_stops_growing() {
     }
 }
 
-fn play(script: &str) -> Timeline {
+pub(crate) fn play(script: &str) -> Timeline {
     let scenario = quorate_scenario::decode(script, PROTOCOLS).expect("a valid script").scenario;
     let mut timeline = Timeline::new(&scenario.setup, &scenario.actions);
     timeline.seek_timestamp(scenario.end.expect("an end time"), u64::MAX);
@@ -278,7 +280,7 @@ fn bounds(picture: &LessonPicture, id: &str) -> Option<Area> {
 
 #[test]
 fn a_phone_keeps_a_highlighted_column_and_counts_the_omitted_ones() {
-    let requests = "~1000 X A S1".repeat(8);
+    let requests: String = (10..18).map(|it| format!("~{it}00 X A S1")).collect();
     let timeline = play(&format!("raft n3 c1 x1 w0{requests}~3000 end"));
     let options = staged(&["logs"], 390.0);
     let unmarked = picture(&timeline, options);

@@ -8,6 +8,7 @@ mod consensus_diagrams;
 mod counterexamples;
 mod diagrams;
 mod exercises;
+mod gossip_diagrams;
 mod headers;
 mod heartbeats;
 mod highlights;

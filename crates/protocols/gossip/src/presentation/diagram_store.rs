@@ -53,12 +53,12 @@ pub(crate) fn replicas<C: Payload, P: Protocol<Durable = Store<C>>>(
             None => deletion(item),
         };
         let time = format_duration(item.timestamp.time);
-        tile.note(tr!(run, "written at {time}", "写于 {time}"))
+        tile.note(tr!(run, "at {time}", "写于 {time}"))
     });
     let is_current = |store: &&Store<C>| {
-        newest
-            .iter()
-            .all(|(key, version)| store.items.get(key).map(Update::version) == Some(*version))
+        newest.iter().all(|(key, version)| {
+            store.items.get(key).map_or(version.1.is_none(), |it| it.version() == *version)
+        })
     };
     let count = run.nodes().filter_map(|it| cluster.durable(it)).filter(is_current).count();
     let total = cluster.len();
@@ -69,11 +69,7 @@ pub(crate) fn replicas<C: Payload, P: Protocol<Durable = Store<C>>>(
         .key(Look::Pending(Tone::Request), tr!(run, "stale", "已过期"))
         .verdict(
             tone,
-            tr!(
-                run,
-                "Replicas with every newest item: {count} of {total}",
-                "数据最新的副本：{count}/{total}"
-            ),
+            tr!(run, "Up-to-date replicas: {count} of {total}", "数据最新的副本：{count}/{total}"),
         )
 }
 

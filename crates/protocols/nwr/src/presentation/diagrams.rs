@@ -117,7 +117,7 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         .iter()
         .rfind(|it| !is_read(it.command) && settings.row(it.command.operation.key()) == row);
     let replicas = Ring::new(cluster.parameters, cluster.len()).replicas(row);
-    let sets: Vec<_> = write.iter().chain(&read).map(|it| quorum(run, it)).collect();
+    let mut sets: Vec<_> = write.iter().chain(&read).map(|it| quorum(run, it)).collect();
     let contacted = sets.iter().flat_map(|set| {
         set.arrows.iter().filter(|it| it.transit.from == set.owner).map(|it| it.transit.to)
     });
@@ -125,6 +125,10 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         .iter()
         .chain(&read)
         .fold(replicas.union(contacted.collect()), |nodes, it| nodes.union(it.quorum));
+    // Keep the write's coordinator on the side of its quorum, so that fewer arrows cross.
+    if write.is_some_and(|it| it.quorum.first() > nodes.first()) {
+        sets.reverse();
+    }
     let sets = Sets { members: nodes.iter().map(|it| (it, stored(run, it, key))).collect(), sets };
     let Settings { n, w, r, .. } = settings;
     let mut panel =

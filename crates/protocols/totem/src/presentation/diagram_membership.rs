@@ -92,7 +92,7 @@ fn milestone_name(run: &DiagramSource<'_>, Step { node, fired, .. }: &Step) -> O
         let failed = argument()?;
         tr!(run, "{node} marks {failed} as failed", "{node} 判定 {failed} 失效")
     } else if fired.is(&rules::PROPOSES_RING) {
-        tr!(run, "{node} sends the commit token", "{node} 发出提交令牌")
+        tr!(run, "{node} sends the commit token", "{node} 发出 Commit Token")
     } else if fired.is(&rules::STARTS_TOKEN) {
         tr!(run, "{node} creates the token", "{node} 创建令牌")
     } else if fired.is(&rules::INSTALLS) {
@@ -114,7 +114,7 @@ pub(super) fn timeline(run: &DiagramSource<'_>) -> Option<Panel> {
     });
     let trigger = trigger.map(|it| it.at).max(fault.map(|it| it.1.at))?;
     let previous = run.steps.iter().rfind(|it| it.at < trigger && it.fired.is(&rules::INSTALLS))?;
-    let fault = fault.filter(|it| it.1.at > previous.at);
+    let fault = fault.filter(|it| it.1.at >= previous.at);
     let mut events = Vec::from_iter(
         fault.map(|(node, it)| (it.at, format!("{node} {}", run.status_name(it.status)))),
     );

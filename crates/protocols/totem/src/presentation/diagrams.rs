@@ -182,11 +182,18 @@ fn token(run: &DiagramSource<'_>, id: RingId) -> Option<Token> {
                 names(token.rtr.iter().map(|seq| format!("#{seq}"))),
             ),
         ],
-        Message::Commit(token) => vec![field(
-            "entries",
-            tr!(run, "members that confirmed", "已确认的成员"),
-            names(token.entries.keys()),
-        )],
+        Message::Commit(token) => vec![
+            field(
+                "entries",
+                tr!(run, "members that confirmed", "已确认的成员"),
+                names(token.entries.keys()),
+            ),
+            field(
+                "rotation",
+                tr!(run, "1 collects, 2 distributes", "第 1 圈收集，第 2 圈分发"),
+                token.hop_count.div_ceil(token.members.len().max(1) as u64).to_string(),
+            ),
+        ],
         _ => Vec::new(),
     };
     if let (Some((_, _, Message::Token(old))), Message::Token(new)) = (previous, message) {

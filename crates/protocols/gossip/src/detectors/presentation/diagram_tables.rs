@@ -151,6 +151,10 @@ fn member_matrix(run: &DiagramSource<'_>, tile: &dyn Fn(&Heartbeats, NodeId) -> 
     });
     Figure::Matrix(run.node_matrix(columns.collect(), &|node, column| {
         let member = NodeId::new(column as u16);
+        let status = run.cluster::<Heartbeats>().status(node);
+        if member == node && status != Status::Up {
+            return Tile::new(Look::Pending(Tone::Down), run.status_name(status)).symbol("–");
+        }
         let state = run
             .cluster::<Heartbeats>()
             .volatile(node)
@@ -170,11 +174,12 @@ pub(super) fn verdicts(run: &DiagramSource<'_>) -> Panel {
         status(run, entry)
             .note(time.map(|time| tr!(run, "at {time}", "于 {time}")).unwrap_or_default())
     });
-    Panel::new("verdicts", tr!(run, "Verdicts", "判定结果"), matrix).note(tr!(
-        run,
-        "Each row is one node's view.",
-        "每行是一个节点的判断。"
-    ))
+    Panel::new("verdicts", tr!(run, "Verdicts", "判定结果"), matrix)
+        .note(tr!(run, "Each row is one node's view.", "每行是一个节点的判断。"))
+        .key(
+            Look::Pending(Tone::Request),
+            tr!(run, "suspected, but not by the primary detector", "仅被非主检测器怀疑"),
+        )
 }
 
 pub(super) fn heartbeats(run: &DiagramSource<'_>) -> Panel {

@@ -175,7 +175,7 @@ fn band(run: &DiagramSource<'_>, periods: &[Period], index: usize, detector: Det
     });
     let spans = runs.map(|same| {
         let tile = if same[0].2.is_suspected[index] {
-            Tile::new(Look::Pending(Tone::Rejection), run.word(&texts::STATE_SUSPECTED))
+            Tile::new(Look::Solid(Tone::Rejection), run.word(&texts::STATE_SUSPECTED))
         } else {
             Tile::new(Look::Solid(Tone::Success), run.word(&texts::ALIVE))
         };

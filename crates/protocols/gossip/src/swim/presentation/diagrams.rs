@@ -177,7 +177,12 @@ fn update(run: &DiagramSource<'_>) -> Option<Panel> {
         [
             name,
             names(status.map(|it| run.word(texts::state(it.state)))),
-            names(status.map(|it| it.incarnation.number)),
+            names(status.map(|it| match (it.incarnation.identity, it.incarnation.number) {
+                (0, number) => number.to_string(),
+                (identity, number) => {
+                    tr!(run, "{number} (identity {identity})", "{number}（身份 {identity}）")
+                }
+            })),
         ]
     };
     let kind = run.word(run.meta.message_kinds.get(step.input.as_ref()?.1.kind())?.label);

@@ -1,0 +1,87 @@
+//! Checks that the gossip, Totem and quorum diagrams report what the nodes did, even with bugs
+//! enabled.
+
+use quorate_catalog::diagrams;
+use quorate_core::staging::Staging;
+use quorate_diagram::{LessonPicture, LessonPictureOptions};
+
+use crate::diagrams::play;
+
+/// The description of an element at the end of a run, while the panels follow `focus`.
+fn element(script: &str, focus: &'static str, id: &'static str) -> String {
+    let timeline = play(script);
+    let panels = id.split('/').take(1).collect::<Vec<_>>().leak();
+    let staging = Staging { panels, focus: Some(focus), ..Staging::default() };
+    let options = LessonPictureOptions { staging, ..LessonPictureOptions::default() };
+    let describe = diagrams(timeline.world().setup().protocol.meta().id);
+    let elements = LessonPicture::new(describe, &timeline, options).elements;
+    elements.into_iter().find(|it| it.id == id).expect(id).description
+}
+
+#[track_caller]
+fn assert_shows(script: &str, focus: &'static str, id: &'static str, text: &str) {
+    let description = element(script, focus, id);
+    assert!(description.contains(text), "{script}: {id} shows {description:?}");
+}
+
+#[test]
+fn direct_mail_shows_the_update_that_was_kept() {
+    for (bug, winner) in [("", "x = 2"), ("Bg27", "x = 1")] {
+        let script = format!(
+            "direct-mail n3 c1 x1 w0 {bug} Pretry-2000~100 X A S1~124 hold A-C 1 600~300 X A S2\
+             ~800 end"
+        );
+        assert_shows(&script, "C", "timestamps/winner", winner);
+    }
+}
+
+#[test]
+fn a_merkle_verdict_outlives_the_repair() {
+    let script = "anti-entropy n2 c1 x1 w0 Pexchange-merkle~0 X A S1~390 end";
+    assert_shows(script, "A", "replicas/verdict", "2 of 2");
+    assert_shows(script, "A", "trees/A/0.0", "≠");
+}
+
+#[test]
+fn scuttlebutt_shows_the_entries_that_were_sent() {
+    for (bug, delta) in [("", "v1, v2"), ("Bg9", "v5, v4")] {
+        let script = format!(
+            "scuttlebutt n2 c1 x1 w0 {bug} Pcap-2 Pflow-0~100 cut A-B~300 X A S1 a~310 X A S2 b\
+             ~320 X A S3 c~330 X A S4 d~340 X A S5 e~800 heal~858 end"
+        );
+        assert_shows(&script, "A", "digests/A", delta);
+    }
+}
+
+#[test]
+fn swim_keeps_the_entry_that_a_refutation_replaced() {
+    let script = "swim n6 x1~1500 cut B-ACDEF~2300 heal~2334 end";
+    assert_shows(script, "E", "update/row-1", "suspect");
+    assert_shows(script, "E", "update/winner", "alive");
+}
+
+#[test]
+fn detectors_show_a_resurrected_member() {
+    for (bug, verdict) in [("", "failed"), ("Bg15", "alive")] {
+        let script = format!("detectors n6 {bug} x1~3000 crash D~4700 end");
+        assert_shows(&script, "C", "heartbeats/C/D", verdict);
+    }
+}
+
+#[test]
+fn totem_shows_a_delivery_past_a_gap() {
+    for (bug, result) in [("", "wait"), ("Bt16", "deliver")] {
+        let script =
+            format!("totem n4 c2 x1 {bug} k0 w0~400 X B A2~400 Y B A3~431 drop B-D 5~445 end");
+        assert_shows(&script, "D", "delivery/row-1", "#1 missing");
+        assert_shows(&script, "D", "delivery/row-1/3", result);
+    }
+}
+
+#[test]
+fn possible_quorums_use_the_actual_write_quorum() {
+    for (bug, misses) in [("", "0 of 3"), ("Bq4", "1 of 3")] {
+        let script = format!("nwr n5 d10 k0 {bug} w0~0 X E S3~50 end");
+        assert_shows(&script, "E", "quorums/verdict", misses);
+    }
+}
