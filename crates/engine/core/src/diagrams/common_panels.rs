@@ -97,7 +97,7 @@ impl DiagramSource<'_> {
     /// Shows the time that remains of a timer of at most `longest`.
     #[must_use]
     pub fn countdown(&self, tone: Tone, left: Tick, longest: Tick) -> Tile {
-        let time = self.milliseconds(left);
+        let time = self.milliseconds(left.saturating_add(MILLISECOND - 1));
         Tile {
             remaining: Some((left as f64 / longest.max(1) as f64).min(1.0)),
             ..Tile::new(Look::Solid(tone), tr!(self, "{time} left", "剩 {time}"))

@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use super::node_views::views;
 use super::{DiagramSource, Figure, Header, Look, Matrix, Note, Panel, Tile};
-use crate::{Argument, Cell, CellEquality, CellRow, NodeId, Phrase, Position, SortedSet, tr};
+use crate::{
+    Argument, Cell, CellEquality, CellRow, NodeId, Phrase, Position, SortedSet, Status, tr,
+};
 
 /// A protocol's terms for its replicated log.
 pub struct LogWords {
@@ -138,6 +140,11 @@ pub fn log_panel(
         let latest_first = log.cells.iter().rev().map(|cell| cell.position).chain(log.base);
         positions.extend(latest_first.take(LogTail::LENGTH));
     }
+    // Numbered positions have no gaps, even if every log has compacted some of them.
+    let last = positions.iter().next_back().copied();
+    if let Some(Position::Number(last)) = last {
+        positions.extend((1..=last).rev().take(LogTail::LENGTH).map(Position::Number));
+    }
     let skipped = positions.len().saturating_sub(LogTail::LENGTH);
     let positions: Vec<_> = positions.iter().copied().skip(skipped).collect();
     let columns = positions.iter().map(|position| Header {
@@ -155,6 +162,11 @@ pub fn log_panel(
     matrix.is_sequence = true;
     for (row, view) in matrix.rows.iter_mut().zip(&views).filter(|(_, view)| view.epoch > 0) {
         row.header.note = format!("{} {}", words.epoch, view.epoch);
+    }
+    for (row, process) in matrix.rows.iter_mut().zip(run.state.processes) {
+        if process.status != Status::Up {
+            row.header.note = run.status_name(process.status);
+        }
     }
     annotate(&mut matrix, &positions);
     Panel::new("logs", words.title, Figure::Matrix(matrix))

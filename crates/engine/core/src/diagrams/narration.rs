@@ -1,6 +1,6 @@
 //! Panels that present recorded steps as text.
 
-use super::{Candidate, Comparison, DiagramSource, Figure, Look, Panel, Step, Tile};
+use super::{Candidate, Comparison, DiagramSource, Figure, Panel, Step};
 use crate::text::format_duration;
 use crate::{Tick, Tone, tr};
 
@@ -28,13 +28,7 @@ impl Panel {
     /// Uses the narration and time of a step as the verdict.
     #[must_use]
     pub fn narrating(self, run: &DiagramSource<'_>, step: Option<&Step>) -> Self {
-        let verdict =
-            step.map(|step| {
-                let time = format_duration(step.at);
-                Tile::new(Look::Solid(Tone::Leader), step.fired.text.render(run.language))
-                    .note(tr!(run, "at {time}", "发生于 {time}"))
-            });
-        Self { verdict, ..self }
+        self.narrate(run, Tone::Leader, step)
     }
 
     /// Creates the panel `timeline`, which lists events with the time since the first one.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, Step, Tile, names,
 };
-use quorate_core::{Argument, RuleFired, TimerKind, Tone, tr};
+use quorate_core::{Argument, NodeId, RuleFired, TimerKind, Tone, tr};
 
 use super::rules;
 use crate::disk::Disk;
@@ -69,13 +69,7 @@ pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
         let mut own = responses.iter().copied().filter(|it| it.node == node);
         let in_time = own.clone().rfind(|it| is_start(latest) || it.event < latest.event);
         let step = if node == candidate { Some(start) } else { in_time.or_else(|| own.next()) };
-        let last = step.and_then(|it| it.note.downcast_ref::<EntryId>());
-        let fields = vec![
-            names(last.map(|it| it.term)),
-            names(last.map(|it| it.index)),
-            step.map_or_else(|| tr!(run, "no reply", "未响应"), |it| vote(run, it)),
-        ];
-        Candidate::of(node, fields, node == candidate || step.is_some_and(|it| is_grant(&it.fired)))
+        row(run, node, step, latest)
     });
     let comparison = Comparison {
         headings: vec![
@@ -106,6 +100,32 @@ pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
         "{candidate} 收到 {count} 票，在任期 {term} 当选"
     );
     Some(panel.verdict(Tone::Success, verdict))
+}
+
+/// A server's response. It is checked if the candidate counted it. `latest` is the candidate's
+/// victory or, until then, the start of its campaign.
+fn row(run: &DiagramSource<'_>, node: NodeId, response: Option<&Step>, latest: &Step) -> Candidate {
+    let last = response.and_then(|it| it.note.downcast_ref::<EntryId>());
+    let grant = response.filter(|it| is_grant(&it.fired));
+    let deadline = if latest.fired.is(&rules::WINS_ELECTION) { latest.event } else { u64::MAX };
+    let is_counted = grant.is_some_and(|grant| {
+        let replies = run.record.messages().filter(|it| {
+            (it.from, it.to) == (node, latest.node)
+                && it.sent_at >= grant.at
+                && it.arrived_by(deadline)
+        });
+        replies.map(|it| it.message.downcast_ref()).any(|message| match message {
+            Some(Message::VoteResponse(it) | Message::PreVoteResponse(it)) => it.vote_granted,
+            _ => false,
+        })
+    });
+    let text = match response {
+        None => tr!(run, "no reply", "未响应"),
+        Some(step) if grant.is_none() || is_counted => vote(run, step),
+        Some(_) => tr!(run, "yes, uncounted", "同意，未计入"),
+    };
+    let fields = vec![names(last.map(|it| it.term)), names(last.map(|it| it.index)), text];
+    Candidate::of(node, fields, is_counted || node == latest.node)
 }
 
 fn vote(run: &DiagramSource<'_>, step: &Step) -> String {

@@ -142,7 +142,7 @@ fn tally(run: &DiagramSource<'_>, server: &Raft, disk: &Disk) -> Tile {
         let needed = majority(voters.len());
         tr!(
             run,
-            "On {count} of {voters}, needs {needed}.",
+            "Copies on {voters}: {count}, needed: {needed}.",
             "{voters} 中有 {count} 份，需 {needed} 份。"
         )
     });

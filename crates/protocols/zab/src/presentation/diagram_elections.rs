@@ -33,13 +33,23 @@ pub(super) fn note(server: &Zab, fired: &RuleFired) -> Option<Note> {
 }
 
 pub(super) fn election(run: &DiagramSource<'_>) -> Panel {
-    let columns =
+    let counter = run.selected.and_then(|node| match &run.cluster::<Zab>().volatile(node)?.role {
+        RoleState::Looking(election) => Some((node, &election.received_votes)),
+        _ => None,
+    });
+    let mut columns =
         vec![("round", tr!(run, "Round", "轮次")), ("vote", tr!(run, "Votes for", "投票给"))];
+    columns
+        .extend(counter.map(|(node, _)| ("received", tr!(run, "Seen by {node}", "{node} 已收到"))));
     let table = run.node_table(columns, &|node| {
         let server = run.cluster::<Zab>().volatile(node)?;
         let is_looking = matches!(server.role, RoleState::Looking(_));
         let look = if is_looking { Look::Pending(Tone::Request) } else { Look::Plain };
-        Some(vec![Tile::new(Look::Plain, server.round), Tile::new(look, names(server.vote.leader))])
+        let mut tiles =
+            vec![Tile::new(Look::Plain, server.round), Tile::new(look, names(server.vote.leader))];
+        let received = counter.and_then(|(_, votes)| votes.get(&node)?.vote.leader);
+        tiles.extend(received.map(|leader| Tile::new(Look::Plain, leader)));
+        Some(tiles)
     });
     let latest = run.latest(&|it| it.note.is::<Milestone>());
     Panel::new("election", tr!(run, "Latest votes", "最新选票"), table).narrate(

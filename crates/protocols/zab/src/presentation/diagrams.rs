@@ -12,6 +12,7 @@ use super::{diagram_elections, rules, texts, view};
 use crate::disk::Disk;
 use crate::message::Message;
 use crate::node::{Phase, RoleState, Timer, Zab};
+use crate::quorum::Quorums;
 use crate::settings::Settings;
 use crate::sync::{Repair, SyncReason, Synchronization};
 use crate::zxid::Zxid;
@@ -21,7 +22,6 @@ use crate::zxid::Zxid;
 struct SyncChoice {
     epoch: u32,
     learner: NodeId,
-    reported: Zxid,
     leader_last: Zxid,
     reason: SyncReason,
 }
@@ -56,7 +56,6 @@ pub(crate) fn note(server: &Zab, disk: &Disk, fired: &RuleFired) -> Option<Note>
             Some(Rc::new(SyncChoice {
                 epoch: leadership.epoch,
                 learner: *learner,
-                reported: handler.last_zxid,
                 leader_last: disk.log.last(),
                 reason: handler.decision?.0.reason(),
             }))
@@ -111,10 +110,16 @@ fn histories(run: &DiagramSource<'_>) -> Panel {
     log_panel(run, words, &|matrix, positions| annotate(run, matrix, positions)).note(note)
 }
 
-/// Adds the snapshots' contents, a leader's cache, and the effect of a TRUNC in flight.
+/// Adds the weights, the snapshots' contents, a leader's cache, and the effect of a TRUNC in flight.
 fn annotate(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position]) {
     let cluster = run.cluster::<Zab>();
+    let quorums = Quorums::new(cluster.parameters, cluster.len());
+    let is_weighted = quorums.voters().any(|node| quorums.weight(node) != 1);
     for (node, row) in run.nodes().zip(&mut matrix.rows) {
+        if is_weighted {
+            let weight = quorums.weight(node);
+            row.header.text = tr!(run, "weight {weight}", "权重 {weight}");
+        }
         let Some(disk) = cluster.durable(node) else { continue };
         let leader = cluster.volatile(node).filter(|it| matches!(it.role, RoleState::Leading(_)));
         // The cache matters only if it omits part of the history.
@@ -162,7 +167,8 @@ fn phases(run: &DiagramSource<'_>) -> Panel {
         ),
         ("broadcast", tr!(run, "Broadcast", "广播"), tr!(run, "serve clients", "处理请求")),
     ];
-    let positions = run.nodes().filter_map(|node| {
+    let shown = run.nodes().filter(|node| run.selected.is_none_or(|it| it == *node));
+    let positions = shown.filter_map(|node| {
         let phase = match &run.cluster::<Zab>().volatile(node)?.role {
             RoleState::Looking(_) => return Some((node, 0)),
             RoleState::Learning(learner) => learner.phase,
@@ -176,7 +182,10 @@ fn phases(run: &DiagramSource<'_>) -> Panel {
     });
     Panel::new(
         "phases",
-        tr!(run, "Phases", "阶段"),
+        run.selected.map_or_else(
+            || tr!(run, "Phases", "阶段"),
+            |node| tr!(run, "{node}'s phase", "{node} 的阶段"),
+        ),
         Figure::phases(stages, &positions.collect::<Vec<_>>()),
     )
 }
@@ -200,7 +209,11 @@ fn synchronization(run: &DiagramSource<'_>) -> Option<Panel> {
             .rfind(|(step, it)| (step.node, it.epoch, it.learner) == (leader, epoch, node))?;
         Some(Candidate::of(
             node,
-            vec![zxid(it.reported), zxid(it.leader_last), method(step)],
+            vec![
+                names(reported_zxid(run, node, step).map(zxid)),
+                zxid(it.leader_last),
+                method(step),
+            ],
             node == learner,
         ))
     });
@@ -221,9 +234,9 @@ fn synchronization(run: &DiagramSource<'_>) -> Option<Panel> {
         }
         SyncReason::Ahead => tr!(run, "{learner} has extra transactions", "{learner} 有多余的事务"),
         SyncReason::InMemory | SyncReason::OnDisk => {
-            tr!(run, "{learner} is behind {last}", "{learner} 落后于 {last}")
+            tr!(run, "{learner} lacks {last}", "{learner} 缺少 {last}")
         }
-        SyncReason::TooOld => tr!(run, "No common zxid is available", "找不到可用的公共 zxid"),
+        SyncReason::TooOld => tr!(run, "DIFF and TRUNC do not apply", "无法使用 DIFF 或 TRUNC"),
     };
     let title = tr!(run, "{leader} synchronizes epoch {epoch}", "{leader} 在 epoch {epoch} 的同步");
     let panel = Panel::new("synchronization", title, Figure::Comparison(comparison)).note(tr!(
@@ -232,6 +245,19 @@ fn synchronization(run: &DiagramSource<'_>) -> Option<Panel> {
         "DIFF 追加事务，TRUNC 截断日志，SNAP 用快照替换。"
     ));
     Some(panel.verdict(Tone::Leader, format!("{reason} → {}", method(latest))))
+}
+
+/// The last zxid that a learner had reported when the leader picked a method for it.
+fn reported_zxid(run: &DiagramSource<'_>, learner: NodeId, choice: &Step) -> Option<Zxid> {
+    let received = run
+        .record
+        .messages()
+        .filter(|it| (it.from, it.to) == (learner, choice.node) && it.arrived_by(choice.event));
+    let reports = received.filter_map(|it| match it.message.downcast_ref()? {
+        Message::AckEpoch(history) => Some((it.ends_at, history.last_zxid)),
+        _ => None,
+    });
+    reports.max_by_key(|it| it.0).map(|it| it.1)
 }
 
 fn epochs(run: &DiagramSource<'_>) -> Panel {

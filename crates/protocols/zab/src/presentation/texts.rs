@@ -51,10 +51,10 @@ phrases! {
     TIMER_FINAL_WAIT = "finalizeWait", "finalizeWait";
     TIMER_PING = "ping", "心跳";
     TIMER_TIMEOUT = "timeout", "超时";
-    LOOKING = "looking", "选举中";
-    FOLLOWING = "following", "Follower";
-    OBSERVING = "observing", "Observer";
-    LEADING = "leading", "Leader";
+    LOOKING = "looking", "LOOKING";
+    FOLLOWING = "following", "FOLLOWING";
+    OBSERVING = "observing", "OBSERVING";
+    LEADING = "leading", "LEADING";
     PREPARING = "prospective leader", "准 Leader";
 
     // Node view.

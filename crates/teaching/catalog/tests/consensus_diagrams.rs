@@ -1,0 +1,88 @@
+//! Checks that the consensus and commit diagrams report what the nodes did, even with bugs enabled.
+
+use quorate_catalog::{PROTOCOLS, diagrams, example};
+use quorate_core::staging::Staging;
+use quorate_core::time::MILLISECOND;
+use quorate_diagram::{Element, LessonPicture, LessonPictureOptions};
+use quorate_simulator::Timeline;
+
+struct Picture(Vec<Element>);
+
+impl Picture {
+    /// Draws a lesson's run at a time in milliseconds, with `options` added to its header.
+    fn new(lesson: &str, options: &str, time: u64, panels: &'static [&'static str]) -> Self {
+        let script = example(lesson).expect(lesson).example.script;
+        let script = script.replacen(' ', &format!(" {options} "), 1);
+        let scenario = quorate_scenario::decode(&script, PROTOCOLS).expect(lesson).scenario;
+        let mut timeline = Timeline::new(&scenario.setup, &scenario.actions);
+        timeline.advance(time * MILLISECOND, u64::MAX);
+        let staging = Staging { panels, ..Staging::default() };
+        let options = LessonPictureOptions { staging, ..LessonPictureOptions::default() };
+        Self(
+            LessonPicture::new(diagrams(scenario.setup.protocol.meta().id), &timeline, options)
+                .elements,
+        )
+    }
+
+    #[track_caller]
+    fn assert_shows(&self, id: &str, text: &str) {
+        let description = &self.0.iter().find(|it| it.id == id).expect(id).description;
+        assert!(description.contains(text), "{id} shows {description:?}");
+    }
+}
+
+#[test]
+fn raft_keeps_overwritten_entries_and_their_majority() {
+    let picture = Picture::new("raft/figure-8", "", 215, &["logs"]);
+    picture.assert_shows("logs/B/2/former", "term 2");
+    picture.assert_shows("logs/column/2/set", "Term 2 reached 3 of 5");
+    assert!(picture.0.iter().all(|it| it.id != "logs/D/2/former"));
+}
+
+#[test]
+fn raft_shows_an_unsafe_commit() {
+    for (bug, verdict) in [("", "is not committed"), ("Br1", "is committed")] {
+        Picture::new("raft/figure-8", bug, 75, &["replication"])
+            .assert_shows("replication/verdict", verdict);
+    }
+}
+
+#[test]
+fn raft_shows_a_read_that_skipped_its_check() {
+    for (bug, result) in [("", "must wait"), ("Br13", "x = 5")] {
+        Picture::new("raft/deposed-read", bug, 800, &["reads"])
+            .assert_shows("reads/latest/result", result);
+    }
+}
+
+#[test]
+fn zab_shows_which_disk_write_came_first() {
+    for (bug, epoch) in [("", "1"), ("Bz4", "3")] {
+        Picture::new("zab/history-first", bug, 1785, &["epochs"])
+            .assert_shows("epochs/A/current", epoch);
+    }
+}
+
+#[test]
+fn three_phase_commit_shows_conflicting_timeout_decisions() {
+    let picture = Picture::new("three-phase-commit/partition", "", 600, &["termination"]);
+    picture.assert_shows("termination/B/1", "precommitted");
+    picture.assert_shows("termination/B/2", "commit");
+    picture.assert_shows("termination/C/1", "prepared");
+    picture.assert_shows("termination/C/2", "abort");
+}
+
+#[test]
+fn zab_keeps_the_zxid_that_each_follower_reported() {
+    let picture = Picture::new("zab/synchronization", "", 1800, &["synchronization"]);
+    for (node, zxid) in [("A", "2:1"), ("B", "2:3"), ("C", "1:1")] {
+        picture.assert_shows(&format!("synchronization/{node}/1"), zxid);
+    }
+}
+
+#[test]
+fn raft_counts_only_the_votes_that_arrived_before_the_victory() {
+    let picture = Picture::new("raft/three", "", 300, &["votes"]);
+    picture.assert_shows("votes/C/3", "granted");
+    picture.assert_shows("votes/B/3", "uncounted");
+}
