@@ -66,7 +66,7 @@ quorate_core::phrases! {
     LEASE(milliseconds) = "lease {milliseconds} ms", "租约 {milliseconds} ms";
     NO_LEASE = "no lease", "无有效租约";
     LEGEND_COMMITTED = "committed", "已提交";
-    LEGEND_UNCOMMITTED = "not committed", "未提交";
+    LEGEND_UNCOMMITTED = "not known committed", "未确认提交";
     PENDING = "pending", "等待响应";
     DROPPED = "dropped", "已丢弃";
     PARTITION = "partition", "网络分区";

@@ -42,7 +42,7 @@ fn raft_explains_membership_changes_and_copies() {
         let shape = context.shape(&diagram, &context.highlights(0));
         text.extend(["cell-legend", "group-label", "meter"].map(|it| text_of(&shape, it)));
     });
-    for words in ["± membership change", "their logs list voters", "disks have #"] {
+    for words in ["± membership change", "their logs list voters", "disks confirm #"] {
         assert!(text.contains(words), "no {words:?} in {text}");
     }
 }
