@@ -142,8 +142,8 @@ fn tally(run: &DiagramSource<'_>, server: &Raft, disk: &Disk) -> Tile {
         let needed = majority(voters.len());
         tr!(
             run,
-            "Copies on {voters}: {count}, needed: {needed}.",
-            "{voters} 中有 {count} 份，需 {needed} 份。"
+            "Acks from {voters}: {count}, needed: {needed}.",
+            "{voters} 中 {count} 个确认，需 {needed} 个。"
         )
     });
     let (tone, text) = match leadership.transfer_target {

@@ -110,7 +110,7 @@ fn histories(run: &DiagramSource<'_>) -> Panel {
     log_panel(run, words, &|matrix, positions| annotate(run, matrix, positions)).note(note)
 }
 
-/// Adds the weights, the snapshots' contents, a leader's cache, and the effect of a TRUNC in flight.
+/// Adds weights, snapshot contents, a leader's cache, and the effect of a TRUNC in flight.
 fn annotate(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position]) {
     let cluster = run.cluster::<Zab>();
     let quorums = Quorums::new(cluster.parameters, cluster.len());
