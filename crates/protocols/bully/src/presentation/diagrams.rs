@@ -1,4 +1,4 @@
-//! The diagrams: each node's phase, and the messages of the latest election.
+//! The diagrams: each node's phase and coordinator, the latest election and the health checks.
 
 use quorate_core::diagrams::{DiagramSource, Figure, Look, Panel, Tile};
 use quorate_core::{Tick, Tone, tr};
@@ -47,7 +47,46 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
             .note(note)
             .count_messages(run, &messages),
         coordinators(run),
+        checks(run),
+        takeovers(run),
     ]
+}
+
+/// The last two rounds of health checks.
+fn checks(run: &DiagramSource<'_>) -> Panel {
+    let messages = run.messages::<Message>().into_iter();
+    let messages: Vec<_> = messages.filter(|it| !it.1.is_election_traffic()).collect();
+    let checks = messages.iter().filter(|it| matches!(it.1, Message::AreYouNormal));
+    let mut rounds: Vec<_> = checks.map(|it| it.0.sent_at).collect();
+    rounds.dedup();
+    let start = rounds.iter().rev().nth(1).map_or(0, |at| *at);
+    let shown: Vec<_> = messages.iter().map(|it| it.0).filter(|it| it.sent_at >= start).collect();
+    let nodes = run.nodes().rev().map(|node| (node, String::new())).collect();
+    let lanes = run.lanes(nodes, &shown, &[&COORDINATOR]);
+    let panel = Panel::new("checks", tr!(run, "Health checks", "健康检查"), lanes);
+    let delivered = shown.iter().filter(|it| it.arrived_by(u64::MAX));
+    let Some(delay) = delivered.map(|it| it.ends_at.saturating_sub(it.sent_at)).max() else {
+        return panel;
+    };
+    let delay = run.milliseconds(delay);
+    panel
+        .verdict(Tone::Neutral, tr!(run, "Longest one-way delay: {delay}", "最长单程延迟：{delay}"))
+}
+
+/// The latest nodes to become the coordinator.
+fn takeovers(run: &DiagramSource<'_>) -> Panel {
+    const TAKEOVERS_MAX: usize = 4;
+    let mut events = Vec::new();
+    for node in run.nodes() {
+        for change in run.record.roles(node) {
+            if change.role == Some(&COORDINATOR) && change.status == quorate_core::Status::Up {
+                events.push((change.at, tr!(run, "{node} takes over", "{node} 接任")));
+            }
+        }
+    }
+    events.sort_by_key(|it| it.0);
+    events.drain(..events.len().saturating_sub(TAKEOVERS_MAX));
+    Panel::timeline(run, tr!(run, "Coordinator changes", "协调者的更替"), events)
 }
 
 /// The coordinator that each node has accepted.

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_core::diagrams::{
-    Candidate, Comparison, DiagramSource, Figure, Header, Note, Panel, Step, Transit,
+    Candidate, Comparison, DiagramSource, Figure, Header, Note, Panel, Step, Transit, chip,
 };
 use quorate_core::{Command, RuleFired, SortedSet, Tone, tr};
 
@@ -57,7 +57,8 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         );
     let mut panels = vec![phases(run, ballots.last()), table];
     panels.extend(value_choice(run, &messages));
-    panels.extend(ballots.last().map(|ballot| {
+    let selected = ballots.iter().rfind(|it| it.header.node == run.selected);
+    panels.extend(selected.or_else(|| ballots.last()).map(|ballot| {
         let id = &ballot.header.id;
         ballot.lanes(run, tr!(run, "Messages of ballot {id}", "提案 {id} 的消息"))
     }));
@@ -153,7 +154,7 @@ fn value_choice(run: &DiagramSource<'_>, messages: &Messages<'_>) -> Option<Pane
         })?;
         let fields = report.map_or_else(
             || vec![tr!(run, "none", "无"); 2],
-            |it| vec![name(it.id), value_name(run, &it.value)],
+            |it| vec![name(it.id), chip(value_name(run, &it.value))],
         );
         Some(Candidate::of(from, fields, report.is_some_and(|it| adopted == [it.id.argument()])))
     });
@@ -167,7 +168,7 @@ fn value_choice(run: &DiagramSource<'_>, messages: &Messages<'_>) -> Option<Pane
         deciding_field: (!adopted.is_empty()).then_some(0),
     };
     let [number, value] = [number, value].map(|it| it.render(run.language));
-    let own = wanted(run, step)?;
+    let [own, value] = [wanted(run, step)?, value].map(chip);
     let verdict = if own == value {
         tr!(run, "{node} proposes its own value, {value}", "{node} 提议自己的值 {value}")
     } else {

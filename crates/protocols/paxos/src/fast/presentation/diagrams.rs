@@ -10,6 +10,7 @@ use quorate_core::{Command, NodeId, RuleFired, SortedSet, Tone, tr};
 use super::rules;
 use crate::fast::FastPaxos;
 use crate::fast::message::{Message, Proposal};
+use crate::fast::meta::SMALL_FAST_QUORUMS;
 use crate::fast::pick::ValueSelection;
 use crate::fast::quorums::Quorums;
 use crate::fast::round::Round;
@@ -28,11 +29,14 @@ pub(crate) fn note(node: &FastPaxos, fired: &RuleFired) -> Option<Note> {
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let cluster = run.cluster::<FastPaxos>();
-    let quorums = Quorums::new(cluster.parameters, cluster.len());
+    let mut quorums = Quorums::new(cluster.parameters, cluster.len());
+    if run.nodes().all(|node| cluster.bugs_of(node).contains(SMALL_FAST_QUORUMS)) {
+        quorums.fast = quorums.classic;
+    }
     let messages = run.messages::<Message>();
     let stored = run.nodes().filter_map(|node| Some(cluster.image(node)?.last_vote?.round));
     let rounds: SortedSet<_> =
-        messages.iter().filter_map(|it| Some(act(it.1)?.0)).chain(stored).collect();
+        messages.iter().filter_map(|it| Some(act(run, it.1)?.0)).chain(stored).collect();
     let ballots: Vec<_> =
         rounds.iter().map(|round| ballot(run, &messages, *round, quorums)).collect();
     let acceptors = run.nodes().filter_map(|node| {
@@ -40,16 +44,22 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         Some(AcceptorState {
             node,
             promised: disk.promised.map(|it| it.number.to_string()),
-            accepted: disk.last_vote.map(vote),
+            accepted: disk.last_vote.map(|it| vote(run, it)),
         })
     });
     let table = table(run, &acceptors.collect::<Vec<_>>(), &ballots);
     let Quorums { classic, fast, .. } = quorums;
-    let table = Panel::new("rounds", tr!(run, "Rounds", "轮次"), table).note(tr!(
+    let mut table = Panel::new("rounds", tr!(run, "Rounds", "轮次"), table).note(tr!(
         run,
         "A fast round needs {fast} equal votes, and a classic round {classic}.",
         "快速轮需要 {fast} 张相同的票，经典轮需要 {classic} 张。"
     ));
+    let latest_any = messages.iter().rfind(|it| matches!(it.1, Message::Any { .. }));
+    if let Some((_, Message::Any { recovery: Some(members), .. })) = latest_any {
+        let members = names(members.iter());
+        let text = tr!(run, "Recovery quorum: {members}", "恢复用的 Quorum：{members}");
+        table = table.verdict(Tone::Neutral, text);
+    }
     let mut panels = vec![phases(run, ballots.last()), table];
     panels.extend(value_choice(run));
     panels.extend(ballots.last().map(|ballot| {
@@ -59,14 +69,17 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     panels
 }
 
-fn vote(proposal: Proposal) -> (String, Command) {
-    (proposal.round.number.to_string(), proposal.value)
+fn vote(run: &DiagramSource<'_>, proposal: Proposal) -> (String, Command) {
+    let number = proposal.round.number;
+    (tr!(run, "round {number}", "第 {number} 轮"), proposal.value)
 }
 
-fn act(message: &Message) -> Option<(Round, Act)> {
+fn act(run: &DiagramSource<'_>, message: &Message) -> Option<(Round, Act)> {
     Some(match *message {
         Message::Prepare { round } => (round, Act::Prepare),
-        Message::Promise { round, last_vote } => (round, Act::Promise(last_vote.map(vote))),
+        Message::Promise { round, last_vote } => {
+            (round, Act::Promise(last_vote.map(|it| vote(run, it))))
+        }
         Message::Any { round, .. } => (round, Act::Accept),
         Message::Accept { proposal } => (proposal.round, Act::Accept),
         Message::Accepted { vote } => (vote.round, Act::Accepted(vote.value)),
@@ -95,7 +108,7 @@ fn ballot<'a>(
     });
     let own = |proposal: Option<Proposal>| proposal.filter(|it| it.round == round);
     let messages = messages.iter().filter_map(|(transit, message)| {
-        Some((*transit, act(message).filter(|it| it.0 == round)?.1))
+        Some((*transit, act(run, message).filter(|it| it.0 == round)?.1))
     });
     Ballot {
         header: Header {

@@ -1,6 +1,6 @@
 //! The diagrams of each server's state: its data, its configuration, its leases and its reads.
 
-use quorate_core::diagrams::{DiagramSource, LeaseState, Look, Panel, Tile};
+use quorate_core::diagrams::{DiagramSource, Figure, LeaseState, Look, Panel, Tile};
 use quorate_core::{NodeSet, Tone, tr};
 
 use super::rules;
@@ -45,6 +45,27 @@ pub(super) fn configurations(run: &DiagramSource<'_>) -> Option<Panel> {
     });
     let title = tr!(run, "Latest configuration known", "各节点所知的最新配置");
     Some(Panel::new("configurations", title, table).narrate(run, Tone::Leader, Some(change)))
+}
+
+/// The quorum size of each phase, if the two differ.
+pub(super) fn quorums(run: &DiagramSource<'_>) -> Option<Panel> {
+    let servers = || run.nodes().filter_map(|node| run.cluster::<MultiPaxos>().volatile(node));
+    let server = servers().max_by_key(|it| it.last_executed)?;
+    let slot = server.last_executed + 1;
+    let (promises, votes) = server.config.quorum_sizes(slot);
+    if promises == votes {
+        return None;
+    }
+    let alive = servers().filter(|it| server.config.members.is_member(it.me, slot)).count();
+    let rows = [("1: Prepare", promises), ("2: Accept", votes)]
+        .map(|(phase, size)| ([phase.to_owned(), size.to_string(), alive.to_string()], false));
+    let headings = [
+        tr!(run, "Phase", "阶段"),
+        tr!(run, "Servers needed", "所需台数"),
+        tr!(run, "Servers alive", "存活台数"),
+    ];
+    let table = Figure::text_table(headings, rows.into());
+    Some(Panel::new("quorums", tr!(run, "Quorum sizes", "Quorum 大小"), table))
 }
 
 pub(super) fn leases(run: &DiagramSource<'_>) -> Option<Panel> {

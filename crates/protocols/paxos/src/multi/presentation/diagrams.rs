@@ -75,7 +75,10 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let logs = log_panel(run, words, &|matrix, positions| add_tally(run, matrix, positions));
     let mut messages = run.messages::<Message>();
     messages.retain(|it| {
-        !matches!(it.1, Message::Heartbeat { .. } | Message::HeartbeatResponse { .. })
+        !matches!(
+            it.1,
+            Message::Heartbeat { .. } | Message::HeartbeatResponse { first_missing: 0, .. }
+        )
     });
     let messages = messages.iter().map(|it| it.0).collect();
     let panels = [
@@ -84,10 +87,13 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         takeover(run),
         promises(run),
         diagram_state::configurations(run),
+        diagram_state::quorums(run),
         diagram_state::leases(run),
         diagram_state::reads(run),
         Some(diagram_state::state(run)),
-        Some(run.latest_messages(messages, &[&view::CANDIDATE, &view::LEADER])),
+        Some(
+            run.latest_messages(messages, &[&view::PRE_CANDIDATE, &view::CANDIDATE, &view::LEADER]),
+        ),
     ];
     panels.into_iter().flatten().collect()
 }
