@@ -83,6 +83,14 @@ pub(crate) fn marks_avoiding(
         let named = elements.iter().filter(|it| highlight.includes(&it.id));
         let mut parts = join(join(named.map(|it| (it.area, it.outline)).collect()));
         let is_line = |form| matches!(form, Outline::Line(..));
+        // A wildcard can match both a column and its cells, which need only one mark.
+        let boxes: Vec<_> = parts.iter().filter(|it| it.1 == Outline::Box).map(|it| it.0).collect();
+        parts.retain(|(area, form)| {
+            let fills = |it: &Area| {
+                area.contains(it) && 2.0 * it.width() * it.height() > area.width() * area.height()
+            };
+            *form != Outline::Tint || !boxes.iter().any(fills)
+        });
         parts.sort_by_key(|it| is_line(it.1));
         for (index, (area, form)) in parts.into_iter().enumerate() {
             layer.push(Shape::group("mark").set("data-mark", &number).with(outline(area, form)));
@@ -141,7 +149,7 @@ fn outline(area: Area, form: Outline) -> Shape {
 fn place_badge(area: Area, form: Outline, frame: Area, obstacles: &[Area]) -> Area {
     let extent = area.width().min(area.height());
     let corners = match form {
-        Outline::Line(from, to) => [0.5, 0.3, 0.7, 0.15].map(|it| from.lerp(to, it)),
+        Outline::Line(from, to) => [0.3, 0.7, 0.15, 0.85].map(|it| from.lerp(to, it)),
         Outline::Round => area.expanded(8.0 - 0.15 * extent).corners(),
         _ => area.expanded(if extent < 24.0 { 6.0 } else { 2.0 }).corners(),
     };

@@ -280,8 +280,7 @@ fn bounds(picture: &LessonPicture, id: &str) -> Option<Area> {
 
 #[test]
 fn a_phone_keeps_a_highlighted_column_and_counts_the_omitted_ones() {
-    let requests: String = (10..18).map(|it| format!("~{it}00 X A S1")).collect();
-    let timeline = play(&format!("raft n3 c1 x1 w0{requests}~3000 end"));
+    let timeline = play("raft n3 c1 x1 w100~1200 end");
     let options = staged(&["logs"], 390.0);
     let unmarked = picture(&timeline, options);
     assert_eq!(bounds(&unmarked, "logs/A/1"), None);

@@ -275,7 +275,7 @@ pub struct Span {
     pub id: &'static str,
     /// The start.
     pub from: Tick,
-    /// The end, which is the current time if the period continues.
+    /// The end. In a lane, it is `Tick::MAX` if the period continues.
     pub to: Tick,
     /// The label and status.
     pub tile: Tile,

@@ -125,7 +125,7 @@ impl<'a> DiagramSource<'a> {
     }
 
     fn spans(&self, node: NodeId, roles: &[&Role]) -> Vec<Span> {
-        let ends = self.record.roles(node).skip(1).map(|it| it.at).chain([self.state.now]);
+        let ends = self.record.roles(node).skip(1).map(|it| it.at).chain([Tick::MAX]);
         let spans = self.record.roles(node).zip(ends).filter_map(|(change, to)| {
             let (id, tile) = if change.status == Status::Up {
                 let role = change.role.filter(|role| roles.contains(role))?;

@@ -77,8 +77,8 @@ pub(super) fn arrange(frame: Area, gap: f64, demands: &[Size], main_share: f64) 
             consider(penalty, &[first, other, bottom]);
             consider(penalty, &[first, bottom, other]);
             let [first, other] = stacked(left, inner);
-            consider(0.09 + uneven, &[first, right, other]);
-            consider(0.09 + uneven, &[first, other, right]);
+            consider(0.25 + uneven, &[first, right, other]);
+            consider(0.25 + uneven, &[first, other, right]);
         }
     }
     best.1

@@ -104,6 +104,9 @@ impl Canvas<'_> {
         push_line(&mut lines.path, from, tip);
         if arrow.transit.fate == Fate::InFlight {
             self.line(&format!("fig-stroke is-ahead {tone}"), tip, to);
+            let mut head = String::new();
+            push_arrowhead(&mut head, from, to, 9.0);
+            self.path(&format!("fig-fill is-ahead {tone}"), &head);
         } else {
             lines.push_end(from, tip, 9.0);
         }
@@ -144,6 +147,13 @@ impl Canvas<'_> {
                 labeled.push(route);
                 self.draw_pill(arrow, &pill);
                 self.name_pill(arrow, &pill);
+                if arrow.transit.fate == Fate::Lost {
+                    let pen = Pen::NOTE.toned(Tone::Rejection);
+                    let text = tr!(self.run, "lost", "丢失");
+                    let mut places =
+                        [25.0, -25.0].into_iter().map(|dx| Point::new(tip.x + dx, tip.y));
+                    places.any(|at| self.label(pen, at, &text));
+                }
             }
         }
     }

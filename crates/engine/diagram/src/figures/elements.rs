@@ -1,6 +1,6 @@
 //! The elements that several kinds of figure share: tiles, nodes, banners and legends.
 
-use quorate_core::diagrams::{Look, Tile};
+use quorate_core::diagrams::{Figure, Look, Tile};
 use quorate_core::staging::ClusterDetail;
 use quorate_core::{NodeId, Status, Tone, tr};
 
@@ -42,6 +42,15 @@ pub(super) fn polyline(points: &[Point]) -> String {
     path
 }
 
+fn has_same_meaning(one: Look, other: Look) -> bool {
+    match (one, other) {
+        (Look::Committed(_), Look::Committed(_)) | (Look::Uncommitted(_), Look::Uncommitted(_)) => {
+            true
+        }
+        _ => one == other,
+    }
+}
+
 /// A tile's text and note.
 pub(super) fn full_text(tile: &Tile) -> String {
     let text = if tile.text.is_empty() { "–" } else { &tile.text };
@@ -60,11 +69,7 @@ pub(super) fn disc(center: Point, radius: f64) -> Area {
 impl Canvas<'_> {
     /// Draws a tile. `context` says what the tile refers to, for the text alternative.
     pub(super) fn tile(&mut self, id: &str, context: &str, bounds: Area, tile: &Tile) {
-        let meaning = self.panel.legend.iter().find(|(look, _)| match (*look, tile.look) {
-            (Look::Committed(_), Look::Committed(_))
-            | (Look::Uncommitted(_), Look::Uncommitted(_)) => true,
-            (one, other) => one == other,
-        });
+        let meaning = self.panel.legend.iter().find(|it| has_same_meaning(it.0, tile.look));
         let meaning = meaning.map(|(_, meaning)| format!(" ({meaning})")).unwrap_or_default();
         self.element(id, bounds, &format!("{context}: {}{meaning}", full_text(tile)), |canvas| {
             canvas.rect(&box_class(tile.look), bounds, 7.0);
@@ -165,10 +170,15 @@ impl Canvas<'_> {
                 canvas.shapes.push(Shape::circle("fig-violation", radius).at(at));
             }
             let mut letter = at;
-            if is_leader && radius >= 12.0 {
-                canvas.shapes.push(
-                    Shape::path("fig-crown", CROWN).at(Point::new(at.x, at.y - radius / 2.0)),
-                );
+            let sign = match process.status {
+                Status::Up => is_leader.then_some(("fig-crown", CROWN)),
+                Status::Paused => Some(("fig-stroke tone-down", "M-2-2.5V2.5M2-2.5V2.5")),
+                _ => Some(("fig-stroke tone-refuse", "M-2.5-2.5L2.5 2.5M2.5-2.5L-2.5 2.5")),
+            };
+            if let Some((class, path)) = sign.filter(|_| radius >= 12.0) {
+                canvas
+                    .shapes
+                    .push(Shape::path(class, path).at(Point::new(at.x, at.y - radius / 2.0)));
                 letter.y += 3.5;
             }
             if radius >= 10.0 {
@@ -178,12 +188,19 @@ impl Canvas<'_> {
         let state =
             role.map_or_else(|| self.run.status_name(process.status), |it| self.run.word(it.label));
         let name = format!("{node}, {state}");
+        self.occupied.push(disc(at, 0.8 * radius));
         self.name(&format!("node/{node}"), disc(at, radius), Outline::Round, &name);
         let shape = self.selectable(
             shape.with_accessible_name(&name).with_tooltip(&name),
             Selection::Node(node),
         );
         self.shapes.push(shape);
+    }
+
+    /// The status of a node that is not running.
+    pub(super) fn outage(&self, node: NodeId) -> Option<String> {
+        let status = self.run.state.processes.get(node.index())?.status;
+        (status != Status::Up).then(|| self.run.status_name(status))
     }
 
     pub(super) fn check_mark(&mut self, at: Point) {
@@ -214,8 +231,20 @@ impl Canvas<'_> {
     }
 
     pub(super) fn legend(&mut self, entries: &[(Look, String)]) {
+        // The swatches of a log take the color of its first entry.
+        let rows = if let Figure::Matrix(it) = &self.panel.figure { &*it.rows } else { &[] };
+        let epoch = rows.iter().flat_map(|row| &row.tiles).find_map(|tile| match tile.look {
+            Look::Committed(epoch) | Look::Uncommitted(epoch) => Some(epoch),
+            _ => None,
+        });
+        let is_log = entries.iter().any(|it| it.0 == Look::Committed(0));
+        let sample = |look| match (look, epoch.filter(|_| is_log)) {
+            (Look::Committed(_), Some(epoch)) => Look::Committed(epoch),
+            (Look::Uncommitted(_), Some(epoch)) => Look::Uncommitted(epoch),
+            _ => look,
+        };
         let entries: Vec<_> =
-            entries.iter().map(|(look, text)| (box_class(*look), text.as_str())).collect();
+            entries.iter().map(|(look, text)| (box_class(sample(*look)), text.as_str())).collect();
         self.swatches(&entries, 13.0);
     }
 

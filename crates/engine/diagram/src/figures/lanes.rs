@@ -86,10 +86,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, exchange: &Lanes) {
         44.0
     };
     let gaps = lanes.len().saturating_sub(1);
-    let pitches = [2.0 * radius + if canvas.is_compact { 0.0 } else { 6.0 }, natural, 220.0];
+    let pitches = [2.0 * radius + if canvas.is_compact { 0.0 } else { 6.0 }, natural, 280.0];
     // Pills would hide the arrows of a small figure, so the names go above it.
+    let room = canvas.share(reserved, gaps, pitches);
     let has_pills =
-        has_details || canvas.width > 520.0 && canvas.share(reserved, gaps, pitches) >= 48.0;
+        has_details || canvas.width > 520.0 && room >= 48.0 || arrows.len() <= 6 && room >= 80.0;
     if !has_pills {
         name_messages(canvas, &arrows, &axis);
     }
@@ -126,7 +127,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, exchange: &Lanes) {
     for (owner, span, bounds) in spans {
         label_span(canvas, &owner, span, bounds, &routes);
     }
-    canvas.label_routes(&routes, Size::new(300.0, (pitch - 6.0).max(PILL_HEIGHT)), false);
+    canvas.label_routes(&routes, Size::new(300.0, (pitch + 2.0).max(PILL_HEIGHT)), false);
 }
 
 /// Draws a lane whose line starts at `left`. Returns its spans, which are labeled later.
@@ -151,7 +152,7 @@ fn draw_lane<'a>(
     canvas.node(lane.node, Point::new(left - radius, y), radius);
     let mut spans = Vec::new();
     for span in &lane.spans {
-        let is_current = span.to >= canvas.run.state.now;
+        let is_current = span.to == Tick::MAX;
         if span.to > axis.stops[0].0 || is_current || is_pinned(canvas, lane, span) {
             let right = if is_current { row.right } else { axis.x(span.to) };
             let bounds = Area { left: axis.x(span.from), right, ..row.expanded(-2.5) };
@@ -180,9 +181,11 @@ fn time_axis(canvas: &Canvas<'_>, lanes: &[&Lane], arrows: &[&Arrow], left: f64)
     }
     let start = ticks.iter().copied().min().unwrap_or(now);
     let spans = lanes.iter().flat_map(|lane| &lane.spans);
-    ticks.extend(spans.clone().flat_map(|span| [span.from, span.to]).filter(|tick| *tick > start));
+    ticks.extend(
+        spans.clone().flat_map(|span| [span.from, span.to.min(now)]).filter(|tick| *tick > start),
+    );
     // A span that has only just begun continues past "now", which leaves room for its label.
-    let continues = spans.clone().any(|it| it.to >= now && it.tile.look != Look::Bare);
+    let continues = spans.clone().any(|it| it.to == Tick::MAX);
     let margin = if continues { (canvas.width * 0.17).min(100.0) } else { 10.0 };
     if ticks.is_empty() || transits.clone().any(|it| it.fate == Fate::InFlight) {
         ticks.push(now);
@@ -271,15 +274,17 @@ fn draw_axis(canvas: &mut Canvas<'_>, axis: &TimeAxis, top: f64) {
         canvas.line("fig-now", Point::new(x, top), Point::new(x, y + 4.0));
         canvas.label(Pen::bold(12.0), Point::new(x, y + 13.0), &tr!(canvas.run, "now", "现在"));
     }
-    if axis.is_compressed {
-        let text = tr!(canvas.run, "not to scale", "未按比例");
-        canvas.label(Pen::NOTE, Point::new(0.0, y + 13.0), &text);
-    }
+    let mut caveat = axis.is_compressed.then(|| tr!(canvas.run, "not to scale", "未按比例"));
     let mut next = 0.0;
     for &(tick, x) in axis.stops.iter().filter(|it| it.0 != Tick::MAX) {
         if x >= next && canvas.label(Pen::NOTE, Point::new(x, y + 13.0), &format_duration(tick)) {
             canvas.line("fig-now", Point::new(x, y), Point::new(x, y + 4.0));
             next = x + 80.0;
+        }
+        // Only the start time matters more than the caveat.
+        if let Some(text) = caveat.take() {
+            let mut places = [0.0, x + 80.0, canvas.width].into_iter();
+            places.any(|x| canvas.label(Pen::NOTE, Point::new(x, y + 13.0), &text));
         }
     }
     canvas.y += AXIS_HEIGHT;

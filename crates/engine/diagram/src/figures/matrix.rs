@@ -35,9 +35,13 @@ impl Grid {
         let is_wide = canvas.width >= 680.0;
         let gutter = match &matrix.arrows {
             Some(arrows) if arrows.iter().any(|it| canvas.is_arrow_marked(it)) => {
+                let max = canvas.width * 0.35;
                 let marked = arrows.iter().filter(|it| canvas.is_arrow_marked(it));
-                let names = marked.map(|it| canvas.measure(LABEL, it.name) + 12.0);
-                names.fold(canvas.width * 0.2, f64::max).min(canvas.width * 0.35).min(170.0)
+                let names = marked.map(|it| {
+                    let full = canvas.measure(LABEL, &it.label) + 12.0;
+                    if full <= max { full } else { canvas.measure(LABEL, it.name) + 12.0 }
+                });
+                names.fold((canvas.width * 0.2).min(136.0), f64::max).min(max)
             }
             Some(_) if is_wide && spare > 60.0 && !canvas.scene.has_traffic => 136.0,
             Some(_) => 14.0,
@@ -51,7 +55,7 @@ impl Grid {
             15.0
         };
         let headers = lines.iter().map(|it| matrix_fit::header_width(canvas, &it.1, radius));
-        let left = gutter + headers.fold(0.0, f64::max).min(canvas.width * 0.3);
+        let left = gutter + headers.fold(0.0, f64::max).min((canvas.width * 0.3).max(90.0));
         let mut caption_width = matrix_fit::caption_width(canvas, matrix);
         if spare < -40.0 && caption_width > 0.24 * canvas.width {
             let is_short = canvas.is_compact && canvas.width > 420.0;
@@ -63,6 +67,11 @@ impl Grid {
         for width in if widths.is_empty() { vec![width] } else { widths } {
             edges.push(edges[edges.len() - 1] + width);
         }
+        // A sequence keeps its free space on the right, where it grows.
+        let unused = canvas.width - caption_width - edges[edges.len() - 1];
+        let shift = if matrix.is_sequence { 0.0 } else { unused.max(0.0) / 2.0 };
+        edges.iter_mut().for_each(|edge| *edge += shift);
+        let gutter = gutter + shift;
         let omitted_columns = visible.omitted;
         let omits_captions =
             canvas.bottom.is_some() && rows.iter().any(|it| shows_set_name(canvas, it));
@@ -281,7 +290,13 @@ fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, ba
             canvas.node(node, Point::new(band.left + radius, band.center().y), radius);
             heading.left += 2.0 * radius + 6.0;
         }
-        canvas.block(HEADING.start(), heading, &header.text, &header.note);
+        match matrix_fit::outage(canvas, header) {
+            Some(status) => {
+                let pen = Pen::NOTE.toned(Tone::Rejection).start();
+                canvas.block(pen, heading, &status, &header.note);
+            }
+            None => canvas.block(HEADING.start(), heading, &header.text, &header.note),
+        }
     });
     draw_row_set(canvas, grid, row, band);
     let mut column = 0;

@@ -35,9 +35,16 @@ pub(super) fn is_slim(row: &Row) -> bool {
         && row.tiles.iter().all(|it| it.look == Look::Bare)
 }
 
+/// The status to show in the header of a row whose node is not running, if there is room.
+pub(super) fn outage(canvas: &Canvas<'_>, header: &Header) -> Option<String> {
+    let has_room = header.text.is_empty() && (canvas.width > 420.0 || !header.note.is_empty());
+    canvas.outage(header.node.filter(|_| has_room)?).filter(|it| !header.note.contains(it))
+}
+
 pub(super) fn header_width(canvas: &Canvas<'_>, header: &Header, radius: f64) -> f64 {
     let disc = if header.node.is_some() { 2.0 * radius + 7.0 } else { 0.0 };
-    disc + canvas.measure_block(HEADING, &header.text, &header.note) + 6.0
+    let status = outage(canvas, header).map_or(0.0, |it| canvas.measure(Pen::NOTE, &it));
+    disc + canvas.measure_block(HEADING, &header.text, &header.note).max(status) + 6.0
 }
 
 /// The width of the column of captions, which is 0 if there are none.
@@ -145,7 +152,7 @@ pub(super) fn columns(
         limit(canvas, &headers, groups, if keeps_all { UNMERGED_MAX } else { count }, &is_kept);
     let needs: Vec<_> =
         visible.lines.iter().map(|it| widths(canvas, matrix, rows, it.0, &it.1)).collect();
-    (visible, distribute(&needs, width, if matrix.is_sequence { 150.0 } else { 260.0 }))
+    (visible, distribute(&needs, width, if matrix.is_sequence { 170.0 } else { 300.0 }))
 }
 
 /// Makes the columns as equal as their smallest and full widths allow.

@@ -1,7 +1,9 @@
 //! Draws a panel as a card: its title, figure, legend, verdict and marks.
 
 use quorate_core::diagrams::{Figure, Panel, Tile};
+use quorate_core::text::format_decimal;
 
+use super::arrangement::demand;
 use super::canvas::{Canvas, Scene, area, plain};
 use super::text::Pen;
 use super::{comparison, lanes, matrix, phases, plot, ring, sets, tree};
@@ -31,7 +33,7 @@ impl Sheet {
         let violation = self.violation.take_if(|_| !matches!(panel.figure, Figure::Phases(_)));
         let padding = Point::new(if frame.width() < 480.0 { 12.0 } else { 18.0 }, 11.0);
         let mut attempt = 0;
-        let mut scale = 1.0;
+        let mut scale = zoom(scene, panel, frame);
         // A panel that is too high first loses its explanations, and then the parts around the
         // figure that have no highlight. Shrinking is the last resort.
         let canvas = loop {
@@ -43,6 +45,10 @@ impl Sheet {
             draw(&mut canvas, violation.as_ref(), attempt > 1);
             if bottom.is_none_or(|bottom| canvas.y <= bottom + 5.0) || scale < 0.2 {
                 break canvas;
+            }
+            if scale > 1.0 {
+                scale = 1.0;
+                continue;
             }
             if attempt > 1 {
                 scale = (frame.height() / (canvas.y + 2.0 * padding.y))
@@ -104,9 +110,9 @@ impl Sheet {
             .with(Shape::group("fig-moving").with_all(canvas.moving))
             .with(Shape::group("marks").with_all(above))
             .at(offset);
-        self.shapes.push(if scale < 1.0 {
-            let transform = format!("scale(0.{:03})", (scale * 1000.0) as u32);
-            Shape::group("fig-shrunk").set("transform", &transform).with(group)
+        self.shapes.push(if scale != 1.0 {
+            let transform = format!("scale({})", format_decimal(scale, 3));
+            Shape::group("fig-scaled").set("transform", &transform).with(group)
         } else {
             group
         });
@@ -115,6 +121,17 @@ impl Sheet {
         self.description.append(&mut canvas.description);
         self.targets = canvas.targets;
     }
+}
+
+/// Enlarges a table that has much more space than it needs.
+fn zoom(scene: Scene<'_>, panel: &Panel, frame: Area) -> f64 {
+    let may_grow =
+        frame.height() > 0.0 && matches!(panel.figure, Figure::Matrix(_) | Figure::Comparison(_));
+    let is_roomy = may_grow && {
+        let needed = demand(scene, panel);
+        frame.width() >= 1.2 * (needed.width + 70.0) && frame.height() >= 1.35 * needed.height
+    };
+    if is_roomy { 1.2 } else { 1.0 }
 }
 
 fn draw(canvas: &mut Canvas<'_>, violation: Option<&Tile>, is_bare: bool) {

@@ -71,6 +71,12 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, ring: &Ring) {
         draw_fields(canvas, &circle, token);
         draw_token(canvas, &circle, token);
     }
+    for (index, member) in ring.members.iter().enumerate() {
+        let Some(status) = canvas.outage(*member) else { continue };
+        let Point { x, y } = circle.point(index as f64 / ring.members.len() as f64);
+        let dy = (node_radius + 13.0).copysign(center.y - y);
+        canvas.label(Pen::bold(12.0).outlined(), Point::new(x, y + dy), &status);
+    }
     let bottom = canvas.y + height;
     if has_column {
         draw_vertical(canvas, &ring.milestones, width + 14.0);

@@ -1,6 +1,7 @@
 //! Reads the inputs of the diagrams from the simulator.
 
 use quorate_core::diagrams::{DiagramRecord, DiagramSource, Look, NODES_MAX, Tile};
+use quorate_core::text::format_duration;
 use quorate_core::{AnyCluster, NodeId, Tick, Tone, tr};
 use quorate_simulator::{InFlightMessage, PropertyStatus, World};
 
@@ -52,6 +53,7 @@ pub(super) fn violation(world: &World, run: &DiagramSource<'_>) -> Option<Tile> 
     let violated = world.verdicts().iter().filter(|it| it.status == PropertyStatus::Violated);
     let site = violated.filter_map(|it| it.site).min_by_key(|site| site.event)?;
     let report = site.text?.render(run.language);
-    let text = tr!(run, "Property violated: {report}", "性质被违反：{report}");
+    let time = format_duration(site.timestamp.tick);
+    let text = tr!(run, "Property violated at {time}: {report}", "性质在 {time} 被违反：{report}");
     Some(Tile::new(Look::Solid(Tone::Rejection), text))
 }
