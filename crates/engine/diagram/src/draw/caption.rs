@@ -206,7 +206,12 @@ impl Caption {
             }
         }
         if detail == Detail::Role
-            && let Some(area) = placement.claim_near(self.owner, center, size, self.body.height())
+            && let Some(area) = placement.claim_near(
+                self.owner,
+                center,
+                size,
+                self.body.height() + size.width / 2.0,
+            )
         {
             self.areas = vec![area];
             return;

@@ -23,6 +23,7 @@ use crate::marks::{Element, marks_avoiding, unnumbered_marks};
 use crate::placement::{Owner, Placement};
 use crate::shape::Shape;
 use crate::slot::CaptionPosition;
+use crate::token_ring::RingArc;
 
 /// The minimum caption heights needed to show log positions and two-line cells, respectively.
 const POSITIONS_HEIGHT_MIN: f64 = 70.0;
@@ -228,7 +229,7 @@ impl ClusterDrawing {
         if let Some(legend) = layout.legend {
             self.placement.bounds.bottom = legend.top;
         }
-        for area in diagram.arcs.iter().flat_map(|arc| arc.samples()) {
+        for area in diagram.arcs.iter().flat_map(RingArc::samples) {
             self.placement.reserve(Owner::Ring, area);
         }
         self.participants.clear();
