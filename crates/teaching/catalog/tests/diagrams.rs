@@ -279,12 +279,12 @@ fn bounds(picture: &LessonPicture, id: &str) -> Option<Area> {
 }
 
 #[test]
-fn a_phone_keeps_a_highlighted_column_and_counts_the_omitted_ones() {
+fn a_phone_keeps_a_highlighted_column_and_mentions_the_omitted_ones() {
     let timeline = play("raft n3 c1 x1 w100~1200 end");
     let options = staged(&["logs"], 390.0);
     let unmarked = picture(&timeline, options);
     assert_eq!(bounds(&unmarked, "logs/A/1"), None);
-    assert!(unmarked.description.iter().any(|it| it.contains("Columns not shown")));
+    assert!(unmarked.description.iter().any(|it| it.contains("columns are not shown")));
     let options = LessonPictureOptions { highlights: &[highlight("logs/*/1")], ..options };
     let marked = picture(&timeline, options);
     assert!(bounds(&marked, "logs/A/1").is_some());

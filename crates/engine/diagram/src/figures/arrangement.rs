@@ -52,7 +52,10 @@ pub(super) fn arrange(frame: Area, gap: f64, demands: &[Size], main_share: f64) 
     let mut best = (f64::MAX, vec![frame]);
     let mut consider = |penalty: f64, frames: &[Area]| {
         let lacks = demands.iter().zip(frames).map(|(demand, frame)| shortfall(*demand, *frame));
-        let cost = penalty + lacks.map(|it| it * (0.3 + it)).sum::<f64>();
+        // Text can wrap in a narrow panel, but a panel this low would have to shrink.
+        let low = demands.iter().zip(frames).filter(|it| it.1.height() < 0.72 * it.0.height);
+        let cost =
+            penalty + 0.3 * low.count() as f64 + lacks.map(|it| it * (0.3 + it)).sum::<f64>();
         if frames.len() == demands.len() && cost < best.0 {
             best = (cost, frames.to_vec());
         }

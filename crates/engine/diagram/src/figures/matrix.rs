@@ -450,8 +450,9 @@ fn draw_remarks(
     if let count @ 1.. = omitted_rows {
         entries.push(tr!(canvas.run, "Rows not shown: {count}", "另有 {count} 行未显示"));
     }
-    if let count @ 1.. = grid.omitted_columns {
-        entries.push(tr!(canvas.run, "Columns not shown: {count}", "另有 {count} 列未显示"));
+    // A log supplies only its latest entries, so a count would be too low.
+    if grid.omitted_columns > 0 {
+        entries.push(tr!(canvas.run, "Some columns are not shown", "部分列未显示"));
     }
     if !entries.is_empty() {
         canvas.remark(entries.join(" · "));
