@@ -86,3 +86,20 @@ fn raft_counts_only_the_votes_that_arrived_before_the_victory() {
     picture.assert_shows("votes/C/3", "granted");
     picture.assert_shows("votes/B/3", "uncounted");
 }
+
+#[test]
+fn paxos_shows_the_quorums_in_use() {
+    Picture::new("fast-paxos/small-quorum", "", 380, &["rounds"])
+        .assert_shows("rounds/1/outcome", "needs 3, has 3");
+    Picture::new("fast-paxos/uncoordinated", "", 130, &["rounds"])
+        .assert_shows("rounds/verdict", "A, B, C, D");
+    Picture::new("multi-paxos/flexible", "", 510, &["quorums"])
+        .assert_shows("quorums/row-1", "Servers needed: 4, Servers alive: 3");
+}
+
+#[test]
+fn bully_shows_delays_and_takeovers() {
+    Picture::new("bully/cost", "", 450, &["checks"]).assert_shows("checks/verdict", "10 ms");
+    Picture::new("bully/return", "", 1250, &["timeline"])
+        .assert_shows("timeline/row-2", "D takes over");
+}

@@ -38,7 +38,16 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         .map(|it| it.0)
         .collect();
     let nodes = run.nodes().rev().map(|node| (node, String::new())).collect();
-    let lanes = run.lanes(nodes, &messages, &[&ELECTING, &WAITING, &COORDINATOR]);
+    let mut lanes = run.lanes(nodes, &messages, &[&ELECTING, &WAITING, &COORDINATOR]);
+    // Otherwise, highlighting a role would bring earlier elections into view.
+    if let Figure::Lanes(lanes) = &mut lanes {
+        for lane in &mut lanes.lanes {
+            lane.spans.retain(|span| span.to > start);
+            for span in &mut lane.spans {
+                span.from = span.from.max(start);
+            }
+        }
+    }
 
     let note = tr!(run, "The highest ID is on top.", "ID 最大的节点在最上方。");
     vec![

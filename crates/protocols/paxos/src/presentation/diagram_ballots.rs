@@ -165,7 +165,7 @@ impl Ballot<'_> {
         } else {
             tr!(run, "preparing", "准备中")
         };
-        let note = tr!(run, "promises: {count}", "已收到 {count} 个承诺");
+        let note = tr!(run, "promises received: {count}", "已收到 {count} 个承诺");
         let name = (count >= quorum).then(|| tr!(run, "Quorum that promised", "作出承诺的 Quorum"));
         Outcome { caption: tile(Tone::Leader, text, note), set, name }
     }
@@ -175,8 +175,13 @@ impl Ballot<'_> {
         let messages: Vec<_> = self.messages.iter().map(|it| it.0).collect();
         let others = run.nodes().filter(|node| messages.iter().any(|it| it.to == *node));
         let nodes = self.header.node.into_iter().chain(others).map(|node| (node, String::new()));
-        Panel::new("messages", title, run.lanes(nodes.collect(), &messages, &[]))
-            .phases(phases(run, Some(self)).figure)
+        let panel = Panel::new("messages", title, run.lanes(nodes.collect(), &messages, &[]));
+        // A recovery round of Fast Paxos skips phase 1, which must not appear as completed.
+        if self.messages.iter().any(|it| matches!(it.1, Act::Prepare)) {
+            panel.phases(phases(run, Some(self)).figure)
+        } else {
+            panel
+        }
     }
 }
 

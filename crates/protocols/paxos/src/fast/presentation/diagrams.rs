@@ -10,7 +10,6 @@ use quorate_core::{Command, NodeId, RuleFired, SortedSet, Tone, tr};
 use super::rules;
 use crate::fast::FastPaxos;
 use crate::fast::message::{Message, Proposal};
-use crate::fast::meta::SMALL_FAST_QUORUMS;
 use crate::fast::pick::ValueSelection;
 use crate::fast::quorums::Quorums;
 use crate::fast::round::Round;
@@ -29,10 +28,11 @@ pub(crate) fn note(node: &FastPaxos, fired: &RuleFired) -> Option<Note> {
 #[must_use]
 pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let cluster = run.cluster::<FastPaxos>();
-    let mut quorums = Quorums::new(cluster.parameters, cluster.len());
-    if run.nodes().all(|node| cluster.bugs_of(node).contains(SMALL_FAST_QUORUMS)) {
-        quorums.fast = quorums.classic;
-    }
+    // A bug can make the nodes count with smaller quorums than the settings specify.
+    let in_use = run.nodes().filter_map(|node| Some(cluster.volatile(node)?.effective_quorums.0));
+    let quorums = in_use
+        .max_by_key(|it| it.fast)
+        .unwrap_or_else(|| Quorums::new(cluster.parameters, cluster.len()));
     let messages = run.messages::<Message>();
     let stored = run.nodes().filter_map(|node| Some(cluster.image(node)?.last_vote?.round));
     let rounds: SortedSet<_> =

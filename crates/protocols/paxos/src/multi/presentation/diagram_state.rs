@@ -77,7 +77,9 @@ pub(super) fn leases(run: &DiagramSource<'_>) -> Option<Panel> {
     Some(run.leases(settings.lease, &|node| {
         let server = cluster.volatile(node)?;
         let held = server.role.is_leader().then(|| server.lease(settings.max_drift_percent));
-        Some(LeaseState { held, granted_until: server.granted_lease_expiry })
+        // A leader keeps granting a lease to itself, which would look like a lease that it can use.
+        let granted_until = if held.is_some() { 0 } else { server.granted_lease_expiry };
+        Some(LeaseState { held, granted_until })
     }))
 }
 

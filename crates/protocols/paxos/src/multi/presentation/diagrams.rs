@@ -74,11 +74,12 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     );
     let logs = log_panel(run, words, &|matrix, positions| add_tally(run, matrix, positions));
     let mut messages = run.messages::<Message>();
-    messages.retain(|it| {
-        !matches!(
-            it.1,
-            Message::Heartbeat { .. } | Message::HeartbeatResponse { first_missing: 0, .. }
-        )
+    let heartbeat = messages.iter().rfind(|it| matches!(it.1, Message::Heartbeat { .. }));
+    let heartbeat_time = heartbeat.map(|it| it.0.sent_at);
+    messages.retain(|(transit, message)| match message {
+        Message::Heartbeat { .. } => Some(transit.sent_at) == heartbeat_time,
+        Message::HeartbeatResponse { first_missing, .. } => *first_missing > 0,
+        _ => true,
     });
     let messages = messages.iter().map(|it| it.0).collect();
     let panels = [
