@@ -11,8 +11,8 @@ use crate::common::{Failures, scenario};
 
 /// For a laptop and a phone, the size of a single run's picture and of each side of two runs.
 const SCREENS: [[Size; 2]; 2] = [
-    [Size::new(1280.0, 575.0), Size::new(640.0, 575.0)],
-    [Size::new(390.0, 440.0), Size::new(390.0, 300.0)],
+    [Size::new(1280.0, 540.0), Size::new(640.0, 508.0)],
+    [Size::new(390.0, 470.0), Size::new(390.0, 300.0)],
 ];
 
 #[test]
@@ -33,12 +33,19 @@ pub(crate) fn check(name: &str, example: &'static Example, failures: &mut Failur
         storyboard.seek_step(index);
         let runs = storyboard.timelines();
         let prompt = example.steps.get(index + 1).map_or(&[][..], |next| next.prompt_highlights);
+        let view = |highlights| LessonPictureOptions {
+            staging: step.staging,
+            shows_commands: lesson.mentions_commands(),
+            highlights,
+            skips_missing: runs.len() > 1,
+            ..LessonPictureOptions::default()
+        };
         let problems = [
             step.highlights.is_empty().then(|| "has no highlight".to_owned()),
             (duration_ms > 6_000.0).then(|| format!("takes {duration_ms} ms to reach")),
             unknown_message(runs, step.staging),
-            invisible_element(runs, step.staging, step.highlights),
-            invisible_element(runs, step.staging, prompt),
+            invisible_element(runs, &view(step.highlights)),
+            invisible_element(runs, &view(prompt)),
         ];
         for problem in problems.into_iter().flatten() {
             failures.add(format!("{name}: step {} {problem}", index + 1));
@@ -54,26 +61,14 @@ fn unknown_message(runs: &[Timeline], staging: Staging) -> Option<String> {
     Some(format!("shows the unknown message `{unknown}`; the kinds are {kinds:?}"))
 }
 
-fn invisible_element(
-    runs: &[Timeline],
-    staging: Staging,
-    highlights: &[Highlight],
-) -> Option<String> {
+fn invisible_element(runs: &[Timeline], view: &LessonPictureOptions<'_>) -> Option<String> {
+    let LessonPictureOptions { staging, highlights, .. } = *view;
     highlights.first()?;
     let mut views = SCREENS.iter().flat_map(|sizes| Language::ALL.map(|it| (sizes, it)));
     views.find_map(|(sizes, language)| {
         let size = sizes[runs.len() - 1];
         let elements = runs.iter().zip([false, true]).flat_map(|(run, is_second)| {
-            let options = LessonPictureOptions {
-                size,
-                language,
-                staging,
-                highlights,
-                is_second,
-                skips_missing: runs.len() > 1,
-                ..LessonPictureOptions::default()
-            };
-            visible_elements(run, &options)
+            visible_elements(run, &LessonPictureOptions { size, language, is_second, ..*view })
         });
         let ids: Vec<_> = elements.map(|element| element.id).collect();
         let mut patterns = highlights.iter().flat_map(Highlight::patterns);

@@ -10,7 +10,8 @@ use super::canvas::{Scene, area, plain};
 use super::panel::{CARD_RADIUS, Sheet};
 use super::{large_cluster, source};
 use crate::{
-    Area, ClusterOptions, ClusterPicture, Element, Highlights, Point, Selection, Shape, Size,
+    Area, ClusterOptions, ClusterPicture, Element, EntryText, Highlights, Point, Selection, Shape,
+    Size,
 };
 
 /// Below this width, one panel is shown at a time.
@@ -29,6 +30,8 @@ pub struct LessonPictureOptions<'a> {
     pub language: Language,
     /// The panels and messages to show.
     pub staging: Staging,
+    /// True if the log cells in the cluster view show commands rather than terms.
+    pub shows_commands: bool,
     /// The elements to mark.
     pub highlights: &'a [Highlight],
     /// The nodes to mark if there are no highlights.
@@ -56,6 +59,7 @@ impl Default for LessonPictureOptions<'_> {
             size: Size::new(1280.0, 575.0),
             language: Language::English,
             staging: Staging::default(),
+            shows_commands: false,
             highlights: &[],
             subjects: &[],
             is_second: false,
@@ -364,6 +368,7 @@ fn draw_cluster(
         size: Size::new(frame.width(), frame.height()),
         language: options.language,
         staging: options.staging,
+        entries: if options.shows_commands { EntryText::Command } else { EntryText::Epoch },
         ..ClusterOptions::default()
     };
     let highlights = Highlights {
