@@ -9,6 +9,7 @@ mod counterexamples;
 mod course;
 mod diagrams;
 mod exercises;
+mod gossip_diagrams;
 mod headers;
 mod heartbeats;
 mod highlights;
