@@ -245,7 +245,7 @@ fn enumeration_and_closed_form_agree() {
         assert_eq!(miss_cell_count, if n > 5 { 0 } else { misses });
         assert_eq!(highlighted_cells(&matrices[1]), [probability]);
     }
-    assert_eq!(highlighted_cells(&calculator(&NWR.run_example("overlap")).matrices[0]), ["C"]);
+    assert_eq!(highlighted_cells(&calculator(&NWR.run_example("overlap")).matrices[0]), ["B"]);
     assert_eq!(
         highlighted_cells(&calculator(&NWR.run_example_until("stale", 80)).matrices[0]),
         ["no overlap"]

@@ -295,7 +295,8 @@ fn another_member_retransmits_lost_message() {
     for (end_time, is_missing) in [(455_000, true), (475_000, false)] {
         scenario.end = Some(Timestamp::at(end_time));
         let (run, record) = play_and_record(&scenario);
-        assert_eq!(view(&run, D).badge.is_some(), is_missing);
+        let has_gap = view(&run, D).cell_rows[0].cells.iter().any(quorate_core::Cell::is_gap);
+        assert_eq!(has_gap, is_missing);
         let events_at_a = record.events.iter().filter(|event| event.location == Some(A));
         let retransmissions = events_at_a.flat_map(|event| &event.sent).filter(|sent| {
             let quorate_simulator::Packet::Message(message) = &sent.packet else { return false };
