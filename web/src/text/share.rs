@@ -60,8 +60,8 @@ quorate_core::phrases! {
     SAVE_MERMAID = "Mermaid sequence diagram", "Mermaid 时序图";
     SAVE_CLUSTER_VIEW = "Cluster view (SVG)", "集群视图（SVG）";
     SAVE_CLUSTER_VIEW_PNG = "Cluster view (PNG)", "集群视图（PNG）";
-    SAVE_PROTOCOL_VIEW = "Protocol diagram (SVG)", "协议图（SVG）";
-    SAVE_PROTOCOL_VIEW_PNG = "Protocol diagram (PNG)", "协议图（PNG）";
+    SAVE_PROTOCOL_VIEW = "Protocol diagram (SVG)", "协议图解（SVG）";
+    SAVE_PROTOCOL_VIEW_PNG = "Protocol diagram (PNG)", "协议图解（PNG）";
     SAVE_DIAGRAM = "Space-time diagram (SVG)", "时空图（SVG）";
     SAVE_TRACE = "Trace (NDJSON)", "事件轨迹（NDJSON）";
     EXPORT_DESCRIPTION =

@@ -23,6 +23,7 @@ const THUMBNAIL: Size = Size::new(490.0, 315.0);
 pub(crate) struct Figures {
     lesson: CatalogExample,
     language: Language,
+    shows_commands: bool,
     storyboard: Storyboard,
 }
 
@@ -34,7 +35,12 @@ impl Figures {
         let steps = Lesson::from_example(lesson.example, &scenario)
             .map_err(|error| eyre!("{name}: {error:?}"))?
             .ok_or_eyre(format!("{name} has no steps"))?;
-        Ok(Self { lesson, language, storyboard: Storyboard::new(&steps, &scenario) })
+        Ok(Self {
+            lesson,
+            language,
+            shows_commands: steps.mentions_commands(),
+            storyboard: Storyboard::new(&steps, &scenario),
+        })
     }
 
     /// Draws each run at a step, with the step's highlights.
@@ -79,6 +85,7 @@ impl Figures {
         Some(LessonPictureOptions {
             language: self.language,
             staging: self.lesson.example.steps[index].staging,
+            shows_commands: self.shows_commands,
             animates: false,
             skips_missing: true,
             ..LessonPictureOptions::default()

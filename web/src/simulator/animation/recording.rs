@@ -117,7 +117,12 @@ impl Recording {
             }
             Some(StepText::Annotation(text)) => ("", &**text),
             Some(StepText::Authored(index)) => {
-                authored(index).map(|it| (&*it.heading, &*it.text)).unwrap_or_default()
+                authored(index).map_or(("", ""), |it| match &it.task {
+                    Task::Question(question) if it.text.is_empty() => {
+                        (&*it.heading, &*question.text)
+                    }
+                    _ => (&*it.heading, &*it.text),
+                })
             }
             Some(StepText::ActionResult(index)) => match authored(index).map(|it| &it.task) {
                 Some(Task::PerformAction { explanation, .. }) => ("", &**explanation),
@@ -149,6 +154,7 @@ impl Recording {
             size: Size::new(width, height - CAPTION_HEIGHT - top),
             language,
             staging: self.lesson.staging(frame.step),
+            shows_commands: self.lesson.mentions_commands(),
             highlights: caption.highlights,
             subjects: if is_paused { &step.nodes } else { &[] },
             is_paused,
