@@ -62,8 +62,12 @@ pub(crate) fn build(repository: &Repository) -> Result<(), Failure> {
 pub(crate) fn build_pages(repository: &Repository) -> Result<(), Failure> {
     let public_url = std::env::var_os("SITE_URL").filter(|url| !url.is_empty());
     step("plain pages", || {
-        let builder = build_tool(repository, "page-builder")?;
-        builder.arg("dist").args(public_url).run().map_err(Failure::from)
+        // Selecting a test makes Cargo resolve features as `cargo test` does. Otherwise, it would
+        // compile every protocol a second time.
+        let build = repository.cargo(["build", "--bin", "page-builder", "--test", "workspace"]);
+        build.args(WORKSPACE_ARGS).run()?;
+        let builder = repository.target(format!("debug/page-builder{EXE_SUFFIX}"));
+        repository.program(builder).arg("dist").args(public_url).run()
     })
 }
 
