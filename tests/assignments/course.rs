@@ -4,7 +4,14 @@ use quorate_assignment::{Activity, Assignment};
 use quorate_catalog::{COURSE, COURSE_ASSIGNMENTS};
 use quorate_core::Language;
 
-use super::common::{CATALOG, tasks};
+use super::common::{CATALOG, publish, tasks};
+
+#[test]
+fn a_shared_course_link_can_be_assigned() {
+    let published = publish("[[item]]\nlesson = 'https://example.org/#/learn/leader?stop=2'");
+    let activity = tasks(&published, "1001").remove(0).activity;
+    assert_eq!(activity, Some(Activity::Example("learn/leader".to_owned())));
+}
 
 #[test]
 fn ready_made_assignments_publish_and_cover_the_course_in_order() {

@@ -46,7 +46,11 @@ pub(crate) enum ResolvedSource {
 /// itself or a URL that contains it.
 pub(crate) fn builtin_name(text: &str) -> Option<String> {
     let text = Some(text.trim()).filter(|it| !it.contains(char::is_whitespace))?;
-    let name = text.rsplit_once("preset=").map_or(Some(text), |(_, it)| it.split('&').next())?;
+    let name = match (text.rsplit_once("preset="), text.split_once("#/")) {
+        (Some((_, value)), _) => value.split('&').next()?,
+        (None, Some((_, path))) if path.starts_with("learn/") => path.split('?').next()?,
+        (None, _) => text,
+    };
     let name = quorate_scenario::unescape(name);
     let is_id = |part: &str| part.chars().all(|it| it.is_ascii_alphanumeric() || it == '-');
     name.split_once('/').is_some_and(|(group, id)| is_id(group) && is_id(id)).then_some(name)

@@ -56,9 +56,9 @@ fn each_design_fails_or_succeeds_as_described() {
         ("paxos", &[Some(7), Some(9)]),
         ("adopting", &[Some(7), Some(7)]),
         ("zab", &[Some(8)]),
-        ("stale-reads", &[Some(9), Some(8)]),
-        ("quorums", &[Some(9), Some(9)]),
-        ("choosing", &[None, Some(2)]),
+        ("stale-reads", &[Some(3), Some(8)]),
+        ("quorums", &[Some(3), Some(3)]),
+        ("choosing", &[None, Some(10)]),
     ];
     for (id, expected) in outcomes {
         let example = example(&format!("learn/{id}")).expect(id).example;

@@ -208,8 +208,10 @@ fn match_exact(example: CatalogExample, search_terms: &[String]) -> Option<Searc
         (_, true) => found(3, None),
         (true, false) => found(if in_title { 4 } else { 5 }, None),
         (false, false) => {
-            let text =
-                |step: &LessonStep| both_languages(step.title) + both_languages(step.text).as_str();
+            let text = |step: &LessonStep| -> String {
+                let phrases = [step.title, step.text].into_iter().chain(step.details);
+                phrases.map(both_languages).collect()
+            };
             let mut steps = (1..).zip(example.example.steps);
             found(6, Some(steps.find(|(_, step)| contains_all(&text(step), search_terms))?))
         }
