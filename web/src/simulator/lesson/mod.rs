@@ -9,6 +9,8 @@
 
 mod backup;
 mod bar;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod course_tests;
 mod ending;
 mod keys;
 mod links;
