@@ -498,7 +498,9 @@ impl AppState {
             self.notice = None;
             self.revealed_step = None;
             self.is_editing = false;
-            self.playing = self.starts_playing();
+            // The previous lesson stays until the next has opened. If it played meanwhile, its last
+            // frame could pause the new lesson.
+            self.playing = self.starts_playing() && !self.route.is_course();
         }
     }
 
@@ -639,6 +641,14 @@ mod tests {
         assert_eq!(open.speed, fast);
         let open = after(opened(Some(Speed::nearest(1, 1))), &open);
         assert_eq!(after(opened(None), &open).speed, default.speed);
+    }
+
+    #[test]
+    fn a_course_lesson_plays_only_once_it_has_opened() {
+        let route = Route::parse("#/learn/log", "");
+        let loading = after(AppAction::Navigate(route), &state(Route::Home));
+        assert!(!loading.playing);
+        assert!(after(AppAction::Opened { speed: None, has_lesson: true }, &loading).playing);
     }
 
     #[test]
