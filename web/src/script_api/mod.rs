@@ -30,12 +30,13 @@ use quorate_scenario::{link, script};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Url, Window};
-use yew::{Html, component, use_effect_with, use_memo};
+use yew::{Html, component, use_effect_with, use_memo, use_mut_ref};
 
 use crate::navigation::{replace, route_to};
 use crate::platform::browser;
 use crate::session::SessionHandle;
-use crate::simulator::context::use_simulator;
+use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::simulator::lesson::{can_go_forward, go_forward};
 use crate::state::{AppAction, Dispatcher, Route, settings};
 use command::{Command, CommandError, Message, NAMESPACE, VERSION};
 use inbox::Inbox;
@@ -55,7 +56,10 @@ pub(crate) fn ScriptApi() -> Html {
     let sim = use_simulator();
     let inbox = use_memo((), |()| Inbox::default());
     let reported_state = use_memo(sim.session.clone(), |_| RefCell::default());
+    let course = use_mut_ref(|| None);
+    *course.borrow_mut() = sim.app.route.is_course().then(|| sim.clone());
     let page = ApiContext {
+        course,
         session: sim.session.clone(),
         dispatcher: sim.app.dispatcher(),
         inbox,
@@ -84,6 +88,8 @@ pub(crate) fn ScriptApi() -> Html {
 /// The state that commands operate on.
 #[derive(Clone)]
 struct ApiContext {
+    /// The latest context while the course is open. Its lessons end with a summary and a sequel.
+    course: Rc<RefCell<Option<SimulatorContext>>>,
     session: SessionHandle,
     dispatcher: Dispatcher,
     inbox: Rc<Inbox>,
@@ -138,7 +144,11 @@ impl ApiContext {
     /// slide.
     fn next(&self) -> bool {
         let is_playing = match self.session.current_step() {
-            Some(step) if step.is_last() => return false,
+            Some(step) if step.is_last() => {
+                let course = self.course.borrow().clone().filter(can_go_forward);
+                course.iter().for_each(go_forward);
+                return course.is_some();
+            }
             Some(_) => self.session.continue_lesson(),
             None if self.session.has_active_lesson() => {
                 self.session.fast_forward();
@@ -152,6 +162,10 @@ impl ApiContext {
 
     /// Goes to the previous lesson step. Returns false if there is none.
     fn back(&self) -> bool {
+        if self.course.borrow().as_ref().is_some_and(SimulatorContext::is_revealed) {
+            self.dispatcher.dispatch(AppAction::Reveal(None));
+            return true;
+        }
         let can_go_back = self.session.can_go_back();
         if can_go_back {
             self.dispatcher.dispatch(AppAction::SetPlaying(false));

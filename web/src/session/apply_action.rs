@@ -34,11 +34,19 @@ impl SessionHandle {
         // Seek to the exercise's start time if necessary. An action before that time would count as
         // part of the exercise's setup.
         self.go_to(self.exercise_start().filter(|start| self.now().clock < *start));
+        let preempts_step = self.can_preempt_step();
         self.undoable(|| {
-            self.run_pending_event();
+            if preempts_step {
+                self.withdraw_step();
+            } else {
+                self.run_pending_event();
+            }
             actions.into_iter().for_each(|action| self.apply_one(action));
         });
         self.publish_change(change);
+        if preempts_step {
+            self.retrigger_step();
+        }
     }
 
     fn apply_one(&self, action: Action) {

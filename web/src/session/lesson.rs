@@ -9,7 +9,9 @@ use quorate_scenario::Annotation;
 use quorate_scenario::limits::NODES_MAX;
 use quorate_simulator::{Action, Event, EventKind, Run, Timeline};
 
-use super::lesson_state::{Blocker, ContinueOutcome, LessonState, RunPositions, ShownStep};
+use super::lesson_state::{
+    Blocker, ContinueOutcome, LessonState, RunPositions, ShownStep, StepPosition,
+};
 use super::transition::Transition;
 use super::{Session, SessionHandle};
 use crate::state::Pacing;
@@ -165,15 +167,49 @@ impl SessionHandle {
         self.record_position();
     }
 
-    /// If the lesson has paused just before a step's event, runs that event and returns true. The
-    /// step already counts as reached, so later triggers and actions must come after its event.
+    /// Returns the latest step and its run, if the lesson has paused just before the step's event.
+    fn pending_event(&self) -> Option<(StepPosition, Self)> {
+        let step = self.first().read(|it| it.lesson.as_ref()?.step_position())?;
+        let side = self.sessions().find(|side| side.side() == step.side)?;
+        let is_next = side.read(|it| it.world().events() + 1 == step.events);
+        (step.stops_before && is_next).then_some((step, side))
+    }
+
+    /// True if an action comes before the pending event, and can therefore prevent it. A task is
+    /// meant to follow the event. In a comparison or with manual delivery, an action waits for a
+    /// later tick.
+    pub(super) fn can_preempt_step(&self) -> bool {
+        self.pending_event().is_some()
+            && self.requested_action().is_none()
+            && self.other_session().is_none()
+            && !self.read(Session::is_manual)
+    }
+
+    /// Stops counting the step at which the lesson is paused as reached.
+    pub(super) fn withdraw_step(&self) {
+        if let Some(state) = &mut self.first().session().borrow_mut().lesson {
+            state.restart_transition();
+        }
+    }
+
+    /// Shows a withdrawn step again if its event still happens in the current tick.
+    pub(super) fn retrigger_step(&self) {
+        let now = self.now().clock;
+        while self.current_step().is_none()
+            && self.update_silently(|it| it.next_tick() == Some(now) && it.timeline.step())
+        {
+            if self.update_silently(Session::check_step_trigger) {
+                self.seek_to_step();
+            }
+        }
+        self.record_position();
+        self.publish();
+    }
+
+    /// Runs the pending event, and returns whether there was one. Its step already counts as
+    /// reached, so the next step must not trigger before it.
     pub(super) fn run_pending_event(&self) -> bool {
-        let step = self.first().read(|it| it.lesson.as_ref()?.step_position());
-        let Some(step) = step.filter(|step| step.stops_before) else { return false };
-        let is_pending = |side: &Self| {
-            side.side() == step.side && side.read(|it| it.world().events() + 1 == step.events)
-        };
-        let Some(side) = self.sessions().find(is_pending) else { return false };
+        let Some((step, side)) = self.pending_event() else { return false };
         side.session().borrow_mut().timeline.seek_position(step.events, step.clock);
         self.record_position();
         true
@@ -258,9 +294,7 @@ impl SessionHandle {
         if !self.can_replay() {
             return false;
         }
-        if let Some(state) = &mut self.first().session().borrow_mut().lesson {
-            state.restart_transition();
-        }
+        self.withdraw_step();
         if self.progress().0 == 0 {
             self.update_silently(|session| session.seek(0));
             self.record_position();

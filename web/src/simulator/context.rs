@@ -91,6 +91,9 @@ impl SimulatorContext {
     /// already playing. In presentation mode, any hidden answer or takeaway in the lesson strip is
     /// revealed first, and the lesson does not advance.
     pub(crate) fn continue_lesson(&self) {
+        if self.app.is_opening {
+            return;
+        }
         // Built-in and custom steps store their state separately but use the same markup, so query
         // the DOM for hidden content.
         let is_concealed =

@@ -17,7 +17,8 @@ use crate::state::AppAction;
 pub(crate) fn use_simulation(sim: &SimulatorContext, view: &NodeRef) {
     let (is_in_view, page_is_visible) = (use_is_in_view(view, true), use_page_is_visible());
     sim.session.set_pacing(sim.app.pacing());
-    let active = sim.app.playing && is_in_view && page_is_visible;
+    // A late frame of the previous run could otherwise pause the run that replaces it.
+    let active = sim.app.playing && !sim.app.is_opening && is_in_view && page_is_visible;
     let sides = sim.sides().map(|sim| (sim.session.clone(), sim.renderer.clone()));
     let deps = (sides.collect::<Vec<_>>(), sim.app.speed, active);
     let dispatcher = sim.app.dispatcher();

@@ -36,6 +36,8 @@ pub(crate) struct AppState {
     /// The number of runs opened. When the user follows the same link again, the route does not
     /// change, so this counter is what causes the run to reopen.
     pub(crate) opened_count: u32,
+    /// True while the route names a run that has not loaded, and the previous run is still shown.
+    pub(crate) is_opening: bool,
     /// The presentation options.
     pub(crate) presentation: Presentation,
     /// The display mode to restore when presentation mode ends.
@@ -305,6 +307,7 @@ impl AppState {
         let mut state = Self {
             route,
             opened_count: 0,
+            is_opening: false,
             presentation,
             previous_display_mode: None,
             preferences,
@@ -454,6 +457,7 @@ impl AppState {
     }
 
     fn on_opened(&mut self, speed: Option<Speed>, has_lesson: bool) {
+        self.is_opening = false;
         self.apply_example_speed(speed);
         self.playing |= has_lesson && self.autoplays();
         self.sheet_open &= !has_lesson;
@@ -488,6 +492,7 @@ impl AppState {
     fn navigate(&mut self, route: Route) {
         let opens_run = route.source().is_some();
         self.route = route;
+        self.is_opening = opens_run;
         self.menu = None;
         if opens_run {
             self.opened_count = self.opened_count.wrapping_add(1);

@@ -10,7 +10,7 @@ use yew::{
     use_node_ref,
 };
 
-use super::ending::{finish, finish_label};
+use super::ending::{can_go_forward, finish, finish_label};
 use super::keys::use_lesson_keys;
 use super::links::back_link;
 use super::presentation::FullscreenExitListener;
@@ -119,7 +119,8 @@ fn navigation(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button:
                 onclick={on_click(sim, go_back)}>
                 { icon(Icon::ChevronLeft) }
             </button>
-            <button type="button" {class} ref={continue_button} onclick={on_continue}>
+            <button type="button" {class} ref={continue_button} onclick={on_continue}
+                disabled={!can_go_forward(sim)}>
                 { sim.tr(label) }<kbd aria-hidden="true">{ "Space" }</kbd>
             </button>
         </div>

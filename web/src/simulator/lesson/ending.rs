@@ -23,6 +23,15 @@ fn is_embed(sim: &SimulatorContext) -> bool {
     sim.app.previous_display_mode.unwrap_or(sim.app.presentation.display_mode) != DisplayMode::Full
 }
 
+/// False on the last screen of an embedded chapter, from which the main button leads nowhere.
+pub(crate) fn can_go_forward(sim: &SimulatorContext) -> bool {
+    let is_embedded_summary = sim.app.route.is_course()
+        && is_embed(sim)
+        && sim.is_revealed()
+        && sim.session.current_step().is_some_and(|step| step.is_last());
+    !is_embedded_summary || deferred::catalog().is_none_or(|it| sequel(sim, it).is_some())
+}
+
 /// The label of the main button at the last step.
 pub(super) fn finish_label(sim: &SimulatorContext) -> &'static Phrase<0> {
     let is_course = sim.app.route.is_course();
@@ -44,7 +53,7 @@ pub(super) fn finish_label(sim: &SimulatorContext) -> &'static Phrase<0> {
 /// A follow-up button, such as one that submits answers or returns to an assignment, takes
 /// precedence. A lazily loaded chunk renders it, so it is looked up by its attribute.
 pub(super) fn finish(sim: &SimulatorContext) {
-    if browser::click("[data-finish]") {
+    if sim.app.is_opening || browser::click("[data-finish]") {
         return;
     }
     sim.app.dispatch(AppAction::DismissTour);

@@ -92,7 +92,7 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
 }
 
 /// Continues the lesson. In the course, the keys also lead from one lesson to the next.
-fn go_forward(sim: &SimulatorContext) {
+pub(crate) fn go_forward(sim: &SimulatorContext) {
     let is_last = sim.session.current_step().is_some_and(|step| step.is_last());
     if is_last && sim.app.route.is_course() && sim.is_revealed() {
         finish(sim);

@@ -34,6 +34,8 @@ use crate::simulator::context::SimulatorContext;
 use crate::state::AppAction;
 pub(crate) use backup::RESTORED_PREFIX;
 pub(crate) use bar::LessonBar;
+pub(crate) use ending::can_go_forward;
+pub(crate) use keys::go_forward;
 pub(crate) use links::{NextLesson, find_sequel};
 pub(crate) use picture::LessonDiagrams;
 pub(crate) use presentation::PresentButton;
@@ -74,6 +76,7 @@ fn go_back(sim: &SimulatorContext) {
 
 /// Repeats the motion that led to the current step.
 fn replay(sim: &SimulatorContext) {
+    sim.app.dispatch(AppAction::Reveal(None));
     sim.app.dispatch(AppAction::SetPlaying(sim.session.replay_transition()));
 }
 

@@ -153,6 +153,26 @@ fn steps_and_replays_arrive_at_the_storyboards_moments_within_six_seconds() {
 }
 
 #[test]
+fn an_action_can_prevent_the_event_that_a_step_pauses_before() {
+    let _guard = MEMORY_TEST_LOCK.lock();
+    let source = examples().find_map(|it| {
+        let index = it.example.steps.iter().position(|step| step.stops_before)?;
+        Some(Source::Step(it.group.to_owned(), it.example.id.to_owned(), index + 1))
+    });
+    let session = open(&source.expect("some step should pause before its event"));
+    let before = snapshot(&session);
+    let nodes = session.read(|it| it.world().setup().nodes);
+    session.act(Action::Crash(quorate_simulator::Group::new((0..nodes).map(NodeId::new))));
+    let blocker = session.current_step().and_then(|step| step.blocker);
+    assert_eq!(blocker.map(|it| it.position), Some(before.0));
+    session.undo();
+    assert_eq!(snapshot(&session), before);
+    session.act(Action::Skew { node: NodeId::new(0), rate_ppm: 0 });
+    let (index, _, clock) = snapshot(&session);
+    assert_eq!((index, clock), (before.0, before.2), "a harmless action should keep the step");
+}
+
+#[test]
 fn a_chosen_speed_or_reduced_motion_overrides_the_pace() {
     let link = format!("1.{}.n3.x1~1600.say.One", PROTOCOLS[0].meta().id);
     for (pacing, expected_ms) in [(Pacing::Constant, 800.0), (Pacing::Jump, FRAME_MS)] {
