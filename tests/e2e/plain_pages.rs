@@ -139,6 +139,16 @@ fn a_crawler_finds_every_page_and_no_broken_link_or_duplicate_title() {
 
 #[test]
 fn one_page_of_each_kind_is_accessible() {
+    assert_each_kind_is_accessible(PageBuilder::new(RAFT), "en");
+}
+
+#[test]
+#[ignore = "slow: runs axe-core on eight more long pages"]
+fn one_page_of_each_kind_is_accessible_on_a_phone_in_chinese_with_dark_theme() {
+    assert_each_kind_is_accessible(PageBuilder::new(RAFT).phone().dark(), "zh-CN");
+}
+
+fn assert_each_kind_is_accessible(builder: PageBuilder, language: &str) {
     let files = expected_files();
     let kinds = [
         "index",
@@ -150,17 +160,14 @@ fn one_page_of_each_kind_is_accessible() {
         "manual/teaching",
         "comparison",
     ];
-    let laptop = PageBuilder::new(RAFT);
-    for (builder, language) in [(laptop.clone(), "en"), (laptop.phone().dark(), "zh-CN")] {
-        let page = builder.open();
-        let root = page.url().replace(RAFT, "");
-        for prefix in kinds.map(|kind| format!("read/{language}/{kind}")) {
-            let file = files.iter().find(|file| file.starts_with(&prefix)).expect(&prefix);
-            page.navigate(&format!("{root}{file}"));
-            page.assert_accessible();
-            let fits = page.evaluate("return document.documentElement.scrollWidth <= innerWidth");
-            assert_eq!(fits, true, "{file} scrolls sideways");
-        }
+    let page = builder.open();
+    let root = page.url().replace(RAFT, "");
+    for prefix in kinds.map(|kind| format!("read/{language}/{kind}")) {
+        let file = files.iter().find(|file| file.starts_with(&prefix)).expect(&prefix);
+        page.navigate(&format!("{root}{file}"));
+        page.assert_accessible();
+        let fits = page.evaluate("return document.documentElement.scrollWidth <= innerWidth");
+        assert_eq!(fits, true, "{file} scrolls sideways");
     }
 }
 

@@ -13,10 +13,10 @@ use quorate_simulator::Timeline;
 
 /// The size of a figure on a laptop. Scaling it to a phone would make its text illegible, so each
 /// figure is also laid out at the [`NARROW`] size, and the style sheet shows one of the two.
-pub(crate) const WIDE: Size = Size::new(970.0, 460.0);
-pub(crate) const NARROW: Size = Size::new(356.0, 360.0);
+pub(crate) const WIDE: Size = Size::new(970.0, 500.0);
+pub(crate) const NARROW: Size = Size::new(356.0, 410.0);
 /// The size of each of two side-by-side runs.
-const HALF: Size = Size::new(484.0, 360.0);
+const HALF: Size = Size::new(484.0, 400.0);
 const THUMBNAIL: Size = Size::new(490.0, 315.0);
 
 /// A lesson that has been played, so that any of its steps can be drawn.

@@ -33,6 +33,8 @@ fn page(page: &ManualPage, language: Language) -> Page {
     let html = page.html(language, "", |link| {
         format!("/{}{}", links::file(link.language, &path(link.name)), link.fragment)
     });
+    // Markdown makes the empty corner of a table a heading, which screen readers would announce.
+    let html = html.replace("<th></th>", "<td></td>");
     Page {
         language,
         path: path(page.name),
