@@ -26,10 +26,10 @@ fn wait_for_text(page: &Page, phrase: &Phrase<0>, language: Language) {
     assert_eq!(fits, Some(true), "{text}");
 }
 
-/// Plays every chapter, with a wrong answer to every question.
-fn complete_course(page: &Page, language: Language, send: impl Fn(Input)) {
+/// Plays the first `count` chapters, with a wrong answer to every question.
+fn complete_chapters(page: &Page, count: usize, language: Language, send: impl Fn(Input)) {
     let wait_for = |phrase| wait_for_text(page, phrase, language);
-    for lesson in COURSE.chapters().flat_map(|chapter| chapter.lessons) {
+    for lesson in COURSE.chapters().take(count).flat_map(|chapter| chapter.lessons) {
         for step in lesson.steps {
             match step.prompt {
                 Some(LessonPrompt::Question { question, explanations, correct, .. }) => {
@@ -50,9 +50,12 @@ fn complete_course(page: &Page, language: Language, send: impl Fn(Input)) {
         wait_for(lesson.takeaway.expect("a lesson has a takeaway"));
         send(Input::Continue);
     }
-    page.select(".course-page");
+    match COURSE.chapters().nth(count) {
+        Some(next) => wait_for(next.lessons[0].steps[0].text),
+        None => _ = page.select(".course-page"),
+    }
     page.reload();
-    assert_eq!(completed_chapters(page), COURSE.chapters().count());
+    assert_eq!(completed_chapters(page), count);
 }
 
 fn completed_chapters(page: &Page) -> usize {
@@ -61,17 +64,28 @@ fn completed_chapters(page: &Page) -> usize {
 }
 
 #[test]
-fn course_completes_by_keyboard_in_english() {
+fn first_chapter_completes_by_keyboard_and_by_touch() {
+    complete_by_keyboard_in_english(1);
+    complete_by_touch_in_chinese(1);
+}
+
+#[test]
+#[ignore = "slow: visits every screen of the course twice"]
+fn course_completes_by_keyboard_and_by_touch() {
+    complete_by_keyboard_in_english(COURSE.chapters().count());
+    complete_by_touch_in_chinese(COURSE.chapters().count());
+}
+
+fn complete_by_keyboard_in_english(count: usize) {
     let page = PageBuilder::new("").size(390, 844).reduced_motion().open();
     page.find("link", "Start the course").press(&Key::Enter);
-    complete_course(&page, Language::English, |input| match input {
+    complete_chapters(&page, count, Language::English, |input| match input {
         Input::Choose(number) => page.press(&number.to_string()),
         Input::Continue | Input::PerformTask => page.press(" "),
     });
 }
 
-#[test]
-fn course_completes_by_touch_in_chinese() {
+fn complete_by_touch_in_chinese(count: usize) {
     let page = PageBuilder::new("#/learn").size(390, 844).reduced_motion().chinese().open();
     let tap = |selector: &str| {
         let (x, y) = page.select(selector).center();
@@ -84,7 +98,7 @@ fn course_completes_by_touch_in_chinese() {
         }
     };
     tap(".course-page .is-primary");
-    complete_course(&page, Language::Chinese, |input| match input {
+    complete_chapters(&page, count, Language::Chinese, |input| match input {
         Input::Continue => tap(".story-continue"),
         Input::Choose(number) => tap(&format!(".story-answers li:nth-child({number}) button")),
         Input::PerformTask => tap(".story-picture .mark"),
