@@ -34,7 +34,7 @@ fn search_finds_consensus_answers() {
         (
             "what safe delivery waits for",
             "Safe delivery and aru",
-            "The token has visited every member",
+            "No member lowered it in between",
         ),
     ]);
 }
@@ -70,18 +70,14 @@ fn search_finds_quorum_election_and_commit_answers() {
         (
             "does W + R > N mean strong consistency",
             "Quorums and linearizability",
-            "could never return 2 and then 1",
+            "The store is not linearizable",
         ),
         (
             "what happens when the highest node comes back",
             "Recovery of the highest-ID node",
             "to all other nodes right away",
         ),
-        (
-            "who waits when the coordinator dies",
-            "Blocking on a coordinator",
-            "hold their locks until it recovers",
-        ),
+        ("who waits when the coordinator dies", "Blocking on a coordinator", "until A recovers"),
     ]);
 }
 

@@ -56,7 +56,7 @@ pub(crate) fn App() -> Html {
         <ContextProvider<AppContext> context={app.clone()}>
             <div class={app.page_classes()}>
                 if has_simulator && !app.shows_home() {
-                    <a class="skip" href="#stage" onclick={Callback::from(skip_to_cluster_view)}>
+                    <a class="skip" href="#run" onclick={Callback::from(skip_to_cluster_view)}>
                         { shell::SKIP_TO_CLUSTER_VIEW.as_str(app.language()) }
                     </a>
                 }
@@ -95,8 +95,9 @@ pub(crate) fn App() -> Html {
 /// the URL fragment, which identifies the current run.
 fn skip_to_cluster_view(event: MouseEvent) {
     event.prevent_default();
-    // The cluster view may be in a closed tab.
+    // The cluster view may be in a closed tab, or absent from a lesson's picture.
     browser::focus("protocol-view");
+    browser::focus("lesson-view");
     browser::focus("stage");
 }
 

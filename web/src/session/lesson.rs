@@ -427,7 +427,12 @@ impl SessionHandle {
         let first = self.first();
         let is_second = lesson.side(position) == RunSide::Second;
         let triggering_session = first.other_session().filter(|_| is_second).unwrap_or(first);
-        let latest = triggering_session.read(|session| latest_event(&session.timeline).cloned());
+        let latest = triggering_session.read(|session| {
+            let state = session.lesson.as_ref();
+            let is_past =
+                state.is_some_and(|it| it.second_run_triggered_since(session.world().now()));
+            latest_event(&session.timeline).filter(|_| !is_past).cloned()
+        });
         LessonPlayer::from_step(
             lesson,
             position,

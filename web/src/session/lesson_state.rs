@@ -243,11 +243,12 @@ impl LessonState {
         is_triggered
     }
 
-    /// True if the latest step belongs to the second run and triggered after `time`.
-    pub(super) fn second_run_triggered_after(&self, time: Tick) -> bool {
+    /// True if the latest step belongs to the second run and triggered at `time` or later. An event
+    /// of the first run at that time precedes the step, so it cannot trigger the next one.
+    pub(super) fn second_run_triggered_since(&self, time: Tick) -> bool {
         self.steps
             .last()
-            .is_some_and(|it| it.triggered_step.side == RunSide::Second && it.clock > time)
+            .is_some_and(|it| it.triggered_step.side == RunSide::Second && it.clock >= time)
     }
 
     /// Pauses at the next step, whose trigger time has been reached.
@@ -267,13 +268,6 @@ impl LessonState {
             user_answer: self.user_answer.take(),
         });
         self.phase = Phase::Explaining;
-    }
-
-    /// Moves the latest step to a time after its event.
-    pub(super) fn postpone_step(&mut self, clock: Tick) {
-        if let Some(last) = self.steps.last_mut() {
-            last.clock = clock;
-        }
     }
 
     /// Replaces the list of reached steps after the user has moved the playback position.

@@ -68,12 +68,9 @@ impl Session {
     /// Checks whether the latest event triggers the next lesson step, and pauses there if so.
     pub(super) fn check_step_trigger(&mut self) -> bool {
         let Some(lesson_state) = &mut self.lesson else { return false };
-        let is_overdue = lesson_state.second_run_triggered_after(self.timeline.world().now());
-        let is_triggered = lesson_state.check_trigger(RunSide::First, &self.timeline);
-        if is_triggered && is_overdue {
-            // Do not rewind to the event, because it precedes the previous lesson step.
-            lesson_state.postpone_step(self.timeline.clock());
-        } else if is_triggered {
+        let is_triggered = !lesson_state.second_run_triggered_since(self.timeline.world().now())
+            && lesson_state.check_trigger(RunSide::First, &self.timeline);
+        if is_triggered {
             // The clock may have advanced past the event during this frame.
             self.timeline.seek_event(self.world().events());
         }

@@ -503,9 +503,7 @@ impl AppState {
             self.notice = None;
             self.revealed_step = None;
             self.is_editing = false;
-            // The previous lesson stays until the next has opened. If it played meanwhile, its last
-            // frame could pause the new lesson.
-            self.playing = self.starts_playing() && !self.route.is_course();
+            self.playing = self.starts_playing();
         }
     }
 

@@ -153,7 +153,7 @@ fn SimulatorLayout() -> Html {
     let active_side = sim.sides().find(|sim| sim.is_active()).unwrap_or(&sim).clone();
     let (class, task_panel) = (page_classes(&sim), task_panel(&sim));
     html! {
-        <main {class} ref={main}>
+        <main id="run" {class} ref={main}>
             if is_course {
                 <Deferred part={DeferredComponent::CourseNavigation} />
             }
