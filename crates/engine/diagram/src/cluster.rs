@@ -168,6 +168,8 @@ pub struct LinkVisual {
     pub state: LinkState,
     /// The direction from `start` to `end`, in degrees clockwise from the positive x axis.
     pub angle: f64,
+    /// The link's own minimum and maximum delay, if it carries messages.
+    pub(crate) delay: Option<(Tick, Tick)>,
     /// The accessible name.
     pub name: String,
 }
@@ -464,6 +466,11 @@ impl ClusterDiagram {
                 (false, _) => self.draw_link(from, to, LinkState::CutOneWay),
             }
         }
+        for link in &mut self.links {
+            if !matches!(link.state, LinkState::Cut | LinkState::Partitioned) {
+                link.delay = world.link_delay(link.from, link.to);
+            }
+        }
     }
 
     fn update_relations(&mut self) {
@@ -529,6 +536,7 @@ impl ClusterDiagram {
             icon_position,
             state,
             angle: direction.degrees(),
+            delay: None,
             name,
         });
     }

@@ -32,6 +32,8 @@ quorate_core::phrases! {
     LINK_CUT(from, to) = "Link between {from} and {to}: cut", "{from} 与 {to} 之间的链路：已切断";
     LINK_CUT_ONE_WAY(from, to) =
         "Link from {from} to {to}: cut", "从 {from} 到 {to} 的链路：已切断";
+    LINK_DELAY(delay) = "delay {delay}", "延迟 {delay}";
+    LINK_DELAY_RANGE(min, max) = "delay {min}–{max}", "延迟 {min}–{max}";
     LINK_LOSSY(from, to) =
         "Link between {from} and {to}: losing messages", "{from} 与 {to} 之间的链路：正在丢包";
     DISK_SLOW = "slow disk", "慢磁盘";

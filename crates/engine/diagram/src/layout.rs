@@ -134,8 +134,14 @@ const WIDTH_MIN: f64 = 340.0;
 
 impl Layout {
     /// Lays out the nodes and clients.
-    #[must_use]
-    pub fn new(nodes: usize, clients: usize, size: Size, insets: &Insets, sides: Sides) -> Self {
+    #[cfg(test)]
+    pub(crate) fn new(
+        nodes: usize,
+        clients: usize,
+        size: Size,
+        insets: &Insets,
+        sides: Sides,
+    ) -> Self {
         Self::arranged(nodes, clients, inner_area(size, insets), sides, Arrangement::default())
     }
 

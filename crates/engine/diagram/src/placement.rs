@@ -27,6 +27,7 @@ pub(crate) enum Owner {
     Group(usize),
     Region(usize),
     Ring,
+    Link(usize),
     Boundary(usize),
     Violation(usize),
     Message(usize),

@@ -3,25 +3,28 @@
 use quorate_catalog::{PROTOCOLS, diagrams, example};
 use quorate_core::staging::Staging;
 use quorate_core::time::MILLISECOND;
-use quorate_diagram::{Element, LessonPicture, LessonPictureOptions};
+use quorate_diagram::{Element, LessonPicture, LessonPictureOptions, Shape};
 use quorate_simulator::Timeline;
 
-struct Picture(Vec<Element>);
+struct Picture(Vec<Element>, Shape);
 
 impl Picture {
     /// Draws a lesson's run at a time in milliseconds, with `options` added to its header.
     fn new(lesson: &str, options: &str, time: u64, panels: &'static [&'static str]) -> Self {
         let script = example(lesson).expect(lesson).example.script;
         let script = script.replacen(' ', &format!(" {options} "), 1);
-        let scenario = quorate_scenario::decode(&script, PROTOCOLS).expect(lesson).scenario;
+        Self::of_script(&script, time, panels)
+    }
+
+    fn of_script(script: &str, time: u64, panels: &'static [&'static str]) -> Self {
+        let scenario = quorate_scenario::decode(script, PROTOCOLS).expect(script).scenario;
         let mut timeline = Timeline::new(&scenario.setup, &scenario.actions);
         timeline.advance(time * MILLISECOND, u64::MAX);
         let staging = Staging { panels, ..Staging::default() };
         let options = LessonPictureOptions { staging, ..LessonPictureOptions::default() };
-        Self(
-            LessonPicture::new(diagrams(scenario.setup.protocol.meta().id), &timeline, options)
-                .elements,
-        )
+        let picture =
+            LessonPicture::new(diagrams(scenario.setup.protocol.meta().id), &timeline, options);
+        Self(picture.elements, picture.shape)
     }
 
     #[track_caller]
@@ -102,4 +105,42 @@ fn bully_shows_delays_and_takeovers() {
     Picture::new("bully/cost", "", 450, &["checks"]).assert_shows("checks/verdict", "10 ms");
     Picture::new("bully/return", "", 1250, &["timeline"])
         .assert_shows("timeline/row-2", "D takes over");
+}
+
+#[test]
+fn paxos_commit_keeps_a_vote_chosen_while_a_later_ballot_overwrites_it() {
+    for time in (340..370).step_by(3) {
+        Picture::new("paxos-commit/missing-vote", "", time, &["votes"])
+            .assert_shows("votes/B/outcome", "Prepared, chosen");
+    }
+}
+
+#[test]
+fn multi_paxos_shows_a_lease_that_ignores_drift() {
+    for (bug, lease) in [("", "expired"), ("Bm7", "left")] {
+        Picture::new("multi-paxos/lease", bug, 700, &["leases"])
+            .assert_shows("leases/A/held", lease);
+    }
+}
+
+#[test]
+fn a_bully_coordinator_that_resumes_does_not_take_over_again() {
+    let script = "bully n3\n500 pause C\n501 resume C\n600 end\n";
+    let [before, after] = [499, 502].map(|time| {
+        let picture = Picture::of_script(script, time, &["timeline"]);
+        picture.assert_shows("timeline/row-1", "takes over");
+        picture.0.len()
+    });
+    assert_eq!(before, after);
+}
+
+#[test]
+fn the_cluster_view_labels_slow_links() {
+    fn count(shape: &Shape) -> usize {
+        usize::from(shape.content() == "delay 300 ms")
+            + shape.children().iter().map(count).sum::<usize>()
+    }
+    let counts =
+        [499, 501].map(|time| count(&Picture::new("bully/slow", "", time, &["cluster"]).1));
+    assert_eq!(counts, [0, 4]);
 }

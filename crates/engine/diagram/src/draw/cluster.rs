@@ -9,7 +9,7 @@ use super::caption::{Caption, Detail};
 use super::elements::fixed_elements;
 use super::label::{CellStyle, Label};
 use super::legend::cell_legend;
-use super::link::{links, requests};
+use super::link::{delays, links, requests};
 use super::message::{MessageDrawing, MessageLayers};
 use super::{Highlights, Selection, participant, partition};
 use crate::class::{self, TONES};
@@ -96,7 +96,9 @@ impl ClusterDrawing {
         }
         let (regions, titles) = partition::regions(diagram, &mut self.placement);
         let groups = self.group_backgrounds(diagram, &captions);
-        let links = links(diagram, highlights).with(requests(diagram, &self.placement));
+        let links = links(diagram, highlights)
+            .with_all(delays(diagram, highlights, &mut self.placement))
+            .with(requests(diagram, &self.placement));
         self.background = vec![regions, groups, links, walls, titles];
         self.background.extend(cell_legend(diagram, cells));
         self.captions = captions;

@@ -1,15 +1,18 @@
 //! Renders the lines between participants: network links, and arrows that show relations between
 //! nodes.
 
-use quorate_core::NodeId;
 use quorate_core::staging::ClusterDetail;
+use quorate_core::{Argument, NodeId};
 
+use super::label::Label;
 use super::{Highlights, Selection};
 use crate::class::{self, TONES};
 use crate::cluster::{ClusterDiagram, LinkState, LinkVisual};
-use crate::geometry::{Area, Size};
+use crate::font::Font;
+use crate::geometry::{Area, Point, Size};
+use crate::labels;
 use crate::number::{Coordinate, push_line, push_point};
-use crate::placement::Placement;
+use crate::placement::{Owner, Placement};
 use crate::shape::Shape;
 use crate::token_ring::RingArc;
 
@@ -42,6 +45,37 @@ pub(super) fn requests(diagram: &ClusterDiagram, placement: &Placement) -> Shape
         }
     }
     Shape::path("request-line", &dots)
+}
+
+/// Labels the visible links that have their own delay, where there is space.
+pub(super) fn delays(
+    diagram: &ClusterDiagram,
+    highlights: &Highlights,
+    placement: &mut Placement,
+) -> Vec<Shape> {
+    let shapes = diagram.links.iter().enumerate().filter_map(|(index, link)| {
+        let (min, max) = link.delay.filter(|_| !is_hidden(link, diagram, highlights))?;
+        let text = if min == max {
+            labels::LINK_DELAY.with([Argument::Duration(min)])
+        } else {
+            labels::LINK_DELAY_RANGE.with([min, max].map(Argument::Duration))
+        };
+        let label = Label::text("remark", Font::LABEL_BOLD, &text.render(diagram.options.language));
+        // The label is beside the line, so that neither the line nor its mark covers it.
+        let side = link.start.direction(link.end).right();
+        let offset = (side.dot(Point::new(label.size.width, 0.0)).abs()
+            + side.dot(Point::new(0.0, label.size.height)).abs())
+            / 2.0
+            + 5.0;
+        let places = [0.5, 0.35, 0.65].into_iter().flat_map(|fraction| {
+            [offset, -offset].map(|it| link.start.lerp(link.end, fraction).translated(side, it))
+        });
+        let area = places
+            .map(|at| Area::around(at, label.size))
+            .find(|area| placement.claim(Owner::Link(index), &[*area]))?;
+        Some(label.centered_in(area, Point::default()))
+    });
+    shapes.collect()
 }
 
 fn arc(arc: &RingArc) -> Shape {

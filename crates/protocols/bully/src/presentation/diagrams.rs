@@ -1,7 +1,7 @@
 //! The diagrams: each node's phase and coordinator, the latest election and the health checks.
 
 use quorate_core::diagrams::{DiagramSource, Figure, Look, Panel, Tile};
-use quorate_core::{Tick, Tone, tr};
+use quorate_core::{NodeId, Tick, Tone, tr};
 
 use crate::message::Message;
 use crate::node::{Bully, Status};
@@ -82,15 +82,23 @@ fn checks(run: &DiagramSource<'_>) -> Panel {
         .verdict(Tone::Neutral, tr!(run, "Longest one-way delay: {delay}", "最长单程延迟：{delay}"))
 }
 
+/// The times at which a node became the coordinator. Pausing and resuming do not change its role.
+fn takeover_times(run: &DiagramSource<'_>, node: NodeId) -> impl Iterator<Item = Tick> {
+    let changes = || run.record.roles(node).filter(|it| it.status != quorate_core::Status::Paused);
+    let previous = [None].into_iter().chain(changes().map(|it| it.role));
+    changes()
+        .zip(previous)
+        .filter(|(it, previous)| it.role == Some(&COORDINATOR) && it.role != *previous)
+        .map(|(it, _)| it.at)
+}
+
 /// The latest nodes to become the coordinator.
 fn takeovers(run: &DiagramSource<'_>) -> Panel {
     const TAKEOVERS_MAX: usize = 4;
     let mut events = Vec::new();
     for node in run.nodes() {
-        for change in run.record.roles(node) {
-            if change.role == Some(&COORDINATOR) && change.status == quorate_core::Status::Up {
-                events.push((change.at, tr!(run, "{node} takes over", "{node} 接任")));
-            }
+        for at in takeover_times(run, node) {
+            events.push((at, tr!(run, "{node} takes over", "{node} 接任")));
         }
     }
     events.sort_by_key(|it| it.0);
@@ -122,11 +130,10 @@ fn election_start(run: &DiagramSource<'_>) -> Tick {
         for (change, end) in run.record.roles(node).zip(ends) {
             if change.role == Some(&ELECTING) || change.role == Some(&WAITING) {
                 periods.push((end, change.at));
-            } else if change.role == Some(&COORDINATOR) {
-                // The highest node can win without ever being in an election.
-                periods.push((change.at, change.at));
             }
         }
+        // The highest node can win without ever being in an election.
+        periods.extend(takeover_times(run, node).map(|at| (at, at)));
     }
     periods.sort_unstable();
     let latest = periods.last().map_or(0, |it| it.1);

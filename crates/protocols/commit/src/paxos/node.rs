@@ -58,6 +58,19 @@ impl AcceptorRecord {
 }
 
 impl Paxos {
+    /// The state that an acceptor had when it sent a response.
+    pub(crate) const fn reported(message: PaxosMessage) -> Option<AcceptorRecord> {
+        match message {
+            PaxosMessage::Phase1b(promised, accepted) => {
+                Some(AcceptorRecord { promised, accepted })
+            }
+            PaxosMessage::Phase2b(accepted) => {
+                Some(AcceptorRecord { promised: accepted.ballot, accepted })
+            }
+            _ => None,
+        }
+    }
+
     /// The sites that are acceptors.
     pub(crate) fn acceptors(parameters: &Parameters, nodes: usize) -> NodeSet {
         acceptor_set(nodes, Settings::of(parameters).failures)

@@ -1,7 +1,7 @@
 //! The diagrams of the latest transaction: its phase, its messages and each site's state.
 
 use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Matrix, Panel, Row, Span, Tile};
-use quorate_core::{NodeId, Tone, majority, tr};
+use quorate_core::{NodeId, NodeSet, SortedMap, Tone, majority, tr};
 
 use crate::Site;
 use crate::disk::{COORDINATOR, TransactionId, participants};
@@ -189,17 +189,41 @@ fn sites<V: Variant>(run: &DiagramSource<'_>) -> Panel {
         .note(tr!(run, "A commit needs a yes from every participant.", "全部参与者赞成才能提交。"))
 }
 
+/// The acceptors' current and earlier states. A later ballot overwrites the votes that chose a
+/// value, so those are taken from the responses that reported them.
+fn acceptor_records(
+    run: &DiagramSource<'_>,
+    number: TransactionId,
+    acceptors: NodeSet,
+) -> Vec<(NodeId, <Paxos as Variant>::Record)> {
+    let messages = run.messages::<Message<<Paxos as Variant>::Message>>().into_iter();
+    let reported = messages.filter_map(|(transit, message)| {
+        let Body::VariantSpecific(body) = message.body else { return None };
+        (message.transaction == number && acceptors.contains(transit.from))
+            .then_some((transit.from, Paxos::reported(body)?))
+    });
+    let stored =
+        |node| Some((node, run.cluster::<Site<Paxos>>().image(node)?.entry(number).record));
+    reported.chain(acceptors.iter().filter_map(stored)).collect()
+}
+
 fn accepted_votes(run: &DiagramSource<'_>) -> Panel {
     let number = transaction::<Paxos>(run);
     let cluster = run.cluster::<Site<Paxos>>();
     let acceptors = Paxos::acceptors(cluster.parameters, cluster.len());
     let quorum = majority(acceptors.len());
+    let records = acceptor_records(run, number, acceptors);
     let rows = participants(cluster.len()).iter().map(|participant| {
         let accepted =
             |node: NodeId| cluster.image(node)?.entry(number).record.accepted_vote(participant);
-        let agreeing = |vote| acceptors.iter().filter(move |it| accepted(*it) == Some(vote));
-        let chosen =
-            acceptors.iter().filter_map(accepted).find(|it| agreeing(*it).count() >= quorum);
+        let mut voters = SortedMap::new();
+        for (node, record) in &records {
+            if let Some(vote) = record.accepted_vote(participant) {
+                let set = voters.get_or_insert_with(vote, NodeSet::default);
+                *set = set.with(*node);
+            }
+        }
+        let (chosen, set) = voters.iter().copied().rfind(|it| it.1.len() >= quorum).unzip();
         let name = |is_prepared| {
             if is_prepared { ("Prepared", Tone::Success) } else { ("Aborted", Tone::Rejection) }
         };
@@ -216,7 +240,7 @@ fn accepted_votes(run: &DiagramSource<'_>) -> Panel {
         let caption = chosen.map(|it| name(it.1)).map(|(value, tone)| {
             Tile::new(Look::Solid(tone), value).note(tr!(run, "chosen", "已选定"))
         });
-        let set = chosen.into_iter().flat_map(agreeing).map(|it| it.to_string()).collect();
+        let set = set.unwrap_or_default().iter().map(|it| it.to_string()).collect();
         Row { caption, set, ..Row::new(Header::of(participant), tiles) }
     });
     let columns = acceptors.iter().map(|it| Header::of(it).note(tr!(run, "acceptor", "Acceptor")));

@@ -6,7 +6,7 @@
 use quorate_core::diagrams::{
     DiagramSource, Fate, Figure, Header, Look, Matrix, Panel, Row, Tile, Transit, chip, names,
 };
-use quorate_core::{Command, NodeId, Tone, tr};
+use quorate_core::{Command, NodeId, SortedMap, Tone, tr};
 
 use crate::basic::message::short_label;
 
@@ -28,7 +28,7 @@ pub(crate) struct Ballot<'a> {
     /// The header of the ballot's row. Its node is the proposer.
     pub(crate) header: Header,
     pub(crate) quorum: usize,
-    pub(crate) messages: Vec<(&'a Transit, Act)>,
+    pub(crate) messages: &'a [(&'a Transit, Act)],
     /// The votes that are on the acceptors' disks.
     pub(crate) stored_votes: Vec<(NodeId, Command)>,
     /// The acceptors that rejected a request, and the ballot that each had promised.
@@ -50,6 +50,18 @@ pub(crate) struct AcceptorState {
     pub(crate) node: NodeId,
     pub(crate) promised: Option<String>,
     pub(crate) accepted: Option<(String, Command)>,
+}
+
+/// Groups messages by ballot. The `stored` ballots are included even if they have no messages.
+pub(crate) fn by_ballot<'a, K: Ord>(
+    messages: impl Iterator<Item = (&'a Transit, (K, Act))>,
+    stored: impl Iterator<Item = K>,
+) -> SortedMap<K, Vec<(&'a Transit, Act)>> {
+    let mut groups: SortedMap<_, _> = stored.map(|id| (id, Vec::new())).collect();
+    for (transit, (id, act)) in messages {
+        groups.get_or_insert_with(id, Vec::new).push((transit, act));
+    }
+    groups
 }
 
 pub(crate) fn value_name(run: &DiagramSource<'_>, value: &Command) -> String {

@@ -5,11 +5,13 @@ use std::rc::Rc;
 use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, Header, Note, Panel, Step, Transit, chip,
 };
-use quorate_core::{Command, RuleFired, SortedSet, Tone, tr};
+use quorate_core::{Command, RuleFired, Tone, tr};
 
 use super::rules;
 use crate::basic::{BasicPaxos, Message, Proposal, ProposalId, RoleLayout};
-use crate::presentation::diagram_ballots::{AcceptorState, Act, Ballot, phases, table, value_name};
+use crate::presentation::diagram_ballots::{
+    AcceptorState, Act, Ballot, by_ballot, phases, table, value_name,
+};
 
 type Messages<'a> = [(&'a Transit, &'a Message)];
 
@@ -33,9 +35,8 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
     let layout = RoleLayout::new(cluster.parameters, cluster.len());
     let messages = run.messages::<Message>();
     let stored = run.nodes().filter_map(|node| Some(cluster.image(node)?.accepted?.id));
-    let ids: SortedSet<_> =
-        messages.iter().filter_map(|it| Some(act(it.1)?.0)).chain(stored).collect();
-    let ballots: Vec<_> = ids.iter().map(|id| ballot(run, &messages, *id, layout)).collect();
+    let groups = by_ballot(messages.iter().filter_map(|it| Some((it.0, act(it.1)?))), stored);
+    let ballots: Vec<_> = groups.iter().map(|(id, own)| ballot(run, own, *id, layout)).collect();
     let acceptors = layout.acceptors().filter_map(|node| {
         let disk = cluster.durable(node)?;
         Some(AcceptorState {
@@ -90,7 +91,7 @@ fn wanted(run: &DiagramSource<'_>, step: &Step) -> Option<String> {
 
 fn ballot<'a>(
     run: &DiagramSource<'_>,
-    messages: &Messages<'a>,
+    messages: &'a [(&'a Transit, Act)],
     id: ProposalId,
     layout: RoleLayout,
 ) -> Ballot<'a> {
@@ -110,13 +111,10 @@ fn ballot<'a>(
         (rejected == id.argument()).then(|| (step.node, promised.render(run.language)))
     });
     let own = |proposal: Option<Proposal>| proposal.filter(|it| it.id == id);
-    let messages = messages
-        .iter()
-        .filter_map(|(transit, message)| Some((*transit, act(message).filter(|it| it.0 == id)?.1)));
     Ballot {
         header: Header { node: Some(id.node), ..header.note(note.unwrap_or_default()) },
         quorum: layout.quorum(),
-        messages: messages.collect(),
+        messages,
         stored_votes: run
             .nodes()
             .filter_map(|it| Some((it, own(cluster.image(it)?.accepted)?.value)))

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorate_core::diagrams::{
     Candidate, Comparison, DiagramSource, Figure, Header, Note, Panel, Transit, names,
 };
-use quorate_core::{Command, NodeId, RuleFired, SortedSet, Tone, tr};
+use quorate_core::{Command, NodeId, RuleFired, Tone, tr};
 
 use super::rules;
 use crate::fast::FastPaxos;
@@ -13,7 +13,9 @@ use crate::fast::message::{Message, Proposal};
 use crate::fast::pick::ValueSelection;
 use crate::fast::quorums::Quorums;
 use crate::fast::round::Round;
-use crate::presentation::diagram_ballots::{AcceptorState, Act, Ballot, phases, table, value_name};
+use crate::presentation::diagram_ballots::{
+    AcceptorState, Act, Ballot, by_ballot, phases, table, value_name,
+};
 
 /// Remembers rejections and value selections.
 pub(crate) fn note(node: &FastPaxos, fired: &RuleFired) -> Option<Note> {
@@ -35,10 +37,9 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         .unwrap_or_else(|| Quorums::new(cluster.parameters, cluster.len()));
     let messages = run.messages::<Message>();
     let stored = run.nodes().filter_map(|node| Some(cluster.image(node)?.last_vote?.round));
-    let rounds: SortedSet<_> =
-        messages.iter().filter_map(|it| Some(act(run, it.1)?.0)).chain(stored).collect();
+    let rounds = by_ballot(messages.iter().filter_map(|it| Some((it.0, act(run, it.1)?))), stored);
     let ballots: Vec<_> =
-        rounds.iter().map(|round| ballot(run, &messages, *round, quorums)).collect();
+        rounds.iter().map(|(round, own)| ballot(run, own, *round, quorums)).collect();
     let acceptors = run.nodes().filter_map(|node| {
         let disk = cluster.durable(node)?;
         Some(AcceptorState {
@@ -90,7 +91,7 @@ fn act(run: &DiagramSource<'_>, message: &Message) -> Option<(Round, Act)> {
 
 fn ballot<'a>(
     run: &DiagramSource<'_>,
-    messages: &[(&'a Transit, &Message)],
+    messages: &'a [(&'a Transit, Act)],
     round: Round,
     quorums: Quorums,
 ) -> Ballot<'a> {
@@ -107,16 +108,13 @@ fn ballot<'a>(
         (rejected == round.argument()).then(|| (step.node, promised.render(run.language)))
     });
     let own = |proposal: Option<Proposal>| proposal.filter(|it| it.round == round);
-    let messages = messages.iter().filter_map(|(transit, message)| {
-        Some((*transit, act(run, message).filter(|it| it.0 == round)?.1))
-    });
     Ballot {
         header: Header {
             node: Some(NodeId::new(round.coordinator(cluster.len()) as u16)),
             ..header
         },
         quorum: quorums.size_for(round),
-        messages: messages.collect(),
+        messages,
         stored_votes: run
             .nodes()
             .filter_map(|it| Some((it, own(cluster.image(it)?.last_vote)?.value)))

@@ -5,6 +5,7 @@ use quorate_core::{NodeSet, Tone, tr};
 
 use super::rules;
 use crate::multi::MultiPaxos;
+use crate::multi::meta::IGNORES_DRIFT;
 use crate::multi::settings::{ReadMode, Settings};
 
 pub(super) fn state(run: &DiagramSource<'_>) -> Panel {
@@ -76,7 +77,12 @@ pub(super) fn leases(run: &DiagramSource<'_>) -> Option<Panel> {
     }
     Some(run.leases(settings.lease, &|node| {
         let server = cluster.volatile(node)?;
-        let held = server.role.is_leader().then(|| server.lease(settings.max_drift_percent));
+        let drift = if cluster.bugs_of(node).contains(IGNORES_DRIFT) {
+            0
+        } else {
+            Settings::of(cluster.parameters_of(node)).max_drift_percent
+        };
+        let held = server.role.is_leader().then(|| server.lease(drift));
         // A leader keeps granting a lease to itself, which would look like a lease that it can use.
         let granted_until = if held.is_some() { 0 } else { server.granted_lease_expiry };
         Some(LeaseState { held, granted_until })

@@ -149,9 +149,10 @@ fn promises(run: &DiagramSource<'_>) -> Option<Panel> {
     };
     let candidates = run.nodes().filter_map(|from| {
         let report = report(from)?;
-        let proposals = report.iter().map(|(slot, it)| {
+        let proposals = report.iter().take(LogTail::LENGTH).map(|(slot, it)| {
             format!("{slot}: {} ({})", it.decree.to_argument().render(run.language), it.ballot.0)
         });
+        let proposals = proposals.chain(report.get(LogTail::LENGTH).map(|_| "…".to_owned()));
         let text = if report.is_empty() { tr!(run, "nothing", "无") } else { names(proposals) };
         Some(Candidate::of(from, vec![text], false))
     });
