@@ -334,3 +334,9 @@ fn a_large_cluster_shows_counts_by_state() {
     assert!(bounds(&drawing, "curve/series-0/end").is_some());
     assert_legible(&drawing.shape, script);
 }
+
+#[test]
+fn long_version_vectors_leave_room_for_the_nodes() {
+    let protocol = PROTOCOLS.iter().find(|it| it.meta().id == "nwr").expect("nwr should exist");
+    check_run(*protocol, 10, 21);
+}

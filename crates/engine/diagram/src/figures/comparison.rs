@@ -31,7 +31,12 @@ fn widths(canvas: &Canvas<'_>, comparison: &Comparison, wraps: bool) -> Vec<f64>
         let cells = comparison.candidates.iter().map(|it| measure(cell(it, column), 90.0));
         cells.fold(measure(heading, 0.0).max(28.0), f64::max) + INSET
     });
-    widths.collect()
+    let mut widths: Vec<_> = widths.collect();
+    // However long the other cells are, the first column keeps room for a node's disc.
+    if let [first, rest @ ..] = &mut widths[..] {
+        *first = first.max(rest.iter().sum::<f64>() * 32.0 / canvas.width);
+    }
+    widths
 }
 
 /// The width and height at which the comparison is comfortable to read.
