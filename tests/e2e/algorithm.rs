@@ -65,7 +65,7 @@ fn bug_switch_injects_the_bug_and_finds_a_failing_run() {
 #[test]
 fn lesson_step_links_to_its_line_on_a_phone() {
     let page = PageBuilder::new("#/lab?preset=raft/figure-8&stop=3").phone().open();
-    page.select(".story-card .line-link").click();
+    page.select(".story-strip .line-link").click();
     wait_for_text(&page, ".is-current", "role ← leader");
     page.wait_until(
         "the line to scroll into view",
@@ -84,4 +84,17 @@ fn listing_follows_the_settings() {
     };
     assert!(!has_pre_vote("raft n3\n10 end"));
     assert!(has_pre_vote("raft n3\n5 set prevote 1\n10 end"));
+}
+
+#[test]
+fn extension_appears_when_the_run_uses_it() {
+    let shows_transfer = |actions: &str| {
+        let page = open(&format!("raft n3 c0\n10 fire A election\n{actions}600 end"));
+        show_tab(&page);
+        let text = page.select(".algorithm-body").text();
+        assert!(!text.contains("reconfigure()"), "{text}");
+        text.contains("send TimeoutNow")
+    };
+    assert!(!shows_transfer(""));
+    assert!(shows_transfer("300 order A transfer B\n"));
 }

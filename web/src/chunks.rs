@@ -13,13 +13,14 @@
 
 use std::pin::Pin;
 
-use quorate_catalog::{PROTOCOLS, side_by_side_example};
+use quorate_catalog::{PROTOCOLS, standalone_example};
 use yew::{Html, html};
 
 use crate::app::App;
 use crate::app::header::{Help, PageTitle, ProtocolMenu, RunTitle};
 use crate::jobs;
 use crate::pages::assignment::AssignmentChunk;
+use crate::pages::course::{ChapterLinks, CourseNavigation, CoursePage};
 use crate::pages::editor::{Editor, SourcePanel};
 use crate::pages::experiments::Experiments;
 use crate::pages::gallery::{Gallery, ReferencePage, ReferenceResults};
@@ -28,19 +29,20 @@ use crate::platform::deferred::{
     Catalog, Chunk, Deferred, DeferredComponent, Loaded, UiChunk, enter, try_load_interpreter,
 };
 use crate::script_api::ScriptApi;
+use crate::simulator::animation::AnimationButtons;
 use crate::simulator::comparison::{Comparison, FaultTrack};
 use crate::simulator::custom_code::CustomCodeLabel;
-use crate::simulator::exercise::{CustomStepCard, ExercisePanel, LessonEditor, open_lesson};
+use crate::simulator::exercise::{CustomStep, ExercisePanel, LessonEditor, open_lesson};
 use crate::simulator::grid_view::{GridSummary, GridView, SpreadChart};
 use crate::simulator::handout::HandoutButtons;
-use crate::simulator::lesson::{NextLesson, PresentButton};
+use crate::simulator::lesson::{LessonDiagrams, NextLesson, PresentButton, find_sequel};
 use crate::simulator::panels::{
     AlgorithmPanel, CalculatorSection, Details, EventsPanel, HistoryPanel, InitialStateButton,
     MessagesPanel, NewRunForm, NodeSettings, PropertiesPanel, ScriptPanel, SettingsPanel,
     VerifyPanel,
 };
-use crate::simulator::protocol_view::{DiagramPanel, MainDiagram};
-use crate::simulator::sharing::{FileDrop, HistoryDialog, OpenForm, ShareButton};
+use crate::simulator::protocol_view::{DiagramPanel, LogsPanel, MainDiagram};
+use crate::simulator::sharing::{DiagramButtons, FileDrop, HistoryDialog, OpenForm, ShareButton};
 use crate::simulator::timeline::Clocks;
 use crate::simulator::toolbar::Toolbar;
 
@@ -70,8 +72,9 @@ const CATALOG: Chunk = Chunk {
     render: render_catalog,
     catalog: Some(Catalog {
         protocols: PROTOCOLS,
-        comparison: side_by_side_example,
+        comparison: standalone_example,
         lesson: open_lesson,
+        sequel: find_sequel,
     }),
     ..SIMULATOR
 };
@@ -143,17 +146,24 @@ fn render_tools(part: DeferredComponent) -> Option<Html> {
 fn render_catalog(part: DeferredComponent) -> Option<Html> {
     Some(match part {
         DeferredComponent::PageTools => html! { <><PageTitle /><FileDrop /></> },
+        DeferredComponent::CoursePage => html! { <CoursePage /> },
+        DeferredComponent::CourseNavigation => html! { <CourseNavigation /> },
+        DeferredComponent::ChapterLinks => html! { <ChapterLinks /> },
         DeferredComponent::Gallery => html! { <Gallery /> },
         DeferredComponent::AlgorithmPanel => html! { <AlgorithmPanel /> },
         DeferredComponent::DiagramPanel => html! { <DiagramPanel /> },
         DeferredComponent::MainDiagram => html! { <MainDiagram /> },
+        DeferredComponent::LessonDiagrams => html! { <LessonDiagrams /> },
+        DeferredComponent::LogsPanel => html! { <LogsPanel /> },
         DeferredComponent::NewRunForm => html! { <NewRunForm /> },
         DeferredComponent::ScriptPanel => html! { <ScriptPanel /> },
         DeferredComponent::OpenForm => html! { <OpenForm /> },
         DeferredComponent::NextLesson => html! { <NextLesson /> },
-        DeferredComponent::CustomStep => html! { <CustomStepCard /> },
+        DeferredComponent::CustomStep => html! { <CustomStep /> },
         DeferredComponent::Exercise => html! { <ExercisePanel /> },
         DeferredComponent::LessonEditor => html! { <LessonEditor /> },
+        DeferredComponent::Animation => html! { <AnimationButtons /> },
+        DeferredComponent::DiagramExport => html! { <DiagramButtons /> },
         DeferredComponent::Handout => html! { <HandoutButtons /> },
         DeferredComponent::Assignment(part) => html! { <AssignmentChunk {part} /> },
         DeferredComponent::ScriptApi => html! { <ScriptApi /> },

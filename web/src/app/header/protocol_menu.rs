@@ -1,5 +1,6 @@
 //! The menu for choosing a protocol or an example.
 
+use quorate_catalog::CatalogExample;
 use quorate_core::AnyProtocol;
 use quorate_scenario::Scenario;
 use yew::{
@@ -35,7 +36,6 @@ pub(crate) fn ProtocolMenu() -> Html {
         browser::focus(BUTTON_ID);
     });
     let title = sim.session.read(|session| session.opened_scenario().title.clone());
-    // During a lesson, show the same title and summary as on the lesson's gallery card.
     let lesson_example = current_example(&sim).filter(|_| sim.session.has_active_lesson());
     let name = comparison::title(&sim)
         .unwrap_or_else(|| sim.tr(sim.session.read(Session::meta).title).to_owned());
@@ -50,7 +50,7 @@ pub(crate) fn ProtocolMenu() -> Html {
             </button>
             if let Some(example) = lesson_example {
                 <span class="picker-title" title={sim.tr(example.summary)}>
-                    <b>{ sim.tr(example.title) }</b>{ sim.tr(example.summary) }
+                    <b>{ sim.tr(example.title) }</b>
                 </span>
             } else if let Some(title) = title {
                 <span class="picker-title">{ title }</span>
@@ -91,7 +91,7 @@ fn ProtocolList(ProtocolListProps { close }: &ProtocolListProps) -> Html {
     use_effect_with((menu.clone(), deferred::protocols().len()), |(it, _)| focus_first_item(it));
     use_next_chunk(deferred::catalog().is_none());
     let meta = sim.session.read(Session::meta);
-    let example_items = meta.examples.iter().map(|example| {
+    let example_items = CatalogExample::listed(meta).map(|CatalogExample { example, .. }| {
         let source = Source::Example(meta.id.to_owned(), example.id.to_owned());
         menu_item(sim, sim.tr(example.title), close, move || Route::Simulator(source.clone()))
     });
