@@ -9,7 +9,7 @@ use std::pin::Pin;
 use std::time::Duration;
 
 use js_sys::Promise;
-use quorate_catalog::{side_by_side_example, side_by_side_protocols};
+use quorate_catalog::{CatalogExample, side_by_side_example, side_by_side_protocols};
 use quorate_core::{AnyProtocol, Example, NodeId, Tick};
 use quorate_lesson::Lesson;
 use quorate_scenario::{ParseWarning, Scenario, uses_custom_protocol};
@@ -71,6 +71,16 @@ pub(crate) struct Catalog {
     pub(crate) comparison: FindComparison,
     /// Parses an exercise, or a link whose lesson steps contain more than plain text.
     pub(crate) lesson: fn(&Source) -> Option<OpenedLesson>,
+    /// Finds the lesson that follows the named one.
+    pub(crate) sequel: fn(&str) -> Option<Sequel>,
+}
+
+/// The lesson that follows another.
+#[derive(Clone, Copy)]
+pub(crate) struct Sequel {
+    pub(crate) example: CatalogExample,
+    /// True if both lessons are parts of one chapter of the course.
+    pub(crate) is_same_chapter: bool,
 }
 
 /// Looks up a comparison or an incident by its full name. An incident must use one of the given
@@ -274,9 +284,9 @@ pub(crate) async fn load_comparisons() -> Option<Comparisons> {
 }
 
 /// Looks up a comparison or incident. Requires either the comparisons chunk or the catalog to be
-/// loaded.
+/// loaded. The catalog also has the lessons of the course.
 pub(crate) fn comparison(name: &str, protocols: &[&dyn AnyProtocol]) -> Option<&'static Example> {
-    let find = COMPARISONS.get().map(|it| it.find).or_else(|| Some(catalog()?.comparison))?;
+    let find = catalog().map(|it| it.comparison).or_else(|| Some(COMPARISONS.get()?.find))?;
     find(name, protocols)
 }
 
@@ -327,6 +337,12 @@ pub(crate) fn use_next_chunk(is_missing: bool) {
 pub(crate) enum DeferredComponent {
     /// The home page. `is_live` is true once the demo run has loaded.
     Home { is_live: bool },
+    /// The overview of the course.
+    CoursePage,
+    /// The list of chapters beside a lesson of the course.
+    CourseNavigation,
+    /// The links at the end of a chapter.
+    ChapterLinks,
     /// The example gallery.
     Gallery,
     /// A protocol's reference page, the comparison table or the concepts page.
@@ -365,6 +381,10 @@ pub(crate) enum DeferredComponent {
     DiagramPanel,
     /// The protocol's diagram as the main view.
     MainDiagram,
+    /// The protocol's diagrams in the picture of a lesson.
+    LessonDiagrams,
+    /// The table of all nodes' logs.
+    LogsPanel,
     /// The grid view's node counts by state.
     GridSummary,
     /// The grid view's time-series chart of node states.
@@ -401,7 +421,7 @@ pub(crate) enum DeferredComponent {
     OpenForm,
     /// The links at the end of a lesson.
     NextLesson,
-    /// The lesson card's content for a user-authored step.
+    /// The lesson strip's content for a user-authored step.
     CustomStep,
     /// The exercise or quiz panel.
     Exercise,
@@ -409,6 +429,10 @@ pub(crate) enum DeferredComponent {
     LessonEditor,
     /// The buttons that print handouts.
     Handout,
+    /// The buttons that export a lesson as a GIF.
+    Animation,
+    /// The buttons that export the protocol's diagram.
+    DiagramExport,
     /// A component from the on-demand chunk for assignments.
     Assignment(AssignmentPart),
     /// The scripting API.

@@ -10,7 +10,7 @@ use quorate_simulator::Group;
 use yew::{Reducible, UseReducerDispatcher, UseReducerHandle, hook, use_context};
 
 use crate::state::{
-    Citation, DisplayMode, MainView, Motion, Preferences, Presentation, Route, Selection,
+    Citation, DisplayMode, MainView, Motion, Pacing, Preferences, Presentation, Route, Selection,
     Shortcuts, Side, Source, Speed, Theme,
 };
 
@@ -36,6 +36,8 @@ pub(crate) struct AppState {
     /// The number of runs opened. When the user follows the same link again, the route does not
     /// change, so this counter is what causes the run to reopen.
     pub(crate) opened_count: u32,
+    /// True while the route names a run that has not loaded, and the previous run is still shown.
+    pub(crate) is_opening: bool,
     /// The presentation options.
     pub(crate) presentation: Presentation,
     /// The display mode to restore when presentation mode ends.
@@ -63,8 +65,10 @@ pub(crate) struct AppState {
     /// The rule that the user looked up in the Algorithm tab, and a click counter. The counter
     /// makes the tab scroll to the rule on every click.
     pub(crate) citation: Option<(Citation, u32)>,
-    /// The height of the current lesson card, in pixels.
-    pub(crate) card_height: u32,
+    /// True if the user has switched a lesson's picture to the cluster view.
+    pub(crate) lesson_shows_cluster: bool,
+    /// True if the user has changed the speed since the run was opened.
+    pub(crate) has_changed_speed: bool,
     /// True during playback.
     pub(crate) playing: bool,
     /// True while the lesson editor is open.
@@ -157,9 +161,8 @@ impl Panel {
         Self::Script,
     ];
 
-    /// True if the tab changes the layout of the cluster view. Such a tab stays open when the user
-    /// selects a node, because switching to the inspector would move the node on screen.
-    const fn affects_layout(self) -> bool {
+    /// True if the tab shows the selected node, and therefore stays open when the user selects one.
+    const fn follows_selection(self) -> bool {
         matches!(self, Self::Algorithm | Self::Logs)
     }
 }
@@ -241,11 +244,9 @@ pub(crate) enum AppAction {
         speed: Option<Speed>,
         /// True if the run has a lesson. Such a run opens at its start instead of at its end.
         has_lesson: bool,
-        /// True if the lesson shows the logs panel.
-        shows_logs: bool,
     },
-    /// Records the measured height of the lesson card.
-    SetCardHeight(u32),
+    /// Switches a lesson's picture to the cluster view, or back to its diagrams.
+    ShowLessonCluster(bool),
     /// Enters presentation mode.
     EnterPresentation,
     /// Exits presentation mode.
@@ -306,6 +307,7 @@ impl AppState {
         let mut state = Self {
             route,
             opened_count: 0,
+            is_opening: false,
             presentation,
             previous_display_mode: None,
             preferences,
@@ -318,7 +320,8 @@ impl AppState {
             sheet_open: false,
             shows_rust: false,
             citation: None,
-            card_height: 0,
+            lesson_shows_cluster: false,
+            has_changed_speed: false,
             playing: false,
             is_editing: false,
             speed: presentation.speed.unwrap_or_default(),
@@ -357,6 +360,17 @@ impl AppState {
         !self.system_reduces_motion && self.preferences.motion == Motion::Auto
     }
 
+    /// How a lesson moves from one step to the next.
+    pub(crate) fn pacing(&self) -> Pacing {
+        if !self.animates() {
+            Pacing::Jump
+        } else if self.has_changed_speed || self.presentation.speed.is_some() {
+            Pacing::Constant
+        } else {
+            Pacing::Content
+        }
+    }
+
     /// True if single-key shortcuts are enabled while the cluster view has the focus.
     pub(crate) fn has_shortcuts(&self) -> bool {
         self.preferences.shortcuts == Shortcuts::On
@@ -374,7 +388,8 @@ impl AppState {
 
     /// True if a run that opens at its start should autoplay.
     fn autoplays(&self) -> bool {
-        let by_default = !self.presentation.is_embedded() && self.animates();
+        let by_default =
+            self.route.is_course() || (!self.presentation.is_embedded() && self.animates());
         self.presentation.play.unwrap_or(by_default)
     }
 
@@ -396,17 +411,18 @@ impl AppState {
             AppAction::ShowRule(citation) => self.show_rule(citation),
             AppAction::ShowRust(shows_rust) => self.shows_rust = shows_rust,
             AppAction::SetSheetOpen(open) => self.sheet_open = open,
-            AppAction::SetCardHeight(height) => self.card_height = height,
+            AppAction::ShowLessonCluster(shows) => self.lesson_shows_cluster = shows,
             AppAction::SetPlaying(playing) => self.playing = playing,
             AppAction::SetEditing(is_editing) => {
                 (self.is_editing, self.playing) = (is_editing, false);
             }
-            AppAction::SetSpeed(speed) => self.speed = speed,
+            AppAction::SetSpeed(speed) => {
+                self.speed = speed;
+                self.has_changed_speed = true;
+            }
             AppAction::SetClocks(clocks) => self.presentation.clocks = clocks,
             AppAction::SetMainView(view) => self.presentation.main_view = view,
-            AppAction::Opened { speed, has_lesson, shows_logs } => {
-                self.on_opened(speed, has_lesson, shows_logs);
-            }
+            AppAction::Opened { speed, has_lesson } => self.on_opened(speed, has_lesson),
             AppAction::EnterPresentation => {
                 self.previous_display_mode.get_or_insert(self.presentation.display_mode);
                 self.presentation.display_mode = DisplayMode::Slide;
@@ -440,15 +456,14 @@ impl AppState {
         }
     }
 
-    fn on_opened(&mut self, speed: Option<Speed>, has_lesson: bool, shows_logs: bool) {
+    fn on_opened(&mut self, speed: Option<Speed>, has_lesson: bool) {
+        self.is_opening = false;
         self.apply_example_speed(speed);
         self.playing |= has_lesson && self.autoplays();
-        if shows_logs {
-            self.panel = Panel::Logs;
-        }
-        if has_lesson {
-            self.sheet_open = shows_logs;
-        }
+        self.sheet_open &= !has_lesson;
+        self.lesson_shows_cluster = false;
+        self.has_changed_speed = false;
+        self.revealed_step = None;
     }
 
     fn update_preferences(&mut self, change: impl Fn(&mut Preferences)) {
@@ -477,6 +492,7 @@ impl AppState {
     fn navigate(&mut self, route: Route) {
         let opens_run = route.source().is_some();
         self.route = route;
+        self.is_opening = opens_run;
         self.menu = None;
         if opens_run {
             self.opened_count = self.opened_count.wrapping_add(1);
@@ -487,7 +503,9 @@ impl AppState {
             self.notice = None;
             self.revealed_step = None;
             self.is_editing = false;
-            self.playing = self.starts_playing();
+            // The previous lesson stays until the next has opened. If it played meanwhile, its last
+            // frame could pause the new lesson.
+            self.playing = self.starts_playing() && !self.route.is_course();
         }
     }
 
@@ -497,7 +515,7 @@ impl AppState {
         // building a scenario.
         let is_building = matches!(self.panel, Panel::Script | Panel::Diagram)
             || (self.is_manual && self.panel == Panel::Messages);
-        if selection != Selection::Nothing && !self.panel.affects_layout() && !is_building {
+        if selection != Selection::Nothing && !self.panel.follows_selection() && !is_building {
             self.panel = Panel::Inspector;
         }
     }
@@ -623,7 +641,7 @@ mod tests {
     fn example_speed_applies_only_while_open() {
         let default = state(Route::Home);
         let fast = Speed::nearest(2, 1);
-        let opened = |speed| AppAction::Opened { speed, has_lesson: false, shows_logs: false };
+        let opened = |speed| AppAction::Opened { speed, has_lesson: false };
         let open = after(opened(Some(fast)), &default);
         assert_eq!(open.speed, fast);
         let open = after(opened(Some(Speed::nearest(1, 1))), &open);
@@ -631,9 +649,17 @@ mod tests {
     }
 
     #[test]
+    fn a_course_lesson_plays_only_once_it_has_opened() {
+        let route = Route::parse("#/learn/log", "");
+        let loading = after(AppAction::Navigate(route), &state(Route::Home));
+        assert!(!loading.playing);
+        assert!(after(AppAction::Opened { speed: None, has_lesson: true }, &loading).playing);
+    }
+
+    #[test]
     fn lesson_link_autoplays() {
         let link = state(Route::Simulator(Source::Link("1.some".to_owned())));
-        let opened = |has_lesson| AppAction::Opened { speed: None, has_lesson, shows_logs: false };
+        let opened = |has_lesson| AppAction::Opened { speed: None, has_lesson };
         assert!(!after(opened(false), &link).playing);
         assert!(after(opened(true), &link).playing);
         let embed = Presentation { display_mode: DisplayMode::Embed, ..Default::default() };

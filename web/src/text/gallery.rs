@@ -21,6 +21,7 @@ quorate_core::phrases! {
     AT_STEP(number, title) = "Step {number}: {title}", "第 {number} 步：{title}";
     TOPIC(title) = "Topic: {title}", "所属主题：{title}";
     FINISHED_COUNT(count, all) = "{count} of {all} completed", "已完成 {count} / {all}";
+    ESSENTIAL = "Essential", "必学";
     FINISHED = "completed", "已完成";
     START_LESSON(title) = "Start: {title}", "开始：{title}";
     CONTINUE_LESSON(title) = "Continue: {title}", "继续：{title}";
@@ -33,11 +34,6 @@ quorate_core::phrases! {
     PROTOCOL_OVERVIEW(protocol) = "{protocol} overview", "{protocol} 概览";
     PROTOCOL_OVERVIEW_HELP = "messages, pseudocode, correctness, injectable bugs",
         "消息、伪代码、正确性、可注入的缺陷";
-    PROPERTIES = "Properties and injectable bugs", "性质与可注入的缺陷";
     OTHER_PROPERTIES = "Also checked in every run", "其他检查项";
-    RELATED_INCIDENTS = "Real-world incidents", "故障案例";
-    SETTINGS = "Default settings", "默认设置";
     COLON = ": ", "：";
-    MISCONCEPTIONS = "Common misconceptions", "常见误解";
-    SOURCES = "Sources", "参考文献";
 }

@@ -13,11 +13,14 @@
 
 mod comparison;
 mod concept;
+mod course;
 mod exercise;
 mod files;
+mod highlight;
 mod incident;
 mod lab;
 mod lesson;
+mod manual;
 mod markdown;
 mod question;
 mod reference;
@@ -65,6 +68,15 @@ pub fn catalog() {
     });
 }
 
+/// Writes the introductory course and its assignments.
+pub fn course() {
+    build(|content| {
+        write("course", &course::course(content)?);
+        write("course_assignments", &course::assignments(content)?);
+        Ok(())
+    });
+}
+
 /// Writes the templates, and the instructions of each guided lab to `ID.rs`.
 pub fn labs() {
     build(|content| {
@@ -76,7 +88,7 @@ pub fn labs() {
     });
 }
 
-/// Writes the reference pages and the concepts.
+/// Writes the reference pages, the concepts and the manual.
 pub fn reference() {
     build(|content| {
         write("references", &reference::pages(content)?);
@@ -84,6 +96,7 @@ pub fn reference() {
         write("concepts", &concepts);
         write("concept_titles", &titles);
         write("terms", &terms);
+        write("manual", &manual::pages(content)?);
         Ok(())
     });
 }

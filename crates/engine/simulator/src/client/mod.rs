@@ -71,6 +71,8 @@ pub struct Client {
     pub(crate) pending: Option<PendingRequest>,
     /// The presumed leader.
     leader_hint: Option<NodeId>,
+    /// The node that handled the latest completed or abandoned request.
+    last_server: Option<NodeId>,
     /// The last node at which a request timed out. The client ignores redirects to this node,
     /// because it may be a deposed leader that its followers still recognize.
     last_timed_out: Option<NodeId>,
@@ -136,6 +138,7 @@ impl Client {
             sequence: 0,
             pending: None,
             leader_hint: None,
+            last_server: None,
             last_timed_out: None,
             attempts: Attempts::default(),
             backlog: Vec::new(),
@@ -177,6 +180,12 @@ impl Client {
         self.leader_hint
     }
 
+    /// The node that is handling the pending request, or else the one that handled the last.
+    #[must_use]
+    pub fn server(&self) -> Option<NodeId> {
+        self.pending_request().map(|(_, node)| node).or(self.last_server)
+    }
+
     /// The number of requests that are queued behind the pending one and have not been sent.
     #[must_use]
     pub const fn queued_requests(&self) -> usize {
@@ -207,6 +216,7 @@ impl Client {
         let pending = self.pending.as_mut().expect("a timeout requires a pending request");
         let node = pending.to;
         if pending.pinned {
+            self.last_server = self.server();
             self.pending = None;
             record.record_rule(|| NOT_ANSWERED.fired([self.id.into(), node.into()]));
             return ClientAction::StartRequest;
@@ -274,6 +284,7 @@ impl Client {
                     Some((kernel.now, reply.outcome));
             }
         }
+        self.last_server = self.server();
         self.pending = None;
         ClientAction::StartRequest
     }

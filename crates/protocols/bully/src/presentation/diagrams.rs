@@ -1,7 +1,7 @@
-//! The diagrams: each node's phase, and the messages of the latest election.
+//! The diagrams: each node's phase and coordinator, the latest election and the health checks.
 
-use quorate_core::diagrams::{DiagramSource, Figure, Panel};
-use quorate_core::{Tick, tr};
+use quorate_core::diagrams::{DiagramSource, Figure, Look, Panel, Tile};
+use quorate_core::{Tick, Tone, tr};
 
 use crate::message::Message;
 use crate::node::{Bully, Status};
@@ -38,17 +38,80 @@ pub fn describe(run: &DiagramSource<'_>) -> Vec<Panel> {
         .map(|it| it.0)
         .collect();
     let nodes = run.nodes().rev().map(|node| (node, String::new())).collect();
-    let lanes = run.lanes(nodes, &messages, &[&ELECTING, &COORDINATOR]);
-    let count = messages.len();
-    let note = tr!(
-        run,
-        "The highest ID is on top. Messages: {count}.",
-        "ID 最大的节点在最上方。消息数：{count}。"
-    );
+    let mut lanes = run.lanes(nodes, &messages, &[&ELECTING, &WAITING, &COORDINATOR]);
+    // Otherwise, highlighting a role would bring earlier elections into view.
+    if let Figure::Lanes(lanes) = &mut lanes {
+        for lane in &mut lanes.lanes {
+            lane.spans.retain(|span| span.to > start);
+            for span in &mut lane.spans {
+                span.from = span.from.max(start);
+            }
+        }
+    }
+
+    let note = tr!(run, "The highest ID is on top.", "ID 最大的节点在最上方。");
     vec![
         Panel::new("phases", tr!(run, "Phases", "阶段"), phases),
-        Panel::new("election", tr!(run, "Latest election", "最近一次选举"), lanes).note(note),
+        Panel::new("election", tr!(run, "Latest election", "最近一次选举"), lanes)
+            .note(note)
+            .count_messages(run, &messages),
+        coordinators(run),
+        checks(run),
+        takeovers(run),
     ]
+}
+
+/// The last two rounds of health checks.
+fn checks(run: &DiagramSource<'_>) -> Panel {
+    let messages = run.messages::<Message>().into_iter();
+    let messages: Vec<_> = messages.filter(|it| !it.1.is_election_traffic()).collect();
+    let checks = messages.iter().filter(|it| matches!(it.1, Message::AreYouNormal));
+    let mut rounds: Vec<_> = checks.map(|it| it.0.sent_at).collect();
+    rounds.dedup();
+    let start = rounds.iter().rev().nth(1).map_or(0, |at| *at);
+    let shown: Vec<_> = messages.iter().map(|it| it.0).filter(|it| it.sent_at >= start).collect();
+    let nodes = run.nodes().rev().map(|node| (node, String::new())).collect();
+    let lanes = run.lanes(nodes, &shown, &[&COORDINATOR]);
+    let panel = Panel::new("checks", tr!(run, "Health checks", "健康检查"), lanes);
+    let delivered = shown.iter().filter(|it| it.arrived_by(u64::MAX));
+    let Some(delay) = delivered.map(|it| it.ends_at.saturating_sub(it.sent_at)).max() else {
+        return panel;
+    };
+    let delay = run.milliseconds(delay);
+    panel
+        .verdict(Tone::Neutral, tr!(run, "Longest one-way delay: {delay}", "最长单程延迟：{delay}"))
+}
+
+/// The latest nodes to become the coordinator.
+fn takeovers(run: &DiagramSource<'_>) -> Panel {
+    const TAKEOVERS_MAX: usize = 4;
+    let mut events = Vec::new();
+    for node in run.nodes() {
+        for change in run.record.roles(node) {
+            if change.role == Some(&COORDINATOR) && change.status == quorate_core::Status::Up {
+                events.push((change.at, tr!(run, "{node} takes over", "{node} 接任")));
+            }
+        }
+    }
+    events.sort_by_key(|it| it.0);
+    events.drain(..events.len().saturating_sub(TAKEOVERS_MAX));
+    Panel::timeline(run, tr!(run, "Coordinator changes", "协调者的更替"), events)
+}
+
+/// The coordinator that each node has accepted.
+fn coordinators(run: &DiagramSource<'_>) -> Panel {
+    let columns = vec![("coordinator", tr!(run, "Its coordinator", "它认可的协调者"))];
+    let table = run.node_table(columns, &|node| {
+        Some(vec![match run.cluster::<Bully>().volatile(node)?.status {
+            Status::Normal(it) if it == node => {
+                Tile::new(Look::Solid(Tone::Leader), tr!(run, "{it} (itself)", "{it}（自己）"))
+            }
+            Status::Normal(it) => Tile::new(Look::Plain, it),
+            Status::Reorganizing(it) => Tile::new(Look::Pending(Tone::Leader), it),
+            _ => Tile::new(Look::Empty, tr!(run, "none", "无")),
+        }])
+    });
+    Panel::new("coordinators", tr!(run, "Coordinators", "协调者"), table)
 }
 
 /// The start of the latest period throughout which some node had no coordinator.

@@ -1,0 +1,91 @@
+//! The diagrams of each server's state: its data, its configuration, its leases and its reads.
+
+use quorate_core::diagrams::{DiagramSource, Figure, LeaseState, Look, Panel, Tile};
+use quorate_core::{NodeSet, Tone, tr};
+
+use super::rules;
+use crate::multi::MultiPaxos;
+use crate::multi::settings::{ReadMode, Settings};
+
+pub(super) fn state(run: &DiagramSource<'_>) -> Panel {
+    let columns = vec![
+        ("commit", tr!(run, "Slots executed", "已执行槽位数")),
+        ("data", tr!(run, "Data", "数据")),
+    ];
+    let table = run.node_table(columns, &|node| {
+        let server = run.cluster::<MultiPaxos>().volatile(node)?;
+        Some(vec![
+            Tile::new(Look::Plain, server.last_executed),
+            Tile::new(Look::Plain, run.store_text(&server.state_machine)),
+        ])
+    });
+    let snapshot = run.latest(&|it| super::diagrams::is_catch_up(&it.fired));
+    Panel::new("state", tr!(run, "State machines", "状态机"), table).narrate(
+        run,
+        Tone::Repair,
+        snapshot,
+    )
+}
+
+/// The latest members that each server knows of, if the membership has changed.
+pub(super) fn configurations(run: &DiagramSource<'_>) -> Option<Panel> {
+    let change = run.latest(&|it| super::diagrams::is_about_members(&it.fired))?;
+    let columns = vec![
+        ("voters", tr!(run, "Members", "成员")),
+        ("quorum", tr!(run, "Accept quorum", "Accept 票数")),
+    ];
+    let table = run.node_table(columns, &|node| {
+        let config = &run.cluster::<MultiPaxos>().volatile(node)?.config;
+        let members: NodeSet =
+            run.nodes().filter(|it| config.members.is_member(*it, u64::MAX)).collect();
+        Some(vec![
+            Tile::new(Look::Plain, members),
+            Tile::new(Look::Plain, config.quorum_sizes(u64::MAX).1),
+        ])
+    });
+    let title = tr!(run, "Latest configuration known", "各节点所知的最新配置");
+    Some(Panel::new("configurations", title, table).narrate(run, Tone::Leader, Some(change)))
+}
+
+/// The quorum size of each phase, if the two differ.
+pub(super) fn quorums(run: &DiagramSource<'_>) -> Option<Panel> {
+    let servers = || run.nodes().filter_map(|node| run.cluster::<MultiPaxos>().volatile(node));
+    let server = servers().max_by_key(|it| it.last_executed)?;
+    let slot = server.last_executed + 1;
+    let (promises, votes) = server.config.quorum_sizes(slot);
+    if promises == votes {
+        return None;
+    }
+    let alive = servers().filter(|it| server.config.members.is_member(it.me, slot)).count();
+    let rows = [("1: Prepare", promises), ("2: Accept", votes)]
+        .map(|(phase, size)| ([phase.to_owned(), size.to_string(), alive.to_string()], false));
+    let headings = [
+        tr!(run, "Phase", "阶段"),
+        tr!(run, "Servers needed", "所需台数"),
+        tr!(run, "Servers alive", "存活台数"),
+    ];
+    let table = Figure::text_table(headings, rows.into());
+    Some(Panel::new("quorums", tr!(run, "Quorum sizes", "Quorum 大小"), table))
+}
+
+pub(super) fn leases(run: &DiagramSource<'_>) -> Option<Panel> {
+    let cluster = run.cluster::<MultiPaxos>();
+    let settings = Settings::of(cluster.parameters);
+    if settings.reads != ReadMode::Lease {
+        return None;
+    }
+    Some(run.leases(settings.lease, &|node| {
+        let server = cluster.volatile(node)?;
+        let held = server.role.is_leader().then(|| server.lease(settings.max_drift_percent));
+        // A leader keeps granting a lease to itself, which would look like a lease that it can use.
+        let granted_until = if held.is_some() { 0 } else { server.granted_lease_expiry };
+        Some(LeaseState { held, granted_until })
+    }))
+}
+
+pub(super) fn reads(run: &DiagramSource<'_>) -> Option<Panel> {
+    run.reads(&|fired| match fired {
+        it if it.is(&rules::READS_BY_LEASE) => Some(tr!(run, "lease", "租约")),
+        it => it.is(&rules::READS_BY_QUORUM).then(|| tr!(run, "confirmed", "已获确认")),
+    })
+}
