@@ -267,7 +267,7 @@ fn random_disk(protocol: &str, draw: &mut dyn FnMut(u64) -> u64) -> String {
         }
         _ => (format!("t{third}"), [format!("_p{first}"), format!("_v{second}{fast}_{third}")]),
     };
-    fields.into_iter().filter(|_| draw(2) == 0).fold(log, |disk, field| disk + &field)
+    fields.into_iter().filter(|_| draw(2) == 0).fold(log, |disk, field| disk + field.as_str())
 }
 
 #[test]
