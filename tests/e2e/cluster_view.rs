@@ -20,8 +20,8 @@ fn partition_shows_labeled_regions_without_moving_nodes() {
     let before = page.evaluate(POSITIONS);
     drop(page);
     let page = PageBuilder::new("#/lab?preset=raft/partition&stop=4").open();
-    page.find("image", "minority: 2 of 5, cannot elect a leader or commit");
-    page.find("image", "majority: 3 of 5, can elect a leader and commit");
+    page.find("image", "minority: 2 of 5, too few nodes for a quorum");
+    page.find("image", "majority: 3 of 5, enough nodes for a quorum");
     page.find_by_prefix("image", "Node B, leader (stale)");
     wait_for_layout(&page);
     let line_count = "return document.querySelectorAll('#stage .partition-line').length";

@@ -60,9 +60,9 @@ pub struct CellVisual {
 /// A node's progress toward a quorum.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MeterVisual {
-    /// The full text, such as "2 of 3 votes".
+    /// The full text, such as "votes: 2 (needs 3)".
     pub text: String,
-    /// The count alone, such as "2 of 3".
+    /// The count alone, such as "2 (needs 3)".
     pub count: String,
     /// The name of the items that are counted.
     pub label: String,
@@ -236,13 +236,13 @@ impl MeterVisual {
     }
 }
 
-/// Formats the progress toward a quorum, such as "2 of 3 votes".
+/// Formats the progress toward a quorum, such as "votes: 2 (needs 3)".
 pub(crate) fn meter_text(meter: &Meter, language: Language) -> String {
     let (counted, label) = (meter.counted.len(), meter.label.render(language));
     let count =
         if counted > meter.needed { counted.to_string() } else { meter_count(meter, language) };
     match language {
-        Language::English => format!("{count} {label}"),
+        Language::English => format!("{label}: {count}"),
         // The label ends in a digit, so add a colon to separate it from the count.
         Language::Chinese if label.ends_with(|last: char| last.is_ascii_digit()) => {
             format!("{label}：{count}")
@@ -251,11 +251,10 @@ pub(crate) fn meter_text(meter: &Meter, language: Language) -> String {
     }
 }
 
-/// Formats only the count: "2 of 3", or "4 (needs 3)" if the count exceeds the quorum size.
+/// Formats only the count, such as "2 (needs 3)".
 pub(crate) fn meter_count(meter: &Meter, language: Language) -> String {
     let (counted, needed) = (meter.counted.len(), meter.needed);
-    let phrase = if counted > needed { &labels::QUORUM_EXCEEDED } else { &labels::QUORUM_PROGRESS };
-    phrase.with([counted.into(), needed.into()]).render(language)
+    labels::QUORUM_PROGRESS.with([counted.into(), needed.into()]).render(language)
 }
 
 /// Truncates text to `characters_max` characters, including a trailing ellipsis.

@@ -10,8 +10,7 @@ quorate_core::phrases! {
     SNAPSHOT = "snapshot of all entries up to this index", "快照：包含此位置及之前的所有条目";
     KEYS(count) = "{count} keys", "{count} 个键";
     COMMITTED(count) = "committed {count}", "已提交 {count}";
-    QUORUM_PROGRESS(counted, needed) = "{counted} of {needed}", "{counted}/{needed}";
-    QUORUM_EXCEEDED(counted, needed) = "{counted} (needs {needed})", "{counted}（需 {needed}）";
+    QUORUM_PROGRESS(counted, needed) = "{counted} (needs {needed})", "{counted}（需 {needed}）";
     PENDING_WRITES(count) = "pending writes {count}", "未落盘写入 {count}";
     PAUSED = "paused", "已暂停";
     CRASHED = "crashed", "已崩溃";
@@ -75,8 +74,8 @@ quorate_core::phrases! {
     MAJORITY(count, total) = "majority: {count} of {total}", "多数派：{count}/{total}";
     MINORITY(count, total) = "minority: {count} of {total}", "少数派：{count}/{total}";
     SIDE(count, total) = "{count} of {total} nodes", "{count}/{total} 个节点";
-    CAN_COMMIT = "can elect a leader and commit", "可以选出 Leader 并提交";
-    CANNOT_COMMIT = "cannot elect a leader or commit", "无法选出 Leader，也无法提交";
+    ENOUGH_NODES = "enough nodes for a quorum", "节点数足以形成 Quorum";
+    TOO_FEW_NODES = "too few nodes for a quorum", "节点数不足以形成 Quorum";
     CAN_PROGRESS = "can make progress", "可以继续工作";
     CANNOT_PROGRESS = "cannot form a quorum", "无法形成 Quorum";
     ISOLATED = "cannot reach the other nodes", "无法与其他节点通信";

@@ -327,8 +327,8 @@ fn state_summary(view: &NodeView, language: Language) -> Option<String> {
     })
 }
 
-/// The text next to the role: any text that the protocol supplies, followed by a count such as "2
-/// of 3" if the cell row has one cell per node.
+/// The text next to the role: any text that the protocol supplies, followed by a count such as
+/// "2 (needs 3)" if the cell row has one cell per node.
 fn badge(view: &NodeView, cell_row: Option<&CellRowVisual>, language: Language) -> Option<String> {
     let protocol_badge = view.badge.map(|badge| badge.render(language));
     let is_counted = cell_row.is_some_and(|cell_row| cell_row.is_by_node);

@@ -155,12 +155,12 @@ impl Region {
         running.retain(|it| processes.get(it.index()).is_some_and(|it| it.status == Status::Up));
         let (tone, progress_label) =
             match (!running.is_empty() && can_progress(&running), has_elections) {
-                (true, true) => (Tone::Success, &labels::CAN_COMMIT),
+                (true, true) => (Tone::Success, &labels::ENOUGH_NODES),
                 (true, false) => (Tone::Success, &labels::CAN_PROGRESS),
                 _ if !needs_majority || running.len() >= quorum => {
                     (Tone::Heartbeat, &labels::ISOLATED)
                 }
-                (false, true) => (Tone::Request, &labels::CANNOT_COMMIT),
+                (false, true) => (Tone::Request, &labels::TOO_FEW_NODES),
                 (false, false) => (Tone::Request, &labels::CANNOT_PROGRESS),
             };
         let title = match members.len() {

@@ -406,7 +406,7 @@ fn nodes_show_meters_relations_and_groups() {
         diagram.nodes.iter().find(|node| node.meter.is_some()).expect("a node has a meter");
     let meter = leader.meter.as_ref().expect("the node has a meter");
     assert_eq!(meter.eligible, diagram.nodes.len());
-    assert_eq!(meter.text, format!("{} of 3 answers", meter.counted));
+    assert_eq!(meter.text, format!("answers: {} (needs 3)", meter.counted));
     assert!(leader.name.contains(&meter.text), "{}", leader.name);
     let lead = &diagram.relations[quorate_diagram::class::tone_index(quorate_core::Tone::Leader)];
     let related = diagram.nodes.iter().map(|node| node.relations.len()).sum::<usize>();

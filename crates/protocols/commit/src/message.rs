@@ -82,7 +82,10 @@ impl<M: quorate_core::Message> quorate_core::Message for Message<M> {
                 return MessageView { label: texts::FORWARD.text(), fields: vec![request] };
             }
             Body::Prepare(transfer) => MessageView {
-                label: texts::PREPARE_LABEL.with([transfer.change.into()]),
+                label: match transfer.change {
+                    change @ ..0 => texts::PREPARE_DEBIT.with([change.saturating_neg().into()]),
+                    change => texts::PREPARE_CREDIT.with([change.into()]),
+                },
                 fields: vec![
                     Field::volatile(&texts::REQUEST, Value::Operation(transfer.command.operation)),
                     Field::volatile(&texts::CHANGE, Value::Number(transfer.change)),

@@ -45,6 +45,10 @@ pub(super) fn cell_legend(diagram: &ClusterDiagram, style: CellStyle) -> Option<
     // Sorting keeps the entries in place while the cells change.
     styles.sort_by_key(|it| it.0);
     let swatches = styles.into_iter().map(|(meaning, cell)| {
+        // A cell that differs only by its symbol has no style to show.
+        if meaning.split_once(' ').is_some_and(|(symbol, _)| symbol == cell.label) {
+            return remark(meaning);
+        }
         entry(&class::cell(&CellVisual { epoch: 0, ..cell.clone() }), 13.0, meaning)
     });
     Some(flow(captions.iter().map(|it| remark(it)).chain(swatches).collect(), area))

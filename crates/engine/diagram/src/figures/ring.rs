@@ -1,4 +1,4 @@
-//! Draws a ring. The token moves along it, and the token's fields stay in the center.
+//! Draws a ring. The token moves along it, and the token's fields stay beside or inside it.
 
 use std::f64::consts::TAU;
 
@@ -13,6 +13,7 @@ use super::text::Pen;
 use crate::{Area, Outline, Point, Selection, Shape, Size};
 
 const DIAMOND: &str = "M0-13L13 0L0 13L-13 0Z";
+const CARD_WIDTH: f64 = 170.0;
 
 struct Circle<'a> {
     members: &'a [NodeId],
@@ -42,8 +43,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, ring: &Ring) {
     let has_column = !ring.milestones.is_empty() && canvas.width >= 480.0;
     let is_stacked = !has_column
         && (canvas.bottom.is_none() || ring.milestones.iter().any(|it| canvas.is_marked(&it.id)));
-    let width =
-        if has_column { (canvas.width * 0.54).max(canvas.width - 340.0) } else { canvas.width };
+    // Inside the ring, the token's card covers the broadcasts.
+    let is_card_beside = !has_column && canvas.width >= 440.0;
+    let width = match (has_column, is_card_beside) {
+        (true, _) => (canvas.width * 0.54).max(canvas.width - 340.0),
+        (_, true) => canvas.width - CARD_WIDTH - 10.0,
+        _ => canvas.width,
+    };
     let natural = width.min(if width > 480.0 { 420.0 } else { 330.0 });
     let height = canvas.share(
         if is_stacked { 150.0 } else { 0.0 },
@@ -68,7 +74,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, ring: &Ring) {
         canvas.route(route);
     }
     if let Some(token) = &ring.token {
-        draw_fields(canvas, &circle, token);
+        let card = if is_card_beside {
+            let size = Size::new(CARD_WIDTH, 30.0 + 44.0 * token.fields.len() as f64);
+            Area::around(Point::new(canvas.width - CARD_WIDTH / 2.0, center.y), size)
+        } else {
+            inner_card(&circle, token)
+        };
+        draw_fields(canvas, card, token);
         draw_token(canvas, &circle, token);
     }
     for (index, member) in ring.members.iter().enumerate() {
@@ -135,7 +147,7 @@ fn draw_token(canvas: &mut Canvas<'_>, circle: &Circle<'_>, token: &Token) {
     canvas.moving.push(shape.at(arc[24]));
 }
 
-fn draw_fields(canvas: &mut Canvas<'_>, circle: &Circle<'_>, token: &Token) {
+fn inner_card(circle: &Circle<'_>, token: &Token) -> Area {
     let inner = circle.radius - circle.node_radius - 2.0;
     // With four members or fewer, the corners of the card point between the nodes.
     let reach = if circle.members.len() <= 4 { circle.radius - 14.0 } else { inner };
@@ -143,7 +155,12 @@ fn draw_fields(canvas: &mut Canvas<'_>, circle: &Circle<'_>, token: &Token) {
     let pitch = ((1.3 * reach - 28.0) / count.max(1.0)).clamp(16.0, 48.0);
     let height = 30.0 + pitch * count;
     let width = 2.0 * (reach * reach - height * height / 4.0).max(0.0).sqrt().min(inner).min(128.0);
-    let card = Area::around(circle.center, Size::new(width, height));
+    Area::around(circle.center, Size::new(width, height))
+}
+
+fn draw_fields(canvas: &mut Canvas<'_>, card: Area, token: &Token) {
+    let width = card.width();
+    let pitch = (card.height() - 30.0) / token.fields.len().max(1) as f64;
     canvas.occupied.push(card.expanded(-6.0));
     let left = |y| Point::new(card.left + 10.0, y);
     let right = |y| Point::new(card.right - 10.0, y);

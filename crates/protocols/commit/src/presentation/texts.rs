@@ -29,7 +29,8 @@ quorate_core::phrases! {
     FORWARD = "Forward", "Forward";
     ACK = "Ack", "Ack";
     REJECTED = "Reject", "Reject";
-    PREPARE_LABEL(change) = "Prepare {change}", "Prepare {change}";
+    PREPARE_DEBIT(amount) = "Prepare debit {amount}", "Prepare 扣款 {amount}";
+    PREPARE_CREDIT(amount) = "Prepare credit {amount}", "Prepare 入账 {amount}";
 
     // ---- decisions, as they appear inside sentences
     DECISION_COMMIT = "commit", "提交";

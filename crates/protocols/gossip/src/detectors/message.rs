@@ -53,7 +53,7 @@ impl quorate_core::Message for Message {
 
     fn view(&self) -> MessageView {
         let label = match self {
-            Self::Gossip(table) => texts::LABEL_GOSSIP.with([table.len().into()]),
+            Self::Gossip(_) => texts::GOSSIP.text(),
             Self::Report { subject, .. } => texts::LABEL_REPORT.with([subject.into()]),
             Self::Deny { subject, .. } => texts::LABEL_DENY.with([subject.into()]),
             Self::Confirm { subject, .. } => texts::LABEL_CONFIRM.with([subject.into()]),

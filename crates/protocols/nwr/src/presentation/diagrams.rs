@@ -387,14 +387,15 @@ fn responses(run: &DiagramSource<'_>, read: &Access<'_>) -> Option<Panel> {
         candidates: candidates.collect(),
         deciding_field: Some(0),
     };
+    let note = if result.iter().nth(1).is_some() {
+        tr!(run, "Concurrent versions are all kept.", "并发的版本全部保留。")
+    } else {
+        tr!(run, "The newest version wins.", "以最新的版本为准。")
+    };
     let panel = Panel::new(
         "responses",
-        tr!(run, "{node} picks a response", "{node} 比较响应"),
+        tr!(run, "{node} compares responses", "{node} 比较响应"),
         Figure::Comparison(comparison),
     );
-    Some(
-        panel
-            .note(tr!(run, "The newest version wins.", "以最新的版本为准。"))
-            .verdict(Tone::Leader, step.fired.text.render(run.language)),
-    )
+    Some(panel.note(note).verdict(Tone::Leader, step.fired.text.render(run.language)))
 }

@@ -22,7 +22,10 @@ struct Majority {
 }
 
 /// The term that a follower found at `prevLogIndex` when it rejected a request.
-struct Mismatch(Option<u64>);
+struct Mismatch {
+    index: u64,
+    found: Option<u64>,
+}
 
 pub(super) fn note(server: &Raft, disk: &Disk, fired: &RuleFired) -> Option<Note> {
     let extends_log = fired.is(&rules::STARTS)
@@ -45,7 +48,9 @@ pub(super) fn note(server: &Raft, disk: &Disk, fired: &RuleFired) -> Option<Note
     let Argument::Number(index) = *fired.text.arguments().get(1)? else { return None };
     let index = u64::try_from(index).ok()?;
     match &server.role {
-        _ if fired.is(&rules::REFUSES_ENTRIES) => Some(Rc::new(Mismatch(disk.term_at(index)))),
+        _ if fired.is(&rules::REFUSES_ENTRIES) => {
+            Some(Rc::new(Mismatch { index, found: disk.term_at(index) }))
+        }
         Role::Leader(leadership)
             if fired.is(&rules::COMMITS) || fired.is(&rules::WAITS_FOR_OWN_TERM) =>
         {
@@ -169,10 +174,14 @@ fn tally(run: &DiagramSource<'_>, server: &Raft, disk: &Disk) -> Tile {
     Tile::new(Look::Solid(tone), text).note(counts.join(" "))
 }
 
-/// The latest consistency check that failed.
+/// The latest consistency check that failed, unless a snapshot has made it obsolete.
 pub(super) fn consistency_check(run: &DiagramSource<'_>) -> Option<Panel> {
     let step = run.latest(&|it| it.note.is::<Mismatch>())?;
-    let Mismatch(found) = step.note.downcast_ref()?;
+    let Mismatch { index, found } = *step.note.downcast_ref()?;
+    let disk = run.cluster::<Raft>().durable(step.node)?;
+    if disk.snapshot.is_some() && disk.term_at(index) != found {
+        return None;
+    }
     let [node, index, term] = step.of(&rules::REFUSES_ENTRIES)?.map(|it| it.render(run.language));
     let found = found.map_or_else(|| tr!(run, "no entry", "没有条目"), |it| it.to_string());
     let row = |node: NodeId, term| Candidate::of(node, vec![index.clone(), term], false);
@@ -186,8 +195,8 @@ pub(super) fn consistency_check(run: &DiagramSource<'_>) -> Option<Panel> {
         deciding_field: Some(1),
     };
     let time = run.milliseconds(step.at);
-    let title = tr!(run, "Consistency check at {time}", "{time} 时的一致性检查");
-    let verdict = tr!(run, "{node} rejects AppendEntries", "{node} 拒绝 AppendEntries");
+    let title = tr!(run, "Last failed check, at {time}", "最近一次检查失败（{time}）");
+    let verdict = tr!(run, "{node} rejected AppendEntries", "{node} 拒绝了 AppendEntries");
     Some(
         Panel::new("check", title, Figure::Comparison(comparison))
             .verdict(Tone::Rejection, verdict),

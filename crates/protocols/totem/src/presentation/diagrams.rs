@@ -285,7 +285,11 @@ fn delivery(run: &DiagramSource<'_>, node: &Totem, message: &RegularMessage) -> 
     if let Some(own) = recently_delivered(node).find(|it| (it.ring, it.seq) == (message.ring, seq))
     {
         let tile = Tile::new(Look::Solid(Tone::Success), tr!(run, "delivered", "已交付"));
-        let note = if own == message { String::new() } else { own.command.operation.to_string() };
+        let note = if own == message {
+            delivery_step(run, node.me, own).map(|it| run.milliseconds(it.at)).unwrap_or_default()
+        } else {
+            own.command.operation.to_string()
+        };
         return Tile { is_conflicting: own != message, note, ..tile };
     }
     if ring.id != message.ring || seq > ring.high_seq {

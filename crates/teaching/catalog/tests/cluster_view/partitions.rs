@@ -24,8 +24,8 @@ fn raft_partition_has_vertical_boundary_between_minority_and_majority() {
         assert_eq!(
             regions.collect::<Vec<_>>(),
             [
-                ("minority: 2 of 5", "cannot elect a leader or commit", Tone::Request),
-                ("majority: 3 of 5", "can elect a leader and commit", Tone::Success)
+                ("minority: 2 of 5", "too few nodes for a quorum", Tone::Request),
+                ("majority: 3 of 5", "enough nodes for a quorum", Tone::Success)
             ]
         );
         assert!(diagram.links.iter().all(|link| link.state != LinkState::Cut));

@@ -86,8 +86,8 @@ fn violation_marker_is_labeled() {
 
 #[test]
 fn joint_configuration_shows_both_majorities() {
-    assert_shown("raft/joint-consensus", 2, "meter", "of 2");
-    assert_shown("raft/joint-consensus", 2, "meter", "of 3");
+    assert_shown("raft/joint-consensus", 2, "meter", "needs 2");
+    assert_shown("raft/joint-consensus", 2, "meter", "needs 3");
 }
 
 #[test]

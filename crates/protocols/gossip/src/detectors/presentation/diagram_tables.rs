@@ -24,7 +24,7 @@ pub(super) fn detector_of(step: &Step) -> Option<Detector> {
     rules.into_iter().find(|it| step.fired.is(it.0)).map(|it| it.1)
 }
 
-fn concerns(step: &Step, member: NodeId) -> bool {
+pub(super) fn concerns(step: &Step, member: NodeId) -> bool {
     step.fired.text.arguments().get(1) == Some(&Argument::Node(member))
 }
 

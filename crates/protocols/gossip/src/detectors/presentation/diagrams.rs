@@ -166,7 +166,20 @@ fn suspicion(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
         None => tr!(run, "φ needs more heartbeats.", "心跳样本不足，尚无 φ。"),
     };
     let title = tr!(run, "{node}'s suspicion of {member}", "{node} 对 {member} 的怀疑");
+    let note = note + &omission(run, pair, start).unwrap_or_default();
     Some(Panel::new("suspicion", title, Figure::Plot(Box::new(plot))).note(note))
+}
+
+/// Mentions the last suspicion before the plot starts, which the table of detectors still counts.
+fn omission(run: &DiagramSource<'_>, pair: &Pair<'_>, start: Tick) -> Option<String> {
+    let step = run.latest(&|it| {
+        it.node == pair.node
+            && it.at < start
+            && diagram_tables::detector_of(it).is_some()
+            && diagram_tables::concerns(it, pair.member)
+    })?;
+    let time = format_duration(step.at);
+    Some(tr!(run, " Not shown: a suspicion at {time}.", "{time} 时的怀疑未画出。"))
 }
 
 fn band(run: &DiagramSource<'_>, periods: &[Period], index: usize, detector: Detector) -> Band {

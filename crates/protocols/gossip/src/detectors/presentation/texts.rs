@@ -80,7 +80,6 @@ quorate_core::phrases! {
     REPORT = "Report", "Report";
     DENY = "Deny", "Deny";
     CONFIRM = "Confirm", "Confirm";
-    LABEL_GOSSIP(count) = "Gossip ({count})", "Gossip ({count})";
     LABEL_REPORT(member) = "Report {member}", "Report {member}";
     LABEL_DENY(member) = "Deny {member}", "Deny {member}";
     LABEL_CONFIRM(member) = "Confirm {member}", "Confirm {member}";

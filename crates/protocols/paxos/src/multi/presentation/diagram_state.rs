@@ -9,10 +9,8 @@ use crate::multi::meta::IGNORES_DRIFT;
 use crate::multi::settings::{ReadMode, Settings};
 
 pub(super) fn state(run: &DiagramSource<'_>) -> Panel {
-    let columns = vec![
-        ("commit", tr!(run, "Slots executed", "已执行槽位数")),
-        ("data", tr!(run, "Data", "数据")),
-    ];
+    let columns =
+        vec![("commit", tr!(run, "Up to slot", "截至槽位")), ("data", tr!(run, "Data", "数据"))];
     let table = run.node_table(columns, &|node| {
         let server = run.cluster::<MultiPaxos>().volatile(node)?;
         Some(vec![

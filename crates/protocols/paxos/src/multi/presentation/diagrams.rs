@@ -119,7 +119,7 @@ fn add_tally(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position
         if slot <= server.last_executed || server.chosen_slots.contains(&slot) {
             Tile::new(Look::Bare, tr!(run, "chosen", "已选定"))
         } else {
-            Tile::new(Look::Bare, tr!(run, "{count} of {needed} votes", "{count}/{needed} 票"))
+            Tile::new(Look::Bare, tr!(run, "{count} (needs {needed})", "{count} 票（需 {needed}）"))
         }
     });
     let header =
