@@ -61,7 +61,9 @@ fn manual_scenarios_parse() {
 fn internal_links_resolve() {
     let mut count = 0;
     for (path, page) in pages() {
-        for target in page.split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
+        // In code, the same syntax marks the highlights of a lesson.
+        let prose: String = page.split('`').step_by(2).collect();
+        for target in prose.split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
             let file = target.split('#').next().unwrap_or_default();
             if file.is_empty() || file.contains("://") {
                 continue;

@@ -297,7 +297,9 @@ fn another_member_retransmits_lost_message() {
         let (run, record) = play_and_record(&scenario);
         let has_gap = view(&run, D).cell_rows[0].cells.iter().any(quorate_core::Cell::is_gap);
         assert_eq!(has_gap, is_missing);
-        let events_at_a = record.events.iter().filter(|event| event.location == Some(A));
+        // A broadcasts a message of its own before B's is lost.
+        let after_loss = record.events.iter().filter(|event| event.timestamp.tick > 431_000);
+        let events_at_a = after_loss.filter(|event| event.location == Some(A));
         let retransmissions = events_at_a.flat_map(|event| &event.sent).filter(|sent| {
             let quorate_simulator::Packet::Message(message) = &sent.packet else { return false };
             matches!(message.downcast::<Totem>(), Some(quorate_totem::Message::Regular(_)))

@@ -190,8 +190,9 @@ fn lessons_compile_to_their_text() -> Result<()> {
     let code = Fixture::new().generate()?;
     for expected in [
         r#"id: "first", trigger: "A at 150""#,
-        r#"("A sends SET x 1.", "节点发送 SET，B 接收。"), prompt: None, mentions_command: true"#,
-        "correct: 1 }), mentions_command: false",
+        r#"("A sends SET x 1.", "节点发送 SET，B 接收。")"#,
+        "prompt: None, prompt_highlights: &[], mentions_command: true",
+        "correct: 1 }), prompt_highlights: &[], mentions_command: false",
         r#"script: "p n3\n200ms crash A\n300 end\n""#,
         r"150ms about A\n150ms say A sends SET x 1.\n200ms crash A\n250ms heading Two\n",
         r"250ms wrong 否\n250ms right 是\n300 end\n",
