@@ -9,6 +9,9 @@ use crate::simulator::{IDLE_CLUSTER, open, run_fragment};
 fn diagram_is_the_default_tab_and_has_menus() {
     let page = open(IDLE_CLUSTER);
     page.select(".side [data-element='votes/B']");
+    page.find("button", "More diagrams").click();
+    page.select(".side [data-element='timers']");
+    page.find("button", "Fewer diagrams").click();
     page.assert_accessible();
     page.select("#protocol-node-C").click();
     page.menu_item("Crash").click();

@@ -20,6 +20,9 @@ use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Side};
 use crate::text::protocol_view as texts;
 
+/// A longer gap means that frames have stopped, as they do while the main view is off screen.
+const FRAME_INTERVAL_MS_MAX: f64 = 50.0;
+
 /// The diagrams at one moment.
 pub(super) struct Drawing {
     pub(super) shape: Shape,
@@ -37,6 +40,7 @@ struct Surface {
     id_prefix: &'static str,
     targets: Vec<Selection>,
     description: Vec<String>,
+    drawn_at_ms: f64,
     /// True while a menu that was opened from the diagram is open.
     owns_menu: bool,
 }
@@ -46,6 +50,7 @@ impl Surface {
         if let Some(svg) = &mut self.svg {
             svg.update(&drawing.shape);
         }
+        self.drawn_at_ms = browser::now_ms();
         self.targets = drawing.targets;
         self.description = drawing.description;
     }
@@ -88,7 +93,11 @@ pub(super) fn use_surface(
             shared.borrow_mut().show(draw(session, Size::new(width.into(), height.into())));
         }
     });
-    sim.session.read(&*draw);
+    // During playback the next frame draws anyway, and a second drawing would delay it.
+    let is_fresh = browser::now_ms() - surface.borrow().drawn_at_ms < FRAME_INTERVAL_MS_MAX;
+    if !(sim.app.playing && is_fresh) || sim.session.has_active_lesson() {
+        sim.session.read(&*draw);
+    }
     let renderer = sim.renderer.clone();
     use_effect(move || {
         renderer.add_diagram_renderer(&draw);

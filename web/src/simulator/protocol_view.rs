@@ -1,7 +1,7 @@
 //! The protocol's own diagram, in the side panel or swapped with the cluster view.
 
-use quorate_diagram::{ProtocolDiagram, ProtocolDiagramOptions};
-use yew::{Callback, Html, component, html, use_node_ref};
+use quorate_diagram::{PanelChoice, ProtocolDiagram, ProtocolDiagramOptions};
+use yew::{Callback, Html, component, html, use_node_ref, use_state_eq};
 
 use crate::navigation::set_main_view;
 use crate::platform::deferred::{Deferred, DeferredComponent};
@@ -65,34 +65,53 @@ pub(crate) fn MainDiagram() -> Html {
 #[component]
 fn ProtocolView() -> Html {
     let sim = use_simulator();
-    use_surface(&sim, ["protocol-", "second-protocol-"], draw(&sim, false))
+    let is_expanded = use_state_eq(|| false);
+    let can_expand = use_state_eq(|| false);
+    let (panels, label) = if *is_expanded {
+        (PanelChoice::All, &texts::FEWER_PANELS)
+    } else {
+        (PanelChoice::FirstThree, &texts::MORE_PANELS)
+    };
+    let draw = draw(&sim, panels, can_expand.setter().to_callback());
+    let surface = use_surface(&sim, ["protocol-", "second-protocol-"], draw);
+    let onclick = Callback::from(move |_| is_expanded.set(!*is_expanded));
+    html! {
+        <>
+            { surface }
+            if *can_expand && !sim.is_presenting() {
+                <button type="button" class="button more-panels" {onclick}>{ sim.tr(label) }</button>
+            }
+        </>
+    }
 }
 
 /// The Logs tab: the diagram's table of all nodes, without the other panels.
 #[component]
 pub(crate) fn LogsPanel() -> Html {
     let sim = use_simulator();
-    let surface = use_surface(&sim, ["logs-"; 2], draw(&sim, true));
+    let surface =
+        use_surface(&sim, ["logs-"; 2], draw(&sim, PanelChoice::Matrix, Callback::noop()));
     html! { <div class="logs-panel">{ surface }</div> }
 }
 
-fn draw(sim: &SimulatorContext, main_only: bool) -> Draw {
+fn draw(sim: &SimulatorContext, panels: PanelChoice, set_can_expand: Callback<bool>) -> Draw {
     let options = ProtocolDiagramOptions {
         language: sim.language(),
         selection: sim.selection(),
         animates: sim.app.animates(),
-        main_only,
+        panels,
         ..ProtocolDiagramOptions::default()
     };
     Box::new(move |session, size| {
         let timeline = session.timeline();
-        let ProtocolDiagram { shape, targets, description, .. } = ProtocolDiagram::new(
+        let ProtocolDiagram { shape, targets, description, has_many_panels } = ProtocolDiagram::new(
             quorate_catalog::diagrams(session.meta().id),
             timeline.world(),
             timeline.diagram_record(),
             timeline.clock(),
             ProtocolDiagramOptions { width: size.width, ..options },
         );
+        set_can_expand.emit(has_many_panels);
         Drawing { shape, targets, description }
     })
 }

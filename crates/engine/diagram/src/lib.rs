@@ -83,7 +83,8 @@ pub use cluster_picture::ClusterPicture;
 pub use curve::{curve, round_upper_bound};
 pub use draw::{ClockLabel, ClusterDrawing, Highlights, Selection};
 pub use figures::{
-    LessonPicture, LessonPictureOptions, PictureTab, ProtocolDiagram, ProtocolDiagramOptions,
+    LessonPicture, LessonPictureOptions, PanelChoice, PictureTab, ProtocolDiagram,
+    ProtocolDiagramOptions,
 };
 pub use font::Font;
 pub use frame::{Frame, MessagePosition};

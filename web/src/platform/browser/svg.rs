@@ -71,8 +71,13 @@ impl ShapeElement {
                 self.set(name, &value.to_string());
             }
         }
-        if old_shape.map_or("", Shape::content) != shape.content() {
-            self.element.set_text_content(Some(shape.content()));
+        let old_content = old_shape.map_or("", Shape::content);
+        if old_content != shape.content() {
+            // Replacing the text node would make the browser reevaluate its `:has()` rules.
+            match self.element.first_child().filter(|_| !old_content.is_empty()) {
+                Some(text) => text.set_node_value(Some(shape.content())),
+                None => self.element.set_text_content(Some(shape.content())),
+            }
         }
         self.update_children(shape.children());
     }

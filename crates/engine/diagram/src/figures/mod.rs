@@ -52,8 +52,19 @@ pub struct ProtocolDiagramOptions {
     pub selection: Selection,
     /// If false, messages in flight stay halfway.
     pub animates: bool,
-    /// True to draw only the first matrix, if there is one.
-    pub main_only: bool,
+    /// The panels to draw.
+    pub panels: PanelChoice,
+}
+
+/// A subset of a protocol's panels.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PanelChoice {
+    /// Every panel.
+    All,
+    /// The main panel and two supporting ones.
+    FirstThree,
+    /// The first matrix, or every panel if there is none.
+    Matrix,
 }
 
 impl Default for ProtocolDiagramOptions {
@@ -63,7 +74,7 @@ impl Default for ProtocolDiagramOptions {
             language: Language::English,
             selection: Selection::Nothing,
             animates: true,
-            main_only: false,
+            panels: PanelChoice::All,
         }
     }
 }
@@ -77,6 +88,8 @@ pub struct ProtocolDiagram {
     pub description: Vec<String>,
     /// The nodes and messages that can be selected, in drawing order.
     pub targets: Vec<Selection>,
+    /// True if [`PanelChoice::FirstThree`] omits a panel.
+    pub has_many_panels: bool,
 }
 
 impl ProtocolDiagram {
@@ -95,8 +108,12 @@ impl ProtocolDiagram {
             let is_large = world.processes().len() > NODES_MAX;
             let panels = if is_large { vec![large_cluster::states(run)] } else { describe(run) };
             let matrix = panels.iter().find(|it| matches!(it.figure, Figure::Matrix(_)));
-            let panels =
-                matrix.filter(|_| options.main_only).map_or(&*panels, std::slice::from_ref);
+            let has_many_panels = panels.len() > 3;
+            let panels = match (options.panels, matrix) {
+                (PanelChoice::FirstThree, _) if has_many_panels => &panels[..3],
+                (PanelChoice::Matrix, Some(matrix)) => std::slice::from_ref(matrix),
+                _ => &panels[..],
+            };
             let width = options.width.clamp(UNSCALED_WIDTHS.0, UNSCALED_WIDTHS.1);
             let violation = source::violation(world, run);
             let mut sheet = Sheet { violation, is_flush: width < CARD_WIDTH, ..Sheet::default() };
@@ -106,7 +123,7 @@ impl ProtocolDiagram {
                 .number("width", options.width)
                 .number("height", height * options.width / width)
                 .with_all(sheet.shapes);
-            Self { shape, description: sheet.description, targets: sheet.targets }
+            Self { shape, description: sheet.description, targets: sheet.targets, has_many_panels }
         })
     }
 }
