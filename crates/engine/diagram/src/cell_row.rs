@@ -136,14 +136,14 @@ fn default_caption(row: &CellRow, entries: EntryText, language: Language) -> Str
         None | Some(Argument::Literal("±")) => row.epoch.unwrap_or(row.value),
         Some(_) => row.value,
     };
-    let [title, name] = [row.title, field].map(|it| it.as_str(language).to_lowercase());
+    let [title, name] = [row.title, field].map(|it| it.as_str(language).to_ascii_lowercase());
     if title.contains(&name) {
         return title;
     }
     labels::CELL_FIELD
         .with([Argument::Phrase(row.title), Argument::Phrase(field)])
         .render(language)
-        .to_lowercase()
+        .to_ascii_lowercase()
 }
 
 /// True if a node's first cell row is a sequence of numbered entries.
