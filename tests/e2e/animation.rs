@@ -13,7 +13,8 @@ const DECODE_DOWNLOADS: &str = "
     async function decode(blob) {
         const decoder = new ImageDecoder({ data: await blob.arrayBuffer(), type: blob.type });
         await decoder.tracks.ready;
-        const context = new OffscreenCanvas(1280, 720).getContext('2d');
+        const canvas = new OffscreenCanvas(1280, 720);
+        const context = canvas.getContext('2d', { willReadFrequently: true });
         const isMarked = (top, height) => new Uint32Array(
             context.getImageData(0, top, 1280, height).data.buffer).includes(0xff4dd8ff);
         const frames = [];

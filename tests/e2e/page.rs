@@ -556,7 +556,10 @@ impl Drop for Page {
 /// the page is loading, the element may move before it is clicked. In that case, the click is
 /// suppressed and `removeClickGuard` returns true.
 const CLICK_TARGET_SCRIPT: &str = "
-    const [element] = arguments, box = element.getClientRects()[0];
+    const [element] = arguments;
+    // A node includes its caption, so its center may lie between the disc and the text.
+    const disc = element.matches('.node') ? element.querySelector('.body') : null;
+    const box = (disc ?? element).getClientRects()[0];
     if (!box || window !== top || element.closest('select')) return null;
     const middle = [box.x + box.width / 2, box.y + box.height / 2];
     if (!element.contains(document.elementFromPoint(...middle))) return null;

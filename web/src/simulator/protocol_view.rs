@@ -79,7 +79,9 @@ fn ProtocolView() -> Html {
         <>
             { surface }
             if *can_expand && !sim.is_presenting() {
-                <button type="button" class="button more-panels" {onclick}>{ sim.tr(label) }</button>
+                <button type="button" class="button more-panels" {onclick}>
+                    { sim.tr(label) }
+                </button>
             }
         </>
     }

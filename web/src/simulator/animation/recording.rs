@@ -69,7 +69,7 @@ pub(super) async fn record(
         language: sim.language(),
         style: export_style(sim.app.preferences.theme),
     };
-    let frames = recording.plan(steps)?;
+    let frames = recording.plan(steps).map_err(|error| *error)?;
     let context = canvas_context(WIDTH.into(), HEIGHT.into()).or(Err(failed))?;
     let mut encoder = GifEncoder::new(WIDTH, HEIGHT).or(Err(failed))?;
     for (frame, done) in frames.iter().zip(1..) {
@@ -84,11 +84,11 @@ pub(super) async fn record(
 }
 
 impl Recording {
-    fn plan(&mut self, steps: Range<usize>) -> Result<Vec<Frame>, Text> {
+    fn plan(&mut self, steps: Range<usize>) -> Result<Vec<Frame>, Box<Text>> {
         let mut frames = Vec::new();
         for step in steps {
             if step >= self.storyboard.steps().len() {
-                return Err(texts::NOT_REACHED.with([(step + 1).into()]));
+                return Err(texts::NOT_REACHED.with([(step + 1).into()]).into());
             }
             let pace = self.storyboard.pace(step);
             let times = (0..pace.duration_ms() as u32).step_by(FRAME_MS.into()).map(f64::from);
@@ -103,7 +103,7 @@ impl Recording {
             frames.push(Frame { step, tick: None, is_skipping: false, duration_ms });
             if frames.iter().map(|it| u64::from(it.duration_ms)).sum::<u64>() > 1_000 * SECONDS_MAX
             {
-                return Err(texts::TOO_LONG.with([SECONDS_MAX.into()]));
+                return Err(texts::TOO_LONG.with([SECONDS_MAX.into()]).into());
             }
         }
         Ok(frames)
