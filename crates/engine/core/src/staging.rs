@@ -13,7 +13,7 @@ pub struct Staging {
     /// The IDs of the main panel and up to two supporting panels. If empty, the picture shows the
     /// cluster and the protocol's main panel.
     pub panels: &'static [&'static str],
-    /// Patterns for the messages to draw, such as `A-*/RequestVote`. `None` draws all messages.
+    /// Patterns for the messages to draw, such as `A-*/request-vote`. `None` draws all messages.
     pub messages: Option<&'static [&'static str]>,
     /// The details that the cluster view omits.
     pub hidden: &'static [ClusterDetail],

@@ -262,7 +262,7 @@ impl Cell {
 /// A node's progress toward a quorum or another threshold.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Meter {
-    /// The name of the items being counted, such as "votes" in "2 of 3 votes".
+    /// The name of the items being counted, such as "votes" in "votes: 2 (needs 3)".
     pub label: Text,
     /// The nodes counted so far.
     pub counted: Vec<NodeId>,

@@ -8,6 +8,7 @@ mod difference;
 mod fault_track;
 
 use quorate_core::Argument;
+use quorate_core::staging::SECOND_RUN;
 use quorate_simulator::PropertyStatus;
 use web_sys::Element;
 use yew::{
@@ -31,9 +32,13 @@ pub(crate) use fault_track::FaultTrack;
 #[component]
 pub(crate) fn Comparison() -> Html {
     let sim = use_simulator();
-    // On a phone, a lesson has room for one picture at a time, so scroll to the step's side.
+    // On a phone, a lesson has room for one picture at a time, so scroll to the first highlight.
     let stages = use_node_ref();
-    let side = sim.session.current_step().map(|step| step.side());
+    let side = match sim.session.scene().highlights.first() {
+        Some(highlight) if highlight.elements.starts_with(SECOND_RUN) => Some(Side::Second),
+        Some(_) => Some(Side::First),
+        None => sim.session.current_step().map(|step| step.side()),
+    };
     use_effect_with((stages.clone(), side), |(stages, side)| {
         if let Some((stages, side)) = stages.cast::<Element>().zip(*side) {
             stages.set_scroll_top(if side == Side::First { 0 } else { stages.scroll_height() });
