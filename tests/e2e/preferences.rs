@@ -60,6 +60,8 @@ const UNTRANSLATED_TERMS: &[&str] = &[
     "ZAB",
     "AB",
     "CDE",
+    "ABCDE",
+    "Heartbeat",
 ];
 
 /// Returns the accessible names that contain untranslated English words. Only elements with one of
