@@ -331,6 +331,6 @@ mod tests {
     fn count_above_the_threshold_includes_context() {
         let meter = Meter::new(VOTES.text(), (0..4).map(NodeId::new).collect(), 3);
         let visual = MeterVisual::new(&meter, 5, Language::English);
-        assert_eq!([visual.count, visual.text], ["4 (needs 3)", "4 Votes"]);
+        assert_eq!([visual.count, visual.text], ["4 (needs 3)", "Votes: 4"]);
     }
 }
