@@ -650,8 +650,9 @@ mod tests {
     fn a_course_lesson_plays_only_once_it_has_opened() {
         let route = Route::parse("#/learn/log", "");
         let loading = after(AppAction::Navigate(route), &state(Route::Home));
-        assert!(!loading.playing);
-        assert!(after(AppAction::Opened { speed: None, has_lesson: true }, &loading).playing);
+        assert!(loading.is_opening);
+        let opened = after(AppAction::Opened { speed: None, has_lesson: true }, &loading);
+        assert!(opened.playing && !opened.is_opening);
     }
 
     #[test]
