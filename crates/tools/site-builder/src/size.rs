@@ -16,7 +16,7 @@ use crate::parts::{
 use crate::site::{INDEX, Site};
 
 /// The budget for the initial download, which includes no protocols.
-const INITIAL_DOWNLOAD_BUDGET: f64 = 395.0;
+const INITIAL_DOWNLOAD_BUDGET: f64 = 391.0;
 /// The budget for each protocol chunk. It is also the default for on-demand chunks.
 const PROTOCOL_BUDGET: f64 = 122.0;
 /// The budget for the Rust source of the protocols.
