@@ -1,5 +1,5 @@
 //! Compares the simulated protocols with runs recorded on ZooKeeper, Corosync, etcd and Serf.
-//! `docs/architecture.md` explains how to add a scenario and how to record it.
+//! `README.md` in this directory explains how to add a scenario and how to record it.
 
 mod measure;
 mod system;
