@@ -107,7 +107,7 @@ fn copied_solutions_fail_for_most_classmates() {
     }
 }
 
-/// Prints the failure rates of copied solutions, as reported in `docs/teaching.md`.
+/// Prints the failure rates of copied solutions, as reported in `docs/measurements.md`.
 #[test]
 #[ignore = "measurement"]
 fn measure_copy_failures() {

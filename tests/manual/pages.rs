@@ -10,17 +10,48 @@ use quorate_scenario::{decode, find_example};
 use quorate_testing::manual::{self, code_blocks};
 use quorate_tests::{repository, tracked_files};
 
+use super::manual_dir;
+
+/// The pages for engineers. All other pages must be translated.
+const ENGLISH_ONLY: [&str; 4] =
+    ["architecture.md", "command.md", "measurements.md", "reference/cli-options.md"];
+
+/// Returns the absolute path and the text of a file in the repository.
+fn load(path: impl AsRef<Path>) -> (PathBuf, String) {
+    let path = repository().join(path);
+    let text = fs::read_to_string(&path);
+    let text = text.unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+    (path, text)
+}
+
 /// Returns the path and text of the READMEs and every manual page.
 fn pages() -> Vec<(PathBuf, String)> {
     let is_page = |path: &String| path.starts_with("docs/") && path.ends_with(".md");
-    let pages = tracked_files()
-        .into_iter()
-        .filter(is_page)
-        .chain(["README.md", "content/README.md"].map(str::to_owned));
-    let pages = pages.map(|path| repository().join(path));
-    pages
-        .map(|path| (path.clone(), fs::read_to_string(path).expect("the page should be readable")))
+    let readmes = ["README.md", "content/README.md"].map(str::to_owned);
+    tracked_files().into_iter().filter(is_page).chain(readmes).map(load).collect()
+}
+
+/// Returns the manual pages in `language`, relative to that language's directory.
+fn page_names(language: Language) -> BTreeSet<String> {
+    let directory = format!("docs/{}", manual_dir(language));
+    tracked_files()
+        .iter()
+        .filter_map(|path| path.strip_prefix(&directory))
+        .filter(|name| name.ends_with(".md") && !name.ends_with("README.md"))
+        .filter(|name| !name.starts_with(manual_dir(Language::Chinese)))
+        .map(str::to_owned)
         .collect()
+}
+
+/// Returns the anchors that GitHub and the site give a page's headings. The numbered anchors of
+/// repeated headings are omitted, because they change when a section is added.
+fn anchors(page: &str) -> impl Iterator<Item = String> {
+    let prose = page.split("\n```").step_by(2).flat_map(str::lines);
+    prose.filter(|line| line.starts_with('#')).map(|heading| {
+        let mut anchor = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+        anchor.retain(|it| it.is_alphanumeric() || matches!(it, '-' | '_'));
+        anchor
+    })
 }
 
 /// Checks that every script, link and example name in the manual is valid. Scripts are recognized
@@ -60,19 +91,26 @@ fn manual_scenarios_parse() {
 #[test]
 fn internal_links_resolve() {
     let mut count = 0;
-    for (path, page) in pages() {
+    let mut broken = Vec::new();
+    let other_files = ["CHANGELOG.md", ".github/CONTRIBUTING.md"].map(load);
+    for (path, page) in pages().into_iter().chain(other_files) {
         // In code, the same syntax marks the highlights of a lesson.
         let prose: String = page.split('`').step_by(2).collect();
         for target in prose.split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
-            let file = target.split('#').next().unwrap_or_default();
-            if file.is_empty() || file.contains("://") {
+            if target.contains("://") || target.starts_with("#/") {
                 continue;
             }
-            let folder = path.parent().unwrap_or(Path::new(""));
-            assert!(folder.join(file).exists(), "{}: broken link to {target}", path.display());
+            let (file, anchor) = target.split_once('#').unwrap_or((target, ""));
+            let file = if file.is_empty() { path.clone() } else { path.with_file_name(file) };
+            let resolves = file.exists()
+                && (anchor.is_empty() || anchors(&load(file).1).any(|it| it == anchor));
+            if !resolves {
+                broken.push(format!("{}: {target}", path.display()));
+            }
             count += 1;
         }
     }
+    assert!(broken.is_empty(), "broken links:\n{}", broken.join("\n"));
     assert!(count > 20, "only {count} links were found");
 }
 
@@ -100,8 +138,7 @@ fn manual_paths_exist() {
 /// Numbers in the README must also appear in `docs/measurements.md`.
 #[test]
 fn readme_numbers_match_measurements() {
-    let readme =
-        fs::read_to_string(repository().join("README.md")).expect("the README should be readable");
+    let (_, readme) = load("README.md");
     let (_, section) = readme
         .split_once("## Performance and testing\n")
         .expect("the README should have a performance section");
@@ -117,20 +154,38 @@ fn readme_numbers_match_measurements() {
     assert!(unknown.is_empty(), "numbers missing from docs/measurements.md: {unknown:?}");
 }
 
-/// Every page must be linked from the README.
+/// The README must link to every guide. A reference page may be linked from a guide instead.
 #[test]
-fn readme_links_to_every_manual_page() {
-    let readme =
-        fs::read_to_string(repository().join("README.md")).expect("the README should be readable");
-    let chinese = manual::read("zh-CN/README.md");
-    for (path, _) in pages() {
-        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let is_chinese = path.parent().is_some_and(|folder| folder.ends_with("zh-CN"));
-        let is_linked = match (is_chinese, name.as_str()) {
-            (_, "README.md") => readme.contains("(docs/zh-CN/README.md)"),
-            (true, _) => chinese.contains(&format!("({name})")),
-            (false, _) => readme.contains(&format!("(docs/{name})")),
-        };
-        assert!(is_linked, "the README does not link to {}", path.display());
+fn readme_leads_to_every_manual_page() {
+    assert!(load("README.md").1.contains("(docs/zh-CN/README.md)"));
+    let readmes = [
+        (Language::English, "README.md", "docs/"),
+        (Language::Chinese, "docs/zh-CN/README.md", ""),
+    ];
+    let mut unlinked = Vec::new();
+    for (language, readme, prefix) in readmes {
+        let (_, readme) = load(readme);
+        let directory = manual_dir(language);
+        let names = page_names(language);
+        let is_reference = |name: &str| name.starts_with("reference/");
+        let guides = names.iter().filter(|name| !is_reference(name));
+        let guides: String =
+            guides.map(|name| manual::read(&format!("{directory}{name}"))).collect();
+        for name in &names {
+            let is_linked = readme.contains(&format!("]({prefix}{name}"))
+                || (is_reference(name) && guides.contains(&format!("]({name}")));
+            if !is_linked {
+                unlinked.push(format!("docs/{directory}{name}"));
+            }
+        }
     }
+    assert!(unlinked.is_empty(), "the README does not lead to {unlinked:?}");
+}
+
+#[test]
+fn pages_for_students_and_teachers_are_translated() {
+    let english = page_names(Language::English);
+    let chinese = page_names(Language::Chinese);
+    let unpaired: Vec<_> = english.symmetric_difference(&chinese).collect();
+    assert_eq!(unpaired, ENGLISH_ONLY, "these pages exist in only one language");
 }

@@ -1,4 +1,4 @@
-//! Generates the protocol reference and the manual's catalog tables.
+//! Generates the pages in `docs/reference/` that describe the catalog.
 
 use std::fmt::Write;
 
@@ -11,7 +11,7 @@ use super::manual_dir;
 #[test]
 fn the_manual_lists_all_protocols() {
     for language in Language::ALL {
-        assert_up_to_date(&format!("{}protocols.md", manual_dir(language)), |_| page(language));
+        assert_up_to_date(&path("protocols", language), |_| page(language));
     }
 }
 
@@ -28,9 +28,7 @@ fn manual_lists_misconceptions() {
         let rows: Vec<Vec<String>> =
             rows.map(|row| row.into_iter().map(str::to_owned).collect()).collect();
         let table = table(&[&PROTOCOL, &CLAIM, &FACT], &rows, language);
-        assert_up_to_date(&format!("{}teaching.md", manual_dir(language)), |page| {
-            replace_section(page, "corrections", &table)
-        });
+        assert_table_up_to_date("misconceptions", language, &table);
     }
 }
 
@@ -50,9 +48,7 @@ fn the_manual_lists_all_incidents() {
         });
         let header = [&EXAMPLE, &REPORT, &DESCRIPTION, &RULE, &VERIFICATION, &NOTES];
         let table = table(&header, &rows.collect::<Vec<_>>(), language);
-        assert_up_to_date(&format!("{}incidents.md", manual_dir(language)), |page| {
-            replace_section(page, "incidents", &table)
-        });
+        assert_table_up_to_date("incidents", language, &table);
     }
 }
 
@@ -65,10 +61,17 @@ fn manual_lists_lecture_examples() {
             vec![localize(topic.title), examples.join(&localize(&COMMA)), localize(topic.question)]
         });
         let table = table(&[&LECTURE, &EXAMPLES, &QUESTION], &rows.collect::<Vec<_>>(), language);
-        assert_up_to_date(&format!("{}teaching.md", manual_dir(language)), |page| {
-            replace_section(page, "lectures", &table)
-        });
+        assert_table_up_to_date("lectures", language, &table);
     }
+}
+
+fn path(name: &str, language: Language) -> String {
+    format!("{}reference/{name}.md", manual_dir(language))
+}
+
+/// Checks a reference page's generated section, which has the same name as the page.
+fn assert_table_up_to_date(name: &str, language: Language, table: &str) {
+    assert_up_to_date(&path(name, language), |page| replace_section(page, name, table));
 }
 
 /// Builds the reference page: every protocol with its examples, parameters, properties, bugs and

@@ -40,14 +40,16 @@ pub struct ManualLink<'a> {
     pub fragment: &'a str,
 }
 
-/// Returns the guides, then the reference pages, then the pages for contributors.
+/// Returns the teachers' guides, the other guides, the reference and the pages for contributors.
 pub fn pages() -> Vec<&'static ManualPage> {
     let rank = |page: &ManualPage| match page.name {
         "teaching" => 0,
-        "architecture" | "measurements" => 3,
-        name => 1 + usize::from(name.contains('/')),
+        "assignments" | "hosting" => 1,
+        "architecture" | "measurements" => 4,
+        name if name.starts_with("reference/") => 3,
+        _ => 2,
     };
-    (0..4).flat_map(|it| PAGES.iter().filter(move |page| rank(page) == it)).collect()
+    (0..=4).flat_map(|it| PAGES.iter().filter(move |page| rank(page) == it)).collect()
 }
 
 impl ManualPage {
