@@ -1,9 +1,10 @@
-//! Checks the documentation of the link and script syntax.
+//! Checks the documentation of the link and script syntax, and generates its reference tables.
 
 use std::collections::BTreeSet;
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::Language;
+use quorate_custom_protocol::limits as custom;
 use quorate_scenario::{decode, limits, parse_action, verbs};
 use quorate_testing::manual::{
     assert_up_to_date, code_blocks, first_column, read, replace_section,
@@ -17,18 +18,26 @@ const PAGE: &str = "links-and-scripts.md";
 const ACTION_TABLES: [&str; 5] =
     ["client-actions", "node-actions", "network-actions", "message-actions", "setting-actions"];
 
+/// Returns the examples in each row of a table. Asserts that both languages have the same ones.
+fn examples(table: &str) -> Vec<Vec<String>> {
+    let [english, chinese] = Language::ALL.map(|language| {
+        let cells = first_column(&read(&format!("{}{PAGE}", manual_dir(language))), table);
+        let split =
+            |cell: &String| cell.split([',', '、']).map(|it| it.trim().to_owned()).collect();
+        cells.iter().map(split).collect::<Vec<Vec<String>>>()
+    });
+    assert_eq!(english, chinese);
+    english
+}
+
 #[test]
 fn the_manual_has_a_valid_example_of_every_verb() {
     let setup = decode("raft nodes=5 clients=2", PROTOCOLS).expect("a valid header").scenario.setup;
-    let [english, chinese] = Language::ALL.map(|language| {
-        let page = read(&format!("{}{PAGE}", manual_dir(language)));
-        ACTION_TABLES.map(|table| first_column(&page, table)).concat()
-    });
-    assert_eq!(english, chinese);
-    for example in &english {
-        assert!(parse_action(example, &setup).is_ok(), "{example}");
+    let actions = ACTION_TABLES.map(examples).concat().concat();
+    for action in &actions {
+        assert!(parse_action(action, &setup).is_ok(), "{action}");
     }
-    let has_example = |verb| english.iter().any(|it| it.split(' ').next() == Some(verb));
+    let has_example = |verb| actions.iter().any(|it| it.split(' ').next() == Some(verb));
     let missing: Vec<_> = verbs().filter(|verb| !has_example(*verb)).collect();
     assert!(missing.is_empty(), "verbs without an example: {missing:?}");
 }
@@ -49,72 +58,159 @@ fn initial_state_table(language: Language) -> String {
     table
 }
 
-fn limits_table(language: Language) -> String {
-    let rows: [(u64, &str, &str); 13] = [
-        (limits::LINK_CHARACTERS_MAX as u64, "Characters in a link", "链接的字符数"),
-        (limits::SCRIPT_BYTES_MAX as u64, "Bytes in a script", "脚本的字节数"),
-        (
-            limits::NODES_MAX.into(),
-            "Nodes drawn individually in the cluster view",
-            "集群视图中逐个绘制的节点数",
-        ),
-        (limits::CLIENTS_MAX.into(), "Clients", "客户端数"),
-        (limits::ACTIONS_MAX as u64, "Actions", "操作数量"),
-        (
-            limits::AFFECTED_LINKS_MAX as u64,
-            "Network links affected by one `delay` or `loss`",
-            "一次 `delay` 或 `loss` 涉及的链路数",
-        ),
-        (limits::GROUPS_MAX as u64, "Groups in a network partition", "一次网络分区的分组数"),
-        (
-            limits::PATTERN_PAIRS_MAX as u64,
-            "Active message rules, counted once per sender-receiver pair",
-            "同时生效的消息规则数（每对发送方和接收方计为一条）",
-        ),
-        (
-            // This value mirrors the simulator's private constant `IN_FLIGHT_AFTER_COPIES_MAX`.
-            8_192,
-            "Messages in flight. This limit is checked when `copy` duplicates several messages at \
-             once",
-            "`copy` 操作复制多条消息后，处于传输中的消息数；如果操作会导致超限，该操作将被拒绝",
-        ),
-        (limits::TIME_MAX / 1_000_000, "Timestamp or duration, in seconds", "时间点或时长（秒）"),
-        (limits::ANNOTATIONS_MAX as u64, "Lesson steps", "教程步骤数"),
-        (
-            limits::ANNOTATION_CHARACTERS_MAX as u64,
-            "Characters in a step's text",
-            "步骤正文的字符数",
-        ),
-        (limits::TITLE_CHARACTERS_MAX as u64, "Characters in a title", "标题的字符数"),
-    ];
-    let mut table = match language {
-        Language::English => "| Maximum | Quantity |\n|--:|---|\n",
-        Language::Chinese => "| 上限 | 项目 |\n|--:|---|\n",
+#[test]
+fn manual_lists_initial_state_syntax() {
+    for language in Language::ALL {
+        assert_up_to_date(&format!("{}reference/initial-state.md", manual_dir(language)), |page| {
+            replace_section(page, "disks", &initial_state_table(language))
+        });
     }
-    .to_owned();
-    for (max, english, chinese) in rows {
-        let quantity = if language == Language::English { english } else { chinese };
-        table += &format!("| {max} | {quantity} |\n");
+}
+
+/// A maximum, and the quantity that it limits in English and Chinese.
+type Limit<'a> = (u64, &'a str, &'a str);
+
+const SCENARIO_LIMITS: &[Limit<'_>] = &[
+    (limits::LINK_CHARACTERS_MAX as u64, "Characters in a link", "链接的字符数"),
+    (limits::SCRIPT_BYTES_MAX as u64, "Bytes in a script", "脚本的字节数"),
+    (
+        limits::NODES_MAX as u64,
+        "Nodes drawn individually in the cluster view",
+        "集群视图中逐个绘制的节点数",
+    ),
+    (limits::CLIENTS_MAX as u64, "Clients", "客户端数"),
+    (limits::ACTIONS_MAX as u64, "Actions", "操作数量"),
+    (
+        limits::AFFECTED_LINKS_MAX as u64,
+        "Network links affected by one `delay` or `loss`",
+        "一次 `delay` 或 `loss` 涉及的链路数",
+    ),
+    (limits::GROUPS_MAX as u64, "Groups in a network partition", "一次网络分区的分组数"),
+    (
+        limits::PATTERN_PAIRS_MAX as u64,
+        "Active message rules, counted once per sender-receiver pair",
+        "同时生效的消息规则数（每对发送方和接收方计为一条）",
+    ),
+    (
+        // This value mirrors the simulator's private constant `IN_FLIGHT_AFTER_COPIES_MAX`.
+        8_192,
+        "Messages in flight. This limit is checked when `copy` duplicates several messages at \
+         once",
+        "`copy` 操作复制多条消息后，处于传输中的消息数；如果操作会导致超限，该操作将被拒绝",
+    ),
+    (limits::TIME_MAX / 1_000_000, "Timestamp or duration, in seconds", "时间点或时长（秒）"),
+    (limits::ANNOTATIONS_MAX as u64, "Lesson steps", "教程步骤数"),
+    (limits::ANNOTATION_CHARACTERS_MAX as u64, "Characters in a step's text", "步骤正文的字符数"),
+    (limits::TITLE_CHARACTERS_MAX as u64, "Characters in a title", "标题的字符数"),
+];
+
+const CUSTOM_LIMITS: &[Limit<'_>] = &[
+    (custom::SOURCE_BYTES_MAX as u64, "Bytes of source code", "源代码的字节数"),
+    (custom::LINE_CHARACTERS_MAX as u64, "Characters in a source line", "每行代码的字符数"),
+    (custom::NAME_BYTES_MAX as u64, "Bytes in a name or map key", "名称或映射键的字节数"),
+    (
+        custom::KINDS_MAX as u64,
+        "Properties, timers, roles or named message types",
+        "性质、定时器、角色、具名消息类型各自的数量",
+    ),
+    (custom::VALUES_MAX as u64, "Values in a state or message", "状态或消息中值的个数"),
+    (
+        custom::STRING_BYTES_MAX as u64,
+        "Bytes of text in a state or message",
+        "状态或消息中文本的字节数",
+    ),
+    (custom::DEPTH_MAX as u64, "Nesting depth of a state or message", "状态或消息的嵌套层数"),
+    (custom::SCOPE_VALUES_MAX, "Values in a function's variables", "一个函数的全部变量中值的个数"),
+    (
+        custom::CALL_DEPTH_MAX as u64,
+        "Call depth (less for deeply nested code)",
+        "调用深度（代码嵌套很深时更小）",
+    ),
+    (custom::HANDLER_OPERATIONS_MAX, "Operations per handler call", "处理函数单次调用的操作次数"),
+    (
+        custom::HANDLER_EFFECTS_MAX,
+        "Messages, replies, deliveries and timer changes per handler call",
+        "处理函数单次调用的消息、响应、交付和定时器变更总数",
+    ),
+    (
+        custom::HANDLER_CHOICES_MAX as u64,
+        "Random choices per handler call",
+        "处理函数单次调用的随机选择次数",
+    ),
+    (custom::HANDLER_PRINTS_MAX, "Printed lines per handler call", "处理函数单次调用的输出行数"),
+    (
+        custom::TEXT_CHARACTERS_MAX as u64,
+        "Characters in a printed line. The rest is truncated",
+        "每行输出的字符数，超出部分会被截断",
+    ),
+    (
+        custom::OPERATIONS_PER_SECOND_MAX,
+        "Operations per node per simulated second",
+        "每个节点每秒（模拟时间）的操作次数",
+    ),
+    (
+        custom::MESSAGES_PER_SECOND_MAX,
+        "Messages, replies and deliveries per node per simulated second",
+        "每个节点每秒（模拟时间）的消息、响应和交付总数",
+    ),
+    (custom::RUN_OPERATIONS_MAX, "Operations per node per run", "每个节点每次运行的操作次数"),
+    (
+        custom::RUN_MESSAGES_MAX,
+        "Messages, replies and deliveries per node per run",
+        "每个节点每次运行的消息、响应和交付总数",
+    ),
+    (custom::RUN_PRINTS_MAX, "Printed lines per node per run", "每个节点每次运行的输出行数"),
+    (custom::PROPERTY_OPERATIONS_MAX, "Operations per property call", "性质单次调用的操作次数"),
+    (
+        custom::PROPERTY_OPERATIONS_PER_SECOND_MAX,
+        "Operations per property per simulated second",
+        "每条性质每秒（模拟时间）的操作次数",
+    ),
+    (
+        custom::EVENT_PROPERTY_OPERATIONS_MAX,
+        "Operations for all properties to check one handler call and its effects",
+        "所有性质检查一次处理函数调用及其副作用的操作总数",
+    ),
+];
+
+fn limit_row((max, english, chinese): Limit<'_>, language: Language) -> String {
+    let mut max = max.to_string();
+    for position in (1..max.len()).rev().skip(2).step_by(3) {
+        max.insert(position, ',');
     }
+    let quantity = if language == Language::English { english } else { chinese };
+    format!("| {max} | {quantity} |\n")
+}
+
+fn limits_table(limits: &[Limit<'_>], language: Language) -> String {
+    let header = match language {
+        Language::English => "| Maximum | Quantity |",
+        Language::Chinese => "| 上限 | 项目 |",
+    };
+    let rows: String = limits.iter().map(|limit| limit_row(*limit, language)).collect();
+    format!("{header}\n|--:|---|\n{rows}")
+}
+
+fn scenario_limits_table(language: Language) -> String {
+    let mut table = limits_table(SCENARIO_LIMITS, language);
     for protocol in PROTOCOLS {
         let max = limits::nodes_max(*protocol);
         if max > limits::NODES_MAX {
             let id = protocol.meta().id;
-            table += &match language {
-                Language::English => format!("| {max} | Nodes in the `{id}` protocol |\n"),
-                Language::Chinese => format!("| {max} | `{id}` 协议的节点数 |\n"),
-            };
+            let english = format!("Nodes in the `{id}` protocol");
+            let chinese = format!("`{id}` 协议的节点数");
+            table += &limit_row((max.into(), &english, &chinese), language);
         }
     }
     table
 }
 
 #[test]
-fn manual_lists_initial_state_syntax_and_limits() {
+fn manual_lists_the_limits() {
     for language in Language::ALL {
-        assert_up_to_date(&format!("{}{PAGE}", manual_dir(language)), |page| {
-            let page = replace_section(page, "disks", &initial_state_table(language));
-            replace_section(&page, "limits", &limits_table(language))
+        assert_up_to_date(&format!("{}reference/limits.md", manual_dir(language)), |page| {
+            let page = replace_section(page, "scenario-limits", &scenario_limits_table(language));
+            replace_section(&page, "custom-limits", &limits_table(CUSTOM_LIMITS, language))
         });
     }
 }
@@ -130,27 +226,15 @@ fn option_letters() -> BTreeSet<String> {
 }
 
 #[test]
-fn documented_spellings_are_equivalent() {
-    let page = read(PAGE);
-    let table = page.split("<!-- options -->").nth(1).and_then(|rest| rest.split("\n\n").nth(1));
-    let rows: Vec<&str> = table.expect("the page lists the settings").lines().skip(2).collect();
-    assert_eq!(rows.len(), option_letters().len());
-    for row in rows {
-        let [readable, short] = [3, 5].map(|cell| {
-            let setting = row.split('`').nth(cell).expect("the row has two spellings");
-            decode(&format!("raft {setting}"), PROTOCOLS).expect("a valid setting")
-        });
-        assert_eq!(readable, short, "{row}");
+fn the_manual_has_two_equivalent_spellings_of_every_setting() {
+    let parse = |setting: &str| decode(&format!("raft {setting}"), PROTOCOLS).expect(setting);
+    let mut letters = BTreeSet::new();
+    for row in examples("options") {
+        let [long, short] = row.as_slice() else { panic!("expected two spellings: {row:?}") };
+        assert_eq!(parse(long), parse(short), "{row:?}");
+        letters.extend(short.chars().next().map(String::from));
     }
-}
-
-#[test]
-fn the_manual_explains_every_setting() {
-    for language in Language::ALL {
-        let page = read(&format!("{}{PAGE}", manual_dir(language)));
-        let documented: BTreeSet<String> = first_column(&page, "options").into_iter().collect();
-        assert_eq!(documented, option_letters(), "{language:?}");
-    }
+    assert_eq!(letters, option_letters());
 }
 
 /// The terminals of a grammar production.
