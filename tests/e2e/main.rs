@@ -40,6 +40,7 @@ mod course;
 mod custom_protocols;
 mod driver;
 mod editor;
+mod element;
 mod embedding;
 mod exercises;
 mod experiments;

@@ -13,7 +13,6 @@ use std::time::{Duration, Instant};
 
 use fantoccini::Client;
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
-use fantoccini::elements::ElementRef;
 use fantoccini::error::CmdError;
 use fantoccini::wd::WebDriverCompatibleCommand;
 use quorate_tests::repository;
@@ -23,6 +22,7 @@ use tokio::runtime::{self, Runtime};
 use tokio::sync::oneshot;
 
 use crate::browser::Tab;
+use crate::element::{Element, Locator};
 
 /// Special keys for [`Page::press`]: `Key::PageDown`, `Key::Escape`, …
 #[allow(unused_imports, reason = "not every test uses every helper")]
@@ -249,11 +249,11 @@ pub(crate) struct Page {
 
 #[allow(dead_code, reason = "not every test uses every helper")]
 impl Page {
-    fn client(&self) -> &Client {
+    pub(crate) fn client(&self) -> &Client {
         &self.tab.browser().client
     }
 
-    fn runtime(&self) -> &Runtime {
+    pub(crate) fn runtime(&self) -> &Runtime {
         &self.tab.browser().runtime
     }
 
@@ -323,37 +323,12 @@ impl Page {
     /// Waits for an element with this role and exact accessible name, such as `("button", "Play")`
     /// or `("image", "Client X, idle")`.
     pub(crate) fn find(&self, role: &str, name: &str) -> Element<'_> {
-        let found =
-            self.wait(|| self.query_accessibility_tree(role, Some(name)).into_iter().next());
-        let found = found
-            .unwrap_or_else(|| panic!("no {role} named {name:?}; found: {:?}", self.names(role)));
-        self.resolve(&found)
+        Element::locate(self, Locator::Name { role: role.to_owned(), name: name.to_owned() })
     }
 
     /// Like [`Page::find`], but matches a prefix of the name.
     pub(crate) fn find_by_prefix(&self, role: &str, prefix: &str) -> Element<'_> {
-        let has_prefix = |found: &AccessibilityNode| found.name.starts_with(prefix);
-        let found =
-            self.wait(|| self.query_accessibility_tree(role, None).into_iter().find(has_prefix));
-        let found = found.unwrap_or_else(|| {
-            panic!("no {role} with prefix {prefix:?}; found: {:?}", self.names(role))
-        });
-        self.resolve(&found)
-    }
-
-    fn resolve(&self, found: &AccessibilityNode) -> Element<'_> {
-        let object = self.devtools("DOM.resolveNode", json!({ "backendNodeId": found.node }));
-        // WebDriver and DevTools use different element handles, so hand the element over in a
-        // global JavaScript variable.
-        self.devtools(
-            "Runtime.callFunctionOn",
-            json!({
-                "objectId": object["object"]["objectId"],
-                "functionDeclaration": "function () { window.found = this; }",
-            }),
-        );
-        let element = self.evaluate("const { found } = window; delete window.found; return found;");
-        self.element(&element).unwrap_or_else(|| panic!("{:?} is not an element", found.name))
+        Element::locate(self, Locator::Prefix { role: role.to_owned(), prefix: prefix.to_owned() })
     }
 
     /// True if an element with this role and accessible name exists. Does not wait.
@@ -378,20 +353,15 @@ impl Page {
     /// Ignores the loading preview and the hidden static home page, because the app replaces both
     /// when it mounts.
     pub(crate) fn select(&self, css: &str) -> Element<'_> {
-        let script = "return document.querySelector(
-            `:is(${arguments[0]}):not(.first-picture *, [data-page=other] #static-home *)`)";
-        let found = self.wait(|| self.element(&self.evaluate_with(script, vec![json!(css)])));
-        found.unwrap_or_else(|| panic!("no element matches {css}"))
+        Element::locate(self, Locator::Css(css.to_owned()))
     }
 
-    fn element(&self, value: &Value) -> Option<Element<'_>> {
-        let id = value.as_object()?.values().next()?.as_str()?.to_owned();
-        let client = self.client().clone();
-        let element = fantoccini::elements::Element::from_element_id(client, ElementRef::from(id));
-        Some(Element { page: self, element })
-    }
-
-    fn query_accessibility_tree(&self, role: &str, name: Option<&str>) -> Vec<AccessibilityNode> {
+    /// The exposed nodes with this role and, if given, this name.
+    pub(crate) fn query_accessibility_tree(
+        &self,
+        role: &str,
+        name: Option<&str>,
+    ) -> Vec<AccessibilityNode> {
         let document = self.devtools("DOM.getDocument", json!({ "depth": 0 }));
         let mut query = json!({ "nodeId": document["root"]["nodeId"], "role": role });
         if let Some(name) = name {
@@ -492,7 +462,7 @@ impl Page {
         self.try_devtools(command, parameters).unwrap_or_else(|error| panic!("{command}: {error}"))
     }
 
-    fn try_devtools(&self, command: &str, parameters: Value) -> Result<Value, CmdError> {
+    pub(crate) fn try_devtools(&self, command: &str, parameters: Value) -> Result<Value, CmdError> {
         let body = json!({ "cmd": command, "params": parameters });
         let command = VendorCommand { path: "goog/cdp/execute", body };
         self.runtime().block_on(self.client().issue_cmd(command))
@@ -552,95 +522,11 @@ impl Drop for Page {
     }
 }
 
-/// A script that returns the center of an element if the element is visible and not covered. While
-/// the page is loading, the element may move before it is clicked. In that case, the click is
-/// suppressed and `removeClickGuard` returns true.
-const CLICK_TARGET_SCRIPT: &str = "
-    const [element] = arguments;
-    // A node includes its caption, so its center may lie between the disc and the text.
-    const disc = element.matches('.node') ? element.querySelector('.body') : null;
-    const box = (disc ?? element).getClientRects()[0];
-    if (!box || window !== top || element.closest('select')) return null;
-    const middle = [box.x + box.width / 2, box.y + box.height / 2];
-    if (!element.contains(document.elementFromPoint(...middle))) return null;
-    let missed = false;
-    const guard = (event) => {
-        // The cluster view captures the pointer, so it receives the clicks on its SVG children.
-        missed = element instanceof HTMLElement && !element.contains(event.target);
-        if (missed) { event.preventDefault(); event.stopImmediatePropagation(); }
-    };
-    addEventListener('click', guard, { capture: true, once: true });
-    window.removeClickGuard = () => (removeEventListener('click', guard, true), missed);
-    return middle";
-
-/// An element of a page.
-#[derive(Debug)]
-pub(crate) struct Element<'page> {
-    page: &'page Page,
-    element: fantoccini::elements::Element,
-}
-
-#[allow(dead_code, reason = "not every test uses every helper")]
-impl Element<'_> {
-    /// Scrolls the element into view and clicks its center, which must not be covered.
-    pub(crate) fn click(&self) {
-        let clicked = self.page.wait(|| {
-            let center = self.page.evaluate_with(CLICK_TARGET_SCRIPT, vec![json!(self.element)]);
-            // A WebDriver click is four times slower, so use it only as a fallback.
-            let Some((x, y)) = center[0].as_f64().zip(center[1].as_f64()) else {
-                self.page.block_on(self.element.click());
-                return Some(());
-            };
-            let mouse_move = json!({ "type": "mouseMoved", "x": x, "y": y });
-            self.page.devtools("Input.dispatchMouseEvent", mouse_move);
-            self.page.drag(&[(x, y)], 0);
-            (self.page.evaluate("return window.removeClickGuard?.()") != true).then_some(())
-        });
-        assert!(clicked.is_some(), "the element keeps moving");
-    }
-
-    /// Types text or special keys ([`Key`]) into the element.
-    pub(crate) fn press(&self, keys: &str) {
-        self.page.block_on(self.element.send_keys(keys));
-    }
-
-    /// Clears an input field.
-    pub(crate) fn clear(&self) {
-        self.page.block_on(self.element.clear());
-    }
-
-    /// The rendered text.
-    pub(crate) fn text(&self) -> String {
-        self.page.block_on(self.element.text())
-    }
-
-    /// The value of an HTML attribute.
-    pub(crate) fn attribute(&self, name: &str) -> Option<String> {
-        self.page.block_on(self.element.attr(name))
-    }
-
-    /// A property of the DOM object, such as `value`.
-    pub(crate) fn property(&self, name: &str) -> Option<String> {
-        self.page.block_on(self.element.prop(name))
-    }
-
-    /// The bounding box as `(left, top, width, height)`, in CSS pixels.
-    pub(crate) fn rectangle(&self) -> (f64, f64, f64, f64) {
-        self.page.block_on(self.element.rectangle())
-    }
-
-    /// The center, in CSS pixels.
-    pub(crate) fn center(&self) -> (f64, f64) {
-        let (left, top, width, height) = self.rectangle();
-        (left + width / 2.0, top + height / 2.0)
-    }
-}
-
 /// A node of the accessibility tree.
 #[derive(Debug)]
-struct AccessibilityNode {
-    node: u64,
-    name: String,
+pub(crate) struct AccessibilityNode {
+    pub(crate) node: u64,
+    pub(crate) name: String,
 }
 
 /// A ChromeDriver extension to the WebDriver protocol.

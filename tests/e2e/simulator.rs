@@ -5,7 +5,8 @@ use quorate_catalog::PROTOCOLS;
 use quorate_scenario::{decode, link};
 use serde_json::{Value, json};
 
-use crate::page::{Element, Page, PageBuilder};
+use crate::element::Element;
+use crate::page::{Page, PageBuilder};
 
 /// A five-node cluster in which node B wins the election for term 1, and client X then writes key
 /// `y`. Heartbeats are in flight when the run opens.
