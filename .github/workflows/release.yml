@@ -1,6 +1,6 @@
 name: release
 
-# Push a tag such as v0.2.0 to publish the site, the single-file page and the CLI.
+# Push a tag such as v1.0.0 to publish the site, the single-file page and the CLI.
 # A manual or nightly run is a rehearsal: it builds and checks everything, but publishes nothing.
 on:
   workflow_dispatch:
@@ -21,6 +21,8 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v6
+      - if: github.ref_type == 'tag'
+        run: cargo xtask check-version "$GITHUB_REF_NAME"
       - run: cargo xtask dist
       - uses: actions/upload-artifact@v6
         with:

@@ -1,4 +1,4 @@
-//! Screenshots for the README and for manual review.
+//! Pictures for the README, for link previews and for manual review.
 
 use std::fs;
 
@@ -12,7 +12,32 @@ use crate::simulator::{FIVE_NODES, run_fragment};
 const PARTITION: &str = "#/lab?s=1.raft.n5.c2.x1.w0~100.fire.B.election~400.cut.AB-CDE\
     ~450.fire.C.election~600.X.B.S3~700.Y.C.S8~727.end";
 
-/// Regenerates the README screenshot. Run it with `cargo xtask readme-picture`.
+/// Keeps the bytes of an exported file in `window.exported`, instead of downloading it.
+const CAPTURE_DOWNLOAD: &str = "
+    HTMLAnchorElement.prototype.click = () => {};
+    const createUrl = URL.createObjectURL;
+    URL.createObjectURL = (blob) => {
+        if (blob.type === 'image/gif') {
+            blob.arrayBuffer().then((bytes) => { window.exported = [...new Uint8Array(bytes)]; });
+        }
+        return createUrl(blob);
+    };";
+
+/// Exports the README's animation, as a user would. Run it with `cargo xtask readme-picture`.
+#[test]
+#[ignore = "overwrites a tracked file"]
+fn readme_animation() {
+    let lesson = PageBuilder::new("#/lab?preset=raft/partition&stop=1");
+    let page = lesson.with_script(CAPTURE_DOWNLOAD).open();
+    page.find("button", "Share").click();
+    page.find("button", "Whole lesson (GIF)").click();
+    // The export can take longer than one timeout.
+    let exported = || serde_json::from_value(page.evaluate("return window.exported")).ok();
+    let gif: Vec<u8> = (0..5).find_map(|_| page.wait(exported)).expect("the export timed out");
+    fs::write(repository().join(".github/demo.gif"), gif).expect("failed to write the animation");
+}
+
+/// Regenerates the screenshot for link previews. Run it with `cargo xtask readme-picture`.
 #[test]
 #[ignore = "overwrites a tracked file"]
 fn readme_picture() {

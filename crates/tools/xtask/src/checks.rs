@@ -116,11 +116,11 @@ pub(crate) fn ignored(repository: &Repository) -> Result<(), Failure> {
     native.and(step("ignored browser tests", || test.run()))
 }
 
-/// Regenerates the README screenshot from the web app.
-pub(crate) fn readme_screenshot(repository: &Repository) -> Result<(), Failure> {
+/// Regenerates the README's animation and the screenshot for link previews.
+pub(crate) fn readme_pictures(repository: &Repository) -> Result<(), Failure> {
     build(repository)?;
     install::browser(repository)?;
-    end_to_end(repository, &["--ignored", "--exact", "pictures::readme_picture"])
+    end_to_end(repository, &["--ignored", "pictures::readme_"])
 }
 
 /// Runs every protocol in a browser for `seconds` of simulated time, and checks that frame time and

@@ -9,6 +9,7 @@ mod package;
 mod page_watcher;
 mod shell;
 mod site;
+mod version;
 
 use std::process::ExitCode;
 use std::str::FromStr;
@@ -28,6 +29,7 @@ cargo xtask build              write the production site to dist/; set SITE_URL 
 cargo xtask ace                download the Ace editor, before you run Trunk directly
 cargo xtask dist               write the site as a zip and as a single HTML file to target/dist/
 cargo xtask package TARGET     build the CLI for TARGET, run it, and archive it in target/package/
+cargo xtask check-version TAG  check that a release tag matches Cargo.toml and the changelog
 cargo xtask size               check the files in dist/ against their size budgets
 cargo xtask bench              run the benchmarks: natively, as wasm and in a browser
 cargo xtask models             count the states of all models, natively and as wasm
@@ -36,7 +38,7 @@ cargo xtask fuzz SECONDS [TARGET]
 cargo xtask fuzz --list        print the fuzz targets as JSON
 cargo xtask soak [SECONDS]     run every protocol in a browser for SECONDS of simulated time
                                (default: 3600)
-cargo xtask readme-picture     regenerate .github/picture.png
+cargo xtask readme-picture     regenerate .github/demo.gif and .github/picture.png
 
 Each command installs the tools that it needs into target/tools/.";
 
@@ -72,6 +74,7 @@ fn run(arguments: &[&str]) -> Result<(), Failure> {
         ["test", "--platform"] => checks::platform(repository),
         ["test", "--ignored"] => checks::ignored(repository),
         ["package", target] => package::package(repository, target),
+        ["check-version", tag] => version::check(repository, tag),
         ["build"] => site::build(repository),
         ["ace"] => ace::install(repository),
         ["dist"] => site::build(repository).and_then(|()| site::pack(repository)),
@@ -86,7 +89,7 @@ fn run(arguments: &[&str]) -> Result<(), Failure> {
         ["fuzz", time, target] => fuzz::fuzz(repository, seconds(time)?, Some(target)),
         ["soak"] => checks::soak(repository, DEFAULT_SOAK_SECONDS),
         ["soak", time] => checks::soak(repository, seconds(time)?),
-        ["readme-picture"] => checks::readme_screenshot(repository),
+        ["readme-picture"] => checks::readme_pictures(repository),
         ["help" | "--help" | "-h"] | [] => {
             println!("{USAGE}");
             Ok(())
