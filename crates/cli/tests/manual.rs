@@ -23,11 +23,13 @@ use serde_json::Value;
 const PAGE: &str = "command.md";
 
 /// The pages with CLI examples, and the locale in which to run them.
-const PAGES: [(&str, &str); 4] = [
+const PAGES: [(&str, &str); 6] = [
     (PAGE, "C.UTF-8"),
     ("teaching.md", "C.UTF-8"),
+    ("assignments.md", "C.UTF-8"),
     ("measurements.md", "C.UTF-8"),
     ("zh-CN/teaching.md", "zh_CN.UTF-8"),
+    ("zh-CN/assignments.md", "zh_CN.UTF-8"),
 ];
 
 /// Runs a shell script in which `quorate` invokes the binary under test. Each test has its own
@@ -81,9 +83,9 @@ fn regenerate_outputs(page: &str, locale: &str) -> String {
     parts.join("\n```")
 }
 
-/// Builds a Markdown table from the given help sections.
-fn table(help: &str, titles: &[&str]) -> String {
-    let mut table = "| | |\n|---|---|\n".to_owned();
+/// Builds a Markdown table from the given help sections. Returns an empty string if there are none.
+fn table(help: &str, header: &str, titles: &[&str]) -> String {
+    let mut rows = String::new();
     for (name, about) in titles.iter().flat_map(|title| section(help, title)) {
         // The default thread count depends on the machine.
         let about = match about.split_once(" [default") {
@@ -91,9 +93,13 @@ fn table(help: &str, titles: &[&str]) -> String {
             _ => &about,
         };
         let [name, about] = [&name, about].map(|text| text.replace('|', "\\|"));
-        table += &format!("| `{name}` | {about} |\n");
+        rows += &format!("| `{name}` | {about} |\n");
     }
-    table
+    if rows.is_empty() { rows } else { format!("| {header} | Meaning |\n|---|---|\n{rows}\n") }
+}
+
+fn exit_statuses(help: &str) -> String {
+    table(help, "Exit status", &["Exit status"])
 }
 
 /// Builds a table of the experiments and their output columns.
@@ -108,31 +114,34 @@ fn experiments() -> String {
     table
 }
 
-/// Returns the page with each command's option table regenerated from its help.
-fn regenerate_option_tables(page: &str) -> String {
-    let help = run_and_capture("quorate help", "C.UTF-8");
-    let page = replace_section(page, "statuses", &table(&help, &["Exit status"]));
-    let page = replace_section(&page, "global", &table(&help, &["Global options"]));
-    let mut page = replace_section(&page, "experiments", &experiments());
-    for (command, _) in section(&help, "Commands") {
-        let has_section = page.lines().any(|line| {
-            line.strip_prefix("## ").is_some_and(|names| names.split(", ").any(|it| it == command))
-        });
-        assert!(has_section || command == "help", "the manual has no section for {command}");
-        // Commands whose only argument is a scenario have no option table.
-        if page.contains(&format!("<!-- {command} -->")) {
-            let help = run_and_capture(&format!("quorate help {command}"), "C.UTF-8");
-            page = replace_section(&page, &command, &table(&help, &["Arguments", "Options"]));
+/// Converts the global options and the help of every command to Markdown.
+fn commands() -> String {
+    let overview = run_and_capture("quorate help", "C.UTF-8");
+    let mut text = "## Global options\n\n".to_owned();
+    text += &table(&overview, "Option", &["Global options"]);
+    for (command, about) in section(&overview, "Commands") {
+        if command == "help" {
+            continue;
         }
+        let help = run_and_capture(&format!("quorate help {command}"), "C.UTF-8");
+        let examples: Vec<_> = section_lines(&help, "Examples").map(str::trim_start).collect();
+        text += &format!("## {command}\n\n{about}.\n\n```sh\n{}\n```\n\n", examples.join("\n"));
+        text += &table(&help, "Argument", &["Arguments", "Options"]);
+        text += &exit_statuses(&help);
     }
-    page
+    text
+}
+
+fn section_lines<'a>(help: &'a str, title: &str) -> impl Iterator<Item = &'a str> {
+    let heading = format!("{title}:");
+    let lines = help.lines().skip_while(move |line| *line != heading).skip(1);
+    lines.take_while(|line| !line.is_empty())
 }
 
 /// Parses a help section into names and descriptions.
 fn section(help: &str, title: &str) -> Vec<(String, String)> {
-    let lines = help.lines().skip_while(|line| *line != format!("{title}:")).skip(1);
     let mut entries: Vec<(String, String)> = Vec::new();
-    for line in lines.take_while(|line| !line.is_empty()) {
+    for line in section_lines(help, title) {
         let text = line.trim_start();
         let starts_entry = line.len() - text.len() <= 6;
         match (starts_entry, entries.last_mut()) {
@@ -151,11 +160,30 @@ fn section(help: &str, title: &str) -> Vec<(String, String)> {
 
 #[test]
 fn manual_matches_cli_output() {
+    let statuses = exit_statuses(&run_and_capture("quorate help", "C.UTF-8"));
     for (name, locale) in PAGES {
         assert_up_to_date(name, |page| {
             let page = regenerate_outputs(page, locale);
-            if name == PAGE { regenerate_option_tables(&page) } else { page }
+            if name == PAGE { replace_section(&page, "statuses", &statuses) } else { page }
         });
+    }
+}
+
+#[test]
+fn option_reference_matches_help() {
+    assert_up_to_date("reference/cli-options.md", |page| {
+        let page = replace_section(page, "commands", &commands());
+        replace_section(&page, "experiments", &experiments())
+    });
+}
+
+#[test]
+fn manual_has_a_section_for_every_command() {
+    let page = read(PAGE);
+    let headings = page.lines().filter_map(|line| line.strip_prefix("## "));
+    let names: Vec<_> = headings.flat_map(|heading| heading.split(", ")).collect();
+    for (command, _) in section(&run_and_capture("quorate help", "C.UTF-8"), "Commands") {
+        assert!(command == "help" || names.contains(&command.as_str()), "{command} has no section");
     }
 }
 
@@ -175,7 +203,7 @@ fn keys(value: &Value, prefix: &str, found: &mut BTreeSet<String>) {
 }
 
 /// Every key in a command's JSON examples must appear in that command's key table. Documenting a
-/// key also covers its nested keys.
+/// key also covers its nested keys. A row may list several keys, separated by commas.
 #[test]
 fn manual_documents_every_json_key() {
     let page = read(PAGE);
@@ -190,7 +218,9 @@ fn manual_documents_every_json_key() {
                 keys(&serde_json::from_str(&text).expect("an object"), "", &mut shown);
             }
         }
-        let documented = first_column(section, "keys");
+        let rows = first_column(section, "keys");
+        let documented: Vec<String> =
+            rows.iter().flat_map(|row| row.split(", ")).map(str::to_owned).collect();
         let name = section.lines().next().unwrap_or_default();
         for key in &documented {
             assert!(shown.contains(key), "{name}: there is no key {key} in {shown:?}");
