@@ -66,7 +66,7 @@ fn latency_task_is_completed_from_node_menu() {
     let page = PageBuilder::new("#/lab?preset=bully/slow&stop=1").open();
     page.find("button", "Continue").click();
     page.wait_for_prompt("bully/slow", 2);
-    page.state();
+    page.wait_until_settled();
     page.select("#lesson-node-E").click();
     page.find("menuitem", "Set link latency to 300 ms").click();
     page.wait_for_step("bully/slow", 2);

@@ -45,9 +45,14 @@ fn step_exports_its_motion_and_highlights_after_a_canceled_export() {
     page.find("button", "Cancel export").click();
     page.find("button", "Whole lesson (GIF)");
     page.find("button", "This step (GIF)").click();
-    let gifs =
-        page.wait(|| Some(page.evaluate("return window.gifs")).filter(|it| it[0].is_array()));
-    assert_eq!(gifs, Some(json!([[[false, false, false], [true, true, true]]])));
+    // The export may take any time while it makes progress.
+    let script = "return gifs[0] ? null : document.querySelector('dialog progress')?.value ?? 0";
+    let progress = || page.evaluate(script).as_f64();
+    while let Some(previous) = progress() {
+        page.wait(|| (progress() != Some(previous)).then_some(())).expect("the export has stalled");
+    }
+    let gifs = page.evaluate("return window.gifs");
+    assert_eq!(gifs, json!([[[false, false, false], [true, true, true]]]));
     assert_eq!(page.evaluate("return window.fileName"), "raft.step-1.gif");
 }
 

@@ -513,6 +513,7 @@ fn standalone_exercise_opens_in_the_gradebook() {
 fn embedded_comparison_keeps_its_controls_in_view() {
     for width in [380, 700] {
         let page = PageBuilder::new("?embed=1#/lab?preset=vs/raft-prevote").size(width, 520).open();
+        page.wait_until_settled();
         let (_, top, _, height) = page.find("button", "Continue").rectangle();
         assert!(top + height <= 520.0, "at width {width}, the button starts at {top}");
     }

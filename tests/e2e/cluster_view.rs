@@ -10,7 +10,7 @@ const POSITIONS: &str = "return [...document.querySelectorAll('#stage .node')]
 /// Waits until the cluster view has been drawn in the area that the diagrams leave for it.
 fn wait_for_layout(page: &Page) {
     page.select(".story-cluster[style]");
-    page.evaluate_async("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))");
+    page.wait_until_settled();
 }
 
 #[test]

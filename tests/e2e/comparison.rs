@@ -122,6 +122,8 @@ fn comparison_is_accessible() {
 fn comparison_lesson_fits_viewport() {
     for (width, height) in [(1280, 800), (360, 740)] {
         let page = PageBuilder::new("#/lab?preset=vs/raft-zab").size(width, height).open();
+        page.state();
+        page.flush_layout();
         let continue_button = page.find("button", "Continue");
         let (left, top, button_width, button_height) = continue_button.rectangle();
         assert!(left >= 0.0 && left + button_width <= f64::from(width), "{width}: {left}");

@@ -23,11 +23,7 @@ fn click_opens_menu_without_moving_node() {
         let page = builder.reduced_motion().open();
         page.tab(tab);
         let position = || {
-            // The app detects a resize in one animation frame and redraws in the next.
-            let frame = "const frame = () => new Promise(requestAnimationFrame);";
-            page.evaluate_async(&format!(
-                "{frame} frame().then(frame).then(frame).then(arguments[0])"
-            ));
+            page.wait_until_settled();
             page.select("#stage [data-node=B] .body").center()
         };
         let before = position();
@@ -52,7 +48,9 @@ fn default_search_shows_counterexample_without_scrolling() {
     {
         page.find("button", method).click();
         page.find("button", start).click();
-        let (_, y) = page.find("link", "Show counterexample").center();
+        let link = page.find("link", "Show counterexample");
+        page.flush_layout();
+        let (_, y) = link.center();
         let (_, top, _, height) = page.select("[role=tabpanel]").rectangle();
         assert!(y < top + height, "{method}");
         page.assert_accessible();
@@ -87,6 +85,7 @@ fn escape_closes_one_layer_at_a_time() {
     page.select(".tool-is-cut");
     page.key(Key::Escape);
     page.wait_until("cut mode to end", "return !document.querySelector('.tool-is-cut')");
+    page.wait_until_settled();
     page.open_menu("B");
     page.key(Key::Escape);
     page.wait_until_gone("menu", "Node B");
@@ -175,6 +174,7 @@ fn main_pages_have_large_touch_targets() {
     ] {
         page.evaluate_with("location.hash = arguments[0]", vec![json!(fragment)]);
         page.select(css);
+        page.flush_layout();
         assert_eq!(page.evaluate(SMALL_TOUCH_AREAS), json!([]), "{fragment}");
     }
 }

@@ -78,6 +78,8 @@ fn course_completes_by_keyboard_and_by_touch() {
 
 fn complete_by_keyboard_in_english(count: usize) {
     let page = PageBuilder::new("").size(390, 844).reduced_motion().open();
+    // The app replaces the static link, which would lose the focus before the key arrives.
+    page.wait_until_settled();
     page.find("link", "Start the course").press(&Key::Enter);
     complete_chapters(&page, count, Language::English, |input| match input {
         Input::Choose(number) => page.press(&number.to_string()),
@@ -88,7 +90,9 @@ fn complete_by_keyboard_in_english(count: usize) {
 fn complete_by_touch_in_chinese(count: usize) {
     let page = PageBuilder::new("#/learn").size(390, 844).reduced_motion().chinese().open();
     let tap = |selector: &str| {
-        let (x, y) = page.select(selector).center();
+        let target = page.select(selector);
+        page.flush_layout();
+        let (x, y) = target.center();
         for (kind, points) in [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))]
         {
             page.devtools(

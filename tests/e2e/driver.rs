@@ -100,5 +100,7 @@ pub(crate) fn capabilities(languages: &str) -> Map<String, Value> {
     Map::from_iter([
         ("goog:chromeOptions".to_owned(), options),
         ("goog:loggingPrefs".to_owned(), json!({ "browser": "ALL" })),
+        // The default of 30 seconds leaves axe-core little margin on a long page under load.
+        ("timeouts".to_owned(), json!({ "script": 120_000 })),
     ])
 }

@@ -126,6 +126,8 @@ impl<'page> Element<'page> {
             });
             // A WebDriver click is four times slower, so use it only as a fallback.
             let Some((x, y)) = center[0].as_f64().zip(center[1].as_f64()) else {
+                // An effect may be about to reveal the element, or to close a menu that covers it.
+                self.page.flush_effects();
                 self.run(async |it| it.click().await);
                 return Some(());
             };

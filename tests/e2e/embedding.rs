@@ -23,6 +23,7 @@ fn open_sandboxed(target: &str, sandbox: &str) -> Page {
     let page = PageBuilder::new("/course.html").with_page("/course.html", &host).open();
     page.enter_frame(0);
     page.state();
+    page.flush_layout();
     page
 }
 

@@ -23,6 +23,7 @@ pub(crate) fn set_field(page: &Page, label: &str, value: &str) {
         control.value = value;
         for (const type of ['input', 'change'])
             control.dispatchEvent(new Event(type, { bubbles: true }));";
+    page.flush_effects();
     page.evaluate_with(script, vec![json!(label), json!(value)]);
 }
 
@@ -39,6 +40,7 @@ fn custom_exercise_is_solved_on_phone_and_graded() {
 
     let student = PageBuilder::new(&format!("?speed=1{exercise}")).phone().open();
     student.find("heading", "Two <b>leaders</b>");
+    student.wait_until_settled();
     student.select("#stage [data-node=B]").click();
     student.find("menuitem", "Isolate").click();
     student.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 4 }));
@@ -168,8 +170,8 @@ fn presentation_text_is_at_least_18_px() {
     ] {
         let builder = PageBuilder::new(&format!("?ui=slide#/lab?preset={step}")).size(1024, 768);
         let page = builder.reduced_motion().open();
-        page.state();
         page.select(".lesson-picture");
+        page.wait_until_settled();
         assert_eq!(page.evaluate(too_small), json!([]), "{step}");
         page.assert_accessible();
     }
@@ -179,6 +181,7 @@ fn presentation_text_is_at_least_18_px() {
 fn presentation_shows_where_the_logs_differ() {
     let page =
         PageBuilder::new("?ui=slide#/lab?preset=raft/figure-7&stop=1").size(1024, 768).open();
+    page.wait_until_settled();
     for cell in ["logs/A/4", "logs/G/11"] {
         let (left, top, width, height) =
             page.select(&format!("[data-element='{cell}']")).rectangle();

@@ -121,6 +121,7 @@ fn example_is_found_by_keyword_and_marked_completed() {
     page.wait_for_step("raft/partition", 1);
     page.evaluate("location.hash = '#/lab?preset=raft/single&stop=4'");
     page.wait_for_step("raft/single", 4);
+    page.flush_effects(); // An effect saves the completion.
     page.evaluate("location.hash = '#/gallery'");
     page.find("link", "A single server · completed");
     page.wait_until("the count", "return /\\b1 of \\d+ completed/.test(document.body.innerText)");

@@ -136,6 +136,7 @@ fn incident_plays_and_links_to_next() {
     page.find("link", "An uncommitted write survives on one server").click();
     page.find("heading", "Differences from the original incident");
     page.resize(320, 568);
+    page.flush_layout();
     assert_eq!(page.evaluate(OVERFLOWING_ELEMENTS), json!([]));
 }
 

@@ -10,6 +10,7 @@ const LARGE_CLUSTER: &str = "rumor n10000 c1 x5 Pk-1 Ptiming-events\n0 X A S5\n1
 fn open() -> (Page, (f64, f64)) {
     let page = PageBuilder::new(&run_fragment(LARGE_CLUSTER)).open();
     page.find("application", "Grid view");
+    page.wait_until_settled();
     let center = "const wave = document.querySelector('.grid-overlay ellipse');
         const at = wave?.getBoundingClientRect();
         return at ? [at.x + at.width / 2, at.y + at.height / 2] : null";

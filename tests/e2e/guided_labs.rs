@@ -47,6 +47,7 @@ fn replay_failure(page: &Page) {
 /// Waits for the "Quick" or "Thorough" test to end. It may take any time while it makes progress.
 fn wait_for_tests(page: &Page, depth: &str) {
     let progress = || page.evaluate("return document.querySelector('.step-progress')?.innerText");
+    page.flush_effects(); // The previous result may still be shown.
     page.select(".step-progress, .step-passed, .step-failure");
     while let Some(previous) = progress().as_str().filter(|text| text.starts_with(depth)) {
         page.wait(|| (progress() != previous).then_some(())).expect("the tests have stalled");
@@ -127,17 +128,17 @@ fn lab_is_complete_only_after_the_thorough_test() {
     page.find("button", "Test").click();
     wait_for_tests(&page, "Quick");
     page.wait_for_text("Thorough test:");
-    assert_eq!(page.evaluate("return workers"), 3);
+    page.wait_until("three workers", "return workers === 3");
     page.find("button", "Stop").click();
     page.wait_for_text("the thorough test did not finish");
-    assert_eq!(page.evaluate("return workers"), 0);
+    page.wait_until("the workers to end", "return workers === 0");
     assert_eq!(page.evaluate(IS_COMPLETED), false);
 
     page.find("button", "Test thoroughly").click();
     wait_for_tests(&page, "Thorough");
     page.wait_for_text("The thorough test passed. This was the last step.");
     page.select(".earlier-tests.is-passed");
-    assert_eq!(page.evaluate("return workers"), 0);
+    page.wait_until("the workers to end", "return workers === 0");
     page.assert_accessible();
     page.reload();
     page.wait_until("the saved progress", IS_COMPLETED);

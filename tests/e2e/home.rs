@@ -13,7 +13,7 @@ fn leader_count(state: &Value) -> usize {
 }
 
 fn wait_for_caption(page: &Page, text: &str) {
-    let script = "return document.querySelector('.live-caption').innerText";
+    let script = "return document.querySelector('.live-caption')?.innerText";
     page.wait_until(text, &format!("{script}.includes('{text}')"));
 }
 
@@ -91,6 +91,7 @@ fn scripting_api_loads_a_run_from_the_home_page() {
     page.find("button", "Share");
     page.find("link", "Quorate").click();
     page.find("button", "Open this run in the simulator");
+    page.flush_effects();
     assert_eq!(page.state()["protocol"], "raft");
 }
 
@@ -122,6 +123,7 @@ fn links_at_the_bottom_open_the_manual_or_the_top_of_a_page() {
     page.key(Key::Escape);
     page.find_by_prefix("link", "Browse ").click();
     page.select(".gallery");
+    page.flush_effects();
     assert_eq!(page.evaluate("return scrollY"), 0);
 }
 
@@ -149,11 +151,12 @@ fn controls_stay_in_place_while_chunks_load() {
             let page =
                 PageBuilder::new(url).size(width, height).with_script(&delay_fetch(chunk)).open();
             page.select(ready_selector);
+            page.flush_layout();
             page.evaluate("scrollTo(0, 300)");
             page.evaluate(MOVED_CONTROLS);
             page.evaluate("release()");
             page.find("button", button_name);
-            page.state();
+            page.wait_until_settled();
             assert_eq!(page.evaluate(MOVED_CONTROLS), json!([]), "{url} after {chunk} at {width}");
         }
     }

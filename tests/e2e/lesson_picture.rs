@@ -41,6 +41,7 @@ fn phrases_and_elements_share_their_numbers() {
 #[test]
 fn both_views_of_a_lesson_have_menus() {
     let page = PageBuilder::new("#/lab?preset=basic-paxos/simple&stop=99").open();
+    page.wait_until_settled();
     page.select("#lesson-node-B").click();
     page.menu_item("Crash").click();
     page.wait_for("a crash", |state| state["nodes"][1]["status"] == json!("crashed"));
@@ -95,6 +96,7 @@ fn a_users_lesson_gets_the_default_panels() {
 fn side_by_side_runs_show_their_diagrams_outside_lessons() {
     let page = PageBuilder::new("#/lab?s=1.raft.n3.x1~vs.zab~600.end&view=protocol").open();
     page.select("#protocol-node-C");
+    page.wait_until_settled();
     page.select("#second-protocol-node-C").click();
     page.menu_item("Crash").click();
     page.wait_for("a crash", |state| state["nodes"][2]["status"] == json!("crashed"));

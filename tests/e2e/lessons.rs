@@ -110,6 +110,7 @@ fn completing_task_advances_lesson() {
     page.find("button", "Continue").click();
     page.wait_for_prompt("raft/re-election", 2);
     page.find("button", "Do it for me");
+    page.wait_until_settled();
     page.find_by_prefix("image", "Node A,").click();
     page.find("menuitem", "Crash").click();
     page.wait_for_step("raft/re-election", 2);
@@ -124,6 +125,7 @@ fn wrong_action_can_be_undone() {
     page.wait_for_step("raft/partition", 1);
     page.key(Key::PageDown);
     page.wait_for_prompt("raft/partition", 2);
+    page.wait_until_settled();
     page.find_by_prefix("image", "Node B,").click();
     page.find("menuitem", "Isolate").click();
     page.find("heading", "The lesson cannot continue");

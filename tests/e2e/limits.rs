@@ -81,7 +81,7 @@ fn navigation_does_not_leak_dom_nodes() {
         let gallery = "return window.quorate === undefined && document.querySelector('.path')";
         page.wait_until("the gallery", &format!("{gallery} !== null"));
         page.evaluate("location.hash = '#/lab?s=1.raft.n3~100.end'");
-        page.wait_until("the simulator page", "return window.quorate !== undefined");
+        page.wait_until_settled();
     };
     (0..3).for_each(|_| round_trip());
     let (nodes, listeners) = dom_counters(&page);

@@ -54,6 +54,7 @@ fn incident_loads_only_its_protocol() {
     let builder = PageBuilder::new("#/lab?preset=incident/zookeeper-3911&stop=1");
     let page = builder.with_script(&delay_fetch("_catalog.wasm")).open();
     assert!(page.select("#story-title").text().starts_with("With the bug"));
+    page.wait_until("the request for the panels", "return requested.includes('tools')");
     let chunks = page.evaluate("return requested.slice(0, requested.indexOf('tools'))");
     let chunks =
         chunks.as_array().expect("expected an array").iter().filter_map(|chunk| chunk.as_str());
@@ -84,6 +85,7 @@ fn simulator_loads_without_layout_shift() {
             page.evaluate("release()");
             page.find("button", "Play");
             page.find_by_prefix("image", "Node A");
+            page.flush_layout();
             assert_eq!(Some(page.evaluate(node_positions)), first, "{url} at {width}");
         }
     }

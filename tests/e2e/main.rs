@@ -76,6 +76,7 @@ mod reload;
 mod rendering_cost;
 mod scenario_forms;
 mod script_view;
+mod settle;
 mod sharing;
 mod simulator;
 mod soak;

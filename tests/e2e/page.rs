@@ -23,6 +23,7 @@ use tokio::sync::oneshot;
 
 use crate::browser::Tab;
 use crate::element::{Element, Locator};
+use crate::settle::TRACK_TIMERS;
 
 /// Special keys for [`Page::press`]: `Key::PageDown`, `Key::Escape`, …
 #[allow(unused_imports, reason = "not every test uses every helper")]
@@ -177,7 +178,7 @@ impl PageBuilder {
             Page { tab: Tab::open(self.languages), server: RefCell::new(Some(server)), outage };
         page.emulate(&self);
         let worker_stub = if self.uses_service_worker { "" } else { NO_SERVICE_WORKER };
-        let source = format!("{FIXED_SEEDS}\n{worker_stub}\n{}", self.init_script);
+        let source = format!("{FIXED_SEEDS}\n{TRACK_TIMERS}\n{worker_stub}\n{}", self.init_script);
         page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));
         match self.target.starts_with('/') {
             true => page.navigate(&format!("{origin}{}", self.target)),
@@ -289,6 +290,7 @@ impl Page {
 
     /// Reloads the page.
     pub(crate) fn reload(&self) {
+        self.flush_effects();
         self.block_on(self.client().refresh());
     }
 
@@ -390,7 +392,9 @@ impl Page {
         let strokes = keys.chars().map(|key| [Some(down(key)), (!is_shift(&key)).then(|| up(key))]);
         let key_events = strokes.flatten().flatten().chain(keys.chars().filter(is_shift).map(up));
         let actions = key_events.fold(KeyActions::new("keyboard".to_owned()), KeyActions::then);
+        self.flush_effects();
         self.block_on(self.client().perform_actions(actions));
+        self.flush_effects();
     }
 
     /// Drags the mouse along `path`, pressing at the first point and releasing at the last.
@@ -482,6 +486,7 @@ impl Page {
 
     /// Asserts that axe-core finds no violations of its WCAG 2.2 AA and best-practice rules.
     pub(crate) fn assert_accessible(&self) {
+        self.flush_layout();
         let file = target("tools/axe.min.js");
         let axe = fs::read_to_string(&file).expect("axe-core is missing; run `cargo xtask test`");
         if self.evaluate("return 'axe' in window") == false {

@@ -104,6 +104,7 @@ const ROLES: &[&str] = &[
 fn simulator_page_is_fully_translated() {
     let page = PageBuilder::new(&run_fragment(FIVE_NODES)).chinese().open();
     page.find("button", "播放");
+    page.wait_until_settled();
     assert_eq!(page.select("html").attribute("lang").as_deref(), Some("zh-CN"));
     let empty: Vec<String> = Vec::new();
     assert_eq!(untranslated_names(&page, ROLES), empty, "initial view");
@@ -166,6 +167,7 @@ fn layout_fits_320_px() {
             let builder = PageBuilder::new(target).size(320, 568).reduced_motion();
             let page = if chinese { builder.chinese() } else { builder }.open();
             page.select(if target == "#/gallery" { ".path" } else { "h1" });
+            page.flush_layout();
             assert_eq!(page.evaluate(OVERFLOWING_ELEMENTS), empty, "{target}");
             if target == "#/gallery" {
                 continue;
@@ -239,6 +241,7 @@ fn reduced_motion_disables_animation() {
 }
 
 fn brightness(page: &Page) -> f64 {
+    page.flush_effects();
     let script = "const canvas = new OffscreenCanvas(1, 1).getContext('2d');
         canvas.fillStyle = getComputedStyle(document.documentElement).backgroundColor;
         canvas.fillRect(0, 0, 1, 1);

@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use crate::page::PageBuilder;
+use crate::progress::drop_file;
 use crate::simulator::{IDLE_CLUSTER, run_fragment};
 
 #[test]
@@ -37,10 +38,7 @@ fn oversized_run_survives_reload() {
     let requests: String = (1..900).map(|time| format!("{time} X L S{time}\n")).collect();
     let page = PageBuilder::new("#/gallery").open();
     page.wait_until("the page", "return document.querySelector('.path') !== null");
-    let script = "const transfer = new DataTransfer();
-        transfer.items.add(new File([arguments[0]], 'run.txt'));
-        dispatchEvent(new DragEvent('drop', { dataTransfer: transfer, cancelable: true }))";
-    page.evaluate_with(script, vec![json!(format!("raft n5 c2 x1\n{requests}1000 end"))]);
+    drop_file(&page, "run.txt", &format!("raft n5 c2 x1\n{requests}1000 end"));
     page.wait_for("the run", |state| state["time"] == json!(1_000));
     let digest = page.state()["digest"].clone();
     page.reload();

@@ -25,7 +25,7 @@ fn paused_page_requests_no_frames() {
     let requested_frames =
         || page.evaluate("return window.frame_requests").as_f64().unwrap_or(-1.0);
     page.find("button", "Play");
-    page.pause(Duration::from_millis(300));
+    page.wait_until_settled();
     let before = requested_frames();
     page.pause(Duration::from_millis(700));
     assert_eq!(requested_frames(), before, "frames were requested before playback");
@@ -35,7 +35,7 @@ fn paused_page_requests_no_frames() {
     page.wait_until("frames", "return window.frame_requests > 5");
     page.find("button", "Pause").click();
     page.find("button", "Play");
-    page.pause(Duration::from_millis(300));
+    page.wait_until_settled();
     let before = requested_frames();
     page.pause(Duration::from_millis(700));
     assert_eq!(requested_frames(), before, "frames were requested after pausing");
@@ -46,6 +46,7 @@ fn offscreen_simulator_requests_no_frames() {
     let page = PageBuilder::new("").with_script(COUNT_FRAMES).open();
     page.find("button", "Pause");
     page.evaluate("document.querySelector('footer').scrollIntoView()");
+    page.wait_until_settled();
     page.pause(Duration::from_millis(400));
     let requested_frames =
         || page.evaluate("return window.frame_requests").as_f64().unwrap_or(-1.0);

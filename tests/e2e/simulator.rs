@@ -25,6 +25,7 @@ pub(crate) fn run_fragment(script: &str) -> String {
 pub(crate) fn open(script: &str) -> Page {
     let page = PageBuilder::new(&run_fragment(script)).open();
     page.find_by_prefix("image", "Node A");
+    page.wait_until_settled();
     page
 }
 
@@ -99,10 +100,12 @@ impl Page {
 
     /// Opens the menu of the element whose accessible name starts with `name`.
     pub(crate) fn open_menu_of(&self, name: &str) {
+        let target = self.find_by_prefix("image", name);
+        self.flush_layout();
         if !self.names("menu").is_empty() {
             self.key(Key::Escape);
         }
-        self.find_by_prefix("image", name).click();
+        target.click();
         let opened = self.wait(|| (!self.names("menu").is_empty()).then_some(()));
         assert!(opened.is_some(), "the menu of {name} did not open");
     }
@@ -110,6 +113,8 @@ impl Page {
     /// Opens the panel tab whose label starts with `name`. The full label may end with a count.
     pub(crate) fn tab(&self, name: &str) {
         let tab = self.find_by_prefix("tab", name);
+        // Tabs move into the overflow menu only after they have been measured.
+        self.wait_until_settled();
         if tab.attribute("class").is_some_and(|class| class.contains("is-overflow")) {
             self.select("#more-tabs").click();
             self.find_by_prefix("menuitem", name).click();
@@ -121,6 +126,7 @@ impl Page {
         let selected = self
             .wait(|| (self.evaluate_with(script, vec![json!(name)]) == json!(true)).then_some(()));
         assert!(selected.is_some(), "the {name} tab did not open");
+        self.flush_effects();
     }
 
     /// Selects `option` in the drop-down list named `list`.

@@ -148,10 +148,12 @@ fn browser_history_restores_run() {
     let page = PageBuilder::new("#/gallery").open();
     let link = run_fragment(IDLE_CLUSTER);
     page.evaluate_with("location.hash = arguments[0]", vec![json!(link)]);
+    page.wait_until_settled();
     let opened = page.state();
     page.evaluate("history.back()");
     page.wait_until("the gallery", "return window.quorate === undefined");
     page.evaluate("history.forward()");
+    page.wait_until_settled();
     assert_eq!(page.state()["digest"], opened["digest"]);
 }
 

@@ -32,6 +32,15 @@ pub(crate) fn select_target(page: &Page, target: &str) {
     page.evaluate_with(script, vec![json!(target)]);
 }
 
+/// Follows the link to the counterexample. The previous run stays open after the URL has changed,
+/// so this also waits for the scripting API of the new run.
+fn open_counterexample(page: &Page) {
+    page.evaluate("window.previousApi = window.quorate");
+    page.find("link", "Show counterexample").click();
+    page.wait_until("the counterexample URL", "return location.hash.includes('story=1')");
+    page.wait_until("the new run", "return window.quorate !== previousApi");
+}
+
 #[test]
 fn randomized_testing_opens_counterexample() {
     let page = open(VOLATILE_VOTES);
@@ -40,8 +49,7 @@ fn randomized_testing_opens_counterexample() {
     let found = page.wait(|| page.has("button", "Start testing").then_some(()));
     assert!(found.is_some(), "minimization did not finish: {}", page.panel_text());
     page.assert_accessible();
-    page.find("link", "Show counterexample").click();
-    page.wait_until("the counterexample URL", "return location.hash.includes('story=1')");
+    open_counterexample(&page);
     let state = page.state();
     let has_violation = |state: &serde_json::Value| {
         let properties = state["properties"].as_array().cloned().unwrap_or_default();
@@ -97,9 +105,7 @@ fn model_checking_opens_counterexample() {
     page.wait_for_panel_text("states per second");
     page.wait_for_panel_text("is violated after");
     page.assert_accessible();
-    page.find("link", "Show counterexample").click();
-    page.wait_until("the counterexample URL", "return location.hash.includes('story=1')");
-    page.state();
+    open_counterexample(&page);
     page.evaluate("window.quorate.pause(); window.quorate.seek(60000)");
     page.wait_for("the violation", |state| {
         let properties = state["properties"].as_array().cloned().unwrap_or_default();
