@@ -208,6 +208,7 @@ const WEB_LAYERS: &[&str] = &[
     "jobs",
     "session",
     "widgets",
+    "shortcuts",
     "platform::spreadsheet",
     "platform::deferred",
     "platform::browser",

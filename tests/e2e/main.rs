@@ -49,6 +49,7 @@ mod first_visit;
 mod gallery;
 mod grid_view;
 mod guided_labs;
+mod help;
 mod history_file;
 mod home;
 mod hosts;

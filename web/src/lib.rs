@@ -18,6 +18,7 @@
 //! | `jobs` | Randomized testing, model checking and experiments, run in a worker |
 //! | `session` | The running simulation and the playback position |
 //! | `widgets` | Form fields, dialogs, icons and other shared components |
+//! | `shortcuts` | The table of keyboard shortcuts |
 //! | `platform` | Browser APIs and chunk loading |
 //! | `text` | All strings, in English and Chinese |
 //! | `state` | The route, selection and preferences, as plain values |
@@ -38,6 +39,7 @@ mod pages;
 mod platform;
 mod script_api;
 mod session;
+mod shortcuts;
 mod simulator;
 mod state;
 mod text;

@@ -15,6 +15,7 @@ use yew::{
 use crate::platform::browser::svg::ShapeElement;
 use crate::platform::browser::{self, use_element_size};
 use crate::session::Session;
+use crate::shortcuts::{Shortcut, ViewKey};
 use crate::simulator::cluster_view::{handle_shortcut, main_view_position, next_focus};
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Side};
@@ -158,9 +159,23 @@ fn onkeydown(sim: &SimulatorContext, surface: &Rc<RefCell<Surface>>) -> Callback
     let surface = Rc::clone(surface);
     Callback::from(move |event: KeyboardEvent| {
         let selected = sim.selection();
-        match event.key().as_str() {
-            _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
-            key @ ("ArrowRight" | "ArrowLeft" | "ArrowUp" | "ArrowDown" | "Home" | "End") => {
+        match ViewKey::of(&event) {
+            Some(ViewKey::Activate) => {
+                let id = surface.borrow().element_id(selected);
+                let Some(element) = id.and_then(|id| document().get_element_by_id(&id)) else {
+                    return;
+                };
+                let bounds = element.get_bounding_client_rect();
+                surface.borrow_mut().open_menu(
+                    &sim,
+                    selected,
+                    [bounds.left() as i32, bounds.bottom() as i32],
+                );
+            }
+            None if sim.app.has_shortcuts() && handle_shortcut(&sim, selected, &event) => {}
+            // The page-wide handler clears the selection.
+            Some(ViewKey::Deselect) | None => return,
+            Some(key) => {
                 // Selecting a node also brings it out of a merged row.
                 let count = sim.session.read(|session| session.world().processes().len() as u16);
                 let nodes = (0..count).map(|index| Selection::Node(NodeId::new(index))).collect();
@@ -177,21 +192,6 @@ fn onkeydown(sim: &SimulatorContext, surface: &Rc<RefCell<Surface>>) -> Callback
                     key,
                 )));
             }
-            "Enter" => {
-                let id = surface.borrow().element_id(selected);
-                let Some(element) = id.and_then(|id| document().get_element_by_id(&id)) else {
-                    return;
-                };
-                let bounds = element.get_bounding_client_rect();
-                surface.borrow_mut().open_menu(
-                    &sim,
-                    selected,
-                    [bounds.left() as i32, bounds.bottom() as i32],
-                );
-            }
-            key if sim.app.has_shortcuts()
-                && handle_shortcut(&sim, selected, key, event.shift_key()) => {}
-            _ => return,
         }
         event.prevent_default();
     })

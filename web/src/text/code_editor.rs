@@ -15,11 +15,11 @@ quorate_core::phrases! {
     OPEN_MANUAL = "Open the manual", "打开手册";
 
     RUN = "Run", "运行";
-    RUN_HELP = "Restart with the same seed and faults (Ctrl+Enter)",
-        "使用相同的随机种子和故障重新运行（Ctrl+Enter）";
+    RUN_HELP = "Restart with the same seed and faults",
+        "使用相同的随机种子和故障重新运行";
     TEST = "Test", "测试";
-    TEST_HELP = "Try many seeds with random faults (Ctrl+Shift+Enter)",
-        "使用多个随机种子并注入随机故障（Ctrl+Shift+Enter）";
+    TEST_HELP = "Try many seeds with random faults",
+        "使用多个随机种子并注入随机故障";
     FIND = "Find and replace", "查找和替换";
     FILE = "File", "文件";
     TEMPLATES = "Templates", "模板";

@@ -44,9 +44,9 @@ quorate_core::phrases! {
     END_UNREACHABLE =
         "After this action, the end of the lesson is unreachable.", "执行此操作后，教程无法完成。";
     UNDO = "Undo", "撤销";
-    UNDO_HELP = "Undo the last action (Ctrl+Z)", "撤销上一次操作（Ctrl+Z）";
+    UNDO_HELP = "Undo the last action", "撤销上一次操作";
     REDO = "Redo", "重做";
-    REDO_HELP = "Redo the last undone action (Ctrl+Shift+Z)", "重做刚才撤销的操作（Ctrl+Shift+Z）";
+    REDO_HELP = "Redo the last undone action", "重做刚才撤销的操作";
     PRESENT = "Present", "演示";
     PRESENT_HELP =
         "Full screen with larger text. Use the arrow keys or a clicker to advance, and Esc to \

@@ -31,6 +31,7 @@ pub(crate) mod scenario;
 pub(crate) mod settings;
 pub(crate) mod share;
 pub(crate) mod shell;
+pub(crate) mod shortcuts;
 pub(crate) mod timeline;
 pub(crate) mod verification;
 

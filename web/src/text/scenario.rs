@@ -150,7 +150,7 @@ quorate_core::phrases! {
     SHOW_SCRIPT = "Show script", "显示脚本";
     SCRIPT_SYNTAX = "Script syntax", "脚本语法";
     APPLY_SCRIPT = "Apply", "应用";
-    APPLY_SCRIPT_HELP = "Apply (Ctrl+Enter)", "应用（Ctrl+Enter）";
+    APPLY_SCRIPT_HELP = "Apply", "应用";
     SCRIPT_IS_EDITED = "Changes not applied", "修改尚未应用";
     RUN_HAS_CHANGED =
         "The run has changed since you started editing. Applying the script will replace the run.",

@@ -89,26 +89,12 @@ quorate_core::phrases! {
     CLOSE = "Close", "关闭";
     HELP = "Help", "帮助";
     MANUAL = "Manual", "手册";
+    REFERENCE = "Reference", "参考资料";
     LICENSES = "License notices", "许可证声明";
-    SHORTCUTS = "Keyboard shortcuts", "快捷键";
     BACK = "Back", "返回";
-    KEY_PAGES =
-        "next or previous step in a lesson or presentation (works with a clicker)",
-        "在教程或演示模式中前进、后退（支持翻页笔）";
-    KEY_SPACE = "play or pause", "播放或暂停";
-    KEY_UNDO =
-        "undo or redo an action, for example to see what difference a dropped message makes",
-        "撤销或重做操作，例如对比丢弃某条消息前后的结果";
-    KEY_STEP = "step forward or back one event", "前进或后退一个事件";
-    KEY_MARK = "jump to the next or previous important event", "跳转到下一个或上一个重要事件";
-    KEY_ARROWS = "move between nodes and messages", "在节点和消息之间移动";
-    KEY_ENTER = "open the action menu for the selection", "打开所选对象的操作菜单";
-    KEY_ESCAPE = "exit, close or deselect", "退出、关闭或取消选择";
-    KEY_SPEED = "decrease or increase playback speed", "降低或提高播放速度";
     ENABLE_SHORTCUTS = "Enable single-key shortcuts", "启用单键快捷键";
     REDUCE_MOTION = "Reduce motion (show messages as arrows)", "减少动画（用箭头表示消息）";
     PREFERENCES = "Preferences", "偏好设置";
-    KEY_HELP = "show this help", "显示帮助";
     GLOSSARY = "Glossary", "术语";
     GLOSSARY_TERM = "term, ballot, epoch: a numbered period with at most one leader",
         "任期、提案编号、epoch：带编号的时间段，每段至多有一个 Leader";

@@ -1,31 +1,17 @@
-//! The help dialog, opened with `?`: the manual, keyboard shortcuts, preferences and a glossary.
+//! The help dialog, opened with `?`: the manual, preferences, keyboard shortcuts and a glossary.
 
-use gloo::events::EventListener;
-use gloo::utils::document;
-use quorate_core::Phrase;
+use quorate_core::{Language, Phrase};
 use quorate_reference::manual::{self, ManualPage};
-use wasm_bindgen::JsCast;
-use web_sys::KeyboardEvent;
 use yew::{Callback, Html, component, html, use_effect_with};
 
 use super::manual::Manual;
 use crate::platform::browser::{is_typing, license_url};
+use crate::shortcuts::{self, GeneralKey, SCOPES, Shortcut};
 use crate::state::{AppAction, AppContext, HelpPage, Motion, Shortcuts, use_app};
-use crate::text::share as texts;
+use crate::text::{share as texts, shortcuts as shortcut_texts};
 use crate::widgets::{Dialog, Switch};
 
-const SHORTCUT_KEYS: [(&[&str], &Phrase<0>); 10] = [
-    (&["Page Down", "Page Up"], &texts::KEY_PAGES),
-    (&["Space"], &texts::KEY_SPACE),
-    (&["Ctrl+Z", "Ctrl+Shift+Z"], &texts::KEY_UNDO),
-    (&[".", ","], &texts::KEY_STEP),
-    (&["]", "["], &texts::KEY_MARK),
-    (&["-", "+"], &texts::KEY_SPEED),
-    (&["←", "↑", "→", "↓"], &texts::KEY_ARROWS),
-    (&["Enter"], &texts::KEY_ENTER),
-    (&["Esc"], &texts::KEY_ESCAPE),
-    (&["?"], &texts::KEY_HELP),
-];
+const VERSION: &str = concat!("Quorate ", env!("CARGO_PKG_VERSION"));
 
 const GLOSSARY: [&Phrase<0>; 4] = [
     &texts::GLOSSARY_TERM,
@@ -46,11 +32,12 @@ pub(crate) fn Help() -> Html {
     let open = show_contents.clone();
     use_effect_with(app.has_shortcuts() && app.help.is_none(), move |is_listening| {
         let listener = is_listening.then(|| {
-            EventListener::new(&document(), "keydown", move |event| {
-                let event = event.dyn_ref::<KeyboardEvent>();
-                if event.is_some_and(|it| it.key() == "?" && !is_typing(it)) {
+            shortcuts::listen(move |event| {
+                let is_help = GeneralKey::of(event) == Some(GeneralKey::Help) && !is_typing(event);
+                if is_help {
                     open.emit(());
                 }
+                is_help
             })
         });
         move || drop(listener)
@@ -82,42 +69,66 @@ pub(crate) fn Help() -> Html {
 
 fn help_contents(app: &AppContext, open_page: &Callback<Option<&'static ManualPage>>) -> Html {
     let language = app.language();
-    let pages = manual::pages().into_iter().map(|page| {
+    let (reference, guides): (Vec<_>, Vec<_>) =
+        manual::pages().into_iter().partition(|page| page.name.starts_with("reference/"));
+    let page_button = |page: &'static ManualPage| {
         let onclick = open_page.reform(move |_| Some(page));
         html! {
             <li>
                 <button type="button" class="button" {onclick}>{ page.title(language) }</button>
             </li>
         }
-    });
-    let keys = SHORTCUT_KEYS.iter().map(|(keys, effect)| {
-        html! {
-            <div class="fact">
-                <dt>{ for keys.iter().map(|key| html! { <kbd>{ *key }</kbd> }) }</dt>
-                <dd>{ effect.as_str(language) }</dd>
-            </div>
-        }
-    });
+    };
     let terms = GLOSSARY.iter().map(|term| html! { <li>{ term.as_str(language) }</li> });
     html! {
         <>
+            <p class="faint">
+                { VERSION }
+                if let Some(href) = license_url() {
+                    { " · " }<a {href} target="_blank">{ texts::LICENSES.as_str(language) }</a>
+                }
+            </p>
             <section class="part">
                 <h3>{ texts::MANUAL.as_str(language) }</h3>
-                <ul class="buttons">{ for pages }</ul>
+                <ul class="buttons">{ for guides.into_iter().map(page_button) }</ul>
             </section>
             <section class="part">
-                <h3>{ texts::SHORTCUTS.as_str(language) }</h3>
-                <dl class="facts keys">{ for keys }</dl>
+                <h3>{ texts::REFERENCE.as_str(language) }</h3>
+                <ul class="buttons">{ for reference.into_iter().map(page_button) }</ul>
             </section>
             { preferences_section(app) }
+            { shortcuts_section(language) }
             <section class="part">
                 <h3>{ texts::GLOSSARY.as_str(language) }</h3>
                 <ul class="plain">{ for terms }</ul>
             </section>
-            if let Some(href) = license_url() {
-                <p><a {href} target="_blank">{ texts::LICENSES.as_str(language) }</a></p>
-            }
         </>
+    }
+}
+
+fn shortcuts_section(language: Language) -> Html {
+    let scopes = SCOPES.iter().map(|scope| {
+        let rows = scope.rows.iter().map(|row| {
+            html! {
+                <div class="fact">
+                    <dt>{ for row.keys.iter().map(|key| html! { <kbd>{ key.label() }</kbd> }) }</dt>
+                    <dd>{ row.help.as_str(language) }</dd>
+                </div>
+            }
+        });
+        html! {
+            <>
+                <h4>{ scope.title.as_str(language) }</h4>
+                <dl class="facts keys">{ for rows }</dl>
+            </>
+        }
+    });
+    html! {
+        <section class="part shortcuts">
+            <h3>{ shortcut_texts::TITLE.as_str(language) }</h3>
+            <p class="faint">{ shortcut_texts::MACOS.as_str(language) }</p>
+            { for scopes }
+        </section>
     }
 }
 
@@ -147,18 +158,25 @@ mod tests {
     use quorate_core::Language;
     use quorate_testing::manual::{assert_up_to_date, replace_section};
 
-    use super::SHORTCUT_KEYS;
+    use crate::shortcuts::SCOPES;
 
     #[test]
     fn manual_lists_all_shortcuts() {
-        let pages = [(Language::English, "teaching.md"), (Language::Chinese, "zh-CN/teaching.md")];
-        for (language, page) in pages {
-            let rows = SHORTCUT_KEYS.iter().map(|(keys, effect)| {
-                let keys: Vec<String> = keys.iter().map(|key| format!("`{key}`")).collect();
-                format!("| {} | {} |\n", keys.join(" "), effect.as_str(language))
-            });
-            let table: String = ["| | |\n|---|---|\n".to_owned()].into_iter().chain(rows).collect();
-            assert_up_to_date(page, |page| replace_section(page, "keys", &table));
+        for (language, page, header) in [
+            (Language::English, "reference/shortcuts.md", "| Keys | Action |"),
+            (Language::Chinese, "zh-CN/reference/shortcuts.md", "| 按键 | 功能 |"),
+        ] {
+            let mut tables = String::new();
+            for scope in SCOPES {
+                let title = scope.title.as_str(language);
+                tables += &format!("\n## {title}\n\n{header}\n|---|---|\n");
+                for row in scope.rows {
+                    let keys: Vec<String> = row.keys.iter().map(|key| key.label()).collect();
+                    tables +=
+                        &format!("| `{}` | {} |\n", keys.join("` `"), row.help.as_str(language));
+                }
+            }
+            assert_up_to_date(page, |page| replace_section(page, "keys", &tables));
         }
     }
 }

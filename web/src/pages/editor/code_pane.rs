@@ -10,6 +10,7 @@ use super::trace::CallTrace;
 use super::workspace::{Workspace, use_workspace};
 use crate::drafts;
 use crate::platform::browser;
+use crate::shortcuts::{EditorKey, Shortcut};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::text::{code_editor as texts, jobs};
 use crate::widgets::{Icon, icon};
@@ -84,14 +85,15 @@ fn toolbar(sim: &SimulatorContext, workspace: &Workspace) -> Html {
     });
     html! {
         <div class="code-toolbar">
-            <button type="button" class={run_class} title={sim.tr(&texts::RUN_HELP)}
+            <button type="button" class={run_class}
+                title={EditorKey::Run.tooltip(&texts::RUN_HELP, sim.language())}
                 aria-keyshortcuts="Control+Enter Meta+Enter"
                 onclick={workspace.command(|workspace| _ = workspace.run())}>
                 { icon(Icon::Play) }{ sim.tr(&texts::RUN) }
                 <kbd aria-hidden="true">{ "Ctrl ↵" }</kbd>
             </button>
-            <button type="button" class={test_class} title={sim.tr(&texts::TEST_HELP)}
-                onclick={ontest}
+            <button type="button" class={test_class} onclick={ontest}
+                title={EditorKey::Test.tooltip(&texts::TEST_HELP, sim.language())}
                 aria-keyshortcuts="Control+Shift+Enter Meta+Shift+Enter">
                 { icon(symbol) }{ sim.tr(label) }
             </button>

@@ -11,6 +11,7 @@ use super::header::HeaderItems;
 use super::inspector::{Inspector, StepInspector};
 use super::state_table::StateTable;
 use super::workspace::use_workspace;
+use crate::shortcuts::{EditorKey, Shortcut};
 use crate::simulator::cluster_view::{ClusterView, Narration, NoticeBar};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::timeline::{Announcer, Timeline};
@@ -27,13 +28,11 @@ pub(super) fn Layout() -> Html {
     let banner = violation_banner(&sim);
     let has_violation = banner.is_some();
     let onkeydown = move |event: KeyboardEvent| {
-        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
-            event.prevent_default();
-            if event.shift_key() {
-                workspace.test();
-            } else {
-                workspace.run();
-            }
+        let Some(key) = EditorKey::of(&event) else { return };
+        event.prevent_default();
+        match key {
+            EditorKey::Run => _ = workspace.run(),
+            EditorKey::Test => workspace.test(),
         }
     };
     html! {

@@ -1,7 +1,5 @@
 //! Keyboard input for the cluster view, and page-wide single-key shortcuts.
 
-use gloo::events::{EventListener, EventListenerOptions};
-use gloo::utils::document;
 use quorate_core::NodeId;
 use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_lesson::ActionKind;
@@ -15,6 +13,7 @@ use super::pointer::ClusterViewInput;
 use super::swap::menu_anchor;
 use crate::platform::browser::is_typing;
 use crate::session::{Session, SessionHandle};
+use crate::shortcuts::{self, Shortcut, SimulatorKey, ViewKey};
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Side, Tool};
 
@@ -24,34 +23,27 @@ impl ClusterViewInput {
     pub(super) fn onkeydown(&self) -> Callback<KeyboardEvent> {
         let (sim, focus) = (self.sim.clone(), self.focus.clone());
         Callback::from(move |event: KeyboardEvent| {
-            if event.ctrl_key() || event.meta_key() || event.alt_key() {
-                return;
-            }
             let focused = if *focus == Selection::Nothing { sim.selection() } else { *focus };
-            let key = event.key();
-            let handled = match key.as_str() {
-                "ArrowRight" | "ArrowLeft" | "ArrowUp" | "ArrowDown" | "Home" | "End" => {
-                    let staging = sim.session.scene().staging;
-                    let rows = sim.session.read(|session| focusable_rows(session, &staging));
-                    let next = next_focus(&rows, focused, &key);
-                    focus.set(next);
-                    sim.app.dispatch(AppAction::Select(next));
-                    true
-                }
-                "Enter" => {
+            let handled = match ViewKey::of(&event) {
+                Some(ViewKey::Activate) => {
                     open_menu(&sim, focused);
                     true
                 }
                 // Let the event propagate, so that the page-wide handler can close the topmost
                 // overlay.
-                "Escape" => {
+                Some(ViewKey::Deselect) => {
                     focus.set(Selection::Nothing);
                     false
                 }
-                key => {
-                    sim.app.has_shortcuts()
-                        && handle_shortcut(&sim, focused, key, event.shift_key())
+                Some(key) => {
+                    let staging = sim.session.scene().staging;
+                    let rows = sim.session.read(|session| focusable_rows(session, &staging));
+                    let next = next_focus(&rows, focused, key);
+                    focus.set(next);
+                    sim.app.dispatch(AppAction::Select(next));
+                    true
                 }
+                None => sim.app.has_shortcuts() && handle_shortcut(&sim, focused, &event),
             };
             if handled {
                 event.prevent_default();
@@ -70,22 +62,12 @@ pub(crate) fn use_shortcuts(sim: &SimulatorContext, view_ref: &NodeRef) {
     use_effect_with(deps, move |(_, app, view_ref)| {
         let view_ref = view_ref.clone();
         let is_enabled = app.has_shortcuts() && sim.session.side() == Side::First;
-        let options = EventListenerOptions::enable_prevent_default();
         let listener = is_enabled.then(|| {
-            EventListener::new_with_options(&document(), "keydown", options, move |event| {
-                let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-                let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
-                let should_ignore = event.default_prevented() || has_modifier || is_typing(event);
-                let key = event.key();
-                if should_ignore
+            shortcuts::listen(move |event| {
+                let should_ignore = is_typing(event)
                     || is_in_dialog(event)
-                    || (key == " " && !space_toggles_playback(event, &view_ref))
-                {
-                    return;
-                }
-                if handle_shortcut(&sim, sim.selection(), &key, event.shift_key()) {
-                    event.prevent_default();
-                }
+                    || (event.key() == " " && !space_toggles_playback(event, &view_ref));
+                !should_ignore && handle_shortcut(&sim, sim.selection(), event)
             })
         });
         move || drop(listener)
@@ -118,28 +100,30 @@ fn open_menu(sim: &SimulatorContext, focused: Selection) {
 pub(crate) fn handle_shortcut(
     sim: &SimulatorContext,
     focused: Selection,
-    key: &str,
-    shift: bool,
+    event: &KeyboardEvent,
 ) -> bool {
+    let Some(key) = SimulatorKey::of(event) else { return false };
     let pause_and = |change: fn(&SessionHandle)| {
         sim.app.dispatch(AppAction::SetPlaying(false));
         change(&sim.session);
     };
     match key {
-        " " if !shift => sim.play_or_pause(),
+        SimulatorKey::PlayOrPause => sim.play_or_pause(),
         _ if sim.app.route.is_course() => return false,
-        " " | "m" => {
+        SimulatorKey::TogglePartition => {
             let Some(node) = focused.node().filter(|node| !node.is_client()) else { return false };
             sim.app.dispatch(AppAction::TogglePartition(node));
         }
-        "." => pause_and(SessionHandle::step),
-        "," => pause_and(SessionHandle::step_back),
-        "]" => pause_and(|session| session.seek_mark(true)),
-        "[" => pause_and(|session| session.seek_mark(false)),
-        "+" | "=" => sim.app.dispatch(AppAction::SetSpeed(sim.app.speed.faster())),
-        "-" => sim.app.dispatch(AppAction::SetSpeed(sim.app.speed.slower())),
-        "c" if sim.allows(ActionKind::Cut) => sim.app.dispatch(AppAction::SetTool(Tool::Cut)),
-        _ => return false,
+        SimulatorKey::Step => pause_and(SessionHandle::step),
+        SimulatorKey::StepBack => pause_and(SessionHandle::step_back),
+        SimulatorKey::NextMark => pause_and(|session| session.seek_mark(true)),
+        SimulatorKey::PreviousMark => pause_and(|session| session.seek_mark(false)),
+        SimulatorKey::Faster => sim.app.dispatch(AppAction::SetSpeed(sim.app.speed.faster())),
+        SimulatorKey::Slower => sim.app.dispatch(AppAction::SetSpeed(sim.app.speed.slower())),
+        SimulatorKey::CutTool if sim.allows(ActionKind::Cut) => {
+            sim.app.dispatch(AppAction::SetTool(Tool::Cut))
+        }
+        SimulatorKey::CutTool => return false,
     }
     true
 }

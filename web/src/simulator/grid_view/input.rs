@@ -6,6 +6,7 @@ use web_sys::Element;
 use yew::{Callback, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, UseStateHandle};
 
 use super::SharedCanvas;
+use crate::shortcuts::{Shortcut, ViewKey};
 use crate::simulator::cluster_view::menu_anchor;
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Side, Tool};
@@ -70,9 +71,7 @@ impl GridInput {
     pub(super) fn onkeydown(&self) -> Callback<KeyboardEvent> {
         let (sim, canvas) = (self.sim.clone(), SharedCanvas::clone(&self.canvas));
         Callback::from(move |event: KeyboardEvent| {
-            if event.ctrl_key() || event.meta_key() || event.alt_key() {
-                return;
-            }
+            let Some(key) = ViewKey::of(&event) else { return };
             let selected = sim.selection().node().filter(|node| !node.is_client());
             let select = |direction| {
                 let next = canvas.borrow().diagram.next(selected, direction);
@@ -80,27 +79,26 @@ impl GridInput {
                     sim.app.dispatch(AppAction::Select(Selection::Node(node)));
                 }
             };
-            match event.key().as_str() {
-                "ArrowRight" => select(Direction::new(1.0, 0.0)),
-                "ArrowLeft" => select(Direction::new(-1.0, 0.0)),
-                "ArrowDown" => select(Direction::new(0.0, 1.0)),
-                "ArrowUp" => select(Direction::new(0.0, -1.0)),
-                "Enter" if sim.app.tool == Tool::Cut => {
+            match key {
+                ViewKey::Right => select(Direction::new(1.0, 0.0)),
+                ViewKey::Left => select(Direction::new(-1.0, 0.0)),
+                ViewKey::Down => select(Direction::new(0.0, 1.0)),
+                ViewKey::Up => select(Direction::new(0.0, -1.0)),
+                ViewKey::Activate if sim.app.tool == Tool::Cut => {
                     cut(&sim, &canvas, canvas.borrow().diagram.bisect_at(selected));
                 }
-                "Enter" => {
+                ViewKey::Activate => {
                     let position = selected.and_then(|node| canvas.borrow().diagram.place(node));
                     if let (Some(node), Some(location)) = (selected, position) {
                         let target = MenuTarget::Selection(Selection::Node(node));
                         sim.app.dispatch(AppAction::OpenMenu(target, menu_position(location)));
                     }
                 }
-                "Escape" => {
+                ViewKey::Deselect => {
                     sim.app.dispatch(AppAction::SetTool(Tool::Select));
                     sim.app.dispatch(AppAction::Select(Selection::Nothing));
                 }
-                // Other keys are handled as page-wide shortcuts.
-                _ => return,
+                ViewKey::First | ViewKey::Last => return,
             }
             event.prevent_default();
         })

@@ -19,6 +19,7 @@ use super::{exit_lesson, go_back, replay, resume_lesson};
 use crate::platform::browser::{load_from_storage, save_to_storage};
 use crate::platform::deferred::{self, use_next_chunk};
 use crate::session::ShownStep;
+use crate::shortcuts::{LessonKey, Shortcut};
 use crate::simulator::citation::has_side_panel;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, CompletedLessons, DisplayMode, Source};
@@ -121,7 +122,7 @@ fn navigation(sim: &SimulatorContext, step: Option<&ShownStep>, continue_button:
             </button>
             <button type="button" {class} ref={continue_button} onclick={on_continue}
                 disabled={!can_go_forward(sim)}>
-                { sim.tr(label) }<kbd aria-hidden="true">{ "Space" }</kbd>
+                { sim.tr(label) }<kbd aria-hidden="true">{ LessonKey::Continue.label() }</kbd>
             </button>
         </div>
     }

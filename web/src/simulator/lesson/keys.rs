@@ -1,7 +1,6 @@
 //! Page-wide handling of Escape and the lesson shortcuts. Elements that handle these keys
 //! themselves take precedence.
 
-use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, KeyboardEvent};
@@ -11,6 +10,7 @@ use super::ending::finish;
 use super::presentation::exit_presentation;
 use super::{exit_lesson, go_back, resume_lesson};
 use crate::platform::browser::{self, is_typing};
+use crate::shortcuts::{self, GeneralKey, LessonKey, PresentationKey, Shortcut};
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, Selection, Tool};
 
@@ -25,20 +25,9 @@ pub(super) fn use_lesson_keys(sim: &SimulatorContext) {
     // Re-register whenever the context changes, because the key bindings depend on it.
     use_effect_with(sim, |sim| {
         let sim = sim.clone();
-        let options = EventListenerOptions::enable_prevent_default();
-        let listener =
-            EventListener::new_with_options(&document(), "keydown", options, move |event| {
-                let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-                if !event.default_prevented() && !has_modifier(event) && handle_key(&sim, event) {
-                    event.prevent_default();
-                }
-            });
+        let listener = shortcuts::listen(move |event| handle_key(&sim, event));
         move || drop(listener)
     });
-}
-
-fn has_modifier(event: &KeyboardEvent) -> bool {
-    event.ctrl_key() || event.meta_key() || event.alt_key()
 }
 
 /// Handles a key press. Returns false if the key has no effect in the current state.
@@ -52,12 +41,13 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
     if browser::has_element("dialog[open]") {
         return false;
     }
-    if event.key() == "Escape" && dismiss_topmost(sim, is_typing(event)) {
+    if GeneralKey::of(event) == Some(GeneralKey::Dismiss) && dismiss_topmost(sim, is_typing(event))
+    {
         return true;
     }
     if !sim.session.has_active_lesson()
         && sim.session.can_return_to_lesson()
-        && event.key() == "PageUp"
+        && LessonKey::of(event) == Some(LessonKey::ClickerBack)
     {
         resume_lesson(sim);
         return true;
@@ -68,19 +58,21 @@ fn handle_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
     if !sim.session.has_active_lesson() {
         return false;
     }
-    match event.key().as_str() {
-        // Presentation remotes send Page Up and Page Down. Few elements use these keys, so the
-        // shortcuts work unless a form field, dialog or slider has focus.
-        "PageDown" if !is_within("input, textarea, select, dialog, [role=slider]") => {
+    // Few elements use the keys that a presentation remote sends.
+    let is_clicker_available = !is_within("input, textarea, select, dialog, [role=slider]");
+    let Some(key) = LessonKey::of(event) else { return false };
+    match key {
+        LessonKey::ClickerNext if is_clicker_available => go_forward(sim),
+        LessonKey::ClickerBack if is_clicker_available => go_back(sim),
+        LessonKey::Next if is_key_available => go_forward(sim),
+        LessonKey::Back if is_key_available => go_back(sim),
+        // A focused button handles Space itself.
+        LessonKey::Continue if !is_within(INTERACTIVE) || is_within(".story-strip:focus") => {
             go_forward(sim);
         }
-        "PageUp" if !is_within("input, textarea, select, dialog, [role=slider]") => go_back(sim),
-        "ArrowRight" if is_key_available => go_forward(sim),
-        "ArrowLeft" if is_key_available => go_back(sim),
-        // A focused button handles Space itself.
-        " " if !is_within(INTERACTIVE) || is_within(".story-strip:focus") => go_forward(sim),
-        "Escape" if is_key_available && !sim.app.route.is_course() => exit_lesson(sim),
-        digit if digit.parse::<u8>().is_ok() && is_key_available && sim.app.has_shortcuts() => {
+        LessonKey::Exit if is_key_available && !sim.app.route.is_course() => exit_lesson(sim),
+        LessonKey::Answer if is_key_available && sim.app.has_shortcuts() => {
+            let digit = event.key();
             // Built-in and custom questions use the same markup.
             let selector = format!(".story-strip .story-answers li:nth-child({digit}) button");
             let Ok(Some(button)) = document().query_selector(&selector) else { return false };
@@ -123,13 +115,13 @@ fn dismiss_topmost(sim: &SimulatorContext, is_typing: bool) -> bool {
 /// Handles a key press in presentation mode when no lesson is active. In this state, the keys of a
 /// presentation remote seek to the next or previous timeline marker.
 fn handle_presentation_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
-    match event.key().as_str() {
-        " " => sim.play_or_pause(),
-        key @ ("PageDown" | "ArrowRight" | "PageUp" | "ArrowLeft") => {
+    let Some(key) = PresentationKey::of(event) else { return false };
+    match key {
+        PresentationKey::PlayOrPause => sim.play_or_pause(),
+        PresentationKey::NextMark | PresentationKey::PreviousMark => {
             sim.app.dispatch(AppAction::SetPlaying(false));
-            sim.session.seek_mark(matches!(key, "PageDown" | "ArrowRight"));
+            sim.session.seek_mark(key == PresentationKey::NextMark);
         }
-        _ => return false,
     }
     true
 }

@@ -16,6 +16,7 @@ use yew::{
 use super::draft::{DraftHandle, use_draft};
 use crate::navigation::start_run;
 use crate::platform::deferred::{has_interpreter, load_interpreter};
+use crate::shortcuts::{ScriptKey, Shortcut};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, HelpPage};
 use crate::text::{scenario as texts, shell};
@@ -199,7 +200,7 @@ impl Editor {
     fn onkeydown(&self) -> Callback<KeyboardEvent> {
         let editor = self.clone();
         Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
+            if ScriptKey::of(&event) == Some(ScriptKey::Apply) {
                 event.prevent_default();
                 editor.apply();
             }
@@ -258,7 +259,7 @@ impl Editor {
                 <div id="script-status">{ status(draft, run, sim.language()) }</div>
                 <div class="buttons">
                     <button type="button" class="primary" onclick={move |_| editor.apply()}
-                        title={sim.tr(&texts::APPLY_SCRIPT_HELP)}>
+                        title={ScriptKey::Apply.tooltip(&texts::APPLY_SCRIPT_HELP, sim.language())}>
                         { sim.tr(&texts::APPLY_SCRIPT) }
                     </button>
                     if draft.is_edited() {

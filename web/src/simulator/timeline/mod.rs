@@ -11,6 +11,7 @@ use quorate_core::text::format_duration;
 use yew::{Callback, Html, MouseEvent, component, html};
 
 use crate::session::SessionHandle;
+use crate::shortcuts::{Shortcut, SimulatorKey};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::AppAction;
 use crate::text::timeline as texts;
@@ -36,16 +37,28 @@ pub(crate) fn Timeline() -> Html {
     let step = pause_and(&sim, SessionHandle::step);
     let previous_mark = pause_and(&sim, |session| session.seek_mark(false));
     let next_mark = pause_and(&sim, |session| session.seek_mark(true));
-    let (previous, next) = (sim.tr(&texts::PREVIOUS_MARK), sim.tr(&texts::NEXT_MARK));
+    let button =
+        |symbol, class: &'static str, label, key: SimulatorKey, onclick: Callback<MouseEvent>| {
+            html! {
+                <button type="button" {class} aria-label={sim.tr(label)}
+                    title={key.tooltip(label, sim.language())} {onclick}>
+                    { icon(symbol) }
+                </button>
+            }
+        };
     html! {
         <footer class="transport" aria-label={sim.tr(&texts::PLAYBACK_CONTROLS)}>
             <div class="transport-row">
                 <div class="transport-buttons">
-                    { button(Icon::PreviousMark, "key is-mark", previous, "[", previous_mark) }
-                    { button(Icon::StepBack, "key", sim.tr(&texts::STEP_BACK), ",", step_back) }
-                    { button(play_icon, "key is-play", sim.tr(play_label), "Space", toggle) }
-                    { button(Icon::Step, "key", sim.tr(&texts::STEP), ".", step) }
-                    { button(Icon::NextMark, "key is-mark", next, "]", next_mark) }
+                    { button(Icon::PreviousMark, "key is-mark", &texts::PREVIOUS_MARK,
+                        SimulatorKey::PreviousMark, previous_mark) }
+                    { button(Icon::StepBack, "key", &texts::STEP_BACK,
+                        SimulatorKey::StepBack, step_back) }
+                    { button(play_icon, "key is-play", play_label,
+                        SimulatorKey::PlayOrPause, toggle) }
+                    { button(Icon::Step, "key", &texts::STEP, SimulatorKey::Step, step) }
+                    { button(Icon::NextMark, "key is-mark", &texts::NEXT_MARK,
+                        SimulatorKey::NextMark, next_mark) }
                 </div>
                 <SpeedControl />
                 <Scrubber />
@@ -70,20 +83,4 @@ fn pause_and(sim: &SimulatorContext, change: fn(&SessionHandle)) -> Callback<Mou
         dispatcher.dispatch(AppAction::SetPlaying(false));
         change(&session);
     })
-}
-
-/// Renders a playback button whose tooltip shows the keyboard shortcut.
-fn button(
-    symbol: Icon,
-    class: &'static str,
-    label: &'static str,
-    shortcut: &str,
-    onclick: Callback<MouseEvent>,
-) -> Html {
-    html! {
-        <button type="button" {class} aria-label={label} title={format!("{label} ({shortcut})")}
-            {onclick}>
-            { icon(symbol) }
-        </button>
-    }
 }

@@ -11,6 +11,7 @@ use yew::{
 };
 
 use crate::session::{Session, SessionHandle};
+use crate::shortcuts::{Shortcut, TimelineKey};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::AppAction;
 use crate::text::timeline as texts;
@@ -186,22 +187,22 @@ fn onkeydown(sim: &SimulatorContext, end: Tick) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         let clock = session.now().clock;
         let (small_step, large_step) = (end / 100, end / 10);
-        let key = event.key();
-        let tick = match (key.as_str(), event.shift_key()) {
-            ("ArrowRight" | "ArrowLeft", true) => None,
-            ("ArrowRight" | "ArrowUp", _) => Some(clock.saturating_add(small_step)),
-            ("ArrowLeft" | "ArrowDown", _) => Some(clock.saturating_sub(small_step)),
-            ("PageUp", _) => Some(clock.saturating_add(large_step)),
-            ("PageDown", _) => Some(clock.saturating_sub(large_step)),
-            ("Home", _) => Some(0),
-            ("End", _) => Some(recorded(&session)),
+        let shortcut = TimelineKey::of(&event);
+        let tick = match event.key().as_str() {
+            _ if shortcut.is_some() => None,
+            "ArrowRight" | "ArrowUp" => Some(clock.saturating_add(small_step)),
+            "ArrowLeft" | "ArrowDown" => Some(clock.saturating_sub(small_step)),
+            "PageUp" => Some(clock.saturating_add(large_step)),
+            "PageDown" => Some(clock.saturating_sub(large_step)),
+            "Home" => Some(0),
+            "End" => Some(recorded(&session)),
             _ => return,
         };
         event.prevent_default();
         dispatcher.dispatch(AppAction::SetPlaying(false));
         match tick {
             Some(tick) => session.update(|session| session.seek(tick)),
-            None => session.seek_mark(key == "ArrowRight"),
+            None => session.seek_mark(shortcut == Some(TimelineKey::NextMark)),
         }
     })
 }

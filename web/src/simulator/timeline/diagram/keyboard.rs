@@ -5,6 +5,7 @@ use quorate_simulator::{Event, EventKind};
 use yew::{Callback, KeyboardEvent};
 
 use super::DiagramView;
+use crate::shortcuts::{Shortcut, SpaceTimeKey};
 
 /// The direction in which to move the selection.
 #[derive(Clone, Copy)]
@@ -23,19 +24,19 @@ pub(super) enum SelectionDirection {
 pub(super) fn onkeydown(view: &DiagramView) -> Callback<KeyboardEvent> {
     let view = view.clone();
     Callback::from(move |event: KeyboardEvent| {
-        if event.ctrl_key() || event.meta_key() || event.alt_key() {
-            return;
-        }
-        match (event.key().as_str(), view.selected_event()) {
-            ("ArrowLeft", _) => move_selection(&view, SelectionDirection::Earlier),
-            ("ArrowRight", _) => move_selection(&view, SelectionDirection::Later),
-            ("ArrowUp", _) => move_selection(&view, SelectionDirection::Up),
-            ("ArrowDown", _) => move_selection(&view, SelectionDirection::Down),
-            ("+" | "=", _) => view.zoom(1, 2),
-            ("-", _) => view.zoom(2, 1),
-            ("Enter", Some(number)) => view.sim.session.update(|it| it.seek_event(number)),
-            ("Escape", Some(_)) => view.clear_selection(),
-            _ => return,
+        let Some(key) = SpaceTimeKey::of(&event) else { return };
+        match (key, view.selected_event()) {
+            (SpaceTimeKey::Earlier, _) => move_selection(&view, SelectionDirection::Earlier),
+            (SpaceTimeKey::Later, _) => move_selection(&view, SelectionDirection::Later),
+            (SpaceTimeKey::Up, _) => move_selection(&view, SelectionDirection::Up),
+            (SpaceTimeKey::Down, _) => move_selection(&view, SelectionDirection::Down),
+            (SpaceTimeKey::ZoomIn, _) => view.zoom(1, 2),
+            (SpaceTimeKey::ZoomOut, _) => view.zoom(2, 1),
+            (SpaceTimeKey::Seek, Some(number)) => {
+                view.sim.session.update(|it| it.seek_event(number))
+            }
+            (SpaceTimeKey::Deselect, Some(_)) => view.clear_selection(),
+            (SpaceTimeKey::Seek | SpaceTimeKey::Deselect, None) => return,
         }
         event.prevent_default();
     })
