@@ -46,6 +46,17 @@ fn digest_matches_native_run_and_output_is_escaped() {
 }
 
 #[test]
+fn properties_format_code_and_omit_the_missing_citation() {
+    let code = format!("{COUNTER}/// Checks `count`.\nfn invariant_counts(nodes) {{ true }}\n");
+    let page = PageBuilder::new(&link_to(&code)).open();
+    wait_for_native_digest(&page, &code);
+    page.tab("Properties");
+    page.wait_for_panel_text("Checks count.");
+    let text = page.select(".properties").text();
+    assert!(!text.contains(['`', '·']), "{text}");
+}
+
+#[test]
 fn embed_loads_custom_code_through_the_scripting_api() {
     let page = PageBuilder::new("?embed=1#/lab").open();
     page.state();

@@ -2,6 +2,7 @@
 
 mod bug_text;
 mod buttons;
+mod code_spans;
 mod copy_button;
 mod copy_field;
 mod dialog;
@@ -18,6 +19,7 @@ mod text_box;
 
 pub(crate) use bug_text::{bug_sentences, bug_text};
 pub(crate) use buttons::{FileButton, SubmitButton};
+pub(crate) use code_spans::code_spans;
 pub(crate) use copy_field::CopyField;
 pub(crate) use dialog::Dialog;
 pub(crate) use experiment_links::experiment_links;

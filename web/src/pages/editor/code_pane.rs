@@ -4,7 +4,7 @@ use quorate_custom_protocol::Diagnostic;
 use yew::{Html, component, html, use_effect_with};
 
 use super::code_area::CodeArea;
-use super::highlight::{LineMark, code_spans};
+use super::highlight::LineMark;
 use super::menus::Menus;
 use super::trace::CallTrace;
 use super::workspace::{Workspace, use_workspace};
@@ -13,7 +13,7 @@ use crate::platform::browser;
 use crate::shortcuts::{EditorKey, Shortcut};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::text::{code_editor as texts, jobs};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Icon, code_spans, icon};
 
 #[component]
 pub(super) fn CodePane() -> Html {

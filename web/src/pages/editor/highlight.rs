@@ -102,23 +102,6 @@ struct LineProps {
     mark: Option<LineMark>,
 }
 
-/// Renders a message, and formats the parts between backticks as code.
-pub(super) fn code_spans(message: &str) -> Html {
-    if !message.matches('`').count().is_multiple_of(2) {
-        return Html::from(message.to_owned());
-    }
-    let parts = message.split('`').zip([false, true].into_iter().cycle());
-    let parts = parts.map(|(part, is_code)| {
-        let part = part.to_owned();
-        if is_code {
-            html! { <code>{ part }</code> }
-        } else {
-            Html::from(part)
-        }
-    });
-    html! { <>{ for parts }</> }
-}
-
 /// One source line. It is a separate component so that it re-renders only when it changes.
 #[component]
 fn Line(props: &LineProps) -> Html {

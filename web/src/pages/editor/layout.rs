@@ -18,7 +18,7 @@ use crate::simulator::timeline::{Announcer, Timeline};
 use crate::simulator::toolbar::ManualPlayback;
 use crate::simulator::use_simulation::use_simulation;
 use crate::text::{code_editor as texts, shell};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Icon, code_spans, icon};
 
 #[component]
 pub(super) fn Layout() -> Html {
@@ -86,9 +86,9 @@ fn violation_banner(sim: &SimulatorContext) -> Option<Html> {
         <p class="violation-banner">
             { icon(Icon::Warning) }
             <span>
-                <b>{ title }</b>{ details }
+                <b>{ title }</b>{ details.as_deref().map(code_spans) }
                 if let Some(statement) = statement {
-                    <small>{ statement }</small>
+                    <small>{ code_spans(statement) }</small>
                 }
             </span>
         </p>

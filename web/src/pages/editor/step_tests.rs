@@ -9,13 +9,12 @@ use yew::{
     Callback, Html, Properties, classes, component, html, use_effect, use_mut_ref, use_node_ref,
 };
 
-use super::highlight::code_spans;
 use super::lab_list::{is_completed, step_url};
 use super::workspace::{Workspace, completes_step, use_workspace};
 use crate::drafts;
 use crate::state::{EditorPage, use_app};
 use crate::text::{code_editor, guided_labs as texts};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Icon, code_spans, icon};
 
 #[derive(Properties, PartialEq)]
 pub(super) struct StepTestsProps {

@@ -7,7 +7,7 @@ use crate::session::Session;
 use crate::simulator::context::use_simulator;
 use crate::state::{AppAction, Panel};
 use crate::text::{controls, shell as texts};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Icon, code_spans, icon};
 
 /// Shows the first violated property or, if there is no violation, the number of properties that
 /// were not checked or that hold. A badge appears if any bug is enabled. In a comparison, the
@@ -68,7 +68,7 @@ pub(super) fn PropertyIndicator() -> Html {
                 { icon(symbol) }<span class="chip-text">{ text.render(sim.language()) }</span>
                 <span class="chip-brief" aria-hidden="true">{ short_label }</span>
                 if let Some(statement) = statement {
-                    <span class="chip-statement">{ statement }</span>
+                    <span class="chip-statement">{ code_spans(statement) }</span>
                 }
             </button>
         </>

@@ -12,7 +12,7 @@ use crate::session::{Session, has_occurred};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{AppAction, Panel};
 use crate::text::{controls, panels as texts, shell};
-use crate::widgets::{Icon, icon};
+use crate::widgets::{Icon, code_spans, icon};
 use bugs::bugs;
 
 /// Lists all properties, violated ones first.
@@ -92,13 +92,17 @@ fn property(sim: &SimulatorContext, verdict: &Verdict) -> Html {
                 <strong>{ property.id }</strong>
                 <span class="property-status">{ sim.tr(status_label) }</span>
             </div>
-            <p>{ sim.tr(property.statement) }</p>
+            <p>{ code_spans(sim.tr(property.statement)) }</p>
             <p class="faint">
-                { sim.tr(expectation_label(property.expectation)) }{ " · " }
-                <cite>{ property.source }</cite>
+                { sim.tr(expectation_label(property.expectation)) }
+                if !property.source.is_empty() {
+                    { " · " }<cite>{ property.source }</cite>
+                }
             </p>
             if let Some(detail) = detail {
-                <p class="property-detail">{ detail.render(sim.language()) }</p>
+                <p class="property-detail">
+                    <span>{ code_spans(&detail.render(sim.language())) }</span>
+                </p>
             }
             if let Some(at) = site.as_ref().filter(|_| status.not_checked_reason().is_none()) {
                 { occurrence(sim, *status, at) }
@@ -121,7 +125,7 @@ fn occurrence(sim: &SimulatorContext, status: PropertyStatus, at: &ViolationSite
             <span>
                 { when.render(sim.language()) }
                 if let Some(text) = at.text {
-                    { ": " }{ text.render(sim.language()) }
+                    { ": " }{ code_spans(&text.render(sim.language())) }
                 }
             </span>
             <button type="button" class="small" {onclick}>
