@@ -42,7 +42,7 @@ pub(crate) use open::open_with;
 pub(crate) use open::{OpenedSession, open, open_without_catalog};
 pub(crate) use properties::has_occurred;
 pub(crate) use scene::Scene;
-pub(crate) use start::LEAD_IN_TO_VIOLATION;
+pub(crate) use start::{LEAD_IN_TO_VIOLATION, initial_scenario};
 use undo::{SessionSnapshot, UndoHistory};
 
 use crate::state::{Citation, Pacing};

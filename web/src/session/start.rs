@@ -22,6 +22,18 @@ const FIRST_REQUEST_TIME: Tick = 40_000;
 /// The maximum simulated time to search for a new run's first marked event.
 const FIRST_MARK_SEARCH_HORIZON: Tick = 2_000_000;
 
+/// Returns a scenario without faults. If there is no automatic workload, it has one request from
+/// the first client.
+pub(crate) fn initial_scenario(setup: Setup) -> Scenario {
+    let mut scenario = Scenario::new(setup);
+    if scenario.setup.workload == 0 && scenario.setup.clients > 0 {
+        let operation = Operation::Set { key: Key::X, value: 5 };
+        let action = Action::Request { client: NodeId::client(0), to: None, operation };
+        scenario.actions.push(ScheduledAction { at: Timestamp::at(FIRST_REQUEST_TIME), action });
+    }
+    scenario
+}
+
 impl Session {
     /// Opens a scenario at its end time, or at time 0 if it has no end time. A long seek may still
     /// be pending when this function returns.
@@ -64,17 +76,9 @@ impl Session {
         Self::open_for(scenario, SeekPurpose::ShowFirstMark)
     }
 
-    /// Starts a run with default settings, shortly before its first marked event. If there is no
-    /// automatic workload, schedules one request from the first client.
+    /// Starts a run with default settings, shortly before its first marked event.
     pub(crate) fn new_run(protocol: &'static dyn AnyProtocol, seed: u64) -> Self {
-        let mut scenario = Scenario::new(Setup::new(protocol, seed).with_tcp_streams());
-        if scenario.setup.workload == 0 && scenario.setup.clients > 0 {
-            let operation = Operation::Set { key: Key::X, value: 5 };
-            let action = Action::Request { client: NodeId::client(0), to: None, operation };
-            scenario
-                .actions
-                .push(ScheduledAction { at: Timestamp::at(FIRST_REQUEST_TIME), action });
-        }
+        let scenario = initial_scenario(Setup::new(protocol, seed).with_tcp_streams());
         let start = lead_in(&scenario);
         let mut session = Self::open(scenario);
         session.seek(start);

@@ -7,7 +7,6 @@ quorate_core::phrases! {
          to play or pause.",
         "按方向键选择节点或消息，按回车键打开操作菜单，按空格键播放或暂停。";
     TOOLS = "Tools", "工具";
-    SELECT = "Select", "选择";
     PARTITION_TOOL = "Partition", "网络分区";
     PARTITION_TOOL_HELP = "Draw a line between nodes to cut the links that it crosses.",
         "在节点之间画一条线，切断与之相交的链路。";

@@ -3,8 +3,6 @@
 quorate_core::phrases! {
     VERSUS(first, second) = "{first} vs. {second}", "{first} 对比 {second}";
     COMPARE = "Compare with", "对比";
-    COMPARE_DESCRIPTION = "Run another protocol side by side, with the same faults",
-        "并排运行另一个协议，注入相同的故障";
     SHOW_ONLY = "Show only", "单独查看";
     ANSWERS = "Questions and answers", "问题与回答";
     SHOW_EVENT = "Go to event", "跳转到事件";

@@ -25,6 +25,5 @@ quorate_core::phrases! {
     COMMA = ", ", "、";
     SEMICOLON = "; ", "；";
     KEYBOARD_HELP = "Use the arrow keys to move between data points.", "使用方向键查看各数据点。";
-    POINT(series) = "{series}:", "{series}：";
     SOURCE = "Source", "出处";
 }

@@ -106,7 +106,6 @@ quorate_core::phrases! {
         "Slow disk: each write takes {min} to {max}.", "慢盘：每次写入耗时 {min} 到 {max}。";
     RESET_DISK = "Reset disk", "恢复磁盘";
 
-    NODE_SETTINGS = "Node settings", "节点设置";
     NODE_SETTINGS_TITLE(node) = "Settings for {node}", "{node} 的设置";
     OPEN_NODE_SETTINGS = "Node settings…", "节点设置…";
     NODE_SETTINGS_HELP =

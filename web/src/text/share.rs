@@ -49,7 +49,6 @@ quorate_core::phrases! {
     QR = "QR code", "二维码";
     QR_NAME = "QR code for the link", "链接的二维码";
     QR_FULL_SCREEN = "Full screen", "全屏显示";
-    QR_EXIT_FULL_SCREEN = "Exit full screen", "退出全屏";
     QR_SAVE = "Save as SVG", "保存为 SVG";
     QR_WITHOUT_TITLE =
         "The title is omitted to keep the QR code small.", "为减小二维码尺寸，已省略标题。";

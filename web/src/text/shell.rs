@@ -25,9 +25,6 @@ quorate_core::phrases! {
     ONE_CLIENT = "1 client", "1 个客户端";
     NODES(count) = "{count} nodes", "{count} 个节点";
     CLIENTS(count) = "{count} clients", "{count} 个客户端";
-    SHARE = "Share", "分享";
-    LANGUAGE = "Language", "语言";
-    THEME = "Theme", "主题";
     THEME_AUTO = "Theme: system", "主题：跟随系统";
     THEME_LIGHT = "Theme: light", "主题：浅色";
     THEME_DARK = "Theme: dark", "主题：深色";
@@ -86,5 +83,4 @@ quorate_core::phrases! {
         "This run is too large for the browser: it needs {size} MB of memory. Rewind and send \
          fewer requests, or start a run with fewer nodes.",
         "运行规模过大：需要 {size} MB 内存。请回退并减少请求，或减少节点数后重新运行。";
-    SEED(seed) = "seed {seed}", "随机种子 {seed}";
 }

@@ -16,19 +16,13 @@ quorate_core::phrases! {
     FASTER = "Faster", "加速";
     TIME = "Current time", "当前时间";
     SCRUBBER = "Timeline", "时间线";
-    POSITION(time) = "{time}", "{time}";
     POSITION_OF_TOTAL(time, end) = "{time} of {end}", "{time} / {end}";
     BRANCHES = "Branches", "分支";
-    BRANCH_COUNT(count) = "{count} branches", "{count} 个分支";
     BRANCH_MAIN = "Original run", "初始运行";
     BRANCH_FROM(number, parent, time) =
         "Branch {number}, forked from branch {parent} at {time}",
         "分支 {number}，于 {time} 从分支 {parent} 分出";
     BRANCH_END(time) = "to {time}", "至 {time}";
-    MARK_ELECTION = "election", "选举";
-    MARK_COMMIT = "commit", "提交";
-    MARK_FAULT = "fault", "故障";
-    MARK_VIOLATION = "violation", "违例";
     DIAGRAM = "Space-time diagram", "时空图";
     DIAGRAM_HELP =
         "Each row is a node, and time runs from left to right. Diagonal lines are messages.",
@@ -40,7 +34,6 @@ quorate_core::phrases! {
     ZOOM_IN = "Zoom in", "放大";
     ZOOM_OUT = "Zoom out", "缩小";
     FOLLOW = "Follow playback", "跟随播放";
-    NARRATION = "Latest event", "最新事件";
     NO_EVENTS_PAUSED = "No events yet. Press Play to start.", "暂无事件，点击“播放”开始。";
     NO_EVENTS = "No events yet.", "暂无事件。";
     LOG = "Log of important events", "重要事件日志";

@@ -1,4 +1,4 @@
-//! Checks for agreement, total order and convergence of delivered commands.
+//! Checks for agreement and total order of delivered commands.
 //!
 //! Each function takes (node, delivery) pairs. For each node, the pairs must be in delivery order.
 //! A node may redeliver a command after a restart, but only the first delivery determines the
@@ -141,39 +141,4 @@ fn cycle_through(
         }
         current = before;
     }
-}
-
-/// A command that one node delivered and another did not.
-#[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
-pub struct MissingCommand {
-    /// The command.
-    pub command: Command,
-    /// A node that delivered it.
-    pub present_on: NodeId,
-    /// A node that did not deliver it.
-    pub missing_on: NodeId,
-}
-
-/// Checks that all `nodes` delivered the same set of commands, and returns the first missing
-/// command. Call this only when the cluster is quiescent.
-#[must_use]
-pub fn convergence(
-    nodes: impl IntoIterator<Item = NodeId>,
-    deliveries: impl IntoIterator<Item = (NodeId, Delivery)>,
-) -> Option<MissingCommand> {
-    let mut delivered_by: BTreeMap<Command, BTreeSet<NodeId>> = BTreeMap::new();
-    for (node, delivery) in deliveries {
-        if let Some(command) = delivery.command() {
-            delivered_by.entry(command).or_default().insert(node);
-        }
-    }
-    let nodes: BTreeSet<NodeId> = nodes.into_iter().collect();
-    delivered_by.into_iter().find_map(|(command, delivered_by)| {
-        let missing_on = nodes.difference(&delivered_by).next().copied()?;
-        delivered_by.first().map(|present_on| MissingCommand {
-            command,
-            present_on: *present_on,
-            missing_on,
-        })
-    })
 }

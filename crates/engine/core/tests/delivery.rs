@@ -1,6 +1,6 @@
-//! Tests for the agreement, total order and convergence checks.
+//! Tests for the agreement and total order checks.
 
-use quorate_core::delivery::{Cycle, MissingCommand, agreement, convergence, total_order};
+use quorate_core::delivery::{Cycle, agreement, total_order};
 use quorate_core::{Command, DeliveredContent, Delivery, Key, NodeId, Operation, RequestId};
 
 fn command(sequence: u32) -> Command {
@@ -73,14 +73,4 @@ fn total_order_scales_to_long_histories() {
     list.extend([(2, 0, 5_000), (2, 0, 1)]);
     let cycle = total_order(deliveries(&list)).expect("expected a cycle").0;
     assert_eq!(cycle.len(), 5_000);
-}
-
-#[test]
-fn convergence_detects_missing_command() {
-    let nodes = || (0..3).map(node);
-    let all = [(0, 0, 1), (1, 0, 2), (0, 0, 2), (1, 0, 1), (2, 0, 1), (2, 0, 2), (2, 0, 0)];
-    assert_eq!(convergence(nodes(), deliveries(&all)), None);
-    let missing = MissingCommand { command: command(2), present_on: node(0), missing_on: node(1) };
-    let incomplete: Vec<_> = all.iter().copied().filter(|it| *it != (1, 0, 2)).collect();
-    assert_eq!(convergence(nodes(), deliveries(&incomplete)), Some(missing));
 }

@@ -9,7 +9,6 @@ pub(crate) const CDF_AXIS: Axis =
 quorate_core::phrases! {
     MEASURED = "Measured", "实测值";
     PUBLISHED = "Published", "论文数据";
-    FORMULA = "Formula", "理论值";
 
     DEMERS = "Rumor mongering", "谣言传播";
     DEMERS_ABOUT =

@@ -1,20 +1,19 @@
 //! Loads and saves the document that is open in the editor.
 
-use quorate_core::{Key, Language, NodeId, Operation, Tick};
+use quorate_core::Language;
 use quorate_custom_protocol::{API_VERSION, Diagnostic, TokenKind, compile, tokenize};
 use quorate_guided_labs::templates::{TEMPLATES, Template};
 use quorate_guided_labs::{Step, find_step};
 use quorate_scenario::{Scenario, decode};
-use quorate_simulator::{Action, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::Setup;
 
 use crate::drafts;
+use crate::session::initial_scenario;
 use crate::state::{EditorPage, Route};
 use crate::text::code_editor as texts;
 
 /// The seed of a draft's first run.
 const SEED: u64 = 1;
-/// The time of the initial client request, which is scheduled if the run has no workload.
-const FIRST_REQUEST_TIME: Tick = 40_000;
 /// The maximum length of a draft's name in menus and file names.
 const NAME_CHARACTERS_MAX: usize = 40;
 
@@ -103,15 +102,7 @@ impl Document {
         if let Self::Step(step) = self {
             return step.scenario(code);
         }
-        let mut scenario = Scenario::new(Setup::new(compile(code)?, SEED));
-        if scenario.setup.workload == 0 && scenario.setup.clients > 0 {
-            let operation = Operation::Set { key: Key::X, value: 5 };
-            let action = Action::Request { client: NodeId::client(0), to: None, operation };
-            scenario
-                .actions
-                .push(ScheduledAction { at: Timestamp::at(FIRST_REQUEST_TIME), action });
-        }
-        Ok(scenario)
+        Ok(initial_scenario(Setup::new(compile(code)?, SEED)))
     }
 
     /// Returns the scenario that provides the seed and actions for the document's first run.

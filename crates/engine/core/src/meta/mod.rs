@@ -155,7 +155,6 @@ pub struct AdminCommandInfo {
 }
 
 crate::phrases! {
-    UNSAFE = "unsafe", "不安全";
     UNSAFE_COMMAND(label) = "{label} (unsafe)", "{label}（不安全）";
 }
 
