@@ -21,7 +21,7 @@ use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::panels::{Details, MessagesPanel, describe_event, timer_list};
 use crate::state::{AppAction, Panel, Selection};
 use crate::text::{code_editor as texts, settings, shell};
-use crate::widgets::{Icon, NumberField, icon};
+use crate::widgets::{Icon, NumberField, code_spans, icon};
 
 const PROPERTIES_ID: &str = "editor-properties";
 
@@ -206,7 +206,8 @@ fn properties(sim: &SimulatorContext, workspace: &Workspace) -> Html {
                 <span>
                     { verdict.property.id }
                     if let Some(reason) = verdict.status.not_checked_reason() {
-                        { sim.tr(status) }<small>{ reason.render(sim.language()) }</small>
+                        { sim.tr(status) }
+                        <small>{ code_spans(&reason.render(sim.language())) }</small>
                     } else {
                         <span class="visually-hidden">{ sim.tr(status) }</span>
                     }
