@@ -542,6 +542,34 @@ fn is_emoji(character: char) -> bool {
         && !marks.contains(&code_point)
 }
 
+/// The compiler does not report unused phrases. A phrase counts as used if one file names both the
+/// phrase and its module, or if its own module names it again.
+#[test]
+fn web_phrases_are_used() {
+    let sources: Vec<File> = files().filter(|file| file.path.starts_with("web/src/")).collect();
+    let users = sources.iter().filter(|file| !file.path.starts_with("web/src/text/"));
+    let users: Vec<BTreeSet<&str>> = users.map(|file| identifiers(&file.text).collect()).collect();
+    let mut violations = Vec::new();
+    for file in &sources {
+        let Some(module) = file.path.strip_prefix("web/src/text/") else { continue };
+        let module = module.trim_end_matches(".rs");
+        for (number, line) in file.lines() {
+            let name = line.strip_prefix("    ").and_then(|rest| identifiers(rest).next());
+            let Some(name) = name.filter(|it| it.starts_with(char::is_uppercase)) else { continue };
+            let is_used = users.iter().any(|it| it.contains(module) && it.contains(name))
+                || identifiers(&file.text).filter(|it| *it == name).count() > 1;
+            if !is_used {
+                violations.push(format!("{}:{number}: {name} is never used", file.path));
+            }
+        }
+    }
+    assert_none(violations);
+}
+
+fn identifiers(code: &str) -> impl Iterator<Item = &str> {
+    code.split(|it: char| !it.is_ascii_alphanumeric() && it != '_')
+}
+
 #[test]
 fn no_home_directory_paths() {
     let homes = ["/home", "/root", "/Users"].map(|home| format!("{home}/"));
