@@ -121,7 +121,7 @@ pub(crate) fn handle_shortcut(
         SimulatorKey::Faster => sim.app.dispatch(AppAction::SetSpeed(sim.app.speed.faster())),
         SimulatorKey::Slower => sim.app.dispatch(AppAction::SetSpeed(sim.app.speed.slower())),
         SimulatorKey::CutTool if sim.allows(ActionKind::Cut) => {
-            sim.app.dispatch(AppAction::SetTool(Tool::Cut))
+            sim.app.dispatch(AppAction::SetTool(Tool::Cut));
         }
         SimulatorKey::CutTool => return false,
     }

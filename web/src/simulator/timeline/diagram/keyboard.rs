@@ -33,7 +33,7 @@ pub(super) fn onkeydown(view: &DiagramView) -> Callback<KeyboardEvent> {
             (SpaceTimeKey::ZoomIn, _) => view.zoom(1, 2),
             (SpaceTimeKey::ZoomOut, _) => view.zoom(2, 1),
             (SpaceTimeKey::Seek, Some(number)) => {
-                view.sim.session.update(|it| it.seek_event(number))
+                view.sim.session.update(|it| it.seek_event(number));
             }
             (SpaceTimeKey::Deselect, Some(_)) => view.clear_selection(),
             (SpaceTimeKey::Seek | SpaceTimeKey::Deselect, None) => return,
