@@ -40,9 +40,14 @@ pub enum RequestStatus {
 }
 
 impl Session {
-    /// Returns the index of the request's result, or its insertion point.
+    /// Returns the index of the request's result, or its insertion point. The search starts at the
+    /// newest result, because a client's requests almost always arrive in order.
     fn find(&self, sequence: u32) -> Result<usize, usize> {
-        self.results.binary_search_by_key(&sequence, |(cached_sequence, _)| *cached_sequence)
+        match self.results.iter().rposition(|(cached_sequence, _)| *cached_sequence <= sequence) {
+            Some(index) if self.results[index].0 == sequence => Ok(index),
+            Some(index) => Err(index + 1),
+            None => Err(0),
+        }
     }
 
     fn lookup(&self, sequence: u32) -> RequestStatus {
@@ -90,8 +95,15 @@ impl StateMachine {
         &mut self,
         command: &Command,
     ) -> Result<OperationResult, Option<OperationResult>> {
-        match self.lookup(command.id) {
-            RequestStatus::New => Ok(self.apply(command)),
+        let Some(session) = self.sessions.get_mut(&command.id.client) else {
+            return Ok(self.apply(command));
+        };
+        match session.lookup(command.id.sequence) {
+            RequestStatus::New => {
+                let result = self.store.apply(&command.operation);
+                session.insert(command.id.sequence, result);
+                Ok(result)
+            }
             RequestStatus::Applied(result) => Err(Some(result)),
             RequestStatus::Evicted => Err(None),
         }
