@@ -93,14 +93,11 @@ impl<T: Clone + 'static> SharedVec<T> {
 
     /// Appends one item.
     pub fn push(&mut self, item: T) {
-        let rejected = match self.tail.get(self.length - self.tail_start()) {
-            Some(slot) => slot.set(item).err(),
-            None => Some(item),
-        };
-        if let Some(item) = rejected {
+        let next_slot = self.tail.get(self.length - self.tail_start());
+        if next_slot.is_none_or(|slot| slot.get().is_some()) {
             self.reallocate_tail();
-            let _ = self.tail[self.length - self.tail_start()].set(item);
         }
+        let _ = self.tail[self.length - self.tail_start()].set(item);
         self.length += 1;
     }
 
@@ -154,6 +151,7 @@ impl<T: Clone + 'static> SharedVec<T> {
 
     /// Allocates a new tail. This is needed when the tail is full or a clone has already filled the
     /// next slot.
+    #[cold]
     fn reallocate_tail(&mut self) {
         let mut retained = self.length - self.tail_start();
         if retained == WIDTH

@@ -74,20 +74,20 @@ impl Log {
 
     /// Stores an accepted proposal. Does nothing if the slot was already compacted.
     pub fn accept(&mut self, slot: u64, proposal: Proposal) {
-        let Some(position) = slot.checked_sub(self.compacted_up_to + 1) else { return };
-        while (self.slots.len() as u64) < position {
-            self.slots.push(None);
-        }
-        match self.slots.get_mut(position as usize) {
-            Some(existing) => *existing = Some(proposal),
-            None => self.slots.push(Some(proposal)),
-        }
+        self.accept_all(slot, proposal.ballot, &[proposal.decree]);
     }
 
-    /// Accepts decrees in consecutive slots, starting at `first`.
+    /// Accepts decrees in consecutive slots, starting at `first`. Skips compacted slots.
     pub(super) fn accept_all(&mut self, first: u64, ballot: Ballot, decrees: &[Decree]) {
         for (slot, &decree) in (first..).zip(decrees) {
-            self.accept(slot, Proposal { ballot, decree });
+            let Some(position) = slot.checked_sub(self.compacted_up_to + 1) else { continue };
+            while (self.slots.len() as u64) < position {
+                self.slots.push(None);
+            }
+            match self.slots.get_mut(position as usize) {
+                Some(existing) => *existing = Some(Proposal { ballot, decree }),
+                None => self.slots.push(Some(Proposal { ballot, decree })),
+            }
         }
     }
 

@@ -55,6 +55,12 @@ impl MultiPaxos {
     /// Executes the chosen slots in order, and stops at the first slot that is not known to be
     /// chosen.
     pub(super) fn execute(&mut self, cx: &mut Cx<'_, Self>) {
+        if self.chosen_slots.is_empty() {
+            return;
+        }
+        // The clone takes constant time, and lets the loop scan the log while `apply` borrows `cx`.
+        let log = cx.durable().log.clone();
+        let mut accepted = log.proposals_after(self.last_executed);
         let previous_last_executed = self.last_executed;
         let mut chosen = std::mem::take(&mut self.chosen_slots);
         let mut last_visited = 0;
@@ -66,9 +72,9 @@ impl MultiPaxos {
             if slot <= self.last_executed {
                 continue;
             }
-            let Some(&proposal) = cx.durable().log.get(slot) else { break };
+            let Some((_, proposal)) = accepted.find(|(number, _)| *number == slot) else { break };
             self.last_executed = slot;
-            self.apply(slot, &proposal, cx);
+            self.apply(slot, proposal, cx);
         }
         chosen.retain(|slot| *slot > last_visited);
         self.chosen_slots = chosen;
