@@ -4,9 +4,11 @@
 //! apply the same commands and use the same state machine implementation. Commands are proposed
 //! `window` at a time, and each group completes before the next begins.
 //!
-//! `omnipaxos` buffers its output until it is polled. Quorate sends the first command immediately
-//! and batches the rest (see the `batch` parameter). Quorate also reports deliveries and responds
-//! to clients, whereas `omnipaxos` leaves both tasks to the application.
+//! Batching is enabled on both sides. `omnipaxos` sends each group as one batch, whereas Quorate
+//! sends the first command immediately and batches the rest (see the `batch` parameter).
+//!
+//! Quorate checks each request against the client's session, reports deliveries and responds to
+//! clients. `omnipaxos` leaves these tasks to the application, so `Server` performs them.
 
 use omnipaxos::messages::Message;
 use omnipaxos::storage::{Entry, NoSnapshot};
@@ -14,7 +16,7 @@ use omnipaxos::util::LogEntry;
 use omnipaxos::{ClusterConfig, OmniPaxos, OmniPaxosConfig, ServerConfig};
 use omnipaxos_storage::memory_storage::MemoryStorage;
 use quorate_core::manual_cluster::ManualCluster;
-use quorate_core::{Command, StateMachine};
+use quorate_core::{Command, Delivery, Outcome, RequestId, RequestStatus, StateMachine};
 
 use crate::{command, protocol, replicate};
 
@@ -29,7 +31,8 @@ pub fn run_quorate(nodes: u16, window: u16, rounds: u32) -> u64 {
     let protocol = protocol("multi-paxos");
     let mut cluster = ManualCluster::new(protocol, nodes);
     let meta = protocol.meta();
-    // Disable log compaction to match the baseline.
+    // The baseline never compacts its log. The snapshot interval is clamped to 100,000 slots, and
+    // no slot is discarded before the second snapshot.
     for (id, value) in [("window", u32::from(window)), ("batch", u32::MAX), ("snapshot", u32::MAX)]
     {
         let index = meta.parameters.iter().position(|parameter| parameter.id == id);
@@ -51,31 +54,53 @@ struct Server {
     log: OmniPaxos<CommandEntry, MemoryStorage<CommandEntry>>,
     applied: usize,
     state: StateMachine,
+    is_leader: bool,
+    deliveries: Vec<Delivery>,
+    replies: Vec<(RequestId, Outcome)>,
 }
 
 impl Server {
-    fn new(pid: u64, nodes: u64) -> Self {
+    fn new(pid: u64, nodes: u64, batch_size: usize) -> Self {
         let cluster_config = ClusterConfig {
             configuration_id: 1,
             nodes: (1..=nodes).collect(),
             ..Default::default()
         };
-        let server_config = ServerConfig { pid, ..Default::default() };
+        let server_config = ServerConfig { pid, batch_size, ..Default::default() };
         let config = OmniPaxosConfig { cluster_config, server_config };
         let log = config.build(MemoryStorage::default()).expect("a valid configuration");
-        Self { log, applied: 0, state: StateMachine::default() }
+        Self {
+            log,
+            applied: 0,
+            state: StateMachine::default(),
+            is_leader: false,
+            deliveries: Vec::new(),
+            replies: Vec::new(),
+        }
     }
 
-    /// Applies newly decided entries.
+    /// Proposes a command unless it was already applied.
+    fn request(&mut self, command: Command) {
+        if self.state.lookup(command.id) == RequestStatus::New {
+            self.log.append(CommandEntry(command)).expect("the leader accepts proposals");
+        }
+    }
+
+    /// Applies newly decided entries. The leader also responds to the clients.
     fn apply_decided(&mut self) {
         if self.log.get_decided_idx() == self.applied {
             return;
         }
         for entry in self.log.read_decided_suffix(self.applied).unwrap_or_default() {
-            if let LogEntry::Decided(CommandEntry(command)) = entry {
-                let _ = self.state.apply_once(&command);
-            }
             self.applied += 1;
+            if let LogEntry::Decided(CommandEntry(command)) = entry
+                && let Ok(result) = self.state.apply_once(&command)
+            {
+                self.deliveries.push(Delivery::new(self.applied as u64, 1, Some(command)));
+                if self.is_leader {
+                    self.replies.push((command.id, Outcome::Done(result)));
+                }
+            }
         }
     }
 }
@@ -84,39 +109,48 @@ impl Server {
 ///
 /// # Panics
 ///
-/// If `omnipaxos` returns an error.
+/// If `omnipaxos` returns an error or a command receives no response.
 #[must_use]
 pub fn run_baseline(nodes: u16, window: u16, rounds: u32) -> u64 {
     let count = u64::from(nodes);
-    let mut servers: Vec<Server> = (1..=count).map(|pid| Server::new(pid, count)).collect();
+    let mut servers: Vec<Server> =
+        (1..=count).map(|pid| Server::new(pid, count, window.into())).collect();
+    let mut outbox = Vec::new();
     let mut delivered = 0;
     while servers[0].log.get_current_leader().is_none_or(|(_, is_settled)| !is_settled) {
         for server in &mut servers {
             server.log.tick();
         }
-        run_until_idle(&mut servers, &mut delivered);
+        run_until_idle(&mut servers, &mut outbox, &mut delivered);
     }
     let (leader, _) = servers[0].log.get_current_leader().expect("a leader was elected");
     let leader = leader as usize - 1;
+    servers[leader].is_leader = true;
     let before = delivered;
     for round in 0..rounds {
-        for client in 0..window {
-            let entry = CommandEntry(command(round, client));
-            servers[leader].log.append(entry).expect("the leader accepts proposals");
+        for server in &mut servers {
+            server.replies.clear();
+            server.deliveries.clear();
         }
-        run_until_idle(&mut servers, &mut delivered);
-        let expected_applied = (round as usize + 1) * usize::from(window);
-        assert_eq!(servers[leader].applied, expected_applied);
+        for client in 0..window {
+            servers[leader].request(command(round, client));
+        }
+        run_until_idle(&mut servers, &mut outbox, &mut delivered);
+        assert_eq!(servers[leader].replies.len(), usize::from(window));
     }
     delivered - before
 }
 
-/// Delivers messages until the cluster is idle.
-fn run_until_idle(servers: &mut [Server], delivered: &mut u64) {
-    let mut outbox: Vec<Message<CommandEntry>> = Vec::new();
+/// Delivers messages until the cluster is idle. The caller owns `outbox` so that its allocation is
+/// reused, like that of Quorate's queue.
+fn run_until_idle(
+    servers: &mut [Server],
+    outbox: &mut Vec<Message<CommandEntry>>,
+    delivered: &mut u64,
+) {
     loop {
         for server in servers.iter_mut() {
-            server.log.take_outgoing_messages(&mut outbox);
+            server.log.take_outgoing_messages(outbox);
         }
         if outbox.is_empty() {
             return;
