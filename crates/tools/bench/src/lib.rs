@@ -25,6 +25,8 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod actors;
+#[cfg(not(target_arch = "wasm32"))]
+mod application;
 pub mod histories;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod membership;

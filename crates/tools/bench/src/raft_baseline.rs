@@ -1,10 +1,14 @@
 //! The Raft baseline: three in-memory nodes that run TiKV's `raft` crate. Commands are proposed in
 //! batches of `window`, and messages are delivered in order.
 
+use quorate_core::Command;
 use raft::prelude::{Config, Entry, Message};
 use raft::storage::MemStorage;
 use raft::{RawNode, StateRole};
 use slog::{Discard, Logger, o};
+
+use crate::application::Application;
+use crate::command;
 
 /// Commits `rounds * window` commands and returns the number of messages delivered.
 ///
@@ -17,20 +21,30 @@ pub fn commits(window: u16, rounds: u32) -> u64 {
     let mut nodes: Vec<RawNode<MemStorage>> = (1..=3).map(|id| node(id, storage())).collect();
     nodes[0].set_batch_append(window > 1);
     nodes[0].campaign().expect("the campaign starts");
-    let mut delivered = 0;
-    run_until_idle(&mut nodes, &mut delivered);
+    let mut applications: [Application; 3] = Default::default();
+    applications[0].is_leader = true;
+    let mut outbox = Vec::new();
+    run_until_idle(&mut nodes, &mut applications, &mut outbox);
     assert_eq!(nodes[0].raft.state, StateRole::Leader);
-    let delivered_before = delivered;
-    for sequence in 1..=rounds {
-        for _ in 0..window {
-            nodes[0]
-                .propose(vec![], sequence.to_le_bytes().to_vec())
-                .expect("the leader accepts proposals");
+    let mut delivered = 0;
+    for round in 0..rounds {
+        applications.iter_mut().for_each(Application::start_round);
+        for client in 0..window {
+            if applications[0].is_new(&command(round, client)) {
+                let data = [round.to_le_bytes().as_slice(), &client.to_le_bytes()].concat();
+                nodes[0].propose(vec![], data).expect("the leader accepts proposals");
+            }
         }
-        let committed = run_until_idle(&mut nodes, &mut delivered);
-        assert_eq!(committed, usize::from(window));
+        delivered += run_until_idle(&mut nodes, &mut applications, &mut outbox);
+        assert_eq!(applications[0].replies.len(), usize::from(window));
     }
-    delivered - delivered_before
+    delivered
+}
+
+/// Returns the command in an entry. A new leader's first entry has none.
+fn decode(entry: &Entry) -> Option<Command> {
+    let (round, client) = entry.data.split_first_chunk()?;
+    Some(command(u32::from_le_bytes(*round), u16::from_le_bytes(client.try_into().ok()?)))
 }
 
 /// Starts a node from the contents of `storage`.
@@ -52,22 +66,26 @@ pub fn node(id: u64, storage: MemStorage) -> RawNode<MemStorage> {
 }
 
 /// Processes each node's `Ready` and delivers messages until the cluster is idle. Returns the
-/// number of commands committed on the first node.
-fn run_until_idle(nodes: &mut [RawNode<MemStorage>], delivered: &mut u64) -> usize {
-    let mut committed = 0;
+/// number of messages delivered. The caller owns `outbox` so that its allocation is reused.
+fn run_until_idle(
+    nodes: &mut [RawNode<MemStorage>],
+    applications: &mut [Application],
+    outbox: &mut Vec<Message>,
+) -> u64 {
+    let mut delivered = 0;
     loop {
-        let mut outbox = Vec::new();
-        for (index, node) in nodes.iter_mut().enumerate() {
-            let entries = ready(node, &mut outbox);
-            if index == 0 {
-                committed += entries.iter().filter(|entry| !entry.data.is_empty()).count();
+        for (node, application) in nodes.iter_mut().zip(&mut *applications) {
+            for entry in ready(node, outbox) {
+                if let Some(command) = decode(&entry) {
+                    application.apply(entry.index, command);
+                }
             }
         }
         if outbox.is_empty() {
-            return committed;
+            return delivered;
         }
-        for message in outbox {
-            *delivered += 1;
+        for message in outbox.drain(..) {
+            delivered += 1;
             let to = message.to as usize - 1;
             nodes[to].step(message).expect("a valid message");
         }

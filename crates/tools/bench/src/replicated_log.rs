@@ -6,18 +6,16 @@
 //!
 //! Batching is enabled on both sides. `omnipaxos` sends each group as one batch, whereas Quorate
 //! sends the first command immediately and batches the rest (see the `batch` parameter).
-//!
-//! Quorate checks each request against the client's session, reports deliveries and responds to
-//! clients. `omnipaxos` leaves these tasks to the application, so `Server` performs them.
 
 use omnipaxos::messages::Message;
 use omnipaxos::storage::{Entry, NoSnapshot};
 use omnipaxos::util::LogEntry;
 use omnipaxos::{ClusterConfig, OmniPaxos, OmniPaxosConfig, ServerConfig};
 use omnipaxos_storage::memory_storage::MemoryStorage;
+use quorate_core::Command;
 use quorate_core::manual_cluster::ManualCluster;
-use quorate_core::{Command, Delivery, Outcome, RequestId, RequestStatus, StateMachine};
 
+use crate::application::Application;
 use crate::{command, protocol, replicate};
 
 /// Replicates `rounds * window` commands with Multi-Paxos. Returns the number of messages
@@ -53,10 +51,7 @@ impl Entry for CommandEntry {
 struct Server {
     log: OmniPaxos<CommandEntry, MemoryStorage<CommandEntry>>,
     applied: usize,
-    state: StateMachine,
-    is_leader: bool,
-    deliveries: Vec<Delivery>,
-    replies: Vec<(RequestId, Outcome)>,
+    application: Application,
 }
 
 impl Server {
@@ -69,37 +64,25 @@ impl Server {
         let server_config = ServerConfig { pid, batch_size, ..Default::default() };
         let config = OmniPaxosConfig { cluster_config, server_config };
         let log = config.build(MemoryStorage::default()).expect("a valid configuration");
-        Self {
-            log,
-            applied: 0,
-            state: StateMachine::default(),
-            is_leader: false,
-            deliveries: Vec::new(),
-            replies: Vec::new(),
-        }
+        Self { log, applied: 0, application: Application::default() }
     }
 
     /// Proposes a command unless it was already applied.
     fn request(&mut self, command: Command) {
-        if self.state.lookup(command.id) == RequestStatus::New {
+        if self.application.is_new(&command) {
             self.log.append(CommandEntry(command)).expect("the leader accepts proposals");
         }
     }
 
-    /// Applies newly decided entries. The leader also responds to the clients.
+    /// Applies newly decided entries.
     fn apply_decided(&mut self) {
         if self.log.get_decided_idx() == self.applied {
             return;
         }
         for entry in self.log.read_decided_suffix(self.applied).unwrap_or_default() {
             self.applied += 1;
-            if let LogEntry::Decided(CommandEntry(command)) = entry
-                && let Ok(result) = self.state.apply_once(&command)
-            {
-                self.deliveries.push(Delivery::new(self.applied as u64, 1, Some(command)));
-                if self.is_leader {
-                    self.replies.push((command.id, Outcome::Done(result)));
-                }
+            if let LogEntry::Decided(CommandEntry(command)) = entry {
+                self.application.apply(self.applied as u64, command);
             }
         }
     }
@@ -125,18 +108,17 @@ pub fn run_baseline(nodes: u16, window: u16, rounds: u32) -> u64 {
     }
     let (leader, _) = servers[0].log.get_current_leader().expect("a leader was elected");
     let leader = leader as usize - 1;
-    servers[leader].is_leader = true;
+    servers[leader].application.is_leader = true;
     let before = delivered;
     for round in 0..rounds {
         for server in &mut servers {
-            server.replies.clear();
-            server.deliveries.clear();
+            server.application.start_round();
         }
         for client in 0..window {
             servers[leader].request(command(round, client));
         }
         run_until_idle(&mut servers, &mut outbox, &mut delivered);
-        assert_eq!(servers[leader].replies.len(), usize::from(window));
+        assert_eq!(servers[leader].application.replies.len(), usize::from(window));
     }
     delivered - before
 }
