@@ -25,9 +25,10 @@
 //! completing it. Disks can also lose acknowledged writes, stall, tear writes or be wiped
 //! ([`DiskMode`]). The protocol's handlers need no special code for these faults to be simulated.
 //!
-//! **There are three transports** ([`quorate_core::Transport`]). Datagrams can be lost, duplicated
+//! **There are four transports** ([`quorate_core::Transport`]). Datagrams can be lost, duplicated
 //! and reordered. A stream delivers messages in order. If it breaks, both ends are notified, so it
-//! never loses a message silently. A broadcast medium delivers a message to all nodes at once.
+//! never loses a message silently. TCP is a stream that holds its messages during a partition. A
+//! broadcast medium delivers a message to all nodes at once.
 //!
 //! **Delivery can be manual** ([`Setup::is_manual`]). In this mode, actions trigger all deliveries
 //! and timeouts, so the outcome does not depend on the seed. Actions can identify messages by
