@@ -23,7 +23,7 @@ use crate::property::{
 use crate::protocol::{Cx, DiskNotation, Durable, ModelRequest, Protocol, TimerKind};
 use crate::text::Phrase;
 use crate::time::Tick;
-use crate::view::{NodeView, Summary};
+use crate::view::{Lease, NodeView, Summary};
 use crate::{
     AdminCommand, AnyMessage, Command, Effect, Faults, NodeId, ProtocolSource, Ratio, StableHash,
 };
@@ -101,6 +101,10 @@ pub trait AnyNode: Any {
     }
     /// The node's state, for display.
     fn view(&self, parameters: &Parameters) -> NodeView;
+    /// See [`Inspect::held_lease`](crate::Inspect::held_lease).
+    fn held_lease(&self, _parameters: &Parameters, _bugs: Bugs) -> Option<Lease> {
+        None
+    }
     /// See [`Inspect::diagram_note`](crate::Inspect::diagram_note).
     fn diagram_note(&self, _fired: &RuleFired, _parameters: &Parameters) -> Option<Note> {
         None
@@ -198,6 +202,10 @@ impl<P: Protocol> AnyNode for Node<P> {
             Some(node) => node.inspect(&self.durable, parameters),
             None => P::inspect_disk(&self.durable),
         }
+    }
+
+    fn held_lease(&self, parameters: &Parameters, bugs: Bugs) -> Option<Lease> {
+        self.volatile.as_ref()?.held_lease(parameters, bugs)
     }
 
     fn diagram_note(&self, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {

@@ -10,11 +10,11 @@ use crate::effect::{Effect, RuleFired};
 use crate::epidemic::Epidemic;
 use crate::erase::{Env, RuleLogging};
 use crate::initial::DiskProblem;
-use crate::meta::{KindCode, Meta, Parameters, Rule, RuleInfo, Service, TimerCode};
+use crate::meta::{Bugs, KindCode, Meta, Parameters, Rule, RuleInfo, Service, TimerCode};
 use crate::property::{AnyObservation, Cluster, Property, PropertyMonitor};
 use crate::text::{Argument, Phrase, Text};
 use crate::time::Tick;
-use crate::view::{MessageView, NodeView, Summary};
+use crate::view::{Lease, MessageView, NodeView, Summary};
 use crate::{
     AdminCommand, Command, Context, Delivery, NodeId, Outcome, RequestId, StableHash, majority,
 };
@@ -177,6 +177,11 @@ pub trait Inspect<D> {
 
     /// Returns the durable state of a crashed node for display.
     fn inspect_disk(durable: &D) -> NodeView;
+
+    /// Returns the lease under which a leader serves reads, if any. A bug can change its length.
+    fn held_lease(&self, _: &Parameters, _: Bugs) -> Option<Lease> {
+        None
+    }
 
     /// Returns a note if the protocol's diagrams need to remember that a rule fired. The note holds
     /// any state that they need besides the rule's arguments. Called after the handler returns,

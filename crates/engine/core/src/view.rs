@@ -54,8 +54,6 @@ pub struct NodeView {
     /// One meter per quorum, for decisions that need several quorums, as in joint consensus. The
     /// cluster view shows these meters instead of [`Self::meter`].
     pub joint_meters: Vec<Meter>,
-    /// The leader's lease, if reads rely on one.
-    pub lease: Option<Lease>,
     /// The node's place on the ring, in a token-passing protocol.
     pub ring: Option<RingMember>,
     /// The node's group, if the cluster is divided into groups.
@@ -81,7 +79,6 @@ impl NodeView {
             store: None,
             meter: None,
             joint_meters: Vec::new(),
-            lease: None,
             ring: None,
             group: None,
             tables: Vec::new(),

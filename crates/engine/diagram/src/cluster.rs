@@ -358,7 +358,8 @@ impl ClusterDiagram {
             world.processes().iter().zip(world.hosts().iter()).enumerate()
         {
             let id = NodeId::new(index as u16);
-            let source = NodeSource::new(process, host, world.parameters_of(id));
+            let bugs = world.bugs_of(id);
+            let source = NodeSource::new(process, host, world.parameters_of(id), bugs);
             let cached = self.sources.get(index);
             if same_parameters && cached.is_some_and(|cached| *cached == source) {
                 continue;
@@ -366,7 +367,8 @@ impl ClusterDiagram {
             let mut view = process.node.view(world.parameters_of(id));
             // A run without clients is not about data.
             view.store.take_if(|store| store.is_empty() && world.clients().is_empty());
-            let mut visual = NodeVisual::new(id, view, process, host, self);
+            let lease = process.node.held_lease(world.parameters_of(id), bugs);
+            let mut visual = NodeVisual::new(id, view, lease, process, host, self);
             let previous = self.nodes.get(index);
             visual.revision = previous.map_or(0, |previous| previous.revision);
             visual.is_stale = previous.is_some_and(|previous| previous.is_stale);

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_core::{
-    AnyNode, Language, Lease, Meta, NodeGroup, NodeId, NodeView, Parameters, Phrase, Process,
+    AnyNode, Bugs, Language, Lease, Meta, NodeGroup, NodeId, NodeView, Parameters, Phrase, Process,
     RingMember, Role, Shape, Status, Tick, TimerCode, Tone, Value,
 };
 use quorate_simulator::{Clock, DiskMode, Host, Timer};
@@ -102,12 +102,13 @@ pub(crate) struct NodeSource {
     is_disk_slow: bool,
     /// The node's parameters, if its settings differ from those of the cluster.
     parameter_overrides: Option<Box<Parameters>>,
+    bugs: Bugs,
     timer: Option<(TimerCode, Tick, Tick, Option<Tick>)>,
     timers_total: usize,
 }
 
 impl NodeSource {
-    pub(crate) fn new(process: &Process, host: &Host, parameters: &Parameters) -> Self {
+    pub(crate) fn new(process: &Process, host: &Host, parameters: &Parameters, bugs: Bugs) -> Self {
         Self {
             node: Rc::clone(&process.node),
             status: process.status,
@@ -116,6 +117,7 @@ impl NodeSource {
             clock: *host.clock(),
             is_disk_slow: host.disk_latency().is_some(),
             parameter_overrides: process.settings.is_some().then(|| Box::new(*parameters)),
+            bugs,
             timer: next_timer(host)
                 .map(|it| (it.code, it.started_at, it.deadline, it.suspended_at)),
             timers_total: host.timers().count(),
@@ -130,6 +132,7 @@ impl PartialEq for NodeSource {
             && (self.writes_pending, self.disk) == (other.writes_pending, other.disk)
             && self.is_disk_slow == other.is_disk_slow
             && self.parameter_overrides == other.parameter_overrides
+            && self.bugs == other.bugs
             && self.clock == other.clock
             && (self.timer, self.timers_total) == (other.timer, other.timers_total)
     }
@@ -156,7 +159,7 @@ fn staged(mut view: NodeView, staging: &Staging) -> NodeView {
         view.role = &NO_ROLE;
     }
     if staging.hides(ClusterDetail::Notes) {
-        view = NodeView { badge: None, meter: None, lease: None, group: None, ..view };
+        view = NodeView { badge: None, meter: None, group: None, ..view };
         view.joint_meters.clear();
         view.relations.clear();
     }
@@ -180,6 +183,7 @@ impl NodeVisual {
     pub(crate) fn new(
         id: NodeId,
         view: NodeView,
+        lease: Option<Lease>,
         process: &Process,
         host: &Host,
         diagram: &ClusterDiagram,
@@ -224,7 +228,9 @@ impl NodeVisual {
             epoch: view.epoch,
             meter: separate_meter.map(meter),
             joint_meters: view.joint_meters.iter().map(meter).collect(),
-            lease: view.lease.clone().map(|lease| (lease, *host.clock())),
+            lease: lease
+                .filter(|_| !diagram.hides(ClusterDetail::Notes))
+                .map(|lease| (lease, *host.clock())),
             ring: view.ring,
             cell_row,
             values: values(view, language),

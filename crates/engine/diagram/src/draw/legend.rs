@@ -49,7 +49,7 @@ pub(super) fn cell_legend(diagram: &ClusterDiagram, style: CellStyle) -> Option<
         if meaning.split_once(' ').is_some_and(|(symbol, _)| symbol == cell.label) {
             return remark(meaning);
         }
-        entry(&class::cell(&CellVisual { epoch: 0, ..cell.clone() }), 13.0, meaning)
+        entry(&class::cell(cell), 13.0, meaning)
     });
     Some(flow(captions.iter().map(|it| remark(it)).chain(swatches).collect(), area))
 }

@@ -1,11 +1,11 @@
 //! The list of diagrams, and those of each server's state.
 
 use quorate_core::diagrams::{DiagramSource, LeaseState, Look, Note, Panel, ReadNote, Tile, names};
-use quorate_core::{NodeSet, RuleFired, majority, tr};
+use quorate_core::{Inspect, NodeSet, RuleFired, majority, tr};
 
 use super::{diagram_elections, diagram_logs, rules, view};
 use crate::disk::Disk;
-use crate::node::{Raft, Role};
+use crate::node::Raft;
 use crate::settings::{ReadMode, Settings};
 
 /// Remembers the facts that later events overwrite.
@@ -88,10 +88,7 @@ fn leases(run: &DiagramSource<'_>) -> Option<Panel> {
     }
     Some(run.leases(settings.lease, &|node| {
         let server = cluster.volatile(node)?;
-        let held = match &server.role {
-            Role::Leader(leadership) => view::lease(leadership, server, cluster.parameters),
-            _ => None,
-        };
+        let held = server.held_lease(cluster.parameters_of(node), cluster.bugs_of(node));
         let held = held.map(|it| it.valid_interval);
         Some(LeaseState { held, granted_until: server.granted_lease_expiry })
     }))

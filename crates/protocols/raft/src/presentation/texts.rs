@@ -277,7 +277,7 @@ phrases! {
     KNOWN_LEADER = "leader", "Leader";
     VOTES = "votes", "得票";
     PRE_VOTES = "pre-votes", "PreVote 票数";
-    COPIES(index) = "disks confirm #{index}", "#{index} 的落盘确认";
+    COPIES(index) = "acks for entry {index}", "条目 {index} 的确认数";
     VOTERS_IN_LOG(voters) = "their logs list voters {voters}", "其日志中的投票成员：{voters}";
     JOINT_VOTERS_IN_LOG(old, new) =
         "their logs list voters {old} + {new}", "其日志中的投票成员：{old} + {new}";

@@ -2,7 +2,7 @@
 
 use quorate_core::diagrams::Note;
 use quorate_core::{
-    Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Lease, Meter,
+    Argument, Bugs, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Lease, Meter,
     NO_CLIENT, NodeGroup, NodeId, NodeSet, NodeView, OperationResult, Parameters, Position,
     Relation, Row, RuleFired, Shape, Summary, Table, Text, Tone, Value, majority,
 };
@@ -57,6 +57,11 @@ impl Inspect<Disk> for Raft {
         crate::presentation::diagrams::note(self, disk, fired)
     }
 
+    fn held_lease(&self, parameters: &Parameters, _: Bugs) -> Option<Lease> {
+        let Role::Leader(leadership) = &self.role else { return None };
+        lease(leadership, self, parameters)
+    }
+
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
         let headline = texts::STATUS_TERM.with([disk.current_term.into()]);
         let mut view = NodeView::new(self.summary(disk), headline);
@@ -80,7 +85,6 @@ impl Inspect<Disk> for Raft {
             Role::Leader(leadership) => {
                 let own_progress = self.leader.and_then(|me| leadership.progress.get(me.index()));
                 durable_index = own_progress.map_or(0, |progress| progress.match_index);
-                view.lease = lease(leadership, self, parameters);
                 view.tables.push(followers_table(leadership, self, disk));
                 replication_tally(leadership, self, disk).or_else(|| confirmation_tally(leadership))
             }
@@ -265,11 +269,7 @@ fn replication_tally(leadership: &LeaderState, server: &Raft, disk: &Disk) -> Op
 
 /// Returns the leader's lease, which is valid while the leader holds unexpired grants from a
 /// quorum. Returns `None` if the leader alone forms a quorum, because it then needs no lease.
-pub(super) fn lease(
-    leadership: &LeaderState,
-    server: &Raft,
-    parameters: &Parameters,
-) -> Option<Lease> {
+fn lease(leadership: &LeaderState, server: &Raft, parameters: &Parameters) -> Option<Lease> {
     let Settings { reads, lease: duration, .. } = Settings::of(parameters);
     let me = server.leader.filter(|_| reads == ReadMode::Lease)?;
     let is_valid_until = |time: &u64| {

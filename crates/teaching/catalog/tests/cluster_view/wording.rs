@@ -32,6 +32,22 @@ fn the_legend_explains_the_cells() {
 }
 
 #[test]
+fn a_legend_swatch_has_the_color_of_its_cells() {
+    let shape = draw("raft n3 c0~100 fire A election", 500);
+    let legend = find_by_class(&shape, "cell-legend")[0];
+    assert_eq!(find_by_class(legend, "epoch-1").len(), 1);
+}
+
+#[test]
+fn the_lease_bar_shows_a_lease_that_ignores_drift() {
+    let script = "multi-paxos n3 c0 d10 k1 Preads-lease Please-300 Pelectionmin-1000 \
+                  Pelectionmax-2000~100 fire A election~500 cut A-BC~701 bug m7 on";
+    let is_expired =
+        [700, 702].map(|it| !find_by_class(&draw(script, it), "is-expired").is_empty());
+    assert_eq!(is_expired, [true, false]);
+}
+
+#[test]
 fn raft_explains_membership_changes_and_copies() {
     let mut text = String::new();
     let lessons = examples()
@@ -42,7 +58,7 @@ fn raft_explains_membership_changes_and_copies() {
         let shape = context.shape(&diagram, &context.highlights(0));
         text.extend(["cell-legend", "group-label", "meter"].map(|it| text_of(&shape, it)));
     });
-    for words in ["± membership change", "their logs list voters", "disks confirm #"] {
+    for words in ["± membership change", "their logs list voters", "acks for entry"] {
         assert!(text.contains(words), "no {words:?} in {text}");
     }
 }

@@ -1,11 +1,10 @@
 //! The diagrams of each server's state: its data, its configuration, its leases and its reads.
 
 use quorate_core::diagrams::{DiagramSource, Figure, LeaseState, Look, Panel, Tile};
-use quorate_core::{NodeSet, Tone, tr};
+use quorate_core::{Inspect, NodeSet, Tone, tr};
 
 use super::rules;
 use crate::multi::MultiPaxos;
-use crate::multi::meta::IGNORES_DRIFT;
 use crate::multi::settings::{ReadMode, Settings};
 
 pub(super) fn state(run: &DiagramSource<'_>) -> Panel {
@@ -75,12 +74,8 @@ pub(super) fn leases(run: &DiagramSource<'_>) -> Option<Panel> {
     }
     Some(run.leases(settings.lease, &|node| {
         let server = cluster.volatile(node)?;
-        let drift = if cluster.bugs_of(node).contains(IGNORES_DRIFT) {
-            0
-        } else {
-            Settings::of(cluster.parameters_of(node)).max_drift_percent
-        };
-        let held = server.role.is_leader().then(|| server.lease(drift));
+        let held = server.held_lease(cluster.parameters_of(node), cluster.bugs_of(node));
+        let held = held.map(|it| it.valid_interval);
         // A leader keeps granting a lease to itself, which would look like a lease that it can use.
         let granted_until = if held.is_some() { 0 } else { server.granted_lease_expiry };
         Some(LeaseState { held, granted_until })

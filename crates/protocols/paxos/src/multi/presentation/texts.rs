@@ -111,7 +111,7 @@ phrases! {
     FAST_CLOCKS = "fast clock, lease ignored", "时钟过快（租约无效）";
     PROGRESS_PRE_VOTES = "pre-votes", "PreVote 票数";
     PROGRESS_PROMISES(ballot) = "promises for ballot {ballot}", "编号 {ballot} 的承诺";
-    PROGRESS_VOTES(slot) = "votes for #{slot}", "#{slot} 的得票";
+    PROGRESS_VOTES(slot) = "votes for slot {slot}", "槽位 {slot} 的得票";
     FOLLOWS(node) = "follows {node}", "跟随 {node}";
     HAS_PROMISED(node) = "has promised {node}", "已向 {node} 承诺";
     IN_FLIGHT = "In-flight slots", "进行中的槽位";

@@ -2,9 +2,9 @@
 
 use quorate_core::diagrams::Note;
 use quorate_core::{
-    Argument, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Lease, MessageView,
-    Meter, NodeGroup, NodeId, NodeSet, NodeView, Parameters, Phrase, Position, Relation,
-    Role as ViewRole, Row, RuleFired, Shape, Summary, Table, Tone, Value,
+    Argument, Bugs, Cell, CellEquality, CellRow, ENTRIES_SHOWN_MAX, Field, Inspect, Lease,
+    MessageView, Meter, NodeGroup, NodeId, NodeSet, NodeView, Parameters, Phrase, Position,
+    Relation, Role as ViewRole, Row, RuleFired, Shape, Summary, Table, Tone, Value,
 };
 
 use super::texts;
@@ -12,6 +12,7 @@ use crate::multi::ballot::Ballot;
 use crate::multi::disk::{Decree, Disk, Proposal};
 use crate::multi::leader::LeaderState;
 use crate::multi::message::{ChosenSlots, Message};
+use crate::multi::meta::IGNORES_DRIFT;
 use crate::multi::node::MultiPaxos;
 use crate::multi::node::Role;
 use crate::multi::settings::{ReadMode, Settings};
@@ -66,7 +67,14 @@ impl Inspect<Disk> for MultiPaxos {
         super::diagrams::note(self, disk, fired)
     }
 
-    fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {
+    fn held_lease(&self, parameters: &Parameters, bugs: Bugs) -> Option<Lease> {
+        let Settings { reads, lease: duration, max_drift_percent, .. } = Settings::of(parameters);
+        let drift = if bugs.contains(IGNORES_DRIFT) { 0 } else { max_drift_percent };
+        (self.role.is_leader() && reads == ReadMode::Lease)
+            .then(|| Lease { valid_interval: self.lease(drift), duration })
+    }
+
+    fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {
         let headline = texts::STATUS_BALLOT.with([disk.promised.into()]);
         let mut view = NodeView::new(self.summary(disk), headline);
         let next_slot = self.last_executed + 1;
@@ -118,10 +126,6 @@ impl Inspect<Disk> for MultiPaxos {
                     (next_slot..leadership.slot_in).find(|slot| !is_flushed(slot));
                 durable_up_to = first_unflushed.map_or(durable_up_to, |slot| slot - 1);
                 view.tables.push(in_flight_table(self, leadership, disk));
-                let Settings { reads, lease: duration, max_drift_percent, .. } =
-                    Settings::of(parameters);
-                view.lease = (reads == ReadMode::Lease)
-                    .then(|| Lease { valid_interval: self.lease(max_drift_percent), duration });
                 let fast_clocks = leadership.rounds.servers_with_fast_clocks();
                 if !fast_clocks.is_empty() {
                     let fast_clocks = Value::Nodes(fast_clocks.iter().collect());
