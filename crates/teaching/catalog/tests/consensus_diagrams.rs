@@ -43,6 +43,12 @@ fn raft_keeps_overwritten_entries_and_their_majority() {
 }
 
 #[test]
+fn raft_names_the_servers_that_acknowledged() {
+    Picture::new("raft/figure-8", "", 75, &["replication"])
+        .assert_shows("replication/verdict", "Acks: A, B, C (needs 3 of ABCDE)");
+}
+
+#[test]
 fn raft_shows_an_unsafe_commit() {
     for (bug, verdict) in [("", "is not committed"), ("Br1", "is committed")] {
         Picture::new("raft/figure-8", bug, 75, &["replication"])

@@ -61,6 +61,21 @@ fn swim_keeps_the_entry_that_a_refutation_replaced() {
 }
 
 #[test]
+fn swim_distinguishes_a_new_identity_from_a_refutation() {
+    let script = "swim n6 x1 Pdead-final~1500 pause B~6000 resume B~6001 end";
+    assert_shows(script, "B", "members/A/B", "old identity");
+    assert_shows(script, "B", "update/winner", "2 (new)");
+}
+
+#[test]
+fn scuttlebutt_shows_the_rate_that_was_halved() {
+    let script = "scuttlebutt n4 c1 x1 w0 Pcap-1 Prate-10~1000 X A S1 a~1040 X A S2 b\
+                  ~1080 X A S3 c~1120 X A S4 d~1160 X A S5 e~1200 X A S6 f~1240 X A S7 g\
+                  ~1280 X A S8 h~1419 end";
+    assert_shows(script, "A", "rates/A/1", "÷ 2 = 1.53");
+}
+
+#[test]
 fn detectors_show_a_resurrected_member() {
     for (bug, verdict) in [("", "failed"), ("Bg15", "alive")] {
         let script = format!("detectors n6 {bug} x1~3000 crash D~4700 end");

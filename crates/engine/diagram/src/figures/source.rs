@@ -54,6 +54,15 @@ pub(super) fn violation(world: &World, run: &DiagramSource<'_>) -> Option<Tile> 
     let site = violated.filter_map(|it| it.site).min_by_key(|site| site.event)?;
     let report = site.text?.render(run.language);
     let time = format_duration(site.timestamp.tick);
-    let text = tr!(run, "Property violated at {time}: {report}", "性质在 {time} 被违反：{report}");
+    // The report is in the present tense, but the picture may no longer match it.
+    let text = if site.timestamp.tick < run.state.now {
+        tr!(
+            run,
+            "Property violated earlier, at {time}: {report}",
+            "性质曾在 {time} 被违反，当时：{report}"
+        )
+    } else {
+        tr!(run, "Property violated at {time}: {report}", "性质在 {time} 被违反：{report}")
+    };
     Some(Tile::new(Look::Solid(Tone::Rejection), text))
 }

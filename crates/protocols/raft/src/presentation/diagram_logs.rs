@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use quorate_core::diagrams::{
     Candidate, ColumnSet, Comparison, DiagramSource, Figure, LogTail, LogWords, LoggedEntry, Look,
-    Note, Panel, Tile, log_panel,
+    Note, Panel, Tile, log_panel, names,
 };
 use quorate_core::{Argument, NO_CLIENT, NodeId, NodeSet, Position, RuleFired, Tone, majority, tr};
 
@@ -143,12 +143,12 @@ fn tally(run: &DiagramSource<'_>, server: &Raft, disk: &Disk) -> Tile {
     let latest = server.configurations.latest;
     let sets = [latest.old_voters, latest.voters].into_iter().filter(|it| !it.is_empty());
     let counts = sets.map(|voters| {
-        let count = intersection(stored, voters).len();
+        let servers = names(intersection(stored, voters).iter());
         let needed = majority(voters.len());
         tr!(
             run,
-            "Acks from {voters}: {count}, needed: {needed}.",
-            "{voters} 中 {count} 个确认，需 {needed} 个。"
+            "Acks: {servers} (needs {needed} of {voters}).",
+            "已确认：{servers}（需 {voters} 中的 {needed} 个）。"
         )
     });
     let (tone, text) = match leadership.transfer_target {

@@ -59,7 +59,13 @@ pub(super) fn members(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
         let (ring, members) = ring_of(node);
         let ring = ring.map_or_else(
             || "Gather".to_owned(),
-            |it| format!("({}, {})", it.number, it.representative),
+            |RingId { number, representative }| {
+                tr!(
+                    run,
+                    "{number}, formed by {representative}",
+                    "{number}（{representative} 发起）"
+                )
+            },
         );
         let queued = match node.send_queue.len() {
             0 | 1 => names(node.send_queue.first().map(|it| it.command.operation)),

@@ -106,7 +106,7 @@ pub(super) fn ring_name(
     run: &DiagramSource<'_>,
     RingId { number, representative }: RingId,
 ) -> String {
-    tr!(run, "Ring ({number}, {representative})", "环 ({number}, {representative})")
+    tr!(run, "Ring {number}, formed by {representative}", "环 {number}（由 {representative} 发起）")
 }
 
 fn phases(run: &DiagramSource<'_>, nodes: &[&Totem], members: NodeSet) -> Figure {
@@ -245,8 +245,11 @@ fn deliveries(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
     let columns = messages.iter().map(|message| {
         let RegularMessage { ring, seq, command, .. } = message;
         let text = label(message);
-        let header = Header::new(format!("{}{}.{seq}", ring.number, ring.representative), text);
-        Header { group: ring_name(run, *ring), ..header.note(command.operation.to_string()) }
+        let RingId { number, representative } = ring;
+        let header = Header::new(format!("{number}{representative}.{seq}"), text);
+        // The ring's full name does not fit above a narrow column.
+        let group = tr!(run, "{representative}'s ring {number}", "{representative} 的环 {number}");
+        Header { group, ..header.note(command.operation.to_string()) }
     });
     let state = |id| nodes.iter().find(|node| node.me == id);
     let mut matrix = run.node_matrix(columns.collect(), &|node, column| {

@@ -4,18 +4,25 @@ use std::rc::Rc;
 
 use quorate_core::diagrams::{DiagramSource, Figure, Header, Look, Note, Panel, Tile, names};
 use quorate_core::text::format_decimal;
-use quorate_core::{NodeId, RuleFired, SortedMap, Tone, tr};
+use quorate_core::{NodeId, Parameters, RuleFired, SortedMap, Tone, tr};
 
 use super::{diagram_exchange, rules};
-use crate::scuttlebutt::rate::ONE_WRITE;
+use crate::scuttlebutt::rate::{MIN_RATE, ONE_WRITE};
 use crate::scuttlebutt::settings::Settings;
 use crate::scuttlebutt::{Entry, Replica, Scuttlebutt};
 
 const KEYS_MAX: usize = 9;
 
+/// The new write rate, if the step halved it.
+struct HalvedRate(Option<u32>);
+
 /// Remembers the steps of exchanges and of flow control.
-pub(crate) fn note(fired: &RuleFired) -> Option<Note> {
-    (!fired.is(&rules::WRITES)).then(|| Rc::new(()) as Note)
+pub(crate) fn note(node: &Scuttlebutt, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
+    // At the minimum, the rate may have fallen by less than half.
+    let is_halved = fired.is(&rules::LEAVES_OUT)
+        && Settings::of(parameters).flow_control
+        && node.rate > MIN_RATE;
+    (!fired.is(&rules::WRITES)).then(|| Rc::new(HalvedRate(is_halved.then_some(node.rate))) as Note)
 }
 
 /// Describes the diagrams of Scuttlebutt.
@@ -150,9 +157,15 @@ fn rates(run: &DiagramSource<'_>) -> Option<Panel> {
             || it.fired.is(&rules::LEAVES_OUT)
     })?;
     let writes = |rate: u32| format_decimal(f64::from(rate) / f64::from(ONE_WRITE), 2);
+    // One message can both raise and halve a rate, so the result alone can look like an increase.
+    let HalvedRate(halved) = *step.note.downcast_ref()?;
     let rows = run.nodes().filter_map(|node| {
         let state = run.cluster::<Scuttlebutt>().volatile(node)?;
-        Some(([node.to_string(), writes(state.rate), state.queued_writes.len().to_string()], false))
+        let mut rate = writes(state.rate);
+        if node == step.node && halved == Some(state.rate) {
+            rate = format!("{} ÷ 2 = {rate}", writes(2 * state.rate));
+        }
+        Some(([node.to_string(), rate, state.queued_writes.len().to_string()], false))
     });
     let headings = [
         tr!(run, "Node", "节点"),

@@ -37,8 +37,8 @@ impl Inspect<Disk> for Scuttlebutt {
         Summary { role, epoch: self.generation().into() }
     }
 
-    fn diagram_note(&self, _: &Disk, fired: &RuleFired, _: &Parameters) -> Option<Note> {
-        super::diagrams::note(fired)
+    fn diagram_note(&self, _: &Disk, fired: &RuleFired, parameters: &Parameters) -> Option<Note> {
+        super::diagrams::note(self, fired, parameters)
     }
 
     fn inspect(&self, disk: &Disk, parameters: &Parameters) -> NodeView {

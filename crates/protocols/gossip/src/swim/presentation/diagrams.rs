@@ -85,10 +85,14 @@ fn belief(run: &DiagramSource<'_>, node: NodeId, member: NodeId) -> Option<Tile>
             Settings::of(run.state.parameters).suspicion_timeout(run.state.processes.len(), 0);
         left as f64 / longest.max(left).max(1) as f64
     });
+    let entries =
+        run.nodes().filter_map(|it| run.cluster::<Swim>().volatile(it)?.members.get(member));
+    let newest_identity = entries.map(|it| it.incarnation.identity).max()?;
     let note = match (left, status.incarnation.identity) {
         (Some(left), _) => {
             format!("inc. {number} · {} s", format_decimal(left as f64 / SECOND as f64, 1))
         }
+        (None, identity) if identity < newest_identity => tr!(run, "old identity", "旧身份"),
         (None, 0) => format!("inc. {number}"),
         (None, identity) => tr!(run, "identity {identity}", "身份 {identity}"),
     };
@@ -173,18 +177,6 @@ fn update(run: &DiagramSource<'_>) -> Option<Panel> {
     let member = subject(&step.fired)?;
     let (from, message) = step.message::<Message>()?;
     let status = |step: &Step| step.note.downcast_ref::<Snapshot>()?.statuses.get(member);
-    let row = |name, status: Option<MemberStatus>| {
-        [
-            name,
-            names(status.map(|it| run.word(texts::state(it.state)))),
-            names(status.map(|it| match (it.incarnation.identity, it.incarnation.number) {
-                (0, number) => number.to_string(),
-                (identity, number) => {
-                    tr!(run, "{number} (identity {identity})", "{number}（身份 {identity}）")
-                }
-            })),
-        ]
-    };
     let kind = run.word(run.meta.message_kinds.get(step.input.as_ref()?.1.kind())?.label);
     let source = tr!(run, "{from}'s {kind}", "{from} 的 {kind}");
     let [old, new] = if member == node {
@@ -192,19 +184,40 @@ fn update(run: &DiagramSource<'_>) -> Option<Panel> {
             Body::PushPull { list, .. } => list.get(member),
             _ => message.updates.iter().find(|it| it.member == member).map(|it| it.status),
         };
-        [row(source, claim), row(tr!(run, "{node} announces", "{node} 声明"), status(step))]
+        [(source, claim), (tr!(run, "{node} announces", "{node} 声明"), status(step))]
     } else {
         let previous = run.latest(&|it| it.node == node && it.event < step.event);
         [
-            row(tr!(run, "{node}'s list", "{node} 的列表"), previous.and_then(status)),
-            row(source, status(step)),
+            (tr!(run, "{node}'s list", "{node} 的列表"), previous.and_then(status)),
+            (source, status(step)),
         ]
     };
-    let headings =
-        [tr!(run, "Source", "来源"), tr!(run, "State", "状态"), "Incarnation".to_owned()];
-    let table = Figure::text_table(headings, vec![(old, false), (new, true)]);
     let title = tr!(run, "{node} updates its entry for {member}", "{node} 更新 {member} 的状态");
-    Some(Panel::new("update", title, table).narrating(run, Some(step)))
+    Some(Panel::new("update", title, status_table(run, old, new)).narrating(run, Some(step)))
+}
+
+/// A status and the name of its source.
+type SourcedStatus = (String, Option<MemberStatus>);
+
+/// Compares two statuses by incarnation or, if their identities differ, by identity.
+fn status_table(run: &DiagramSource<'_>, old: SourcedStatus, new: SourcedStatus) -> Figure {
+    let is_new_identity = old
+        .1
+        .zip(new.1)
+        .is_some_and(|(old, new)| old.incarnation.identity < new.incarnation.identity);
+    let row = |(source, status): SourcedStatus, wins| {
+        let state = status.map(|it| run.word(texts::state(it.state)));
+        let version = status.map(|it| match it.incarnation.identity {
+            _ if !is_new_identity => it.incarnation.number.to_string(),
+            identity if wins => tr!(run, "{identity} (new)", "{identity}（新）"),
+            identity => tr!(run, "{identity} (old)", "{identity}（旧）"),
+        });
+        ([source, names(state), names(version)], wins)
+    };
+    let version =
+        if is_new_identity { tr!(run, "Identity", "身份") } else { "Incarnation".to_owned() };
+    let headings = [tr!(run, "Source", "来源"), tr!(run, "State", "状态"), version];
+    Figure::text_table(headings, vec![row(old, false), row(new, true)])
 }
 
 /// The stages in the detection of the latest crash or pause.
