@@ -53,6 +53,7 @@ mod config;
 mod counterexample;
 mod expander;
 mod exploration;
+mod in_flight;
 mod limits;
 mod livelock;
 mod liveness;

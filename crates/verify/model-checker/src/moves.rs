@@ -360,21 +360,19 @@ pub(crate) fn apply(
 ) {
     let node = NodeId::new(transition.node);
     let had_streams = config.streams && !is_down(cache, state, node);
-    update_environment(config, limits, transition.step, state);
+    update_environment(config, limits, cache, transition.step, state);
     if let Transition::RepeatedRequest(_, client, choice, to) = transition.step {
         let ClientState { sequence, context, .. } =
             state.client_states[usize::from(client)].clone();
         let content = Content::Request(client_command(config, client, sequence, choice), context);
         let copy = Message { from: NodeId::client(client), to: NodeId::new(to), content };
         let number = cache.intern_message(copy);
-        insert_message(config, cache, number, &mut state.messages);
+        state.messages.send(cache, config.network, number);
         charge_budget(&mut state.budget_usage.duplicates, limits.duplicates);
     }
     let outcome = transition.outcome.and_then(|number| cache.outcomes.get(number as usize));
     let Some(outcome) = outcome else { return };
-    if let Some(node_state) = state.node_states.get_mut(usize::from(transition.node)) {
-        *node_state = outcome.node_state;
-    }
+    state.set_node_state(cache, node, outcome.node_state);
     for (request, context) in &outcome.completed_requests {
         if let Some(client_state) = state.client_states.get_mut(request.client.index())
             && client_state.pending_sequence == request.sequence
@@ -396,46 +394,31 @@ pub(crate) fn apply(
         return;
     }
     for number in &outcome.messages {
-        insert_message(config, cache, *number, &mut state.messages);
-    }
-}
-
-/// Adds a message to the network. In an unordered network, messages are sorted by digest rather
-/// than by ID, so that the order of transitions does not depend on the cache.
-pub(crate) fn insert_message(
-    config: &SearchConfig,
-    cache: &TransitionCache,
-    number: u32,
-    messages: &mut Vec<u32>,
-) {
-    if config.network == Network::Queues {
-        messages.push(number);
-        return;
-    }
-    let digest = |number: &u32| cache.messages[*number as usize].digest;
-    match messages.binary_search_by_key(&digest(&number), digest) {
-        Ok(_) if config.network == Network::Set => {}
-        Ok(index) | Err(index) => messages.insert(index, number),
+        state.messages.send(cache, config.network, *number);
     }
 }
 
 /// Applies a transition's effects on the network, the clients and the budgets.
-fn update_environment(config: &SearchConfig, limits: &Limits, step: Transition, state: &mut State) {
+fn update_environment(
+    config: &SearchConfig,
+    limits: &Limits,
+    cache: &TransitionCache,
+    step: Transition,
+    state: &mut State,
+) {
     let used = &mut state.budget_usage;
     match step {
         Transition::Deliver(index) => {
             if config.network != Network::Set {
-                state.messages.remove(index as usize);
+                state.messages.remove(cache, index as usize);
             }
         }
         Transition::Lose(index) => {
-            state.messages.remove(index as usize);
+            state.messages.remove(cache, index as usize);
             charge_budget(&mut used.losses, limits.losses);
         }
         Transition::Duplicate(index) => {
-            if let Some(number) = state.messages.get(index as usize).copied() {
-                state.messages.insert(index as usize, number);
-            }
+            state.messages.duplicate(cache, index as usize);
             charge_budget(&mut used.duplicates, limits.duplicates);
         }
         Transition::Fire(..) => charge_budget(&mut used.timers, limits.timers),

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use quorate_core::{AnyMonitor, Digest, NodeId};
 
 use crate::config::{ClientState, Network};
+use crate::in_flight::InFlight;
 use crate::transition_cache::TransitionCache;
 
 /// Budget usage along the current path.
@@ -53,11 +54,11 @@ impl BudgetUsage {
 /// A state of the cluster.
 #[derive(Clone, Default)]
 pub(crate) struct State {
-    /// The interned ID of each node's state.
+    /// The interned ID of each node's state. Change it only with [`State::set_node_state`].
     pub(crate) node_states: Vec<u32>,
-    /// The IDs of the messages in flight. They are in send order for a FIFO network, and sorted by
-    /// digest otherwise.
-    pub(crate) messages: Vec<u32>,
+    /// The sum of the digests of `node_states`.
+    nodes_digest: u64,
+    pub(crate) messages: InFlight,
     /// The node pairs with an open stream, lower index first.
     pub(crate) streams: Vec<(u16, u16)>,
     pub(crate) client_states: Vec<ClientState>,
@@ -67,10 +68,23 @@ pub(crate) struct State {
 }
 
 impl State {
+    /// Creates a state that contains only the given nodes.
+    pub(crate) fn new(cache: &TransitionCache, node_states: Vec<u32>) -> Self {
+        let digests = node_states.iter().map(|id| cache.node_states[*id as usize].digest);
+        Self { nodes_digest: digests.fold(0, u64::wrapping_add), node_states, ..Self::default() }
+    }
+
+    pub(crate) fn set_node_state(&mut self, cache: &TransitionCache, node: NodeId, id: u32) {
+        let digest = |id: u32| cache.node_states[id as usize].digest;
+        let old_id = std::mem::replace(&mut self.node_states[node.index()], id);
+        self.nodes_digest = self.nodes_digest.wrapping_sub(digest(old_id)).wrapping_add(digest(id));
+    }
+
     /// Copies `other` into this state, reusing the existing allocations.
     pub(crate) fn copy_from(&mut self, other: &Self) {
         self.node_states.clone_from(&other.node_states);
-        self.messages.clone_from(&other.messages);
+        self.nodes_digest = other.nodes_digest;
+        self.messages.copy_from(&other.messages);
         self.streams.clone_from(&other.streams);
         self.client_states.clone_from(&other.client_states);
         self.budget_usage = other.budget_usage;
@@ -79,45 +93,13 @@ impl State {
 
     /// Returns the sum of the digests of all components except the monitor.
     pub(crate) fn cluster_digest(&self, cache: &TransitionCache, network: Network) -> u64 {
-        let node_states = self
-            .node_states
-            .iter()
-            .filter_map(|node_state| cache.node_states.get(*node_state as usize));
-        let mut sum =
-            node_states.fold(0_u64, |sum, node_state| sum.wrapping_add(node_state.digest));
-        sum = sum.wrapping_add(messages_digest(&self.messages, cache, network));
+        let mut sum = self.nodes_digest.wrapping_add(self.messages.digest(cache, network));
         sum = sum.wrapping_add(streams_digest(&self.streams, &|node| node));
         for (index, client_state) in self.client_states.iter().enumerate() {
             sum = sum.wrapping_add(client_digest(index, client_state));
         }
         sum.wrapping_add(self.budget_usage.digest())
     }
-}
-
-/// Returns the messages' contribution to the state fingerprint.
-fn messages_digest(messages: &[u32], cache: &TransitionCache, network: Network) -> u64 {
-    if network == Network::Queues {
-        return queues_digest(messages, cache);
-    }
-    let cached_messages = messages.iter().filter_map(|cached| cache.messages.get(*cached as usize));
-    cached_messages.fold(0, |sum, cached| sum.wrapping_add(cached.digest))
-}
-
-/// Hashes each message together with its position on its link.
-fn queues_digest(messages: &[u32], cache: &TransitionCache) -> u64 {
-    let mut sum = 0_u64;
-    for (index, number) in messages.iter().enumerate() {
-        let Some(cached) = cache.messages.get(*number as usize) else { continue };
-        let earlier = messages.iter().take(index);
-        let earlier = earlier.filter(|other| {
-            cache.messages.get(**other as usize).is_some_and(|other| other.link == cached.link)
-        });
-        let mut digest = Digest::default();
-        digest.word(cached.digest);
-        digest.word(earlier.count() as u64);
-        sum = sum.wrapping_add(digest.finish());
-    }
-    sum
 }
 
 /// Returns the contribution of the open streams to the state fingerprint, with node IDs remapped by

@@ -47,7 +47,7 @@ pub(crate) fn send_on_stream(
         }
         state.streams.insert(index, stream_key(from, to));
     }
-    state.messages.push(number);
+    state.messages.push(cache, number);
 }
 
 /// Closes a crashed node's streams, notifies its peers, and discards any notifications addressed to
@@ -61,7 +61,7 @@ pub(crate) fn close_streams_of(
     for peer in (0..config.nodes).map(NodeId::new).filter(|peer| *peer != node) {
         close_stream(cache, node, peer, state);
         let notification = disconnect_message(cache, node, peer);
-        state.messages.retain(|message| *message != notification);
+        state.messages.retain(cache, |message| *message != notification);
     }
 }
 
@@ -69,7 +69,7 @@ pub(crate) fn close_streams_of(
 fn close_stream(cache: &mut TransitionCache, node: NodeId, peer: NodeId, state: &mut State) {
     let Ok(index) = state.streams.binary_search(&stream_key(node, peer)) else { return };
     state.streams.remove(index);
-    state.messages.retain(|number| {
+    state.messages.retain(cache, |number| {
         cache.messages.get(*number as usize).is_none_or(|cached| {
             let Message { from, to, content } = &cached.message;
             stream_key(*from, *to) != stream_key(node, peer)
@@ -82,8 +82,8 @@ fn close_stream(cache: &mut TransitionCache, node: NodeId, peer: NodeId, state: 
 /// Queues a disconnect notification for `node`, replacing any pending notification about `peer`.
 fn notify_disconnect(cache: &mut TransitionCache, node: NodeId, peer: NodeId, state: &mut State) {
     let notification = disconnect_message(cache, node, peer);
-    state.messages.retain(|message| *message != notification);
-    state.messages.push(notification);
+    state.messages.retain(cache, |message| *message != notification);
+    state.messages.push(cache, notification);
 }
 
 /// Returns the message ID of the notification that `peer` disconnected from `node`.

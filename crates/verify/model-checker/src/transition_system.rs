@@ -4,9 +4,7 @@ use crate::checker::{CheckResults, PropertyChecker};
 use crate::config::SearchConfig;
 use crate::limits::Limits;
 use crate::memory::MemoryLimit;
-use crate::moves::{
-    EnabledTransition, TRANSITIONS_MAX, Transition, apply, generate_transitions, insert_message,
-};
+use crate::moves::{EnabledTransition, TRANSITIONS_MAX, Transition, apply, generate_transitions};
 use crate::space::{InitialCluster, StateSpace};
 use crate::state::{MonitorState, State};
 use crate::symmetry::SymmetryReducer;
@@ -74,19 +72,17 @@ impl TransitionSystem {
         self.cache.memory_limit = None;
         let Self { config, cache, initial_cluster: cluster, .. } = self;
         let node_states = cluster.node_states.iter().cloned();
-        let mut state = State {
-            node_states: node_states.map(|it| cache.intern_node_state(config, it)).collect(),
-            streams: cluster.streams.clone(),
-            client_states: cluster.client_states.clone(),
-            monitor_state: cluster.history.clone(),
-            ..State::default()
-        };
+        let node_states = node_states.map(|it| cache.intern_node_state(config, it)).collect();
+        let mut state = State::new(cache, node_states);
+        state.streams.clone_from(&cluster.streams);
+        state.client_states.clone_from(&cluster.client_states);
+        state.monitor_state.clone_from(&cluster.history);
         if let Some(history) = &mut state.monitor_state {
             history.pending &= self.checker.tracked_obligations;
         }
         for message in &cluster.messages {
             let number = cache.intern_message(message.clone());
-            insert_message(config, cache, number, &mut state.messages);
+            state.messages.send(cache, config.network, number);
         }
         let mut states = vec![state];
         if cluster.needs_boot {
