@@ -333,6 +333,7 @@ fn add_message_faults(
 }
 
 /// Adds an enabled transition for each possible outcome of an input.
+#[inline]
 fn add_outcomes(
     config: &SearchConfig,
     cache: &mut TransitionCache,

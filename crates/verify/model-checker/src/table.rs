@@ -3,9 +3,11 @@
 use hashbrown::HashTable;
 use hashbrown::hash_table::Entry;
 
-/// Rehashes a key. A fingerprint is a sum of hashes, so its bits may be poorly distributed.
+/// Rehashes a key, which may be a sum of hashes or a pair of small IDs. The table takes the bucket
+/// from the low bits and a tag from the high bits, so both must depend on both halves of the key.
 const fn hash(key: u64) -> u64 {
-    key.wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(32)
+    let product = key.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+    product ^ (product >> 32)
 }
 
 /// A set of fingerprints.
@@ -59,7 +61,15 @@ impl<V: Copy> FingerprintMap<V> {
 mod tests {
     use super::*;
     use quorate_core::random::{Purpose, Random};
-    use std::collections::BTreeMap;
+    use std::collections::{BTreeMap, BTreeSet};
+
+    #[test]
+    fn tags_depend_on_both_halves_of_the_key() {
+        for shift in [0, 32] {
+            let tags: BTreeSet<u64> = (0..128).map(|id| hash(id << shift) >> 57).collect();
+            assert!(tags.len() > 64, "{} tags for IDs at bit {shift}", tags.len());
+        }
+    }
 
     #[test]
     fn behaves_like_btree_map() {

@@ -46,7 +46,8 @@ impl InputKey {
         }
     }
 
-    const fn code(self) -> u64 {
+    /// Packs a node state's ID and this input into a key of the outcome table.
+    const fn table_key(self, node_state: u32) -> u64 {
         let (kind, number) = match self {
             Self::Message(message) => (0, message),
             Self::Timer(index) => (1, index),
@@ -57,7 +58,7 @@ impl InputKey {
             Self::Retry(command) => (6, command),
             Self::AdminCommand(index) => (7, index),
         };
-        kind << 29 | number as u64 & 0x1fff_ffff
+        (node_state as u64) << 32 | kind << 29 | number as u64 & 0x1fff_ffff
     }
 }
 
@@ -202,34 +203,34 @@ impl TransitionCache {
 
     /// Returns the possible outcomes of applying an input to a node state, as an index range in
     /// [`TransitionCache::outcomes`].
+    #[inline]
     pub(crate) fn lookup(
         &mut self,
         config: &SearchConfig,
         node_state: u32,
         input: InputKey,
     ) -> Range<u32> {
-        let key = u64::from(node_state) << 32 | input.code();
-        if let Some((start, end)) = self.outcome_ranges.get(key) {
-            return start..end;
+        match self.outcome_ranges.get(input.table_key(node_state)) {
+            Some((start, end)) => start..end,
+            None => self.compute_outcomes(config, node_state, input),
         }
-        if self.is_out_of_memory {
-            return 0..0;
-        }
-        let outcomes = self.compute_outcomes(config, node_state, input);
-        self.outcome_ranges.insert(key, (outcomes.start, outcomes.end));
-        outcomes
     }
 
     fn has_room(&self) -> bool {
         self.memory_limit.is_none_or(|limit| limit.has_room(self.bytes(), 0))
     }
 
+    /// Runs the handler and memoizes its outcomes.
+    #[inline(never)] // Keeps `lookup` small enough to inline.
     fn compute_outcomes(
         &mut self,
         config: &SearchConfig,
         node_state: u32,
         input: InputKey,
     ) -> Range<u32> {
+        if self.is_out_of_memory {
+            return 0..0;
+        }
         let start = self.outcomes.len() as u32;
         let found = self.node_states.get(node_state as usize).and_then(|cached| {
             let input = self.input(config, cached, input)?;
@@ -245,7 +246,9 @@ impl TransitionCache {
                 self.add_outcome(config, input, before, result);
             }
         }
-        start..self.outcomes.len() as u32
+        let end = self.outcomes.len() as u32;
+        self.outcome_ranges.insert(input.table_key(node_state), (start, end));
+        start..end
     }
 
     /// Stores an outcome. `before` is the fingerprint of the node state before the input.
