@@ -23,7 +23,9 @@ const INITIAL_SLOTS: usize = 128;
 const SLOT_BYTES: u64 = 2_048;
 /// The state cache doubles in size if rebuilding a state takes more than this many steps on
 /// average. That happens in deep state spaces, where the paths to consecutive states diverge early.
-const CACHE_GROWTH_THRESHOLD: usize = 4;
+/// The average covers all states since the cache last grew. Any search has short bursts of long
+/// replays, and growing for each burst would push the cache out of the CPU's caches.
+const CACHE_GROWTH_THRESHOLD: u64 = 4;
 
 /// The result of one transition.
 #[derive(Clone, Copy)]
@@ -44,9 +46,9 @@ pub(crate) struct Expander {
     pub(crate) system: TransitionSystem,
     /// A direct-mapped cache of recently rebuilt states, indexed by state number.
     slots: Vec<CachedState>,
-    /// Counters of expanded states and replayed steps. `resize_caches` resets them.
-    expanded: usize,
-    replayed: usize,
+    /// The number of states expanded and steps replayed since the state cache last grew.
+    expanded: u64,
+    replayed: u64,
     /// Scratch buffers, reused to avoid allocation.
     missing_ancestors: Vec<u32>,
     next: State,
@@ -72,7 +74,7 @@ impl Expander {
         number: u32,
         successors: &mut Vec<Successor>,
     ) {
-        if self.expanded == self.slots.len() {
+        if self.expanded > 0 && self.expanded.is_multiple_of(self.slots.len() as u64) {
             self.resize_caches();
         }
         self.expanded += 1;
@@ -110,7 +112,7 @@ impl Expander {
         let mut missing = take(&mut self.missing_ancestors);
         let ancestors = std::iter::successors(Some(number), |it| predecessors.get(*it).parent());
         missing.extend(ancestors.take_while(|it| self.slots[self.slot(*it)].number != Some(*it)));
-        self.replayed += missing.len();
+        self.replayed += missing.len() as u64;
         while let Some(number) = missing.pop() {
             let predecessor = predecessors.get(number);
             let step = predecessor.step as usize;
@@ -139,11 +141,12 @@ impl Expander {
     fn resize_caches(&mut self) {
         if self.replayed > CACHE_GROWTH_THRESHOLD * self.expanded {
             self.slots = empty_slots(2 * self.slots.len());
+            self.expanded = 0;
+            self.replayed = 0;
         } else if self.system.is_cache_full() {
             self.system.clear_cache();
             self.slots.iter_mut().for_each(|cached| cached.number = None);
         }
-        (self.expanded, self.replayed) = (0, 0);
     }
 }
 

@@ -329,3 +329,10 @@ fn counts_do_not_depend_on_threads_or_cache_size() {
     assert_eq!(counts("two-phase", &[("rms", 7)], Limits { symmetry: true, ..limits }), 920);
     assert_eq!(counts("raft-broadcast", &[], Limits { depth: Some(6), ..limits }), 4_461);
 }
+
+/// This search has bursts of long replays, but its average replay is short.
+#[test]
+fn state_cache_stays_small_in_a_shallow_search() {
+    let progress = explore("two-phase", &[("rms", 6)], Limits::default());
+    assert!(progress.bytes < 50 * progress.distinct, "{progress:?}");
+}
