@@ -137,16 +137,32 @@ impl PropertyChecker {
         history: &mut MonitorState,
     ) -> CheckResults {
         let monitor = make_mut(&mut history.monitor, AnyMonitor::fork);
+        let node = outcome.node;
         let mut findings = CheckResults::default();
-        for observed in &outcome.observed {
-            let Some(observation) = self.observation(observed, outcome.node) else { continue };
-            let (parameters, bugs) = (&config.parameters, config.bugs);
-            let cluster = AnyCluster { processes: &self.processes, parameters, bugs, now: 0 };
-            monitor.observe(observation, cluster, &mut self.report);
-            if self.awaits_success && config.protocol.is_success(observation, cluster) {
-                (self.awaits_success, findings.is_success) = (false, true);
+        for event in &outcome.observed {
+            if let NodeEvent::StateChanged(process) = event {
+                self.processes[node.index()].clone_from(process);
+                self.node_states[node.index()] = NO_NODE_STATE;
+            }
+            if let Some(observation) = observation(event, node) {
+                monitor.observe(observation, cluster(config, &self.processes), &mut self.report);
+            }
+            // Converting the event again is cheaper than keeping a copy for this rare case.
+            if self.awaits_success
+                && let Some(observation) = observation(event, node)
+                && config.protocol.is_success(observation, cluster(config, &self.processes))
+            {
+                self.awaits_success = false;
+                findings.is_success = true;
             }
         }
+        if !self.report.is_empty() {
+            self.drain_report(history, &mut findings);
+        }
+        findings
+    }
+
+    fn drain_report(&mut self, history: &mut MonitorState, findings: &mut CheckResults) {
         let mut report = std::mem::take(&mut self.report);
         for (index, finding) in report.drain() {
             let bit = property_bit(index);
@@ -169,7 +185,6 @@ impl PropertyChecker {
             }
         }
         self.report = report;
-        findings
     }
 
     pub(crate) fn record_skip(&mut self, property: usize, reason: Text) {
@@ -177,34 +192,27 @@ impl PropertyChecker {
             self.skipped.push((property, reason));
         }
     }
+}
 
-    fn observation<'a>(
-        &mut self,
-        observed: &'a NodeEvent,
-        node: NodeId,
-    ) -> Option<AnyObservation<'a>> {
-        Some(match observed {
-            NodeEvent::StateChanged(process) => {
-                if let (Some(slot), Some(node_state)) =
-                    (self.processes.get_mut(node.index()), self.node_states.get_mut(node.index()))
-                {
-                    slot.clone_from(process);
-                    *node_state = NO_NODE_STATE;
-                }
-                return None;
-            }
-            NodeEvent::Started => AnyObservation::Started(node),
-            NodeEvent::Stepped => AnyObservation::Stepped(node),
-            NodeEvent::Durable => AnyObservation::Durable(node),
-            NodeEvent::Crashed => AnyObservation::Crashed(node),
-            NodeEvent::Sent(to, message) => AnyObservation::Sent(node, *to, message),
-            NodeEvent::Delivered(delivery) => AnyObservation::Delivered(node, delivery),
-            NodeEvent::Requested(command, context) => {
-                AnyObservation::Requested(command, context.numbers())
-            }
-            NodeEvent::Replied(request, outcome, context) => {
-                AnyObservation::Replied(node, *request, *outcome, context.numbers())
-            }
-        })
-    }
+const fn cluster<'a>(config: &'a SearchConfig, processes: &'a [Process]) -> AnyCluster<'a> {
+    AnyCluster { processes, parameters: &config.parameters, bugs: config.bugs, now: 0 }
+}
+
+#[inline]
+fn observation(event: &NodeEvent, node: NodeId) -> Option<AnyObservation<'_>> {
+    Some(match event {
+        NodeEvent::StateChanged(_) => return None,
+        NodeEvent::Started => AnyObservation::Started(node),
+        NodeEvent::Stepped => AnyObservation::Stepped(node),
+        NodeEvent::Durable => AnyObservation::Durable(node),
+        NodeEvent::Crashed => AnyObservation::Crashed(node),
+        NodeEvent::Sent(to, message) => AnyObservation::Sent(node, *to, message),
+        NodeEvent::Delivered(delivery) => AnyObservation::Delivered(node, delivery),
+        NodeEvent::Requested(command, context) => {
+            AnyObservation::Requested(command, context.numbers())
+        }
+        NodeEvent::Replied(request, outcome, context) => {
+            AnyObservation::Replied(node, *request, *outcome, context.numbers())
+        }
+    })
 }

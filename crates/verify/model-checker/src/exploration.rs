@@ -279,7 +279,9 @@ impl Exploration {
     fn record_successors(&mut self, from: FrontierEntry, successors: &[Successor]) {
         self.progress.generated += successors.len() as u64;
         for (step, successor) in (0..).zip(successors) {
-            if let Some(property) = self.update_verdicts(successor.findings) {
+            if successor.findings != CheckResults::default()
+                && let Some(property) = self.update_verdicts(successor.findings)
+            {
                 // The depth includes the violating state at the end of the path.
                 self.progress.depth = self.progress.depth.max(from.depth + 1);
                 let mut path = self.predecessors.path_to(from.number);
@@ -322,9 +324,6 @@ impl Exploration {
     /// Updates the verdicts after a transition. Returns the index of the first violated property,
     /// other than [`Limits::ignored_property`].
     fn update_verdicts(&mut self, findings: CheckResults) -> Option<usize> {
-        if findings == CheckResults::default() {
-            return None;
-        }
         self.has_reached_success |= findings.is_success;
         for (index, reason) in &self.expander.system.checker.skipped {
             if findings.skipped & property_bit(*index) != 0 {

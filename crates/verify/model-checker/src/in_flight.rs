@@ -29,7 +29,8 @@ impl Deref for InFlight {
 impl InFlight {
     /// Copies `other`, reusing the existing allocation.
     pub(crate) fn copy_from(&mut self, other: &Self) {
-        self.ids.clone_from(&other.ids);
+        self.ids.clear();
+        self.ids.extend_from_slice(&other.ids);
         self.digest_sum = other.digest_sum;
     }
 

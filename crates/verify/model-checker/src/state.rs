@@ -85,8 +85,11 @@ impl State {
         self.node_states.clone_from(&other.node_states);
         self.nodes_digest = other.nodes_digest;
         self.messages.copy_from(&other.messages);
-        self.streams.clone_from(&other.streams);
-        self.client_states.clone_from(&other.client_states);
+        // These lists are often empty, and `clone_from` is slower in that case.
+        self.streams.clear();
+        self.streams.extend_from_slice(&other.streams);
+        self.client_states.clear();
+        self.client_states.extend_from_slice(&other.client_states);
         self.budget_usage = other.budget_usage;
         self.monitor_state.clone_from(&other.monitor_state);
     }
