@@ -1,5 +1,8 @@
 //! Two-phase commit as an idiomatic `stateright` model, with one global state struct. Quorate's
 //! model of the same specification uses one node per participant.
+//!
+//! Both searches visit the same number of states and transitions. `stateright` checks the invariant
+//! once per distinct state, while Quorate runs its monitor on every transition.
 
 use std::collections::BTreeSet;
 
