@@ -309,8 +309,14 @@ fn lab_code_is_submitted_and_tested_in_the_gradebook() {
         wait_for_initial_code(&page);
         crate::editor::paste(&page, code);
         page.wait_until("the saved code", "return 'quorate-lab-v1:broadcast/1' in localStorage");
-        page.find("link", "Back to assignment").click();
-        page.wait_for_text("In progress");
+        if code == solution {
+            page.find("button", "Test").click();
+            page.find("button", "Continue the assignment").click();
+            page.wait_for_text("1 of 1 done");
+        } else {
+            page.find("link", "Back to assignment").click();
+            page.wait_for_text("In progress");
+        }
         let link = submit(&page);
         page.evaluate("document.querySelector('dialog').close()");
         page.find("button", "Start over").click();

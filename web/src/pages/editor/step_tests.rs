@@ -12,8 +12,10 @@ use yew::{
 use super::lab_list::{is_completed, step_url};
 use super::workspace::{Workspace, completes_step, use_workspace};
 use crate::drafts;
+use crate::navigation::assignment_item;
+use crate::platform::browser;
 use crate::state::{EditorPage, use_app};
-use crate::text::{code_editor, guided_labs as texts};
+use crate::text::{assignment, code_editor, guided_labs as texts};
 use crate::widgets::{Icon, code_spans, icon};
 
 #[derive(Properties, PartialEq)]
@@ -279,22 +281,38 @@ fn success_message(
         (Depth::Thorough, Some(_)) => &texts::THOROUGH_PASSED,
         (Depth::Thorough, None) => &texts::LAST_STEP_PASSED,
     };
-    let (href, label) = match step.next() {
-        Some(next) => (step_url(next), &texts::NEXT_STEP),
-        None => (EditorPage::Labs.fragment(), &texts::ALL_LABS),
-    };
     html! {
         <div class="step-passed">
             <p><b>{ text.as_str(language) }</b></p>
             <p>{ report.effort.describe(language) }</p>
             <div class="buttons">
-                <a class="button is-primary" {href}>{ label.as_str(language) }</a>
+                { continue_button(step, language) }
                 if report.depth == Depth::Quick {
                     { thorough_button(workspace, language) }
                 }
             </div>
         </div>
     }
+}
+
+/// Leads to the next step, or back to the assignment that this step belongs to.
+fn continue_button(step: Step, language: Language) -> Html {
+    if assignment_item().is_some() {
+        // Only the return link in the header has the assignment's URL.
+        let onclick = Callback::from(|_| {
+            browser::click("[data-finish]");
+        });
+        return html! {
+            <button type="button" class="button is-primary" {onclick}>
+                { assignment::CONTINUE_ASSIGNMENT.as_str(language) }
+            </button>
+        };
+    }
+    let (href, label) = match step.next() {
+        Some(next) => (step_url(next), &texts::NEXT_STEP),
+        None => (EditorPage::Labs.fragment(), &texts::ALL_LABS),
+    };
+    html! { <a class="button is-primary" {href}>{ label.as_str(language) }</a> }
 }
 
 /// Renders the button for the thorough test, unless the code has changed since the quick test.
