@@ -202,6 +202,7 @@ fn presentation_mode_supports_clicker() {
     page.wait_until("the buttons to be hidden", buttons);
     page.key(Key::PageDown);
     page.wait_for_step("raft/three", 2);
+    page.wait_until("the step in the URL", "return location.hash.includes('stop=2')");
     page.key(Key::PageUp);
     page.wait_for_step("raft/three", 1);
     page.key(Key::Escape);

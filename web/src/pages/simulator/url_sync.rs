@@ -7,7 +7,7 @@ use crate::navigation::{current_route, route_to, route_to_lesson, write_url};
 use crate::platform::browser;
 use crate::session::{Session, SessionHandle};
 use crate::simulator::context::use_simulator;
-use crate::state::{Route, Source};
+use crate::state::{DisplayMode, Route, Source};
 
 /// The debounce delay for URL updates. Browsers rate-limit these updates; Safari allows 100 in 30
 /// seconds.
@@ -29,7 +29,9 @@ pub(crate) fn UrlSync() -> Html {
     let revision = (!app.playing).then_some(sim.now.revision);
     let action_counts =
         sim.session.sessions().map(|it| it.read(action_counters)).collect::<Vec<_>>();
-    let may_write = !app.presentation.is_embedded() && !sim.session.is_seeking();
+    // A presentation looks like an embed, but still owns the URL if it began in the full app.
+    let original_mode = app.previous_display_mode.unwrap_or(app.presentation.display_mode);
+    let may_write = original_mode == DisplayMode::Full && !sim.session.is_seeking();
     let deps = (sim.session.clone(), revision, action_counts, may_write);
     use_effect_with(deps, move |(session, revision, _, may_write)| {
         let (session, source) = (session.clone(), source.clone());
