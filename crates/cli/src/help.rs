@@ -125,7 +125,14 @@ pub(crate) fn exit_statuses(path: &str) -> Vec<(u8, &'static str)> {
             text("The check was inconclusive", "检查未能得出结论"),
         ],
         "story" => [success, text("A lesson step was never reached", "教程中有步骤未能完成"), ""],
-        "grade" => [success, text("A submission did not pass", "有作业未通过"), limit_reached],
+        "grade" => [
+            success,
+            text(
+                "An exercise or lab did not pass; in a gradebook, a submission was rejected",
+                "练习或编程实验未通过；生成成绩册时，表示有提交被拒绝",
+            ),
+            limit_reached,
+        ],
         "zoo" => [success, "", text("Randomized testing missed a bug", "随机测试未能发现某些缺陷")],
         "experiment" | "export" => {
             [success, "", text("A resource limit was reached", "已达资源上限")]
