@@ -344,3 +344,11 @@ fn partial_credit_is_withheld_if_the_starter_code_was_not_checked() {
     }
     assert!(book.rows()[0].needs_review());
 }
+
+#[test]
+fn combining_accents_do_not_withhold_a_grade() {
+    let roster = ("roster.csv", "Student ID,Name\n1001,Ada Lo\u{308}v");
+    let submission = link("1001", "Ada Löv", 1);
+    let book = grade_files(&publish(&quiz()), &[roster, ("a.txt", &submission)]);
+    assert_eq!(grades(&book), ["3"]);
+}

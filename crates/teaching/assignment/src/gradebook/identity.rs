@@ -47,7 +47,9 @@ pub(super) fn is_number(text: &str) -> bool {
 }
 
 fn name_words(name: &str) -> Vec<String> {
-    let name = name.chars().take(200).map(to_half_width).collect::<String>().to_lowercase();
+    // A combining accent is not alphanumeric, so it would split its word in two.
+    let characters = name.chars().take(200).filter(|it| !matches!(it, '\u{300}'..='\u{36f}'));
+    let name = characters.map(to_half_width).collect::<String>().to_lowercase();
     let words = name.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty());
     words.map(str::to_owned).collect()
 }
