@@ -361,3 +361,11 @@ fn on_timer(name) {
     });
     assert_eq!(summary(&grade(&published, &links.join("\n"))), ["Ada|Graded|1", "Bo|Graded|0"]);
 }
+
+#[test]
+fn median_of_an_even_class_is_between_the_middle_grades() {
+    let totals = [1, 4, 9].map(Points::whole);
+    assert_eq!(Points::median(&totals), Points::parse("4"));
+    assert_eq!(Points::median(&totals[..2]), Points::parse("2.5"));
+    assert_eq!(Points::median(&[]), None);
+}

@@ -30,6 +30,14 @@ impl Points {
         Self::from_f64(parse_number(text)?)
     }
 
+    /// Returns the median of a sorted list, rounded to two decimal places.
+    #[must_use]
+    pub fn median(sorted: &[Self]) -> Option<Self> {
+        let upper = *sorted.get(sorted.len() / 2)?;
+        let lower = sorted[(sorted.len() - 1) / 2];
+        Some(Self((lower + upper).0.div_ceil(2)))
+    }
+
     fn from_f64(points: f64) -> Option<Self> {
         let is_valid = (0.0..=f64::from(POINTS_MAX)).contains(&points);
         is_valid.then(|| Self((points * 100.0).round() as u32))

@@ -1,7 +1,7 @@
 //! The grading results: a summary, the export buttons, and either the score table or the free-text
 //! answers.
 
-use quorate_assignment::{CsvFormat, Gradebook, Row, RowStatus, Tally};
+use quorate_assignment::{CsvFormat, Gradebook, Points, Row, RowStatus, Tally};
 use quorate_core::{Language, Phrase};
 use yew::{Callback, Html, Properties, component, html, use_state_eq};
 
@@ -157,9 +157,9 @@ fn summary(gradebook: &Gradebook, language: Language) -> Html {
     let students = gradebook.rows().iter().filter(|row| Filter::All.includes(row)).count();
     let count = texts::GRADED_COUNT.with([totals.len().into(), students.into()]);
     let statistics = [
-        (&texts::LOWEST, totals.first()),
-        (&texts::MEDIAN, totals.get(totals.len().saturating_sub(1) / 2)),
-        (&texts::HIGHEST, totals.last()),
+        (&texts::LOWEST, totals.first().copied()),
+        (&texts::MEDIAN, Points::median(&totals)),
+        (&texts::HIGHEST, totals.last().copied()),
     ];
     let statistics = statistics
         .into_iter()
