@@ -14,6 +14,9 @@ pub(crate) const HEADER_TITLE: &str = "header-protocol";
 pub(crate) struct PortalProps {
     /// The ID of the target element.
     pub(crate) target_id: &'static str,
+    /// Keeps the children after those of other portals, whose order depends on when they load.
+    #[prop_or_default]
+    pub(crate) is_last: bool,
     pub(crate) children: Html,
 }
 
@@ -31,8 +34,9 @@ pub(crate) fn Portal(props: &PortalProps) -> Html {
         let timeout = container.clone().map(|container| {
             Timeout::new(0, move || {
                 if let Some(target) = document().get_element_by_id(target) {
+                    let last = target.query_selector(":scope > [data-last]").ok().flatten();
                     // This fails only if the target is inside the moved element.
-                    let _ = target.append_child(&container);
+                    let _ = target.insert_before(&container, last.as_deref());
                 }
             })
         });
@@ -43,7 +47,9 @@ pub(crate) fn Portal(props: &PortalProps) -> Html {
     });
     html! {
         <span hidden={true}>
-            <div class="bar-slot" ref={container}>{ props.children.clone() }</div>
+            <div class="bar-slot" data-last={props.is_last.then_some("")} ref={container}>
+                { props.children.clone() }
+            </div>
         </span>
     }
 }

@@ -20,12 +20,12 @@ pub(crate) fn PresentButton() -> Html {
     });
     let label = sim.tr(&texts::PRESENT);
     let button = html! {
-        <button type="button" class="button is-quiet is-wide-only slide-button"
+        <button type="button" class="button is-quiet is-wide-only"
             title={sim.tr(&texts::PRESENT_HELP)} {onclick}>
             { icon(Icon::Screen) }{ label }
         </button>
     };
-    html! { <Portal target_id={HEADER_BUTTONS}>{ button }</Portal> }
+    html! { <Portal target_id={HEADER_BUTTONS} is_last={true}>{ button }</Portal> }
 }
 
 /// Exits presentation mode when the user leaves full screen.
