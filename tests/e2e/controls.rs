@@ -14,6 +14,30 @@ fn leader_crashes_with_one_click() {
 }
 
 #[test]
+fn tools_fit_beside_the_status_chips() {
+    for script in ["raft n5 c1 x2\n10 cut DE-ABC\n100 end", "raft n5 c1 x2 Br10\n100 end"] {
+        let page = open(script);
+        page.find("button", "Add a step here");
+        for width in [1280, 1440, 1536] {
+            page.resize(width, 800);
+            page.wait_until(
+                &format!("every tool to be visible at {width} px"),
+                "const row = document.querySelector('.tool-row');
+                return row.scrollWidth <= row.clientWidth",
+            );
+        }
+    }
+}
+
+#[test]
+fn share_precedes_present_when_a_lesson_loads_first() {
+    let page = PageBuilder::new("#/lab?preset=raft/partition&stop=3").open();
+    let share = page.find("button", "Share");
+    let present = page.find("button", "Present");
+    assert!(share.center().0 < present.center().0);
+}
+
+#[test]
 fn click_opens_menu_without_moving_node() {
     for (builder, tab) in [
         (PageBuilder::new(&run_fragment(IDLE_CLUSTER)), "Logs"),
