@@ -147,4 +147,7 @@ fn a_teacher_copies_a_ready_made_assignment() {
     page.find("button", title).click();
     let script = format!("return document.querySelector('#assignment-title')?.value === {title:?}");
     page.wait_until("the composer shows the copy", &script);
+    // No file holds the copy's ID yet, so replacing the copy needs confirmation.
+    page.find("button", "New").click();
+    page.find("button", "Save and continue");
 }

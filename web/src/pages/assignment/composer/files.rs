@@ -2,9 +2,9 @@
 
 use quorate_assignment::{Assignment, Content, Document};
 use quorate_core::Language;
-use yew::{Callback, Html, Properties, component, html, use_state_eq};
+use yew::{Callback, Html, Properties, component, html, use_effect_with, use_state_eq};
 
-use super::{draft, sharing};
+use super::{draft, ready_made, sharing};
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::documents::use_documents;
 use crate::pages::assignment::store::use_store;
@@ -35,6 +35,12 @@ pub(super) fn FileButtons(props: &FileButtonsProps) -> Html {
     let onchoose = use_documents(set_state.reform(move |text: Result<String, String>| {
         text.and_then(|text| open(&text, &onadd, language)).unwrap_or_else(State::Failed)
     }));
+    let show = set_state.clone();
+    use_effect_with((), move |()| {
+        if let Some(copy) = ready_made::take_copy() {
+            show.emit(copy.map_or_else(|error| State::Failed(error.render(language)), replace));
+        }
+    });
     let start_new = set_state.reform(|()| replace(draft::empty()));
     let duplicate = set_state.reform(move |()| {
         let mut copy = sharing::duplicate(&draft::get());

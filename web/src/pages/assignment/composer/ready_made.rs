@@ -1,16 +1,28 @@
 //! Offers the assignments that follow the course as starting points for a teacher's own.
 
-use quorate_assignment::Assignment;
+use std::cell::Cell;
+
+use quorate_assignment::{Assignment, Error};
 use quorate_catalog::COURSE_ASSIGNMENTS;
 use yew::{Html, component, html};
 
 use super::sharing::duplicate;
-use crate::navigation::navigate_with_document;
+use crate::navigation::navigate;
 use crate::pages::assignment::view::button;
 use crate::state::{AssignmentPage, use_app};
 use crate::text::course as texts;
 
-/// Each copy gets its own ID, so that the work for two classes is never mixed.
+thread_local! {
+    /// Not passed as a document, because the composer assumes that a document is saved in a file.
+    static CHOSEN_DEFINITION: Cell<Option<&'static str>> = const { Cell::new(None) };
+}
+
+/// Returns a copy of the assignment that the teacher just chose, if any. Each copy gets its own ID,
+/// so that the work for two classes is never mixed.
+pub(super) fn take_copy() -> Option<Result<Assignment, Error>> {
+    CHOSEN_DEFINITION.take().map(|text| Assignment::read(text).map(|it| duplicate(&it)))
+}
+
 #[component]
 pub(in crate::pages::assignment) fn CourseAssignments() -> Html {
     let app = use_app();
@@ -18,15 +30,8 @@ pub(in crate::pages::assignment) fn CourseAssignments() -> Html {
     let buttons = COURSE_ASSIGNMENTS.iter().map(|assignment| {
         let dispatcher = app.dispatcher();
         button("", assignment.title.as_str(language), move || {
-            // The composer reports an invalid definition.
-            let text = assignment.definition(language);
-            let text =
-                Assignment::read(text).map_or(text.to_owned(), |it| duplicate(&it).to_file());
-            navigate_with_document(
-                AssignmentPage::Composer.route(String::new()),
-                text,
-                &dispatcher,
-            );
+            CHOSEN_DEFINITION.set(Some(assignment.definition(language)));
+            navigate(AssignmentPage::Composer.route(String::new()), &dispatcher);
         })
     });
     html! {
