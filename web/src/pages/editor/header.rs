@@ -44,7 +44,7 @@ pub(super) fn HeaderItems() -> Html {
                     </span>
                 </p>
             </Portal>
-            <Portal target_id={HEADER_BUTTONS}>
+            <Portal target_id={HEADER_BUTTONS} is_last={true}>
                 <a class="button is-quiet workspace-link" href={EditorPage::Labs.fragment()}>
                     { icon(Icon::Flag) }{ guided_labs::TITLE.as_str(language) }
                 </a>
