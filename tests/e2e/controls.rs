@@ -30,11 +30,13 @@ fn tools_fit_beside_the_status_chips() {
 }
 
 #[test]
-fn share_precedes_present_when_a_lesson_loads_first() {
-    let page = PageBuilder::new("#/lab?preset=raft/partition&stop=3").open();
-    let share = page.find("button", "Share");
-    let present = page.find("button", "Present");
-    assert!(share.center().0 < present.center().0);
+fn present_precedes_share_in_lessons_and_runs() {
+    for target in ["#/lab?preset=raft/partition&stop=3", "#/lab?s=1.raft.n3~100.end"] {
+        let page = PageBuilder::new(target).open();
+        let share = page.find("button", "Share");
+        let present = page.find("button", "Present");
+        assert!(present.center().0 < share.center().0, "{target}");
+    }
 }
 
 #[test]

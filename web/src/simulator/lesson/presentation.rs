@@ -25,7 +25,7 @@ pub(crate) fn PresentButton() -> Html {
             { icon(Icon::Screen) }{ label }
         </button>
     };
-    html! { <Portal target_id={HEADER_BUTTONS} is_last={true}>{ button }</Portal> }
+    html! { <Portal target_id={HEADER_BUTTONS}>{ button }</Portal> }
 }
 
 /// Exits presentation mode when the user leaves full screen.

@@ -54,7 +54,7 @@ pub(crate) fn ShareButton() -> Html {
     };
     html! {
         <>
-            <Portal target_id={HEADER_BUTTONS}>{ button }</Portal>
+            <Portal target_id={HEADER_BUTTONS} is_last={true}>{ button }</Portal>
             if *open {
                 <ShareDialog {onclose} />
             }
