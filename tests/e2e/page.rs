@@ -32,7 +32,7 @@ pub(crate) use fantoccini::key::Key;
 /// The app's base path on the test server.
 const BASE_PATH: &str = "/any/path/quorate";
 /// The timeout for each wait. It is long enough for a heavily loaded machine.
-const TIMEOUT: Duration = Duration::from_secs(40);
+const TIMEOUT: Duration = Duration::from_secs(90);
 const POLL_INTERVAL: Duration = Duration::from_millis(40);
 const NO_SERVICE_WORKER: &str = "try { navigator.serviceWorker.register = () => {}; } catch {}";
 /// Makes the browser's random source deterministic, so that new runs get the same seeds.

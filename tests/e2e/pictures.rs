@@ -31,9 +31,8 @@ fn readme_animation() {
     let page = lesson.with_script(CAPTURE_DOWNLOAD).open();
     page.find("button", "Share").click();
     page.find("button", "Whole lesson (GIF)").click();
-    // The export can take longer than one timeout.
     let exported = || serde_json::from_value(page.evaluate("return window.exported")).ok();
-    let gif: Vec<u8> = (0..5).find_map(|_| page.wait(exported)).expect("the export timed out");
+    let gif: Vec<u8> = page.wait(exported).expect("the export timed out");
     fs::write(repository().join(".github/demo.gif"), gif).expect("failed to write the animation");
 }
 

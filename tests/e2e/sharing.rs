@@ -271,7 +271,10 @@ fn host_page_uses_message_api() {
 /// Captures downloaded files.
 pub(crate) const CAPTURE_DOWNLOADS: &str = "
     window.files = [];
-    HTMLAnchorElement.prototype.click = function () { window.files.at(-1).name = this.download };
+    HTMLAnchorElement.prototype.click = function () {
+        if (this.download) window.files.at(-1).name = this.download;
+        else HTMLElement.prototype.click.call(this);
+    };
     URL.createObjectURL = (blob) => {
         const file = { name: '', text: null };
         window.files.push(file);

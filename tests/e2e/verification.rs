@@ -56,7 +56,7 @@ fn randomized_testing_opens_counterexample() {
         properties.iter().any(|property| property["standing"] == json!("broken"))
     };
     assert!(!has_violation(&state), "the lesson should start before the violation");
-    page.evaluate("window.quorate.pause(); window.quorate.seek(60000)");
+    page.evaluate("window.quorate.pause(); window.quorate.seek(quorate.state().time + 1000)");
     page.wait_for("the violation", has_violation);
 }
 
@@ -106,7 +106,7 @@ fn model_checking_opens_counterexample() {
     page.wait_for_panel_text("is violated after");
     page.assert_accessible();
     open_counterexample(&page);
-    page.evaluate("window.quorate.pause(); window.quorate.seek(60000)");
+    page.evaluate("window.quorate.pause(); window.quorate.seek(quorate.state().time + 1000)");
     page.wait_for("the violation", |state| {
         let properties = state["properties"].as_array().cloned().unwrap_or_default();
         properties.iter().any(|property| property["standing"] == json!("broken"))
