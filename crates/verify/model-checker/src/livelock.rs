@@ -18,7 +18,9 @@
 //! report a livelock. A livelock is attributed to a bug only if the same scenario makes progress
 //! for several seeds when that bug is disabled.
 
-use quorate_core::{Bugs, Digest, PropertyKind, Tick, time};
+use std::rc::Rc;
+
+use quorate_core::{Bugs, Digest, Process, PropertyKind, Tick, time};
 use quorate_simulator::{
     Action, Detail, Event, EventKind, Packet, PropertyStatus, Record, Run, ScheduledAction, Setup,
     Timestamp, Verdict,
@@ -114,6 +116,14 @@ fn is_observation_over(run: &mut Run, last_action: Tick) -> bool {
     run.next_tick().is_none_or(|tick| tick > end)
 }
 
+/// Compares pointers first, because hashing a node takes time proportional to its log.
+fn is_unchanged(setup: &Setup, old: &Process, new: &Process) -> bool {
+    let disk_digest = |process: &Process| setup.protocol.disk_digest(&*process.image);
+    old.status == new.status
+        && (Rc::ptr_eq(&old.node, &new.node) || old.node.digest() == new.node.digest())
+        && (Rc::ptr_eq(&old.image, &new.image) || disk_digest(old) == disk_digest(new))
+}
+
 fn last_action_tick(actions: &[ScheduledAction]) -> Tick {
     actions.iter().map(|scheduled| scheduled.at.tick).max().unwrap_or(0)
 }
@@ -153,12 +163,15 @@ impl TimedRun {
                 break;
             }
             let mut record = Record::new(Detail::Steps);
-            let state_before = (run.world().abstract_digest(before), run.world().digest_of_nodes());
+            let digest_before = run.world().abstract_digest(before);
+            let nodes_before = run.world().processes().to_vec();
             run.step(&mut record);
             let world = run.world();
-            let event_kind = record.events.back().map(|event| &event.kind);
-            let state_after = (world.abstract_digest(before), world.digest_of_nodes());
-            if state_after == state_before && event_kind.is_some_and(is_client_event) {
+            let mut nodes = nodes_before.iter().zip(world.processes());
+            if record.events.back().is_some_and(|event| is_client_event(&event.kind))
+                && world.abstract_digest(before) == digest_before
+                && nodes.all(|(old, new)| is_unchanged(setup, old, new))
+            {
                 continue;
             }
             let end_time = world.timestamp();
