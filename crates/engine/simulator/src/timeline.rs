@@ -622,7 +622,7 @@ impl Branch {
             work,
             run: Rc::new(run.clone()),
             diagram_record: record.clone(),
-            bytes,
+            bytes: bytes + record.bytes(),
         });
         let total_bytes: usize = self.snapshots.iter().map(|snapshot| snapshot.bytes).sum();
         if self.snapshots.len() > SNAPSHOTS_MAX || total_bytes > SNAPSHOTS_BYTES_MAX {

@@ -69,6 +69,7 @@ fn seeks() {
     let events = timeline.branch().frontier().events;
     let megabytes = (memory() - before) / 1e6;
     console_log!("  timeline of {events} events: {megabytes:.1} MB");
+    assert!(megabytes < 128.0, "the snapshots exceed their memory limit");
     let end = timeline.clock();
     let random = Random::new(1);
     let mut durations: Vec<f64> = (0..60)

@@ -73,6 +73,18 @@ impl DiagramRecord {
         }
     }
 
+    /// Estimates the memory that a clone retains once the run has replaced every entry. Notes and
+    /// message payloads on the heap are not counted.
+    #[must_use]
+    pub fn bytes(&self) -> usize {
+        let node_bytes = self.nodes.iter().map(|node| {
+            let messages: usize = node.messages.iter().map(|queue| queue.len()).sum();
+            let steps: usize = node.steps.iter().map(|queue| queue.len()).sum();
+            messages * size_of::<Transit>() + steps * size_of::<Step>()
+        });
+        node_bytes.sum()
+    }
+
     /// The messages, in no particular order.
     pub fn messages(&self) -> impl Iterator<Item = &Transit> {
         self.nodes.iter().flat_map(|node| &node.messages).flat_map(|queue| queue.iter())
