@@ -27,6 +27,10 @@ struct NodeRecord {
     roles: Queue<RoleChange>,
 }
 
+/// The approximate size of an entry with its note or payload, whose types are erased. Raft's
+/// entries average about this size, because many hold the end of a log.
+const ENTRY_BYTES: usize = 512;
+
 type Queue<T> = Rc<VecDeque<T>>;
 
 fn push<T: Clone>(queue: &mut Queue<T>, item: T) {
@@ -73,14 +77,13 @@ impl DiagramRecord {
         }
     }
 
-    /// Estimates the memory that a clone retains once the run has replaced every entry. Notes and
-    /// message payloads on the heap are not counted.
+    /// Estimates the memory that a clone retains once the run has replaced every entry.
     #[must_use]
     pub fn bytes(&self) -> usize {
         let node_bytes = self.nodes.iter().map(|node| {
             let messages: usize = node.messages.iter().map(|queue| queue.len()).sum();
             let steps: usize = node.steps.iter().map(|queue| queue.len()).sum();
-            messages * size_of::<Transit>() + steps * size_of::<Step>()
+            (messages + steps) * ENTRY_BYTES
         });
         node_bytes.sum()
     }
