@@ -138,10 +138,13 @@ fn manual_paths_exist() {
 /// Numbers in the README must also appear in `docs/measurements.md`.
 #[test]
 fn readme_numbers_match_measurements() {
-    let (_, readme) = load("README.md");
-    let (_, section) = readme
-        .split_once("## Performance and testing\n")
-        .expect("the README should have a performance section");
+    assert_numbers_are_measured("README.md", "## Performance and testing\n");
+    assert_numbers_are_measured("docs/zh-CN/README.md", "## 性能与测试\n");
+}
+
+fn assert_numbers_are_measured(path: &str, heading: &str) {
+    let (_, readme) = load(path);
+    let (_, section) = readme.split_once(heading).expect("the README should have this section");
     let section = section.split("\n## ").next().unwrap_or_default();
     let numbers = |text: &str| {
         let words =
@@ -151,7 +154,7 @@ fn readme_numbers_match_measurements() {
     };
     let unknown: Vec<_> =
         numbers(section).difference(&numbers(&manual::read("measurements.md"))).cloned().collect();
-    assert!(unknown.is_empty(), "numbers missing from docs/measurements.md: {unknown:?}");
+    assert!(unknown.is_empty(), "{path}: missing from docs/measurements.md: {unknown:?}");
 }
 
 /// The README must link to every guide. A reference page may be linked from a guide instead.
