@@ -8,7 +8,7 @@ use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
 use tokio::runtime::{self, Runtime};
 
-use crate::driver::{BrowserOptions, Driver, capabilities};
+use crate::driver::{BrowserOptions, Driver, Engine, capabilities};
 
 /// The pool shared by all tests.
 static POOL: Mutex<Pool> = Mutex::new(Pool { idle: Vec::new(), in_use: 0 });
@@ -18,12 +18,12 @@ struct Pool {
     in_use: usize,
 }
 
-/// A browser and its ChromeDriver process. Both are closed on drop.
+/// A browser and its WebDriver server. Both are closed on drop.
 #[derive(Debug)]
 pub(crate) struct Browser {
     pub(crate) runtime: Runtime,
     pub(crate) client: Client,
-    options: BrowserOptions,
+    pub(crate) options: BrowserOptions,
     /// A blank tab that keeps the browser open between tests.
     blank_tab: WindowHandle,
     _driver: Driver,
@@ -35,7 +35,7 @@ pub(crate) struct Tab(Option<Browser>);
 
 impl Browser {
     fn start(options: BrowserOptions) -> Browser {
-        let driver = Driver::start();
+        let driver = Driver::start(options.engine);
         let runtime = runtime::Builder::new_current_thread().enable_all().build();
         let runtime = runtime.expect("failed to build the runtime");
         let client = runtime.block_on(
@@ -49,7 +49,9 @@ impl Browser {
     }
 
     async fn open_tab(&self) -> Result<(), CmdError> {
-        let tab = self.client.new_window(true).await?;
+        // WebKit keeps a new tab hidden, and a hidden page gets no animation frames.
+        let as_tab = self.options.engine != Engine::WebKit;
+        let tab = self.client.new_window(as_tab).await?;
         self.client.switch_to_window(tab.handle).await
     }
 

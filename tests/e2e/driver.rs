@@ -1,21 +1,33 @@
-//! ChromeDriver process management.
+//! Starts and stops the WebDriver servers.
 
 use std::io::{BufRead, BufReader};
+use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::{self, Child, Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
 use std::{env, fs};
 
 use serde_json::{Map, Value, json};
+
+use crate::page::listen_on_new_port;
 
 /// The path of Chromium's headless shell, which starts twice as fast as the full browser. This path
 /// bypasses Debian's wrapper script. If the script were used, the driver would kill only the
 /// script and leave the browser running.
 const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Engine {
+    Chromium,
+    Firefox,
+    WebKit,
+}
+
 /// The settings that are fixed when a browser starts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct BrowserOptions {
+    pub(crate) engine: Engine,
     /// The preferred languages.
     pub(crate) languages: &'static str,
     /// True if tabs reuse one renderer process. A new process starts with cold caches, which costs
@@ -23,7 +35,7 @@ pub(crate) struct BrowserOptions {
     pub(crate) reuses_renderer: bool,
 }
 
-/// A ChromeDriver process on its own port, killed on drop.
+/// A WebDriver server on its own port, killed on drop.
 #[derive(Debug)]
 pub(crate) struct Driver {
     process: Child,
@@ -35,16 +47,40 @@ pub(crate) struct Driver {
 }
 
 impl Driver {
-    /// Starts `$CHROMEDRIVER` (default: `chromedriver`) and waits until it is listening.
-    pub(crate) fn start() -> Driver {
+    /// Starts the engine's driver and waits until it is listening.
+    pub(crate) fn start(engine: Engine) -> Driver {
         // Drivers that start concurrently can race for a port.
         const MAX_ATTEMPTS: usize = 3;
 
-        let driver = (0..MAX_ATTEMPTS).find_map(|_| Driver::try_start());
-        driver.expect("ChromeDriver did not report its port")
+        let driver = (0..MAX_ATTEMPTS).find_map(|_| match engine {
+            Engine::Chromium => Driver::start_chromedriver(),
+            Engine::Firefox => Driver::start_on_free_port("geckodriver"),
+            Engine::WebKit => Driver::start_on_free_port("WebKitWebDriver"),
+        });
+        driver.unwrap_or_else(|| panic!("the driver for {engine:?} did not start"))
     }
 
-    fn try_start() -> Option<Driver> {
+    /// Chooses the port for the driver, because `WebKitWebDriver` cannot report one.
+    fn start_on_free_port(program: &str) -> Option<Driver> {
+        let address = listen_on_new_port().local_addr().expect("the listener is bound");
+        let temp_dir = create_temp_dir();
+        let process = Command::new(program)
+            .arg(format!("--port={}", address.port()))
+            .env("TMPDIR", &temp_dir)
+            .stdout(Stdio::null())
+            .stderr(Stdio::null())
+            .spawn()
+            .unwrap_or_else(|error| panic!("{program}: {error}"));
+        let driver = Driver { process, temp_dir, url: format!("http://{address}") };
+        let is_listening = (0..300).any(|_| {
+            #[allow(clippy::disallowed_methods, reason = "waits for another process")]
+            std::thread::sleep(Duration::from_millis(100));
+            TcpStream::connect(address).is_ok()
+        });
+        is_listening.then_some(driver)
+    }
+
+    fn start_chromedriver() -> Option<Driver> {
         let program = env::var_os("CHROMEDRIVER").unwrap_or_else(|| "chromedriver".into());
         let temp_dir = create_temp_dir();
         let mut process = Command::new(&program)
@@ -103,6 +139,16 @@ fn is_sandbox_unavailable() -> bool {
 
 /// Returns the WebDriver capabilities for a browser.
 pub(crate) fn capabilities(browser: BrowserOptions) -> Map<String, Value> {
+    match browser.engine {
+        Engine::Chromium => chromium_capabilities(browser),
+        Engine::Firefox => {
+            Map::from_iter([("moz:firefoxOptions".to_owned(), json!({ "args": ["-headless"] }))])
+        }
+        Engine::WebKit => Map::new(),
+    }
+}
+
+fn chromium_capabilities(browser: BrowserOptions) -> Map<String, Value> {
     let languages = format!("--accept-lang={}", browser.languages);
     let mut arguments = vec![
         "--headless",

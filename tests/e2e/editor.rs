@@ -9,7 +9,7 @@ const COMMAND: Key = if cfg!(target_os = "macos") { Key::Meta } else { Key::Cont
 const FITS_VIEWPORT: &str = "return document.documentElement.scrollWidth <= innerWidth";
 
 /// A JavaScript expression for the Ace editor, which is undefined until the editor has loaded.
-const EDITOR: &str = "document.querySelector('.code-area .ace_editor')?.env.editor";
+pub(crate) const EDITOR: &str = "document.querySelector('.code-area .ace_editor')?.env.editor";
 
 fn open_editor(fragment: &str) -> Page {
     let page = PageBuilder::new(fragment).reduced_motion().open();

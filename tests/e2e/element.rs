@@ -120,6 +120,9 @@ impl<'page> Element<'page> {
 
     /// Scrolls the element into view and clicks its center, which must not be covered.
     pub(crate) fn click(&self) {
+        if !self.page.has_devtools() {
+            return self.run(async |it| it.click().await);
+        }
         let clicked = self.page.wait(|| {
             let center = self.run(async |it| {
                 self.page.client().execute(CLICK_TARGET_SCRIPT, vec![json!(it)]).await

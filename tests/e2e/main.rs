@@ -1,4 +1,4 @@
-//! End-to-end tests of the web app, in Chromium.
+//! End-to-end tests of the web app. They run in Chromium, except for those in [`engines`].
 //!
 //! | Tests | Build | Run by |
 //! |---|---|---|
@@ -50,6 +50,7 @@ mod driver;
 mod editor;
 mod element;
 mod embedding;
+mod engines;
 mod exercises;
 mod experiments;
 mod faults;

@@ -22,7 +22,7 @@ use tokio::runtime::{self, Runtime};
 use tokio::sync::oneshot;
 
 use crate::browser::Tab;
-use crate::driver::BrowserOptions;
+use crate::driver::{BrowserOptions, Engine};
 use crate::element::{Element, Locator};
 use crate::settle::TRACK_TIMERS;
 use crate::tiers::{is_smoke_test, site_dir};
@@ -76,7 +76,11 @@ impl PageBuilder {
             size: (1280, 800),
             color_scheme: "light",
             motion_preference: "no-preference",
-            browser: BrowserOptions { languages: "en-US,en", reuses_renderer: true },
+            browser: BrowserOptions {
+                engine: Engine::Chromium,
+                languages: "en-US,en",
+                reuses_renderer: true,
+            },
             pages: BTreeMap::new(),
             allows_any_origin: true,
             compresses: false,
@@ -115,6 +119,13 @@ impl PageBuilder {
     /// Sets Chinese as the preferred language.
     pub(crate) fn chinese(mut self) -> PageBuilder {
         self.browser.languages = "zh-CN,zh,en";
+        self
+    }
+
+    /// Selects the browser. Only Chromium supports emulation, initial scripts, the console and
+    /// finding elements by role.
+    pub(crate) fn engine(mut self, engine: Engine) -> PageBuilder {
+        self.browser.engine = engine;
         self
     }
 
@@ -185,10 +196,15 @@ impl PageBuilder {
 
         let page =
             Page { tab: Tab::open(self.browser), server: RefCell::new(Some(server)), outage };
-        page.emulate(&self);
-        let worker_stub = if self.uses_service_worker { "" } else { NO_SERVICE_WORKER };
-        let source = format!("{FIXED_SEEDS}\n{TRACK_TIMERS}\n{worker_stub}\n{}", self.init_script);
-        page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));
+        if page.has_devtools() {
+            page.emulate(&self);
+            let worker_stub = if self.uses_service_worker { "" } else { NO_SERVICE_WORKER };
+            let source =
+                format!("{FIXED_SEEDS}\n{TRACK_TIMERS}\n{worker_stub}\n{}", self.init_script);
+            page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }));
+        } else {
+            page.block_on(page.client().set_window_size(self.size.0, self.size.1));
+        }
         match self.target.starts_with('/') {
             true => page.navigate(&format!("{origin}{}", self.target)),
             false => page.navigate(&format!("{origin}{BASE_PATH}/{}", self.target)),
@@ -238,7 +254,7 @@ fn serve(site: Site) -> (String, ServerHandle) {
 }
 
 /// Binds a port that no earlier test has used, so that browser storage starts empty.
-fn listen_on_new_port() -> TcpListener {
+pub(crate) fn listen_on_new_port() -> TcpListener {
     static PORTS: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
     loop {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("failed to bind a port");
@@ -266,6 +282,10 @@ impl Page {
 
     pub(crate) fn runtime(&self) -> &Runtime {
         &self.tab.browser().runtime
+    }
+
+    pub(crate) fn has_devtools(&self) -> bool {
+        self.tab.browser().options.engine == Engine::Chromium
     }
 
     fn emulate(&self, builder: &PageBuilder) {
@@ -533,7 +553,7 @@ impl Page {
 impl Drop for Page {
     fn drop(&mut self) {
         let failed = std::thread::panicking();
-        let console = if failed { Vec::new() } else { self.take_console() };
+        let console = if failed || !self.has_devtools() { Vec::new() } else { self.take_console() };
         assert!(console.is_empty(), "unexpected console output:\n{}", console.join("\n"));
     }
 }

@@ -4,7 +4,8 @@ use xshell::Cmd;
 
 use crate::install::{self, WASM};
 use crate::prerequisites::{
-    BROWSER, CHINESE_FONT, CURL, GIT, NODE, PARALLEL, Prerequisite, TAR, WASM_TARGET, WEB_BUILD,
+    BROWSER, CHINESE_FONT, CURL, FIREFOX, GIT, NODE, PARALLEL, Prerequisite, TAR, WASM_TARGET,
+    WEB_BUILD, WEBKIT,
 };
 use crate::shell::{Failure, Repository};
 use crate::site::{self, DEVELOPMENT_PROFILE, SMOKE_TEST_SITE};
@@ -58,7 +59,15 @@ pub(crate) struct Check {
     pub(crate) tier: Tier,
     pub(crate) part: Part,
     pub(crate) needs: &'static [Prerequisite],
+    /// The check is skipped if this software is missing.
+    pub(crate) optional: Option<Prerequisite>,
     pub(crate) run: Action,
+}
+
+impl Check {
+    const fn skipped_without(self, software: Prerequisite) -> Check {
+        Check { optional: Some(software), ..self }
+    }
 }
 
 const fn check(
@@ -68,7 +77,7 @@ const fn check(
     needs: &'static [Prerequisite],
     run: Action,
 ) -> Check {
-    Check { name, tier, part, needs, run }
+    Check { name, tier, part, needs, optional: None, run }
 }
 
 /// Each stage runs two lists of checks concurrently. The lists build with different profiles, so
@@ -101,6 +110,10 @@ pub(crate) const STAGES: &[[&[Check]; 2]] = &[
         &[
             check("browser smoke tests",  Quick, Browser, BROWSER_TESTS,        smoke_tests),
             check("browser tests",        Ci,    Browser, BROWSER_TESTS,        browser_tests),
+            check("Firefox smoke test",   Full,  Browser, &[CURL, TAR],         firefox_test)
+                .skipped_without(FIREFOX),
+            check("WebKit smoke test",    Full,  Browser, &[],                  webkit_test)
+                .skipped_without(WEBKIT),
             check("large models",         Full,  Models,  &[WASM_TARGET, NODE], large_models),
         ],
         &[],
@@ -250,7 +263,19 @@ fn smoke_tests(repository: &Repository, tier: Tier) -> Result<(), Failure> {
 }
 
 fn browser_tests(repository: &Repository, tier: Tier) -> Result<(), Failure> {
-    run_in_browser(repository, tier, &["--skip", "smoke::"])
+    run_in_browser(repository, tier, &["--skip", "smoke::", "--skip", "engines::"])
+}
+
+fn firefox_test(repository: &Repository, _: Tier) -> Result<(), Failure> {
+    install::geckodriver(repository)?;
+    Ok(browser_test_command(repository).args(["--ignored", "engines::firefox"]).run()?)
+}
+
+fn webkit_test(repository: &Repository, _: Tier) -> Result<(), Failure> {
+    // WebKitGTK has no headless mode.
+    let runner = "target.'cfg(unix)'.runner = 'xvfb-run --auto-servernum'";
+    let test = cargo_test(repository, &["--test", "e2e", "--config", runner]);
+    Ok(test.args(["--ignored", "engines::webkit"]).run()?)
 }
 
 fn run_in_browser(repository: &Repository, tier: Tier, filter: &[&str]) -> Result<(), Failure> {

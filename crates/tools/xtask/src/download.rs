@@ -46,6 +46,20 @@ pub(crate) fn actionlint_url(version: &str) -> Option<String> {
     Some(release_url("rhysd/actionlint", &format!("v{version}/actionlint_{version}_{platform}")))
 }
 
+/// Returns the URL of the geckodriver release.
+pub(crate) fn geckodriver_url(version: &str) -> Option<String> {
+    let platform = match (OS, ARCH) {
+        ("linux", "x86_64") => "linux64.tar.gz",
+        ("linux", "aarch64") => "linux-aarch64.tar.gz",
+        ("macos", "x86_64") => "macos.tar.gz",
+        ("macos", "aarch64") => "macos-aarch64.tar.gz",
+        ("windows", "x86_64") => "win64.zip",
+        _ => return None,
+    };
+    let file = format!("v{version}/geckodriver-v{version}-{platform}");
+    Some(release_url("mozilla/geckodriver", &file))
+}
+
 fn release_url(project: &str, file: &str) -> String {
     format!("https://github.com/{project}/releases/download/{file}")
 }

@@ -15,6 +15,7 @@ use crate::steps::step;
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 const ACTIONLINT_VERSION: &str = "1.7.12";
 const AXE_VERSION: &str = "4.14.1";
+const GECKODRIVER_VERSION: &str = "0.37.1";
 pub(crate) const NPM: &str = if cfg!(windows) { "npm.cmd" } else { "npm" };
 const BINDGEN: &str = "wasm-bindgen";
 const TEST_RUNNER: &str = "wasm-bindgen-test-runner";
@@ -114,10 +115,24 @@ const DISABLE_AVX512_FLAGS: &str = "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX5
 
 /// Installs actionlint, which checks the GitHub workflows.
 pub(crate) fn actionlint(repository: &Repository) -> Result<(), Failure> {
-    let (program, version) = ("actionlint", ACTIONLINT_VERSION);
+    prebuilt(repository, "actionlint", ACTIONLINT_VERSION, download::actionlint_url)
+}
+
+/// Installs the WebDriver server for Firefox.
+pub(crate) fn geckodriver(repository: &Repository) -> Result<(), Failure> {
+    prebuilt(repository, "geckodriver", GECKODRIVER_VERSION, download::geckodriver_url)
+}
+
+/// Installs a program without falling back to a build from source.
+fn prebuilt(
+    repository: &Repository,
+    program: &str,
+    version: &str,
+    release_url: fn(&str) -> Option<String>,
+) -> Result<(), Failure> {
     if has_version(repository, program, version)
         || install_from_conda_forge(repository, program, version)
-        || install_from_release(repository, download::actionlint_url(version), &[program], version)
+        || install_from_release(repository, release_url(version), &[program], version)
     {
         return Ok(());
     }

@@ -30,7 +30,8 @@ cargo xtask serve [--release] [--port N]
 cargo xtask test [PART]        run the native, WebAssembly and browser smoke tests, with few seeds
 cargo xtask test --ci [PART]   run the checks that .ci/run adds: the lints, the production build,
                                the other browser tests and a short search
-cargo xtask test --full [PART] run both, with all seeds, matrices and ignored tests;
+cargo xtask test --full [PART] run both, with all seeds, matrices and ignored tests, and test
+                               Firefox and WebKit if they are installed;
                                PART is lint, native, wasm, browser or models
 cargo xtask test --platform    run only the CLI's tests, and replay the released links
 cargo xtask search SEED        run the randomized tests with seeds that start at SEED

@@ -12,7 +12,13 @@ pub(crate) struct Prerequisite {
     /// The name and purpose, for the error message.
     description: &'static str,
     debian_packages: &'static [&'static str],
-    is_present: fn(&Repository) -> bool,
+    pub(crate) is_present: fn(&Repository) -> bool,
+}
+
+impl Prerequisite {
+    pub(crate) fn install_hint(&self) -> String {
+        format!("on Debian, install {}", self.debian_packages.join(" "))
+    }
 }
 
 pub(crate) const GIT: Prerequisite = Prerequisite {
@@ -53,6 +59,22 @@ pub(crate) const BROWSER: Prerequisite = Prerequisite {
     debian_packages: &["chromium", "chromium-driver"],
     is_present: |repository| {
         runs(repository, env::var("CHROMEDRIVER").as_deref().unwrap_or("chromedriver"))
+    },
+};
+
+pub(crate) const FIREFOX: Prerequisite = Prerequisite {
+    description: "Firefox, for its smoke test",
+    debian_packages: &["firefox-esr"],
+    is_present: |repository| runs(repository, "firefox"),
+};
+
+pub(crate) const WEBKIT: Prerequisite = Prerequisite {
+    description: "WebKitWebDriver and xvfb-run, for the WebKit smoke test",
+    debian_packages: &["webkit2gtk-driver", "xvfb", "xauth"],
+    is_present: |repository| {
+        // These programs have no `--version`.
+        let starts = |name| repository.program(name).arg("--help").ignore_status().output().is_ok();
+        ["WebKitWebDriver", "xvfb-run", "xauth"].into_iter().all(starts)
     },
 };
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::checks::{Check, Part, STAGES, Tier};
 use crate::install::{self, WASM};
-use crate::prerequisites;
+use crate::prerequisites::{self, Prerequisite};
 use crate::shell::{Failure, Repository};
 use crate::steps::{run_concurrently, step, timed};
 
@@ -61,8 +61,20 @@ fn all_checks() -> impl Iterator<Item = &'static Check> {
 
 struct Outcome {
     check: &'static Check,
-    result: Result<(), Failure>,
+    status: Status,
     duration: Duration,
+}
+
+enum Status {
+    Passed,
+    Failed(Failure),
+    Skipped { missing: Prerequisite },
+}
+
+impl Outcome {
+    fn failure(&self) -> Option<&Failure> {
+        if let Status::Failed(failure) = &self.status { Some(failure) } else { None }
+    }
 }
 
 /// Runs the selected checks, and prints their durations and the checks that did not run.
@@ -76,7 +88,10 @@ pub(crate) fn run(repository: &Repository, selection: Selection) -> Result<(), F
 }
 
 fn run_stages(repository: &Repository, selection: Selection) -> Result<Vec<Outcome>, Failure> {
-    let needs: Vec<_> = selection.checks().flat_map(|check| check.needs).copied().collect();
+    let mut needs: Vec<_> = selection.checks().flat_map(|check| check.needs).copied().collect();
+    if std::env::var_os("QUORATE_ALL_BROWSERS").is_some_and(|value| value == "1") {
+        needs.extend(selection.checks().filter_map(|check| check.optional));
+    }
     prerequisites::ensure(repository, &needs)?;
     if !matches!(selection.part, Some(Part::Lint | Part::Native)) {
         install::target(repository, WASM)?;
@@ -102,14 +117,23 @@ fn run_in_order(
 ) -> Vec<Outcome> {
     let mut outcomes: Vec<Outcome> = Vec::new();
     for check in checks.iter().filter(|check| selection.includes(check)) {
-        let blocks = |other: &Outcome| other.check.part == check.part && other.result.is_err();
+        let blocks = |other: &Outcome| other.check.part == check.part && other.failure().is_some();
         if !earlier.iter().chain(&outcomes).any(blocks) {
-            let action = || (check.run)(repository, selection.tier);
-            let (result, duration) = timed(|| step(check.name, action));
-            outcomes.push(Outcome { check, result, duration });
+            let (status, duration) = timed(|| run_check(repository, check, selection.tier));
+            outcomes.push(Outcome { check, status, duration });
         }
     }
     outcomes
+}
+
+fn run_check(repository: &Repository, check: &Check, tier: Tier) -> Status {
+    if let Some(missing) = check.optional.filter(|software| !(software.is_present)(repository)) {
+        return Status::Skipped { missing };
+    }
+    match step(check.name, || (check.run)(repository, tier)) {
+        Ok(()) => Status::Passed,
+        Err(failure) => Status::Failed(failure),
+    }
 }
 
 fn summary(selection: Selection, outcomes: &[Outcome], total: Duration) -> String {
@@ -117,8 +141,13 @@ fn summary(selection: Selection, outcomes: &[Outcome], total: Duration) -> Strin
     let mut text = format!("── {}\n", selection.command());
     for check in selection.checks() {
         text += &match outcomes.iter().find(|outcome| outcome.check.name == check.name) {
-            Some(Outcome { result: Ok(()), duration, .. }) => row(check.name, *duration, "ok"),
-            Some(Outcome { duration, .. }) => row(check.name, *duration, "FAILED"),
+            Some(Outcome { status, duration, .. }) => match status {
+                Status::Passed => row(check.name, *duration, "ok"),
+                Status::Failed(_) => row(check.name, *duration, "FAILED"),
+                Status::Skipped { missing } => {
+                    format!("{:<37}skipped; {}\n", check.name, missing.install_hint())
+                }
+            },
             None => format!("{:<37}not run, because an earlier step failed\n", check.name),
         };
     }
@@ -139,9 +168,10 @@ fn summary(selection: Selection, outcomes: &[Outcome], total: Duration) -> Strin
 }
 
 fn verdict(selection: Selection, outcomes: &[Outcome]) -> Result<(), Failure> {
-    let describe = |Outcome { check, result, .. }: &Outcome| {
+    let describe = |outcome: &Outcome| {
+        let check = outcome.check;
         let command = Selection { part: Some(check.part), ..selection }.command();
-        Some(format!("{}: {}\nTo repeat it: {command}", check.name, result.as_ref().err()?))
+        Some(format!("{}: {}\nTo repeat it: {command}", check.name, outcome.failure()?))
     };
     let failures: Vec<String> = outcomes.iter().filter_map(describe).collect();
     if failures.is_empty() { Ok(()) } else { Err(Failure::new(failures.join("\n\n"))) }
@@ -157,6 +187,33 @@ mod tests {
         assert_eq!(Selection::parse(&["--ci", "lint"])?.command(), "cargo xtask test --ci lint");
         for arguments in [&["models"][..], &["--fast"], &["native", "wasm"]] {
             assert!(Selection::parse(arguments).is_err(), "{arguments:?}");
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn a_missing_browser_is_reported_as_skipped_and_blocks_nothing() -> Result<(), Failure> {
+        let selection = Selection::parse(&["--full", "browser"])?;
+        for (missing, package, present) in
+            [("Firefox", "firefox-esr", "WebKit"), ("WebKit", "webkit2gtk-driver", "Firefox")]
+        {
+            let checks = all_checks().map(|check| {
+                let mut check = Check { run: |_, _| Ok(()), ..*check };
+                if let Some(browser) = &mut check.optional {
+                    assert_eq!(check.tier, Tier::Full, "{}", check.name);
+                    browser.is_present =
+                        if check.name.starts_with(missing) { |_| false } else { |_| true };
+                }
+                check
+            });
+            let checks = checks.collect::<Vec<_>>().leak();
+            let outcomes = run_in_order(&Repository::find()?, selection, checks, &[]);
+
+            let text = summary(selection, &outcomes, Duration::ZERO);
+            let row = |name| text.lines().find(|line| line.starts_with(name)).unwrap_or_default();
+            assert!(row(missing).contains("skipped") && row(missing).contains(package), "{text}");
+            assert!(!row(missing).contains(" ok") && row(present).ends_with(" ok"), "{text}");
+            verdict(selection, &outcomes)?;
         }
         Ok(())
     }
