@@ -167,7 +167,7 @@ fn command(request) {
         "set" => `${request.key} = ${request.value}`,
         "add" => `${request.key} += ${request.value}`,
         "cas" => `${request.key}: ${request.expected}→${request.value}`,
-        _ => `${request.key} = ∅`,
+        _ => `${request.key} = null`,
     }
 }
 
@@ -185,7 +185,7 @@ fn dot(e) {
             `移除 ${peer}`), color: "orange" };
     }
     if e.rule == "READS" {
-        let text = `${e.key} = ${e.result ?? "∅"}`;
+        let text = `${e.key} = ${e.result ?? "null"}`;
         return #{ id: `read-${e.number}`, text: text, note: t("read", "读取"), color: "purple" };
     }
     let tile = #{ id: e.index, text: command(e.request), color: "blue" };

@@ -176,12 +176,12 @@ fn t(en, zh) { #{ en: en, zh: zh } }
 
 fn latest(list, count) { list.extract(max(0, list.len() - count)) }
 
-fn outcome(result) { if type_of(result) == "map" { "✗" } else { `${result ?? "∅"}` } }
+fn outcome(result) { if type_of(result) == "map" { "✗" } else { `${result ?? "null"}` } }
 
 fn contents(store) {
     let keys = store.keys();
     let pairs = keys.map(|key| `${key} = ${store[key]}`);
-    pairs.extract(1).reduce(|left, pair| `${left}, ${pair}`, pairs.get(0) ?? "∅")
+    pairs.extract(1).reduce(|left, pair| `${left}, ${pair}`, pairs.get(0) ?? t("empty", "无数据"))
 }
 
 fn role(node) {

@@ -3,8 +3,8 @@
 
 use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_core::{
-    Language, Meta, NodeId, OperationResult, Outcome, Parameters, Service, SortedSet, Status, Tick,
-    phrase, text, tr,
+    Language, Meta, NodeId, OperationResult, Outcome, Parameters, Recipients, Service, SortedSet,
+    Status, Tick, phrase, text, tr,
 };
 use quorate_simulator::{EventKind, Timeline, World};
 
@@ -156,7 +156,8 @@ pub struct ClientVisual {
     pub at: Point,
     /// The pending operation, or an empty string if there is none.
     pub pending: String,
-    /// The position of the node that is handling the pending operation.
+    /// The position of the node that is handling the pending operation. `None` if the protocol's
+    /// clients broadcast their requests.
     pub server: Option<Point>,
     /// The latest operation and its response, if the operation has completed.
     pub last_completed: Option<[String; 2]>,
@@ -472,7 +473,9 @@ impl ClusterDiagram {
             id,
             at,
             pending,
-            server: pending_request.and_then(|(_, node)| self.position(node)),
+            server: pending_request
+                .filter(|_| self.meta.recipients != Recipients::All)
+                .and_then(|(_, node)| self.position(node)),
             last_completed,
             name: join_phrases(language, &[name, activity]),
         })

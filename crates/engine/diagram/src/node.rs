@@ -158,10 +158,6 @@ fn staged(mut view: NodeView, staging: &Staging) -> NodeView {
     } else {
         view.store = None;
     }
-    let is_in_value_box = view.store.iter().flatten().any(|it| *it == Value::Text(view.headline));
-    if is_in_value_box || staging.hides(ClusterDetail::Terms) {
-        view.headline = text!("{text}", text = "");
-    }
     view.store.take_if(|_| staging.hides(ClusterDetail::Values));
     if staging.hides(ClusterDetail::Roles) {
         view.role = &NO_ROLE;
@@ -172,6 +168,19 @@ fn staged(mut view: NodeView, staging: &Staging) -> NodeView {
         view.relations.clear();
     }
     view
+}
+
+/// The status label, without the parts that belong in the value box.
+fn status_label(view: &NodeView, staging: &Staging, language: Language) -> String {
+    if staging.hides(ClusterDetail::Terms) {
+        return String::new();
+    }
+    let store = view.store.iter().flatten().filter(|_| staging.hides(ClusterDetail::Logs));
+    let texts = store.filter(|it| matches!(it, Value::Text(_)));
+    let is_value = |part: &str| texts.clone().any(|it| it.render(language) == part);
+    let label = view.headline.render(language);
+    let parts = label.split(" · ").filter(|part| !is_value(part) && !is_value(&label));
+    parts.collect::<Vec<_>>().join(" · ")
 }
 
 fn values(view: &NodeView, language: Language) -> Option<Vec<String>> {
@@ -211,12 +220,13 @@ impl NodeVisual {
         let has_epochs = !diagram.hides(ClusterDetail::Terms)
             && view.cell_rows.first().is_some_and(|cell_row| cell_row.epoch.is_some());
         let fields = crate::reveal::node_lines(id, &view, options);
+        let status_label = status_label(&view, &options.staging, language);
         let view = &staged(view, &options.staging);
         let role = (!diagram.hides(ClusterDetail::Roles)).then_some(view.role.label);
         let label = stopped_label(status).or(role).map_or("", |it| it.as_str(language)).to_owned();
         let at = layout.nodes.get(id.index()).copied().unwrap_or_default();
         let cell_row = CellRowVisual::new(view, layout.nodes.len(), options);
-        let headline = view.headline.render(language);
+        let headline = status_label.clone();
         let (headline, secondary_text) = match state_summary(view, language) {
             Some(state) if !has_log(view) => (state, Some(headline).filter(|it| !it.is_empty())),
             state => (headline, state),
@@ -264,7 +274,7 @@ impl NodeVisual {
             faults: faults(process, host, language),
             name: String::new(),
         };
-        visual.name = visual.accessible_name(view, host, language);
+        visual.name = visual.accessible_name(view, status_label, host, language);
         visual
     }
 
@@ -308,7 +318,13 @@ impl NodeVisual {
         }
     }
 
-    fn accessible_name(&self, view: &NodeView, host: &Host, language: Language) -> String {
+    fn accessible_name(
+        &self,
+        view: &NodeView,
+        status_label: String,
+        host: &Host,
+        language: Language,
+    ) -> String {
         let mut parts = vec![text!("Node {node}", node = self.id).render(language)];
         if self.status == Status::Paused {
             parts.push(view.role.label.as_str(language).to_owned());
@@ -321,7 +337,7 @@ impl NodeVisual {
         }
         let badge = view.badge.filter(|_| !self.is_down());
         parts.extend(badge.map(|badge| badge.render(language)));
-        parts.push(view.headline.render(language));
+        parts.push(status_label);
         parts.extend(state_summary(view, language));
         parts.extend(self.values.iter().flatten().chain(&self.fields).cloned());
         let meter = view.meter.iter().filter(|_| view.joint_meters.is_empty());

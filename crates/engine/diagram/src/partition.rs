@@ -109,7 +109,8 @@ impl Region {
         edges.all(|(from, to)| from.direction(*to).right().dot(point.relative_to(*from)) > margin)
     }
 
-    /// Returns `home` if it is in the region, or else the place with the most room for a client.
+    /// Returns `home` if it is in the region, or else a place with room for a client. That place
+    /// is outside the ring of nodes if possible, because messages cross the inside.
     pub(crate) fn place_client(
         &self,
         home: Point,
@@ -132,11 +133,16 @@ impl Region {
             area.corners().iter().all(|it| self.contains(*it, 0.0))
                 && !bodies.iter().any(|it| it.overlaps(&area))
         };
+        let ring = Hull::new(&layout.nodes);
+        let members: Vec<_> = self.members.iter().filter_map(|it| layout.position(*it)).collect();
+        let side = Hull::new(&members);
         places.filter(is_free).max_by_key(|at| {
             let area = layout.client_area(*at);
             let has_room = area.corners().iter().all(|it| self.contains(*it, 0.0))
-                && !captions.iter().chain(&bodies).any(|it| it.overlaps(&area));
-            (has_room, bodies.iter().map(|it| it.center().distance(*at) as u32).min())
+                && !bodies.iter().any(|it| it.overlaps(&area));
+            let spares_captions = !captions.iter().any(|it| it.overlaps(&area));
+            let distance = bodies.iter().map(|it| it.center().distance(*at) as u32).min();
+            (has_room, side.excludes(&area), ring.excludes(&area), spares_captions, distance)
         })
     }
 
@@ -177,6 +183,30 @@ impl Region {
     }
 }
 
+/// The approximate convex hull of some points, as their extent in several directions.
+struct Hull(Vec<(Direction, f64)>);
+
+impl Hull {
+    fn new(points: &[Point]) -> Self {
+        let extent = |normal: Direction| {
+            (normal, points.iter().map(|it| normal.dot(*it)).fold(f64::MIN, f64::max))
+        };
+        Self((0..DIRECTIONS).step_by(2).map(direction).map(extent).collect())
+    }
+
+    fn excludes(&self, area: &Area) -> bool {
+        let corners = area.corners();
+        self.0.iter().any(|(normal, extent)| corners.iter().all(|it| normal.dot(*it) > *extent))
+    }
+}
+
+/// One of the [`DIRECTIONS`].
+fn direction(step: u32) -> Direction {
+    let turns = f64::from(step) / f64::from(DIRECTIONS);
+    let unit = Point::default().on_ellipse(Size::new(1.0, 1.0), turns);
+    Direction::new(unit.x, unit.y)
+}
+
 /// Finds the line that best separates one side from the others. Returns the line's normal, which
 /// points away from that side, and its offset along the normal. The line never touches a node, and
 /// avoids captions and clients where possible.
@@ -188,9 +218,7 @@ fn separator(
     let (mut best_line, mut best_score) = (None, f64::MIN);
     let clearance = layout.outer_radius() + BOUNDARY_MARGIN / 2.0;
     for step in 0..DIRECTIONS {
-        let turns = f64::from(step) / f64::from(DIRECTIONS);
-        let unit = Point::default().on_ellipse(Size::new(1.0, 1.0), turns);
-        let normal = Direction::new(unit.x, unit.y);
+        let normal = direction(step);
         // Measure the extents of this side and of the remaining nodes along the normal. `bodies`
         // covers only the node shapes, while `captions` also covers their captions.
         let (mut bodies, mut captions) = ([f64::MIN; 2], [f64::MIN; 2]);

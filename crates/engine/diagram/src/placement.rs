@@ -182,6 +182,23 @@ impl Placement {
         segments
     }
 
+    /// The parts of a line that stay clear of the captions.
+    pub(crate) fn outside_captions(&self, from: Point, to: Point) -> Vec<[Point; 2]> {
+        let mut parts = vec![[from, to]];
+        for (_, caption) in self.taken.iter().filter(|it| matches!(it.0, Owner::Caption(_))) {
+            let area = caption.expanded(LINK_CLEARANCE);
+            if !area.is_crossed_by(from, to) {
+                continue;
+            }
+            for [from, to] in std::mem::take(&mut parts) {
+                let (entry, exit) = area.crossing(from, to);
+                parts.extend((entry > 0.0).then(|| [from, from.lerp(to, entry.min(1.0))]));
+                parts.extend((exit < 1.0).then(|| [from.lerp(to, exit.max(0.0)), to]));
+            }
+        }
+        parts
+    }
+
     fn owners_at(&self, area: Area) -> impl Iterator<Item = Owner> {
         // Labels are often placed from left to right, so the latest is the likeliest obstacle.
         self.taken.iter().rev().filter(move |it| it.1.overlaps(&area)).map(|it| it.0)

@@ -49,6 +49,15 @@ fn raft_names_the_servers_that_acknowledged() {
 }
 
 #[test]
+fn paxos_shows_a_vote_that_is_not_yet_durable() {
+    let script = "basic-paxos n3 c1 w0 d10 k10\n0 X A S7";
+    let notes =
+        (40..90).step_by(5).flat_map(|time| Picture::of_script(script, time, &["ballots"]).0);
+    let mut notes = notes.filter(|it| it.id == "ballots/1.0/B");
+    assert!(notes.any(|it| it.description.contains("unsynced")));
+}
+
+#[test]
 fn raft_shows_an_unsafe_commit() {
     for (bug, verdict) in [("", "is not committed"), ("Br1", "is committed")] {
         Picture::new("raft/figure-8", bug, 75, &["replication"])

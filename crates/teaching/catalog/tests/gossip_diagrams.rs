@@ -43,6 +43,12 @@ fn a_merkle_verdict_outlives_the_repair() {
 }
 
 #[test]
+fn sites_with_different_checksums_are_not_in_sync() {
+    let script = "anti-entropy n9 x41~539 cut ABGI-CDEFH~678 crash C~1320 heal~1739 end";
+    assert_shows(script, "A", "exchange/verdict", "did not cover the latest updates");
+}
+
+#[test]
 fn scuttlebutt_shows_the_entries_that_were_sent() {
     for (bug, delta) in [("", "v1, v2"), ("Bg9", "v5, v4")] {
         let script = format!(

@@ -33,6 +33,8 @@ const MARKED_SUBJECTS_MAX: usize = 3;
 /// The numbers of marks avoid a message's path, which this many squares approximate.
 const PATH_SAMPLES: u32 = 16;
 const PATH_SAMPLE_SIZE: Size = Size::new(10.0, 10.0);
+/// The space that the numbers of marks leave for the cross of a blocked message.
+const CROSS_SIZE: Size = Size::new(24.0, 24.0);
 
 /// A cache of the [`ClusterDiagram`] shapes that do not change between events. All frames share
 /// these shapes.
@@ -106,7 +108,7 @@ impl ClusterDrawing {
             .with_all(link_labels(diagram, highlights, &mut self.placement))
             .with(requests(diagram, &self.placement));
         self.background = vec![regions, groups, links, walls, titles];
-        self.background.extend(legend(diagram, cells));
+        self.background.extend(legend(diagram, highlights, cells));
         self.captions = captions;
         self.messages.update(diagram, highlights);
     }
@@ -213,7 +215,8 @@ impl ClusterDrawing {
             let points = (0..=PATH_SAMPLES).map(move |step| {
                 message.origin.lerp(last, f64::from(step) / f64::from(PATH_SAMPLES))
             });
-            points.map(|at| Area::around(at, PATH_SAMPLE_SIZE))
+            let cross = message.is_blocked_by_partition.then(|| Area::around(last, CROSS_SIZE));
+            points.map(|at| Area::around(at, PATH_SAMPLE_SIZE)).chain(cross)
         });
         let obstacles = self
             .placement

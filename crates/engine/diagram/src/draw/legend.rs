@@ -1,27 +1,35 @@
 //! The legends below the cluster view and the grid.
 
+use quorate_core::staging::ClusterDetail;
 use quorate_core::{Argument, CompactSort, Service, text, tr};
 
+use super::Highlights;
 use super::label::{CellStyle, Label};
+use super::message::DISK;
 use crate::cell_row::CellVisual;
 use crate::class;
 use crate::cluster::ClusterDiagram;
 use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
 use crate::layout::LEGEND_LINE_HEIGHT;
+use crate::message::MessageVisual;
 use crate::shape::Shape;
 
 const ENTRY_GAP: f64 = 12.0;
 
 /// Explains the cells and the symbols that have no label.
-pub(super) fn legend(diagram: &ClusterDiagram, style: CellStyle) -> Option<Shape> {
+pub(super) fn legend(
+    diagram: &ClusterDiagram,
+    highlights: &Highlights,
+    style: CellStyle,
+) -> Option<Shape> {
     let area = diagram.layout.legend?;
     let mut entries = cell_entries(diagram, style).unwrap_or_default();
-    entries.extend(symbol_entries(diagram));
+    entries.extend(symbol_entries(diagram, highlights));
     Some(flow(entries, area))
 }
 
-fn symbol_entries(diagram: &ClusterDiagram) -> Vec<Label> {
+fn symbol_entries(diagram: &ClusterDiagram, highlights: &Highlights) -> Vec<Label> {
     let language = diagram.options.language;
     let mut entries = Vec::new();
     let mut add = |shape, width, meaning: &str| {
@@ -34,6 +42,17 @@ fn symbol_entries(diagram: &ClusterDiagram) -> Vec<Label> {
             12.0,
             tr!(language, "time until timeout"),
         );
+    }
+    // A static view labels each ring instead.
+    if !highlights.is_static && !highlights.violations.is_empty() {
+        let ring = Shape::circle("violation-key", 5.0);
+        add(ring, 12.0, tr!(language, "violation detected here"));
+    }
+    if !diagram.hides(ClusterDetail::Progress)
+        && diagram.messages.iter().any(MessageVisual::is_unsent)
+    {
+        let meaning = tr!(language, "will be sent after the disk write completes");
+        add(Shape::path("disk-key", DISK), 10.0, meaning);
     }
     for tone in class::TONES {
         let mut names = diagram.nodes.iter().flat_map(|node| &node.relation_names);

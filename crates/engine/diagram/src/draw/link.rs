@@ -10,12 +10,15 @@ use crate::class::{self, TONES};
 use crate::cluster::{ClusterDiagram, LinkState, LinkVisual};
 use crate::font::Font;
 use crate::geometry::{Area, Point, Size};
+use crate::layout::{CIRCLE_NODES_MAX, Layout};
 use crate::number::{Coordinate, push_line, push_point};
 use crate::placement::{Owner, Placement};
 use crate::shape::Shape;
 use crate::token_ring::RingArc;
 
 const DOT_SPACING: f64 = 6.0;
+/// The sideways offsets to try for the control point of a request line, as fractions of its length.
+const BENDS: [f64; 9] = [0.0, 0.2, -0.2, 0.4, -0.4, 0.6, -0.6, 0.8, -0.8];
 
 /// Renders all links, with the relation arrows on top.
 pub(super) fn links(diagram: &ClusterDiagram, highlights: &Highlights) -> Shape {
@@ -36,14 +39,33 @@ pub(super) fn links(diagram: &ClusterDiagram, highlights: &Highlights) -> Shape 
 pub(super) fn requests(diagram: &ClusterDiagram, placement: &Placement) -> Shape {
     let mut dots = String::new();
     for (from, to) in diagram.clients.iter().filter_map(|it| Some((it.at, it.server?))) {
-        for dot in 0..(from.distance(to) / DOT_SPACING) as u32 {
-            let at = from.translated(from.direction(to), DOT_SPACING * f64::from(dot));
+        for at in request_route(from, to, &diagram.layout) {
             if placement.is_free(&Area::around(at, Size::new(DOT_SPACING, DOT_SPACING))) {
                 push_line(&mut dots, at, at);
             }
         }
     }
     Shape::path("request-line", &dots)
+}
+
+/// The dots of a request line. It bends around other nodes, because a line that emerges from behind
+/// a node looks like that node's link.
+fn request_route(from: Point, to: Point, layout: &Layout) -> Vec<Point> {
+    let length = from.distance(to);
+    let count = (length / DOT_SPACING) as u32;
+    let curve = |along: f64, bend: f64| {
+        let control = from.lerp(to, along).translated(from.direction(to).right(), bend * length);
+        let fractions = (0..count).map(move |dot| f64::from(dot) / f64::from(count));
+        fractions.map(move |it| from.lerp(control, it).lerp(control.lerp(to, it), it))
+    };
+    let clearance = layout.outer_radius() + DOT_SPACING;
+    let is_clear = |at: Point| {
+        layout.bounds.contains(&Area::around(at, Size::new(0.0, 0.0)))
+            && layout.nodes.iter().all(|node| *node == to || node.distance(at) > clearance)
+    };
+    let bends = BENDS.into_iter().filter(|_| layout.nodes.len() <= CIRCLE_NODES_MAX);
+    let mut curves = bends.flat_map(|bend| [0.5, 0.2, 0.8].map(|along| curve(along, bend)));
+    curves.find(|it| it.clone().all(is_clear)).unwrap_or_else(|| curve(0.5, 0.0)).collect()
 }
 
 /// Labels the visible links that are faulty or have their own delay, where there is space.
@@ -55,6 +77,10 @@ pub(super) fn link_labels(
     let is_lesson = !diagram.options.staging.panels.is_empty();
     let shapes = diagram.links.iter().enumerate().filter_map(|(index, link)| {
         let text = match (link.state, link.delay) {
+            // With more than three nodes, links cross, and the label could belong to either.
+            (LinkState::Cut, _) if is_lesson && diagram.nodes.len() > 3 => {
+                text!("{from}–{to} cut", from = link.from, to = link.to)
+            }
             (LinkState::Cut, _) if is_lesson => text!("cut link"),
             (LinkState::CutOneWay, _) if is_lesson => {
                 text!("{from} cannot reach {to}", from = link.from, to = link.to)

@@ -41,7 +41,7 @@ const TOKEN: &str = "M0-10L10 0L0 10L-10 0Z";
 const LABEL_REACH: f64 = 48.0;
 const MARKED_LABEL_REACH: f64 = 200.0;
 /// The disk icon, a cylinder.
-const DISK: &str = "M-4 -3a4 2 0 0 0 8 0a4 2 0 0 0-8 0v6a4 2 0 0 0 8 0v-6";
+pub(super) const DISK: &str = "M-4 -3a4 2 0 0 0 8 0a4 2 0 0 0-8 0v6a4 2 0 0 0 8 0v-6";
 
 /// The cached message shapes. In most frames, only their positions change.
 #[derive(Default)]
@@ -119,9 +119,12 @@ impl CachedMessage {
         copies.retain(|it| it.id != message.id);
         let visual = message.clone();
         let mut cached = Self { visual, arrowhead, pills: Vec::new(), is_marked, copies, is_copy };
-        if has_pills(diagram, highlights) {
+        let fan = large_broadcast(message, diagram, highlights).filter(|_| !is_marked);
+        if has_pills(diagram, highlights) && fan.is_none_or(|(middle, _)| middle.id == message.id) {
             let language = diagram.options.language;
             let (name, details) = split_label(&message.label);
+            let name =
+                &fan.map_or_else(|| name.to_owned(), |(_, count)| format!("{count} × {name}"));
             let details = &if !receivers.is_empty() {
                 text!("to {receivers}: lost").render(language)
             } else if is_stopped(message) || highlights.is_static && message.delivery.is_lost() {
@@ -264,6 +267,35 @@ impl CachedMessage {
         points.filter(move |point| range.contains(&forward.dot(*point)))
     }
 
+    /// Moves an arrowhead without a pill along its path: to a free place if the message is
+    /// stationary, and otherwise only off a caption.
+    fn place_head(
+        &self,
+        at: Point,
+        highlights: &Highlights,
+        owner: Owner,
+        placement: &mut Placement,
+    ) -> Point {
+        let (visual, forward) = (&self.visual, self.forward());
+        if visual.arc.is_some() || visual.is_blocked_by_partition {
+            return at;
+        }
+        let is_stationary = (highlights.is_static || visual.is_waiting()) && !visual.is_gone;
+        let is_free = |tip: &Point| {
+            let head = head_area(*tip, forward);
+            if is_stationary {
+                placement.claim(owner, &[head])
+            } else {
+                !placement.overlaps_other_caption(owner, &head)
+            }
+        };
+        // The layout keeps the links between nodes clear of captions.
+        if !is_stationary && !visual.id.from.is_client() && !visual.id.to.is_client() {
+            return at;
+        }
+        self.nearby_points(at).find(is_free).unwrap_or(at)
+    }
+
     /// Slides the message along its path until a pill fits on or next to the path.
     fn slide(
         &self,
@@ -321,6 +353,24 @@ fn blocked_broadcast(
         copies.swap(0, shortest);
     }
     copies
+}
+
+/// The middle copy and the size of a broadcast that has too many copies to label. A paused lesson
+/// labels only that copy, with the count.
+fn large_broadcast<'a>(
+    message: &MessageVisual,
+    diagram: &'a ClusterDiagram,
+    highlights: &Highlights,
+) -> Option<(&'a MessageVisual, usize)> {
+    diagram.options.staging.messages.filter(|_| highlights.is_static && !is_stopped(message))?;
+    let mut copies = diagram.messages.iter().filter(|it| {
+        it.id.from == message.id.from
+            && it.label == message.label
+            && state_class(it) == state_class(message)
+            && !is_stopped(it)
+    });
+    let count = Some(copies.clone().count()).filter(|it| *it > LABELS_MAX)?;
+    Some((copies.nth(count / 2)?, count))
 }
 
 /// True if pills are enabled. A static view labels the most important messages even if many
@@ -395,18 +445,9 @@ impl MessageDrawing {
         };
         for (index, (message, mut position, shape)) in shown.into_iter().enumerate() {
             let (visual, forward) = (&message.visual, message.forward());
-            let is_stationary =
-                (highlights.is_static || visual.is_waiting()) && visual.arc.is_none();
-            if is_stationary
-                && shape.is_none()
-                && !visual.is_blocked_by_partition
-                && !visual.is_gone
-            {
-                let is_free = |tip: &Point| {
-                    placement.claim(Owner::Message(index), &[head_area(*tip, forward)])
-                };
-                position.at =
-                    message.nearby_points(position.at).find(is_free).unwrap_or(position.at);
+            if shape.is_none() {
+                let owner = Owner::Message(index);
+                position.at = message.place_head(position.at, highlights, owner, &mut placement);
             }
             let fade = |shape: Shape| {
                 if position.opacity < 1.0 && !highlights.is_static {
@@ -420,11 +461,10 @@ impl MessageDrawing {
                 && visual.arc.is_none()
             {
                 let class = format!("trail {}{}", class::tone(visual.tone), state_class(visual));
-                layers.trails.push(fade(Shape::line(
-                    &class,
-                    position.trail,
-                    position.at.translated(forward, -9.0),
-                )));
+                let end = position.at.translated(forward, -9.0);
+                for [from, to] in placement.outside_captions(position.trail, end) {
+                    layers.trails.push(fade(Shape::line(&class, from, to)));
+                }
             }
             let outline = if shape.is_some() || visual.arc.is_some() {
                 Outline::Box

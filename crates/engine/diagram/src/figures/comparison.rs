@@ -64,7 +64,8 @@ fn visible<'a>(canvas: &Canvas<'_>, candidates: &'a [Candidate]) -> Vec<(usize, 
 pub(super) fn draw(canvas: &mut Canvas<'_>, comparison: &Comparison) {
     let Comparison { headings, candidates, deciding_field, relations, tones } = comparison;
     let shown = visible(canvas, candidates);
-    let available = canvas.width - INSET - 18.0 * f64::from(candidates.iter().any(|it| it.wins));
+    let has_winner = candidates.iter().any(|it| it.wins);
+    let available = canvas.width - INSET - 18.0 * f64::from(has_winner);
     let wraps = widths(canvas, comparison, false).iter().sum::<f64>() > available;
     let widths = widths(canvas, comparison, wraps);
     let scale = available / widths.iter().sum::<f64>();
@@ -85,7 +86,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, comparison: &Comparison) {
     let min = if has_long_cell { 35.0 } else { single };
     let is_related = !relations.is_empty() && matches!(shown[..], [(1, _), (2, _), ..]);
     let gap = RELATION_HEIGHT * f64::from(is_related);
-    let pitch = canvas.share(gap + 22.0 * f64::from(omitted > 0), shown.len(), [min, 38.0, 64.0]);
+    // A panel's own legend says more precisely what a check mark means.
+    let has_key = canvas.panel.legend.is_empty() && !canvas.is_compact && has_winner;
+    let footer = 22.0 * (f64::from(omitted > 0) + f64::from(has_key));
+    let pitch = canvas.share(gap + footer, shown.len(), [min, 38.0, 64.0]);
     let size = if pitch >= 44.0 && scale > 1.25 && !wraps { 15.0 } else { 13.0 };
     let decides = |column| deciding_field.is_some_and(|field| field + 1 == column);
     for (column, heading) in headings.iter().enumerate() {
@@ -123,6 +127,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, comparison: &Comparison) {
         canvas.y += pitch + gap * f64::from(number == 1);
     }
     draw_dividers(canvas, &shown, top, pitch);
+    draw_footer(canvas, has_key, omitted);
+}
+
+fn draw_footer(canvas: &mut Canvas<'_>, has_key: bool, omitted: usize) {
+    if has_key {
+        canvas.legend(&[(Look::Solid(Tone::Leader), format!("✓ {}", tr!(canvas.run, "picked")))]);
+    }
     if let count @ 1.. = omitted {
         canvas.remark(tr!(canvas.run, "{count} row not shown" | "{count} rows not shown"));
     }

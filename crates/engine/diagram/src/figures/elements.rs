@@ -2,7 +2,7 @@
 
 use quorate_core::diagrams::{Figure, Look, Tile};
 use quorate_core::staging::ClusterDetail;
-use quorate_core::{NodeId, Status, Tone, tr};
+use quorate_core::{NodeId, Role, Status, Tone, tr};
 
 use super::canvas::{Canvas, area};
 use super::text::Pen;
@@ -50,6 +50,11 @@ fn has_same_meaning(one: Look, other: Look) -> bool {
         }
         _ => one == other,
     }
+}
+
+/// True for a role such as a traitor's. A red outline is only a passing state, such as a backoff.
+fn is_faulty(role: &Role) -> bool {
+    role.tone == Tone::Rejection && role.shape == quorate_core::Shape::Disc
 }
 
 /// A tile's text and note.
@@ -167,7 +172,7 @@ impl Canvas<'_> {
                 canvas.shapes.push(Shape::circle("fig-selection", radius + 3.5).at(at));
             }
             canvas.shapes.push(Shape::circle(class, radius).at(at));
-            if role.is_some_and(|it| it.tone == Tone::Rejection) {
+            if role.is_some_and(is_faulty) {
                 canvas.shapes.push(Shape::circle("fig-stroke tone-refuse", radius).at(at));
             }
             if canvas.run.record.violators.contains(node) && canvas.scene.options.shows_violations()

@@ -88,11 +88,17 @@ impl<V: Variant> Inspect<Disk<V::Record>> for Site<V> {
 }
 
 fn site<V: Variant>(site: &Site<V>, disk: &Disk<V::Record>) -> NodeView {
-    let mut view = NodeView::new(site.summary(disk), text!("${balance}", balance = disk.balance));
+    let balance = text!("${balance}", balance = disk.balance);
+    // Sites can be in different transactions, whose states would seem to contradict each other.
+    let headline = match displayed_transaction(disk) {
+        0 => balance,
+        number => text!("${balance} · txn {number}", balance = disk.balance),
+    };
+    let mut view = NodeView::new(site.summary(disk), headline);
     let entry = disk.entry(displayed_transaction(disk));
     let state = state::<V>(&entry);
     view.fields.push(Field::durable(phrase!("Balance"), Value::Number(disk.balance)));
-    view.store = Some(vec![Value::Text(view.headline)]);
+    view.store = Some(vec![Value::Text(balance)]);
     view.cell_caption = Some(phrase!("participants' votes known to each node"));
     view.cell_rows = vec![votes_row(site, disk), log_row::<V>(disk)];
     view.meter = site.variant.tally().map(QuorumTracker::meter);

@@ -317,7 +317,7 @@ fn quorum(run: &DiagramSource<'_>, access: &Access<'_>) -> NamedSet {
         id: id.to_owned(),
         name,
         owner: Some(owner),
-        task: command.operation.to_string(),
+        task: tr!(run, "coordinates {operation}", operation = command.operation),
         members: access.quorum.iter().collect(),
         needed,
         tone,

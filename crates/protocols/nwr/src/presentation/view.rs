@@ -66,7 +66,9 @@ fn node(node: &Nwr, disk: &Disk) -> NodeView {
 /// The value that a client would read for the first key in `versions`.
 pub(crate) fn value(versions: &Versions) -> Argument {
     let first = versions.iter().next();
-    first.map_or(Argument::Literal("∅"), |first| value_or_tombstone(versions.value(first.key)))
+    first.map_or(Argument::Phrase(phrase!("none")), |first| {
+        value_or_tombstone(versions.value(first.key))
+    })
 }
 
 /// The values of all siblings of the first key in `versions`, such as `1|2`.

@@ -31,6 +31,8 @@ pub(crate) struct Ballot<'a> {
     pub(crate) messages: &'a [(&'a Transit, Act)],
     /// The votes that are on the acceptors' disks.
     pub(crate) stored_votes: Vec<(NodeId, Command)>,
+    /// The votes in the acceptors' memory, which may not have reached their disks.
+    pub(crate) cast_votes: Vec<(NodeId, Command)>,
     /// The acceptors that rejected a request, and the ballot that each had promised.
     pub(crate) rejections: Vec<(NodeId, String)>,
     /// The nodes that learned a value from this ballot.
@@ -116,6 +118,13 @@ impl Ballot<'_> {
             let value = value_name(run, &vote);
             let boxed = chip(&value);
             return Tile::new(look, tr!(run, "accepted {boxed}")).symbol(value);
+        }
+        if let Some((_, vote)) = self.cast_votes.iter().find(|&&(voter, _)| voter == node) {
+            let value = value_name(run, vote);
+            let boxed = chip(&value);
+            return Tile::new(Look::Pending(Tone::Neutral), tr!(run, "accepted {boxed}"))
+                .note(tr!(run, "unsynced").to_owned())
+                .symbol(format!("({value})"));
         }
         let promise = self.messages.iter().find_map(|(transit, act)| match act {
             Act::Promise(report) if transit.from == node => Some(report),

@@ -88,6 +88,7 @@ pub(super) fn votes(run: &DiagramSource<'_>) -> Option<Panel> {
         tr!(run, "Votes for {candidate} in term {term}")
     };
     let panel = Panel::new("votes", title, Figure::Comparison(comparison))
+        .key(Look::Solid(Tone::Leader), tr!(run, "✓ vote counted").to_owned())
         .note(tr!(run, "Voters compare last log entries: term, then index.").to_owned());
     if !latest.fired.is(&rules::WINS_ELECTION) {
         return Some(panel);

@@ -351,5 +351,6 @@ fn conditions(run: &DiagramSource<'_>, node: &Totem) -> Option<Panel> {
     ];
     (!rows.is_empty()).then(|| {
         Panel::new("delivery", tr!(run, "Can {me} deliver?"), Figure::text_table(headings, rows))
+            .key(Look::Solid(Tone::Leader), tr!(run, "✓ delivered").to_owned())
     })
 }

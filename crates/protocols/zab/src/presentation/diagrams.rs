@@ -243,6 +243,7 @@ fn synchronization(run: &DiagramSource<'_>) -> Option<Panel> {
     let time = format_duration(latest.at);
     let title = tr!(run, "{leader}'s sync of epoch {epoch}, at {time}");
     let panel = Panel::new("synchronization", title, Figure::Comparison(comparison))
+        .key(Look::Solid(Tone::Leader), tr!(run, "✓ explained below").to_owned())
         .note(tr!(run, "DIFF appends, TRUNC deletes, and SNAP replaces the history.").to_owned());
     Some(panel.verdict(Tone::Leader, format!("{reason} → {}", method(latest))))
 }

@@ -1,11 +1,13 @@
 //! Checks the cluster view at every step of every lesson.
 
 mod claims;
+mod clients;
 mod labels;
 mod partitions;
 mod playback;
 mod staging;
 mod subjects;
+mod symbols;
 mod wording;
 
 use quorate_catalog::{CatalogExample, examples};

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use quorate_core::diagrams::{Candidate, Comparison, DiagramSource, Figure, Note, Panel, Step};
+use quorate_core::diagrams::{
+    Candidate, Comparison, DiagramSource, Figure, Look, Note, Panel, Step,
+};
 use quorate_core::{NodeId, RuleFired, Tone, majority, tr};
 
 use super::rules;
@@ -110,6 +112,7 @@ fn by_quorum(run: &DiagramSource<'_>, number: TransactionId, start: &Step) -> Op
     let title = tr!(run, "{leader} collects the states");
     Some(
         Panel::new("termination", title, Figure::Comparison(comparison))
+            .key(Look::Solid(Tone::Leader), tr!(run, "✓ counts toward the quorum").to_owned())
             .verdict(Tone::Leader, verdict),
     )
 }

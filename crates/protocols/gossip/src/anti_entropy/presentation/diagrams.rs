@@ -122,9 +122,12 @@ fn exchange(
     let node = start.node;
     let transits: Vec<_> = hops.iter().map(|hop| hop.transit).collect();
     let uses_checksums = hops.iter().any(|hop| matches!(hop.message, Message::Checksum(..)));
-    let lane = |node| {
+    let checksum = |node| {
         let site = run.cluster::<AntiEntropy>().volatile(node).filter(|_| uses_checksums);
-        let digits = site.map(|site| format!("{:04}", last_digits(site.checksum)));
+        site.map(|site| site.checksum)
+    };
+    let lane = |node| {
+        let digits = checksum(node).map(|checksum| format!("{:04}", last_digits(checksum)));
         (node, digits.map_or_else(String::new, |digits| tr!(run, "checksum now {digits}")))
     };
     let mut figure = run.lanes(vec![lane(node), lane(*partner)], &transits, &[]);
@@ -135,8 +138,14 @@ fn exchange(
             }
         }
     }
-    Panel::new("exchange", tr!(run, "{node}'s exchange with {partner}"), figure)
-        .narrating(run, hops.iter().rev().find_map(|hop| hop.step).or(Some(start)))
+    let panel = Panel::new("exchange", tr!(run, "{node}'s exchange with {partner}"), figure);
+    let step = hops.iter().rev().find_map(|hop| hop.step).unwrap_or(start);
+    let differ = checksum(node).zip(checksum(*partner)).is_some_and(|(own, other)| own != other);
+    if differ && step.fired.is(&rules::SAME) {
+        let text = tr!(run, "The compared checksums matched, but did not cover the latest updates");
+        return panel.verdict(Tone::Request, text.to_owned());
+    }
+    panel.narrating(run, Some(step))
 }
 
 fn decision(run: &DiagramSource<'_>) -> Option<Panel> {

@@ -82,6 +82,7 @@ pub(super) fn detectors(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Panel {
         Figure::text_table(headings, rows.collect()),
     )
     .note(tr!(run, "Primary: {primary}"))
+    .key(Look::Solid(Tone::Leader), tr!(run, "✓ suspects {member}"))
 }
 
 /// The silence at which φ reaches several levels.
@@ -105,11 +106,14 @@ pub(super) fn levels(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> 
         tr!(run, "Silence").to_owned(),
         tr!(run, "Estimated chance if {member} is alive"),
     ];
-    Some(Panel::new(
-        "levels",
-        tr!(run, "What φ means").to_owned(),
-        Figure::text_table(headings, rows.collect()),
-    ))
+    Some(
+        Panel::new(
+            "levels",
+            tr!(run, "What φ means").to_owned(),
+            Figure::text_table(headings, rows.collect()),
+        )
+        .key(Look::Solid(Tone::Leader), tr!(run, "✓ threshold reached").to_owned()),
+    )
 }
 
 /// The votes on a timeout that the node has reported.
@@ -131,11 +135,16 @@ pub(super) fn votes(run: &DiagramSource<'_>, pair: &Pair<'_>) -> Option<Panel> {
         [tr!(run, "Vote").to_owned(), tr!(run, "Nodes" as detectors).to_owned()],
         rows,
     );
-    Some(Panel::new("votes", tr!(run, "{node}'s report on {member}"), table).note(tr!(
-        run,
-        "Needs Q = {count} timeout and no denial." | "Needs Q = {count} timeouts and no denial.",
-        count = quorum,
-    )))
+    Some(
+        Panel::new("votes", tr!(run, "{node}'s report on {member}"), table)
+            .key(Look::Solid(Tone::Leader), tr!(run, "✓ threshold reached").to_owned())
+            .note(tr!(
+                run,
+                "Needs Q = {count} timeout and no denial."
+                    | "Needs Q = {count} timeouts and no denial.",
+                count = quorum,
+            )),
+    )
 }
 
 fn status(run: &DiagramSource<'_>, entry: Option<&Member>) -> Tile {

@@ -1,9 +1,9 @@
 //! One exchange, with the digests as they were sent.
 
 use quorate_core::diagrams::{
-    Arrow, Candidate, Comparison, DiagramSource, Fate, Figure, Panel, Transit, names,
+    Arrow, Candidate, Comparison, DiagramSource, Fate, Figure, Look, Panel, Transit, names,
 };
-use quorate_core::{NodeId, tr};
+use quorate_core::{NodeId, Tone, tr};
 
 use super::diagrams::binding;
 use crate::scuttlebutt::delta::{Delta, Digest};
@@ -157,4 +157,5 @@ fn digests(run: &DiagramSource<'_>, [node, partner]: [NodeId; 2], chain: &[Sent<
     };
     Panel::new("digests", tr!(run, "Digests as sent").to_owned(), Figure::Comparison(comparison))
         .note(tr!(run, "v is the version.").to_owned())
+        .key(Look::Solid(Tone::Leader), tr!(run, "✓ has a delta").to_owned())
 }

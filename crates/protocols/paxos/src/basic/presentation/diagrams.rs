@@ -120,6 +120,10 @@ fn ballot<'a>(
             .nodes()
             .filter_map(|node| Some((node, own(cluster.image(node)?.accepted)?.value)))
             .collect(),
+        cast_votes: run
+            .nodes()
+            .filter_map(|node| Some((node, own(cluster.durable(node)?.accepted)?.value)))
+            .collect(),
         rejections: rejections.collect(),
         learners: run
             .nodes()

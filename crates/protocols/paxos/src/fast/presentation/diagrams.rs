@@ -159,6 +159,10 @@ fn ballot<'a>(
             .nodes()
             .filter_map(|node| Some((node, own(cluster.image(node)?.last_vote)?.value)))
             .collect(),
+        cast_votes: run
+            .nodes()
+            .filter_map(|node| Some((node, own(cluster.durable(node)?.last_vote)?.value)))
+            .collect(),
         rejections: rejections.collect(),
         learners: run
             .nodes()
