@@ -123,6 +123,7 @@ fn action_in_past_creates_branch() {
     let page = open(FIVE_NODES);
     let before = page.state();
     assert!(!page.has("combobox", "Branches"), "there should be only one branch");
+    let timeline = page.find("slider", "Timeline").rectangle();
     page.find("slider", "Timeline").press(&char::from(Key::PageDown).to_string());
     page.wait_for("an earlier time", |state| state["time"].as_f64() < Some(400.0));
     page.click_node_menu_item("C", "Crash");
@@ -131,6 +132,7 @@ fn action_in_past_creates_branch() {
     assert_eq!(branched_state["branch"], json!(1));
 
     let branches = page.find("combobox", "Branches");
+    assert_eq!(page.find("slider", "Timeline").rectangle(), timeline);
     assert!(branches.text().contains("Original run"), "{}", branches.text());
     branches.press("Original");
     page.wait_for("the first branch", |state| state["branch"] == json!(0));

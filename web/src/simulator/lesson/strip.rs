@@ -146,6 +146,8 @@ fn BuiltinStep() -> Html {
     let label = if *is_expanded { phrase!("Back to the step") } else { phrase!("Explain more") };
     let waits = sim.session.open_choice().is_some();
     let title = incident_run_label(&sim, &current).unwrap_or_default() + sim.tr(step.title);
+    // A line must not break inside an equation.
+    let title = title.replace(" = ", "\u{a0}=\u{a0}");
     let head = html! {
         <>
             { strip_heading(title) }

@@ -67,12 +67,14 @@ pub(crate) fn Timeline() -> Html {
                 </div>
                 <SpeedControl />
                 <Scrubber />
-                <output class="clock" aria-label={tr!(sim, "Current time")}>
-                    { format_duration(sim.now.clock) }
-                </output>
-                if sim.session.read(|session| session.timeline().branches().len() > 1) {
-                    <Branches />
-                }
+                <div class="run-position">
+                    <output class="clock" aria-label={tr!(sim, "Current time")}>
+                        { format_duration(sim.now.clock) }
+                    </output>
+                    if sim.session.read(|session| session.timeline().branches().len() > 1) {
+                        <Branches />
+                    }
+                </div>
                 if is_full && !is_grid {
                     { drawer_button(&sim) }
                 }
