@@ -152,6 +152,11 @@ const BARE_SIZE_CLASSES: [SizeClass; 3] = [
 /// How far a bare arrangement moves each side away from a partition, as a fraction of the
 /// ellipse's width. This leaves room for the pill of a blocked message.
 const WALL_LANE: f64 = 0.2;
+/// The normalized positions of five bare nodes that a partition divides into two and three,
+/// clockwise from the top. On an ellipse, the middle one of the three would need its caption beside
+/// it, which leaves a narrow view no room for that pill. No link passes through a third node.
+const TWO_AND_THREE: [(f64, f64); 5] =
+    [(0.36, -0.5), (0.5, 0.27), (0.07, 0.5), (-0.5, 0.27), (-0.5, -0.5)];
 /// The part of the width that a bare arrangement uses. The rest is for the numbers of marks.
 const BARE_WIDTH_SHARE: f64 = 0.92;
 /// The maximum aspect ratio of the ellipse in a bare arrangement.
@@ -282,9 +287,9 @@ impl Layout {
                 layout.radius = if has_no_caption { radius.min(14.0) } else { radius };
                 layout.detail = DetailLevel::for_radius(layout.radius);
                 let spacing = size_class.spacing * layout.radius;
-                if (1..=rings_max).any(|it| {
-                    layout.fit(&normalized_rings(nodes, it, sides, arrangement), spacing, &inner)
-                }) {
+                if (1..=rings_max)
+                    .any(|it| layout.fit(&layout.normalized(nodes, it, sides), spacing, &inner))
+                {
                     return layout;
                 }
             }
@@ -293,6 +298,21 @@ impl Layout {
             sunflower_layout(nodes, !layout.clients.is_empty(), client, &inner);
         layout.detail = DetailLevel::Dot;
         layout
+    }
+
+    /// The positions of the nodes in a unit square around the origin.
+    fn normalized(&self, nodes: usize, rings: usize, sides: Sides) -> Vec<Point> {
+        let Arrangement { is_bare, is_ring, .. } = self.arrangement;
+        // Clients would need the upper corners.
+        if is_bare
+            && !is_ring
+            && self.clients.is_empty()
+            && (nodes, sides.left.count_ones()) == (5, 2)
+        {
+            let place = |node| TWO_AND_THREE[(turns(node, nodes, sides) * 5.0) as usize % nodes];
+            return (0..nodes).map(place).map(|(x, y)| Point::new(x, y)).collect();
+        }
+        normalized_rings(nodes, rings, sides, self.arrangement)
     }
 
     /// Scales the normalized positions in `unit` to fill as much of `inner` as possible while

@@ -1,7 +1,9 @@
 //! Tests of the places of panels, at random steps and widths.
 
 use quorate_catalog::{CatalogExample, PROTOCOLS, diagrams, examples, scripted_topic};
-use quorate_conformance::diagrams::{assert_legible, find_all, picture_with, random_size};
+use quorate_conformance::diagrams::{
+    assert_legible, draw_with, find_all, picture_with, random_size,
+};
 use quorate_conformance::network;
 use quorate_core::diagrams::NODES_MAX;
 use quorate_core::staging::{Highlight, matches};
@@ -9,7 +11,7 @@ use quorate_core::time::MILLISECOND;
 use quorate_core::{Digest, Language};
 use quorate_diagram::{
     Area, LessonLayout, LessonPicture, LessonPictureOptions, PanelChoice, PanelDemands,
-    PanelPlaces, ProtocolDiagram, ProtocolDiagramOptions,
+    PanelPlaces, ProtocolDiagram, ProtocolDiagramOptions, Shape, Size,
 };
 use quorate_lesson::{Lesson, Storyboard};
 use quorate_sampling::by_tier;
@@ -17,6 +19,9 @@ use quorate_sampling::by_tier;
 use crate::diagrams::play;
 
 const MOTION_FRAMES: u32 = 4;
+/// The size of a lesson's picture in windows of 1280×800, 1920×1080 and 1024×768.
+const STAGES: [Size; 3] =
+    [Size::new(1280.0, 539.0), Size::new(1920.0, 758.0), Size::new(1024.0, 525.0)];
 
 fn cards(picture: &LessonPicture) -> Vec<(&str, Area)> {
     let panels = picture.elements.iter().filter(|it| !it.id.contains('/'));
@@ -135,4 +140,87 @@ fn free_play_moves_a_panel_only_to_make_room() {
         }
         assert!(moves <= MOVES_MAX, "{id}: the panels moved {moves} times");
     }
+}
+
+fn area_of(picture: &LessonPicture, id: &str) -> Area {
+    picture.elements.iter().find(|it| it.id == id).expect(id).area
+}
+
+/// Draws a step, counted from 1, as the page does.
+fn step_picture(name: &str, number: usize, size: Size, language: Language) -> LessonPicture {
+    let example = quorate_catalog::example(name).expect(name).example;
+    let scenario = quorate_scenario::decode(example.script, PROTOCOLS).expect(name).scenario;
+    let lesson = Lesson::from_example(example, &scenario).expect(name).expect(name);
+    let mut storyboard = Storyboard::new(&lesson, &scenario);
+    let describe = diagrams(scenario.setup.protocol.meta().id);
+    let index = number - 1;
+    let (staging, highlights) = (lesson.staging(index), example.steps[index].highlights);
+    let options =
+        LessonPictureOptions { size, language, staging, highlights, ..Default::default() };
+    let layout =
+        LessonLayout::for_step(&|it| lesson.builtin(it), index, options, &mut |step, options| {
+            storyboard.seek_step(step);
+            PanelDemands::new(describe, &storyboard.timelines()[0], options)
+        });
+    storyboard.seek_step(index);
+    let options = LessonPictureOptions { layout: layout.as_ref(), ..options };
+    LessonPicture::new(describe, &storyboard.timelines()[0], options)
+}
+
+#[test]
+fn short_panels_stack_beside_a_partitioned_cluster() {
+    for (size, language) in STAGES.into_iter().flat_map(|it| Language::ALL.map(|own| (it, own))) {
+        let picture = step_picture("raft/partition", 3, size, language);
+        let [tally, leader] = ["tally", "leader"].map(|id| area_of(&picture, id));
+        let cluster = picture.cluster_area.expect("the cluster view");
+        let case = format!("{size:?}, {language:?}");
+        assert!(cluster.right > 0.64 * size.width, "{case}: {cluster:?}");
+        assert!(tally.left == leader.left && tally.bottom < leader.top, "{case}");
+    }
+}
+
+#[test]
+fn the_label_of_a_blocked_request_leaves_the_votes_uncovered() {
+    let small = [Size::new(800.0, 320.0), Size::new(390.0, 470.0)];
+    for size in STAGES.into_iter().chain(small) {
+        for language in Language::ALL {
+            let picture = step_picture("raft/partition", 3, size, language);
+            let label = area_of(&picture, "cluster/C-B/request-vote");
+            let [candidate, voters @ ..] =
+                ["cluster/C", "cluster/D", "cluster/E"].map(|id| area_of(&picture, id).center());
+            let is_clear = voters.iter().all(|it| !label.is_crossed_by(*it, candidate));
+            assert!(is_clear, "{size:?}, {language:?}");
+        }
+    }
+}
+
+#[test]
+fn a_large_broadcast_has_one_label_with_its_size() {
+    let picture = step_picture("direct-mail/letters", 1, STAGES[0], Language::English);
+    let labels = find_all(&picture.shape, "message-label");
+    assert_eq!(Vec::from_iter(labels.iter().map(|it| it.content())), ["19 × Mail"]);
+}
+
+#[test]
+fn a_message_in_flight_is_solid_only_up_to_the_current_time() {
+    let picture = step_picture("fast-paxos/new-round", 2, STAGES[0], Language::English);
+    let start = |path: &&Shape| {
+        let data = path.attribute("d").expect("a path").to_string();
+        data.split_once(' ').expect("two coordinates").0.to_owned()
+    };
+    let now = start(&find_all(&picture.shape, "fig-now")[0]);
+    let ahead = find_all(&picture.shape, "fig-stroke is-ahead tone-ask");
+    assert_eq!(Vec::from_iter(ahead.iter().map(start)), vec![now; 4]);
+}
+
+#[test]
+fn a_crowded_table_names_each_node_and_defines_each_symbol_once() {
+    let timeline = play("basic-paxos n8 x72~401 cut AG-BCDEFH~860 crash D~1164 end");
+    let panels = PanelChoice::Matrix;
+    let options = ProtocolDiagramOptions { width: 470.0, panels, ..Default::default() };
+    let diagram = draw_with(diagrams("basic-paxos"), &timeline, options);
+    for node in find_all(&diagram.shape, "fig-node") {
+        assert!(node.children().iter().any(|it| it.tag() == "text"), "a disc has no letter");
+    }
+    assert_eq!(diagram.description.concat().matches("× = ").count(), 1);
 }

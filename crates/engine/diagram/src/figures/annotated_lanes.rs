@@ -259,6 +259,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, history: &Lanes) {
         chart.axis.stops[0].0 <= *now && chart.axis.stops.iter().any(|it| it.0 >= *now)
     });
     let now = now.map(|it| chart.axis.position(it));
+    let layer = canvas.shapes.len();
     lanes::draw_axis(canvas, chart, &layout.ticks, now);
     if let Some(x) = now.filter(|_| !canvas.scene.options.highlights.is_empty()) {
         // During playback, labels that avoided this line would jump as it passed.
@@ -287,4 +288,5 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, history: &Lanes) {
     if let Some(cut) = &cut {
         cut.label(canvas, &callouts);
     }
+    lanes::draw_now(canvas, chart, now, layer);
 }

@@ -14,6 +14,8 @@ const LOW_COST: f64 = 0.7;
 const SHRINK_COST: f64 = 2.5;
 /// The cost of leaving the whole frame blank.
 const BLANK_COST: f64 = 0.6;
+/// The further cost of blank space below a panel, which looks like a missing panel.
+const HOLE_COST: f64 = 0.3;
 /// Distributes the spare space in proportion to the demands.
 const BALANCE_COST: f64 = 0.1;
 
@@ -81,6 +83,12 @@ pub(super) fn shortfall(demand: &Demand, frame: Area) -> f64 {
     1.0 - width * (frame.height() / demand.height_min).min(1.0)
 }
 
+/// The fraction of `whole` that a panel leaves blank in `frame`.
+pub(super) fn blank(demand: &Demand, frame: Area, whole: Area) -> f64 {
+    let filled = frame.width().min(demand.max.width) * frame.height().min(demand.max.height);
+    (frame.width() * frame.height() - filled) / (whole.width() * whole.height())
+}
+
 fn cost(demand: &Demand, frame: Area, whole: Area) -> f64 {
     let Demand { height_min, comfortable, max, weight } = *demand;
     let (width, height) = (frame.width().max(1.0), frame.height().max(1.0));
@@ -94,9 +102,10 @@ fn cost(demand: &Demand, frame: Area, whole: Area) -> f64 {
         + SHRINK_COST * lack(height, height_min);
     let density = comfortable.width * comfortable.width / (width * whole.width())
         + comfortable.height * comfortable.height / (height * whole.height());
-    let blank = width * height - width.min(max.width) * height.min(max.height);
+    let hole = width * (height - max.height).max(0.0) / (whole.width() * whole.height());
     weight * (cramped + BALANCE_COST * density)
-        + BLANK_COST * blank / (whole.width() * whole.height())
+        + BLANK_COST * blank(demand, frame, whole)
+        + HOLE_COST * hole
 }
 
 /// Returns a frame for each demand. Panels that cannot fill `frame` are centered in it.

@@ -28,6 +28,10 @@ const CROSS_DISTANCE: f64 = 22.0;
 const DIVIDER_DISTANCE: f64 = 9.0;
 /// The distance that labels prefer to keep from the end of a message.
 const END_CLEARANCE: f64 = 12.0;
+/// A label that is closer than this to the end of a message hides its arrowhead.
+const HEAD_RADIUS: f64 = 6.0;
+/// To uncover an arrowhead, a label may move sideways by these fractions of its width.
+const PILL_SHIFTS: [f64; 4] = [-0.25, 0.25, -0.45, 0.45];
 pub(super) const HEAD_LENGTH: f64 = 9.0;
 pub(super) const CURVE_STEPS: u32 = 16;
 /// Without a time axis, a message in flight stays within this part of its line, so that it is
@@ -257,9 +261,16 @@ impl Canvas<'_> {
         repeats: bool,
     ) -> Vec<&'t Arrow> {
         let mut labeled: Vec<&Route<'_>> = Vec::new();
-        let mut ordered: Vec<_> = routes.iter().enumerate().collect();
+        // A message that is heading for a divider has too short a line for the shared label.
+        let is_cut_short = |Route { arrow: Arrow { transit, .. }, .. }: &Route<'_>| {
+            transit.fate == Fate::InFlight
+                && self.partition.as_ref().is_some_and(|it| it.blocks(transit))
+        };
+        let (short, mut all): (Vec<_>, Vec<_>) = routes.iter().partition(|it| is_cut_short(it));
+        all.extend(short);
+        let mut ordered: Vec<_> = all.iter().copied().enumerate().collect();
         ordered.sort_by_cached_key(|(index, route)| {
-            let is_known = routes[..*index].iter().any(|it| it.arrow.name == route.arrow.name);
+            let is_known = all[..*index].iter().any(|it| it.arrow.name == route.arrow.name);
             let is_singled_out = route.alias.is_some_and(|it| self.is_marked(it));
             (!is_singled_out && !self.is_arrow_marked(route.arrow), is_known)
         });
@@ -341,6 +352,9 @@ impl Canvas<'_> {
         ];
         let is_lost = arrow.transit.fate == Fate::Lost;
         let others = routes.iter().filter(|it| !is_alike(it.arrow, arrow));
+        let ends = |area: &Area, radius| {
+            routes.iter().filter(|it| area.overlaps(&disc(it.end(), radius))).count()
+        };
         contents.into_iter().find_map(|(text, details)| {
             let size = self.pill_size(&text, details);
             if size.width > max.width.min(self.width) || size.height > max.height {
@@ -361,12 +375,19 @@ impl Canvas<'_> {
                 [0.6, 1.0, 1.3, 1.6].map(|it| route.at(0.5).translated(side, it * reach))
             });
             let places = route.places().chain(beside).chain(aside);
-            let bounds = self.placement.free_areas(places, size, PILL_GAP).min_by_key(|area| {
+            let cost = |area: &Area| {
                 let covered = others.clone().filter(|it| it.crosses(area));
                 let namesakes = covered.clone().filter(|it| it.arrow.name == arrow.name).count();
-                let ends = routes.iter().filter(|it| area.overlaps(&disc(it.end(), END_CLEARANCE)));
-                (namesakes, covered.count() + ends.count())
-            })?;
+                (namesakes, ends(area, HEAD_RADIUS), covered.count() + ends(area, END_CLEARANCE))
+            };
+            let mut bounds = self.placement.free_areas(places, size, PILL_GAP).min_by_key(cost)?;
+            if ends(&bounds, HEAD_RADIUS) > 0 {
+                let shifted = route.places().flat_map(|at| {
+                    PILL_SHIFTS.map(|shift| Point::new(at.x + shift * size.width, at.y))
+                });
+                let shifted = self.placement.free_areas(shifted, size, PILL_GAP);
+                bounds = [bounds].into_iter().chain(shifted).min_by_key(cost)?;
+            }
             Some(Pill { text, details: details.to_vec(), bounds })
         })
     }

@@ -1,6 +1,6 @@
 //! Measures how much space the panels of a lesson step need, and how much they can fill.
 
-use quorate_core::diagrams::{Describe, Figure, NODES_MAX, Panel, Tile};
+use quorate_core::diagrams::{Describe, Figure, Lanes, NODES_MAX, Panel, Tile};
 use quorate_core::staging::{CLUSTER_PANEL, ClusterDetail};
 use quorate_core::tr;
 use quorate_simulator::Timeline;
@@ -23,6 +23,10 @@ const STRETCH_MAX: f64 = 1.5;
 const UNKNOWN_CONTENT: Size = Size::new(540.0, 360.0);
 /// The comfortable size of a small cluster without clients, logs or tallies.
 const BARE_CLUSTER: Size = Size::new(460.0, 320.0);
+/// The same with a partition, beside which the labels of the blocked messages need room.
+const DIVIDED_CLUSTER: Size = Size::new(680.0, 320.0);
+/// The width that lanes need for each differently labeled message of one kind.
+const ATTEMPT_WIDTH: f64 = 140.0;
 /// The part of its comfortable height below which a drawing becomes hard to read.
 const SQUEEZE_MIN: f64 = 0.75;
 /// The importance that each highlight adds to a panel's initial importance of 1.
@@ -98,8 +102,12 @@ impl Slot {
     fn cluster(scene: Scene<'_>) -> Self {
         let details = [ClusterDetail::Clients, ClusterDetail::Logs, ClusterDetail::Progress];
         let is_bare = details.into_iter().all(|it| scene.options.staging.hides(it));
+        let staging = scene.options.staging;
+        let is_divided = !staging.past_messages.is_empty()
+            && scene.run.record.cuts().next_back().is_some_and(|it| it.healed_at.is_none());
         let size = match scene.run.state.processes.len() {
             ..=2 => Size::new(340.0, 240.0),
+            4..=5 if is_bare && is_divided => DIVIDED_CLUSTER,
             3..=5 if is_bare => BARE_CLUSTER,
             3 => Size::new(480.0, 360.0),
             4..=NODES_MAX => Size::new(640.0, 420.0),
@@ -176,6 +184,18 @@ const fn has_traffic(panel: &Panel) -> bool {
     matches!(panel.figure, Figure::Lanes(_))
 }
 
+/// The largest number of different labels among the messages of one kind on one link.
+fn attempts(canvas: &Canvas<'_>, lanes: &Lanes) -> usize {
+    let mut seen = Vec::new();
+    for arrow in lanes.arrows.iter().filter(|it| canvas.shows(it)) {
+        let entry = ((arrow.transit.from, arrow.transit.to, arrow.name), &arrow.label);
+        if !seen.contains(&entry) {
+            seen.push(entry);
+        }
+    }
+    seen.iter().map(|one| seen.iter().filter(|it| it.0 == one.0).count()).max().unwrap_or(0)
+}
+
 /// The width at which a figure is comfortable to read.
 fn figure_width(canvas: &Canvas<'_>) -> f64 {
     match &canvas.panel.figure {
@@ -187,7 +207,7 @@ fn figure_width(canvas: &Canvas<'_>) -> f64 {
         Figure::PositionRing(_) => 560.0,
         Figure::Lanes(data) if data.arrows.iter().any(|it| !it.details.is_empty()) => 800.0,
         Figure::Lanes(data) if lanes::is_annotated(data) => 720.0,
-        Figure::Lanes(_) => 500.0,
+        Figure::Lanes(data) => (ATTEMPT_WIDTH * attempts(canvas, data) as f64).clamp(500.0, 900.0),
         Figure::Tree(trees) => 560.0 * trees.len() as f64,
         Figure::Plot(data) if data.bands.is_empty() => 440.0,
         Figure::Plot(_) => 660.0,

@@ -8,10 +8,10 @@ use quorate_core::{Tick, tr};
 use super::arrows::{PILL_HEIGHT, Route};
 use super::callout::Callouts;
 use super::canvas::Canvas;
-use super::elements::{box_class, full_text};
+use super::elements::{box_class, full_text, polyline};
 use super::lane_events::Dot;
 use super::text::Pen;
-use crate::{Area, LaneChart, Outline, Point, Size, TimeAxis};
+use crate::{Area, LaneChart, Outline, Point, Shape, Size, TimeAxis};
 
 const LANES_MAX: usize = 9;
 const ARROWS_MAX: usize = 48;
@@ -46,6 +46,11 @@ const OPEN_END_MAX: f64 = 100.0;
 const TICK_SPACING: f64 = 80.0;
 /// The distance between the positions that are tried for a message's name.
 const NAME_STEP: f64 = 24.0;
+/// The positions that are tried for a span's label, as fractions of the spare width.
+const SPAN_LABEL_SHIFTS: [f64; 13] =
+    [0.0, 0.25, -0.25, 0.47, -0.47, 0.08, -0.08, 0.16, -0.16, 0.33, -0.33, 0.4, -0.4];
+/// The distance from a line at which a label also clears its arrowhead or cross.
+const LINE_CLEARANCE: f64 = 4.0;
 const BLOCKED_REACH: f64 = 0.8;
 const TICK_LENGTH: f64 = 4.0;
 
@@ -114,6 +119,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, exchange: &Lanes) {
     routes.iter_mut().for_each(|it| canvas.stop_at_divider(it, &dividers));
     canvas.y = bottom;
     let now = chart.axis.stops.iter().find(|it| it.0 == canvas.run.state.now).map(|it| it.1);
+    let layer = canvas.shapes.len();
     draw_axis(canvas, &chart, &chart.axis.stops, now);
     if omitted > 0 {
         canvas.remark(tr!(
@@ -122,12 +128,14 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, exchange: &Lanes) {
             count = omitted,
         ));
     }
-    for route in &routes {
-        canvas.route(route);
-    }
+    routes.iter().for_each(|it| canvas.route(it));
     draw_events(canvas, &chart, &lanes, radius - SPAN_INSET);
+    // During playback, labels that avoided the current time would jump as it passed.
+    let still = now.filter(|_| !canvas.scene.options.highlights.is_empty());
+    let line = still.map(|x| [top, bottom].map(|y| Point::new(x, y)));
+    let lines: Vec<_> = routes.iter().map(|it| [it.from, it.to]).chain(line).collect();
     for (owner, span, bounds) in spans {
-        label_span(canvas, &owner, span, bounds, &routes);
+        label_span(canvas, &owner, span, bounds, &lines);
     }
     let max = Size::new(PILL_WIDTH_MAX, (pitch + 2.0).max(PILL_HEIGHT));
     let labeled = canvas.label_routes(&routes, max, false);
@@ -136,6 +144,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, exchange: &Lanes) {
         let named = labeled.iter().map(|it| it.name).collect();
         name_messages(canvas, &arrows, &chart.axis, named, &[top - 4.0, bottom - 7.0]);
     }
+    draw_now(canvas, &chart, now, layer);
+}
+
+/// Inserts the line of the current time at index `layer` of the shapes, with gaps for the labels.
+pub(super) fn draw_now(canvas: &mut Canvas<'_>, chart: &LaneChart, now: Option<f64>, layer: usize) {
+    let Some(x) = now else { return };
+    let segments = canvas.placement.free_segments(x, chart.bounds.top, chart.bounds.bottom);
+    let path: String = segments.iter().map(|it| polyline(it)).collect();
+    canvas.shapes.insert(layer, Shape::path("fig-now", &path));
 }
 
 pub(super) fn route<'a>(
@@ -159,10 +176,9 @@ pub(super) fn route<'a>(
     if transit.fate == Fate::InFlight {
         // A message on a cut link must not seem to have arrived.
         let is_blocked = canvas.partition.as_ref().is_some_and(|it| it.blocks(transit));
-        let reach = if canvas.scene.options.animates || transit.ends_at == Tick::MAX {
+        let reach = if transit.ends_at == Tick::MAX {
             canvas.progress(transit)
         } else {
-            // An arrowhead that stayed halfway could seem to arrive at a lane in between.
             route.fraction_at(chart.axis.position(canvas.run.state.now))
         };
         route.reach = reach.min(if is_blocked { BLOCKED_REACH } else { 1.0 });
@@ -323,25 +339,28 @@ pub(super) fn draw_span(canvas: &mut Canvas<'_>, owner: &str, span: &Span, bound
     });
 }
 
-/// Labels a span inside its box. A narrow highlighted span is labeled beside it.
+/// Labels a span inside its box, clear of `lines` if possible. A narrow highlighted span is labeled
+/// beside it.
 pub(super) fn label_span(
     canvas: &mut Canvas<'_>,
     owner: &str,
     span: &Span,
     bounds: Area,
-    routes: &[Route<'_>],
+    lines: &[[Point; 2]],
 ) {
     let text = &span.tile.text;
     let Point { x, y } = bounds.center();
     for (pen, text) in [(LABEL, &full_text(&span.tile)), (LABEL, text), (Pen::NOTE, text)] {
         let size = Size::new(canvas.measure(pen, text) + 4.0, 14.0);
         let spare = bounds.width() - size.width;
-        let places = [0.0, 0.25, -0.25, 0.47, -0.47].map(|it| Point::new(x + it * spare, y));
-        let is_clear = |at: &&Point| {
-            !routes.iter().any(|it| Area::around(**at, size).is_crossed_by(it.from, it.to))
-        };
-        let mut places = places.iter().filter(is_clear).chain(&places);
-        if spare >= 0.0 && places.any(|at| canvas.label(pen.outlined(), *at, text)) {
+        let places = SPAN_LABEL_SHIFTS.map(|it| Point::new(x + it * spare, y));
+        let clear = [LINE_CLEARANCE, 0.0].into_iter().flat_map(|margin| {
+            places.iter().filter(move |at| {
+                let label = Area::around(**at, size).expanded(margin);
+                !lines.iter().any(|[from, to]| label.is_crossed_by(*from, *to))
+            })
+        });
+        if spare >= 0.0 && clear.chain(&places).any(|at| canvas.label(pen.outlined(), *at, text)) {
             return;
         }
     }
@@ -364,7 +383,6 @@ pub(super) fn draw_axis(
 ) {
     let (axis, y) = (&chart.axis, canvas.y);
     if let Some(x) = now {
-        canvas.shapes.push(chart.line_across("fig-now", x));
         canvas.label(Pen::bold(12.0), Point::new(x, y + 13.0), tr!(canvas.run, "now"));
     }
     let mut caveat = axis.is_compressed.then(|| tr!(canvas.run, "not to scale").to_owned());

@@ -9,7 +9,7 @@ use quorate_core::LessonStep;
 use quorate_core::staging::CLUSTER_PANEL;
 
 use super::LessonPictureOptions;
-use super::arrangement::{arrange, shortfall};
+use super::arrangement::{arrange, blank, shortfall};
 use super::canvas::area;
 use super::demand::{PANELS_MAX, PanelDemands, Slot};
 use crate::{Area, Size};
@@ -30,6 +30,9 @@ const ROOMY_SIZE: Size = Size::new(900.0, 480.0);
 const WIDE_PICTURE: f64 = 1000.0;
 /// The factors by which a picture is enlarged if all of its panels remain comfortable.
 const ZOOMS: [f64; 3] = [1.3, 1.2, 1.1];
+/// Enlarging may push a short panel into a column of its own. It must not leave more than this
+/// further fraction of the picture blank.
+const ZOOM_BLANK_MAX: f64 = 0.08;
 /// The shortfall that makes one of two, or of three, panels cramped.
 const CRAMPED_OF_TWO: f64 = 0.4;
 const CRAMPED_OF_THREE: f64 = 0.2;
@@ -207,10 +210,17 @@ fn enlarged(pixels: Size, slots: &[Slot]) -> Option<Viewport> {
         return None;
     }
     let demands: Vec<_> = slots.iter().map(|it| it.demand).collect();
+    let place = |viewport: &Viewport| arrange(viewport.frame, viewport.gap, &demands);
+    let blank = |it: &Viewport, frames: &[Area]| -> f64 {
+        demands.iter().zip(frames).map(|(demand, frame)| blank(demand, *frame, it.frame)).sum()
+    };
+    let normal = Viewport::new(pixels, 1.0);
+    let blank_max = blank(&normal, &place(&normal)) + ZOOM_BLANK_MAX;
     ZOOMS.into_iter().map(|zoom| Viewport::new(pixels, zoom)).find(|viewport| {
-        let frames = arrange(viewport.frame, viewport.gap, &demands);
-        let sizes = demands.iter().map(|it| it.comfortable);
-        sizes.zip(frames).all(|(size, it)| it.width() >= size.width && it.height() >= size.height)
+        let frames = place(viewport);
+        let mut sizes = demands.iter().map(|it| it.comfortable).zip(&frames);
+        sizes.all(|(size, it)| it.width() >= size.width && it.height() >= size.height)
+            && blank(viewport, &frames) <= blank_max
     })
 }
 

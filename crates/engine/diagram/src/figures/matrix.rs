@@ -15,6 +15,10 @@ use crate::{Area, Outline, Point, Size, class};
 /// The height of a line of text between rows.
 const LINE: f64 = 20.0;
 const WRAPPED_LINE: f64 = 36.0;
+/// The height that a row of bare text can gain in a roomy panel.
+const LINE_GROWTH_MAX: f64 = 24.0;
+/// The smallest and the preferred distance between the rows of a list.
+const LIST_PITCHES: (f64, f64) = (28.0, 36.0);
 const ROW_GAP_MIN: f64 = 3.0;
 const LABEL: Pen = Pen::bold(12.0);
 
@@ -114,6 +118,20 @@ impl Grid {
             !tile.spans && canvas.wrap_within(shortest, width, 2).len() > 1
         });
         if wraps { WRAPPED_LINE } else { LINE }
+    }
+
+    /// True for a single column in which each row needs only one line of text.
+    fn is_list(&self, canvas: &Canvas<'_>, rows: &[&Row]) -> bool {
+        let is_line = |row: &&Row| {
+            let [tile] = &row.tiles[..] else { return false };
+            [&row.header.text, &row.header.note, &tile.note, &tile.former]
+                .iter()
+                .all(|it| it.is_empty())
+                && tile.remaining.is_none()
+                && row.caption.is_none()
+                && self.slim_height(canvas, row) == LINE
+        };
+        self.tracks.width == 0.0 && rows.iter().all(is_line)
     }
 
     /// The lines of a caption that is shown below its row.
@@ -226,12 +244,23 @@ fn place_rows(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row], reserved: f64
     let slim = rows.iter().filter(|it| is_slim(it));
     let text_height: f64 = slim.clone().map(|it| grid.slim_height(canvas, it)).sum();
     let fixed = margins.iter().map(|it| it.0 + it.1).sum::<f64>() + text_height;
-    let natural = if canvas.width >= 680.0 && rows.len() <= 6 { 58.0 } else { 48.0 };
     let has_timers = rows.iter().flat_map(|it| &it.tiles).any(|it| it.remaining.is_some());
-    let min = if canvas.is_compact { 24.0 } else { 36.0 + 6.0 * f64::from(has_timers) };
+    // In free play, the rows keep room for a second line, so that they do not move if they get one.
+    let is_staged = !canvas.scene.options.staging.panels.is_empty();
+    let (min, natural) = if is_staged && grid.is_list(canvas, rows) {
+        LIST_PITCHES
+    } else {
+        let is_large = canvas.width >= 680.0 && rows.len() <= 6;
+        (36.0 + 6.0 * f64::from(has_timers), if is_large { 58.0 } else { 48.0 })
+    };
+    let min = if canvas.is_compact { 24.0 } else { min };
+    let lines = slim.count();
+    let boxes = rows.len() - lines;
+    let needed = reserved + fixed + natural * boxes as f64;
+    let growth = canvas.share(needed, rows.len(), [0.0, 0.0, LINE_GROWTH_MAX]);
     let pitch = canvas.share(
-        reserved + fixed,
-        rows.len() - slim.count(),
+        reserved + fixed + growth * lines as f64,
+        boxes,
         [
             if grid.is_stacked { 42.0 } else { min },
             natural,
@@ -239,7 +268,7 @@ fn place_rows(canvas: &mut Canvas<'_>, grid: &Grid, rows: &[&Row], reserved: f64
         ],
     );
     let bands = rows.iter().zip(margins).map(|(row, (above, below))| {
-        let pitch = if is_slim(row) { grid.slim_height(canvas, row) } else { pitch };
+        let pitch = if is_slim(row) { grid.slim_height(canvas, row) + growth } else { pitch };
         let gap = ((pitch - 20.0) / 4.0).clamp(ROW_GAP_MIN, 14.0);
         let width = grid.right() + grid.caption_width - grid.gutter;
         let band = area(grid.gutter, canvas.y + above + gap / 2.0, width, pitch - gap);
@@ -294,6 +323,12 @@ fn full_name(header: &Header) -> String {
 fn draw_column_headers(canvas: &mut Canvas<'_>, grid: &Grid, matrix: &Matrix) {
     let width = |column: usize| grid.edges[column + 1] - grid.edges[column] - 4.0;
     let headers = || grid.columns.iter().map(|it| &it.1).enumerate();
+    let is_blank = |(_, it): (usize, &Header)| full_name(it).is_empty();
+    // The headings of the tracks and the captions share the line.
+    let is_shared = grid.tracks.width + grid.caption_width > 0.0 || !matrix.corner.is_empty();
+    if !is_shared && !grid.columns.is_empty() && headers().all(is_blank) {
+        return;
+    }
     let is_cut =
         |(column, it): (usize, &Header)| canvas.measure(Pen::NOTE, &it.text) > width(column);
     // A node with a text is only referred to, so it gets a disc only if the text is too wide.
@@ -362,7 +397,7 @@ fn draw_row(canvas: &mut Canvas<'_>, grid: &Grid, header: &Header, row: &Row, ba
         tile.remaining.take_if(|_| header.node != row.header.node);
         canvas.tile(
             &id(&joined[0]),
-            &format!("{name}, {}", self::name(&joined[0].1)),
+            format!("{name}, {}", self::name(&joined[0].1)).trim_end_matches(", "),
             bounds,
             &tile,
         );
@@ -479,17 +514,23 @@ fn draw_remarks(
     omitted_rows: usize,
 ) {
     const SYMBOLS_MAX: usize = 8;
-    let mut entries = Vec::new();
+    let mut meanings: Vec<(&str, &str)> = Vec::new();
     for (column, (index, _)) in grid.columns.iter().enumerate() {
         let bounds = grid.cell(column, band);
         let tiles = rows.iter().map(|row| &row.tiles[*index]);
         for tile in tiles.filter(|it| it.look != Look::Bare && canvas.uses_symbol(it, bounds)) {
-            let entry = plain(&format!("{} = {}", tile.symbol, tile.text));
-            if entries.len() < SYMBOLS_MAX && !entries.contains(&entry) {
-                entries.push(entry);
+            let meaning = (&*tile.symbol, &*tile.text);
+            if meanings.len() < SYMBOLS_MAX && !meanings.contains(&meaning) {
+                let namesake = meanings.iter().rposition(|it| it.0 == meaning.0);
+                meanings.insert(namesake.map_or(meanings.len(), |it| it + 1), meaning);
             }
         }
     }
+    let entries = meanings.chunk_by(|one, other| one.0 == other.0).map(|group| {
+        let texts: Vec<_> = group.iter().map(|it| it.1).collect();
+        plain(&format!("{} = {}", group[0].0, texts.join(" / ")))
+    });
+    let mut entries: Vec<_> = entries.collect();
     if let count @ 1.. = omitted_rows {
         entries.push(tr!(canvas.run, "{count} row not shown" | "{count} rows not shown"));
     }

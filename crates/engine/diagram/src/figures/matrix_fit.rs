@@ -16,6 +16,8 @@ pub(super) const UNMERGED_MAX: usize = 10;
 pub(super) const COMFORTABLE_COLUMNS: usize = 8;
 const ROWS_MAX: usize = 12;
 const SYMBOL_COLUMN_WIDTH: f64 = 26.0;
+/// In a narrower column, a node's disc has no room for its letter.
+const LETTER_COLUMN_WIDTH: f64 = 22.0;
 pub(super) const HEADING: Pen = Pen::bold(13.0);
 
 /// A visible row or column: its index in the matrix, and its header.
@@ -187,8 +189,10 @@ fn distribute(needs: &[(f64, f64)], width: f64, max: f64) -> Vec<f64> {
     while level > 0.0 && at(level).sum::<f64>() > width {
         level -= 1.0;
     }
-    let scale = (width / at(level).sum::<f64>()).min(1.0);
-    at(level).map(|it| it * scale).collect()
+    let count = needs.len() as f64;
+    let floor = LETTER_COLUMN_WIDTH.min(width / count);
+    let scale = ((width - floor * count) / (at(level).sum::<f64>() - floor * count)).min(1.0);
+    at(level).map(|it| it - (it - floor) * (1.0 - scale)).collect()
 }
 
 /// In a large cluster, groups the nodes that have the same status, side and content.

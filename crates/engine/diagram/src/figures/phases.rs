@@ -14,15 +14,17 @@ pub(super) const HEIGHT: f64 = 46.0;
 const NAME: Pen = Pen::bold(13.0).start();
 /// The width of a chevron that its text cannot use.
 const MARGINS: f64 = 34.0;
+/// The part of its width that a note needs in two lines.
+const WRAPPED_NOTE: f64 = 0.6;
 
-fn stage_width(canvas: &Canvas<'_>, stage: &Stage) -> f64 {
+fn stage_width(canvas: &Canvas<'_>, stage: &Stage, note_share: f64) -> f64 {
     let note = canvas.measure(Pen::NOTE, &stage.note);
-    canvas.measure(Pen::bold(12.0), &stage.name).max(0.6 * note) + MARGINS
+    canvas.measure(Pen::bold(12.0), &stage.name).max(note_share * note) + MARGINS
 }
 
 /// The width that one row of stages needs.
 pub(super) fn width(canvas: &Canvas<'_>, stages: &[Stage]) -> f64 {
-    stages.iter().map(|it| stage_width(canvas, it)).sum::<f64>() + 16.0
+    stages.iter().map(|it| stage_width(canvas, it, WRAPPED_NOTE)).sum::<f64>() + 16.0
 }
 
 fn member_names(canvas: &Canvas<'_>, members: &[NodeId]) -> String {
@@ -41,10 +43,13 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, stages: &[Stage], start: f64) {
     };
     let height = if start == 0.0 && stages.iter().all(is_plain) { 28.0 } else { HEIGHT };
     for row in stages.chunks(if fits { stages.len().max(1) } else { 2 }) {
-        let total = width(canvas, row) - 16.0;
+        let total = |share| row.iter().map(|it| stage_width(canvas, it, share)).sum::<f64>();
+        let note_share = if total(1.0) <= available { 1.0 } else { WRAPPED_NOTE };
+        let total = total(note_share);
         let mut left = start;
         for stage in row {
-            let width = available * if fits { stage_width(canvas, stage) / total } else { 0.5 };
+            let share = stage_width(canvas, stage, note_share) / total;
+            let width = available * if fits { share } else { 0.5 };
             let notch = if left > start { TIP } else { 0.0 };
             draw_stage(canvas, stage, area(left, canvas.y, width - 3.0, height), notch);
             left += width;

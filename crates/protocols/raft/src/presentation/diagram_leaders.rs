@@ -14,7 +14,7 @@ pub(super) fn tally(run: &DiagramSource<'_>) -> Option<Panel> {
     let candidate = comparison.candidates.first()?.node?;
     let server = run.cluster::<Raft>().volatile(candidate);
     let configuration = server.map(|server| server.configurations.latest);
-    let table = run.node_table(vec![("vote", tr!(run, "Vote").to_owned())], &|node| {
+    let table = run.node_table(vec![("vote", String::new())], &|node| {
         let row = comparison.candidates.iter().find(|row| row.node == Some(node))?;
         let counted = Look::Solid(Tone::Success);
         Some(vec![if node == candidate {
