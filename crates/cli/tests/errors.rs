@@ -41,7 +41,7 @@ const CASES: &[(&str, &str, &str)] = &[
     ("sweep|3pc", "invalid value “3pc”", "“three-phase-commit”"),
     ("sweep|raft|--seeds|9..3", "invalid value “9..3” for --seeds", "0..100"),
     ("sweep|raft|--shard|0/2", "invalid value “0/2” for --shard", "from 1 to N"),
-    ("list|incident", "unknown protocol or topic", "“incidents”"),
+    ("list|incident", "unknown protocol or category", "“incidents”"),
     ("check|-", "missing --model", "register, cas-register"),
     ("experiment|alchemy", "unknown experiment “alchemy”", "demers"),
     ("experiment|demers|--k|5..1", "invalid value “5..1” for --k", "range A..B"),

@@ -32,15 +32,15 @@ pub(super) fn completions(
     for subcommand in &scenario_commands {
         command = command.mut_subcommand(subcommand, |it| with_values(it, &names));
     }
-    let topics = super::list::topics();
-    command = command.mut_subcommand("list", |it| with_values(it, &topics));
+    let subjects = super::list::subjects();
+    command = command.mut_subcommand("list", |it| with_values(it, &subjects));
     let mut script = Vec::new();
     generate(options.shell, &mut command, "quorate", &mut script);
     let script = String::from_utf8_lossy(&script).into_owned();
     let script = scenario_commands
         .iter()
         .fold(script, |script, subcommand| add_values(options.shell, script, subcommand, &names));
-    out.text(&add_values(options.shell, script, "list", &topics));
+    out.text(&add_values(options.shell, script, "list", &subjects));
     Ok(Status::Success)
 }
 

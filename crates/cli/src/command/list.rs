@@ -1,7 +1,7 @@
 //! `quorate list`: prints the catalog, or the reference for one protocol.
 
+mod categories;
 mod protocol;
-mod topics;
 
 use clap::Args;
 use quorate_catalog::incidents;
@@ -18,11 +18,11 @@ use crate::{CliError, Status, protocols};
 pub(super) struct Options {
     #[
         arg(
-            value_name = "PROTOCOL|TOPIC",
+            value_name = "PROTOCOL|CATEGORY",
             help = tr!(
                 language(),
-                "A protocol ID, or a topic: examples, comparisons, incidents, exercises, models, \
-                 actions",
+                "A protocol ID, or a category: examples, comparisons, incidents, exercises, \
+                 models, actions",
             ),
         )
     ]
@@ -105,9 +105,9 @@ struct Property {
     expectation: &'static str,
 }
 
-/// Returns the valid arguments of `quorate list`: all protocol IDs and topics.
-pub(super) fn topics() -> Vec<String> {
-    protocols::ids().chain(topics::NAMES).map(String::from).collect()
+/// Returns the valid arguments of `quorate list`: all protocol IDs and categories.
+pub(super) fn subjects() -> Vec<String> {
+    protocols::ids().chain(categories::NAMES).map(String::from).collect()
 }
 
 pub(super) fn list(
@@ -126,18 +126,18 @@ pub(super) fn list(
         return Ok(Status::Success);
     };
     let protocol = protocols::exists(subject).then(|| protocols::load(subject)).transpose()?;
-    match (protocol, topics::entries(subject, language)) {
+    match (protocol, categories::entries(subject, language)) {
         (Some(protocol), _) if globals.json => out.json(&catalog(&[protocol], language)),
         (Some(protocol), _) => protocol::print(protocol, language, out),
         (None, Some(entries)) if globals.json => out.json(&Entries { entries }),
         (None, Some(entries)) => {
-            topics::introduction(subject).iter().for_each(|it| out.paragraph(style::PLAIN, it));
+            categories::introduction(subject).iter().for_each(|it| out.paragraph(style::PLAIN, it));
             print_entries(&entries, out);
         }
         (None, None) => {
-            let topics = topics();
-            let topics: Vec<&str> = topics.iter().map(String::as_str).collect();
-            return Err(CliError::unknown(phrase!("protocol or topic"), subject, &topics));
+            let subjects = subjects();
+            let subjects: Vec<&str> = subjects.iter().map(String::as_str).collect();
+            return Err(CliError::unknown(phrase!("protocol or category"), subject, &subjects));
         }
     }
     Ok(Status::Success)
@@ -222,7 +222,7 @@ fn print_overview(protocols: &[&dyn AnyProtocol], language: Language, out: &mut 
         &[
             entry("ID", phrase!("Parameters, properties, bugs and examples")),
             entry(
-                "TOPIC",
+                "CATEGORY",
                 phrase!("examples, comparisons, incidents, exercises, models or actions"),
             ),
         ],

@@ -5,7 +5,7 @@ use quorate_core::{
     AnyProtocol, Language, Parameter, Phrase, Property, PropertyKind, Unit, phrase, tr,
 };
 
-use super::topics::{example_entry, incident_entry};
+use super::categories::{example_entry, incident_entry};
 use super::{Entry, print_entries};
 use crate::command::setup::{format_value, print_heading};
 use crate::out::Out;

@@ -1,4 +1,4 @@
-//! The `quorate list` topics that are not specific to one protocol.
+//! The `quorate list` categories that are not specific to one protocol.
 
 use quorate_catalog::{
     BuiltinExercise, CatalogExample, DEFAULT_PROTOCOL, Incident, VerificationStatus, examples,
@@ -40,10 +40,10 @@ const ACTIONS: [&str; 21] = [
     "net loss 100",
 ];
 
-/// Returns the entries of a topic, or `None` if the topic does not exist.
-pub(super) fn entries(topic: &str, language: Language) -> Option<Vec<Entry>> {
+/// Returns the entries of a category, or `None` if the category does not exist.
+pub(super) fn entries(category: &str, language: Language) -> Option<Vec<Entry>> {
     let entry = |name, title: &str| Entry { name, description: title.to_owned() };
-    Some(match topic {
+    Some(match category {
         "examples" => examples().map(|it| example_entry(&it, language)).collect(),
         "comparisons" => {
             let comparisons = examples().filter(|it| it.group == CatalogExample::COMPARISON);
@@ -66,9 +66,9 @@ pub(super) fn entries(topic: &str, language: Language) -> Option<Vec<Entry>> {
     })
 }
 
-/// Returns the introduction to print above a topic's entries, if the topic has one.
-pub(super) fn introduction(topic: &str) -> Option<String> {
-    (topic == "actions").then(|| {
+/// Returns the introduction to print above a category's entries, if the category has one.
+pub(super) fn introduction(category: &str) -> Option<String> {
+    (category == "actions").then(|| {
         tr!(
             language(),
             "A script starts with a protocol and options, such as “{protocol} n5 c1 x7” for five \
@@ -107,9 +107,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_topic_has_entries_and_every_action_parses() {
-        let count = |topic| entries(topic, Language::English).map_or(0, |entries| entries.len());
-        assert!(NAMES.iter().all(|topic| count(topic) > 0));
+    fn every_category_has_entries_and_every_action_parses() {
+        let count =
+            |category| entries(category, Language::English).map_or(0, |entries| entries.len());
+        assert!(NAMES.iter().all(|category| count(category) > 0));
         assert_eq!(count("actions"), ACTIONS.len());
     }
 }
