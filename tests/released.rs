@@ -7,6 +7,7 @@
 //! | `digests.txt` | Name and trace digests of the same runs, in the same order |
 //! | `runs.txt` | Name, link, violated properties and trace digests, from release 1fe78828 on |
 //! | `scripts.txt` | Name and text of a script whose link is in `runs.txt`; `;` ends a line |
+//! | `weeks.txt` | A lesson of each week of the syllabus, in order, from release 1.1.0 on |
 //!
 //! Before a release, add scripts that use its new syntax, and append the new runs with
 //! `RECORD=1 cargo test -p quorate-tests --test workspace released::`. If you correct a protocol or
@@ -15,8 +16,9 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use quorate_assignment::{FileContent, LabResult};
 use quorate_catalog::{
-    COURSE, CatalogExample, PROTOCOLS, SCRIPTED_TOPICS, TOPIC_CODE, examples, exercises,
+    COURSE, CatalogExample, PROTOCOLS, SCRIPTED_TOPICS, TOPIC_CODE, WEEKS, examples, exercises,
 };
 use quorate_core::Language;
 use quorate_guided_labs::templates::TEMPLATES;
@@ -53,6 +55,33 @@ fn released_scripts_keep_their_meaning() {
         let [_, expected, _, _] = record.unwrap_or_else(|| panic!("{name} is not in runs.txt"));
         assert_eq!(link(&parse_released(name, &text)), expected, "{name}");
     }
+}
+
+/// Class links refer to weeks by number.
+#[test]
+fn released_week_numbers_keep_their_subjects() {
+    for (number, name) in (1..).zip(include_str!("released/weeks.txt").lines()) {
+        let week = WEEKS.iter().find(|week| week.number == number).expect(name);
+        assert!(week.lessons().any(|(lesson, _)| lesson.name() == name), "week {number}: {name}");
+    }
+}
+
+/// The gradebook has stored these values since release 784b7626, whose recorded storage lacks them.
+#[test]
+fn released_worksheets_and_lab_results_are_read_from_storage() -> serde_json::Result<()> {
+    let [sheet, unreadable]: [FileContent; 2] = serde_json::from_str(
+        r#"[{"Rows":[[1,["ID","Name"]],[3,["s1","Ada"]]]},{"Unreadable":"damaged"}]"#,
+    )?;
+    assert_eq!(sheet.text(), "ID\tName\ns1\tAda\n");
+    assert_eq!(unreadable, FileContent::Unreadable("damaged".into()));
+    let results: [LabResult; 2] = serde_json::from_str(
+        r#"["Passed",{"Failed":{"reason":"late","passed":2,"total":5,"unchecked":1}}]"#,
+    )?;
+    assert!(matches!(
+        results,
+        [LabResult::Passed, LabResult::Failed { passed: 2, total: 5, unchecked: 1, .. }]
+    ));
+    Ok(())
 }
 
 fn parse_released(name: &str, text: &str) -> Scenario {

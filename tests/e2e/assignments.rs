@@ -372,7 +372,7 @@ fn back_up_and_clear(page: &Page) -> String {
     backup
 }
 
-fn restore(page: &Page, backup: &str) {
+pub(crate) fn restore(page: &Page, backup: &str) {
     go_to(page, "#/gallery/exercises");
     page.find("button", "Export progress");
     drop_file(page, "quorate-progress.txt", backup);

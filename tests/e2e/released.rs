@@ -6,8 +6,10 @@
 
 use serde_json::{Value, json};
 
+use crate::assignments::restore;
 use crate::page::{Page, PageBuilder};
 use crate::progress::drop_file;
+use crate::sharing::{CAPTURE_DOWNLOADS, download};
 use crate::tiers::site_dir;
 
 const MESSAGE_EXCHANGE: &str = include_str!("../released/messages.json");
@@ -19,7 +21,12 @@ const STORAGE: &str = include_str!("../released/storage.json");
 const STORAGE_784B7626: &str = include_str!("../released/storage-784b7626.json");
 /// The file that *Export progress* saved from that storage.
 const PROGRESS_784B7626: &str = include_str!("../released/progress-784b7626.txt");
-/// Every file under `read/`. Before a release, add the new lines of `find read -type f` in `dist/`.
+/// The local storage of release 1.1.0, after one user opened the drawer, finished two new lessons
+/// and a lab step, and graded a lab from a workbook with two sheets.
+const STORAGE_1_1_0: &str = include_str!("../released/storage-1.1.0.json");
+/// The file that *Export progress* saved from that storage.
+const PROGRESS_1_1_0: &str = include_str!("../released/progress-1.1.0.txt");
+/// The paths under `read/`. Before a release, add the new pages in `dist/read`.
 const PAGES: &str = include_str!("../released/pages.txt");
 /// Links and files from release 1fe78828, unless their names specify another release.
 const DOCUMENTS: &str = include_str!("../released/documents.json");
@@ -169,10 +176,47 @@ fn assert_has_work_from_784b7626(page: &Page) {
 #[test]
 fn released_progress_export_restores_all_work() {
     let page = PageBuilder::new("#/gallery/exercises").open();
-    drop_file(&page, "quorate-progress.txt", PROGRESS_784B7626);
-    page.wait_for_text("Progress imported");
-    page.find("button", "Close").click();
+    restore(&page, PROGRESS_784B7626);
     assert_has_work_from_784b7626(&page);
+}
+
+fn assert_has_work_from_1_1_0(page: &Page) {
+    go_to(page, "#/editor/labs");
+    assert_shows(page, "the passed lab step", &["1 of 4 steps"]);
+    go_to(page, "#/assignment/grade");
+    assert_shows(page, "both sheets", &["Bo Birch", "Ada Lovelace", "Highest 4"]);
+    go_to(page, "#/gallery/exercises");
+    page.evaluate(CAPTURE_DOWNLOADS);
+    let (_, export) = download(page, "Export progress");
+    // A later release may add lab results of its own, so compare only the keys.
+    for (key, _) in PROGRESS_1_1_0.lines().filter_map(|line| line.split_once('\t')) {
+        assert!(export.contains(key), "{key} is missing from:\n{export}");
+    }
+}
+
+#[test]
+fn stored_and_exported_workbooks_and_lab_results_are_preserved() {
+    assert_has_work_from_1_1_0(&open_with_storage(STORAGE_1_1_0, "#/editor/labs"));
+    let page = PageBuilder::new("#/editor/labs").open();
+    restore(&page, PROGRESS_1_1_0);
+    assert_has_work_from_1_1_0(&page);
+}
+
+#[test]
+fn released_url_parameters_keep_their_effects() {
+    let page = PageBuilder::new("#/gallery/lectures?weeks=1-2,14").open();
+    assert_shows(&page, "the class link", &["Two generals", "Clock drift", "Byzantine"]);
+    assert!(!page.text().contains("Paxos"), "the class link should hide the other weeks");
+    for (fragment, text) in [
+        ("#/gallery/lectures?select=1-6,8", "7 of"),
+        ("#/gallery/search?q=merkle", "Merkle trees"),
+        ("#/gallery/protocol/pbft", "3f + 1"),
+    ] {
+        go_to(&page, fragment);
+        assert_shows(&page, fragment, &[text]);
+    }
+    go_to(&page, "#/gallery/manual/teaching?section=teach-a-course");
+    page.select(".manual-page [id$=teach-a-course]");
 }
 
 mod smoke {

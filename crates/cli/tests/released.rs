@@ -172,7 +172,11 @@ fn released_gradebook_exports_keep_their_columns_and_grades() {
 /// Only the build that saved a result reuses it, but every build must accept and keep the file.
 #[test]
 fn released_resume_files_open_and_keep_their_results() {
-    let released = include_str!("released/resume-784b7626.txt");
+    assert_resumes(include_str!("released/resume-784b7626.txt"));
+    assert_resumes(include_str!("released/resume-1.1.0.txt"));
+}
+
+fn assert_resumes(released: &str) {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-resume.txt");
     std::fs::write(&path, released).expect("the directory should be writable");
     let grade =
@@ -181,6 +185,30 @@ fn released_resume_files_open_and_keep_their_results() {
     let class = grade("assignment/lab.txt --assignment assignment/lab.toml");
     assert_eq!(class["students"][0]["marks"][1]["points"], 4);
     assert!(std::fs::read_to_string(&path).expect("saved results").starts_with(released));
+}
+
+/// A replay never calls `diagrams`, and an error in it does not change an export's exit status.
+#[test]
+fn released_diagram_api_returns_the_same_values_and_draws_every_panel() {
+    let output = quorate(
+        "export 1.custom.n3.c1.w0.d10-10~0.choose.A.1~0.X.A.G~25.end \
+        --code custom/api-1.1.0.rhai --format svg --view protocol",
+    );
+    let svg = String::from_utf8_lossy(&output.stdout);
+    let values = [
+        "event HEARS B 21 20 11",
+        "state 7 of 2 4",
+        "message 0 7 11 21 delivered",
+        "clocks 25 25 24",
+        "idle true true",
+        "Hello 7",
+    ];
+    for value in values {
+        assert!(svg.contains(value), "no {value:?}: {}", String::from_utf8_lossy(&output.stderr));
+    }
+    for kind in "steps matrix lanes ring comparison sets plot tree phases".split(' ') {
+        assert!(svg.contains(&format!(">The {kind}<")), "no {kind} panel");
+    }
 }
 
 /// URLs (`stop=N`) and saved progress refer to a step by its number. The lessons are requested by

@@ -9,7 +9,7 @@ use crate::state::{
 };
 
 /// Each case is a fragment, a query string and the expected canonical fragment.
-const URLS: [(&str, &str, &str); 35] = [
+const URLS: [(&str, &str, &str); 39] = [
     ("", "", "#/"),
     ("#/", "", "#/"),
     ("#/gallery", "", "#/gallery"),
@@ -45,6 +45,10 @@ const URLS: [(&str, &str, &str); 35] = [
     ("#/learn/some", "?embed=1", "#/learn/some"),
     ("#/learn/some?stop=3&lang=en", "", "#/learn/some?stop=3"),
     ("#/lab?preset=learn/some&stop=3", "", "#/learn/some?stop=3"),
+    ("#/gallery/lectures?weeks=1-6,8", "", "#/gallery/lectures?weeks=1-6,8"),
+    ("#/gallery/lectures?select=1-6,8", "", "#/gallery/lectures?select=1-6,8"),
+    ("#/gallery/search?q=a%20b", "", "#/gallery/search?q=a%20b"),
+    ("#/gallery/manual/a?section=b", "", "#/gallery/manual/a?section=b"),
 ];
 
 #[test]
@@ -65,6 +69,9 @@ fn released_urls_open_same_pages() {
         ("#/gallery/concepts", GalleryPage::Concepts),
         ("#/gallery/concepts/cap", GalleryPage::Concept("cap")),
         ("#/gallery/protocol/a/section/b", GalleryPage::Section { protocol: "a", section: "b" }),
+        ("#/gallery/lessons/some", GalleryPage::Lessons("some")),
+        ("#/gallery/search?q=some", GalleryPage::Search),
+        ("#/gallery/manual/reference/limits?section=a", GalleryPage::Manual("reference/limits")),
     ] {
         assert_eq!(GalleryPage::from_route(&route(fragment)), Some(page), "{fragment}");
     }
@@ -81,6 +88,7 @@ fn released_urls_open_same_pages() {
         ("#/assignment", AssignmentPage::Start),
         ("#/assignment?a=quorate-a1.some.end", AssignmentPage::Student),
         ("#/assignment/compose", AssignmentPage::Composer),
+        ("#/assignment/compose?weeks=1-6,8", AssignmentPage::Composer),
         ("#/assignment/grade", AssignmentPage::Gradebook),
         ("#/submission?r=quorate-s1.some.end", AssignmentPage::Submission),
     ] {
@@ -132,11 +140,12 @@ fn released_presentation_options_still_parse() {
 
 #[test]
 fn released_preferences_are_read_from_storage() {
-    let stored = "lang=zh-CN&theme=dark&motion=off&keys=0&known=1";
-    let mut preferences = Preferences::default();
-    settings(stored).for_each(|(name, value)| preferences.apply(name, &value));
-    let reencoded = preferences.encode();
-    for pair in stored.split('&') {
-        assert!(reencoded.split('&').any(|it| it == pair), "{pair} in {reencoded}");
+    for stored in ["lang=zh-CN&theme=dark&motion=off&keys=0&known=1", "lang=en&drawer=1"] {
+        let mut preferences = Preferences::default();
+        settings(stored).for_each(|(name, value)| preferences.apply(name, &value));
+        let reencoded = preferences.encode();
+        for pair in stored.split('&') {
+            assert!(reencoded.split('&').any(|it| it == pair), "{pair} in {reencoded}");
+        }
     }
 }

@@ -17,9 +17,13 @@ const RELEASED: &str = "
     raft:--3---- paxos:-------1 adopting:--2- zab:------2-- totem:-------3-- stale-reads:---1
     quorums:---2- gossip:----3---- failure-detection:-----2---- atomic-commit:------3
     blocking:--3- choosing:---2-- availability:---1--";
+/// The lessons that release 1.1.0 added.
+const ADDED: &str = "
+    lost-vote:-----2 saved-vote:---1 retries:----3 sessions:---2- earlier-terms:------1-
+    commit-rule:----2";
 
-fn released() -> impl Iterator<Item = (String, &'static str)> {
-    let records = RELEASED.split_whitespace().filter_map(|it| it.split_once(':'));
+fn released(records: &'static str) -> impl Iterator<Item = (String, &'static str)> {
+    let records = records.split_whitespace().filter_map(|it| it.split_once(':'));
     records.map(|(id, steps)| (format!("learn/{id}"), steps))
 }
 
@@ -125,7 +129,7 @@ fn each_safety_rule_prevents_the_failure_before_it() {
 
 #[test]
 fn released_lessons_keep_their_steps_and_answers() {
-    for (name, expected) in released() {
+    for (name, expected) in [RELEASED, ADDED].into_iter().flat_map(released) {
         let steps = example(&name).expect(&name).example.steps.iter().map(|it| match it.prompt {
             Some(LessonPrompt::Question { correct, .. }) => (correct + 1).to_string(),
             _ => "-".to_owned(),
@@ -136,7 +140,7 @@ fn released_lessons_keep_their_steps_and_answers() {
 
 #[test]
 fn added_lessons_are_offered_without_reopening_a_chapter() {
-    let names: Vec<_> = released().map(|(name, _)| name).collect();
+    let names: Vec<_> = released(RELEASED).map(|(name, _)| name).collect();
     let names: Vec<_> = names.iter().map(String::as_str).collect();
     let progress = |lessons: usize| {
         let chapters = COURSE.chapters().filter(|it| it.is_complete(&names[..lessons])).count();
