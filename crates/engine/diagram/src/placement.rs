@@ -111,13 +111,8 @@ impl Placement {
         size: Size,
         reach: f64,
     ) -> Option<Area> {
-        let steps = (0..=(reach / SEARCH_STEP) as u32).map(|step| f64::from(step) * SEARCH_STEP);
-        let circle = |radius| {
-            let turns =
-                (0..SEARCH_DIRECTIONS).map(|it| f64::from(it) / f64::from(SEARCH_DIRECTIONS));
-            turns.map(move |turn| center.on_ellipse(Size::new(radius, radius), turn))
-        };
-        steps.flat_map(circle).map(|at| Area::around(at, size)).find(|it| self.claim(owner, &[*it]))
+        let mut areas = points_near(center, reach).map(|at| Area::around(at, size));
+        areas.find(|it| self.claim(owner, &[*it]))
     }
 
     /// An area that is centered as close to `at` as the left and right bounds allow.
@@ -203,6 +198,15 @@ impl Placement {
         // Labels are often placed from left to right, so the latest is the likeliest obstacle.
         self.taken.iter().rev().filter(move |it| it.1.overlaps(&area)).map(|it| it.0)
     }
+}
+
+/// Candidate positions at most `reach` away from `center`, closest first.
+pub(crate) fn points_near(center: Point, reach: f64) -> impl Iterator<Item = Point> {
+    let radii = (0..=(reach / SEARCH_STEP) as u32).map(|step| f64::from(step) * SEARCH_STEP);
+    radii.flat_map(move |radius| {
+        let turns = (0..SEARCH_DIRECTIONS).map(|it| f64::from(it) / f64::from(SEARCH_DIRECTIONS));
+        turns.map(move |turn| center.on_ellipse(Size::new(radius, radius), turn))
+    })
 }
 
 /// True if no link from `node` to one of `peers` crosses `area`.

@@ -106,6 +106,14 @@ fn panels_fit_and_keep_their_places_on_the_way_to_a_step() {
 }
 
 #[test]
+fn highlighted_message_on_a_crowded_ring_has_a_label() {
+    install_topics();
+    let chord = find_protocol("chord", &[]).expect("the topic compiles");
+    let lesson = CatalogExample::for_protocol(chord.meta()).find(|it| it.example.id == "lookup");
+    check_step(lesson.expect("the lesson exists"), 5, 13_861_174_614_498_375_772); // 621×343
+}
+
+#[test]
 fn diagrams_are_legible_and_raise_no_error_under_random_faults() {
     for_each_topic(|_, protocol| {
         for seed in 0..by_tier(3, 30) {

@@ -41,7 +41,9 @@ fn unlabeled_message(panel: &Shape, world: &World) -> Option<String> {
     if pills.iter().filter(|it| texts(it).is_empty()).count() > symbols {
         return Some("draws a message without text".to_owned());
     }
-    let texts = texts(panel);
+    // Outside a pill, a single letter is a node's name.
+    let words = texts(panel).into_iter().filter(|it| it.len() > 1);
+    let texts: Vec<_> = words.chain(pills.iter().flat_map(|it| texts(it))).collect();
     let elements = find_all(panel, "fig-element");
     world.setup().protocol.meta().message_kinds.iter().find_map(|kind| {
         let suffix = format!("/{}", kind.id);
@@ -56,7 +58,7 @@ fn unlabeled_message(panel: &Shape, world: &World) -> Option<String> {
         let is_named = texts.iter().any(|text| {
             // The label of a lost message ends with a remark in parentheses.
             let name = text.split(['(', '（']).next().unwrap_or_default().trim_end();
-            name.len() > 1 && labels.iter().any(|label| label.starts_with(name))
+            !name.is_empty() && labels.iter().any(|label| label.starts_with(name))
         });
         (!is_named).then(|| format!("does not label the message {first:?}"))
     })

@@ -10,6 +10,7 @@ use super::text::Pen;
 use crate::geometry::{elapsed_fraction, mid_flight};
 use crate::marks::enclosing;
 use crate::message_paths::{MessageLines, push_arrowhead, push_cross};
+use crate::placement::points_near;
 use crate::{Area, Outline, Point, Selection, Shape, Size, class};
 
 const LABEL: Pen = Pen::bold(12.0);
@@ -32,6 +33,8 @@ const END_CLEARANCE: f64 = 12.0;
 const HEAD_RADIUS: f64 = 6.0;
 /// To uncover an arrowhead, a label may move sideways by these fractions of its width.
 const PILL_SHIFTS: [f64; 4] = [-0.25, 0.25, -0.45, 0.45];
+/// How far the label of a highlighted message may be from the middle of its crowded line.
+const MARKED_LABEL_REACH: f64 = 64.0;
 pub(super) const HEAD_LENGTH: f64 = 9.0;
 pub(super) const CURVE_STEPS: u32 = 16;
 /// Without a time axis, a message in flight stays within this part of its line, so that it is
@@ -279,8 +282,13 @@ impl Canvas<'_> {
                 is_alike(it.arrow, route.arrow)
                     && (it.from.x - route.from.x).abs() < SHARED_LABEL_REACH
             });
+            // A highlighted message is never omitted, so its kind needs a label.
+            let fallback = || {
+                let is_named = labeled.iter().any(|it| it.arrow.name == route.arrow.name);
+                (!is_named && self.is_arrow_marked(route.arrow)).then(|| self.pill_near(route))?
+            };
             if (repeats || !is_repeat)
-                && let Some(pill) = self.fit_pill(route, routes, max)
+                && let Some(pill) = self.fit_pill(route, routes, max).or_else(fallback)
             {
                 labeled.push(route);
                 self.draw_pill(route.arrow, &pill);
@@ -390,6 +398,14 @@ impl Canvas<'_> {
             }
             Some(Pill { text, details: details.to_vec(), bounds })
         })
+    }
+
+    /// The shortest label, in the free area that is closest to the middle of the line.
+    fn pill_near(&self, route: &Route<'_>) -> Option<Pill> {
+        let text = route.arrow.name.to_owned();
+        let places = points_near(route.at(0.5), MARKED_LABEL_REACH);
+        let mut areas = self.placement.free_areas(places, self.pill_size(&text, &[]), PILL_GAP);
+        Some(Pill { text, details: Vec::new(), bounds: areas.next()? })
     }
 
     pub(super) fn draw_pill(
