@@ -41,8 +41,35 @@ fn lesson_link_shows_clocks_on_a_phone() {
     let page =
         PageBuilder::new("#/lab?preset=basic-paxos/simple&stop=4&clocks=lamport").phone().open();
     wait_for_status(&page, "max(local, received) + 1");
+    // Focus must scroll the button out from behind the navigation bar.
+    page.evaluate("document.querySelector('.clock-steps .button').focus()");
     page.find("button", "Select the previous event on this node").click();
     wait_for_status(&page, "L ");
     assert_eq!(page.evaluate("return document.documentElement.scrollWidth <= innerWidth"), true);
     page.audit_in_full_tier();
+}
+
+#[test]
+fn lesson_controls_stay_in_view_with_the_diagram_open() {
+    let is_usable = "const isExposed = (css) => [...document.querySelectorAll(css)].every((it) => {
+            const { x, y, width, height } = it.getBoundingClientRect();
+            return !width || it.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+        });
+        scrollTo(0, 0);
+        const canNavigate = isExposed('.story-continue, .is-embed .topbar .button');
+        scrollTo(0, document.documentElement.scrollHeight);
+        return canNavigate && isExposed('.story-continue, .clock-status, .clock-steps .button')
+            && document.querySelector('.lab-stage').clientHeight >= 200";
+    for query in ["embed=1&clocks=vector", "clocks=vector", "drawer=1"] {
+        let page = PageBuilder::new(&format!("?{query}#/lab?preset=raft/partition&stop=3")).open();
+        page.find_by_prefix("button", "Continue");
+        if query == "drawer=1" {
+            page.select(".story-details").click();
+        }
+        page.select(".space-time-host > svg");
+        for (width, height) in [(1280, 800), (800, 480), (390, 844), (1920, 1080)] {
+            page.resize(width, height);
+            page.wait_until(&format!("usable controls: {query}, {width}×{height}"), is_usable);
+        }
+    }
 }
