@@ -10,6 +10,8 @@ use crate::{Area, Font, Point, Shape, Size};
 const BADGE_RADIUS: f64 = 10.0;
 /// How far a number may move away from its outline to avoid text, in order of preference.
 const BADGE_DISTANCES: [f64; 9] = [0.0, 4.0, 9.0, 15.0, 22.0, 30.0, 40.0, 52.0, 66.0];
+/// The distance between the places that a number tries beyond [`BADGE_DISTANCES`].
+const MARGIN_SEARCH_STEP: f64 = 2.0;
 /// The places for a number along a line or a side, as fractions of its length.
 const BADGE_PLACES: [f64; 9] = [0.3, 0.7, 0.15, 0.85, 0.5, 0.4, 0.6, 0.07, 0.93];
 /// Aligned boxes of one highlight share an outline if they are at most this far apart.
@@ -157,15 +159,31 @@ fn place_badge(area: Area, form: Outline, placement: &Placement, texts: &[Area])
         badge_centers(area, form, distance).into_iter().map(|Point { x, y }| {
             let x = x.min(inner.right).max(inner.left);
             let y = y.min(inner.bottom).max(inner.top);
-            Area::around(Point::new(x, y), Size::new(2.0 * BADGE_RADIUS, 2.0 * BADGE_RADIUS))
+            badge_area(Point::new(x, y))
         })
     };
     let is_free = |badge: &Area| !texts.iter().any(|text| text.overlaps(badge));
     let mut distances = BADGE_DISTANCES.into_iter();
     distances
         .find_map(|distance| placement.least_covering(candidates(distance).filter(is_free)))
+        // A full table has no room between its cells, so the number goes into its margin.
+        .or_else(|| aligned_points(area.center(), inner).map(badge_area).find(is_free))
         .or_else(|| placement.least_covering(candidates(0.0)))
         .unwrap_or(area)
+}
+
+fn badge_area(center: Point) -> Area {
+    Area::around(center, Size::new(2.0 * BADGE_RADIUS, 2.0 * BADGE_RADIUS))
+}
+
+/// The points of `frame` in the same row or column as `center`, closest first.
+fn aligned_points(center: Point, frame: Area) -> impl Iterator<Item = Point> {
+    let steps = 1..=(frame.width().max(frame.height()) / MARGIN_SEARCH_STEP) as u32;
+    steps
+        .map(|step| f64::from(step) * MARGIN_SEARCH_STEP)
+        .flat_map(|by| [(-by, 0.0), (by, 0.0), (0.0, -by), (0.0, by)])
+        .map(move |(dx, dy)| Point::new(center.x + dx, center.y + dy))
+        .filter(move |at| frame.contains(&Area::at(*at, Size::new(0.0, 0.0))))
 }
 
 /// The places for a number at a distance from its outline.
@@ -196,4 +214,22 @@ fn badge_centers(area: Area, form: Outline, distance: f64) -> Vec<Point> {
 fn badge(number: &str) -> Shape {
     let text = Shape::text("mark-digit", Point::new(0.0, 4.3), Font::bold(12.0), number);
     Shape::group("mark-badge").with(Shape::circle("mark-disc", BADGE_RADIUS)).with(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn number_of_a_cell_in_a_full_table_goes_into_the_nearest_margin() {
+        let cell = |column: u8, row: u8| {
+            let corner = Point::new(50.0 * f64::from(column), 24.0 * f64::from(row));
+            Area::at(corner, Size::new(44.0, 12.0))
+        };
+        let texts: Vec<_> = (0..200).map(|index| cell(index % 10, index / 10)).collect();
+        let placement = Placement::new(enclosing(cell(0, 0), cell(9, 19)).expanded(30.0));
+        let badge = place_badge(cell(2, 10), Outline::Box, &placement, &texts);
+        assert!(badge.right <= 0.0 && placement.bounds.contains(&badge), "{badge:?}");
+        assert!((badge.center().y - cell(2, 10).center().y).abs() < 1.0, "{badge:?}");
+    }
 }
