@@ -15,10 +15,16 @@ fn invariant_heartbeats(nodes, event) {
                 zh: `${sender} 在任期 ${event.msg.term} 发送了 AppendEntries，但它不是该任期的 Leader。`,
             };
         }
-        if event.msg.term == term && (node.role != "follower" || node.leader != event.from) {
+        if event.msg.term == term && node.role != "follower" {
             return #{
-                en: `Lab convention: Node ${who} received AppendEntries from ${sender}, the leader of its term, but did not become a follower with this.leader set to ${sender}.`,
-                zh: `实验约定：${who} 收到了本任期 Leader ${sender} 的 AppendEntries，却没有成为 Follower 并把 this.leader 设为 ${sender}。`,
+                en: `Node ${who} received AppendEntries from ${sender}, the leader of its term, but is still a ${node.role}.`,
+                zh: `${who} 收到了本任期 Leader ${sender} 的 AppendEntries，却仍是 ${node.role}。`,
+            };
+        }
+        if event.msg.term == term && node.leader != event.from {
+            return #{
+                en: `Lab convention: Node ${who} received AppendEntries from ${sender}, the leader of its term, but did not set this.leader to ${sender}.`,
+                zh: `实验约定：${who} 收到了本任期 Leader ${sender} 的 AppendEntries，却没有把 this.leader 设为 ${sender}。`,
             };
         }
     }
