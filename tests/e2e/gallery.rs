@@ -44,20 +44,23 @@ fn search_finds_consensus_answers() {
 /// For each `(query, example title, answer)` tuple, searches for the query and opens the lesson
 /// step that contains the answer.
 fn assert_search_finds_answers(cases: &[(&str, &str, &str)]) {
-    let page = PageBuilder::new("").reduced_motion().open();
-    for (query, example, answer) in sample(1, cases) {
-        page.evaluate("location.hash = '#/'");
-        page.find("button", "Play");
-        page.find("searchbox", "Search lessons and the manual").press(query);
-        let steps = quorate_catalog::examples().map(|example| example.example);
-        let mut steps = steps
-            .filter(|it| it.title.as_str(English).starts_with(example))
-            .flat_map(|it| it.steps);
+    // Look up every step before sampling, so that each tier notices a reworded lesson.
+    let cases = cases.iter().map(|&(query, example, answer)| {
+        let mut steps = quorate_catalog::examples()
+            .filter(|it| it.example.title.as_str(English).starts_with(example))
+            .flat_map(|it| it.example.steps);
         let answers = |text: &'static Phrase<0>| text.as_str(English).contains(answer);
         let step =
             steps.find(|it| answers(it.text) || it.details.is_some_and(answers)).expect(answer);
-        page.find("link", step.title.as_str(English)).click();
-        if !answers(step.text) {
+        (query, step.title.as_str(English), answer, !answers(step.text))
+    });
+    let page = PageBuilder::new("").reduced_motion().open();
+    for (query, title, answer, is_in_details) in sample(1, cases.collect::<Vec<_>>()) {
+        page.evaluate("location.hash = '#/'");
+        page.find("button", "Play");
+        page.find("searchbox", "Search lessons and the manual").press(query);
+        page.find("link", title).click();
+        if is_in_details {
             page.find("button", "Explain more").click();
         }
         page.wait_for_text(answer);
@@ -77,7 +80,11 @@ fn search_finds_quorum_election_and_commit_answers() {
             "Recovery of the highest-ID node",
             "to all other nodes right away",
         ),
-        ("who waits when the coordinator dies", "Blocking on a coordinator", "until A recovers"),
+        (
+            "who waits when the coordinator dies",
+            "A coordinator crash after the vote",
+            "until A recovers",
+        ),
     ]);
 }
 

@@ -525,9 +525,14 @@ impl Page {
         let script = "
             const done = arguments[arguments.length - 1];
             const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+            // An open menu may cover part of a link, which its backdrop makes unclickable anyway.
+            const clickable = document.querySelector('.menu-backdrop')?.parentElement ?? document;
+            const applies = ({ id, nodes }) =>
+                id !== 'target-size' || nodes.some(({ element }) => clickable.contains(element));
             // Without `resultTypes`, axe also computes a selector for every element that passes.
-            axe.run(document, { runOnly: tags, resultTypes: ['violations'] }).then(
-                ({ violations }) => done(violations.map(({ id, help, nodes }) =>
+            const options = { runOnly: tags, resultTypes: ['violations'], elementRef: true };
+            axe.run(document, options).then(
+                ({ violations }) => done(violations.filter(applies).map(({ id, help, nodes }) =>
                     `${id}: ${help}\\n` + nodes.map(({ html }) => `    ${html}`).join('\\n'))),
                 (error) => done([String(error)]));";
         let violations = self.block_on(self.client().execute_async(script, Vec::new()));

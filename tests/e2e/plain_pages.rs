@@ -181,6 +181,11 @@ fn assert_each_kind_is_accessible(builder: PageBuilder, language: &str) {
     }
 }
 
+/// A topic's page lists its whole script instead of an algorithm card.
+fn is_topic(file: &str) -> bool {
+    SCRIPTED_TOPICS.iter().any(|topic| file.ends_with(&format!("/{}.html", topic.id)))
+}
+
 fn for_each_protocol(builder: PageBuilder, mut check: impl FnMut(&Page, &str)) {
     let page = builder.open();
     page.devtools("Network.enable", json!({}));
@@ -202,9 +207,8 @@ fn a_protocol_page_is_small_and_shows_its_algorithm_on_one_screen() {
                 document.querySelector('.algorithm-card')?.offsetHeight ?? 0, innerHeight]",
         );
         let [bytes, height, screen]: [u32; 3] = serde_json::from_value(measurements).expect(file);
-        // A topic lists its script instead of a card.
-        let is_topic = SCRIPTED_TOPICS.iter().any(|it| file.ends_with(&format!("/{}.html", it.id)));
-        if !(10_000..=100_000).contains(&bytes) || !(is_topic || (1..=screen).contains(&height)) {
+        let card_fits = is_topic(file) || (1..=screen).contains(&height);
+        if !(10_000..=100_000).contains(&bytes) || !card_fits {
             errors.push(format!("{file}: {bytes} bytes, and the card is {height} px tall"));
         }
     });
@@ -213,8 +217,11 @@ fn a_protocol_page_is_small_and_shows_its_algorithm_on_one_screen() {
 
 #[test]
 #[ignore = "slow: prints a PDF for each protocol and language"]
-fn each_algorithm_prints_on_one_page() {
+fn each_algorithm_card_prints_on_one_page() {
     for_each_protocol(PageBuilder::new(RAFT), |page, file| {
+        if is_topic(file) {
+            return;
+        }
         page.evaluate(
             "const sheet = document.querySelector('.algorithm-sheet');
             sheet.parentElement.replaceChildren(sheet)",
