@@ -106,7 +106,9 @@ fn page(language: Language) -> String {
         localize(phrase!(
             "This page lists the names that you can use in links, scripts, conditions and the CLI. \
              `quorate list PROTOCOL` prints most of them, and `quorate list --json` produces \
-             machine-readable output.\n\nA safety property must always hold. A liveness property \
+             machine-readable output. For protocols that are written in Rhai, such as `chord` and \
+             `pbft`, use those commands instead of this page.\n\n\
+             A safety property must always hold. A liveness property \
              requires progress within a time limit while enough nodes are up and connected. A \
              reachability (*sometimes*) property describes a situation that can occur. An \
              injectable bug is a known implementation mistake that you can enable. A rule is a \
