@@ -26,6 +26,7 @@ const CARD_WIDTH: f64 = 170.0;
 const COLUMN_PANEL: f64 = 480.0;
 const CARD_PANEL: f64 = 440.0;
 const COLUMN_WIDTH_MAX: f64 = 340.0;
+const COLUMN_GAP: f64 = 14.0;
 /// The ring's minimum share of the width beside the milestones.
 const RING_FRACTION: f64 = 0.54;
 const STACKED_MILESTONES_HEIGHT: f64 = 150.0;
@@ -107,6 +108,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, ring: &Ring) {
     draw_members(canvas, &circle, ring.is_installed);
     let routes = routes(canvas, &circle, &ring.arrows);
     let layer = canvas.shapes.len();
+    // The milestones cannot move, so the ring's labels must stay out of their column.
+    let panel = canvas.placement.bounds;
+    if has_column {
+        canvas.placement.bounds.right = width + COLUMN_GAP;
+    }
     if let Some(token) = &ring.token {
         let card = if is_card_beside {
             let size = Size::new(CARD_WIDTH, 30.0 + 44.0 * token.fields.len() as f64);
@@ -119,16 +125,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, ring: &Ring) {
         draw_fields(canvas, card, token);
         draw_token(canvas, &circle, token);
     }
-    for (index, member) in ring.members.iter().enumerate() {
-        let Some(status) = canvas.outage(*member) else { continue };
-        let at = circle.point(circle.turns(index));
-        let inward = at.translated(at.direction(center), node_radius + STATUS_DISTANCE);
-        let above = Point::new(at.x, at.y + (node_radius + 13.0).copysign(center.y - at.y));
-        [inward, above].into_iter().any(|at| canvas.label(Pen::bold(12.0).outlined(), at, &status));
-    }
+    label_outages(canvas, &circle);
+    canvas.placement.bounds = panel;
     let bottom = canvas.y + height + below;
     if has_column {
-        draw_vertical(canvas, &ring.milestones, width + 14.0);
+        draw_vertical(canvas, &ring.milestones, width + COLUMN_GAP);
     } else if is_stacked {
         canvas.y = bottom + 4.0;
         draw_vertical(canvas, &ring.milestones, 0.0);
@@ -192,6 +193,17 @@ fn draw_members(canvas: &mut Canvas<'_>, circle: &Circle<'_>, is_installed: bool
     let bounds = disc(circle.center, circle.radius + circle.node_radius);
     canvas.name("members", bounds, Outline::Round, &description);
     canvas.describe_from(start, "members", &description);
+}
+
+fn label_outages(canvas: &mut Canvas<'_>, circle: &Circle<'_>) {
+    let Circle { members, center, node_radius, .. } = *circle;
+    for (index, member) in members.iter().enumerate() {
+        let Some(status) = canvas.outage(*member) else { continue };
+        let at = circle.point(circle.turns(index));
+        let inward = at.translated(at.direction(center), node_radius + STATUS_DISTANCE);
+        let above = Point::new(at.x, at.y + (node_radius + 13.0).copysign(center.y - at.y));
+        [inward, above].into_iter().any(|at| canvas.label(Pen::bold(12.0).outlined(), at, &status));
+    }
 }
 
 /// Adds the color that the token has in the cluster view.
