@@ -116,6 +116,7 @@ fn match_fuzzy(example: CatalogExample, search_terms: &[String]) -> Option<Searc
     // Chinese has no spaces, so treat each character as a word.
     let words =
         search_terms.iter().flat_map(|word| word.split_inclusive(|it: char| !it.is_ascii()));
+    let words = words.map(standard_term);
     let count_missing = |text: &str| words.clone().filter(|word| !text.contains(word)).count();
     let mut text = all_languages(example.example.title);
     let missing_from_title = count_missing(&text);
@@ -130,6 +131,11 @@ fn match_fuzzy(example: CatalogExample, search_terms: &[String]) -> Option<Searc
         topic: None,
     };
     (2 * missing_overall < words.count()).then_some(found)
+}
+
+/// Replaces an everyday word for a crash with the term that the lessons use.
+fn standard_term(word: &str) -> &str {
+    if ["dead", "die", "died", "dies", "killed"].contains(&word) { "crash" } else { word }
 }
 
 fn match_exact(example: CatalogExample, search_terms: &[String]) -> Option<SearchResult> {
@@ -213,6 +219,8 @@ mod tests {
             ("What happens if an acceptor forgets its promise?", "forgotten-promise"),
             ("why ZooKeeper synchronises before it broadcasts", "synchronize-first"),
             ("stale read", "stale-read"),
+            ("who waits when the coordinator dies", "blocked"),
+            ("what happens when the highest node comes back", "return"),
             ("What is split brain?", "partition"),
             ("什么是脑裂", "partition"),
             ("what is a livelock", "duel"),
