@@ -4,6 +4,8 @@
 //!
 //! Each kind of diagram proposes its own candidates, and leaves the choice to [`Placement`].
 
+use quorate_core::CompactSort;
+
 use crate::geometry::{Area, Point, Size};
 use crate::slot::CaptionPosition;
 
@@ -165,7 +167,7 @@ impl Placement {
         let line = Area { left: x - 1.0, right: x + 1.0, top, bottom };
         let mut crossed: Vec<_> =
             self.taken.iter().map(|it| it.1).filter(|it| it.overlaps(&line)).collect();
-        crossed.sort_by(|one, other| one.top.total_cmp(&other.top));
+        crossed.compact_sort_by(|one, other| one.top.total_cmp(&other.top));
         let gaps = crossed.iter().map(|it| (it.top - LINE_GAP, it.bottom + LINE_GAP));
         let mut segments = Vec::new();
         for (start, end) in gaps.chain([(bottom, bottom)]) {

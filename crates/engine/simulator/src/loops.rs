@@ -8,7 +8,7 @@
 //! States are therefore also compared by an abstract digest, which is a hash that ignores those
 //! numbers.
 
-use quorate_core::{Digest, Tick};
+use quorate_core::{CompactSort, Digest, Tick};
 
 use crate::network::flight::{InFlightMessage, Packet};
 use crate::record::Record;
@@ -75,7 +75,7 @@ impl World {
             digest.word(process.status as u64);
             digest.word(Digest::of(&process.node.summary().map(|summary| summary.role.id)));
             let mut timers: Vec<_> = host.timers().map(|it| (it.code, it.deadline)).collect();
-            timers.sort();
+            timers.compact_sort_by(Ord::cmp);
             for (code, deadline) in &timers {
                 digest.word(u64::from(code.kind) << 16 | u64::from(code.subject));
                 digest.word(deadline.saturating_sub(since));
@@ -85,7 +85,7 @@ impl World {
         }
         let mut messages: Vec<_> =
             self.in_flight().filter_map(|it| Some((it.arrives_at, message_hash(it)?))).collect();
-        messages.sort();
+        messages.compact_sort_by(Ord::cmp);
         for (arrives, hash) in &messages {
             digest.word(arrives.saturating_sub(since));
             digest.word(*hash);

@@ -1,6 +1,6 @@
 //! A node's active timers.
 
-use quorate_core::{Argument, Meta, NodeId, Tick, TimerCode, text, tr};
+use quorate_core::{Argument, CompactSort, Meta, NodeId, Tick, TimerCode, text, tr};
 use quorate_lesson::ActionKind;
 use quorate_simulator::Timer;
 use yew::{Html, html};
@@ -18,7 +18,7 @@ pub(crate) fn timers(
     if timers.is_empty() {
         return Html::default();
     }
-    timers.sort_by_key(|timer| (timer.deadline, timer.code));
+    timers.compact_sort_by_key(|timer| (timer.deadline, timer.code));
     let rows = timers.iter().map(|timer| row(sim, meta, node, timer));
     html! {
         <section class="part">
