@@ -105,6 +105,16 @@ fn lesson_controls_work_before_the_diagrams_load() {
 }
 
 #[test]
+fn help_can_be_requested_before_it_loads() {
+    let builder = PageBuilder::new("#/lab?preset=raft/partition&stop=3").reduced_motion();
+    let page = builder.with_script(&delay_fetch("_rest.wasm")).open();
+    page.wait_for_step("raft/partition", 3);
+    page.press("?");
+    page.evaluate("release()");
+    page.find("dialog", "Help");
+}
+
+#[test]
 fn lesson_strip_loads_without_layout_shift() {
     let layout = "return [...document.querySelectorAll('.lab-stage, .story-strip, .story-bar')]
         .map((it) => it.offsetHeight)";

@@ -14,13 +14,14 @@ use crate::pages::simulator::{SimulatorPage, loading};
 use crate::platform::browser::{self, use_media_query};
 use crate::platform::deferred::{AssignmentPart, Deferred, DeferredComponent};
 use crate::state::{AppAction, AppContext, Route};
-use header::Header;
+use header::{Header, use_help_shortcut};
 
 /// The root component.
 #[component]
 pub(crate) fn App() -> Html {
     let app = use_reducer_eq(initial_state);
     use_url_routing(app.dispatcher());
+    use_help_shortcut(&app);
 
     let (reduces_motion, dispatcher) = (use_media_query(REDUCED_MOTION), app.dispatcher());
     use_effect_with(reduces_motion, move |reduces| {

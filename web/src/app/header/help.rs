@@ -2,7 +2,7 @@
 
 use quorate_core::{Language, Phrase, phrase, tr};
 use quorate_reference::manual::{self, ManualPage};
-use yew::{Callback, Html, component, html, use_effect_with};
+use yew::{Callback, Html, component, hook, html, use_effect_with};
 
 use super::manual::Manual;
 use crate::platform::browser::{is_typing, license_url};
@@ -19,7 +19,26 @@ const GLOSSARY: [&Phrase<0>; 4] = [
     phrase!("durable: flushed to disk, so it survives a crash"),
 ];
 
-/// The help dialog and its keyboard shortcut.
+/// Opens the dialog on `?`. The dialog's chunk loads late, so the root component listens for it.
+#[hook]
+pub(crate) fn use_help_shortcut(app: &AppContext) {
+    let dispatcher = app.dispatcher();
+    let is_listening = app.has_shortcuts() && app.help.is_none() && !app.presentation.is_embedded();
+    use_effect_with(is_listening, move |is_listening| {
+        let listener = is_listening.then(|| {
+            shortcuts::listen(move |event| {
+                let is_help = GeneralKey::of(event) == Some(GeneralKey::Help) && !is_typing(event);
+                if is_help {
+                    dispatcher.dispatch(AppAction::SetHelp(Some(HelpPage::Contents)));
+                }
+                is_help
+            })
+        });
+        move || drop(listener)
+    });
+}
+
+/// The help dialog.
 #[component]
 pub(crate) fn Help() -> Html {
     let app = use_app();
@@ -28,19 +47,6 @@ pub(crate) fn Help() -> Html {
         Callback::from(move |page| dispatcher.dispatch(AppAction::SetHelp(page)))
     };
     let show_contents = show.reform(|()| Some(HelpPage::Contents));
-    let open = show_contents.clone();
-    use_effect_with(app.has_shortcuts() && app.help.is_none(), move |is_listening| {
-        let listener = is_listening.then(|| {
-            shortcuts::listen(move |event| {
-                let is_help = GeneralKey::of(event) == Some(GeneralKey::Help) && !is_typing(event);
-                if is_help {
-                    open.emit(());
-                }
-                is_help
-            })
-        });
-        move || drop(listener)
-    });
     let label = tr!(app.language(), "Help");
     let page =
         manual::pages().into_iter().find(|page| app.help == Some(HelpPage::Manual(page.name)));

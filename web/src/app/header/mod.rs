@@ -17,7 +17,7 @@ use crate::platform::browser;
 use crate::platform::languages;
 use crate::state::{AppAction, AppContext, DisplayMode, Route, use_app};
 use crate::widgets::{HEADER_BUTTONS, HEADER_TITLE, Icon, icon};
-pub(crate) use help::Help;
+pub(crate) use help::{Help, use_help_shortcut};
 use navigation::Navigation;
 pub(crate) use run_controls::RunControls;
 pub(crate) use title::{PageTitle, RunTitle};
