@@ -36,6 +36,15 @@ fn wait_for_native_digest(page: &Page, code: &str) {
 }
 
 #[test]
+fn started_run_without_narration_does_not_ask_to_start() {
+    let page = PageBuilder::new(&link_to("fn on_start() {}")).open();
+    page.wait_until("the run", "return window.quorate !== undefined");
+    page.evaluate("quorate.seek(2)");
+    page.find("button", "Play");
+    page.wait_for_text("No narrated events yet.");
+}
+
+#[test]
 fn digest_matches_native_run_and_output_is_escaped() {
     let page = PageBuilder::new(&link_to(COUNTER)).open();
     wait_for_native_digest(&page, COUNTER);

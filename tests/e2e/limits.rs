@@ -214,7 +214,7 @@ fn paused_clock_matches_state() {
 fn narration_persists_during_heartbeats() {
     let page = open(&IDLE_CLUSTER.replace("150 end", "9000 end"));
     let narration = page.select(".narration").text();
-    assert!(!narration.contains("No events yet"), "{narration}");
+    assert!(!narration.contains("events yet"), "{narration}");
 }
 
 #[test]

@@ -30,8 +30,9 @@ pub(crate) fn Narration() -> Html {
         Some((rejection.unwrap_or(narration.text), source))
     });
     let Some((text, source)) = sentence else {
-        let text = if sim.app.playing {
-            phrase!("No events yet.")
+        // A script need not narrate its events.
+        let text = if sim.app.playing || sim.session.now().clock > 0 {
+            phrase!("No narrated events yet.")
         } else {
             phrase!("No events yet. Press Play to start.")
         };
