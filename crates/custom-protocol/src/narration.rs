@@ -50,7 +50,8 @@ pub(crate) fn leak_rule(id: &str, narration: &Localized) -> &'static RuleInfo {
     let translations = Language::ALL.map(|it| narration.get(it).replace(":node}", "}"));
     let parts = format!("node,text,call,\0{}", translations.join("\0"));
     let template = *Box::leak(Box::new(Phrase::<3>::new(parts.leak()))).template();
-    Box::leak(Box::new(RuleInfo { id: id.to_owned().leak(), source: "", template, mark: None }))
+    let id = id.to_owned().leak();
+    Box::leak(Box::new(RuleInfo { id, source: "", template, mark: None, is_minor: false }))
 }
 
 /// Replaces `{field}` and `{field:node}`. A placeholder without a field remains visible.

@@ -225,6 +225,8 @@ pub struct Cell {
     pub tone: Tone,
     /// The legend text for the tone, such as "matching vote" or "lost in transit".
     pub legend: Option<&'static Phrase<0>>,
+    /// The client request that the entry holds. It tells apart entries with equal operations.
+    pub request: Option<RequestId>,
 }
 
 impl Cell {
@@ -240,6 +242,7 @@ impl Cell {
             durable: true,
             tone: Tone::Neutral,
             legend: None,
+            request: None,
         }
     }
 

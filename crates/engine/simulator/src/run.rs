@@ -80,7 +80,8 @@ impl Run {
     }
 
     /// Returns a shared reference to the action list.
-    pub(crate) fn shared_actions(&self) -> Rc<[ScheduledAction]> {
+    #[must_use]
+    pub fn shared_actions(&self) -> Rc<[ScheduledAction]> {
         Rc::clone(&self.actions)
     }
 

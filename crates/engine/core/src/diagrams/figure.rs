@@ -1,7 +1,7 @@
 //! The kinds of figure, and the elements that they share.
 
 use super::{Lanes, Matrix, PositionRing, Transit};
-use crate::{Chart, NodeId, Tick, Tone};
+use crate::{Chart, NodeId, RequestId, Tick, Tone};
 
 /// A titled figure.
 #[derive(Debug)]
@@ -143,6 +143,8 @@ pub struct Tile {
     pub remaining: Option<f64>,
     /// True if the tile contradicts another one. It is marked once a safety property is violated.
     pub is_conflicting: bool,
+    /// The client request that the tile shows. It tells apart tiles with equal operations.
+    pub request: Option<RequestId>,
 }
 
 impl Tile {

@@ -118,6 +118,7 @@ impl Logs<'_> {
         Tile {
             note,
             is_conflicting,
+            request: cell.request,
             ..Tile::new(look(cell.epoch), cell.value.render(run.language))
         }
     }

@@ -15,6 +15,8 @@ pub struct RuleInfo {
     pub template: Template,
     /// The timeline marker, if any.
     pub mark: Option<Mark>,
+    /// True if the rule is routine or follows from another one, so guided playback omits it.
+    pub is_minor: bool,
 }
 
 /// A rule whose description has exactly `N` placeholders. Declared by [`rules!`](crate::rules).
@@ -29,8 +31,9 @@ impl<const N: usize> Rule<N> {
         source: &'static str,
         phrase: &'static Phrase<N>,
         mark: Option<Mark>,
+        is_minor: bool,
     ) -> Self {
-        Self(RuleInfo { id, source, template: *phrase.template(), mark })
+        Self(RuleInfo { id, source, template: *phrase.template(), mark, is_minor })
     }
 
     /// Returns the rule's metadata, whose type does not depend on `N`.
@@ -74,6 +77,8 @@ pub enum Mark {
 /// Declares a protocol's rules and lists them in `RULES`. Use it at most once per module.
 ///
 /// Each entry has a name, placeholders, a source, an optional timeline marker, and a description.
+/// `is minor` before the description sets [`RuleInfo::is_minor`].
+///
 /// To include rules that are declared elsewhere, list them first in brackets.
 ///
 /// ```
@@ -85,10 +90,12 @@ pub enum Mark {
 /// ```
 #[macro_export]
 macro_rules! rules {
+    (@is minor) => { true };
+    (@is) => { false };
     ($([$($shared:path),+])? $(
         $(#[$attr:meta])*
         $name:ident $(($($parameter:ident),+))? from $source:literal $(marks $mark:ident)?
-            = $english:literal $(| $plural:literal)? $(as $context:ident)?;
+            $(is $minor:ident)? = $english:literal $(| $plural:literal)? $(as $context:ident)?;
     )*) => {
         $(
             $(#[$attr])*
@@ -102,7 +109,8 @@ macro_rules! rules {
                 #[allow(unused_mut, unused_assignments)]
                 let mut mark = None;
                 $(mark = Some($crate::Mark::$mark);)?
-                $crate::Rule::new(stringify!($name), $source, phrase, mark)
+                let is_minor = $crate::rules!(@is $($minor)?);
+                $crate::Rule::new(stringify!($name), $source, phrase, mark, is_minor)
             };
         )*
 

@@ -181,6 +181,22 @@ impl Client {
         self.backlog.len()
     }
 
+    /// The operation that a request started. Returns `None` while the request is queued.
+    #[must_use]
+    pub fn operation(&self, request: RequestId) -> Option<&ClientOperation> {
+        self.operations.get((request.sequence as usize).checked_sub(1)?)
+    }
+
+    /// The latest request that an action issued. A queued one has the ID that it will be sent with.
+    #[must_use]
+    pub fn latest_scripted(&self) -> Option<Command> {
+        let Some(index) = self.backlog.iter().rposition(|(.., is_scripted)| *is_scripted) else {
+            return Some(self.operations.iter().rev().find(|it| it.is_scripted)?.command);
+        };
+        let id = RequestId { client: self.id, sequence: self.sequence + 1 + index as u32 };
+        Some(Command { id, operation: self.backlog[index].1 })
+    }
+
     /// Queues a scripted request behind the pending one.
     pub(crate) fn enqueue(&mut self, to: RequestTarget, operation: Operation) -> ClientAction {
         self.backlog.push((to, operation, true));

@@ -117,7 +117,8 @@ impl Ballot<'_> {
             };
             let value = value_name(run, &vote);
             let boxed = chip(&value);
-            return Tile::new(look, tr!(run, "accepted {boxed}")).symbol(value);
+            let tile = Tile::new(look, tr!(run, "accepted {boxed}")).symbol(value);
+            return Tile { request: Some(vote.id), ..tile };
         }
         if let Some((_, vote)) = self.cast_votes.iter().find(|&&(voter, _)| voter == node) {
             let value = value_name(run, vote);

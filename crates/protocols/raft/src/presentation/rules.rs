@@ -1,9 +1,9 @@
 //! The event log text and the citation for each protocol rule.
 
 quorate_core::rules! {
-    STARTS(node, term) from "Raft Figure 2, Persistent state" =
+    STARTS(node, term) from "Raft Figure 2, Persistent state" is minor =
         "{node} loads its persistent state and starts as a follower in term {term}";
-    SEES_HIGHER_TERM(node, term) from "Raft §5.1" =
+    SEES_HIGHER_TERM(node, term) from "Raft §5.1" is minor =
         "{node} adopts the higher term {term} and clears its vote";
     STEPS_DOWN(node) from "Raft §5.1" =
         "{node} steps down and becomes a follower";
@@ -13,31 +13,31 @@ quorate_core::rules! {
         "{node} votes for {candidate} in term {term}";
     REFUSES_OLD_TERM(node, term, current) from "Raft §5.1" =
         "{node} is already in term {current} and rejects a candidate for term {term}";
-    REFUSES_SECOND_VOTE(node, candidate, other, term) from "Raft §5.2" =
+    REFUSES_SECOND_VOTE(node, candidate, other, term) from "Raft §5.2" is minor =
         "{node} has already voted for {other} in term {term} and rejects {candidate}";
     REFUSES_STALE_LOG(node, candidate) from "Raft §5.4.1" =
         "{node} rejects candidate {candidate}, whose log is less up-to-date than {node}'s";
     WINS_ELECTION(node, term, votes) from "Raft §5.2" marks Election =
         "{node} wins a majority of the votes ({votes}) and becomes the leader of term {term}";
-    YIELDS(node, leader) from "Raft §5.2" =
+    YIELDS(node, leader) from "Raft §5.2" is minor =
         "{node} learns that {leader} has won the election and becomes a follower";
-    APPENDS_NO_OP(node, index) from "Raft §8" =
+    APPENDS_NO_OP(node, index) from "Raft §8" is minor =
         "{node} appends a no-op for its new term at index {index}";
     APPENDS_FOR_CLIENT(node, operation, index) from "Raft §5.3" =
         "{node} appends {operation} at index {index} and starts replicating it";
     REDIRECTS(node) from "Raft §8" =
         "{node} is not the leader and redirects the client" as raft;
     REFUSES_OLD_LEADER(node, leader, term) from "Raft Figure 2, AppendEntries 1" =
-        "{node} rejects a request from {leader}: term {term} is stale";
+        "{node} rejects leader {leader}, whose term {term} is out of date";
     REFUSES_ENTRIES(node, index, term) from "Raft Figure 2, AppendEntries 2" =
         "{node} rejects AppendEntries: it has no entry with term {term} at index {index}";
     CUTS_LOG(node, index) from "Raft Figure 2, AppendEntries 3" marks Rollback =
         "{node} truncates the conflicting entries after index {index}";
     TAKES_ENTRIES(node, index) from "Raft Figure 2, AppendEntries 4" =
-        "{node} appends the new entries up to index {index}";
-    LEARNS_COMMIT(node, index) from "Raft Figure 2, AppendEntries 5" =
+        "{node} appends the leader's entries up to index {index}";
+    LEARNS_COMMIT(node, index) from "Raft Figure 2, AppendEntries 5" is minor =
         "{node} advances its commit index to {index}";
-    GOES_BACK(node, peer, index) from "Raft §5.3" =
+    GOES_BACK(node, peer, index) from "Raft §5.3" is minor =
         "{node} lowers nextIndex for {peer} to {index} and retries";
     COMMITS(node, index, term) from "Raft §5.3, §5.4.2" marks Commit =
         "{node} commits up to index {index} in term {term}: a majority has stored the entry";

@@ -300,6 +300,10 @@ fn log_row(disk: &Disk, commit: u64, durable_index: u64) -> CellRow {
     let cell = |(index, entry): (u64, &Entry)| Cell {
         committed: index <= commit,
         durable: index <= durable_index,
+        request: match &entry.content {
+            Payload::Command(command) => Some(command.id),
+            _ => None,
+        },
         label: matches!(entry.content, Payload::Configuration(_)).then_some(Argument::Literal("±")),
         legend: matches!(entry.content, Payload::Configuration(_))
             .then_some(phrase!("± membership change")),

@@ -288,7 +288,12 @@ fn delivery(run: &DiagramSource<'_>, node: &Totem, message: &RegularMessage) -> 
         } else {
             own.command.operation.to_string()
         };
-        return Tile { is_conflicting: own != message, note, ..tile };
+        return Tile {
+            is_conflicting: own != message,
+            note,
+            request: Some(own.command.id),
+            ..tile
+        };
     }
     if ring.id != message.ring || seq > ring.high_seq {
         return Tile::new(Look::Empty, "");
@@ -308,7 +313,9 @@ fn delivery(run: &DiagramSource<'_>, node: &Totem, message: &RegularMessage) -> 
     } else {
         String::new()
     };
-    Tile::new(Look::Pending(Tone::Neutral), tr!(run, "received" as totem).to_owned()).note(reason)
+    let tile = Tile::new(Look::Pending(Tone::Neutral), tr!(run, "received" as totem).to_owned())
+        .note(reason);
+    Tile { request: Some(message.command.id), ..tile }
 }
 
 /// The evidence for a processor's latest delivery, and for the message that it must deliver next.

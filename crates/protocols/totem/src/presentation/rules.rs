@@ -1,7 +1,7 @@
 //! The protocol rules shown in the event log, with their text and sources.
 
 quorate_core::rules! {
-    STARTS(node, ring) from "Totem §6.2.2" =
+    STARTS(node, ring) from "Totem §6.2.2" is minor =
         "{node} starts as the only member of ring {ring}. This ring number is higher than any that \
          the node has used before.";
     WAITS_FOR_TOKEN(node, operation) from "Totem §5.2" =
@@ -17,39 +17,36 @@ quorate_core::rules! {
         "{node} delivers {operation} (#{number}) in agreed order: all earlier messages have been \
          delivered";
     DELIVERS_SAFE(node, operation, number) from "Totem §5.2, safe delivery" marks Commit =
-        "{node} delivers {operation} (#{number}) as safe: the token's aru was at least {number} on \
-         two consecutive token visits, so every member has received the message";
-    IGNORES_OLD_TOKEN(node, token_seq) from "Totem §5.2, token_seq" =
+        "{node} delivers {operation} (#{number}) as safe: the token shows that every member has \
+         it";
+    IGNORES_OLD_TOKEN(node, token_seq) from "Totem §5.2, token_seq" is minor =
         "{node} discards a duplicate token with token_seq {token_seq}";
-    REPEATS_TOKEN(node, next) from "Totem §5.2, token retransmission" =
+    REPEATS_TOKEN(node, next) from "Totem §5.2, token retransmission" is minor =
         "{node} retransmits the token because it has no evidence that {next} received it";
     LOSES_TOKEN(node, ring) from "Totem §6.2.1, token loss timeout" marks Fault =
-        "{node} times out waiting for the token of ring {ring} and enters the gather phase";
+        "{node} times out waiting for ring {ring}'s token and gathers a new membership";
     MISSES_COMMIT_TOKEN(node) from "Totem §6.2.1, token loss timeout" marks Fault =
         "{node} times out waiting for the commit token and restarts the gather phase";
     HEARS_STRANGER(node, peer, ring) from "Totem §6.2.1, foreign message" =
-        "{node} receives a message from {peer}, which is in another ring ({ring}), and starts \
-         merging the two rings";
-    JOINS_GATHERING(node, peer) from "Totem §6.2.1, join message" =
+        "{node} detects {peer} in another ring ({ring}) and starts a merge";
+    JOINS_GATHERING(node, peer) from "Totem §6.2.1, join message" is minor =
         "{node} receives Join from {peer} and enters the gather phase";
-    LEARNS_SETS(node, peer, members) from "Totem Figure 4" =
+    LEARNS_SETS(node, peer, members) from "Totem Figure 4" is minor =
         "{node} updates its sets of known and failed nodes from {peer}'s Join, then proposes the \
          membership {members}";
     LETS_GO(node, peer) from "corosync, leave message" =
         "{node} receives a leave message and removes {peer} without waiting for a timeout";
     CONSIDERS_FAILED(node, failed) from "Totem §6.2.2, gather state" marks Fault =
-        "{node}'s consensus timeout expires. No matching Join has arrived from {failed}, so {node} \
-         marks {failed} as failed.";
+        "{node} marks {failed} as failed: no matching Join arrived in time";
     ACCUSES(node, peer) from "Totem §6.2.2, failure to receive" marks Fault =
         "{peer} has been missing the same message for too many token rotations, so {node} marks it \
          as failed";
     PROPOSES_RING(node, ring, members) from "Totem Figure 4" marks Election =
-        "The membership is agreed: {members}. {node} has the lowest ID and sends the commit \
-         token for ring {ring}.";
+        "{node}, the lowest ID, proposes ring {ring} with the agreed members {members}";
     REFUSES_RING(node, ring) from "Totem §6.2.2, gather state" =
         "{node} discards the commit token for ring {ring}: the membership does not match, or the \
          ring number is stale";
-    COMMITS_ITSELF(node, ring, members) from "Totem §6.2.2, commit state" =
+    COMMITS_ITSELF(node, ring, members) from "Totem §6.2.2, commit state" is minor =
         "{node} commits to joining ring {ring} with members {members} and adds its old ring ID and \
          aru to the commit token";
     GIVES_UP_ATTEMPT(node, peer) from "Totem §6.2.2" =
@@ -58,19 +55,18 @@ quorate_core::rules! {
         "{node} broadcasts a leave message and forms a single-node ring";
     COMES_BACK(node) from "Quorate; cf. Totem §6.2.2" =
         "{node} enters the gather phase to rejoin the cluster";
-    RECOVERS(node, members, aru, count) from "Totem §7.2" =
+    RECOVERS(node, members, aru, count) from "Totem §7.2" is minor =
         "{node} starts recovery with {count} message to retransmit. The members from its old ring \
          ({members}) have received all messages up to #{aru}."
         | "{node} starts recovery with {count} messages to retransmit. The members from its old \
            ring ({members}) have received all messages up to #{aru}.";
-    STARTS_TOKEN(node, ring) from "Totem §6.2.2, recovery state" =
+    STARTS_TOKEN(node, ring) from "Totem §6.2.2, recovery state" is minor =
         "{node} creates the token for ring {ring} after the commit token's second rotation";
     HANDS_ON(node, number, ring) from "Totem §7.2" =
         "{node} retransmits message #{number} from old ring {ring} because another member may be \
          missing it";
     INSTALLS_TRANSITIONAL(node, members) from "Totem §7.2" =
-        "{node} installs the transitional configuration {members}. Delivery guarantees now cover \
-         only these members.";
+        "{node} closes its old ring in the transitional configuration {members}";
     DELIVERS_TRANSITIONAL(node, operation, number) from "Totem §7.2" =
         "{node} delivers {operation} (#{number} in the old ring) in the transitional configuration";
     LEAVES_OUT(node, operation, number) from "Totem §7.2" =

@@ -199,7 +199,12 @@ fn message_row(node: &Totem) -> CellRow {
 fn message_cell(regular: &RegularMessage) -> Cell {
     let value = Value::Operation(regular.command.operation);
     let label = Some(regular.seq.into());
-    Cell { label, durable: false, ..Cell::new(position(regular), regular.ring.number, value) }
+    Cell {
+        label,
+        durable: false,
+        request: Some(regular.command.id),
+        ..Cell::new(position(regular), regular.ring.number, value)
+    }
 }
 
 /// Returns a message's position in the row of cells. The position includes the ring number, because

@@ -2,9 +2,9 @@
 //! applies.
 
 quorate_core::rules! {
-    STARTS(node, zxid) from "Medeiros §3, Persistent state" =
+    STARTS(node, zxid) from "Medeiros §3, Persistent state" is minor =
         "{node} starts and loads its log. Its last zxid is {zxid}.";
-    LOOKS(node, round, epoch) from "FastLeaderElection.java, lookForLeader" =
+    LOOKS(node, round, epoch) from "FastLeaderElection.java, lookForLeader" is minor =
         "{node} starts election round {round} and votes for itself with epoch {epoch}";
     OBSERVER_LOOKS(node, round) from "FastLeaderElection.java, lookForLeader" =
         "{node} looks for a leader in round {round}. As an observer, it does not vote.";
@@ -19,26 +19,23 @@ quorate_core::rules! {
         "{node} switches its vote to {leader}: epoch {new} is higher than {old}";
     CHANGES_VOTE_BY_ZXID(node, leader, new, old)
         from "FastLeaderElection.java, totalOrderPredicate" =
-        "{node} switches its vote to {leader}: the epochs are equal, and zxid {new} is higher than \
-         {old}";
+        "{node} switches its vote to {leader}: zxid {new} is newer than {old}";
     CHANGES_VOTE_BY_SERVER(node, leader, before)
         from "FastLeaderElection.java, totalOrderPredicate" =
-        "{node} switches its vote to {leader}: the epochs and zxids are equal, and {leader} has a \
-         higher server ID than {before}";
+        "{node} switches its vote from {before} to {leader}: same history, higher server ID";
     WAITS(node, leader, duration) from "FastLeaderElection.java, finalizeWait" =
-        "{node} sees a quorum of votes for {leader} and waits {duration} in case a better vote \
-         arrives";
+        "{node} sees a quorum for {leader} and waits {duration} for a better vote";
     JOINS_LEADER(node, leader) from "FastLeaderElection.java, checkLeader" =
         "{node} ends its election because a quorum has already chosen {leader} as the leader";
     PREPARES_TO_LEAD(node) from "Zab, Phase 1" =
         "{node} is elected and waits for a quorum of followers to connect";
-    FOLLOWS(node, leader) from "Zab, Phase 1" =
+    FOLLOWS(node, leader) from "Zab, Phase 1" is minor =
         "{node} connects to {leader} and sends its acceptedEpoch";
     HANGS_UP(node, from, leader) from "Learner.java, connectToLeader" =
         "{node} closes the connection from {from} because {node} is already following {leader}";
     PROPOSES_EPOCH(node, epoch) from "Zab, Phase 1" =
-        "{node} proposes epoch {epoch}, higher than every acceptedEpoch in its quorum";
-    ACCEPTS_EPOCH(node, epoch, leader) from "Zab, Phase 1" =
+        "{node} proposes epoch {epoch}, higher than any its quorum has accepted";
+    ACCEPTS_EPOCH(node, epoch, leader) from "Zab, Phase 1" is minor =
         "{node} accepts epoch {epoch} from {leader} and will reject any lower epoch";
     REFUSES_OLD_EPOCH(node, epoch, accepted) from "Zab, Phase 1" =
         "{node} rejects epoch {epoch} because it has already accepted epoch {accepted}";
@@ -47,7 +44,7 @@ quorate_core::rules! {
          currentEpoch and higher zxid)";
     ADOPTS_HISTORY(node, zxid) from "Zab, Phase 1" =
         "{node} adopts the most recent history in its quorum, which ends at {zxid}";
-    SENDS_EMPTY_DIFF(node, learner) from "LearnerHandler.java, syncFollower" =
+    SENDS_EMPTY_DIFF(node, learner) from "LearnerHandler.java, syncFollower" is minor =
         "{node} sends an empty DIFF to {learner}, which is already up to date";
     SENDS_DIFF(node, learner, count) from "LearnerHandler.java, syncFollower" =
         "{node} sends {learner} a DIFF with {count} missing transaction"
@@ -55,32 +52,29 @@ quorate_core::rules! {
     SENDS_TRUNC(node, learner, zxid) from "LearnerHandler.java, syncFollower" marks Rollback =
         "{node} sends TRUNC to {learner}, whose transactions after {zxid} were never committed";
     SENDS_SNAP(node, learner, zxid, count) from "LearnerHandler.java, syncFollower" =
-        "{node} sends {learner} a SNAP with the state up to {zxid} and {count} later transaction"
-        | "{node} sends {learner} a SNAP with the state up to {zxid} and {count} later \
-           transactions";
+        "{node} sends {learner} a snapshot (SNAP) up to {zxid} and {count} later transaction"
+        | "{node} sends {learner} a snapshot (SNAP) up to {zxid} and {count} later transactions";
     HAS_HISTORY(node, epoch) from "Zab, Phase 2" =
-        "{node} persists the initial history of epoch {epoch} and acknowledges NEWLEADER";
+        "{node} persists the new leader's history for epoch {epoch}";
     LEADS(node, epoch) from "Zab, Phase 2" marks Election =
-        "{node} becomes the leader of epoch {epoch}. A quorum has persisted its history, which is \
-         now committed.";
-    SERVES(node, epoch) from "Learner.java, syncWithLeader" =
+        "{node} becomes the leader of epoch {epoch}: a quorum has its history";
+    SERVES(node, epoch) from "Learner.java, syncWithLeader" is minor =
         "{node} receives UPTODATE and starts serving clients in epoch {epoch}";
     REFUSES_CLIENT(node) from "ZooKeeper Internals, Leader activation" =
-        "{node} rejects the request because it has not reached the broadcast phase";
+        "{node} rejects the request because it has no established leader";
     IS_BEHIND_CLIENT(node, client) from "ZooKeeperServer.java, processConnectRequest" =
         "{node} rejects {client}, which has seen a zxid higher than {node}'s last applied zxid";
     ANSWERS_AGAIN(node, operation) from "Quorate; cf. Ongaro's thesis §6.3" =
         "{node} has already applied {operation} and returns the cached response" as zab;
     FORWARDS(node, operation, leader) from "Hunt et al. §4.2" =
         "{node} forwards {operation} to {leader}";
-    WORKS_OUT_CHANGE(node, operation, change) from "PrepRequestProcessor.java" =
+    WORKS_OUT_CHANGE(node, operation, change) from "PrepRequestProcessor.java" is minor =
         "{node} converts {operation} to the state update {change}, taking all earlier proposals \
          into account";
     PROPOSES(node, operation, zxid) from "Zab, Phase 3" =
         "{node} proposes {operation} with zxid {zxid}";
     COMMITS(node, zxid) from "Zab, Phase 3" marks Commit =
-        "{node} commits transaction {zxid}: a quorum has persisted it, and all earlier \
-         transactions are committed";
+        "{node} commits the next transaction, {zxid}: a quorum has persisted it";
     COUNTER_IS_FULL(node, zxid) from "ZOOKEEPER-1277" =
         "{node} has exhausted the zxid counter at {zxid} and steps down to force a new epoch";
     READS(node, operation) from "ZooKeeper Internals, Consistency guarantees" =

@@ -141,6 +141,7 @@ fn log(log: &Log, applied: u64, first_unpersisted_zxid: Option<Zxid>) -> CellRow
     let cell = |(slot, transaction): (u64, &Transaction)| Cell {
         label: shows_zxids.then(|| transaction.zxid.into()),
         committed: slot <= applied,
+        request: Some(transaction.command.id),
         durable: first_unpersisted_zxid.is_none_or(|first| transaction.zxid < first),
         ..Cell::new(
             position(transaction.zxid),

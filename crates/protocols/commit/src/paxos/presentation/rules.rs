@@ -2,7 +2,7 @@
 
 quorate_core::rules! {
     ACCEPTS_VOTE(node, voter, voters) from "PaxosCommit.tla, Phase2b" =
-        "{node} accepts the Yes vote from {voter} and now stores votes from {voters}";
+        "Acceptor {node} stores {voter}'s Yes vote (votes so far: {voters})";
     TAKES_OVER(node, number, ballot, acceptors) from "PaxosCommit.tla, Phase1a" =
         "{node} takes over transfer {number} with ballot {ballot} and asks {acceptors} for the \
          votes they have accepted";

@@ -6,11 +6,11 @@ quorate_core::rules! {
     [TAKES_UPDATE, READS, MAILS_AGAIN, OVERFLOWS]
     MAILS(site, operation) from "Demers et al. §1.2" =
         "{site} sends {operation} to every other node";
-    COMPARES(site, partner) from "Demers et al. §1.3" =
+    COMPARES(site, partner) from "Demers et al. §1.3" is minor =
         "{site} starts anti-entropy with a random peer, {partner}";
-    SAME(site, partner) from "Demers et al. §1.3, checksums" =
+    SAME(site, partner) from "Demers et al. §1.3, checksums" is minor =
         "{site} and {partner} are in sync, so the exchange ends";
-    DIFFERS(site, partner) from "Demers et al. §1.3, checksums" =
+    DIFFERS(site, partner) from "Demers et al. §1.3, checksums" is minor =
         "The checksums of {site} and {partner} differ, so they exchange items";
     GOES_BACK(site, partner) from "Demers et al. §1.3, recent update lists and peel back" =
         "The replicas of {site} and {partner} still differ, so the nodes exchange older items";
@@ -30,7 +30,7 @@ quorate_core::rules! {
         "{site} discards the expired death certificate for {operation}";
     REACTIVATES(site, operation, partner) from "Demers et al. §2.1" marks Fault =
         "{site} reactivates its death certificate because {partner} still has {operation}";
-    TELLS(site, partner) from "Demers et al. §1.4" =
+    TELLS(site, partner) from "Demers et al. §1.4" is minor =
         "{site} pushes its hot rumors to a random peer, {partner}";
     LOSES_INTEREST(site, operation) from "Demers et al. §1.4" =
         "{site} stops spreading {operation}";

@@ -4,10 +4,10 @@ pub(crate) use crate::presentation::rules::STOOD_STILL;
 
 quorate_core::rules! {
     [STOOD_STILL]
-    GOSSIPS(node, beat, partner) from "van Renesse et al. 1998, §2" =
+    GOSSIPS(node, beat, partner) from "van Renesse et al. 1998, §2" is minor =
         "{node} increments its heartbeat counter to {beat} and sends its heartbeat table to \
          {partner}";
-    HEARS(node, members, from) from "van Renesse et al. 1998, §2" =
+    HEARS(node, members, from) from "van Renesse et al. 1998, §2" is minor =
         "{node} receives newer heartbeats for {members} from {from}";
     TAKES_IN(node, member) from "van Renesse et al. 1998, §2" =
         "{node} discovers {member} and adds it to the heartbeat table";
@@ -32,7 +32,7 @@ quorate_core::rules! {
          {silence} without a new heartbeat";
     FAILS(node, member) from "van Renesse et al. 1998, §2, T_fail" marks Commit =
         "{node} declares {member} failed and stops gossiping its heartbeat";
-    STAYS_FAILED(node, member, from) from "van Renesse et al. 1998, §2, T_cleanup" =
+    STAYS_FAILED(node, member, from) from "van Renesse et al. 1998, §2, T_cleanup" is minor =
         "{node} ignores a stale heartbeat of the failed member {member}, received from {from}";
     TRUSTS_AGAIN(node, member) from "Chen et al. 2002, mistake duration" marks Rollback =
         "{node} receives a new heartbeat from {member} and marks it as alive again, correcting a \

@@ -1,7 +1,7 @@
 //! The protocol rules shown in the event log, with their text and sources.
 
 quorate_core::rules! {
-    BEGINS(node, generation) from "Apache Cassandra, EndpointState: generation" =
+    BEGINS(node, generation) from "Apache Cassandra, EndpointState: generation" is minor =
         "{node} starts in generation {generation}";
     RETURNS(node, generation) from "Apache Cassandra, EndpointState: generation" =
         "{node} restarts with an empty state in generation {generation}";
@@ -16,8 +16,7 @@ quorate_core::rules! {
         "{node} learns that {participant} is in generation {generation} and discards the old \
          replica";
     LEARNS(node, participant, version, from) from "van Renesse et al. 2008, reconciliation" =
-        "{node} applies a delta from {from} and advances its replica of {participant}'s data to \
-         version {version}";
+        "{node} receives {participant}'s data up to version {version} from {from}";
     FINDS(node, partner, count) from "van Renesse et al. 2008, reconciliation" =
         "{node} compares digests and sends {count} entry that {partner} is missing"
         | "{node} compares digests and sends {count} entries that {partner} is missing";

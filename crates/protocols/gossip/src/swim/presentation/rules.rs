@@ -6,25 +6,25 @@ quorate_core::rules! {
     [STOOD_STILL]
     JOINS(node, seed) from "SWIM §3.2" =
         "{node} has no peers and requests the membership list from seed {seed}";
-    PINGS(node, target) from "SWIM §3.1, §4.3" =
+    PINGS(node, target) from "SWIM §3.1, §4.3" is minor =
         "{node} pings {target}, the next member in its probe order";
-    IS_ANSWERED(target, node) from "SWIM §3.1" =
+    IS_ANSWERED(target, node) from "SWIM §3.1" is minor =
         "{node} receives an ack from {target}";
     ASKS_HELPERS(node, helpers, target) from "SWIM §3.1, ping-req" =
-        "{node} receives no ack from {target} in time and sends ping-req to {helpers}";
+        "{node} receives no ack from {target} and asks {helpers} to ping it";
     HELPS(node, target, requester) from "SWIM §3.1, ping-req" =
         "{node} pings {target} on behalf of {requester}";
     HANDS_ON(node, requester, target) from "SWIM §3.1, ping-req" =
         "{node} relays {target}'s ack to {requester}";
     IS_REACHED(target, node, helper) from "SWIM §3.1, ping-req" =
         "{node} receives {target}'s ack through {helper}";
-    IS_NOT_ANSWERED(node, target) from "SWIM §3.1" =
+    IS_NOT_ANSWERED(node, target) from "SWIM §3.1" is minor =
         "{node} receives no direct or relayed ack from {target} by the end of the protocol period";
     SUSPECTS(node, target) from "SWIM §4.2" =
-        "{node} suspects {target} and starts the suspicion timer";
+        "{node} suspects {target} because no ping was acknowledged";
     HEARS_SUSPICION(node, member, suspecter) from "SWIM §4.2" =
         "{node} learns that {suspecter} suspects {member} and also marks {member} as suspect";
-    CONFIRMS(suspecter, member, node) from "Lifeguard, LHA-Suspicion" =
+    CONFIRMS(suspecter, member, node) from "Lifeguard, LHA-Suspicion" is minor =
         "{suspecter} confirms the suspicion of {member}, so {node} shortens its suspicion timeout";
     CONTRADICTS(node, number) from "SWIM §4.2" =
         "{node} learns that it is suspected and refutes the suspicion with incarnation {number}";
@@ -53,8 +53,8 @@ quorate_core::rules! {
         "{node} rejoins with incarnation {number}";
     HEARS_OF_LEAVE(node, member) from "SWIM §3.2" =
         "{node} learns that {member} has left";
-    DOUBTS_ITSELF(node, health) from "Lifeguard, LHA-Probe" =
+    DOUBTS_ITSELF(node, health) from "Lifeguard, LHA-Probe" is minor =
         "{node} raises its local health multiplier to {health} and lengthens its timeouts";
-    PUSHES_AND_PULLS(node, partner) from "memberlist, push/pull" =
+    PUSHES_AND_PULLS(node, partner) from "memberlist, push/pull" is minor =
         "{node} exchanges its full membership list with {partner}";
 }

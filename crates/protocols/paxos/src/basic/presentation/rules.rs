@@ -2,19 +2,18 @@
 
 quorate_core::rules! {
     PREPARES(node, number) from "Paxos Made Simple §2.2, phase 1 (a)" =
-        "{node} starts phase 1 and sends Prepare {number}";
+        "{node} starts proposal {number} by sending Prepare (phase 1)";
     PROMISES(node, number) from "Paxos Made Simple §2.2, phase 1 (b)" =
-        "{node} sends Promise {number} and has no accepted proposal to report";
+        "{node} promises to reject proposals below {number}, and reports no value";
     REPORTS(node, number, accepted, value) from "Paxos Made Simple §2.2, phase 1 (b)" =
-        "{node} sends Promise {number} and reports that it last accepted proposal {accepted} with \
-         value {value}";
+        "{node} promises {number} and reports value {value}, accepted in proposal {accepted}";
     REFUSES_PREPARE(node, number, promised) from "Paxos Made Simple §2.2, phase 1 (b)" =
         "{node} rejects Prepare {number} because it has already promised {promised}";
     LEADS(node, number, count) from "Paxos Made Simple §2.2, phase 1" marks Election =
         "{node} has promises for proposal {number} from a quorum of {count} and starts phase 2";
     ADOPTS(node, number, value, accepted) from "Paxos Made Simple §2.2, P2c" =
-        "{node} must use value {value} in proposal {number} because it is the value of the \
-         highest-numbered proposal reported ({accepted})";
+        "{node} must use value {value} in {number}: the highest reported proposal ({accepted}) \
+         has it";
     IS_FREE(node, number, value) from "Paxos Made Simple §2.2, P2c" =
         "No promise reports a value, so {node} uses its own value {value} in proposal {number}";
     ACCEPTS(node, number, value) from "Paxos Made Simple §2.2, phase 2 (b)" =

@@ -14,7 +14,7 @@ quorate_core::rules! {
         "{node} rejects a request for round {round} because it has promised round {promised}";
     OPENS(node, round) from "Fast Paxos §3.1, any message" marks Election =
         "{node} sends Any for round {round}, so acceptors may vote for any client proposal";
-    LISTENS(node, round) from "Fast Paxos §3.1, any message" =
+    LISTENS(node, round) from "Fast Paxos §3.1, any message" is minor =
         "{node} waits for the first client proposal in round {round}";
     VOTES_FOR_FIRST(node, round, value) from "Fast Paxos §3.1, phase 2b" =
         "{node} votes in round {round} for value {value}, the first that it received";
@@ -42,7 +42,7 @@ quorate_core::rules! {
         "{node} abandons round {round} because an acceptor has promised round {promised}";
     RESENDS(node, acceptors) from "Fast Paxos §2.3.2" =
         "{node} resends its request to {acceptors}";
-    TELLS_CHOSEN(node, value, others) from "Fast Paxos §2.4.1" =
+    TELLS_CHOSEN(node, value, others) from "Fast Paxos §2.4.1" is minor =
         "{node} announces the chosen value {value} to {others}, in case they missed the votes";
     IS_TOLD(node, value, from) from "Fast Paxos §2.4.1" =
         "{node} learns from {from} that value {value} is chosen";

@@ -1,18 +1,17 @@
 //! The event log text for each protocol rule, with its source.
 
 quorate_core::rules! {
-    STARTS(node, count) from "Paxos Made Moderately Complex §4.3" =
+    STARTS(node, count) from "Paxos Made Moderately Complex §4.3" is minor =
         "{node} starts and restores its durable state ({count} chosen slot)"
         | "{node} starts and restores its durable state ({count} chosen slots)";
     PREPARES(node, ballot, slot) from "Paxos Made Simple §3, phase 1 (a)" =
-        "{node} campaigns with ballot {ballot} and sends one Prepare for all slots from {slot} \
-         onward";
+        "{node} runs for leader with ballot {ballot}, preparing all slots from {slot} on";
     PROMISES(node, ballot, slot, count) from "Paxos Made Simple §3, phase 1 (b)" =
         "{node} promises ballot {ballot} and reports {count} accepted proposal from slot {slot} \
          onward"
         | "{node} promises ballot {ballot} and reports {count} accepted proposals from slot {slot} \
            onward";
-    REFUSES_PREPARE(node, ballot, promised) from "Paxos Made Simple §2.2, phase 1 (b)" =
+    REFUSES_PREPARE(node, ballot, promised) from "Paxos Made Simple §2.2, phase 1 (b)" is minor =
         "{node} rejects Prepare {ballot} because it has promised ballot {promised}";
     KEEPS_LEASE(node, candidate) from "Paxos Made Live §5.2" =
         "{node} ignores the Prepare from {candidate} because a lease it granted is still valid";
@@ -39,7 +38,7 @@ quorate_core::rules! {
          ballot {ballot}";
     REPEATS(node, slot, peer) from "Paxos Made Simple §3" =
         "{node} resends unacknowledged proposals to {peer}, starting at slot {slot}";
-    IS_PREEMPTED(node, promised) from "Paxos Made Moderately Complex §2.4" =
+    IS_PREEMPTED(node, promised) from "Paxos Made Moderately Complex §2.4" is minor =
         "{node} is preempted by ballot {promised}";
     IGNORES_REFUSAL(node, peer) from "Quorate; cf. Paxos Made Simple §3" =
         "{node} ignores the Nack from non-member {peer}";

@@ -222,6 +222,10 @@ fn log_row(
         Cell {
             committed: is_chosen(slot),
             durable: slot <= durable_up_to,
+            request: match decree {
+                Decree::Command(command) => Some(command.id),
+                _ => None,
+            },
             tone: if is_blocked { Tone::Success } else { Tone::Neutral },
             legend: Some(match decree {
                 _ if is_blocked => phrase!("chosen, blocked by an earlier gap"),
