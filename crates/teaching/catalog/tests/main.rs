@@ -11,6 +11,7 @@ mod diagrams;
 mod exercises;
 mod figure_kinds;
 mod gossip_diagrams;
+mod guided;
 mod headers;
 mod heartbeats;
 mod incidents;

@@ -20,10 +20,13 @@
 //! ([`Example::steps`](quorate_core::Example::steps)). Users can also write steps as timed
 //! annotations in a [`Scenario`](quorate_scenario::Scenario). An [`AuthoredLesson`] groups
 //! annotations into steps with questions, and an [`Exercise`] adds a goal.
+//!
+//! A run without a lesson is narrated and paced by a [`Guide`].
 
 mod authored;
 mod condition;
 mod exercise;
+mod guided;
 mod lesson;
 mod pace;
 mod player;
@@ -37,6 +40,7 @@ pub use exercise::{
     ActionKind, Assignment, AssignmentKey, Attempt, Exercise, Goal, GoalMonitor, Judgment, Library,
     Limits, PlagiarismDetector, Progress, Rejection, Submission, Timing,
 };
+pub use guided::{Guide, Line, Lull, Narrative, PROMPT_RULE, Prominence, Track};
 pub use lesson::{Lesson, RunSide, StepText, TriggeredStep};
 pub use pace::Pace;
 pub use player::{LessonPlayer, TimedStep};

@@ -1,4 +1,4 @@
-//! The playback speed between two lesson steps.
+//! The playback speed between two lesson steps, or two sentences of guided playback.
 
 use std::ops::Range;
 
@@ -8,7 +8,7 @@ use quorate_core::{CompactSort, Tick};
 use quorate_simulator::{Detail, MessageId, Packet, Record, Run};
 
 /// The real time for which a message travels.
-const FLIGHT_MS: f64 = 1_000.0;
+pub(crate) const FLIGHT_MS: f64 = 1_000.0;
 /// The real time for a period without visible messages.
 const IDLE_MS: f64 = 700.0;
 const DURATION_MS_MAX: f64 = 5_500.0;
@@ -21,14 +21,21 @@ const SKIPPING_FACTOR: f64 = 3.0;
 /// The travel time that sets the speed of a transition without messages.
 const DEFAULT_FLIGHT: Tick = SECOND / 50;
 /// A transition with more work or messages than this plays at a constant speed.
-const WORK_MAX: u64 = 20_000;
-const FLIGHTS_MAX: usize = 1_000;
+pub(crate) const WORK_MAX: u64 = 20_000;
+pub(crate) const FLIGHTS_MAX: usize = 1_000;
 
 /// Maps real time to simulated time, so that visible messages are slow and idle time is short.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Pace {
     segments: Vec<Segment>,
     end: Tick,
+}
+
+/// The real time for a message, and the maximum for a period without one.
+#[derive(Clone, Copy)]
+pub(crate) struct Tempo {
+    pub(crate) flight_ms: f64,
+    pub(crate) gap_ms_max: f64,
 }
 
 /// A period of constant speed. It is never empty.
@@ -68,6 +75,26 @@ impl Pace {
             }
         };
         Self { segments, end: to }
+    }
+
+    /// Plans a period in which only `flights` matter, slowed uniformly to last `minimum_ms`.
+    pub(crate) fn stretched(
+        flights: &[Range<Tick>],
+        ticks: Range<Tick>,
+        hop: Tick,
+        tempo: Tempo,
+        minimum_ms: f64,
+    ) -> Self {
+        let end = ticks.end;
+        let mut pace = Self { segments: segments_at(tempo, flights, ticks, hop as f64), end };
+        let factor = (minimum_ms / pace.duration_ms()).max(1.0);
+        pace.segments.iter_mut().for_each(|segment| segment.duration_ms *= factor);
+        pace
+    }
+
+    /// The inverse of the speed after this much real time.
+    pub(crate) fn ms_per_tick(&self, ms: f64) -> Option<f64> {
+        self.segment_at(ms).map(|(segment, _)| segment.duration_ms / length(&segment.ticks))
     }
 
     /// The real time that the transition takes.
@@ -130,18 +157,31 @@ fn flights(mut run: Run, until: Tick, staging: &Staging) -> Option<Vec<Range<Tic
     None
 }
 
+/// Divides a period at the tempo of a lesson.
 fn segments(flights: &[Range<Tick>], from: Tick, to: Tick) -> Vec<Segment> {
+    let typical = mean_length(flights.iter()).unwrap_or(DEFAULT_FLIGHT as f64);
+    segments_at(Tempo { flight_ms: FLIGHT_MS, gap_ms_max: IDLE_MS }, flights, from..to, typical)
+}
+
+/// Divides a period wherever a message departs or arrives. The `typical` travel time sets the
+/// speed between messages.
+fn segments_at(
+    tempo: Tempo,
+    flights: &[Range<Tick>],
+    ticks: Range<Tick>,
+    typical: f64,
+) -> Vec<Segment> {
+    let (from, to) = (ticks.start, ticks.end);
     let ends = flights.iter().flat_map(|it| [it.start, it.end]).chain([from, to]);
     let mut boundaries: Vec<_> = ends.map(|tick| tick.clamp(from, to)).collect();
     boundaries.compact_sort_by(Ord::cmp);
     boundaries.dedup();
-    let typical = mean_length(flights.iter()).unwrap_or(DEFAULT_FLIGHT as f64);
     let segment = |ticks: Range<Tick>| {
         // The fastest message sets the speed, so that a delayed one does not hide the others.
         let active = flights.iter().filter(|it| it.contains(&ticks.start));
         let flight = active.map(length).reduce(f64::min);
-        let full_ms = FLIGHT_MS * length(&ticks) / flight.unwrap_or(typical);
-        let duration_ms = if flight.is_some() { full_ms } else { full_ms.min(IDLE_MS) };
+        let full_ms = tempo.flight_ms * length(&ticks) / flight.unwrap_or(typical);
+        let duration_ms = if flight.is_some() { full_ms } else { full_ms.min(tempo.gap_ms_max) };
         Segment { ticks, duration_ms, is_skipped: full_ms > SKIPPING_FACTOR * duration_ms }
     };
     boundaries.windows(2).map(|pair| segment(pair[0]..pair[1])).collect()

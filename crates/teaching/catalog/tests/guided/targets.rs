@@ -1,0 +1,127 @@
+//! The timing that guided playback promises.
+
+use quorate_catalog::{PROTOCOLS, SCRIPTED_TOPICS};
+use quorate_core::{Language, Mark};
+use quorate_sampling::{by_tier, seeds};
+use quorate_scenario::{Scenario, find_protocol, link};
+use quorate_simulator::{FaultIntensity, Record, Run, Setup};
+use quorate_testing::random_scenario;
+
+use super::viewer::{FRAME_MS, Viewer, has_leader, reading_ms};
+use crate::common::{Failures, install_topics};
+
+/// Both ends of a period are seen up to one frame late.
+const TOLERANCE_MS: f64 = 2.0 * FRAME_MS;
+
+fn check(scenario: &Scenario, language: Language, failures: &mut Failures) {
+    let mut viewer = Viewer::new(scenario);
+    viewer.guide.language = language;
+    viewer.watch(by_tier(90.0, 300.0));
+    let mut check = |holds: bool, what: String| {
+        failures.check(holds, || format!("{what}: {}", link(scenario)));
+    };
+    check(viewer.narrative.can_plan(&viewer.timeline), "too costly".to_owned());
+    check(!viewer.seen.is_empty(), "no narration".to_owned());
+    for (seen, next) in viewer.seen.iter().zip(viewer.seen.iter().skip(1)) {
+        let (text, ms) = (seen.line.render(language), next.at_ms - seen.at_ms);
+        check(ms + TOLERANCE_MS >= reading_ms(&seen.line, language), format!("{ms} ms for {text}"));
+    }
+    for seen in &viewer.seen {
+        let ms = seen.wait_ms;
+        check(ms <= 2_000.0 + TOLERANCE_MS, format!("a wait of {ms} ms until tick {}", seen.tick));
+    }
+    for (id, &(departure, arrival, ms)) in &viewer.flights {
+        // A fault may drop, hold or deliver the message in mid-flight.
+        let is_interrupted = arrival >= viewer.timeline.clock()
+            || scenario
+                .actions
+                .iter()
+                .any(|it| it.action.is_fault() && (departure..=arrival).contains(&it.at.tick));
+        check(is_interrupted || ms + TOLERANCE_MS >= 1_000.0, format!("{ms} ms for message {id}"));
+    }
+    let (mut run, paced) = (Run::new(&scenario.setup, &scenario.actions), viewer.timeline.world());
+    while run.world().events() < paced.events() && run.step(&mut Record::default()) {}
+    check(run.world().digest() == paced.digest(), "pacing changed the run".to_owned());
+}
+
+#[test]
+fn random_faulty_runs_can_be_followed() {
+    install_topics();
+    let topics = SCRIPTED_TOPICS.iter().map(|it| find_protocol(it.id, &[]).expect("a valid topic"));
+    let mut failures = Failures::default();
+    for protocol in PROTOCOLS.iter().copied().chain(topics) {
+        for (seed, language) in seeds(2, 10).zip(Language::ALL.into_iter().cycle()) {
+            let scenario = random_scenario(&Setup::new(protocol, seed), FaultIntensity::default());
+            check(&scenario, language, &mut failures);
+        }
+    }
+    failures.report();
+}
+
+/// Prints the viewing times in `docs/measurements.md`.
+#[test]
+#[ignore = "prints figures"]
+fn benchmark_viewing_times() {
+    const STORIES: [(&str, u64, &str); 5] = [
+        ("start-up", 0, ""),
+        ("write", 2_000, "~2000.X.L.S5"),
+        ("crash", 2_000, "~2000.crash.L"),
+        ("partition", 2_000, "~2000.cut.AB-CDE"),
+        ("heal", 4_000, "~2000.cut.AB-CDE~4000.heal"),
+    ];
+    for workload in [".w0", ""] {
+        let (mut all, mut elections, mut replies) = (Vec::new(), Vec::new(), Vec::new());
+        for meta in PROTOCOLS.iter().map(|protocol| protocol.meta()) {
+            print!("{}{workload}", meta.id);
+            let has_leader = has_leader(meta.id);
+            for (name, start_ms, actions) in STORIES {
+                if name == "write" && meta.environment.clients == 0 {
+                    continue;
+                }
+
+                let actions =
+                    actions.replace("crash.L", if has_leader { "crash.L" } else { "crash.B" });
+                let (mut totals, mut leaders) = (Vec::new(), Vec::new());
+                for seed in 0..10 {
+                    let mut viewer =
+                        Viewer::open(&format!("1.{}.n5.x{seed}{workload}{actions}", meta.id));
+                    viewer.timeline.seek(start_ms * 1_000, u64::MAX);
+                    totals.push(viewer.watch(300.0).read_at_ms() / 1_000.0);
+                    let seen_at = |tick| viewer.seen.iter().find(|seen| seen.tick == tick);
+                    for mark in viewer.timeline.branch().marks().iter() {
+                        if has_leader && mark.mark == Mark::Election && mark.tick > start_ms * 1_000
+                        {
+                            elections.push(seen_at(mark.tick).is_some());
+                            leaders.extend(seen_at(mark.tick).map(|seen| seen.at_ms / 1_000.0));
+                        }
+                    }
+                    let operations = viewer
+                        .timeline
+                        .world()
+                        .clients()
+                        .iter()
+                        .flat_map(|it| it.operations().iter());
+                    let returned =
+                        operations.filter(|it| it.is_scripted).filter_map(|it| it.returned);
+                    replies.extend(returned.map(|(tick, _)| seen_at(tick).is_some()));
+                }
+                print!(" | {name} {:.1}", percentile(&mut totals, 50));
+                if name == "crash" && !leaders.is_empty() {
+                    print!(" (leader at {:.1})", percentile(&mut leaders, 50));
+                }
+                all.extend(totals);
+            }
+            println!();
+        }
+        let [most, max] = [95, 100].map(|percent| percentile(&mut all, percent));
+        let [elections, replies] = [elections, replies]
+            .map(|all| format!("{} of {}", all.iter().filter(|it| **it).count(), all.len()));
+        println!("{} runs: 95% within {most:.0} s, all within {max:.0} s", all.len());
+        println!("narrated: {elections} elections, {replies} responses");
+    }
+}
+
+fn percentile(values: &mut [f64], percent: usize) -> f64 {
+    values.sort_by(f64::total_cmp);
+    values[(values.len() * percent / 100).min(values.len() - 1)]
+}

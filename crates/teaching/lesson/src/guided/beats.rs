@@ -1,0 +1,251 @@
+//! Decides whether a sentence starts a beat, joins one, or is only counted.
+
+use quorate_core::{Language, NodeId, Text, Tick, text};
+use quorate_simulator::Group;
+
+use super::log::{EventLog, Owner, Prominence};
+use super::sentence::{Kind, Sentence};
+
+/// Nodes that apply one rule within this many hops of each other share a sentence.
+const JOIN_HOPS: Tick = 2;
+/// A new beat brings its causes of up to this many hops ago into the narration.
+pub(super) const CAUSE_HOPS: Tick = 4;
+/// Playback follows this many nodes through a rule, and only counts the others.
+const FOLLOWED_NODES_MAX: usize = 5;
+/// The number of beats that a sentence is compared with. It bounds the cost of a busy script.
+const MEMORY_BEATS: usize = 200;
+
+const WORD_MS: f64 = 250.0;
+const IDEOGRAPH_MS: f64 = 150.0;
+const BADGE_MS: f64 = 500.0;
+const READING_MS_MIN: f64 = 1_500.0;
+
+/// One sentence of the narration, as it reads at some moment.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Line {
+    /// The number of the event that it describes.
+    pub event: u64,
+    /// The sentence.
+    pub text: Text,
+    /// The citation of the rule, which may be empty.
+    pub source: &'static str,
+    /// True if the event serves the user's request.
+    pub is_own: bool,
+    /// Notes on the other nodes that did the same, and on the repeats so far.
+    pub badges: Vec<Text>,
+}
+
+impl Line {
+    /// Creates a line about a single event.
+    #[must_use]
+    pub const fn new(event: u64, text: Text, source: &'static str) -> Self {
+        Self { event, text, source, is_own: false, badges: Vec::new() }
+    }
+
+    /// Renders the sentence and its badges as plain text.
+    #[must_use]
+    pub fn render(&self, language: Language) -> String {
+        let append = |line, badge: &Text| format!("{line} [{}]", badge.render(language));
+        self.badges.iter().fold(self.text.render(language), append)
+    }
+}
+
+/// A node that joined a beat.
+struct Member {
+    event: u64,
+    tick: Tick,
+    node: Option<NodeId>,
+    has_same_predicate: bool,
+}
+
+/// One sentence with its events.
+pub(super) struct Beat {
+    pub(super) sentence: Sentence,
+    members: Vec<Member>,
+    /// The events that repeated the rule later, in order.
+    repeats: Vec<u64>,
+    forgotten_repeats: usize,
+}
+
+impl Beat {
+    /// The line after `events` events. Badges never anticipate the run.
+    pub(super) fn line(&self, events: u64) -> Line {
+        let members = self.members.iter().take_while(|member| member.event <= events);
+        let same = members.clone().filter(|member| member.has_same_predicate);
+        let nodes = &Group::new(same.filter_map(|member| member.node).take(FOLLOWED_NODES_MAX + 1));
+        let repeats = self.repeats.partition_point(|event| *event <= events);
+        let count = members.count() - nodes.len() + repeats + self.forgotten_repeats;
+        let mut badges = Vec::new();
+        badges.extend((!nodes.is_empty()).then(|| text!("also {nodes}")));
+        badges.extend((count > 0).then(|| text!("+{number} similar", number = count)));
+        let Sentence { event, text, source, owner, .. } = self.sentence;
+        Line { event, text, source, is_own: owner.is_user(), badges }
+    }
+
+    pub(super) fn reading_ms(&self, language: Language) -> f64 {
+        let text = self.sentence.text.render(language);
+        let is_ideograph = |character| matches!(character, '\u{4e00}'..='\u{9fff}');
+        let words = text.split(|character| character == ' ' || is_ideograph(character));
+        let words = words.filter(|word| word.contains(char::is_alphanumeric)).count();
+        let ideographs = text.chars().filter(|character| is_ideograph(*character)).count();
+        let badge_ms = if self.members.is_empty() { 0.0 } else { BADGE_MS };
+        (WORD_MS * words as f64 + IDEOGRAPH_MS * ideographs as f64 + badge_ms).max(READING_MS_MIN)
+    }
+
+    fn includes(&self, node: Option<NodeId>) -> bool {
+        self.sentence.node == node || self.members.iter().any(|member| member.node == node)
+    }
+}
+
+/// The beats of a run, in the order of their first events.
+#[derive(Default)]
+pub(super) struct Beats {
+    pub(super) list: Vec<Beat>,
+    /// The latest repeats since the last beat, and the beat that counts each. They may yet turn out
+    /// to cause something new.
+    recent_repeats: Vec<(Sentence, usize)>,
+}
+
+impl Beats {
+    pub(super) fn add(&mut self, sentence: Sentence, log: &mut EventLog) {
+        let hop = log.get(sentence.event).map_or(0, |entry| entry.hop);
+        let oldest_cause = sentence.tick.saturating_sub(CAUSE_HOPS * hop);
+        let expired = self.recent_repeats.partition_point(|(cause, _)| cause.tick < oldest_cause);
+        self.recent_repeats.drain(..expired);
+        if self.join(&sentence, hop, log) {
+            return;
+        }
+        if let Some(index) = self.repeated_beat(&sentence) {
+            self.list[index].repeats.push(sentence.event);
+            self.recent_repeats.push((sentence, index));
+            return log.promote(sentence.event, Prominence::Repeated);
+        }
+        for cause in self.take_causes(&sentence, log) {
+            if !self.join(&cause, hop, log) {
+                self.start(cause, log);
+            }
+        }
+        self.start(sentence, log);
+    }
+
+    fn start(&mut self, sentence: Sentence, log: &mut EventLog) {
+        log.promote(sentence.event, Prominence::Featured);
+        let (members, repeats) = (Vec::new(), Vec::new());
+        self.list.push(Beat { sentence, members, repeats, forgotten_repeats: 0 });
+    }
+
+    /// The remembered beats and their indexes, latest first.
+    fn memory(&self) -> impl Iterator<Item = (usize, &Beat)> + Clone {
+        self.list.iter().enumerate().rev().take(MEMORY_BEATS)
+    }
+
+    /// The beats with the sentence's rule and owner since the last intervention, latest first.
+    fn precedents(&self, sentence: &Sentence) -> impl Iterator<Item = (usize, &Beat)> + Clone {
+        let recent = self.memory().take_while(|(_, beat)| beat.sentence.kind != Kind::Intervention);
+        recent.filter(|(_, beat)| {
+            beat.sentence.owner == sentence.owner && beat.sentence.has_same_rule(sentence)
+        })
+    }
+
+    /// Adds the sentence to a beat in which other nodes are doing the same, if there is one.
+    fn join(&mut self, sentence: &Sentence, hop: Tick, log: &mut EventLog) -> bool {
+        let Some((index, beat)) = self.precedents(sentence).next() else { return false };
+        let latest = beat.members.last().map_or(beat.sentence.tick, |member| member.tick);
+        if matches!(sentence.kind, Kind::Violation | Kind::Election { has_leader: true })
+            || sentence.tick > latest + JOIN_HOPS * hop
+            || beat.includes(sentence.node)
+        {
+            return false;
+        }
+        let Sentence { event, tick, node, .. } = *sentence;
+        let is_followed = 1 + beat.members.len() < FOLLOWED_NODES_MAX;
+        log.promote(event, if is_followed { Prominence::Featured } else { Prominence::Repeated });
+        let has_same_predicate = beat.sentence.has_same_predicate(sentence);
+        self.list[index].members.push(Member { event, tick, node, has_same_predicate });
+        true
+    }
+
+    /// The index of the beat that has already said this.
+    fn repeated_beat(&self, sentence: &Sentence) -> Option<usize> {
+        let mut precedents = self.precedents(sentence);
+        let repeated = match sentence.kind {
+            Kind::Intervention | Kind::Violation => None,
+            Kind::Election { has_leader: true } => {
+                precedents.next().filter(|(_, beat)| beat.sentence.text == sentence.text)
+            }
+            Kind::Election { has_leader: false } => {
+                precedents.find(|(_, beat)| beat.sentence.has_same_predicate(sentence))
+            }
+            // The user's update is news at each of the first nodes, so that it visibly spreads.
+            Kind::UserOperation => {
+                let nodes: usize = precedents.clone().map(|(_, beat)| 1 + beat.members.len()).sum();
+                precedents
+                    .find(|(_, beat)| nodes >= FOLLOWED_NODES_MAX || beat.includes(sentence.node))
+            }
+            // The workload is the background, which an intervention does not make new.
+            Kind::Rule if sentence.owner == Owner::Workload => {
+                self.memory().find(|(_, beat)| beat.sentence.has_same_rule(sentence))
+            }
+            Kind::Rule => precedents.next(),
+        };
+        repeated.map(|(index, _)| index)
+    }
+
+    /// Takes the repeats that led to a new beat. For example, after several failed elections, the
+    /// successful one is narrated from its timeout on.
+    fn take_causes(&mut self, sentence: &Sentence, log: &EventLog) -> Vec<Sentence> {
+        let repeats = std::mem::take(&mut self.recent_repeats);
+        let first = repeats.first().map_or(u64::MAX, |(repeat, _)| repeat.event);
+        let mut direct = Vec::new();
+        for entry in log.ancestry(sentence.event).take_while(|entry| entry.number >= first) {
+            let own = repeats.iter().rfind(|(repeat, _)| repeat.event == entry.number);
+            // The current sentence need not be said twice, except to name the winner of an election.
+            let is_election = matches!(sentence.kind, Kind::Election { .. });
+            let own = own.filter(|(_, index)| is_election || index + 1 < self.list.len());
+            direct.extend(own.map(|(repeat, _)| (repeat, entry.parent)));
+        }
+        let mut causes: Vec<Sentence> = Vec::new();
+        for (repeat, index) in repeats.iter().filter(|_| sentence.owner != Owner::Workload) {
+            // The other receivers of a broadcast belong to the same beat.
+            let parent = log.get(repeat.event).map(|entry| entry.parent).filter(|it| *it > 0);
+            let is_new_event = causes.last().is_none_or(|cause| cause.event != repeat.event);
+            if is_new_event
+                && direct.iter().any(|(cause, cause_parent)| {
+                    (cause.event == repeat.event || parent == Some(*cause_parent))
+                        && cause.has_same_rule(repeat)
+                })
+            {
+                self.list[*index].repeats.retain(|event| *event != repeat.event);
+                causes.push(*repeat);
+            }
+        }
+        causes
+    }
+
+    /// Keeps only the first `events` events.
+    pub(super) fn truncate(&mut self, events: u64) {
+        while self.list.pop_if(|beat| beat.sentence.event > events).is_some() {}
+        self.recent_repeats.clear();
+        for beat in &mut self.list {
+            while beat.members.pop_if(|member| member.event > events).is_some() {}
+            while beat.repeats.pop_if(|event| *event > events).is_some() {}
+        }
+    }
+
+    /// Frees the details of the events before `number`. Returns the number of beats removed.
+    pub(super) fn forget_before(&mut self, number: u64) -> usize {
+        let removed = self.count_until(number).saturating_sub(MEMORY_BEATS);
+        self.list.drain(..removed);
+        self.recent_repeats.clear();
+        for beat in &mut self.list {
+            beat.forgotten_repeats += beat.repeats.partition_point(|event| *event < number);
+            beat.repeats.retain(|event| *event >= number);
+        }
+        removed
+    }
+
+    /// The number of beats that start within the first `events` events.
+    pub(super) fn count_until(&self, events: u64) -> usize {
+        self.list.partition_point(|beat| beat.sentence.event <= events)
+    }
+}

@@ -1,0 +1,217 @@
+//! A compact record of a run's events: what caused each one, and whose request it serves.
+
+use std::collections::VecDeque;
+
+use quorate_core::time::MILLISECOND;
+use quorate_core::{Argument, Command, NodeId, Outcome, RequestId, Text, Tick, TimerCode};
+use quorate_simulator::{Action, Event, EventKind, MessageId, NetworkChange, Packet, World};
+
+/// An owner is inherited along this many messages. Without a limit, a circulating token would
+/// belong to one request forever.
+const INHERITED_HOPS_MAX: u8 = 6;
+/// An operation in a sentence is matched against this many recent requests.
+const MATCHED_REQUESTS_MAX: usize = 64;
+
+/// The origin of the request that an event serves.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Owner {
+    /// The event serves no request.
+    Protocol,
+    User(RequestId),
+    Workload,
+}
+
+impl Owner {
+    pub(super) const fn is_user(self) -> bool {
+        matches!(self, Self::User(_))
+    }
+
+    /// The owner of a client's request, or of the response to it.
+    pub(super) fn of_packet(packet: &Packet, world: &World) -> Option<Self> {
+        let id = match packet {
+            Packet::Message(_) => return None,
+            Packet::Request(request) => request.command.id,
+            Packet::Reply(reply) => reply.request,
+        };
+        let is_scripted = world.client(id.client)?.operation(id)?.is_scripted;
+        Some(if is_scripted { Self::User(id) } else { Self::Workload })
+    }
+}
+
+/// How closely a message is related to the narration.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Prominence {
+    /// No sentence concerns the message.
+    Routine,
+    /// The message belongs to a rule that is only counted.
+    Repeated,
+    /// A narrated event sends or receives the message, so playback slows down for it.
+    Featured,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Trigger {
+    Message(MessageId),
+    DiskWrite,
+    Timer(NodeId, TimerCode),
+    ClientTimeout(NodeId),
+    Other,
+}
+
+pub(super) struct Flight {
+    pub(super) id: MessageId,
+    pub(super) arrives_at: Tick,
+    pub(super) owner: Owner,
+    /// The prominence of the event that receives the message.
+    receipt: Prominence,
+}
+
+pub(super) struct Entry {
+    pub(super) number: u64,
+    pub(super) tick: Tick,
+    /// The typical network delay at this time.
+    pub(super) hop: Tick,
+    pub(super) trigger: Trigger,
+    /// The event that sent the message or started the disk write, or 0.
+    pub(super) parent: u64,
+    pub(super) owner: Owner,
+    pub(super) sent: Vec<Flight>,
+    inherited_hops: u8,
+    prominence: Prominence,
+}
+
+/// Consecutive events, oldest first.
+#[derive(Default)]
+pub(super) struct EventLog {
+    pub(super) entries: VecDeque<Entry>,
+    /// Each attempt of a client request, and its time.
+    requests: Vec<(Tick, Command, Owner)>,
+}
+
+/// The typical delay. An instantaneous network still needs a time scale for its timers.
+pub(super) fn hop((min, max): (Tick, Tick)) -> Tick {
+    if max == 0 { MILLISECOND } else { min.midpoint(max).max(1) }
+}
+
+impl EventLog {
+    fn index(&self, number: u64) -> Option<usize> {
+        usize::try_from(number.checked_sub(self.entries.front()?.number)?).ok()
+    }
+
+    pub(super) fn get(&self, number: u64) -> Option<&Entry> {
+        self.entries.get(self.index(number)?)
+    }
+
+    fn get_mut(&mut self, number: u64) -> Option<&mut Entry> {
+        self.entries.get_mut(self.index(number)?)
+    }
+
+    /// The number of the latest event.
+    pub(super) fn end(&self) -> u64 {
+        self.entries.back().map_or(0, |entry| entry.number)
+    }
+
+    pub(super) fn after(&self, number: u64) -> impl Iterator<Item = &Entry> {
+        (number + 1..).map_while(|number| self.get(number))
+    }
+
+    /// An event, its parent, and so on.
+    pub(super) fn ancestry(&self, number: u64) -> impl Iterator<Item = &Entry> {
+        std::iter::successors(self.get(number), |entry| self.get(entry.parent))
+    }
+
+    /// The owner of the operation that a sentence names.
+    pub(super) fn named_owner(&self, text: &Text) -> Option<Owner> {
+        let mut recent = self.requests.iter().rev().take(MATCHED_REQUESTS_MAX);
+        let arguments = text.arguments();
+        let named = recent
+            .find(|(_, command, _)| arguments.contains(&Argument::Operation(command.operation)));
+        named.map(|(.., owner)| *owner)
+    }
+
+    /// Appends the next event. `world` is the state at any time after it.
+    pub(super) fn push(&mut self, event: &Event, world: &World) {
+        let tick = event.timestamp.tick;
+        let (trigger, parent) = match (&event.kind, event.location) {
+            (EventKind::Received { message, .. }, _) => (Trigger::Message(*message), event.cause),
+            (EventKind::Written, _) => (Trigger::DiskWrite, event.cause),
+            (EventKind::Fired(code), Some(node)) => (Trigger::Timer(node, *code), 0),
+            (EventKind::ClientTimeout, Some(client)) => (Trigger::ClientTimeout(client), 0),
+            _ => (Trigger::Other, 0),
+        };
+        let mut named = event.rules.iter().find_map(|fired| self.named_owner(&fired.text));
+        for message in &event.sent {
+            let Some(owner) = Owner::of_packet(&message.packet, world) else { continue };
+            match &message.packet {
+                Packet::Request(request) => self.requests.push((tick, request.command, owner)),
+                Packet::Reply(reply) if matches!(reply.outcome, Outcome::Redirect(_)) => continue,
+                _ => {}
+            }
+            // One event can answer a batch of requests.
+            named = named.filter(|named| named.is_user()).or(Some(owner));
+        }
+        let inherited = self.get(parent).map(|parent| {
+            (parent.owner, parent.inherited_hops + u8::from(trigger != Trigger::DiskWrite))
+        });
+        let inherited = inherited.filter(|(_, hops)| *hops <= INHERITED_HOPS_MAX);
+        let (owner, inherited_hops) =
+            named.map(|owner| (owner, 0)).or(inherited).unwrap_or((Owner::Protocol, 0));
+        let sent = event.sent.iter().map(|message| Flight {
+            id: message.message,
+            arrives_at: message.arrives_at,
+            owner: Owner::of_packet(&message.packet, world).unwrap_or(owner),
+            receipt: Prominence::Routine,
+        });
+        let hop = match (&event.kind, self.entries.back()) {
+            (EventKind::Action(Action::SetNetwork(NetworkChange::Delay(min, max))), _) => {
+                hop((*min, *max))
+            }
+            (_, Some(previous)) => previous.hop,
+            (_, None) => hop(world.setup().network.delay),
+        };
+        self.entries.push_back(Entry {
+            number: event.number,
+            tick,
+            hop,
+            trigger,
+            parent,
+            owner,
+            sent: sent.collect(),
+            inherited_hops,
+            prominence: Prominence::Routine,
+        });
+    }
+
+    /// Raises the prominence of the messages that an event receives and sends.
+    pub(super) fn promote(&mut self, number: u64, prominence: Prominence) {
+        let Some(entry) = self.get_mut(number) else { return };
+        entry.prominence = entry.prominence.max(prominence);
+        let (trigger, parent, tick) = (entry.trigger, entry.parent, entry.tick);
+        let Some(sender) = self.get_mut(parent) else { return };
+        for flight in &mut sender.sent {
+            // A message that waited at a paused node finished its flight long before this event.
+            if trigger == Trigger::Message(flight.id) && tick <= flight.arrives_at {
+                flight.receipt = flight.receipt.max(prominence);
+            }
+        }
+    }
+
+    pub(super) fn prominence(&self, sender: &Entry, flight: &Flight) -> Prominence {
+        // A disk write releases the messages of the event that started it.
+        let author = self.get(sender.parent).filter(|_| sender.trigger == Trigger::DiskWrite);
+        flight.receipt.max(sender.prominence).max(author.unwrap_or(sender).prominence)
+    }
+
+    /// Removes the events from `tick` on.
+    pub(super) fn truncate(&mut self, tick: Tick) {
+        while self.entries.pop_back_if(|entry| entry.tick >= tick).is_some() {}
+        while self.requests.pop_if(|(sent_at, ..)| *sent_at >= tick).is_some() {}
+    }
+
+    /// Removes the events before `number`.
+    pub(super) fn forget_before(&mut self, number: u64) {
+        while self.entries.pop_front_if(|entry| entry.number < number).is_some() {}
+        let start = self.entries.front().map_or(0, |entry| entry.tick);
+        self.requests.retain(|(sent_at, ..)| *sent_at >= start);
+    }
+}
