@@ -10,6 +10,7 @@ use quorate_core::{
 };
 
 use crate::cluster::{ClusterOptions, EntryText};
+use crate::emphasis::holds_request;
 
 /// The visible cells at the end of a node's cell row.
 #[derive(Clone, PartialEq, Debug)]
@@ -54,6 +55,8 @@ pub struct CellVisual {
     pub tone: Tone,
     /// True if the cell is a placeholder for a missing entry.
     pub is_gap: bool,
+    /// True if the cell holds the user's request.
+    pub is_own: bool,
 }
 
 /// A node's progress toward a quorum.
@@ -103,7 +106,13 @@ impl CellRowVisual {
             .into_iter()
             .any(|it| options.staging.hides(it));
         let entries = if is_simplified { EntryText::Command } else { options.entries };
-        let visual = |cell: &Cell| CellVisual::new(cell, options.language, entries);
+        let visual = |cell: &Cell| {
+            let visual = CellVisual::new(cell, options.language, entries);
+            CellVisual {
+                is_own: holds_request(options.request, cell.request, &visual.value),
+                ..visual
+            }
+        };
         // A snapshot is shown as one cell before the remaining entries.
         let base = cell_row.base.filter(|_| hidden_count == 0).map(|base| CellVisual {
             text: format!("≤{}", base.label()),
@@ -225,6 +234,7 @@ impl CellVisual {
             durable: cell.durable,
             tone: cell.tone,
             is_gap: cell.is_gap(),
+            is_own: false,
         }
     }
 }

@@ -8,6 +8,9 @@ use crate::cell_row::CellVisual;
 /// The number of distinct tints for epochs. The tints repeat for higher epochs.
 pub const EPOCH_TINTS: u64 = 6;
 
+/// The class for anything that holds or serves the user's request.
+pub const OWN: &str = "is-own";
+
 /// The class for a tone (a semantic color).
 #[must_use]
 pub const fn tone(tone: Tone) -> &'static str {
@@ -102,6 +105,7 @@ pub fn cell(cell: &CellVisual) -> String {
         (cell.committed, " is-committed"),
         (!cell.durable, " is-volatile"),
         (cell.is_gap, " is-gap"),
+        (cell.is_own, " is-own"),
         (cell.is_highlighted(), " is-highlighted"),
     ] {
         if applies {

@@ -3,8 +3,8 @@
 
 use quorate_core::staging::{ClusterDetail, Staging};
 use quorate_core::{
-    Language, Meta, NodeId, OperationResult, Outcome, Parameters, Recipients, Service, SortedSet,
-    Status, Tick, phrase, text, tr,
+    Command, Language, Meta, NodeId, OperationResult, Outcome, Parameters, Recipients, Service,
+    SortedSet, Status, Tick, phrase, text, tr,
 };
 use quorate_simulator::{EventKind, Timeline, World};
 
@@ -40,6 +40,8 @@ pub struct ClusterOptions {
     pub shows_unsent: bool,
     /// The messages and details that a lesson step shows.
     pub staging: Staging,
+    /// The user's latest request, which has its own color.
+    pub request: Option<Command>,
 }
 
 impl ClusterOptions {
@@ -74,6 +76,7 @@ impl Default for ClusterOptions {
             dots_max: 500,
             shows_unsent: false,
             staging: Staging::default(),
+            request: None,
         }
     }
 }
@@ -156,6 +159,10 @@ pub struct ClientVisual {
     pub at: Point,
     /// The pending operation, or an empty string if there is none.
     pub pending: String,
+    /// True if `pending` is the user's request, and waits behind another one.
+    pub is_queued: bool,
+    /// True if the caption shows the user's request.
+    pub is_own: bool,
     /// The position of the node that is handling the pending operation. `None` if the protocol's
     /// clients broadcast their requests.
     pub server: Option<Point>,
@@ -459,8 +466,10 @@ impl ClusterDiagram {
             };
             Some([latest.command.operation.to_string(), response.render(language)])
         });
-        let pending =
-            pending_request.map_or_else(String::new, |(command, _)| command.operation.to_string());
+        let own = self.options.request.filter(|request| request.id.client == id);
+        let queued = own.filter(|request| client.operation(request.id).is_none());
+        let latest = queued.or(client.operations().last().map(|latest| latest.command));
+        let pending = queued.or(pending_request.map(|(command, _)| command));
         let activity = match pending_request {
             Some((command, node)) => {
                 text!("waiting for {node} to complete {operation}", operation = command.operation)
@@ -472,7 +481,9 @@ impl ClusterDiagram {
         Some(ClientVisual {
             id,
             at,
-            pending,
+            pending: pending.map_or_else(String::new, |command| command.operation.to_string()),
+            is_queued: queued.is_some(),
+            is_own: own.is_some() && own == latest,
             server: pending_request
                 .filter(|_| self.meta.recipients != Recipients::All)
                 .and_then(|(_, node)| self.position(node)),

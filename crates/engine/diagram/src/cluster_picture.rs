@@ -56,6 +56,7 @@ impl ClusterPicture {
             ..*options
         };
         let mut diagram = ClusterDiagram::new(world, &options);
+        diagram.emphasize(&highlights.emphasis);
         if highlights.is_static {
             diagram.show_past_messages(timeline);
         }

@@ -4,6 +4,7 @@
 //! A [`Frame`] reuses its buffers, so animating at 60 frames per second does not allocate.
 
 use quorate_core::Tick;
+use quorate_simulator::MessageId;
 
 use crate::class::{TONES, tone_index};
 use crate::cluster::{ClusterDiagram, Density};
@@ -55,6 +56,8 @@ const OVERLAP_DISTANCE: f64 = 44.0;
 const OVERLAP_WINDOW: usize = 3;
 /// The position of a message in reduced-motion mode, as a fraction of its path.
 const REDUCED_MOTION_PROGRESS: f64 = 0.62;
+/// The part of its path that a featured message covers within a reaction time of 200 ms.
+const REACTION_FRACTION: f64 = 0.2;
 /// The length of a lost message's fade-out, as a fraction of its path.
 const FADE_FRACTION: f64 = 0.15;
 /// The minimum distance from an arrowhead to the edge of the view.
@@ -95,6 +98,23 @@ impl ClusterDiagram {
             position.trail = position.trail.translated(right, PILL_LATERAL_OFFSET);
             frame.messages.push(position);
         }
+    }
+
+    /// The visible message nearest to a point, if it is within `reach`. A pointer lags behind a
+    /// moving target, so the path that a message has just covered counts too.
+    #[must_use]
+    pub fn message_near(&self, frame: &Frame, point: Point, reach: f64) -> Option<MessageId> {
+        let mut nearest = (reach, None);
+        for (message, position) in self.messages.iter().zip(&frame.messages) {
+            let wake = message.at((position.progress - REACTION_FRACTION).max(0.0));
+            let direction = wake.direction(position.at);
+            let along = direction.dot(point.relative_to(wake)).min(wake.distance(position.at));
+            let distance = point.distance(wake.translated(direction, along.max(0.0)));
+            if distance <= nearest.0 && position.opacity > 0.0 && !message.is_unsent() {
+                nearest = (distance, Some(message.id));
+            }
+        }
+        nearest.1
     }
 
     /// True if a lesson shows no other message on this one's link, in either direction.

@@ -46,6 +46,7 @@ mod cluster;
 mod cluster_picture;
 mod curve;
 mod draw;
+mod emphasis;
 mod figures;
 mod font;
 mod font_widths;
@@ -87,6 +88,7 @@ pub use cluster::{
 pub use cluster_picture::ClusterPicture;
 pub use curve::{curve, round_upper_bound};
 pub use draw::{ClockLabel, ClusterDrawing, Highlights, Selection};
+pub use emphasis::{Emphasis, MessageStyle};
 pub use figures::{
     LessonLayout, LessonPicture, LessonPictureOptions, PanelChoice, PanelDemands, PanelPlaces,
     PictureTab, ProtocolDiagram, ProtocolDiagramOptions,

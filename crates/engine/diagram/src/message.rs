@@ -10,6 +10,7 @@ use quorate_simulator::{DiskMode, InFlightMessage, LossReason, Lost, MessageId, 
 
 use crate::cell_row::truncated;
 use crate::cluster::{ClusterDiagram, Density, join_phrases, status_of};
+use crate::emphasis::MessageStyle;
 use crate::font::Font;
 use crate::geometry::{Direction, Point, Size};
 use crate::token_ring::RingArc;
@@ -61,6 +62,7 @@ pub struct MessageVisual {
     pub(crate) arc: Option<RingArc>,
     /// True if the message has already been delivered or lost.
     pub(crate) is_gone: bool,
+    pub(crate) style: MessageStyle,
 }
 
 impl MessageVisual {
@@ -376,6 +378,7 @@ impl MessageBuilder<'_> {
             payload_hash,
             arc: self.arc(id, kind),
             is_gone: false,
+            style: MessageStyle::Normal,
         })
     }
 

@@ -63,6 +63,8 @@ impl ClusterDrawing {
     /// Rebuilds the cached shapes after the diagram or the highlights have changed.
     pub fn update(&mut self, diagram: &ClusterDiagram, highlights: &Highlights) {
         let cells = cell_style(diagram);
+        // The emphasis changes with every message, and does not affect the cached labels.
+        self.highlights.emphasis = highlights.emphasis.clone();
         if self.highlights != *highlights || self.cells != cells {
             *self = Self { highlights: highlights.clone(), cells, ..Self::default() };
         }
@@ -106,7 +108,8 @@ impl ClusterDrawing {
         let groups = self.group_backgrounds(diagram, &captions);
         let links = links(diagram, highlights)
             .with_all(link_labels(diagram, highlights, &mut self.placement))
-            .with(requests(diagram, &self.placement));
+            .with(requests(diagram, &self.placement))
+            .with_all(highlights.emphasis.tinted_links(diagram));
         self.background = vec![regions, groups, links, walls, titles];
         self.background.extend(legend(diagram, highlights, cells));
         self.captions = captions;

@@ -4,6 +4,7 @@ use quorate_core::NodeId;
 use quorate_core::staging::{CLUSTER_PANEL, Highlight, SECOND_RUN};
 use quorate_simulator::{Group, MessageId};
 
+use crate::emphasis::Emphasis;
 use crate::shape::Shape;
 
 /// An element that the user can select.
@@ -73,6 +74,8 @@ pub struct Highlights {
     /// The participants that the current lesson step describes. If the step has no
     /// [`Self::marks`], they get an unnumbered mark.
     pub subjects: Group,
+    /// The styles of the messages outside lessons.
+    pub emphasis: Emphasis,
 }
 
 impl Highlights {

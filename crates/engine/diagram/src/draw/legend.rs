@@ -5,7 +5,7 @@ use quorate_core::{Argument, CompactSort, Service, text, tr};
 
 use super::Highlights;
 use super::label::{CellStyle, Label};
-use super::message::DISK;
+use super::message::{DISK, DOT_RADIUS};
 use crate::cell_row::CellVisual;
 use crate::class;
 use crate::cluster::ClusterDiagram;
@@ -42,6 +42,9 @@ fn symbol_entries(diagram: &ClusterDiagram, highlights: &Highlights) -> Vec<Labe
             12.0,
             tr!(language, "time until timeout"),
         );
+    }
+    if highlights.emphasis.has_dots {
+        add(Shape::circle("dot-key", DOT_RADIUS), 8.0, tr!(language, "routine message"));
     }
     // A static view labels each ring instead.
     if !highlights.is_static && !highlights.violations.is_empty() {
@@ -91,6 +94,7 @@ fn cell_entries(diagram: &ClusterDiagram, style: CellStyle) -> Option<Vec<Label>
         let is_log = row.epoch_name.is_some() && diagram.meta.service != Service::SingleDecision;
         for cell in &row.cells {
             let meaning = match cell.remark {
+                _ if cell.is_own => tr!(language, "your request"),
                 "" if !is_log || cell.epoch == 0 => continue,
                 "" if cell.committed => tr!(language, "committed"),
                 "" => tr!(language, "not known to be committed"),

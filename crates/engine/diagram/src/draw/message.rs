@@ -9,6 +9,7 @@ use super::link::rotated;
 use super::{Highlights, Selection};
 use crate::class;
 use crate::cluster::{ClusterDiagram, Density};
+use crate::emphasis::MessageStyle;
 use crate::font::Font;
 use crate::frame::{Frame, MessagePosition};
 use crate::geometry::{Area, Direction, Point, Size, mid_flight};
@@ -33,6 +34,8 @@ const OFFSETS: [f64; 11] = [0.0, 13.0, -13.0, 26.0, -26.0, 44.0, -44.0, 62.0, -6
 const NEAR_OFFSETS: usize = 3;
 /// An arrowhead with its tip at the origin.
 const HEAD: &str = "M0 0L-12 5.5L-10 0L-12-5.5Z";
+/// The radius of a routine message.
+pub(super) const DOT_RADIUS: f64 = 3.5;
 /// The place at which a message was lost.
 const CROSS: &str = "M-4-4L4 4M4-4L-4 4";
 /// A token, centered on the origin.
@@ -95,7 +98,7 @@ struct Pill {
 
 impl CachedMessage {
     fn new(message: &MessageVisual, diagram: &ClusterDiagram, highlights: &Highlights) -> Self {
-        let class = format!("message {}{}", class::tone(message.tone), state_class(message));
+        let class = format!("message {}{}", tone_class(message), state_class(message));
         let group = if message.is_unsent() {
             // The message does not exist in the simulator yet, so it cannot be selected.
             Shape::group(&format!("{class} is-unsent")).with_tooltip(&message.name)
@@ -103,8 +106,12 @@ impl CachedMessage {
             let shape = highlights.group(Selection::Message(message.id), &class);
             shape.set("data-message", &message.id.to_string())
         };
+        let is_dot = message.style == MessageStyle::Dot
+            && message.arc.is_none()
+            && highlights.selection != Selection::Message(message.id);
         let head = match message.arc {
             Some(_) => Shape::path("head is-token", TOKEN),
+            None if is_dot => Shape::circle("head is-dot", DOT_RADIUS),
             None if highlights.is_static && is_stopped(message) => {
                 Shape::path("head is-cross", CROSS)
             }
@@ -120,7 +127,10 @@ impl CachedMessage {
         let visual = message.clone();
         let mut cached = Self { visual, arrowhead, pills: Vec::new(), is_marked, copies, is_copy };
         let fan = large_broadcast(message, diagram, highlights).filter(|_| !is_marked);
-        if has_pills(diagram, highlights) && fan.is_none_or(|(middle, _)| middle.id == message.id) {
+        if !is_dot
+            && has_pills(diagram, highlights)
+            && fan.is_none_or(|(middle, _)| middle.id == message.id)
+        {
             let language = diagram.options.language;
             let (name, details) = split_label(&message.label);
             let name =
@@ -381,6 +391,10 @@ fn has_pills(diagram: &ClusterDiagram, highlights: &Highlights) -> bool {
         || highlights.is_static && diagram.layout.detail >= DetailLevel::Headline
 }
 
+fn tone_class(message: &MessageVisual) -> &'static str {
+    if message.style == MessageStyle::Own { class::OWN } else { class::tone(message.tone) }
+}
+
 /// The class suffix for a message that is lost, waiting in a queue, or delivered.
 const fn state_class(message: &MessageVisual) -> &'static str {
     match (message.delivery.is_lost(), message.is_waiting()) {
@@ -456,11 +470,12 @@ impl MessageDrawing {
                     shape
                 }
             };
-            if (diagram.density == Density::Pills || shape.is_some())
+            let has_trail = diagram.density == Density::Pills && visual.style != MessageStyle::Dot;
+            if (has_trail || shape.is_some())
                 && visual.id.from != visual.id.to
                 && visual.arc.is_none()
             {
-                let class = format!("trail {}{}", class::tone(visual.tone), state_class(visual));
+                let class = format!("trail {}{}", tone_class(visual), state_class(visual));
                 let end = position.at.translated(forward, -9.0);
                 for [from, to] in placement.outside_captions(position.trail, end) {
                     layers.trails.push(fade(Shape::line(&class, from, to)));

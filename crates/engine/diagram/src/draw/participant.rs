@@ -51,6 +51,7 @@ fn icon(class: &str, path: &str, scale: f64, at: Point) -> Shape {
 /// Renders a client as a laptop, without its caption.
 pub(super) fn client(client: &ClientVisual, size: Size, highlights: &Highlights) -> Shape {
     let class = if client.pending.is_empty() { "client" } else { "client is-waiting" };
+    let class = &if client.is_own { format!("{class} {}", class::OWN) } else { class.to_owned() };
     let (area, unit) = (Area::around(Point::default(), size), size.height / ICON_RADIUS);
     let side = area.right - 6.0 * unit;
     let screen = Area { left: -side, right: side, bottom: area.bottom - 7.0 * unit, ..area };
@@ -69,6 +70,10 @@ pub(super) fn client_labels(client: &ClientVisual, language: Language) -> Vec<(D
     let name = |text: &str| Label::text("name", Font::LABEL_BOLD, text);
     let text = |class, text: &str| Label::text(class, Font::LABEL, text);
     let lines = match &client.last_completed {
+        _ if client.is_queued => Some([
+            text("waits", &client.pending),
+            text("pending", tr!(language, "queued" as request)),
+        ]),
         _ if !client.pending.is_empty() => Some([
             text("waits", &client.pending),
             text("pending", tr!(language, "pending" as diagram)),

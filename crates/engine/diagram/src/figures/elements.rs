@@ -6,6 +6,7 @@ use quorate_core::{NodeId, Role, Status, Tone, tr};
 
 use super::canvas::{Canvas, area};
 use super::text::Pen;
+use crate::emphasis::holds_request;
 use crate::number::push_point;
 use crate::{Area, Outline, Point, Selection, Shape, Size, class};
 
@@ -78,7 +79,11 @@ impl Canvas<'_> {
         let meaning = self.panel.legend.iter().find(|it| has_same_meaning(it.0, tile.look));
         let meaning = meaning.map(|(_, meaning)| format!(" ({meaning})")).unwrap_or_default();
         self.element(id, bounds, &format!("{context}: {}{meaning}", full_text(tile)), |canvas| {
-            canvas.rect(&box_class(tile.look), bounds, 7.0);
+            let mut class = box_class(tile.look);
+            if holds_request(canvas.scene.options.request, tile.request, &tile.text) {
+                class = format!("{class} {}", class::OWN);
+            }
+            canvas.rect(&class, bounds, 7.0);
             if tile.is_conflicting && !canvas.run.record.violators.is_empty() {
                 canvas.rect("fig-violation", bounds.expanded(1.0), 8.0);
             }

@@ -4,7 +4,7 @@ use quorate_core::diagrams::{Describe, DiagramSource, NODES_MAX, Panel, Tile};
 use quorate_core::staging::{
     CLUSTER_PANEL, ClusterDetail, Highlight, SECOND_RUN, Staging, matches,
 };
-use quorate_core::{Language, NodeId};
+use quorate_core::{Command, Language, NodeId};
 use quorate_simulator::{Group, Timeline};
 
 use super::canvas::{Scene, area, plain};
@@ -13,8 +13,8 @@ use super::lesson_layout::{LessonLayout, Viewport};
 use super::panel::{CARD_RADIUS, Sheet, trimmed};
 use super::{large_cluster, source};
 use crate::{
-    Area, ClusterOptions, ClusterPicture, Element, EntryText, Highlights, Point, Selection, Shape,
-    Size,
+    Area, ClusterOptions, ClusterPicture, Element, Emphasis, EntryText, Highlights, Point,
+    Selection, Shape, Size,
 };
 
 /// The options of a [`LessonPicture`].
@@ -48,6 +48,10 @@ pub struct LessonPictureOptions<'a> {
     pub tab: Option<&'a str>,
     /// False if the caller draws the cluster view in [`LessonPicture::cluster_area`].
     pub draws_cluster: bool,
+    /// The user's latest request, which has its own color.
+    pub request: Option<Command>,
+    /// The styles of the messages in the cluster view.
+    pub emphasis: Option<&'a Emphasis>,
 }
 
 impl Default for LessonPictureOptions<'_> {
@@ -66,6 +70,8 @@ impl Default for LessonPictureOptions<'_> {
             is_paused: true,
             tab: None,
             draws_cluster: true,
+            request: None,
+            emphasis: None,
         }
     }
 }
@@ -271,6 +277,7 @@ fn draw_cluster(
         language: options.language,
         staging: options.staging,
         entries: if options.shows_commands { EntryText::Command } else { EntryText::Epoch },
+        request: options.request,
         ..ClusterOptions::default()
     };
     let highlights = Highlights {
@@ -279,6 +286,7 @@ fn draw_cluster(
         subjects: Group::new(options.subjects.iter().copied()),
         marks: options.highlights.to_vec(),
         is_second: options.is_second,
+        emphasis: options.emphasis.cloned().unwrap_or_default(),
         ..Highlights::default()
     };
     let mut picture = ClusterPicture::new(timeline, &view, &highlights, options.animates);

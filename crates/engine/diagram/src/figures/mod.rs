@@ -37,7 +37,7 @@ mod tree;
 
 use quorate_core::diagrams::{Describe, DiagramRecord, Figure, NODES_MAX};
 use quorate_core::staging::Staging;
-use quorate_core::{Language, Tick};
+use quorate_core::{Command, Language, Tick};
 use quorate_simulator::World;
 
 use crate::{Selection, Shape, Size};
@@ -68,6 +68,8 @@ pub struct ProtocolDiagramOptions {
     pub animates: bool,
     /// The panels to draw.
     pub panels: PanelChoice,
+    /// The user's latest request, which has its own color.
+    pub request: Option<Command>,
 }
 
 /// A subset of a protocol's panels.
@@ -91,6 +93,7 @@ impl Default for ProtocolDiagramOptions {
             selection: Selection::Nothing,
             animates: true,
             panels: PanelChoice::All,
+            request: None,
         }
     }
 }
@@ -132,9 +135,9 @@ impl ProtocolDiagram {
         options: ProtocolDiagramOptions,
         places: &mut PanelPlaces,
     ) -> Self {
-        let ProtocolDiagramOptions { language, selection, animates, .. } = options;
+        let ProtocolDiagramOptions { language, selection, animates, request, .. } = options;
         let mut shared =
-            LessonPictureOptions { language, selection, animates, ..Default::default() };
+            LessonPictureOptions { language, selection, animates, request, ..Default::default() };
         if let PanelChoice::Staged(staging) = options.panels {
             shared.staging = staging;
         }
