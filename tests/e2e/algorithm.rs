@@ -37,7 +37,7 @@ fn breakpoint_pauses_at_its_line_in_both_notations() {
     wait_for_text(&page, ".is-current:has([aria-pressed=true])", "cx.rule(&rules::GRANTS_VOTE");
     wait_for_text(&page, ".code-row:has(.bug-switch[title^='r6:'])", "bug r6 (disabled)");
     page.audit_in_full_tier();
-    page.find("button", "Step back one event").click();
+    page.step_event(false);
     wait_for_text(&page, ".is-current", "cx.rule(&rules::STARTS,");
 }
 

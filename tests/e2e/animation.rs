@@ -1,4 +1,4 @@
-//! Tests for the export of lessons as animated GIFs.
+//! Tests for the export of lessons and runs as animated GIFs.
 
 use serde_json::json;
 
@@ -37,6 +37,27 @@ fn open_share_dialog(fragment: &str) -> Page {
     page
 }
 
+/// The export may take any time while it makes progress.
+fn wait_for_export(page: &Page) {
+    let script = "return gifs[0] ? null : document.querySelector('dialog progress')?.value ?? 0";
+    let progress = || page.evaluate(script).as_f64();
+    while let Some(previous) = progress() {
+        page.wait(|| (progress() != Some(previous)).then_some(())).expect("the export has stalled");
+    }
+}
+
+#[test]
+fn run_exports_without_moving_playback() {
+    let page = open_share_dialog("#/lab?s=1.raft.n3.x7.w0~1000.crash.ABC~990.end&speed=guided-2");
+    let before = page.state();
+    page.find("button", "From here on (GIF)").click();
+    wait_for_export(&page);
+    let gifs = page.evaluate("return window.gifs");
+    assert_eq!(gifs, json!([[[false, false, false], [true, false, false]]]));
+    assert_eq!(page.evaluate("return window.fileName"), "raft.run.gif");
+    assert_eq!(page.state(), before);
+}
+
 #[test]
 fn step_exports_its_motion_and_highlights_after_a_canceled_export() {
     let page = open_share_dialog("#/lab?preset=raft/election&stop=1");
@@ -45,12 +66,7 @@ fn step_exports_its_motion_and_highlights_after_a_canceled_export() {
     page.find("button", "Cancel export").click();
     page.find("button", "Whole lesson (GIF)");
     page.find("button", "This step (GIF)").click();
-    // The export may take any time while it makes progress.
-    let script = "return gifs[0] ? null : document.querySelector('dialog progress')?.value ?? 0";
-    let progress = || page.evaluate(script).as_f64();
-    while let Some(previous) = progress() {
-        page.wait(|| (progress() != Some(previous)).then_some(())).expect("the export has stalled");
-    }
+    wait_for_export(&page);
     let gifs = page.evaluate("return window.gifs");
     assert_eq!(gifs, json!([[[false, false, false], [true, true, true]]]));
     assert_eq!(page.evaluate("return window.fileName"), "raft.step-1.gif");

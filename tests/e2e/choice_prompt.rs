@@ -31,7 +31,7 @@ fn the_run_waits_records_the_answer_and_asks_again_after_rewinding() {
     page.reload();
     page.wait_for_text("You are A. After option 3?");
     for _ in ["fire", "choose"] {
-        page.find_by_prefix("button", "Step back").click();
+        page.step_event(false);
     }
     page.find("button", "two").click();
     page.wait_for_text("You are A. After option 2?");

@@ -47,7 +47,7 @@ fn timer_action_applies_to_one_run() {
 fn runs_advance_in_lockstep() {
     let page = open(PageBuilder::new(&run_fragment(RAFT_VS_PAXOS)));
     let in_sync = |state: &Value| state["time"] == state["beside"]["time"];
-    page.find("button", "Step forward one event").click();
+    page.step_event(true);
     page.wait_for("a step", |state| state["time"].as_f64() > Some(600.0) && in_sync(state));
     page.find("slider", "Timeline").press("\u{e011}");
     page.wait_for("the start", |state| state["time"].as_f64() == Some(0.0) && in_sync(state));

@@ -202,7 +202,7 @@ fn message_can_be_delivered_dropped_delayed_and_duplicated() {
     let before = page.state();
     page.find("button", &format!("Deliver: {endpoints}")).click();
     page.wait_for("the deliver action", |_| page.script().contains(" now "));
-    page.find("button", "Step forward one event").click();
+    page.step_event(true);
     let after = page.state();
     assert_ne!(after["digest"], before["digest"]);
     assert_eq!(after["time"], before["time"], "time should not advance");

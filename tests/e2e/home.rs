@@ -156,23 +156,23 @@ mod smoke {
     #[test]
     fn buttons_act_on_the_cluster_in_place() {
         let page = PageBuilder::new("?play=0&speed=1").open();
-        wait_for_caption(&page, "x=7 is stored on 1 of 5 nodes");
+        wait_for_caption(&page, "A appends SET x 7");
         let url = page.url();
         page.find("button", "Play").click();
-        wait_for_caption(&page, "x=7 is committed");
+        wait_for_caption(&page, "SET x 7 succeeded");
 
         page.find("button", "Crash the leader").click();
-        wait_for_caption(&page, "can reach 4 of 5 nodes");
+        wait_for_caption(&page, "commits up to index 5");
         assert_eq!(page.state()["nodes"][0]["status"], "crashed");
         page.press(" "); // the same button still has focus
-        wait_for_caption(&page, "can reach 5 of 5 nodes");
+        page.wait_for("the restart", |state| state["nodes"][0]["status"] == "up");
 
         page.find("button", "Partition the network").click();
         page.wait_for("two leaders", |state| leader_count(state) == 2);
         page.find("button", "Heal the network").click();
         page.wait_for("one leader", |state| leader_count(state) == 1);
         page.find("button", "Send a write").click();
-        wait_for_caption(&page, "x=8 is committed");
+        wait_for_caption(&page, "SET x 8 succeeded");
         assert_eq!(page.url(), url);
 
         page.find("button", "Open this run in the simulator").click();

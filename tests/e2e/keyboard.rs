@@ -42,8 +42,8 @@ fn tab_order_covers_page_without_trap() {
         "Cluster view",
         "State",
         "Play",
-        "Step forward one event",
-        "Step back one event",
+        "Next sentence",
+        "Previous sentence",
         "Speed",
         "Timeline",
         "Space-time diagram",
@@ -176,7 +176,7 @@ fn shortcuts_control_playback() {
     page.press("+");
     page.wait_until(
         "a higher speed",
-        "return document.querySelector('.speed select').value === '1-10'",
+        "return document.querySelector('.speed select').value === 'guided-2'",
     );
     page.press(" ");
     page.find("button", "Pause");

@@ -32,7 +32,7 @@ fn assert_rejected(link: &str, expected_parts: &[&str]) {
 
 fn assert_usable(page: &Page) {
     let before = page.state();
-    page.find("button", "Step forward one event").click();
+    page.step_event(true);
     page.wait_for("a step", |state| state["events"].as_f64() > before["events"].as_f64());
     page.find("button", "Close").click();
     page.wait_until("the notice to close", "return document.querySelector('.notice') === null");

@@ -59,6 +59,7 @@ mod font;
 mod free_play;
 mod gallery;
 mod grid_view;
+mod guided;
 mod guided_labs;
 mod help;
 mod history_file;

@@ -284,7 +284,7 @@ fn works_in_opaque_origin_iframe() {
     let before = page.state();
     page.wait_for("time to advance", |state| state["time"].as_f64() > before["time"].as_f64());
     page.select("[aria-label=Pause]").click();
-    page.select("[aria-label='Step forward one event']").click();
+    page.select("[aria-label='Next sentence']").click();
     page.wait_for("a step", |state| state["events"].as_f64() > before["events"].as_f64());
     let stored = page.evaluate("try { return localStorage.length } catch { return 'refused' }");
     assert_eq!(stored, Value::from("refused"), "storage should be unavailable");

@@ -25,9 +25,9 @@ fn rejected_link_stays_in_history() {
         "return document.querySelector('.notice')?.innerText.includes('new run') === true
         && document.querySelector('.notice').innerText.includes('explode')";
     page.wait_until("the invalid link notice", has_notice);
-    page.find("button", "Step forward one event").click();
+    page.step_event(true);
     page.wait_until("the new run", "return !location.hash.includes('explode')");
-    page.find("button", "Step forward one event").click();
+    page.step_event(true);
     page.evaluate("history.back()");
     page.wait_until("the link", "return location.hash.endsWith('explode.A')");
     page.wait_until("the invalid link notice", has_notice);

@@ -20,7 +20,7 @@ fn shared_link_restores_state() {
     let page = open(FIVE_NODES);
     page.click_node_menu_item("C", "Crash");
     for _ in 0..5 {
-        page.find("button", "Step forward one event").click();
+        page.step_event(true);
     }
     let original = page.state();
     page.find("button", "Share").click();

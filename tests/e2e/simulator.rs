@@ -44,6 +44,13 @@ pub(crate) fn open(script: &str) -> Page {
 }
 
 impl Page {
+    /// Moves by one event, with the keyboard.
+    pub(crate) fn step_event(&self, forward: bool) {
+        self.select(".transport-buttons");
+        self.flush_effects();
+        self.press(if forward { "." } else { "," });
+    }
+
     /// Returns the run's state, as reported by the scripting API.
     pub(crate) fn state(&self) -> Value {
         let state = self.wait(|| {

@@ -28,14 +28,14 @@ fn stepping_back_restores_state() {
     let before = page.state();
     let events = before["events"].as_f64().expect("events should be a number");
     for count in 1..=3 {
-        page.find("button", "Step forward one event").click();
+        page.step_event(true);
         page.wait_for("the next event", |state| {
             state["events"].as_f64() == Some(events + f64::from(count))
         });
     }
     assert_ne!(page.state()["digest"], before["digest"]);
     for _ in 0..3 {
-        page.find("button", "Step back one event").click();
+        page.step_event(false);
     }
     let rewound_state =
         page.wait_for("the original event count", |state| state["events"] == before["events"]);
@@ -64,7 +64,13 @@ fn loop_iterations_are_marked() {
 #[test]
 fn speed_can_be_changed() {
     let page = open(IDLE_CLUSTER);
-    assert_eq!(page.find("combobox", "Speed").property("value").as_deref(), Some("1-20"));
+    assert_eq!(page.find("combobox", "Speed").property("value").as_deref(), Some("guided"));
+    page.select_option("Speed", "1/20 ×");
+    page.find("button", "Step forward one event");
+    page.wait_until("the stored choice", "return localStorage.quorate.includes('speed=1-20')");
+    page.reload();
+    page.find("button", "Step forward one event");
+    page.flush_effects();
     page.press("-");
     page.wait_until("a lower speed", "return document.querySelector('select').value === '1-50'");
     page.select_option("Speed", "5 ×");
@@ -113,7 +119,7 @@ fn jumps_to_important_events() {
     }
     let elected = page.state();
     assert!(page.node_field("B", "role") == json!("leader"), "{elected}");
-    page.find("button", "Step back one event").click();
+    page.step_event(false);
     page.wait_for("the state before the election", |state| state["digest"] != elected["digest"]);
     assert_eq!(page.node_field("B", "role"), json!("candidate"));
 }
@@ -165,7 +171,7 @@ fn url_tracks_paused_run() {
     page.click_node_menu_item("C", "Crash");
     page.wait_until("the crash in the URL", "return location.hash.includes('.crash.C~')");
     page.evaluate("window.before = location.hash");
-    page.find("button", "Step forward one event").click();
+    page.step_event(true);
     page.wait_until("the step in the URL", "return location.hash !== window.before");
     let before = page.state();
     page.wait_until(

@@ -3,14 +3,12 @@
 use std::cell::Cell;
 
 use quorate_core::{NodeId, Prompt, Tick};
-use quorate_lesson::StepText;
+use quorate_lesson::{PROMPT_RULE, StepText};
 use quorate_simulator::{Action, Detail, EventKind, Record, ScheduledAction};
 
 use super::lesson::ChangeKind;
 use super::{Session, SessionHandle};
 
-/// The rule that a script fires when it opens a prompt.
-const PROMPT_RULE: &str = "ASKS";
 /// The limit on the work of looking ahead to the moment at which a prompt closes.
 const LOOK_AHEAD_WORK: u64 = 5_000;
 

@@ -20,7 +20,7 @@ impl Session {
 
     /// Opens a scenario at its start, for a lesson. Playback may never reach the end of the
     /// scenario during a lesson, so the digest is checked in a separate replay of limited length.
-    pub(super) fn open_at_start(mut scenario: Scenario) -> Self {
+    pub(crate) fn open_at_start(mut scenario: Scenario) -> Self {
         let digest_differs =
             scenario.end.take().zip(scenario.digest).is_some_and(|(end, digest)| {
                 let mut run = Run::new(&scenario.setup, &scenario.actions);

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use quorate_core::Tick;
+use quorate_lesson::Guide;
 use quorate_scenario::{Scenario, SecondRun};
 use quorate_simulator::Verdict;
 use yew::Callback;
@@ -28,6 +29,7 @@ struct Shared {
     first: RefCell<Session>,
     second: Option<RefCell<Session>>,
     listener: RefCell<Callback<PlaybackPosition>>,
+    guide: RefCell<Guide>,
 }
 
 impl PartialEq for SessionHandle {
@@ -44,6 +46,7 @@ impl SessionHandle {
             first: RefCell::new(first),
             second: second.map(RefCell::new),
             listener: RefCell::new(Callback::noop()),
+            guide: RefCell::default(),
         };
         let handle = Self { shared: Rc::new(shared), side: Side::First };
         handle.sync_clocks();
@@ -103,6 +106,10 @@ impl SessionHandle {
             (Side::Second, Some(second)) => second,
             _ => &self.shared.first,
         }
+    }
+
+    pub(super) fn guide(&self) -> &RefCell<Guide> {
+        &self.shared.guide
     }
 
     /// Sets the change listener.

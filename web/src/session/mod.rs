@@ -10,6 +10,7 @@ mod choice;
 mod digest;
 mod execution;
 mod grid_summary;
+mod guided;
 mod handle;
 mod lesson;
 mod lesson_state;
@@ -25,7 +26,10 @@ mod task;
 mod transition;
 mod undo;
 
+use std::cell::RefCell;
+
 use quorate_core::{Bugs, Meta, NodeId, NodeView, ProtocolSource, Status, Tick};
+use quorate_lesson::Narrative;
 use quorate_scenario::Scenario;
 use quorate_scenario::limits::NODES_MAX;
 use quorate_simulator::{Timeline, World};
@@ -44,7 +48,7 @@ pub(crate) use open::open_with;
 pub(crate) use open::{OpenedSession, open, open_without_catalog};
 pub(crate) use properties::has_occurred;
 pub(crate) use scene::Scene;
-pub(crate) use start::{LEAD_IN_TO_VIOLATION, initial_scenario};
+pub(crate) use start::{LEAD_IN_TO_VIOLATION, initial_scenario, initial_setup, skip_idle_start};
 use undo::{SessionSnapshot, UndoHistory};
 
 use crate::state::{Citation, Pacing};
@@ -65,6 +69,12 @@ pub(crate) struct Session {
     /// The active lesson, if any. In a comparison, the first session owns it.
     lesson: Option<LessonState>,
     pacing: Pacing,
+    /// It catches up with the timeline whenever it is read.
+    narrative: RefCell<Narrative>,
+    /// The links that stand in for their messages while guided playback fast-forwards.
+    busy_links: Vec<(NodeId, NodeId)>,
+    /// The latest revision that guided playback produced.
+    guided_revision: u64,
     /// The run, lesson state and undo history that were saved when the user left the lesson.
     suspended_lesson: Option<Box<(SessionSnapshot, UndoHistory)>>,
     undo_history: UndoHistory,

@@ -1,84 +1,102 @@
-//! Selects the narration for the playback position.
+//! The narration at the playback position, and the messages and request that it concerns.
 
-use quorate_core::{Meta, Text};
-use quorate_scenario::describe_action;
-use quorate_simulator::{Action, Event, EventKind};
+use std::cell::RefMut;
 
-use super::Session;
+use quorate_core::Command;
+use quorate_diagram::{Emphasis, MessageStyle};
+use quorate_lesson::{Line, Narrative, Prominence};
+use quorate_simulator::Action;
 
-/// The latest line of narration.
-#[derive(Clone, PartialEq, Debug)]
-pub(crate) struct Narration {
-    /// The number of the event that it describes.
-    pub(crate) event: u64,
-    /// The narration text.
-    pub(crate) text: Text,
-    /// The citation for the applied rule. Empty if the event is no longer recorded.
-    pub(crate) source: &'static str,
-}
+use super::{Session, grid_narration};
 
 impl Session {
-    /// Returns the most recent narration. If several events in the same tick have a narration, the
-    /// one with the highest priority is used.
-    pub(crate) fn narration(&self) -> Option<Narration> {
-        let now = self.world().events();
-        let past_events = self.timeline.window().events.iter().rev();
-        let past_events = past_events.skip_while(|event| event.number > now);
-        let mut narrations =
-            past_events.filter_map(|event| Some((event, event_narration(event, self.meta())?)));
-        let Some((last, latest)) = narrations.next() else {
-            return self.latest_mark_narration(now);
-        };
-        let same_tick =
-            narrations.take_while(|(event, _)| event.timestamp.tick == last.timestamp.tick);
-        let highest_priority =
-            same_tick.fold(
-                latest,
-                |highest_priority, (_, it)| {
-                    if it.0 > highest_priority.0 { it } else { highest_priority }
-                },
-            );
-        Some(highest_priority.1)
+    /// Returns `None` during a long seek, which would only be slowed down by narrating it.
+    fn narrative(&self) -> Option<RefMut<'_, Narrative>> {
+        self.pending_seek.is_none().then(|| {
+            let mut narrative = self.narrative.borrow_mut();
+            narrative.sync(&self.timeline);
+            narrative
+        })
     }
 
-    /// The narration for the latest marked event. This is the fallback when more recent events have
-    /// been evicted from the history.
-    fn latest_mark_narration(&self, now: u64) -> Option<Narration> {
+    /// The latest sentences, oldest first. A user who pauses at an event also gets its rule, even
+    /// if that is minor or repeated. The grid view has a summary instead.
+    pub(crate) fn narration(&self, is_playing: bool) -> Vec<Line> {
+        if self.uses_grid_view() {
+            return Vec::from_iter(grid_narration(self).map(|text| Line::new(0, text, "")));
+        }
+        let Some(narrative) = self.narrative() else { return Vec::new() };
+        let mut lines = narrative.lines(&self.timeline);
+        if lines.is_empty() {
+            lines.extend(self.latest_mark_narration());
+        }
+        if !is_playing
+            && !narrative.is_guided()
+            && let Some(event) = self.timeline.window().find(self.world().events())
+            && event.timestamp.tick == self.timeline.clock()
+            && lines.last().is_none_or(|line| line.event < event.number)
+            && let Some(fired) = event.rules.last()
+        {
+            lines.drain(..lines.len().saturating_sub(2));
+            lines.push(Line::new(event.number, fired.text, fired.rule.source));
+        }
+        lines
+    }
+
+    /// The fallback for a run whose recorded events are all routine.
+    fn latest_mark_narration(&self) -> Option<Line> {
         let mut marks = self.timeline.branch().marks().iter().rev();
-        let point = marks.find(|point| point.event <= now && point.text.is_some())?;
-        Some(Narration { event: point.event, text: point.text?, source: "" })
+        let mark = marks.find(|mark| mark.event <= self.world().events() && mark.text.is_some())?;
+        Some(Line::new(mark.event, mark.text?, ""))
     }
 
     /// The narration for the most recently applied rule in `ids`. Only recorded events are
     /// searched.
-    pub(crate) fn latest_rule_narration(&self, ids: &[&str]) -> Option<Narration> {
+    pub(crate) fn latest_rule_narration(&self, ids: &[&str]) -> Option<Line> {
         let now = self.world().events();
         let past_events = self.timeline.window().events.iter().rev();
         let mut past_events =
             past_events.skip_while(|event| event.number > now).filter(|_| !ids.is_empty());
         past_events.find_map(|event| {
             let fired = event.rules.iter().rfind(|fired| ids.contains(&fired.rule.id))?;
-            let source = fired.rule.source;
-            Some(Narration { event: event.number, text: fired.text, source })
+            Some(Line::new(event.number, fired.text, fired.rule.source))
         })
     }
-}
 
-/// An event's narration and priority. Violations rank highest, then actions and marked rules, then
-/// other rules.
-fn event_narration(event: &Event, meta: &'static Meta) -> Option<(u8, Narration)> {
-    let make_narration = |text, source| Narration { event: event.number, text, source };
-    if let Some((_, text)) = event.violations.first() {
-        return Some((3, make_narration(*text, "")));
+    /// The user's latest request, until it has completed and another action has followed.
+    pub(crate) fn own_request(&self) -> Option<Command> {
+        let run = self.timeline.run();
+        let mut applied = run.actions()[..run.applied()].iter().rev().enumerate();
+        let (later_actions, client) = applied.find_map(|(age, applied)| match applied.action {
+            Action::Request { client, .. } | Action::RequestVia { client, .. } => {
+                Some((age, run.world().client(client)?))
+            }
+            _ => None,
+        })?;
+        let request = client.latest_scripted()?;
+        let is_open = client.operation(request.id).is_none_or(|it| it.returned.is_none());
+        (is_open || later_actions == 0).then_some(request)
     }
-    if let EventKind::Action(action) = &event.kind {
-        // How the receiver handles a message is more informative than the delivery itself.
-        let priority = if matches!(action, Action::DeliverMatching(_)) { 0 } else { 2 };
-        return Some((priority, make_narration(describe_action(action, meta), "")));
+
+    /// The styles of the messages in flight. Only guided playback reduces any to dots, so a user
+    /// who seeks or steps by event can read them all.
+    pub(crate) fn emphasis(&self) -> Emphasis {
+        let Some(narrative) = self.narrative() else { return Emphasis::default() };
+        let has_dots = narrative.is_guided() && !self.is_manual();
+        let busy_links = if has_dots { self.busy_links.clone() } else { Vec::new() };
+        // Once there is no news, the repeats are all that is left to watch.
+        let shows_repeats = busy_links.is_empty() && !narrative.has_news(&self.timeline);
+        let styles = self.world().in_flight().filter_map(|message| {
+            let style = match narrative.describe(message) {
+                (_, true) => MessageStyle::Own,
+                (Prominence::Routine, _) if has_dots => MessageStyle::Dot,
+                (Prominence::Repeated, _) if has_dots && !shows_repeats => MessageStyle::Dot,
+                _ => return None,
+            };
+            Some((message.id, style))
+        });
+        Emphasis { styles: styles.collect(), busy_links, has_dots }
     }
-    let marked_rule = event.rules.iter().rfind(|fired| fired.rule.mark.is_some());
-    let fired = marked_rule.or(event.rules.last())?;
-    Some((1 + u8::from(marked_rule.is_some()), make_narration(fired.text, fired.rule.source)))
 }
 
 #[cfg(test)]
@@ -95,7 +113,7 @@ mod tests {
         while session.world().events() > 1 {
             session.step_back();
             let now = session.world().events();
-            assert!(session.narration().is_none_or(|it| it.event <= now));
+            assert!(session.narration(false).iter().all(|it| it.event <= now));
         }
     }
 }

@@ -1,9 +1,11 @@
 //! Creates a session and chooses its initial playback position. A marked event is one that has a
 //! marker on the timeline.
 
-use quorate_core::{AnyProtocol, Key, NodeId, Operation, Tick};
+use std::cell::RefCell;
+
+use quorate_core::{AnyProtocol, Key, Mark, NodeId, Operation, Tick};
 use quorate_scenario::Scenario;
-use quorate_simulator::{Action, ScheduledAction, Setup, Timeline, Timestamp};
+use quorate_simulator::{Action, Record, Run, ScheduledAction, Setup, Timeline, Timestamp};
 
 use super::Session;
 use super::budget::{self, SeekPurpose};
@@ -11,16 +13,29 @@ use super::undo::UndoHistory;
 use crate::platform::browser;
 use crate::state::Pacing;
 
-/// The maximum number of events to simulate when looking for a new run's first marked event.
+/// The maximum number of events in a replay that blocks the page.
 pub(super) const EVENTS_MAX: u64 = 60_000;
-/// The time between a new run's initial playback position and its first marked event.
+/// The time between a replay's initial playback position and its first marked event.
 pub(super) const LEAD_IN: Tick = 60_000;
 /// The time between a replay's initial playback position and the violation.
 pub(crate) const LEAD_IN_TO_VIOLATION: Tick = 250_000;
 /// The time of the initial client request, if there is no automatic workload.
 const FIRST_REQUEST_TIME: Tick = 40_000;
-/// The maximum simulated time to search for a new run's first marked event.
-const FIRST_MARK_SEARCH_HORIZON: Tick = 2_000_000;
+/// The same, for a protocol that first elects a leader or forms a ring.
+const FIRST_REQUEST_TIME_AFTER_ELECTION: Tick = 800_000;
+/// The maximum number of events to simulate when looking for the first message.
+const LOOKAHEAD_EVENTS: usize = 64;
+/// The work budget for the lookahead, in case the event handlers are expensive.
+const LOOKAHEAD_WORK_MAX: u64 = 5_000;
+/// The time between the start of playback and the first message.
+const LEAD_IN_TO_MESSAGE: Tick = 10_000;
+
+/// Returns the settings of a new run. The user sends the requests, so there is no workload, except
+/// in a script, which may have no other way to start.
+pub(crate) fn initial_setup(protocol: &'static dyn AnyProtocol, seed: u64) -> Setup {
+    let setup = Setup::new(protocol, seed).with_tcp_streams();
+    if protocol.source().is_some() { setup } else { Setup { workload: 0, ..setup } }
+}
 
 /// Returns a scenario without faults. If there is no automatic workload, it has one request from
 /// the first client.
@@ -29,7 +44,11 @@ pub(crate) fn initial_scenario(setup: Setup) -> Scenario {
     if scenario.setup.workload == 0 && scenario.setup.clients > 0 {
         let operation = Operation::Set { key: Key::X, value: 5 };
         let action = Action::Request { client: NodeId::client(0), to: None, operation };
-        scenario.actions.push(ScheduledAction { at: Timestamp::at(FIRST_REQUEST_TIME), action });
+        let has_election = setup.protocol.source().is_none()
+            && setup.protocol.meta().rules.iter().any(|rule| rule.mark == Some(Mark::Election));
+        let tick =
+            if has_election { FIRST_REQUEST_TIME_AFTER_ELECTION } else { FIRST_REQUEST_TIME };
+        scenario.actions.push(ScheduledAction { at: Timestamp::at(tick), action });
     }
     scenario
 }
@@ -52,6 +71,9 @@ impl Session {
             revision_opened: None,
             lesson: None,
             pacing: Pacing::default(),
+            narrative: RefCell::default(),
+            busy_links: Vec::new(),
+            guided_revision: 0,
             suspended_lesson: None,
             undo_history: UndoHistory::default(),
             exercise_start: None,
@@ -79,10 +101,10 @@ impl Session {
         Self { unattended_until, ..Self::open_for(scenario, SeekPurpose::ShowFirstMark) }
     }
 
-    /// Starts a run with default settings, shortly before its first marked event.
+    /// Starts a run with default settings, shortly before its first message.
     pub(crate) fn new_run(protocol: &'static dyn AnyProtocol, seed: u64) -> Self {
-        let scenario = initial_scenario(Setup::new(protocol, seed).with_tcp_streams());
-        let start = lead_in(&scenario);
+        let scenario = initial_scenario(initial_setup(protocol, seed));
+        let start = skip_idle_start(scenario.clone()).end.map_or(0, |end| end.tick);
         let mut session = Self::open(scenario);
         session.seek(start);
         session.revision_opened = Some(session.revision);
@@ -100,16 +122,18 @@ impl Session {
     }
 }
 
-/// The initial position of a new run: shortly before its first marked event. A separate simulation
-/// finds that event, so that the user's timeline contains no events after the playback position.
-fn lead_in(scenario: &Scenario) -> Tick {
-    // Seeking would let the seed answer the first prompts.
-    if scenario.setup.protocol.answer_timer().is_some() {
-        return 0;
-    }
-    let mut lookahead_timeline = Timeline::new(&scenario.setup, &scenario.actions);
-    lookahead_timeline.seek(FIRST_MARK_SEARCH_HORIZON, EVENTS_MAX);
-    first_mark(&lookahead_timeline).saturating_sub(LEAD_IN)
+/// Starts playback shortly before the first message or prompt, so that the user sees activity
+/// immediately.
+pub(crate) fn skip_idle_start(mut scenario: Scenario) -> Scenario {
+    let (mut run, mut record) = (Run::new(&scenario.setup, &scenario.actions), Record::default());
+    let has_message = (0..LOOKAHEAD_EVENTS).any(|_| {
+        run.world().work() < LOOKAHEAD_WORK_MAX
+            && run.step(&mut record)
+            && (run.world().in_flight_count() > 0 || run.world().prompt().is_some())
+    });
+    let start = run.world().now().saturating_sub(LEAD_IN_TO_MESSAGE);
+    scenario.end = (has_message && start > 0).then(|| Timestamp::at(start));
+    scenario
 }
 
 /// The time of the first marked event, or 0 if there is none.
@@ -129,6 +153,17 @@ mod tests {
         let protocol = *protocol.expect("some protocol should use streams");
         let link = quorate_scenario::link(&Session::new_run(protocol, 7).scenario());
         assert!(link.contains(".ttcp"), "{link}");
+    }
+
+    #[test]
+    fn a_new_run_has_one_write_and_no_workload() {
+        for protocol in PROTOCOLS.iter().filter(|it| it.meta().environment.clients > 0) {
+            let mut session = Session::new_run(*protocol, 7);
+            session.seek(3_000_000);
+            let sent = session.world().clients().iter().flat_map(|it| it.operations().iter());
+            let sent: Vec<_> = sent.map(|it| it.command.operation.to_string()).collect();
+            assert_eq!(sent, ["SET x 5"], "{}", protocol.meta().id);
+        }
     }
 
     #[test]

@@ -143,7 +143,7 @@ mod tests {
         );
         assert!(session.undo());
         assert_eq!(digest(), digest_without_crash, "undo should restore the position");
-        assert!(session.read(|session| session.narration().is_some()));
+        assert!(session.read(|session| !session.narration(false).is_empty()));
         session.act(crash(1));
         assert!(!session.can_redo(), "a new action should clear the redo stack");
     }

@@ -66,9 +66,8 @@ shortcuts! {
 
     phrase!("Presenting without a lesson") => enum PresentationKey {
         PlayOrPause [key(" ")] = phrase!("Play or pause");
-        NextMark [key("ArrowRight"), key("PageDown")] = phrase!("Jump to the next important event");
-        PreviousMark [key("ArrowLeft"), key("PageUp")] =
-            phrase!("Jump to the previous important event");
+        Next [key("ArrowRight"), key("PageDown")] = phrase!("Next sentence");
+        Previous [key("ArrowLeft"), key("PageUp")] = phrase!("Previous sentence");
     }
 
     phrase!("In the cluster view or a protocol diagram") => enum ViewKey {

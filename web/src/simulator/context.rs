@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use quorate_core::text::HasLanguage;
-use quorate_core::{Language, Phrase};
+use quorate_core::{Language, Phrase, Service};
 use quorate_lesson::{ActionKind, StepText};
 use quorate_simulator::Action;
 use yew::{Callback, MouseEvent, hook, use_context};
@@ -13,7 +13,7 @@ use crate::navigation::resume_run;
 use crate::platform::browser;
 use crate::session::{PlaybackPosition, Session, SessionHandle, recent};
 use crate::simulator::rendering::ClusterRenderer;
-use crate::state::{AppAction, AppContext, DisplayMode, Selection};
+use crate::state::{AppAction, AppContext, DisplayMode, PaceChoice, Selection};
 
 /// The current run and the app state. Components re-render when `app` or `now` changes.
 #[derive(Clone, PartialEq)]
@@ -84,6 +84,49 @@ impl SimulatorContext {
             return part.to_owned();
         }
         format!("{}: {part}", self.tr(self.session.read(Session::meta).title))
+    }
+
+    /// The pace at which the run plays.
+    pub(crate) fn pace(&self) -> PaceChoice {
+        let (app, chosen) = (&self.app, self.app.preferences.pace);
+        let guided = if chosen.speed().is_some() { PaceChoice::Guided } else { chosen };
+        // A stored constant speed would spoil a lesson, and the home page has no speed selector.
+        if self.session.has_active_lesson() || app.shows_home() {
+            let is_constant = app.has_changed_speed || app.presentation.speed.is_some();
+            if is_constant { PaceChoice::Constant(app.speed) } else { guided }
+        } else if self.session.can_guide() {
+            chosen
+        } else {
+            PaceChoice::Constant(app.speed)
+        }
+    }
+
+    /// Changes the pace. A constant speed is stored only if the user preferred it to guidance.
+    pub(crate) fn set_pace(&self, pace: PaceChoice) {
+        let speed = pace.speed().filter(|_| !self.session.can_guide());
+        self.app.dispatch(speed.map_or(AppAction::SetPace(pace), AppAction::SetSpeed));
+    }
+
+    /// True if a step can play one sentence.
+    pub(crate) fn has_sentences(&self) -> bool {
+        self.session.can_guide() && !self.session.read(Session::is_manual)
+    }
+
+    /// Animates the next or the previous sentence.
+    pub(crate) fn step_sentence(&self, forward: bool) {
+        self.app.dispatch(AppAction::SetPlaying(self.session.start_sentence(forward)));
+    }
+
+    /// Pauses, and moves by one event.
+    pub(crate) fn step_event(&self, forward: bool) {
+        self.app.dispatch(AppAction::SetPlaying(false));
+        if forward { self.session.step() } else { self.session.step_back() }
+    }
+
+    /// True if a request proposes a value for the run's only decision.
+    pub(crate) fn takes_proposals(&self) -> bool {
+        let decides_once = |session: &Session| session.meta().service == Service::SingleDecision;
+        self.is_free_play() && self.session.sessions().all(|side| side.read(decides_once))
     }
 
     /// Toggles playback. If a lesson is paused at a step, continues the lesson instead.

@@ -8,7 +8,7 @@
 //! - `lesson` and `exercise` implement lessons and graded tasks, and `bug_demo` demonstrates an
 //!   injectable bug.
 //! - `comparison` shows two protocols side by side, and `sharing` exports and imports runs.
-//! - `handout` prints lessons and exercises, and `animation` exports lessons as GIFs.
+//! - `handout` prints lessons and exercises, and `animation` exports runs and lessons as GIFs.
 //! - `context` gives the components access to the session, and `use_simulation` drives playback.
 //! - `counterexample` presents a failing run as numbered steps.
 //! - `custom_code` indicates when a run uses a custom protocol, and `choice_prompt` shows the

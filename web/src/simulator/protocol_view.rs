@@ -91,7 +91,9 @@ fn use_draw(sim: &SimulatorContext, panels: PanelChoice, set_can_expand: Callbac
     };
     let key = (sim.session.clone(), options.language, panels);
     let places = use_memo(key, |_| RefCell::new((0.0, PanelPlaces::default())));
+    let is_free_play = sim.is_free_play();
     Box::new(move |session, size| {
+        let request = session.own_request().filter(|_| is_free_play);
         let mut memory = places.borrow_mut();
         let (width, places) = &mut *memory;
         // The moments that a long seek passes must not claim places.
@@ -105,7 +107,7 @@ fn use_draw(sim: &SimulatorContext, panels: PanelChoice, set_can_expand: Callbac
                 timeline.world(),
                 timeline.diagram_record(),
                 timeline.clock(),
-                ProtocolDiagramOptions { width: size.width, ..options },
+                ProtocolDiagramOptions { width: size.width, request, ..options },
                 places,
             );
         // Yew may render, and therefore draw again, before the callback returns.

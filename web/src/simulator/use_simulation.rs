@@ -6,9 +6,11 @@ use std::rc::Rc;
 use gloo::timers::callback::Timeout;
 use yew::{Callback, NodeRef, hook, use_effect_with, use_force_update, use_memo};
 
-use crate::platform::browser::{self, use_animation_frames, use_is_in_view, use_page_is_visible};
+use crate::platform::browser::{
+    self, use_animation_frames, use_is_in_view, use_is_pressed, use_page_is_visible,
+};
 use crate::platform::deferred::{self, DeferredComponent};
-use crate::session::{PlaybackPosition, SessionHandle};
+use crate::session::{PlaybackPosition, Session, SessionHandle};
 use crate::simulator::context::SimulatorContext;
 use crate::simulator::rendering::run_frame;
 use crate::state::AppAction;
@@ -19,13 +21,23 @@ use crate::state::AppAction;
 pub(crate) fn use_simulation(sim: &SimulatorContext, view: &NodeRef) {
     let (is_in_view, page_is_visible) = (use_is_in_view(view, true), use_page_is_visible());
     sim.session.set_pacing(sim.app.pacing());
+    // A message must stay where it is while the user aims at it, or chooses what to do with it.
+    let is_held = use_is_pressed(".stage, .protocol-view, .live-view") || sim.app.menu.is_some();
+    for side in sim.sides() {
+        side.renderer.set_emphasis(sim.is_free_play().then_some(Session::emphasis));
+    }
     // A late frame of the previous run could otherwise pause the run that replaces it.
-    let active = sim.app.playing && !sim.app.is_opening && is_in_view && page_is_visible;
+    let active =
+        sim.app.playing && !sim.app.is_opening && is_in_view && page_is_visible && !is_held;
     let sides = sim.sides().map(|sim| (sim.session.clone(), sim.renderer.clone()));
-    let deps = (sides.collect::<Vec<_>>(), sim.app.speed, sim.app.animates(), active);
+    let deps = (
+        sides.collect::<Vec<_>>(),
+        (sim.pace(), sim.app.speed, sim.language(), sim.app.animates()),
+        active,
+    );
     let dispatcher = sim.app.dispatcher();
-    let on_frame = use_memo(deps, |(sides, speed, animates, _)| {
-        let (sides, speed, animates) = (sides.clone(), speed.ratio(), *animates);
+    let on_frame = use_memo(deps, |(sides, settings, _)| {
+        let (sides, (pace, speed, language, animates)) = (sides.clone(), *settings);
         // On a slow machine, another frame can arrive before the pause takes effect.
         let paused_at = Cell::new(None);
         Callback::from(move |real_ms: f64| {
@@ -36,9 +48,23 @@ pub(crate) fn use_simulation(sim: &SimulatorContext, view: &NodeRef) {
             {
                 return;
             }
-            let now = || sides.first().map(|(session, _)| session.now());
-            if paused_at.get() == now() || run_frame(&sides, real_ms, speed) {
-                paused_at.set(now());
+            let Some((session, _)) = sides.first() else { return };
+            let is_stepping = session.is_stepping();
+            let advance = |session: &SessionHandle, in_budget: &dyn Fn() -> bool| {
+                let ms = real_ms * pace.rate();
+                if !session.can_guide() || pace.speed().is_some() && !is_stepping {
+                    session.stop_guide();
+                    return session.run(ms, pace.speed().unwrap_or(speed).ratio(), in_budget);
+                }
+                let jumps = is_stepping && !animates;
+                session.run_guided(if jumps { f64::INFINITY } else { ms }, language, in_budget);
+                true
+            };
+            if paused_at.get() == Some(session.now())
+                || run_frame(&sides, &advance)
+                || is_stepping && !session.is_stepping()
+            {
+                paused_at.set(Some(session.now()));
                 dispatcher.dispatch(AppAction::SetPlaying(false));
             }
         })
@@ -48,10 +74,16 @@ pub(crate) fn use_simulation(sim: &SimulatorContext, view: &NodeRef) {
     // on pause. Also refresh them when playback starts, to avoid a re-render in the first few
     // frames.
     let renderer = sim.renderer.clone();
-    use_effect_with((active, sim.session.clone()), move |(_, session)| {
-        renderer.mark_published(browser::now_ms());
-        session.publish();
-    });
+    use_effect_with(
+        (active, sim.app.playing, sim.session.clone()),
+        move |(_, playing, session)| {
+            if !playing {
+                session.stop_guide();
+            }
+            renderer.mark_published(browser::now_ms());
+            session.publish();
+        },
+    );
 }
 
 /// Subscribes to a session's playback position.

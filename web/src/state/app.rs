@@ -10,8 +10,8 @@ use quorate_simulator::Group;
 use yew::{Reducible, UseReducerDispatcher, UseReducerHandle, hook, use_context};
 
 use crate::state::{
-    Citation, DisplayMode, MainView, Motion, Pacing, Panel, Preferences, Presentation, Route,
-    Selection, SetupTab, Shortcuts, Side, Source, Speed, Theme,
+    Citation, DisplayMode, MainView, Motion, PaceChoice, Pacing, Panel, Preferences, Presentation,
+    Route, Selection, SetupTab, Shortcuts, Side, Source, Speed, Theme,
 };
 
 /// The state handle that components use. It dereferences to [`AppState`] and is updated with
@@ -81,7 +81,7 @@ pub(crate) struct AppState {
     pub(crate) playing: bool,
     /// True while the lesson editor is open.
     pub(crate) is_editing: bool,
-    /// The playback speed.
+    /// The constant speed of a lesson, an exercise, or a run that cannot be guided.
     pub(crate) speed: Speed,
     /// The speed to restore when the user leaves an example that overrides the speed.
     pub(crate) previous_speed: Option<Speed>,
@@ -199,8 +199,10 @@ pub(crate) enum AppAction {
     SetPlaying(bool),
     /// Opens or closes the lesson editor.
     SetEditing(bool),
-    /// Changes the playback speed.
+    /// Changes the constant speed without storing it.
     SetSpeed(Speed),
+    /// Chooses a pace, and stores the choice.
+    SetPace(PaceChoice),
     /// Shows logical clocks in the space-time diagram, or hides them.
     SetClocks(Option<ClockKind>),
     /// Changes the content of the main view.
@@ -398,6 +400,7 @@ impl AppState {
                 self.speed = speed;
                 self.has_changed_speed = true;
             }
+            AppAction::SetPace(pace) => self.set_pace(pace),
             AppAction::SetClocks(clocks) => self.presentation.clocks = clocks,
             AppAction::SetMainView(view) => self.presentation.main_view = view,
             AppAction::Opened { speed, has_lesson } => self.on_opened(speed, has_lesson),
@@ -441,6 +444,12 @@ impl AppState {
         self.lesson_shows_cluster = false;
         self.has_changed_speed = false;
         self.revealed_step = None;
+    }
+
+    fn set_pace(&mut self, pace: PaceChoice) {
+        self.update_preferences(|it| it.pace = pace);
+        self.has_changed_speed = pace.speed().is_some();
+        self.presentation.speed = self.presentation.speed.and(pace.speed());
     }
 
     fn update_preferences(&mut self, change: impl Fn(&mut Preferences)) {

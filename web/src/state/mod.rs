@@ -37,6 +37,6 @@ pub(crate) use presentation::{DisplayMode, MainView, Presentation};
 pub(crate) use quorate_diagram::Selection;
 pub(crate) use route::{Route, Source};
 pub(crate) use side::Side;
-pub(crate) use speed::{Pacing, Speed};
+pub(crate) use speed::{PaceChoice, Pacing, Speed};
 pub(crate) use time::ticks_from_ms;
 pub(crate) use url::{fragment_settings, settings, with_setting};

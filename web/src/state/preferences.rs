@@ -2,6 +2,8 @@
 
 use quorate_core::Language;
 
+use super::PaceChoice;
+
 /// The color theme.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) enum Theme {
@@ -64,6 +66,8 @@ pub(crate) struct Preferences {
     pub(crate) has_seen_tour: bool,
     /// True if the drawer with the space-time diagram is open.
     pub(crate) drawer_open: bool,
+    /// The pace of runs without a lesson or an exercise.
+    pub(crate) pace: PaceChoice,
 }
 
 /// Whether single-key shortcuts are enabled while the cluster view has the focus.
@@ -84,9 +88,10 @@ impl Preferences {
         let (language, theme) = (self.language.tag(), self.theme.id());
         let tour_flag = u8::from(self.has_seen_tour);
         let drawer = u8::from(self.drawer_open);
+        let pace = self.pace.id();
         format!(
             "lang={language}&theme={theme}&motion={motion}&keys={keys}&known={tour_flag}\
-             &drawer={drawer}"
+             &drawer={drawer}&speed={pace}"
         )
     }
 
@@ -95,6 +100,7 @@ impl Preferences {
         match (name, value) {
             ("lang", tag) => self.language = Language::from_tag(tag).unwrap_or(self.language),
             ("theme", id) => self.theme = Theme::parse(id).unwrap_or(self.theme),
+            ("speed", id) => self.pace = PaceChoice::parse(id).unwrap_or(self.pace),
             ("motion", "off") => self.motion = Motion::Off,
             ("motion", "auto") => self.motion = Motion::Auto,
             ("keys", "0") => self.shortcuts = Shortcuts::Off,
@@ -116,6 +122,7 @@ mod tests {
     fn preferences_round_trip_through_storage() {
         for theme in [Theme::Auto, Theme::Light, Theme::Dark] {
             let original = Preferences {
+                pace: PaceChoice::GuidedDouble,
                 language: Language::Chinese,
                 theme,
                 motion: Motion::Off,

@@ -1,8 +1,68 @@
 //! The playback speed: simulated time relative to wall-clock time.
 
+use quorate_core::{Language, tr};
+
 /// One of the selectable playback speeds.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct Speed(usize);
+
+/// An entry of the speed selector.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) enum PaceChoice {
+    /// Slow for what matters, and fast in between.
+    #[default]
+    Guided,
+    /// The same, in half the time.
+    GuidedDouble,
+    /// A constant speed.
+    Constant(Speed),
+}
+
+impl PaceChoice {
+    /// The form for URLs and storage.
+    pub(crate) fn id(self) -> String {
+        match self {
+            Self::Guided => "guided".to_owned(),
+            Self::GuidedDouble => "guided-2".to_owned(),
+            Self::Constant(speed) => speed.id(),
+        }
+    }
+
+    /// Parses an ID, or any form of a [`Speed`].
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        let guided = [Self::Guided, Self::GuidedDouble].into_iter().find(|it| it.id() == text);
+        guided.or_else(|| Speed::parse(text).map(Self::Constant))
+    }
+
+    /// The display label.
+    pub(crate) fn label(self, language: Language) -> String {
+        match self {
+            Self::Guided => tr!(language, "Guided").to_owned(),
+            Self::GuidedDouble => tr!(language, "Guided 2×").to_owned(),
+            Self::Constant(speed) => speed.label(),
+        }
+    }
+
+    /// The constant speed, or `None` if the pace is guided.
+    pub(crate) const fn speed(self) -> Option<Speed> {
+        if let Self::Constant(speed) = self { Some(speed) } else { None }
+    }
+
+    /// The viewing time that passes in a unit of wall-clock time.
+    pub(crate) fn rate(self) -> f64 {
+        if self == Self::GuidedDouble { 2.0 } else { 1.0 }
+    }
+
+    /// The next faster pace of the same kind.
+    pub(crate) fn faster(self) -> Self {
+        self.speed().map_or(Self::GuidedDouble, |speed| Self::Constant(speed.faster()))
+    }
+
+    /// The next slower pace of the same kind.
+    pub(crate) fn slower(self) -> Self {
+        self.speed().map_or(Self::Guided, |speed| Self::Constant(speed.slower()))
+    }
+}
 
 /// How a lesson moves from one step to the next.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

@@ -15,6 +15,7 @@ use crate::navigation::{navigate, route_to, route_to_replay};
 use crate::platform::browser;
 use crate::platform::deferred::{self, use_next_chunk};
 use crate::session::Session;
+use crate::session::initial_setup;
 use crate::simulator::comparison;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::{GalleryPage, Route, Source};
@@ -139,7 +140,7 @@ fn new_run(sim: &SimulatorContext, protocol: &'static dyn AnyProtocol) -> Route 
     let keeps_size = sim.is_free_play()
         && current.nodes <= NODES_MAX
         && current.nodes != Setup::new(current.protocol, 0).nodes;
-    let setup = Setup::new(protocol, browser::random_seed()).with_tcp_streams();
+    let setup = initial_setup(protocol, browser::random_seed());
     match with_nodes(&setup, current.nodes) {
         Ok(scenario) if keeps_size => route_to_replay(&scenario),
         _ => Route::Simulator(Source::NewRun(Some(protocol.meta().id.to_owned()))),

@@ -1,16 +1,8 @@
 //! Builds the scenario for the Run button, which repeats the previous run with the edited code.
 
-use quorate_core::Tick;
 use quorate_scenario::custom::CODE_MARKER;
 use quorate_scenario::{Scenario, decode, script};
-use quorate_simulator::{Record, Run, Setup, Timestamp};
-
-/// The maximum number of events to simulate when looking for the first message.
-const LOOKAHEAD_EVENTS: usize = 64;
-/// The work budget for the lookahead, in case the event handlers are expensive.
-const LOOKAHEAD_WORK_MAX: u64 = 5_000;
-/// The time between the start of playback and the first message.
-const LEAD_IN: Tick = 10_000;
+use quorate_simulator::Setup;
 
 /// Copies the settings and actions of `previous` into `fresh`, the scenario for the edited code.
 ///
@@ -35,20 +27,6 @@ fn replace_code(previous: &Scenario, fresh: &Scenario) -> Option<Scenario> {
     let (schedule, _) = previous.split_once(CODE_MARKER)?;
     let (_, code) = fresh.split_once(CODE_MARKER)?;
     Some(decode(&format!("{schedule}{CODE_MARKER}{code}"), &[]).ok()?.scenario)
-}
-
-/// Starts playback shortly before the first message or prompt, so that the user sees activity
-/// immediately.
-pub(super) fn skip_idle_start(mut scenario: Scenario) -> Scenario {
-    let (mut run, mut record) = (Run::new(&scenario.setup, &scenario.actions), Record::default());
-    let has_message = (0..LOOKAHEAD_EVENTS).any(|_| {
-        run.world().work() < LOOKAHEAD_WORK_MAX
-            && run.step(&mut record)
-            && (run.world().in_flight_count() > 0 || run.world().prompt().is_some())
-    });
-    let start = run.world().now().saturating_sub(LEAD_IN);
-    scenario.end = (has_message && start > 0).then(|| Timestamp::at(start));
-    scenario
 }
 
 #[cfg(test)]

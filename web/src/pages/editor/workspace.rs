@@ -18,7 +18,7 @@ use yew::{
 use super::code_area::EditorRef;
 use super::document::Document;
 use super::failure::FailedRun;
-use super::rerun::{repeat, skip_idle_start};
+use super::rerun::repeat;
 use crate::drafts;
 use crate::jobs::{
     FaultLevel, JobHandle, JobPhase, JobReport, JobRequest, LabTestsRequest, RandomTestRequest,
@@ -26,7 +26,7 @@ use crate::jobs::{
 };
 use crate::navigation::replace;
 use crate::platform::browser;
-use crate::session::{Session, SessionHandle};
+use crate::session::{Session, SessionHandle, skip_idle_start};
 use crate::simulator::context::SimulatorContext;
 use crate::simulator::counterexample::{Counterexample, Trace};
 use crate::simulator::rendering::ClusterRenderer;

@@ -1,26 +1,16 @@
 //! The state of the cluster on the home page, and the actions that its three buttons trigger.
 
-use quorate_core::{Cell, Key, NodeId, NodeView, Operation, Status, majority};
+use quorate_core::{Key, NodeId, NodeView, Operation, Status};
 use quorate_simulator::{Action, Group, World};
 
 use crate::session::Session;
+use crate::simulator::actions::next_value;
 
 /// A node and its displayed state.
 pub(super) struct Node {
     pub(super) id: NodeId,
     pub(super) is_up: bool,
     pub(super) view: NodeView,
-}
-
-impl Node {
-    pub(super) fn log(&self) -> &[Cell] {
-        self.view.cell_rows.first().map_or(&[], |log| &log.cells)
-    }
-
-    /// True if the log has an entry with the same index and term.
-    pub(super) fn has_entry(&self, entry: &Cell) -> bool {
-        self.log().iter().any(|it| it.position == entry.position && it.epoch == entry.epoch)
-    }
 }
 
 /// The cluster at the playback position.
@@ -38,27 +28,12 @@ impl<'a> Cluster<'a> {
         Self { world, nodes: nodes.collect() }
     }
 
-    pub(super) fn majority(&self) -> usize {
-        majority(self.nodes.len())
-    }
-
-    /// The running nodes with the given role.
-    pub(super) fn with_role(&self, role: &'static str) -> impl Iterator<Item = &Node> {
-        self.nodes.iter().filter(move |node| node.is_up && node.view.role.id == role)
-    }
-
     /// The running leader with the highest term.
     pub(super) fn leader(&self) -> Option<&Node> {
-        self.with_role("leader").max_by_key(|node| node.view.epoch)
-    }
-
-    /// The running nodes on the same side of the partition as `from`, including `from` itself.
-    pub(super) fn reachable(&self, from: NodeId) -> impl Iterator<Item = &Node> {
-        self.nodes.iter().filter(move |node| node.is_up && !self.world.is_cut(from, node.id))
-    }
-
-    pub(super) fn reaches_majority(&self, node: &Node) -> bool {
-        self.reachable(node.id).count() >= self.majority()
+        self.nodes
+            .iter()
+            .filter(|node| node.is_up && node.view.role.is_leader)
+            .max_by_key(|node| node.view.epoch)
     }
 
     pub(super) fn crashed_node(&self) -> Option<NodeId> {
@@ -94,12 +69,7 @@ impl<'a> Cluster<'a> {
 
     /// Returns a client request that writes the next value, cycling from 1 to 9.
     pub(super) fn write(session: &Session) -> Action {
-        let actions = session.timeline().branch().actions().iter().rev();
-        let mut values = actions.filter_map(|scheduled_action| match scheduled_action.action {
-            Action::Request { operation: Operation::Set { value, .. }, .. } => Some(value),
-            _ => None,
-        });
-        let operation = Operation::Set { key: Key::X, value: values.next().unwrap_or(0) % 9 + 1 };
+        let operation = Operation::Set { key: Key::X, value: next_value(session) };
         Action::Request { client: NodeId::client(0), to: None, operation }
     }
 }

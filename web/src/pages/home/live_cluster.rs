@@ -6,15 +6,15 @@ use quorate_core::{Text, phrase, text, tr};
 use quorate_simulator::Action;
 use yew::{Callback, Html, MouseEvent, component, html, use_effect_with, use_node_ref};
 
-use super::caption::Caption;
 use super::cluster::Cluster;
 use crate::navigation::{navigate, route_to};
 use crate::platform::browser::use_element_size;
 use crate::session::Session;
-use crate::simulator::cluster_view::NoticeBar;
+use crate::simulator::cluster_view::{NoticeBar, Sentences};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::demo::view_options;
 use crate::simulator::rendering::ClusterSvg;
+use crate::simulator::timeline::Announcer;
 use crate::simulator::use_simulation::use_simulation;
 use crate::state::AppAction;
 use crate::widgets::{Icon, icon};
@@ -34,11 +34,9 @@ pub(super) fn LiveCluster() -> Html {
         renderer.set_view(view.clone());
         session.read(|session| renderer.draw(session));
     });
-    let (caption, buttons) = sim.session.read(|session| {
-        let cluster = Cluster::from_session(session);
-        // Screen readers announce the caption only after the user has interacted with the cluster.
-        (caption(&sim, &cluster, session.is_changed()), buttons(&sim, &cluster))
-    });
+    let buttons = sim.session.read(|session| buttons(&sim, &Cluster::from_session(session)));
+    // Screen readers announce the narration only after the user has interacted with the cluster.
+    let is_announced = sim.session.read(Session::is_changed);
     html! {
         <section class="live" aria-label={tr!(sim, "Live cluster")}>
             { status_bar(&sim, open) }
@@ -48,8 +46,11 @@ pub(super) fn LiveCluster() -> Html {
                 </div>
                 <NoticeBar />
             </div>
-            { caption }
+            <div class="live-caption"><Sentences /></div>
             { buttons }
+            if is_announced {
+                <Announcer />
+            }
         </section>
     }
 }
@@ -62,7 +63,7 @@ fn status_bar(sim: &SimulatorContext, open: Callback<MouseEvent>) -> Html {
         (session.meta().title, session.world().processes().len(), violated_property)
     });
     let nodes = text!("{count} node" | "{count} nodes", count = nodes).render(language);
-    let speed = sim.app.speed.label().replace(" ×", "");
+    let pace = sim.pace().label(language);
     let (button_icon, toggle, state) = if is_playing {
         (Icon::Pause, tr!(sim, "Pause"), phrase!("Live"))
     } else {
@@ -74,7 +75,7 @@ fn status_bar(sim: &SimulatorContext, open: Callback<MouseEvent>) -> Html {
             <span class="live-setup">
                 { format!("{} · {nodes}", sim.tr(protocol)) }
                 <span class="is-wide-only">
-                    { format!(" · {speed} {}", tr!(sim, "speed")) }
+                    { format!(" · {pace}") }
                 </span>
             </span>
             if let Some(name) = violated_property {
@@ -97,30 +98,6 @@ fn status_bar(sim: &SimulatorContext, open: Callback<MouseEvent>) -> Html {
                 { icon(Icon::External) }
             </button>
         </div>
-    }
-}
-
-fn caption(sim: &SimulatorContext, cluster: &Cluster<'_>, is_announced: bool) -> Html {
-    let Caption { text, tally } = cluster.caption();
-    let dots = |count: usize| {
-        (1..=cluster.nodes.len()).map(move |dot| {
-            html! {
-                <>
-                    <i class={(dot <= count).then_some("is-counted")} />
-                    if dot == cluster.majority() {
-                        <span class="tally-majority" />
-                    }
-                </>
-            }
-        })
-    };
-    html! {
-        <p class="live-caption" aria-live={if is_announced { "polite" } else { "off" }}>
-            if let Some(count) = tally {
-                <span class="live-tally" aria-hidden="true">{ for dots(count) }</span>
-            }
-            <span>{ text.render(sim.language()) }</span>
-        </p>
     }
 }
 

@@ -1,6 +1,5 @@
 //! The home page: the static markup from `content/home.html`, and a live cluster.
 
-mod caption;
 mod cluster;
 mod live_cluster;
 #[cfg(all(test, not(target_arch = "wasm32")))]

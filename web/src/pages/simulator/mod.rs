@@ -202,6 +202,11 @@ fn SimulatorLayout() -> Html {
             <UrlSync />
             <Deferred part={DeferredComponent::RunTitle} />
             <Announcer />
+            if let Some(second) = sim.second.as_deref() {
+                <ContextProvider<SimulatorContext> context={second.clone()}>
+                    <Announcer />
+                </ContextProvider<SimulatorContext>>
+            }
             <ManualPlayback />
             if assignment_item().is_some() {
                 <Deferred part={DeferredComponent::Assignment(AssignmentPart::OpenItem)} />

@@ -7,6 +7,7 @@
 use std::cell::{Cell, RefCell};
 
 use gloo::utils::{body, document_element};
+use quorate_core::time::SECOND;
 use quorate_core::tr;
 use yew::Callback;
 
@@ -77,9 +78,12 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
     });
     session.read(|session| renderer.draw(session));
 
-    let (sides, speed, is_paused) = ([(session, renderer)], app.speed.ratio(), Cell::new(false));
+    let speed = preview_speed(&app, &session);
+    let (sides, is_paused) = ([(session, renderer)], Cell::new(false));
     let on_frame = move |real_ms| {
-        if !is_paused.get() && run_frame(&sides, real_ms, speed) {
+        if !is_paused.get()
+            && run_frame(&sides, &|session, in_budget| session.run(real_ms, speed, in_budget))
+        {
             is_paused.set(true);
             PREVIEW_RUN.with_borrow_mut(|previewed| {
                 previewed.iter_mut().for_each(|(_, it)| it.starts_paused = true);
@@ -87,6 +91,16 @@ pub(crate) async fn show() -> Option<AnimationFrames> {
         }
     };
     app.playing.then(|| AnimationFrames::start(Callback::from(on_frame)))
+}
+
+/// Guided playback loads with the narration. Until then, a message takes about as long as it will
+/// afterward, so that the user misses little.
+fn preview_speed(app: &AppState, session: &SessionHandle) -> f64 {
+    const FLIGHT_TICKS: f64 = 2.0 * SECOND as f64;
+    if session.has_active_lesson() || app.presentation.speed.is_some() {
+        return app.speed.ratio();
+    }
+    session.read(|session| session.world().setup().network.delay.1) as f64 / FLIGHT_TICKS
 }
 
 fn needs_full_ui(session: &SessionHandle) -> bool {

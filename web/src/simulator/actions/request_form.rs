@@ -5,6 +5,7 @@ use quorate_scenario::limits::NODES_MAX;
 use quorate_simulator::Action;
 use yew::{Callback, Html, Properties, UseStateHandle, component, html, use_state_eq};
 
+use crate::session::Session;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::widgets::{SelectField, SubmitButton, TextField, edit};
 
@@ -74,6 +75,19 @@ impl Draft {
     }
 }
 
+const FIRST_VALUE: i64 = 5;
+
+/// A digit that differs from the latest write, so that the user can tell the two apart.
+pub(crate) fn next_value(session: &Session) -> i64 {
+    let mut actions = session.timeline().branch().actions().iter().rev();
+    let latest = actions.find_map(|scheduled| match scheduled.action {
+        Action::Request { operation: Operation::Set { value, .. }, .. }
+        | Action::RequestVia { operation: Operation::Set { value, .. }, .. } => Some(value),
+        _ => None,
+    });
+    latest.map_or(FIRST_VALUE, |value| value.rem_euclid(9) + 1)
+}
+
 /// Lets the user compose and send a client request.
 #[component]
 pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
@@ -83,7 +97,8 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
         to: props.to,
         kind: OperationKind::Set,
         key: "x".to_owned(),
-        value: "5".to_owned(),
+        value: if sim.is_free_play() { sim.session.read(next_value) } else { FIRST_VALUE }
+            .to_string(),
         expected: "5".to_owned(),
     });
     if sim.session.read(|session| session.world().clients().is_empty()) {
@@ -104,7 +119,7 @@ pub(crate) fn RequestForm(props: &RequestFormProps) -> Html {
             }
         })
     };
-    let send = tr!(sim, "Send");
+    let send = if sim.takes_proposals() { tr!(sim, "Propose" as button) } else { tr!(sim, "Send") };
     let send = operation.map_or(send.to_owned(), |operation| format!("{send}: {operation}"));
     html! {
         <form class="request">
@@ -162,11 +177,13 @@ fn operation_fields(sim: &SimulatorContext, draft: &UseStateHandle<Draft>) -> Ht
     });
     html! {
         <>
-            <SelectField label={tr!(sim, "Operation")}
-                options={kinds.collect::<Vec<_>>()} value={kind.to_string()}
-                onchange={set_kind} />
-            <TextField label={tr!(sim, "Key")} value={draft.key.clone()}
-                oninput={edit(draft, |draft, text| draft.key = text)} />
+            if !sim.takes_proposals() {
+                <SelectField label={tr!(sim, "Operation")}
+                    options={kinds.collect::<Vec<_>>()} value={kind.to_string()}
+                    onchange={set_kind} />
+                <TextField label={tr!(sim, "Key")} value={draft.key.clone()}
+                    oninput={edit(draft, |draft, text| draft.key = text)} />
+            }
             if draft.kind == OperationKind::Cas {
                 <TextField label={tr!(sim, "Expected")}
                     value={draft.expected.clone()}

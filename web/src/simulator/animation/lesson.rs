@@ -1,35 +1,21 @@
-//! Plays lesson steps on a canvas, one frame at a time.
+//! Records the steps of a lesson.
 
 use std::ops::Range;
 use std::rc::Rc;
-use std::time::Duration;
 
 use quorate_core::{Language, Text, Tick, phrase, text};
-use quorate_diagram::{LessonLayout, LessonPictureOptions, Point, Size, Style};
+use quorate_diagram::{LessonLayout, LessonPictureOptions, Size, Style};
 use quorate_lesson::{Assignment, Lesson, StepText, Storyboard, Task};
 use quorate_scenario::Scenario;
 use quorate_scenario::limits::TIME_MAX;
 use quorate_simulator::Timestamp;
-use wasm_bindgen::JsValue;
-use web_sys::CanvasRenderingContext2d as Context;
-use yew::platform::time::sleep;
 
-use super::caption::{Caption, paint_heading, set_color};
-use super::encoder::GifEncoder;
-use crate::platform::browser::{canvas_context, decode_svg};
-use crate::simulator::comparison::run_name;
+use super::caption::Caption;
+use super::film::{FRAME_MS, Film, SECONDS_MAX, failure};
 use crate::simulator::context::SimulatorContext;
 use crate::simulator::exercise::LIBRARY;
 use crate::simulator::rendering::{step_layouts, step_pictures};
 use crate::simulator::sharing::export_style;
-
-const WIDTH: u16 = 1280;
-const HEIGHT: u16 = 720;
-const CAPTION_HEIGHT: f64 = 140.0;
-/// The height of the names above two runs.
-const NAME_HEIGHT: f64 = 36.0;
-const FRAME_MS: u16 = 80;
-const SECONDS_MAX: u64 = 180;
 
 struct Frame {
     step: usize,
@@ -46,7 +32,6 @@ struct Recording {
     /// The step being painted, and the layout of each run.
     planned_step: Option<usize>,
     layouts: Vec<LessonLayout>,
-    names: Vec<String>,
     language: Language,
     style: Style<'static>,
 }
@@ -58,8 +43,7 @@ pub(super) async fn record(
     steps: Range<usize>,
     report: &dyn Fn(f64) -> bool,
 ) -> Result<Option<Vec<u8>>, Text> {
-    let failed = text!("This browser could not draw the animation.");
-    let lesson = sim.session.lesson().ok_or(failed)?;
+    let lesson = sim.session.lesson().ok_or_else(failure)?;
     let scenario = sim.session.unchanged_scenario();
     let authored = LIBRARY.resolve_assignment(&scenario, sim.language()).ok();
     let scenario = Scenario { end: Some(Timestamp::at(TIME_MAX)), ..scenario };
@@ -69,22 +53,19 @@ pub(super) async fn record(
         authored,
         planned_step: None,
         layouts: Vec::new(),
-        names: sim.sides().map(run_name).collect(),
         language: sim.language(),
         style: export_style(sim.app.preferences.theme),
     };
     let frames = recording.plan(steps).map_err(|error| *error)?;
-    let context = canvas_context(WIDTH.into(), HEIGHT.into()).or(Err(failed))?;
-    let mut encoder = GifEncoder::new(WIDTH, HEIGHT).or(Err(failed))?;
+    let mut film = Film::new(sim).ok_or_else(failure)?;
     for (frame, done) in frames.iter().zip(1..) {
-        let image = recording.paint(&context, frame).await.or(Err(failed))?;
-        encoder.add(image, frame.duration_ms).or(Err(failed))?;
-        sleep(Duration::ZERO).await;
+        let (pictures, caption) = recording.draw(frame, film.picture_size());
+        film.add(&pictures, &caption, frame.duration_ms).await?;
         if !report(f64::from(done) / frames.len() as f64) {
             return Ok(None);
         }
     }
-    encoder.finish().map(Some).or(Err(failed))
+    film.finish().map(Some).ok_or_else(failure)
 }
 
 impl Recording {
@@ -147,8 +128,8 @@ impl Recording {
         Caption { heading: heading.to_owned(), text: text.to_owned(), highlights }
     }
 
-    /// Returns the frame's RGBA pixels.
-    async fn paint(&mut self, context: &Context, frame: &Frame) -> Result<Vec<u8>, JsValue> {
+    /// Returns the frame's picture of each run, and its caption.
+    fn draw(&mut self, frame: &Frame, size: Size) -> (Vec<String>, Caption) {
         let language = self.language;
         let is_paused = frame.tick.is_none();
         let caption = if is_paused {
@@ -163,11 +144,9 @@ impl Recording {
             let text = watch.map_or("", |it| it.as_str(language)).to_owned();
             Caption { heading: heading.as_str(language).to_owned(), text, highlights: &[] }
         };
-        let [width, height] = [WIDTH, HEIGHT].map(f64::from);
-        let top = if self.names.len() > 1 { NAME_HEIGHT } else { 0.0 };
         let step = self.storyboard.steps()[frame.step].step.clone();
         let options = LessonPictureOptions {
-            size: Size::new(width, height - CAPTION_HEIGHT - top),
+            size,
             language,
             staging: self.lesson.staging(frame.step),
             shows_commands: self.lesson.mentions_commands(),
@@ -180,22 +159,8 @@ impl Recording {
             self.layouts = step_layouts(&mut self.storyboard, &self.lesson, frame.step, options);
         }
         self.storyboard.seek(frame.step, frame.tick.unwrap_or(Tick::MAX));
-        set_color(context, "--ground")?;
-        context.fill_rect(0.0, 0.0, width, height);
         let pictures =
             step_pictures(&self.storyboard, step.side, &options, &self.layouts, Some(&self.style));
-        for ((svg, name), left) in pictures.iter().zip(&self.names).zip([0.0, width / 2.0]) {
-            if top > 0.0 {
-                paint_heading(context, name, Point::new(left, top / 2.0 + 4.0), width / 2.0)?;
-            }
-            context.draw_image_with_html_image_element(&decode_svg(svg).await?, left, top)?;
-        }
-        caption.paint(
-            context,
-            height - CAPTION_HEIGHT,
-            Size::new(width, CAPTION_HEIGHT),
-            language,
-        )?;
-        Ok(context.get_image_data(0.0, 0.0, width, height)?.data().0)
+        (pictures, caption)
     }
 }

@@ -1,8 +1,10 @@
-//! Exports a lesson, or one of its steps, as an animated GIF.
+//! Exports a run, a lesson or one of its steps as an animated GIF.
 
 mod caption;
 mod encoder;
-mod recording;
+mod film;
+mod lesson;
+mod run;
 
 use std::cell::Cell;
 use std::ops::Range;
@@ -18,26 +20,42 @@ use crate::platform::deferred::{Loaded, enter};
 use crate::session::Session;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 
+/// The subject of an animation.
+#[derive(Clone, PartialEq)]
+enum Clip {
+    Steps(Range<usize>),
+    WholeRun,
+    /// The run from the playback position on.
+    RestOfRun,
+}
+
 type Recorded<'a> = Pin<Box<dyn Future<Output = Result<Option<Vec<u8>>, Text>> + 'a>>;
-type Record =
-    for<'a> fn(&'a SimulatorContext, Range<usize>, &'a dyn Fn(f64) -> bool) -> Recorded<'a>;
+type Record = for<'a> fn(&'a SimulatorContext, Clip, &'a dyn Fn(f64) -> bool) -> Recorded<'a>;
 
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(animation, fallible))]
 fn animation() -> Loaded<Record> {
-    Ok(|sim, steps, report| Box::pin(recording::record(sim, steps, report)))
+    Ok(|sim, clip, report| match clip {
+        Clip::Steps(steps) => Box::pin(lesson::record(sim, steps, report)),
+        Clip::WholeRun => Box::pin(run::record(sim, 0, report)),
+        Clip::RestOfRun => Box::pin(run::record(sim, sim.now.clock, report)),
+    })
 }
 
 async fn export(
     sim: &SimulatorContext,
-    steps: Range<usize>,
+    clip: Clip,
     report: &dyn Fn(f64) -> bool,
 ) -> Result<(), Text> {
     let protocol = sim.session.read(Session::meta).id;
-    let part = if steps.len() == 1 { format!("step-{}", steps.end) } else { "lesson".to_owned() };
+    let part = match &clip {
+        Clip::Steps(steps) if steps.len() == 1 => format!("step-{}", steps.end),
+        Clip::Steps(_) => "lesson".to_owned(),
+        Clip::WholeRun | Clip::RestOfRun => "run".to_owned(),
+    };
     let record = enter!(animation).ok_or(text!(
         "The GIF encoder could not be loaded. Check your connection and try again."
     ))?;
-    if let Some(bytes) = record(sim, steps, report).await? {
+    if let Some(bytes) = record(sim, clip, report).await? {
         save_bytes(&format!("{protocol}.{part}.gif"), "image/gif", &bytes);
     }
     Ok(())
@@ -47,7 +65,7 @@ async fn export(
 #[component]
 pub(crate) fn AnimationButtons() -> Html {
     let sim = use_simulator();
-    let running = use_state_eq(|| None::<Range<usize>>);
+    let running = use_state_eq(|| None::<Clip>);
     let progress = use_state_eq(|| 0.0);
     let error = use_state_eq(|| None::<Text>);
     use_effect_with((*running).clone(), {
@@ -55,9 +73,9 @@ pub(crate) fn AnimationButtons() -> Html {
         let running = running.setter();
         let progress = progress.setter();
         let error = error.setter();
-        move |steps| {
+        move |clip| {
             let is_wanted = Rc::new(Cell::new(true));
-            if let Some(steps) = steps.clone() {
+            if let Some(clip) = clip.clone() {
                 let is_wanted = Rc::clone(&is_wanted);
                 error.set(None);
                 progress.set(0.0);
@@ -66,7 +84,7 @@ pub(crate) fn AnimationButtons() -> Html {
                         progress.set(fraction);
                         is_wanted.get()
                     };
-                    let result = export(&sim, steps, &report).await;
+                    let result = export(&sim, clip, &report).await;
                     if is_wanted.get() {
                         error.set(result.err());
                         running.set(None);
@@ -76,11 +94,12 @@ pub(crate) fn AnimationButtons() -> Html {
             move || is_wanted.set(false)
         }
     });
-    if !sim.session.has_active_lesson() {
+    let has_lesson = sim.session.has_active_lesson();
+    if !has_lesson && !sim.session.can_guide() {
         return Html::default();
     }
-    let button = |steps: Range<usize>, label: &'static Phrase<0>| {
-        let next = Some(steps).filter(|it| running.as_ref() != Some(it));
+    let button = |clip: Clip, label: &'static Phrase<0>| {
+        let next = Some(clip).filter(|it| running.as_ref() != Some(it));
         let label = if next.is_some() { label } else { phrase!("Cancel export") };
         let running = running.setter();
         let onclick = move |_: MouseEvent| running.set(next.clone());
@@ -91,9 +110,14 @@ pub(crate) fn AnimationButtons() -> Html {
         <>
             <div class="buttons">
                 if reached > 0 && count > 1 {
-                    { button(reached - 1..reached, phrase!("This step (GIF)")) }
+                    { button(Clip::Steps(reached - 1..reached), phrase!("This step (GIF)")) }
                 }
-                { button(0..count, phrase!("Whole lesson (GIF)")) }
+                if has_lesson {
+                    { button(Clip::Steps(0..count), phrase!("Whole lesson (GIF)")) }
+                } else {
+                    { button(Clip::WholeRun, phrase!("Whole run (GIF)")) }
+                    { button(Clip::RestOfRun, phrase!("From here on (GIF)")) }
+                }
                 if running.is_some() {
                     <progress
                         value={progress.to_string()}

@@ -114,12 +114,12 @@ pub(crate) fn handle_shortcut(
             let Some(node) = focused.node().filter(|node| !node.is_client()) else { return false };
             sim.app.dispatch(AppAction::TogglePartition(node));
         }
-        SimulatorKey::Step => pause_and(SessionHandle::step),
-        SimulatorKey::StepBack => pause_and(SessionHandle::step_back),
+        SimulatorKey::Step => sim.step_event(true),
+        SimulatorKey::StepBack => sim.step_event(false),
         SimulatorKey::NextMark => pause_and(|session| session.seek_mark(true)),
         SimulatorKey::PreviousMark => pause_and(|session| session.seek_mark(false)),
-        SimulatorKey::Faster => sim.app.dispatch(AppAction::SetSpeed(sim.app.speed.faster())),
-        SimulatorKey::Slower => sim.app.dispatch(AppAction::SetSpeed(sim.app.speed.slower())),
+        SimulatorKey::Faster => sim.set_pace(sim.pace().faster()),
+        SimulatorKey::Slower => sim.set_pace(sim.pace().slower()),
         SimulatorKey::CutTool if sim.allows(ActionKind::Cut) => {
             sim.app.dispatch(AppAction::SetTool(Tool::Cut));
         }

@@ -8,8 +8,8 @@ use crate::state::{AppState, DisplayMode, Route};
 const TOOLBAR_HEIGHT: u32 = 52;
 /// Height of the custom protocol label, in pixels.
 const LABEL_HEIGHT: u32 = 30;
-/// Height of the narration overlay with three lines, in pixels.
-const NARRATION_HEIGHT: u32 = 68;
+/// Height of the narration overlay and its status line, in pixels.
+const NARRATION_HEIGHT: u32 = 100;
 /// Margin on edges that have no overlay, in pixels.
 const MARGIN: u32 = 8;
 /// Height of the name above each view of a comparison, in pixels.

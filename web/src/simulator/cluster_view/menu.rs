@@ -61,6 +61,8 @@ fn Popup(&PopupProps { target, at }: &PopupProps) -> Html {
     };
     let title = menu_title(target).render(sim.language());
     if let MenuTarget::Request(to) = target {
+        let title =
+            if sim.takes_proposals() { tr!(sim, "Propose a value").to_owned() } else { title };
         return dialog(&sim, &menu, title, &close, html! { <RequestForm {to} onsent={&close} /> });
     }
     if let MenuTarget::Form(kind) = target {

@@ -35,7 +35,7 @@ pub(crate) use cut::partition;
 pub(crate) use keyboard::{handle_shortcut, use_shortcuts};
 pub(crate) use layout::{has_custom_code_label, is_presenting, overlay_margins};
 pub(crate) use menu::ActionMenu;
-pub(crate) use narration::Narration;
+pub(crate) use narration::{Narration, Sentences};
 pub(crate) use notice::NoticeBar;
 use pointer::ClusterViewInput;
 pub(crate) use swap::{can_swap, is_swapped, main_view_position, menu_anchor};
@@ -149,7 +149,7 @@ fn has_state_tab(app: &AppState, session: &SessionHandle) -> bool {
 }
 
 /// Returns the DOM ID of the cluster view's focusable element.
-fn view_element_id(side: Side) -> String {
+pub(crate) fn view_element_id(side: Side) -> String {
     format!("{}stage", id_prefix(side))
 }
 
@@ -195,6 +195,7 @@ pub(crate) fn view_options(
             marks: scene.highlights.to_vec(),
             is_second: session.side() == Side::Second,
             subjects: scene.subjects,
+            ..Highlights::default()
         },
         animates: app.animates(),
     }

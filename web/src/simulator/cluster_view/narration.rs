@@ -1,50 +1,75 @@
-//! A one-sentence description of the latest event.
+//! The latest sentences about the run.
 
-use quorate_core::phrase;
-use yew::{Html, component, html};
+use quorate_core::{Text, phrase};
+use quorate_lesson::{Line, Lull};
+use yew::{Html, classes, component, html};
 
 use crate::platform::deferred::{Deferred, DeferredComponent};
-use crate::session::grid_narration;
 use crate::simulator::citation::narration_link;
-use crate::simulator::context::use_simulator;
+use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::widgets::{Icon, icon};
 
-/// Shows the narration for the last protocol rule that fired, with a link to the rule's line in the
-/// Algorithm tab. In the grid view, shows how far the update has propagated instead.
-/// A script's open prompt replaces the narration.
+/// Shows the sentences below the main view. A script's open prompt replaces them.
 #[component]
 pub(crate) fn Narration() -> Html {
-    let sim = use_simulator();
-    if sim.session.open_choice().is_some() {
+    if use_simulator().session.open_choice().is_some() {
         return html! { <Deferred part={DeferredComponent::ChoicePrompt} /> };
     }
-    let sentence = sim.session.read(|session| {
-        if session.uses_grid_view() {
-            return grid_narration(session).map(|text| (text, None));
-        }
-        let narration = session.narration()?;
-        // If the event is a rejected action, show the rejection reason instead of the narration.
-        let event = session.timeline().window().find(narration.event);
-        let rejection =
-            event.filter(|event| event.violations.is_empty()).and_then(|event| event.rejection);
-        let source = (!narration.source.is_empty()).then_some((narration.event, narration.source));
-        Some((rejection.unwrap_or(narration.text), source))
+    html! { <div class="narration"><Sentences /></div> }
+}
+
+/// Shows the last three sentences, and says why no new one appears.
+#[component]
+pub(crate) fn Sentences() -> Html {
+    let sim = use_simulator();
+    let lines = sim.session.read(|session| session.narration(sim.app.playing));
+    let lull = sim.session.lull().filter(|lull| match lull {
+        Lull::FastForward(_) => sim.app.playing,
+        Lull::Routine | Lull::Finished => !lines.is_empty(),
     });
-    let Some((text, source)) = sentence else {
-        // A script need not narrate its events.
-        let text = if sim.app.playing || sim.session.now().clock > 0 {
-            phrase!("No narrated events yet.")
-        } else {
-            phrase!("No events yet. Press Play to start.")
-        };
-        return html! { <p class="narration is-empty">{ sim.tr(text) }</p> };
+    let placeholder = if sim.takes_proposals() {
+        phrase!("No value has been proposed yet.")
+    } else if sim.app.playing || sim.session.now().clock > 0 {
+        phrase!("No narrated events yet.")
+    } else {
+        phrase!("No events yet. Press Play to start.")
     };
-    let text = text.render(sim.language());
+    let sentences = lines.iter().zip(1..).map(|(line, at)| sentence(&sim, line, at == lines.len()));
     html! {
-        <p class="narration">
-            <span>{ text }</span>
-            if let Some((event, source)) = source {
-                { narration_link(&sim, event, source) }
+        <>
+            <div class="sentences">
+                { for sentences }
+                if lines.is_empty() {
+                    <p class="is-empty">{ sim.tr(placeholder) }</p>
+                }
+            </div>
+            if let Some(lull) = lull {
+                { status(&sim, lull) }
             }
+        </>
+    }
+}
+
+/// Renders a sentence. The latest one links to its rule in the Algorithm tab.
+fn sentence(sim: &SimulatorContext, line: &Line, is_latest: bool) -> Html {
+    let badge = |text: &Text| html! { <>{ " " }<small>{ text.render(sim.language()) }</small></> };
+    html! {
+        <p class={line.is_own.then_some("is-own")}>
+            <span>{ line.text.render(sim.language()) }</span>
+            { for line.badges.iter().map(badge) }
+            if is_latest && !line.source.is_empty() && !sim.app.shows_home() {
+                { narration_link(sim, line.event, line.source) }
+            }
+        </p>
+    }
+}
+
+fn status(sim: &SimulatorContext, lull: Lull) -> Html {
+    let is_fast = matches!(lull, Lull::FastForward(_));
+    html! {
+        <p class={classes!("lull", is_fast.then_some("is-fast"))}>
+            { is_fast.then(|| icon(Icon::FastForward)) }
+            { lull.text().render(sim.language()) }
         </p>
     }
 }

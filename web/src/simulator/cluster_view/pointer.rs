@@ -13,6 +13,8 @@ use crate::state::{AppAction, MenuTarget, Selection, Tool};
 
 /// Minimum drag length for the cut tool, in SVG units. Shorter drags are ignored.
 const CUT_LENGTH_MIN: f64 = 12.0;
+/// A press within this many pixels selects a message, which makes it a full-size touch target.
+const MESSAGE_REACH: f64 = 22.0;
 
 /// Event handlers for the cluster view. Each method is named after the corresponding DOM event
 /// attribute.
@@ -30,13 +32,14 @@ impl ClusterViewInput {
     /// A click selects an item and opens its menu. Shift-click toggles whether a node is selected
     /// for a partition.
     pub(super) fn onclick(&self) -> Callback<MouseEvent> {
-        let (app, host) = (self.sim.app.clone(), self.host.clone());
+        let (sim, host) = (self.sim.clone(), self.host.clone());
         let side = self.sim.session.side();
         Callback::from(move |event: MouseEvent| {
+            let app = &sim.app;
             if app.tool == Tool::Cut {
                 return;
             }
-            match event_target(&event) {
+            match aimed_target(&sim, &host, &event) {
                 Selection::Node(node) if event.shift_key() && !node.is_client() => {
                     app.dispatch(AppAction::TogglePartition(node));
                 }
@@ -56,9 +59,10 @@ impl ClusterViewInput {
     /// A right-click selects an item and opens its menu in place of the browser's context menu.
     pub(super) fn oncontextmenu(&self) -> Callback<MouseEvent> {
         let (dispatcher, host) = (self.sim.app.dispatcher(), self.host.clone());
+        let sim = self.sim.clone();
         let side = self.sim.session.side();
         Callback::from(move |event: MouseEvent| {
-            let target = event_target(&event);
+            let target = aimed_target(&sim, &host, &event);
             if target != Selection::Nothing {
                 event.prevent_default();
                 dispatcher.dispatch(AppAction::Select(target));
@@ -120,6 +124,16 @@ impl ClusterViewInput {
             renderer.draw_cut_line(None);
         })
     }
+}
+
+/// Like [`event_target`], but a nearby message takes precedence over a link or the background.
+fn aimed_target(sim: &SimulatorContext, host: &NodeRef, event: &MouseEvent) -> Selection {
+    let target = event_target(event);
+    if matches!(target, Selection::Node(_) | Selection::Message(_)) {
+        return target;
+    }
+    let (point, reach) = (svg_position(sim, host, event), MESSAGE_REACH / sim.renderer.scale());
+    sim.renderer.with_svg(|svg| svg.message_near(point, reach)).flatten().unwrap_or(target)
 }
 
 /// Returns the message, node or link that an event targets.

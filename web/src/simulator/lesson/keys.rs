@@ -113,14 +113,15 @@ fn dismiss_topmost(sim: &SimulatorContext, is_typing: bool) -> bool {
 }
 
 /// Handles a key press in presentation mode when no lesson is active. In this state, the keys of a
-/// presentation remote seek to the next or previous timeline marker.
+/// presentation remote play one sentence, or seek to a timeline marker if the run is not guided.
 fn handle_presentation_key(sim: &SimulatorContext, event: &KeyboardEvent) -> bool {
     let Some(key) = PresentationKey::of(event) else { return false };
     match key {
         PresentationKey::PlayOrPause => sim.play_or_pause(),
-        PresentationKey::NextMark | PresentationKey::PreviousMark => {
+        _ if sim.session.can_guide() => sim.step_sentence(key == PresentationKey::Next),
+        PresentationKey::Next | PresentationKey::Previous => {
             sim.app.dispatch(AppAction::SetPlaying(false));
-            sim.session.seek_mark(key == PresentationKey::NextMark);
+            sim.session.seek_mark(key == PresentationKey::Next);
         }
     }
     true

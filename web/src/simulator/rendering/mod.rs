@@ -91,6 +91,11 @@ impl ClusterSvg {
         }
     }
 
+    /// Returns the message nearest to a point, if it is within `reach`.
+    pub(crate) fn message_near(&self, point: Point, reach: f64) -> Option<Selection> {
+        self.diagram.as_ref()?.message_near(&self.frame, point, reach).map(Selection::Message)
+    }
+
     /// Draws the session at its current playback time.
     pub(crate) fn draw(
         &mut self,
@@ -111,6 +116,7 @@ impl ClusterSvg {
         if self.diagram_key.as_ref() != Some(&diagram_key) {
             diagram.set_options(world, options);
             diagram.update(world);
+            diagram.emphasize(&highlights.emphasis);
             if highlights.is_static {
                 diagram.show_past_messages(timeline);
             }

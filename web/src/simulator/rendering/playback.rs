@@ -11,15 +11,15 @@ const PUBLISH_INTERVAL_MS: f64 = 100.0;
 /// The time budget for simulating one frame, in wall-clock milliseconds.
 const BUDGET_MS: f64 = 4.0;
 
+/// Advances a session while its second argument returns true, and returns whether anything changed.
+/// The preview passes its own, so that the first download omits guided playback.
+type Advance<'a> = dyn Fn(&SessionHandle, &dyn Fn() -> bool) -> bool + 'a;
+
 /// Simulates and draws one frame for all sessions that share a clock.
 ///
 /// Returns true if playback must pause because a lesson step was reached, a property was violated
 /// or the run hit a resource limit. The session is then positioned just after the triggering event.
-pub(crate) fn run_frame(
-    sides: &[(SessionHandle, ClusterRenderer)],
-    real_ms: f64,
-    speed: f64,
-) -> bool {
+pub(crate) fn run_frame(sides: &[(SessionHandle, ClusterRenderer)], advance: &Advance<'_>) -> bool {
     let Some((session, renderer)) = sides.first().filter(|(session, _)| !session.is_seeking())
     else {
         return false;
@@ -38,7 +38,7 @@ pub(crate) fn run_frame(
         monitored_sides.iter().filter(|(session, _)| session.read(violation).is_none());
     let passing_sessions: Vec<&SessionHandle> =
         passing_sessions.map(|(session, _)| session).collect();
-    if !session.run(real_ms, speed, in_budget) {
+    if !advance(session, &in_budget) {
         return false;
     }
     let violated =

@@ -7,7 +7,8 @@ use std::rc::{Rc, Weak};
 use quorate_core::Language;
 use quorate_core::staging::{CLUSTER_PANEL, Staging};
 use quorate_diagram::{
-    ClusterOptions, EntryText, Highlights, Insets, LessonPicture, Point, Shape, Sides, Size,
+    ClusterOptions, Emphasis, EntryText, Highlights, Insets, LessonPicture, Point, Shape, Sides,
+    Size,
 };
 
 use super::ClusterSvg;
@@ -58,7 +59,11 @@ type DrawGrid = Rc<dyn Fn(&Session)>;
 /// A callback that draws the protocol's diagram. The component that shows the diagram owns it.
 type DrawDiagram = Weak<dyn Fn(&Session)>;
 
+/// Returns the styles of the messages. The page installs it, so the preview need not load it.
+type Emphasize = fn(&Session) -> Emphasis;
+
 struct Inner {
+    emphasize: Cell<Option<Emphasize>>,
     svg: RefCell<Option<ClusterSvg>>,
     /// The callback that draws the grid view. It is set while that view is mounted.
     draw_grid: RefCell<Option<DrawGrid>>,
@@ -79,6 +84,7 @@ impl ClusterRenderer {
         Self(Rc::new(Inner {
             svg: RefCell::new(ClusterSvg::new(id_prefix(side))),
             draw_grid: RefCell::default(),
+            emphasize: Cell::new(None),
             draw_diagrams: RefCell::default(),
             view: RefCell::default(),
             published_ms: Cell::new(0.0),
@@ -88,6 +94,11 @@ impl ClusterRenderer {
     /// Sets the rendering options for subsequent frames.
     pub(crate) fn set_view(&self, view: ViewOptions) {
         *self.0.view.borrow_mut() = view;
+    }
+
+    /// Turns the styles of messages and of the user's request on or off.
+    pub(crate) fn set_emphasis(&self, emphasize: Option<Emphasize>) {
+        self.0.emphasize.set(emphasize);
     }
 
     /// Sets or clears the draw callback of the grid view.
@@ -116,7 +127,12 @@ impl ClusterRenderer {
             return;
         }
         if let Some(svg) = &mut *self.0.svg.borrow_mut() {
-            svg.draw(session, &view.options(), &view.highlights, view.animates);
+            let (mut options, mut highlights) = (view.options(), view.highlights.clone());
+            if let Some(emphasize) = self.0.emphasize.get() {
+                (options.request, highlights.emphasis) =
+                    (session.own_request(), emphasize(session));
+            }
+            svg.draw(session, &options, &highlights, view.animates);
         }
     }
 

@@ -39,10 +39,10 @@ fn use_actual_speed(sim: &SimulatorContext) -> Option<String> {
     let setter = actual_speed.setter();
     let start = use_mut_ref(|| None::<(f64, Tick)>);
     let restart = start.clone();
-    use_effect_with((sim.session.clone(), sim.app.speed, sim.app.playing), move |_| {
+    use_effect_with((sim.session.clone(), sim.pace(), sim.app.playing), move |_| {
         restart.take();
     });
-    let speed = sim.app.speed;
+    let speed = sim.pace().speed().filter(|_| !sim.session.is_stepping());
     // A lesson sets its own pace.
     let playing = sim.app.playing && !sim.session.is_seeking() && !sim.session.has_active_lesson();
     use_effect_with((sim.now.clock, playing), move |(clock, _)| {
@@ -51,7 +51,7 @@ fn use_actual_speed(sim: &SimulatorContext) -> Option<String> {
         let (real_ms, ticks) = (now.0 - interval_start.0, now.1.checked_sub(interval_start.1));
         if !playing || ticks.is_none() || real_ms >= INTERVAL_MS {
             let measured = ticks.filter(|_| playing && real_ms <= INTERVAL_MS_MAX);
-            setter.set(measured.and_then(|ticks| lagging_speed(speed, ticks, real_ms)));
+            setter.set(measured.and_then(|ticks| lagging_speed(speed?, ticks, real_ms)));
             *start.borrow_mut() = Some(now);
         }
     });

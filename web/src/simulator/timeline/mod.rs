@@ -13,7 +13,7 @@ use quorate_core::{phrase, tr};
 use yew::{Callback, Html, MouseEvent, component, html};
 
 use crate::navigation::set_clocks;
-use crate::session::{Session, SessionHandle};
+use crate::session::Session;
 use crate::shortcuts::{Shortcut, SimulatorKey};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::AppAction;
@@ -38,32 +38,17 @@ pub(crate) fn Timeline() -> Html {
     // The grid view has a chart in place of the space-time diagram, and always shows it.
     let (is_full, is_grid) =
         (!sim.app.presentation.is_embedded(), sim.session.read(Session::uses_grid_view));
-    let step_back = pause_and(&sim, SessionHandle::step_back);
-    let step = pause_and(&sim, SessionHandle::step);
-    let button =
-        |symbol, class: &'static str, label, key: SimulatorKey, onclick: Callback<MouseEvent>| {
-            html! {
-                <button type="button" {class} aria-label={sim.tr(label)}
-                    title={key.tooltip(label, sim.language())} {onclick}>
-                    { icon(symbol) }
-                </button>
-            }
-        };
     html! {
         <footer class="transport" aria-label={tr!(sim, "Playback controls")}>
             <div class="transport-row">
                 <div class="transport-buttons">
-                    { button(Icon::StepBack, "key", phrase!("Step back one event"),
-                        SimulatorKey::StepBack, step_back) }
-                    { button(play_icon, "key is-play", play_label,
-                        SimulatorKey::PlayOrPause, toggle) }
-                    { button(
-                        Icon::Step,
-                        "key",
-                        phrase!("Step forward one event"),
-                        SimulatorKey::Step,
-                        step,
-                    ) }
+                    { step_button(&sim, false) }
+                    <button type="button" class="key is-play" aria-label={sim.tr(play_label)}
+                        title={SimulatorKey::PlayOrPause.tooltip(play_label, sim.language())}
+                        onclick={toggle}>
+                        { icon(play_icon) }
+                    </button>
+                    { step_button(&sim, true) }
                 </div>
                 <SpeedControl />
                 <Scrubber />
@@ -102,11 +87,33 @@ fn drawer_button(sim: &SimulatorContext) -> Html {
     }
 }
 
-/// Returns a click handler that pauses playback and applies `change`.
-fn pause_and(sim: &SimulatorContext, change: fn(&SessionHandle)) -> Callback<MouseEvent> {
-    let (session, dispatcher) = (sim.session.clone(), sim.app.dispatcher());
-    Callback::from(move |_| {
-        dispatcher.dispatch(AppAction::SetPlaying(false));
-        change(&session);
-    })
+/// Renders a button that steps by sentence at the guided pace, and otherwise by event.
+fn step_button(sim: &SimulatorContext, forward: bool) -> Html {
+    let (symbol, key, by_event, by_sentence) = if forward {
+        (
+            Icon::Step,
+            SimulatorKey::Step,
+            phrase!("Step forward one event"),
+            phrase!("Next sentence"),
+        )
+    } else {
+        (
+            Icon::StepBack,
+            SimulatorKey::StepBack,
+            phrase!("Step back one event"),
+            phrase!("Previous sentence"),
+        )
+    };
+    let is_guided = sim.has_sentences() && sim.pace().speed().is_none();
+    let label = sim.tr(if is_guided { by_sentence } else { by_event });
+    let shortcut = key.tooltip(by_event, sim.language());
+    let title = if is_guided { format!("{label}\n{shortcut}") } else { shortcut };
+    let sim = sim.clone();
+    let onclick =
+        move |_| if is_guided { sim.step_sentence(forward) } else { sim.step_event(forward) };
+    html! {
+        <button type="button" class="key" aria-label={label} {title} {onclick}>
+            { icon(symbol) }
+        </button>
+    }
 }

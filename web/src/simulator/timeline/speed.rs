@@ -1,36 +1,43 @@
 //! The playback speed control.
 
 use quorate_core::tr;
+use quorate_lesson::Lull;
 use web_sys::HtmlSelectElement;
 use yew::{Callback, Event, Html, TargetCast, component, html};
 
 use super::actual_speed::ActualSpeed;
 use crate::simulator::context::use_simulator;
-use crate::state::{AppAction, Speed};
+use crate::state::{PaceChoice, Speed};
 
 /// Shows a speed dropdown.
 #[component]
 pub(super) fn SpeedControl() -> Html {
     let sim = use_simulator();
-    let speed = sim.app.speed;
+    let pace = sim.pace();
+    let offers_guided = sim.session.can_guide() || sim.session.has_active_lesson();
+    let guided =
+        [PaceChoice::Guided, PaceChoice::GuidedDouble].into_iter().filter(|_| offers_guided);
+    let is_fast = sim.app.playing && matches!(sim.session.lull(), Some(Lull::FastForward(_)));
     let onchange = {
-        let dispatcher = sim.app.dispatcher();
+        let sim = sim.clone();
         Callback::from(move |event: Event| {
             let select = event.target_dyn_into::<HtmlSelectElement>();
-            if let Some(speed) = select.and_then(|select| Speed::parse(&select.value())) {
-                dispatcher.dispatch(AppAction::SetSpeed(speed));
+            if let Some(pace) = select.and_then(|select| PaceChoice::parse(&select.value())) {
+                sim.set_pace(pace);
             }
         })
     };
-    let option = |choice: Speed| {
+    let option = |choice: PaceChoice| {
         html! {
-            <option value={choice.id()} selected={choice == speed}>{ choice.label() }</option>
+            <option key={choice.id()} value={choice.id()} selected={choice == pace}>
+                { choice.label(sim.language()) }
+            </option>
         }
     };
     html! {
         <div class="speed">
-            <select aria-label={tr!(sim, "Speed")} {onchange}>
-                { for Speed::all().map(option) }
+            <select class={is_fast.then_some("is-fast")} aria-label={tr!(sim, "Speed")} {onchange}>
+                { for guided.chain(Speed::all().map(PaceChoice::Constant)).map(option) }
             </select>
             <ActualSpeed />
         </div>

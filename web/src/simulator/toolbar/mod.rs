@@ -4,15 +4,19 @@ mod manual;
 
 use quorate_core::{phrase, text, tr};
 use quorate_lesson::ActionKind;
-use quorate_simulator::Action;
+use quorate_scenario::Scenario;
+use quorate_simulator::{Action, Setup};
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, component, html, use_effect_with};
 
+use crate::navigation::start_run;
 use crate::platform::browser;
 use crate::session::Session;
 use crate::shortcuts::{GeneralKey, Shortcut};
 use crate::simulator::actions::{crash_leader, crash_leader_label};
-use crate::simulator::cluster_view::{DEFAULT_MENU_POSITION, main_view_position, partition};
+use crate::simulator::cluster_view::{
+    DEFAULT_MENU_POSITION, main_view_position, partition, view_element_id,
+};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::panels::CheckBadge;
 use crate::state::{AppAction, MenuTarget, Notice, Panel, Route, Side, Tool};
@@ -22,6 +26,7 @@ pub(crate) use manual::ManualPlayback;
 /// The gap between a button and its menu, in pixels.
 const MENU_GAP: i32 = 8;
 const MORE_BUTTON_ID: &str = "more-actions";
+const PARTITION_BUTTON_ID: &str = "partition";
 
 /// Shows the buttons for injecting faults and sending requests. In a comparison, they apply to both
 /// runs.
@@ -42,6 +47,9 @@ pub(crate) fn Toolbar() -> Html {
                 if sim.allows(ActionKind::Request) {
                     { menu_button(&sim, MenuTarget::Request(None)) }
                 }
+                if sim.takes_proposals() && has_check_tab && sim.second.is_none() {
+                    { start_again_button(&sim) }
+                }
                 { menu_button(&sim, MenuTarget::Cluster) }
                 if sim.is_free_play() && sim.can_undo() {
                     { undo_button(&sim) }
@@ -59,7 +67,10 @@ pub(crate) fn Toolbar() -> Html {
             if is_partitioning {
                 <p class="tool-help">
                     <span>
-                        { tr!(sim, "Draw a line between nodes to cut the links that it crosses.") }
+                        { tr!(
+                            sim,
+                            "Draw a line between nodes, or mark one side with the arrow keys and M."
+                        ) }
                     </span>
                 </p>
             }
@@ -76,13 +87,36 @@ fn partition_button(sim: &SimulatorContext) -> Html {
     } else {
         let help = phrase!("Draw a line between nodes to cut the links that it crosses.");
         let toggle = AppAction::SetTool(if is_drawing { Tool::Select } else { Tool::Cut });
-        (Icon::Partition, phrase!("Partition"), help, sim.dispatch_on_click(toggle))
+        let onclick = sim.dispatch_on_click(toggle).reform(move |event: MouseEvent| {
+            // A click from the keyboard has no count. Its user continues with the arrow keys.
+            if event.detail() == 0 && !is_drawing {
+                browser::focus(&view_element_id(Side::First));
+            }
+            event
+        });
+        (Icon::Partition, phrase!("Partition"), help, onclick)
     };
     html! {
-        <button type="button" class="button tool" title={sim.tr(help)} {onclick}
-            aria-label={heals.then(|| sim.tr(help))}
+        <button type="button" class="button tool" id={PARTITION_BUTTON_ID} title={sim.tr(help)}
+            {onclick} aria-label={heals.then(|| sim.tr(help))}
             aria-pressed={(!heals).then(|| is_drawing.to_string())}>
             { icon(symbol) }<span>{ sim.tr(label) }</span>
+        </button>
+    }
+}
+
+/// Renders the button that starts an empty run, because a decided value can never change.
+fn start_again_button(sim: &SimulatorContext) -> Html {
+    let (label, sim) = (tr!(sim, "Start again"), sim.clone());
+    let onclick = move |_| {
+        let setup = sim.session.read(|session| *session.world().setup());
+        let setup = Setup { workload: 0, seed: browser::random_seed(), ..setup };
+        start_run(&Scenario::new(setup), &sim.app.dispatcher());
+        sim.app.dispatch(AppAction::SetPlaying(sim.app.playing));
+    };
+    html! {
+        <button type="button" class="button tool" {onclick}>
+            { icon(Icon::Replay) }<span>{ label }</span>
         </button>
     }
 }
@@ -159,6 +193,8 @@ fn menu_button(sim: &SimulatorContext, target: MenuTarget) -> Html {
     };
     let (id, popup, symbol, label) = if target == MenuTarget::Cluster {
         (Some(MORE_BUTTON_ID), "menu", Icon::ChevronDown, phrase!("More"))
+    } else if sim.takes_proposals() {
+        (None, "dialog", Icon::Request, phrase!("Propose" as button))
     } else {
         (None, "dialog", Icon::Request, phrase!("Request"))
     };
@@ -177,14 +213,21 @@ fn PartitionTools() -> Html {
     let selected_nodes = sim.app.partition.clone();
     let count =
         text!("{count} selected", count = selected_nodes.iter().count()).render(sim.language());
+    let dispatcher = sim.app.dispatcher();
+    let finish = Callback::from(move |()| {
+        dispatcher.dispatch(AppAction::ClearPartition);
+        dispatcher.dispatch(AppAction::SetTool(Tool::Select));
+        // The focused button is about to disappear.
+        browser::focus(PARTITION_BUTTON_ID);
+    });
     let cut = {
-        let (session, dispatcher) = (sim.session.clone(), sim.app.dispatcher());
+        let (session, finish) = (sim.session.clone(), finish.clone());
         Callback::from(move |_: MouseEvent| {
             let node_count = session.read(|session| session.world().processes().len());
             if let Some(cut) = partition(&selected_nodes, node_count) {
                 session.act(cut);
             }
-            dispatcher.dispatch(AppAction::ClearPartition);
+            finish.emit(());
         })
     };
     html! {
@@ -193,8 +236,7 @@ fn PartitionTools() -> Html {
             <button type="button" class="button tool is-primary" onclick={cut}>
                 { icon(Icon::Partition) }{ tr!(sim, "Partition from other nodes") }
             </button>
-            <button type="button" class="button tool"
-                onclick={sim.dispatch_on_click(AppAction::ClearPartition)}>
+            <button type="button" class="button tool" onclick={finish.reform(|_| ())}>
                 { tr!(sim, "Clear") }
             </button>
         </span>

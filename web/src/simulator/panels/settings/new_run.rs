@@ -1,7 +1,7 @@
 //! Settings that require a new run: protocol, cluster size, disk latency, workload and seed.
 
 use quorate_catalog::PROTOCOLS;
-use quorate_core::{Key, Phrase, Tick, phrase, text, tr};
+use quorate_core::{Key, Phrase, Service, Tick, phrase, text, tr};
 use quorate_scenario::{Scenario, limits};
 use quorate_simulator::{Setup, TimerAccuracy};
 use yew::{Callback, Html, MouseEvent, component, html};
@@ -11,7 +11,7 @@ use super::parameters::parameters;
 use super::{milliseconds_field, with_max, with_min};
 use crate::navigation;
 use crate::platform::browser;
-use crate::session::Session;
+use crate::session::{Session, initial_scenario, initial_setup};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::widgets::{NumberField, SelectField, SubmitButton, Switch};
 
@@ -48,7 +48,7 @@ impl Draft {
         let protocol =
             PROTOCOLS.iter().find(|candidate| Some(candidate.meta().id) == self.protocol);
         if let Some(protocol) = protocol {
-            setup = Setup::new(*protocol, current.seed).with_tcp_streams();
+            setup = initial_setup(*protocol, current.seed);
         }
         setup.nodes = self.nodes.unwrap_or(setup.nodes);
         setup.clients = self.clients.unwrap_or(setup.clients);
@@ -67,7 +67,10 @@ impl Draft {
     /// Returns the scenario of the new run.
     fn scenario(&self, session: &Session) -> Scenario {
         let actions = session.timeline().branch().actions();
-        if actions.is_empty() || self.discards_actions || self.protocol.is_some() {
+        if self.protocol.is_some() {
+            return initial_scenario(self.setup(session.world().setup()));
+        }
+        if actions.is_empty() || self.discards_actions {
             return Scenario::new(self.setup(session.world().setup()));
         }
         // Changes to the settings are recorded as actions, so a replay of the actions must start
@@ -207,6 +210,9 @@ fn disk_and_workload(sim: &SimulatorContext, setup: &Setup, draft: &DraftHandle<
             it.disk_latency = Some(change(it.disk_latency.unwrap_or((min, max)), bound));
         })
     };
+    // The workload includes reads, which make no sense as a proposed value.
+    let offers_workload = sim.session.read(|session| session.world().setup().workload > 0)
+        || setup.protocol.meta().service != Service::SingleDecision;
     let set_keys = draft.edit(|draft, keys: u64| draft.keys = Some(keys));
     let set_workload = draft.edit(|draft, interval: Tick| draft.request_interval = Some(interval));
     html! {
@@ -215,8 +221,10 @@ fn disk_and_workload(sim: &SimulatorContext, setup: &Setup, draft: &DraftHandle<
                 { field(phrase!("Minimum disk latency"), min, set(with_min)) }
                 { field(phrase!("Maximum disk latency"), max, set(with_max)) }
             </div>
-            { field(phrase!("Client request interval"), setup.workload, set_workload) }
-            <p class="faint">{ tr!(sim, "0: no automatic requests") }</p>
+            if offers_workload {
+                { field(phrase!("Client request interval"), setup.workload, set_workload) }
+                <p class="faint">{ tr!(sim, "0: no automatic requests") }</p>
+            }
             <NumberField label={tr!(sim, "Number of keys")} value={u64::from(setup.keys)}
                 range={(1, Key::WORKLOAD.len() as u64)} onchange={set_keys} />
         </>

@@ -1,0 +1,83 @@
+//! Tests for the controls of guided playback. Its timing and its sentences are tested natively.
+
+use serde_json::json;
+
+use crate::page::{Key, Page, PageBuilder};
+
+const CRASHED_LEADER: &str = "#/lab?s=1.raft.n5.x7.w0~2000.crash.L~2000.end&speed=guided-2";
+
+fn wait_for_sentence(page: &Page, text: &str) {
+    for list in [".sentences", "[role=log]"] {
+        let latest = format!("document.querySelector('{list} > :last-child')?.textContent");
+        page.wait_until(text, &format!("return {latest}.includes('{text}')"));
+    }
+}
+
+#[test]
+fn buttons_and_clicker_play_one_sentence() {
+    let page = PageBuilder::new(CRASHED_LEADER).reduced_motion().open();
+    page.find("button", "Next sentence").click();
+    wait_for_sentence(&page, "E times out");
+    page.find("button", "Play");
+    page.find("button", "Present").click();
+    page.wait_until_gone("button", "Share");
+    for (key, text) in [(Key::PageDown, "D votes for E"), (Key::PageUp, "E times out")] {
+        page.flush_effects();
+        page.key(key);
+        wait_for_sentence(&page, text);
+        page.find("button", "Play");
+    }
+}
+
+#[test]
+fn a_press_holds_playback_and_selects_a_nearby_message() {
+    // Heartbeats take longer than their interval, so some are always in flight.
+    let run = "#/lab?s=1.raft.n2.c0.x7.w0.d60-60~2000.end&play=1";
+    let page = PageBuilder::new(run).open();
+    page.wait_for("playback", |state| state["time"].as_f64() > Some(2_000.0));
+    let (left, top, _, height) = page.select("#stage").rectangle();
+    let assert_held = || {
+        page.flush_layout();
+        let time = page.state()["time"].clone();
+        page.flush_layout();
+        assert_eq!(page.state()["time"], time);
+        time.as_f64()
+    };
+    let mouse = |kind: &str, (x, y): (f64, f64)| {
+        let event = json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": 1 });
+        page.devtools("Input.dispatchMouseEvent", event);
+    };
+    mouse("mousePressed", (left + 4.0, top + height / 2.0));
+    assert_held();
+    let (x, y, ..) = page.select("#stage .message .head").rectangle();
+    mouse("mouseReleased", (x - 7.0, y - 7.0));
+    page.find_by_prefix("menu", "Message from");
+    let held_at = assert_held();
+    page.key(Key::Escape);
+    page.wait_for("playback to resume", |state| state["time"].as_f64() > held_at);
+}
+
+#[test]
+fn a_keyboard_partition_ends_on_the_heal_button() {
+    let page = PageBuilder::new(CRASHED_LEADER).open();
+    let enter = char::from(Key::Enter).to_string();
+    page.find("button", "Partition").press(&enter);
+    page.key(Key::Right);
+    page.press("m");
+    page.find("button", "Partition from other nodes").press(&enter);
+    page.wait_until("the focus", "return document.activeElement.ariaLabel === 'Heal all links'");
+}
+
+#[test]
+fn a_proposal_has_its_own_color_after_starting_again() {
+    let page = PageBuilder::new("#/lab?s=1.basic-paxos.x7~1500.end&speed=1&play=1").open();
+    page.find("button", "Start again").click();
+    page.wait_for_text("No value has been proposed yet.");
+    page.find("button", "Propose").click();
+    let submit = page.find("button", "Propose: SET x 5");
+    assert!(!page.has("combobox", "Operation"));
+    submit.click();
+    page.wait_for_text("X learns that the chosen value is 5");
+    page.select(".client.is-own");
+    page.select(".fig-box.is-own");
+}

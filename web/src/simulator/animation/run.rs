@@ -1,0 +1,130 @@
+//! Records a run at the guided pace, with its narration as the caption.
+
+use std::time::Duration;
+
+use quorate_catalog::diagrams;
+use quorate_core::staging::{CLUSTER_PANEL, Staging};
+use quorate_core::text::format_duration;
+use quorate_core::{Language, Text, Tick, text};
+use quorate_diagram::svg::{self, DocumentOptions};
+use quorate_diagram::{LessonPicture, LessonPictureOptions, Size, Style};
+use quorate_lesson::Lull;
+use yew::platform::time::sleep;
+
+use super::caption::Caption;
+use super::film::{FRAME_MS, Film, SECONDS_MAX, failure};
+use crate::platform::browser::now_ms;
+use crate::session::{Session, SessionHandle};
+use crate::simulator::context::SimulatorContext;
+use crate::simulator::sharing::export_style;
+
+/// The last frame stays long enough to read its sentence before the GIF loops.
+const LAST_FRAME_MS: u16 = 4_000;
+const FRAMES_MAX: u64 = (1_000 * SECONDS_MAX - LAST_FRAME_MS as u64) / FRAME_MS as u64;
+/// The time after which the export yields to the page.
+const SLICE_MS: f64 = 20.0;
+
+/// Records from `start` until nothing new is ahead. `report` works as for a lesson.
+pub(super) async fn record(
+    sim: &SimulatorContext,
+    start: Tick,
+    report: &dyn Fn(f64) -> bool,
+) -> Result<Option<Vec<u8>>, Text> {
+    let (language, ms) = (sim.language(), f64::from(FRAME_MS) * sim.pace().rate());
+    // A rehearsal finds the length, so that a run that is too long fails before any encoding.
+    let [mut rehearsal, mut take] = [(); 2].map(|()| Take::new(&sim.session, start, language));
+    let mut frames = 1;
+    while rehearsal.advance(ms).await {
+        frames += 1;
+        if frames > FRAMES_MAX {
+            return Err(text!(
+                "An animation can last at most {seconds} seconds. Choose Guided 2×, or export from \
+                 a later point.",
+                seconds = SECONDS_MAX
+            ));
+        }
+    }
+    if !rehearsal.session.can_guide() {
+        return Err(text!("This run has too many events to animate."));
+    }
+    let mut film = Film::new(sim).ok_or_else(failure)?;
+    let style = export_style(sim.app.preferences.theme);
+    let mut size = film.picture_size();
+    size.width /= sim.sides().count() as f64;
+    for frame in 1..=frames {
+        take.advance(ms).await;
+        let draw = |side: SessionHandle| side.read(|it| picture(it, size, language, &style));
+        let pictures: Vec<_> = take.session.sessions().map(draw).collect();
+        let duration_ms = if frame == frames { LAST_FRAME_MS } else { FRAME_MS };
+        film.add(&pictures, &take.caption(), duration_ms).await?;
+        if !report(frame as f64 / frames as f64) {
+            return Ok(None);
+        }
+    }
+    film.finish().map(Some).ok_or_else(failure)
+}
+
+/// A private copy of the run, so that the export does not move the user's playback.
+struct Take {
+    session: SessionHandle,
+    language: Language,
+    slice_end_ms: f64,
+}
+
+impl Take {
+    fn new(original: &SessionHandle, start: Tick, language: Language) -> Self {
+        let (first, second) = original.scenario().split_runs();
+        let session =
+            SessionHandle::new(Session::open_at_start(first), second.map(Session::open_at_start));
+        session.update(|session| session.seek(start));
+        Self { session, language, slice_end_ms: 0.0 }
+    }
+
+    /// Plays one frame, however many time slices that takes. Returns false at the end.
+    async fn advance(&mut self, mut ms: f64) -> bool {
+        loop {
+            let in_budget = || now_ms() < self.slice_end_ms;
+            if self.session.is_seeking() {
+                self.session.continue_seek();
+            } else {
+                self.session.run_guided(std::mem::take(&mut ms), self.language, &in_budget);
+                if in_budget() {
+                    break;
+                }
+            }
+            sleep(Duration::ZERO).await;
+            self.slice_end_ms = now_ms() + SLICE_MS;
+        }
+        self.session.can_guide()
+            && self.session.open_choice().is_none()
+            && !matches!(self.session.lull(), Some(Lull::Routine | Lull::Finished))
+    }
+
+    fn caption(&self) -> Caption {
+        let mut heading = format_duration(self.session.now().clock);
+        if let Some(lull) = self.session.lull() {
+            heading = format!("{heading} · {}", lull.text().render(self.language));
+        }
+        let lines =
+            self.session.sessions().filter_map(|side| side.read(|it| it.narration(true).pop()));
+        let lines: Vec<_> = lines.map(|line| line.render(self.language)).collect();
+        Caption { heading, text: lines.join("  |  "), highlights: &[] }
+    }
+}
+
+fn picture(session: &Session, size: Size, language: Language, style: &Style<'_>) -> String {
+    let emphasis = session.emphasis();
+    let options = LessonPictureOptions {
+        size,
+        language,
+        staging: Staging { panels: &[CLUSTER_PANEL], ..Staging::default() },
+        shows_commands: true,
+        is_paused: false,
+        request: session.own_request(),
+        emphasis: Some(&emphasis),
+        ..LessonPictureOptions::default()
+    };
+    let picture = LessonPicture::new(diagrams(session.meta().id), session.timeline(), options);
+    let title = session.meta().title.as_str(language);
+    svg::document(picture.shape, "", &DocumentOptions { title, style: Some(style) })
+}
