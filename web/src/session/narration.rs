@@ -3,7 +3,7 @@
 use std::cell::RefMut;
 
 use quorate_core::Command;
-use quorate_diagram::{Emphasis, MessageStyle};
+use quorate_diagram::{ClusterOptions, Emphasis, MessageStyle};
 use quorate_lesson::{Line, Narrative, Prominence};
 use quorate_simulator::Action;
 
@@ -86,7 +86,8 @@ impl Session {
         let busy_links = if has_dots { self.busy_links.clone() } else { Vec::new() };
         // Once there is no news, the repeats are all that is left to watch.
         let shows_repeats = busy_links.is_empty() && !narrative.has_news(&self.timeline);
-        let styles = self.world().in_flight().filter_map(|message| {
+        let drawn = self.world().in_flight().take(ClusterOptions::default().dots_max);
+        let styles = drawn.filter_map(|message| {
             let style = match narrative.describe(message) {
                 (_, true) => MessageStyle::Own,
                 (Prominence::Routine, _) if has_dots => MessageStyle::Dot,

@@ -1,5 +1,7 @@
 //! Computes the space that the cluster view reserves for the toolbar and the narration.
 
+use gloo::utils::document_element;
+
 use crate::session::{Session, SessionHandle};
 use crate::simulator::rendering::OverlayMargins;
 use crate::state::{AppState, DisplayMode, Route};
@@ -41,6 +43,15 @@ pub(crate) fn has_custom_code_label(app: &AppState, session: &SessionHandle) -> 
         && !app.route.is_course()
 }
 
+/// A slide enlarges its text with the window. Keep this in sync with `layout.css`.
+fn narration_height(app: &AppState) -> u32 {
+    if app.presentation.display_mode != DisplayMode::Slide {
+        return NARRATION_HEIGHT;
+    }
+    let font_size = (document_element().client_width() as u32 * 15 / 1_000).clamp(16, 30);
+    NARRATION_HEIGHT * font_size / 16
+}
+
 fn control_margins(
     app: &AppState,
     session: &SessionHandle,
@@ -55,7 +66,7 @@ fn control_margins(
         } else {
             TOOLBAR_HEIGHT
         },
-        bottom: if narration_is_hidden { MARGIN } else { NARRATION_HEIGHT },
+        bottom: if narration_is_hidden { MARGIN } else { narration_height(app) },
         ..OverlayMargins::default()
     }
 }

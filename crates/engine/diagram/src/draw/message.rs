@@ -498,6 +498,9 @@ impl MessageDrawing {
             let shape = fade(shape).at(position.at);
             if is_on_top {
                 layers.on_top.push(shape);
+            } else if visual.style == MessageStyle::Dot && message.pills.is_empty() {
+                // A dot passes behind the labels.
+                layers.trails.push(shape);
             } else {
                 layers.messages.push(shape);
             }

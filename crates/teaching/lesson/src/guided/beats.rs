@@ -12,7 +12,7 @@ const JOIN_HOPS: Tick = 2;
 pub(super) const CAUSE_HOPS: Tick = 4;
 /// Playback follows this many nodes through a rule, and only counts the others.
 const FOLLOWED_NODES_MAX: usize = 5;
-/// The number of beats that a sentence is compared with. It bounds the cost of a busy script.
+/// The number of beats or repeats that a sentence is compared with, which bounds its cost.
 const MEMORY_BEATS: usize = 200;
 
 const WORD_MS: f64 = 250.0;
@@ -111,7 +111,8 @@ impl Beats {
         let hop = log.get(sentence.event).map_or(0, |entry| entry.hop);
         let oldest_cause = sentence.tick.saturating_sub(CAUSE_HOPS * hop);
         let expired = self.recent_repeats.partition_point(|(cause, _)| cause.tick < oldest_cause);
-        self.recent_repeats.drain(..expired);
+        let excess = self.recent_repeats.len().saturating_sub(MEMORY_BEATS);
+        self.recent_repeats.drain(..expired.max(excess));
         if self.join(&sentence, hop, log) {
             return;
         }
@@ -195,9 +196,10 @@ impl Beats {
     /// successful one is narrated from its timeout on.
     fn take_causes(&mut self, sentence: &Sentence, log: &EventLog) -> Vec<Sentence> {
         let repeats = std::mem::take(&mut self.recent_repeats);
-        let first = repeats.first().map_or(u64::MAX, |(repeat, _)| repeat.event);
+
         let mut direct = Vec::new();
-        for entry in log.ancestry(sentence.event).take_while(|entry| entry.number >= first) {
+        // Each hop can have two events: a disk write and a receipt.
+        for entry in log.ancestry(sentence.event).take(1 + 2 * CAUSE_HOPS as usize) {
             let own = repeats.iter().rfind(|(repeat, _)| repeat.event == entry.number);
             // The current sentence need not be said twice, except to name the winner of an election.
             let is_election = matches!(sentence.kind, Kind::Election { .. });

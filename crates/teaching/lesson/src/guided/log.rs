@@ -186,12 +186,16 @@ impl EventLog {
     pub(super) fn promote(&mut self, number: u64, prominence: Prominence) {
         let Some(entry) = self.get_mut(number) else { return };
         entry.prominence = entry.prominence.max(prominence);
-        let (trigger, parent, tick) = (entry.trigger, entry.parent, entry.tick);
+        let Entry { trigger, parent, tick, owner, .. } = *entry;
         let Some(sender) = self.get_mut(parent) else { return };
         for flight in &mut sender.sent {
             // A message that waited at a paused node finished its flight long before this event.
             if trigger == Trigger::Message(flight.id) && tick <= flight.arrives_at {
                 flight.receipt = flight.receipt.max(prominence);
+                // A timer may have sent the message, so only its receiver tells what it carried.
+                if flight.owner == Owner::Protocol {
+                    flight.owner = owner;
+                }
             }
         }
     }
