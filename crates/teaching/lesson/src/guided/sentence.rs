@@ -2,7 +2,7 @@
 
 use quorate_core::{
     Argument, Command, Language, Mark, NodeId, Operation, OperationResult, Outcome, PooledString,
-    ProtocolSource, RequestId, RuleFired, Service, Text, Tick, text,
+    RequestId, RuleFired, Service, Text, Tick, text,
 };
 use quorate_scenario::{describe_action, loss_label};
 use quorate_simulator::{Action, ClientOperation, Event, EventKind, Group, Lost, Packet, World};
@@ -102,9 +102,9 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
             let text = response_text(operation, outcome, meta.service);
             all.push(sentence(Kind::Rule, Owner::User(operation.command.id), text));
         }
-        // A user's script need not declare any rule, so its messages speak for it.
+        // A script may declare few rules or none, so its other messages speak for themselves.
         if let Packet::Message(payload) = packet
-            && meta.id == ProtocolSource::ID
+            && world.setup().protocol.source().is_some()
             && all.is_empty()
         {
             let (node, sender) = (message.to, message.from);
