@@ -8,6 +8,7 @@
 //! | `runs.txt` | Name, link, violated properties and trace digests, from release 1fe78828 on |
 //! | `scripts.txt` | Name and text of a script whose link is in `runs.txt`; `;` ends a line |
 //! | `weeks.txt` | A lesson of each week of the syllabus, in order, from release 1.1.0 on |
+//! | `variants.txt` | An exercise and the digests that `assignments/variants.rs` checks |
 //!
 //! Before a release, add scripts that use its new syntax, and append the new runs with
 //! `RECORD=1 cargo test -p quorate-tests --test workspace released::`. If you correct a protocol or

@@ -7,7 +7,7 @@ use quorate_assignment::{Activity, PublishedAssignment, Solution, Task, VariantS
 use quorate_catalog::{exercise_variants, exercises};
 use quorate_core::Language::{self, Chinese, English};
 use quorate_core::time::SECOND;
-use quorate_core::{NodeId, Tick};
+use quorate_core::{Digest, NodeId, Tick};
 use quorate_lesson::Exercise;
 use quorate_sampling::by_tier;
 use quorate_simulator::{Record, Run, ScheduledAction, Timestamp};
@@ -243,4 +243,22 @@ fn manual_delivery_rules_and_initial_votes_are_renamed() {
 
 fn script_of(exercise: &Exercise) -> String {
     quorate_scenario::script(&exercise.scenario(&[]))
+}
+
+/// Each line of the record has an exercise, the digest of its variants, and the digest of the runs
+/// and goals that three students get. Append a line for each new exercise before a release.
+#[test]
+fn released_variants_give_each_student_the_same_run() {
+    for line in include_str!("../released/variants.txt").lines() {
+        let id = line.split('\t').next().expect("an ID");
+        let published = publish(&format!("[[item]]\nexercise = 'exercise/{id}'"));
+        let runs = ["s310", "1001", "20270104"].map(|student| {
+            let task = tasks(&published, student).remove(0);
+            let exercise = exercise(&task);
+            let link = quorate_scenario::link(&exercise.scenario(&[]));
+            format!("{link} {} {}", exercise.start, exercise.authored_goal.condition)
+        });
+        let [pool, chosen] = [exercise_variants(id), &runs.join(" ")].map(|it| Digest::of(&it));
+        assert_eq!(format!("{id}\t{pool:016x}\t{chosen:016x}"), line, "{runs:?}");
+    }
 }

@@ -209,6 +209,10 @@ fn released_diagram_api_returns_the_same_values_and_draws_every_panel() {
     for kind in "steps matrix lanes ring comparison sets plot tree phases".split(' ') {
         assert!(svg.contains(&format!(">The {kind}<")), "no {kind} panel");
     }
+    // A topic's lessons highlight elements by these IDs.
+    for id in include_str!("released/custom/highlights-1.1.0.txt").split_whitespace() {
+        assert!(svg.contains(&format!("data-element=\"{id}\"")), "no element {id}");
+    }
 }
 
 /// URLs (`stop=N`) and saved progress refer to a step by its number. The lessons are requested by
