@@ -14,7 +14,7 @@ use rhai::Dynamic;
 
 use crate::definition::{Definition, Programs};
 use crate::diagnostic::{Diagnostic, Localized, localized};
-use crate::limits::{HANDLER_OPERATIONS_MAX, PROMPTS_MAX};
+use crate::limits::HANDLER_OPERATIONS_MAX;
 use crate::message::RhaiMessage;
 use crate::narration::{Firing, StepNote};
 use crate::program::Call;
@@ -277,21 +277,21 @@ impl RhaiNode {
                 let now = env.is_timed.then_some(env.clock);
                 let usage = self.usage.add(now, result.operations, &outputs);
                 let line = self.lines.last().copied().unwrap_or(0);
-                if self.questions.len() + outputs.questions.len() > PROMPTS_MAX {
-                    let error = localized!("a node can have at most {PROMPTS_MAX} open prompts");
-                    return Err(error.at(line, 0));
-                }
-                usage.and_then(|()| self.commit(this)).map_err(|message| message.at(line, 0))
+                let committed = usage.and_then(|()| self.commit(this, &outputs.questions));
+                committed.map_err(|message| message.at(line, 0))
             });
             return (outputs, outcome);
         }
     }
 
-    fn commit(&mut self, this: Dynamic) -> Result<(), Localized> {
+    fn commit(&mut self, this: Dynamic, asked: &[Rc<Question>]) -> Result<(), Localized> {
         if !this.as_map_ref().is_ok_and(|map| map.get(DISK_FIELD).is_some_and(Dynamic::is_map)) {
             return Err(localized!("`this` and `this.disk` must remain maps"));
         }
-        self.state.commit(this)
+        let previous = self.state().clone();
+        self.state.commit(this)?;
+        prompt::check_limits(self.state(), self.questions.iter().chain(asked))
+            .inspect_err(|_| self.state = State::new(previous))
     }
 
     fn log_role_change(&self, previous: &'static Role, env: &mut Env<'_>) {

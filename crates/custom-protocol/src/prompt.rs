@@ -4,12 +4,14 @@
 //! The simulator and the model checker therefore need no notion of waiting. A front end that has a
 //! reader pauses while the prompt is open, and overrides the choice with a `choose` action.
 
+use std::rc::Rc;
+
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Digest, Effect, Env, Prompt, PromptOption, RuleLogging, StableHash, TimerCode};
 
 use crate::declarations::teaching::{check_keys, field, is_record, optional, sentence};
 use crate::diagnostic::{Localized, localized};
-use crate::limits::PROMPT_OPTIONS_MAX;
+use crate::limits::{PROMPT_OPTIONS_MAX, PROMPTS_MAX, STRING_BYTES_MAX, VALUES_MAX};
 use crate::value::Value;
 
 pub(crate) const TIMER_NAME: &str = "answer";
@@ -81,4 +83,26 @@ impl Question {
         });
         Prompt { question: self.text.pooled(), options: options.collect() }
     }
+}
+
+/// A node keeps the subjects of its open prompts, so they count toward the limits on its state.
+pub(crate) fn check_limits<'a>(
+    state: &Value,
+    questions: impl Iterator<Item = &'a Rc<Question>>,
+) -> Result<(), Localized> {
+    let (mut values, mut bytes) = (state.measure().values, state.string_bytes());
+    for (index, question) in questions.enumerate() {
+        values += question.subject.measure().values;
+        bytes += question.subject.string_bytes();
+        if index >= PROMPTS_MAX {
+            return Err(localized!("a node can have at most {PROMPTS_MAX} open prompts"));
+        }
+        if values > VALUES_MAX || bytes > STRING_BYTES_MAX {
+            return Err(localized!(
+                "the state and the subjects of the open prompts exceed {VALUES_MAX} values or \
+                 {STRING_BYTES_MAX} bytes of text"
+            ));
+        }
+    }
+    Ok(())
 }

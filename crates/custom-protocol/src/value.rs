@@ -286,7 +286,7 @@ impl Value {
         Size { values: self.size(), longest_string }
     }
 
-    fn string_bytes(&self) -> usize {
+    pub(crate) fn string_bytes(&self) -> usize {
         match self {
             Self::String(string) => string.len(),
             Self::Array(array) => array.string_bytes,

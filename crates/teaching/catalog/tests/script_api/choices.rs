@@ -73,3 +73,19 @@ fn messages_arrive_within_their_synchronous_round() {
     let never_ends = "fn invariant_running(nodes) { !nodes.all(|it| it.round == 2) }";
     assert!(can_fail(&format!("{code} {never_ends}"), None));
 }
+
+#[test]
+fn open_prompts_count_toward_the_size_of_the_state() {
+    for (state, subject, halts) in [(0, 4000, false), (0, 9000, true), (3000, 4000, true)] {
+        let code = format!(
+            r#"const PROTOCOL = #{{ prompts: true }};
+            fn on_start() {{
+                this.table = filled({state}, 1);
+                for i in 0..2 {{ ask(filled({subject}, 1), "Keep it?", ["yes", "no"]); }}
+            }}
+            fn on_answer(subject, index) {{}}"#
+        );
+        let text = narration(&play("n1~5 end", &code), English);
+        assert_eq!(text.contains("open prompts exceed"), halts, "{text}");
+    }
+}
