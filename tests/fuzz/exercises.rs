@@ -1,7 +1,7 @@
 //! Fuzzes the grader with malformed submissions and exercises. Every submission must receive a
 //! grade.
 
-use quorate_assignment::{Catalog, FileContent, LinkReport, Outcome, detect_encoding};
+use quorate_assignment::{Catalog, FileContent, LinkReport, Outcome};
 use quorate_catalog::{PROTOCOLS, exercise_script, exercises};
 use quorate_core::Language;
 use quorate_fuzz::check;
@@ -19,7 +19,6 @@ const WORDS: &str = "and then not for times violated reached has have committed 
 #[test]
 fn bytes_for_any_seed() {
     check!(name = "sheets", inputs = 1_000).for_each(|bytes: &[u8]| {
-        assert!(!detect_encoding(bytes).is_empty());
         let text = String::from_utf8_lossy(bytes);
         check_sheet(&text);
         check_sheet(&format!("Name,Link\n{text},1.raft~1.end\n{text}"));

@@ -6,6 +6,7 @@ use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
 use clap::{Args, ValueHint};
+use encoding_rs::{Encoding, UTF_8};
 use flate2::read::MultiGzDecoder;
 use quorate_catalog::{BuiltinExercise, CatalogExample, PROTOCOLS, example, examples, exercises};
 use quorate_core::{AnyProtocol, tr};
@@ -126,11 +127,11 @@ fn scenario_with(
     if argument == "-" || (path.exists() && !path.is_dir()) {
         let (name, stream) = open(argument)?;
         let mut bytes = Vec::new();
-        // Read one character past the limit, so that the parser reports oversized input. The file
-        // may be UTF-16, so allow two bytes per character and two for the byte order mark.
-        let read = stream.take(2 * (SCRIPT_BYTES_MAX as u64 + 2)).read_to_end(&mut bytes);
+        // Read one character past the limit, so that the parser reports oversized input. A line
+        // break in UTF-16 takes four bytes, and decodes to one.
+        let read = stream.take(4 * (SCRIPT_BYTES_MAX as u64 + 2)).read_to_end(&mut bytes);
         read.map_err(|error| read_error(&name, &error))?;
-        let mut text = decode_text(bytes, &name)?;
+        let mut text = decode_text(&bytes, &name)?;
         // A Rhai source file without a `PROTOCOL` definition would be parsed as a scenario script.
         // Append an empty definition so that the file is treated as a custom protocol.
         if argument.ends_with(custom::EXTENSION) && !uses_custom_protocol(&text) {
@@ -270,7 +271,7 @@ const FILE_BYTES_MAX: u64 = 256 << 20;
 pub(crate) fn file(argument: &str) -> Result<(String, String), CliError> {
     let (name, bytes) = bytes(argument)?;
     let bytes = decompress(bytes, FILE_BYTES_MAX, &name)?;
-    let text = decode_text(bytes, &name)?;
+    let text = decode_text(&bytes, &name)?;
     Ok((name, text))
 }
 
@@ -354,22 +355,13 @@ fn open(argument: &str) -> Result<(String, Box<dyn Read>), CliError> {
     Ok((argument.to_owned(), Box::new(file)))
 }
 
-/// Decodes UTF-8 or UTF-16 text. Some Windows shells write UTF-16. A byte order mark selects the
-/// encoding and is stripped.
-pub(crate) fn decode_text(bytes: Vec<u8>, name: &str) -> Result<String, CliError> {
-    let units = |bytes: &[u8], unit: fn([u8; 2]) -> u16| {
-        let (pairs, rest) = bytes.as_chunks();
-        let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-        String::from_utf16(&units).ok().filter(|_| rest.is_empty())
-    };
-    let text = match bytes.as_slice() {
-        [0xFF, 0xFE, rest @ ..] => units(rest, u16::from_le_bytes),
-        [0xFE, 0xFF, rest @ ..] => units(rest, u16::from_be_bytes),
-        [0xEF, 0xBB, 0xBF, rest @ ..] => String::from_utf8(rest.to_vec()).ok(),
-        _ => String::from_utf8(bytes).ok(),
-    };
+/// Decodes a text file in any supported encoding.
+pub(crate) fn decode_text(bytes: &[u8], name: &str) -> Result<String, CliError> {
+    let text = quorate_assignment::decode_text(bytes, |label, bytes| {
+        Encoding::for_label(label.as_bytes()).unwrap_or(UTF_8).decode(bytes).0.into_owned()
+    });
     text.ok_or_else(|| {
-        CliError::new(tr!(language(), "the file is not UTF-8 or UTF-16 text"))
+        CliError::new(tr!(language(), "this is not a text file"))
             .at(name)
             .help(tr!(language(), "save it as UTF-8"))
     })
@@ -392,16 +384,21 @@ mod tests {
     }
 
     #[test]
-    fn byte_order_mark_selects_the_encoding() {
-        let text = |bytes: &[u8]| decode_text(bytes.to_vec(), "a file").ok();
-        let expected = Some("值\n".to_owned());
-        assert_eq!(text(&[0xE5, 0x80, 0xBC, 0x0A]), expected);
-        assert_eq!(text(&[0xEF, 0xBB, 0xBF, 0xE5, 0x80, 0xBC, 0x0A]), expected);
-        assert_eq!(text(&[0xFF, 0xFE, 0x3C, 0x50, 0x0A, 0x00]), expected);
-        assert_eq!(text(&[0xFE, 0xFF, 0x50, 0x3C, 0x00, 0x0A]), expected);
-        for invalid_bytes in [&[0xFF, 0xFE, 0x3C][..], &[0xFF, 0xFE, 0x00, 0xD8], &[0xE5], &[0xFF]]
-        {
-            assert_eq!(text(invalid_bytes), None, "{invalid_bytes:?}");
+    fn every_encoding_and_line_ending_is_decoded() {
+        let text = |bytes: &[u8]| decode_text(bytes, "a file").ok();
+        for (bytes, expected) in [
+            (&b"\xE5\x80\xBC\r"[..], "值\n"),
+            (b"\xEF\xBB\xBF\xE5\x80\xBC\r\n\x1A", "值\n"),
+            (b"\xFF\xFE\x3C\x50\n\0", "值\n"),
+            (b"\xFE\xFF\x50\x3C\0\n", "值\n"),
+            (b"a\0\r\0\n\0", "a\n"),
+            (b"\xB3\xC2\xCE\xB0", "陈伟"),
+            (b"M\xFCller,Gr\xF6\xDFe", "Müller,Größe"),
+            (b"log\n\0\0", "log\n\0\0"),
+        ] {
+            assert_eq!(text(bytes).as_deref(), Some(expected));
         }
+        assert_ne!(text(b"\xB3\xC2\xCE"), text(b"\xB3\xC2\xCF"));
+        assert_eq!(text(b"\x89PNG\r\n\x1A\n\0\0"), None);
     }
 }

@@ -385,3 +385,11 @@ fn svg_shows_the_failing_window() {
     assert_eq!(draw(history, &path("history.edn")).status.code(), Some(2));
     assert_eq!(std::fs::read_to_string(path("history.edn")).ok().as_deref(), Some(history));
 }
+
+#[test]
+fn log_from_chinese_windows_is_read() {
+    let log = b"INFO jepsen.util: 0\t:invoke\t:write\t1\nINFO jepsen.util: 0\t:ok\t:write\t1\n\
+                INFO jepsen.core: \xB2\xE2\xCA\xD4\xBD\xE1\xCA\xF8\n";
+    let report = parse_json_output(&check(log, &["--model", "register", "--json"]), &[]);
+    assert_eq!((&report["operations"], &report["linearizable"]), (&1.into(), &true.into()));
+}

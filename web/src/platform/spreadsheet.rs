@@ -41,7 +41,8 @@ pub(crate) async fn open_file(file: &File, language: Language) -> Result<OpenedF
         )
     };
     if !is_workbook(&browser::read_prefix(file, SIGNATURE_BYTES).await) {
-        return text(browser::read_text_any_encoding(file).await).map(OpenedFile::Single);
+        let content = browser::read_text(file, browser::IMPORT_BYTES_MAX).await;
+        return text(content.ok()).map(OpenedFile::Single);
     }
     let bytes = browser::read_bytes(file, ARCHIVE_BYTES_MAX).await;
     let bytes = bytes.map_err(|error| error.render(language))?;

@@ -18,6 +18,7 @@
 mod archive;
 mod assignment;
 mod catalog;
+mod encoding;
 mod error;
 mod file;
 mod gradebook;
@@ -37,6 +38,7 @@ mod workbook;
 pub use archive::{Archive, is_hidden_file, read_archive};
 pub use assignment::{Assignment, Content, Item, Mode};
 pub use catalog::{Catalog, LabStep, builtin_name};
+pub use encoding::decode_text;
 pub use error::Error;
 pub use gradebook::{
     Change, ChangedField, CsvFormat, Decision, Decisions, ExportPreview, FileContent, Flag,
@@ -48,7 +50,7 @@ pub use publish::{PublishedAssignment, Publisher};
 pub use question::{AnswerKey, Question, QuestionKind, Response, parse_number};
 pub use student_copy::{Activity, StudentCopy, Task, TaskQuestion, TaskStatus};
 pub use submission::{Answer, Progress, Solution, Submission};
-pub use table::{Table, TableRow, TableWarning, detect_encoding, escape_formulas};
+pub use table::{Table, TableRow, TableWarning, escape_formulas};
 pub use token::Document;
 pub use variant::{Variant, VariantPool, VariantSearch, VariantSummary};
 pub use workbook::{is_workbook, read_workbook};

@@ -82,7 +82,7 @@ async fn open_file(
 ) {
     match read_file(&file).await {
         Ok(code) if document.step().is_some() => {
-            confirm.emit(DestructiveCommand::ReplaceCode(drafts::normalize(&code)));
+            confirm.emit(DestructiveCommand::ReplaceCode(code));
         }
         Ok(code) => navigate(Document::Draft(drafts::import(&code)).route(), &app.dispatcher()),
         Err(reason) => app.dispatch(AppAction::SetNotice(Some(Notice::Text(reason)))),

@@ -91,30 +91,24 @@ pub(crate) fn canvas_context(width: u32, height: u32) -> Result<CanvasRenderingC
     Ok(context.ok_or(JsValue::NULL)?.unchecked_into())
 }
 
-/// Reads a scenario file. Fails if the file is not UTF-8 or exceeds the script size limit.
+/// Reads a scenario file. Fails if the file is not text or exceeds the script size limit.
 pub(crate) async fn read_file(file: &File) -> Result<String, Text> {
     read_text(file, SCRIPT_BYTES_MAX).await
 }
 
-/// Reads a UTF-8 file of at most `bytes_max` bytes.
+/// Reads a text file of at most `bytes_max` bytes.
 pub(crate) async fn read_text(file: &File, bytes_max: usize) -> Result<String, Text> {
     let bytes = read_bytes(file, bytes_max).await?;
-    String::from_utf8(bytes).map_err(|_| text!("The file is not valid UTF-8 text."))
+    decode_text(&bytes).ok_or_else(|| text!("The file could not be read as text."))
 }
 
 /// The maximum size of an imported submission list or history file. This is enough for about 1,000
 /// maximum-length links or 50,000 operations.
 pub(crate) const IMPORT_BYTES_MAX: usize = 8 << 20;
 
-/// Reads a text or CSV file, detecting the encodings that spreadsheet apps use.
-pub(crate) async fn read_text_any_encoding(file: &File) -> Option<String> {
-    decode_text(&read_bytes(file, IMPORT_BYTES_MAX).await.ok()?)
-}
-
 /// Decodes text in its detected encoding. Returns `None` for binary data.
 pub(crate) fn decode_text(bytes: &[u8]) -> Option<String> {
-    let text = TextDecoder::new(quorate_assignment::detect_encoding(bytes)).decode(bytes);
-    (!text.contains('\0')).then_some(text)
+    quorate_assignment::decode_text(bytes, |label, bytes| TextDecoder::new(label).decode(bytes))
 }
 
 /// Reads up to `count` bytes from the start of a file. Returns an empty vector if the file cannot

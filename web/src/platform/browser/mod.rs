@@ -25,7 +25,7 @@ use web_sys::{Event, HtmlElement, KeyboardEvent, MediaQueryList, SvgElement, Win
 
 pub(crate) use file::{
     IMPORT_BYTES_MAX, canvas_context, decode_svg, decode_text, read_bytes, read_file, read_prefix,
-    read_text, read_text_any_encoding, save_bytes, save_file, save_png,
+    read_text, save_bytes, save_file, save_png,
 };
 pub(crate) use fullscreen::{enter_fullscreen, exit_fullscreen, use_fullscreen_exit};
 pub(crate) use history::{

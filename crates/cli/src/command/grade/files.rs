@@ -2,10 +2,9 @@
 
 use std::path::Path;
 
-use encoding_rs::{Encoding, UTF_8};
 use quorate_assignment::{
-    Archive, FileContent, Input, InputRole, detect_encoding, is_hidden_file, is_workbook,
-    read_archive, read_workbook,
+    Archive, FileContent, Input, InputRole, is_hidden_file, is_workbook, read_archive,
+    read_workbook,
 };
 use quorate_core::tr;
 
@@ -71,20 +70,10 @@ fn content(bytes: &[u8]) -> FileContent {
 }
 
 fn text(bytes: &[u8]) -> FileContent {
-    let encoding = Encoding::for_label(detect_encoding(bytes).as_bytes()).unwrap_or(UTF_8);
-    let (text, ..) = encoding.decode(bytes);
-    // Images and other spreadsheet formats (.xls, .numbers) are binary, so they contain NUL bytes.
-    if text.contains('\0') {
-        FileContent::Unreadable(
-            tr!(
-                language(),
-                "This is not a text file. If it is a table, save the spreadsheet as CSV."
-            )
-            .to_owned(),
-        )
-    } else {
-        FileContent::Text(text.into_owned())
-    }
+    let reason =
+        tr!(language(), "This is not a text file. If it is a table, save the spreadsheet as CSV.");
+    input::decode_text(bytes, "")
+        .map_or_else(|_| FileContent::Unreadable(reason.to_owned()), FileContent::Text)
 }
 
 fn unreadable(error: quorate_assignment::Error) -> FileContent {

@@ -136,7 +136,7 @@ fn test_files(
     let mut files = Vec::new();
     for path in &options.files {
         let (file, bytes) = input::bytes(path)?;
-        let source = input::decode_text(bytes, &file).ok();
+        let source = input::decode_text(&bytes, &file).ok();
         files.push((
             file,
             source.map(|source| LabJob { name: step.to_string(), source, runs_all_tests: true }),
@@ -155,7 +155,7 @@ fn test_files(
     for ((file, job), report) in files.into_iter().zip(reports) {
         let report = match (job, report) {
             (_, Some(report)) => Ok(report),
-            (None, None) => Err(tr!(language(), "the file is not UTF-8 or UTF-16 text").to_owned()),
+            (None, None) => Err(tr!(language(), "this is not a text file").to_owned()),
             (Some(job), None) => {
                 let Some(report) = batch.test(step, plan(), lab::solution_code(&job.source)) else {
                     break;

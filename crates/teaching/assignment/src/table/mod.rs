@@ -72,24 +72,6 @@ pub(crate) fn take_header(rows: &mut Vec<TableRow>, index: Option<usize>) -> Opt
     Some(header)
 }
 
-/// Guesses a file's encoding and returns its WHATWG label. Spreadsheet applications save files in
-/// the system code page without recording the encoding. The guess relies on the fact that non-ASCII
-/// bytes usually occur in pairs in Chinese text, but singly in Western names.
-#[must_use]
-pub fn detect_encoding(bytes: &[u8]) -> &'static str {
-    match bytes {
-        [0xFF, 0xFE, ..] | [1..=0xFF, 0, ..] => "utf-16le",
-        [0xFE, 0xFF, ..] | [0, 1..=0xFF, ..] => "utf-16be",
-        _ if std::str::from_utf8(bytes).is_ok() => "utf-8",
-        _ => {
-            let runs = || bytes.split(u8::is_ascii).map(<[u8]>::len);
-            let multibyte_count: usize = runs().filter(|length| *length > 2).sum();
-            let single_byte_count = runs().filter(|length| *length == 1).count();
-            if multibyte_count > single_byte_count { "gb18030" } else { "windows-1252" }
-        }
-    }
-}
-
 /// True for the line that opens or closes a Markdown code block.
 fn is_code_fence(cells: &[String]) -> bool {
     matches!(cells, [only] if only.starts_with("```") && links_in(only).next().is_none())

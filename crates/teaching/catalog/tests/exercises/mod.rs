@@ -1,7 +1,7 @@
 //! Checks that built-in exercises accept their reference solutions and reject invalid solutions,
 //! and that grading works as documented.
 
-use quorate_assignment::{Catalog, FileContent, LinkReport, LinkResult, Outcome, detect_encoding};
+use quorate_assignment::{Catalog, FileContent, LinkReport, LinkResult, Outcome};
 use quorate_catalog::{PROTOCOLS, exercise_script, exercises};
 use quorate_core::Language::{self, English};
 use quorate_lesson::{Assignment, AuthoredLesson, Lesson, LessonPlayer, Library, Submission};
@@ -292,8 +292,6 @@ fn parses_spreadsheet_exports() {
     assert_eq!(read(sheet), ["4 Bo Li ", "7 Ada King; Lovelace ?s=1.raft&t=A"]);
     assert_eq!(read("姓名\t一\t二\r陈伟\t1.raft\t1.zab"), ["2 陈伟 1.raft", "2 陈伟 1.zab"]);
     assert_eq!(read("陈伟：1.raft"), ["1 陈伟 1.raft"]);
-    assert_eq!(detect_encoding(b"\xB3\xC2\xCE\xB0,1.raft"), "gb18030");
-    assert_eq!(detect_encoding(b"M\xFCller,Gr\xF6\xDFe"), "windows-1252");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use quorate_core::{Text, text};
 use web_sys::File;
 
-use crate::platform::browser::{IMPORT_BYTES_MAX, read_prefix, read_text_any_encoding};
+use crate::platform::browser::{IMPORT_BYTES_MAX, read_prefix, read_text};
 
 /// File extensions that are used for histories but not for scenario scripts.
 const EXTENSIONS: [&str; 8] = ["edn", "json", "ndjson", "jsonl", "csv", "tsv", "log", "gz"];
@@ -28,7 +28,7 @@ fn looks_like_history(name: &str, start: &[u8]) -> bool {
     EXTENSIONS.iter().any(|it| it.eq_ignore_ascii_case(extension)) || text.lines().any(is_operation)
 }
 
-/// Reads a history file. Supports the text encodings used by spreadsheet exports.
+/// Reads a history file.
 pub(super) async fn read_history(file: &File) -> Result<String, Text> {
     if file.size() > IMPORT_BYTES_MAX as f64 {
         return Err(text!(
@@ -41,7 +41,7 @@ pub(super) async fn read_history(file: &File) -> Result<String, Text> {
             "The file is compressed. Extract it or, if it is a spreadsheet, export it as CSV."
         ));
     }
-    read_text_any_encoding(file).await.ok_or_else(|| text!("The file could not be read as text."))
+    read_text(file, IMPORT_BYTES_MAX).await
 }
 
 #[cfg(test)]
