@@ -57,6 +57,8 @@ fn every_builtin_variant_accepts_the_solution_and_rejects_wrong_attempts() {
         assert!(students.len() >= 7 && students.len() == builtin_variants(id).len(), "{id}");
         for (index, student) in students.into_iter().enumerate().step_by(by_tier(7, 1)) {
             let (exercise, solution) = map_to_variant(&published, student, attempts(id, '+')[0]);
+            let delay_note = &tasks(&published, &(1000 + student).to_string())[0].text;
+            assert_eq!(delay_note, "", "the text of {id} must not name a time");
             let judgment = exercise.judge(&solution, 15 * SECOND);
             let solved_at =
                 judgment.solved_at().unwrap_or_else(|| panic!("{id}, student {student}"));
@@ -202,6 +204,12 @@ fn custom_exercise_has_variants_only_with_a_solution() {
         assert!(task_text(&task).starts_with(&expected), "{}", task_text(&task));
         assert_eq!(task.text, format!("Start by looking at {leader}."));
     }
+}
+
+#[test]
+fn delayed_variant_says_so_if_the_text_names_a_time() {
+    let published = publish("[[item]]\nexercise = 'exercise/error-bound'\ntext = 'Act at 99 ms.'");
+    assert!(tasks(&published, "1001")[0].text.contains("start 269 ms later"));
 }
 
 #[test]

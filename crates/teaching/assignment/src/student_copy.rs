@@ -256,7 +256,10 @@ impl PublishedItem {
         language: Language,
     ) -> Result<Task> {
         let mut questions = self.questions.clone();
-        let load = |scenario: Scenario| {
+        let mut delay_note = None;
+        let mut load = |scenario: Scenario| {
+            let texts = scenario.annotations.iter().map(|it| it.text.as_str());
+            delay_note = variant.and_then(|it| it.delay_note(texts.chain([&*self.text]), language));
             let scenario = variant.map_or(Ok(scenario.clone()), |it| it.apply(&scenario))?;
             let material = catalog.library.resolve_assignment(&scenario, language)?;
             Ok::<_, Error>((material.title().to_owned(), Some(activity(material, scenario))))
@@ -287,11 +290,12 @@ impl PublishedItem {
             Ok(TaskQuestion { run: run.transpose()?, question, key })
         });
         let rename = |text: &str| variant.map_or_else(|| text.to_owned(), |it| it.rename(text));
+        let paragraphs = [rename(&self.text)].into_iter().filter(|it| !it.is_empty());
         let titles = [rename(&self.title), title, tr!(language, "Lesson").to_owned()];
         Ok(Task {
             id: self.id.clone(),
             title: titles.into_iter().find(|title| !title.is_empty()).unwrap_or_default(),
-            text: rename(&self.text),
+            text: Vec::from_iter(paragraphs.chain(delay_note)).join("\n\n"),
             points: self.points,
             activity,
             questions: questions.collect::<Result<_>>()?,

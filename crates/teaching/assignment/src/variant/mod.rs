@@ -13,7 +13,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use quorate_core::time::MILLISECOND;
-use quorate_core::{NodeId, Operation, Tick, phrase};
+use quorate_core::{Language, NodeId, Operation, Tick, phrase, tr};
 use quorate_scenario::{Annotation, Keyword, Scenario, parse_action};
 use quorate_simulator::{Action, ScheduledAction, Setup, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -111,6 +111,23 @@ impl Variant {
     #[must_use]
     pub fn rename(&self, text: &str) -> String {
         prose::rename(text, &self.names, self.value_offset.into())
+    }
+
+    /// States the delay if one of the texts names a time. The time cannot be rewritten, because
+    /// the protocol's own timers are not delayed, and grading depends on keeping the variant.
+    pub(crate) fn delay_note<'a>(
+        &self,
+        mut texts: impl Iterator<Item = &'a str>,
+        language: Language,
+    ) -> Option<String> {
+        (self.delay_ms > 0 && texts.any(prose::names_time)).then(|| {
+            tr!(
+                language,
+                "In your variant, the exercise and its scripted actions start {delay} ms later \
+                 than the text says.",
+                delay = self.delay_ms
+            )
+        })
     }
 
     /// Replaces the node names and values in a goal or condition.

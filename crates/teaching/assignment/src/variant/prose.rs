@@ -70,6 +70,23 @@ pub(super) fn rename(text: &str, names: &[u8], value_offset: i64) -> String {
     pieces.collect()
 }
 
+/// True if the text seems to name a point in time, as in "at 400 ms", rather than a duration.
+pub(super) fn names_time(text: &str) -> bool {
+    let text = text.to_lowercase();
+    let is_numeric = |it: char| it.is_ascii_digit() || matches!(it, '.' | ',' | ' ');
+    let mut pieces = text.split(|it: char| it.is_ascii_digit());
+    let mut before = pieces.next().unwrap_or_default();
+    pieces.filter(|it| !it.chars().all(is_numeric)).any(|after| {
+        let word = std::mem::replace(&mut before, after).split_whitespace().next_back();
+        let mut units = ["milliseconds", "seconds", "second", "ms", "s", "毫秒", "秒"].into_iter();
+        let rest = units.find_map(|unit| after.trim_start().strip_prefix(unit));
+        rest.filter(|it| !it.starts_with(|it: char| it.is_ascii_alphabetic())).is_some_and(|rest| {
+            matches!(word, Some("at" | "before" | "until" | "time" | "=" | "t="))
+                || ["时", "前", "之前"].iter().any(|it| rest.trim_start().starts_with(it))
+        })
+    })
+}
+
 /// Splits `text` into ASCII words and separators, and classifies each piece.
 fn classify(text: &str, node_count: usize) -> Vec<(&str, PieceKind)> {
     let is_word = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
@@ -127,6 +144,16 @@ fn classify_a(before: &[&str], after: &[&str]) -> PieceKind {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn points_in_time_differ_from_durations() {
+        for text in ["At 400 ms, B sends.", "Cut 2 links before 1.5s", "400 ms 时，B 发送"] {
+            assert!(names_time(text), "{text}");
+        }
+        for text in ["Hold it for 300 ms.", "Look at 2 servers", "等待 500 ms，然后"] {
+            assert!(!names_time(text), "{text}");
+        }
+    }
 
     #[test]
     fn nodes_and_values_are_renamed_but_articles_are_not() {
