@@ -108,7 +108,7 @@ fn invalid_submissions_are_rejected_without_affecting_other_rows() {
     for (text, reason) in [
         (ada[..ada.len() - 30].to_owned(), "incomplete"),
         (format!("\"{}{}", &ada[..90], &ada[94..]), "corrupted"),
-        (link(&new_submission(&other, "1001", "Ada")), "another assignment, “Homework”"),
+        (link(&new_submission(&other, "1001", "Ada")), "”, but this definition has “"),
         (published.student_copy().link(""), "a student link"),
         ("https://example.org/#/lab?s=1.raft~5.end".to_owned(), "not a submission"),
     ] {

@@ -55,6 +55,12 @@ fn an_assignment_starts_from_the_selection_and_never_overwrites_a_draft() {
     // Three lessons, an exercise and three lab steps.
     wait_for_count(&page, ".item-list > li", 7);
     assert_eq!(page.evaluate("return location.hash"), "#/assignment/compose");
+    // Nothing was shared yet, so an edit must not raise the question of a correction.
+    page.find("textbox", "Assignment title").press("5");
+    page.find("button", "Share with students").click();
+    crate::exercises::url_fragment_in_field(&page, "Student link");
+    page.evaluate("document.querySelector('dialog').close()");
+    wait_for_count(&page, "dialog[open]", 0);
     page.evaluate("location.hash += '?weeks=x'");
     page.wait_for_text("The list of weeks in this link is invalid.");
     page.evaluate("location.hash += '?weeks=1-14'");

@@ -111,6 +111,16 @@ impl LinkReader<'_> {
         }
         match Submission::read_counted(link, &mut self.total_bytes)? {
             submission if submission.is_for(copy) => Ok(submission),
+            other if other.title == copy.title => Err(Error::localized(|language| {
+                tr!(
+                    language,
+                    "The submission belongs to another assignment with the same title. Its ID is \
+                     “{theirs}”, but this definition has “{ours}”. Use the definition that you \
+                     shared, or change the id in this one.",
+                    theirs = excerpt(&other.assignment),
+                    ours = excerpt(&copy.id)
+                )
+            })),
             other => Err(Error::localized(|language| {
                 tr!(
                     language,

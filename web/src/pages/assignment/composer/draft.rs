@@ -19,10 +19,12 @@ fn fingerprint_slot() -> StorageSlot<Vec<String>> {
     StorageSlot::new("quorate-assignment-file-v1")
 }
 
-/// Creates an empty assignment with a random ID.
+/// Creates an empty assignment with a random ID, which no student can have yet.
 pub(super) fn empty() -> Assignment {
     let id = format!("{:08x}{:08x}", browser::random_seed(), browser::random_seed());
-    Assignment { id, ..Assignment::default() }
+    let assignment = Assignment { id, ..Assignment::default() };
+    super::sharing::mark_unshared(&assignment);
+    assignment
 }
 
 /// Returns the current draft, creating it if necessary.

@@ -19,10 +19,14 @@ pub(super) fn mark_shared(assignment: &Assignment) {
     slot(assignment).set(vec![(assignment.title.clone(), fingerprint(&assignment.to_file()))]);
 }
 
-/// Starts tracking a draft. A draft that already has items may have been shared elsewhere.
+pub(super) fn mark_unshared(assignment: &Assignment) {
+    slot(assignment).set(Vec::new());
+}
+
+/// Starts tracking a draft from a file. If it has items, it may have been shared elsewhere.
 pub(super) fn track(assignment: &Assignment) {
     match slot(assignment).get() {
-        None if assignment.items.is_empty() => slot(assignment).set(Vec::new()),
+        None if assignment.items.is_empty() => mark_unshared(assignment),
         None => mark_shared(assignment),
         Some(_) => {}
     }
@@ -30,9 +34,7 @@ pub(super) fn track(assignment: &Assignment) {
 
 /// Returns a copy with a new ID.
 pub(super) fn duplicate(assignment: &Assignment) -> Assignment {
-    let copy = Assignment { id: draft::empty().id, ..assignment.clone() };
-    slot(&copy).set(Vec::new());
-    copy
+    Assignment { id: draft::empty().id, ..assignment.clone() }
 }
 
 /// Asks whether the draft is a correction, if it has changed since it was shared. Without an ID,
@@ -55,7 +57,8 @@ pub(super) fn question(assignment: &Assignment, language: Language) -> Option<Ht
             <p class="note">
                 { tr!(
                     language,
-                    "Students start with no answers, and the earlier assignment is not affected.",
+                    "Students start with no answers, and the earlier assignment is not affected. \
+                     Save the definition again, because the earlier file cannot grade the new one.",
                 ) }
             </p>
             { button("", tr!(language, "Share as a correction"), share_correction) }
