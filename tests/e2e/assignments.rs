@@ -288,6 +288,26 @@ fn lesson_from_the_editor_is_previewed_and_finish_returns_to_the_assignment() {
 }
 
 #[test]
+fn finished_lessons_and_unplayed_solutions_earn_credit() {
+    let link = student_link(
+        "version = 1\ntitle = 'T'\nvariants = false\n[[item]]\nlesson = 'raft/partition'\n\
+         [[item]]\nexercise = 'exercise/two-leaders'",
+    );
+    let finished = "localStorage['quorate-finished'] ??= 'raft/partition';";
+    let page = PageBuilder::new(&link).with_script(finished).open();
+    page.find("heading", "1 of 2 done");
+    page.find("button", "Open exercise").click();
+    page.find("link", "Back to assignment");
+    page.click_node_menu_item("B", "Isolate");
+    page.find("link", "Back to assignment").click();
+    page.find("heading", "2 of 2 done");
+    page.find("button", "Start over").click();
+    page.find("button", "Delete my work").click();
+    page.find("heading", "0 of 2 done");
+    assert_eq!(page.evaluate("return localStorage['quorate-finished']"), "");
+}
+
+#[test]
 fn truncated_assignment_link_shows_an_error() {
     let link = student_link(QUESTIONS);
     let page = open(&link[..link.len() - 20]);

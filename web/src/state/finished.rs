@@ -21,8 +21,13 @@ impl CompletedLessons {
 
     /// Marks a lesson as the most recently completed.
     pub(crate) fn add(&mut self, name: &str) {
-        self.0.retain(|stored_name| stored_name != name);
+        self.remove(name);
         self.0.push(name.to_owned());
+    }
+
+    /// Marks a lesson as not completed.
+    pub(crate) fn remove(&mut self, name: &str) {
+        self.0.retain(|stored_name| stored_name != name);
     }
 
     /// The names, oldest first.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use quorate_core::time::SECOND;
 use quorate_core::{Tick, phrase, tr};
 use quorate_lesson::Exercise;
 use quorate_scenario::limits::{ACTIONS_MAX, SCRIPT_BYTES_MAX};
@@ -265,6 +266,15 @@ impl Solution {
     pub fn new(exercise: &Exercise, student_actions: &[ScheduledAction], end: Tick) -> Self {
         let actions = Self::write(student_actions, exercise.setup());
         Self { start: start_digest(exercise), actions, end, former_item: None }
+    }
+
+    /// Plays an unfinished attempt a little further. Returns the solution if it reaches the goal.
+    pub async fn played_to_goal(&self, exercise: &Exercise) -> Option<Self> {
+        const LOOK_AHEAD: Tick = 10 * SECOND;
+        let (actions, until) = (self.actions(exercise).ok()?, self.end.saturating_add(LOOK_AHEAD));
+        let judgment = exercise.judge_incrementally(&actions, until).await;
+        let solution = Self::new(exercise, &judgment.actions, judgment.solved_at()? + 1);
+        Some(Self { former_item: self.former_item.clone(), ..solution })
     }
 
     pub(crate) fn move_to_item(&mut self, old_id: &str, new_id: &str) {

@@ -8,6 +8,7 @@ mod composer;
 mod documents;
 mod gradebook;
 mod labs;
+mod lessons;
 mod markdown;
 mod publishing;
 mod sheet;

@@ -6,9 +6,9 @@ use yew::{Callback, Html, Properties, component, html, use_effect_with, use_stat
 
 use super::SavedWork;
 use crate::pages::assignment::documents::{self, use_documents};
-use crate::pages::assignment::labs;
 use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::{alert, button, file_name};
+use crate::pages::assignment::{labs, lessons};
 use crate::platform::browser::save_file;
 use crate::simulator::lesson::is_progress_text;
 use crate::state::use_app;
@@ -87,7 +87,7 @@ pub(super) fn ProgressFiles(ProgressFilesProps { work }: &ProgressFilesProps) ->
 /// Imports a progress file or a submission. Returns `None` if the text is another kind of document
 /// or belongs to another assignment.
 fn import(work: &SavedWork, text: &str, language: Language) -> Result<Option<State>, String> {
-    work.collect_lab_code();
+    work.collect_outside_work();
     let Some(local) = work.slot().get() else { return Ok(None) };
     let imported = match Document::detect(text) {
         _ if is_progress_text(text) => return Ok(None),
@@ -119,6 +119,7 @@ fn apply(work: &SavedWork, imported: Option<&Progress>) {
             None => *progress = Progress::new(progress.copy.clone()),
         }
         labs::restore_editor(progress);
+        lessons::forget_unfinished(progress);
     });
 }
 
@@ -170,7 +171,7 @@ fn confirmation_dialog(
             phrase!("Start over"),
             phrase!(
                 "This deletes your student ID, name and answers for this assignment from this \
-                 browser, including your code for any of its labs."
+                 browser, including your code for its labs and your completion of its lessons."
             ),
             phrase!("Delete my work"),
             None,

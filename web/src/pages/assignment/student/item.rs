@@ -5,13 +5,16 @@ use std::rc::Rc;
 use quorate_assignment::{Activity, Answer, Task, TaskStatus};
 use quorate_core::{Language, Phrase, phrase, tr};
 use quorate_lesson::Submission;
-use yew::{Callback, Html, MouseEvent, Properties, classes, component, html};
+use yew::{
+    Callback, Html, MouseEvent, Properties, classes, component, hook, html, use_effect_with,
+};
 
 use super::question::QuestionForm;
 use super::{OPENED_ITEM, SavedWork};
 use crate::navigation::route_to;
 use crate::pages::assignment::CATALOG;
 use crate::pages::assignment::view::{button, kind_label, points_label, user_text};
+use crate::platform::browser::use_sliced_memo;
 use crate::state::{EditorPage, Route, Source, use_app};
 use crate::widgets::{Icon, icon};
 
@@ -47,6 +50,7 @@ pub(super) fn ItemCard(props: &ItemCardProps) -> Html {
     let app = use_app();
     let language = app.language();
     let ItemCardProps { work, index, task, answer, .. } = props;
+    use_attempt_completion(props);
     let open = {
         let (work, index, item, dispatcher) =
             (work.clone(), *index, task.id.clone(), app.dispatcher());
@@ -98,6 +102,25 @@ pub(super) fn ItemCard(props: &ItemCardProps) -> Html {
             { for questions }
         </li>
     }
+}
+
+/// Completes an exercise if the student took the right actions, but left before the run reached
+/// the goal.
+#[hook]
+fn use_attempt_completion(props: &ItemCardProps) {
+    let ItemCardProps { work, task, answer, .. } = props.clone();
+    let attempt = answer.solution.filter(|_| !answer.finished);
+    let solution = use_sliced_memo((task.clone(), attempt), async |(task, attempt)| {
+        let Activity::Exercise(material) = task.activity.as_ref()? else { return None };
+        attempt?.played_to_goal(material.exercise.as_ref()?).await
+    });
+    use_effect_with(solution.and_then(Rc::unwrap_or_clone), move |solution| {
+        if solution.is_some() {
+            work.update_answer(&task.id, |answer| {
+                (answer.finished, answer.solution) = (true, solution.clone());
+            });
+        }
+    });
 }
 
 fn activity(

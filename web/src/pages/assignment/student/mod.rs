@@ -137,8 +137,8 @@ fn Overview(props: &WorkProps) -> Html {
     }
 }
 
-/// Returns the student's tasks, or `None` while they are loading. Also keeps the lab answers up to
-/// date, since the student may be editing their code in another tab.
+/// Returns the student's tasks, or `None` while they are loading. Also keeps labs and lessons up
+/// to date, since the student may be working on them in another tab.
 #[hook]
 fn use_tasks(
     work: &SavedWork,
@@ -158,9 +158,10 @@ fn use_tasks(
     // An item with a custom protocol fails to parse until the interpreter has loaded.
     let is_ready = use_interpreter(tasks.is_err());
     use_effect_with((work.clone(), tasks.is_ok()), |(work, _)| {
-        work.collect_lab_code();
+        work.collect_outside_work();
         let work = work.clone();
-        let listener = EventListener::new(&window(), "storage", move |_| work.collect_lab_code());
+        let listener =
+            EventListener::new(&window(), "storage", move |_| work.collect_outside_work());
         move || drop(listener)
     });
     is_ready.then(|| (*tasks).clone())

@@ -7,7 +7,7 @@ use quorate_core::Language;
 
 use crate::navigation::{ITEM_PARAMETER, assignment_item, oversized_script};
 use crate::pages::assignment::store::StorageSlot;
-use crate::pages::assignment::{CATALOG, labs};
+use crate::pages::assignment::{CATALOG, labs, lessons};
 use crate::platform::browser;
 use crate::state::{AppAction, Dispatcher, Route};
 
@@ -64,12 +64,13 @@ impl SavedWork {
         });
     }
 
-    /// Copies the student's code from the editor into the lab answers.
-    pub(super) fn collect_lab_code(&self) {
+    /// Copies the student's lab code and finished lessons into the answers.
+    pub(super) fn collect_outside_work(&self) {
         let Some(progress) = self.slot().get() else { return };
         for task in progress.copy.tasks("", &CATALOG, Language::default()).unwrap_or_default() {
             let saved = progress.submission.answers.get(&task.id);
-            if let Some(answer) = labs::answer_in_editor(&task).filter(|it| Some(it) != saved) {
+            let answer = labs::answer_in_editor(&task).or_else(|| lessons::stored_answer(&task));
+            if let Some(answer) = answer.filter(|it| Some(it) != saved) {
                 self.update_answer(&task.id, |saved| *saved = answer);
             }
         }
