@@ -293,7 +293,7 @@ fn files_are_matched_to_a_canvas_roster() {
     let wrapped = format!("{}\n{}\n{}\n", &bo[..76], &bo[76..152], &bo[152..]);
     let files = [("bo.txt", &*wrapped), ("notes.txt", "Sorry\nNo time"), ("roster.csv", roster)];
     let mut book = grade_files(&published, &files);
-    assert_eq!(summary(&book), ["|Rejected|", "King, Ada|No submission|0", "Li, Bo|Graded|9.5"]);
+    assert_eq!(summary(&book), ["|Rejected|", "King, Ada|No submission|", "Li, Bo|Graded|9.5"]);
     assert_eq!(summary(&grade(&published, &book.to_csv(CsvFormat::Full))), summary(&book));
     assert!(book.rows().iter().all(|row| row.final_grade().is_none()));
     book.decide(0, Decision::Ruling, "ignore");

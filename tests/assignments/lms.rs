@@ -88,3 +88,20 @@ fn new_roster_replaces_an_export_but_two_rosters_must_agree() {
         assert_eq!(grades(&grade_files(&published, &[("old.csv", &old), ("b.csv", &other)])), [""]);
     }
 }
+
+#[test]
+fn identifying_columns_come_only_from_the_lms() {
+    let list = "ID,Student ID,Email address\n2,s1,home@example.org\n3,s9,";
+    let ada = link("s1", "Ada", 1);
+    let moodle = "ID number,Email address,Assignment: Homework (Real)\ns1,ada@example.org,-";
+    for (roster, format, expected) in [
+        (format!("{CANVAS}\nAda,501,s1,"), CsvFormat::Canvas, "Ada,501,s1,,,3"),
+        (moodle.to_owned(), CsvFormat::Moodle, "ada@example.org"),
+    ] {
+        for list in [list, list.trim_end_matches("\n3,s9,")] {
+            let files = [("r.csv", &*roster), ("list.csv", list), ("a.txt", &ada)];
+            let export = grade_files(&publish(&quiz()), &files).to_csv(format);
+            assert!(export.contains(expected) && !export.contains(",3,s9,,,0"), "{export}");
+        }
+    }
+}

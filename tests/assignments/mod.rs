@@ -6,6 +6,7 @@ mod copies;
 mod course;
 mod formats;
 mod gradebook;
+mod groups;
 mod imports;
 mod lms;
 mod review;

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use quorate_assignment::{
-    CsvFormat, FileContent, Gradebook, Input, InputRole, Points, PublishedAssignment, Table,
+    CsvFormat, FileContent, Gradebook, GroupKind, Input, InputRole, Points, PublishedAssignment,
+    Table,
 };
 use quorate_sampling::seeds;
 
@@ -219,8 +220,16 @@ fn reviewed_export(book: &Gradebook, dice: &mut Dice) -> Spreadsheet {
     Spreadsheet { role: InputRole::Scores, ..file }
 }
 
+/// Grades the files, and ignores the dates and numbers from [`add_column`], as a teacher would.
 fn grade(published: &PublishedAssignment, files: &[Spreadsheet]) -> Gradebook {
-    grade_inputs(published, files.iter().map(Spreadsheet::save).collect())
+    let mut book = grade_inputs(published, files.iter().map(Spreadsheet::save).collect());
+    let added = book.groups().into_iter().filter(|group| {
+        matches!(&group.kind, GroupKind::IgnoreColumn(column)
+            if ["room", "enrolled", "bonus [1]"].contains(&&*column.title.to_lowercase()))
+    });
+    book.restore(added.flat_map(|group| group.changes).collect());
+    while book.step() {}
+    book
 }
 
 /// Returns the final grades by student. An edit can obscure either the ID or the name.

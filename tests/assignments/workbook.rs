@@ -41,6 +41,22 @@ fn every_sheet_is_read_or_named() {
 }
 
 #[test]
+fn hyperlinks_reveal_work_but_leave_names_alone() {
+    let rows = [("Ada", link("1001", "Ada", 1)), ("Bo", "https://example.org/f".into())];
+    let rows = rows.map(|(name, work)| {
+        let cells = [(name, "https://example.org/profile"), ("Open", &work)].map(|(text, url)| {
+            format!(r#"<c t="str"><f>HYPERLINK("{url}","{text}")</f><v>{text}</v></c>"#)
+        });
+        format!("<row>{}</row>", cells.concat())
+    });
+    let sheet = sheet_row(["Name", "Work", ""]) + rows.concat().as_str();
+    let content = read_workbook(&workbook(sheet.as_bytes(), "")).expect("a valid workbook");
+    assert_eq!(content.table().rows[2].cells, ["Bo", "Open <https://example.org/f>"]);
+    let input = Input::new("a.xlsx", content, InputRole::Selected);
+    assert_eq!(grades(&grade_inputs(&publish(&quiz()), vec![input])), ["3", ""]);
+}
+
+#[test]
 fn oversized_and_damaged_workbooks_are_rejected() {
     let repeated = "<row><c t='s'><v>0</v></c></row>".repeat(700);
     let valid = workbook(b"", "");

@@ -447,6 +447,7 @@ fn table_in_a_chosen_folder_is_treated_as_an_upload() {
     page.find("heading", "0 of 3 graded");
     page.select("input[webkitdirectory]").press(&course_file("table-upload"));
     page.wait_for_text("different student IDs");
+    page.find("button", "Give 0 to 1 student").click();
     assert_eq!(canvas_grades(&page), ["0"]);
 }
 
@@ -547,6 +548,10 @@ fn standalone_exercise_opens_in_the_gradebook() {
     page.find("heading", "1 of 1 graded");
     add_course_files(&page, &["roster.csv"]);
     page.find("heading", "1 of 3 graded");
+    assert_eq!(canvas_grades(&page), ["1"]);
+    page.find("button", "Give 0 to 2 students").click();
+    page.wait_for_text("2 students get 0 for missing work.");
+    page.reload();
     assert_eq!(canvas_grades(&page), ["0", "1", "0"]);
 }
 

@@ -260,7 +260,7 @@ fn an_assignment_is_linked_and_graded_from_a_directory() {
     let report = parse_json_output(&grade(&["--json"]), &["students"]);
     let summary = |it: &Value| format!("{} {} {}", string(&it["name"]), it["points"], it["status"]);
     let students: Vec<String> = array(&report["students"]).iter().map(summary).collect();
-    assert_eq!(students, [r#"Ada 2.5 "graded""#, r#"Bo 0 "missing""#, r#" null "rejected""#]);
+    assert_eq!(students, [r#"Ada 2.5 "graded""#, r#"Bo null "missing""#, r#" null "rejected""#]);
     assert_eq!(grade(&[]).status.code(), Some(1));
     // The unreadable file may be Bo's work.
     assert!(stdout(&grade(&["--lms", "canvas"])).ends_with("Ada,,1001,,,2.5\r\n"));

@@ -22,4 +22,5 @@ mod streams;
 mod sweep;
 mod terminal;
 mod trace;
+mod unread_work;
 mod verdicts;

@@ -2,6 +2,7 @@
 
 mod files;
 mod gradebook;
+mod groups;
 mod lab;
 mod links;
 mod saved_results;
@@ -110,6 +111,15 @@ pub(super) struct Options {
         )
     ]
     lms: Option<Lms>,
+    #[arg(long, requires = "answer_key",
+        help = tr!(language(), "Give students without a submission no grade instead of 0"))]
+    withhold_missing: bool,
+    #[arg(long, value_name = "TITLE", requires = "answer_key",
+        help = tr!(language(), "Do not treat this column's cells as signs of unread work"))]
+    ignore_column: Vec<String>,
+    #[arg(long, requires = "answer_key",
+        help = tr!(language(), "Match submissions by ID if the roster spells the name differently"))]
+    match_by_id: bool,
 }
 
 /// Grades every submission in a file.
@@ -150,7 +160,13 @@ pub(super) fn grade(
         }
     };
     let inputs = read_files()?;
-    if let ([input @ Input { role: InputRole::Selected, .. }], None) = (&inputs[..], options.lms) {
+    let needs_gradebook = options.lms.is_some()
+        || options.withhold_missing
+        || options.match_by_id
+        || !options.ignore_column.is_empty();
+    if let ([input @ Input { role: InputRole::Selected, .. }], false) =
+        (&inputs[..], needs_gradebook)
+    {
         return links::grade(input, reference, options, globals, out);
     }
     let exercise = reference.ok_or_else(needs_answer_key)?;

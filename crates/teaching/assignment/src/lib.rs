@@ -41,9 +41,9 @@ pub use catalog::{Catalog, LabStep, builtin_name};
 pub use encoding::decode_text;
 pub use error::Error;
 pub use gradebook::{
-    Change, ChangedField, CsvFormat, Decision, Decisions, ExportPreview, FileContent, Flag,
-    FlagKind, Gradebook, Input, InputRole, LabJob, LabResult, LinkReport, LinkResult, Mark,
-    MarkStatus, Outcome, Row, RowStatus, Ruling, Tally, apply_imported,
+    Change, ChangedField, Column, CsvFormat, Decision, Decisions, ExportPreview, FileContent, Flag,
+    FlagKind, Gradebook, Group, GroupKind, Input, InputRole, LabJob, LabResult, LinkReport,
+    LinkResult, Mark, MarkStatus, Outcome, Row, RowStatus, Ruling, Tally, apply_imported,
 };
 pub use points::{Credit, Points};
 pub use publish::{PublishedAssignment, Publisher};

@@ -4,14 +4,16 @@ use std::io::{Cursor, Read, sink};
 
 use quorate_core::{phrase, tr};
 
-use calamine::{DataRef, Reader, Sheet, SheetType, Xlsx};
+use calamine::{
+    DataRef, Dimensions, Hyperlink, Reader, Sheet, SheetType, Xlsx, XlsxFormulaMetadata,
+};
 use zip::ZipArchive;
 
 use crate::error::{Error, Result};
 use crate::gradebook::FileContent;
 use crate::limits::{WORKBOOK_BYTES_MAX, WORKBOOK_COLUMNS_MAX, WORKBOOK_CONTENT_BYTES_MAX};
-use crate::table::TableRow;
-use crate::token::too_large;
+use crate::table::{TableRow, find_header, is_id_title, name_columns, scenario_links};
+use crate::token::{Document, SUFFIX, too_large};
 
 /// True if the data starts with a ZIP signature. An .xlsx file is a ZIP archive.
 #[must_use]
@@ -19,7 +21,8 @@ pub fn is_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04")
 }
 
-/// Reads every non-empty worksheet. Formula cells yield their cached results.
+/// Reads every non-empty worksheet. Formula cells yield their cached results, and the target of a
+/// hyperlink follows its text.
 ///
 /// # Errors
 /// Fails if the file is not a valid workbook or exceeds a size limit.
@@ -68,14 +71,30 @@ fn read_rows(
     name: &str,
     budget: &mut u64,
 ) -> Result<Vec<TableRow>> {
+    let hyperlinks = workbook.hyperlinks_by_sheet_name(name).map_err(invalid_workbook_error)?;
+    // Excel stores the fragment of a URL, and thus the whole submission, as the location.
+    let targets =
+        hyperlinks.into_iter().filter_map(|Hyperlink { range, target, location, .. }| {
+            Some((range, target? + &location.map(|it| format!("#{it}")).unwrap_or_default()))
+        });
+    let mut targets: Vec<_> = targets.collect();
     let mut reader = workbook.worksheet_cells_reader(name).map_err(invalid_workbook_error)?;
     let mut rows: Vec<TableRow> = Vec::new();
-    while let Some(cell) = reader.next_cell().map_err(invalid_workbook_error)? {
-        let text = cell_text(cell.get_value());
+    while let Some(cell) =
+        reader.next_cell_with_formula_metadata().map_err(invalid_workbook_error)?
+    {
+        let text = cell_text(&cell.value);
         if text.is_empty() {
             continue;
         }
-        let (row, column) = cell.get_position();
+        if let Some(XlsxFormulaMetadata::Normal { formula }) = &cell.formula
+            && let Some((_, arguments)) = formula.split_once("HYPERLINK(\"")
+        {
+            // A string in a formula is limited to 255 characters, so a long link is concatenated.
+            let target = arguments.replace("\"&\"", "").split('"').next().map(str::to_owned);
+            targets.extend(target.map(|it| (Dimensions::new(cell.pos, cell.pos), it)));
+        }
+        let (row, column) = cell.pos;
         let (line, column) = ((row as usize).saturating_add(1), column as usize);
         if column >= WORKBOOK_COLUMNS_MAX {
             return Err(Error::localized(|language| {
@@ -94,7 +113,47 @@ fn read_rows(
         row.cells[column] = text;
         rows.push(row);
     }
+    add_targets(&mut rows, &targets, budget)?;
     Ok(rows)
+}
+
+/// Appends the target of each hyperlink to its cells, unless they already show a link.
+fn add_targets(
+    rows: &mut [TableRow],
+    targets: &[(Dimensions, String)],
+    budget: &mut u64,
+) -> Result<()> {
+    let is_submission = |text: &str| {
+        scenario_links(text).next().is_some()
+            || Document::Submission.tokens_in(text).next().is_some()
+    };
+    // A title, name or ID may link to a web page, and would no longer be recognized with its URL.
+    let header = find_header(rows, None).map(|index| &rows[index]);
+    let (header_line, titles) = header.map_or((0, &[][..]), |row| (row.line, &row.cells));
+    let mut identities = name_columns(titles);
+    identities.extend((0..titles.len()).filter(|column| is_id_title(&titles[*column])));
+    for (Dimensions { start, end }, target) in targets {
+        let (is_work, is_email) = (is_submission(target), target.starts_with("mailto:"));
+        let first = rows.partition_point(|row| row.line <= header_line.max(start.0 as usize));
+        for row in rows[first..].iter_mut().take_while(|row| row.line - 1 <= end.0 as usize) {
+            let column = start.1 as usize;
+            // Ranges can overlap, so visiting a cell has a cost even if it stays unchanged.
+            charge_budget(
+                budget,
+                1 + target.len().max(row.cells.get(column).map_or(0, String::len)) as u64,
+            )?;
+            let Some(cell) = row.cells.get_mut(column) else { continue };
+            let is_hidden = if is_work {
+                !(is_submission(cell) && cell.contains(SUFFIX))
+            } else {
+                !(is_email || cell.contains("://") || identities.contains(&column))
+            };
+            if is_hidden {
+                *cell = format!("{cell} <{target}>");
+            }
+        }
+    }
+    Ok(())
 }
 
 fn cell_text(value: &DataRef<'_>) -> String {

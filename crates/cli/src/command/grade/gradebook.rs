@@ -9,6 +9,7 @@ use quorate_core::{Language, phrase, tr};
 use quorate_guided_labs::{Step, TestPlan, TestReport, TestStatus};
 use serde::Serialize;
 
+use super::groups;
 use super::saved_results::SavedResults;
 use super::test_batch::{TestBatch, tests_version};
 use super::{GlobalOptions, Options, Out};
@@ -94,6 +95,7 @@ pub(super) fn grade(
             "the input contains no students or submissions"
         )));
     }
+    groups::decide(&mut gradebook, options)?;
     interrupt::install_handler();
     let mut progress =
         Progress::new(globals, phrase!("submissions"), Some(gradebook.rows().len() as u64));
@@ -106,11 +108,12 @@ pub(super) fn grade(
         // A partial gradebook would show zeros for the students who have not been graded yet.
         return Ok(Status::Interrupted);
     }
-    let is_rejected =
-        |row: &Row| matches!(row.status, RowStatus::Rejected(_)) && row.total_override.is_none();
     let tally = globals.render(Tally::of(gradebook.rows()).text());
-    let status =
-        if gradebook.rows().iter().any(is_rejected) { Status::Violation } else { Status::Success };
+    let status = if gradebook.rows().iter().any(Row::is_rejected) {
+        Status::Violation
+    } else {
+        Status::Success
+    };
     if globals.json {
         out.json(&report(&gradebook));
     } else if let Some(format) = format {
@@ -129,7 +132,8 @@ pub(super) fn grade(
         print(&gradebook, globals, out);
         out.paragraph(style::DIM, &tally);
         let summary = summary(&gradebook, globals);
-        if status == Status::Success && gradebook.rows().iter().any(Row::needs_review) {
+        let is_open = |row: &Row| row.needs_review() || (row.is_absent() && row.total().is_none());
+        if status == Status::Success && gradebook.rows().iter().any(is_open) {
             out.print(
                 &Line::default()
                     .styled(style::WARNING, tr!(language(), "REVIEW: "))
@@ -206,7 +210,11 @@ fn warnings(gradebook: &Gradebook) -> Vec<String> {
         )
         .to_owned()
     });
-    notes.chain(gradebook.export_warnings()).chain(help).collect()
+    notes
+        .chain(groups::describe(gradebook))
+        .chain(gradebook.export_warnings())
+        .chain(help)
+        .collect()
 }
 
 /// Describes each existing grade or comment that an export replaces.
@@ -322,9 +330,11 @@ fn score_table(gradebook: &Gradebook) -> Table {
             Some(mark) => mark.points.to_string(),
         });
         let name = if row.name.is_empty() { &row.origin } else { &row.name };
-        let total = row.total().map_or_else(|| "-".to_owned(), |total| total.to_string());
-        let is_final = row.final_grade().is_some() || row.total().is_none();
-        let total = if is_final { total } else { total + "?" };
+        let total = match (row.final_grade(), row.total()) {
+            (Some(grade), _) => grade.to_string(),
+            (None, Some(total)) => format!("{total}?"),
+            (None, None) => if row.is_rejected() { "-" } else { "?" }.to_owned(),
+        };
         let style = if row.flags.is_empty() && row.total().is_some() {
             style::PLAIN
         } else {
@@ -355,7 +365,7 @@ fn summary(gradebook: &Gradebook, globals: &GlobalOptions) -> String {
             phrase!("{count} without a submission", count),
             count(|row| row.status == RowStatus::Missing),
         ),
-        (phrase!("{count} rejected", count), count(|row| row.total().is_none())),
+        (phrase!("{count} rejected", count), count(Row::is_rejected)),
         (phrase!("{count} with unscored free-text answers", count), count(Row::needs_scoring)),
         (phrase!("{count} to review", count), count(Row::needs_review)),
         (phrase!("{count} flagged for possible plagiarism", count), count(is_possible_plagiarism)),

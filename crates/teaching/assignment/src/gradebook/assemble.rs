@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 use quorate_core::{Language, phrase, tr};
 
 use super::attempts;
-use super::decisions::{Ruling, Rulings};
+use super::columns::identifying_columns;
+use super::decisions::{Decisions, Ruling, Rulings};
 use super::entry::Entry;
+use super::identity::unquote;
 use super::links::Work;
-use super::lms::LmsEntry;
+use super::lms::{GradeColumn, LmsEntry};
 use super::matching::{Class, Match, claimed_identity, fill};
 use super::row::{Flag, FlagKind, Row, RowStatus};
 use crate::error::excerpt;
@@ -17,6 +19,8 @@ use crate::submission::normalize_id;
 pub(super) struct Assembler<'a> {
     pub(super) entries: &'a [Entry],
     pub(super) rulings: &'a [Rulings],
+    pub(super) decisions: &'a Decisions,
+    pub(super) columns: &'a [String],
     pub(super) class: &'a Class,
     pub(super) language: Language,
 }
@@ -39,6 +43,7 @@ impl Assembler<'_> {
         rows.extend(absent.map(|student| self.missing_row(student)));
         rows.sort_by_key(|(position, _)| *position);
         let mut rows: Vec<Row> = rows.into_iter().map(|(_, row)| row).collect();
+        rows.iter_mut().for_each(|row| row.student_id = unquote(&row.student_id).to_owned());
 
         // The index of the row that counts for each student.
         let mut counted = vec![0; choices.len()];
@@ -67,7 +72,29 @@ impl Assembler<'_> {
         self.flag_namesakes(&mut rows, &counted);
         self.flag_possible_owners(&mut rows, &counted);
         self.add_lms_entries(&mut rows);
+        self.copy_lms_identities(&mut rows, &counted);
         rows
+    }
+
+    /// An LMS finds a student by the cells of its own row, but another table can have columns with
+    /// the same titles. For example, a form numbers its responses under "ID".
+    fn copy_lms_identities(&self, rows: &mut [Row], counted: &[usize]) {
+        let lms_rows = self.entries.iter().enumerate().filter_map(|(index, entry)| {
+            let sender = &entry.source.sender;
+            let has_account = sender.account("canvas").or(sender.account("moodle")).is_some();
+            let has_grades = entry.lms.as_ref().is_some_and(|it| it.column != GradeColumn::Absent);
+            let student = self.class.matches[index].student()?;
+            ((has_account || has_grades) && self.rulings[index].student.is_empty())
+                .then_some(((has_account, !entry.is_imported, index), student))
+        });
+        let columns = identifying_columns(self.columns);
+        // The most reliable row comes last.
+        for ((.., entry), student) in BTreeMap::from_iter(lms_rows) {
+            let cells = &mut rows[counted[student]].cells;
+            columns
+                .iter()
+                .for_each(|it| overwrite(&mut cells[*it], &self.entries[entry].cells[*it]));
+        }
     }
 
     fn add_lms_entries(&self, rows: &mut [Row]) {
@@ -140,6 +167,16 @@ impl Assembler<'_> {
         let mut row = Row::new(origin, student.source.sender.clone(), &student.cells);
         row.student = Some(index);
         row.keys.student = Some(student.key());
+        row.flags.extend(student.source.open_signs(self.decisions).map(|sign| {
+            let text = tr!(
+                self.language,
+                "There is no link, but the column “{title}” has “{text}”. Add the submission, \
+                 override the grade, or ignore the column.",
+                title = sign.column.title,
+                text = sign.text
+            );
+            Flag::new(FlagKind::UnreadWork, text)
+        }));
         if student.source.mentions_work {
             row.flags.push(Flag::new(
                 FlagKind::PossibleOwner,
@@ -254,8 +291,9 @@ impl Assembler<'_> {
         let mut anonymous = None;
         let mut damaged = None;
         for (index, row) in rows.iter_mut().enumerate() {
-            let may_be_work =
-                |entry: &usize| row.counts_toward_grade() && self.entries[*entry].indicates_work();
+            let may_be_work = |entry: &usize| {
+                row.counts_toward_grade() && self.entries[*entry].indicates_work(self.decisions)
+            };
             let Some(entry) = row.entry.filter(|it| may_be_work(it) && !row.is_matched()) else {
                 continue;
             };

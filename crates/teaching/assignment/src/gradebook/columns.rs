@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::entry::{Entry, Listing};
-use super::identity::{is_number, single_line};
+use super::export::CANVAS_COLUMNS;
+use super::identity::{is_number, single_line, unquote};
 use super::links::{LinkReader, Work};
 use super::time::resembles_timestamp;
 use crate::submission::normalize_id;
@@ -12,19 +13,16 @@ use crate::token::Document;
 
 // Titles are compared in lowercase, using only their letters.
 const ATTEMPT_TITLES: &str = "attempt attemptnumber versuch 提交次数 尝试次数";
+/// The time orders attempts. It is part of an entry's key, so a new title loses stored decisions.
 const TIME_TITLES: &str = "submitted submittedat submittedon submissiontime submissiondate \
     timestamp completiontime completed lastmodifiedsubmission zeitstempel zuletztgeändertabgabe \
-    最后修改学生 提交时间 提交答卷时间 时间戳记";
-/// These titles may also refer to a time other than that of a submission.
-const GENERIC_TIME_TITLES: &str = "time date 时间";
+    最后修改学生 提交时间 提交答卷时间 时间戳记 time date 时间";
 const EMAIL_TITLES: &str = "email emailaddress emailadresse 邮箱 电子邮件地址";
 pub(super) const GRADE_TITLES: &str = "grade gradeinput bewertung 成绩 成绩原表";
 pub(super) const MAXIMUM_TITLES: &str =
     "maximumgrade maximumgradeinput bestwertung 最高成绩 最高分";
 pub(super) const COMMENT_TITLES: &str =
     "feedbackcomments feedbackalskommentar 评语反馈 反馈评语 反馈意见";
-/// The beginnings of the statuses that Moodle gives to a student who has submitted work.
-const SUBMITTED_STATUSES: [&str; 3] = ["submitted", "已经提交", "已提交"];
 
 /// Returns the column for the first of the space-separated `names` that occurs as a title.
 pub(super) fn find(titles: &[String], names: &str) -> Option<usize> {
@@ -47,6 +45,17 @@ impl Worksheet {
             grade: find(titles, GRADE_TITLES)?,
         })
     }
+}
+
+/// Returns the columns that say who a student is.
+pub(super) fn identifying_columns(titles: &[String]) -> Vec<usize> {
+    let columns = (0..titles.len()).filter(|&column| {
+        is_id_title(&titles[column])
+            || CANVAS_COLUMNS.iter().any(|it| it.eq_ignore_ascii_case(&titles[column]))
+            || find(&titles[column..=column], EMAIL_TITLES).is_some()
+    });
+    let participant = Worksheet::find(titles).map(|it| it.participant);
+    columns.chain(name_columns(titles)).chain(participant).collect()
 }
 
 /// Returns the columns in which the most cells satisfy the predicate.
@@ -75,7 +84,7 @@ pub(super) fn id_column(
             let cell = normalize_id(cell);
             *count += usize::from(match &submitted_id {
                 Some(submitted_id) => cell == *submitted_id,
-                None => submissions == 0 && submitted_ids.contains(&cell),
+                None => submissions == 0 && submitted_ids.contains(&normalize_id(unquote(&cell))),
             });
         }
     }
@@ -101,9 +110,8 @@ pub(super) fn describe_rows(
     }
     let moodle = Worksheet::find(titles).map(|it| it.participant);
     let canvas = find(titles, "sisuserid sisloginid sisid").and(find(titles, "id"));
-    let [attempt, submitted, email, status] =
-        [ATTEMPT_TITLES, TIME_TITLES, EMAIL_TITLES, "status 状态"].map(|names| find(titles, names));
-    let time = submitted.or(find(titles, GENERIC_TIME_TITLES));
+    let [attempt, time, email] =
+        [ATTEMPT_TITLES, TIME_TITLES, EMAIL_TITLES].map(|names| find(titles, names));
     let link_columns = columns_with(entries, |cell| links.is_in(cell));
     // A form that collects files has their URLs in place of submission links.
     let collects_files = link_columns.is_empty()
@@ -139,13 +147,9 @@ pub(super) fn describe_rows(
         source.listing = listing;
         source.attempt = cell(attempt).parse().ok();
         source.time = cell(time);
-        let has_text = |columns: &[usize]| columns.iter().any(|it| !cell(Some(*it)).is_empty());
-        if matches!(work, Work::None) && has_text(&link_columns) {
+        let has_text = link_columns.iter().any(|it| !cell(Some(*it)).is_empty());
+        if matches!(work, Work::None) && has_text {
             *work = Work::Invalid(Document::Submission.not_found_error("").render(links.language));
         }
-        let is_response = moodle.is_none() && resembles_timestamp(&cell(submitted));
-        source.mentions_work = (is_response && matches!(work, Work::None))
-            || has_text(&url_columns)
-            || SUBMITTED_STATUSES.iter().any(|it| cell(status).to_lowercase().starts_with(it));
     }
 }

@@ -5,7 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::decisions::{Decision, DecisionKeys, Decisions, Ruling};
+use super::decisions::{Decision, DecisionKeys, Decisions, Ruling, column_key};
+use super::signs::Column;
 use crate::points::Points;
 
 const MARKER: &str = "[conflict] ";
@@ -42,6 +43,11 @@ impl ImportedDecisions {
                 versions.replaced.insert(meaning(exported));
             }
         }
+    }
+
+    pub(super) fn ignore_column(&mut self, column: &Column) {
+        let ignore = Ruling::Ignore.word().as_str(Default::default());
+        self.0.entry(column_key(column)).or_default().current.insert(ignore.to_owned());
     }
 
     pub(super) fn merge(self) -> Decisions {

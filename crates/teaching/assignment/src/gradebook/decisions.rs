@@ -6,6 +6,8 @@ use std::collections::BTreeMap;
 use quorate_core::{Language, Phrase, phrase};
 use serde::{Deserialize, Serialize};
 
+use super::signs::Column;
+
 /// Maps opaque keys to the text that the teacher entered. An empty text withdraws a decision.
 pub type Decisions = BTreeMap<String, String>;
 
@@ -14,7 +16,7 @@ pub type Decisions = BTreeMap<String, String>;
 pub enum Decision {
     /// The ID or name of the student to whom the submission belongs.
     Student,
-    /// A [`Ruling`] on the submission.
+    /// A [`Ruling`] on the submission. For a student without one, [`Ruling::Accept`] gives 0.
     Ruling,
     /// [`Ruling::Accept`] confirms the scores of all submissions to this version of the assignment.
     Version,
@@ -80,7 +82,7 @@ impl DecisionKeys {
         let student = self.student.as_ref().map(|student| format!("student {student}"));
         let (topic, subjects) = match decision {
             Decision::Student => ("owner".to_owned(), [entry, None]),
-            Decision::Ruling => ("ruling".to_owned(), [entry, None]),
+            Decision::Ruling => ("ruling".to_owned(), [entry.or(student), None]),
             Decision::Version => ("version".to_owned(), [self.versions.clone(), None]),
             Decision::Total => ("total".to_owned(), [entry.or(student), None]),
             Decision::Comment => ("comment".to_owned(), [student, entry]),
@@ -109,4 +111,14 @@ impl Rulings {
             ruling: keys.get(Decision::Ruling, decisions).and_then(Ruling::parse),
         }
     }
+}
+
+/// Returns the key of the [`Ruling`] on a column.
+pub(super) fn column_key(Column { file, title }: &Column) -> String {
+    format!("column {file}/{title}")
+}
+
+/// True if the teacher decided that a column says nothing about submitted work.
+pub(super) fn is_ignored(column: &Column, decisions: &Decisions) -> bool {
+    decisions.get(&column_key(column)).and_then(|it| Ruling::parse(it)) == Some(Ruling::Ignore)
 }

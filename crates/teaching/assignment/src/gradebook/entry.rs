@@ -6,12 +6,14 @@ use quorate_core::{Phrase, phrase, text, tr};
 use serde::{Deserialize, Serialize};
 
 use super::columns::{describe_rows, id_column};
+use super::decisions::{Decisions, is_ignored};
 use super::identity::{Identity, name_keys, single_line};
 use super::import::{ExportedColumns, Import, MISSING_COLUMN, export_language};
 use super::input::{FileContent, Input, InputRole, Layout};
 use super::links::{LinkReader, Work};
 use super::lms::{LmsEntry, describe_grades};
 use super::record::Record;
+use super::signs::{Sign, find_signs, mark_later_responses};
 use crate::error::excerpt;
 use crate::limits::WORKBOOK_COLUMNS_MAX;
 use crate::student_copy::digest;
@@ -48,12 +50,31 @@ pub(super) struct Source {
     pub(super) is_supplement: bool,
     pub(super) attempt: Option<u32>,
     pub(super) time: String,
-    /// True if the row indicates that the student submitted something.
+    /// True if the entry suggests unread work for a reason that is not in `signs`.
     pub(super) mentions_work: bool,
+    #[serde(skip_serializing_if = "crate::is_default")]
+    pub(super) signs: Vec<Sign>,
     /// True if the entry is a whole file.
     pub(super) is_upload: bool,
     /// True if the upload contains submissions with different student IDs.
     pub(super) is_mixed: bool,
+}
+
+impl Source {
+    /// Returns the signs of work in the columns that the teacher has not ignored.
+    pub(super) fn open_signs(&self, decisions: &Decisions) -> impl Iterator<Item = &Sign> {
+        self.signs.iter().filter(|sign| !is_ignored(&sign.column, decisions))
+    }
+
+    /// Adds the signs of work from another row of the same student, and keeps one per column.
+    pub(super) fn add_signs(&mut self, other: &Self) {
+        self.mentions_work |= other.mentions_work;
+        for sign in &other.signs {
+            if self.signs.iter().all(|it| it.column != sign.column) {
+                self.signs.push(sign.clone());
+            }
+        }
+    }
 }
 
 #[derive(Clone)]
@@ -87,9 +108,10 @@ impl Entry {
     }
 
     /// True if the entry is a submission, or a row that suggests that one exists.
-    pub(super) fn indicates_work(&self) -> bool {
+    pub(super) fn indicates_work(&self, decisions: &Decisions) -> bool {
         !matches!(self.work, Work::None)
             || self.source.mentions_work
+            || self.source.open_signs(decisions).next().is_some()
             || self.lms.as_ref().is_some_and(|it| it.may_have_submitted)
     }
 
@@ -136,7 +158,8 @@ impl Extraction {
         let mut has_table = false;
         for role in [InputRole::Scores, InputRole::Selected, InputRole::Collected] {
             for (index, input) in inputs.iter().enumerate().filter(|(_, it)| it.role == role) {
-                for table in all.read_file(input, has_table, &mut links) {
+                let expects_upload = has_table && !input.is_zipped_table(inputs);
+                for table in all.read_file(input, expects_upload, &mut links) {
                     has_table |= role == InputRole::Selected && !table.titles.is_empty();
                     files.push((index, input, table));
                 }
@@ -151,13 +174,16 @@ impl Extraction {
         let submitted_ids = entries.filter_map(Entry::submitted_id).collect();
         for (_, input, table) in &mut files {
             let EntryTable { titles, entries, .. } = table;
+            let mut column = None;
             if !titles.is_empty() && !entries.iter().all(|entry| entry.is_restored) {
-                let column = id_column(titles, entries, &submitted_ids);
+                column = id_column(titles, entries, &submitted_ids);
                 all.notes.push(input.label(&id_column_note(titles, column, &links)));
                 describe_rows(titles, column, entries, &links);
             }
             describe_grades(table, &links);
+            find_signs(table, column, links.published.student_copy().total());
         }
+        mark_later_responses(&mut Vec::from_iter(files.iter_mut().map(|it| &mut it.2)), &links);
         let tables = files.iter().filter(|(_, input, _)| input.role != InputRole::Scores);
         let class_titles = class_titles(tables.map(|(_, _, table)| table));
         for (_, _, mut table) in files {

@@ -8,6 +8,8 @@ use csv::QuoteStyle;
 use quorate_core::{Phrase, phrase, text, tr};
 
 use super::columns::{COMMENT_TITLES, Worksheet, find};
+use super::decisions::is_ignored;
+use super::identity::unquote;
 use super::links::Work;
 use super::mark::is_free_text;
 use super::record::Record;
@@ -108,7 +110,10 @@ impl Gradebook {
         let scores = self.items.iter().enumerate().map(|(item, task)| {
             (task.id.clone(), score(row.marks.get(item)), self.decided(row, Decision::Score(item)))
         });
+        let sources = student.map(|it| &it.source).into_iter().chain(entry.map(|it| &it.source));
+        let columns = sources.flat_map(|it| &it.signs).map(|sign| sign.column.clone());
         let record = Record {
+            ignored_columns: columns.filter(|it| is_ignored(it, &self.decisions)).collect(),
             student: student
                 .filter(|it| it.is_listed() || entry.is_none())
                 .map(|it| it.source.clone()),
@@ -238,15 +243,18 @@ impl Gradebook {
             let exact = self.columns.iter().position(|it| it == title);
             exact.or(self.columns.iter().position(|it| it.eq_ignore_ascii_case(title)))
         });
-        // A column named "ID" contains the Canvas user ID only if the input was exported from
-        // Canvas.
-        let is_from_canvas = positions[2].or(positions[3]).is_some();
         let rows = self.exportable_rows().filter(|it| it.is_excused || it.final_grade().is_some());
         let records = rows.map(|row| {
             let mut record = [row.name.as_str(), "", &row.student_id, "", ""].map(str::to_owned);
-            for (cell, position) in record.iter_mut().zip(positions).filter(|_| is_from_canvas) {
-                let input = position.and_then(|it| row.cells.get(it)).filter(|it| !it.is_empty());
-                input.into_iter().for_each(|input| cell.clone_from(input));
+            let mut inputs = positions.map(|it| it.map_or("", |it| unquote(&row.cells[it])));
+            let account = row.student.and_then(|it| self.class.identity(it).account("canvas"));
+            let account = account.filter(|_| positions[2].or(positions[3]).is_some());
+            // A column named "ID" contains the Canvas user ID only if the student has a row from
+            // Canvas.
+            if account.is_some() || inputs[2..4] != ["", ""] {
+                inputs[1] = account.unwrap_or(inputs[1]);
+                let cells = record.iter_mut().zip(inputs).filter(|(_, input)| !input.is_empty());
+                cells.for_each(|(cell, input)| input.clone_into(cell));
             }
             let grade = row.final_grade().map_or("EX".to_owned(), |it| it.to_string());
             record.into_iter().chain([grade]).collect()

@@ -37,9 +37,24 @@ impl Identity {
 
     /// Returns the normalized ID and the accounts. Unlike a name, each belongs to one student.
     pub(super) fn keys(&self) -> impl Iterator<Item = String> {
-        let keys = [&self.student_id].into_iter().chain(&self.accounts);
-        keys.map(|key| normalize_id(key)).filter(|key| !key.is_empty())
+        // The ID as written comes first, because stored decisions refer to it.
+        let unquoted = Some(unquote(&self.student_id)).filter(|id| *id != self.student_id);
+        let accounts = self.accounts.iter().map(String::as_str);
+        let keys = [self.student_id.as_str()].into_iter().chain(unquoted).chain(accounts);
+        keys.map(normalize_id).filter(|key| !key.is_empty())
     }
+
+    /// Returns the user number in `moodle` or `canvas`.
+    pub(super) fn account(&self, system: &str) -> Option<&str> {
+        self.accounts.iter().find_map(|it| it.strip_prefix(system)?.strip_prefix(':'))
+    }
+}
+
+/// Removes the marks that make a spreadsheet treat an ID as text, as in `="007"` and `'007`.
+/// [`normalize_id`] must keep them, because it selects the variants.
+pub(super) fn unquote(id: &str) -> &str {
+    let id = id.strip_prefix('\'').unwrap_or(id);
+    id.strip_prefix("=\"").and_then(|it| it.strip_suffix('"')).unwrap_or(id)
 }
 
 pub(super) fn is_number(text: &str) -> bool {

@@ -205,6 +205,7 @@ impl ExportedColumns {
             let is_same_text = escape_formulas(&text) == escape_formulas(exported.trim());
             (!is_same_text && !is_same_number).then_some(text)
         };
+        record.ignored_columns.iter().for_each(|column| imported.decisions.ignore_column(column));
         // The decisions about a reassigned row must not stay with its former student.
         let is_reassigned = edit(self.decisions[0], record.decision(Decision::Student)).is_some();
         let student = record.keys.student.clone().filter(|_| !is_reassigned);

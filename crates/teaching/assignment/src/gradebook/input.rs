@@ -126,6 +126,14 @@ impl Input {
         !matches!(self.content, FileContent::Text(_)) || self.has_extension(&["csv", "tsv"])
     }
 
+    /// True for a spreadsheet that is alone in its archive, which is how Google Forms exports one.
+    pub(super) fn is_zipped_table(&self, inputs: &[Self]) -> bool {
+        let end = self.name.to_ascii_lowercase().find(".zip/").filter(|_| self.is_spreadsheet());
+        end.map(|end| &self.name[..end + ".zip/".len()]).is_some_and(|archive| {
+            inputs.iter().all(|it| it.name == self.name || !it.name.starts_with(archive))
+        })
+    }
+
     /// If the teacher has selected a table, a spreadsheet in a folder is a student's upload.
     fn is_upload(&self, has_selected_table: bool) -> bool {
         match self.role {

@@ -97,10 +97,6 @@ pub(super) fn describe_grades(table: &mut EntryTable, links: &LinkReader<'_>) {
         || (!has_links && titles.iter().any(|title| is_grade_item(title)));
     for Entry { lms, cells, is_imported, .. } in entries {
         let has_excuse = cells.iter().any(|cell| cell.eq_ignore_ascii_case("EX"));
-        let denies_submission = |cell: &String| {
-            let cell = fold_title(cell);
-            NO_SUBMISSION_STATUSES.iter().any(|status| cell.starts_with(status))
-        };
         lms.get_or_insert_with(|| LmsEntry {
             column: match grades[..] {
                 [] if has_grades || has_excuse => GradeColumn::Unknown,
@@ -113,13 +109,19 @@ pub(super) fn describe_grades(table: &mut EntryTable, links: &LinkReader<'_>) {
                 Some(column) => values(cells, &[column]),
                 None => values(maximums, &grades),
             },
-            may_have_submitted: is_worksheet && !cells.iter().any(denies_submission),
+            may_have_submitted: is_worksheet && !denies_submission(cells),
             is_current: !*is_imported,
         });
     }
 }
 
-fn column(entries: &[Entry], index: usize) -> impl Iterator<Item = &str> {
+pub(super) fn denies_submission(cells: &[String]) -> bool {
+    let mut cells = cells.iter().map(|cell| fold_title(cell));
+    cells.any(|cell| NO_SUBMISSION_STATUSES.iter().any(|status| cell.starts_with(status)))
+}
+
+/// Returns the non-empty cells of a column.
+pub(super) fn column(entries: &[Entry], index: usize) -> impl Iterator<Item = &str> {
     let cells = entries.iter().filter_map(move |entry| entry.cells.get(index));
     cells.map(String::as_str).filter(|cell| !cell.is_empty())
 }

@@ -6,7 +6,7 @@ use quorate_core::{Phrase, phrase};
 
 use super::decisions::{Ruling, Rulings};
 use super::entry::{Entry, Listing, Source};
-use super::identity::{Identity, are_names_compatible, name_keys, single_line};
+use super::identity::{Identity, are_names_compatible, name_keys, single_line, unquote};
 use super::links::Work;
 use crate::submission::normalize_id;
 
@@ -14,6 +14,9 @@ use crate::submission::normalize_id;
 const FILE_NAME_ID_BYTES_MIN: usize = 3;
 /// The maximum number of students with one name that are considered as owners of a submission.
 const NAMESAKES_MAX: usize = 32;
+
+pub(super) static OTHER_NAME: &Phrase<0> =
+    phrase!("The student ID belongs to a student with a different name.");
 
 pub(super) struct Student {
     /// The student's first row in a table, with the identity merged from all tables.
@@ -153,7 +156,7 @@ impl Class {
             let cells = self.students[student].cells.iter_mut().zip(&entry.cells);
             cells.filter(|(_, new)| !new.is_empty()).for_each(|(old, new)| old.clone_from(new));
         }
-        self.students[student].source.mentions_work |= entry.source.mentions_work;
+        self.students[student].source.add_signs(&entry.source);
         self.merge(student, sender);
         Some(student)
     }
@@ -176,7 +179,7 @@ impl Class {
             self.identify(entry, &sender)?
         };
         if let Some(student) = known {
-            self.students[student].source.mentions_work |= entry.source.mentions_work;
+            self.students[student].source.add_signs(&entry.source);
             return Ok(student);
         }
         let is_open = match self.listing {
@@ -194,7 +197,9 @@ impl Class {
             if entry.source.is_upload && name_keys(&entered).contains(&sender.name) {
                 sender.name = entered;
             }
-            Ok(self.add(index, Source { sender, ..Source::default() }, &entry.cells))
+            let mut source = Source { sender, ..Source::default() };
+            source.add_signs(&entry.source);
+            Ok(self.add(index, source, &entry.cells))
         } else {
             Err(phrase!("The ID and name do not identify a student in the roster."))
         }
@@ -227,7 +232,7 @@ impl Class {
             return Ok(namesake.or(only(in_file_name).filter(|_| *sender == Identity::default())));
         };
         if !self.fits_name(student, &sender.name) && sender.name != sender.student_id {
-            Err(phrase!("The student ID belongs to a student with a different name."))
+            Err(OTHER_NAME)
         } else if self.has_other_account(student, sender)
             || !(in_file_name.is_empty() || in_file_name.contains(&student))
         {
@@ -267,7 +272,7 @@ impl Class {
 
     /// Finds a student by ID or account.
     pub(super) fn with_key(&self, key: &str) -> Option<usize> {
-        self.by_key.get(&normalize_id(key)).copied()
+        self.by_key.get(&normalize_id(unquote(key))).copied()
     }
 
     pub(super) fn named(&self, name: &str) -> BTreeSet<usize> {

@@ -10,7 +10,7 @@
 //! | 6. Export | [`export`] | CSV, and an [`ExportPreview`] of its effect |
 //!
 //! No stage discards a submission. A stage that is in doubt adds a [`Flag`] to the [`Row`], which
-//! then has no final grade until the teacher makes a [`Decision`].
+//! then has no final grade until the teacher makes a [`Decision`], or one for a whole [`Group`].
 //!
 //! A standalone exercise is an assignment with one item. A [`LinkReport`] lists its scores by link
 //! rather than by student, so it skips stages 3 and 4.
@@ -23,6 +23,7 @@ mod copies;
 mod decisions;
 mod entry;
 mod export;
+mod groups;
 mod identity;
 mod import;
 mod input;
@@ -37,6 +38,7 @@ mod record;
 mod review;
 mod row;
 mod score;
+mod signs;
 mod time;
 
 use std::collections::BTreeMap;
@@ -57,6 +59,7 @@ use decisions::Rulings;
 pub use decisions::{Decision, Decisions, Ruling};
 use entry::{Entry, Extraction};
 pub use export::CsvFormat;
+pub use groups::{Group, GroupKind};
 pub use input::{FileContent, Input, InputRole};
 pub use labs::{LabJob, LabResult};
 pub use link_report::{LinkReport, LinkResult, Outcome};
@@ -65,6 +68,7 @@ use matching::Class;
 pub use preview::{Change, ChangedField, ExportPreview};
 pub use row::{Flag, FlagKind, Mark, MarkStatus, Row, RowStatus, Tally};
 use score::{ScoredAnswer, Scorer};
+pub use signs::Column;
 
 /// The scores of a class. Call [`Self::step`] until it returns false. Then run each job in
 /// [`Self::lab_jobs`] and record its result.
@@ -84,6 +88,8 @@ pub struct Gradebook {
     scores: BTreeMap<(Option<usize>, String), Vec<ScoredAnswer>>,
     decisions: Decisions,
     imported_decisions: Decisions,
+    /// True if missing work scores 0 only after a decision.
+    withholds_missing: bool,
 }
 
 impl Gradebook {
@@ -114,6 +120,7 @@ impl Gradebook {
             scores: BTreeMap::new(),
             imported_decisions: imported.decisions.merge(),
             decisions: Decisions::new(),
+            withholds_missing: false,
         };
         gradebook.restore(gradebook.imported_decisions.clone());
         Ok(gradebook)
@@ -126,12 +133,14 @@ impl Gradebook {
         let rulings = entries.iter().map(|entry| Rulings::for_entry(entry.key(), &self.decisions));
         let rulings = &rulings.collect::<Vec<_>>();
         self.class = Class::new(entries, rulings);
+        let Self { class, columns, decisions, language, .. } = &*self;
         self.rows =
-            Assembler { entries, rulings, class: &self.class, language: self.language }.rows();
+            Assembler { entries, rulings, decisions, columns, class, language: *language }.rows();
         self.graded_rows = 0;
         self.flag_outdated_overrides();
         self.protect_existing_grades();
         self.flag_unread_decisions();
+        self.withhold_zeros();
     }
 
     /// The title of the assignment.

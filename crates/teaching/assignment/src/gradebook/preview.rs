@@ -131,6 +131,13 @@ impl Gradebook {
     #[must_use]
     pub fn export_warnings(&self) -> Vec<String> {
         let mut warnings = Vec::new();
+        if !self.has_read_submission() {
+            let text = tr!(
+                self.language,
+                "No submission was read, so no student gets 0. Add the submission links or files."
+            );
+            warnings.push(text.to_owned());
+        }
         let withheld = self.exportable_rows().filter(|row| is_withheld(row)).count();
         if withheld > 0 {
             warnings.push(

@@ -14,6 +14,7 @@ use super::decisions::{Decision, DecisionKeys};
 use super::entry::Source;
 use super::export::DECISION_COLUMNS;
 use super::lms::LmsEntry;
+use super::signs::Column;
 use crate::table::TableRow;
 use crate::token::to_json;
 
@@ -39,6 +40,9 @@ pub(super) struct Record {
     pub(super) decisions: Vec<String>,
     /// The student's entry in the LMS. Release 1.0.0 did not record it.
     pub(super) lms: Option<LmsEntry>,
+    /// The columns whose signs of work in this row the teacher has ignored.
+    #[serde(default, skip_serializing_if = "crate::is_default")]
+    pub(super) ignored_columns: Vec<Column>,
 }
 
 impl Record {

@@ -62,6 +62,26 @@ impl Gradebook {
         (0..self.rows.len()).filter(is_same).collect()
     }
 
+    /// Gives 0 for missing work only to the students for whom the teacher has accepted it.
+    pub fn withhold_missing(&mut self) {
+        self.withholds_missing = true;
+        self.withhold_zeros();
+    }
+
+    /// If no submission is readable, the input is more likely wrong than the whole class absent.
+    pub(super) fn has_read_submission(&self) -> bool {
+        self.entries.iter().any(|entry| entry.submission().is_some())
+    }
+
+    pub(super) fn withhold_zeros(&mut self) {
+        let has_read_submission = self.has_read_submission();
+        for row in self.rows.iter_mut().filter(|row| !row.is_submission() && !row.is_excused) {
+            let ruling = row.keys.get(Decision::Ruling, &self.decisions).and_then(Ruling::parse);
+            row.withholds_zero =
+                !has_read_submission || (self.withholds_missing && ruling != Some(Ruling::Accept));
+        }
+    }
+
     /// Prevents an export from replacing a grade that is not a number, or any grade with the zero
     /// for a missing submission.
     pub(super) fn protect_existing_grades(&mut self) {

@@ -41,6 +41,8 @@ pub struct Row {
     pub(super) student: Option<usize>,
     /// The student ID that determines which exercise variants are used for grading.
     pub(super) variant_id: String,
+    /// True if the student has no submission, and must not get 0 for that yet.
+    pub(super) withholds_zero: bool,
     pub(super) keys: DecisionKeys,
     pub(super) lms: LmsEntry,
 }
@@ -119,6 +121,8 @@ pub enum FlagKind {
     Unmatched,
     /// The student may have submitted work that was not matched to this row.
     PossibleOwner,
+    /// A cell suggests that a student without a submission did the work.
+    UnreadWork,
     /// Another attempt, or an earlier grade, may be the one that should count.
     UncertainAttempt,
     /// A change to the assignment may have affected the score.
@@ -144,7 +148,7 @@ impl Flag {
 }
 
 impl FlagKind {
-    const fn withholds_grade(self) -> bool {
+    pub(super) const fn withholds_grade(self) -> bool {
         !matches!(
             self,
             Self::PossiblePlagiarism | Self::IdMismatch | Self::Recalculated | Self::Unreadable
@@ -227,17 +231,33 @@ impl Row {
             entry: None,
             student: None,
             variant_id: String::new(),
+            withholds_zero: false,
             keys: DecisionKeys::default(),
             lms: LmsEntry::default(),
         }
     }
 
-    /// The score so far. A missing submission scores zero, and a rejected one has no score.
+    /// The score so far. A rejected submission has none, and a missing one has none until its zero
+    /// is final.
     #[must_use]
     pub fn total(&self) -> Option<Points> {
-        let is_rejected = matches!(self.status, RowStatus::Rejected(_));
-        let sum = (!is_rejected).then(|| self.marks.iter().map(|mark| mark.points).sum());
+        let is_unknown = self.is_rejected()
+            || (self.status == RowStatus::Missing && (self.withholds_zero || self.needs_review()));
+        let sum = (!is_unknown).then(|| self.marks.iter().map(|mark| mark.points).sum());
         self.total_override.or(sum)
+    }
+
+    /// True if the submission cannot be graded, and the teacher has not entered a grade.
+    #[must_use]
+    pub const fn is_rejected(&self) -> bool {
+        matches!(self.status, RowStatus::Rejected(_)) && self.total_override.is_none()
+    }
+
+    /// True if the student has no submission, no sign of one, no excuse and no grade override.
+    #[must_use]
+    pub fn is_absent(&self) -> bool {
+        !(self.is_submission() || self.needs_review() || self.is_excused)
+            && self.total_override.is_none()
     }
 
     /// Returns the indexes of the unanswered items.
@@ -290,7 +310,7 @@ impl Row {
         let is_settled =
             self.is_matched() && !is_disputed && (self.total_override.is_some() || self.is_excused);
         let is_in_doubt =
-            self.total().is_none() || self.flags.iter().any(|flag| flag.kind.withholds_grade());
+            self.is_rejected() || self.flags.iter().any(|flag| flag.kind.withholds_grade());
         self.counts_toward_grade() && is_in_doubt && !is_settled
     }
 

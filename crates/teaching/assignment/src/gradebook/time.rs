@@ -20,6 +20,9 @@ enum DateOrder {
     YearMonthDay,
 }
 
+const DATE_ORDERS: [DateOrder; 3] =
+    [DateOrder::DayMonthYear, DateOrder::MonthDayYear, DateOrder::YearMonthDay];
+
 struct Time {
     /// The seconds that the text may refer to. A date without a time covers the whole day.
     seconds: Range<i64>,
@@ -29,9 +32,7 @@ struct Time {
 /// Compares two times from one column. Returns `None` if either is unreadable, if they overlap, or
 /// if the result depends on the order of the day, month and year.
 pub(super) fn compare(left: &str, right: &str) -> Option<Ordering> {
-    use DateOrder::{DayMonthYear, MonthDayYear, YearMonthDay};
-    let readings = [DayMonthYear, MonthDayYear, YearMonthDay]
-        .map(|order| parse(left, order).zip(parse(right, order)));
+    let readings = DATE_ORDERS.map(|order| parse(left, order).zip(parse(right, order)));
     let mut orders = readings.into_iter().flatten().map(|(left, right)| {
         let [one, other] = [left.seconds, right.seconds];
         let are_disjoint = one.end <= other.start || other.end <= one.start;
@@ -45,6 +46,13 @@ pub(super) fn compare(left: &str, right: &str) -> Option<Ordering> {
 pub(super) fn resembles_timestamp(text: &str) -> bool {
     let numbers = text.split(|it: char| !it.is_ascii_digit()).filter(|it| !it.is_empty());
     text.len() < 64 && text.contains(':') && !text.contains("://") && numbers.count() >= 4
+}
+
+/// True if the whole text is a date, a time of day or both.
+pub(super) fn is_time(text: &str) -> bool {
+    let is_date = || DATE_ORDERS.iter().any(|order| parse(text, *order).is_some());
+    (1..64).contains(&text.len())
+        && (resembles_timestamp(text) || is_date() || time_of_day(text, None).is_some())
 }
 
 fn parse(text: &str, order: DateOrder) -> Option<Time> {

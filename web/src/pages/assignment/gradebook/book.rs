@@ -87,8 +87,20 @@ impl GradebookHandle {
 
     /// Applies and saves a decision.
     pub(super) fn decide(&self, row: usize, decision: Decision, text: &str) {
+        let changes = self.gradebook.borrow_mut().decide(row, decision, text);
+        self.save(changes);
+    }
+
+    /// Applies and saves the decision about a group of rows.
+    pub(super) fn decide_group(&self, changes: &Decisions) {
+        self.gradebook.borrow_mut().restore(changes.clone());
+        while self.gradebook.borrow_mut().step() {}
+        self.save(changes.clone());
+    }
+
+    fn save(&self, changes: Decisions) {
         let mut decisions = load(&self.decisions);
-        decisions.extend(self.gradebook.borrow_mut().decide(row, decision, text));
+        decisions.extend(changes);
         self.decisions.set(decisions.into_iter().collect());
     }
 
@@ -208,6 +220,7 @@ async fn grade(
     let mut gradebook = gradebook.map_err(|error| set(GradingState::Failed(error))).ok()?;
     let key = storage_key(&published.student_copy().id);
     let decisions = decisions_slot(&key);
+    gradebook.withhold_missing();
     gradebook.restore(merge_imported(&decisions, gradebook.imported_decisions()));
     while gradebook.step() {
         slicer.checkpoint(|| set(GradingState::Running(gradebook.progress()))).await?;

@@ -1,10 +1,11 @@
 //! The export buttons, and the dialog that shows the effect of an export on the LMS.
 
-use quorate_assignment::{CsvFormat, Gradebook};
+use quorate_assignment::{CsvFormat, Gradebook, GroupKind};
 use quorate_core::{Language, Phrase, phrase, tr};
 use yew::{Callback, Html, component, html, use_state_eq};
 
 use super::book::GradebookHandle;
+use super::groups::group;
 use super::results::ResultsProps;
 use crate::pages::assignment::store::use_store;
 use crate::pages::assignment::view::{button, file_name, warning};
@@ -84,6 +85,8 @@ fn preview_dialog(
             </div></li>
         }
     });
+    let missing = book.read().groups().into_iter().filter(|it| it.kind == GroupKind::GiveZero);
+    let missing = missing.map(|it| group(book, it, None, language));
     let (book, close, cancel) = (book.clone(), onclose.clone(), onclose.clone());
     let confirm = move || {
         download(&book.read(), format);
@@ -92,6 +95,7 @@ fn preview_dialog(
     html! {
         <Dialog title={label(format).as_str(language)} {onclose}>
             <dl class="summary-list">{ for counts }</dl>
+            { for missing }
             { for warnings.into_iter().map(warning) }
             if let Some(caveat) = preview.caveat(language) {
                 <p class="note">{ caveat }</p>

@@ -3,6 +3,7 @@
 mod book;
 mod details;
 mod export;
+mod groups;
 mod inputs;
 mod lab_tests;
 mod links;

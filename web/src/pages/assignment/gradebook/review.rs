@@ -3,9 +3,10 @@
 use quorate_assignment::limits::{TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX};
 use quorate_assignment::{Decision, FlagKind, Row, RowStatus, Ruling};
 use quorate_core::{Language, Phrase, phrase, text, tr};
-use yew::{Callback, Html, Properties, component, html, use_state_eq};
+use yew::{Callback, Html, Properties, classes, component, html, use_state_eq};
 
 use super::book::GradebookHandle;
+use super::groups::group;
 use super::scoring::ScoreField;
 use super::table::{notes, student_name};
 use crate::pages::assignment::store::use_store;
@@ -24,7 +25,7 @@ pub(super) fn review_list(
     language: Language,
 ) -> Html {
     let gradebook = book.read();
-    let rows = gradebook.rows().iter().enumerate().filter(|(_, row)| row.needs_review());
+    let rows = gradebook.ungrouped_reviews().into_iter().map(|it| (it, &gradebook.rows()[it]));
     let mut rows: Vec<_> = rows.collect();
     rows.sort_by_key(|(_, row)| (row.is_matched(), !row.is_submission()));
     let entries = rows.iter().take(ROWS_MAX).map(|&(index, row)| {
@@ -45,11 +46,17 @@ pub(super) fn review_list(
         }
     });
     let hidden = rows.len().saturating_sub(ROWS_MAX);
+    let groups = gradebook.groups();
+    let count = rows.len() + groups.iter().filter(|group| !group.is_decided).count();
     html! {
-        if !rows.is_empty() {
-            <section class="sheet review-list">
-                <h3>{ text!("Needs review: {count}", count = rows.len()).render(language) }</h3>
-                <ul>{ for entries }</ul>
+        if !rows.is_empty() || !groups.is_empty() {
+            <section class={classes!("sheet", (count > 0).then_some("review-list"))}>
+                if count > 0 {
+                    <h3>{ text!("Needs review: {count}").render(language) }</h3>
+                }
+                if !rows.is_empty() {
+                    <ul>{ for entries }</ul>
+                }
                 if hidden > 0 {
                     <p class="note">
                         { text!(
@@ -58,6 +65,7 @@ pub(super) fn review_list(
                         ).render(language) }
                     </p>
                 }
+                { for groups.into_iter().map(|it| group(book, it, Some(select), language)) }
             </section>
         }
     }

@@ -1,0 +1,175 @@
+//! Finds signs of work in the rows that have no submission link. Cells are judged by their
+//! content, because every form tool and language has its own column titles.
+
+use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
+
+use quorate_core::tr;
+use serde::{Deserialize, Serialize};
+
+use super::columns::{GRADE_TITLES, find, identifying_columns};
+use super::entry::{Entry, EntryTable, Listing};
+use super::identity::{name_keys, single_line};
+use super::links::{LinkReader, Work};
+use super::lms::{GradeColumn, column, denies_submission};
+use super::matching::claimed_identity;
+use super::time;
+use crate::error::excerpt;
+use crate::limits::TITLE_CHARACTERS_MAX;
+use crate::points::Points;
+
+/// The beginnings of the statuses that Moodle gives to a student who has submitted work.
+const SUBMITTED_STATUSES: [&str; 3] = ["submitted", "已经提交", "已提交"];
+/// Only an extension tells a file name from a login such as `ada.ash`.
+const FILE_EXTENSIONS: &str = "7z csv doc docx gif gz heic htm html jpeg jpg json md mov mp4 odt \
+    pages pdf png ppt pptx rar rhai rtf tar tgz toml txt url webloc webp wps xls xlsx zip";
+/// Limits the size of a row's record.
+const SIGNS_MAX: usize = 64;
+/// The number of a student's latest rows that a row without a link is compared with.
+const ATTEMPTS_MAX: usize = 32;
+
+/// A column of one input.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+pub struct Column {
+    /// The file name, or empty for pasted text.
+    pub file: String,
+    /// The title or, if there is none, the number of the column.
+    pub title: String,
+}
+
+/// A cell that suggests that the student did the work.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(super) struct Sign {
+    pub(super) column: Column,
+    pub(super) text: String,
+}
+
+/// Records the times, URLs, file names, statuses and grades in each row without a link.
+pub(super) fn find_signs(table: &mut EntryTable, id_column: Option<usize>, total: Points) {
+    let EntryTable { titles, entries, .. } = table;
+    let identifying = identifying_columns(titles);
+    let grade_column = find(titles, GRADE_TITLES);
+    for (index, title) in titles.iter().enumerate() {
+        if Some(index) == id_column || identifying.contains(&index) {
+            continue;
+        }
+        let may_have_grades = !has_labels(entries, index);
+        let title = match single_line(title) {
+            title if title.is_empty() => (index + 1).to_string(),
+            title => title.chars().take(TITLE_CHARACTERS_MAX).collect(),
+        };
+        for Entry { source, cells, work, lms, .. } in
+            entries.iter_mut().filter(|it| !it.is_restored)
+        {
+            let Some(cell) = cells.get(index).filter(|it| !is_blank_or_zero(it)) else { continue };
+            // In a file from an LMS, the grade column is known or the missing work needs review.
+            let is_plain = lms.as_ref().is_none_or(|it| it.column == GradeColumn::Absent);
+            let is_grade =
+                || Some(index) == grade_column || (may_have_grades && is_grade(cell, total));
+            // A Moodle worksheet also has dates for a student who only opened the assignment.
+            let is_time = || time::is_time(cell) && (is_plain || !denies_submission(cells));
+            let is_sign = matches!(work, Work::None)
+                && (names_file(cell) || is_time() || (is_plain && is_grade()));
+            if !is_sign && !is_submitted_status(cell) {
+                continue;
+            }
+            if source.signs.len() == SIGNS_MAX {
+                source.mentions_work = true;
+                continue;
+            }
+            let column = Column { file: source.file.clone(), title: title.clone() };
+            source.signs.push(Sign { column, text: excerpt(&single_line(cell)) });
+        }
+    }
+}
+
+fn is_blank_or_zero(cell: &str) -> bool {
+    matches!(cell, "" | "-") || Points::parse(cell) == Some(Points::ZERO)
+}
+
+fn is_submitted_status(cell: &str) -> bool {
+    let start = |status: &str| cell.get(..status.len()).unwrap_or_default();
+    SUBMITTED_STATUSES.iter().any(|status| start(status).eq_ignore_ascii_case(status))
+}
+
+/// True if the cell contains a URL or a file name.
+fn names_file(cell: &str) -> bool {
+    let has_extension = |word: &str| {
+        let endings = word.split('.').skip(1);
+        endings
+            .filter_map(|it| it.split(|it: char| !it.is_ascii_alphanumeric()).next())
+            .any(|ending| FILE_EXTENSIONS.split(' ').any(|it| it.eq_ignore_ascii_case(ending)))
+    };
+    let is_path = |word: &str| {
+        let domain = word.split_once('/').and_then(|(host, _)| host.rsplit_once('.'));
+        domain.is_some_and(|(_, it)| it.len() > 1 && it.bytes().all(|it| it.is_ascii_lowercase()))
+    };
+    let mut words = cell.split_whitespace().filter(|word| !word.contains('@'));
+    cell.contains("://") || words.any(|word| has_extension(word) || is_path(word))
+}
+
+/// True for text such as `8`, `7,5 / 10`, `80%` or `B+`.
+fn is_grade(cell: &str, total: Points) -> bool {
+    let number = cell.split(['/', '%', '分']).next().unwrap_or_default();
+    let number = number.trim_end_matches("pts").trim_end_matches("points");
+    matches!(cell.as_bytes(), [b'A'..=b'F'] | [b'A'..=b'F', b'+' | b'-'])
+        || Points::parse(number).is_some_and(|it| it <= total.max(Points::whole(100)))
+}
+
+/// True for a column of row numbers, sections and the like. It has no gaps, and its values count up
+/// from 1 or A, are all equal, or include a letter that is not a grade.
+fn has_labels(entries: &[Entry], index: usize) -> bool {
+    let values: BTreeSet<&str> = column(entries, index).collect();
+    let positions = values.iter().map(|value| match value.as_bytes() {
+        [letter @ b'A'..=b'Z'] => Some(Points::whole((letter - b'A' + 1).into())),
+        _ => Points::parse(value),
+    });
+    let mut positions = BTreeSet::from_iter(positions).into_iter().zip(1..=u16::MAX);
+    column(entries, index).count() == entries.len()
+        && (positions.all(|(position, expected)| position == Some(Points::whole(expected)))
+            || (values.len() == 1 && entries.len() > 2)
+            || values.iter().any(|value| matches!(value.as_bytes(), [b'G'..=b'Z'])))
+}
+
+/// Turns a response without a link into an unreadable attempt if it may replace a readable one.
+pub(super) fn mark_later_responses(tables: &mut [&mut EntryTable], links: &LinkReader<'_>) {
+    let entries = || {
+        let tables = tables.iter().enumerate();
+        tables.flat_map(|(table, it)| {
+            it.entries.iter().zip(0..).map(move |(it, row)| (table, row, it))
+        })
+    };
+    let mut attempts = BTreeMap::<String, Vec<_>>::new();
+    for attempt in entries().filter(|(.., entry)| entry.submission().is_some()) {
+        let sender = claimed_identity(attempt.2);
+        for key in sender.keys().chain(name_keys(&sender.name)) {
+            attempts.entry(key).or_default().push(attempt);
+        }
+    }
+    let later = entries().filter(|&(table, row, entry)| {
+        let source = &entry.source;
+        if !matches!(entry.work, Work::None)
+            || entry.is_restored
+            || source.listing == Listing::Roster
+        {
+            return false;
+        }
+        let keys = Some(Vec::from_iter(source.sender.keys())).filter(|keys| !keys.is_empty());
+        let keys = keys.unwrap_or_else(|| name_keys(&source.sender.name));
+        let others = keys.iter().filter_map(|key| attempts.get(key));
+        let others = others.flat_map(|it| it.iter().rev().take(ATTEMPTS_MAX));
+        let orders = others.filter_map(|&(other_table, other_row, other)| {
+            if table != other_table {
+                return time::compare(&source.time, &other.source.time);
+            }
+            let cells = entry.cells.iter().zip(&other.cells).filter(|it| time::is_time(it.0));
+            let by_time = cells.filter_map(|(own, other)| time::compare(own, other)).max();
+            by_time.or((row > other_row || !source.signs.is_empty()).then_some(Ordering::Greater))
+        });
+        orders.min() == Some(Ordering::Greater)
+    });
+    for (table, row) in Vec::from_iter(later.map(|(table, row, _)| (table, row))) {
+        let reason = tr!(links.language, "This response has no submission link.");
+        tables[table].entries[row].work = Work::Invalid(reason.to_owned());
+    }
+}
