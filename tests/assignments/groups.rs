@@ -26,7 +26,8 @@ fn cells_are_signs_of_work_under_any_title() {
         let roster = format!("Student ID;Name;X\n1001;Ada;{ada}\n1002;Bo;{bo}\n1003;Cy;{cy}");
         grade_class(&[("r.csv", &roster)])
     };
-    let signs = "25.12.2026|9:05|12月25日 9:05|https://a.example|example.org/f|作业.PDF (2 kB)|2,5|80%|B+|Submitted";
+    let signs = "25.12.2026|9:05|12月25日 9:05|https://a.example|example.org/f|\
+                 作业.PDF (2 kB)|2,5|80%|B+|Submitted";
     for sign in signs.split('|') {
         let book = grade(["", sign, ""]);
         assert_eq!(grades(&book), ["3", "", "0"], "{sign}");

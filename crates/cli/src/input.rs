@@ -394,7 +394,7 @@ mod tests {
             (b"a\0\r\0\n\0", "a\n"),
             (b"\xB3\xC2\xCE\xB0", "陈伟"),
             (b"M\xFCller,Gr\xF6\xDFe", "Müller,Größe"),
-            (b"log\n\0\0", "log\n\0\0"),
+            (b"\0\0log", "\0\0log"),
         ] {
             assert_eq!(text(bytes).as_deref(), Some(expected));
         }

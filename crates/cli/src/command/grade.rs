@@ -118,7 +118,10 @@ pub(super) struct Options {
         help = tr!(language(), "Do not treat this column's cells as signs of unread work"))]
     ignore_column: Vec<String>,
     #[arg(long, requires = "answer_key",
-        help = tr!(language(), "Match submissions by ID if the roster spells the name differently"))]
+        help = tr!(
+            language(),
+            "Match submissions by ID if the roster spells the name differently",
+        ))]
     match_by_id: bool,
 }
 

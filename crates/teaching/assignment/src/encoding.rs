@@ -9,17 +9,19 @@ pub fn decode_text(bytes: &[u8], convert: fn(&str, &[u8]) -> String) -> Option<S
     let text = match (bytes, str::from_utf8(bytes)) {
         ([0xFF, 0xFE, ..] | [1..=0xFF, 0, ..], _) => convert("utf-16le", bytes),
         ([0xFE, 0xFF, ..] | [0, 1..=0xFF, ..], _) => convert("utf-16be", bytes),
-        (_, Ok(text)) => text.to_owned(),
-        _ if bytes.contains(&0) => return None,
+        // A crash can leave NUL bytes in a log, so they do not make valid UTF-8 binary.
+        (_, Ok(text)) => return Some(normalize(text)),
         // Replacing bytes could make two values in a history equal. Windows-1252 replaces none.
         _ => (resembles_chinese(bytes).then(|| convert("gb18030", bytes)))
             .filter(|text| !text.contains(char::REPLACEMENT_CHARACTER))
             .unwrap_or_else(|| convert("windows-1252", bytes)),
     };
+    (!text.contains('\0')).then(|| normalize(&text))
+}
+
+fn normalize(text: &str) -> String {
     let text = text.trim_start_matches('\u{feff}').trim_end_matches('\u{1a}');
-    // A crash can leave NUL bytes in the later lines of a log.
-    let is_binary = text.lines().next().is_some_and(|line| line.contains('\0'));
-    (!is_binary).then(|| text.replace("\r\n", "\n").replace('\r', "\n"))
+    text.replace("\r\n", "\n").replace('\r', "\n")
 }
 
 /// Windows saves files in the system code page without recording it. Non-ASCII bytes usually occur
