@@ -108,7 +108,7 @@ fn invalid_submissions_are_rejected_without_affecting_other_rows() {
     for (text, reason) in [
         (ada[..ada.len() - 30].to_owned(), "incomplete"),
         (format!("\"{}{}", &ada[..90], &ada[94..]), "corrupted"),
-        (link(&new_submission(&other, "1001", "Ada")), "another assignment, “Homework”"),
+        (link(&new_submission(&other, "1001", "Ada")), "”, but this definition has “"),
         (published.student_copy().link(""), "a student link"),
         ("https://example.org/#/lab?s=1.raft~5.end".to_owned(), "not a submission"),
     ] {
@@ -293,7 +293,7 @@ fn files_are_matched_to_a_canvas_roster() {
     let wrapped = format!("{}\n{}\n{}\n", &bo[..76], &bo[76..152], &bo[152..]);
     let files = [("bo.txt", &*wrapped), ("notes.txt", "Sorry\nNo time"), ("roster.csv", roster)];
     let mut book = grade_files(&published, &files);
-    assert_eq!(summary(&book), ["|Rejected|", "King, Ada|No submission|0", "Li, Bo|Graded|9.5"]);
+    assert_eq!(summary(&book), ["|Rejected|", "King, Ada|No submission|", "Li, Bo|Graded|9.5"]);
     assert_eq!(summary(&grade(&published, &book.to_csv(CsvFormat::Full))), summary(&book));
     assert!(book.rows().iter().all(|row| row.final_grade().is_none()));
     book.decide(0, Decision::Ruling, "ignore");

@@ -7,7 +7,7 @@ use quorate_assignment::{Activity, PublishedAssignment, Solution, Task, VariantS
 use quorate_catalog::{exercise_variants, exercises};
 use quorate_core::Language::{self, Chinese, English};
 use quorate_core::time::SECOND;
-use quorate_core::{NodeId, Tick};
+use quorate_core::{Digest, NodeId, Tick};
 use quorate_lesson::Exercise;
 use quorate_sampling::by_tier;
 use quorate_simulator::{Record, Run, ScheduledAction, Timestamp};
@@ -57,6 +57,8 @@ fn every_builtin_variant_accepts_the_solution_and_rejects_wrong_attempts() {
         assert!(students.len() >= 7 && students.len() == builtin_variants(id).len(), "{id}");
         for (index, student) in students.into_iter().enumerate().step_by(by_tier(7, 1)) {
             let (exercise, solution) = map_to_variant(&published, student, attempts(id, '+')[0]);
+            let delay_note = &tasks(&published, &(1000 + student).to_string())[0].text;
+            assert_eq!(delay_note, "", "the text of {id} must not name a time");
             let judgment = exercise.judge(&solution, 15 * SECOND);
             let solved_at =
                 judgment.solved_at().unwrap_or_else(|| panic!("{id}, student {student}"));
@@ -205,6 +207,12 @@ fn custom_exercise_has_variants_only_with_a_solution() {
 }
 
 #[test]
+fn delayed_variant_says_so_if_the_text_names_a_time() {
+    let published = publish("[[item]]\nexercise = 'exercise/error-bound'\ntext = 'Act at 99 ms.'");
+    assert!(tasks(&published, "1001")[0].text.contains("start 269 ms later"));
+}
+
+#[test]
 fn variants_can_be_turned_off() {
     let published = publish("variants = false\n[[item]]\nexercise = 'exercise/two-leaders'");
     assert!(!published.student_copy().has_variants());
@@ -243,4 +251,22 @@ fn manual_delivery_rules_and_initial_votes_are_renamed() {
 
 fn script_of(exercise: &Exercise) -> String {
     quorate_scenario::script(&exercise.scenario(&[]))
+}
+
+/// Each line of the record has an exercise, the digest of its variants, and the digest of the runs
+/// and goals that three students get. Append a line for each new exercise before a release.
+#[test]
+fn released_variants_give_each_student_the_same_run() {
+    for line in include_str!("../released/variants.txt").lines() {
+        let id = line.split('\t').next().expect("an ID");
+        let published = publish(&format!("[[item]]\nexercise = 'exercise/{id}'"));
+        let runs = ["s310", "1001", "20270104"].map(|student| {
+            let task = tasks(&published, student).remove(0);
+            let exercise = exercise(&task);
+            let link = quorate_scenario::link(&exercise.scenario(&[]));
+            format!("{link} {} {}", exercise.start, exercise.authored_goal.condition)
+        });
+        let [pool, chosen] = [exercise_variants(id), &runs.join(" ")].map(|it| Digest::of(&it));
+        assert_eq!(format!("{id}\t{pool:016x}\t{chosen:016x}"), line, "{runs:?}");
+    }
 }
