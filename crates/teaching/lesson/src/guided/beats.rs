@@ -158,10 +158,13 @@ impl Beats {
         {
             return false;
         }
+        let has_same_predicate = beat.sentence.has_same_predicate(sentence);
+        if matches!(sentence.kind, Kind::Election { .. }) && !has_same_predicate {
+            return false;
+        }
         let Sentence { event, tick, node, .. } = *sentence;
         let is_followed = 1 + beat.members.len() < FOLLOWED_NODES_MAX;
         log.promote(event, if is_followed { Prominence::Featured } else { Prominence::Repeated });
-        let has_same_predicate = beat.sentence.has_same_predicate(sentence);
         self.list[index].members.push(Member { event, tick, node, has_same_predicate });
         true
     }
@@ -201,9 +204,6 @@ impl Beats {
         // Each hop can have two events: a disk write and a receipt.
         for entry in log.ancestry(sentence.event).take(1 + 2 * CAUSE_HOPS as usize) {
             let own = repeats.iter().rfind(|(repeat, _)| repeat.event == entry.number);
-            // The current sentence need not be said twice, except to name the winner of an election.
-            let is_election = matches!(sentence.kind, Kind::Election { .. });
-            let own = own.filter(|(_, index)| is_election || index + 1 < self.list.len());
             direct.extend(own.map(|(repeat, _)| (repeat, entry.parent)));
         }
         let mut causes: Vec<Sentence> = Vec::new();

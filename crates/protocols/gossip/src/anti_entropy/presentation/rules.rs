@@ -20,7 +20,7 @@ quorate_core::rules! {
         | "{site} and {partner} compare level {level} of their Merkle trees and find {count} \
            mismatched hashes";
     LEARNS(site, operation, partner) from "Demers et al. §1.3" =
-        "{site} receives {operation} from {partner} and stores it";
+        "{site} stores {operation} from {partner}: the latest timestamp wins";
     DELETES(site, operation, partner) from "Demers et al. §2" =
         "{site} deletes its value after receiving a newer death certificate ({operation}) from \
          {partner}";

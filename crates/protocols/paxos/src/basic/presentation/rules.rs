@@ -10,12 +10,12 @@ quorate_core::rules! {
     REFUSES_PREPARE(node, number, promised) from "Paxos Made Simple §2.2, phase 1 (b)" =
         "{node} rejects Prepare {number} because it has already promised {promised}";
     LEADS(node, number, count) from "Paxos Made Simple §2.2, phase 1" marks Election =
-        "{node} has promises for proposal {number} from a quorum of {count} and starts phase 2";
+        "{node} has a quorum of {count} for {number} and starts phase 2";
     ADOPTS(node, number, value, accepted) from "Paxos Made Simple §2.2, P2c" =
         "{node} must use value {value} in {number}: the highest reported proposal ({accepted}) \
          has it";
     IS_FREE(node, number, value) from "Paxos Made Simple §2.2, P2c" =
-        "No promise reports a value, so {node} uses its own value {value} in proposal {number}";
+        "No promise reports a value, so {node} proposes {value} in {number}";
     ACCEPTS(node, number, value) from "Paxos Made Simple §2.2, phase 2 (b)" =
         "{node} accepts proposal {number} with value {value}";
     REFUSES_ACCEPT(node, number, promised) from "Paxos Made Simple §2.2, P1a" =
