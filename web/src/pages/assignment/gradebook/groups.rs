@@ -2,11 +2,10 @@
 
 use quorate_assignment::{Group, GroupKind};
 use quorate_core::{Language, text, tr};
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, MouseEvent, html};
 
 use super::book::GradebookHandle;
 use super::table::student_name;
-use crate::pages::assignment::view::button;
 
 /// Renders the students of a group, and the button that makes or withdraws its decision. With
 /// `select`, each name opens its row, so that the teacher can make an exception.
@@ -37,6 +36,12 @@ pub(super) fn group(
         }
     });
     let (handle, changes) = (book.clone(), group.changes);
+    // The next group takes this one's place, so a double click would decide both.
+    let onclick = move |event: MouseEvent| {
+        if event.detail() <= 1 {
+            handle.decide_group(&changes);
+        }
+    };
     html! {
         <div class="review-group" role="group" aria-label={text.clone()}>
             <div>
@@ -45,7 +50,7 @@ pub(super) fn group(
                     <ul tabindex={select.is_none().then_some("0")}>{ for members }</ul>
                 }
             </div>
-            { button("", &label, move || handle.decide_group(&changes)) }
+            <button type="button" class="button" {onclick}>{ label }</button>
         </div>
     }
 }
