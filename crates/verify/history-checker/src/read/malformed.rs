@@ -15,7 +15,15 @@ pub(super) fn resembles_event(line: &str) -> bool {
         return record.is_ok_and(|it| it.get("process").is_some() && it.get("type").is_some());
     }
     let text = line.split('{').next().unwrap_or_default();
-    has_two_fields(text) || has_three_fields(text)
+    has_three_fields(text) || (has_two_fields(text) && !continues_map(text))
+}
+
+/// True for an indented line that starts with a key or a nested collection. In a transaction such
+/// as `[[:read 2] [:write 0 2]]`, a number before a function is not a process.
+fn continues_map(text: &str) -> bool {
+    let first = text.split_whitespace().next().unwrap_or_default();
+    let name = first.trim_start_matches(['[', '(']).strip_prefix(':');
+    text.starts_with([' ', '\t']) && name.is_some_and(|name| !is_type(name))
 }
 
 /// True if the text has a process, a type and a function, with any punctuation between them.

@@ -212,7 +212,8 @@ fn input_that_would_be_lost_is_an_error() {
 #[test]
 fn the_analysis_at_the_end_of_a_log_is_not_mistaken_for_events() {
     let analysis = "12:00:01,123 INFO read the configuration\nProcess 3 crashed\n{:valid? true,\n \
-                    :by-f {:read {:count 5 :ok 3}},\n :last-op\n {:process 3, :type :ok, :f :read}";
+                    :by-f {:read {:count 5 :ok 3}},\n :last-op\n {:process 3, :type :ok, :f :read}\
+                    \n :value [[:read 2 nil] [:write 0 2]]\n  [[:read 2 nil] [:write 0 2]]}";
     assert_eq!(check(&(log(&[("write", "1", "1")]) + analysis), ModelKind::Register).0, Yes);
 }
 
