@@ -67,8 +67,12 @@ pub struct MultiPaxos {
     /// The highest ballot reported in a Nack or a pre-vote grant.
     pub(crate) highest_seen_ballot: Ballot,
     /// The local time at which the lease granted by this server expires. Until then, the server
-    /// makes promises only to its current leader.
+    /// makes promises only to `lease_holder`.
     pub(crate) granted_lease_expiry: Tick,
+    /// The holder of that lease, which is unknown after a restart.
+    pub(crate) lease_holder: Option<NodeId>,
+    /// The local time at which the leases of all earlier holders have expired.
+    pub(crate) earlier_lease_expiry: Tick,
     /// The last executed slot (`slot_out` − 1).
     pub(crate) last_executed: u64,
     /// The slots that are known to be chosen but have not been executed yet. In each of them, this

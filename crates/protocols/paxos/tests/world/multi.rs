@@ -208,6 +208,55 @@ fn lease_grantor_neither_campaigns_nor_promises() {
     }
 }
 
+/// A leads a cluster of five in which only A, B and C are members.
+const THREE_MEMBERS: &str =
+    "10 fire A election\n100 X A S1\n300 admin A remove D\n300 admin A remove E";
+
+/// B and C miss the addition of D and E, and elect a leader in the old configuration. D and E then
+/// follow that leader while their leases to A are still valid.
+#[test]
+fn lease_outlasts_a_change_of_leader() {
+    for restart in ["", "4000 crash DE\n4001 start DE"] {
+        let run = MULTI_PAXOS.play(&format!(
+            "multi-paxos n5 c2 w0 d10 k1 reads=lease lease=2000
+             {THREE_MEMBERS}
+             1000 admin A add D
+             1000 admin A add E
+             1045 cut ADE-BC
+             4000 cut A-DE
+             4000 heal BC-DE
+             {restart}
+             4400 ask Y C S2
+             4800 X A G
+             8000 end"
+        ));
+        assert_eq!(violations(&run), [""; 0], "{restart}");
+        assert!(log(&run, C).contains("SET x 2!"), "the write should succeed after the lease");
+    }
+}
+
+/// D accepts a proposal from the deposed leader A. The non-member E then sends A the value that was
+/// chosen instead, so A must not tell D that the slot is decided.
+#[test]
+fn deposed_leader_does_not_announce_a_slot_that_it_lost() {
+    for snapshot in [1, 1_000] {
+        let run = MULTI_PAXOS.play(&format!(
+            "multi-paxos n5 c2 w0 d10 k1 snapshot={snapshot}
+             {THREE_MEMBERS}
+             1000 cut AD-BCE
+             1010 X A S9
+             1100 fire B election
+             1500 ask Y B S2
+             1700 ask Y B S3
+             2000 cut E-BC
+             2000 heal A-E
+             2000 block A-E
+             4000 end"
+        ));
+        assert_eq!(violations(&run), [""; 0], "{snapshot}");
+    }
+}
+
 /// The clocks of nodes B and C run 60% fast, and the leader's clock runs 20% slow. The leader
 /// detects that the drift exceeds the bound, ignores the leases from B and C, and serves reads
 /// through the log.

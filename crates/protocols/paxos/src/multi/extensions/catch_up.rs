@@ -4,7 +4,7 @@ use quorate_core::{Cx, NodeId};
 
 use crate::multi::message::{ChosenSlots, Message};
 use crate::multi::presentation::rules;
-use crate::multi::state::{Disk, MultiPaxos};
+use crate::multi::state::{Disk, MultiPaxos, Role};
 
 impl MultiPaxos {
     /// Sends `peer` the chosen slots starting at `first_missing`, with a snapshot if needed.
@@ -29,8 +29,26 @@ impl MultiPaxos {
         ChosenSlots { snapshot, first_slot, proposals }
     }
 
+    /// True if this server leads, and another value may be chosen in a slot in which it is still
+    /// proposing. A snapshot does not reveal which values were chosen.
+    fn may_be_overruled(&self, chosen: &ChosenSlots, disk: &Disk) -> bool {
+        let Role::Leader(leadership) = &self.role else { return false };
+        let in_flight = self.last_executed + 1..leadership.slot_in;
+        let snapshot_slot = chosen.snapshot.as_ref().map_or(0, |snapshot| snapshot.slot);
+        (!in_flight.is_empty() && snapshot_slot >= in_flight.start)
+            || (chosen.first_slot..).zip(&chosen.proposals).any(|(slot, proposal)| {
+                in_flight.contains(&slot)
+                    && disk.log.get(slot).is_some_and(|own| own.decree != proposal.decree)
+            })
+    }
+
     /// Applies chosen slots received from another server.
     pub(crate) fn learn(&mut self, chosen: &ChosenSlots, cx: &mut Cx<'_, Self>) {
+        // A leader announces decisions by slot number alone, so its followers would execute the
+        // proposal that lost.
+        if self.may_be_overruled(chosen, cx.durable()) {
+            self.step_down(cx);
+        }
         if let Some(snapshot) = &chosen.snapshot {
             self.install_snapshot(snapshot, cx);
         }

@@ -48,7 +48,7 @@ impl MultiPaxos {
     ) {
         let Heartbeat { ballot, mut round, chosen, lease } = *heartbeat;
         if self.check_leader_ballot(from, ballot, cx) {
-            self.grant_lease(lease, cx);
+            self.grant_lease(from, lease, cx);
         } else if self.is_member(cx.me, cx) {
             return;
         } else {

@@ -38,13 +38,18 @@ impl MultiPaxos {
         rounds.leases.push(LeaseRound { number, sent_at: cx.clock, lease });
         // The leader also grants the lease to itself, so that it makes no promise to another
         // candidate while it relies on the lease.
-        self.grant_lease(lease, cx);
+        self.grant_lease(cx.me, lease, cx);
         lease
     }
 
     /// Grants the lease that a heartbeat requests, if any.
-    pub(crate) fn grant_lease(&mut self, lease: Tick, cx: &Cx<'_, Self>) {
+    pub(crate) fn grant_lease(&mut self, holder: NodeId, lease: Tick, cx: &Cx<'_, Self>) {
         if lease > 0 {
+            // A server can win phase 1 in an old configuration while the previous leader still
+            // serves reads in a newer one, so following it must not end the previous lease.
+            if self.lease_holder.replace(holder) != Some(holder) {
+                self.earlier_lease_expiry = self.granted_lease_expiry;
+            }
             self.granted_lease_expiry =
                 self.granted_lease_expiry.max(cx.clock.saturating_add(lease));
         }
@@ -58,9 +63,11 @@ impl MultiPaxos {
         if may_have_granted { cx.clock.saturating_add(lease) } else { cx.clock }
     }
 
-    /// True if this server has granted an unexpired lease to a server other than `candidate`.
+    /// True if this server has granted an unexpired lease, unless `candidate` is both its leader
+    /// and the only holder.
     fn is_leased_to_another(&self, candidate: NodeId, cx: &Cx<'_, Self>) -> bool {
-        cx.clock < self.granted_lease_expiry && self.leader != Some(candidate)
+        let is_holder = self.lease_holder == Some(candidate) && self.leader == Some(candidate);
+        cx.clock < if is_holder { self.earlier_lease_expiry } else { self.granted_lease_expiry }
     }
 
     /// True if a granted lease forbids a promise to `candidate`.

@@ -29,6 +29,8 @@ impl MultiPaxos {
             leader_contact: None,
             highest_seen_ballot: Ballot::NONE,
             granted_lease_expiry: Self::lease_expiry_after_restart(cx),
+            lease_holder: None,
+            earlier_lease_expiry: 0,
             last_executed: slot,
             decisions: SortedSet::new(),
             state_machine: state,
