@@ -24,6 +24,13 @@ fn cause(run: &Run, property: &str) -> String {
     text.expect("a violation").render(Language::English)
 }
 
+fn pending_text(run: &Run, property: &str) -> String {
+    match verdict(run, property).status {
+        PropertyStatus::Pending(goal) => goal.text().render(Language::English),
+        status => format!("not pending: {status:?}"),
+    }
+}
+
 #[test]
 fn halt_fails_the_run_even_after_a_restart() {
     let run = run("basic-paxos n3 c1 w0 ~ 0 init A t281474976710654 ~ 0 cut A-BC ~ 10 X A S1 \
@@ -81,6 +88,76 @@ fn stalled_leader_suspends_progress_with_a_reason() {
 }
 
 #[test]
+fn suspended_or_restarted_deadline_gives_its_reason() {
+    for (script, property, reason) in [
+        ("raft n3 manual=1", "Progress", "delivery is manual"),
+        ("raft n3 ~ 0 drop every any-any", "Progress", "a rule drops"),
+        ("raft n3 delay=900", "Progress", "the timeouts are too short"),
+        ("raft n3 ~ 0 crash AB", "Progress", "a quorum of each configuration"),
+        ("raft n3 ~ 0 cut X-ABC", "Progress", "a partition separates X"),
+        ("raft n3 ~ 20 crash C", "Progress", "has not retried"),
+        ("direct-mail n3 ~ 0 crash C", "MailArrives", "all of the nodes must be up"),
+        ("direct-mail n3 ~ 0 crash C ~ 29 start C", "MailArrives", "restarted: a fault"),
+        ("paxos-commit n3 ~ 0 crash C", "AC5", "C has not recovered"),
+    ] {
+        let script = script.replace("n3", "n3 c1 w0");
+        let text = pending_text(&run(&format!("{script} ~ 5 ask X A S1 ~ 30 end")), property);
+        assert!(text.contains(reason), "{script}: {text}");
+    }
+}
+
+/// C misses the addition of D and E, whose election timeouts are longer than its own.
+#[test]
+fn raft_election_livelock_gives_its_reason() {
+    let run = run("raft n5 c1 w0 spares=2 ~ 10 fire A election ~ 300 cut C-ABDE \
+                   ~ 400 admin A add D ~ 400 admin A add E ~ 1s set DE electionmax 600 \
+                   ~ 1s set DE electionmin 300 ~ 5s crash AB ~ 5s heal ~ 5100 X L S1 ~ 20s end");
+    assert!(pending_text(&run, "Progress").contains("C campaigns with an old configuration"));
+}
+
+/// A and B are no quorum in the configuration with which B restarts, but B soon learns a newer one.
+#[test]
+fn deadline_resumes_when_the_cluster_regains_a_quorum_by_itself() {
+    let run =
+        run("multi-paxos n5 c1 w0 ~ 10 fire A election ~ 200 crash B ~ 300 admin A remove D \
+                   ~ 300 admin A remove E ~ 2s crash CDE ~ 2s start B ~ 5s X L S1 ~ 5001 end");
+    assert!(pending_text(&run, "Progress").contains("deadline at"));
+}
+
+#[test]
+fn long_log_repair_is_no_stall_unless_it_is_stuck() {
+    for (settings, crashed, expected) in [
+        ("backoff=naive", "A", &[][..]),
+        ("batch=1 pipeline=1", "B", &[]),
+        ("backoff=naive bug=r41", "A", &["Progress", "CatchUp"]),
+    ] {
+        let run = run(&format!(
+            "raft n3 {settings} ~ 10 fire A election ~ 1s crash C ~ 60s start C \
+             ~ 60s crash {crashed} ~ 80s end"
+        ));
+        assert_eq!(violations(&run), expected, "{settings}");
+    }
+}
+
+#[test]
+fn traffic_neither_hides_nor_causes_a_stall() {
+    let lost_mail = "direct-mail n3 c2 w0 d10 bug=g28 ~ 0 cut B-C ~ 50 Y C S1 ~ 100 heal";
+    let writes: String = (1..300).map(|it| format!(" ~ {} X A S2", 10 * it)).collect();
+    let deletes: String = (2..16).map(|it| format!(" ~ {it}s X A D")).collect();
+    for (script, expected) in [
+        ("scuttlebutt n5 w300 bug=g46 ~ 2s cut AB-CDE ~ 10s heal ~ 25s end", &["Convergence"][..]),
+        ("scuttlebutt n5 c4 w10 cap=1 flow=0 order=depth ~ 30s end", &[]),
+        (&format!("{lost_mail} {writes} ~ 3s end"), &["MailArrives"]),
+        (
+            &format!("anti-entropy n3 c1 w0 bug=g1 ~ 0 X A S5 {deletes} ~ 16s end"),
+            &["NoResurrection"],
+        ),
+    ] {
+        assert_eq!(violations(&run(script)), expected, "{script}");
+    }
+}
+
+#[test]
 fn one_stalled_disk_violates_no_property() {
     for protocol in PROTOCOLS {
         for node in ["A", "B", "C"] {
@@ -111,6 +188,13 @@ fn property_is_not_applicable_while_its_precondition_is_false() {
         ("totem", "SafeDelivery", "guarantee=agreed", "guarantee=safe"),
         ("anti-entropy", "RecentFirst", "exchange=merkle", "exchange=recent"),
         ("swim", "Agreement", "~ 500 crash AB", ""),
+        (
+            "anti-entropy n3 c1 w0 d2-6 period=50 active=300 dormant=0 ~ 0 X A S5 ~ 600 X A D",
+            "NoResurrection",
+            "~ 500 crash C ~ 1500 start C",
+            "",
+        ),
+        ("detectors n4 detector=3 quorum=2", "Completeness", "~ 500 crash BCD", ""),
     ] {
         for (variant, applies) in [(unmet, false), (met, true)] {
             let text = format!("{setup} {variant} ~ 2s end");

@@ -27,7 +27,11 @@ fn pending_property_is_not_reported_as_holding() {
     let (pending, status) = report(&[PENDING]);
     assert_eq!(status, Some(0), "a pending property should not fail the run");
     assert_eq!(pending["verdicts"]["Accuracy"], "owed");
-    assert_eq!(pending["owed"]["Accuracy"], json!({ "since": 2_600_000, "due": 30_400_000 }));
+    let reason = "a fault, repair, command or late message affected the cluster";
+    assert_eq!(
+        pending["owed"]["Accuracy"],
+        json!({ "since": 2_600_000, "due": 30_400_000, "reason": reason })
+    );
     assert_eq!(pending["verdicts"]["Completeness"], "holds");
     assert!(pending["owed"].get("Completeness").is_none(), "{pending}");
     let printed = text(&quorate(&["run", PENDING]));

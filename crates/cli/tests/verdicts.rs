@@ -219,9 +219,55 @@ fn explore_does_not_check_properties_that_need_a_clock() {
             assert!(string(&report["not_checked"][property]).contains("clocks"), "{report}");
         }
         let output = quorate(&command[..command.len() - 1]);
-        assert_eq!(output.status.code(), Some(0), "{scenario}");
-        let suffix = format!("; not checked: {}\n", timed.join(", "));
-        assert!(stdout(&output).ends_with(&suffix), "{}", stdout(&output));
+        assert_eq!(output.status.code(), Some(3), "{scenario}");
+        assert!(verdict(&output).contains(&timed.join(", ")), "{}", stdout(&output));
+    }
+}
+
+fn assert_explore_is_unknown(scenario: &str, options: &str, property: &str, reason: &str) {
+    let mut command = vec!["explore", scenario, "--json", "--admin-commands", "0"];
+    command.extend(options.split_whitespace());
+    let output = quorate(&command);
+    let report = parse_json_output(&output, &["not_checked"]);
+    assert_eq!(output.status.code(), Some(3), "{scenario}: {report}");
+    assert!(string(&report["not_checked"][property]).contains(reason), "{scenario}: {report}");
+}
+
+#[test]
+fn frozen_lease_causes_neither_a_pass_nor_an_alarm() {
+    for protocol in ["raft bug=r54", "multi-paxos"] {
+        let start = format!("{protocol} n3 c1 w0 d1 k0 reads=lease ~ 10 fire A election");
+        let cut = format!("{start} ~ 500 cut A-BC");
+        assert_explore_is_unknown(&cut, "--from 505ms --timers 1", "ReadFresh", "clocks");
+        let crash = format!("{start} ~ 500 crash A ~ 539 ask X B S1");
+        assert_explore_is_unknown(&crash, "--from 540ms --liveness", "Progress", "clocks");
+    }
+}
+
+#[test]
+fn explore_does_not_decide_timed_properties_in_rhai() {
+    let start = r#"fn on_start() { this.at = 0; set_timer("t", 50); }"#;
+    for (handler, condition) in [
+        ("", "event.time < 10"),
+        ("", "event.time >= 50"),
+        ("this.at = now();", "nodes[0].at < 10"),
+    ] {
+        let code = format!(
+            r#"{start} fn on_timer(name) {{ {handler} }}
+            fn invariant_timed(nodes, event) {{ event.type != "timer" || {condition} }}"#
+        );
+        assert_explore_is_unknown(&write_temp_file("timed.rhai", &code), "", "Timed", "clocks");
+    }
+}
+
+/// The bug keeps the cluster from ever electing a leader, so every node redirects the client.
+#[test]
+fn progress_does_not_hold_if_no_request_is_served() {
+    let scenario = "raft n2 c1 w0 prevote=1 checkquorum=1 d10 k1 bug=r52 ~ 10 fire A election \
+                    ~ 499 cut A-B ~ 500 admin A remove A ~ 600 crash A ~ 700 start A ~ 700 heal";
+    for (requests, reason) in [(1, "still pending"), (0, "no path serves")] {
+        let options = format!("--from 1s --liveness --timers 3 --requests {requests}");
+        assert_explore_is_unknown(scenario, &options, "Progress", reason);
     }
 }
 

@@ -84,6 +84,25 @@ impl AnyProtocol for RhaiProtocol {
             && (component.len() >= running || !self.0.plan.has_global_liveness())
     }
 
+    fn required_nodes(&self) -> &'static Phrase<0> {
+        if self.0.plan.has_global_liveness() {
+            phrase!("a quorum that includes all running and paused nodes")
+        } else {
+            phrase!("a quorum of nodes")
+        }
+    }
+
+    fn needs_clock(&self, property: usize, _: AnyCluster<'_>) -> bool {
+        self.0.plan.calls_now || self.0.plan.reads_event_time(property)
+    }
+
+    fn assumes_real_time(&self, property: usize) -> bool {
+        // A frozen clock exceeds any declared bound on the clock error. A halt is still an error.
+        let bounds_clock_error = self.0.plan.calls_now && self.0.declarations.clocks.is_some();
+        self.0.plan.reads_event_time(property)
+            || (bounds_clock_error && self.0.properties[property].id != "NoErrors")
+    }
+
     fn is_timely(&self, _: &Parameters, _: usize, delay: Tick, disk: Tick) -> bool {
         let declared = &self.0.declarations;
         delay <= declared.delay.1 && disk <= declared.disk_delay.1.max(TIMELY_DISK_LATENCY)

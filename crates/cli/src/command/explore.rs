@@ -649,7 +649,6 @@ fn reason(exploration: &Exploration, globals: &GlobalOptions) -> String {
                 )
             };
             phrase.format(language(), [&counts::states(exploration.progress().distinct)])
-                + NotChecked::new(exploration.not_checked()).suffix().as_str()
         }
         (None, None) => incomplete_reason(exploration, globals),
     }
@@ -661,13 +660,10 @@ fn incomplete_reason(exploration: &Exploration, globals: &GlobalOptions) -> Stri
             globals.render(text!("search incomplete: {bound}", bound = bound_label(bound)))
         }
         SearchStatus::Complete => {
-            let reasons = exploration.not_checked().map(|(property, reason)| {
-                tr!(
-                    language(),
-                    "no result for {property}: {reason}",
-                    reason = globals.render(reason)
-                )
-            });
+            let groups = NotChecked::new(exploration.not_checked()).by_reason();
+            let reasons = groups
+                .iter()
+                .map(|(property, reason)| tr!(language(), "no result for {property}: {reason}"));
             reasons.collect::<Vec<_>>().join(tr!(globals.language, "; "))
         }
         _ => tr!(

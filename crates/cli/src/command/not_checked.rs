@@ -45,15 +45,26 @@ impl NotChecked {
         }
     }
 
-    /// Prints one line per property.
-    pub(super) fn print(&self, out: &mut Out) {
-        let label = tr!(language(), "not checked");
+    /// Returns each list of properties that share a reason, with that reason.
+    pub(super) fn by_reason(&self) -> Vec<(String, String)> {
+        let mut groups: Vec<(String, String)> = Vec::new();
         for (id, reason) in &self.0 {
-            let line = Line::labeled(style::WARNING, label, TEXT_COLUMN).wrap();
             let reason =
                 reason.text.map_or_else(|| reason.english.clone(), |it| it.render(language()));
-            let colon = tr!(language(), ": ");
-            out.print(&line.styled(style::HEADING, id).plain(colon).plain(&reason));
+            match groups.iter_mut().find(|(_, known)| *known == reason) {
+                Some((ids, _)) => ids.extend([", ", id]),
+                None => groups.push((id.clone(), reason)),
+            }
+        }
+        groups
+    }
+
+    /// Prints one line per reason.
+    pub(super) fn print(&self, out: &mut Out) {
+        let (label, colon) = (tr!(language(), "not checked"), tr!(language(), ": "));
+        for (ids, reason) in self.by_reason() {
+            let line = Line::labeled(style::WARNING, label, TEXT_COLUMN).wrap();
+            out.print(&line.styled(style::HEADING, &ids).plain(colon).plain(&reason));
         }
     }
 

@@ -168,9 +168,9 @@ impl<T: Serialize> Serialize for ByProperty<T> {
 #[derive(Serialize)]
 struct PendingObligation {
     since: Tick,
-    /// The deadline, or `None` while too few nodes are up and connected to make progress.
+    /// The deadline, or `None` while it is suspended.
     due: Option<Tick>,
-    /// The fault that suspends the deadline, although enough nodes are up and connected.
+    /// Why the deadline is suspended, or was last restarted.
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
 }
@@ -486,7 +486,7 @@ fn report(scenario: &Scenario, outcome: &RunOutcome) -> RunReport {
     let id = |position: usize| verdicts.get(position).map_or("unknown", |it| it.property.id);
     let pending_obligations = world.results().filter_map(|verdict| {
         let PropertyStatus::Pending(goal) = verdict.status else { return None };
-        let reason = goal.obstruction.map(|it| it.render(Language::English));
+        let reason = goal.reason.map(|it| it.render(Language::English));
         Some((
             verdict.property.id,
             PendingObligation { since: goal.since, due: goal.deadline, reason },

@@ -83,6 +83,8 @@ pub(super) struct ReadSet {
     pub(super) delivered: bool,
     /// True if the function calls `requests` or `replies`.
     pub(super) client_history: bool,
+    /// True if the function reads a `time` field that may be an event's.
+    time: bool,
 }
 
 /// A property that a script defines as a function.
@@ -109,6 +111,8 @@ pub(crate) struct PropertyPlan {
     /// The functions that were meant to be properties, but lack a valid prefix. Each has a name
     /// and, unless it is in the checker, a line number.
     misnamed: Vec<(String, Option<u32>)>,
+    /// True if the protocol reads its clock, which can affect any property.
+    pub(crate) calls_now: bool,
 }
 
 impl PropertyPlan {
@@ -154,6 +158,7 @@ impl PropertyPlan {
             checks: [(Check::NoErrors, 0)].into_iter().chain(checks).collect(),
             functions,
             misnamed: Vec::new(),
+            calls_now: code.1.calls("now"),
         })
     }
 
@@ -220,6 +225,10 @@ impl PropertyPlan {
         let is_goal =
             |it: &PropertyFunction| matches!(it.expectation, PropertyKind::Eventually { .. });
         self.has_any(&[Check::Convergence]) || self.functions.iter().any(is_goal)
+    }
+
+    pub(crate) fn reads_event_time(&self, property: usize) -> bool {
+        self.functions.iter().any(|it| it.index == property && it.events.is_some() && it.reads.time)
     }
 
     pub(crate) fn has_liveness(&self) -> bool {
@@ -303,10 +312,17 @@ impl ReadSet {
         };
         let mut names = BTreeSet::new();
         let mut whole_disk = false;
+        let mut time = false;
         for (index, lexeme) in code.iter().enumerate() {
             if lexeme.kind == Kind::String || (lexeme.kind == Kind::Name && is_field(index)) {
                 names.insert(lexeme.text.clone());
                 whole_disk |= lexeme.text == DISK_FIELD && !is_field(index + 2);
+                // A message or a node may have a field of the same name, such as a logical clock.
+                time |= lexeme.text == "time"
+                    && !matches!(
+                        token_text(index.wrapping_sub(2)),
+                        "msg" | "this" | "node" | "disk" | "]"
+                    );
             }
         }
         let uses = |name: &str| code.iter().any(|lexeme| lexeme.token_text() == name);
@@ -315,6 +331,7 @@ impl ReadSet {
         };
         Self {
             whole_disk,
+            time,
             nodes: uses(nodes_parameter),
             delivered: names.contains("delivered"),
             client_history: calls("requests") || calls("replies"),

@@ -130,7 +130,9 @@ impl Outline {
 
     /// True if the script calls a function with this name.
     pub(crate) fn calls(&self, name: &str) -> bool {
-        self.lexemes.windows(2).any(|it| it[0].token_text() == name && it[1].token_text() == "(")
+        self.lexemes
+            .windows(2)
+            .any(|it| it[0].token_text() == name && matches!(it[1].token_text(), "(" | "()"))
     }
 
     /// Returns the names that occur outside of function signatures.

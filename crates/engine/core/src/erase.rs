@@ -248,9 +248,13 @@ pub trait AnyProtocol: Sync {
     fn meta(&self) -> &'static Meta;
     /// The protocol's properties. Check results refer to them by index.
     fn properties(&self) -> &'static [Property];
-    /// See [`Protocol::TIMED_PROPERTIES`].
-    fn timed_properties(&self) -> &'static [usize] {
-        &[]
+    /// See [`Protocol::REQUIRED_NODES`].
+    fn required_nodes(&self) -> &'static Phrase<0>;
+    /// See [`Protocol::needs_clock`].
+    fn needs_clock(&self, property: usize, cluster: AnyCluster<'_>) -> bool;
+    /// True if frozen clocks can also violate the property, although no real run does.
+    fn assumes_real_time(&self, _property: usize) -> bool {
+        false
     }
     /// See [`Protocol::EPIDEMIC`].
     fn epidemic(&self) -> Option<&'static Epidemic>;
@@ -354,8 +358,12 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
         Rc::new(Node::<P> { volatile: None, durable: P::Durable::default() })
     }
 
-    fn timed_properties(&self) -> &'static [usize] {
-        P::TIMED_PROPERTIES
+    fn required_nodes(&self) -> &'static Phrase<0> {
+        P::REQUIRED_NODES
+    }
+
+    fn needs_clock(&self, property: usize, cluster: AnyCluster<'_>) -> bool {
+        P::needs_clock(property, &Cluster::new(cluster))
     }
 
     fn epidemic(&self) -> Option<&'static Epidemic> {

@@ -60,6 +60,19 @@ impl dyn FaultState + '_ {
         self.has_live_group(&|_| true)
     }
 
+    /// Explains why [`Self::allows_progress`] is false.
+    #[must_use]
+    pub fn missing_condition(&self) -> Text {
+        let up: Vec<NodeId> = self.running_nodes().filter(|it| self.is_disk_healthy(*it)).collect();
+        if self.transport() == Transport::Broadcast && !self.is_cleanly_partitioned(&up) {
+            return text!("a partition is one-way or partial");
+        }
+        text!(
+            "{nodes} must be up, connected and able to write to disk",
+            nodes = self.protocol().required_nodes()
+        )
+    }
+
     /// True if no partition separates a client from the nodes that can make progress. The client
     /// must also be connected to every running node that can reach those nodes, because any of them
     /// may be the leader.
@@ -119,7 +132,8 @@ impl dyn FaultState + '_ {
     }
 
     /// True if some connected group of working nodes can make progress and satisfies `accepts`.
-    fn has_live_group(&self, accepts: &dyn Fn(&[NodeId]) -> bool) -> bool {
+    #[must_use]
+    pub fn has_live_group(&self, accepts: &dyn Fn(&[NodeId]) -> bool) -> bool {
         let up: Vec<NodeId> = self.running_nodes().filter(|it| self.is_disk_healthy(*it)).collect();
         let can_progress = |group: &[NodeId]| {
             !group.is_empty() && self.protocol().can_progress(self.cluster(), group)

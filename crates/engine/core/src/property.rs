@@ -186,6 +186,8 @@ pub enum Finding {
     Pending,
     /// The goal of a reachability or liveness property was reached.
     Reached,
+    /// The time limit of a liveness property restarts for the given reason.
+    Extended(&'static Phrase<0>),
     /// The property was violated. The text describes the violation.
     Violated(Text),
     /// The monitor skipped a check, so it may have missed a violation. The text gives the reason.
@@ -233,6 +235,12 @@ impl PropertyReport {
     /// Reports that a liveness property is now pending ([`PendingTrigger::Explicit`]).
     pub fn pending(&mut self, property: usize) {
         self.0.push((property, Finding::Pending));
+    }
+
+    /// Restarts the time limit of a liveness property whose goal has not been reached. The verdict
+    /// shows the reason. Unrelated traffic must not cause this, or it would hide a stall.
+    pub fn extended(&mut self, property: usize, reason: &'static Phrase<0>) {
+        self.0.push((property, Finding::Extended(reason)));
     }
 
     /// Reports a liveness property as either reached or pending.

@@ -67,9 +67,8 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + StableHash + 'static {
     const META: &'static Meta;
     /// The properties to check.
     const PROPERTIES: &'static [Property];
-    /// The indexes of the safety properties that can be violated only as time passes. The model
-    /// checker has no clock, so it reports them as not checked.
-    const TIMED_PROPERTIES: &'static [usize] = &[];
+    /// A description of the nodes that [`can_progress`](Self::can_progress) requires.
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("a quorum of nodes");
     /// The epidemic model, if the protocol can display large clusters in the grid view.
     const EPIDEMIC: Option<&'static Epidemic> = None;
     /// The notation that [`initial_disk`](Self::initial_disk) parses, if any.
@@ -102,6 +101,12 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + StableHash + 'static {
     /// exists. Protocols with dynamic membership can read the current configuration from `cluster`.
     fn can_progress(cluster: &Cluster<'_, Self>, component: &[NodeId]) -> bool {
         component.len() >= majority(cluster.len())
+    }
+
+    /// True if a property concerns behavior that occurs only as clocks advance, such as a failover
+    /// after a lease expires. The model checker freezes the clocks, so it cannot prove it.
+    fn needs_clock(_property: usize, _cluster: &Cluster<'_, Self>) -> bool {
+        false
     }
 
     /// True if the timeouts allow progress under the given maximum message delay and disk latency.

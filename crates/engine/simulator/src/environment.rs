@@ -4,7 +4,7 @@
 //! fault restarts them, from the time at which the delays that it caused are over. An action that
 //! has no effect does neither. Inaccurate timers extend the deadlines.
 
-use quorate_core::{AnyCluster, AnyProtocol, FaultState, NodeId, Tick, Transport};
+use quorate_core::{AnyCluster, AnyProtocol, FaultState, NodeId, Phrase, Tick, Transport, phrase};
 
 use crate::action::{Action, DiskMode, NetworkChange};
 use crate::host::Host;
@@ -49,11 +49,24 @@ impl World {
     /// connected, and their disks must be healthy. The network must be lossless and fast enough for
     /// the timeouts. Always false under manual delivery, where progress depends on the user.
     pub(crate) fn is_stable(&self) -> bool {
-        !self.kernel.setup.is_manual
-            && !self.is_lossy()
-            && self.network.rules.blocking().is_empty()
-            && self.is_timely(self.network.links.max_delay(&self.kernel.setup.network))
-            && self.faults().allows_progress()
+        self.lasting_fault().is_none() && self.faults().allows_progress()
+    }
+
+    /// Describes the condition that suspends all deadlines, whichever nodes are up and connected.
+    pub(crate) fn lasting_fault(&self) -> Option<&'static Phrase<0>> {
+        if self.kernel.setup.is_manual {
+            Some(phrase!("delivery is manual"))
+        } else if self.is_lossy() {
+            Some(phrase!("the network loses messages"))
+        } else if !self.network.rules.blocking().is_empty() {
+            Some(phrase!("a rule drops or delays messages"))
+        } else if !self.is_timely(self.network.links.max_delay(&self.kernel.setup.network)) {
+            Some(phrase!(
+                "the timeouts are too short or too similar for the network and disk latency"
+            ))
+        } else {
+            None
+        }
     }
 
     /// The time at which the last message, write or timer that an earlier fault has delayed is due,

@@ -3,10 +3,11 @@
 
 use std::rc::Rc;
 
+use quorate_core::time::SECOND;
 use quorate_core::{
     AnyCluster, AnyMonitor, AnyObservation, AnyProtocol, Argument, Finding, LivenessGoal, NodeId,
-    PendingTrigger, Phrase, Property, PropertyKind, PropertyReport, Ratio, Text, Tick, make_mut,
-    text,
+    PendingTrigger, Phrase, PooledString, Property, PropertyKind, PropertyReport, Ratio, Text,
+    Tick, make_mut, phrase, text,
 };
 
 use crate::action::Timestamp;
@@ -14,6 +15,11 @@ use crate::client::Client;
 use crate::kernel::Kernel;
 use crate::record::Record;
 use crate::world::World;
+
+/// The interval at which an unstable cluster is checked for a quorum that it regained by itself.
+const RECHECK_INTERVAL: Tick = SECOND;
+/// That check takes cubic time, and no protocol with changing quorums allows a larger cluster.
+const RECHECKED_NODES_MAX: usize = 16;
 
 /// The current result of checking one property.
 #[derive(Clone, Debug)]
@@ -93,35 +99,29 @@ pub struct ViolationSite {
 /// The pending goal of a liveness property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LivenessObligation {
-    /// The time at which the goal became pending.
+    /// The start of the time limit or, without a deadline, the time when the goal became pending.
     pub since: Tick,
     /// The deadline, or `None` while a fault such as a partition prevents progress.
     pub deadline: Option<Tick>,
-    /// The fault that suspends the deadline, although enough nodes are up and connected.
-    pub obstruction: Option<Text>,
+    /// Why the deadline is suspended, or was last restarted.
+    pub reason: Option<Text>,
 }
 
 impl LivenessObligation {
-    /// Returns a description of the start time and the deadline, or of the obstruction.
+    /// Describes the start time, the deadline and the reason for any exception.
     #[must_use]
     pub fn text(&self) -> Text {
         let since = Argument::Duration(self.since);
-        self.deadline.map_or_else(
-            || {
-                self.obstruction.unwrap_or_else(|| {
-                    text!(
-                        "pending since {since}; the time limit starts once enough nodes are up and \
-                         connected, with no message loss or long delays"
-                    )
-                })
-            },
-            |deadline| {
-                text!(
-                    "pending since {since}, deadline at {deadline}",
-                    deadline = Argument::Duration(deadline)
-                )
-            },
-        )
+        let deadline = Argument::Duration(self.deadline.unwrap_or_default());
+        match self.reason.map(PooledString::nested) {
+            None => text!("pending since {since}, deadline at {deadline}"),
+            Some(reason) if self.deadline.is_none() => {
+                text!("pending since {since}, with no deadline: {reason}")
+            }
+            Some(reason) => {
+                text!("pending since {since}, deadline at {deadline} (restarted: {reason})")
+            }
+        }
     }
 }
 
@@ -135,6 +135,8 @@ pub(crate) struct Monitor {
     /// The time at which the cluster became stable. A cluster is stable if enough nodes are up,
     /// connected and free of faults.
     stable_since: Option<Tick>,
+    /// The time at which stability was last evaluated.
+    stability_checked_at: Tick,
     /// The earliest time at which a liveness deadline can expire, including the deadlines of goals
     /// that are not pending yet.
     next_check: Tick,
@@ -152,6 +154,7 @@ struct LivenessTracker {
     /// The time at which the time limit last restarted. A response to one client does not extend
     /// the deadlines of other clients.
     restarted_at: Tick,
+    restart_reason: Option<&'static Phrase<0>>,
 }
 
 impl Monitor {
@@ -161,9 +164,14 @@ impl Monitor {
             PropertyKind::Sometimes | PropertyKind::Eventually { .. } => PropertyStatus::Unreached,
         };
         let properties = protocol.properties();
-        let liveness = LivenessGoal::all(properties, nodes).into_iter().map(|goal| {
-            LivenessTracker { goal, pending_since: None, last_reached: 0, restarted_at: 0 }
-        });
+        let liveness =
+            LivenessGoal::all(properties, nodes).into_iter().map(|goal| LivenessTracker {
+                goal,
+                pending_since: None,
+                last_reached: 0,
+                restarted_at: 0,
+                restart_reason: None,
+            });
         Self {
             history: protocol.history(),
             liveness: liveness.collect(),
@@ -177,6 +185,7 @@ impl Monitor {
                 .collect(),
             report: PropertyReport::default(),
             stable_since: None,
+            stability_checked_at: 0,
             next_check: 0,
             unrecorded: Vec::new(),
         }
@@ -219,6 +228,7 @@ impl Monitor {
                 tracker.last_reached = now;
                 if tracker.goal.trigger.is_progress(is_response) {
                     tracker.restarted_at = now;
+                    tracker.restart_reason = Some(phrase!("the protocol made progress"));
                 }
             }
         }
@@ -235,6 +245,10 @@ impl Monitor {
             if let Finding::Reached | Finding::Pending = finding {
                 let is_reached = matches!(finding, Finding::Reached);
                 self.track_goals(index, is_reached, is_response, kernel.now);
+            } else if let Finding::Extended(reason) = finding {
+                for tracker in self.liveness.iter_mut().filter(|it| it.goal.property == index) {
+                    (tracker.restarted_at, tracker.restart_reason) = (kernel.now, Some(reason));
+                }
             }
             let newly_violated =
                 self.apply_finding(index, finding, kernel.events, kernel.timestamp());
@@ -254,7 +268,7 @@ impl Monitor {
         timestamp: Timestamp,
     ) -> bool {
         let (status, text) = match finding {
-            Finding::Pending => return false,
+            Finding::Pending | Finding::Extended(_) => return false,
             Finding::Reached => (PropertyStatus::Holds, None),
             Finding::Violated(text) => (PropertyStatus::Violated, Some(text)),
             Finding::NotChecked(reason) => (PropertyStatus::NotChecked(reason), None),
@@ -358,6 +372,7 @@ impl World {
             let last_expiry = idle_until - (idle_until - self.kernel.now) % elapsed;
             for tracker in monitor.liveness.iter_mut().filter(|it| it.goal == liveness.goal) {
                 tracker.restarted_at = last_expiry;
+                tracker.restart_reason = Some(phrase!("the previous deadline was suspended"));
                 if is_satisfied {
                     tracker.last_reached = last_expiry;
                 }
@@ -432,18 +447,49 @@ impl World {
     /// Returns the goal at `index` in `Monitor::liveness`, if it is pending.
     fn tracked_obligation(&self, index: usize) -> Option<LivenessObligation> {
         let (liveness, start) = self.pending_start(index)?;
-        let obstruction = start.and_then(|_| self.obstruction(liveness.goal));
-        if let (Some(since), None) = (start, obstruction) {
-            let deadline = Some(since.saturating_add(self.time_limit(&liveness)));
-            return Some(LivenessObligation { since, deadline, obstruction });
-        }
         let since = match liveness.goal.trigger {
             PendingTrigger::ClientRequest => {
                 self.clients.iter().filter_map(Client::waiting_since).min()
             }
             PendingTrigger::Explicit | PendingTrigger::PerNode => liveness.pending_since,
+        }?;
+        let Some(start) = start else {
+            return Some(LivenessObligation {
+                since,
+                deadline: None,
+                reason: Some(self.suspension_reason()),
+            });
         };
-        Some(LivenessObligation { since: since?, deadline: None, obstruction })
+        if let reason @ Some(_) = self.obstruction(liveness.goal) {
+            return Some(LivenessObligation { since, deadline: None, reason });
+        }
+        let reason = liveness.restart_reason.filter(|_| start == liveness.restarted_at);
+        let reason = reason
+            .unwrap_or(phrase!("a fault, repair, command or late message affected the cluster"));
+        let deadline = Some(start.saturating_add(self.time_limit(&liveness)));
+        Some(LivenessObligation {
+            since: start,
+            deadline,
+            reason: (start > since).then(|| reason.text()),
+        })
+    }
+
+    /// Explains why the time limit of a pending goal has not started.
+    fn suspension_reason(&self) -> Text {
+        let faults = self.faults();
+        let requests = self.clients.iter().filter_map(|it| it.pending).filter(|it| !it.pinned);
+        let mut clients = requests.map(|it| it.command.id.client);
+        if let Some(fault) = self.lasting_fault() {
+            fault.text()
+        } else if !faults.allows_progress() {
+            faults.missing_condition()
+        } else if self.monitor.as_ref().is_some_and(|it| it.stable_since.is_none()) {
+            text!("the cluster has only just regained a quorum")
+        } else if let Some(client) = clients.find(|it| !faults.reaches_cluster(*it)) {
+            text!("a partition separates {client} from a node that it may need")
+        } else {
+            text!("the client has not retried since the last fault, repair or late message")
+        }
     }
 
     /// Returns the tracker at `index` in `Monitor::liveness` and the start of its time limit. The
@@ -478,10 +524,23 @@ impl World {
         let since = stable.then(|| self.kernel.now.max(self.delayed_until()));
         if let Some(monitor) = &mut self.monitor {
             monitor.stable_since = since;
+            monitor.stability_checked_at = self.kernel.now;
             monitor.next_check = 0;
         }
         for request in self.clients.iter_mut().filter_map(|client| client.pending.as_mut()) {
             request.liveness_start = None;
+        }
+    }
+
+    /// Resumes the deadlines if the cluster has become stable without any action, for example
+    /// because a node has learned of a new configuration.
+    pub(crate) fn recheck_stability(&mut self) {
+        if let Some(monitor) = &self.monitor
+            && monitor.stable_since.is_none()
+            && self.kernel.now - monitor.stability_checked_at >= RECHECK_INTERVAL
+            && self.nodes.len() <= RECHECKED_NODES_MAX
+        {
+            self.update_stable_since();
         }
     }
 

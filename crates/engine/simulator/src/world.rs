@@ -523,6 +523,7 @@ impl World {
     pub(crate) fn finish_event(&mut self, record: &mut Record) {
         self.record_missed_deadlines(record);
         self.account_for_sent_messages();
+        self.recheck_stability();
         if record.detail >= Detail::Steps {
             record.update_current(|event| {
                 // A rejected action may refer to a node that does not exist.

@@ -181,7 +181,7 @@ fn pending_obligation_reports_its_deadline() {
     assert_eq!(response, None, "no request was sent");
     let ([token, response], _) = obligations(std::slice::from_ref(&request), 1_500_000);
     let obligation_since = |since: Tick| {
-        Some(LivenessObligation { since, deadline: Some(since + TIME_LIMIT), obstruction: None })
+        Some(LivenessObligation { since, deadline: Some(since + TIME_LIMIT), reason: None })
     };
     assert_eq!(response, obligation_since(1_000_000));
     let ([_, _], last_event_time) = obligations(&[], 1_500_000);
@@ -192,12 +192,7 @@ fn pending_obligation_reports_its_deadline() {
     let crash = Action::Crash(quorate_simulator::Group::new([NodeId::new(0), NodeId::new(1)]));
     let crash = ScheduledAction { at: Timestamp::at(1_200_000), action: crash };
     let ([token, response], _) = obligations(&[request, crash], 9_000_000);
-    assert_eq!(
-        token,
-        Some(LivenessObligation { since: last_event_time, deadline: None, obstruction: None })
-    );
-    assert_eq!(
-        response,
-        Some(LivenessObligation { since: 1_000_000, deadline: None, obstruction: None })
-    );
+    let reason = Some(token.and_then(|it| it.reason).expect("a suspension has a reason"));
+    assert_eq!(token, Some(LivenessObligation { since: last_event_time, deadline: None, reason }));
+    assert_eq!(response, Some(LivenessObligation { since: 1_000_000, deadline: None, reason }));
 }

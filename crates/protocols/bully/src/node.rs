@@ -88,6 +88,7 @@ impl Protocol for Bully {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("all running nodes");
     const SUCCESS_DESCRIPTION: &'static Phrase<0> =
         phrase!("all running nodes follow the running node with the highest ID");
 

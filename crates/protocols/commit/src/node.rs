@@ -62,6 +62,8 @@ impl<V: Variant> Protocol for Site<V> {
 
     const META: &'static Meta = V::META;
     const PROPERTIES: &'static [Property] = V::PROPERTIES;
+    const REQUIRED_NODES: &'static Phrase<0> =
+        phrase!("all running nodes and any others that a decision needs");
     const SUCCESS_DESCRIPTION: &'static Phrase<0> = phrase!("a transfer commits");
 
     fn boot(cx: &mut Cx<'_, V>) -> Self {

@@ -45,6 +45,7 @@ impl Protocol for Nwr {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("a quorum that includes all running nodes");
 
     fn boot(cx: &mut Cx<'_, Self>) -> Self {
         if Ring::of(cx).replicas(Key::X).contains(cx.me) && !cx.durable().is_replica_of_x {
@@ -89,6 +90,17 @@ impl Protocol for Nwr {
 
     fn can_progress(cluster: &Cluster<'_, Self>, connected: &[NodeId]) -> bool {
         liveness::can_progress(cluster, connected.iter().copied().collect())
+    }
+
+    /// A tombstone is purged only after its grace period.
+    fn needs_clock(property: usize, cluster: &Cluster<'_, Self>) -> bool {
+        cluster.bugs.contains(bugs::PURGES_UNREPAIRED)
+            && matches!(
+                property,
+                properties::NO_LOST_ACK
+                    | properties::STRICT_FRESHNESS
+                    | properties::MONOTONIC_READS
+            )
     }
 
     /// True if a round trip completes before the coordinator gives up. The coordinator waits for at

@@ -178,6 +178,7 @@ impl PropertyChecker {
             let bit = property_bit(index);
             match finding {
                 Finding::Pending => *pending |= bit & self.tracked_obligations,
+                Finding::Extended(_) => {} // The search has no time limits.
                 Finding::Reached => {
                     let is_progress = match config.protocol.properties()[index].expectation {
                         PropertyKind::Eventually { pending, .. } => {

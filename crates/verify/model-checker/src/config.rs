@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AdminCommand, AnyProtocol, Bugs, Command, Context, Key, Meta, ModelRequest, NodeId, Outcome,
-    Parameters, RequestId, TimerCode,
+    Parameters, PendingTrigger, PropertyKind, RequestId, TimerCode,
 };
 use quorate_simulator::TimerAccuracy;
 
@@ -68,15 +68,17 @@ pub(crate) struct SearchConfig {
     pub(crate) cut_links: Vec<(NodeId, NodeId)>,
     /// The pending command of each client in the initial state.
     pub(crate) initial_requests: Vec<Option<Command>>,
+    /// True if the search checks that clients get responses.
+    pub(crate) follows_redirects: bool,
 }
 
 impl SearchConfig {
-    /// True if the client retries after this response. A client follows redirects only for a
-    /// request that was already pending when the search started. New requests are sent to one node
-    /// only.
+    /// True if the request stays pending after this response. Unless the search checks that clients
+    /// get responses, a redirect ends a new request, which keeps the state space small.
     pub(crate) fn should_retry(&self, request: RequestId, outcome: Outcome) -> bool {
         matches!(outcome, Outcome::Redirect(_))
-            && self.initial_requests.iter().flatten().any(|command| command.id == request)
+            && (self.follows_redirects
+                || self.initial_requests.iter().flatten().any(|command| command.id == request))
     }
 
     /// True if a partition holds the messages between two nodes.
@@ -87,6 +89,14 @@ impl SearchConfig {
     pub(crate) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cut_links.contains(&(from, to))
     }
+}
+
+/// True if a liveness property requires responses to clients.
+pub(crate) fn promises_responses(protocol: &dyn AnyProtocol) -> bool {
+    let mut kinds = protocol.properties().iter().map(|property| property.expectation);
+    kinds.any(|it| {
+        matches!(it, PropertyKind::Eventually { pending: PendingTrigger::ClientRequest, .. })
+    })
 }
 
 /// Lists the protocol's safe admin commands. A command that takes a node argument is listed once

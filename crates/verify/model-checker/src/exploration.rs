@@ -7,11 +7,12 @@ mod walk;
 use std::collections::VecDeque;
 use std::mem::{swap, take};
 
-use quorate_core::{LivenessGoal, Property, PropertyKind, Text, text};
+use quorate_core::{AnyCluster, LivenessGoal, Property, PropertyKind, Text, text};
 use quorate_simulator::PropertyStatus;
 
 use crate::checker::{CheckResults, PROPERTIES_MAX, Verdict, property_bit};
 use crate::conclusion::{Conclusion, SuccessCase};
+use crate::config::SearchConfig;
 use crate::counterexample::Counterexample;
 use crate::expander::{Expander, Successor};
 use crate::limits::{Bound, Limits, Progress, Search, Status};
@@ -34,6 +35,10 @@ struct FrontierEntry {
     depth: u32,
 }
 
+fn frozen_clocks() -> Text {
+    text!("clocks do not advance in the model checker, so nothing ages or expires")
+}
+
 /// An incremental search of a [`StateSpace`].
 ///
 /// Call [`Exploration::advance`] repeatedly and inspect the progress between calls. Drop the value
@@ -48,6 +53,8 @@ pub struct Exploration {
     frontier: VecDeque<FrontierEntry>,
     verdicts: Vec<Verdict>,
     goals: Vec<LivenessGoal>,
+    /// A bitmask of the properties whose findings mean nothing while the clocks are frozen.
+    real_time_properties: u64,
     has_reached_success: bool,
     progress: Progress,
     status: Status,
@@ -77,6 +84,9 @@ impl Exploration {
             limits,
             origin,
             goals: LivenessGoal::all(properties, config.nodes.into()),
+            real_time_properties: (0..properties.len())
+                .filter(|index| config.protocol.assumes_real_time(*index))
+                .fold(0, |mask, index| mask | property_bit(index)),
             scope: Scope::new(&space, &limits),
             expander: Expander::new(space, limits),
             visited: FingerprintSet::new(),
@@ -159,20 +169,29 @@ impl Exploration {
     /// its precondition is false at the start of the search, and as not checked if it needs a
     /// clock.
     pub fn results(&self) -> impl Iterator<Item = Verdict> {
-        let timed = self.expander.system.config.protocol.timed_properties();
         self.verdicts.iter().enumerate().map(move |(index, verdict)| {
             let reason = self.origin.as_ref().and_then(|it| it.world.unmet_precondition(index));
+            // A path that was found proves a reachability property, even without a clock.
+            let nothing_found = match verdict.property.expectation {
+                PropertyKind::Sometimes => PropertyStatus::Unreached,
+                PropertyKind::Always | PropertyKind::Eventually { .. } => PropertyStatus::Holds,
+            };
             match (verdict.status, reason) {
                 (PropertyStatus::Holds | PropertyStatus::Unreached, Some(reason)) => {
                     Verdict { status: PropertyStatus::NotApplicable(reason), ..*verdict }
                 }
-                (PropertyStatus::Holds, None) if timed.contains(&index) => {
-                    let reason = text!("clocks do not advance in the model checker");
-                    Verdict { status: PropertyStatus::NotChecked(reason), ..*verdict }
+                (status, None) if status == nothing_found && self.needs_clock(index) => {
+                    Verdict { status: PropertyStatus::NotChecked(frozen_clocks()), ..*verdict }
                 }
                 _ => *verdict,
             }
         })
+    }
+
+    fn needs_clock(&self, property: usize) -> bool {
+        let SearchConfig { protocol, ref parameters, bugs, .. } = self.expander.system.config;
+        let processes = self.origin.as_ref().map_or(&[][..], |it| it.world.processes());
+        protocol.needs_clock(property, AnyCluster { processes, parameters, bugs, now: 0 })
     }
 
     /// Returns the current conclusion for each of the protocol's properties.
@@ -189,11 +208,10 @@ impl Exploration {
         self.results().filter_map(|it| Some((it.property.id, self.skip_reason(&it)?)))
     }
 
-    /// True if the search skipped a check within its [scope](Self::scope), which excludes elapsed
-    /// time. Even a complete search is then inconclusive.
+    /// True if a requested property was not checked. Even a complete search is then inconclusive.
     #[must_use]
     pub fn is_inconclusive(&self) -> bool {
-        self.verdicts.iter().any(|verdict| self.skip_reason(verdict).is_some())
+        self.not_checked().next().is_some()
     }
 
     fn skip_reason(&self, verdict: &Verdict) -> Option<Text> {
@@ -365,7 +383,7 @@ impl Exploration {
         }
         let mut first_violated = None;
         for (index, verdict) in self.verdicts.iter_mut().enumerate() {
-            let bit = property_bit(index);
+            let bit = property_bit(index) & !self.real_time_properties;
             // Reaching the goal once does not prove a liveness property. Liveness is decided later,
             // by cycle detection.
             if findings.reached & bit != 0

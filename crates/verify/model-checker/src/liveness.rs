@@ -59,6 +59,8 @@ pub(crate) struct Graph {
     /// A bitmask of the goals that are outstanding in some state, whether or not the
     /// cluster can make progress in that state.
     pub(crate) outstanding: u64,
+    /// True if some transition completes a client request.
+    pub(crate) serves_request: bool,
 }
 
 /// A non-progress cycle, represented by its first state and its transitions.
@@ -293,7 +295,12 @@ mod tests {
             reached: u64::from(*satisfied),
         });
         let label = StateLabel { pending: 1, is_budget_limited: false };
-        Graph { edges: edges.collect(), labels: vec![label; states as usize], outstanding: 1 }
+        Graph {
+            edges: edges.collect(),
+            labels: vec![label; states as usize],
+            outstanding: 1,
+            ..Graph::default()
+        }
     }
 
     #[test]

@@ -20,6 +20,7 @@ use quorate_simulator::{
     PropertyStatus, Record, Run, ScheduledAction, Timestamp,
 };
 
+use crate::config::promises_responses;
 use crate::message::{Content, Message};
 use crate::moves::Move;
 use crate::space::StartingPoint;
@@ -101,6 +102,7 @@ pub(crate) fn replay_non_progress_cycle(
     cycle_start: usize,
 ) -> Option<Replay> {
     replayers(origin, trace).find_map(|(mut replayer, trace)| {
+        replayer.retries_requests = promises_responses(origin.world.setup().protocol);
         let replay = replayer.play_cycle(property, trace, cycle_start)?;
         if !repeats_state(origin, &replay, property) {
             return None;
@@ -192,6 +194,8 @@ struct Replayer {
     spacing: Tick,
     /// True if choices are forced instead of drawn at random.
     forces_choices: bool,
+    /// True if clients retry new requests. Only such requests have a liveness deadline.
+    retries_requests: bool,
     /// True if a node's clock is reset to its initial value before each step.
     freezes_clocks: bool,
     initial_clocks: Vec<Tick>,
@@ -212,6 +216,7 @@ impl Replayer {
             actions: origin.actions.clone(),
             spacing,
             forces_choices: false,
+            retries_requests: false,
             freezes_clocks,
             initial_clocks,
             tick: origin.tick,
@@ -441,7 +446,12 @@ impl Replayer {
         self.reset_clock(to);
         let client = command.id.client;
         self.deliver_responses(client);
-        self.execute(Action::Request { client, to: Some(to), operation: command.operation });
+        let operation = command.operation;
+        self.execute(if self.retries_requests {
+            Action::RequestVia { client, to, operation }
+        } else {
+            Action::Request { client, to: Some(to), operation }
+        });
         self.find_request(to, command)
     }
 

@@ -110,6 +110,7 @@ impl StateSpace {
             tracks_success: false,
             admin_commands: admin_commands(protocol.meta(), nodes),
             cut_links: Vec::new(),
+            follows_redirects: false,
             initial_requests: Vec::new(),
         };
         let cluster = InitialCluster {
@@ -215,8 +216,7 @@ impl StateSpace {
     ///
     /// Messages in flight, timers, pending writes, partitions and disks are preserved. Latencies
     /// are discarded and clocks are frozen. Messages that are already marked as lost are dropped.
-    /// Pending client requests remain pending. Each new request is sent to one node and is not
-    /// redirected.
+    /// Pending client requests remain pending.
     #[must_use]
     pub fn from_world(world: &World) -> Self {
         let setup = world.setup();
@@ -252,6 +252,7 @@ impl StateSpace {
             tracks_success: world.history().is_some(),
             admin_commands: admin_commands(setup.protocol.meta(), nodes),
             cut_links: world.cut_links().collect(),
+            follows_redirects: false,
             initial_requests: world
                 .clients()
                 .iter()

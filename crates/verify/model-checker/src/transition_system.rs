@@ -1,7 +1,7 @@
 //! The transition system of a [`StateSpace`]: its initial states, and the successors of any state.
 
 use crate::checker::{CheckResults, PropertyChecker};
-use crate::config::SearchConfig;
+use crate::config::{SearchConfig, promises_responses};
 use crate::limits::Limits;
 use crate::memory::MemoryLimit;
 use crate::moves::{EnabledTransition, TRANSITIONS_MAX, Transition, apply, generate_transitions};
@@ -32,6 +32,7 @@ impl TransitionSystem {
         // A pruned message stays in flight. Fairness would force its delivery once it has an
         // effect, and hide the runs that stall because the message arrived too early.
         config.prune &= !(config.is_simulated && limits.checks_liveness());
+        config.follows_redirects = limits.checks_liveness() && promises_responses(config.protocol);
         config.cache_bytes = config.cache_bytes.min(limits.bytes / 4);
         let processes = cluster.node_states.iter().map(|it| it.process.clone()).collect();
         let mut system = Self {

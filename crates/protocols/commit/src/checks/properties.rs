@@ -5,8 +5,9 @@
 
 use quorate_core::time::SECOND;
 use quorate_core::{
-    Cluster, Message as _, NodeId, NodeSet, Observation, Parameters, Phrase, PropertyReport, Ratio,
-    SharedVec, StableHash, Status, Text, Tick, Unhashed, phrase, text,
+    Cluster, FaultState, LivenessGoal, Message as _, NodeId, NodeSet, Observation, Parameters,
+    Phrase, PropertyReport, Ratio, SharedVec, StableHash, Status, Text, Tick, Unhashed, phrase,
+    text,
 };
 
 use crate::message::{Body, Message};
@@ -124,14 +125,20 @@ impl<V: Variant> quorate_core::PropertyMonitor<Site<V>> for History {
         }
     }
 
-    fn is_satisfied(&self, property: usize, sites: &Sites<'_, V>) -> bool {
-        // The deadlines for both liveness properties start when a quorum is connected. The
-        // termination property (AC5) also assumes that all sites are up, so it is treated as
-        // satisfied while any site is down.
-        let is_exempt = property == TERMINATION
-            && has_property::<V>(NON_BLOCKING)
-            && sites.nodes().any(|site| sites.status(site) != Status::Up);
-        is_exempt || oldest_open_transaction(sites).is_none()
+    fn is_satisfied(&self, _: usize, sites: &Sites<'_, V>) -> bool {
+        oldest_open_transaction(sites).is_none()
+    }
+
+    /// A quorum starts the deadlines, but termination (AC5) also assumes that all sites are up.
+    fn obstruction(
+        &self,
+        goal: LivenessGoal,
+        sites: &Sites<'_, V>,
+        _: &dyn FaultState,
+    ) -> Option<Text> {
+        let node = sites.nodes().find(|site| sites.status(*site) != Status::Up)?;
+        (goal.property == TERMINATION && has_property::<V>(NON_BLOCKING))
+            .then(|| text!("{node} has not recovered"))
     }
 
     fn measure(&self, sites: &Sites<'_, V>) -> Vec<Ratio> {

@@ -66,6 +66,7 @@ impl Protocol for AntiEntropy {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("all of the nodes");
     const SUCCESS_DESCRIPTION: &'static Phrase<0> = phrase!("an update reaches every node");
 
     fn boot(cx: &mut Cx<'_, Self>) -> Self {
@@ -80,6 +81,16 @@ impl Protocol for AntiEntropy {
     /// Convergence requires all sites to be up and connected.
     fn can_progress(cluster: &Cluster<'_, Self>, connected: &[NodeId]) -> bool {
         connected.len() == cluster.len()
+    }
+
+    /// Death certificates become dormant, and updates stop being recent, as they age.
+    fn needs_clock(property: usize, _: &Cluster<'_, Self>) -> bool {
+        matches!(
+            property,
+            properties::NO_RESURRECTION
+                | properties::NO_LOST_REINSTATEMENT
+                | properties::RECENT_FIRST
+        )
     }
 
     /// Checks the timing assumptions. A cycle must last at least three message delays, and a death

@@ -68,8 +68,7 @@ impl Protocol for Heartbeats {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
-    const TIMED_PROPERTIES: &'static [usize] =
-        &[properties::DETECTION_TIME, properties::SPREAD_TIMEOUTS, properties::AWAKE_OBSERVER];
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("all running nodes");
     const SUCCESS_DESCRIPTION: &'static Phrase<0> = phrase!("a crashed node is detected");
 
     /// Starts a new generation with an empty member table.
@@ -138,6 +137,13 @@ impl Protocol for Heartbeats {
         let is_running = |node: &NodeId| cluster.status(*node) == Status::Up;
         let running = cluster.nodes().filter(is_running).count();
         running == connected.iter().filter(|node| is_running(node)).count()
+    }
+
+    fn needs_clock(property: usize, _: &Cluster<'_, Self>) -> bool {
+        matches!(
+            property,
+            properties::DETECTION_TIME | properties::SPREAD_TIMEOUTS | properties::AWAKE_OBSERVER
+        )
     }
 
     /// Checks the timing assumptions. A message must arrive within one round, and replies to a

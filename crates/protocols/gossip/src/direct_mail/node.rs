@@ -35,6 +35,7 @@ impl Protocol for DirectMail {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("all of the nodes");
     const SUCCESS_DESCRIPTION: &'static Phrase<0> = phrase!("an update reaches every node");
 
     fn boot(cx: &mut Cx<'_, Self>) -> Self {

@@ -221,7 +221,7 @@ impl SyncCluster {
         for (index, finding) in report.drain() {
             let id = RumorMongering::PROPERTIES[index].id;
             match finding {
-                Finding::Pending => {}
+                Finding::Pending | Finding::Extended(_) => {}
                 Finding::NotChecked(_) => panic!("{id} was not checked"),
                 Finding::Reached => self.reached.push(id),
                 Finding::Violated(_) => self.violated.push(id),

@@ -61,6 +61,7 @@ impl Protocol for Scuttlebutt {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("a seed and all running nodes");
     const SUCCESS_DESCRIPTION: &'static Phrase<0> = phrase!("a write reaches every participant");
 
     /// Starts a new generation with an empty state.
@@ -159,6 +160,17 @@ impl Protocol for Scuttlebutt {
         let connected_count = connected.iter().filter(|node| is_active(node)).count();
         let settings = Settings::of(cluster.parameters);
         connected_count == active_count && settings.has_seed(cluster)
+    }
+
+    /// Tombstones are purged, and silent peers are considered dead, as time passes.
+    fn needs_clock(property: usize, _: &Cluster<'_, Self>) -> bool {
+        matches!(
+            property,
+            properties::NO_RESURRECTION
+                | properties::NEVER_GOES_BACK
+                | properties::ONLY_OWNER_WRITES
+                | properties::CONVERGENCE
+        )
     }
 
     /// Checks two timing assumptions: a round lasts at least three message delays, and the

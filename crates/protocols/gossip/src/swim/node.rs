@@ -81,7 +81,7 @@ impl Protocol for Swim {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
-    const TIMED_PROPERTIES: &'static [usize] = &[properties::AWAKE_OBSERVER];
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("all running nodes");
     const SUCCESS_DESCRIPTION: &'static Phrase<0> = phrase!("a crashed member is declared dead");
 
     fn boot(cx: &mut Cx<'_, Self>) -> Self {
@@ -165,6 +165,10 @@ impl Protocol for Swim {
         let connected_count = connected.iter().filter(|node| is_active(node)).count();
         let has_left = |node: &NodeId| cluster.volatile(*node).is_some_and(Swim::has_left);
         connected_count == active_count && !connected.iter().all(has_left)
+    }
+
+    fn needs_clock(property: usize, _: &Cluster<'_, Self>) -> bool {
+        property == properties::AWAKE_OBSERVER
     }
 
     /// Checks that an ack arrives well within one period, even if the local clock runs at double

@@ -49,6 +49,7 @@ impl Protocol for BasicPaxos {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("a proposer and a quorum of acceptors");
     const DISK_NOTATION: Option<&'static DiskNotation> = Some(&DiskNotation {
         description: phrase!(
             "Underscores separate the fields: p5 is a promise for proposal 5, a1_3 means that \

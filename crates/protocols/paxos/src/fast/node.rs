@@ -58,6 +58,7 @@ impl Protocol for FastPaxos {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("a quorum that includes a coordinator");
     const DISK_NOTATION: Option<&'static DiskNotation> = Some(&DiskNotation {
         description: phrase!(
             "Underscores separate the fields: p2 is a promise for round 2, v1f_3 is a vote for \

@@ -22,6 +22,7 @@ impl Protocol for MultiPaxos {
 
     const META: &'static Meta = &meta::META;
     const PROPERTIES: &'static [Property] = properties::PROPERTIES;
+    const REQUIRED_NODES: &'static Phrase<0> = phrase!("a quorum of each configuration in use");
     const DISK_NOTATION: Option<&'static DiskNotation> = Some(&DiskNotation {
         description: phrase!(
             "The ballot accepted in each slot, with 0 for an empty slot. Append _p5 to set the \
@@ -32,6 +33,11 @@ impl Protocol for MultiPaxos {
 
     fn can_progress(cluster: &Cluster<'_, Self>, connected: &[NodeId]) -> bool {
         assumptions::can_progress(cluster, connected.iter().copied().collect())
+    }
+
+    /// A lease that never expires prevents failover, which is what puts the properties at risk.
+    fn needs_clock(_: usize, cluster: &Cluster<'_, Self>) -> bool {
+        Settings::of(cluster.parameters).reads == ReadMode::Lease
     }
 
     fn is_timely(parameters: &Parameters, _: usize, delay: Tick, disk: Tick) -> bool {

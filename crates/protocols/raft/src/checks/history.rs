@@ -8,6 +8,7 @@ use quorate_core::{
     SortedMap, StableHash, Unhashed, phrase,
 };
 
+use crate::checks::repairs::Repairs;
 use crate::checks::replay::ReferenceStateMachine;
 use crate::checks::stuck_followers::StuckFollowers;
 use crate::message::{AppendRequest, Message, VoteReply};
@@ -43,6 +44,8 @@ pub struct History {
     highest_term: u64,
     /// The followers whose log repair is not making progress.
     pub(crate) stuck_followers: StuckFollowers,
+    /// The log repairs that a commit is waiting for. They affect only deadlines.
+    pub(crate) repairs: Unhashed<Repairs>,
 }
 
 /// The last observed state of a server.

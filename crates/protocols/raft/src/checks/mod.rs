@@ -2,6 +2,7 @@
 
 pub(crate) mod history;
 pub(crate) mod properties;
+mod repairs;
 pub(crate) mod replay;
 mod step_checks;
 pub(crate) mod stuck_followers;

@@ -12,6 +12,8 @@
 //! `LogInv` (committed prefixes agree) is not checked separately. A server commits and applies an
 //! entry in the same step, so `StateMachineSafety` is equivalent.
 
+use std::cell::Cell;
+
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
     Cluster, Command, Delivery, FaultState, LivenessGoal, NO_CLIENT, NodeId, NodeSet, Observation,
@@ -126,37 +128,34 @@ pub(crate) fn resolves_split_votes(parameters: &Parameters, nodes: usize, hop: T
         && hop * (majority(nodes) as Tick + 1) * MIN_ELECTION_ATTEMPTS <= timeout_range * attempts
 }
 
+/// The configuration of the server with the most up-to-date log.
+fn newest_configuration(cluster: &RaftCluster<'_>, servers: NodeSet) -> Configuration {
+    let logs = servers.iter().filter_map(|node| Some((cluster.durable(node)?.last_id(), node)));
+    let server = logs.max().and_then(|(_, node)| cluster.volatile(node));
+    server.map_or_else(|| initial_configuration(cluster), |server| server.configurations.latest)
+}
+
 /// Returns true if `connected` is a quorum in the configuration of each of these servers:
 ///
 /// - Every connected leader.
 /// - The connected server with the most up-to-date log.
 /// - The most up-to-date connected voter in that server's configuration.
 pub(crate) fn can_progress(cluster: &RaftCluster<'_>, connected: NodeSet) -> bool {
-    let initial = initial_configuration(cluster);
-    let latest_configuration = |servers: NodeSet| {
-        let logs = servers.iter().filter_map(|node| Some((cluster.durable(node)?.last_id(), node)));
-        let server = logs.max().and_then(|(_, node)| cluster.volatile(node));
-        server.map_or(initial, |server| server.configurations.latest)
-    };
-    let configuration = latest_configuration(connected);
+    let configuration = newest_configuration(cluster, connected);
     let servers = connected.iter().filter_map(|node| cluster.volatile(node));
     let mut leaders = servers.filter(|server| server.role.is_leader());
     configuration.is_quorum(connected)
-        && latest_configuration(intersection(connected, configuration.all_voters()))
+        && newest_configuration(cluster, intersection(connected, configuration.all_voters()))
             .is_quorum(connected)
         && leaders.all(|leader| leader.configurations.latest.is_quorum(connected))
-        && !may_starve_new_voter(cluster, connected, configuration)
 }
 
-/// Returns true if a server keeps losing elections because it uses an older configuration that
+/// Finds a server that keeps losing elections because it uses an older configuration that
 /// omits a current voter. That server never sends vote requests to the omitted voter. As a result,
 /// the voter's term can lag behind indefinitely, so the voter cannot win an election either.
 /// PreVote prevents this.
-fn may_starve_new_voter(
-    cluster: &RaftCluster<'_>,
-    connected: NodeSet,
-    newest: Configuration,
-) -> bool {
+fn outdated_candidate(cluster: &RaftCluster<'_>, connected: NodeSet) -> Option<NodeId> {
+    let newest = newest_configuration(cluster, connected);
     let voters = intersection(connected, newest.all_voters());
     let starves_new_voter = |node: NodeId| {
         let configuration =
@@ -166,7 +165,21 @@ fn may_starve_new_voter(
             && !configuration.is_quorum(connected)
             && !voters.difference(configuration.all_voters()).is_empty()
     };
-    voters.iter().any(starves_new_voter)
+    voters.iter().find(|node| starves_new_voter(*node))
+}
+
+/// Describes the livelock if every group that could elect a leader has an [`outdated_candidate`].
+fn election_livelock(cluster: &RaftCluster<'_>, faults: &dyn FaultState) -> Option<Text> {
+    let candidate = Cell::new(None);
+    let can_elect = faults.has_live_group(&|group| {
+        candidate.set(outdated_candidate(cluster, group.iter().copied().collect()));
+        candidate.get().is_none()
+    });
+    let node = candidate.get().filter(|_| !can_elect)?;
+    Some(text!(
+        "{node} campaigns with an old configuration, which can keep the new voters from ever \
+         winning an election; PreVote prevents this livelock"
+    ))
 }
 
 impl quorate_core::PropertyMonitor<Raft> for History {
@@ -196,10 +209,12 @@ impl quorate_core::PropertyMonitor<Raft> for History {
             }
             Observation::Crashed { node } => {
                 self.stuck_followers.forget(node, report);
+                self.repairs.reset(cluster);
                 report.check(QUORUM_LOG, self.check_quorum_log(Some(node), cluster));
             }
             Observation::Sent { from, to, message } => {
                 self.record_sent(from, to, message);
+                self.repairs.on_sent(from, to, message, cluster, report);
                 if let Message::AppendRejected { rejected_index, .. } = *message
                     && lags_behind(from, to, cluster)
                 {
@@ -252,7 +267,9 @@ impl quorate_core::PropertyMonitor<Raft> for History {
         cluster: &RaftCluster<'_>,
         faults: &dyn FaultState,
     ) -> Option<Text> {
-        let Some(follower) = goal.node else { return faults.stalled_leader() };
+        let Some(follower) = goal.node else {
+            return faults.stalled_leader().or_else(|| election_livelock(cluster, faults));
+        };
         (!can_catch_up(follower, cluster, faults))
             .then(|| text!("{follower} is not connected to a working leader that replicates to it"))
     }
@@ -306,6 +323,7 @@ impl History {
         } else if !change.was_leader && change.new_commit_index.is_some() {
             self.stuck_followers.on_commit(change.node, report);
         }
+        self.repairs.on_change(change, cluster, report);
         if change.became_leader {
             report.check(ELECTION_SAFETY, self.check_election_safety(change));
             report.reached(LEADER_ELECTED);

@@ -1,17 +1,18 @@
 //! Builds the state graph for liveness checking.
 
 use quorate_core::{
-    AnyCluster, AnyProtocol, FaultState, LivenessGoal, NodeId, PendingTrigger, Process, Transport,
+    AnyCluster, AnyProtocol, FaultState, LivenessGoal, NodeId, PendingTrigger, Process, Text,
+    Transport, text,
 };
 use quorate_simulator::{DiskMode, PropertyStatus};
 
-use super::Exploration;
+use super::{Exploration, frozen_clocks};
 use crate::checker::property_bit;
 use crate::config::SearchConfig;
 use crate::counterexample::Counterexample;
 use crate::expander::{CachedState, Successor};
 use crate::limits::Status;
-use crate::liveness::{Edge, StateLabel};
+use crate::liveness::{Edge, Graph, StateLabel};
 use crate::moves::Transition;
 use crate::state::State;
 use crate::transition_cache::CachedNodeState;
@@ -86,6 +87,9 @@ impl Exploration {
                 && self.node_states(state).any(|node_state| !node_state.enabled_timers.is_empty()),
         };
         for ((step, transition), successor) in (0..).zip(transitions).zip(successors) {
+            let outcomes = &self.expander.system.cache.outcomes;
+            let outcome = transition.outcome.and_then(|it| outcomes.get(it as usize));
+            graph.serves_request |= outcome.is_some_and(|it| !it.completed_requests.is_empty());
             if transition.step.is_subject_to_fairness()
                 && let Some(to) = self.state_ids.get(successor.fingerprint)
             {
@@ -171,34 +175,48 @@ impl Exploration {
         }
     }
 
+    /// Returns the reason why a goal is not proven, although it has no non-progress cycle.
+    fn undecided_reason(&self, graph: &Graph, goal: usize) -> Option<Text> {
+        let is_unserved = self.goals[goal].trigger == PendingTrigger::ClientRequest
+            && self.expander.system.config.clients > 0
+            && !graph.serves_request;
+        graph
+            .undecided_reason(goal)
+            .or_else(|| is_unserved.then(|| text!("no path serves a client request")))
+    }
+
     /// Searches the complete state graph for non-progress cycles.
     pub(super) fn check_liveness(&mut self) {
         let Some(mut graph) = self.graph.take() else { return };
         for index in 0..self.verdicts.len() {
-            let verdict = &mut self.verdicts[index];
             let goals: Vec<usize> =
                 (0..self.goals.len()).filter(|goal| self.goals[*goal].property == index).collect();
-            if goals.is_empty() || verdict.status != PropertyStatus::Unreached {
+            if goals.is_empty() || self.verdicts[index].status != PropertyStatus::Unreached {
                 continue;
             }
             let cycles = goals.iter().filter_map(|goal| graph.find_non_progress_cycle(*goal));
             let Some(non_progress_cycle) = cycles.min_by_key(|cycle| cycle.start) else {
-                let reason = goals.iter().find_map(|goal| graph.undecided_reason(*goal));
-                verdict.status = reason.map_or(PropertyStatus::Holds, PropertyStatus::NotChecked);
+                let reason = goals.iter().find_map(|goal| self.undecided_reason(&graph, *goal));
+                self.verdicts[index].status =
+                    reason.map_or(PropertyStatus::Holds, PropertyStatus::NotChecked);
                 continue;
             };
-            verdict.status = PropertyStatus::Violated;
-            self.status = Status::Violated;
-            if self.first_violation.is_none() {
-                let mut path = self.predecessors.path_to(non_progress_cycle.start);
-                let cycle_start = path.steps.len() as u32;
-                path.steps.extend(non_progress_cycle.steps);
-                let trace = self.reconstruct_trace(&path);
-                let property = self.property_id(index);
-                let origin = self.origin.as_ref();
-                self.first_violation =
-                    Some(Counterexample::non_progress_cycle(property, trace, cycle_start, origin));
+            let mut path = self.predecessors.path_to(non_progress_cycle.start);
+            let cycle_start = path.steps.len() as u32;
+            path.steps.extend(non_progress_cycle.steps);
+            let trace = self.reconstruct_trace(&path);
+            let (property, origin) = (self.property_id(index), self.origin.as_ref());
+            let found = Counterexample::non_progress_cycle(property, trace, cycle_start, origin);
+            // The cycle may only be waiting for a clock, unless the simulator stalls too.
+            if self.needs_clock(index)
+                && found.replay.as_ref().is_none_or(|it| it.caveat().is_some())
+            {
+                self.verdicts[index].skip(frozen_clocks());
+                continue;
             }
+            self.verdicts[index].status = PropertyStatus::Violated;
+            self.status = Status::Violated;
+            self.first_violation.get_or_insert(found);
         }
         self.graph = Some(graph);
     }

@@ -35,6 +35,8 @@ pub struct History {
     /// The deletion that the NoResurrection check is tracking. The property is pending while any
     /// site still stores the deleted value.
     resurrection: Obligation<(Key, Timestamp)>,
+    /// True if a deleted value outlived its certificate, which ends the obligation to remove it.
+    has_outlived_certificate: Unhashed<bool>,
     /// The rumor that the Quiescence check is tracking. The rumor has reached all sites, and the
     /// property is pending until they all stop spreading it.
     tracked_rumor: Obligation<RequestId>,
@@ -197,6 +199,9 @@ impl quorate_core::PropertyMonitor<AntiEntropy> for History {
     ) -> Option<&'static Phrase<0>> {
         let mut settings = cluster.node_parameters().map(Settings::of);
         match property {
+            NO_RESURRECTION if *self.has_outlived_certificate => {
+                Some(phrase!("a deleted value outlived its death certificate"))
+            }
             RECENT_FIRST if settings.all(|settings| settings.exchange != Exchange::Recent) => {
                 Some(phrase!("exchanges do not use recent update lists"))
             }
@@ -555,10 +560,11 @@ impl History {
             values.any(|item| item.timestamp < timestamp)
         };
         let is_pending = |(key, timestamp): &mut (Key, Timestamp)| {
-            self.retained_deletions
-                .get(key)
-                .is_some_and(|deletion| deletion.timestamp == *timestamp)
-                && is_resurrected(key, *timestamp)
+            // Deleting the key again does not restart the deadline.
+            let is_retained = self.retained_deletions.contains_key(key);
+            let survives = is_resurrected(key, *timestamp);
+            *self.has_outlived_certificate |= survives && !is_retained;
+            survives && is_retained
         };
         let mut deletions =
             self.retained_deletions.iter().map(|(key, deletion)| (*key, deletion.timestamp));

@@ -230,6 +230,12 @@ impl quorate_core::PropertyMonitor<Heartbeats> for History {
         property: usize,
         cluster: &Cluster<'_, Heartbeats>,
     ) -> Option<&'static Phrase<0>> {
+        if property == COMPLETENESS
+            && !self.mistakes.can_declare_failure
+            && !self.mistakes.statuses.is_empty()
+        {
+            return Some(phrase!("too few nodes are running to confirm a failure"));
+        }
         let is_narrow = Settings::of(cluster.parameters).random_range_width() < MIN_RANDOM_RANGE;
         (property == SPREAD_TIMEOUTS && is_narrow)
             .then_some(phrase!("the range of random timeouts is too narrow"))

@@ -255,10 +255,13 @@ impl History {
         let is_queued = |(sender, id): &mut (NodeId, MailId)| {
             self.sites.get(sender.index()).is_some_and(|site| site.queued.contains(id))
         };
-        let first_queued = |(index, site): (usize, &SiteSnapshot)| {
-            Some((NodeId::new(index as u16), *site.queued.iter().next()?))
+        // Choosing the oldest keeps a busy sender from hiding another sender's stuck message.
+        let next = || {
+            let sites = (0..).map(NodeId::new).zip(self.sites.iter());
+            let queued =
+                sites.flat_map(|(sender, site)| site.queued.iter().map(move |id| (sender, *id)));
+            queued.min_by_key(|(_, (_, timestamp))| *timestamp)
         };
-        let next = || self.sites.iter().enumerate().find_map(first_queued);
         self.tracked_mail.track(MAIL_ARRIVES, is_queued, next, report);
     }
 }

@@ -3,8 +3,8 @@
 
 use quorate_core::time::SECOND;
 use quorate_core::{
-    Cluster, Key, NodeId, Observation, Phrase, PropertyReport, Ratio, SharedVec, SortedMap,
-    StableHash, Status, Tick, Unhashed, phrase, text,
+    Cluster, Key, NodeId, Observation, PropertyReport, Ratio, SharedVec, SortedMap, StableHash,
+    Status, Tick, Unhashed, phrase, text,
 };
 
 use crate::scuttlebutt::checks::properties::{
@@ -13,7 +13,9 @@ use crate::scuttlebutt::checks::properties::{
 };
 use crate::scuttlebutt::node::RateTransfers;
 use crate::scuttlebutt::settings::{MAX_TRACKED_ENTRIES, Settings};
-use crate::scuttlebutt::{Entry, HeartbeatState, Replica, ReplicaVersion, Scuttlebutt, Version};
+use crate::scuttlebutt::{
+    Entry, HeartbeatState, Message, Replica, ReplicaVersion, Scuttlebutt, Version,
+};
 
 type View<'a> = Cluster<'a, Scuttlebutt>;
 
@@ -26,8 +28,6 @@ pub struct History {
     target: Vec<(NodeId, u32, Version)>,
     /// True if convergence has been reported as pending.
     is_pending: bool,
-    /// True if the previous target was abandoned, rather than reached, after too many writes.
-    was_overloaded: Unhashed<bool>,
     /// The active participants, each paired with a flag that indicates whether it is behind
     /// `target`.
     active_participants: Unhashed<Vec<(NodeId, bool)>>,
@@ -122,7 +122,13 @@ impl quorate_core::PropertyMonitor<Scuttlebutt> for History {
                 }
                 node
             }
-            Observation::Sent { from, message, .. } => {
+            Observation::Sent { from, to, message } => {
+                if self.is_crowded_out(from, to, message, cluster) {
+                    report.extended(
+                        CONVERGENCE,
+                        phrase!("there were more concurrent writes than the time limit allows for"),
+                    );
+                }
                 self.message_count.0 += 1;
                 let generation = message.generation_of(from).unwrap_or(0);
                 if let Some(participant) = self.participants.get_mut(from.index()) {
@@ -176,11 +182,6 @@ impl quorate_core::PropertyMonitor<Scuttlebutt> for History {
             Ratio::new(backlog, 1),
             Ratio::new(*self.message_count, 1),
         ]
-    }
-
-    fn unmet_precondition(&self, property: usize, _: &View<'_>) -> Option<&'static Phrase<0>> {
-        (property == CONVERGENCE && *self.was_overloaded)
-            .then_some(phrase!("there were more concurrent writes than the time limit allows for"))
     }
 }
 
@@ -393,18 +394,29 @@ impl History {
             self.active_participants = Unhashed(active_participants.collect());
         }
         let was_pending = self.is_pending;
-        let is_overloaded = self.writes_since_target > MAX_TRACKED_ENTRIES * cluster.len();
-        self.is_pending =
-            !is_overloaded && self.active_participants.iter().any(|(_, is_missing)| *is_missing);
+        self.is_pending = self.active_participants.iter().any(|(_, is_missing)| *is_missing);
         if was_pending != self.is_pending {
             report.reached_or_pending(CONVERGENCE, was_pending);
         }
-        if !self.is_pending {
-            *self.was_overloaded = is_overloaded;
-        }
-        if is_overloaded {
-            self.target.clear();
-        }
+    }
+
+    /// True if heavy traffic fills a message whose sender has a part of the target that the
+    /// receiver lacks. Writes that pile up only because nodes exchange nothing are no excuse.
+    fn is_crowded_out(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        message: &Message,
+        cluster: &View<'_>,
+    ) -> bool {
+        let has = |node, (owner, generation, version): &(NodeId, u32, Version)| {
+            let replica = cluster.volatile(node).and_then(|it| it.replicas.get(owner));
+            replica.is_some_and(|it| it.version.covers(*generation, *version))
+        };
+        let entries = message.deltas().iter().map(|delta| delta.entries.len());
+        self.writes_since_target > MAX_TRACKED_ENTRIES * cluster.len()
+            && entries.sum::<usize>() >= Settings::of(cluster.parameters_of(from)).max_entries
+            && self.target.iter().any(|part| has(from, part) && !has(to, part))
     }
 
     /// Sets the target to the current versions. Returns true if the target changed or if a
