@@ -317,12 +317,7 @@ impl ReadSet {
             if lexeme.kind == Kind::String || (lexeme.kind == Kind::Name && is_field(index)) {
                 names.insert(lexeme.text.clone());
                 whole_disk |= lexeme.text == DISK_FIELD && !is_field(index + 2);
-                // A message or a node may have a field of the same name, such as a logical clock.
-                time |= lexeme.text == "time"
-                    && !matches!(
-                        token_text(index.wrapping_sub(2)),
-                        "msg" | "this" | "node" | "disk" | "]"
-                    );
+                time |= lexeme.text == "time" && !is_protocol_data(&code[..index], nodes_parameter);
             }
         }
         let uses = |name: &str| code.iter().any(|lexeme| lexeme.token_text() == name);
@@ -337,6 +332,34 @@ impl ReadSet {
             client_history: calls("requests") || calls("replies"),
             names: names.into_iter().collect(),
         }
+    }
+}
+
+/// True if the field that follows `code` clearly belongs to a message or a node. These may have a
+/// `time` of their own, such as a logical clock. Any other owner may be an event.
+fn is_protocol_data(code: &[&Lexeme], nodes_parameter: &str) -> bool {
+    let tokens: Vec<&str> = code.iter().map(|lexeme| lexeme.token_text()).collect();
+    match tokens[..] {
+        [.., "msg" | "this" | "node" | "disk", _] => true,
+        [ref indexed @ .., "]", _] => match indexed.rsplit(|token| *token == "[").nth(1) {
+            Some([.., ".", _]) => true,
+            Some([.., array]) => *array == nodes_parameter,
+            _ => false,
+        },
+        [.., owner, _] => {
+            // Find the variable's latest binding, and check that it iterates over the nodes.
+            let is_node = (0..tokens.len()).rev().find_map(|end| match tokens[..end] {
+                [.., array, ".", _, "(", "|", name] | [.., "for", name, "in", array]
+                    if name == owner =>
+                {
+                    Some(array == nodes_parameter)
+                }
+                [.., "let" | "|", name, "=" | ","] if name == owner => Some(false),
+                _ => None,
+            });
+            is_node.unwrap_or(false)
+        }
+        _ => false,
     }
 }
 
