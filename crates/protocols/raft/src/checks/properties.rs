@@ -29,7 +29,7 @@ use crate::checks::step_checks::{
     check_append_only, check_ordering, no_append_in_transfer, persist_before_send, pre_vote_quorum,
     transfer_target_is_ready, transfer_target_skips_pre_vote, vote_in_message, vote_not_withheld,
 };
-use crate::checks::stuck_followers::{can_catch_up, lags_behind};
+use crate::checks::stuck_followers::lags_behind;
 use crate::message::Message;
 use crate::settings::{ReadMode, Settings};
 use crate::state::configuration::{Configuration, Configurations, intersection};
@@ -208,7 +208,7 @@ impl quorate_core::PropertyMonitor<Raft> for History {
                 report.check(QUORUM_LOG, self.check_quorum_log(Some(node), cluster));
             }
             Observation::Crashed { node } => {
-                self.stuck_followers.forget(node, report);
+                self.stuck_followers.interrupt(node, report);
                 self.repairs.reset(cluster);
                 report.check(QUORUM_LOG, self.check_quorum_log(Some(node), cluster));
             }
@@ -258,7 +258,7 @@ impl quorate_core::PropertyMonitor<Raft> for History {
     }
 
     fn waiting_nodes(&self, _: usize) -> NodeSet {
-        self.stuck_followers.waiting
+        self.stuck_followers.pending()
     }
 
     fn obstruction(
@@ -270,8 +270,7 @@ impl quorate_core::PropertyMonitor<Raft> for History {
         let Some(follower) = goal.node else {
             return faults.stalled_leader().or_else(|| election_livelock(cluster, faults));
         };
-        (!can_catch_up(follower, cluster, faults))
-            .then(|| text!("{follower} is not connected to a working leader that replicates to it"))
+        self.stuck_followers.obstruction(follower, cluster, faults)
     }
 
     fn unmet_precondition(
@@ -319,7 +318,14 @@ impl History {
     ) {
         let has_new_members = change.was_leader && change.replaced_configuration_index.is_some();
         if change.became_leader || has_new_members {
-            cluster.nodes().for_each(|node| self.stuck_followers.forget(node, report));
+            let members = change.server.map(Raft::members_and_joining).unwrap_or_default();
+            for node in cluster.nodes() {
+                if node != change.node && members.contains(node) {
+                    self.stuck_followers.interrupt(node, report);
+                } else {
+                    self.stuck_followers.forget(node, report);
+                }
+            }
         } else if !change.was_leader && change.new_commit_index.is_some() {
             self.stuck_followers.on_commit(change.node, report);
         }
