@@ -12,7 +12,7 @@ use crate::coordinator::{Request, Response};
 use crate::extensions::{anti_entropy, handoff};
 use crate::message::Message;
 use crate::ring::Ring;
-use crate::settings::Settings;
+use crate::settings::{Quorum, Settings, Versioning};
 use crate::state::disk::Disk;
 use crate::{bugs, meta, replica};
 
@@ -92,15 +92,17 @@ impl Protocol for Nwr {
         liveness::can_progress(cluster, connected.iter().copied().collect())
     }
 
-    /// A tombstone is purged only after its grace period.
+    /// Tombstones are purged, and hints expire, only as they age.
     fn needs_clock(property: usize, cluster: &Cluster<'_, Self>) -> bool {
-        cluster.bugs.contains(bugs::PURGES_UNREPAIRED)
-            && matches!(
-                property,
-                properties::NO_LOST_ACK
-                    | properties::STRICT_FRESHNESS
-                    | properties::MONOTONIC_READS
-            )
+        let Settings { anti_entropy, versions, quorum, .. } = Settings::of(cluster.parameters);
+        let purges_tombstones = anti_entropy && versions != Versioning::Counter;
+        match property {
+            properties::NO_LOST_ACK
+            | properties::STRICT_FRESHNESS
+            | properties::MONOTONIC_READS => purges_tombstones,
+            properties::CONVERGENCE => purges_tombstones || quorum != Quorum::Strict,
+            _ => false,
+        }
     }
 
     /// True if a round trip completes before the coordinator gives up. The coordinator waits for at

@@ -129,9 +129,11 @@ impl quorate_core::PropertyMonitor<Nwr> for History {
                 self.check_no_lost_writes(cluster, report);
             }
             Observation::Stepped { .. } => {
-                self.handoffs.update(HINTS_DRAINED, liveness::pending_handoffs(cluster), report);
+                let handoffs = liveness::pending_handoffs(cluster);
+                self.handoffs.update(HINTS_DRAINED, handoffs, cluster, report);
                 if Settings::of(cluster.parameters).anti_entropy {
-                    self.repairs.update(CONVERGENCE, self.pending_repairs(cluster), report);
+                    let repairs = self.pending_repairs(cluster);
+                    self.repairs.update(CONVERGENCE, repairs, cluster, report);
                 }
             }
             Observation::Sent { .. } | Observation::Delivered { .. } => {}
@@ -140,8 +142,8 @@ impl quorate_core::PropertyMonitor<Nwr> for History {
 
     fn is_satisfied(&self, property: usize, cluster: &Cluster<'_, Nwr>) -> bool {
         match property {
-            HINTS_DRAINED => self.handoffs.is_done(&liveness::pending_handoffs(cluster)),
-            CONVERGENCE => self.repairs.is_done(&self.pending_repairs(cluster)),
+            HINTS_DRAINED => self.handoffs.is_done(&liveness::pending_handoffs(cluster), cluster),
+            CONVERGENCE => self.repairs.is_done(&self.pending_repairs(cluster), cluster),
             _ => false,
         }
     }

@@ -8,7 +8,7 @@ use quorate_core::{
 use crate::node::Nwr;
 use crate::ring::{Ring, intersection};
 use crate::settings::{Quorum, Settings};
-use crate::state::disk::HintId;
+use crate::state::disk::{Disk, HintId};
 use crate::state::version::Version;
 
 /// Returns true if `connected` contains all running nodes and can form a read quorum and a write
@@ -65,6 +65,21 @@ pub(crate) struct Transfer {
     pub(crate) version: Version,
 }
 
+impl Transfer {
+    /// True if this transfer is in `outstanding`, or if a newer version has taken its place there
+    /// and the replica has still received neither.
+    fn is_pending(&self, outstanding: &[Self], cluster: &Cluster<'_, Nwr>) -> bool {
+        let replaces = |newer: &Self| {
+            (newer.from, newer.to, newer.row) == (self.from, self.to, self.row)
+                && newer.version.supersedes(&self.version)
+        };
+        let has_arrived = |disk: &Disk| disk.read(self.row).covers(&self.version);
+        outstanding.contains(self)
+            || (outstanding.iter().any(replaces)
+                && !cluster.durable(self.to).is_some_and(has_arrived))
+    }
+}
+
 /// Returns the transfers that hinted handoff has yet to complete.
 pub(crate) fn pending_handoffs(cluster: &Cluster<'_, Nwr>) -> Vec<Transfer> {
     let running = running(cluster);
@@ -106,9 +121,9 @@ pub(crate) fn pending_repairs(cluster: &Cluster<'_, Nwr>) -> Vec<Transfer> {
 pub(crate) struct Backlog(Vec<Transfer>);
 
 impl Backlog {
-    /// Returns true if none of the backlog's transfers is in `outstanding`.
-    pub(crate) fn is_done(&self, outstanding: &[Transfer]) -> bool {
-        !self.0.iter().any(|transfer| outstanding.contains(transfer))
+    /// Returns true if none of the backlog's transfers is pending.
+    pub(crate) fn is_done(&self, outstanding: &[Transfer], cluster: &Cluster<'_, Nwr>) -> bool {
+        !self.0.iter().any(|transfer| transfer.is_pending(outstanding, cluster))
     }
 
     /// Once all transfers in the backlog have finished, reports the property as satisfied and takes
@@ -117,9 +132,10 @@ impl Backlog {
         &mut self,
         property: usize,
         outstanding: Vec<Transfer>,
+        cluster: &Cluster<'_, Nwr>,
         report: &mut PropertyReport,
     ) {
-        if self.is_done(&outstanding) {
+        if self.is_done(&outstanding, cluster) {
             report.reached(property);
             if !outstanding.is_empty() {
                 report.pending(property);
