@@ -140,6 +140,33 @@ fn long_log_repair_is_no_stall_unless_it_is_stuck() {
 }
 
 #[test]
+fn interrupted_log_repair_stays_pending_with_a_reason() {
+    for (actions, expected) in [
+        ("admin B learner D", "restarted: a crash, election or configuration change"),
+        ("admin B transfer A", "restarted: a crash, election or configuration change"),
+        ("crash C", "no deadline: a crash"),
+        ("crash C ~ 7s admin B remove C", "Holds"),
+        ("crash C ~ 7s bug r41 off ~ 7100 start C", "Holds"),
+    ] {
+        let run = run(&format!(
+            "raft n5 spares=2 c1 w300 backoff=naive bug=r41 ~ 10 fire A election ~ 1s crash C \
+             ~ 3s admin A transfer B ~ 4s start C ~ 7s {actions} ~ 10s end"
+        ));
+        let text = pending_text(&run, "CatchUp");
+        assert!(text.contains(expected), "{actions}: {text}");
+    }
+}
+
+/// The bugs keep one replica from receiving any version.
+#[test]
+fn overwriting_a_version_does_not_count_as_replicating_it() {
+    let writes: String = (1..7).map(|it| format!(" ~ {it}s X A S{it}")).collect();
+    let stuck = run(&format!("nwr n3 c1 w0 w=1 r=1 bug=q5 bug=q11 {writes} ~ 7s end"));
+    assert_eq!(violations(&stuck), ["Convergence"]);
+    assert!(violations(&run("nwr n3 c3 w20 w=1 r=1 bug=q11 ~ 7s end")).is_empty());
+}
+
+#[test]
 fn traffic_neither_hides_nor_causes_a_stall() {
     let lost_mail = "direct-mail n3 c2 w0 d10 bug=g28 ~ 0 cut B-C ~ 50 Y C S1 ~ 100 heal";
     let writes: String = (1..300).map(|it| format!(" ~ {} X A S2", 10 * it)).collect();

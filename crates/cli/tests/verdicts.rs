@@ -250,6 +250,8 @@ fn explore_does_not_decide_timed_properties_in_rhai() {
     for (handler, condition) in [
         ("", "event.time < 10"),
         ("", "event.time >= 50"),
+        ("", "{ let seen = [event]; seen[0].time < 10 }"),
+        ("", "[event].all(|it| it.time < 10)"),
         ("this.at = now();", "nodes[0].at < 10"),
     ] {
         let code = format!(
@@ -258,6 +260,31 @@ fn explore_does_not_decide_timed_properties_in_rhai() {
         );
         assert_explore_is_unknown(&write_temp_file("timed.rhai", &code), "", "Timed", "clocks");
     }
+}
+
+#[test]
+fn explore_checks_a_logical_clock_named_time() {
+    for condition in [
+        "nodes.all(|it| it.time < 10)",
+        "nodes[event.node].time < 10",
+        "{ for it in nodes { if it.time > 9 { return false; } } true }",
+    ] {
+        let code = format!(
+            r#"fn on_start() {{ this.time = 0; set_timer("t", 50); }}
+            fn on_timer(name) {{ this.time = 99; }}
+            fn invariant_small(nodes, event) {{ event.type != "timer" || {condition} }}"#
+        );
+        let output = quorate(&["explore", &write_temp_file("logical.rhai", &code)]);
+        assert_eq!(output.status.code(), Some(1), "{condition}");
+    }
+}
+
+#[test]
+fn explore_does_not_pass_a_store_that_would_purge_tombstones() {
+    let scenario = "nwr n3 c1 w0 k0 ~ 10 X A D ~ 300 end";
+    assert_explore_is_unknown(scenario, "--timers 0 --requests 0", "NoLostAck", "clocks");
+    let command = ["explore", scenario, "--timers=0", "--requests=0", "--set=antientropy=0"];
+    assert_eq!(quorate(&command).status.code(), Some(0));
 }
 
 /// The bug keeps the cluster from ever electing a leader, so every node redirects the client.
