@@ -26,8 +26,8 @@ const SOURCES_BUDGET: f64 = 175.0;
 const INTERPRETER_BUDGET: f64 = 590.0;
 /// The budget for the protocol editor, including the templates and guided labs.
 const EDITOR_BUDGET: f64 = 240.0;
-/// The budget for the chunk that makes the panels of the simulator page interactive.
-const SIMULATOR_BUDGET: f64 = 312.0;
+/// The budget for the chunk that makes the simulator page interactive, and guides playback.
+const SIMULATOR_BUDGET: f64 = 330.0;
 /// The budget for the assignment pages, including the TOML and Markdown parsers.
 const ASSIGNMENTS_BUDGET: f64 = 730.0;
 /// The budget for the .xlsx parser.
