@@ -19,13 +19,14 @@ fn buttons_and_clicker_play_one_sentence() {
     page.find("button", "Next sentence").click();
     wait_for_sentence(&page, "E times out");
     page.find("button", "Play");
+    page.find("button", "Menu").click();
     page.find("button", "Present").click();
     page.wait_until_gone("button", "Share");
     for (key, text) in [(Key::PageDown, "D votes for E"), (Key::PageUp, "E times out")] {
         page.flush_effects();
         page.key(key);
         wait_for_sentence(&page, text);
-        page.find("button", "Play");
+        page.wait_until("the pause", "return !!document.querySelector('[aria-label=Play]')");
     }
 }
 

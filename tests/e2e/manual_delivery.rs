@@ -102,7 +102,7 @@ fn two_paxos_proposers_are_scheduled_by_clicking() {
         page.click_node_menu_item(proposer, "Send a request…");
         page.select_option("Client", client);
         page.fill("Value", value);
-        click(&page, &format!("Send: SET x {value}"));
+        click(&page, &format!("Propose: SET x {value}"));
     }
     // Only acceptor A accepts D's value. Proposer E adopts that value from A's promise, and the
     // value is then chosen.

@@ -15,6 +15,7 @@ const UNTRANSLATED_TERMS: &[&str] = &[
     "Raft",
     "Paxos",
     "SVG",
+    "GIF",
     "PNG",
     "NDJSON",
     "Mermaid",

@@ -39,7 +39,7 @@ fn scripted_deliveries_show_their_effects() {
     let scenario = "basic-paxos n5 c1 manual=1 layout=separate proposers=2 learners=0~10 X D S3~\
         20 deliver X-any request~30 deliver D-AB prepare~40 deliver AB-D promise~\
         50 deliver D-A accept~90 end";
-    assert_shows(scenario, &["B sends Promise", "A accepts"]);
+    assert_shows(scenario, &["B promises", "A accepts"]);
 }
 
 #[test]

@@ -124,14 +124,15 @@ impl Session {
 mod tests {
     use quorate_catalog::DEFAULT_PROTOCOL;
     use quorate_core::{NodeId, Status};
+    use quorate_scenario::Scenario;
     use quorate_simulator::{Group, Timestamp};
 
     use super::*;
-    use crate::session::start::LEAD_IN;
+    use crate::session::start::{LEAD_IN, initial_setup};
 
     #[test]
     fn acting_in_the_past_branches_and_drops_later_user_actions() {
-        let mut session = Session::new_run(DEFAULT_PROTOCOL, 7);
+        let mut session = Session::open(Scenario::new(initial_setup(DEFAULT_PROTOCOL, 7)));
         let crash = |index| Action::Crash(Group::one(NodeId::new(index)));
         let start = session.timeline().clock();
         session.seek(start + LEAD_IN);

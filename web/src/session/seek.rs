@@ -127,6 +127,7 @@ impl Session {
     /// Seeks to just after an event.
     pub(crate) fn seek_event(&mut self, number: u64) {
         self.cancel_seek();
+        self.narrative.get_mut().interrupt();
         self.timeline.seek_event(number);
     }
 

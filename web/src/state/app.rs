@@ -295,7 +295,7 @@ impl AppState {
             has_changed_speed: false,
             playing: false,
             is_editing: false,
-            speed: presentation.speed.unwrap_or_default(),
+            speed: presentation.speed.or(preferences.pace.speed()).unwrap_or_default(),
             previous_speed: None,
             partition: Group::default(),
             menu: None,
@@ -448,6 +448,7 @@ impl AppState {
 
     fn set_pace(&mut self, pace: PaceChoice) {
         self.update_preferences(|it| it.pace = pace);
+        self.speed = pace.speed().unwrap_or_default();
         self.has_changed_speed = pace.speed().is_some();
         self.presentation.speed = self.presentation.speed.and(pace.speed());
     }

@@ -389,7 +389,7 @@ mod tests {
             for action in menu_actions(target, &session()) {
                 let mut session = session();
                 session.act(action.clone());
-                assert_eq!(session.scenario().actions.len(), 1, "{action:?}");
+                assert_eq!(session.timeline().run().applied(), 1, "{action:?}");
             }
         }
     }

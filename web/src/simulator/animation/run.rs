@@ -88,7 +88,7 @@ impl Take {
                 self.session.continue_seek();
             } else {
                 self.session.run_guided(std::mem::take(&mut ms), self.language, &in_budget);
-                if in_budget() {
+                if in_budget() || !self.session.can_guide() {
                     break;
                 }
             }

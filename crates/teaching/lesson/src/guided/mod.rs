@@ -21,6 +21,7 @@ mod sentence;
 use quorate_core::{Language, NodeId, Text, Tick, text};
 use quorate_simulator::{Timeline, Timestamp};
 
+use crate::pace::WORK_MAX;
 pub use beats::Line;
 use leg::{Goal, IDLE, Leg};
 pub use log::Prominence;
@@ -161,7 +162,7 @@ impl Guide {
     ) -> bool {
         for track in tracks.iter_mut() {
             let shown = track.narrative.shown(track.timeline);
-            track.timeline.advance_before(Timestamp::at(tick), crate::pace::WORK_MAX);
+            track.timeline.advance_before(Timestamp::at(tick), WORK_MAX);
             track.place_cursor(shown);
         }
         let track = &mut tracks[index];

@@ -165,6 +165,11 @@ impl Narrative {
         self.cursor.is_some()
     }
 
+    /// Shows all sentences of the latest event at once, for a stop at a violation or a breakpoint.
+    pub const fn interrupt(&mut self) {
+        self.cursor = None;
+    }
+
     /// True if a sentence is known to lie ahead.
     #[must_use]
     pub fn has_news(&self, timeline: &Timeline) -> bool {
