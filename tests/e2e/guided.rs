@@ -14,23 +14,6 @@ fn wait_for_sentence(page: &Page, text: &str) {
 }
 
 #[test]
-fn buttons_and_clicker_play_one_sentence() {
-    let page = PageBuilder::new(CRASHED_LEADER).reduced_motion().open();
-    page.find("button", "Next sentence").click();
-    wait_for_sentence(&page, "E times out");
-    page.find("button", "Play");
-    page.find("button", "Menu").click();
-    page.find("button", "Present").click();
-    page.wait_until_gone("button", "Share");
-    for (key, text) in [(Key::PageDown, "D votes for E"), (Key::PageUp, "E times out")] {
-        page.flush_effects();
-        page.key(key);
-        wait_for_sentence(&page, text);
-        page.wait_until("the pause", "return !!document.querySelector('[aria-label=Play]')");
-    }
-}
-
-#[test]
 fn a_press_holds_playback_and_selects_a_nearby_message() {
     // Heartbeats take longer than their interval, so some are always in flight.
     let run = "#/lab?s=1.raft.n2.c0.x7.w0.d60-60~2000.end&play=1";
@@ -81,4 +64,25 @@ fn a_proposal_has_its_own_color_after_starting_again() {
     page.wait_for_text("X learns that the chosen value is 5");
     page.select(".client.is-own");
     page.select(".fig-box.is-own");
+}
+
+mod smoke {
+    use super::*;
+
+    #[test]
+    fn buttons_and_clicker_play_one_sentence() {
+        let page = PageBuilder::new(CRASHED_LEADER).reduced_motion().open();
+        page.find("button", "Next sentence").click();
+        wait_for_sentence(&page, "E times out");
+        page.find("button", "Play");
+        page.find("button", "Menu").click();
+        page.find("button", "Present").click();
+        page.wait_until_gone("button", "Share");
+        for (key, text) in [(Key::PageDown, "D votes for E"), (Key::PageUp, "E times out")] {
+            page.flush_effects();
+            page.key(key);
+            wait_for_sentence(&page, text);
+            page.wait_until("the pause", "return !!document.querySelector('[aria-label=Play]')");
+        }
+    }
 }

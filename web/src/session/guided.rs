@@ -78,10 +78,14 @@ impl SessionHandle {
         self.sessions().for_each(|side| side.session().borrow_mut().busy_links.clear());
     }
 
+    /// True if guided playback, rather than a seek or an action, led to the current state.
+    pub(crate) fn was_guided_here(&self) -> bool {
+        self.read(|session| session.guided_revision == session.revision)
+    }
+
     /// Explains why guided playback shows no new sentence.
     pub(crate) fn lull(&self) -> Option<Lull> {
-        let is_current = self.read(|session| session.guided_revision == session.revision);
-        self.guide().borrow().lull().filter(|_| is_current)
+        self.guide().borrow().lull().filter(|_| self.was_guided_here())
     }
 }
 

@@ -50,6 +50,8 @@ pub(crate) fn Announcer() -> Html {
         let is_new = announcer_state.sentence.replace(key) != key;
         let line = match sentence {
             Some(line) if is_new => line.render(language),
+            // The end of a step must not drown out its sentence.
+            _ if session.was_guided_here() => return,
             _ if !playing && events != announcer_state.events.get() => {
                 text!("Paused at {time}", time = Argument::Duration(now.clock)).render(language)
             }
