@@ -34,7 +34,9 @@ impl Emphasis {
     pub(crate) fn tinted_links(&self, diagram: &ClusterDiagram) -> Option<Shape> {
         let mut path = String::new();
         for &(from, to) in &self.busy_links {
-            if !diagram.partition.separates(from, to) {
+            // A steady tint would suggest that the link works.
+            let is_down = |id| diagram.nodes.iter().any(|node| node.id == id && node.is_down());
+            if !diagram.partition.separates(from, to) && !is_down(from) && !is_down(to) {
                 push_line(&mut path, diagram.position(from)?, diagram.position(to)?);
             }
         }

@@ -44,7 +44,12 @@ fn symbol_entries(diagram: &ClusterDiagram, highlights: &Highlights) -> Vec<Labe
         );
     }
     if highlights.emphasis.has_dots {
-        add(Shape::circle("dot-key", DOT_RADIUS), 8.0, tr!(language, "routine message"));
+        let symbol = if highlights.emphasis.busy_links.is_empty() {
+            Shape::circle("dot-key", DOT_RADIUS)
+        } else {
+            Shape::path("busy-links", "M-6 0H6")
+        };
+        add(symbol, 12.0, tr!(language, "routine message"));
     }
     // A static view labels each ring instead.
     if !highlights.is_static && !highlights.violations.is_empty() {
