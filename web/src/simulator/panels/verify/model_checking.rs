@@ -299,8 +299,14 @@ pub(super) fn details(sim: &SimulatorContext, state: &JobState) -> Option<Html> 
 /// Lists the skipped checks, the bounds and the unmodeled faults.
 fn scope(sim: &SimulatorContext, report: &ModelCheckReport) -> Html {
     let language = sim.language();
-    let skipped = report.not_checked.iter().map(|(id, reason)| {
-        let sentence = [id, tr!(sim, " was not checked: "), &reason[language]].concat();
+    let skipped = report.not_checked.chunk_by(|one, next| one.1 == next.1).map(|group| {
+        let ids: Vec<_> = group.iter().map(|(id, _)| id.as_str()).collect();
+        let (count, ids, reason) = (ids.len(), ids.join(tr!(sim, ", ")), &group[0].1[language]);
+        let sentence = tr!(
+            sim,
+            "{ids} was not checked: {reason}" | "{ids} were not checked: {reason}",
+            count = count
+        );
         html! {
             <p class="property-detail note is-warning">
                 { icon(Icon::Warning) }<span>{ sentence }</span>
