@@ -51,14 +51,18 @@ pub(super) async fn record(
     let style = export_style(sim.app.preferences.theme);
     let mut size = film.picture_size();
     size.width /= sim.sides().count() as f64;
-    for frame in 1..=frames {
-        take.advance(ms).await;
+    for frame in 1..=FRAMES_MAX {
+        // Time slices can shift the end by a few frames from that of the rehearsal.
+        let is_last = !take.advance(ms).await;
         let draw = |side: SessionHandle| side.read(|it| picture(it, size, language, &style));
         let pictures: Vec<_> = take.session.sessions().map(draw).collect();
-        let duration_ms = if frame == frames { LAST_FRAME_MS } else { FRAME_MS };
+        let duration_ms = if is_last { LAST_FRAME_MS } else { FRAME_MS };
         film.add(&pictures, &take.caption(), duration_ms).await?;
         if !report(frame as f64 / frames as f64) {
             return Ok(None);
+        }
+        if is_last {
+            break;
         }
     }
     film.finish().map(Some).ok_or_else(failure)

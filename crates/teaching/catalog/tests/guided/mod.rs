@@ -101,6 +101,17 @@ fn an_exhausted_time_budget_delays_playback_but_changes_no_sentence() {
 }
 
 #[test]
+fn a_slow_lookahead_does_not_freeze_the_picture() {
+    let mut viewer = Viewer::open("1.raft.n5.x7.w0");
+    viewer.timeline.seek(SECOND, u64::MAX);
+    for _ in 0..100 {
+        viewer.frame(&|| false);
+    }
+    assert!(viewer.timeline.clock() > SECOND);
+    assert_eq!(viewer.guide.lull(), None, "it is too early to say that nothing is ahead");
+}
+
+#[test]
 fn a_script_without_rules_is_narrated_by_its_messages() {
     let code = r#"fn on_start() { broadcast(#{ type: "hello" }); } fn on_message(from, m) {}"#;
     let transcript = script(code).watch(20.0).transcript();

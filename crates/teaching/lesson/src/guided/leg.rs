@@ -26,6 +26,8 @@ pub(super) enum Goal {
     Beat(usize),
     /// The arrival of the last featured message, or an action beyond the lookahead.
     Wait,
+    /// Unknown, because the lookahead is still at work. Such a leg lasts for one frame.
+    Undecided,
     /// Nothing, because the run only repeats itself.
     Idle,
     /// Nothing, because no event is left.
@@ -154,7 +156,7 @@ fn has_deadline(world: &World) -> bool {
 
 impl Leg {
     /// Plans a leg that leaves `unread_ms` for the current sentence. Returns `None` if the time
-    /// budget runs out, in which case the next call continues the work.
+    /// budget runs out too early for that, in which case the next call continues the work.
     pub(super) fn plan(
         tracks: &mut [Track<'_>],
         unread_ms: f64,
@@ -162,10 +164,21 @@ impl Leg {
     ) -> Option<Self> {
         let first = &tracks.first()?.timeline;
         let (now, hop) = (first.clock(), hop(first.world().setup().network.delay));
-        if !prepare(tracks, hop, in_budget) {
-            return None;
-        }
-        let (goal, end, timeout) = if let Some((tick, index)) = next_beat(tracks) {
+        let (goal, end, timeout) = if !prepare(tracks, hop, in_budget) {
+            // A slow device can take seconds to look ahead, so keep moving where no beat can start.
+            let is_known = |track: &Track<'_>| {
+                track
+                    .narrative
+                    .log
+                    .entries
+                    .back()
+                    .is_some_and(|last| last.tick > now + 2 * CAUSE_HOPS * hop)
+            };
+            if next_beat(tracks).is_some() || !tracks.iter().all(is_known) {
+                return None;
+            }
+            (Goal::Undecided, now + hop, None)
+        } else if let Some((tick, index)) = next_beat(tracks) {
             (Goal::Beat(index), tick.max(now), tracks[index].awaited_timeout())
         } else {
             let (goal, end) = quiet_goal(tracks, now, hop);

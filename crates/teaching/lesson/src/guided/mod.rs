@@ -92,7 +92,7 @@ impl Guide {
         in_budget: &dyn Fn() -> bool,
     ) -> bool {
         self.resume(tracks);
-        if self.leg.is_none() {
+        if self.leg.as_ref().is_none_or(|leg| leg.goal == Goal::Undecided) {
             self.leg = Leg::plan(tracks, self.unread_ms, in_budget);
         }
         self.unread_ms = (self.unread_ms - ms).max(0.0);
@@ -124,7 +124,7 @@ impl Guide {
         }
         self.leg = Leg::plan(tracks, self.unread_ms, in_budget);
         match goal {
-            Goal::Beat(_) => false,
+            Goal::Beat(_) | Goal::Undecided => false,
             Goal::Wait => self.sentences_left == Some(0),
             Goal::Idle | Goal::Finished => self.sentences_left.is_some(),
         }
@@ -215,6 +215,7 @@ impl Guide {
     pub fn lull(&self) -> Option<Lull> {
         let leg = self.leg.as_ref()?;
         match leg.goal {
+            Goal::Undecided => None,
             Goal::Idle => Some(Lull::Routine),
             Goal::Finished => Some(Lull::Finished),
             Goal::Beat(_) | Goal::Wait => (self.hop_ms()? < IDLE.flight_ms).then(|| {
