@@ -50,6 +50,15 @@ fn a_topic_opens_in_its_diagram_with_editable_ids() {
 }
 
 #[test]
+fn the_status_badge_does_not_cover_the_view_button_in_an_embed() {
+    let url = "?embed=1&play=1&speed=guided-2#/lab?s=1.vector-clocks.c0~10.order.A.local~10.end";
+    let page = PageBuilder::new(url).size(688, 480).open();
+    let (_, badge_top, ..) = page.select(".lull:not(.is-fast)").rectangle();
+    let (_, top, _, height) = page.find("button", "Cluster view").rectangle();
+    assert!(top + height <= badge_top, "{top} + {height} > {badge_top}");
+}
+
+#[test]
 fn a_link_keeps_the_ids_and_commands_that_were_entered() {
     let page = PageBuilder::new("#/lab?s=1.chord.n4.c0.Pjoiners-0.Pid-1_8_30_56~0.end").open();
     page.tab("Settings");
