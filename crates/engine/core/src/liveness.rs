@@ -60,7 +60,7 @@ impl dyn FaultState + '_ {
         self.has_live_group(&|_| true)
     }
 
-    /// Explains why [`Self::allows_progress`] is false.
+    /// Explains why `allows_progress` is false.
     #[must_use]
     pub fn missing_condition(&self) -> Text {
         let up: Vec<NodeId> = self.running_nodes().filter(|it| self.is_disk_healthy(*it)).collect();
