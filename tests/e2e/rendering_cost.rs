@@ -137,12 +137,11 @@ fn benchmark_frame_cost_with_many_messages_in_flight() {
         let script = "const costs = window.frame_costs.slice(20);
             costs.sort((one, other) => one - other);
             const at = (quantile) => costs[Math.floor(costs.length * quantile)].toFixed(1);
-            const drawn = [...document.querySelectorAll('.message[data-message]')];
-            const width = (it) => it.querySelector('.glyph')?.getBoundingClientRect().width;
-            const labels = drawn.filter((it) => width(it) > 0).length;
-            return { labels, median: at(0.5), p95: at(0.95), p999: at(0.999) }";
+            const drawn = document.querySelectorAll('.message[data-message]').length;
+            return { drawn, median: at(0.5), p95: at(0.95), p999: at(0.999) }";
         let costs = page.evaluate(script);
         println!("{in_flight} messages; script time per frame in ms: {costs}");
         assert!(in_flight >= min_in_flight, "{in_flight}");
+        assert!(costs["drawn"].as_u64() > Some(0), "no message was drawn");
     }
 }
