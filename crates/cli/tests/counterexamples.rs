@@ -127,3 +127,16 @@ fn session_context_is_replayed() {
 fn loss_of_the_second_of_two_identical_messages_is_replayed() {
     check_counterexamples(vec![71]);
 }
+
+#[test]
+fn timer_that_is_due_at_the_start_does_not_prevent_a_replay() {
+    quorate_catalog::install();
+    // C's view-change timer expires at exactly 500 ms, but the violation needs C in view 0.
+    let start = decode("1.pbft.n3.x43.w0~0.disk.A.lie~500.end", PROTOCOLS).unwrap().scenario;
+    let space = StateSpace::at_time(&start.setup, &start.actions, start.end.unwrap()).unwrap();
+    let limits =
+        Limits { crashes: Some(1), timers: Some(0), requests: Some(0), ..Limits::default() };
+    let mut exploration = Exploration::new(space, limits);
+    while exploration.advance(1_000) == Status::Running {}
+    assert!(is_reproduced(&start, exploration.first_violation().expect("a violation")));
+}

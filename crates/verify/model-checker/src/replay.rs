@@ -118,19 +118,24 @@ pub(crate) fn replay_non_progress_cycle(
 }
 
 /// Returns the replay strategies to try, in order. Most traces need no forced choices.
+///
+/// No spacing avoids a timer that is due at the starting point, but manual delivery suspends it.
+/// That mode comes last, because it cannot hold a node's messages to itself, and a new search
+/// cannot start from it.
 fn replayers<'a>(
     origin: &'a StartingPoint,
     trace: &'a Trace,
 ) -> impl Iterator<Item = (Replayer, &'a Trace)> {
     let is_short = trace.moves.len() <= STEPS_MAX;
     let has_choices = trace.choices.iter().any(|choices| !choices.is_empty());
-    let choice_modes = [false, true]
+    let modes = [(false, false), (true, false), (has_choices, true)]
         .into_iter()
-        .filter(move |forces_choices| is_short && (has_choices || !forces_choices));
-    choice_modes.flat_map(move |forces_choices| {
+        .filter(move |(forces_choices, _)| is_short && (has_choices || !forces_choices));
+    modes.flat_map(move |(forces_choices, is_manual)| {
         let spacings = SPACINGS.iter().flat_map(|spacing| [(*spacing, false), (*spacing, true)]);
         spacings.map(move |(spacing, freezes_clocks)| {
-            (Replayer { forces_choices, ..Replayer::new(origin, spacing, freezes_clocks) }, trace)
+            let replayer = Replayer::new(origin, spacing, freezes_clocks);
+            (Replayer { forces_choices, is_manual, ..replayer }, trace)
         })
     })
 }
@@ -194,6 +199,8 @@ struct Replayer {
     spacing: Tick,
     /// True if choices are forced instead of drawn at random.
     forces_choices: bool,
+    /// True if the steps run in manual delivery mode.
+    is_manual: bool,
     /// True if clients retry new requests. Only such requests have a liveness deadline.
     retries_requests: bool,
     /// True if a node's clock is reset to its initial value before each step.
@@ -216,6 +223,7 @@ impl Replayer {
             actions: origin.actions.clone(),
             spacing,
             forces_choices: false,
+            is_manual: false,
             retries_requests: false,
             freezes_clocks,
             initial_clocks,
@@ -282,6 +290,9 @@ impl Replayer {
             self.execute(Action::DeliverNow(message));
             self.run_due_events();
         }
+        if self.is_manual {
+            self.execute(Action::SetManual(false));
+        }
     }
 
     /// Runs for as long as the property is pending. Returns the end time if it misses its deadline.
@@ -340,6 +351,9 @@ impl Replayer {
         in_flight.sort();
         for message in in_flight {
             self.execute(Action::DelayMessage(message, HOLD_DELAY));
+        }
+        if self.is_manual {
+            self.execute(Action::SetManual(true));
         }
         if self.slow_disks {
             for index in 0..self.run.world().processes().len() {
