@@ -59,7 +59,10 @@ impl Code<'_> {
             _ if self.changes_call_result(access) => {
                 localized!("`{name}()` returns a copy, so this change is lost; change the field")
             }
-            ["=", "filled", "("] if self.text(end + 3) == "0" && self.text(end + 4) == "," => {
+            ["=", "filled", "("]
+                if self.text(end + 4) == ","
+                    && self.outline.lexemes[end + 3].integer == Some(0) =>
+            {
                 instead_of("filled(value, length)", "filled(length, value)")
             }
             ["{", ..] if *path == ["msg"] && self.before(start) == "switch" => {

@@ -3,7 +3,7 @@
 use quorate_core::Language::English;
 use quorate_custom_protocol::check;
 use quorate_guided_labs::{Counterexample, Step};
-use quorate_sampling::by_tier;
+use quorate_sampling::sample;
 use quorate_scenario::limits::LINK_CHARACTERS_MAX;
 use quorate_scenario::{decode, link};
 
@@ -24,9 +24,9 @@ fn first_failure(step: Step, test: &str, code: &str) -> Option<Counterexample> {
 #[test]
 fn first_message_names_the_cause_and_the_failure_fits_in_a_link() {
     let mut problems = Vec::new();
-    for (index, line) in
-        include_str!("../slips.txt").lines().filter(|it| !it.starts_with('#')).enumerate()
-    {
+    let slips = include_str!("../slips.txt").lines().filter(|it| !it.starts_with('#'));
+    let simulated = sample(slips.clone(), 7);
+    for line in slips {
         let [name, old, new, expected] = line.split(" ¦ ").collect::<Vec<_>>()[..] else {
             panic!("invalid line: {line}");
         };
@@ -34,7 +34,7 @@ fn first_message_names_the_cause_and_the_failure_fits_in_a_link() {
         let code = patched_solution(step(name), &[(old, new)]);
         let message = match check(&code).unwrap_or_else(|error| vec![error]).first() {
             Some(diagnostic) => Some(diagnostic.render(English)),
-            None if by_tier(index % 7 != 0, false) => continue,
+            None if !simulated.contains(&line) => continue,
             None => first_failure(step(name), test, &code).map(|it| it.message.get(English).into()),
         };
         if !message.as_ref().is_some_and(|it| it.contains(expected)) {
