@@ -9,7 +9,7 @@ use quorate_core::{NodeId, Tick};
 use quorate_lesson::{LessonPrompt, Storyboard};
 use quorate_sampling::{by_tier, sample};
 use quorate_scenario::limits::NODES_MAX;
-use quorate_simulator::Action;
+use quorate_simulator::{Action, Record};
 
 use crate::session::{
     MEMORY_TEST_LOCK, OpenedSession, Session, SessionHandle, ShownStep, open_embedded,
@@ -265,7 +265,13 @@ fn links_restore_lesson_step_and_user_actions() {
         assert!(!session.follows_scenario());
         let link = quorate_scenario::link(&session.scenario());
         let reopened = open(&Source::ModifiedLesson(link, protocol, example_id));
-        assert_eq!(snapshot(&reopened), snapshot(&session), "{name} after a user action");
+        // A step can lie between two simultaneous actions, but a link opens after all of them.
+        let (mut run, end) =
+            session.read(|it| (it.timeline().run_from_now(), it.timeline().timestamp()));
+        run.run_until(end, u64::MAX, &mut Record::default());
+        let (step, _, clock) = snapshot(&session);
+        let expected = (step, vec![run.world().digest()], clock);
+        assert_eq!(snapshot(&reopened), expected, "{name} after a user action");
     }
 }
 
