@@ -23,10 +23,24 @@ fn start() {
 
 fn on_message(from, msg) {
     if msg.election != this.disk.election && !this.catch_up(msg.election) { return; }
+    if this.is_surplus_copy(msg) { return; }
     switch msg.type {
         "Election" => this.on_election(msg.uid),
         "Elected" => this.on_elected(msg.leader),
     }
+}
+
+// Every hop can duplicate a message again, so its copies would multiply around the ring. A few
+// repeats are handled, because a node that restarts proposes its ID again.
+// zh: 每一跳都可能再次复制消息，副本会绕着环成倍增加。
+// zh: 少量重复仍要处理，因为重启的节点会再次提名自己。
+const COPIES_MAX = 8;
+fn is_surplus_copy(msg) {
+    let key = `${msg.uid ?? msg.type}`;
+    if this.copies == () { this.copies = #{}; }
+    let count = this.copies[key] ?? 0;
+    this.copies[key] = min(count + 1, COPIES_MAX);
+    count == COPIES_MAX
 }
 
 fn on_election(uid) {
@@ -85,6 +99,7 @@ fn enter(number, crashed) {
     this.disk.election = #{ number: number, crashed: crashed };
     this.role = "idle";
     this.leader = ();
+    this.copies = ();
 }
 
 fn call_election() {
@@ -235,6 +250,7 @@ const PROTOCOL = #{
         Election: #{ text: "Election {uid}", color: "blue" },
         Elected: #{ text: "Elected {leader:node}", color: "green" },
         uid: "ID",
+        copies: #{ en: "Copies received", zh: "已收到的副本" },
         election: #{ en: "Election", zh: "选举" },
         idle: #{ en: "idle", zh: "空闲" },
         participant: #{ en: "participant", zh: "已参选" },

@@ -259,3 +259,47 @@ fn a_violation_is_reported_without_a_link_if_minimization_is_slow() {
     assert_eq!(output.status.code(), Some(1));
     assert_eq!(parse_json_output(&output, &[])["first_break"].get("link"), Some(&Value::Null));
 }
+
+#[test]
+fn duplicated_redirects_do_not_multiply() {
+    for protocol in ["raft", "multi-paxos"] {
+        for (rate, fault) in [(20, "cut A-X"), (100, "cut A-X"), (20, "block BCDEX-A")] {
+            let setup = format!("{protocol} nodes=5 clients=1 duplicate={rate}%");
+            let (report, _) =
+                report(&[&format!("{setup} ~ 10 fire A election ~ 1s {fault} ~ 10s end")]);
+            assert!(report["events"].as_u64() < Some(20_000), "{setup}, {fault}: {report}");
+        }
+    }
+}
+
+/// Stored grades depend on the runs of a lab, whose code has a checker.
+#[test]
+fn clients_of_a_lab_follow_duplicated_redirects() {
+    let script = "custom n2 c1 w0 duplicate=100%\n10 ask X B G\n400 end\n--- protocol ---\n\
+        fn on_request(it) { if me() == 0 { reply(it, 1); } else { redirect(it, 0); } }\n";
+    let events = |checker: &str| {
+        let output = run_with_stdin(&["run", "--json", "-"], format!("{script}{checker}"));
+        parse_json_output(&output, &["events"])["events"].as_u64()
+    };
+    assert!(events("--- checker ---\nfn invariant_any(nodes) { true }\n") > events(""));
+}
+
+#[test]
+fn duplicates_do_not_multiply_around_a_ring() {
+    let (report, status) = report(&["ring-election n16 duplicate=100% ~ 10s end"]);
+    assert!(status == Some(0) && report["events"].as_u64() < Some(5_000), "{report}");
+}
+
+#[test]
+fn exploding_run_stops_at_the_message_limit() {
+    let flood = "1.rumor.n8.c16.w100u.Pperiod-10.Pk-8.Pmode-pushpull~3600000.end";
+    for (command, status) in [("run", 3), ("explore", 2)] {
+        let output = quorate(&[command, flood, "--quiet"]);
+        let warning = String::from_utf8_lossy(&output.stderr);
+        assert!(warning.contains("message limit reached"), "{warning}");
+        assert_eq!(output.status.code(), Some(status));
+    }
+    // As many messages may accumulate slowly at a paused node, and be answered all at once.
+    let backlog = "raft n3 c0 d1 heartbeat=5 ~ 10 fire A election ~ 1s pause C ~ 300s resume C";
+    assert_eq!(report(&[backlog]).1, Some(0));
+}

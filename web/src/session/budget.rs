@@ -20,10 +20,6 @@ const MEMORY_SOFT_LIMIT: usize = 160 << 20;
 /// The hard memory limit, in bytes. A run is suspended if it still exceeds this after evicting
 /// snapshots.
 const MEMORY_MAX: usize = 320 << 20;
-/// The maximum number of in-flight messages. Above this limit, the run is suspended, because its
-/// growing backlog would exhaust memory. The limit allows an all-to-all broadcast in the largest
-/// cluster that the cluster view supports.
-const MESSAGES_MAX: usize = 500_000;
 /// The minimum and maximum duration of a seek slice, in wall-clock milliseconds.
 const SLICE_MS_MIN: f64 = 40.0;
 const SLICE_MS_MAX: f64 = 150.0;
@@ -98,16 +94,8 @@ pub(crate) enum StallReason {
     SeekStopped(Timestamp),
     /// The run reached the maximum time that a link can encode.
     TimeLimit,
-    /// The run exceeded the limit on in-flight messages or memory.
+    /// The run exceeded the memory limit, or the simulator reports that it cannot end.
     SizeLimit,
-}
-
-impl StallReason {
-    /// True if `messages` exceeds the limit on in-flight messages. Distinguishes the two causes of
-    /// [`Self::SizeLimit`].
-    pub(crate) const fn exceeds_message_limit(messages: usize) -> bool {
-        messages > MESSAGES_MAX
-    }
 }
 
 /// True if the run is within its size limits. Evicts earlier runs and snapshots if memory is low.
@@ -115,8 +103,7 @@ pub(super) fn has_capacity(timeline: &mut Timeline) -> bool {
     while browser::memory_used() > MEMORY_SOFT_LIMIT
         && (recent::forget_oldest() || timeline.drop_snapshots())
     {}
-    let messages = timeline.world().in_flight_count();
-    browser::memory_used() <= MEMORY_MAX && !StallReason::exceeds_message_limit(messages)
+    browser::memory_used() <= MEMORY_MAX && timeline.world().stall_reason().is_none()
 }
 
 #[cfg(test)]

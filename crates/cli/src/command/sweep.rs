@@ -139,7 +139,8 @@ pub(super) fn status(report: &SweepReport, globals: &GlobalOptions) -> Status {
         Status::Violation
     } else if report.unfinished > 0 {
         warning(&globals.render(text!(
-            "some runs stopped early: event limit reached, or simulated time stopped advancing"
+            "some runs stopped early: event or message limit reached, or simulated time stopped \
+             advancing"
         )));
         Status::Unknown
     } else if report.not_checked.is_empty() && report.missing.is_empty() {

@@ -362,6 +362,9 @@ impl World {
         if self.may_be_overdue(tick) {
             self.check_deadlines_before(tick);
         }
+        if tick / SECOND > self.kernel.now / SECOND {
+            self.earlier_in_flight = self.in_flight_count();
+        }
         self.kernel.advance_to(tick);
     }
 

@@ -34,6 +34,13 @@ const EVENTS_PER_TICK_MAX: usize = 100_000;
 /// The additional events that one tick may have for each node and each message in flight.
 const EVENTS_PER_TICK_AND_ITEM: usize = 100;
 
+/// The maximum number of messages in flight. It allows an all-to-all broadcast in the largest
+/// cluster that the cluster view supports.
+const MESSAGES_MAX: usize = 500_000;
+/// The number of messages in flight by which a small cluster must more than double its backlog
+/// within one simulated second for the run to stop early.
+const MESSAGE_GROWTH_MAX: usize = 50_000;
+
 /// The complete state of a simulation: nodes, network, clients and pending events.
 ///
 /// Cloning is cheap because nodes, messages and protocol monitors are copy-on-write. Clones evolve
@@ -49,6 +56,8 @@ pub struct World {
     pub(crate) broken_assumptions: Vec<BrokenAssumption>,
     /// The current loop, if a loop marker has started one.
     pub(crate) current_loop: Option<Loop>,
+    /// The number of messages that were in flight at the start of the current second.
+    pub(crate) earlier_in_flight: usize,
     /// The effects of the current step. The buffer is reused to avoid allocations.
     effects: Vec<Effect>,
 }
@@ -90,6 +99,7 @@ impl World {
             monitor: None,
             broken_assumptions: Vec::new(),
             current_loop: None,
+            earlier_in_flight: 0,
             effects: Vec::new(),
         }
     }
@@ -345,9 +355,18 @@ impl World {
         self.events() + (handlers + properties) / OPERATIONS_PER_EVENT
     }
 
-    /// Returns an explanation if simulated time has stopped advancing, so the run cannot end.
+    /// Returns an explanation if the run cannot end, because its messages multiply or simulated
+    /// time has stopped advancing.
     #[must_use]
     pub fn stall_reason(&self) -> Option<Text> {
+        if self.is_flooded() {
+            return Some(text!(
+                "message limit reached at {time}, with {messages} messages in flight. Use less \
+                 duplication, fewer requests or fewer nodes",
+                time = Argument::Duration(self.now()),
+                messages = self.in_flight_count()
+            ));
+        }
         let events = self.kernel.index as usize;
         let items = self.nodes.len() + self.network.in_flight.peak_len();
         (events.saturating_sub(EVENTS_PER_TICK_MAX) / EVENTS_PER_TICK_AND_ITEM > items).then(|| {
@@ -358,6 +377,19 @@ impl World {
                 time = Argument::Duration(self.now())
             )
         })
+    }
+
+    /// True if there are too many messages in flight, or if their number explodes. A backlog that
+    /// grows slowly, as at a paused node, is subject only to the first limit.
+    fn is_flooded(&self) -> bool {
+        let messages = self.in_flight_count();
+        if messages <= MESSAGE_GROWTH_MAX {
+            return false;
+        }
+        // Every node may respond to every broadcast with a few broadcasts of its own.
+        let burst = self.nodes.len().saturating_pow(3).saturating_mul(4);
+        let growth = messages.saturating_sub(2 * self.earlier_in_flight);
+        messages > MESSAGES_MAX || growth > MESSAGE_GROWTH_MAX.saturating_add(burst)
     }
 
     pub(crate) fn is_custom(&self) -> bool {
@@ -515,11 +547,12 @@ impl World {
                 self.step_node(id.to, Input::Message(id.from, message), record);
             }
             Packet::Request(request) => {
+                self.clients[id.from.index()].on_request_arrival(request, id.to);
                 let input = Input::Request(&request.command, request.context.numbers());
                 self.step_node(id.to, input, record);
             }
             Packet::Reply(reply) => self.step_client(id.to, record, |client, kernel, record| {
-                client.on_reply(reply, kernel, record)
+                client.on_reply(id.from, reply, kernel, record)
             }),
         }
     }

@@ -4,9 +4,11 @@ use std::convert::Infallible;
 
 use quorate_core::{
     Command, Cx, Inspect, Key, Language, Meta, NodeId, NodeView, Operation, OperationResult,
-    Outcome, Parameters, Property, Protocol, StableHash, Summary, Tick, entry, text,
+    Outcome, Parameters, Property, Protocol, Ratio, StableHash, Summary, Tick, entry, text,
 };
-use quorate_simulator::{Action, Detail, Packet, Record, Run, ScheduledAction, Setup, Timestamp};
+use quorate_simulator::{
+    Action, Detail, NetworkChange, Packet, Record, Run, ScheduledAction, Setup, Timestamp,
+};
 
 use crate::common;
 use crate::common::running_summary;
@@ -108,4 +110,14 @@ fn pinned_request_reports_why_it_failed() {
     assert_eq!((contacted, has_response), (vec![C], false));
     let [reason] = narration.as_slice() else { panic!("expected one reason: {narration:?}") };
     assert!(reason.contains("has timed out"), "{reason}");
+}
+
+#[test]
+fn client_follows_one_redirect_for_each_attempt() {
+    // C receives the request twice, and the client receives each of its redirects twice.
+    let duplicate = Action::SetNetwork(NetworkChange::Duplication(Ratio::ONE));
+    let request = Action::RequestVia { client: X, to: C, operation: GET };
+    let (mut contacted, has_response, _) = run_request(request, &[duplicate]);
+    contacted.sort();
+    assert_eq!((contacted, has_response), (vec![A, A, C, C], true));
 }

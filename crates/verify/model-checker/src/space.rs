@@ -53,6 +53,8 @@ pub(crate) struct InitialCluster {
 
 /// The maximum number of events simulated to reach the starting point.
 const EVENTS_MAX: u64 = 20_000_000;
+/// The number of events between checks that the run can still reach the start time.
+const EVENTS_PER_CHECK: u64 = 4_096;
 
 /// Returns the size limit of the transition cache. Compiled handlers are fast, so a small cache
 /// that fits in the CPU cache performs best. Rhai handlers are slow and benefit from a larger
@@ -194,10 +196,15 @@ impl StateSpace {
         time: Timestamp,
     ) -> Result<Self, Box<Text>> {
         let mut run = Run::new(setup, actions);
-        if !run.run_until(time, EVENTS_MAX, &mut Record::default()) {
-            return Err(Box::new(text!(
-                "the start time is too late in the run; choose an earlier time"
-            )));
+        while !run.run_until(time, EVENTS_PER_CHECK, &mut Record::default()) {
+            if let Some(reason) = run.world().stall_reason() {
+                return Err(Box::new(reason));
+            }
+            if run.world().work() >= EVENTS_MAX {
+                return Err(Box::new(text!(
+                    "the start time is too late in the run; choose an earlier time"
+                )));
+            }
         }
         if let Some(reason) = unsupported_reason(run.world()) {
             return Err(Box::new(reason));

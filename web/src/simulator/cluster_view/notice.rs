@@ -113,21 +113,18 @@ fn suspension_notice(sim: &SimulatorContext, reason: StallReason) -> Html {
         )
         .to_owned(),
         StallReason::SizeLimit => {
-            let in_flight = |it: &Session| it.world().in_flight_count();
-            let messages = sim.session.sessions().map(|it| it.read(in_flight)).max().unwrap_or(0);
-            let text = if StallReason::exceeds_message_limit(messages) {
-                text!(
-                    "This run is too large for the browser: {messages} messages are in flight. \
-                     Rewind and send fewer requests, or start a run with fewer nodes."
-                )
+            let stall_reason = |it: &Session| it.world().stall_reason();
+            if let Some(reason) = sim.session.sessions().find_map(|it| it.read(stall_reason)) {
+                let reason = reason.render(language);
+                tr!(language, "This run cannot continue: {reason}.")
             } else {
                 text!(
                     "This run is too large for the browser: it needs {size} MB of memory. Rewind \
                      and send fewer requests, or start a run with fewer nodes.",
                     size = memory_used() >> 20
                 )
-            };
-            text.render(language)
+                .render(language)
+            }
         }
     };
     html! {

@@ -8,8 +8,11 @@
 //! sequence of attempts between two timeouts at the same node. The client assumes that it is in a
 //! loop only if two consecutive rounds have the same length and some node was not tried in either
 //! round. From then on, after each timeout, it picks the node that it has tried least recently.
+//!
+//! A client follows at most one redirect for each attempt. Otherwise, every duplicate of a request
+//! or a redirect would start another chain of attempts, and the chains would multiply.
 
-use quorate_core::NodeId;
+use quorate_core::{NodeId, NodeSet};
 
 /// The attempts to deliver one request, numbered from 1.
 #[derive(Clone, Debug, Default)]
@@ -18,6 +21,9 @@ pub(crate) struct Attempts {
     /// The attempts made for each node, indexed by node ID.
     nodes: Vec<NodeAttempts>,
     has_looped: bool,
+    /// The attempts for which no redirect was followed, oldest first, each with the nodes that it
+    /// has reached.
+    open: Vec<(u64, NodeSet)>,
 }
 
 /// The attempt numbers for one node. 0 means no attempt.
@@ -33,6 +39,7 @@ impl Attempts {
     pub(crate) fn reset(&mut self, nodes: usize) {
         self.count = 0;
         self.has_looped = false;
+        self.open.clear();
         self.nodes.clear();
         self.nodes.resize(nodes, NodeAttempts::default());
     }
@@ -42,6 +49,30 @@ impl Attempts {
         if let Some(attempts) = self.nodes.get_mut(node.index()) {
             attempts.last_attempt = self.count;
         }
+        self.open.push((self.count, NodeSet::default()));
+    }
+
+    /// The number of the latest attempt.
+    pub(crate) const fn latest(&self) -> u64 {
+        self.count
+    }
+
+    /// Records that an attempt has reached `node`. This stands in for the correlation ID that a
+    /// real server would copy into its response, which protocols here do not handle.
+    pub(crate) fn on_arrival(&mut self, attempt: u64, node: NodeId) {
+        if let Some((_, reached)) = self.open.iter_mut().rfind(|(number, _)| *number == attempt) {
+            *reached = reached.with(node);
+        }
+    }
+
+    /// Closes the attempt that a redirect from `node` answers. Returns false if there is none,
+    /// because the redirect is a duplicate or answers one.
+    pub(crate) fn close(&mut self, node: NodeId) -> bool {
+        let Some(index) = self.open.iter().position(|(_, reached)| reached.contains(node)) else {
+            return false;
+        };
+        self.open.remove(index);
+        true
     }
 
     /// Records a timeout at `node` and returns the node to try next.

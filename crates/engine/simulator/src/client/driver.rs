@@ -54,8 +54,8 @@ impl World {
         let is_broadcast =
             self.kernel.setup.protocol.meta().recipients == Recipients::All && !is_unicast;
         for node in self.nodes.ids().filter(|node| is_broadcast || *node == to) {
-            let (link, packet) =
-                ((client.id, node), Packet::request(command, client.context.clone()));
+            let packet = Packet::request(command, client.context.clone(), client.attempts.latest());
+            let link = (client.id, node);
             self.network.send(link, packet, None, &self.nodes, &mut self.kernel, record);
         }
     }

@@ -15,7 +15,7 @@ use quorate_core::{
 
 use self::attempts::{Attempts, successor};
 use crate::kernel::Kernel;
-use crate::network::flight::Reply;
+use crate::network::flight::{Reply, Request};
 use crate::queue::{Entry, PendingEvent, Queue, Wakeup};
 use crate::record::Record;
 
@@ -258,9 +258,17 @@ impl Client {
         ClientAction::SendTo(next)
     }
 
+    /// Records that one of this client's requests has reached `node`.
+    pub(crate) fn on_request_arrival(&mut self, request: &Request, node: NodeId) {
+        if request.command.id.sequence == self.sequence {
+            self.attempts.on_arrival(*request.attempt, node);
+        }
+    }
+
     /// Handles a response. Responses to earlier requests are ignored.
     pub(crate) fn on_reply(
         &mut self,
+        from: NodeId,
         reply: &Reply,
         kernel: &Kernel,
         record: &mut Record,
@@ -274,6 +282,13 @@ impl Client {
         let nodes = kernel.cluster_size();
         match reply.outcome {
             Outcome::Redirect(Some(leader)) if !pending.pinned && leader.index() < nodes => {
+                // A lab's tests must treat a solution as they did when its grade was stored. Their
+                // event limit ends any chain.
+                let is_lab =
+                    kernel.setup.protocol.source().is_some_and(|it| !it.checker.is_empty());
+                if !self.attempts.close(from) && !is_lab {
+                    return ClientAction::Wait;
+                }
                 let is_suspect = self.last_timed_out == Some(leader);
                 let to = if is_suspect { successor(pending.to, nodes) } else { leader };
                 self.leader_hint = Some(to);

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use quorate_core::{
     AnyMessage, Command, CompactSort, Context, Digest, Meta, Outcome, RequestId, StableHash, Tick,
+    Unhashed,
 };
 
 use crate::action::MessageId;
@@ -37,6 +38,8 @@ pub struct Request {
     pub command: Command,
     /// The client's session context.
     pub context: Context,
+    /// The number of the client's attempt, which the receiving protocol does not see.
+    pub(crate) attempt: Unhashed<u64>,
 }
 
 /// A response to a client request.
@@ -53,8 +56,8 @@ pub struct Reply {
 impl Packet {
     /// Creates a request packet.
     #[must_use]
-    pub fn request(command: Command, context: Context) -> Self {
-        Self::Request(Rc::new(Request { command, context }))
+    pub fn request(command: Command, context: Context, attempt: u64) -> Self {
+        Self::Request(Rc::new(Request { command, context, attempt: Unhashed(attempt) }))
     }
 
     /// Creates a response packet.
