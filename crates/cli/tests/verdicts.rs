@@ -205,21 +205,46 @@ fn halt_fails_sweep_and_hunt() {
 
 #[test]
 fn explore_does_not_check_properties_that_need_a_clock() {
-    for (scenario, timed, untimed) in [
-        ("detectors n2", &["AwakeObserver", "DetectionTime", "SpreadTimeouts"][..], "NoReturn"),
-        ("swim n2", &["AwakeObserver"], "Precedence"),
-    ] {
-        let command = ["explore", scenario, "--timers", "0", "--admin-commands", "0", "--json"];
-        let report = parse_json_output(&quorate(&command), &["not_checked"]);
-        assert_eq!(report["conclusions"][untimed], "holds");
-        for property in timed {
-            assert_eq!(report["verdicts"][property], "not_checked");
-            assert_eq!(report["conclusions"][property], "not_checked");
-            assert!(string(&report["not_checked"][property]).contains("clocks"), "{report}");
-        }
-        let output = quorate(&command[..command.len() - 1]);
-        assert_eq!(output.status.code(), Some(3), "{scenario}");
-        assert!(verdict(&output).contains(&timed.join(", ")), "{}", stdout(&output));
+    let command = ["explore", "detectors n2", "--timers", "0", "--admin-commands", "0", "--json"];
+    let timed = ["DetectionTime", "SpreadTimeouts"];
+    let report = parse_json_output(&quorate(&command), &["not_checked"]);
+    assert_eq!(report["conclusions"]["NoReturn"], "holds");
+    for property in timed {
+        assert_eq!(report["verdicts"][property], "not_checked");
+        assert_eq!(report["conclusions"][property], "not_checked");
+        assert!(string(&report["not_checked"][property]).contains("clocks"), "{report}");
+    }
+    let output = quorate(&command[..command.len() - 1]);
+    assert_eq!(output.status.code(), Some(3));
+    assert!(verdict(&output).contains(&timed.join(", ")), "{}", stdout(&output));
+}
+
+#[test]
+fn explore_passes_if_clocks_only_add_timestamps_or_detect_pauses() {
+    for scenario in ["swim", "direct-mail", "basic-paxos numbering=clock", "raft", "multi-paxos"] {
+        let scenario = format!("{scenario} n2 c1");
+        let output = quorate(&["explore", &scenario, "--timers", "1", "--admin-commands", "0"]);
+        let text = stdout(&output);
+        assert_eq!(output.status.code(), Some(0), "{text}");
+        assert_eq!(text.contains("generates no pauses"), scenario.starts_with("swim"), "{text}");
+    }
+}
+
+/// A follower that recently heard from its leader rejects candidates, and would do so forever.
+#[test]
+fn explore_does_not_pass_while_a_leader_stays_recent() {
+    let missed = "raft n3 c1 disk=0 delay=1 workload=0 seed=2 prevote=1 bug=r6 \
+        ~ 10 fire A election ~ 100 cut A-C ~ 110 X A S1 ~ 130 crash A ~ 310 end";
+    assert_eq!(quorate(&["run", missed]).status.code(), Some(1));
+    for jobs in [1, 2] {
+        let options = format!("--from 135ms --timers 1 --jobs {jobs}");
+        assert_explore_is_unknown(missed, &options, "LeaderCompleteness", "clocks");
+    }
+    for (setup, property) in
+        [("raft sticky=1 checkquorum=1", "ElectionSafety"), ("multi-paxos prevote=1", "R1")]
+    {
+        let scenario = format!("{setup} n3 c1 w0 d1 k0 ~ 10 fire A election ~ 130 crash A");
+        assert_explore_is_unknown(&scenario, "--from 135ms --timers 1", property, "clocks");
     }
 }
 

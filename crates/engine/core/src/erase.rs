@@ -75,6 +75,9 @@ pub struct Env<'a> {
     pub clock: Tick,
     /// False in the model checker, where the clock never advances.
     pub is_timed: bool,
+    /// The part of `clock` that the model checker has added, to test whether a handler depends on
+    /// the time.
+    pub skipped_time: Tick,
     /// The settings.
     pub parameters: &'a Parameters,
     /// The enabled bugs.
@@ -256,6 +259,10 @@ pub trait AnyProtocol: Sync {
     fn required_nodes(&self) -> &'static Phrase<0>;
     /// See [`Protocol::needs_clock`].
     fn needs_clock(&self, property: usize, cluster: AnyCluster<'_>) -> bool;
+    /// See [`Protocol::needs_pause`].
+    fn needs_pause(&self, _property: usize) -> bool {
+        false
+    }
     /// True if frozen clocks can also violate the property, although no real run does.
     fn assumes_real_time(&self, _property: usize) -> bool {
         false
@@ -360,6 +367,11 @@ pub trait AnyProtocol: Sync {
         None
     }
 
+    /// True if the settings and the cluster size are meant to break a guarantee.
+    fn has_unsafe_settings(&self, _: &Parameters, _nodes: usize) -> bool {
+        false
+    }
+
     /// True if the nodes keep logical clocks of their own.
     fn has_logical_clocks(&self) -> bool {
         false
@@ -413,6 +425,10 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
 
     fn needs_clock(&self, property: usize, cluster: AnyCluster<'_>) -> bool {
         P::needs_clock(property, &Cluster::new(cluster))
+    }
+
+    fn needs_pause(&self, property: usize) -> bool {
+        P::needs_pause(property)
     }
 
     fn epidemic(&self) -> Option<&'static Epidemic> {

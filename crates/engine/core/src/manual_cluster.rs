@@ -288,6 +288,7 @@ impl ManualCluster {
             nodes,
             clock: 0,
             is_timed: true,
+            skipped_time: 0,
             parameters: &self.parameters,
             bugs: self.bugs,
             rule_logging: self.rule_logging,

@@ -103,9 +103,16 @@ pub trait Protocol: Inspect<Self::Durable> + Clone + StableHash + 'static {
         component.len() >= majority(cluster.len())
     }
 
-    /// True if a property concerns behavior that occurs only as clocks advance, such as a failover
-    /// after a lease expires. The model checker freezes the clocks, so it cannot prove it.
+    /// True if a property is about the passage of time, such as a detection deadline or what
+    /// follows the purge of a tombstone. The model checker freezes the clocks, so it cannot prove
+    /// it. A handler that acts on the time needs no entry here, because the search detects that.
     fn needs_clock(_property: usize, _cluster: &Cluster<'_, Self>) -> bool {
+        false
+    }
+
+    /// True if a property concerns only what a node does after a pause. The model checker generates
+    /// no pauses, so it reports the property as not applicable.
+    fn needs_pause(_property: usize) -> bool {
         false
     }
 
@@ -321,6 +328,13 @@ impl<P: Protocol> Cx<'_, P> {
     #[must_use]
     pub const fn bug(&self, index: usize) -> bool {
         self.env.bugs.contains(index)
+    }
+
+    /// The local time, for detecting that this node was paused. Unlike [`Self::clock`], it does not
+    /// make the model checker's result unknown, because pauses are outside the scope of a search.
+    #[must_use]
+    pub const fn pause_clock(&self) -> Tick {
+        self.clock - self.env.skipped_time
     }
 
     /// Iterates over all other nodes in ID order.

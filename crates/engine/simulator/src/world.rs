@@ -605,6 +605,7 @@ impl World {
             nodes: self.kernel.cluster_size(),
             clock: host.clock.read(self.kernel.now),
             is_timed: true,
+            skipped_time: 0,
             parameters: overrides.map_or(&setup.parameters, |overrides| &overrides.parameters),
             bugs: overrides.map_or(setup.bugs, |overrides| overrides.bugs),
             rule_logging: record.detail.rule_logging(),

@@ -11,7 +11,7 @@ use crate::checks::{properties, timing};
 use crate::election::reset_election_timer;
 use crate::message::Message;
 use crate::presentation::rules;
-use crate::settings::{ReadMode, Settings};
+use crate::settings::Settings;
 use crate::state::{Disk, Raft, Timer, initial};
 use crate::{bugs, meta};
 
@@ -127,11 +127,6 @@ impl Protocol for Raft {
 
     fn can_progress(cluster: &Cluster<'_, Self>, connected: &[NodeId]) -> bool {
         properties::can_progress(cluster, connected.iter().copied().collect())
-    }
-
-    /// A lease that never expires prevents failover, which is what puts the properties at risk.
-    fn needs_clock(_: usize, cluster: &Cluster<'_, Self>) -> bool {
-        Settings::of(cluster.parameters).reads == ReadMode::Lease
     }
 
     fn is_timely(parameters: &Parameters, nodes: usize, delay: Tick, disk: Tick) -> bool {

@@ -148,6 +148,7 @@ impl ProtocolActor {
             nodes: self.nodes,
             clock: 0,
             is_timed: true,
+            skipped_time: 0,
             parameters: &self.parameters,
             bugs: Bugs::default(),
             rule_logging: RuleLogging::Off,

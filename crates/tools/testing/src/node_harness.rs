@@ -117,6 +117,7 @@ impl<P: Protocol> NodeHarness<P> {
             nodes: self.setup.nodes.into(),
             clock: self.clock,
             is_timed: true,
+            skipped_time: 0,
             parameters: &self.setup.parameters,
             bugs: self.setup.bugs,
             rule_logging: RuleLogging::All,

@@ -7,7 +7,7 @@ mod walk;
 use std::collections::VecDeque;
 use std::mem::{swap, take};
 
-use quorate_core::{AnyCluster, LivenessGoal, Property, PropertyKind, Text, text};
+use quorate_core::{AnyCluster, LivenessGoal, Property, PropertyKind, Text, phrase, text};
 use quorate_simulator::PropertyStatus;
 
 use crate::checker::{CheckResults, PROPERTIES_MAX, Verdict, property_bit};
@@ -60,6 +60,8 @@ pub struct Exploration {
     status: Status,
     /// True if the depth bound left any state unexpanded.
     hit_depth_bound: bool,
+    /// True once every reachable state has been expanded.
+    is_exhausted: bool,
     first_violation: Option<Counterexample>,
     /// The state graph, which is searched for non-progress cycles.
     graph: Option<Graph>,
@@ -97,6 +99,7 @@ impl Exploration {
             progress: Progress::default(),
             status: Status::Running,
             hit_depth_bound: false,
+            is_exhausted: false,
             first_violation: None,
             graph: Graph::if_enabled(&limits),
             state_ids: FingerprintMap::new(),
@@ -170,7 +173,11 @@ impl Exploration {
     /// clock.
     pub fn results(&self) -> impl Iterator<Item = Verdict> {
         self.verdicts.iter().enumerate().map(move |(index, verdict)| {
-            let reason = self.origin.as_ref().and_then(|it| it.world.unmet_precondition(index));
+            let reason = if self.expander.system.config.protocol.needs_pause(index) {
+                Some(phrase!("the model checker generates no pauses"))
+            } else {
+                self.origin.as_ref().and_then(|it| it.world.unmet_precondition(index))
+            };
             // A path that was found proves a reachability property, even without a clock.
             let nothing_found = match verdict.property.expectation {
                 PropertyKind::Sometimes => PropertyStatus::Unreached,
@@ -189,6 +196,11 @@ impl Exploration {
     }
 
     fn needs_clock(&self, property: usize) -> bool {
+        // Any property could be violated on a path that the frozen clocks hide. An unfinished search
+        // claims nothing, and what it has detected so far depends on the number of threads.
+        if self.is_exhausted && self.expander.system.cache.depends_on_clock {
+            return true;
+        }
         let SearchConfig { protocol, ref parameters, bugs, .. } = self.expander.system.config;
         let processes = self.origin.as_ref().map_or(&[][..], |it| it.world.processes());
         protocol.needs_clock(property, AnyCluster { processes, parameters, bugs, now: 0 })
@@ -306,7 +318,7 @@ impl Exploration {
         } else if self.hit_depth_bound {
             self.status = Status::Bounded(Bound::Depth);
         } else {
-            self.status = Status::Complete;
+            (self.status, self.is_exhausted) = (Status::Complete, true);
             self.check_liveness();
         }
     }

@@ -48,6 +48,7 @@
 //! must return to the same state without making progress.
 
 mod checker;
+mod clock_probe;
 mod conclusion;
 mod config;
 mod counterexample;

@@ -13,6 +13,7 @@ use quorate_core::{
 };
 use quorate_simulator::DiskMode;
 
+use crate::clock_probe::depends_on_clock;
 use crate::config::SearchConfig;
 
 /// A running timer with its minimum and maximum duration.
@@ -176,6 +177,8 @@ pub(crate) struct InputResult {
     pub(crate) completed_requests: Vec<(RequestId, Context)>,
     /// True if the node did not handle the input, so no transition occurs.
     pub(crate) declined: bool,
+    /// True if the node would have acted differently at a later time.
+    pub(crate) depends_on_clock: bool,
     /// The nondeterministic choices that the node made, in order.
     pub(crate) choices: Vec<u32>,
 }
@@ -211,7 +214,7 @@ pub(crate) fn enumerate_results(
 }
 
 /// A mixed-radix counter that enumerates combinations of nondeterministic choices.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Combinations {
     /// The selected option and the number of options for each choice.
     digits: Vec<(u32, u32)>,
@@ -268,6 +271,7 @@ impl<'a> NodeExecutor<'a> {
             observed: Vec::with_capacity(8),
             completed_requests: Vec::new(),
             declined: false,
+            depends_on_clock: false,
             choices: Vec::new(),
         };
         Self { config, combinations, result, loopback: VecDeque::new() }
@@ -326,12 +330,15 @@ impl<'a> NodeExecutor<'a> {
         if node_state.process.status != Status::Up {
             return;
         }
+        self.result.depends_on_clock |=
+            depends_on_clock(self.config, node_state, input, self.combinations);
         let mut effects = Vec::new();
         let mut env = Env {
             me: node_state.node,
             nodes: usize::from(self.config.nodes),
             clock: node_state.clock,
             is_timed: false,
+            skipped_time: 0,
             parameters: &self.config.parameters,
             bugs: self.config.bugs,
             rule_logging: RuleLogging::Off,

@@ -121,6 +121,8 @@ pub(crate) struct TransitionCache {
     outcome_ranges: FingerprintMap<(u32, u32)>,
     /// True if a state had more transitions than were enumerated.
     pub(crate) truncated: bool,
+    /// True if a handler would have acted differently at a later time, even in a pruned transition.
+    pub(crate) depends_on_clock: bool,
     pub(crate) memory_limit: Option<MemoryLimit>,
     /// True if a lookup has failed at the memory limit. Lists of transitions are then incomplete,
     /// so the search must discard them and stop.
@@ -242,6 +244,7 @@ impl TransitionCache {
         self.is_out_of_memory |= !self.has_room();
         if let Some((before, (found, is_exhaustive))) = found {
             self.truncated |= !is_exhaustive;
+            self.depends_on_clock |= found.iter().any(|it| it.depends_on_clock);
             for result in found.into_iter().filter(|it| !it.declined) {
                 self.add_outcome(config, input, before, result);
             }

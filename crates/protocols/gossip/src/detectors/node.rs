@@ -146,10 +146,11 @@ impl Protocol for Heartbeats {
     }
 
     fn needs_clock(property: usize, _: &Cluster<'_, Self>) -> bool {
-        matches!(
-            property,
-            properties::DETECTION_TIME | properties::SPREAD_TIMEOUTS | properties::AWAKE_OBSERVER
-        )
+        matches!(property, properties::DETECTION_TIME | properties::SPREAD_TIMEOUTS)
+    }
+
+    fn needs_pause(property: usize) -> bool {
+        property == properties::AWAKE_OBSERVER
     }
 
     /// Checks the timing assumptions. A message must arrive within one round, and replies to a
@@ -375,7 +376,7 @@ impl Heartbeats {
         if cx.bug(bugs::IGNORES_PAUSE) {
             interval = Tick::MAX;
         }
-        let Some(paused_for) = self.pause_detector.record_step(cx.clock, interval) else {
+        let Some(paused_for) = self.pause_detector.record_step(cx.pause_clock(), interval) else {
             return false;
         };
         cx.rule(&rules::STOOD_STILL, [cx.me.into(), Argument::Duration(paused_for)]);

@@ -169,6 +169,7 @@ impl SyncCluster {
             nodes: self.processes.len(),
             clock: self.clock,
             is_timed: true,
+            skipped_time: 0,
             parameters: &self.parameters,
             bugs: self.bugs,
             rule_logging: RuleLogging::Off,

@@ -167,7 +167,7 @@ impl Protocol for Swim {
         connected_count == active_count && !connected.iter().all(has_left)
     }
 
-    fn needs_clock(property: usize, _: &Cluster<'_, Self>) -> bool {
+    fn needs_pause(property: usize) -> bool {
         property == properties::AWAKE_OBSERVER
     }
 

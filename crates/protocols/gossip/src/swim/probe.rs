@@ -199,7 +199,8 @@ impl Swim {
         if cx.bug(bugs::IGNORES_PAUSE) {
             probe_interval = Tick::MAX;
         }
-        let Some(paused_for) = self.pause_detector.record_step(cx.clock, probe_interval) else {
+        let Some(paused_for) = self.pause_detector.record_step(cx.pause_clock(), probe_interval)
+        else {
             return false;
         };
         cx.rule(&rules::STOOD_STILL, [cx.me.into(), quorate_core::Argument::Duration(paused_for)]);

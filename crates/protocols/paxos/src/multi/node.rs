@@ -35,11 +35,6 @@ impl Protocol for MultiPaxos {
         assumptions::can_progress(cluster, connected.iter().copied().collect())
     }
 
-    /// A lease that never expires prevents failover, which is what puts the properties at risk.
-    fn needs_clock(_: usize, cluster: &Cluster<'_, Self>) -> bool {
-        Settings::of(cluster.parameters).reads == ReadMode::Lease
-    }
-
     fn is_timely(parameters: &Parameters, _: usize, delay: Tick, disk: Tick) -> bool {
         assumptions::is_timely(parameters, delay, disk)
     }

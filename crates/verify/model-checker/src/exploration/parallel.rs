@@ -43,6 +43,8 @@ struct BatchResult {
     ranges: Vec<Range<usize>>,
     /// True if some transitions were skipped because a state had too many.
     truncated: bool,
+    /// True if a handler would have acted differently at a later time.
+    depends_on_clock: bool,
     /// True if the worker reached the memory limit before it finished the batch.
     is_out_of_memory: bool,
     /// The properties that the worker's monitor has skipped, with the reasons.
@@ -143,6 +145,7 @@ impl Exploration {
 
     fn record_batch(&mut self, result: &BatchResult) {
         self.expander.system.cache.truncated |= result.truncated;
+        self.expander.system.cache.depends_on_clock |= result.depends_on_clock;
         for (property, reason) in &result.skipped {
             self.expander.system.checker.record_skip(*property, *reason);
         }
@@ -184,6 +187,7 @@ fn run_worker(
             result.ranges.push(start..result.successors.len());
         }
         (result.truncated, result.bytes) = (expander.system.cache.truncated, expander.bytes());
+        result.depends_on_clock = expander.system.cache.depends_on_clock;
         result.skipped.clone_from(&expander.system.checker.skipped);
         if results.send(result).is_err() {
             return;
