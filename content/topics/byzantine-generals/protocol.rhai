@@ -216,6 +216,13 @@ fn input_warning(request) {
     }
 }
 
+// OM(m) tolerates k traitors only if k ≤ m and there are more than 2k + m generals.
+// zh: 只有 k ≤ m 且将军多于 2k + m 个时，OM(m) 才能容忍 k 个叛徒。
+fn is_unsafe() {
+    let k = others([]).filter(|node| is_traitor(node)).len();
+    k > m() || (k > 0 && node_count() <= 2 * k + m())
+}
+
 const PROTOCOL = #{
     api: 1,
     name: #{ en: "Byzantine generals", zh: "拜占庭将军" },
@@ -228,6 +235,7 @@ const PROTOCOL = #{
     synchronous: true,
     diagrams: true,
     prompts: true,
+    unsafe: "is_unsafe",
     settings: #{
         traitor: #{ value: "c", options: ["a", "b", "c", "d", "none"], fixed: true },
         command: #{ value: "attack", options: ["attack", "retreat"], fixed: true },

@@ -566,6 +566,10 @@ const NUMBER = #{ min: -1000000, max: 1000000, value: 20 };
 const VALUE = NUMBER + #{ id: "value", text: #{ en: "value", zh: "值" } };
 const AMOUNT = NUMBER + #{ id: "amount", text: #{ en: "amount", zh: "增量" } };
 
+// The other methods allow anomalies.
+// zh: 其余方法允许出现异常。
+fn is_unsafe() { setting("method") !in ["locking", "optimistic"] }
+
 const PROTOCOL = #{
     api: 1,
     name: #{ en: "Concurrency control", zh: "并发控制" },
@@ -573,6 +577,7 @@ const PROTOCOL = #{
     faults: ["loss", "duplication", "delay", "partition", "pause", "restart"],
     quorum: "all",
     deadline: 3000,
+    unsafe: "is_unsafe",
     settings: #{
         method: #{
             value: "locking", fixed: true,

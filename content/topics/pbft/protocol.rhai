@@ -416,6 +416,14 @@ fn receive_as_traitor(from, msg) {
     if me() == primary(this.view) && this.proof.len() >= quorum() { this.lie(); }
 }
 
+// Tolerating k faulty replicas takes more than 3k replicas.
+// zh: 要容忍 k 个拜占庭副本，副本总数必须多于 3k。
+fn is_unsafe() {
+    let k = 0;
+    for node in 0..node_count() { if is_listed(node) { k += 1; } }
+    n() <= 3 * k
+}
+
 const PROTOCOL = #{
     api: 1,
     name: #{ en: "Byzantine agreement (PBFT)", zh: "拜占庭共识（PBFT）" },
@@ -443,6 +451,7 @@ const PROTOCOL = #{
     // Figure 1 of the paper.
     // zh: 论文图 1。
     opening: ["nodes=5 client=1 faulty=E silent=1 delay=50ms", "50ms admin A request 1"],
+    unsafe: "is_unsafe",
     settings: #{
         traitor: #{ value: "a", options: ["a", "b", "c", "d", "none"], fixed: true },
         client: #{ value: false, fixed: true },

@@ -111,6 +111,10 @@ fn invariant_validity(nodes) {
 
 // --- drawing ---
 
+// With a deadline, one lost message makes the generals disagree.
+// zh: 有了截止时间，丢失一条消息就会使将军们的决定不一致。
+fn is_unsafe() { setting("decide") == "dawn" }
+
 const PROTOCOL = #{
     api: 1,
     name: #{ en: "Two generals", zh: "两将军问题" },
@@ -125,6 +129,7 @@ const PROTOCOL = #{
     layout: "diagram",
     diagrams: true,
     show: #{ headline: "decision" },
+    unsafe: "is_unsafe",
     settings: #{
         rounds: #{ value: 4, min: 1, max: 10, fixed: true },
         decide: #{ value: "ready", options: ["ready", "dawn"], fixed: true },

@@ -35,13 +35,26 @@ fn every_protocol_can_be_varied() {
         let id = string(&protocol["id"]);
         let (plain, varied) =
             (sweep(&format!("{id} --seeds 0..3")), sweep(&format!("{id} --seeds 0..3 --vary")));
-        // Some topics have settings that must fail, such as three generals or no isolation.
-        if quorate_catalog::find(id).is_some() {
-            assert_eq!(array(&varied["violations"]), [Value::Null; 0], "{id}");
-        }
+        assert_eq!(array(&varied["violations"]), [Value::Null; 0], "{id}");
         assert_eq!(array(&varied["varied"]).len(), array(&protocol["params"]).len() + 1, "{id}");
         assert_ne!(plain["events"], varied["events"], "{id}");
         assert_eq!(plain.get("varied"), None, "{id}");
+    }
+}
+
+#[test]
+fn unsafe_settings_are_drawn_only_on_request() {
+    for (id, unsafe_option) in [
+        ("two-generals", "--set decide=dawn"),
+        ("byzantine-generals", "--nodes 3 --set traitor=c"),
+        ("pbft", "--nodes 3 --set traitor=a"),
+        ("concurrency-control", "--set method=none"),
+    ] {
+        let violations = |options| {
+            array(&sweep(&format!("{id} --vary --seeds 0..30{options}"))["violations"]).len()
+        };
+        assert_eq!(violations(String::new()), 0, "{id}");
+        assert_ne!(violations(format!(" {unsafe_option}")), 0, "{id}");
     }
 }
 

@@ -24,7 +24,7 @@ const CONSTANT: &str = "PROTOCOL";
 const KEYS: &str = "api, name, summary, nodes, clients, service, workload, delay, disk_delay, \
     transport, faults, quorum, checks, deadline, settings, messages, timers, show, diagrams, \
     prompts, rules, bugs, labels, node_range, layout, clocks, synchronous, logical_clocks, \
-    commands, initial, opening";
+    commands, initial, opening, unsafe";
 
 /// The maximum duration that a script can declare, in milliseconds.
 pub(crate) const DURATION_MAX: i64 = 60_000;
@@ -151,6 +151,8 @@ pub(crate) struct Declarations {
     pub(crate) initial: Vec<DeclaredInput>,
     pub(crate) has_input_warning: bool,
     pub(crate) opening: Option<String>,
+    /// The function that tells whether the settings are meant to break a guarantee.
+    pub(crate) unsafe_function: Option<String>,
 }
 
 impl Declarations {
@@ -193,6 +195,7 @@ impl Declarations {
             initial: Vec::new(),
             has_input_warning: code.has_function(WARNING_FUNCTION, 1),
             opening: None,
+            unsafe_function: None,
         }
     }
 
@@ -285,6 +288,7 @@ impl Declarations {
             || !self.commands.is_empty() && function == Handler::Command.signature().0
             || self.has_input_warning && function == WARNING_FUNCTION
             || self.computes_input(function)
+            || self.unsafe_function.as_deref() == Some(function)
             || self.has_prompts && function == Handler::Answer.signature().0
     }
 
@@ -345,6 +349,13 @@ impl Declarations {
             "commands" => self.commands = inputs::commands(value, outline)?,
             "initial" => self.initial = inputs::initial(value, outline)?,
             "opening" => self.opening = Some(opening(value)?),
+            "unsafe" => {
+                let function = name(value)?;
+                if !outline.has_function(&function, 0) {
+                    return Err(missing(&format!("{function}()")));
+                }
+                self.unsafe_function = Some(function);
+            }
             _ => return Err(localized!("is not a key of `{CONSTANT}`; the keys are {KEYS}")),
         }
         Ok(())

@@ -87,6 +87,12 @@ impl AnyProtocol for RhaiProtocol {
         self.cluster(parameters, nodes).warning(request)
     }
 
+    fn has_unsafe_settings(&self, parameters: &Parameters, nodes: usize) -> bool {
+        let Some(function) = &self.0.declarations.unsafe_function else { return false };
+        // A function that fails must not exclude any settings from testing.
+        matches!(self.evaluate(function, None, parameters, nodes), Ok(1))
+    }
+
     fn has_logical_clocks(&self) -> bool {
         self.0.declarations.has_logical_clocks
     }

@@ -34,13 +34,27 @@ pub struct Variation {
 }
 
 impl Variation {
-    /// Generates a valid variant of `base`, seeded by `base.seed`. Falls back to `base` if every
-    /// attempt produces an invalid setup.
+    /// Generates a valid variant of `base`, seeded by `base.seed`. It avoids settings that are
+    /// meant to break a guarantee, unless the values that are not randomized leave no choice. Falls
+    /// back to `base` if every attempt produces an invalid setup.
     #[must_use]
     pub fn draw(&self, base: &Setup) -> Setup {
+        if !self.nodes && self.parameters.is_empty() {
+            return base.with_fitted_initial_values();
+        }
         let mut rng = RandomStream::new(base.seed, StreamId::Variation);
-        let candidates = std::iter::repeat_with(|| self.draw_candidate(base, &mut rng));
-        candidates.take(ATTEMPTS_MAX).find(|setup| setup.validate([]).is_none()).unwrap_or(*base)
+        let mut first_unsafe = None;
+        for _ in 0..ATTEMPTS_MAX {
+            let setup = self.draw_candidate(base, &mut rng);
+            if setup.validate([]).is_some() {
+                continue;
+            }
+            if !setup.protocol.has_unsafe_settings(&setup.parameters, setup.nodes.into()) {
+                return setup;
+            }
+            first_unsafe.get_or_insert(setup);
+        }
+        first_unsafe.unwrap_or(*base)
     }
 
     fn draw_candidate(&self, base: &Setup, rng: &mut RandomStream) -> Setup {
