@@ -102,7 +102,8 @@ pub(crate) fn warnings(scenario: &Scenario, text: &str) -> Vec<String> {
     warnings.collect()
 }
 
-fn shell_quote(text: &str) -> String {
+/// Quotes an argument for a POSIX shell, if necessary.
+pub(crate) fn shell_quote(text: &str) -> String {
     if text.chars().all(|it| it.is_alphanumeric() || "._-/".contains(it)) {
         return text.to_owned();
     }

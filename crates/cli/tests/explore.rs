@@ -334,3 +334,52 @@ fn isolated_client_is_not_a_deadlock() {
     let (report, status) = explore(&[scenario, "--liveness"]);
     assert_eq!((status, &report["complete"]), (Some(3), &true.into()), "{report}");
 }
+
+/// Runs the command that a text suggests on a line of its own.
+fn run_suggestion(text: &str) -> Output {
+    let command = text.lines().find_map(|line| line.strip_prefix("  quorate ")).expect(text);
+    let words = command.split(' ').map(|word| word.trim_matches('\''));
+    quorate(&words.collect::<Vec<_>>())
+}
+
+#[test]
+fn state_limit_suggests_a_search_that_finishes() {
+    for (subject, verdict) in [("raft", "PASS"), ("raft/election --set noop=0", "PASS")] {
+        let (text, warnings) = explore_text(&format!("{subject} --max-states 50"));
+        assert!(!warnings.contains("Raise"), "{warnings}");
+        let result = String::from_utf8(run_suggestion(&text).stdout).expect("valid UTF-8");
+        assert!(result.contains(verdict), "{text}{result}");
+        assert_eq!(result.contains("noop"), subject.contains("noop"), "{result}");
+    }
+}
+
+#[test]
+fn examples_in_the_help_finish() {
+    let help = String::from_utf8(quorate(&["help", "explore"]).stdout).expect("valid UTF-8");
+    let examples: Vec<_> =
+        help.lines().filter_map(|line| line.trim().strip_prefix("quorate explore ")).collect();
+    assert!(examples.len() >= 2, "{help}");
+    for example in examples {
+        let parts = example.split('\'').enumerate();
+        let words = parts.flat_map(|(index, part)| match index % 2 {
+            0 => part.split_whitespace().collect(),
+            _ => vec![part],
+        });
+        assert_eq!(explore(&words.collect::<Vec<_>>()).1, Some(0), "{example}");
+    }
+}
+
+#[test]
+fn search_that_misses_a_bug_offers_its_recorded_run() {
+    for (command, status) in [
+        ("hunt bully --bug b2 --seeds 0..1 --faults none", 3),
+        ("hunt pbft --bug quorum --seeds 0..1 --set traitor=none", 3),
+        ("explore 1.raft.n2.c0 --bug r6 --timers 0 --admin-commands 0", 0),
+    ] {
+        let output = quorate(&command.split(' ').collect::<Vec<_>>());
+        let text = String::from_utf8(output.stdout).expect("valid UTF-8");
+        assert_eq!(output.status.code(), Some(status), "{text}");
+        assert!(text.contains("a recorded run"), "{text}");
+        assert_eq!(run_suggestion(&text).status.code(), Some(1), "{text}");
+    }
+}

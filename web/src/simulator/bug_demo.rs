@@ -7,10 +7,11 @@ use quorate_core::{AnyProtocol, Bug, Language, text, tr};
 use quorate_scenario::{Annotation, Scenario, decode};
 use quorate_simulator::{PropertyStatus, Record, Run, Timestamp};
 
-use crate::navigation::{oversized_script, route_to};
+use super::context::SimulatorContext;
+use crate::navigation::{oversized_script, route_to, route_to_lesson};
 use crate::platform::browser;
 use crate::session::LEAD_IN_TO_VIOLATION;
-use crate::state::{AppAction, AppContext, Route, fragment_settings};
+use crate::state::{AppAction, AppContext, Route, Source, fragment_settings};
 use crate::widgets::bug_sentences;
 
 /// The URL parameter that stores the return location. Its value is a URL fragment.
@@ -78,6 +79,20 @@ fn demo_annotations(bug: &Bug, scenario: &Scenario, language: Language) -> Vec<A
     Annotation::new(start, &sentences.join(" ")).into_iter().chain(demo_annotations).collect()
 }
 
+/// Returns the route that a bug demo's back link should lead to. If a demo is already open, this is
+/// the route of its back link. Otherwise, it is the current or most recent lesson step, or the
+/// current run if there is no such step.
+pub(crate) fn return_route(sim: &SimulatorContext) -> Route {
+    let lesson = || {
+        let source = sim.app.source()?;
+        route_to_lesson(&sim.session, &source).or_else(|| {
+            let ((group, id), step) = source.example().zip(sim.session.suspended_step())?;
+            Some(Route::Simulator(Source::Step(group.to_owned(), id.to_owned(), step)))
+        })
+    };
+    origin().or_else(lesson).unwrap_or_else(|| route_to(&sim.session.scenario()))
+}
+
 /// Returns the route of the previous page if the current run is a bug demo.
 pub(crate) fn origin() -> Option<Route> {
     origin_in(&browser::fragment())
@@ -95,7 +110,6 @@ mod tests {
     use quorate_scenario::link;
 
     use super::*;
-    use crate::state::Source;
 
     #[test]
     fn every_bug_demo_reaches_a_violation() {

@@ -1,6 +1,7 @@
 //! `quorate explore`: bounded model checking of a scenario or a built-in model.
 
 mod memory;
+mod smaller;
 
 use clap::{Args, ValueHint};
 use quorate_core::text::format_duration;
@@ -24,6 +25,7 @@ use super::run::ByProperty;
 use super::setup::{
     SetupOverrides, TEXT_COLUMN, changed_parameters, print_changes, print_heading, validate,
 };
+use super::suggestion::{Suggestion, recorded_runs};
 use super::{GlobalOptions, Out};
 use crate::arguments::{language, number, one_of, parse_time};
 use crate::drive::replay;
@@ -110,7 +112,7 @@ pub(super) struct Options {
 }
 
 /// Limits on how often each kind of event can occur along one execution path.
-#[derive(Args)]
+#[derive(Args, PartialEq)]
 struct Budget {
     #[arg(long, value_name = "K", value_parser = number(0..=u16::MAX), default_value = "0",
         help = tr!(language(), "Maximum crashes per path"))]
@@ -247,10 +249,23 @@ pub(super) fn explore(
     drop(progress);
     let report = report(&exploration, plan.scenario.as_ref(), started.elapsed().as_secs_f64());
     let status = status(&exploration);
-    warn_if_vacuous(&exploration, globals);
+    let is_too_large =
+        matches!(exploration.status(), SearchStatus::Bounded(Bound::States | Bound::Bytes));
+    warn_if_vacuous(&exploration, is_too_large, globals);
+    let mut suggestions = Vec::new();
+    if let Some(scenario) = &plan.scenario {
+        if is_too_large && let Some(command) = smaller::smaller_search(options, scenario) {
+            let text = tr!(language(), "A search with smaller bounds is more likely to finish:");
+            suggestions.push(Suggestion { text: text.to_owned(), command });
+        }
+        if matches!(status, Status::Success | Status::Unknown) {
+            suggestions.extend(recorded_runs(&scenario.setup, globals));
+        }
+    }
     if globals.json {
         if status == Status::Unknown || report.bound.is_some() {
             note(&incomplete_reason(&exploration, globals));
+            suggestions.iter().for_each(Suggestion::note);
         }
         out.json(&report);
         return Ok(status);
@@ -259,22 +274,31 @@ pub(super) fn explore(
         print_summary(&report, &exploration, &plan, globals.language, out);
     }
     print_counterexample(&report, &exploration, &plan, globals, out);
+    for suggestion in &suggestions {
+        suggestion.print(out);
+    }
     out.verdict(status, &reason(&exploration, globals));
     Ok(status)
 }
 
 /// Warns that the result may be vacuous if the search found no violation and the protocol never
 /// made progress.
-fn warn_if_vacuous(exploration: &Exploration, globals: &GlobalOptions) {
-    let unreached_case = exploration.success_case().filter(|case| !case.is_reached);
-    if let Some(case) = unreached_case.filter(|_| exploration.first_violation().is_none()) {
-        warning(&globals.render(text!(
+fn warn_if_vacuous(exploration: &Exploration, is_too_large: bool, globals: &GlobalOptions) {
+    let Some(case) = exploration.success_case().filter(|case| !case.is_reached) else { return };
+    if exploration.first_violation().is_some() {
+        return;
+    }
+    let case = Argument::Phrase(case.description);
+    // Larger bounds would only make a search that ran out of room stop at a smaller depth.
+    warning(&globals.render(if is_too_large {
+        text!("the search stopped before it found a path on which {case}")
+    } else {
+        text!(
             "the search found no path on which {case}, so it may have missed bugs. Raise \
              --requests, --timers, --crashes or --max-states, or set a later start time with \
-             --from",
-            case = Argument::Phrase(case.description)
-        )));
-    }
+             --from"
+        )
+    }));
 }
 
 impl Options {

@@ -13,6 +13,7 @@ use super::finding::{Explanation, Finding, detail_line, print_replay};
 use super::not_checked::NotChecked;
 use super::plan::{Plan, RandomRunOptions};
 use super::setup::{TEXT_COLUMN, changed_settings, enabled_bugs, print_changes, print_heading};
+use super::suggestion::{Suggestion, recorded_runs};
 use super::{GlobalOptions, Out};
 use crate::arguments::{Seeds, language};
 use crate::interrupt;
@@ -89,13 +90,19 @@ pub(super) fn hunt(
         Some(_) => Status::Violation,
         None => Status::Unknown,
     };
+    let suggestions =
+        if status == Status::Unknown { recorded_runs(&plan.setup, globals) } else { Vec::new() };
     if !globals.json {
         print(&plan, &result, &report, globals, out);
+        for suggestion in &suggestions {
+            suggestion.print(out);
+        }
         out.verdict(status, &reason(&report));
         return Ok(status);
     }
     if status == Status::Unknown {
         note(&reason(&report));
+        suggestions.iter().for_each(Suggestion::note);
     }
     out.json(&report);
     Ok(status)

@@ -19,6 +19,7 @@ mod run;
 mod seeds;
 mod setup;
 mod story;
+mod suggestion;
 mod sweep;
 mod templates;
 mod text;

@@ -29,7 +29,7 @@ pub(super) struct SetupOverrides {
     pub(super) settings: Vec<String>,
     #[arg(long = "bug", value_name =
         "ID", help = tr!(language(), "Enable a bug (repeatable)"))]
-    bugs: Vec<String>,
+    pub(super) bugs: Vec<String>,
 }
 
 impl SetupOverrides {

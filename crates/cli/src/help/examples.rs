@@ -65,7 +65,7 @@ const EXAMPLES: &[(&str, &str, &Phrase<0>)] = &[
     ),
     (
         "explore",
-        "explore '{protocol} n2' --crashes 1 --timers 2 --max-states 20000",
+        "explore '{protocol} n2 c1' --crashes 1 --timers 1 --admin-commands 0",
         phrase!("Model-check a two-node cluster, with at most one crash on each path"),
     ),
     (

@@ -6,12 +6,10 @@ use quorate_lesson::ActionKind;
 use quorate_simulator::Action;
 use yew::{Callback, Html, MouseEvent, html};
 
-use crate::navigation::{route_to, route_to_lesson};
 use crate::platform::browser;
 use crate::session::Session;
-use crate::simulator::bug_demo::{self, BugDemo};
+use crate::simulator::bug_demo::{BugDemo, return_route};
 use crate::simulator::context::SimulatorContext;
-use crate::state::{Route, Source};
 use crate::widgets::{Icon, Switch, bug_text, icon};
 
 const SECTION_ID: &str = "bug-switches";
@@ -125,18 +123,4 @@ fn bug_row(
             }
         </li>
     }
-}
-
-/// Returns the route that a bug demo's back link should lead to. If a demo is already open, this is
-/// the route of its back link. Otherwise, it is the current or most recent lesson step, or the
-/// current run if there is no such step.
-fn return_route(sim: &SimulatorContext) -> Route {
-    let lesson = || {
-        let source = sim.app.source()?;
-        route_to_lesson(&sim.session, &source).or_else(|| {
-            let ((group, id), step) = source.example().zip(sim.session.suspended_step())?;
-            Some(Route::Simulator(Source::Step(group.to_owned(), id.to_owned(), step)))
-        })
-    };
-    bug_demo::origin().or_else(lesson).unwrap_or_else(|| route_to(&sim.session.scenario()))
 }

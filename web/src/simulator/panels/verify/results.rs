@@ -1,12 +1,14 @@
 //! The start button and result views shared by both search methods.
 
 use quorate_core::{Phrase, tr};
+use quorate_simulator::Setup;
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, html};
 
 use super::verdict::{Finding, condition, tested};
 use crate::jobs::{JobRequest, JobState};
 use crate::session::Session;
+use crate::simulator::bug_demo::{BugDemo, return_route};
 use crate::simulator::context::SimulatorContext;
 use crate::simulator::counterexample::{Viewer, bugs_in};
 use crate::state::AppAction;
@@ -70,8 +72,27 @@ pub(super) fn status(
                 <h3>{ condition(&bugs_in(&scenario), sim.language()) }</h3>
             }
             <p role="status">{ text.trim() }</p>
+            { recorded_runs(sim, state) }
         </>
     }
+}
+
+/// Offers the script of each tested bug, if the search has ended without a violation.
+fn recorded_runs(sim: &SimulatorContext, state: &JobState) -> Option<Html> {
+    if state.is_busy() || Finding::of(state).is_some() {
+        return None;
+    }
+    let Setup { protocol, bugs, .. } = tested(state.request.as_deref()?)?.setup;
+    let all = protocol.meta().bugs.iter().enumerate();
+    let recorded = all.filter(|(index, bug)| bugs.contains(*index) && !bug.script.is_empty());
+    let buttons = recorded.map(|(bug_index, bug)| {
+        let label = tr!(sim, "Show a recorded run of bug {bug}", bug = bug.id);
+        let sim = sim.clone();
+        let demo = BugDemo { protocol, bug_index, is_fixed: false };
+        let onclick = move |_| demo.open(&return_route(&sim), &sim.app);
+        html! { <div class="buttons"><button type="button" {onclick}>{ label }</button></div> }
+    });
+    Some(buttons.collect())
 }
 
 /// Renders the search statistics, followed by the throughput.
