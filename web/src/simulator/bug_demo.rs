@@ -7,10 +7,9 @@ use quorate_core::{AnyProtocol, Bug, Language, text, tr};
 use quorate_scenario::{Annotation, Scenario, decode};
 use quorate_simulator::{PropertyStatus, Record, Run, Timestamp};
 
-use super::context::SimulatorContext;
 use crate::navigation::{oversized_script, route_to, route_to_lesson};
 use crate::platform::browser;
-use crate::session::LEAD_IN_TO_VIOLATION;
+use crate::session::{LEAD_IN_TO_VIOLATION, SessionHandle};
 use crate::state::{AppAction, AppContext, Route, Source, fragment_settings};
 use crate::widgets::bug_sentences;
 
@@ -82,15 +81,15 @@ fn demo_annotations(bug: &Bug, scenario: &Scenario, language: Language) -> Vec<A
 /// Returns the route that a bug demo's back link should lead to. If a demo is already open, this is
 /// the route of its back link. Otherwise, it is the current or most recent lesson step, or the
 /// current run if there is no such step.
-pub(crate) fn return_route(sim: &SimulatorContext) -> Route {
+pub(crate) fn return_route(session: &SessionHandle, app: &AppContext) -> Route {
     let lesson = || {
-        let source = sim.app.source()?;
-        route_to_lesson(&sim.session, &source).or_else(|| {
-            let ((group, id), step) = source.example().zip(sim.session.suspended_step())?;
+        let source = app.source()?;
+        route_to_lesson(session, &source).or_else(|| {
+            let ((group, id), step) = source.example().zip(session.suspended_step())?;
             Some(Route::Simulator(Source::Step(group.to_owned(), id.to_owned(), step)))
         })
     };
-    origin().or_else(lesson).unwrap_or_else(|| route_to(&sim.session.scenario()))
+    origin().or_else(lesson).unwrap_or_else(|| route_to(&session.scenario()))
 }
 
 /// Returns the route of the previous page if the current run is a bug demo.

@@ -115,7 +115,7 @@ fn pinned_request_reports_why_it_failed() {
 #[test]
 fn client_follows_one_redirect_for_each_attempt() {
     // C receives the request twice, and the client receives each of its redirects twice.
-    let duplicate = Action::SetNetwork(NetworkChange::Duplication(Ratio::ONE));
+    let duplicate = Action::SetNetwork(NetworkChange::Duplication(Ratio::percent(100)));
     let request = Action::RequestVia { client: X, to: C, operation: GET };
     let (mut contacted, has_response, _) = run_request(request, &[duplicate]);
     contacted.sort();

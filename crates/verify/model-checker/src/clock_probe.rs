@@ -1,8 +1,8 @@
 //! Detects handlers that would act differently if time had passed.
 //!
 //! Clocks do not advance during a search, so it never sees what a node does once a lease or another
-//! interval has expired. To notice that, the search repeats each handler on a copy of the node, with
-//! a much later clock. A clock reading that is only stored or sent as a timestamp does not count.
+//! interval has expired. To notice that, the search repeats each handler on a copy of the node,
+//! with a much later clock. A reading that is only stored or sent as a timestamp does not count.
 
 use quorate_core::time::SECOND;
 use quorate_core::{Choices, Digest, Effect, Env, Input, RuleLogging, Tick};

@@ -196,8 +196,8 @@ impl Exploration {
     }
 
     fn needs_clock(&self, property: usize) -> bool {
-        // Any property could be violated on a path that the frozen clocks hide. An unfinished search
-        // claims nothing, and what it has detected so far depends on the number of threads.
+        // Any property could be violated on a path that the frozen clocks hide. An unfinished
+        // search claims nothing, and what it has detected depends on the number of threads.
         if self.is_exhausted && self.expander.system.cache.depends_on_clock {
             return true;
         }

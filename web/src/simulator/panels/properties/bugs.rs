@@ -99,7 +99,8 @@ fn bug_row(
     let open_demo = |on: bool| {
         let sim = sim.clone();
         Callback::from(move |_: MouseEvent| {
-            BugDemo { protocol, bug_index, is_fixed: !on }.open(&return_route(&sim), &sim.app);
+            BugDemo { protocol, bug_index, is_fixed: !on }
+                .open(&return_route(&sim.session, &sim.app), &sim.app);
         })
     };
     html! {

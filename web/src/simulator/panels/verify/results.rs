@@ -89,7 +89,7 @@ fn recorded_runs(sim: &SimulatorContext, state: &JobState) -> Option<Html> {
         let label = tr!(sim, "Show a recorded run of bug {bug}", bug = bug.id);
         let sim = sim.clone();
         let demo = BugDemo { protocol, bug_index, is_fixed: false };
-        let onclick = move |_| demo.open(&return_route(&sim), &sim.app);
+        let onclick = move |_| demo.open(&return_route(&sim.session, &sim.app), &sim.app);
         html! { <div class="buttons"><button type="button" {onclick}>{ label }</button></div> }
     });
     Some(buttons.collect())
