@@ -3,9 +3,9 @@
 use std::any::Any;
 use std::rc::Rc;
 
-use crate::StableHash;
 use crate::erase::{AnyNode, AnyProtocol, Env, Input};
 use crate::meta::{Bugs, Parameters};
+use crate::{StableHash, Tick};
 
 /// The status of a node.
 #[derive(Clone, Copy, PartialEq, Eq, StableHash, Debug)]
@@ -53,6 +53,8 @@ pub struct Process {
     pub status: Status,
     /// The node's settings, if they differ from those of the cluster.
     pub settings: Option<Rc<NodeSettings>>,
+    /// The node's local time when it last ran a handler.
+    pub clock: Tick,
 }
 
 impl Process {
@@ -60,11 +62,12 @@ impl Process {
     #[must_use]
     pub fn new(protocol: &dyn AnyProtocol) -> Self {
         let node = protocol.spawn();
-        Self { image: node.image(), node, status: Status::Crashed, settings: None }
+        Self { image: node.image(), node, status: Status::Crashed, settings: None, clock: 0 }
     }
 
     /// Runs one handler. Returns true if it changed durable state.
     pub fn step<'a>(&'a mut self, input: Input<'a>, env: &'a mut Env<'a>) -> bool {
+        self.clock = env.clock;
         make_mut(&mut self.node, AnyNode::fork).step(input, env)
     }
 

@@ -447,6 +447,12 @@ impl<'a, P: Protocol> Cluster<'a, P> {
         self.processes.get(node.index()).map_or(Status::Crashed, |process| process.status)
     }
 
+    /// A node's local time when it last ran a handler.
+    #[must_use]
+    pub fn clock(&self, node: NodeId) -> Tick {
+        self.processes.get(node.index()).map_or(0, |process| process.clock)
+    }
+
     /// The parameters in effect on a node.
     #[must_use]
     pub fn parameters_of(&self, node: NodeId) -> &'a Parameters {

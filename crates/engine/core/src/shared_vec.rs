@@ -131,6 +131,22 @@ impl<T: Clone + 'static> SharedVec<T> {
             && self.chunks.shares_storage_with(&other.chunks)
     }
 
+    /// The number of leading items whose storage both vectors share. Those items are equal, and
+    /// later ones may be equal too.
+    #[must_use]
+    pub fn shared_prefix_len(&self, other: &Self) -> usize {
+        let length = self.length.min(other.length);
+        let address = |vector: &Self, index| vector.slots_from(index).map(<[_]>::as_ptr);
+        let mut shared = 0;
+        if self.chunks.shares_storage_with(&other.chunks) {
+            shared = self.tail_start();
+        }
+        while shared < length && address(self, shared) == address(other, shared) {
+            shared += WIDTH;
+        }
+        shared.min(length)
+    }
+
     /// Returns the slots from `index` to the end of its chunk.
     fn slots_from(&self, index: usize) -> Option<&[OnceCell<T>]> {
         match index.checked_sub(self.tail_start()) {
@@ -290,6 +306,8 @@ mod tests {
         for (old, expected) in &saved_clones {
             assert!(old.iter().eq(expected.iter()));
             assert_eq!(old.get(old.len()), None);
+            let length = old.shared_prefix_len(&shared);
+            assert_eq!(expected[..length], reference[..length]);
         }
     }
 
@@ -303,5 +321,11 @@ mod tests {
         assert!(range.eq(31..69));
         assert_eq!(vector.range(100_001, usize::MAX).count(), 0);
         assert!(vector.clone().shares_storage_with(&vector));
+
+        let mut changed = vector.clone();
+        changed.extend(0..100);
+        assert_eq!(changed.shared_prefix_len(&vector), 100_000);
+        assert!(changed.get_mut(70).map(|item| *item = 0).is_some());
+        assert_eq!(changed.shared_prefix_len(&vector), 64);
     }
 }

@@ -78,7 +78,7 @@ impl StateSpace {
             let image = node.image();
             NodeState {
                 node: NodeId::new(index),
-                process: Process { node, image, status: Status::Crashed, settings: None },
+                process: Process { node, image, status: Status::Crashed, settings: None, clock: 0 },
                 timers: Vec::new(),
                 writes: Vec::new(),
                 disk: quorate_simulator::DiskMode::Healthy,

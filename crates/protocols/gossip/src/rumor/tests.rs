@@ -55,7 +55,7 @@ impl SyncCluster {
         }
         let spawn_process = || {
             let node = entry::<RumorMongering>().spawn();
-            Process { image: node.image(), node, status: Status::Up, settings: None }
+            Process { image: node.image(), node, status: Status::Up, settings: None, clock: 0 }
         };
         let mut cluster = Self {
             processes: (0..sites).map(|_| spawn_process()).collect(),
