@@ -7,8 +7,8 @@ use quorate_core::{Cx, NodeId};
 use super::bugs;
 use super::message::{Accept, Message};
 use super::presentation::rules;
-use super::state::MultiPaxos;
 use super::state::ballot::Ballot;
+use super::state::{MultiPaxos, Proposal};
 
 impl MultiPaxos {
     /// Phase 1b (`p1b`): promises the ballot for all slots and reports the slots from
@@ -45,7 +45,7 @@ impl MultiPaxos {
         let disk = cx.durable();
         let chosen = self.collect_chosen_slots(first_slot, disk);
         let unexecuted =
-            disk.log.proposals_after(first_slot.saturating_sub(1).max(self.last_executed));
+            disk.accepted.proposals_after(first_slot.saturating_sub(1).max(self.last_executed));
         let accepted: Vec<_> = unexecuted.map(|(slot, proposal)| (slot, *proposal)).collect();
         cx.rule(
             &rules::PROMISES,
@@ -90,14 +90,20 @@ impl MultiPaxos {
     }
 
     /// Adds the proposals to `accepted`. The Accepted message waits for this write.
-    fn persist_proposals(&self, accept: &Accept<'_>, cx: &mut Cx<'_, Self>) {
+    fn persist_proposals(&mut self, accept: &Accept<'_>, cx: &mut Cx<'_, Self>) {
         let Accept { ballot, first_slot, decrees, .. } = *accept;
         if cx.bug(bugs::PROPOSAL_NOT_PERSISTED) {
-            cx.durable_unsynced().log.accept_all(first_slot, ballot, decrees);
+            cx.durable_unsynced().accepted.set_all(first_slot, ballot, decrees);
             return;
         }
+        cx.durable_mut().accepted.set_all(first_slot, ballot, decrees);
+        for (slot, &decree) in (first_slot..self.decisions.last_slot() + 1).zip(decrees) {
+            self.decisions.update_ballot(slot, Proposal { ballot, decree });
+            if cx.bug(bugs::OVERWRITES_DECISION) {
+                self.decisions.overwrite_for_bug(slot, Proposal { ballot, decree });
+            }
+        }
         self.compact(cx);
-        cx.durable_mut().log.accept_all(first_slot, ballot, decrees);
     }
 
     /// Follows the sender of an Accept or a heartbeat. Returns false if its ballot is stale.

@@ -23,7 +23,7 @@ impl MultiPaxos {
         self.compact(cx);
         let disk = cx.durable_mut();
         let ballot = disk.promised;
-        disk.log.accept_all(first_slot, ballot, &decrees);
+        disk.accepted.set_all(first_slot, ballot, &decrees);
         let next = first_slot + decrees.len() as u64;
         self.role.leadership_mut().slot_in = next;
         cx.broadcast_unsynced(Message::Accept {
@@ -56,7 +56,10 @@ impl MultiPaxos {
             first.max(self.last_executed + 1)..leadership.slot_in.min(last.saturating_add(1))
         {
             let votes = leadership.commanders.add(slot, from);
-            if self.config.is_phase_2_quorum(slot, votes) && self.decisions.insert(slot) {
+            if self.config.is_phase_2_quorum(slot, votes)
+                && let Some(proposal) = cx.durable().accepted.get(slot)
+                && self.decisions.insert(slot, *proposal)
+            {
                 let count = votes.len();
                 cx.rule(&rules::CHOSEN, [cx.me.into(), slot.into(), count.into(), ballot.into()]);
             }

@@ -38,12 +38,11 @@ impl MultiPaxos {
         let count = scout.promised_by.len();
         cx.rule(&rules::LEADS, [me.into(), ballot.into(), count.into()]);
         let last_reported = scout.accepted.keys().next_back().copied().unwrap_or(0);
-        let last_chosen = self.decisions.iter().next_back().copied().unwrap_or(0);
         self.leader = Some(me);
         self.role = Role::Leader(Box::new(LeaderState {
             scout,
             slot_in: next,
-            recovered_up_to: last_reported.max(last_chosen).max(self.last_executed),
+            recovered_up_to: last_reported.max(self.decisions.last_slot()),
             commanders: Commanders { first: next, voters: Vec::new() },
             rounds: HeartbeatRounds::new(cx.nodes),
             ..LeaderState::default()
@@ -115,7 +114,7 @@ impl MultiPaxos {
         {
             return false;
         }
-        !self.decisions.contains(&slot)
+        !self.decisions.contains(slot)
     }
 
     /// Returns the decree to propose in `slot`. Returns `None` if there is nothing to propose or

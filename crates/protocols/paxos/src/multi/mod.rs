@@ -17,8 +17,8 @@
 //!
 //! | Name in the paper | Name in this module |
 //! |---|---|
-//! | acceptor: `ballot_num`, `accepted` | [`Disk::promised`], [`Disk::log`] |
-//! | replica: `slot_out`, `decisions` | `last_executed` + 1, `decisions` |
+//! | acceptor: `ballot_num`, `accepted` | [`Disk::promised`], [`Disk::accepted`] |
+//! | replica: `slot_out`, `decisions` | `last_executed` + 1, [`Decisions`] |
 //! | replica: `slot_in`, `requests`, `WINDOW` | the leader's `slot_in` and `requests`, α |
 //! | leader: `ballot_num` | [`Disk::promised`], because a leader promises its own ballot |
 //!
@@ -58,6 +58,7 @@ mod tests;
 pub use checks::history::History;
 pub use message::{ChosenSlots, Message};
 pub use state::ballot::Ballot;
+pub use state::decisions::Decisions;
 pub use state::initial::initial_disk;
 pub use state::log::{Log, Snapshot};
 pub use state::members::{Members, QuorumSizes};

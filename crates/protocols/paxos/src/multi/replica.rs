@@ -34,13 +34,13 @@ impl MultiPaxos {
     /// omits the values, so it applies only to proposals accepted in *the leader's ballot*. A
     /// proposal from another ballot may have been superseded.
     pub(crate) fn on_decision(&mut self, ballot: Ballot, last: u64, cx: &mut Cx<'_, Self>) {
-        let accepted = cx.durable().log.proposals_after(self.last_executed);
+        let accepted = cx.durable().accepted.proposals_after(self.last_executed);
         for (slot, proposal) in accepted.take_while(|(slot, _)| *slot <= last) {
             if proposal.ballot == ballot {
-                self.decisions.insert(slot);
+                self.decisions.insert(slot, *proposal);
             }
             if cx.bug(bugs::EXECUTES_STALE_PROPOSAL) {
-                self.decisions.insert(slot);
+                self.decisions.insert(slot, *proposal);
             }
         }
         self.execute(cx);
@@ -49,16 +49,13 @@ impl MultiPaxos {
     /// Executes the chosen slots in order, and stops at the first slot that is not known to be
     /// chosen.
     pub(crate) fn execute(&mut self, cx: &mut Cx<'_, Self>) {
-        if self.decisions.is_empty() {
+        if self.decisions.last_slot() <= self.last_executed {
             return;
         }
-        // The clone takes constant time, and lets `perform` borrow `cx` during the scan.
-        let log = cx.durable().log.clone();
-        let mut accepted = log.proposals_after(self.last_executed);
         let previous_last_executed = self.last_executed;
-        let mut chosen = std::mem::take(&mut self.decisions);
-        let mut last_visited = 0;
-        for &slot in chosen.iter() {
+        // The clone takes constant time, and lets `perform` borrow `self` during the scan.
+        let decisions = self.decisions.clone();
+        for (slot, proposal) in decisions.after(self.last_executed) {
             let mut follows_gap = slot > self.last_executed + 1;
             if cx.bug(bugs::SKIPS_GAPS) {
                 follows_gap = false;
@@ -66,20 +63,18 @@ impl MultiPaxos {
             if follows_gap {
                 break;
             }
-            last_visited = slot;
-            if slot <= self.last_executed {
-                continue;
-            }
-            let Some((_, proposal)) = accepted.find(|(number, _)| *number == slot) else { break };
             self.last_executed = slot;
             self.perform(slot, proposal, cx);
         }
-        chosen.retain(|slot| *slot > last_visited);
-        self.decisions = chosen;
         if self.last_executed > previous_last_executed {
             self.config.members.discard_before(self.last_executed + 1);
             self.on_executed(cx);
         }
+    }
+
+    /// Writes the executed decisions to disk, so that a restart can replay them.
+    pub(crate) fn persist_decisions(&self, cx: &mut Cx<'_, Self>) {
+        cx.durable_mut().decisions = self.decisions.up_to(self.last_executed);
     }
 
     /// Applies a decision to the state machine. The leader then responds to the client.

@@ -2,6 +2,7 @@
 
 mod accessors;
 pub(crate) mod ballot;
+pub(crate) mod decisions;
 pub(crate) mod extensions;
 pub(crate) mod initial;
 pub(crate) mod log;
@@ -9,14 +10,14 @@ pub(crate) mod members;
 pub(crate) mod votes;
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
-use quorate_core::{
-    Command, NodeId, NodeSet, SortedMap, SortedSet, StableHash, StateMachine, Tick, phrase,
-};
+use quorate_core::{Command, NodeId, NodeSet, SortedMap, StableHash, StateMachine, Tick, phrase};
 
 use self::ballot::Ballot;
+use self::decisions::Decisions;
 use self::extensions::HeartbeatRounds;
-use self::log::Log;
+use self::log::{Log, Snapshot};
 use self::members::QuorumConfig;
 use self::votes::Commanders;
 
@@ -40,15 +41,17 @@ pub struct Proposal {
     pub decree: Decree,
 }
 
-/// The durable state of a server: its acceptor's memory.
+/// The durable state of a server.
 #[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Disk {
     /// The highest promised ballot (`ballot_num`).
     pub promised: Ballot,
-    /// The end of the chosen prefix of the log, as of the last disk write.
-    pub chosen: u64,
-    /// The accepted proposals (`accepted`).
-    pub log: Log,
+    /// The acceptor's latest vote in each slot (`accepted`).
+    pub accepted: Log,
+    /// The decisions that the replica had executed at the last disk write.
+    pub decisions: Decisions,
+    /// The latest snapshot.
+    pub snapshot: Rc<Snapshot>,
 }
 
 /// The volatile state of a server. Most of it is rebuilt from disk after a crash.
@@ -75,9 +78,8 @@ pub struct MultiPaxos {
     pub(crate) earlier_lease_expiry: Tick,
     /// The last executed slot (`slot_out` − 1).
     pub(crate) last_executed: u64,
-    /// The slots that are known to be chosen but have not been executed yet. In each of them, this
-    /// server's accepted proposal has the chosen value.
-    pub(crate) decisions: SortedSet<u64>,
+    /// The slots that are known to be chosen, whether or not they have been executed.
+    pub(crate) decisions: Decisions,
     /// The state machine, with all executed slots applied.
     pub(crate) state_machine: StateMachine,
     /// The membership and quorum sizes for the slots that have not been executed yet.

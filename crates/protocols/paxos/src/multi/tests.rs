@@ -181,7 +181,7 @@ fn new_leader_adopts_highest_ballot_proposal() {
             .typed_node::<MultiPaxos>(node)
             .expect("the node should be a Multi-Paxos server")
             .durable();
-        let decree = disk.log.get(1).map(|proposal| proposal.decree);
+        let decree = disk.accepted.get(1).map(|proposal| proposal.decree);
         assert_eq!(decree, Some(initial_proposal(Ballot(3), 1).decree), "{node}");
     }
     servers.assert_no_violations();
@@ -391,7 +391,7 @@ fn removed_leader_steps_down() {
             .typed_node::<MultiPaxos>(node)
             .expect("the node should be a Multi-Paxos server")
             .durable();
-        assert_eq!(disk.chosen, 1, "{node} persisted the change");
+        assert_eq!(disk.chosen(), 1, "{node} persisted the change");
     }
 }
 

@@ -64,7 +64,7 @@ fn bugs_violate_slot_agreement() {
 /// These bugs produce client histories that are not linearizable.
 #[test]
 fn bugs_produce_non_linearizable_histories() {
-    for id in ["m1", "m5", "m7"] {
+    for id in ["m1", "m5", "m7", "m16", "m18"] {
         let bug = MULTI_PAXOS
             .0
             .meta()
@@ -255,6 +255,30 @@ fn deposed_leader_does_not_announce_a_slot_that_it_lost() {
         ));
         assert_eq!(violations(&run), [""; 0], "{snapshot}");
     }
+}
+
+/// B learns SET 2 from the non-member F without seeing the new ballot, and then accepts SET 1 in the
+/// same slot from the deposed leader A.
+#[test]
+fn stale_accept_does_not_replace_a_decision() {
+    let script = "10 fire A election
+         300 admin A remove F
+         1000 cut AB-CDEF
+         1000 block B-A
+         1010 X A S1
+         1500 ask Y C S2
+         2500 cut F-CDE
+         2500 heal B-F";
+    let restart = "4000 crash B\n4100 start B";
+    for seed in seeds(3, 20) {
+        let header = format!("multi-paxos n6 c2 w0 x{seed}");
+        let run = MULTI_PAXOS.play(&format!("{header}\n{script}\n{restart}\n5000 end"));
+        assert_eq!(violations(&run), [""; 0], "seed {seed}");
+        assert!(log(&run, B).contains("SET x 2!"), "seed {seed}: {}", log(&run, B));
+    }
+    // The monitor reports the damage although no server executes the slot again.
+    let run = MULTI_PAXOS.play(&format!("multi-paxos n6 c2 w0 Bm18\n{script}\n4000 end"));
+    assert_eq!(violations(&run), ["R1"]);
 }
 
 /// The clocks of nodes B and C run 60% fast, and the leader's clock runs 20% slow. The leader

@@ -114,4 +114,28 @@ quorate_core::bugs! {
         source: "Quorate; cf. Ongaro, Consensus, 2014, §4.2.3",
         breaks: ["LedByMember"],
     }
+    NEW_LEADER_ENDS_LEASE = "m16" {
+        description: phrase!("A server that follows a new leader makes promises to it, although \
+            its lease to the previous leader is still valid."),
+        correct_rule: phrase!("A server makes no promise until every lease that it has granted to \
+            another server has expired."),
+        source: "Quorate; cf. Paxos Made Live §5.2",
+        breaks: ["ReadFresh"],
+    }
+    ANNOUNCES_LOST_SLOT = "m17" {
+        description: phrase!("A deposed leader learns that another command was chosen in one of \
+            its slots, but keeps leading. Its followers then execute the proposal that lost."),
+        correct_rule: phrase!("A leader steps down when it learns that one of its proposals may \
+            have lost."),
+        source: "Quorate; cf. Paxos Made Moderately Complex §2.1",
+        breaks: ["R1"],
+    }
+    OVERWRITES_DECISION = "m18" {
+        description: phrase!("A server keeps decisions and accepted proposals in one log, so a \
+            deposed leader's Accept can replace a chosen command."),
+        correct_rule: phrase!("A server keeps its decisions apart from its accepted proposals, and \
+            never changes a decision."),
+        source: "Quorate; cf. Paxos Made Moderately Complex §2.1",
+        breaks: ["R1"],
+    }
 }

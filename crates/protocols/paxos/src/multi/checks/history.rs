@@ -8,14 +8,15 @@ use std::ops::RangeInclusive;
 use quorate_core::{
     Cluster, DeliveredContent, Digest, FaultState, LivenessGoal, NodeId, NodeSet, Observation,
     Operation, Outcome, PropertyReport, RequestId, SharedVec, SortedMap, StableHash, StateMachine,
-    Text, text,
+    Text, Unhashed, text,
 };
 
+use crate::multi::checks::lemmas::Lemmas;
 use crate::multi::checks::properties as property;
 use crate::multi::message::Message;
 use crate::multi::settings::Settings;
 use crate::multi::state::ballot::Ballot;
-use crate::multi::state::log::Log;
+use crate::multi::state::log::Slots;
 use crate::multi::state::members::{QuorumConfig, QuorumSizes};
 use crate::multi::state::{Decree, Disk, MultiPaxos, Proposal};
 
@@ -38,6 +39,7 @@ pub struct History {
     /// Maps each client to the sequence number of its latest read and the value of `observed_slot`
     /// when that read was issued.
     latest_reads: SortedMap<NodeId, (u32, u64)>,
+    lemmas: Lemmas,
 }
 
 /// The record of one server.
@@ -57,6 +59,8 @@ struct ServerRecord {
     has_handled_event: bool,
     /// True if the server is a leader.
     is_leader: bool,
+    /// The last slot that the server has announced as chosen. It only saves repeated checks.
+    announced: Unhashed<u64>,
 }
 
 /// The record of one slot.
@@ -89,6 +93,7 @@ impl quorate_core::PropertyMonitor<MultiPaxos> for History {
             self.config.nodes = cluster.len() as u16;
             self.config.quorums = QuorumSizes::new(cluster.parameters);
         }
+        self.lemmas.observe(observation, cluster, report);
         match *observation {
             Observation::Started { node } => self.record_start(node, cluster, report),
             Observation::Stepped { node } => self.record_step(node, cluster, report),
@@ -184,14 +189,15 @@ impl History {
         );
         (record.promised, record.is_leader, record.has_handled_event) =
             (disk.promised, false, false);
-        record.executed = disk.log.snapshot.slot;
-        record.state = disk.log.snapshot.state.clone();
+        record.executed = disk.snapshot.slot;
+        *record.announced = disk.snapshot.slot;
+        record.state = disk.snapshot.state.clone();
     }
 
     /// Records the slots that a server's initial durable state marks as chosen.
     fn record_initial_disk(&mut self, disk: &Disk) {
-        for slot in self.state_digests.len() as u64 + 1..=disk.chosen {
-            if let Some(Proposal { decree, .. }) = disk.log.get(slot).copied()
+        for slot in self.state_digests.len() as u64 + 1..=disk.chosen() {
+            if let Some(Proposal { decree, .. }) = disk.accepted.get(slot).copied()
                 && let Some(slot) = self.slot_mut(slot)
             {
                 slot.chosen.get_or_insert(decree);
@@ -199,17 +205,18 @@ impl History {
         }
     }
 
-    /// Records the changes to a disk. If a slot is already known to be chosen, a write to it may
-    /// store a learned value instead of a vote. Votes in such slots are therefore counted from
-    /// Accepted messages ([`Self::record_accepted`]).
+    /// Records the changes to a disk. To keep this fast, it skips the chosen prefix, where votes are
+    /// rare. Those votes are counted from Accepted messages ([`Self::record_accepted`]).
     fn record_disk(&mut self, node: NodeId, cluster: &Servers<'_>, report: &mut PropertyReport) {
         let Some(disk) = cluster.image(node) else { return };
         let before = std::mem::replace(&mut self.server_mut(node).disk, disk.clone());
-        if !disk.log.shares_storage_with(&before.log) {
-            let chosen_up_to = disk.chosen.max(disk.log.compacted_up_to);
-            for slot in chosen_up_to + 1..=disk.log.last_slot().max(before.log.last_slot()) {
-                let old = before.log.get(slot);
-                let new = disk.log.get(slot);
+        if !disk.accepted.shares_storage_with(&before.accepted) {
+            let chosen_up_to = disk.chosen().max(disk.accepted.compacted_up_to);
+            for slot in
+                chosen_up_to + 1..=disk.accepted.last_slot().max(before.accepted.last_slot())
+            {
+                let old = before.accepted.get(slot);
+                let new = disk.accepted.get(slot);
                 let old_ballot = old.map_or(Ballot::NONE, |old| old.ballot);
                 match new {
                     Some(new) if old_ballot <= new.ballot => {
@@ -236,7 +243,7 @@ impl History {
             }
             self.apply_chosen(cluster);
         }
-        let dropped = prematurely_compacted_slot(&disk.log, cluster);
+        let dropped = prematurely_compacted_slot(disk, cluster);
         let describe = |slot: u64| {
             text!(
                 "{node} discarded slot {slot} without a snapshot of it, although some server has \
@@ -355,10 +362,10 @@ impl History {
                 text!("the last executed slot of {node} decreased from {before} to {after}"),
             );
         }
-        let is_replayable = record.execute_up_to(after, disk);
+        let is_replayable = record.execute_up_to(after, Slots::of(server, disk));
         // Replaying a log with a gap would skip the same slots as the server did.
         let is_complete =
-            is_replayable && (before + 1..=after).all(|slot| disk.log.get(slot).is_some());
+            is_replayable && (before + 1..=after).all(|slot| server.decisions.contains(slot));
         let expected = if is_complete { None } else { self.state_after(after) };
         let record = self.server_mut(node);
         let differs = match expected {
@@ -396,7 +403,8 @@ impl History {
         report: &mut PropertyReport,
     ) {
         match message {
-            Message::Accept { ballot, first_slot, decrees, .. } => {
+            Message::Accept { ballot, first_slot, decrees, chosen } => {
+                report.check(property::R1, self.record_announcement(from, *ballot, *chosen));
                 for (slot, decree) in (*first_slot..).zip(decrees) {
                     let Some(slot_record) = self.slot_mut(slot) else { continue };
                     let tally = slot_record.tally_mut(*ballot);
@@ -428,6 +436,9 @@ impl History {
                     );
                 }
             }
+            Message::Heartbeat { ballot, chosen, .. } => {
+                report.check(property::R1, self.record_announcement(from, *ballot, *chosen));
+            }
             Message::Promise { ballot, .. } => {
                 let record = self.server_mut(from);
                 record.highest_ballot_sent = record.highest_ballot_sent.max(*ballot);
@@ -437,12 +448,30 @@ impl History {
             }
             Message::Prepare { .. }
             | Message::Nack { .. }
-            | Message::Heartbeat { .. }
             | Message::HeartbeatResponse { .. }
             | Message::Learn(_)
             | Message::PreVote { .. }
             | Message::PreVoteGranted { .. } => {}
         }
+    }
+
+    /// Records that a leader announces the slots up to `last` as chosen. A follower then executes
+    /// whatever it accepted in that leader's ballot, so none of those proposals may have lost.
+    fn record_announcement(&mut self, node: NodeId, ballot: Ballot, last: u64) -> Option<Text> {
+        let previous = std::mem::replace(&mut *self.server_mut(node).announced, last);
+        for slot in previous + 1..=last {
+            let record = self.slots.get(slot as usize - 1)?;
+            if let Some(tally) = record.ballots.iter().find(|tally| tally.ballot == ballot)
+                && let (Some(proposed), Some(chosen)) = (tally.proposed, record.chosen)
+                && proposed != chosen
+            {
+                return Some(text!(
+                    "{node} announced slot {slot} as chosen, but its proposal with ballot {ballot} \
+                     is not the chosen command"
+                ));
+            }
+        }
+        None
     }
 
     /// Records an Accepted message for `slots`.
@@ -468,9 +497,9 @@ impl History {
                 node = from
             )
         };
-        let chosen_up_to = disk.chosen.max(disk.log.compacted_up_to);
+        let chosen_up_to = disk.chosen().max(disk.accepted.compacted_up_to);
         for slot in slots {
-            let stored = disk.log.get(slot);
+            let stored = disk.accepted.get(slot);
             if slot > chosen_up_to {
                 if stored.is_none_or(|stored| stored.ballot < ballot) {
                     report.violated(property::A3, lost_vote(slot));
@@ -483,8 +512,7 @@ impl History {
             if let Some(decree) = proposed {
                 self.record_vote(from, slot, Proposal { ballot, decree }, report);
             }
-            // The accepted proposal may since have been overwritten by a higher-ballot proposal or
-            // by the chosen value.
+            // The accepted proposal may since have been overwritten by a higher-ballot proposal.
             let differs =
                 chosen.is_some_and(|chosen| stored.is_some_and(|stored| stored.decree != chosen));
             if ballot < highest_ballot_sent && differs {
@@ -498,11 +526,11 @@ impl History {
 impl ServerRecord {
     /// Applies the server's log entries up to `last`. Returns false if the entries are unavailable,
     /// for example after a snapshot was installed.
-    fn execute_up_to(&mut self, last: u64, disk: &Disk) -> bool {
+    fn execute_up_to(&mut self, last: u64, slots: Slots<'_>) -> bool {
         let first = std::mem::replace(&mut self.executed, last) + 1;
-        let is_replayable = first <= last && disk.log.compacted_up_to < first;
+        let is_replayable = first <= last && slots.accepted.compacted_up_to < first;
         for slot in (first..=last).filter(|_| is_replayable) {
-            if let Some(Decree::Command(command)) = disk.log.get(slot).map(|stored| stored.decree) {
+            if let Some(Decree::Command(command)) = slots.get(slot).map(|stored| stored.decree) {
                 let _ = self.state.apply_once(&command);
             }
         }
@@ -524,13 +552,14 @@ impl Slot {
 
 /// Detects premature compaction. Returns the last compacted slot if the local snapshot does not
 /// cover it and some server has not executed it.
-fn prematurely_compacted_slot(log: &Log, cluster: &Servers<'_>) -> Option<u64> {
-    if log.compacted_up_to <= log.snapshot.slot {
+fn prematurely_compacted_slot(disk: &Disk, cluster: &Servers<'_>) -> Option<u64> {
+    let log = &disk.accepted;
+    if log.compacted_up_to <= disk.snapshot.slot {
         return None;
     }
     let executed = |node: NodeId| match cluster.volatile(node) {
         Some(server) => server.last_executed,
-        None => cluster.image(node).map_or(0, |disk| disk.chosen),
+        None => cluster.image(node).map_or(0, Disk::chosen),
     };
     cluster.nodes().any(|node| executed(node) < log.compacted_up_to).then_some(log.compacted_up_to)
 }

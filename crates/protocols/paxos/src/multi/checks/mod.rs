@@ -2,4 +2,5 @@
 
 pub(crate) mod assumptions;
 pub(crate) mod history;
+mod lemmas;
 pub(crate) mod properties;

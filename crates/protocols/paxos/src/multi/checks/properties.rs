@@ -10,7 +10,8 @@ use crate::multi::settings::Settings;
 
 quorate_core::properties! {
     R1 = always "R1" from "Paxos Made Moderately Complex §2.1, R1":
-        "No two servers execute different commands in the same slot.";
+        "No two servers execute different commands in the same slot. A decision never changes, and a \
+         leader never announces a proposal that has lost.";
     R2 = always "R2" from "Paxos Made Moderately Complex §2.1, R2":
         "A server executes a slot only after that slot and all earlier slots are chosen.";
     R3 = always "R3" from "Paxos Made Moderately Complex §2.1, R3":
@@ -42,7 +43,8 @@ quorate_core::properties! {
         "A server that knows it is not a member never becomes leader.";
     READ_FRESH = always "ReadFresh" from "Paxos Made Live §5.2":
         "A read reflects every command that any client had observed before the read started. Lease \
-         reads guarantee this only if clocks never jump and their drift stays within the bound.";
+         reads guarantee this only if every server honors the leases that it has granted, clocks \
+         never jump, and their drift stays within the bound.";
     LEADER_ELECTED = sometimes "LeaderElected" from "Paxos Made Simple §3":
         "A server becomes leader.";
     PROGRESS = eventually "Progress" from "Paxos Made Simple §2.4, §3"

@@ -2,6 +2,7 @@
 
 use quorate_core::{Cx, NodeId};
 
+use crate::multi::bugs;
 use crate::multi::message::{ChosenSlots, Message};
 use crate::multi::presentation::rules;
 use crate::multi::state::{Disk, MultiPaxos, Role};
@@ -21,11 +22,10 @@ impl MultiPaxos {
     /// Collects the executed slots starting at `slot`. Includes the snapshot if some of those slots
     /// have been compacted.
     pub(crate) fn collect_chosen_slots(&self, slot: u64, disk: &Disk) -> ChosenSlots {
-        let log = &disk.log;
-        let snapshot = (slot <= log.compacted_up_to).then(|| log.snapshot.clone());
+        let snapshot = (slot <= disk.accepted.compacted_up_to).then(|| disk.snapshot.clone());
         let first_slot = snapshot.as_ref().map_or(slot, |snapshot| snapshot.slot + 1);
-        let proposals =
-            (first_slot..=self.last_executed).map_while(|slot| log.get(slot).copied()).collect();
+        let executed = first_slot..=self.last_executed;
+        let proposals = executed.map_while(|slot| self.decisions.get(slot).copied()).collect();
         ChosenSlots { snapshot, first_slot, proposals }
     }
 
@@ -38,7 +38,7 @@ impl MultiPaxos {
         (!in_flight.is_empty() && snapshot_slot >= in_flight.start)
             || (chosen.first_slot..).zip(&chosen.proposals).any(|(slot, proposal)| {
                 in_flight.contains(&slot)
-                    && disk.log.get(slot).is_some_and(|own| own.decree != proposal.decree)
+                    && disk.accepted.get(slot).is_some_and(|own| own.decree != proposal.decree)
             })
     }
 
@@ -46,7 +46,11 @@ impl MultiPaxos {
     pub(crate) fn learn(&mut self, chosen: &ChosenSlots, cx: &mut Cx<'_, Self>) {
         // A leader announces decisions by slot number alone, so its followers would execute the
         // proposal that lost.
-        if self.may_be_overruled(chosen, cx.durable()) {
+        let mut must_step_down = self.may_be_overruled(chosen, cx.durable());
+        if cx.bug(bugs::ANNOUNCES_LOST_SLOT) {
+            must_step_down = false;
+        }
+        if must_step_down {
             self.step_down(cx);
         }
         if let Some(snapshot) = &chosen.snapshot {
@@ -56,17 +60,14 @@ impl MultiPaxos {
             return;
         }
         for (slot, proposal) in (chosen.first_slot..).zip(&chosen.proposals) {
-            let local_proposal =
-                cx.durable().log.get(slot).map(|local_proposal| local_proposal.decree);
-            if slot > self.last_executed {
-                if local_proposal != Some(proposal.decree) {
-                    cx.durable_mut().log.accept(slot, *proposal);
-                }
-                self.decisions.insert(slot);
+            if self.decisions.insert(slot, *proposal)
+                && let Some(vote) = cx.durable().accepted.get(slot)
+            {
+                self.decisions.update_ballot(slot, *vote);
             }
         }
         cx.rule(&rules::LEARNS, [cx.me.into(), chosen.last_slot().into()]);
         self.execute(cx);
-        cx.durable_mut().chosen = self.last_executed;
+        self.persist_decisions(cx);
     }
 }

@@ -67,7 +67,12 @@ impl MultiPaxos {
     /// and the only holder.
     fn is_leased_to_another(&self, candidate: NodeId, cx: &Cx<'_, Self>) -> bool {
         let is_holder = self.lease_holder == Some(candidate) && self.leader == Some(candidate);
-        cx.clock < if is_holder { self.earlier_lease_expiry } else { self.granted_lease_expiry }
+        let mut expiry =
+            if is_holder { self.earlier_lease_expiry } else { self.granted_lease_expiry };
+        if cx.bug(bugs::NEW_LEADER_ENDS_LEASE) && self.leader == Some(candidate) {
+            expiry = 0;
+        }
+        cx.clock < expiry
     }
 
     /// True if a granted lease forbids a promise to `candidate`.

@@ -45,9 +45,9 @@ impl MultiPaxos {
         let nodes = cx.nodes;
         self.config.members.apply_change(node, is_addition, first_slot, nodes);
         cx.rule(&rules::CHANGES_MEMBERS, [cx.me.into(), first_slot.into()]);
-        // Persist the end of the chosen prefix now, so that a restarted server can recover the new
-        // membership without contacting the old members.
-        cx.durable_mut().chosen = slot;
+        // Persist the decision now, so that a restarted server can recover the new membership
+        // without contacting the old members.
+        self.persist_decisions(cx);
         let non_members = self.config.members.non_members(first_slot);
         let members =
             (0..nodes as u16).map(NodeId::new).collect::<NodeSet>().difference(non_members);

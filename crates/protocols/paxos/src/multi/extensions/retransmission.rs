@@ -17,7 +17,7 @@ impl MultiPaxos {
             let mut batch: Vec<Decree> = Vec::new();
             for slot in outstanding.start..=outstanding.end {
                 let proposal =
-                    cx.durable().log.get(slot).filter(|proposal| proposal.ballot == ballot);
+                    cx.durable().accepted.get(slot).filter(|proposal| proposal.ballot == ballot);
                 let is_unacknowledged = outstanding.contains(&slot)
                     && !leadership.commanders.voters(slot).contains(peer);
                 if let Some(proposal) = proposal.filter(|_| is_unacknowledged) {

@@ -11,6 +11,7 @@ use quorate_core::{Argument, NodeId, NodeSet, Position, RuleFired, SortedMap, To
 use super::{diagram_state, rules, view};
 use crate::multi::MultiPaxos;
 use crate::multi::message::Message;
+use crate::multi::state::log::Slots;
 use crate::multi::state::{Decree, Disk, Role};
 use crate::presentation::diagram_ballots::stages;
 
@@ -32,8 +33,9 @@ pub(crate) fn note(server: &MultiPaxos, disk: &Disk, fired: &RuleFired) -> Optio
         || fired.is(&rules::ACCEPTS)
         || fired.is(&rules::ACCEPTS_SEVERAL);
     if extends_log {
-        let tail =
-            disk.log.proposals_after(disk.log.last_slot().saturating_sub(LogTail::LENGTH as u64));
+        let slots = Slots::of(server, disk);
+        let tail = slots.last_slot().saturating_sub(LogTail::LENGTH as u64) + 1..=slots.last_slot();
+        let tail = tail.filter_map(|slot| Some((slot, slots.get(slot)?)));
         // All membership changes share one name, so a replaced one could not be recognized.
         let tail = tail.filter(|(_, proposal)| !matches!(proposal.decree, Decree::Member(..)));
         return Some(LogTail::note(tail.map(|(slot, proposal)| LoggedEntry {
@@ -131,7 +133,7 @@ fn add_tally(run: &DiagramSource<'_>, matrix: &mut Matrix, positions: &[Position
         let voters = server.role.leadership().commanders.voters(slot);
         let count = voters.difference(server.config.members.non_members(slot)).len();
         let needed = server.config.quorum_sizes(slot).1;
-        if slot <= server.last_executed || server.decisions.contains(&slot) {
+        if slot <= server.last_executed || server.decisions.contains(slot) {
             Tile::new(Look::Bare, tr!(run, "chosen").to_owned())
         } else {
             Tile::new(Look::Bare, tr!(run, "{count} (needs {needed})"))

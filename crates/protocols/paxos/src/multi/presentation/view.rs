@@ -11,6 +11,7 @@ use crate::multi::bugs::IGNORES_DRIFT;
 use crate::multi::message::{ChosenSlots, Message};
 use crate::multi::settings::{ReadMode, Settings};
 use crate::multi::state::ballot::Ballot;
+use crate::multi::state::log::Slots;
 use crate::multi::state::{Decree, Disk, LeaderState, MultiPaxos, Proposal, Role};
 
 pub(crate) static FOLLOWER: ViewRole =
@@ -84,7 +85,8 @@ impl Inspect<Disk> for MultiPaxos {
         view.group =
             non_members.contains(self.me).then(|| NodeGroup { id: 0, label: text!("non-members") });
         view.relations = relations(self, disk);
-        let mut durable_up_to = disk.log.last_slot();
+        let slots = Slots::of(self, disk);
+        let mut durable_up_to = slots.last_slot();
         match &self.role {
             Role::Follower => {}
             Role::PreCandidate(granted) => {
@@ -130,8 +132,8 @@ impl Inspect<Disk> for MultiPaxos {
             }
         }
         view.fact = fact(self);
-        let is_chosen = |slot| slot <= self.last_executed || self.decisions.contains(&slot);
-        view.cell_rows.push(log_row(disk, self.last_executed, durable_up_to, &is_chosen));
+        let is_chosen = |slot| slot <= self.last_executed || self.decisions.contains(slot);
+        view.cell_rows.push(log_row(slots, self.last_executed, durable_up_to, &is_chosen));
         view.set_store(self.state_machine.store().iter());
         view.tables.push(store_table(self));
         view
@@ -141,8 +143,8 @@ impl Inspect<Disk> for MultiPaxos {
         let summary = Summary { role: &FOLLOWER, epoch: disk.promised.0 };
         let mut view = NodeView::new(summary, text!("ballot {ballot}", ballot = disk.promised));
         view.fields = disk_fields(disk);
-        view.cell_rows
-            .push(log_row(disk, disk.chosen, disk.log.last_slot(), &|slot| slot <= disk.chosen));
+        let (slots, chosen) = (Slots::on_disk(disk), disk.chosen());
+        view.cell_rows.push(log_row(slots, chosen, slots.last_slot(), &|slot| slot <= chosen));
         view
     }
 }
@@ -157,7 +159,7 @@ fn fact(server: &MultiPaxos) -> Fact {
 fn disk_fields(disk: &Disk) -> Vec<Field> {
     vec![
         Field::durable(phrase!("promised (ballot_num)"), disk.promised.into()),
-        Field::durable(phrase!("snapshot up to"), Value::Number(disk.log.snapshot.slot as i64)),
+        Field::durable(phrase!("snapshot up to"), Value::Number(disk.snapshot.slot as i64)),
     ]
 }
 
@@ -214,16 +216,17 @@ fn relations(server: &MultiPaxos, disk: &Disk) -> Vec<Relation> {
 
 /// Builds the log view for the most recent slots. Empty slots are shown as gaps.
 fn log_row(
-    disk: &Disk,
+    slots: Slots<'_>,
     executed: u64,
     durable_up_to: u64,
     is_chosen: &dyn Fn(u64) -> bool,
 ) -> CellRow {
-    let last = disk.log.last_slot();
-    let base_slot = disk.log.compacted_up_to.max(last.saturating_sub(ENTRIES_SHOWN_MAX as u64));
+    let last = slots.last_slot();
+    let base_slot =
+        slots.accepted.compacted_up_to.max(last.saturating_sub(ENTRIES_SHOWN_MAX as u64));
     let cell = |slot: u64| {
         let position = Position::Number(slot);
-        let Some(Proposal { ballot, decree }) = disk.log.get(slot) else {
+        let Some(Proposal { ballot, decree }) = slots.get(slot) else {
             return Cell::gap(position);
         };
         let is_blocked = slot > executed && is_chosen(slot);
@@ -262,10 +265,11 @@ fn in_flight_table(server: &MultiPaxos, leadership: &LeaderState, disk: &Disk) -
         let non_members = server.config.members.non_members(slot);
         let members = leadership.commanders.voters(slot).difference(non_members).iter().collect();
         let needed = server.config.quorum_sizes(slot).1;
-        let decree = disk.log.get(slot).map_or(Value::Nothing, |proposal| proposal.decree.value());
+        let decree =
+            disk.accepted.get(slot).map_or(Value::Nothing, |proposal| proposal.decree.value());
         Row {
             values: vec![Value::Number(slot as i64), decree, Value::Quorum { members, needed }],
-            committed: server.decisions.contains(&slot),
+            committed: server.decisions.contains(slot),
             depth: 0,
         }
     };

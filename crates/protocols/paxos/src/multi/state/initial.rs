@@ -8,6 +8,7 @@ use quorate_core::{NodeId, Parameters, phrase};
 
 use crate::multi::state::Disk;
 use crate::multi::state::ballot::Ballot;
+use crate::multi::state::decisions::Decisions;
 use crate::multi::state::log::initial_proposal;
 use crate::multi::state::members::QuorumSizes;
 use crate::round_robin;
@@ -52,7 +53,7 @@ pub fn initial_disk(text: &str) -> Option<Disk> {
     for (slot, ballot) in (1..).zip(notation.entries) {
         let ballot = Ballot(ballot.into());
         if ballot > Ballot::NONE {
-            disk.log.accept(slot, initial_proposal(ballot, slot));
+            disk.accepted.set(slot, initial_proposal(ballot, slot));
             disk.promised = disk.promised.max(ballot);
         }
     }
@@ -61,7 +62,10 @@ pub fn initial_disk(text: &str) -> Option<Disk> {
             'p' => disk.promised = Ballot(value.into()),
             // Cap the value, because a node replays every chosen slot at startup. Any value beyond
             // the maximum log length is invalid anyway.
-            'c' => disk.chosen = u64::from(value).min(initial::ENTRIES_MAX as u64 + 1),
+            'c' => {
+                let count = u64::from(value).min(initial::ENTRIES_MAX as u64 + 1);
+                disk.decisions = Decisions::from_prefix(&disk.accepted, count);
+            }
             _ => return None,
         }
     }
@@ -80,7 +84,7 @@ pub(crate) fn infer_missing_fields(texts: &mut [String]) {
 pub(crate) fn validate(disks: &[&Disk], parameters: &Parameters) -> Vec<DiskProblem> {
     let sizes = QuorumSizes::new(parameters).sizes(disks.len());
     let check = |(node, disk): (NodeId, &&Disk)| {
-        let mut slots = 1..=disk.log.last_slot().max(disk.chosen);
+        let mut slots = 1..=disk.accepted.last_slot().max(disk.chosen());
         let problem = slots.find_map(|slot| check_slot(node, disk, slot, disks, sizes));
         problem.or_else(|| check_owner(node, disk.promised, disks))
     };
@@ -118,8 +122,8 @@ fn check_slot(
     disks: &[&Disk],
     (promises, accepts): (usize, usize),
 ) -> Option<DiskProblem> {
-    let ballot_of = |disk: &Disk| disk.log.get(slot).map(|proposal| proposal.ballot);
-    let is_chosen = slot <= disk.chosen;
+    let ballot_of = |disk: &Disk| disk.accepted.get(slot).map(|proposal| proposal.ballot);
+    let is_chosen = slot <= disk.chosen();
     let Some(ballot) = ballot_of(disk) else {
         return is_chosen.then(|| {
             DiskProblem::new(

@@ -1,12 +1,13 @@
-//! The storage of accepted proposals and snapshots.
+//! The storage of proposals and snapshots.
 
 use std::rc::Rc;
 
 use quorate_core::{Durable, SharedVec, StableHash, StateMachine, initial};
 
 use crate::multi::state::ballot::Ballot;
+use crate::multi::state::decisions::Decisions;
 use crate::multi::state::members::Members;
-use crate::multi::state::{Decree, Disk, Proposal};
+use crate::multi::state::{Decree, Disk, MultiPaxos, Proposal};
 
 /// The state after executing a prefix of the log.
 #[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
@@ -19,32 +20,30 @@ pub struct Snapshot {
     pub members: Members,
 }
 
-/// The log: a snapshot of a prefix, followed by accepted proposals. Slots are numbered from 1.
+/// At most one proposal for each slot. Slots are numbered from 1.
 #[derive(Clone, PartialEq, Eq, StableHash, Debug, Default)]
 pub struct Log {
-    /// The latest snapshot.
-    pub snapshot: Rc<Snapshot>,
     /// The last slot discarded by log compaction.
     pub compacted_up_to: u64,
-    /// The accepted proposals of the slots after `compacted_up_to`. `None` marks a gap.
+    /// The proposals of the slots after `compacted_up_to`. `None` marks a gap.
     slots: SharedVec<Option<Proposal>>,
 }
 
 impl Log {
-    /// The last slot that contains an accepted proposal or was compacted.
+    /// The last slot that contains a proposal or was compacted.
     #[must_use]
     pub const fn last_slot(&self) -> u64 {
         self.compacted_up_to + self.slots.len() as u64
     }
 
-    /// The accepted proposal of a slot.
+    /// The proposal of a slot.
     #[must_use]
     pub fn get(&self, slot: u64) -> Option<&Proposal> {
         let position = slot.checked_sub(self.compacted_up_to)?.checked_sub(1)?;
         self.slots.get(usize::try_from(position).ok()?)?.as_ref()
     }
 
-    /// Iterates over the accepted proposals after `slot`, with their slot numbers.
+    /// Iterates over the proposals after `slot`, with their slot numbers.
     pub(crate) fn proposals_after(&self, slot: u64) -> impl Iterator<Item = (u64, &Proposal)> {
         let skipped =
             usize::try_from(slot.saturating_sub(self.compacted_up_to)).unwrap_or(usize::MAX);
@@ -53,23 +52,36 @@ impl Log {
         slots.filter_map(|(slot, proposal)| Some((slot, proposal.as_ref()?)))
     }
 
-    /// Stores an accepted proposal. Does nothing if the slot was already compacted.
-    pub fn accept(&mut self, slot: u64, proposal: Proposal) {
-        self.accept_all(slot, proposal.ballot, &[proposal.decree]);
+    /// Stores a proposal, and replaces any other in its slot. Does nothing if the slot was already
+    /// compacted.
+    pub fn set(&mut self, slot: u64, proposal: Proposal) {
+        let Some(position) = slot.checked_sub(self.compacted_up_to + 1) else { return };
+        if slot > self.last_slot() {
+            self.extend_to(slot - 1);
+            self.slots.push(Some(proposal));
+        } else if let Some(existing) = self.slots.get_mut(position as usize) {
+            *existing = Some(proposal);
+        }
     }
 
-    /// Accepts decrees in consecutive slots, starting at `first`. Skips compacted slots.
-    pub(crate) fn accept_all(&mut self, first: u64, ballot: Ballot, decrees: &[Decree]) {
+    /// Stores decrees in consecutive slots, starting at `first`.
+    pub(crate) fn set_all(&mut self, first: u64, ballot: Ballot, decrees: &[Decree]) {
         for (slot, &decree) in (first..).zip(decrees) {
-            let Some(position) = slot.checked_sub(self.compacted_up_to + 1) else { continue };
-            while (self.slots.len() as u64) < position {
-                self.slots.push(None);
-            }
-            match self.slots.get_mut(position as usize) {
-                Some(existing) => *existing = Some(Proposal { ballot, decree }),
-                None => self.slots.push(Some(Proposal { ballot, decree })),
-            }
+            self.set(slot, Proposal { ballot, decree });
         }
+    }
+
+    /// Appends gaps until the log reaches `slot`.
+    pub(crate) fn extend_to(&mut self, slot: u64) {
+        while self.last_slot() < slot {
+            self.slots.push(None);
+        }
+    }
+
+    /// Drops the proposals after `slot`.
+    pub(crate) fn truncate(&mut self, slot: u64) {
+        let count = slot.saturating_sub(self.compacted_up_to);
+        self.slots.truncate(usize::try_from(count).unwrap_or(usize::MAX));
     }
 
     /// Drops the proposals up to and including `slot`.
@@ -81,6 +93,15 @@ impl Log {
         }
     }
 
+    /// A slot up to which both logs agree, apart from compacted slots. Later slots may agree too.
+    pub(crate) fn agrees_up_to(&self, other: &Self) -> u64 {
+        if self.compacted_up_to == other.compacted_up_to {
+            self.compacted_up_to + self.slots.shared_prefix_len(&other.slots) as u64
+        } else {
+            self.compacted_up_to.max(other.compacted_up_to)
+        }
+    }
+
     /// True if both logs share storage, which implies that they contain the same proposals.
     pub(crate) fn shares_storage_with(&self, other: &Self) -> bool {
         self.compacted_up_to == other.compacted_up_to
@@ -88,28 +109,63 @@ impl Log {
     }
 }
 
+impl Disk {
+    /// The end of the chosen prefix, as of the last disk write.
+    #[must_use]
+    pub const fn chosen(&self) -> u64 {
+        self.decisions.last_slot()
+    }
+}
+
 impl Durable for Disk {
-    /// A torn write persists the promise first, then the new proposals in order. A write that
-    /// contains a snapshot or a chosen value is atomic.
+    /// A torn write persists the promise and the decisions first, then the new proposals in order.
+    /// A write that contains a snapshot or changes a slot of the chosen prefix is atomic.
     fn torn(&self, before: &Self, parts: u32) -> Self {
         if parts == 0 {
             return before.clone();
         }
-        let first = self.log.compacted_up_to.min(before.log.compacted_up_to) + 1;
-        let differs = |slot: &u64| self.log.get(*slot) != before.log.get(*slot);
-        let is_atomic = !Rc::ptr_eq(&self.log.snapshot, &before.log.snapshot)
-            || self.log.compacted_up_to != before.log.compacted_up_to
-            || (first..=self.chosen).any(|slot| differs(&slot));
+        let first = self.accepted.compacted_up_to + 1;
+        let content = |disk: &Self, slot| Slots::on_disk(disk).get(slot);
+        let differs = |slot: &u64| content(self, *slot) != content(before, *slot);
+        let is_atomic = !Rc::ptr_eq(&self.snapshot, &before.snapshot)
+            || self.accepted.compacted_up_to != before.accepted.compacted_up_to
+            || (first..=self.chosen()).any(|slot| differs(&slot));
         if is_atomic {
             return self.clone();
         }
-        let mut log = before.log.clone();
-        for slot in (first..=self.log.last_slot()).filter(differs).take(parts as usize - 1) {
-            if let Some(proposal) = self.log.get(slot) {
-                log.accept(slot, *proposal);
+        let mut accepted = before.accepted.clone();
+        for slot in (first..=self.accepted.last_slot()).filter(differs).take(parts as usize - 1) {
+            if let Some(proposal) = self.accepted.get(slot) {
+                accepted.set(slot, *proposal);
             }
         }
-        Self { promised: self.promised, chosen: self.chosen, log }
+        Self { accepted, ..self.clone() }
+    }
+}
+
+/// A read-only view of a server's slots: the decision of each slot that has one, and otherwise the
+/// accepted proposal.
+#[derive(Clone, Copy)]
+pub(crate) struct Slots<'a> {
+    pub(crate) decisions: &'a Decisions,
+    pub(crate) accepted: &'a Log,
+}
+
+impl<'a> Slots<'a> {
+    pub(crate) const fn on_disk(disk: &'a Disk) -> Self {
+        Self { decisions: &disk.decisions, accepted: &disk.accepted }
+    }
+
+    pub(crate) const fn of(server: &'a MultiPaxos, disk: &'a Disk) -> Self {
+        Self { decisions: &server.decisions, accepted: &disk.accepted }
+    }
+
+    pub(crate) fn get(self, slot: u64) -> Option<Proposal> {
+        self.decisions.get(slot).or_else(|| self.accepted.get(slot)).copied()
+    }
+
+    pub(crate) fn last_slot(self) -> u64 {
+        self.decisions.last_slot().max(self.accepted.last_slot())
     }
 }
 
@@ -125,15 +181,15 @@ mod tests {
     use crate::multi::initial_disk;
 
     fn ballots(disk: &Disk) -> Vec<u64> {
-        let slots = disk.log.compacted_up_to + 1..=disk.log.last_slot();
-        slots.map(|slot| disk.log.get(slot).map_or(0, |proposal| proposal.ballot.0)).collect()
+        let slots = disk.accepted.compacted_up_to + 1..=disk.accepted.last_slot();
+        slots.map(|slot| disk.accepted.get(slot).map_or(0, |proposal| proposal.ballot.0)).collect()
     }
 
     #[test]
     fn parses_initial_disk() {
         let disk = initial_disk("1-1-0-4_p5_c2").expect("the disk notation should parse");
         assert_eq!(ballots(&disk), [1, 1, 0, 4]);
-        assert_eq!((disk.promised, disk.chosen), (Ballot(5), 2));
+        assert_eq!((disk.promised, disk.chosen()), (Ballot(5), 2));
         assert_eq!(initial_disk(""), Some(Disk::default()));
         for malformed in ["1-", "x", "1_s1", "1_q1", "1_", "1_é", "-1"] {
             assert_eq!(initial_disk(malformed), None, "{malformed}");
@@ -144,14 +200,14 @@ mod tests {
     fn log_accepts_out_of_order_and_compacts_prefix() {
         let mut log = Log::default();
         for slot in [3, 1, 5] {
-            log.accept(slot, initial_proposal(Ballot(1), slot));
+            log.set(slot, initial_proposal(Ballot(1), slot));
         }
-        log.accept(3, initial_proposal(Ballot(2), 3));
+        log.set(3, initial_proposal(Ballot(2), 3));
         let accepted_ballots: Vec<u64> =
             (1..=6).map(|slot| log.get(slot).map_or(0, |proposal| proposal.ballot.0)).collect();
         assert_eq!((accepted_ballots, log.last_slot()), (vec![1, 0, 2, 0, 1, 0], 5));
         log.drop_up_to(3);
-        log.accept(2, initial_proposal(Ballot(9), 2));
+        log.set(2, initial_proposal(Ballot(9), 2));
         assert_eq!((log.get(2), log.get(3), log.last_slot()), (None, None, 5));
         assert!(log.get(5).is_some());
         log.drop_up_to(9);
@@ -164,14 +220,14 @@ mod tests {
         let mut after = before.clone();
         after.promised = Ballot(2);
         for slot in 2..=4 {
-            after.log.accept(slot, initial_proposal(Ballot(2), slot));
+            after.accepted.set(slot, initial_proposal(Ballot(2), slot));
         }
         let torn_logs = (0..6).map(|parts| ballots(&after.torn(&before, parts)));
         let expected: [&[u64]; 6] =
             [&[1, 1], &[1, 1], &[1, 2], &[1, 2, 2], &[1, 2, 2, 2], &[1, 2, 2, 2]];
         assert_eq!(torn_logs.collect::<Vec<_>>(), expected);
         assert_eq!(after.torn(&before, 1).promised, Ballot(2));
-        after.chosen = 3;
+        after.decisions = Decisions::from_prefix(&after.accepted, 3);
         assert_eq!(after.torn(&before, 1), after, "learned slots are written atomically");
     }
 }
