@@ -390,3 +390,11 @@ fn random_faults_violate_no_property_with_any_consensus_timeout_for_any_seed() {
         [("consensus", &[0, 100, 500, 1_500]), ("join", &[50, 150])];
     TOTEM.assert_no_violations_under_faults(seeds(6, 40), 2..7, &settings);
 }
+
+/// C drops a message that A has delivered as safe. It installs no further ring in this run, so only
+/// the lemma can report the loss.
+#[test]
+fn monitor_reports_a_dropped_safe_message() {
+    let header = "totem n3 c4 x1 d5-50 k0-20 l270 token=130 tokennode=32 join=28 announce=3200";
+    assert_eq!(violations(&TOTEM.play(&format!("{header} Bt9\n1840 end"))), ["SafeDelivery"]);
+}

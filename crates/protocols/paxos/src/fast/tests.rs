@@ -108,6 +108,20 @@ fn deliver_votes(
 
 // ---- Acceptor
 
+/// One such vote does not yet endanger a chosen value, so only the lemma can report it.
+#[test]
+fn monitor_reports_a_vote_below_a_promise() {
+    let mut harness = open(&[]);
+    deliver(&mut harness, C, B, Message::Prepare { round: classic(5) });
+    harness.crash(B);
+    harness.set_initial_disk(B, std::rc::Rc::new(Disk::default()));
+    harness.start(B);
+    deliver(&mut harness, A, B, Message::Any { round: fast(1), recovery: None });
+    propose(&mut harness, B, 1);
+    let violations = harness.findings.iter().filter(|(_, it)| matches!(it, Finding::Violated(_)));
+    assert_eq!(violations.map(|(id, _)| *id).collect::<Vec<_>>(), ["OneVote"]);
+}
+
 #[test]
 fn acceptor_votes_only_for_first_proposal() {
     let mut harness = open(&[]);

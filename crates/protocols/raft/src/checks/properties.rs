@@ -50,7 +50,8 @@ quorate_core::properties! {
     LEADER_COMPLETENESS = always "LeaderCompleteness" from "Raft §5.4, Figure 3":
         "Leader Completeness: a leader has every entry that was committed in earlier terms.";
     STATE_MACHINE_SAFETY = always "StateMachineSafety" from "Raft §5.4.3, Figure 3":
-        "State Machine Safety: no two servers apply different entries at the same index.";
+        "State Machine Safety: no two servers apply different entries at the same index, and \
+         no server applies an entry before a leader has committed it.";
     COMMIT_QUORUM = always "CommitQuorum" from "Raft §5.3":
         "A leader commits an entry only when a majority has it on disk.";
     QUORUM_LOG = always "QuorumLog" from "etcdraft.tla, QuorumLogInv":
@@ -348,6 +349,9 @@ impl History {
             report.check(LEADER_COMPLETENESS, self.check_leader_completeness(change, cluster));
             report.check(COMMIT_QUORUM, self.check_commit_quorum(change, cluster));
         }
+        if let Some(index) = change.new_commit_index {
+            report.check(STATE_MACHINE_SAFETY, self.check_commit_index(change.node, index));
+        }
         if change.uses_stale_configuration || change.replaced_configuration_index.is_some() {
             report.check(CONFIG_CHAIN, self.check_config_chain(change));
         }
@@ -466,6 +470,13 @@ impl History {
                  applied there",
                 index = delivery.slot
             )
+        })
+    }
+
+    /// Checks that a server applies only committed entries (Thesis, Appendix B, Theorem 1).
+    fn check_commit_index(&self, node: NodeId, index: u64) -> Option<Text> {
+        (index > self.committed.len() as u64).then(|| {
+            text!("{node} advanced its commit index to {index} before any leader had done so")
         })
     }
 

@@ -218,3 +218,14 @@ fn late_commit_by_old_leader_violates_leader_completeness() {
     servers.deliver(B, A, Message::AppendOk { term, match_index: 2 });
     assert_eq!(servers.violations(), ["LeaderCompleteness"]);
 }
+
+/// No other server has applied a different entry, so only the lemma can report this.
+#[test]
+fn monitor_reports_a_commit_that_no_leader_made() {
+    let mut servers = TestCluster::with_logs(&["1", "1", "1"]);
+    let entries = Vec::new();
+    let request =
+        AppendRequest { term: 1, prev_log_index: 1, prev_log_term: 1, entries, leader_commit: 1 };
+    servers.deliver(A, B, Message::AppendEntries(request));
+    assert_eq!(servers.violations(), ["StateMachineSafety"]);
+}

@@ -103,6 +103,7 @@ impl quorate_core::PropertyMonitor<Totem> for History {
                 if let Some(visit) = self.record_step(node, cluster) {
                     check_visit(&visit, cluster, report);
                 }
+                report.check(SAFE_DELIVERY, self.check_safe_messages_kept(node, cluster));
             }
             Observation::Sent { from, message: Message::Regular(regular), .. } => {
                 let Some(send) = self.record_send(from, regular) else { return };
@@ -374,6 +375,26 @@ impl History {
         let sent = old_configuration.messages.iter().flatten().find(is_missed)?;
         let deliverer = sent.delivered_by.iter().next().unwrap_or(node);
         Some(safe_delivery_violation(deliverer, node, sent.regular.seq))
+    }
+
+    /// Checks that a processor between two rings still holds every safe message that it must
+    /// deliver. The proof of Agarwal's Theorem 4.15 relies on this.
+    fn check_safe_messages_kept(&self, node: NodeId, cluster: &ClusterState<'_>) -> Option<Text> {
+        let state = cluster.volatile(node)?;
+        if matches!(state.phase, Phase::Operational | Phase::Recovery(_)) {
+            return None;
+        }
+        let messages = &self.configurations.get(&state.ring.id.code())?.messages;
+        let mut unreceived = messages.range(state.ring.aru as usize, messages.len()).flatten();
+        let lost = unreceived.find(|sent| {
+            sent.must_deliver.contains(node) && state.ring.get(sent.regular.seq).is_none()
+        })?;
+        Some(text!(
+            "{node} delivered message #{number} as safe, but {peer} does not hold it",
+            node = lost.delivered_by.first()?,
+            number = lost.regular.seq,
+            peer = node
+        ))
     }
 
     fn check_safe_installed(&self, delivery_event: &DeliveryEvent) -> Option<Text> {

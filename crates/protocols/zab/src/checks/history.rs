@@ -39,6 +39,8 @@ pub struct History {
     pub(crate) epoch_records: SortedMap<u32, EpochRecord>,
     /// The last zxids sent on each connection from a leader to a learner.
     pub(crate) sent_zxids: SortedMap<(NodeId, NodeId), SentZxids>,
+    /// The highest epoch that each server has promised with ACKEPOCH.
+    pub(crate) promised_epochs: SortedMap<NodeId, u32>,
     /// Each client's latest request.
     pub(crate) clients: SortedMap<NodeId, ClientRecord>,
     /// The highest zxid that any client has seen, packed into a `u64`.

@@ -65,7 +65,8 @@ quorate_core::properties! {
     UNIQUE_ZXIDS = always "UniqueZxids" from "ZooKeeper Internals, Guarantees":
         "No two transactions have the same zxid.";
     MONOTONICITY = always "Monotonicity" from "Medeiros §3":
-        "Epochs never decrease, and zxids increase within every log.";
+        "Epochs never decrease, and zxids increase within every log. A server acknowledges nothing \
+         from an epoch below one that it has promised.";
     NEW_EPOCH = always "NewEpoch" from "Zab, Phase 1":
         "A proposed epoch is higher than every acceptedEpoch in the leader's quorum.";
     LATEST_ROUND = always "LatestRound" from "ZOOKEEPER-1514":
@@ -141,6 +142,7 @@ impl quorate_core::PropertyMonitor<Zab> for History {
                     self.record_ping(from, to);
                     self.check_joining(cluster, report);
                 }
+                report.check(MONOTONICITY, self.keeps_promise(from, message, cluster));
                 let gap = self.record_sent(from, to, message, cluster);
                 report.check(PROCESS_CONSISTENCY, process_consistency(from, to, message, cluster));
                 report.check(
@@ -551,6 +553,28 @@ impl History {
                 count = holders.len()
             )
         })
+    }
+
+    /// Records the promise in an ACKEPOCH, and checks that an ACK keeps it (Zab, Invariant 3).
+    fn keeps_promise(
+        &mut self,
+        node: NodeId,
+        message: &Message,
+        cluster: &Servers<'_>,
+    ) -> Option<Text> {
+        match *message {
+            Message::AckEpoch(_) => {
+                let promised = self.promised_epochs.get_or_insert_with(node, || 0);
+                *promised = cluster.image(node)?.accepted_epoch.max(*promised);
+                None
+            }
+            Message::Ack { zxid } => {
+                let epoch = *self.promised_epochs.get(&node)?;
+                (zxid.epoch < epoch)
+                    .then(|| text!("{node} acknowledges {zxid} after promising epoch {epoch}"))
+            }
+            _ => None,
+        }
     }
 
     /// Returns true if the state reported in a message is already durable when the message is sent.

@@ -288,3 +288,23 @@ fn synchronized_follower_wins_next_election() {
     }
     servers.assert_no_violations();
 }
+
+/// The servers promise epoch 2, lose their disks, and then acknowledge a leader of epoch 1.
+#[test]
+fn monitor_reports_a_broken_promise() {
+    let mut servers = TestCluster::with_disks(&["1", "1", "1"], &[]);
+    servers.elect(&[A, B, C]);
+    servers.assert_no_violations();
+    for node in [A, B, C] {
+        servers.cluster.crash(node);
+        servers.cluster.set_initial_disk(node, std::rc::Rc::new(Disk::default()));
+    }
+    servers.cluster.start_all();
+    servers.elect(&[A, B, C]);
+    let is_reported = servers.cluster.findings.iter().any(|(id, finding)| {
+        let Finding::Violated(text) = finding else { return false };
+        let text = text.render(quorate_core::Language::English);
+        *id == "Monotonicity" && text.ends_with("after promising epoch 2")
+    });
+    assert!(is_reported, "{:?}", servers.cluster.findings);
+}

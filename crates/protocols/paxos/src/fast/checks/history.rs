@@ -40,6 +40,8 @@ pub struct History {
     pub votes: Votes,
     /// Each acceptor's highest promised round (rnd).
     pub promised: Vec<Option<Round>>,
+    /// The number of the highest round in each acceptor's Promise messages.
+    pub(crate) reported_rounds: SortedMap<NodeId, u64>,
     /// The values that clients proposed or that appear in the initial durable state.
     pub proposed_values: RequestedCommands,
     /// The distinct chosen or learned values, in order. There is at most one unless a bug is
@@ -133,6 +135,10 @@ impl History {
             }
             Observation::Sent { from, message: Message::Accepted { vote }, .. } => {
                 self.record_vote(from, *vote);
+            }
+            Observation::Sent { from, message: Message::Promise { round, .. }, .. } => {
+                let reported = self.reported_rounds.get_or_insert_with(from, || 0);
+                *reported = round.number.max(*reported);
             }
             Observation::Requested { command, .. } => self.proposed_values.insert(*command),
             Observation::Delivered { delivery, .. } => {

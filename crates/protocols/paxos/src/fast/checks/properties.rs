@@ -24,7 +24,7 @@ quorate_core::properties! {
     NONTRIVIALITY = always "Nontriviality" from "Fast Paxos §2.1":
         "Acceptors vote only for values that a client has proposed.";
     ONE_VOTE = always "OneVote" from "Fast Paxos §3.1":
-        "An acceptor votes at most once per round.";
+        "An acceptor votes at most once per round, and never in a round below one that it has promised.";
     O4_UNIQUE = always "O4Unique" from "Fast Paxos §3.1, Figure 2":
         "The value selection rule finds at most one value that may have been chosen.";
     CP = always "CP" from "Fast Paxos §2.2.2, CP(v, i)":
@@ -116,6 +116,7 @@ impl History {
     fn check_votes(&self, report: &mut PropertyReport) {
         report.check(NONTRIVIALITY, self.check_nontriviality());
         report.check(ONE_VOTE, self.check_one_vote());
+        report.check(ONE_VOTE, self.check_promises_kept());
         report.check(CP, self.check_votes_safe());
         report.check(SAME_RECOVERY, self.check_same_recovery());
         if !self.changes.chosen.is_empty() {
@@ -154,6 +155,22 @@ impl History {
             node = *acceptor,
             round = vote.round.argument()
         ))
+    }
+
+    /// Checks that no acceptor votes in a round below one that it has promised. Observations 2 and
+    /// 3 of the paper rely on this.
+    fn check_promises_kept(&self) -> Option<Text> {
+        for &(node, vote) in &self.changes.votes {
+            if let Some(&promised) = self.reported_rounds.get(&node)
+                && vote.round.number < promised
+            {
+                return Some(text!(
+                    "{node} voted in round {round} after promising round {promised}",
+                    round = vote.round.argument()
+                ));
+            }
+        }
+        None
     }
 
     /// Checks that every vote is safe in its round. A new vote in a lower round or the loss of a
