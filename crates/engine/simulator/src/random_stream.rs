@@ -34,6 +34,8 @@ pub enum StreamId {
     Transport = 8,
     /// The commands and initial values of a script in a random run.
     Inputs = 9,
+    /// The counterexample search's runs with repeated failovers or moving partitions.
+    Churn = 10,
 }
 
 impl RandomStream {

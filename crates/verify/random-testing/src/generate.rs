@@ -9,7 +9,7 @@ use quorate_simulator::{
     Setup, StreamId, Timestamp, Trial, generate_trial, generate_unrestricted_trial,
 };
 
-use super::nemesis::{Limits, Nemesis, pick};
+use super::nemesis::{Churn, Limits, Nemesis, pick};
 use super::operations::mix_operations;
 use super::settings::{randomize_setup, use_required_transport};
 
@@ -40,7 +40,11 @@ pub(super) fn generate(setup: &Setup, options: GeneratorOptions) -> (Trial, Opti
     if options.random_settings && draws.chance(92) {
         randomize_setup(&mut setup, &mut draws);
     }
+    let mut churn = Churn::draw(&setup).filter(|_| options.intensity == FaultIntensity::Heavy);
     if options.random_settings {
+        if let Some((churn, draws)) = &mut churn {
+            churn.resize(&mut setup, draws);
+        }
         use_required_transport(&mut setup, &mut draws);
     }
     // A protocol that is designed for streams does not detect duplicate messages. Duplicates could
@@ -50,15 +54,19 @@ pub(super) fn generate(setup: &Setup, options: GeneratorOptions) -> (Trial, Opti
     if RandomStream::new(setup.seed, StreamId::Transport).chance(TCP_PERCENT) {
         setup = setup.with_tcp_streams();
     }
-    let (mut trial, nemesis) =
-        if options.intensity == FaultIntensity::None || !draws.chance(NEMESIS_PERCENT) {
-            (generate_fixed_schedule(&setup, options, &mut draws), None)
-        } else {
-            let (mut trial, limits) =
-                generate_for_nemesis(&setup, options, allows_duplicates, &mut draws);
-            let nemesis = Nemesis::new(&mut trial, limits, draws);
-            (trial, Some(nemesis))
-        };
+    let has_nemesis = options.intensity > FaultIntensity::None
+        && (churn.is_some() || draws.chance(NEMESIS_PERCENT));
+    let (mut trial, nemesis) = if has_nemesis {
+        let (mut trial, limits) =
+            generate_for_nemesis(&setup, options, allows_duplicates, churn.is_some(), &mut draws);
+        let mut nemesis = Nemesis::new(&mut trial, limits, draws);
+        if let Some((churn, mut draws)) = churn {
+            churn.install(&mut nemesis, &mut trial, &mut draws);
+        }
+        (trial, Some(nemesis))
+    } else {
+        (generate_fixed_schedule(&setup, options, &mut draws), None)
+    };
     if !allows_duplicates {
         trial.setup.network.duplication = network.duplication;
     }
@@ -90,6 +98,7 @@ fn generate_for_nemesis(
     setup: &Setup,
     options: GeneratorOptions,
     allows_duplicates: bool,
+    has_churn: bool,
     draws: &mut RandomStream,
 ) -> (Trial, Limits) {
     let mut trial = generate_trial(setup, options.intensity);
@@ -98,8 +107,15 @@ fn generate_for_nemesis(
         _ => None,
     });
     let heals = !(options.exceed_assumptions && draws.chance(15));
-    // If the faults are permanent, a short safety phase is enough.
-    let quarters = if heals { pick(draws, &[1, 1, 2, 2, 4]) } else { 1 };
+    let quarters = if has_churn {
+        // Each fault builds on the previous ones, which takes time.
+        4
+    } else if heals {
+        pick(draws, &[1, 1, 2, 2, 4])
+    } else {
+        // If the faults are permanent, a short safety phase is enough.
+        1
+    };
     let until = SAFETY_PHASE / 4 * quarters;
     let limits = Limits {
         until,
@@ -132,7 +148,12 @@ fn generate_for_nemesis(
         let action = Action::Request { client: NodeId::client(0), to: None, operation };
         trial.actions.push(ScheduledAction { at: Timestamp::at(limits.recovery), action });
     }
-    vary_environment(&mut trial, setup, draws);
+    if has_churn {
+        // Random network faults would disrupt the sequence of faults.
+        trial.setup.network = setup.network;
+    } else {
+        vary_environment(&mut trial, setup, draws);
+    }
     ScheduledAction::sort(&mut trial.actions);
     (trial, limits)
 }

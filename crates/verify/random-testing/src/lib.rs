@@ -8,8 +8,8 @@
 //! al., 2012). It can also randomize the settings, since many bugs need a particular cluster size
 //! or option. Some runs then schedule their faults at random times. Most runs use a *nemesis*
 //! instead. The nemesis observes the run and reacts to role changes, commits, disk writes and rare
-//! messages by injecting faults and client requests. In some runs, it causes a single leader
-//! failover instead. Runs are generated the same way for every bug, except that some bugs require a
+//! messages by injecting faults and client requests. In some runs, it causes leader failovers
+//! instead, or changes the membership and then moves partial partitions. Runs are generated the same way for every bug, except that some bugs require a
 //! different transport.
 //!
 //! **Control runs.** When a bug is enabled, a violation is reported only if the same run without

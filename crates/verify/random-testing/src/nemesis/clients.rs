@@ -4,7 +4,7 @@ use quorate_core::{Key, NodeId, Operation, Outcome, Service};
 use quorate_simulator::{Action, Event, EventKind, Packet, RandomStream, Trial, World};
 
 use super::pick;
-use super::trigger::Observation;
+use super::trigger::{Observation, leaders};
 use crate::operations::is_store_without_workload;
 
 /// The minimum number of clients. With this many clients, at least one is usually idle.
@@ -33,6 +33,8 @@ pub(super) struct Clients {
     read_after_write: u64,
     /// The probability of sending a request to a node just before a fault is injected there.
     request_before_fault: u64,
+    /// Whether the write after a fault goes to a deposed leader, and not to the client's choice.
+    targets_deposed_leaders: bool,
     /// Whether the protocol supports all workload operations rather than only `Set`.
     has_workload: bool,
     /// The number of writes so far. Each write has a different value.
@@ -63,10 +65,18 @@ impl Clients {
             reads: if has_workload { pick(draws, &[0, 50, 100]) } else { 0 },
             read_after_write: if has_workload { pick(draws, &[0, 100, 100, 100, 100]) } else { 0 },
             request_before_fault: pick(draws, &[0, 50, 100, 100]),
+            targets_deposed_leaders: false,
             has_workload,
             writes: 0,
             requests: 0,
         }
+    }
+
+    /// Saves the requests for the moments after faults. Each fault is then followed by a write to a
+    /// deposed leader, if there is one, which conflicts with the writes of the current leader.
+    pub(super) const fn target_deposed_leaders(&mut self) {
+        self.targets_deposed_leaders = true;
+        (self.write_after_election, self.write_after_fault, self.request_at_leader) = (100, 100, 0);
     }
 
     /// Returns the request to send after an event at a node, if any.
@@ -124,7 +134,11 @@ impl Clients {
         );
         let client = (is_fault && draws.chance(self.write_after_fault))
             .then(|| self.next_client(world, draws))??;
-        Some(Action::Request { client, to: None, operation: self.write(world, draws) })
+        let mut to = None;
+        if self.targets_deposed_leaders {
+            to = leaders(world).find(|node| Some(*node) != world.leader());
+        }
+        Some(Action::Request { client, to, operation: self.write(world, draws) })
     }
 
     /// Returns an idle client for the next request, unless the run has reached the request limit.
@@ -173,22 +187,15 @@ impl Clients {
         if !is_complete || !draws.chance(self.read_after_write) {
             return None;
         }
-        let to = Some(stale_node(message.from, world, draws));
+        // A deposed leader is the most likely node to return a stale value.
+        let rival = leaders(world).find(|node| *node != message.from);
+        let to = Some(rival.unwrap_or_else(|| draws.node(world.setup().nodes)));
         // Sometimes read from a different client. A stale server may reject the writer for having
         // seen newer data, and then no stale read would occur.
         let other_client = idle_client(world, draws).filter(|_| draws.chance(50));
         let client = other_client.unwrap_or(message.to);
         Some(Action::Request { client, to, operation: Operation::Get { key } })
     }
-}
-
-/// Returns a node other than `writer` that considers itself a leader. Falls back to a random node.
-fn stale_node(writer: NodeId, world: &World, draws: &mut RandomStream) -> NodeId {
-    let nodes = (0..world.setup().nodes).map(NodeId::new).zip(world.processes());
-    let mut leaders =
-        nodes.filter(|(_, process)| process.node.summary().is_some_and(|it| it.role.is_leader));
-    let stale = leaders.find(|(node, _)| *node != writer);
-    stale.map_or_else(|| draws.node(world.setup().nodes), |(node, _)| node)
 }
 
 /// Returns a random client that can send a request immediately.

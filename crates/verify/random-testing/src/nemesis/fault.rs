@@ -7,6 +7,7 @@ use quorate_simulator::{
 };
 
 use super::pick;
+use super::trigger::leaders;
 
 /// The maximum number of drop, duplicate and delay actions per event.
 const INTERCEPTED_MAX: usize = 16;
@@ -20,6 +21,10 @@ pub(super) enum Fault {
     Isolate,
     /// Cuts some of the node's links, possibly in one direction only.
     CutLinks,
+    /// Replaces all partitions with one that leaves the node in a minority.
+    Split,
+    /// Heals all of the node's links, and cuts a new selection of them in each direction.
+    Rewire,
     /// Delays the messages on some of the node's links, so that later events overtake them.
     Delay,
     /// Duplicates some of the node's upcoming messages and delivers the copies much later.
@@ -64,7 +69,7 @@ impl Fault {
         setup.protocol.tolerated_faults().contains(match self {
             Self::Crash | Self::Repair | Self::AdminCommand(_) => Faults::NONE,
             Self::Pause => Faults::PAUSE,
-            Self::Isolate | Self::CutLinks => Faults::PARTITION,
+            Self::Isolate | Self::CutLinks | Self::Split | Self::Rewire => Faults::PARTITION,
             Self::Delay => Faults::DELAY,
             Self::Replay if setup.network.is_ordered() => return false,
             Self::Replay => Faults::DELAY.union(Faults::DUPLICATION),
@@ -152,6 +157,8 @@ impl Injection<'_> {
                 1 => cut(self.peers(75, draws), node, true),
                 _ => cut(node, self.peers(50, draws), false),
             },
+            Fault::Split => self.split(draws),
+            Fault::Rewire => self.rewire(draws),
             Fault::Delay => self.delay(draws),
             Fault::Replay | Fault::Drop | Fault::Repair => (Vec::new(), None),
             Fault::Timeout => (self.timeout(draws).into_iter().collect(), None),
@@ -166,6 +173,36 @@ impl Injection<'_> {
     fn peers(&self, percent: u64, draws: &mut RandomStream) -> Group {
         let nodes = (0..self.world.setup().nodes).map(NodeId::new);
         Group::new(nodes.filter(|node| *node != self.node && draws.chance(percent)))
+    }
+
+    fn split(&self, draws: &mut RandomStream) -> (Vec<Action>, Option<Action>) {
+        let mut others: Vec<NodeId> = self.peers(100, draws).iter().collect();
+        draws.shuffle(&mut others);
+        let companions = pick(draws, &[0, 1, 1]).min(others.len().saturating_sub(2) / 2);
+        let minority = Group::new(others.drain(..companions).chain([self.node]));
+        let (mut actions, _) = cut(minority, Group::new(others), false);
+        actions.insert(0, Action::HealAll);
+        (actions, Some(Action::HealAll))
+    }
+
+    fn rewire(&self, draws: &mut RandomStream) -> (Vec<Action>, Option<Action>) {
+        let node = Group::one(self.node);
+        let mut actions = Vec::new();
+        let peers = self.peers(100, draws);
+        if !peers.is_empty() {
+            actions.push(Action::Heal { left: node.clone(), right: peers });
+        }
+        if draws.chance(50) {
+            // The node times out, and can still reach the followers.
+            let leaders = leaders(self.world).filter(|leader| *leader != self.node);
+            actions.extend(cut(node, Group::new(leaders), false).0);
+        } else {
+            let inbound = self.peers(pick(draws, &[0, 50, 100, 100]), draws);
+            let outbound = self.peers(pick(draws, &[0, 50]), draws);
+            actions.extend(cut(inbound, node.clone(), true).0);
+            actions.extend(cut(node, outbound, true).0);
+        }
+        (actions, Some(Action::HealAll))
     }
 
     /// Delays messages by adding message rules.

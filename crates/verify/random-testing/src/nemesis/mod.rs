@@ -10,6 +10,7 @@
 //! disk writes. It adds ordinary actions to the run, so the run can be replayed without the
 //! nemesis.
 
+mod churn;
 mod clients;
 mod fault;
 mod trigger;
@@ -23,6 +24,7 @@ use quorate_simulator::{
     World,
 };
 
+pub(super) use churn::Churn;
 use clients::Clients;
 use fault::{Fault, Injection, Interception};
 use trigger::{Observation, Observer, Trigger, has_leaders};
@@ -118,6 +120,8 @@ enum Target {
     Subject,
     /// The leader, or the node where the event occurred if there is no leader.
     Leader,
+    /// A node that an admin command has named, or a random node if there is none.
+    Named,
     Random,
 }
 
@@ -244,7 +248,7 @@ impl Nemesis {
 
     fn execute(&mut self, reaction: Reaction, subject: NodeId, run: &mut Run) {
         let Reaction { fault, target, lag, duration, follow_up } = reaction;
-        let node = target.select(subject, run.world(), &mut self.draws);
+        let node = target.select(subject, run, &mut self.draws);
         let mut lag = self.draws.between(lag / 4, lag);
         if fault == Fault::Repair {
             if let Some(repair) = self.repairs.pop_back() {
@@ -445,10 +449,22 @@ impl Reaction {
 }
 
 impl Target {
-    fn select(self, subject: NodeId, world: &World, draws: &mut RandomStream) -> NodeId {
+    fn select(self, subject: NodeId, run: &Run, draws: &mut RandomStream) -> NodeId {
+        let world = run.world();
         match self {
             Self::Subject => subject,
             Self::Leader => world.leader().unwrap_or(subject),
+            Self::Named => {
+                let named = run.actions().iter().filter_map(|scheduled| match &scheduled.action {
+                    Action::AdminCommand { command, .. } => command.subject,
+                    _ => None,
+                });
+                let named: Vec<NodeId> = named.collect();
+                match named.get(draws.index(named.len())) {
+                    Some(node) => *node,
+                    None => draws.node(world.setup().nodes),
+                }
+            }
             Self::Random => draws.node(world.setup().nodes),
         }
     }

@@ -72,6 +72,12 @@ pub(super) fn has_leaders(meta: &Meta) -> bool {
     meta.roles.iter().any(|role| role.is_leader)
 }
 
+/// The nodes that consider themselves a leader.
+pub(super) fn leaders(world: &World) -> impl Iterator<Item = NodeId> {
+    let nodes = (0..world.setup().nodes).map(NodeId::new).zip(world.processes());
+    nodes.filter_map(|(node, process)| process.node.summary()?.role.is_leader.then_some(node))
+}
+
 /// A kind of event that triggers a reaction.
 #[derive(Clone, Copy)]
 pub(super) enum Trigger {
