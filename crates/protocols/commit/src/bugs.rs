@@ -25,6 +25,7 @@ macro_rules! commit_bugs {
                     yes."),
                 source: "Confusion with consensus",
                 breaks: ["AC3", "AC1", "TCConsistent", "MoneyConserved"],
+                search_limit: quorate_core::SearchLimit::DEFAULT.with_actions(2),
             }
             ABORTS_ON_TIMEOUT = "c2" {
                 description: phrase!("A prepared participant aborts when its timeout expires, \

@@ -20,7 +20,7 @@ quorate_core::bugs! {
             latest Halt message."),
         source: "Garcia-Molina 1982, NewCoordinator",
         breaks: ["OneCoordinator"],
-        search_limit: SearchLimit::rare(39_620),
+        search_limit: SearchLimit::rare(1_434),
     }
     NO_ELECTION_ON_START = "b3" {
         description: phrase!("On startup, a node waits for a Coordinator message instead of \

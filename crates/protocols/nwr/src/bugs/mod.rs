@@ -81,6 +81,7 @@ quorate_core::bugs! {
         correct_rule: phrase!("A node resumes hinted handoff after a restart."),
         source: "Dynamo §4.6",
         breaks: ["HintsDrained"],
+        search_limit: SearchLimit::seeds(246),
     }
     CONTACTS_ONLY_QUORUM = "q11" {
         description: phrase!("A coordinator contacts only W or R replicas instead of all N. If one \

@@ -11,7 +11,7 @@ quorate_core::bugs! {
         source: "Raft §5.4.2, Figure 8",
         breaks: ["LeaderCompleteness", "NoErrors"],
         // Figure 8 needs several faults in narrow time windows, so it tests the targeted faults.
-        search_limit: SearchLimit::seeds(314),
+        search_limit: SearchLimit::seeds(1_144),
     }
     VOTE_NOT_PERSISTED = "r2" {
         description: phrase!("A server does not persist votedFor, so it loses its vote in a \
@@ -56,7 +56,6 @@ quorate_core::bugs! {
             log lengths only if the terms are equal."),
         source: "Raft §5.4.1; etcd TestVoter",
         breaks: ["LeaderCompleteness"],
-        search_limit: SearchLimit::seeds(786),
     }
     COMMITS_OWN_SUFFIX = "r8" {
         description: phrase!("A follower caps its commit index at its own last entry instead of at \
@@ -135,7 +134,7 @@ quorate_core::bugs! {
             previous check."),
         source: "Thesis §6.2; etcd raft.go, MsgCheckQuorum",
         breaks: ["Progress"],
-        search_limit: SearchLimit::rare(7_602),
+        search_limit: SearchLimit::rare(642),
     }
     TRANSFERS_EARLY = "r34" {
         description: phrase!("A leader sends TimeoutNow before the transfer target's log has \
@@ -144,14 +143,14 @@ quorate_core::bugs! {
             sends TimeoutNow."),
         source: "Thesis §3.10; rabbitmq/ra #636",
         breaks: ["TransferReady"],
-        search_limit: SearchLimit::rare(90),
+        search_limit: SearchLimit::rare(64),
     }
     ACCEPTS_DURING_TRANSFER = "r47" {
         description: phrase!("A leader keeps accepting requests during a leadership transfer."),
         correct_rule: phrase!("A leader accepts no new requests during a leadership transfer."),
         source: "Thesis §3.10; hashicorp/raft #487",
         breaks: ["TransferReady"],
-        search_limit: SearchLimit::seeds(122),
+        search_limit: SearchLimit::seeds(74),
     }
     ACK_COVERS_WHOLE_LOG = "r10" {
         description: phrase!("A leader assumes that every acknowledgment covers its entire log."),
@@ -167,7 +166,7 @@ quorate_core::bugs! {
             reads."),
         source: "Thesis §6.4; etcd #7331",
         breaks: ["ReadFresh"],
-        search_limit: SearchLimit::rare(488),
+        search_limit: SearchLimit::rare(606),
     }
     READS_WITHOUT_CONFIRMATION = "r13" {
         description: phrase!("A leader serves reads without confirming that it is still the \
@@ -176,7 +175,7 @@ quorate_core::bugs! {
             before it serves a read."),
         source: "Thesis §6.4; Jepsen: etcd and Consul, 2014",
         breaks: ["ReadFresh"],
-        search_limit: SearchLimit::rare(256),
+        search_limit: SearchLimit::rare(178),
     }
     COUNTS_STALE_CONFIRMATIONS = "r14" {
         description: phrase!("To confirm its leadership for a read, a leader counts responses from \
@@ -218,7 +217,7 @@ quorate_core::bugs! {
         source: "Raft §6, Figure 10",
         breaks: ["ElectionSafety", "LogMatching", "LeaderCompleteness", "StateMachineSafety",
             "ElectionSafetyInv", "ConfigChain"],
-        search_limit: SearchLimit::rare(506),
+        search_limit: SearchLimit::rare(262),
     }
     MAJORITY_OF_UNION = "r19" {
         description: phrase!("Joint consensus requires only a majority of the old and new voters \
@@ -252,7 +251,7 @@ quorate_core::bugs! {
             the previous configuration."),
         source: "Thesis §4.1",
         breaks: ["LeaderCompleteness", "StateMachineSafety", "CommitQuorum", "ConfigChain"],
-        search_limit: SearchLimit::rare(122),
+        search_limit: SearchLimit::rare(158),
     }
     REMOVED_COUNTS_ITSELF = "r23" {
         description: phrase!("A leader that is removing itself still counts itself toward the \
@@ -261,7 +260,7 @@ quorate_core::bugs! {
             toward that configuration's majority."),
         source: "Thesis §4.2.2",
         breaks: ["LeaderCompleteness", "StateMachineSafety", "CommitQuorum", "QuorumLog"],
-        search_limit: SearchLimit::rare(86),
+        search_limit: SearchLimit::rare(118),
     }
     LEARNER_DENIES_VOTE = "r24" {
         description: phrase!("A server refuses to vote if its own configuration does not list it \
@@ -270,7 +269,7 @@ quorate_core::bugs! {
             it may not have received the latest one yet."),
         source: "Thesis §4.1; etcd #10998",
         breaks: ["Progress"],
-        search_limit: SearchLimit::rare(6_706),
+        search_limit: SearchLimit::rare(826),
     }
     LEAVES_JOINT_TWICE = "r25" {
         description: phrase!("When a leader leaves a joint configuration, it appends the new \
@@ -288,7 +287,7 @@ quorate_core::bugs! {
             snapshot's last included entry."),
         source: "Raft Figure 13; hashicorp/raft #697",
         breaks: ["Progress"],
-        search_limit: SearchLimit::rare(3_232),
+        search_limit: SearchLimit::rare(414),
     }
     SNAPSHOT_DROPS_SUFFIX = "r27" {
         description: phrase!("A follower discards its entire log whenever it receives a snapshot, \
@@ -297,7 +296,7 @@ quorate_core::bugs! {
             the entries after it."),
         source: "Raft Figure 13; camunda #6092",
         breaks: ["LeaderCompleteness", "StateMachineSafety", "QuorumLog"],
-        search_limit: SearchLimit::rare(2_942),
+        search_limit: SearchLimit::rare(10_704),
     }
     SNAPSHOT_LACKS_SESSIONS = "r28" {
         description: phrase!("Snapshots omit the client sessions."),
@@ -318,7 +317,7 @@ quorate_core::bugs! {
             without PreVote."),
         source: "canonical/raft #203",
         breaks: ["TransferReady"],
-        search_limit: SearchLimit::seeds(90),
+        search_limit: SearchLimit::seeds(94),
     }
     TRACKS_DURABILITY_BY_INDEX = "r38" {
         description: phrase!("After overwriting a durable entry, a follower treats the new entry \
@@ -335,7 +334,7 @@ quorate_core::bugs! {
         correct_rule: phrase!("A leader resends the snapshot if no response arrives."),
         source: "etcd #10308",
         breaks: ["Progress", "CatchUp"],
-        search_limit: SearchLimit::rare(6_472),
+        search_limit: SearchLimit::rare(1_038),
     }
     STOPS_BACKTRACKING = "r41" {
         description: phrase!("A leader stops decrementing nextIndex once it reaches an older term, \
@@ -386,7 +385,7 @@ quorate_core::bugs! {
             removal is committed."),
         source: "Thesis §4.2.2; braft #407, #432",
         breaks: ["Progress"],
-        search_limit: SearchLimit::rare(2_190),
+        search_limit: SearchLimit::rare(2_384),
     }
     INCREMENTS_MATCH_INDEX = "r53" {
         description: phrase!("A leader increments matchIndex on every successful response, so a \
@@ -402,6 +401,6 @@ quorate_core::bugs! {
         correct_rule: phrase!("A leader checks on every read that its lease has not expired."),
         source: "Thesis §6.4.1; SOFAJRaft #34",
         breaks: ["ReadFresh"],
-        search_limit: SearchLimit::rare(638),
+        search_limit: SearchLimit::rare(198),
     }
 }

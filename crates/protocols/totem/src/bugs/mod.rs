@@ -48,7 +48,7 @@ quorate_core::bugs! {
             messages."),
         source: "Totem §7",
         breaks: ["FailureAtomicity"],
-        search_limit: SearchLimit::rare(84),
+        search_limit: SearchLimit::rare(60),
     }
     SKIPS_TRANSITIONAL_CONFIGURATION = "t7" {
         description: phrase!("A node skips the transitional configuration and delivers the \
@@ -57,7 +57,7 @@ quorate_core::bugs! {
             is delivered in a transitional configuration."),
         source: "Moser et al. §3.1",
         breaks: ["SafeDelivery"],
-        search_limit: SearchLimit::seeds(98),
+        search_limit: SearchLimit::seeds(68),
     }
     DELIVERS_BEYOND_GAP = "t8" {
         description: phrase!("A node delivers all remaining messages from the old ring, even those \
@@ -66,7 +66,7 @@ quorate_core::bugs! {
             messages from members of the transitional configuration."),
         source: "Moser et al. §3.1",
         breaks: ["CausalDelivery"],
-        search_limit: SearchLimit::rare(732),
+        search_limit: SearchLimit::rare(582),
     }
     DISCARDS_RECOVERED_MESSAGES = "t9" {
         description: phrase!("When ring formation fails, a node discards recovered messages that \
@@ -75,7 +75,7 @@ quorate_core::bugs! {
             recovery, even if the new ring fails."),
         source: "Agarwal, Figure 4.16; Moser et al. §3.2",
         breaks: ["SafeDelivery"],
-        search_limit: SearchLimit::rare(5_112),
+        search_limit: SearchLimit::rare(1_068),
     }
     REPORTS_WRONG_OLD_RING = "t10" {
         description: phrase!("After a failed attempt to form a ring, a node reports that ring as \

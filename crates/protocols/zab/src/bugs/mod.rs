@@ -18,7 +18,7 @@ quorate_core::bugs! {
             ID."),
         source: "ZOOKEEPER-1082",
         breaks: ["PrimaryIntegrity"],
-        search_limit: SearchLimit::rare(106),
+        search_limit: SearchLimit::rare(120),
     }
     ACKS_BEFORE_WRITING = "z3" {
         description: phrase!("A learner acknowledges NEWLEADER while the history it received is \
@@ -67,7 +67,7 @@ quorate_core::bugs! {
             persisting it."),
         source: "ZOOKEEPER-3642",
         breaks: ["PersistBeforeSend"],
-        search_limit: SearchLimit::rare(976),
+        search_limit: SearchLimit::rare(1_108),
     }
     DIFF_INSTEAD_OF_TRUNC = "z9" {
         description: phrase!("The leader sends DIFF instead of TRUNC, so a learner keeps a \
@@ -84,7 +84,7 @@ quorate_core::bugs! {
             synchronization, in case it later becomes leader."),
         source: "ZOOKEEPER-4925",
         breaks: ["PrefixConsistency", "TotalOrder", "ProcessConsistency"],
-        search_limit: SearchLimit::rare(1_726),
+        search_limit: SearchLimit::rare(488),
     }
     PROPOSES_AFTER_ACK = "z11" {
         description: phrase!("A leader sends proposals only to learners that have acknowledged \
@@ -165,7 +165,7 @@ quorate_core::bugs! {
             quorum before responding to sync."),
         source: "ZOOKEEPER-1675, ZOOKEEPER-2136",
         breaks: ["FreshAfterSync"],
-        search_limit: SearchLimit::rare(13_404).with_actions(6),
+        search_limit: SearchLimit::rare(8_560).with_actions(6),
     }
     ACCEPTS_NEWER_CLIENT = "z21" {
         description: phrase!("A server accepts a client that has seen a zxid higher than the \

@@ -5,7 +5,7 @@ use quorate_core::{SearchLimit, phrase};
 crate::bugs::commit_bugs! {
     WAITS_AFTER_RESTART {
         breaks: ["AC5"],
-        search_limit: SearchLimit::rare(106).with_actions(5),
+        search_limit: SearchLimit::rare(244).with_actions(5),
     }
     COMMITS_BEFORE_LOGGING = "c3" {
         description: phrase!("The coordinator sends Commit before its commit record is durable. \

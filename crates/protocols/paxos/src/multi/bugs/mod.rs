@@ -54,7 +54,7 @@ quorate_core::bugs! {
         correct_rule: phrase!("A leader shortens its lease to allow for the maximum clock drift."),
         source: "Paxos Made Live §5.2",
         breaks: ["ReadFresh"],
-        search_limit: SearchLimit::rare(2_304),
+        search_limit: SearchLimit::rare(146),
     }
     PROMISE_NOT_PERSISTED = "m8" {
         description: phrase!("A server sends Promise without persisting the promise."),
@@ -81,7 +81,7 @@ quorate_core::bugs! {
         correct_rule: phrase!("Every attempt to become leader uses a new, higher ballot."),
         source: "phxpaxos #145",
         breaks: ["R1", "A4", "C1"],
-        search_limit: SearchLimit::rare(1_112),
+        search_limit: SearchLimit::rare(1_694),
     }
     INSTALLS_STALE_SNAPSHOT = "m12" {
         description: phrase!("A server installs every snapshot it receives, even one older than \
@@ -90,7 +90,7 @@ quorate_core::bugs! {
             own state."),
         source: "Paxos Made Live §5.5",
         breaks: ["R1", "R4", "A5", "GCsafe"],
-        search_limit: SearchLimit::rare(222),
+        search_limit: SearchLimit::rare(712),
     }
     HALF_IS_A_QUORUM = "m13" {
         description: phrase!("A set of exactly half of the servers counts as a quorum."),
@@ -104,7 +104,7 @@ quorate_core::bugs! {
         correct_rule: phrase!("A new leader fills gaps in the log with no-ops."),
         source: "Paxos Made Simple §3",
         breaks: ["Progress"],
-        search_limit: SearchLimit::rare(624),
+        search_limit: SearchLimit::rare(2_830),
     }
     IGNORES_MEMBERSHIP = "m15" {
         description: phrase!("A removed server keeps campaigning, and the remaining members still \
@@ -121,6 +121,7 @@ quorate_core::bugs! {
             another server has expired."),
         source: "Quorate; cf. Paxos Made Live §5.2",
         breaks: ["ReadFresh"],
+        search_limit: SearchLimit::seeds(414),
     }
     ANNOUNCES_LOST_SLOT = "m17" {
         description: phrase!("A deposed leader learns that another command was chosen in one of \
@@ -129,6 +130,7 @@ quorate_core::bugs! {
             have lost."),
         source: "Quorate; cf. Paxos Made Moderately Complex §2.1",
         breaks: ["R1"],
+        search_limit: SearchLimit::seeds(200),
     }
     OVERWRITES_DECISION = "m18" {
         description: phrase!("A server keeps decisions and accepted proposals in one log, so a \
@@ -137,5 +139,6 @@ quorate_core::bugs! {
             never changes a decision."),
         source: "Quorate; cf. Paxos Made Moderately Complex §2.1",
         breaks: ["R1"],
+        search_limit: SearchLimit::seeds(424),
     }
 }
