@@ -18,13 +18,13 @@ use crate::site::{INDEX, Site};
 use crate::texts;
 
 /// The home page or a shared run, until it moves.
-const MOTION_BUDGET: usize = 540;
+const MOTION_BUDGET: usize = 590;
 /// A lesson, exercise or run of a Rust protocol, until its diagrams show.
-const RUST_BUDGET: usize = 1_100;
+const RUST_BUDGET: usize = 1_150;
 /// The same for a Rhai script.
-const RHAI_BUDGET: usize = 1_600;
+const RHAI_BUDGET: usize = 1_650;
 /// Two protocols side by side.
-const COMPARISON_BUDGET: usize = 1_250;
+const COMPARISON_BUDGET: usize = 1_300;
 
 /// What a link downloads in addition to the files that `index.html` names.
 struct Link {

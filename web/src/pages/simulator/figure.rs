@@ -196,14 +196,24 @@ mod tests {
         (session, options)
     }
 
+    /// A compatibility record of release 1.2.0. Add new cases, but never change existing ones.
     #[test]
-    fn options_use_the_script_syntax() {
+    fn released_figure_options_keep_their_meaning() {
         let (session, options) = figure("start=0.5s&END=900&loop=1&buttons=crash.leader~heal");
         assert_eq!(options.buttons, [Action::CrashLeader, Action::HealAll]);
         assert!(options.loops && options.warning.is_none(), "{options:?}");
         assert_eq!(session.now().clock, 500_000);
         session.update(|session| session.seek(901_000));
         assert_eq!(session.reached_figure_end(), Some(900_000));
+
+        let (session, options) =
+            figure("?ui=figure&end=1.5s&loop=0&buttons=cut.AB-CDE~start.ABCDE~X.L.S5");
+        let scripts = ["cut AB-CDE", "start ABCDE", "X L S5"];
+        let buttons = scripts.map(|it| session.parse_action(it, Language::English).expect(it));
+        assert_eq!(options.buttons, buttons);
+        assert!(!options.loops && options.warning.is_none(), "{options:?}");
+        session.update(|session| session.seek(1_500_000));
+        assert_eq!(session.reached_figure_end(), Some(1_500_000));
     }
 
     #[test]

@@ -9,11 +9,14 @@ use crate::state::fragment_settings;
 
 /// Returns the place of a lesson, an exercise or a lab step in the week that the URL names.
 pub(crate) fn place_in_week(name: &str) -> Option<Place> {
-    let fragment = browser::fragment();
-    let option = |name| fragment_settings(&fragment).find(|it| it.0 == name).map(|it| it.1);
+    find_place(name, &browser::fragment()).filter(|_| assignment_item().is_none())
+}
+
+fn find_place(name: &str, fragment: &str) -> Option<Place> {
+    let option = |name| fragment_settings(fragment).find(|it| it.0 == name).map(|it| it.1);
     let number = option("week").and_then(|it| it.parse().ok());
     let class = option("weeks").and_then(|it| WeekSelection::parse(&it));
-    Place::find(name, number, class).filter(|_| assignment_item().is_none())
+    Place::find(name, number, class)
 }
 
 /// Returns the week's number and title.
@@ -46,4 +49,25 @@ pub(crate) fn activity_title(place: Place, language: Language) -> Option<String>
         ActivityKind::LabStep => text!("Lab: {title}", title = place.week.lab.as_ref()?.title),
     };
     Some(title.render(language))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A compatibility record of release 1.2.0. Add new cases, but never change existing ones.
+    #[test]
+    fn released_week_options_select_the_same_weeks() {
+        for (fragment, week, following_week) in [
+            ("#/learn/failover?week=9", 9, 10),
+            ("#/learn/failover?stop=2&week=9&weeks=1-6,9,12", 9, 12),
+        ] {
+            let place = find_place("learn/failover", fragment).expect(fragment);
+            assert_eq!(place.week.number, week, "{fragment}");
+            let mut later = std::iter::successors(Some(place), |it| it.next());
+            let next = later.find(|it| it.week.number != week).expect(fragment);
+            assert_eq!(next.week.number, following_week, "{fragment}");
+        }
+        assert!(find_place("learn/failover", "#/learn/failover").is_none());
+    }
 }
