@@ -33,10 +33,10 @@ impl SessionHandle {
             Track { timeline, narrative: narrative.get_mut() }
         });
         let result = change(guide, &mut tracks.collect::<Vec<_>>());
-        for (index, session) in sessions.iter_mut().enumerate() {
+        for session in &mut sessions {
             session.cancel_seek();
             session.stall_reason = (!session.has_capacity()).then_some(StallReason::SizeLimit);
-            session.busy_links = guide.busy_links(index);
+            session.is_blurred = guide.is_blurred();
             session.guided_revision = session.revision;
         }
         result
@@ -75,7 +75,7 @@ impl SessionHandle {
     /// Ends a step, and shows the messages that fast-forwarding has hidden.
     pub(crate) fn stop_guide(&self) {
         self.guide().borrow_mut().sentences_left = None;
-        self.sessions().for_each(|side| side.session().borrow_mut().busy_links.clear());
+        self.sessions().for_each(|side| side.session().borrow_mut().is_blurred = false);
     }
 
     /// True if guided playback, rather than a seek or an action, led to the current state.

@@ -73,8 +73,8 @@ pub(crate) struct Session {
     pacing: Pacing,
     /// It catches up with the timeline whenever it is read.
     narrative: RefCell<Narrative>,
-    /// The links that stand in for their messages while guided playback fast-forwards.
-    busy_links: Vec<(NodeId, NodeId)>,
+    /// True while guided playback fast-forwards, so that routine messages would only flicker.
+    is_blurred: bool,
     /// The latest revision that guided playback produced.
     guided_revision: u64,
     /// The run, lesson state and undo history that were saved when the user left the lesson.

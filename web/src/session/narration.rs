@@ -84,9 +84,9 @@ impl Session {
         // The author of a script who steps through it needs to read every message.
         let has_dots = !self.is_manual() && (narrative.is_guided() || !self.runs_user_code());
         let is_guided = has_dots && narrative.is_guided();
-        let busy_links = if is_guided { self.busy_links.clone() } else { Vec::new() };
+        let hides_dots = is_guided && self.is_blurred;
         // Once there is no news, the repeats are all that is left to watch.
-        let shows_repeats = busy_links.is_empty() && !narrative.has_news(&self.timeline);
+        let shows_repeats = !hides_dots && !narrative.has_news(&self.timeline);
         // A vote request or a rejection is not routine, even if no sentence mentions it.
         let is_contested = |message: &InFlightMessage| {
             let Packet::Message(message) = &message.packet else { return false };
@@ -105,7 +105,8 @@ impl Session {
             };
             Some((message.id, style))
         });
-        Emphasis { styles: styles.collect(), busy_links, has_dots }
+        let loss = narrative.narrated_loss(&self.timeline);
+        Emphasis { styles: styles.collect(), hides_dots, has_dots, loss }
     }
 }
 

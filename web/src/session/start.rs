@@ -73,7 +73,7 @@ impl Session {
             lesson: None,
             pacing: Pacing::default(),
             narrative: RefCell::default(),
-            busy_links: Vec::new(),
+            is_blurred: false,
             guided_revision: 0,
             suspended_lesson: None,
             undo_history: UndoHistory::default(),

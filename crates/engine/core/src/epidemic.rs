@@ -4,7 +4,7 @@
 //! messages. To support this view, a protocol provides an [`Epidemic`] description, and its monitor
 //! exposes the [`Propagation`] of the latest update.
 
-use crate::meta::Parameters;
+use crate::meta::{Parameters, RuleInfo};
 use crate::shared_vec::SharedVec;
 use crate::text::Phrase;
 use crate::time::Tick;
@@ -75,13 +75,35 @@ pub struct Arrival {
     pub at: Tick,
 }
 
+/// How guided playback narrates an update's spread, with one sentence for each round.
+#[derive(Clone, Copy, Debug)]
+pub struct Rounds {
+    /// The length of a round.
+    pub period: Tick,
+    /// What the nodes do in a round. The argument is its number.
+    pub activity: &'static Phrase<1>,
+    /// True if a node that has the update opens its contact by sending the update.
+    pub pushes: bool,
+    /// The rule by which a node accepts an update from a client.
+    pub start: &'static RuleInfo,
+    /// The rules by which a node stores an update from a peer.
+    pub arrivals: &'static [&'static RuleInfo],
+    /// The rule by which a node stops spreading an update.
+    pub stop: &'static RuleInfo,
+}
+
 /// The spread of the latest update, as recorded by the monitor.
 pub trait Propagation {
     /// The first arrival at each node, in chronological order.
     fn arrivals(&self) -> &SharedVec<Arrival>;
 
-    /// All transmissions, in chronological order.
-    fn transmissions(&self) -> &SharedVec<Transmission>;
+    /// All transmissions, in chronological order, if the monitor records them.
+    fn transmissions(&self) -> Option<&SharedVec<Transmission>> {
+        None
+    }
+
+    /// The rounds in which an update spreads, if it does with these settings.
+    fn rounds(&self, parameters: &Parameters) -> Option<Rounds>;
 
     /// The compartment of a node.
     fn compartment(&self, node: NodeId) -> Compartment;

@@ -88,7 +88,7 @@ pub use custom::{Faults, Prompt, PromptOption, ProtocolSource, ScriptedTopic, To
 pub use digest::Digest;
 pub use effect::{Effect, Executor, RuleFired};
 pub use epidemic::{
-    Arrival, Compartment, Epidemic, Fractions, Propagation, Trajectory, Transmission,
+    Arrival, Compartment, Epidemic, Fractions, Propagation, Rounds, Trajectory, Transmission,
 };
 pub use erase::{AnyNode, AnyProtocol, Choices, Env, Input, RuleLogging, entry};
 pub use id::{NodeId, NodeSet, majority};

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use quorate_core::{Cx, NodeId, Protocol, Tick, phrase};
+use quorate_core::{Cx, NodeId, Phrase, Protocol, Tick, phrase};
 
 quorate_core::choices! {
     /// The direction in which updates flow between a site and its chosen peer.
@@ -32,6 +32,17 @@ impl Mode {
 
     pub(crate) fn pulls(self) -> bool {
         self != Self::Push
+    }
+
+    /// Describes a round in which rumors flow in this direction.
+    pub(crate) fn rumor_round(self) -> &'static Phrase<1> {
+        match self {
+            Self::Push => phrase!("Round {round}: each spreader tells a random peer", round),
+            Self::Pull => phrase!("Round {round}: each node asks a random peer", round),
+            Self::PushPull => {
+                phrase!("Round {round}: nodes exchange rumors with random peers", round)
+            }
+        }
     }
 
     /// Returns the same mode from the peer's point of view.

@@ -46,7 +46,7 @@ struct Segment {
     is_skipped: bool,
 }
 
-fn length(ticks: &Range<Tick>) -> f64 {
+pub(crate) fn length(ticks: &Range<Tick>) -> f64 {
     (ticks.end - ticks.start) as f64
 }
 
@@ -77,19 +77,26 @@ impl Pace {
         Self { segments, end: to }
     }
 
-    /// Plans a period in which only `flights` matter, slowed uniformly to last `minimum_ms`.
-    pub(crate) fn stretched(
+    /// Plans a period in which only `flights` set the speed.
+    pub(crate) fn with_tempo(
         flights: &[Range<Tick>],
         ticks: Range<Tick>,
         hop: Tick,
         tempo: Tempo,
-        minimum_ms: f64,
     ) -> Self {
-        let end = ticks.end;
-        let mut pace = Self { segments: segments_at(tempo, flights, ticks, hop as f64), end };
-        let factor = (minimum_ms / pace.duration_ms()).max(1.0);
-        pace.segments.iter_mut().for_each(|segment| segment.duration_ms *= factor);
-        pace
+        Self { end: ticks.end, segments: segments_at(tempo, flights, ticks, hop as f64) }
+    }
+
+    /// Slows the period down toward `minimum_ms`, as far as `limit_ms` allows for each part. Its
+    /// arguments are the part's ticks and present duration.
+    pub(crate) fn stretch(&mut self, minimum_ms: f64, limit_ms: &dyn Fn(&Range<Tick>, f64) -> f64) {
+        let missing_ms = minimum_ms - self.duration_ms();
+        let slack = |it: &Segment| (limit_ms(&it.ticks, it.duration_ms) - it.duration_ms).max(0.0);
+        let slack_ms: f64 = self.segments.iter().map(slack).sum();
+        if missing_ms > 0.0 && slack_ms > 0.0 {
+            let share = (missing_ms / slack_ms).min(1.0);
+            self.segments.iter_mut().for_each(|it| it.duration_ms += share * slack(it));
+        }
     }
 
     /// The inverse of the speed after this much real time.

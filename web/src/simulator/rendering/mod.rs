@@ -123,6 +123,7 @@ impl ClusterSvg {
             self.is_gliding |= diagram.nodes.iter().zip(before).any(|(node, at)| node.at != at);
             self.is_gliding &= may_glide;
             diagram.emphasize(&highlights.emphasis);
+            diagram.show_loss(&highlights.emphasis, timeline);
             if highlights.is_static {
                 diagram.show_past_messages(timeline);
             }

@@ -1,12 +1,10 @@
 //! Tells the messages that the narration concerns from the routine ones.
 
-use quorate_core::{Command, NodeId, Operation, RequestId};
-use quorate_simulator::MessageId;
+use quorate_core::{Command, Operation, RequestId, SortedSet};
+use quorate_simulator::{EventKind, MessageId, Timeline};
 
 use crate::cluster::ClusterDiagram;
-use crate::graphics::geometry::Point;
-use crate::graphics::number::push_line;
-use crate::graphics::shape::Shape;
+use crate::cluster::message::MessageBuilder;
 
 /// How much attention a message draws.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -25,31 +23,27 @@ pub enum MessageStyle {
 pub struct Emphasis {
     /// The messages that differ from [`MessageStyle::Normal`].
     pub styles: Vec<(MessageId, MessageStyle)>,
-    /// The links to tint. If there are any, they replace the dots, which would only flicker.
-    pub busy_links: Vec<(NodeId, NodeId)>,
+    /// True if the dots are too fast to see, and would only flicker.
+    pub hides_dots: bool,
+    /// The event whose lost message stays in view, as a cross.
+    pub loss: Option<u64>,
     /// True if routine messages are drawn as dots, even if none is in flight.
     pub has_dots: bool,
 }
 
-impl Emphasis {
-    pub(crate) fn tinted_links(&self, diagram: &ClusterDiagram) -> Option<Shape> {
-        let mut path = String::new();
-        for &(from, to) in &self.busy_links {
-            // A steady tint would suggest that the link works.
-            let is_down = |id| diagram.nodes.iter().any(|node| node.id == id && node.is_down());
-            if !diagram.partition.separates(from, to) && !is_down(from) && !is_down(to) {
-                let (start, end) = (diagram.position(from)?, diagram.position(to)?);
-                let edge = |at: Point, other, id| {
-                    at.translated(at.direction(other), diagram.edge_distance(id))
-                };
-                push_line(&mut path, edge(start, end, from), edge(end, start, to));
-            }
-        }
-        (!path.is_empty()).then(|| Shape::path("busy-links", &path))
-    }
-}
-
 impl ClusterDiagram {
+    /// Adds the lost message that the narration describes. Call this after [`Self::update`].
+    pub fn show_loss(&mut self, emphasis: &Emphasis, timeline: &Timeline) {
+        let event = emphasis.loss.and_then(|number| timeline.window().find(number));
+        let Some(EventKind::Lost(lost)) = event.map(|event| &event.kind) else { return };
+        let (world, cuts) = (timeline.world(), &SortedSet::new());
+        if let Some(visual) = (MessageBuilder { diagram: self, world, cuts }).lost(lost)
+            && let Err(index) = self.messages.binary_search_by_key(&visual.id, |it| it.id)
+        {
+            self.messages.insert(index, visual);
+        }
+    }
+
     /// Applies the styles of the messages. Call this after [`Self::update`].
     pub fn emphasize(&mut self, emphasis: &Emphasis) {
         for &(id, style) in &emphasis.styles {
@@ -65,10 +59,7 @@ impl ClusterDiagram {
             {
                 message.stop_fraction = 0.0;
             }
-            if style == MessageStyle::Dot
-                && !message.is_waiting()
-                && !emphasis.busy_links.is_empty()
-            {
+            if style == MessageStyle::Dot && !message.is_waiting() && emphasis.hides_dots {
                 self.messages.remove(index);
             }
         }

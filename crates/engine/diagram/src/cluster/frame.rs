@@ -172,6 +172,8 @@ pub(crate) fn position(message: &MessageVisual, time: Tick) -> MessagePosition {
     let end = message.stop_fraction;
     let opacity = if time < message.sent {
         0.0
+    } else if message.is_gone {
+        1.0
     } else if message.is_blocked_by_partition {
         // The message stays at the partition boundary until its scheduled arrival time, so that the
         // user can see what blocked it.

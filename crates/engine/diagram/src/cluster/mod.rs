@@ -4,6 +4,7 @@
 pub(crate) mod cell_row;
 pub(crate) mod draw;
 pub(crate) mod emphasis;
+mod epidemic;
 mod fact;
 pub(crate) mod frame;
 pub(crate) mod grid;
@@ -35,6 +36,7 @@ use crate::cluster::partition::Partition;
 use crate::graphics::class::{TONES, tone_index};
 use crate::graphics::geometry::{Area, Point, Size};
 use crate::graphics::number::{push_line, push_point};
+use crate::graphics::shape::Shape;
 use crate::graphics::text::join_phrases;
 
 /// Options for the cluster view.
@@ -138,6 +140,8 @@ pub struct ClusterDiagram {
     pub partition: Partition,
     /// The relation arrows between nodes, grouped by tone in the order of [`TONES`].
     pub relations: [RelationPaths; TONES.len()],
+    /// The arrows that show from whom each node got the latest gossip update.
+    pub(crate) spread_trace: Option<Shape>,
     /// The backgrounds of node groups.
     pub group_backgrounds: Vec<GroupBackground>,
     /// The in-flight messages, sorted by ID.
@@ -279,6 +283,7 @@ impl ClusterDiagram {
             links: Vec::new(),
             partition: Partition::default(),
             relations: Default::default(),
+            spread_trace: None,
             group_backgrounds: Vec::new(),
             messages: Vec::new(),
             density: Density::Separate,
@@ -316,6 +321,7 @@ impl ClusterDiagram {
         cuts.extend(world.cut_links());
         self.update_links(world, &cuts);
         self.update_relations(&cuts);
+        self.spread_trace = epidemic::trace(world, self);
         self.group_backgrounds =
             group_backgrounds(&self.nodes, &self.layout, self.options.language);
         let is_shown = |it: &&InFlightMessage| is_staged(it.id, &it.packet, self);
@@ -384,7 +390,8 @@ impl ClusterDiagram {
         {
             let id = NodeId::new(index as u16);
             let bugs = world.bugs_of(id);
-            let source = NodeSource::new(process, host, world.parameters_of(id), bugs);
+            let mut source = NodeSource::new(process, host, world.parameters_of(id), bugs);
+            source.compartment = epidemic::compartment(id, world, &self.options);
             let cached = self.sources.get(index);
             if same_parameters && cached.is_some_and(|cached| *cached == source) {
                 continue;
@@ -393,7 +400,11 @@ impl ClusterDiagram {
             // A run without clients is not about data.
             view.store.take_if(|store| store.is_empty() && world.clients().is_empty());
             let lease = process.node.held_lease(world.parameters_of(id), bugs);
+            view.role = source.compartment.map_or(view.role, epidemic::role);
             let mut visual = NodeVisual::new(id, view, lease, process, host, self);
+            visual.compartment = source.compartment;
+            // Every node has the same cycle, and its arc would hide the outline.
+            visual.timer.take_if(|_| source.compartment.is_some());
             let previous = self.nodes.get(index);
             visual.revision = previous.map_or(0, |previous| previous.revision);
             visual.is_stale = previous.is_some_and(|previous| previous.is_stale);

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use quorate_core::staging::ClusterDetail;
 use quorate_core::{
-    AnyNode, Argument, Bugs, Language, Lease, Meta, NodeGroup, NodeId, NodeView, Parameters,
-    Phrase, Process, RingMember, Role, Shape, Status, Text, Tick, TimerCode, Tone, Value, phrase,
-    text, tr,
+    AnyNode, Argument, Bugs, Compartment, Language, Lease, Meta, NodeGroup, NodeId, NodeView,
+    Parameters, Phrase, Process, RingMember, Role, Shape, Status, Text, Tick, TimerCode, Tone,
+    Value, phrase, text, tr,
 };
 use quorate_simulator::{Clock, DiskMode, Host, Timer};
 
@@ -32,6 +32,8 @@ pub struct NodeVisual {
     pub role: &'static Role,
     /// The role's tone (semantic color), or [`Tone::Down`] if the node is down.
     pub tone: Tone,
+    /// The state with respect to the latest gossip update, if that replaces the role.
+    pub(crate) compartment: Option<Compartment>,
     /// The process status.
     pub status: Status,
     /// True for a running leader or coordinator.
@@ -116,6 +118,7 @@ pub(crate) struct NodeSource {
     bugs: Bugs,
     timer: Option<(TimerCode, Tick, Tick, Option<Tick>)>,
     timers_total: usize,
+    pub(crate) compartment: Option<Compartment>,
 }
 
 impl NodeSource {
@@ -132,6 +135,7 @@ impl NodeSource {
             timer: next_timer(host)
                 .map(|it| (it.code, it.started_at, it.deadline, it.suspended_at)),
             timers_total: host.timers().count(),
+            compartment: None,
         }
     }
 }
@@ -143,7 +147,7 @@ impl PartialEq for NodeSource {
             && (self.writes_pending, self.disk) == (other.writes_pending, other.disk)
             && self.is_disk_slow == other.is_disk_slow
             && self.parameter_overrides == other.parameter_overrides
-            && self.bugs == other.bugs
+            && (self.bugs, self.compartment) == (other.bugs, other.compartment)
             && self.clock == other.clock
             && (self.timer, self.timers_total) == (other.timer, other.timers_total)
     }
@@ -251,6 +255,7 @@ impl NodeVisual {
             relations: relations(view),
             role: view.role,
             tone: if is_down(status) { Tone::Down } else { view.role.tone },
+            compartment: None,
             status,
             is_leader: !is_down(status) && is_leader(view.role),
             is_stale: false,

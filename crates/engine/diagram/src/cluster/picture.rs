@@ -57,6 +57,7 @@ impl ClusterPicture {
         };
         let mut diagram = ClusterDiagram::new(world, &options);
         diagram.emphasize(&highlights.emphasis);
+        diagram.show_loss(&highlights.emphasis, timeline);
         if highlights.is_static {
             diagram.show_past_messages(timeline);
         }

@@ -39,8 +39,8 @@ impl PropagationTrace {
             next = arrival.from.and_then(informed);
         }
         path.reverse();
-        let own_transmissions =
-            propagation.transmissions().iter().filter(|transmission| transmission.from == node);
+        let transmissions = propagation.transmissions().into_iter().flat_map(|all| all.iter());
+        let own_transmissions = transmissions.filter(|transmission| transmission.from == node);
         let sends = own_transmissions.map(|transmission| {
             let first = informed(transmission.to).map(|arrival| arrival.from == Some(node));
             (*transmission, first)

@@ -132,6 +132,8 @@ fn describe_network_action(action: &Action) -> Text {
     match action {
         Action::Cut { left, right, one_way } => if *one_way {
             phrase!("Messages from {left} to {right} are blocked", left, right)
+        } else if size(left) == 1 && size(right) == 1 {
+            phrase!("The link between {left} and {right} is cut", left, right)
         } else {
             phrase!("Network partition: {left} | {right}", left, right)
         }

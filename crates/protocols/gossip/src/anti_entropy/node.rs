@@ -2,7 +2,7 @@
 
 use quorate_core::{
     AnyObservation, Cluster, Command, Cx, Key, Meta, ModelRequest, NodeId, Parameters, Phrase,
-    Property, Protocol, RequestId, StableHash, Tick, phrase,
+    Property, Protocol, RequestId, StableHash, Tick, Unhashed, phrase,
 };
 
 use super::checks::history::History;
@@ -34,6 +34,8 @@ pub struct AntiEntropy {
     pub tree_diff: TreeDiff,
     /// True while the retry timer is running.
     pub retry_armed: bool,
+    /// The peer that sent the latest item. It is only shown, so the digests omit it.
+    pub last_sender: Unhashed<Option<NodeId>>,
 }
 
 /// An item that the site is spreading as a rumor.
@@ -190,6 +192,7 @@ impl AntiEntropy {
     pub(super) fn merge_item(&mut self, from: NodeId, item: &Item, cx: &mut Cx<'_, Self>) -> bool {
         let settings = Settings::of(cx);
         let site = cx.me;
+        *self.last_sender = Some(from);
         let Some(local) = cx.durable().items.get(&item.key).copied() else {
             let certificate = item.certificate();
             if certificate

@@ -27,7 +27,7 @@ quorate_core::rules! {
         "{node} sees a quorum for {leader} and waits {duration} for a better vote";
     JOINS_LEADER(node, leader) from "FastLeaderElection.java, checkLeader" =
         "{node} ends its election because a quorum has already chosen {leader} as the leader";
-    PREPARES_TO_LEAD(node) from "Zab, Phase 1" =
+    PREPARES_TO_LEAD(node) from "Zab, Phase 1" is minor =
         "{node} is elected and waits for a quorum of followers to connect";
     FOLLOWS(node, leader) from "Zab, Phase 1" is minor =
         "{node} connects to {leader} and sends its acceptedEpoch";
@@ -35,7 +35,7 @@ quorate_core::rules! {
         "{node} closes the connection from {from} because {node} is already following {leader}";
     PROPOSES_EPOCH(node, epoch) from "Zab, Phase 1" =
         "{node} proposes epoch {epoch}, higher than any its quorum has accepted";
-    ACCEPTS_EPOCH(node, epoch, leader) from "Zab, Phase 1" is minor =
+    ACCEPTS_EPOCH(node, epoch, leader) from "Zab, Phase 1" =
         "{node} accepts epoch {epoch} from {leader} and will reject any lower epoch";
     REFUSES_OLD_EPOCH(node, epoch, accepted) from "Zab, Phase 1" =
         "{node} rejects epoch {epoch} because it has already accepted epoch {accepted}";
@@ -44,7 +44,7 @@ quorate_core::rules! {
          currentEpoch and higher zxid)";
     ADOPTS_HISTORY(node, zxid) from "Zab, Phase 1" =
         "{node} adopts the most recent history in its quorum, which ends at {zxid}";
-    SENDS_EMPTY_DIFF(node, learner) from "LearnerHandler.java, syncFollower" is minor =
+    SENDS_EMPTY_DIFF(node, learner) from "LearnerHandler.java, syncFollower" =
         "{node} sends an empty DIFF to {learner}, which is already up to date";
     SENDS_DIFF(node, learner, count) from "LearnerHandler.java, syncFollower" =
         "{node} sends {learner} a DIFF with {count} missing transaction"

@@ -30,6 +30,10 @@ fn check(scenario: &Scenario, language: Language, failures: &mut Failures) {
         let ms = seen.wait_ms;
         check(ms <= 2_000.0 + TOLERANCE_MS, format!("a wait of {ms} ms until tick {}", seen.tick));
     }
+    let (ms, tick) = viewer.hang;
+    // A prompt stops the run anyway, so the picture waits for the sentences before it.
+    let has_prompts = scenario.setup.protocol.answer_timer().is_some();
+    check(ms <= 500.0 || has_prompts, format!("messages hang for {ms} ms at tick {tick}"));
     for (id, &(departure, arrival, ms)) in &viewer.flights {
         // A fault may drop, hold or deliver the message in mid-flight.
         let is_interrupted = arrival >= viewer.timeline.clock()
@@ -56,6 +60,43 @@ fn random_faulty_runs_can_be_followed() {
             let scenario = random_scenario(&Setup::new(protocol, seed), FaultIntensity::default());
             check(&scenario, language, &mut failures);
         }
+    }
+    failures.report();
+}
+
+/// The median viewing seconds of a new run, until its last sentence has been read.
+#[test]
+fn openings_are_short() {
+    let limits = [
+        ("raft", 31.0),
+        ("multi-paxos", 26.0),
+        ("basic-paxos", 22.0),
+        ("fast-paxos", 22.0),
+        ("zab", 34.0),
+        ("totem", 27.0),
+        ("rumor", 21.0),
+        ("anti-entropy", 14.0),
+        ("swim", 6.0),
+    ];
+    let mut failures = Failures::default();
+    for (id, limit) in limits {
+        let meta = find_protocol(id, PROTOCOLS).expect("a built-in protocol").meta();
+        let has_election = meta.rules.iter().any(|rule| rule.mark == Some(Mark::Election));
+        let write = match (meta.environment.clients, has_election) {
+            (0, _) => "",
+            (_, true) => "~800.X.L.S5",
+            (_, false) => "~40.X.L.S5",
+        };
+        let transport = if meta.transport.is_stream() { ".ttcp" } else { "" };
+        let mut totals = [0, 1, 2, 3, 4, 5, 6, 7, 8].map(|seed| {
+            let mut viewer = Viewer::open(&format!("1.{id}.x{seed}.w0{transport}{write}"));
+            viewer.watch(100.0);
+            // The web app skips the time before the first message.
+            (viewer.read_at_ms() - viewer.seen[0].at_ms) / 1_000.0
+        });
+        let median = percentile(&mut totals, 50);
+        println!("{id}: {median:.1} s, of {totals:.1?}");
+        failures.check(median.round() <= limit, || format!("{id} opens in {median} s"));
     }
     failures.report();
 }

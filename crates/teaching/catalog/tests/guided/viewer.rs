@@ -28,6 +28,10 @@ pub(super) struct Viewer {
     pub(super) seen: Vec<Seen>,
     /// For each featured message, its departure, its arrival and its time in motion.
     pub(super) flights: BTreeMap<MessageId, (Tick, Tick, f64)>,
+    /// The longest time for which the messages in flight seemed to stand still, and its tick.
+    pub(super) hang: (f64, Tick),
+    /// The viewing time and the tick at which they last moved visibly.
+    moved_at: (f64, Tick),
     waiting_ms: f64,
     longest_wait_ms: f64,
 }
@@ -58,6 +62,8 @@ impl Viewer {
             now_ms: 0.0,
             seen: Vec::new(),
             flights: BTreeMap::new(),
+            hang: (0.0, 0),
+            moved_at: (0.0, 0),
             waiting_ms: 0.0,
             longest_wait_ms: 0.0,
         }
@@ -88,14 +94,26 @@ impl Viewer {
             }
         }
         let mut is_busy = self.now_ms < self.read_at_ms() + self.badge_ms();
+        let mut shortest_flight = Tick::MAX;
         for message in self.timeline.world().in_flight() {
             let (id, departure, arrival) = (message.id, message.departed_at, message.arrives_at);
             let moves = !message.is_held && !message.is_waiting() && id.from != id.to;
-            if moves && tick < arrival && self.narrative.describe(message).0 == Prominence::Featured
-            {
+            if !moves || tick >= arrival {
+                continue;
+            }
+            shortest_flight = shortest_flight.min(arrival - departure);
+            if self.narrative.describe(message).0 == Prominence::Featured {
                 self.flights.entry(id).or_insert((departure, arrival, 0.0)).2 += FRAME_MS;
                 is_busy = true;
             }
+        }
+        // A move is visible from 2% of a path on. A message with an unusual delay is slow anyway.
+        let (min, max) = self.timeline.world().setup().network.delay;
+        let visible = shortest_flight.min(min.midpoint(max)) / 50;
+        if shortest_flight == Tick::MAX || tick.abs_diff(self.moved_at.1) >= visible {
+            self.moved_at = (self.now_ms, tick);
+        } else if self.now_ms - self.moved_at.0 > self.hang.0 {
+            self.hang = (self.now_ms - self.moved_at.0, tick);
         }
         self.waiting_ms = if is_busy { 0.0 } else { self.waiting_ms + FRAME_MS };
         self.longest_wait_ms = self.longest_wait_ms.max(self.waiting_ms);

@@ -1,9 +1,9 @@
 //! Decides whether a sentence starts a beat, joins one, or is only counted.
 
-use quorate_core::{Language, NodeId, Text, Tick, text};
+use quorate_core::{CompactSort, Language, NodeId, Text, Tick, text};
 use quorate_simulator::Group;
 
-use super::log::{EventLog, Owner, Prominence};
+use super::log::{EventLog, Owner, Prominence, Trigger};
 use super::sentence::{Kind, Sentence};
 
 /// Nodes that apply one rule within this many hops of each other share a sentence.
@@ -102,6 +102,14 @@ impl Beat {
         (WORD_MS * words as f64 + IDEOGRAPH_MS * ideographs as f64 + badge_ms).max(READING_MS_MIN)
     }
 
+    /// True if the beat already speaks for the sentence's node at that instant.
+    fn covers(&self, sentence: &Sentence) -> bool {
+        let instant = (sentence.node, sentence.tick);
+        let is_present = (self.sentence.node, self.sentence.tick) == instant
+            || self.members.iter().any(|member| (member.node, member.tick) == instant);
+        is_present && sentence.rank().is_some() && self.sentence.rank() >= sentence.rank()
+    }
+
     fn includes(&self, node: Option<NodeId>) -> bool {
         self.sentence.node == node || self.members.iter().any(|member| member.node == node)
     }
@@ -117,7 +125,20 @@ pub(super) struct Beats {
 }
 
 impl Beats {
-    pub(super) fn add(&mut self, sentence: Sentence, log: &mut EventLog) {
+    /// Adds the sentences of one event. Of a node's rules, the most important gets the sentence.
+    /// Among equals, that is the first after a timeout, which names the cause, and otherwise the
+    /// last, which names the result.
+    pub(super) fn add_event(&mut self, sentences: &[Sentence], log: &mut EventLog) {
+        let trigger = log.entries.back().map(|entry| entry.trigger);
+        for group in sentences.chunk_by(|one, next| one.rank().and(next.rank()).is_some()) {
+            let mut group: Vec<_> = group.iter().zip(0..).collect();
+            let order = if matches!(trigger, Some(Trigger::Timer(..))) { -1 } else { 1 };
+            group.compact_sort_by_key(|(sentence, index)| (sentence.rank(), order * *index));
+            group.into_iter().rev().for_each(|(sentence, _)| self.add(*sentence, log));
+        }
+    }
+
+    fn add(&mut self, sentence: Sentence, log: &mut EventLog) {
         let hop = log.get(sentence.event).map_or(0, |entry| entry.hop);
         let oldest_cause = sentence.tick.saturating_sub(CAUSE_HOPS * hop);
         let expired = self.recent_repeats.partition_point(|(cause, _)| cause.tick < oldest_cause);
@@ -131,7 +152,16 @@ impl Beats {
             self.recent_repeats.push((sentence, index));
             return log.promote(sentence.event, Prominence::Repeated);
         }
-        for cause in self.take_causes(&sentence, log) {
+        if self.memory().any(|(_, beat)| beat.covers(&sentence)) {
+            return;
+        }
+        let mut causes = self.take_causes(&sentence, log);
+        let timeout = causes.first().unwrap_or(&sentence).event;
+        let loss = log.loss_behind(timeout, self.last_event()).and_then(Sentence::about_loss);
+        if let Some(loss) = loss.filter(|loss| self.repeated_beat(loss).is_none()) {
+            causes.insert(0, loss);
+        }
+        for cause in causes {
             if !self.join(&cause, hop, log) {
                 self.start(cause, log);
             }
@@ -139,10 +169,17 @@ impl Beats {
         self.start(sentence, log);
     }
 
-    fn start(&mut self, sentence: Sentence, log: &mut EventLog) {
+    /// Appends a beat. Its event must not precede [`Self::last_event`].
+    pub(super) fn start(&mut self, sentence: Sentence, log: &mut EventLog) {
         log.promote(sentence.event, Prominence::Featured);
+        self.recent_repeats.clear();
         let (members, repeats) = (Vec::new(), Vec::new());
         self.list.push(Beat { sentence, members, repeats, forgotten_repeats: 0 });
+    }
+
+    /// The event of the latest beat.
+    pub(super) fn last_event(&self) -> u64 {
+        self.list.last().map_or(0, |beat| beat.sentence.event)
     }
 
     /// The remembered beats and their indexes, latest first.
@@ -162,10 +199,13 @@ impl Beats {
     fn join(&mut self, sentence: &Sentence, hop: Tick, log: &mut EventLog) -> bool {
         let Some((index, beat)) = self.precedents(sentence).next() else { return false };
         let latest = beat.members.last().map_or(beat.sentence.tick, |member| member.tick);
+        // A node that does the same for several peers in a row needs only one sentence.
+        let is_another_peer = sentence.tick <= beat.sentence.tick + JOIN_HOPS * hop
+            && beat.sentence.differs_only_in_peers(sentence);
         if matches!(sentence.kind, Kind::Intervention | Kind::Violation)
             || sentence.kind == (Kind::Election { has_leader: true })
             || sentence.tick > latest + JOIN_HOPS * hop
-            || beat.includes(sentence.node)
+            || beat.includes(sentence.node) && !is_another_peer
         {
             return false;
         }
@@ -185,7 +225,7 @@ impl Beats {
     fn repeated_beat(&self, sentence: &Sentence) -> Option<usize> {
         let mut precedents = self.precedents(sentence);
         let repeated = match sentence.kind {
-            Kind::Intervention | Kind::Violation => None,
+            Kind::Intervention | Kind::Violation | Kind::Round(_) => None,
             Kind::Election { has_leader: true } => {
                 precedents.next().filter(|(_, beat)| beat.sentence.text == sentence.text)
             }
@@ -207,7 +247,7 @@ impl Beats {
             Kind::Rule if sentence.owner == Owner::Workload => {
                 self.memory().find(|(_, beat)| beat.sentence.has_same_rule(sentence))
             }
-            Kind::Rule => precedents.next(),
+            Kind::Rule | Kind::Loss => precedents.next(),
         };
         repeated.map(|(index, _)| index)
     }
@@ -229,6 +269,7 @@ impl Beats {
             let parent = log.get(repeat.event).map(|entry| entry.parent).filter(|it| *it > 0);
             let is_new_event = causes.last().is_none_or(|cause| cause.event != repeat.event);
             if is_new_event
+                && (repeat.node, repeat.tick) != (sentence.node, sentence.tick)
                 && direct.iter().any(|(cause, cause_parent)| {
                     (cause.event == repeat.event || parent == Some(*cause_parent))
                         && cause.has_same_rule(repeat)

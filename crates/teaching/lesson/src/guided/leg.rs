@@ -3,17 +3,24 @@
 use std::ops::Range;
 
 use quorate_core::time::SECOND;
-use quorate_core::{NodeId, SortedSet, Text, Tick, text};
+use quorate_core::{Text, Tick, text};
 use quorate_simulator::{MessageId, World};
 
 use super::Track;
 use super::beats::{Beat, CAUSE_HOPS};
 use super::log::{Prominence, Trigger, hop};
 use super::narrative::{LOOKAHEAD, next_action};
-use crate::pace::{FLIGHT_MS, FLIGHTS_MAX, Pace, Tempo};
+use super::sentence::Kind;
+use crate::pace::{FLIGHT_MS, FLIGHTS_MAX, Pace, Tempo, length};
 
 /// The tempo of featured messages, and of the waits between them.
 const NARRATED: Tempo = Tempo { flight_ms: FLIGHT_MS, gap_ms_max: 2_000.0 };
+/// The tempo before a gossip round, whose wait is only a short rest.
+const ROUND: Tempo = Tempo { gap_ms_max: 500.0, ..NARRATED };
+/// While a sentence is read, its messages are first slowed down by up to this factor.
+const SLOWDOWN: f64 = 2.5;
+/// The longest time for one hop. A slower message seems to hang.
+const CRAWL_MS: f64 = 10_000.0;
 /// The tempo while no beat is ahead.
 pub(super) const IDLE: Tempo = Tempo { flight_ms: 500.0, gap_ms_max: 1_000.0 };
 /// An idle leg ends this many hops after its first event.
@@ -40,17 +47,16 @@ pub(super) struct Leg {
     pub(super) pace: Pace,
     pub(super) end: Tick,
     pub(super) hop: Tick,
-    /// At least the pace's duration. It is longer if two beats share a tick.
+    /// At least the pace's duration. It is longer if the picture rests until the sentence has been read.
     pub(super) duration_ms: f64,
     pub(super) elapsed_ms: f64,
     /// The time and description of the timeout that leads to the next beat.
     pub(super) timeout: Option<(Tick, Text)>,
-    /// The links that carry unfeatured messages in each track.
-    pub(super) busy_links: Vec<SortedSet<(NodeId, NodeId)>>,
+    /// True if the next beat is a gossip round.
+    pub(super) precedes_round: bool,
 }
 
 struct Motion {
-    id: MessageId,
     ticks: Range<Tick>,
     is_featured: bool,
 }
@@ -67,7 +73,7 @@ impl Track<'_> {
         let mut add = |id: MessageId, ticks: Range<Tick>, prominence| {
             let moves = ticks.start.max(self.timeline.clock()) < ticks.end;
             if moves && ticks.end != Tick::MAX && id.from != id.to {
-                motions.push(Motion { id, ticks, is_featured: prominence == Prominence::Featured });
+                motions.push(Motion { ticks, is_featured: prominence == Prominence::Featured });
             }
         };
         for message in world.in_flight().filter(|message| !message.is_held) {
@@ -154,17 +160,67 @@ fn has_deadline(world: &World) -> bool {
     obligations.any(|obligation| obligation.deadline.is_some())
 }
 
+/// Slows a pace down to last `minimum_ms`, where that disturbs the motion least.
+fn allow_reading(
+    pace: &mut Pace,
+    minimum_ms: f64,
+    featured: &[Range<Tick>],
+    motions: &[Motion],
+    hop: Tick,
+) {
+    let overlap =
+        |one: &Range<Tick>, other: &Range<Tick>| one.start < other.end && other.start < one.end;
+    let moves = |ticks: &Range<Tick>| motions.iter().any(|it| overlap(&it.ticks, ticks));
+    let hops = |ticks: &Range<Tick>| length(ticks) / hop as f64;
+    // The sentence's own messages come first. The disk write before them is never slowed down.
+    pace.stretch(minimum_ms, &|ticks, ms| {
+        if featured.iter().any(|flight| overlap(flight, ticks)) { SLOWDOWN * ms } else { ms }
+    });
+    // Then the time after their arrival.
+    let arrival = featured.iter().map(|flight| flight.end).max().unwrap_or(0);
+    pace.stretch(minimum_ms, &|ticks, ms| match (ticks.start >= arrival, moves(ticks)) {
+        (false, _) => ms,
+        (true, true) => SLOWDOWN * FLIGHT_MS * hops(ticks),
+        (true, false) => minimum_ms,
+    });
+    pace.stretch(minimum_ms, &|ticks, ms| if moves(ticks) { CRAWL_MS * hops(ticks) } else { ms });
+}
+
+/// Postpones a leg's end by up to `extra` ticks, until no message is in flight.
+fn overrun(tracks: &[Track<'_>], goal: Goal, end: Tick, extra: Tick) -> Tick {
+    // The events of a beat's tick wait for its sentence, so playback rests before them.
+    let margin = Tick::from(matches!(goal, Goal::Beat(_)));
+    let motions = |until| tracks.iter().flat_map(move |track| track.motions(until));
+    if motions(end + 1 - margin).all(|motion| motion.ticks.end + margin <= end) {
+        return end;
+    }
+    // A prompt stops playback, so it must wait for the earlier sentences.
+    let prompts = tracks.iter().filter_map(|track| track.narrative.next_prompt(track.timeline));
+    let limit = prompts.fold(end + extra, Tick::min).max(end);
+    let mut rest = end;
+    while rest < limit
+        && let Some(motion) = motions(limit).find(|motion| motion.ticks.contains(&rest))
+    {
+        rest = motion.ticks.end;
+    }
+    (rest + margin).min(limit)
+}
+
 impl Leg {
     /// Plans a leg that leaves `unread_ms` for the current sentence. Returns `None` if the time
     /// budget runs out too early for that, in which case the next call continues the work.
+    ///
+    /// If the next beat is too close for that, and `keeps_moving` is set, the leg continues past it
+    /// rather than freeze the messages in flight. That sentence then appears a little late.
     pub(super) fn plan(
         tracks: &mut [Track<'_>],
         unread_ms: f64,
+        keeps_moving: bool,
         in_budget: &dyn Fn() -> bool,
     ) -> Option<Self> {
         let first = &tracks.first()?.timeline;
         let (now, hop) = (first.clock(), hop(first.world().setup().network.delay));
-        let (goal, end, timeout) = if !prepare(tracks, hop, in_budget) {
+        let (goal, mut end, timeout) = if !prepare(tracks, hop, in_budget) {
             // A slow device can take seconds to look ahead, so keep moving where no beat can start.
             let is_known = |track: &Track<'_>| {
                 track
@@ -185,21 +241,28 @@ impl Leg {
             (goal, end, None)
         };
         let is_idle = matches!(goal, Goal::Idle | Goal::Finished);
-        let (mut flights, mut busy_links) = (Vec::new(), Vec::new());
-        for track in tracks {
-            let mut links = SortedSet::new();
-            for Motion { id, ticks, is_featured } in track.motions(end) {
-                if (is_featured || is_idle) && flights.len() < FLIGHTS_MAX {
-                    flights.push(ticks);
-                } else {
-                    links.insert((id.from.min(id.to), id.from.max(id.to)));
-                }
-            }
-            busy_links.push(links);
+        let precedes_round = matches!(goal, Goal::Beat(index)
+            if tracks[index].next_beat().is_some_and(|it| matches!(it.sentence.kind, Kind::Round(_))));
+        let (tempo, minimum_ms) = match (is_idle, precedes_round) {
+            (true, _) => (IDLE, 0.0),
+            (false, true) => (ROUND, unread_ms),
+            (false, false) => (NARRATED, unread_ms),
+        };
+        let plan = |end| {
+            let motions: Vec<_> = tracks.iter().flat_map(|track| track.motions(end)).collect();
+            let featured = motions.iter().filter(|motion| motion.is_featured || is_idle);
+            let flights: Vec<_> = featured.take(FLIGHTS_MAX).map(|it| it.ticks.clone()).collect();
+            let mut pace = Pace::with_tempo(&flights, now..end, hop, tempo);
+            allow_reading(&mut pace, minimum_ms, &flights, &motions, hop);
+            pace
+        };
+        let mut pace = plan(end);
+        let missing_ms = minimum_ms - pace.duration_ms();
+        if missing_ms >= 1.0 && keeps_moving && goal != Goal::Undecided {
+            end = overrun(tracks, goal, end, (missing_ms / CRAWL_MS * hop as f64).ceil() as Tick);
+            pace = plan(end);
         }
-        let (tempo, minimum_ms) = if is_idle { (IDLE, 0.0) } else { (NARRATED, unread_ms) };
-        let pace = Pace::stretched(&flights, now..end, hop, tempo, minimum_ms);
         let duration_ms = pace.duration_ms().max(minimum_ms);
-        Some(Self { goal, pace, end, hop, duration_ms, elapsed_ms: 0.0, timeout, busy_links })
+        Some(Self { goal, pace, end, hop, duration_ms, elapsed_ms: 0.0, timeout, precedes_round })
     }
 }

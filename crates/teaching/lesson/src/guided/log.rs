@@ -3,8 +3,12 @@
 use std::collections::VecDeque;
 
 use quorate_core::time::MILLISECOND;
-use quorate_core::{Argument, Command, NodeId, Outcome, RequestId, Text, Tick, TimerCode};
-use quorate_simulator::{Action, Event, EventKind, MessageId, NetworkChange, Packet, World};
+use quorate_core::{
+    Argument, Command, NodeId, Outcome, Phrase, RequestId, Text, Tick, TimerCode, Tone,
+};
+use quorate_simulator::{
+    Action, Event, EventKind, LossReason, MessageId, NetworkChange, Packet, World,
+};
 
 /// An owner is inherited along this many messages. Without a limit, a circulating token would
 /// belong to one request forever.
@@ -70,6 +74,25 @@ pub(super) struct Flight {
     receipt: Prominence,
 }
 
+/// A message between nodes that did not arrive.
+#[derive(Clone, Copy)]
+pub(super) struct Loss {
+    pub(super) message: MessageId,
+    pub(super) label: &'static Phrase<0>,
+    pub(super) reason: LossReason,
+    is_reply: bool,
+}
+
+impl Loss {
+    fn of(event: &Event, world: &World) -> Option<Self> {
+        let EventKind::Lost(lost) = &event.kind else { return None };
+        let Packet::Message(payload) = &lost.packet else { return None };
+        let kind = world.setup().protocol.meta().message_kinds.get(payload.kind())?;
+        let is_reply = matches!(kind.tone, Tone::Success | Tone::Rejection);
+        Some(Self { message: lost.message, label: kind.label, reason: lost.reason, is_reply })
+    }
+}
+
 pub(super) struct Entry {
     pub(super) number: u64,
     pub(super) tick: Tick,
@@ -78,6 +101,9 @@ pub(super) struct Entry {
     pub(super) trigger: Trigger,
     /// The event that sent the message or started the disk write, or 0.
     pub(super) parent: u64,
+    /// The same, or the event that set the timer.
+    cause: u64,
+    pub(super) loss: Option<Loss>,
     pub(super) owner: Owner,
     pub(super) sent: Vec<Flight>,
     inherited_hops: u8,
@@ -130,6 +156,38 @@ impl EventLog {
         std::iter::successors(self.get(number), |entry| self.get(entry.parent))
     }
 
+    /// The first loss after event `after` that explains why a timer has expired.
+    pub(super) fn loss_behind(&self, timeout: u64, after: u64) -> Option<&Entry> {
+        let timeout = self.get(timeout)?;
+        let (Trigger::Timer(node, _), setter) = (timeout.trigger, self.get(timeout.cause)?) else {
+            return None;
+        };
+        // A periodic timer expires whatever happens.
+        if setter.trigger == timeout.trigger {
+            return None;
+        }
+        let between = self.after(after.max(setter.number));
+        between.take_while(|entry| entry.number < timeout.number).find(|entry| {
+            let Some(Loss { message, is_reply, .. }) = entry.loss else { return false };
+            // The node waits for the peer that last reset the timer, as for a heartbeat…
+            let is_awaited = matches!(setter.trigger, Trigger::Message(last)
+                if (last.from, last.to) == (message.from, message.to));
+            // …or for its own message to return, as for a ping or a token. Nothing answers a reply.
+            let causes = std::iter::successors(Some(*entry), |entry| self.get(entry.cause));
+            let mut causes = causes.take_while(|cause| cause.number >= setter.number);
+            is_awaited
+                || (message.to == node || !is_reply) && causes.any(|it| it.number == setter.number)
+        })
+    }
+
+    /// True if an event receives a message that its node sent to itself in an event with a sentence.
+    pub(super) fn echoes_sentence(&self, number: u64) -> bool {
+        let mut events = self.ancestry(number).filter(|it| it.trigger != Trigger::DiskWrite);
+        let trigger = events.next().map(|receipt| receipt.trigger);
+        matches!(trigger, Some(Trigger::Message(id)) if id.from == id.to)
+            && events.next().is_some_and(|author| author.prominence > Prominence::Routine)
+    }
+
     /// The owner of the operation that a sentence names.
     pub(super) fn named_owner(&self, text: &Text) -> Option<Owner> {
         let mut recent = self.requests.iter().rev().take(MATCHED_REQUESTS_MAX);
@@ -144,6 +202,7 @@ impl EventLog {
         let tick = event.timestamp.tick;
         let (trigger, parent) = match (&event.kind, event.location) {
             (EventKind::Received { message, .. }, _) => (Trigger::Message(*message), event.cause),
+            (EventKind::Lost(lost), _) => (Trigger::Message(lost.message), event.cause),
             (EventKind::Written, _) => (Trigger::DiskWrite, event.cause),
             (EventKind::Fired(code), Some(node)) => (Trigger::Timer(node, *code), 0),
             (EventKind::ClientTimeout, Some(client)) => (Trigger::ClientTimeout(client), 0),
@@ -191,6 +250,8 @@ impl EventLog {
             hop,
             trigger,
             parent,
+            cause: event.cause,
+            loss: Loss::of(event, world),
             owner,
             sent: sent.collect(),
             inherited_hops,
@@ -202,7 +263,19 @@ impl EventLog {
     pub(super) fn promote(&mut self, number: u64, prominence: Prominence) {
         let Some(entry) = self.get_mut(number) else { return };
         entry.prominence = entry.prominence.max(prominence);
-        let Entry { trigger, parent, tick, owner, .. } = *entry;
+        self.promote_receipt(number, prominence);
+    }
+
+    /// Features the messages that an event sends, which carry the update of `owner`.
+    pub(super) fn feature_pushes(&mut self, number: u64, owner: Owner) {
+        let Some(entry) = self.get_mut(number) else { return };
+        entry.prominence = Prominence::Featured;
+        entry.sent.iter_mut().for_each(|flight| flight.owner = owner);
+    }
+
+    /// Raises the prominence of the message that an event receives.
+    pub(super) fn promote_receipt(&mut self, number: u64, prominence: Prominence) {
+        let Some(&Entry { trigger, parent, tick, owner, .. }) = self.get(number) else { return };
         let Some(sender) = self.get_mut(parent) else { return };
         for flight in &mut sender.sent {
             // A message that waited at a paused node finished its flight long before this event.

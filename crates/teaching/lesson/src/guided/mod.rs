@@ -5,7 +5,7 @@
 //!
 //! 1. `log` records the cause of each event, and the request that it serves.
 //! 2. `sentence` lists what can be said about one event.
-//! 3. `beats` decides which of those sentences are news.
+//! 3. `beats` decides which of those sentences are news, and `rounds` sums up those of gossip.
 //! 4. `narrative` applies these steps to the past, and to a copy of the run that plays ahead.
 //! 5. `leg` maps the simulated time until the next beat to viewing time, with the lessons' pacing.
 //!
@@ -16,9 +16,10 @@ mod beats;
 mod leg;
 mod log;
 mod narrative;
+mod rounds;
 mod sentence;
 
-use quorate_core::{Language, NodeId, Text, Tick, text};
+use quorate_core::{Language, Text, Tick, text};
 use quorate_simulator::{Timeline, Timestamp};
 
 use crate::pace::WORK_MAX;
@@ -29,7 +30,7 @@ use narrative::Cursor;
 pub use narrative::Narrative;
 pub use sentence::PROMPT_RULE;
 
-/// A message that takes less than this only flickers, so its link is tinted instead.
+/// A message that takes less than this only flickers, so it is hidden.
 const VISIBLE_FLIGHT_MS_MIN: f64 = 250.0;
 
 /// A run and its narration. The tracks of a comparison share one clock.
@@ -93,7 +94,7 @@ impl Guide {
     ) -> bool {
         self.resume(tracks);
         if self.leg.as_ref().is_none_or(|leg| leg.goal == Goal::Undecided) {
-            self.leg = Leg::plan(tracks, self.unread_ms, in_budget);
+            self.plan(tracks, in_budget);
         }
         self.unread_ms = (self.unread_ms - ms).max(0.0);
         let Some(leg) = &mut self.leg else { return false };
@@ -122,12 +123,17 @@ impl Guide {
             }
             _ => {}
         }
-        self.leg = Leg::plan(tracks, self.unread_ms, in_budget);
+        self.plan(tracks, in_budget);
         match goal {
             Goal::Beat(_) | Goal::Undecided => false,
             Goal::Wait => self.sentences_left == Some(0),
             Goal::Idle | Goal::Finished => self.sentences_left.is_some(),
         }
+    }
+
+    fn plan(&mut self, tracks: &mut [Track<'_>], in_budget: &dyn Fn() -> bool) {
+        // A step ends in a pause anyway, and must not run into the next sentence.
+        self.leg = Leg::plan(tracks, self.unread_ms, self.sentences_left.is_none(), in_budget);
     }
 
     /// Discards the plan if anything but the guide has moved a timeline or changed its actions.
@@ -216,6 +222,7 @@ impl Guide {
         let leg = self.leg.as_ref()?;
         match leg.goal {
             Goal::Undecided => None,
+            Goal::Beat(_) if leg.precedes_round => None,
             Goal::Idle => Some(Lull::Routine),
             Goal::Finished => Some(Lull::Finished),
             Goal::Beat(_) | Goal::Wait => (self.hop_ms()? < IDLE.flight_ms).then(|| {
@@ -225,12 +232,10 @@ impl Guide {
         }
     }
 
-    /// The links that stand in for a track's unfeatured messages, while those are too fast to see.
+    /// True while the unfeatured messages are too fast to see.
     #[must_use]
-    pub fn busy_links(&self, track: usize) -> Vec<(NodeId, NodeId)> {
-        let is_blurred = self.hop_ms().is_some_and(|ms| ms < VISIBLE_FLIGHT_MS_MIN);
-        let links = self.leg.as_ref().and_then(|leg| leg.busy_links.get(track));
-        links.filter(|_| is_blurred).map_or_else(Vec::new, |links| links.iter().copied().collect())
+    pub fn is_blurred(&self) -> bool {
+        self.hop_ms().is_some_and(|ms| ms < VISIBLE_FLIGHT_MS_MIN)
     }
 }
 

@@ -11,7 +11,8 @@ use quorate_simulator::{
 
 use super::beats::{Beat, Beats, Line};
 use super::log::{EventLog, Prominence, hop};
-use super::sentence::{Kind, PROMPT_RULE, sentences};
+use super::rounds::Spreads;
+use super::sentence::{Kind, opens_prompt, sentences};
 use crate::pace::{FLIGHTS_MAX, WORK_MAX};
 
 /// The lookahead covers the longest default timeouts and most liveness deadlines.
@@ -41,6 +42,7 @@ pub(super) struct Cursor {
 pub struct Narrative {
     pub(super) log: EventLog,
     pub(super) beats: Beats,
+    spreads: Spreads,
     /// `None` if something other than guided playback has moved the timeline.
     pub(super) cursor: Option<Cursor>,
     /// The schedule that the log follows.
@@ -115,6 +117,7 @@ impl Narrative {
         let Some(tick) = differing.map(|action| action.at.tick).min() else { return };
         self.log.truncate(tick);
         self.beats.truncate(self.log.end());
+        self.spreads.truncate(self.log.end());
         (self.lookahead, self.prompt, self.is_too_costly) = (None, 0, false);
         if let Some(cursor) = &mut self.cursor {
             (cursor.events, cursor.shown) = (timeline.world().events(), None);
@@ -129,10 +132,10 @@ impl Narrative {
             self.clear();
         }
         self.log.push(event, world);
-        for sentence in sentences(event, &self.log, world) {
-            self.beats.add(sentence, &mut self.log);
-        }
-        if event.rules.iter().any(|fired| fired.rule.id == PROMPT_RULE) {
+        let mut sentences = sentences(event, &self.log, world);
+        self.spreads.add(event, &mut sentences, &mut self.log, &mut self.beats, world);
+        self.beats.add_event(&sentences, &mut self.log);
+        if opens_prompt(event) {
             self.prompt = event.number;
         }
     }
@@ -168,6 +171,12 @@ impl Narrative {
         }
         self.lookahead = Some(run);
         has_time
+    }
+
+    /// The time of the prompt that the lookahead has stopped at.
+    pub(super) fn next_prompt(&self, timeline: &Timeline) -> Option<Tick> {
+        let prompt = self.log.get(self.prompt)?;
+        (prompt.number > timeline.world().events()).then_some(prompt.tick)
     }
 
     /// False if the run is too large or too costly for guided playback.
@@ -210,6 +219,14 @@ impl Narrative {
         let action = past.iter().rposition(|Beat { sentence, .. }| {
             sentence.kind == Kind::Intervention && sentence.event == events
         });
+        // A scenario can open at several simultaneous actions, none of which has been read.
+        let simultaneous = |last: usize| {
+            let earlier = past[..last].iter().rev().take_while(|Beat { sentence, .. }| {
+                (sentence.kind, sentence.tick) == (Kind::Intervention, past[last].sentence.tick)
+            });
+            if self.cursor.is_none() { earlier.count() } else { 0 }
+        };
+        let action = action.map(|last| last - simultaneous(last));
         let first = action.or((timeline.clock() == 0).then_some(0));
         first.map_or(past.len(), |index| past.len().min(index + 1))
     }
@@ -218,17 +235,31 @@ impl Narrative {
     #[must_use]
     pub fn lines(&self, timeline: &Timeline) -> Vec<Line> {
         let shown = self.shown(timeline);
-        let mut latest =
-            self.beats.list.iter().take(shown).skip(shown.saturating_sub(VISIBLE_LINES));
-        let events = timeline.world().events();
-        let mut lines: Vec<_> = latest.clone().map(|beat| beat.line(events)).collect();
-        // A guided sentence must stay until it has been read. Otherwise, it must match the picture.
-        if let Some((line, beat)) = lines.last_mut().zip(latest.next_back())
-            && !self.is_guided()
-        {
-            *line = beat.latest_line(events);
+        let latest = &self.beats.list[..shown.min(self.beats.list.len())];
+        let latest = &latest[latest.len().saturating_sub(VISIBLE_LINES)..];
+        let (world, mut lines) = (timeline.world(), Vec::new());
+        for (index, beat) in latest.iter().enumerate() {
+            let next = latest.get(index + 1).map(|next| next.sentence.event);
+            // A guided sentence must stay until it has been read. Otherwise, it must match the
+            // picture.
+            let mut line = if next.is_some() || self.is_guided() {
+                beat.line(world.events())
+            } else {
+                beat.latest_line(world.events())
+            };
+            if let Kind::Round(round) = beat.sentence.kind {
+                self.spreads.complete(&mut line, round, next, world);
+            }
+            lines.push(line);
         }
         lines
+    }
+
+    /// The event whose lost message the current sentence describes, while guided playback shows it.
+    #[must_use]
+    pub fn narrated_loss(&self, timeline: &Timeline) -> Option<u64> {
+        let Beat { sentence, .. } = self.beats.list.get(self.shown(timeline).checked_sub(1)?)?;
+        (self.is_guided() && sentence.kind == Kind::Loss).then_some(sentence.event)
     }
 
     /// A message's prominence, and whether it serves the user's request.

@@ -7,7 +7,7 @@ use quorate_core::{
 use quorate_scenario::{describe_action, loss_label};
 use quorate_simulator::{Action, ClientOperation, Event, EventKind, Group, Lost, Packet, World};
 
-use super::log::{EventLog, Owner, is_command};
+use super::log::{Entry, EventLog, Loss, Owner, is_command};
 
 /// The rule that a script fires when it opens a prompt.
 pub const PROMPT_RULE: &str = "ASKS";
@@ -26,6 +26,10 @@ pub(super) enum Kind {
     UserOperation,
     /// A rule that a command has caused.
     Consequence,
+    /// The gossip round with this number.
+    Round(u64),
+    /// The lost message behind a timeout.
+    Loss,
     Rule,
 }
 
@@ -39,11 +43,46 @@ pub(super) struct Sentence {
     pub(super) source: &'static str,
     pub(super) owner: Owner,
     pub(super) kind: Kind,
+    /// True if the sentence is part of a script's story, whose author has chosen every sentence.
+    pub(super) is_authored: bool,
     /// The ID of the rule, or of the message kind. It is empty for other sentences.
-    id: &'static str,
+    pub(super) id: &'static str,
 }
 
 impl Sentence {
+    /// Creates a sentence that is about the network rather than one node.
+    pub(super) const fn about(entry: &Entry, kind: Kind, owner: Owner, text: Text) -> Self {
+        Self {
+            event: entry.number,
+            tick: entry.tick,
+            node: None,
+            text,
+            source: "",
+            owner,
+            kind,
+            is_authored: false,
+            id: "",
+        }
+    }
+
+    pub(super) fn about_loss(entry: &Entry) -> Option<Self> {
+        let Loss { message, label, reason, .. } = entry.loss?;
+        let (from, to, reason) = (message.from, message.to, loss_label(reason));
+        let text = text!("{from}'s {label} does not reach {to}: {reason}");
+        Some(Self::about(entry, Kind::Loss, Owner::Protocol, text))
+    }
+
+    /// The claim to be a node's one sentence for an instant. `None` if the sentence needs none.
+    pub(super) fn rank(&self) -> Option<u8> {
+        self.node.filter(|node| !node.is_client() && !self.is_authored)?;
+        match self.kind {
+            Kind::Intervention | Kind::Violation | Kind::Round(_) | Kind::Loss => None,
+            Kind::Election { has_leader: true } => Some(2),
+            Kind::Election { has_leader: false } | Kind::UserOperation => Some(1),
+            Kind::Consequence | Kind::Rule => Some(0),
+        }
+    }
+
     /// True if both come from one rule with one outcome. A phrase among the arguments names an
     /// outcome, such as a role, or commit rather than abort.
     pub(super) fn has_same_rule(&self, other: &Self) -> bool {
@@ -53,6 +92,14 @@ impl Sentence {
         self.id == other.id
             && self.text.template() == other.text.template()
             && self.text.arguments().iter().zip(other.text.arguments()).all(is_same_outcome)
+    }
+
+    /// True if one node applies the same rule to different nodes.
+    pub(super) fn differs_only_in_peers(&self, other: &Self) -> bool {
+        let mut arguments = self.text.arguments().iter().zip(other.text.arguments());
+        (self.node, Kind::Rule) == (other.node, other.kind)
+            && self.text != other.text
+            && arguments.all(|(own, other)| own == other || matches!(own, Argument::Node(_)))
     }
 
     /// True if the sentences differ only in the acting node. They are compared as text, because a
@@ -69,6 +116,16 @@ impl Sentence {
 
 /// Lists the sentences of the event that was just added to `log`.
 pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sentence> {
+    // A script with an opening has a story. Generic sentences would only distract from its rules.
+    let has_story = world.setup().protocol.opening().is_some();
+    // A message to oneself is bookkeeping, and has no flight during which to read about it.
+    if !has_story
+        && log.echoes_sentence(event.number)
+        && !event.has_marker()
+        && !opens_prompt(event)
+    {
+        return Vec::new();
+    }
     let meta = world.setup().protocol.meta();
     let inherited = log.get(event.number).map_or(Owner::Protocol, |entry| entry.owner);
     let sentence = |kind, owner, text| Sentence {
@@ -79,11 +136,10 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
         source: "",
         owner,
         kind,
+        is_authored: has_story,
         id: "",
     };
     let mut all = Vec::new();
-    // A script with an opening has a story. Generic sentences would only distract from its rules.
-    let has_story = world.setup().protocol.opening().is_some();
     let is_role = |fired: &RuleFired| ROLE_RULES.contains(&fired.rule.id);
     let omits_roles = has_story && !event.rules.iter().all(is_role);
     let rules = event.rules.iter().filter(|it| !(it.rule.is_minor || omits_roles && is_role(it)));
@@ -142,6 +198,10 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     all
 }
 
+pub(super) fn opens_prompt(event: &Event) -> bool {
+    event.rules.iter().any(|fired| fired.rule.id == PROMPT_RULE)
+}
+
 fn classify(
     fired: &RuleFired,
     event: &Event,
@@ -177,6 +237,13 @@ fn action_text(action: &Action, event: &Event, world: &World) -> Option<Text> {
             .or(Some(text!("{client} queues {operation} until its previous request completes"))),
         Action::CrashLeader => {
             Some(describe_action(&Action::Crash(Group::new(event.location)), protocol.meta()))
+        }
+        // The nodes in neither group still connect the two.
+        Action::Cut { ref left, ref right, one_way: false }
+            if (3..world.processes().len()).contains(&(left.len() + right.len())) =>
+        {
+            let [left, right] = [left, right].map(Argument::braced);
+            Some(text!("The links between {left} and {right} are cut"))
         }
         // The node narrates the answer to its prompt, or what it does with the choice.
         Action::Choose { .. }

@@ -70,7 +70,7 @@ impl ClusterDrawing {
         self.update_placement(diagram, &titles);
         self.link_labels = link_labels(diagram, highlights, &mut self.placement);
         let [regions, walls] = partition::regions_and_walls(diagram);
-        let links = links(diagram, highlights).with_all(highlights.emphasis.tinted_links(diagram));
+        let links = links(diagram, highlights).with_all(diagram.spread_trace.clone());
         let titles = titles.iter().map(|(label, area)| label.centered_in(*area, Point::default()));
         let titles = Shape::group("region-titles").with_all(titles);
         self.background =

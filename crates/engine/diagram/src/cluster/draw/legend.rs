@@ -74,7 +74,9 @@ pub(super) fn legend(
 ) -> Vec<Label> {
     let mut entries = Vec::new();
     let mut roles = Vec::new();
-    for node in diagram.nodes.iter().filter(|_| !diagram.layout.has_captions) {
+    let mut nodes: Vec<_> = diagram.nodes.iter().filter(|_| !diagram.layout.has_captions).collect();
+    nodes.compact_sort_by_key(|node| (node.compartment, node.id));
+    for node in nodes {
         if !node.label.is_empty() && !roles.contains(&&node.label) {
             roles.push(&node.label);
             let class = format!("role-key {}", participant::look(node));
@@ -105,13 +107,11 @@ fn symbol_entries(diagram: &ClusterDiagram, highlights: &Highlights) -> Vec<Labe
         let symbol = Label { shape, size: Size::new(width, LEGEND_LINE_HEIGHT) };
         entries.push(Label::join(true, &[symbol, remark(meaning)]));
     };
+    if diagram.spread_trace.is_some() {
+        add(Shape::path("spread-trace", "M-9 0H9"), 18.0, tr!(language, "who told whom"));
+    }
     if highlights.emphasis.has_dots {
-        let symbol = if highlights.emphasis.busy_links.is_empty() {
-            Shape::circle("dot-key", DOT_RADIUS)
-        } else {
-            Shape::path("busy-links", "M-6 0H6")
-        };
-        add(symbol, 12.0, tr!(language, "routine message"));
+        add(Shape::circle("dot-key", DOT_RADIUS), 12.0, tr!(language, "routine message"));
     }
     if !highlights.violations.is_empty() {
         let ring = Shape::circle("violation-key", 5.0);

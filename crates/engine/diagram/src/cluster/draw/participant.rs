@@ -9,7 +9,7 @@ use super::label::Label;
 use super::{Highlights, Selection};
 use crate::cluster::layout::Layout;
 use crate::cluster::node::NodeVisual;
-use crate::cluster::{ClientVisual, ClusterDiagram};
+use crate::cluster::{ClientVisual, ClusterDiagram, epidemic};
 use crate::graphics::class;
 use crate::graphics::font::Font;
 use crate::graphics::geometry::{Area, Point, Size};
@@ -100,7 +100,7 @@ fn headline_baseline(width: f64, radius: f64) -> f64 {
 pub(super) fn look(node: &NodeVisual) -> String {
     let outline = if node.is_down() { Outline::DottedRing } else { node.role.shape };
     let outline = if node.is_crowned() { "is-leader" } else { class::shape(outline) };
-    [class::tone(node.tone), outline, class::status(node.status)].join(" ")
+    [class::tone(node.tone), outline, class::status(node.status)].join(" ") + epidemic::fill(node)
 }
 
 /// Renders a node without its timer and caption.

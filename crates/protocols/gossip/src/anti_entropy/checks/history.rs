@@ -2,8 +2,9 @@
 //! properties against those snapshots.
 
 use quorate_core::{
-    Cluster, Digest, FaultState, Key, LivenessGoal, NodeId, Observation, Phrase, PropertyReport,
-    Ratio, RequestId, SharedVec, SortedMap, StableHash, Text, Tick, Unhashed, phrase, text,
+    Arrival, Cluster, Digest, FaultState, Key, LivenessGoal, NodeId, Observation, Phrase,
+    PropertyReport, Ratio, RequestId, SharedVec, SortedMap, StableHash, Text, Tick, Unhashed,
+    phrase, text,
 };
 
 use crate::anti_entropy::checks::properties::{
@@ -50,6 +51,8 @@ pub struct History {
     deletions_changed: bool,
     /// Propagation statistics for the most recent client update.
     latest_propagation: Unhashed<Option<Propagation>>,
+    /// The arrivals of that update.
+    pub(crate) latest_arrivals: Unhashed<SharedVec<Arrival>>,
     /// The total number of items sent.
     items_sent: Unhashed<u64>,
 }
@@ -192,6 +195,10 @@ impl quorate_core::PropertyMonitor<AntiEntropy> for History {
         metrics
     }
 
+    fn propagation(&self) -> Option<&dyn quorate_core::Propagation> {
+        Some(self)
+    }
+
     fn unmet_precondition(
         &self,
         property: usize,
@@ -216,6 +223,11 @@ impl quorate_core::PropertyMonitor<AntiEntropy> for History {
 }
 
 impl History {
+    /// Returns true if the site has the most recent client update.
+    pub(crate) fn has_latest(&self, site: NodeId) -> bool {
+        self.sites.get(site.index()).is_some_and(|site| *site.has_latest)
+    }
+
     /// Updates the snapshot after a site has handled an event.
     fn on_step(&mut self, node: NodeId, cluster: &View<'_>, report: &mut PropertyReport) {
         let Some((site, disk)) = cluster.state(node) else { return };
@@ -260,6 +272,12 @@ impl History {
             max_delay: 0,
         };
         *self.latest_propagation = Some(latest_propagation);
+        *self.latest_arrivals = SharedVec::new();
+        self.latest_arrivals.push(Arrival {
+            node: update.timestamp.site,
+            from: None,
+            at: cluster.now,
+        });
         for index in 0..self.sites.len() {
             let has_item = self.sites.get(index).is_some_and(|site| self.has_item(site, update));
             if let Some(site) = self.sites.get_mut(index) {
@@ -346,6 +364,8 @@ impl History {
         latest_propagation.informed_sites =
             latest_propagation.informed_sites + u64::from(has_latest) - u64::from(had_latest);
         if has_latest && !had_latest {
+            let from = cluster.volatile(node).and_then(|site| *site.last_sender);
+            self.latest_arrivals.push(Arrival { node, from, at: cluster.now });
             let delay = current_cycle(cluster).saturating_sub(latest_propagation.start);
             latest_propagation.arrivals += 1;
             latest_propagation.total_delay += delay;

@@ -2,5 +2,6 @@
 
 mod diagram_trees;
 pub mod diagrams;
+mod propagation;
 pub(crate) mod rules;
 pub(crate) mod view;

@@ -1,8 +1,15 @@
 //! Tracks how the latest rumor spreads, for display in the epidemic view.
 
-use quorate_core::{Arrival, Compartment, NodeId, Propagation, SharedVec, Transmission};
+use quorate_core::{
+    Arrival, Compartment, NodeId, Parameters, Propagation, Rounds, RuleInfo, SharedVec,
+    Transmission,
+};
 
+use super::rules;
 use crate::rumor::History;
+use crate::rumor::settings::Settings;
+
+static ARRIVALS: &[&RuleInfo] = &[rules::LEARNS.info()];
 
 /// Records each transmission of the latest rumor, and when each site first received it. For earlier
 /// rumors, the property monitor keeps only totals.
@@ -17,8 +24,20 @@ impl Propagation for History {
         &self.latest.0.arrivals
     }
 
-    fn transmissions(&self) -> &SharedVec<Transmission> {
-        &self.latest.0.transmissions
+    fn transmissions(&self) -> Option<&SharedVec<Transmission>> {
+        Some(&self.latest.0.transmissions)
+    }
+
+    fn rounds(&self, parameters: &Parameters) -> Option<Rounds> {
+        let Settings { mode, period, .. } = Settings::of(parameters);
+        Some(Rounds {
+            period,
+            activity: mode.rumor_round(),
+            pushes: mode.pushes(),
+            start: rules::TAKES_UPDATE.info(),
+            arrivals: ARRIVALS,
+            stop: rules::LOSES_INTEREST.info(),
+        })
     }
 
     fn compartment(&self, site: NodeId) -> Compartment {

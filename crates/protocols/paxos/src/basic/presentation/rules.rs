@@ -9,7 +9,7 @@ quorate_core::rules! {
         "{node} promises {number} and reports value {value}, accepted in proposal {accepted}";
     REFUSES_PREPARE(node, number, promised) from "Paxos Made Simple §2.2, phase 1 (b)" =
         "{node} rejects Prepare {number} because it has already promised {promised}";
-    LEADS(node, number, count) from "Paxos Made Simple §2.2, phase 1" marks Election =
+    LEADS(node, number, count) from "Paxos Made Simple §2.2, phase 1" marks Election is minor =
         "{node} has a quorum of {count} for {number} and starts phase 2";
     ADOPTS(node, number, value, accepted) from "Paxos Made Simple §2.2, P2c" =
         "{node} must use value {value} in {number}: the highest reported proposal ({accepted}) \

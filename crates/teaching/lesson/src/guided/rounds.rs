@@ -1,0 +1,157 @@
+//! Narrates the spread of a gossip update with one beat for each round that reaches a new node.
+//!
+//! The counts come from the events, because the monitor knows only the latest update, and a seek
+//! narrates the past from the state at its end.
+
+use quorate_core::{Argument, NodeId, Rounds, Text, Tick, text};
+use quorate_simulator::{Action, Event, EventKind, World};
+
+use super::beats::{Beats, Line};
+use super::log::{Entry, EventLog, Owner, Prominence, Trigger};
+use super::sentence::{Kind, Sentence};
+
+/// The spread of one update.
+struct Spread {
+    update: Argument,
+    owner: Owner,
+    start: (u64, Tick),
+    /// The event at which each node first stored the update, in order.
+    holders: Vec<(u64, NodeId)>,
+    /// The event from which the count would no longer match the picture.
+    end: Option<u64>,
+}
+
+impl Spread {
+    /// The number of the round in which a contact starts at this time.
+    fn round_at(&self, tick: Tick, rounds: &Rounds) -> u64 {
+        tick.saturating_sub(self.start.1 + 1) / rounds.period.max(1) + 1
+    }
+
+    /// The number of nodes that have the update after `events` events.
+    fn count(&self, events: u64) -> usize {
+        self.holders.partition_point(|(event, _)| *event <= events)
+    }
+
+    /// True if the event starts a contact that is worth showing whatever its result.
+    fn is_push(&self, entry: &Entry, rounds: &Rounds) -> bool {
+        let mut holders = self.holders[..self.count(entry.number)].iter();
+        matches!(entry.trigger, Trigger::Timer(node, _)
+            if rounds.pushes && holders.any(|(_, holder)| *holder == node))
+    }
+
+    /// The number of the latest round that has a beat, or 0.
+    fn narrated_round(&self, beats: &Beats) -> u64 {
+        let mut own = beats.list[beats.count_until(self.start.0)..].iter().rev();
+        let round = own.find_map(|beat| match beat.sentence.kind {
+            Kind::Round(number) => Some(number),
+            _ => None,
+        });
+        round.unwrap_or(0)
+    }
+
+    /// Features the exchange that has brought the update to a node, and starts its round's beat.
+    fn narrate_arrival(&self, event: u64, rounds: &Rounds, log: &mut EventLog, beats: &mut Beats) {
+        let exchange: Vec<_> = log.ancestry(event).map(|it| (it.number, it.tick)).collect();
+        exchange.iter().for_each(|(event, _)| log.promote_receipt(*event, Prominence::Featured));
+        let number = exchange.last().map_or(0, |(_, tick)| self.round_at(*tick, rounds));
+        if number <= self.narrated_round(beats) {
+            return;
+        }
+        let since = log.after(beats.last_event().max(self.start.0));
+        let round: Vec<_> = since.filter(|it| self.round_at(it.tick, rounds) == number).collect();
+        let pushes = round.iter().filter(|entry| self.is_push(entry, rounds));
+        let pushes: Vec<_> = pushes.map(|entry| entry.number).collect();
+        let is_shown = |entry: &&Entry| {
+            pushes.contains(&entry.number) || exchange.iter().any(|it| it.0 == entry.number)
+        };
+        let Some(first) = round.into_iter().find(is_shown).or(log.get(event)) else { return };
+        let text = rounds.activity.with([number.into()]);
+        let sentence = Sentence::about(first, Kind::Round(number), self.owner, text);
+        beats.start(Sentence { source: rounds.start.source, ..sentence }, log);
+        pushes.into_iter().for_each(|push| log.feature_pushes(push, self.owner));
+    }
+}
+
+/// The updates that are narrated in rounds: the user's, or else the first of the workload.
+#[derive(Default)]
+pub(super) struct Spreads(Vec<Spread>);
+
+impl Spreads {
+    /// Takes the sentences that a round stands for from those of the event that `log` ends with.
+    pub(super) fn add(
+        &mut self,
+        event: &Event,
+        sentences: &mut Vec<Sentence>,
+        log: &mut EventLog,
+        beats: &mut Beats,
+        world: &World,
+    ) {
+        let propagation = world.history().and_then(|history| history.propagation());
+        let rounds = propagation.and_then(|it| it.rounds(&world.setup().parameters));
+        let Some(rounds) = &rounds else { return };
+        let start = sentences.iter().find(|sentence| sentence.id == rounds.start.id).copied();
+        // The picture follows the newer update, and a wipe takes the update from a node.
+        if (start.is_some() || matches!(event.kind, EventKind::Action(Action::Wipe(_))))
+            && let Some(spread) = self.0.last_mut()
+        {
+            spread.end.get_or_insert(event.number);
+        }
+        if let Some(Sentence { event, tick, node: Some(node), owner, text, .. }) = start
+            && let Some(update) = named_update(&text)
+            && (owner.is_user() || self.0.is_empty())
+        {
+            let holders = vec![(event, node)];
+            self.0.push(Spread { update, owner, start: (event, tick), holders, end: None });
+            // The user's request has just been narrated.
+            sentences.retain(|sentence| !owner.is_user() || sentence.id != rounds.start.id);
+        }
+        let Some(spread) = self.0.last_mut().filter(|spread| spread.end.is_none()) else { return };
+        let is_arrival = |it: &Sentence| rounds.arrivals.iter().any(|rule| rule.id == it.id);
+        if let Some(node) = event.location
+            && sentences
+                .iter()
+                .any(|it| is_arrival(it) && named_update(&it.text) == Some(spread.update))
+            && spread.holders.iter().all(|(_, holder)| *holder != node)
+        {
+            spread.holders.push((event.number, node));
+            spread.narrate_arrival(event.number, rounds, log, beats);
+        } else if log.get(event.number).is_some_and(|entry| spread.is_push(entry, rounds)) {
+            if spread.round_at(event.timestamp.tick, rounds) == spread.narrated_round(beats) {
+                log.feature_pushes(event.number, spread.owner);
+            } else {
+                log.promote(event.number, Prominence::Repeated);
+            }
+        }
+        sentences.retain(|sentence| !is_arrival(sentence) && sentence.id != rounds.stop.id);
+    }
+
+    /// Adds the count to a round's line. Once the event `next` has started another beat, the line
+    /// states the round's result.
+    pub(super) fn complete(&self, line: &mut Line, round: u64, next: Option<u64>, world: &World) {
+        let Some(spread) = self.0.iter().rfind(|it| it.start.0 <= line.event) else { return };
+        let count = spread.count(next.map_or(world.events(), |next| next - 1));
+        let (update, total) = (spread.update, world.processes().len());
+        line.badges.push(text!("{count} of {total} have {update}"));
+        let new = count.saturating_sub(spread.count(line.event - 1));
+        if next.is_some() && new > 0 {
+            line.text = text!(
+                "Round {round}: {count} more node receives the update"
+                    | "Round {round}: {count} more nodes receive the update",
+                count = new,
+            );
+        }
+    }
+
+    /// Keeps only the first `events` events.
+    pub(super) fn truncate(&mut self, events: u64) {
+        while self.0.pop_if(|spread| spread.start.0 > events).is_some() {}
+        if let Some(spread) = self.0.last_mut() {
+            spread.holders.truncate(spread.count(events));
+            spread.end.take_if(|end| *end > events);
+        }
+    }
+}
+
+fn named_update(text: &Text) -> Option<Argument> {
+    text.arguments().iter().find(|argument| matches!(argument, Argument::Operation(_))).copied()
+}
