@@ -65,7 +65,7 @@ fn every_screen_shows_the_whole_stage() {
 #[test]
 fn every_kind_of_embed_fits_a_small_iframe() {
     let page = PageBuilder::new(&format!("?embed=1{ELECTION}")).size(688, 480).open();
-    wait_until_in_view(&page, &["#protocol-node-E", ".tally .is-counted"]);
+    wait_until_in_view(&page, &["#protocol-node-E", "#stage .tally .is-counted"]);
     for (fragment, parts) in [
         ("#/lab?preset=raft/partition&stop=4", ["#lesson-node-E", ".story-continue"]),
         ("#/learn/majorities?stop=2", [".is-course #stage", ".story-continue"]),

@@ -294,7 +294,7 @@ pub(crate) enum DeferredComponent {
     DiagramPanel,
     /// The protocol's diagram as the main view.
     MainDiagram,
-    /// The main table and the tally.
+    /// The main table.
     MainTable,
     /// The main table with the fields for a script's initial values.
     EditableTable,

@@ -2,7 +2,7 @@
 
 use std::cell::RefMut;
 
-use quorate_core::{Command, Tone};
+use quorate_core::{Command, Service, Tone};
 use quorate_diagram::{ClusterOptions, Emphasis, MessageStyle};
 use quorate_lesson::{Line, Narrative, Prominence};
 use quorate_simulator::{Action, InFlightMessage, Packet};
@@ -27,6 +27,10 @@ impl Session {
         }
         let Some(narrative) = self.narrative() else { return Vec::new() };
         let mut lines = narrative.lines(&self.timeline);
+        // Among competing clients, the color of the user's request stands for the first client.
+        if self.meta().service == Service::SingleDecision && self.world().clients().len() > 1 {
+            lines.iter_mut().for_each(|line| line.is_own = false);
+        }
         if lines.is_empty() {
             lines.extend(self.latest_mark_narration());
         }
@@ -80,7 +84,8 @@ impl Session {
 
     /// The styles of the messages in flight. In manual delivery, none is reduced to a dot.
     pub(crate) fn emphasis(&self) -> Emphasis {
-        let Some(narrative) = self.narrative() else { return Emphasis::default() };
+        let Some(mut narrative) = self.narrative() else { return Emphasis::default() };
+        let has_room = narrative.has_room_for_names(&self.timeline);
         // The author of a script who steps through it needs to read every message.
         let has_dots = !self.is_manual() && (narrative.is_guided() || !self.runs_user_code());
         let is_guided = has_dots && narrative.is_guided();
@@ -94,8 +99,15 @@ impl Session {
             kind.is_some_and(|kind| matches!(kind.tone, Tone::Request | Tone::Rejection))
         };
         let drawn = self.world().in_flight().take(ClusterOptions::default().dots_max);
+        let mut named = Vec::new();
         let styles = drawn.filter_map(|message| {
-            let style = match narrative.describe(message) {
+            let description = narrative.describe(message);
+            if has_room && description.0 == Prominence::Featured {
+                named.push(message.id);
+            }
+            let style = match description {
+                // A message to its own sender has no path to travel.
+                _ if is_guided && message.id.from == message.id.to => MessageStyle::Dot,
                 (_, true) => MessageStyle::Own,
                 (Prominence::Routine, _) if is_guided || has_dots && !is_contested(message) => {
                     MessageStyle::Dot
@@ -106,7 +118,7 @@ impl Session {
             Some((message.id, style))
         });
         let loss = narrative.narrated_loss(&self.timeline);
-        Emphasis { styles: styles.collect(), hides_dots, has_dots, loss }
+        Emphasis { styles: styles.collect(), named, hides_dots, has_dots, loss }
     }
 }
 

@@ -1,21 +1,17 @@
-//! The protocol's main table, and the tally of the quorum that a node is collecting.
+//! The protocol's main table.
 
 use std::cell::RefCell;
 
+use quorate_core::Language;
 use quorate_core::diagrams::{DiagramSource, Panel};
-use quorate_core::{Language, Meter, NodeId, Service, Status, tr};
 use quorate_diagram::{Element, LessonPictureOptions, ProtocolDiagram};
 use quorate_simulator::Setup;
-use yew::{Callback, Html, classes, component, hook, html};
+use yew::{Callback, Html, component, hook, html};
 
-use crate::session::Session;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::diagram_surface::{Draw, Drawing, use_surface};
 use crate::simulator::last_decision::last_decision;
 use crate::simulator::protocol_view::side_panels;
-
-/// A larger quorum shows only its count.
-const TALLY_SEATS_MAX: usize = 9;
 
 /// Changes the panels from which the table is chosen.
 type Edit = fn(&mut [Panel], &Setup, Language);
@@ -36,16 +32,11 @@ pub(super) fn use_main_table(
     report: Callback<Vec<Element>>,
 ) -> Html {
     let surface = use_surface(sim, ["protocol-", "second-protocol-"], draw(sim, edit, report));
-    let has_quorums = sim.session.read(Session::meta).service != Service::FireAndForget;
     let explained = sim.selection().node().filter(|_| sim.app.presentation.is_embedded());
     html! {
         <>
             { surface }
-            if let Some(decision) = explained.and_then(|node| last_decision(sim, node)) {
-                { decision }
-            } else if has_quorums {
-                <div class="tally">{ tally(sim) }</div>
-            }
+            { explained.and_then(|node| last_decision(sim, node)) }
         </>
     }
 }
@@ -77,48 +68,5 @@ fn draw(sim: &SimulatorContext, edit: Edit, report: Callback<Vec<Element>>) -> D
         drop(latest);
         new_elements.into_iter().for_each(|it| report.emit(it));
         drawing
-    })
-}
-
-/// The quorum of the selected node, or else the one that the narration is about.
-fn followed_quorum(session: &Session, selected: Option<NodeId>) -> Option<(NodeId, Meter)> {
-    let line = session.narration(true).pop();
-    let narrated = line.and_then(|it| session.timeline().window().find(it.event)?.location);
-    // A sentence about a voter concerns the election of the voter's term.
-    let epoch = narrated.and_then(|it| session.view(it)).map(|view| view.epoch);
-    let nodes = (0..session.world().processes().len() as u16).map(NodeId::new);
-    let quorums = nodes.filter(|it| session.status(*it) == Status::Up).filter_map(|node| {
-        let view = session.view(node)?;
-        let meter = view.meter?;
-        let concerns = [Some(node) == selected, Some(node) == narrated, Some(view.epoch) == epoch];
-        let rank = (concerns, view.epoch, meter.counted.len());
-        Some((rank, (node, meter)))
-    });
-    quorums.max_by_key(|it| it.0).map(|it| it.1)
-}
-
-fn tally(sim: &SimulatorContext) -> Option<Html> {
-    let (node, meter) = sim.session.read(|it| followed_quorum(it, sim.selection().node()))?;
-    let total = match meter.eligible.len() {
-        0 => sim.session.read(|session| session.world().processes().len()),
-        eligible => eligible,
-    };
-    let (counted, needed) = (meter.counted.len(), meter.needed);
-    let seats = (0..total).filter(|_| total <= TALLY_SEATS_MAX).map(|index| {
-        let name = meter.counted.get(index).map(ToString::to_string);
-        let class = classes!(
-            name.is_some().then_some("is-counted"),
-            (index + 1 == needed).then_some("is-quorum")
-        );
-        html! { <i {class}>{ name }</i> }
-    });
-    Some(html! {
-        <>
-            <p>
-                <b>{ node.to_string() }{ tr!(sim, ": ") }{ meter.label.render(sim.language()) }</b>
-                { tr!(sim, "{counted} of {total}, needs {needed}") }
-            </p>
-            { for seats }
-        </>
     })
 }

@@ -5,6 +5,7 @@ use std::cell::Cell;
 use std::fmt;
 use std::rc::Rc;
 
+use crate::command::RequestId;
 use crate::digest::Digest;
 use crate::protocol::{Message, Protocol};
 use crate::view::MessageView;
@@ -31,6 +32,7 @@ trait Payload: Any {
     fn digest(&self) -> u64;
     fn kind(&self) -> usize;
     fn view(&self) -> MessageView;
+    fn request(&self) -> Option<RequestId>;
 }
 
 impl<M: Message> Payload for Envelope<M> {
@@ -47,6 +49,10 @@ impl<M: Message> Payload for Envelope<M> {
 
     fn view(&self) -> MessageView {
         self.message.view()
+    }
+
+    fn request(&self) -> Option<RequestId> {
+        self.message.request()
     }
 }
 
@@ -86,6 +92,12 @@ impl AnyMessage {
     #[must_use]
     pub fn view(&self) -> MessageView {
         self.0.view()
+    }
+
+    /// The request whose value the message proposes. See [`Message::request`].
+    #[must_use]
+    pub fn request(&self) -> Option<RequestId> {
+        self.0.request()
     }
 }
 

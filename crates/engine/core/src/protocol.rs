@@ -233,6 +233,12 @@ pub trait Message: Clone + StableHash + Debug + 'static {
 
     /// The message's label and fields, for display.
     fn view(&self) -> MessageView;
+
+    /// The request whose value the message proposes, in a protocol with a single decision. It
+    /// determines the message's color.
+    fn request(&self) -> Option<RequestId> {
+        None
+    }
 }
 
 /// For protocols that send no messages.

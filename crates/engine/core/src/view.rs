@@ -43,6 +43,10 @@ pub struct NodeView {
     pub epoch: u64,
     /// The one fact that the cluster view shows beside the node.
     pub fact: Fact,
+    /// The request that this node is trying to get chosen, in a protocol with a single decision.
+    pub request: Option<RequestId>,
+    /// The current attempt at [`Self::request`], such as "Ballot 1.0 for X's value 5".
+    pub attempt: Option<Text>,
     /// Labeled values.
     pub fields: Vec<Field>,
     /// Sequences, such as the log or the received votes. The cluster view shows only the first.
@@ -75,6 +79,8 @@ impl NodeView {
             headline,
             badge: None,
             fact: Fact::Inferred,
+            request: None,
+            attempt: None,
             epoch: summary.epoch,
             fields: Vec::new(),
             cell_rows: Vec::new(),
@@ -105,6 +111,8 @@ pub enum Fact {
     Note(Text, Tone),
     /// A text about the last cell of the last [`CellRow`], in the style of that cell.
     Entry(Text),
+    /// A promise to a proposer, in the color of that node's [`NodeView::request`].
+    Promise(Text, NodeId),
     /// The node's data, which is stale if another node has a later [`NodeView::epoch`].
     Freshness,
     /// The nodes whose relations suspect this node ([`Tone::Request`]) or declare it dead

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use quorate_catalog::{COURSE, PROTOCOLS, diagrams, examples};
 use quorate_conformance::diagrams::{find_all, picture_with, random_size};
-use quorate_conformance::legibility::{Cause, assert_only_listed, defects};
+use quorate_conformance::legibility::{Cause, assert_only_listed, defects, parts};
 use quorate_core::{Digest, Language};
 use quorate_diagram::{Area, Font, LessonPictureOptions, Point, Shape, Size};
 use quorate_lesson::{Lesson, Storyboard};
@@ -62,6 +62,32 @@ fn the_panels_of_every_step_have_only_the_listed_defects() {
         }
     }
     assert_only_listed(&found, Path::new("tests/golden/panel-defects.txt"));
+}
+
+#[test]
+fn an_embed_shows_highlighted_evidence_in_full() {
+    for (name, index, evidence) in [
+        ("totem/partition", 3, ["Ring 12, formed by A", "Ring 12, formed by C"]),
+        ("totem/members", 1, ["Commit token", "Members"]),
+    ] {
+        let example = examples().find(|it| it.name() == name).expect(name);
+        let scenario = quorate_scenario::decode(example.script(), PROTOCOLS).expect(name).scenario;
+        let lesson = Lesson::new(example.lesson(), &scenario).expect(name).expect(name);
+        let mut storyboard = Storyboard::new(&lesson, &scenario);
+        storyboard.seek_step(index);
+        let step = &example.lesson().steps[index];
+        let options = LessonPictureOptions {
+            size: Size::new(688.0, 320.0),
+            has_tab_bar: true,
+            staging: step.staging,
+            highlights: &step.highlights,
+            ..Default::default()
+        };
+        let shape = picture_with(diagrams("totem"), &storyboard.timelines()[0], options).shape;
+        let parts = parts(&shape);
+        let texts: Vec<_> = parts.iter().map(|it| it.shape.content()).collect();
+        assert!(evidence.iter().all(|it| texts.contains(it)), "{name}: {texts:?}");
+    }
 }
 
 #[test]

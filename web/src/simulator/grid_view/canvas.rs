@@ -18,8 +18,15 @@ use crate::state::Theme;
 const CIRCLE_WIDTH_MIN: f64 = 8.0;
 /// Maximum pitch (distance between cell centers) at which cells are drawn without gaps.
 const GAPLESS_PITCH_MAX: f64 = 2.0;
-/// Height of the legend below the grid, in pixels.
-const LEGEND_HEIGHT: f64 = 28.0;
+
+/// The height of the legend below the grid, in pixels. Its entries wrap in a narrow view.
+const fn legend_height(width: f64) -> f64 {
+    match width {
+        ..300.0 => 72.0,
+        ..440.0 => 50.0,
+        _ => 28.0,
+    }
+}
 
 /// The grid diagram for a run, and the state of the canvas that displays it.
 pub(super) struct GridCanvas {
@@ -44,7 +51,7 @@ impl GridCanvas {
             diagram: GridDiagram::new(
                 nodes,
                 area,
-                &Insets { bottom: LEGEND_HEIGHT, ..Insets::default() },
+                &Insets { bottom: legend_height(area.width), ..Insets::default() },
             ),
             canvas,
             size,

@@ -49,8 +49,12 @@ fn predicted_extent(sim: &SimulatorContext, canvas: &GridCanvas, residue: f64) -
     let grid = &canvas.diagram;
     let extent = grid.wave(1.0 - residue);
     let percentage = crate::session::rounded_percentage(residue);
-    let name = text!("predicted: {share} of nodes never receive the update", share = percentage)
-        .render(sim.language());
+    let mut name =
+        text!("predicted: {share} of nodes never receive the update", share = percentage)
+            .render(sim.language());
+    if FONT.width(&name) > f64::from(canvas.size.0) {
+        name = text!("predicted residue: {share}", share = percentage).render(sim.language());
+    }
     Shape::group("wave")
         .at(grid.center)
         .set("text-anchor", "middle")

@@ -15,6 +15,8 @@ pub struct Matrix {
     pub rows: Vec<Row>,
     /// True if the columns form a growing sequence, of which the latest matter most.
     pub is_sequence: bool,
+    /// True if the columns have equal widths that do not depend on their contents.
+    pub has_fixed_widths: bool,
     /// Labels the messages between the nodes of the rows. Without it, none are drawn.
     pub arrows: Option<LabelMessage>,
     /// The text above the row headers.

@@ -1,6 +1,6 @@
 //! Tells the messages that the narration concerns from the routine ones.
 
-use quorate_core::{Command, Operation, RequestId, SortedSet};
+use quorate_core::{Command, Operation, Recipients, RequestId, SortedSet};
 use quorate_simulator::{EventKind, MessageId, Timeline};
 
 use crate::cluster::ClusterDiagram;
@@ -23,6 +23,8 @@ pub enum MessageStyle {
 pub struct Emphasis {
     /// The messages that differ from [`MessageStyle::Normal`].
     pub styles: Vec<(MessageId, MessageStyle)>,
+    /// The messages that carry their names, if their paths are long enough.
+    pub named: Vec<MessageId>,
     /// True if the dots are too fast to see, and would only flicker.
     pub hides_dots: bool,
     /// The event whose lost message stays in view, as a cross.
@@ -51,16 +53,23 @@ impl ClusterDiagram {
                 continue;
             };
             let message = &mut self.messages[index];
-            message.style = style;
-            // Beyond the wall of a lone node, a dot would seem to have passed it.
-            if style == MessageStyle::Dot
-                && message.is_blocked_by_partition
-                && self.partition.is_alone(id.from)
-            {
-                message.stop_fraction = 0.0;
+            // In a contest, the color of the user's request would be mistaken for a client's.
+            if style != MessageStyle::Own || !self.has_contest || message.contender.is_some() {
+                message.style = style;
             }
             if style == MessageStyle::Dot && !message.is_waiting() && emphasis.hides_dots {
                 self.messages.remove(index);
+            }
+        }
+        for message in &mut self.messages {
+            // The copies of a request would leave in one pile, and their markers show the value.
+            let is_copy = message.id.from.is_client() && self.meta.recipients == Recipients::All;
+            if message.style != MessageStyle::Dot
+                && !is_copy
+                && !message.is_token
+                && emphasis.named.contains(&message.id)
+            {
+                message.carry_name();
             }
         }
     }

@@ -1,8 +1,8 @@
 //! The one fact that free play shows beside each node.
 
-use quorate_core::{Fact, NodeId, NodeView, Position, Tone, Value, tr};
+use quorate_core::{Fact, NodeId, NodeView, Position, RequestId, Tone, Value, tr};
 
-use crate::cluster::cell_row::{CellVisual, cell_class, has_log};
+use crate::cluster::cell_row::{CellVisual, MeterVisual, cell_class, has_log};
 use crate::cluster::emphasis::holds_request;
 use crate::cluster::node::NodeVisual;
 use crate::cluster::{ClusterDiagram, ClusterOptions, EntryText};
@@ -24,8 +24,8 @@ impl Chip {
     }
 
     /// A value that is settled, or else pending.
-    pub(crate) fn value(text: String, is_settled: bool, is_own: bool) -> Self {
-        let tint = if is_own { class::OWN } else { class::epoch(1) };
+    pub(crate) fn value(text: String, is_settled: bool, color: Option<&str>) -> Self {
+        let tint = color.unwrap_or(class::epoch(1));
         Self {
             text,
             class: format!("cell {tint}{}", if is_settled { " is-committed" } else { "" }),
@@ -40,13 +40,22 @@ pub(crate) struct NodeFact {
     pub(crate) chip: Chip,
     /// The node's opinions of others.
     opinions: Vec<(NodeId, Tone)>,
+    /// The request that the node proposes.
+    pub(crate) request: Option<RequestId>,
+    /// The request in the node's last cell, and whether that cell is committed.
+    held: Option<(RequestId, bool)>,
+    /// The ballot that the node is running, or an empty string.
+    pub(crate) attempt: String,
+    /// The quorums that the node is collecting.
+    pub(crate) tallies: Vec<MeterVisual>,
 }
 
 impl NodeFact {
-    pub(crate) fn new(view: &NodeView, options: &ClusterOptions) -> Self {
+    pub(crate) fn new(view: &NodeView, nodes: usize, options: &ClusterOptions) -> Self {
         let language = options.language;
         let chip = match view.fact {
             Fact::Note(text, tone) => Chip::new(text.render(language), tone),
+            Fact::Promise(text, _) => Chip::new(text.render(language), Tone::Neutral),
             Fact::Entry(text) => entry(text.render(language), view, options),
             Fact::Suspicion => Chip::new(tr!(language, "trusted"), Tone::Neutral),
             Fact::Inferred if let Some(position) = end_of_log(view) => {
@@ -55,7 +64,23 @@ impl NodeFact {
             Fact::Inferred | Fact::Freshness => data(view, options),
         };
         let opinions = view.relations.iter().map(|it| (it.to, it.tone)).collect();
-        Self { declared: view.fact, chip, opinions }
+        let cell = view.cell_rows.last().and_then(|row| row.cells.last());
+        let meters = view.meter.iter().filter(|_| view.joint_meters.is_empty());
+        let meters = meters.chain(&view.joint_meters);
+        Self {
+            declared: view.fact,
+            chip,
+            opinions,
+            request: view.request,
+            held: cell.and_then(|cell| Some((cell.request?, cell.committed))),
+            attempt: view.attempt.map_or_else(String::new, |it| it.render(language)),
+            tallies: meters.map(|it| MeterVisual::new(it, nodes, language)).collect(),
+        }
+    }
+
+    /// True if the chip already says what the node is counting, as "2 votes" does.
+    pub(crate) const fn names_tally(&self) -> bool {
+        matches!(self.declared, Fact::Note(_, Tone::Request))
     }
 }
 
@@ -92,7 +117,7 @@ fn data(view: &NodeView, options: &ClusterOptions) -> Chip {
     let is_own = |value: &&Value| holds_request(options.request, None, &value.render(language));
     let text = match view.store.as_deref() {
         Some(values) if let Some(own) = values.iter().find(is_own) => {
-            return Chip::value(own.render(language), true, true);
+            return Chip::value(own.render(language), true, Some(class::OWN));
         }
         Some([]) => "–".to_owned(),
         Some([value]) => value.render(language),
@@ -104,19 +129,31 @@ fn data(view: &NodeView, options: &ClusterOptions) -> Chip {
         ("", Some(badge)) => Chip::new(badge.render(language), Tone::Neutral),
         _ if view.fact == Fact::Freshness => Chip::new(text, Tone::Success),
         _ if view.store.is_none() => Chip::new(text, Tone::Neutral),
-        _ => Chip::value(text, true, false),
+        _ => Chip::value(text, true, None),
     }
 }
 
 impl ClusterDiagram {
     /// Completes a node's fact with the state of the other nodes.
     pub(crate) fn fact(&self, node: &NodeVisual) -> Option<Chip> {
-        let NodeFact { declared, chip, .. } = node.fact.as_ref()?;
+        let NodeFact { declared, chip, held, .. } = node.fact.as_ref()?;
         let is_stale = || node.epoch > 0 && self.nodes.iter().any(|it| it.epoch > node.epoch);
         match declared {
             Fact::Freshness if is_stale() => {
                 let text = [&chip.text, tr!(self.options.language, " (stale)")].concat();
                 Some(Chip::new(text, Tone::Request))
+            }
+            Fact::Promise(_, proposer) if let Some(client) = self.contender_of_node(*proposer) => {
+                Some(Chip {
+                    class: format!("is-note {}", class::contender(client)),
+                    ..chip.clone()
+                })
+            }
+            Fact::Entry(_)
+                if let Some((request, is_settled)) = *held
+                    && let Some(client) = self.contender(Some(request)) =>
+            {
+                Some(Chip::value(chip.text.clone(), is_settled, Some(class::contender(client))))
             }
             Fact::Suspicion if let Some(chip) = self.accusation(node.id) => Some(chip),
             _ => (!chip.text.is_empty()).then(|| chip.clone()),

@@ -7,6 +7,7 @@ use quorate_core::Tick;
 use quorate_simulator::MessageId;
 
 use crate::cluster::emphasis::MessageStyle;
+use crate::cluster::marker::named_size;
 use crate::cluster::message::MessageVisual;
 use crate::cluster::{ClusterDiagram, Density};
 use crate::graphics::class::{TONES, tone_index};
@@ -48,6 +49,8 @@ pub struct MessagePosition {
 const MARKER_SPACING: f64 = 19.0;
 /// Markers on the same link are pushed apart if they are closer than this distance.
 const OVERLAP_DISTANCE: f64 = 30.0;
+/// A link is steep if the sine of its angle exceeds this.
+const STEEP_SINE: f64 = 0.7;
 /// The number of preceding messages that are checked for overlap.
 const OVERLAP_WINDOW: usize = 3;
 /// The position of a message in reduced-motion mode, as a fraction of its path.
@@ -86,7 +89,15 @@ impl ClusterDiagram {
             // Stepping toward the center keeps a marker off the captions.
             let right = message.start.direction(message.end).right();
             let inward = right.dot(self.layout.bounds.center().relative_to(message.start)).signum();
-            position.at = self.clamp_to_view(position.at.translated(right, inward * offset));
+            let aside = match message.carried_name {
+                // Names are wide, so they stack vertically. On a steep link, the later one trails.
+                Some(_) if right.dx.abs() > STEEP_SINE => {
+                    let start = (position.progress / FADE_FRACTION).min(1.0);
+                    Point::new(position.at.x, position.at.y + right.dx.signum() * offset * start)
+                }
+                _ => position.at.translated(right, inward * offset),
+            };
+            position.at = self.clamp_to_view(aside);
             frame.messages.push(position);
         }
     }
@@ -138,9 +149,17 @@ impl ClusterDiagram {
         let earlier = self.messages.iter().zip(earlier).skip(index.saturating_sub(OVERLAP_WINDOW));
         let overlaps =
             earlier.filter(|it| competes(message) && competes(it.0)).map(|(other, at)| {
-                let distance = (at.progress - progress) * length / OVERLAP_DISTANCE;
-                let remaining = (other.stop_fraction - at.progress) / FADE_FRACTION;
-                (1.0 - distance * distance).max(0.0) * remaining.min(1.0)
+                let remaining = ((other.stop_fraction - at.progress) / FADE_FRACTION).min(1.0);
+                let distance = (at.progress - progress) * length;
+                let Some(name) = message.carried_name.as_ref().or(other.carried_name.as_ref())
+                else {
+                    return (1.0 - (distance / OVERLAP_DISTANCE).powi(2)).max(0.0) * remaining;
+                };
+                // A name needs its full height for as long as the two overlap along the link.
+                let (size, forward) = (named_size(name), message.start.direction(message.end));
+                let extent = (size.width / forward.dx.abs()).min(size.height / forward.dy.abs());
+                let overlap = ((extent - distance.abs()) / size.height + 1.0).clamp(0.0, 1.0);
+                overlap * remaining * (size.height + 1.0) / MARKER_SPACING
             });
         MARKER_SPACING * overlaps.sum::<f64>()
     }

@@ -85,7 +85,7 @@ const CAPTION_GAP: f64 = 4.0;
 /// The space beside and above a node for a role, for a role with a fact, and for a log.
 const ROLE_MARGIN: Size = Size::new(88.0, 30.0);
 const FACT_MARGIN: Size = Size::new(95.0, 30.0);
-const LOG_MARGIN: Size = Size::new(190.0, 62.0);
+pub(crate) const LOG_MARGIN: Size = Size::new(190.0, 62.0);
 /// The space above the nodes for the titles of a partition, if no caption lies between them.
 const TITLE_HEIGHT: f64 = 42.0;
 /// The largest shares of the view that one margin can take.

@@ -34,6 +34,10 @@ pub struct MessageVisual {
     pub label: String,
     /// The marker. Empty if the density is [`Density::Merged`].
     pub marker: Marker,
+    /// The text that replaces the marker's glyph while there is room for it.
+    pub carried_name: Option<String>,
+    /// The client whose color the message has, if several can compete for one decision.
+    pub contender: Option<NodeId>,
     /// The fields that a lesson reveals, with their labels.
     pub(crate) fields: Vec<String>,
     /// The accessible name. Empty if the density is [`Density::Merged`].
@@ -355,7 +359,7 @@ impl MessageBuilder<'_> {
         let is_blocked_by_partition = self.diagram.partition.separates(id.from, id.to);
         let stop_fraction = match delivery {
             _ if is_blocked_by_partition => {
-                self.diagram.partition.distance_inside(id.from, start, end)
+                self.diagram.partition.distance_inside(start, end)
                     / start.distance(end).max(MARKER_RADIUS)
             }
             Delivery::LostByNetwork => 0.6,
@@ -365,6 +369,8 @@ impl MessageBuilder<'_> {
         let queue_front = if delivery == Delivery::Held { stop_fraction } else { QUEUE_FRONT };
         Some(MessageVisual {
             marker: marker.unwrap_or_default(),
+            carried_name: None,
+            contender: self.diagram.contender_of_message(id, packet),
             id,
             sent: in_flight.map_or(self.diagram.now, |it| it.departed_at),
             arrives: in_flight.map_or(Tick::MAX, |it| it.arrives_at),

@@ -2,6 +2,7 @@
 //! simulation event until the next.
 
 pub(crate) mod cell_row;
+pub(crate) mod contest;
 pub(crate) mod draw;
 pub(crate) mod emphasis;
 mod epidemic;
@@ -33,7 +34,7 @@ use crate::cluster::message::{MessageBuilder, MessageVisual, describe_outcome, i
 use crate::cluster::node::{NodeSource, NodeVisual};
 use crate::cluster::partition::Partition;
 
-use crate::graphics::class::{TONES, tone_index};
+use crate::graphics::class::{self, TONES, tone_index};
 use crate::graphics::geometry::{Area, Point, Size};
 use crate::graphics::number::{push_line, push_point};
 use crate::graphics::shape::Shape;
@@ -154,6 +155,8 @@ pub struct ClusterDiagram {
     /// The time of the latest event.
     pub(crate) now: Tick,
     pub(crate) meta: &'static Meta,
+    /// True if each client's request has its own color.
+    pub(crate) has_contest: bool,
     sources: Vec<NodeSource>,
     parameters: Parameters,
     /// The last revision number that was assigned to a node.
@@ -181,8 +184,8 @@ pub struct ClientVisual {
     pub pending: String,
     /// True if `pending` is the user's request, and waits behind another one.
     pub is_queued: bool,
-    /// True if the caption shows the user's request.
-    pub is_own: bool,
+    /// The classes for the color of the request in the caption, if it has one.
+    pub color: Option<&'static str>,
     /// The position of the node that is handling the pending operation. `None` if the protocol's
     /// clients broadcast their requests.
     pub server: Option<Point>,
@@ -291,6 +294,7 @@ impl ClusterDiagram {
 
             now: 0,
             meta: world.setup().protocol.meta(),
+            has_contest: contest::has_contest(world, options),
             sources: Vec::with_capacity(nodes),
             parameters: world.setup().parameters,
             revision,
@@ -472,7 +476,10 @@ impl ClusterDiagram {
             timeout: client
                 .timeout_period()
                 .filter(|_| !world.setup().is_manual && !self.hides(ClusterDetail::Timers)),
-            is_own: own.is_some() && own == latest,
+            color: match self.contender(latest.map(|command| command.id)) {
+                Some(client) => Some(class::contender(client)),
+                None => (own.is_some() && own == latest).then_some(class::OWN),
+            },
             server: pending_request
                 .filter(|_| self.meta.recipients != Recipients::All)
                 .and_then(|(_, node)| self.position(node)),

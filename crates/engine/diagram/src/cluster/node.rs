@@ -228,7 +228,7 @@ impl NodeVisual {
         let has_epochs = !diagram.hides(ClusterDetail::Terms)
             && view.cell_rows.first().is_some_and(|cell_row| cell_row.epoch.is_some());
         let fields = crate::cluster::reveal::node_lines(id, &view, options);
-        let fact = options.shows_facts.then(|| NodeFact::new(&view, options));
+        let fact = options.shows_facts.then(|| NodeFact::new(&view, layout.seating.len(), options));
         let status_label = status_label(&view, options, language);
         let view = &staged(view, options);
         let role = (!diagram.hides(ClusterDetail::Roles)).then_some(view.role.label);

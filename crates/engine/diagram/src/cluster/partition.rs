@@ -1,7 +1,7 @@
 //! Seats the sides of a network partition together, and builds the walls between them.
 //!
 //! A wall cuts off each side but the largest. It passes between the seats and then between their
-//! captions. A lone node gets a circular wall instead, so it need not change its seat.
+//! captions.
 
 use quorate_core::{
     AnyCluster, Bugs, CompactSort, Language, NodeId, PropertyKind, Service, Status, Tone, majority,
@@ -9,7 +9,7 @@ use quorate_core::{
 };
 use quorate_simulator::World;
 
-use crate::cluster::layout::{CLEARANCE, Facing, Layout, RING_NODES_MAX};
+use crate::cluster::layout::{CLEARANCE, Facing, Layout, RING_NODES_MAX, Seat};
 use crate::cluster::sides::components;
 use crate::graphics::geometry::{Area, Point};
 
@@ -27,7 +27,7 @@ pub struct Partition {
 pub struct Region {
     /// The nodes on this side.
     pub members: Vec<NodeId>,
-    /// The vertices of the region's outline. Empty for a lone node.
+    /// The vertices of the region's outline.
     pub outline: Vec<Point>,
     /// A label that states the size of the side, such as "3 nodes, 2 running".
     pub title: String,
@@ -36,9 +36,6 @@ pub struct Region {
     /// The tone that determines the background color.
     pub tone: Tone,
 }
-
-/// The gap between a lone node and its wall.
-pub(crate) const LONE_WALL_GAP: f64 = 3.0;
 
 /// The piece of a wall from a gap between two seats to the edge of the tinted area.
 type Gate = [Point; 2];
@@ -62,32 +59,29 @@ impl Partition {
     }
 
     fn build_walls(&mut self, layout: &mut Layout) {
-        let lone = self.regions.iter().take_while(|it| it.members.len() == 1).count();
-        if self.regions.len() > lone + 1 {
-            for (seat, node) in self.regions.iter().flat_map(|it| &it.members).enumerate() {
-                layout.seating[node.index()] = seat;
-            }
+        for (seat, node) in self.regions.iter().flat_map(|it| &it.members).enumerate() {
+            layout.seating[node.index()] = seat;
         }
-        let [smaller @ .., largest] = &mut self.regions[lone..] else { return };
+        let [smaller @ .., largest] = &mut self.regions[..] else { return };
+        let Some(first) = smaller.first() else { return };
         let area = tinted_area(layout);
-        let Some(first) = smaller.first() else {
-            largest.outline = area.corners().to_vec();
-            return;
-        };
-        let mut seated = lone;
-        let mut gates = vec![match lone.checked_sub(1) {
-            Some(seat) => gate(layout, area, seat),
-            None => bottom_gate(layout, area, layout.gate(first.members.len() - 1).x),
-        }];
+        let mut gates = vec![bottom_gate(layout, area, layout.gate(first.members.len() - 1).x)];
+        // The wall between the largest side and all the others.
+        let mut inner = vec![gates[0][0]];
+        let mut seated = 0;
         for (index, region) in smaller.iter_mut().enumerate() {
-            seated += region.members.len();
-            let (from, to) = (gates[index], gate(layout, area, seated - 1));
+            let seats = &layout.seats[seated..seated + region.members.len()];
+            seated += seats.len();
+            let (from, to) = (gates[index], gate(layout, area, seated - 1, seats.len() == 1));
+            let corners = detour(layout, seats, from[0], to[0]);
             region.outline = outline(area, from, to);
-            self.boundaries.push([from[0], to[0]]);
+            region.outline.extend(corners.iter().rev());
+            inner.extend(corners.into_iter().chain([to[0]]));
             gates.push(to);
         }
         largest.outline = outline(area, gates[smaller.len()], gates[0]);
-        largest.outline.extend(gates[1..smaller.len()].iter().map(|it| it[0]));
+        largest.outline.extend(&inner[1..inner.len() - 1]);
+        self.boundaries.extend(inner.windows(2).map(|it| [it[0], it[1]]));
         self.boundaries.extend(gates);
     }
 
@@ -98,15 +92,8 @@ impl Partition {
         side(one).zip(side(other)).is_some_and(|(one, other)| one != other)
     }
 
-    pub(crate) fn is_alone(&self, node: NodeId) -> bool {
-        self.regions.iter().any(|it| it.members == [node])
-    }
-
     /// The distance that a blocked message covers before it stops at the first wall.
-    pub(crate) fn distance_inside(&self, sender: NodeId, from: Point, to: Point) -> f64 {
-        if self.is_alone(sender) {
-            return CLEARANCE;
-        }
+    pub(crate) fn distance_inside(&self, from: Point, to: Point) -> f64 {
         let side = |[start, end]: [Point; 2], at: Point| {
             start.direction(end).right().dot(at.relative_to(start))
         };
@@ -126,12 +113,19 @@ fn tinted_area(layout: &Layout) -> Area {
     Area { bottom: if layout.client_count() > 0 { below_nodes } else { bounds.bottom }, ..*bounds }
 }
 
-/// The gate after a seat.
-fn gate(layout: &Layout, area: Area, seat: usize) -> Gate {
+/// The gate after a seat. That of a lone node runs sideways where it can, because an upright wall
+/// beside the top or bottom seat would take half of its caption's room.
+fn gate(layout: &Layout, area: Area, seat: usize, is_lone: bool) -> Gate {
     let at = layout.gate(seat);
+    let runs_sideways = is_lone && (at.y - layout.seats[seat].at.y).abs() > layout.radius;
     let edge = match [seat, seat + 1].map(|it| layout.seats[it].facing) {
         [Facing::Left, Facing::Left] => Point::new(area.left, at.y),
         [Facing::Right, Facing::Right] => Point::new(area.right, at.y),
+        [Facing::Left, Facing::Up] | [Facing::Down, Facing::Left] if runs_sideways => {
+            Point::new(area.left, at.y)
+        }
+        [Facing::Up, Facing::Right] if runs_sideways => Point::new(area.right, at.y),
+        _ if layout.seats.len() == 2 => Point::new(at.x, area.top),
         [Facing::Down, _] | [_, Facing::Down] => Point::new(at.x, area.bottom),
         _ => Point::new(at.x, area.top),
     };
@@ -143,6 +137,18 @@ fn bottom_gate(layout: &Layout, area: Area, x: f64) -> Gate {
     let first = layout.seats[0].at;
     let x = x.max(first.x + layout.outer_radius() + layout.radius + CLEARANCE).min(area.center().x);
     [first.y, area.bottom].map(|y| Point::new(x, y))
+}
+
+/// The corners of a wall that bends around its seats, if a straight one would touch them.
+fn detour(layout: &Layout, seats: &[Seat], from: Point, to: Point) -> Vec<Point> {
+    let inward = from.direction(to).right();
+    let depth = |seat: &Seat| inward.dot(seat.at.relative_to(from)) + layout.outer_radius();
+    let depth = seats.iter().map(depth).fold(f64::MIN, f64::max);
+    // Two gates coincide between the two nodes of a pair.
+    if depth <= 0.0 || from.distance(to) < 1.0 {
+        return Vec::new();
+    }
+    [from, to].map(|it| it.translated(inward, depth + CLEARANCE / 2.0)).to_vec()
 }
 
 /// The polygon that leaves through one gate, follows the edge clockwise and enters the other.
@@ -169,12 +175,15 @@ impl Region {
             let cluster = AnyCluster { processes, parameters, bugs, now: world.now() };
             setup.protocol.can_progress(cluster, nodes)
         };
-        let first_nodes = |count| (0..count as u16).map(NodeId::new).collect::<Vec<_>>();
+        let neighbors = |first: usize, count: usize| {
+            let ids = (first..first + count).map(|it| NodeId::new((it % processes.len()) as u16));
+            ids.collect::<Vec<_>>()
+        };
         let quorum = majority(processes.len());
-        // With non-majority quorums, or with a bug enabled, a minority may still be able to commit.
+        // With non-majority quorums, nodes that do not vote, or a bug, a minority may be enough.
         let needs_majority = bugs == Bugs::default()
-            && can_progress(&first_nodes(quorum))
-            && !can_progress(&first_nodes(quorum - 1));
+            && can_progress(&neighbors(0, quorum))
+            && !(0..processes.len()).any(|first| can_progress(&neighbors(first, quorum - 1)));
         let mut running = members.clone();
         running.retain(|it| processes.get(it.index()).is_some_and(|it| it.status == Status::Up));
         // A best-effort protocol promises neither responses nor liveness, so it has no quorum.
@@ -191,6 +200,10 @@ impl Region {
                 (true, true) => (Tone::Success, phrase!("a quorum")),
                 (true, false) => (Tone::Success, phrase!("can make progress")),
                 (false, true) if running.len() < quorum => (Tone::Request, phrase!("no quorum")),
+                // A side may have every acceptor, and lack only a proposer.
+                (false, _) if setup.protocol.meta().service == Service::SingleDecision => {
+                    (Tone::Request, phrase!("cannot make progress"))
+                }
                 (false, _) => (Tone::Heartbeat, phrase!("cut off from the rest")),
             };
         let title = tr!(

@@ -8,6 +8,8 @@ use super::elements::{box_class, narrowed, tone_of};
 use crate::graphics::pen::Pen;
 use crate::{Area, Outline, Point};
 
+/// A wider cell wraps if the table does not fit.
+const WRAP_WIDTH: f64 = 90.0;
 const CANDIDATES_MAX: usize = 9;
 const RELATION_HEIGHT: f64 = 18.0;
 const INSET: f64 = 10.0;
@@ -20,16 +22,17 @@ fn cell(candidate: &Candidate, column: usize) -> &str {
     }
 }
 
-/// The width of each column. If `wraps` is set, long texts take two lines.
-fn widths(canvas: &Canvas<'_>, comparison: &Comparison, wraps: bool) -> Vec<f64> {
+/// The width of each column. If `wrap` is set, cells that are wider take two lines.
+fn widths(canvas: &Canvas<'_>, comparison: &Comparison, wrap: Option<f64>) -> Vec<f64> {
     let measure = |text: &str, limit: f64| {
         let width = canvas.measure(Pen::NOTE, text);
         let words =
             text.split(' ').filter(|it| it.is_ascii()).map(|it| canvas.measure(Pen::NOTE, it));
-        if wraps { words.fold(width.min(limit).max(0.6 * width), f64::max) } else { width }
+        if wrap.is_some() { words.fold(width.min(limit).max(0.6 * width), f64::max) } else { width }
     };
     let widths = comparison.headings.iter().enumerate().map(|(column, heading)| {
-        let cells = comparison.candidates.iter().map(|it| measure(cell(it, column), 90.0));
+        let cells =
+            comparison.candidates.iter().map(|it| measure(cell(it, column), wrap.unwrap_or(0.0)));
         let relation = column.checked_sub(1).and_then(|it| comparison.relations.get(it));
         let cells = cells.chain(relation.map(|it| canvas.measure(Pen::NOTE, &it.text)));
         cells.fold(measure(heading, 0.0).max(28.0), f64::max) + INSET
@@ -44,7 +47,7 @@ fn widths(canvas: &Canvas<'_>, comparison: &Comparison, wraps: bool) -> Vec<f64>
 
 /// The width at which the comparison is comfortable to read.
 pub(super) fn demand(canvas: &Canvas<'_>, comparison: &Comparison) -> f64 {
-    widths(canvas, comparison, true).iter().sum::<f64>() + 40.0
+    widths(canvas, comparison, Some(WRAP_WIDTH)).iter().sum::<f64>() + 40.0
 }
 
 /// The candidates for which there is room, each with its row number.
@@ -66,8 +69,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>, comparison: &Comparison) {
     let shown = visible(canvas, candidates);
     let has_winner = candidates.iter().any(|it| it.wins);
     let available = canvas.width - INSET - 18.0 * f64::from(has_winner);
-    let wraps = widths(canvas, comparison, false).iter().sum::<f64>() > available;
-    let widths = widths(canvas, comparison, wraps);
+    // Cells wrap as tightly as they can before any heading is cut.
+    let fits =
+        |wrap: &Option<f64>| widths(canvas, comparison, *wrap).iter().sum::<f64>() <= available;
+    let wrap = [None, Some(WRAP_WIDTH)].into_iter().find(fits).unwrap_or(Some(0.0));
+    let (wraps, widths) = (wrap.is_some(), widths(canvas, comparison, wrap));
     let scale = available / widths.iter().sum::<f64>();
     let column_in = |column: usize, row: Area| {
         let left = INSET + widths[..column].iter().sum::<f64>() * scale;

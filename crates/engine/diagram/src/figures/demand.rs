@@ -6,7 +6,7 @@ use quorate_core::tr;
 use quorate_simulator::Timeline;
 
 use super::canvas::{Canvas, Scene, plain};
-use super::lesson_layout::Viewport;
+use super::lesson_layout::{Viewport, WIDE_PICTURE};
 use super::lesson_picture::{LessonPictureOptions, read_panels};
 use super::panel::{card_height, verdict_height};
 use super::{comparison, matrix_fit};
@@ -214,6 +214,13 @@ fn figure_width(canvas: &Canvas<'_>) -> f64 {
         Figure::Comparison(data) => 1.1 * comparison::demand(canvas, data),
         Figure::Sets(data) => 130.0 * data.members.len().clamp(3, 6) as f64,
         Figure::Ring(data) if data.milestones.is_empty() => 500.0,
+        // A narrow picture omits the milestones rather than a second panel, unless they are marked.
+        Figure::Ring(data)
+            if canvas.scene.options.size.width < WIDE_PICTURE
+                && !data.milestones.iter().any(|it| canvas.is_marked(&it.id)) =>
+        {
+            400.0
+        }
         Figure::Ring(_) => 660.0,
         Figure::PositionRing(_) => 560.0,
         Figure::Lanes(data) if data.arrows.iter().any(|it| !it.details.is_empty()) => 800.0,

@@ -2,9 +2,10 @@
 
 use quorate_core::diagrams::{Look, Tile};
 use quorate_core::staging::ClusterDetail;
-use quorate_core::{NodeId, Role, Status, Tone, tr};
+use quorate_core::{NodeId, Role, Service, Status, Tone, tr};
 
 use super::canvas::{Canvas, area};
+use crate::cluster::contest::is_issued;
 use crate::cluster::emphasis::holds_request;
 use crate::graphics::pen::Pen;
 use crate::{Area, Outline, Point, Selection, Shape, Size, class};
@@ -70,7 +71,12 @@ impl Canvas<'_> {
         let meaning = meaning.map(|(_, meaning)| format!(" ({meaning})")).unwrap_or_default();
         self.element(id, bounds, &format!("{context}: {}{meaning}", full_text(tile)), |canvas| {
             let mut class = box_class(tile.look);
-            if holds_request(canvas.scene.options.request, tile.request, &tile.text) {
+            let own = canvas.scene.options.request;
+            if let Some(request) = tile.request.filter(|it| own.is_some() && is_issued(*it))
+                && canvas.run.meta.service == Service::SingleDecision
+            {
+                class = format!("{class} {}", class::contender(request.client));
+            } else if holds_request(own, tile.request, &tile.text) {
                 class = format!("{class} {}", class::OWN);
             }
             canvas.rect(&class, bounds, 7.0);

@@ -26,7 +26,7 @@ const SCALED_HEIGHT_MIN: f64 = 432.0;
 /// A smaller picture has narrower gaps.
 const ROOMY_SIZE: Size = Size::new(900.0, 480.0);
 /// A narrower picture omits cramped panels that have no highlight. A wider one may be enlarged.
-const WIDE_PICTURE: f64 = 1000.0;
+pub(super) const WIDE_PICTURE: f64 = 1000.0;
 /// The factors by which a picture is enlarged if all of its panels remain comfortable.
 const ZOOMS: [f64; 3] = [1.3, 1.2, 1.1];
 /// Enlarging may push a short panel into a column of its own. It must not leave more than this

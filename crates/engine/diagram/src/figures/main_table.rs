@@ -105,10 +105,12 @@ impl ProtocolDiagram {
     }
 }
 
-/// Removes what comes and goes, which the cluster view and the tally show instead, and gives a log
-/// a constant number of columns.
+/// Removes what comes and goes, which the cluster view shows instead. Gives a log a constant number
+/// of columns, and a table of ballots constant widths.
 fn hold_still(matrix: &mut Matrix, width: f64, has_violation: bool) {
     matrix.arrows = None;
+    matrix.has_fixed_widths =
+        !matrix.caption_heading.is_empty() && matrix.columns.iter().all(|it| it.node.is_some());
     // The evidence of a violation may lie in any column.
     if !matrix.is_sequence || has_violation {
         return;

@@ -21,6 +21,11 @@ const LINE_GROWTH_MAX: f64 = 24.0;
 /// The smallest and the preferred distance between the rows of a list.
 const LIST_PITCHES: (f64, f64) = (28.0, 36.0);
 const ROW_GAP_MIN: f64 = 3.0;
+/// The widths of a matrix that holds still. The captions go below their rows if the columns would
+/// be narrower than this.
+const FIXED_HEADER_WIDTH: f64 = 102.0;
+const FIXED_CAPTION_WIDTH: f64 = 116.0;
+const FIXED_COLUMN_WIDTH: f64 = 88.0;
 
 struct Grid {
     tracks: Tracks,
@@ -58,9 +63,13 @@ impl Grid {
             15.0
         };
         let headers = lines.iter().map(|it| matrix_fit::header_width(canvas, &it.1, radius));
-        let left = gutter + headers.fold(0.0, f64::max).min((canvas.width * 0.3).max(90.0));
+        let mut left = gutter + headers.fold(0.0, f64::max).min((canvas.width * 0.3).max(90.0));
         let mut caption_width = matrix_fit::caption_width(canvas, matrix);
-        if spare < -40.0 && caption_width > 0.24 * canvas.width {
+        if matrix.has_fixed_widths {
+            left = gutter + FIXED_HEADER_WIDTH.min(canvas.width / 3.0);
+            let needed = FIXED_COLUMN_WIDTH * matrix.columns.len() as f64 + FIXED_CAPTION_WIDTH;
+            caption_width = if left + needed <= canvas.width { FIXED_CAPTION_WIDTH } else { 0.0 };
+        } else if spare < -40.0 && caption_width > 0.24 * canvas.width {
             let is_short = canvas.is_compact && canvas.width > 420.0;
             caption_width = if is_short { 0.22 * canvas.width } else { 0.0 };
         }

@@ -172,6 +172,10 @@ pub(super) fn columns(
     let mut visible =
         limit(canvas, &headers, groups, if keeps_all { UNMERGED_MAX } else { count }, &is_kept);
     group_by_side(canvas, &headers, &mut visible.lines);
+    if matrix.has_fixed_widths {
+        let count = visible.lines.len();
+        return (visible, vec![width / count as f64; count]);
+    }
     let needs: Vec<_> =
         visible.lines.iter().map(|it| widths(canvas, matrix, rows, it.0, &it.1)).collect();
     (visible, distribute(&needs, width, if matrix.is_sequence { 170.0 } else { 300.0 }))

@@ -284,16 +284,21 @@ fn draw_fields(canvas: &mut Canvas<'_>, card: Area, token: &Token) {
     };
     canvas.element("token", card, &canvas.describe(&token.arrow), |canvas| {
         canvas.rect(&toned("fig-token", token), card, 10.0);
-        canvas
-            .shapes
-            .push(Shape::path(&toned("fig-fill", token), SMALL_DIAMOND).at(left(card.top + 15.0)));
-        let name_width = canvas.measure(Pen::NOTE, token.arrow.name);
+        let name_width = canvas.measure(Pen::LABEL, token.arrow.name);
         let fits = name_width + canvas.measure(Pen::NOTE, &place) <= width - 38.0;
         let place = if fits { &place } else { "" };
-        let rest = width - 38.0 - canvas.measure(Pen::NOTE, place);
+        // The name matters more than the diamond before it.
+        let (indent, rest) = if name_width <= width - 38.0 {
+            let diamond = Shape::path(&toned("fig-fill", token), SMALL_DIAMOND);
+            canvas.shapes.push(diamond.at(left(card.top + 15.0)));
+            (24.0, width - 38.0 - canvas.measure(Pen::NOTE, place))
+        } else {
+            let indent = ((width - name_width) / 2.0).clamp(2.0, 10.0);
+            (indent, width - 2.0 * indent)
+        };
         canvas.text(
             Pen::bold(13.0).toned(token.arrow.tone).start(),
-            Point::new(card.left + 24.0, card.top + 15.0),
+            Point::new(card.left + indent, card.top + 15.0),
             rest,
             token.arrow.name,
         );

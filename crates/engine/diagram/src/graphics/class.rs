@@ -1,13 +1,25 @@
 //! CSS class names. Shapes have no colors or line styles of their own; the style sheet assigns them
 //! by class.
 
-use quorate_core::{Mark, Origin, Shape, Status, Tone};
+use quorate_core::{Mark, NodeId, Origin, Shape, Status, Tone};
 
 /// The number of distinct tints for epochs. The tints repeat for higher epochs.
 pub const EPOCH_TINTS: u64 = 6;
 
 /// The class for anything that holds or serves the user's request.
 pub const OWN: &str = "is-own";
+
+/// The classes for anything that serves one of several clients that compete for a decision. The
+/// colors repeat after four clients.
+#[must_use]
+pub const fn contender(client: NodeId) -> &'static str {
+    match client.index() % 4 {
+        0 => "is-own contender-1",
+        1 => "is-own contender-2",
+        2 => "is-own contender-3",
+        _ => "is-own contender-4",
+    }
+}
 
 /// The class for a tone (a semantic color).
 #[must_use]

@@ -1,8 +1,8 @@
 //! The messages of Basic Paxos.
 
 use quorate_core::{
-    Argument, Command, Field, KindCode, MessageView, Operation, StableHash, Text, Value, phrase,
-    text,
+    Argument, Command, Field, KindCode, MessageView, Operation, RequestId, StableHash, Text, Value,
+    phrase, text,
 };
 
 use super::number::ProposalId;
@@ -72,6 +72,15 @@ impl quorate_core::Message for Message {
             Self::Accepted { .. } => kind::ACCEPTED,
             Self::Nack { .. } => kind::NACK,
             Self::Decide { .. } => kind::DECIDE,
+        }
+    }
+
+    fn request(&self) -> Option<RequestId> {
+        match self {
+            Self::Accept { proposal } | Self::Accepted { proposal } | Self::Decide { proposal } => {
+                Some(proposal.value.id)
+            }
+            Self::Prepare { .. } | Self::Promise { .. } | Self::Nack { .. } => None,
         }
     }
 

@@ -1,7 +1,7 @@
 //! The messages of Fast Paxos. Client proposals arrive as requests, not as messages.
 
 use quorate_core::{
-    Field, KindCode, MessageView, NodeSet, Phrase, StableHash, Text, Value, phrase, text,
+    Field, KindCode, MessageView, NodeSet, Phrase, RequestId, StableHash, Text, Value, phrase, text,
 };
 
 use super::round::Round;
@@ -82,6 +82,15 @@ impl quorate_core::Message for Message {
             Self::Accepted { .. } => kind::ACCEPTED,
             Self::Nack { .. } => kind::NACK,
             Self::Chosen { .. } => kind::CHOSEN,
+        }
+    }
+
+    fn request(&self) -> Option<RequestId> {
+        match self {
+            Self::Accept { proposal }
+            | Self::Accepted { vote: proposal }
+            | Self::Chosen { chosen: proposal } => Some(proposal.value.id),
+            _ => None,
         }
     }
 

@@ -61,7 +61,7 @@ pub(super) fn members(run: &DiagramSource<'_>, nodes: &[&Totem]) -> Panel {
         let (ring, members) = ring_of(node);
         let ring = ring.map_or_else(
             || "Gather".to_owned(),
-            |RingId { number, representative }| tr!(run, "{number}, formed by {representative}"),
+            |RingId { number, representative }| tr!(run, "{number}, by {representative}"),
         );
         let queued = match node.send_queue.len() {
             0 | 1 => names(node.send_queue.first().map(|queued| queued.command.operation)),

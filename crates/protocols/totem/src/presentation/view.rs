@@ -44,7 +44,7 @@ impl Inspect<Disk> for Totem {
 
     fn inspect(&self, disk: &Disk, _: &Parameters) -> NodeView {
         let ring = &self.ring;
-        let headline = text!("aru {aru}", aru = ring.aru);
+        let headline = text!("ring {ring}", ring = ring.id.number);
         let mut view = NodeView::new(self.summary(disk), headline);
         view.badge = match (ring.gaps().count(), self.send_queue.len()) {
             (0, 0) => {

@@ -63,9 +63,12 @@ impl Inspect<Disk> for Zab {
             |candidate| text!("votes for {leader}", leader = candidate),
         );
         let mut view = NodeView::new(summary, headline);
-        if candidate.is_some() {
-            view.fact = Fact::Note(headline, Tone::Request);
-        }
+        view.fact = match &self.role {
+            RoleState::Looking(_) if candidate.is_some() => Fact::Note(headline, Tone::Request),
+            RoleState::Looking(_) => Fact::Inferred,
+            RoleState::Learning(learner) => phase_fact(learner.phase, disk),
+            RoleState::Leading(leadership) => phase_fact(leadership.phase, disk),
+        };
         let quorums = Quorums::new(parameters, self.nodes.into());
         view.group = self.is_observer.then(|| NodeGroup { id: 0, label: text!("observers") });
         view.fields = disk_fields(disk);
@@ -106,6 +109,18 @@ impl Inspect<Disk> for Zab {
         view.fields = disk_fields(disk);
         view.cell_rows.push(log(&disk.log, disk.log.snapshot.slot, None));
         view
+    }
+}
+
+/// A server's phase, until the epoch's first transaction makes the end of the log more telling.
+fn phase_fact(phase: Phase, disk: &Disk) -> Fact {
+    match phase {
+        Phase::Discovery => Fact::Note(text!("discovery" as zab_phase), Tone::Leader),
+        Phase::Synchronization => Fact::Note(text!("syncing" as zab_phase), Tone::Repair),
+        Phase::Broadcast if disk.log.last().epoch < disk.current_epoch => {
+            Fact::Note(text!("broadcast" as zab_phase), Tone::Success)
+        }
+        Phase::Broadcast => Fact::Inferred,
     }
 }
 

@@ -1,5 +1,6 @@
 //! Checks what free play shows beside nodes and clients.
 
+use quorate_core::time::MILLISECOND;
 use quorate_diagram::{ClusterDiagram, ClusterOptions, ClusterPicture, Highlights};
 
 use super::{find_by_class, texts, timeline};
@@ -28,6 +29,32 @@ fn each_node_shows_the_fact_that_matters() {
         let facts = find_by_class(&picture.shape, "fact").into_iter().take(3);
         assert_eq!(Vec::from_iter(facts.map(|it| texts(it).concat())), expected, "{script}");
     }
+}
+
+#[test]
+fn a_zab_server_shows_each_phase_in_turn() {
+    let mut run = timeline("zab n3 c0", 0);
+    let mut facts = [Vec::new(), Vec::new(), Vec::new()];
+    while run.clock() < 800 * MILLISECOND && run.step() {
+        let picture = ClusterPicture::new(&run, &options(), &Highlights::default(), true);
+        for (seen, fact) in facts.iter_mut().zip(find_by_class(&picture.shape, "fact")) {
+            seen.push(texts(fact).concat());
+            seen.dedup();
+        }
+    }
+    for seen in facts {
+        assert_eq!(seen[seen.len() - 4..], ["votes for C", "discovery", "syncing", "broadcast"]);
+    }
+}
+
+#[test]
+fn the_tally_stands_at_the_counting_node() {
+    let run = timeline("raft n3 c0 d10 k1~10 cut C-AB~20 fire A election", 36);
+    let picture = ClusterPicture::new(&run, &options(), &Highlights::default(), true);
+    let tallies = find_by_class(&picture.shape, "node").into_iter().map(|node| {
+        find_by_class(node, "tally").into_iter().map(|it| texts(it).concat()).collect::<Vec<_>>()
+    });
+    assert_eq!(Vec::from_iter(tallies), [vec!["A"], vec![], vec![]]);
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Checks the cluster view at every step of every lesson.
 
 mod claims;
+mod contest;
 mod facts;
 mod partitions;
 mod stage;

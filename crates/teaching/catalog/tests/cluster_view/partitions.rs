@@ -8,7 +8,7 @@ use super::{check_every_step, timeline};
 const SIZES: [Size; 2] = [Size::new(840.0, 550.0), Size::new(390.0, 452.0)];
 
 #[test]
-fn sides_sit_together_and_a_lone_node_keeps_its_seat() {
+fn sides_sit_together() {
     let diagram = |faults: &str| {
         let run = timeline(&format!("raft n5 c1 w0{faults}"), 30);
         ClusterDiagram::new(run.world(), &ClusterOptions::default())
@@ -17,7 +17,7 @@ fn sides_sit_together_and_a_lone_node_keeps_its_seat() {
     for (faults, order) in [
         ("~9 cut BDE-AC", "ACBDE"),
         ("~9 cut ABC-DE", "DEABC"),
-        ("~9 cut C-ABDE", "ABCDE"),
+        ("~9 cut C-ABDE", "CABDE"),
         ("~9 cut AD-BCE~9 cut C-BE", "CADBE"),
         ("~9 cut AC-BDE~20 heal", "ABCDE"),
     ] {
@@ -47,10 +47,7 @@ fn walls_avoid_nodes_and_stop_messages() {
             };
             let is_clear = diagram.nodes.iter().all(|it| distance(it.at) > diagram.layout.radius);
             failures.check(is_clear, || format!("{}: a wall touches a node", context.name));
-            let is_straight = diagram.partition.regions.iter().all(|it| it.members.len() > 1);
-            for message in
-                diagram.messages.iter().filter(|it| is_straight && it.is_blocked_by_partition)
-            {
+            for message in diagram.messages.iter().filter(|it| it.is_blocked_by_partition) {
                 let last = message.start.lerp(message.end, message.stop_fraction);
                 failures.check(distance(last) < 12.0, || format!("{}: {message:?}", context.name));
                 stopped += 1;
@@ -58,6 +55,40 @@ fn walls_avoid_nodes_and_stop_messages() {
         }
     });
     assert!(stopped > 20, "only {stopped} messages stopped at a wall");
+}
+
+/// True if a horizontal ray from the point leaves the polygon.
+fn is_inside(at: Point, outline: &[Point]) -> bool {
+    let edges = outline.iter().zip(outline.iter().cycle().skip(1));
+    let crossings = edges.filter(|(from, to)| {
+        (from.y > at.y) != (to.y > at.y)
+            && at.x < from.lerp(**to, (at.y - from.y) / (to.y - from.y)).x
+    });
+    crossings.count() % 2 == 1
+}
+
+#[test]
+fn an_isolated_node_stands_only_on_its_own_side() {
+    for (nodes, clients) in (2..=9).flat_map(|nodes| [0, 1, 2].map(|it| (nodes, it))) {
+        let rest = &"ABCDEFGHI"[1..nodes];
+        let second = if nodes > 2 { format!("~9 cut B-{}", &rest[1..]) } else { String::new() };
+        for (size, second) in SIZES.into_iter().flat_map(|it| [(it, ""), (it, &second)]) {
+            let script = format!("raft n{nodes} c{clients} w0~9 cut A-{rest}{second}");
+            let options = ClusterOptions { size, shows_facts: true, ..ClusterOptions::default() };
+            let diagram = ClusterDiagram::new(timeline(&script, 10).world(), &options);
+            for region in &diagram.partition.regions {
+                let inside = diagram.nodes.iter().filter(|it| is_inside(it.at, &region.outline));
+                assert_eq!(Vec::from_iter(inside.map(|it| it.id)), region.members, "{script}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_side_with_every_acceptor_is_not_said_to_lack_a_quorum() {
+    let run = timeline("basic-paxos n6 Playout-separate~100 cut ABC-DEF", 200);
+    let diagram = ClusterDiagram::new(run.world(), &ClusterOptions::default());
+    assert_eq!(diagram.partition.regions[0].progress_label, "cannot make progress");
 }
 
 #[test]

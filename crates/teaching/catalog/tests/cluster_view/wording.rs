@@ -76,7 +76,7 @@ fn totem_has_a_ring_and_a_token_on_each_side() {
         assert_eq!(find_by_class(&shape, "ring-link").len(), 5);
         assert_eq!(find_by_class(find_by_class(&shape, "messages")[0], "is-token").len(), rings);
         assert!(text_of(&shape, "key-entry").contains("seq 0, aru 0"));
-        assert_eq!(text_of(&shape, "node").matches("aru 0").count(), 5);
+        assert_eq!(text_of(&shape, "node").matches("aru").count(), 0);
         assert!(find_by_class(&shape, "crown").is_empty(), "Totem has no leader");
     }
 }

@@ -13,6 +13,7 @@
 //! changes the run.
 
 mod beats;
+mod crowd;
 mod leg;
 mod log;
 mod narrative;

@@ -52,6 +52,8 @@ pub struct Narrative {
     /// The latest event that opened a prompt. The future beyond it depends on the user.
     prompt: u64,
     is_too_costly: bool,
+    /// The current sentence, as its position and its event, and the decision about its messages.
+    pub(super) room_for_names: Option<((usize, u64), bool)>,
 }
 
 impl Narrative {

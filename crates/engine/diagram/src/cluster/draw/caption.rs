@@ -1,6 +1,8 @@
 //! Fills the room that the layout reserves beside a node or client.
 //!
-//! Free play shows a role and one fact. A lesson chooses among logs, values, fields and quorums.
+//! Free play shows a role, one fact and the quorum that the node is collecting. A lesson chooses
+//! among logs, values, fields and quorums.
+//!
 //! The rows form a column, or share lines if the room is flat. If they still do not fit, the least
 //! important give way, but never a fact or a row that the lesson highlights.
 
@@ -13,6 +15,7 @@ use crate::cluster::fact::Chip;
 use crate::cluster::layout::{Facing, Seat};
 use crate::cluster::node::NodeVisual;
 use crate::cluster::{ClientVisual, ClusterDiagram};
+use crate::graphics::class;
 use crate::graphics::font::Font;
 use crate::graphics::geometry::{Area, Point, Size};
 use crate::graphics::marks::enclosing;
@@ -40,6 +43,12 @@ pub(super) enum Detail {
     Headline,
     Meter,
     Badge,
+    /// The quorum that a node is collecting in free play.
+    Tally,
+    /// What that quorum is for.
+    Attempt,
+    /// The size of that quorum, which its line also shows.
+    Threshold,
 }
 
 impl Detail {
@@ -72,29 +81,34 @@ impl Caption {
         let is_optional = |detail: &Detail| {
             *detail > Detail::Cells && !highlights.is_marked(&format!("{id}/caption"))
         };
-        let lines = loop {
-            let fits = |lines: &Vec<Line>| height(lines) <= seat.room.height();
-            let mut variants = [0.0, seat.room.width()].into_iter().map(|it| lines(&rows, it));
+        let wrap = loop {
+            let fits = |wrap: &f64| height(&lines(&rows, *wrap)) <= seat.room.height();
+            let mut variants = [0.0, seat.room.width()].into_iter();
             let least = rows.iter().map(|row| row.0).max().filter(|_| rows.len() > 1);
             match (variants.find(fits), least.filter(is_optional)) {
-                (Some(lines), _) => break lines,
+                (Some(wrap), _) => break wrap,
                 (None, Some(least)) => rows.retain(|row| row.0 != least),
-                (None, None) => break lines(&rows, seat.room.width()),
+                (None, None) => break seat.room.width(),
             }
         };
+        let lines = lines(&rows, wrap);
         let Seat { at, room, facing } = *seat;
         let height = height(&lines);
-        let mut top = (at.y - height / 2.0).max(room.top).min(room.bottom - height);
+        // A tally comes and goes, so it extends the caption without moving the other rows.
+        let steady = rows.iter().take_while(|row| row.0 < Detail::Tally).count();
+        let steady_lines = self::lines(&rows[..steady], wrap);
+        let mut top =
+            (at.y - self::height(&steady_lines) / 2.0).max(room.top).min(room.bottom - height);
         // What does not fit must stay in view.
         if facing == Facing::Up || top < 0.0 {
             top = top.max(room.top);
         }
         let (mut rows, mut placed) = (rows.into_iter(), Vec::new());
-        for Line { count, size } in lines {
+        for (index, Line { count, size }) in lines.into_iter().enumerate() {
             // Neighboring captions must be farther apart than their own rows.
             let spare = if facing.is_beside() { 0.0 } else { (room.width() - size.width) / 2.0 };
             let inset = spare.clamp(0.0, GAP.width);
-            let mut left = (at.x - size.width / 2.0)
+            let mut left = (at.x - steady_lines.get(index).map_or(size, |it| it.size).width / 2.0)
                 .min(room.right - inset - size.width)
                 .max(room.left + inset);
             if facing == Facing::Right {
@@ -200,6 +214,40 @@ pub(super) fn node_rows(
                 .unwrap_or_else(|| Label::wrapped("meter remark", Font::LABEL, &meter.text, width)),
         ));
     }
+    rows.extend(tally_rows(node, diagram, width));
+    rows
+}
+
+/// The quorums that a node is collecting in free play, each below its purpose.
+fn tally_rows(node: &NodeVisual, diagram: &ClusterDiagram, width: f64) -> Vec<Row> {
+    let Some(fact) = &node.fact else { return Vec::new() };
+    let tone = match diagram.contender_of_node(node.id) {
+        Some(client) => class::contender(client),
+        None => class::tone(node.tone),
+    };
+    let mut rows = Vec::new();
+    for meter in &fact.tallies {
+        if !fact.attempt.is_empty() {
+            let label = Label::wrapped("attempt", Font::LABEL_BOLD, &fact.attempt, width);
+            rows.push((Detail::Attempt, label));
+        } else if !fact.names_tally() || fact.tallies.len() > 1 {
+            rows.push((
+                Detail::Attempt,
+                Label::wrapped("remark", Font::LABEL, &meter.label, width),
+            ));
+        }
+        let seats = Label::tally(meter, tone);
+        let needs = tr!(diagram.options.language, "needs {needed}", needed = meter.needed);
+        let needs = Label::text("remark", Font::LABEL, &needs);
+        let full = Label::join(true, &[seats.clone(), needs.clone()]);
+        if full.size.width <= width {
+            rows.push((Detail::Tally, full));
+        } else if seats.size.width <= width {
+            rows.extend([(Detail::Tally, seats), (Detail::Threshold, needs)]);
+        } else {
+            rows.push((Detail::Tally, Label::wrapped("remark", Font::LABEL, &meter.count, width)));
+        }
+    }
     rows
 }
 
@@ -219,7 +267,7 @@ pub(super) fn client_rows(client: &ClientVisual, language: Language, room: Area)
         let chip = Chip::value(
             parts.join(tr!(language, ", " as clause)),
             pending.is_empty(),
-            client.is_own,
+            client.color,
         );
 
         Label::chip(

@@ -3,7 +3,6 @@
 use super::Highlights;
 use super::caption::Caption;
 use crate::cluster::ClusterDiagram;
-use crate::cluster::partition::LONE_WALL_GAP;
 use crate::graphics::geometry::{Area, Point, Size};
 use crate::graphics::marks::{Element, Outline, enclosing};
 use crate::graphics::shape::Shape;
@@ -24,14 +23,8 @@ pub(super) fn fixed_elements(
     let sides: Vec<_> = diagram.partition.regions.iter().map(|it| it.caption(language)).collect();
     let sides = join_phrases(language, &sides);
     for node in &diagram.nodes {
-        // A mark stays inside the wall of a lone node, which it would otherwise hide.
-        let is_alone = diagram.partition.is_alone(node.id);
-        let inset = if is_alone { 2.0 + LONE_WALL_GAP } else { 2.0 };
-        let area = diagram.layout.node_body(node.at).expanded(-inset);
+        let area = diagram.layout.node_body(node.at).expanded(-2.0);
         add(node.id.to_string(), area, Outline::Round, &node.name);
-        if is_alone {
-            add("partition".to_owned(), area, Outline::Round, &sides);
-        }
         if let Some(timer) = node.timer {
             add(format!("{}/timer", node.id), area, Outline::Round, timer.label);
         }

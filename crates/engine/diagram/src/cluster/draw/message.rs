@@ -1,7 +1,7 @@
 //! Renders the messages in flight, and their entries in the key.
 //!
-//! A featured message is a marker on a straight path. The others are arrowheads or dots. Only a
-//! stopped picture has full labels, which [`super::pill`] places.
+//! A featured message is a marker on a straight path. The others are arrowheads or dots. A stopped
+//! picture has labels instead, which [`super::pill`] places.
 
 use quorate_core::{CompactSort, Tick, Tone, tr};
 
@@ -10,7 +10,7 @@ use super::legend::KeyEntry;
 use super::{Highlights, Selection, pill};
 use crate::cluster::emphasis::MessageStyle;
 use crate::cluster::frame::{Frame, position};
-use crate::cluster::marker::MARKER_RADIUS;
+use crate::cluster::marker::{MARKER_RADIUS, TIP_LENGTH, named_size};
 use crate::cluster::message::{Delivery, MessageVisual};
 use crate::cluster::{ClusterDiagram, Density};
 use crate::graphics::class;
@@ -23,12 +23,18 @@ use crate::graphics::shape::{Shape, rotated};
 pub(super) const MARKERS_MAX: usize = 8;
 /// Messages that await manual delivery stand still, and the user must tell them apart.
 const WAITING_MARKERS_MAX: usize = 20;
+/// Colors make more markers readable, so that two clients can each reach five nodes.
+const CONTEST_MARKERS_MAX: usize = 10;
 /// A circle of [`MARKER_RADIUS`] with a point on its right.
 const MARKER: &str = "M17 0L6.5 8.3A10.5 10.5 0 1 1 6.5-8.3Z";
 const ARROWHEAD: &str = "M6 0L-6 5L-3.5 0L-6-5Z";
+/// The arrowhead in front of a name, with its base at the origin.
+const TIP: &str = "M8 0L0 4.5V-4.5Z";
 const CROSS: &str = "M-4-4L4 4M4-4L-4 4";
 const BARS: &str = "M-2.5-4.5V4.5M2.5-4.5V4.5";
 const TOKEN: &str = "M0-6L6 0L0 6L-6 0Z";
+/// The distance from the center of a marker to the name of its client.
+const TAG_DISTANCE: f64 = 18.0;
 pub(super) const DOT_RADIUS: f64 = 3.0;
 
 /// The symbol that stands for a message.
@@ -46,6 +52,7 @@ pub(super) enum Symbol {
 impl Symbol {
     fn shape(self, message: &MessageVisual, angle: f64) -> Shape {
         match self {
+            Self::Marker if let Some(name) = &message.carried_name => named(message, name),
             Self::Marker => {
                 let glyph = if message.is_token {
                     Shape::path("glyph is-token", TOKEN)
@@ -65,6 +72,40 @@ impl Symbol {
     }
 }
 
+/// A marker that carries its message's name.
+fn named(message: &MessageVisual, name: &str) -> Shape {
+    let (size, forward) = (named_size(name), message.origin.direction(message.end));
+    // The path leaves the marker through a straight side or a round end.
+    let half = size.width / 2.0 - MARKER_RADIUS;
+    let across = half * forward.dy.abs();
+    let edge = if across < MARKER_RADIUS * forward.dx.abs() {
+        half * forward.dx.abs() + (MARKER_RADIUS * MARKER_RADIUS - across * across).sqrt()
+    } else {
+        MARKER_RADIUS / forward.dy.abs()
+    };
+    let tip = Shape::group("").with(rotated(Shape::path("tip", TIP), message.angle));
+    Shape::group(if message.marker.is_reply { "marker is-reply" } else { "marker" })
+        .with(tip.at(Point::default().translated(forward, edge + TIP_LENGTH / 8.0)))
+        .with(Shape::rect("head", Area::around(Point::default(), size), MARKER_RADIUS))
+        .with(Label::text("glyph", Font::LABEL_BOLD, name).shape)
+}
+
+/// Names the client of a marker that has only its color to show for it.
+fn tag(message: &MessageVisual, diagram: &ClusterDiagram) -> Option<Shape> {
+    let has_label = message.carried_name.as_ref().is_some_and(|it| it.ends_with(&message.label));
+    let has_client = message.id.from.is_client() || message.id.to.is_client();
+    let client = message.contender.filter(|_| diagram.clients.len() > 1)?;
+    let label = Label::text("tag", Font::LABEL_BOLD, &client.to_string());
+    // The tag lies on the outer side of the lane.
+    let right = message.origin.direction(message.end).right();
+    let at = match &message.carried_name {
+        _ if has_label || has_client => return None,
+        Some(_) => Point::new(0.0, TAG_DISTANCE.copysign(right.dy)),
+        None => Point::default().translated(right, TAG_DISTANCE),
+    };
+    Some(Shape::group("marker").with(label.shape).at(at))
+}
+
 /// A message with its shape, which all frames share.
 struct Drawn {
     visual: MessageVisual,
@@ -73,8 +114,14 @@ struct Drawn {
 }
 
 impl Drawn {
-    fn new(visual: &MessageVisual, symbol: Symbol, highlights: &Highlights) -> Self {
-        let shape = group(visual, symbol, highlights).with_tooltip(&visual.name);
+    fn new(
+        visual: &MessageVisual,
+        symbol: Symbol,
+        diagram: &ClusterDiagram,
+        highlights: &Highlights,
+    ) -> Self {
+        let tag = tag(visual, diagram).filter(|_| symbol == Symbol::Marker);
+        let shape = group(visual, symbol, highlights).with_all(tag).with_tooltip(&visual.name);
         Self { visual: visual.clone(), symbol, shape }
     }
 }
@@ -115,7 +162,11 @@ fn group(message: &MessageVisual, symbol: Symbol, highlights: &Highlights) -> Sh
 }
 
 fn tone_class(message: &MessageVisual) -> &'static str {
-    if message.style == MessageStyle::Own { class::OWN } else { class::tone(message.tone) }
+    match message.contender {
+        Some(client) => class::contender(client),
+        None if message.style == MessageStyle::Own => class::OWN,
+        None => class::tone(message.tone),
+    }
 }
 
 /// The classes for a message's color, and for being lost, queued or delivered.
@@ -140,11 +191,16 @@ fn symbols(diagram: &ClusterDiagram, highlights: &Highlights) -> Vec<Symbol> {
         let is_preferred = message.style == MessageStyle::Own
             || highlights.selection == Selection::Node(message.id.from);
         let count = &mut counts[usize::from(is_preferred)];
-        let max = if message.is_waiting() { WAITING_MARKERS_MAX } else { MARKERS_MAX };
+        let max = match message {
+            _ if message.is_waiting() => WAITING_MARKERS_MAX,
+            MessageVisual { contender: Some(_), .. } => CONTEST_MARKERS_MAX,
+            _ => MARKERS_MAX,
+        };
         symbols[index] = match message {
             MessageVisual { delivery: Delivery::Held, .. } => Symbol::Bars,
             MessageVisual { is_token: true, .. } => Symbol::Marker,
             MessageVisual { style: MessageStyle::Dot, .. } => Symbol::Dot,
+            MessageVisual { carried_name: Some(_), .. } => Symbol::Marker,
             // The markers in front of a paused node would hide each other.
             _ if message.is_receiver_paused
                 && message.arrives <= diagram.now
@@ -181,7 +237,8 @@ impl MessageDrawing {
         for (message, symbol) in diagram.messages.iter().zip(symbols(diagram, highlights)) {
             while old.next_if(|it| it.visual.id < message.id).is_some() {}
             let reused = old.next_if(|it| it.symbol == symbol && it.visual == *message);
-            self.cached.push(reused.unwrap_or_else(|| Drawn::new(message, symbol, highlights)));
+            self.cached
+                .push(reused.unwrap_or_else(|| Drawn::new(message, symbol, diagram, highlights)));
         }
     }
 
@@ -307,7 +364,7 @@ pub(super) fn layers(placed: &[Placed<'_>], highlights: &Highlights) -> [Shape; 
     [trails, messages.with_all(markers).with_all(labeled)]
 }
 
-/// One entry for each kind of marker, oldest first, and one for each other symbol.
+/// One entry for each kind of short marker, oldest first, and one for each other symbol.
 pub(super) fn key_entries(
     mut messages: Vec<(&MessageVisual, Symbol)>,
     diagram: &ClusterDiagram,
@@ -317,6 +374,7 @@ pub(super) fn key_entries(
     let mut entries: Vec<KeyEntry> = Vec::new();
     for (message, symbol) in messages {
         let (name, tone) = match symbol {
+            Symbol::Marker if message.carried_name.is_some() => continue,
             Symbol::Marker if message.is_token => (&*message.label, tone_class(message)),
             Symbol::Marker => (&*message.marker.name, tone_class(message)),
             Symbol::Arrowhead => (tr!(language, "others" as messages), "tone-neutral"),

@@ -3,7 +3,7 @@
 use std::f64::consts::TAU;
 
 use quorate_core::time::MILLISECOND;
-use quorate_core::{Language, NodeId, Shape as Outline, Status, Tick, text, tr};
+use quorate_core::{Language, NodeId, Shape as Outline, Status, Tick, Tone, text, tr};
 
 use super::label::Label;
 use super::{Highlights, Selection};
@@ -51,10 +51,17 @@ fn icon(class: &str, path: &str, scale: f64, at: Point) -> Shape {
     Shape::group("").with(Shape::path(class, path).set("transform", &scale)).at(at)
 }
 
+fn with_color(class: String, color: Option<&str>) -> String {
+    match color {
+        Some(color) => format!("{class} {color}"),
+        None => class,
+    }
+}
+
 /// Renders a client as a laptop, without its caption.
 pub(super) fn client(client: &ClientVisual, size: Size, highlights: &Highlights) -> Shape {
     let class = if client.pending.is_empty() { "client" } else { "client is-waiting" };
-    let class = &if client.is_own { format!("{class} {}", class::OWN) } else { class.to_owned() };
+    let class = &with_color(class.to_owned(), client.color);
     let (area, unit) = (Area::around(Point::default(), size), size.height / ICON_RADIUS);
     let side = area.right - 6.0 * unit;
     let screen = Area { left: -side, right: side, bottom: area.bottom - 7.0 * unit, ..area };
@@ -110,7 +117,10 @@ pub(super) fn node(node: &NodeVisual, diagram: &ClusterDiagram, highlights: &Hig
     let stale = if node.is_stale { tr!(diagram.options.language, " (stale)") } else { "" };
     let role = format!("{}{stale}", node.label);
     let name = node.name.replacen(&node.label, &role, 1);
-    let mut shape = group(node.id, &format!("node {}", look(node)), &name, highlights).at(node.at);
+    // A proposer that backs off keeps the color of a rejection.
+    let contender = diagram.contender_of_node(node.id).filter(|_| node.tone != Tone::Rejection);
+    let class = with_color(format!("node {}", look(node)), contender.map(class::contender));
+    let mut shape = group(node.id, &class, &name, highlights).at(node.at);
     shape.push(Shape::circle("halo", layout.outer_radius() + 2.0));
     if node.is_crowned() {
         shape.push(Shape::circle("glow", layout.outer_radius()));

@@ -5,8 +5,8 @@ use quorate_core::{Language, NodeId, Tone, tr};
 
 use super::label::Label;
 use crate::cluster::ClusterDiagram;
-use crate::cluster::layout::{CLEARANCE, Facing, Seat};
-use crate::cluster::partition::{LONE_WALL_GAP, Region};
+use crate::cluster::layout::{CLEARANCE, LOG_MARGIN, Seat};
+use crate::cluster::partition::Region;
 use crate::graphics::class;
 use crate::graphics::font::Font;
 use crate::graphics::geometry::{Area, Point, Size};
@@ -17,21 +17,15 @@ use crate::graphics::shape::Shape;
 const TITLE_SHARE: f64 = 0.215;
 /// The distance from a title to the corner of the view.
 const TITLE_MARGIN: f64 = 4.0;
+/// The width of a wall's stroke.
+const WALL_WIDTH: f64 = 5.0;
 
 /// Renders two layers: the tints, and the walls.
 pub(super) fn regions_and_walls(diagram: &ClusterDiagram) -> [Shape; 2] {
-    let (mut regions, mut walls) = (Shape::group("regions"), Shape::group("partitions"));
-    let radius = diagram.layout.outer_radius() + LONE_WALL_GAP;
+    let (mut regions, walls) = (Shape::group("regions"), Shape::group("partitions"));
     for region in diagram.partition.regions.iter().rev() {
         let class = format!("region {}", class::tone(region.tone));
-        if let [node] = region.members[..]
-            && let Some(at) = diagram.position(node)
-        {
-            regions.push(Shape::circle(&class, radius).at(at));
-            walls.push(Shape::circle("partition-line is-round", radius).at(at));
-        } else {
-            regions.push(Shape::path(&class, &polyline(&region.outline)));
-        }
+        regions.push(Shape::path(&class, &polyline(&region.outline)));
     }
     // A wall ends above a client that sits in its way.
     let reach = diagram.layout.outer_radius();
@@ -45,7 +39,6 @@ pub(super) fn regions_and_walls(diagram: &ClusterDiagram) -> [Shape; 2] {
 }
 
 /// The verdict of the largest side in the top right corner, and that of the others on the left.
-/// They swap corners if the only other side is a lone node on the right.
 pub(super) fn titles(diagram: &ClusterDiagram) -> Vec<(Label, Area)> {
     let [smaller @ .., largest] = &diagram.partition.regions[..] else { return Vec::new() };
     if diagram.hides(ClusterDetail::Notes) {
@@ -53,25 +46,14 @@ pub(super) fn titles(diagram: &ClusterDiagram) -> Vec<(Label, Area)> {
     }
     let bounds = diagram.layout.bounds.expanded(-TITLE_MARGIN);
     let [left, right, ..] = diagram.layout.bounds.corners();
-    let lone = match smaller {
-        [side] if side.members.len() == 1 => diagram.position(side.members[0]),
-        _ => None,
-    };
-    let is_swapped = lone.is_some_and(|at| at.x > bounds.center().x + CLEARANCE);
-    let x = |label: &Label, is_right: bool| {
-        if is_right { bounds.right - label.size.width } else { bounds.left }
-    };
     let mut titles = Vec::new();
     let mut top = bounds.top;
     for sides in smaller.chunk_by(|one, other| one.progress_label == other.progress_label) {
         let label = title(sides, left, diagram);
-        // A side that ends below the corner has its title at its lower edge.
-        let edge = sides[0].outline.iter().map(|it| it.y).reduce(f64::max);
-        if let Some(edge) = edge.filter(|_| smaller.len() == 1 && !sides[0].outline.contains(&left))
-        {
-            top = (edge + TITLE_MARGIN).min(bounds.bottom - label.size.height);
+        if sides.len() == smaller.len() && sides.iter().all(|it| !it.outline.contains(&left)) {
+            top = title_top(&sides[0], label.size.height, diagram);
         }
-        let area = Area::at(Point::new(x(&label, is_swapped), top), label.size);
+        let area = Area::at(Point::new(bounds.left, top), label.size);
         top = area.bottom;
         titles.push((label, area));
     }
@@ -82,9 +64,30 @@ pub(super) fn titles(diagram: &ClusterDiagram) -> Vec<(Label, Area)> {
         return titles;
     }
     let label = title(std::slice::from_ref(largest), right, diagram);
-    let area = Area::at(Point::new(x(&label, !is_swapped), bounds.top), label.size);
+    let area = Area::at(Point::new(bounds.right - label.size.width, bounds.top), label.size);
     titles.push((label, area));
     titles
+}
+
+/// The place for the title of a side that ends below the corner: under its wall if that leaves room
+/// for a caption, or else at its lower edge.
+fn title_top(side: &Region, height: f64, diagram: &ClusterDiagram) -> f64 {
+    let bounds = diagram.layout.bounds;
+    let edge = side.outline.iter().filter(|it| it.x == bounds.left).map(|it| it.y);
+    let below_wall = edge.fold(f64::MAX, f64::min) + CLEARANCE / 2.0 + TITLE_MARGIN;
+    let mut nodes = side.members.iter().filter_map(|it| diagram.position(*it));
+    if nodes.all(|at| below_wall + height <= at.y - diagram.layout.radius) {
+        return below_wall;
+    }
+    let mut bottom = side.outline.iter().map(|it| it.y).fold(bounds.top, f64::max);
+    // The tint of a lone node is too low for a caption with a log.
+    if let [node] = side.members[..]
+        && let Some(seat) = diagram.layout.seat(node)
+        && !diagram.hides(ClusterDetail::Logs)
+    {
+        bottom = bottom.max((seat.at.y + LOG_MARGIN.height).min(seat.room.bottom - height));
+    }
+    (bottom + TITLE_MARGIN).min(bounds.bottom - TITLE_MARGIN - height)
 }
 
 /// The title of sides with the same verdict. It names them unless it stands on their tint.
@@ -106,6 +109,7 @@ fn title(sides: &[Region], corner: Point, diagram: &ClusterDiagram) -> Label {
     let count = Label::text("remark", Font::LABEL, &first.title);
     lines.extend(
         (sides.len() == 1
+            && first.members.len() > 1
             && count.size.width <= width
             && diagram.layout.has_captions
             && lines[0].size.height <= count.size.height)
@@ -123,19 +127,16 @@ pub(super) fn free_seat(
     titles: &[(Label, Area)],
 ) -> Option<Seat> {
     let Seat { at, facing, mut room } = *diagram.layout.seat(id)?;
-    if diagram.partition.is_alone(id) {
-        match facing {
-            Facing::Left => room.right -= LONE_WALL_GAP,
-            Facing::Right => room.left += LONE_WALL_GAP,
-            Facing::Up => room.bottom -= LONE_WALL_GAP,
-            Facing::Down => room.top += LONE_WALL_GAP,
+    // Only a wall that runs outward, in the direction of the caption, can enter its room.
+    let walls = diagram.partition.boundaries.iter().filter_map(|&[from, to]| {
+        let (center, length) = (from.lerp(to, 0.5), from.distance(to));
+        if facing.is_beside() {
+            (from.y == to.y).then(|| Area::around(center, Size::new(length, WALL_WIDTH)))
+        } else {
+            (from.x == to.x).then(|| Area::around(center, Size::new(CLEARANCE, length)))
         }
-    }
-    let walls = diagram.partition.boundaries.iter().filter(|it| it[0].x == it[1].x);
-    let walls = walls.map(|&[from, to]| {
-        Area::around(from.lerp(to, 0.5), Size::new(CLEARANCE, from.distance(to)))
     });
-    for obstacle in titles.iter().map(|it| it.1).chain(walls.filter(|_| !facing.is_beside())) {
+    for obstacle in titles.iter().map(|it| it.1).chain(walls) {
         match obstacle {
             _ if !obstacle.overlaps(&room) => {}
             _ if facing.is_beside() && obstacle.top > at.y => room.bottom = obstacle.top,

@@ -59,8 +59,9 @@ impl Inspect<Disk> for BasicPaxos {
             Some(learned) => {
                 Fact::Entry(text!("learned {value}", value = short_label(&learned.value.operation)))
             }
-            None => accepted_fact(disk),
+            None => acceptor_fact(disk),
         };
+        show_attempt(&mut view, self);
         if self.layout.is_acceptor(self.me) {
             view.fields.extend(acceptor_fields(disk));
         }
@@ -85,7 +86,7 @@ impl Inspect<Disk> for BasicPaxos {
         let headline = promise_line(disk);
         let summary = Summary { role: &DOWN, epoch: display_round(disk) };
         let mut view = NodeView::new(summary, headline);
-        view.fact = accepted_fact(disk);
+        view.fact = acceptor_fact(disk);
         view.fields = acceptor_fields(disk).to_vec();
         view.fields.push(last_tried(disk));
         view.cell_rows.push(accepted(disk, None));
@@ -126,10 +127,37 @@ fn headline(node: &BasicPaxos, disk: &Disk) -> Text {
     }
 }
 
-fn accepted_fact(disk: &Disk) -> Fact {
-    disk.accepted.map_or(Fact::Inferred, |accepted| {
-        Fact::Entry(text!("accepted {value}", value = short_label(&accepted.value.operation)))
-    })
+/// The acceptor's latest step: its vote, unless it has since promised a higher number.
+fn acceptor_fact(disk: &Disk) -> Fact {
+    let value = |accepted: Proposal| short_label(&accepted.value.operation);
+    match (disk.promised, disk.accepted) {
+        (Some(promised), Some(accepted)) if accepted.id < promised => {
+            let (number, value) = (promised.argument(), value(accepted));
+            Fact::Promise(text!("promised {number}, has {value}"), promised.node)
+        }
+        (_, Some(accepted)) => Fact::Entry(text!("accepted {value}", value = value(accepted))),
+        (Some(promised), None) => Fact::Promise(promise_line(disk), promised.node),
+        (None, None) => Fact::Inferred,
+    }
+}
+
+/// Names the value that a proposer works for. In phase 2, it may be another client's.
+fn show_attempt(view: &mut NodeView, node: &BasicPaxos) {
+    let command = match node.proposer.phase() {
+        Phase::Accepting { proposal } => Some(proposal.value),
+        _ => node.proposer.own_value(),
+    };
+    let Some(command) = command else { return };
+    view.request = Some(command.id);
+    let (client, value) = (command.id.client, short_label(&command.operation));
+    view.attempt = node.proposer.current_number().map(|id| {
+        let number = id.argument();
+        if node.proposer.own_value() == Some(command) {
+            text!("Ballot {number} for {client}'s value {value}")
+        } else {
+            text!("Ballot {number} adopts value {value}")
+        }
+    });
 }
 
 fn promise_line(disk: &Disk) -> Text {
@@ -227,6 +255,7 @@ fn accepted(disk: &Disk, learned: Option<Proposal>) -> CellRow {
         let label = Some(short_label(&proposal.value.operation));
         Cell {
             label,
+            request: Some(proposal.value.id),
             committed,
             durable,
             ..Cell::new(Position::Number(1), proposal.id.round, value)

@@ -52,11 +52,7 @@ impl Inspect<Disk> for FastPaxos {
             None => headline(disk),
         };
         let mut view = NodeView::new(self.summary(disk), headline);
-        view.fact = if learned.is_some() {
-            Fact::Note(headline, Tone::Success)
-        } else {
-            Fact::Entry(headline)
-        };
+        view.fact = Fact::Entry(headline);
         view.fields = disk_fields(disk);
         view.fields.push(Field::volatile(
             phrase!("chosen value"),
@@ -223,6 +219,7 @@ fn vote(disk: &Disk, learned: Option<Proposal>) -> CellRow {
     let cell = proposal.map(|proposal| Cell {
         label: Some(short_label(&proposal.value.operation)),
         committed: learned.is_some(),
+        request: Some(proposal.value.id),
         durable: disk.last_vote.is_some_and(|vote| vote.value == proposal.value),
         ..Cell::new(Position::Number(1), proposal.round.number, value_of(proposal))
     });
