@@ -153,7 +153,8 @@ impl ClusterDiagram {
                 let distance = (at.progress - progress) * length;
                 let Some(name) = message.carried_name.as_ref().or(other.carried_name.as_ref())
                 else {
-                    return (1.0 - (distance / OVERLAP_DISTANCE).powi(2)).max(0.0) * remaining;
+                    let share = distance / OVERLAP_DISTANCE;
+                    return (1.0 - share * share).max(0.0) * remaining;
                 };
                 // A name needs its full height for as long as the two overlap along the link.
                 let (size, forward) = (named_size(name), message.start.direction(message.end));
