@@ -63,6 +63,14 @@ fn every_screen_shows_the_whole_stage() {
 }
 
 #[test]
+fn a_short_window_shows_the_cluster_the_headline_and_play() {
+    for (width, height) in [(844, 390), (1280, 590)] {
+        let page = PageBuilder::new(ELECTION).size(width, height).open();
+        wait_until_in_view(&page, &["#node-A .fact", ".key-entry", ".sentences", ".is-play"]);
+    }
+}
+
+#[test]
 fn every_kind_of_embed_fits_a_small_iframe() {
     let page = PageBuilder::new(&format!("?embed=1{ELECTION}")).size(688, 480).open();
     wait_until_in_view(&page, &["#protocol-node-E", "#stage .tally .is-counted"]);
