@@ -1,10 +1,11 @@
 //! Applying faults and requests to a session.
 
+use quorate_scenario::applies_to_both;
 use quorate_scenario::limits::TIME_MAX;
-use quorate_scenario::{applies_to_both, opening_actions};
 use quorate_simulator::{Action, MANUAL_STEP, ScheduledAction};
 
 use super::lesson::ChangeKind;
+use super::start::initial_scenario;
 use super::{Session, SessionHandle};
 
 /// The maximum number of ticks to skip when searching for an idle tick.
@@ -105,13 +106,13 @@ impl Session {
         // different step, the later steps become invalid.
         let recorded_until =
             self.opened_scenario.end.filter(|_| is_manual && self.lesson.is_none());
-        // The user's own command or request ends a script's opening, which would mix with it.
+        // The user's own command or request ends the opening, which would mix with it.
         let is_input = matches!(
             action,
             Action::AdminCommand { .. } | Action::Request { .. } | Action::RequestVia { .. }
         );
         let ends_opening = is_input && self.lesson.is_none() && self.exercise_start.is_none();
-        let opening = ends_opening.then(|| opening_actions(&self.opened_scenario.setup));
+        let opening = ends_opening.then(|| initial_scenario(self.opened_scenario.setup).actions);
         let keep = |later: &ScheduledAction| {
             let is_scripted = scripted_actions.contains(later) && Some(later.at) > recorded_until;
             (is_scripted || kept_actions.contains(later))

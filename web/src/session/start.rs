@@ -177,6 +177,15 @@ mod tests {
         }
     }
 
+    #[test]
+    fn the_users_first_request_cancels_the_opening_write() {
+        let mut session = Session::new_run(DEFAULT_PROTOCOL, 7);
+        let operation = Operation::Set { key: Key::X, value: 6 };
+        let request = Action::Request { client: NodeId::client(0), to: None, operation };
+        session.act(request.clone());
+        assert!(session.scenario().actions.iter().map(|it| &it.action).eq([&request]));
+    }
+
     const STORY: &str = r#"fn on_command(command) {}
         fn on_request(request) {}
         const PROTOCOL = #{

@@ -84,8 +84,12 @@ pub(crate) fn offers_requests(session: &Session, limits: Option<&Limits>) -> boo
     let needs_requests = !allows(ActionKind::AdminCommand) && setup.clients > 0;
     let has_only_commands =
         setup.clients == 0 && session.meta().admin_commands.iter().any(|it| it.form.is_some());
-    allows(ActionKind::Request)
-        && (setup.protocol.offers_requests() && !has_only_commands || needs_requests)
+    // A failure detector or an election has nothing to request.
+    let has_no_service = setup.clients == 0
+        && session.meta().environment.clients == 0
+        && setup.protocol.source().is_none();
+    let has_service = setup.protocol.offers_requests() && !has_only_commands && !has_no_service;
+    allows(ActionKind::Request) && (has_service || needs_requests)
 }
 
 const FIRST_VALUE: i64 = 5;
