@@ -66,6 +66,26 @@ fn a_proposal_has_its_own_color_after_starting_again() {
     page.select(".fig-box.is-own");
 }
 
+#[test]
+fn starting_again_keeps_playing_and_a_race_takes_one_click() {
+    let page = PageBuilder::new("#/lab?p=basic-paxos&speed=guided-2").open();
+    page.find("button", "Pause");
+    page.find("button", "Start again").click();
+    page.select(".outcome-action").click();
+    page.wait_until("two proposals", "return /S5.*S6/.test(window.quorate?.link())");
+    page.find("button", "Pause");
+}
+
+#[test]
+fn a_stuck_run_says_why_and_offers_a_repair() {
+    let run = "#/lab?s=1.raft.n3.x7.w0~1000.crash.ABC~1000.end&speed=guided-2&play=1";
+    let page = PageBuilder::new(run).open();
+    wait_for_sentence(&page, "Stuck. No node is running.");
+    page.select(".outcome-action").press(&char::from(Key::Enter).to_string());
+    page.wait_for("the restart", |state| state["nodes"][0]["status"] == "up");
+    page.wait_until("the focus", "return document.activeElement.matches('.sentences')");
+}
+
 mod smoke {
     use super::*;
 

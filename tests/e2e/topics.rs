@@ -50,12 +50,12 @@ fn a_topic_opens_in_its_diagram_with_editable_ids() {
 }
 
 #[test]
-fn the_status_badge_does_not_cover_the_view_button_in_an_embed() {
+fn the_outcome_does_not_cover_the_view_button_in_an_embed() {
     let url = "?embed=1&play=1&speed=guided-2#/lab?s=1.vector-clocks.c0~10.order.A.local~10.end";
     let page = PageBuilder::new(url).size(688, 480).open();
-    let (_, badge_top, ..) = page.select(".lull:not(.is-fast)").rectangle();
+    let (_, outcome_top, ..) = page.select(".run-outcome").rectangle();
     let (_, top, _, height) = page.find("button", "Cluster view").rectangle();
-    assert!(top + height <= badge_top, "{top} + {height} > {badge_top}");
+    assert!(top + height <= outcome_top, "{top} + {height} > {outcome_top}");
 }
 
 #[test]

@@ -17,8 +17,8 @@ use crate::platform::browser;
 use crate::session::SessionHandle;
 use crate::session::recent::{self, RecentRun};
 use crate::state::{
-    AppAction, AppState, AssignmentPage, Dispatcher, GalleryPage, MainView, Notice, Preferences,
-    Presentation, Route, Source, fragment_settings, settings, with_setting,
+    AppAction, AppContext, AppState, AssignmentPage, Dispatcher, GalleryPage, MainView, Notice,
+    Preferences, Presentation, Route, Source, fragment_settings, settings, with_setting,
 };
 
 /// The local storage key for preferences.
@@ -158,6 +158,14 @@ pub(crate) fn start_run(scenario: &Scenario, dispatcher: &Dispatcher) {
         browser::push_history_entry(&route.fragment(), oversized_script(&route));
     }
     dispatcher.dispatch(AppAction::Navigate(route));
+}
+
+/// Like [`start_run`], but playback continues if it was running.
+pub(crate) fn restart_run(scenario: &Scenario, app: &AppContext) {
+    // The handle shows the latest state, and opening a link pauses.
+    let was_playing = app.playing;
+    start_run(scenario, &app.dispatcher());
+    app.dispatch(AppAction::SetPlaying(was_playing));
 }
 
 /// Shows an earlier run in place of the current one.

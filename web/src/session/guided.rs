@@ -2,7 +2,7 @@
 
 use quorate_core::time::SECOND;
 use quorate_core::{Language, Tick};
-use quorate_lesson::{Guide, Lull, Track};
+use quorate_lesson::{ClusterOutcome, Guide, Lull, Track};
 use quorate_scenario::limits::TIME_MAX;
 
 use super::{Session, SessionHandle, StallReason};
@@ -87,6 +87,23 @@ impl SessionHandle {
     pub(crate) fn lull(&self) -> Option<Lull> {
         self.guide().borrow().lull().filter(|_| self.was_guided_here())
     }
+
+    /// The state of the cluster, once guided playback has nothing more to say. An exercise is not
+    /// guided, so it reveals no outcome.
+    pub(crate) fn outcome(&self, language: Language) -> Option<ClusterOutcome> {
+        if !self.guide().borrow().has_ended() || !self.was_guided_here() || !self.can_guide() {
+            return None;
+        }
+        Some(self.read(|it| it.read_checked_world(|world| ClusterOutcome::new(world, language))))
+    }
+
+    /// The outcome or, until there is one, the latest sentence.
+    pub(crate) fn headline(&self, is_playing: bool, language: Language) -> Option<String> {
+        match self.outcome(language) {
+            Some(outcome) => Some(outcome.sentence(language)),
+            None => Some(self.read(|it| it.narration(is_playing).pop())?.render(language)),
+        }
+    }
 }
 
 #[cfg(test)]
@@ -132,10 +149,16 @@ mod tests {
     }
 
     #[test]
-    fn an_exercise_is_not_guided() {
+    fn an_outcome_follows_the_last_sentence_except_in_an_exercise() {
         let session = SessionHandle::new(Session::new_run(DEFAULT_PROTOCOL, 7), None);
-        assert!(session.can_guide());
+        let outcome = || session.outcome(Language::English);
+        let has_ended = (0..1_000).any(|_| {
+            session.run_guided(100.0, Language::English, &|| true);
+            outcome().is_some()
+        });
+        let write = session.read(|it| it.world().clients()[0].operations().last().copied());
+        assert!(has_ended && write.is_some_and(|it| it.returned.is_some()));
         session.set_exercise_start(Some(0));
-        assert!(!session.can_guide());
+        assert!(!session.can_guide() && outcome().is_none());
     }
 }

@@ -10,7 +10,7 @@ impl Session {
     ///
     /// The timeline's state is that of the latest event, but a liveness deadline passes between two
     /// events. The deadlines are therefore also checked at the playback position.
-    fn read_checked_world<T>(&self, read: fn(&World) -> T) -> T {
+    pub(super) fn read_checked_world<T>(&self, read: impl Fn(&World) -> T) -> T {
         let clock = self.timeline.clock();
         if clock > self.world().now() && self.world().may_be_overdue(clock) {
             return read(self.timeline.run_from_now().world());

@@ -5,15 +5,16 @@ use std::rc::Rc;
 use quorate_core::text::HasLanguage;
 use quorate_core::{Language, Phrase, Service};
 use quorate_lesson::ActionKind;
-use quorate_simulator::Action;
+use quorate_scenario::race;
+use quorate_simulator::{Action, Setup};
 use yew::{Callback, MouseEvent, hook, use_context};
 
 use crate::jobs::JobHandle;
-use crate::navigation::resume_run;
+use crate::navigation::{resume_run, start_run};
 use crate::platform::browser;
 use crate::session::{PlaybackPosition, Session, SessionHandle, recent};
 use crate::simulator::rendering::ClusterRenderer;
-use crate::state::{AppAction, AppContext, DisplayMode, PaceChoice, Selection};
+use crate::state::{AppAction, AppContext, DisplayMode, PaceChoice, Route, Selection};
 
 /// The current run and the app state. Components re-render when `app` or `now` changes.
 #[derive(Clone, PartialEq)]
@@ -127,6 +128,23 @@ impl SimulatorContext {
     pub(crate) fn takes_proposals(&self) -> bool {
         let decides_once = |session: &Session| session.meta().service == Service::SingleDecision;
         self.is_free_play() && self.session.sessions().all(|side| side.read(decides_once))
+    }
+
+    /// True if the user can replace the run, which is the only way to a new decision.
+    pub(crate) fn can_start_again(&self) -> bool {
+        let is_own_page = matches!(self.app.route, Route::Simulator(_)) && !self.app.is_editing;
+        self.takes_proposals()
+            && (is_own_page || self.app.presentation.is_embedded())
+            && self.session.other_session().is_none()
+    }
+
+    /// Plays a new run in which two proposals compete.
+    pub(crate) fn start_race(&self) {
+        let setup = self.session.read(|session| *session.world().setup());
+        if let Some(scenario) = race(&Setup { seed: browser::random_seed(), ..setup }) {
+            start_run(&scenario, &self.app.dispatcher());
+            self.app.dispatch(AppAction::SetPlaying(true));
+        }
     }
 
     /// Toggles playback. If a lesson is paused at a step, continues the lesson instead.

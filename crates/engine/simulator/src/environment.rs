@@ -53,7 +53,8 @@ impl World {
     }
 
     /// Describes the condition that suspends all deadlines, whichever nodes are up and connected.
-    pub(crate) fn lasting_fault(&self) -> Option<&'static Phrase<0>> {
+    #[must_use]
+    pub fn lasting_fault(&self) -> Option<&'static Phrase<0>> {
         if self.kernel.setup.is_manual {
             Some(phrase!("delivery is manual"))
         } else if self.is_lossy() {

@@ -83,6 +83,7 @@ mod run;
 mod selection;
 mod setup;
 mod shared_items;
+mod sides;
 mod timeline;
 mod timer;
 mod tolerated_faults;
@@ -112,6 +113,7 @@ pub use record::{Detail, Event, EventKind, LossReason, Lost, NodeSnapshot, Recor
 pub use run::Run;
 pub use setup::{CLIENTS_MAX, NODES_MAX, Network, Setup, TimerAccuracy};
 pub use shared_items::SharedItems;
+pub use sides::components;
 pub use timeline::{Branch, Frontier, Marker, Sample, Timeline};
 pub use timer::Timer;
 pub use validate::InitialDisks;

@@ -21,6 +21,7 @@ mod initial_state;
 mod legibility;
 mod lessons;
 mod livelocks;
+mod outcomes;
 mod overviews;
 mod panel_layout;
 mod scenario_actions;

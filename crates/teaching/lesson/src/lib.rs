@@ -31,6 +31,7 @@ mod exercise;
 mod guided;
 mod highlights;
 mod lesson;
+mod outcome;
 mod pace;
 mod player;
 mod staging;
@@ -49,6 +50,7 @@ pub use exercise::{
 pub use guided::{Guide, Line, Lull, Narrative, PROMPT_RULE, Prominence, Track};
 pub use highlights::HIGHLIGHTS_MAX;
 pub use lesson::{Lesson, RunSide, TriggeredStep};
+pub use outcome::{ClusterOutcome, NextAction, OutcomeKind};
 pub use pace::Pace;
 pub use player::{LessonPlayer, TimedStep};
 pub use staging::interned;

@@ -5,7 +5,7 @@ use quorate_scenario::{Scenario, SecondRun, limits};
 use quorate_simulator::Setup;
 use yew::{Html, html};
 
-use crate::navigation::start_run;
+use crate::navigation::restart_run;
 use crate::session::{Session, SessionHandle, initial_scenario};
 use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, Notice};
@@ -20,11 +20,7 @@ pub(super) fn node_stepper(sim: &SimulatorContext) -> Option<Html> {
         let (label, sim) = (sim.tr(label), sim.clone());
         let is_disabled = resized(&sim.session, step).is_err();
         let onclick = move |_| match resized(&sim.session, step) {
-            Ok(scenario) => {
-                let was_playing = sim.app.playing;
-                start_run(&scenario, &sim.app.dispatcher());
-                sim.app.dispatch(AppAction::SetPlaying(was_playing));
-            }
+            Ok(scenario) => restart_run(&scenario, &sim.app),
             Err(reason) => sim.app.dispatch(AppAction::SetNotice(Some(Notice::Rejected(*reason)))),
         };
         html! {

@@ -143,8 +143,8 @@ pub(crate) fn Figure() -> Html {
 fn description(sim: &SimulatorContext) -> String {
     let protocol = sim.tr(sim.session.read(Session::meta).title);
     let title = sim.app.route.title().unwrap_or_else(|| protocol.to_owned());
-    match sim.session.read(|session| session.narration(sim.app.playing).pop()) {
-        Some(line) => title + tr!(sim, ": ") + line.render(sim.language()).as_str(),
+    match sim.session.headline(sim.app.playing, sim.language()) {
+        Some(line) => title + tr!(sim, ": ") + line.as_str(),
         None => title,
     }
 }

@@ -72,7 +72,7 @@ impl ActionItem {
     }
 }
 
-/// Returns the label of a figure's button. An uncommon action is labeled with its description.
+/// Returns the label of an action's button. An uncommon action is labeled with its description.
 pub(crate) fn button_label(action: &Action, setup: &Setup) -> Text {
     let meta = setup.protocol.meta();
     let label = match action {
@@ -83,6 +83,9 @@ pub(crate) fn button_label(action: &Action, setup: &Setup) -> Text {
         }
         Action::Start(nodes) if nodes.len() == 1 => {
             nodes.iter().next().map(|node| text!("Restart {node}"))
+        }
+        Action::Resume(nodes) if nodes.len() == 1 => {
+            nodes.iter().next().map(|node| text!("Resume {node}"))
         }
         Action::Crash(nodes) if nodes.len() == 1 => {
             nodes.iter().next().map(|node| text!("Crash {node}"))

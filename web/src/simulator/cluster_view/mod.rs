@@ -12,6 +12,7 @@ mod layout;
 mod menu;
 mod narration;
 mod notice;
+mod outcome;
 mod pointer;
 mod swap;
 mod table_place;

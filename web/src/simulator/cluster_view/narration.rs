@@ -2,12 +2,15 @@
 
 use quorate_core::{Text, phrase};
 use quorate_lesson::{Line, Lull};
-use yew::{Html, classes, component, html};
+use yew::{Html, component, html, use_node_ref};
 
+use super::outcome;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::citation::narration_link;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::widgets::{Icon, icon};
+
+const SENTENCES_MAX: usize = 3;
 
 /// Shows the sentences below the main view. A script's open prompt replaces them.
 #[component]
@@ -18,15 +21,13 @@ pub(crate) fn Narration() -> Html {
     html! { <div class="narration"><Sentences /></div> }
 }
 
-/// Shows the last three sentences, and says why no new one appears.
+/// Shows the last three sentences. Once nothing new is ahead, the last one is the outcome.
 #[component]
 pub(crate) fn Sentences() -> Html {
     let sim = use_simulator();
     let lines = sim.session.read(|session| session.narration(sim.app.playing));
-    let lull = sim.session.lull().filter(|lull| match lull {
-        Lull::FastForward(_) => sim.app.playing,
-        Lull::Routine | Lull::Finished => !lines.is_empty(),
-    });
+    let (list, outcome) = (use_node_ref(), sim.session.outcome(sim.language()));
+    let next = outcome.as_ref().and_then(|it| it.next.clone());
     let placeholder = if sim.takes_proposals() {
         phrase!("No value has been proposed yet.")
     } else if sim.app.playing || sim.session.now().clock > 0 {
@@ -34,17 +35,22 @@ pub(crate) fn Sentences() -> Html {
     } else {
         phrase!("No events yet. Press Play to start.")
     };
-    let sentences = lines.iter().zip(1..).map(|(line, at)| sentence(&sim, line, at == lines.len()));
+    let count = lines.len() + usize::from(outcome.is_some());
+    let sentences = lines.iter().zip(1..).skip(count.saturating_sub(SENTENCES_MAX));
+    let sentences = sentences.map(|(line, at)| sentence(&sim, line, at == count));
     html! {
         <>
-            <div class="sentences">
+            <div class="sentences" tabindex="-1" ref={list.clone()}>
                 { for sentences }
-                if lines.is_empty() {
+                if let Some(outcome) = &outcome {
+                    { outcome::headline(&sim, outcome) }
+                } else if lines.is_empty() {
                     <p class="is-empty">{ sim.tr(placeholder) }</p>
                 }
             </div>
-            if let Some(lull) = lull {
-                { status(&sim, lull) }
+            { next.and_then(|next| outcome::button(&sim, next, &list)) }
+            if let Some(Lull::FastForward(text)) = sim.session.lull().filter(|_| sim.app.playing) {
+                <p class="lull">{ icon(Icon::FastForward) }{ text.render(sim.language()) }</p>
             }
         </>
     }
@@ -60,16 +66,6 @@ fn sentence(sim: &SimulatorContext, line: &Line, is_latest: bool) -> Html {
             if is_latest && !line.source.is_empty() && !sim.app.shows_home() {
                 { narration_link(sim, line.event, line.source) }
             }
-        </p>
-    }
-}
-
-fn status(sim: &SimulatorContext, lull: Lull) -> Html {
-    let is_fast = matches!(lull, Lull::FastForward(_));
-    html! {
-        <p class={classes!("lull", is_fast.then_some("is-fast"))}>
-            { is_fast.then(|| icon(Icon::FastForward)) }
-            { lull.text().render(sim.language()) }
         </p>
     }
 }

@@ -5,9 +5,9 @@ use quorate_scenario::Scenario;
 use yew::{Html, component, html};
 
 use super::swap::{has_own_view, opens_in_diagram, swap_views};
-use crate::navigation::start_run;
+use crate::navigation::restart_run;
 use crate::simulator::context::use_simulator;
-use crate::state::{AppAction, Tool};
+use crate::state::Tool;
 use crate::widgets::{Icon, icon};
 
 #[component]
@@ -18,10 +18,7 @@ pub(crate) fn ViewButtons() -> Html {
         .read(|it| (it.opened_scenario().setup, it.timeline().branch().actions().is_empty()));
     let app = sim.app.clone();
     // The button stays in an empty run, so that it keeps the focus.
-    let clear = (!is_empty).then_some(move |_| {
-        start_run(&Scenario::new(setup), &app.dispatcher());
-        app.dispatch(AppAction::SetPlaying(app.playing));
-    });
+    let clear = (!is_empty).then_some(move |_| restart_run(&Scenario::new(setup), &app));
     let other_view = if has_own_view(&sim.app, &sim.session) {
         phrase!("Cluster view")
     } else {

@@ -105,17 +105,16 @@ impl Take {
         }
         self.session.can_guide()
             && self.session.open_choice().is_none()
-            && !matches!(self.session.lull(), Some(Lull::Routine | Lull::Finished))
+            && self.session.outcome(self.language).is_none()
     }
 
     fn caption(&self) -> Caption {
         let mut heading = format_duration(self.session.now().clock);
-        if let Some(lull) = self.session.lull() {
-            heading = format!("{heading} · {}", lull.text().render(self.language));
+        if let Some(Lull::FastForward(text)) = self.session.lull() {
+            heading = format!("{heading} · {}", text.render(self.language));
         }
-        let lines =
-            self.session.sessions().filter_map(|side| side.read(|it| it.narration(true).pop()));
-        let lines: Vec<_> = lines.map(|line| line.render(self.language)).collect();
+        let headlines = self.session.sessions().map(|side| side.headline(true, self.language));
+        let lines: Vec<_> = headlines.flatten().collect();
         Caption { heading, text: lines.join("  |  "), highlights: Vec::new() }
     }
 }

@@ -3,6 +3,7 @@
 use std::cell::{Cell, RefCell};
 
 use quorate_core::{Argument, Text, phrase, text};
+use quorate_lesson::OutcomeKind;
 use yew::{Html, component, html, use_effect_with, use_memo, use_state_eq};
 
 use crate::platform::browser;
@@ -19,6 +20,9 @@ struct AnnouncerState {
     events: Cell<u64>,
     /// The last sentence announced, and its event.
     sentence: Cell<Option<(u64, Text)>>,
+    /// The kinds of outcome announced since that sentence. A background workload can make them
+    /// alternate without end.
+    outcomes: RefCell<Vec<OutcomeKind>>,
     announced_at_ms: Cell<f64>,
     /// The total number of lines announced, used to generate unique keys.
     count: Cell<usize>,
@@ -48,8 +52,17 @@ pub(crate) fn Announcer() -> Html {
         });
         let key = sentence.as_ref().map(|line| (line.event, line.text));
         let is_new = announcer_state.sentence.replace(key) != key;
-        let line = match sentence {
-            Some(line) if is_new => line.render(language),
+        let mut announced = announcer_state.outcomes.borrow_mut();
+        let outcome = session.outcome(language).filter(|it| !announced.contains(&it.kind));
+        let line = match (sentence, outcome) {
+            (Some(line), _) if is_new => {
+                announced.clear();
+                line.render(language)
+            }
+            (_, Some(outcome)) => {
+                announced.push(outcome.kind);
+                outcome.sentence(language)
+            }
             // The end of a step must not drown out its sentence.
             _ if session.was_guided_here() => return,
             _ if !playing && events != announcer_state.events.get() => {

@@ -10,7 +10,7 @@ use quorate_simulator::{Action, Group, Setup};
 use web_sys::Element;
 use yew::{Callback, Html, MouseEvent, TargetCast, component, html, use_effect_with};
 
-use crate::navigation::start_run;
+use crate::navigation::restart_run;
 use crate::platform::browser;
 use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::session::Session;
@@ -62,7 +62,8 @@ pub(crate) fn Toolbar() -> Html {
                 if has_request_button(&sim) {
                     { menu_button(&sim, MenuTarget::Request(None)) }
                 }
-                if sim.takes_proposals() && (has_check_tab || is_header) && sim.second.is_none() {
+                if sim.can_start_again() {
+                    { race_button(&sim) }
                     { start_again_button(&sim) }
                 }
                 { menu_button(&sim, MenuTarget::Cluster) }
@@ -131,14 +132,24 @@ fn partition_button(sim: &SimulatorContext) -> Html {
     }
 }
 
+fn race_button(sim: &SimulatorContext) -> Html {
+    let (label, short_label) = (tr!(sim, "Race two proposals"), tr!(sim, "Race" as proposals));
+    let sim = sim.clone();
+    html! {
+        <button type="button" class="button tool is-race" aria-label={label} title={label}
+            onclick={move |_| sim.start_race()}>
+            { icon(Icon::Flag) }<span>{ label }</span><span>{ short_label }</span>
+        </button>
+    }
+}
+
 /// Renders the button that starts an empty run, because a decided value can never change.
 fn start_again_button(sim: &SimulatorContext) -> Html {
     let (label, sim) = (tr!(sim, "Start again"), sim.clone());
     let onclick = move |_| {
         let setup = sim.session.read(|session| *session.world().setup());
         let setup = Setup { workload: 0, seed: browser::random_seed(), ..setup };
-        start_run(&Scenario::new(setup), &sim.app.dispatcher());
-        sim.app.dispatch(AppAction::SetPlaying(sim.app.playing));
+        restart_run(&Scenario::new(setup), &sim.app);
     };
     html! {
         <button type="button" class="button tool" {onclick}>

@@ -1,6 +1,7 @@
 //! Summarizes the client requests and the state of each node at the end of a run.
 
 use quorate_core::{Language, NodeId, NodeView, Outcome, Service, Status, Value, phrase, text};
+use quorate_lesson::ClusterOutcome;
 use quorate_simulator::{Client, World};
 use serde::Serialize;
 
@@ -58,6 +59,12 @@ impl RequestCounts {
         };
         out.print(&detail_line(phrase!("requests"), language).wrap().plain(&text.render(language)));
     }
+}
+
+/// Prints the sentence with which the web app's playback ends.
+pub(super) fn print_outcome(world: &World, language: Language, out: &mut Out) {
+    let sentence = ClusterOutcome::new(world, language).sentence(language);
+    out.print(&detail_line(phrase!("outcome" as run), language).wrap().plain(&sentence));
 }
 
 /// Prints one line per node, unless the cluster is large.

@@ -48,6 +48,7 @@ pub(super) fn print(runs: &[CompletedRun], status: Status, globals: &GlobalOptio
         print_setup(run, globals.language, out);
         run.report.requests.iter().for_each(|counts| counts.print(globals.language, out));
         final_state::print_nodes(&run.outcome.world, globals.language, out);
+        final_state::print_outcome(&run.outcome.world, globals.language, out);
         print_properties(run, globals, out);
         run.report.not_checked.print(out);
         print_anomalies(run, globals, out);

@@ -17,7 +17,6 @@ pub(crate) mod node;
 pub(crate) mod partition;
 pub(crate) mod picture;
 pub(crate) mod reveal;
-pub(crate) mod sides;
 
 pub(crate) mod spread;
 

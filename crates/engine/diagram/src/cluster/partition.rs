@@ -7,10 +7,9 @@ use quorate_core::{
     AnyCluster, Bugs, CompactSort, Language, NodeId, PropertyKind, Service, Status, Tone, majority,
     phrase, tr,
 };
-use quorate_simulator::World;
+use quorate_simulator::{World, components};
 
 use crate::cluster::layout::{CLEARANCE, Facing, Layout, RING_NODES_MAX, Seat};
-use crate::cluster::sides::components;
 use crate::graphics::geometry::{Area, Point};
 
 /// The walls and regions that depict a network partition. Empty if the network is connected.

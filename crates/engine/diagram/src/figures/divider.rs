@@ -5,9 +5,9 @@ use quorate_core::diagrams::{CutLinks, DiagramSource, Fate, Figure, Header, Tran
 use quorate_core::text::format_duration;
 use quorate_core::time::SECOND;
 use quorate_core::{NodeId, NodeSet, Tick, tr};
+use quorate_simulator::components;
 
 use super::canvas::{Canvas, area};
-use crate::cluster::sides::components;
 use crate::graphics::pen::Pen;
 use crate::{Area, Point, Size};
 

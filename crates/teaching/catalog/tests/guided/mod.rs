@@ -35,7 +35,7 @@ fn an_action_keeps_the_earlier_sentences_and_replaces_the_future() {
     let after = visible(viewer.watch(60.0));
     assert_eq!(after[..2], before[before.len() - 2..]);
     assert_eq!(after[2], "A, B, C, D and E crash");
-    assert_eq!(viewer.guide.lull(), Some(Lull::Finished));
+    assert_eq!(viewer.guide.lull(), Some(Lull::Idle));
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn endless_elections_are_counted_and_a_step_does_not_skip_them() {
     viewer.guide.sentences_left = Some(1);
     assert!((0..1_000).any(|_| viewer.frame(&|| true)));
     assert!(viewer.timeline.clock() < clock + SECOND / 2);
-    assert_eq!((viewer.seen.len(), viewer.guide.lull()), (count, Some(Lull::Routine)));
+    assert_eq!((viewer.seen.len(), viewer.guide.lull()), (count, Some(Lull::Idle)));
     viewer.timeline.seek(clock + SECOND, u64::MAX);
     assert!(visible(&mut viewer).concat().contains("similar]"));
 }

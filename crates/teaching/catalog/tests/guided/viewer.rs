@@ -134,7 +134,7 @@ impl Viewer {
         let end_ms = self.now_ms + 1_000.0 * seconds;
         while self.now_ms < end_ms && self.narrative.can_plan(&self.timeline) {
             self.frame(&|| true);
-            if matches!(self.guide.lull(), Some(Lull::Routine | Lull::Finished)) {
+            if self.guide.lull() == Some(Lull::Idle) {
                 break;
             }
         }

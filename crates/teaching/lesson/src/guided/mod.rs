@@ -53,23 +53,9 @@ impl Track<'_> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Lull {
     /// Time passes too fast to follow. The text names the timeout that ends the wait, if any.
-    FastForward(Option<Text>),
-    /// The run only repeats itself.
-    Routine,
-    /// No event is left.
-    Finished,
-}
-
-impl Lull {
-    /// The status line.
-    #[must_use]
-    pub fn text(self) -> Text {
-        match self {
-            Self::FastForward(timeout) => timeout.unwrap_or(text!("Fast-forwarding")),
-            Self::Routine => text!("Only routine or repeated events"),
-            Self::Finished => text!("Finished" as run),
-        }
-    }
+    FastForward(Text),
+    /// Nothing new is ahead: the run only repeats itself, or no event is left.
+    Idle,
 }
 
 /// Plays runs at the reader's pace.
@@ -224,13 +210,19 @@ impl Guide {
         match leg.goal {
             Goal::Undecided => None,
             Goal::Beat(_) if leg.precedes_round => None,
-            Goal::Idle => Some(Lull::Routine),
-            Goal::Finished => Some(Lull::Finished),
+            Goal::Idle | Goal::Finished => Some(Lull::Idle),
             Goal::Beat(_) | Goal::Wait => (self.hop_ms()? < IDLE.flight_ms).then(|| {
                 let now = leg.pace.tick_at(leg.elapsed_ms);
-                Lull::FastForward(leg.timeout.filter(|(due, _)| now <= *due).map(|(_, text)| text))
+                let timeout = leg.timeout.filter(|(due, _)| now <= *due);
+                Lull::FastForward(timeout.map_or(text!("Fast-forwarding"), |(_, text)| text))
             }),
         }
+    }
+
+    /// True once nothing new is ahead, and the last sentence has had its reading time.
+    #[must_use]
+    pub fn has_ended(&self) -> bool {
+        self.lull() == Some(Lull::Idle) && self.unread_ms <= 0.0
     }
 
     /// True while the unfeatured messages are too fast to see.

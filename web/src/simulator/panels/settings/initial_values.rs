@@ -6,7 +6,7 @@ use quorate_scenario::Scenario;
 use quorate_simulator::{Action, Setup};
 use yew::{Callback, Html, Properties, component, html};
 
-use crate::navigation::start_run;
+use crate::navigation::restart_run;
 use crate::session::Session;
 use crate::simulator::actions::{choice_options, range_error};
 use crate::simulator::context::{SimulatorContext, use_simulator};
@@ -49,8 +49,7 @@ pub(super) fn restart(sim: &SimulatorContext) -> Callback<Setup> {
         if let Some(requirement) = scenario.validation_error() {
             return app.dispatch(AppAction::SetNotice(Some(Notice::Rejected(requirement))));
         }
-        start_run(&scenario, &app.dispatcher());
-        app.dispatch(AppAction::SetPlaying(app.playing));
+        restart_run(&scenario, &app);
     })
 }
 

@@ -4,10 +4,8 @@ use quorate_core::{CompactSort, NodeId};
 
 /// The connected components of the network, smallest first, each in alphabetical order. No message
 /// can pass between two components in either direction.
-pub(crate) fn components(
-    nodes: usize,
-    is_cut: &dyn Fn(NodeId, NodeId) -> bool,
-) -> Vec<Vec<NodeId>> {
+#[must_use]
+pub fn components(nodes: usize, is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<Vec<NodeId>> {
     let mut unvisited: Vec<_> = (0..nodes as u16).map(NodeId::new).collect();
     let mut components = Vec::new();
     while !unvisited.is_empty() {

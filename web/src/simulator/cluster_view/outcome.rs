@@ -1,0 +1,60 @@
+//! The outcome that takes the headline once nothing new is ahead, and its one action.
+
+use quorate_core::tr;
+use quorate_lesson::{ClusterOutcome, NextAction, OutcomeKind};
+use web_sys::HtmlElement;
+use yew::{Html, NodeRef, classes, html};
+
+use crate::simulator::actions::button_label;
+use crate::simulator::context::SimulatorContext;
+use crate::state::AppAction;
+use crate::widgets::{Icon, icon};
+
+pub(super) fn headline(sim: &SimulatorContext, outcome: &ClusterOutcome) -> Html {
+    let (class, symbol) = match outcome.kind {
+        OutcomeKind::Violated => (Some("is-violated"), Some(Icon::Warning)),
+        OutcomeKind::Settled => (Some("is-settled"), Some(Icon::Check)),
+        OutcomeKind::Stuck => (Some("is-stuck"), None),
+        OutcomeKind::Unsettled | OutcomeKind::Neutral => (None, None),
+    };
+    let sentence = outcome.sentence(sim.language());
+    let (headline, rest) = match sentence.strip_prefix(&outcome.headline) {
+        Some(rest) => (outcome.headline.as_str(), rest),
+        None => ("", sentence.as_str()),
+    };
+    html! {
+        <p class={classes!("run-outcome", class)}>
+            <b>{ symbol.map(icon) }{ headline }</b><span>{ rest }</span>
+        </p>
+    }
+}
+
+/// Renders the action's button. The click removes it, so the focus moves to the sentences.
+pub(super) fn button(
+    sim: &SimulatorContext,
+    next: NextAction,
+    sentences: &NodeRef,
+) -> Option<Html> {
+    let label = match &next {
+        _ if sim.is_presenting() || sim.app.is_editing => return None,
+        NextAction::Race if !sim.can_start_again() => return None,
+        NextAction::Race => tr!(sim, "Race two proposals").to_owned(),
+        NextAction::Repair(action) => {
+            sim.session.read(|it| button_label(action, it.world().setup())).render(sim.language())
+        }
+    };
+    let (sim, sentences) = (sim.clone(), sentences.clone());
+    let onclick = move |_| {
+        if let Some(element) = sentences.cast::<HtmlElement>() {
+            element.focus().ok();
+        }
+        match &next {
+            NextAction::Race => sim.start_race(),
+            NextAction::Repair(action) => {
+                sim.session.act(action.clone());
+                sim.app.dispatch(AppAction::SetPlaying(true));
+            }
+        }
+    };
+    Some(html! { <button type="button" class="button outcome-action" {onclick}>{ label }</button> })
+}
