@@ -37,6 +37,7 @@ fn each_kind_of_run_says_how_it_ended() {
         "raft n5 x7 w0 ~ 1000 cut AB-CDE ~ 4000 end",
         "raft n5 x7 w0 ~ 1000 crash L ~ 1010 end",
         "raft n5 x7 w0 loss=5% ~ 1000 end",
+        "1.raft.n5.c1.x1.d20-50.w0.f1.Pheartbeat-100~10.fire.A.election~642.end",
         "multi-paxos n3 x7 w0 ~ 1000 pause AB ~ 2000 end",
         "zab n3 x7 w0 ~ 2000 end",
         "nwr x7 w0 ~ 100 X L S5 ~ 1000 end",
@@ -138,7 +139,7 @@ fn check(run: &Run) -> Result<&'static str, String> {
     let from_end = |index: usize| numbers[numbers.len() - 1 - index];
     let leader = NodeId::parse_prefix(&text).filter(|it| it.1.starts_with(" leads")).map(|it| it.0);
     let side_of = |one| running().filter(|it| !world.is_cut(one, *it)).count();
-    let (count, actual) = if text.contains("Its side has") {
+    let (count, actual) = if text.contains("Its side has") || text.contains("is a quorum") {
         (from_end(1), leader.map_or(0, side_of))
     } else if text.contains("side has") {
         let sides = components(world.processes().len(), &|from, to| {

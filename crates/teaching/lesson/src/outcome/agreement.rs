@@ -117,8 +117,9 @@ impl Observer<'_> {
         let reason = reason.render(language);
         let propagation = self.world.history().and_then(|history| history.propagation());
         let has_died_out = propagation.is_some_and(|it| {
-            let mut nodes = (0..self.world.setup().nodes).map(NodeId::new);
-            nodes.all(|node| it.compartment(node) != Compartment::Infective)
+            let nodes = || (0..self.world.setup().nodes).map(NodeId::new);
+            let has = |compartment| nodes().any(|node| it.compartment(node) == compartment);
+            has(Compartment::Removed) && !has(Compartment::Infective)
         });
         if is_same {
             self.settled(reason)

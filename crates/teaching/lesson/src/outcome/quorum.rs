@@ -2,11 +2,15 @@
 
 use quorate_core::{
     Argument, Bugs, FaultState, LivenessGoal, Mark, NodeId, Operation, OperationResult, Outcome,
-    Parameters, PendingTrigger, Text, Tone, Value, phrase, text, tr,
+    Parameters, PendingTrigger, Phrase, Text, Tone, Value, phrase, text, tr,
 };
 use quorate_simulator::components;
 
 use super::{ClusterOutcome, NextAction, Observer, OutcomeKind};
+
+/// The lasting fault that only concerns timing.
+const TIGHT_TIMEOUTS: &Phrase<0> =
+    phrase!("the timeouts are too short or too similar for the network and disk latency");
 
 impl Observer<'_> {
     fn faults(&self) -> &dyn FaultState {
@@ -103,12 +107,12 @@ impl Observer<'_> {
     }
 
     /// Explains why the protocol does not promise a response from this side.
-    fn obstacle(&self, side: &[NodeId]) -> Option<String> {
+    fn obstacle(&self, side: &[NodeId], lasting: Option<&'static Phrase<0>>) -> Option<String> {
         let faults = self.faults();
         let mut clients = (0..self.world.setup().clients).map(NodeId::client);
         let is_intact = |one: &NodeId| side.iter().all(|other| faults.are_connected(*one, *other));
         let obstruction = || self.world.history()?.obstruction(self.response_goal()?, faults);
-        let reason: Text = if let Some(fault) = self.world.lasting_fault() {
+        let reason: Text = if let Some(fault) = lasting {
             fault.text()
         } else if !faults.allows_progress() {
             faults.missing_condition()
@@ -137,7 +141,8 @@ impl Observer<'_> {
         let language = self.language;
         let live_side = self.sides().into_iter().rfind(|side| self.can_progress(side));
         let side = live_side.as_ref().unwrap_or(&self.running);
-        let obstacle = self.obstacle(side);
+        let lasting = self.world.lasting_fault();
+        let mut obstacle = self.obstacle(side, lasting);
         let rules = self.world.setup().protocol.meta().rules;
         let headline = if rules.iter().any(|rule| rule.mark == Some(Mark::Election)) {
             // A leader whose followers have moved on to a later epoch is about to step down.
@@ -150,6 +155,10 @@ impl Observer<'_> {
                 let reason = tr!(language, "No leader has the support of a quorum.");
                 return self.not_agreed(obstacle.unwrap_or_else(|| reason.to_owned()));
             };
+            // The timing condition is meant for the worst case, and this leader was elected anyway.
+            if lasting == Some(TIGHT_TIMEOUTS) {
+                obstacle = self.obstacle(side, None);
+            }
             let epoch = self.view(leader).headline.render(language);
             tr!(language, "{leader} leads {epoch}.")
         } else if obstacle.is_some() {
@@ -161,7 +170,9 @@ impl Observer<'_> {
             return self.outcome(OutcomeKind::Unsettled, &headline, obstacle);
         }
         let (count, total) = (side.len(), self.world.processes().len());
-        let reason = if count < self.running.len() {
+        let reason = if lasting.is_some() {
+            text!("{count} of {total} nodes are running and connected, which is a quorum.")
+        } else if count < self.running.len() {
             text!("Its side has {count} of {total} nodes running, so writes can commit.")
         } else if total == 1 {
             text!("The only node is running, so writes can commit.")
