@@ -5,7 +5,7 @@
 use quorate_core::time::MILLISECOND;
 use quorate_core::{
     Arrival, Axis, Chart, Compartment, Epidemic, Fractions, NodeId, Origin, Phrase, Propagation,
-    Ratio, Scale, Series, Stroke, Tick, Trajectory, Transmission,
+    Ratio, Scale, Series, SharedVec, Stroke, Tick, Trajectory, Transmission,
 };
 use quorate_simulator::{Action, Branch, World};
 
@@ -39,7 +39,7 @@ impl PropagationTrace {
             next = arrival.from.and_then(informed);
         }
         path.reverse();
-        let transmissions = propagation.transmissions().into_iter().flat_map(|all| all.iter());
+        let transmissions = propagation.transmissions().into_iter().flat_map(SharedVec::iter);
         let own_transmissions = transmissions.filter(|transmission| transmission.from == node);
         let sends = own_transmissions.map(|transmission| {
             let first = informed(transmission.to).map(|arrival| arrival.from == Some(node));

@@ -15,6 +15,7 @@ pub(super) const FRAME_MS: f64 = 25.0;
 pub(super) struct Seen {
     pub(super) line: Line,
     pub(super) at_ms: f64,
+    /// The time of its event, which playback may have passed.
     pub(super) tick: Tick,
     /// The longest time before this sentence with nothing to read and no featured message.
     pub(super) wait_ms: f64,
@@ -86,6 +87,8 @@ impl Viewer {
             lines.last().filter(|_| !lines.iter().map(key).eq(before.iter().map(key)))
         {
             let wait_ms = std::mem::take(&mut self.longest_wait_ms);
+            let event = self.timeline.window().find(line.event);
+            let tick = event.map_or(tick, |event| event.timestamp.tick);
             self.seen.push(Seen { line: line.clone(), at_ms: self.now_ms, tick, wait_ms });
         }
         for (seen, line) in self.seen.iter_mut().rev().zip(lines.into_iter().rev()) {

@@ -67,7 +67,8 @@ impl Spread {
         let Some(first) = round.into_iter().find(is_shown).or(log.get(event)) else { return };
         let text = rounds.activity.with([number.into()]);
         let sentence = Sentence::about(first, Kind::Round(number), self.owner, text);
-        beats.start(Sentence { source: rounds.start.source, ..sentence }, log);
+        let source = rounds.arrivals.first().map_or("", |rule| rule.source);
+        beats.start(Sentence { source, ..sentence }, log);
         pushes.into_iter().for_each(|push| log.feature_pushes(push, self.owner));
     }
 }

@@ -5,7 +5,9 @@ use quorate_core::{
     RequestId, RuleFired, Service, Text, Tick, text,
 };
 use quorate_scenario::{describe_action, loss_label};
-use quorate_simulator::{Action, ClientOperation, Event, EventKind, Group, Lost, Packet, World};
+use quorate_simulator::{
+    Action, ClientOperation, Event, EventKind, Group, Lost, MessageId, Packet, World,
+};
 
 use super::log::{Entry, EventLog, Loss, Owner, is_command};
 
@@ -172,18 +174,12 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
             all.push(sentence(Kind::Rule, Owner::User(operation.command.id), text));
         }
         // A script may declare few rules or none, so its other messages speak for themselves.
-        if let Packet::Message(payload) = packet
-            && world.setup().protocol.source().is_some()
-            && !has_story
+        if !has_story
             && all.is_empty()
+            && let Some(text) = receipt_text(*message, packet, world)
         {
-            let (node, sender) = (message.to, message.from);
-            let label = PooledString::nested(payload.view().label);
-            let text = text!("{node} receives “{label}” from {sender}");
-            all.push(Sentence {
-                id: packet.kind_id(meta),
-                ..sentence(Kind::Rule, inherited, text)
-            });
+            let id = packet.kind_id(meta);
+            all.push(Sentence { id, ..sentence(Kind::Rule, inherited, text) });
         }
     }
     if !matches!(event.kind, EventKind::Action(_)) {
@@ -196,6 +192,15 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
         all.push(sentence(Kind::Violation, Owner::Protocol, *text));
     }
     all
+}
+
+/// Describes the receipt of a script's message.
+fn receipt_text(message: MessageId, packet: &Packet, world: &World) -> Option<Text> {
+    let Packet::Message(payload) = packet else { return None };
+    world.setup().protocol.source()?;
+    let (node, sender) = (message.to, message.from);
+    let label = PooledString::nested(payload.view().label);
+    Some(text!("{node} receives “{label}” from {sender}"))
 }
 
 pub(super) fn opens_prompt(event: &Event) -> bool {
