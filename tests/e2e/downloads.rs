@@ -140,7 +140,7 @@ fn open_throttled(builder: PageBuilder) -> Page {
     page.devtools("Network.enable", json!({}));
     page.devtools(
         "Network.emulateNetworkConditions",
-        json!({ "offline": false, "latency": 150, "downloadThroughput": 1_650_000 / 8,
+        json!({ "offline": false, "latency": 150, "downloadThroughput": 1_600_000 / 8,
             "uploadThroughput": 750_000 / 8 }),
     );
     page
