@@ -9,8 +9,8 @@
 //! or option. Some runs then schedule their faults at random times. Most runs use a *nemesis*
 //! instead. The nemesis observes the run and reacts to role changes, commits, disk writes and rare
 //! messages by injecting faults and client requests. In some runs, it causes leader failovers
-//! instead, or changes the membership and then moves partial partitions. Runs are generated the same way for every bug, except that some bugs require a
-//! different transport.
+//! instead, or changes the membership and then moves partial partitions. Runs are generated the
+//! same way for every bug, except that some bugs require a different transport.
 //!
 //! **Control runs.** When a bug is enabled, a violation is reported only if the same run without
 //! the bug satisfies all properties ([`Goal`]). The search can therefore inject faults outside the

@@ -257,8 +257,8 @@ fn deposed_leader_does_not_announce_a_slot_that_it_lost() {
     }
 }
 
-/// B learns SET 2 from the non-member F without seeing the new ballot, and then accepts SET 1 in the
-/// same slot from the deposed leader A.
+/// B learns SET 2 from the non-member F without seeing the new ballot, and then accepts SET 1 in
+/// the same slot from the deposed leader A.
 #[test]
 fn stale_accept_does_not_replace_a_decision() {
     let script = "10 fire A election

@@ -47,7 +47,7 @@ pub(super) struct Leg {
     pub(super) pace: Pace,
     pub(super) end: Tick,
     pub(super) hop: Tick,
-    /// At least the pace's duration. It is longer if the picture rests until the sentence has been read.
+    /// At least the pace's duration. It is longer if the picture rests for the sentence.
     pub(super) duration_ms: f64,
     pub(super) elapsed_ms: f64,
     /// The time and description of the timeout that leads to the next beat.
@@ -241,8 +241,12 @@ impl Leg {
             (goal, end, None)
         };
         let is_idle = matches!(goal, Goal::Idle | Goal::Finished);
-        let precedes_round = matches!(goal, Goal::Beat(index)
-            if tracks[index].next_beat().is_some_and(|it| matches!(it.sentence.kind, Kind::Round(_))));
+        let mut precedes_round = false;
+        if let Goal::Beat(index) = goal
+            && let Some(beat) = tracks[index].next_beat()
+        {
+            precedes_round = matches!(beat.sentence.kind, Kind::Round(_));
+        }
         let (tempo, minimum_ms) = match (is_idle, precedes_round) {
             (true, _) => (IDLE, 0.0),
             (false, true) => (ROUND, unread_ms),

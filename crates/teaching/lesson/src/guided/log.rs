@@ -180,7 +180,7 @@ impl EventLog {
         })
     }
 
-    /// True if an event receives a message that its node sent to itself in an event with a sentence.
+    /// True if an event receives a message that its node sent to itself in a narrated event.
     pub(super) fn echoes_sentence(&self, number: u64) -> bool {
         let mut events = self.ancestry(number).filter(|it| it.trigger != Trigger::DiskWrite);
         let trigger = events.next().map(|receipt| receipt.trigger);

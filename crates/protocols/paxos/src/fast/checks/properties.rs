@@ -24,7 +24,8 @@ quorate_core::properties! {
     NONTRIVIALITY = always "Nontriviality" from "Fast Paxos §2.1":
         "Acceptors vote only for values that a client has proposed.";
     ONE_VOTE = always "OneVote" from "Fast Paxos §3.1":
-        "An acceptor votes at most once per round, and never in a round below one that it has promised.";
+        "An acceptor votes at most once per round, and never in a round below one that it has \
+         promised.";
     O4_UNIQUE = always "O4Unique" from "Fast Paxos §3.1, Figure 2":
         "The value selection rule finds at most one value that may have been chosen.";
     CP = always "CP" from "Fast Paxos §2.2.2, CP(v, i)":

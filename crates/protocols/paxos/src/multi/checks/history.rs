@@ -205,8 +205,8 @@ impl History {
         }
     }
 
-    /// Records the changes to a disk. To keep this fast, it skips the chosen prefix, where votes are
-    /// rare. Those votes are counted from Accepted messages ([`Self::record_accepted`]).
+    /// Records the changes to a disk. To keep this fast, it skips the chosen prefix, where votes
+    /// are rare. Those votes are counted from Accepted messages ([`Self::record_accepted`]).
     fn record_disk(&mut self, node: NodeId, cluster: &Servers<'_>, report: &mut PropertyReport) {
         let Some(disk) = cluster.image(node) else { return };
         let before = std::mem::replace(&mut self.server_mut(node).disk, disk.clone());

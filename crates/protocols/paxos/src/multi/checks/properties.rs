@@ -10,8 +10,8 @@ use crate::multi::settings::Settings;
 
 quorate_core::properties! {
     R1 = always "R1" from "Paxos Made Moderately Complex §2.1, R1":
-        "No two servers execute different commands in the same slot. A decision never changes, and a \
-         leader never announces a proposal that has lost.";
+        "No two servers execute different commands in the same slot. A decision never changes, \
+         and a leader never announces a proposal that has lost.";
     R2 = always "R2" from "Paxos Made Moderately Complex §2.1, R2":
         "A server executes a slot only after that slot and all earlier slots are chosen.";
     R3 = always "R3" from "Paxos Made Moderately Complex §2.1, R3":
