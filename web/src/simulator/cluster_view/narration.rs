@@ -48,7 +48,10 @@ pub(crate) fn Sentences() -> Html {
                     <p class="is-empty">{ sim.tr(placeholder) }</p>
                 }
             </div>
-            { next.and_then(|next| outcome::button(&sim, next, &list)) }
+            // An `if` keeps its place when it is empty, so Yew keeps the focused element above.
+            if let Some(button) = next.and_then(|next| outcome::button(&sim, next, &list)) {
+                { button }
+            }
             if let Some(Lull::FastForward(text)) = sim.session.lull().filter(|_| sim.app.playing) {
                 <p class="lull">{ icon(Icon::FastForward) }{ text.render(sim.language()) }</p>
             }
