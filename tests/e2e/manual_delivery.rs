@@ -110,8 +110,9 @@ fn two_paxos_proposers_are_scheduled_by_clicking() {
     deliver(&page, "EY");
     page.find_by_prefix("image", "Client Y, idle");
     page.tab("State");
-    page.wait_for_panel_text("learned by E");
+    page.wait_for_panel_text("Quorum that chose 3");
     let table = page.select("#protocol-view-text").property("textContent").unwrap_or_default();
+    assert!(table.contains("learned by E"), "{table}");
     assert!(table.contains("accepted 3") && !table.contains("accepted 7"), "{table}");
 }
 
