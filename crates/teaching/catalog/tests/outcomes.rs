@@ -114,13 +114,14 @@ fn write(mut run: Run) -> Option<i64> {
     let (client, operation) = (NodeId::client(0), Operation::Set { key: Key::X, value: NEW_VALUE });
     run.apply_action(Action::Request { client, to: None, operation }, &mut Record::default());
     let limit = run.world().extend_for_late_timers(time_limit(run.world().setup()));
+    let start = run.world().now();
     loop {
-        // The write may have to wait for the client's earlier requests.
+        // The write may have to wait for the client's earlier requests, which get a full deadline.
         let latest = *run.world().client(client)?.operations().last()?;
         match latest.returned.filter(|_| latest.command.operation == operation) {
             Some((_, Outcome::Done(OperationResult::Value(value)))) => return value,
             Some(_) => return None,
-            None if run.world().now() > latest.invoked + limit => return None,
+            None if run.world().now() > latest.invoked.max(start) + limit => return None,
             None => run_for(&mut run, 20 * MILLISECOND),
         }
     }
