@@ -104,7 +104,7 @@ quorate_core::bugs! {
         correct_rule: phrase!("A new leader fills gaps in the log with no-ops."),
         source: "Paxos Made Simple §3",
         breaks: ["Progress"],
-        search_limit: SearchLimit::rare(2_830),
+        search_limit: SearchLimit::rare(2_830).with_actions(4),
     }
     IGNORES_MEMBERSHIP = "m15" {
         description: phrase!("A removed server keeps campaigning, and the remaining members still \
