@@ -224,6 +224,17 @@ fn an_outcome_agrees_with_the_continuation_for_any_seed() {
     }
 }
 
+/// A membership change is in flight when two nodes crash, so the remaining nodes can still commit.
+#[test]
+fn a_membership_change_is_not_mistaken_for_a_lost_quorum() {
+    let protocol = PROTOCOLS.iter().find(|it| it.meta().id == "multi-paxos").expect("Multi-Paxos");
+    let scenario = faulty_run(*protocol, 3_023_187_301);
+    let mut run = Run::new(&scenario.setup, &scenario.actions);
+    run.run_until(scenario.end.expect("an end"), u64::MAX, &mut Record::default());
+    assert!(write(run.clone()).is_some());
+    assert_eq!(check(&run), Ok("other"));
+}
+
 #[test]
 fn a_healed_run_ends_settled_for_any_seed() {
     let mut failures = Failures::default();
@@ -248,7 +259,10 @@ fn a_healed_run_ends_settled_for_any_seed() {
                 run_for(&mut run, 100 * MILLISECOND);
             }
             // These two are best-effort protocols, which may leave a residue.
-            let may_differ = ["rumor", "direct-mail"].contains(&protocol.meta().id);
+            let mut may_differ = ["rumor", "direct-mail"].contains(&protocol.meta().id);
+            // Healing does not help a node that is alone because the peers that it knew have left.
+            let text = sentence(run.world());
+            may_differ |= text.contains(": left") && text.contains(": alone");
             failures.check(outcome(&run).kind == OutcomeKind::Settled || may_differ, || {
                 let actions = run.actions().to_vec();
                 let scenario = Scenario { actions, ..Scenario::new(trial.setup) };

@@ -1,8 +1,8 @@
 //! The outcomes of protocols that must respond to a client while they have a quorum.
 
 use quorate_core::{
-    Argument, Bugs, FaultState, LivenessGoal, Mark, NodeId, Operation, OperationResult, Outcome,
-    Parameters, PendingTrigger, Phrase, Text, Tone, Value, phrase, text, tr,
+    Argument, Bugs, Cell, FaultState, LivenessGoal, Mark, NodeId, Operation, OperationResult,
+    Outcome, Parameters, PendingTrigger, Phrase, Text, Tone, Value, phrase, text, tr,
 };
 use quorate_simulator::components;
 
@@ -11,6 +11,9 @@ use super::{ClusterOutcome, NextAction, Observer, OutcomeKind};
 /// The lasting fault that only concerns timing.
 const TIGHT_TIMEOUTS: &Phrase<0> =
     phrase!("the timeouts are too short or too similar for the network and disk latency");
+
+/// The label of a log entry that changes the membership.
+const MEMBERSHIP_LABEL: Argument = Argument::Literal("±");
 
 impl Observer<'_> {
     fn faults(&self) -> &dyn FaultState {
@@ -60,12 +63,21 @@ impl Observer<'_> {
         spares_a_running_node.then_some(size)
     }
 
+    /// The membership changes in the logs of all nodes.
+    fn membership_changes(&self) -> Vec<Cell> {
+        let views = (0..self.world.setup().nodes).map(|index| self.view(NodeId::new(index)));
+        let cells = views.flat_map(|view| view.cell_rows).flat_map(|row| row.cells);
+        cells.filter(|cell| cell.label == Some(MEMBERSHIP_LABEL)).collect()
+    }
+
     /// Says that no side has a quorum, if it is certain that no write can commit as a result.
     fn missing_quorum(&self) -> Option<ClusterOutcome> {
         let (setup, sides) = (self.world.setup(), self.sides());
         let (count, quorum) = (sides.iter().map(Vec::len).max()?, self.quorum_size()?);
-        // A bug, or a node with its own settings, may count differently.
+        // A bug, a node with its own settings, or a node that is about to learn of a smaller
+        // membership may count differently.
         let counts_differently = self.world.bugs() != Bugs::default()
+            || !self.membership_changes().is_empty()
             || self.world.processes().iter().any(|it| it.settings.is_some());
         // With flexible quorums, a leader needs only enough nodes to overlap every election quorum.
         let is_flexible = setup.parameters != Parameters::defaults(setup.protocol.meta());
@@ -170,7 +182,9 @@ impl Observer<'_> {
             return self.outcome(OutcomeKind::Unsettled, &headline, obstacle);
         }
         let (count, total) = (side.len(), self.world.processes().len());
-        let reason = if lasting.is_some() {
+        // A pending membership change may require another quorum.
+        let is_changing = self.membership_changes().iter().any(|cell| !cell.committed);
+        let reason = if lasting.is_some() || is_changing {
             text!("{count} of {total} nodes are running and connected, which is a quorum.")
         } else if count < self.running.len() {
             text!("Its side has {count} of {total} nodes running, so writes can commit.")
