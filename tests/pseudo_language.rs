@@ -4,7 +4,7 @@ use quorate_catalog::{PROTOCOLS, examples, templates};
 use quorate_core::Language::{Chinese, English, Pseudo};
 use quorate_core::{NodeId, PooledString, text, tr};
 use quorate_i18n::po::{self, Translations};
-use quorate_reference::{CONCEPTS, manual};
+use quorate_reference_html::{CONCEPTS, manual};
 
 const HEADER: &str = r#"msgid ""
 msgstr "Plural-Forms: nplurals=3; plural=n==1 ? 0 : n==2 ? 1 : 2;\n"

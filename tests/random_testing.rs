@@ -5,9 +5,9 @@ use std::fmt::Write;
 
 use quorate_catalog::PROTOCOLS;
 use quorate_random_testing::{Phase, RandomTest, Search};
-use quorate_sampling::by_tier;
 use quorate_scenario::{Scenario, link};
 use quorate_simulator::{FaultIntensity, Setup, Trial};
+use quorate_test_tiers::by_tier;
 
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

@@ -22,9 +22,11 @@ use quorate_catalog::{
     COURSE, CatalogExample, PROTOCOLS, WEEKS, examples, examples_of, exercises, templates,
 };
 use quorate_core::Language;
+use quorate_protocol_harness::released::{
+    self, Outcome, assert_unchanged, fields, records, replay,
+};
 use quorate_scenario::{Scenario, decode, find_protocol, link};
 use quorate_simulator::{FaultIntensity, Setup, Timestamp, generate_trial};
-use quorate_testing::released::{self, Outcome, assert_unchanged, fields, records, replay};
 use quorate_tests::repository;
 
 const RUNS: &str = include_str!("released/runs.txt");

@@ -18,8 +18,8 @@ use quorate_catalog::PROTOCOLS;
 use quorate_core::{NodeId, Parameters};
 use quorate_model_checker::{Exploration, Limits, Progress, StateSpace, Status};
 use quorate_reference_models::MODELS;
-use quorate_sampling::by_tier;
 use quorate_simulator::{Record, Run, Setup, Timestamp};
+use quorate_test_tiers::by_tier;
 
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
@@ -35,7 +35,7 @@ const EVENTS_MAX: u64 = 2_000_000;
 #[cfg(target_arch = "wasm32")]
 #[test]
 fn released_links_replay_unchanged() {
-    use quorate_testing::released::{assert_unchanged, records};
+    use quorate_protocol_harness::released::{assert_unchanged, records};
 
     quorate_catalog::install();
     let is_extra_seed = |name: &str| name.contains(" trial ") && !name.ends_with(" trial 0");

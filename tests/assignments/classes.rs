@@ -7,7 +7,7 @@ use quorate_assignment::{
     Response, Table, Tally, read_archive,
 };
 use quorate_core::random::{Purpose, Random, below};
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 
 use super::common::{grade_inputs, grade_with_scores, publish, text_input};
 use super::xlsx::{archive, workbook};

@@ -6,7 +6,7 @@ use quorate_assignment::{
     CsvFormat, FileContent, Gradebook, GroupKind, Input, InputRole, Points, PublishedAssignment,
     Table,
 };
-use quorate_sampling::seeds;
+use quorate_test_tiers::seeds;
 
 use super::classes::{Attempt, Dice, STUDENTS, generate, id, name, quiz};
 use super::common::{grade_inputs, text_input};

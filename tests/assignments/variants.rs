@@ -9,8 +9,8 @@ use quorate_core::Language::{self, Chinese, English};
 use quorate_core::time::SECOND;
 use quorate_core::{Digest, NodeId, Tick};
 use quorate_lesson::Exercise;
-use quorate_sampling::by_tier;
 use quorate_simulator::{Record, Run, ScheduledAction, Timestamp};
+use quorate_test_tiers::by_tier;
 
 use super::common::{
     CATALOG, LIBRARY, actions, attempts, builtin_variants, exercise, publish, tasks,

@@ -3,7 +3,7 @@
 use quorate_catalog::{COURSE, COURSE_ASSIGNMENTS, Chapter};
 use quorate_core::Language;
 use quorate_lesson::{LessonPrompt, LessonText};
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 use serde_json::json;
 
 use crate::page::{Key, Page, PageBuilder};

@@ -83,7 +83,7 @@ fn pass_lab_step_in_worker(page: &Page) {
 
 fn open_shared_link(page: &Page) {
     let scenario = decode(SHARED_RUN, PROTOCOLS).expect("the link should parse").scenario;
-    let digest = format!("{:x}", quorate_testing::play(&scenario).world().digest());
+    let digest = format!("{:x}", quorate_protocol_harness::play(&scenario).world().digest());
     page.evaluate(&format!("location.hash = '#/lab?s={}'", link(&scenario)));
     let state = page.wait_for("the end of the run", |state| state["time"].as_f64() == Some(3000.0));
     assert_eq!(state["digest"], digest, "the digest should match the native run");

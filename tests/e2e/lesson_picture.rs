@@ -3,7 +3,7 @@
 use quorate_core::Digest;
 use quorate_core::Language::English;
 use quorate_lesson::LessonStep;
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 use serde_json::json;
 
 use crate::font::wait_for_font;

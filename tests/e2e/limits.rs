@@ -1,6 +1,6 @@
 //! Tests for resource limits and the cancellation of expensive runs.
 
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 use serde_json::json;
 
 use crate::page::{Page, PageBuilder};

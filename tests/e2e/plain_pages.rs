@@ -198,7 +198,7 @@ fn for_each_protocol(builder: PageBuilder, mut check: impl FnMut(&Page, &str)) {
     let root = page.url().replace(RAFT, "");
     let files = expected_files();
     let protocols = files.iter().filter(|file| file.contains("/protocols/"));
-    for file in quorate_sampling::sample(protocols, 12) {
+    for file in quorate_test_tiers::sample(protocols, 12) {
         page.navigate(&format!("{root}{file}"));
         check(&page, file);
     }

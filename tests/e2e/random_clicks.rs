@@ -1,7 +1,7 @@
 //! Clicks through the simulator and the editor at random while chunks arrive late, and fails on any
 //! panic or uncaught error. A seed fixes the random choices, but not the browser's timing.
 
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 
 use crate::page::PageBuilder;
 

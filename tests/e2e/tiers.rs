@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::thread;
 
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 
 use crate::page::{Page, dist_dir, target};
 

@@ -6,10 +6,10 @@ use quorate_catalog::PROTOCOLS;
 use quorate_core::Language;
 use quorate_core::meta::{COMMAND_ARGUMENTS_MAX, INITIAL_VALUES_MAX};
 use quorate_custom_protocol::limits as custom;
-use quorate_scenario::{decode, limits, parse_action, verbs};
-use quorate_testing::manual::{
+use quorate_protocol_harness::manual::{
     assert_up_to_date, code_blocks, first_column, read, replace_section,
 };
+use quorate_scenario::{decode, limits, parse_action, verbs};
 
 use super::manual_dir;
 

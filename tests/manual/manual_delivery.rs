@@ -4,11 +4,11 @@
 use quorate_catalog::PROTOCOLS;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Language, OperationResult, Outcome};
-use quorate_sampling::by_tier;
+use quorate_protocol_harness::manual::{code_blocks, read};
+use quorate_protocol_harness::{A, B, C, D, E, play, play_and_record, view, violations};
 use quorate_scenario::{Scenario, decode};
 use quorate_simulator::Timestamp;
-use quorate_testing::manual::{code_blocks, read};
-use quorate_testing::{A, B, C, D, E, play, play_and_record, view, violations};
+use quorate_test_tiers::by_tier;
 
 use super::manual_dir;
 

@@ -6,7 +6,7 @@ use quorate_catalog::{ActivityKind, PROTOCOLS, WEEKS, examples_of, incidents};
 use quorate_core::{
     AnyProtocol, Language, Parameter, Phrase, PropertyKind, Transport, Unit, phrase, text,
 };
-use quorate_testing::manual::{assert_up_to_date, replace_section};
+use quorate_protocol_harness::manual::{assert_up_to_date, replace_section};
 
 use super::manual_dir;
 

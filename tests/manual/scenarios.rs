@@ -5,8 +5,8 @@ use std::path::PathBuf;
 
 use quorate_catalog::{PROTOCOLS, example, find};
 use quorate_core::Language;
+use quorate_protocol_harness::manual::code_blocks;
 use quorate_scenario::decode;
-use quorate_testing::manual::code_blocks;
 use quorate_tests::{repository, tracked_files};
 
 /// Returns the path and text of the READMEs and every manual page.

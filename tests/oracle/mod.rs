@@ -18,8 +18,8 @@ mod regressions;
 use std::collections::BTreeSet;
 
 use quorate_catalog::{PROTOCOLS, find};
-use quorate_sampling::seeds;
 use quorate_scenario::link;
+use quorate_test_tiers::seeds;
 
 use self::case::{Case, CaseResult};
 use self::faults::{ACTION_KINDS, kind_of};

@@ -1,9 +1,9 @@
 //! Scripts that once gave a wrong result.
 
 use quorate_catalog::PROTOCOLS;
+use quorate_protocol_harness::{A, B, C, play, view};
 use quorate_scenario::decode;
 use quorate_simulator::Run;
-use quorate_testing::{A, B, C, play, view};
 
 use super::case::failures;
 

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use quorate_core::Language;
-use quorate_testing::manual::{assert_up_to_date, replace_section};
+use quorate_protocol_harness::manual::{assert_up_to_date, replace_section};
 use quorate_tests::repository;
 
 use self::system::{Case, DIRECTORY, System, parse, simulate_seeds};

@@ -3,9 +3,9 @@
 
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Argument, Language, Operation, OperationResult, Outcome, RuleFired, Tick};
+use quorate_protocol_harness::{any_node_halted, violations};
 use quorate_scenario::{Scenario, link};
 use quorate_simulator::{Detail, EventKind, Packet, Record, Run};
-use quorate_testing::{any_node_halted, violations};
 use serde::Deserialize;
 
 /// The events of one run, in order.

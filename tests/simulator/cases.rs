@@ -3,10 +3,10 @@
 use quorate_catalog::PROTOCOLS;
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Status, Tick};
+use quorate_protocol_harness::{any_node_halted, play, play_and_record, violations};
 use quorate_random_testing::record_violations;
 use quorate_scenario::{Scenario, decode};
 use quorate_simulator::{EventKind, PropertyStatus, Run};
-use quorate_testing::{any_node_halted, play, play_and_record, violations};
 
 use super::advance;
 

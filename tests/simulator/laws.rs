@@ -6,12 +6,12 @@ use std::ops::Range;
 use quorate_catalog::{PROTOCOLS, templates};
 use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{AnyProtocol, Language, NodeId, PropertyKind, Tick, Transport};
-use quorate_sampling::seeds;
 use quorate_scenario::{Scenario, decode, link};
 use quorate_simulator::{
     Detail, EventKind, Network, PropertyStatus, RandomStream, Record, Run, Selection, StreamId,
     Timestamp, World,
 };
+use quorate_test_tiers::seeds;
 
 use super::generate::{FAULT_PHASE, action, at, by_number, tolerated_scenario};
 use super::{EVENTS_MAX, advance};

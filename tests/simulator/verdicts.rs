@@ -2,9 +2,9 @@
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::Language;
+use quorate_protocol_harness::violations;
 use quorate_scenario::decode;
 use quorate_simulator::{PropertyStatus, Run, Verdict};
-use quorate_testing::violations;
 
 use super::advance;
 

@@ -36,7 +36,7 @@ fn every_command_has_help_in_every_language() {
         let (about, rest) = chinese.split_once('\n').expect("several lines");
         let options = rest.lines().filter(|line| line.trim_start().starts_with('-'));
         // The quick tier allows missing translations.
-        for line in options.chain([about]).filter(|_| quorate_sampling::by_tier(false, true)) {
+        for line in options.chain([about]).filter(|_| quorate_test_tiers::by_tier(false, true)) {
             assert!(!line.is_ascii(), "untranslated help for {command}: {line}");
         }
     }

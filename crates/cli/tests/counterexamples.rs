@@ -4,10 +4,10 @@ use quorate_catalog::{PROTOCOLS, templates};
 use quorate_core::random::{Purpose, Random, below};
 use quorate_core::{AnyProtocol, Language, NodeId};
 use quorate_model_checker::{Counterexample, Exploration, Limits, Search, StateSpace, Status};
-use quorate_sampling::by_tier;
+use quorate_protocol_harness::{play, violations};
 use quorate_scenario::{Scenario, decode, link, script};
 use quorate_simulator::{Action, DiskMode, Record, Run, ScheduledAction, Setup, Timestamp};
-use quorate_testing::{play, violations};
+use quorate_test_tiers::by_tier;
 
 /// Generates a starting point and the limits of a search. Every fourth search checks liveness.
 fn generate(protocol: &'static dyn AnyProtocol, seed: u64) -> (Scenario, Limits) {

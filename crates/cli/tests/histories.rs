@@ -3,7 +3,7 @@
 use std::io::{Read, Write};
 use std::process::{Output, Stdio};
 
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 
 use crate::common::{array, command, list, parse_json_output, quorate, stderr, stdout, string};
 

@@ -6,7 +6,7 @@ use std::process::{Command, Output, Stdio};
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::{Meta, Service};
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 use serde_json::Value;
 
 use crate::common::{

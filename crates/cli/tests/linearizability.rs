@@ -2,8 +2,8 @@
 
 use quorate_catalog::{PROTOCOLS, templates};
 use quorate_core::{Language, Service};
-use quorate_sampling::by_tier;
 use quorate_simulator::{RandomStream, StreamId};
+use quorate_test_tiers::by_tier;
 
 use crate::common::{parse_json_output, run_with_stdin, string};
 

@@ -15,7 +15,7 @@ use std::thread;
 
 use quorate_core::Language;
 use quorate_experiment::EXPERIMENTS;
-use quorate_testing::manual::{
+use quorate_protocol_harness::manual::{
     assert_up_to_date, code_blocks, first_column, read, replace_section,
 };
 use serde_json::Value;

@@ -221,8 +221,8 @@ mod tests {
     #[cfg(not(target_arch = "wasm32"))]
     #[test]
     fn manual_documents_every_message() {
-        let page = quorate_testing::manual::read("embedding.md");
-        let column = |name| quorate_testing::manual::first_column(&page, name);
+        let page = quorate_protocol_harness::manual::read("embedding.md");
+        let column = |name| quorate_protocol_harness::manual::first_column(&page, name);
         let error = parsed("dance", None).expect_err("the type is unknown");
         let (_, types) =
             error.text.split_once("expected ").expect("the error should list the valid types");

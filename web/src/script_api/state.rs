@@ -203,7 +203,7 @@ fn milliseconds(tick: u64) -> f64 {
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
-    use quorate_testing::manual::{first_column, read};
+    use quorate_protocol_harness::manual::{first_column, read};
 
     use super::{Message, Node, Obligation, Property, State};
 

@@ -146,8 +146,8 @@ mod tests {
         let patterns = patterns.flat_map(|(pattern, _)| pattern.split("(\"").skip(1));
         let names = patterns.filter_map(|pattern| Some(pattern.split_once('"')?.0));
         let supported_options: BTreeSet<&str> = names.chain(["origin"]).collect();
-        let page = quorate_testing::manual::read("embedding.md");
-        let documented = quorate_testing::manual::first_column(&page, "presentation");
+        let page = quorate_protocol_harness::manual::read("embedding.md");
+        let documented = quorate_protocol_harness::manual::first_column(&page, "presentation");
         assert_eq!(
             documented.iter().map(String::as_str).collect::<BTreeSet<_>>(),
             supported_options

@@ -415,8 +415,8 @@ mod tests {
     #[cfg(not(target_arch = "wasm32"))]
     #[test]
     fn manual_documents_content_parameters() {
-        let page = quorate_testing::manual::read("embedding.md");
-        let mut documented = quorate_testing::manual::first_column(&page, "contents");
+        let page = quorate_protocol_harness::manual::read("embedding.md");
+        let mut documented = quorate_protocol_harness::manual::first_column(&page, "contents");
         let mut expected = CONTENT_PARAMETERS;
         documented.sort();
         expected.sort_unstable();

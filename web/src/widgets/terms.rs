@@ -8,7 +8,7 @@ use std::ops::Range;
 use quorate_core::Language;
 use quorate_core::staging::{Highlight, split};
 use quorate_lesson::LessonStep;
-use quorate_reference::TERMS;
+use quorate_reference_html::TERMS;
 use yew::{Html, html};
 
 use crate::state::{AppState, GalleryPage};

@@ -80,7 +80,7 @@ impl fmt::Display for Ratio {
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
-    use quorate_sampling::cases;
+    use quorate_test_tiers::cases;
 
     use super::*;
 

@@ -318,7 +318,7 @@ mod tests {
     use std::collections::{BTreeMap, BTreeSet};
 
     use proptest::prelude::*;
-    use quorate_sampling::cases;
+    use quorate_test_tiers::cases;
 
     use super::*;
     use crate::Digest;

@@ -8,8 +8,8 @@ use quorate_diagram::{
     CausalCone, CausalRelation, ClockKind, EventTimestamps, LogicalClocks, Size, SpaceTimeDiagram,
     SpaceTimeOptions,
 };
-use quorate_sampling::by_tier;
 use quorate_simulator::{Action, Event, EventKind, Group, MessageId, Record, Setup, Timeline};
+use quorate_test_tiers::by_tier;
 
 use crate::relay;
 

@@ -3,7 +3,6 @@
 
 use proptest::prelude::*;
 use quorate_core::{AdminCommand, Bugs, Key, NodeId, Operation, Ratio, Tick, TimerCode, Transport};
-use quorate_sampling::cases;
 use quorate_scenario::{
     Annotation, Decoded, Keyword, Scenario, SecondRun, address, decode, link, readable_script,
     script,
@@ -12,6 +11,7 @@ use quorate_simulator::{
     Action, DiskMode, Group, MessageFault, MessageId, MessagePattern, MessageRule, MessageSelector,
     NetworkChange, ScheduledAction, Selection, Setup, Timestamp,
 };
+use quorate_test_tiers::cases;
 
 use crate::common::PROTOCOLS;
 

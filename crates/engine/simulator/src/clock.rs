@@ -91,7 +91,7 @@ impl Clock {
 #[cfg(test)]
 mod tests {
     use proptest::prelude::*;
-    use quorate_sampling::cases;
+    use quorate_test_tiers::cases;
 
     use super::*;
 

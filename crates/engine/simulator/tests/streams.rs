@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 
 use proptest::prelude::*;
 use quorate_core::{Key, NodeId, Operation, Tick, Transport};
-use quorate_sampling::cases;
 use quorate_simulator::{
     Action, Detail, Event, EventKind, Group, HELD_MESSAGES_MAX, MessageId, NetworkChange, Packet,
     Record, Run, ScheduledAction, Setup, Timestamp,
 };
+use quorate_test_tiers::cases;
 
 use crate::common::BEATS;
 

@@ -3,12 +3,12 @@
 use proptest::prelude::*;
 use quorate_core::erase::Node;
 use quorate_core::{Key, NodeId, Operation, Ratio, Status, Tick, TimerCode, Transport};
-use quorate_sampling::cases;
 use quorate_simulator::{
     Action, Detail, DiskMode, EventKind, FaultIntensity, Group, LossReason, MessageId,
     NetworkChange, Packet, PropertyStatus, Record, Run, ScheduledAction, Setup, Timeline,
     TimerAccuracy, Timestamp, World, generate_trial,
 };
+use quorate_test_tiers::cases;
 
 use crate::common::{BEATS, Beats};
 

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use quorate_bully::{Bully, Message, Timer};
 use quorate_core::{NodeId, entry};
-use quorate_sampling::seeds;
-use quorate_simulator::Run;
-use quorate_testing::{
+use quorate_protocol_harness::{
     A, B, C, D, E, NodeHarness, ProtocolHarness, holds, play_and_record, view, violations,
 };
+use quorate_simulator::Run;
+use quorate_test_tiers::seeds;
 
 quorate_conformance::conformance! {
     bully: quorate_bully::Bully,
@@ -61,7 +61,7 @@ fn late_replies_cause_split_brain_in_both_variants() {
     for variant in [0, 1] {
         let mut scenario = BULLY.example("slow");
         scenario.setup.parameters.set(BULLY.0.meta(), 0, variant);
-        let run = quorate_testing::play(&scenario);
+        let run = quorate_protocol_harness::play(&scenario);
         assert!(holds(&run, "TwoCoordinators"), "{variant}");
         assert_eq!(
             violations(&run),
@@ -199,7 +199,7 @@ fn one_coordinator_is_still_checked_after_a_restart() {
 
 #[test]
 fn properties_hold_under_random_faults_for_any_seed() {
-    let settings: quorate_testing::Settings =
+    let settings: quorate_protocol_harness::Settings =
         &[("form", &[0, 1]), ("answer", &[50, 20, 200]), ("check", &[100, 30])];
     BULLY.assert_no_violations_under_faults(seeds(12, 300), 1..10, settings);
 }

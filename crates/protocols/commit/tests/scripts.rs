@@ -3,12 +3,12 @@
 use quorate_commit::{PaxosCommit, ThreePhaseCommit, TwoPhaseCommit};
 use quorate_core::{Outcome, Value, entry};
 use quorate_history_checker::{Bounds, Store, Verdict, check};
-use quorate_sampling::{by_tier, seeds};
-use quorate_simulator::{FaultIntensity, Packet, Run};
-use quorate_testing::{
+use quorate_protocol_harness::{
     A, B, C, D, ProtocolHarness, Settings, client_history, play, play_and_record, random_scenario,
     view, violations,
 };
+use quorate_simulator::{FaultIntensity, Packet, Run};
+use quorate_test_tiers::{by_tier, seeds};
 
 quorate_conformance::conformance! {
     two_phase_commit: quorate_commit::TwoPhaseCommit,

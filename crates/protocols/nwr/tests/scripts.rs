@@ -7,13 +7,13 @@ use quorate_core::{
 };
 use quorate_history_checker::{Bounds, Store, Verdict, check};
 use quorate_nwr::Nwr;
-use quorate_sampling::{by_tier, seeds};
-use quorate_scenario::{Scenario, link};
-use quorate_simulator::{Action, FaultIntensity, Run, ScheduledAction, Timestamp};
-use quorate_testing::{
+use quorate_protocol_harness::{
     A, B, C, D, E, ProtocolHarness, Settings, client_history, holds, play, random_scenario, view,
     violations,
 };
+use quorate_scenario::{Scenario, link};
+use quorate_simulator::{Action, FaultIntensity, Run, ScheduledAction, Timestamp};
+use quorate_test_tiers::{by_tier, seeds};
 
 quorate_conformance::conformance! {
     nwr: quorate_nwr::Nwr,

@@ -5,7 +5,7 @@ use quorate_core::{
     AnyMessage, Command, Finding, Key, NodeId, NodeSet, Operation, Protocol, RequestId, SortedMap,
     TimerKind, entry,
 };
-use quorate_testing::{NodeHarness, write};
+use quorate_protocol_harness::{NodeHarness, write};
 
 use crate::message::{CommitToken, MemberEntry, Message, RegularMessage, RingId, Token};
 use crate::settings::Guarantee;
@@ -48,7 +48,7 @@ fn assert_no_violations(cluster: &ManualCluster) {
 /// A.
 fn three_member_ring() -> ManualCluster {
     let mut cluster = ManualCluster::checked(entry::<Totem>(), 3);
-    quorate_testing::set(
+    quorate_protocol_harness::set(
         &mut cluster.parameters,
         Totem::META,
         "guarantee",
@@ -133,7 +133,7 @@ fn token_tracks_retransmissions_and_aru() {
 #[test]
 fn broadcasts_respect_window() {
     let mut cluster = three_member_ring();
-    quorate_testing::set(&mut cluster.parameters, Totem::META, "window", 6);
+    quorate_protocol_harness::set(&mut cluster.parameters, Totem::META, "window", 6);
     for sequence in 0..40 {
         submit(&mut cluster, if sequence % 4 == 0 { B } else { A }, sequence);
     }
@@ -191,7 +191,7 @@ fn later_message_cancels_token_retransmission() {
 #[test]
 fn receive_failure_excludes_processor() {
     let mut cluster = three_member_ring();
-    quorate_testing::set(&mut cluster.parameters, Totem::META, "failrecv", 5);
+    quorate_protocol_harness::set(&mut cluster.parameters, Totem::META, "failrecv", 5);
     submit(&mut cluster, A, 1);
     let is_regular =
         |message: &AnyMessage| matches!(message.downcast::<Totem>(), Some(Message::Regular(_)));
@@ -216,7 +216,12 @@ fn receive_failure_excludes_processor() {
 #[test]
 fn install_waits_for_stable_aru() {
     let mut cluster = three_member_ring();
-    quorate_testing::set(&mut cluster.parameters, Totem::META, "guarantee", Guarantee::Safe as u32);
+    quorate_protocol_harness::set(
+        &mut cluster.parameters,
+        Totem::META,
+        "guarantee",
+        Guarantee::Safe as u32,
+    );
     submit(&mut cluster, A, 1);
     submit(&mut cluster, A, 2);
     next_visit(&mut cluster);

@@ -2,11 +2,11 @@
 //! injection.
 
 use quorate_core::{DeliveredContent, NodeId, NodeSet, Status, Subject, entry};
-use quorate_sampling::{by_tier, seeds};
-use quorate_simulator::{FaultIntensity, Record, Setup, Timestamp};
-use quorate_testing::{
+use quorate_protocol_harness::{
     A, B, C, D, E, F, G, ProtocolHarness, play, play_and_record, random_scenario, view, violations,
 };
+use quorate_simulator::{FaultIntensity, Record, Setup, Timestamp};
+use quorate_test_tiers::{by_tier, seeds};
 use quorate_totem::{RingId, Totem};
 
 quorate_conformance::conformance! {

@@ -4,13 +4,13 @@
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Cell, Language, NodeId, Operation, entry};
 use quorate_history_checker::{Bounds, Store, Verdict, check, sequential};
-use quorate_sampling::{by_tier, seeds};
-use quorate_scenario::decode;
-use quorate_simulator::{FaultIntensity, Run, Timestamp};
-use quorate_testing::{
+use quorate_protocol_harness::{
     A, B, C, D, E, ProtocolHarness, Settings, any_node_halted, client_history, holds, play,
     random_scenario, view, violations,
 };
+use quorate_scenario::decode;
+use quorate_simulator::{FaultIntensity, Run, Timestamp};
+use quorate_test_tiers::{by_tier, seeds};
 use quorate_zab::Zab;
 
 quorate_conformance::conformance! {
@@ -69,7 +69,12 @@ fn initial_history_setting_decides_surviving_log() {
         (1, "1.1:SET x 1! 1.2:SET x 2! 1.3:SET x 3! 2.1:SET x 9!"),
         (0, "1.1:SET x 1! 1.2:SET x 2! 2.1:SET x 9!"),
     ] {
-        quorate_testing::set(&mut scenario.setup.parameters, ZAB.0.meta(), "history", history);
+        quorate_protocol_harness::set(
+            &mut scenario.setup.parameters,
+            ZAB.0.meta(),
+            "history",
+            history,
+        );
         let run = play(&scenario);
         assert_eq!([A, B, C].map(|node| log(&run, node)), [expected; 3]);
     }

@@ -2,11 +2,11 @@
 
 use std::sync::OnceLock;
 
-use quorate_content::{CatalogExample, TextFile, examples_of};
+use quorate_builtin_lessons::{CatalogExample, TextFile, examples_of};
 use quorate_core::diagrams::{Describe, node_state};
 use quorate_core::initial::DiskForm;
 use quorate_core::{Phrase, ScriptedTopic, SearchDefault};
-use quorate_registry as rust;
+use quorate_rust_protocols as rust;
 use quorate_scenario::custom::{CompileResult, Resolver, set_resolver};
 
 // Like the registry's tables, these are parallel, so that resolving a name downloads little.

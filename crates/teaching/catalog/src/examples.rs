@@ -1,6 +1,6 @@
 //! The reading order of the lessons.
 
-use quorate_content::{CatalogExample, examples_of};
+use quorate_builtin_lessons::{CatalogExample, examples_of};
 
 use crate::entries;
 

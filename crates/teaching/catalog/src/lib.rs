@@ -1,7 +1,7 @@
 //! # The catalog
 //!
 //! Code that runs a protocol looks it up here, so almost nothing outside this crate refers to a
-//! specific protocol. [`entries()`] lists them all: those in `quorate_registry`, and the Rhai
+//! specific protocol. [`entries()`] lists them all: those in `quorate_rust_protocols`, and the Rhai
 //! scripts in `content/topics`.
 
 mod comparisons;
@@ -40,8 +40,10 @@ pub use incidents::{
 };
 pub use input_help::InputHelp;
 pub use place::Place;
-pub use quorate_content::{CatalogExample, EXAMPLES, Listing, TextFile, example, examples_of};
-pub use quorate_registry::{PROTOCOLS, is_redundant_command};
+pub use quorate_builtin_lessons::{
+    CatalogExample, EXAMPLES, Listing, TextFile, example, examples_of,
+};
+pub use quorate_rust_protocols::{PROTOCOLS, is_redundant_command};
 pub use site_map::{SITE_SECTIONS, SitePage, SiteSection, locate};
 pub use sketch::Sketch;
 pub use templates::{Template, find_template, templates};

@@ -1,6 +1,6 @@
 //! Editable copies of the protocols that are written in Rhai.
 
-use quorate_content::{CatalogExample, TextFile, examples_of};
+use quorate_builtin_lessons::{CatalogExample, TextFile, examples_of};
 use quorate_core::{Language, ProtocolSource};
 use quorate_custom_protocol::listing::localize_code;
 use quorate_scenario::custom::CODE_MARKER;

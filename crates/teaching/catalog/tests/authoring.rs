@@ -8,8 +8,8 @@ use quorate_lesson::{
     Lesson, LessonContent, LessonPlayer, LessonStep, LessonText, Library, Storyboard, retype,
     toggle_highlight,
 };
-use quorate_sampling::sample;
 use quorate_scenario::{Scenario, decode, link, readable_script};
+use quorate_test_tiers::sample;
 
 use crate::common::{Failures, scenario};
 

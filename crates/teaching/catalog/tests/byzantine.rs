@@ -1,10 +1,10 @@
 //! Model-checks the claims of the topics on two generals, oral messages and PBFT.
 
 use quorate_model_checker::{Conclusion, Exploration, Limits, StateSpace, Status};
-use quorate_sampling::by_tier;
+use quorate_protocol_harness::{play, violations};
 use quorate_scenario::{Scenario, decode};
 use quorate_simulator::Timestamp;
-use quorate_testing::{play, violations};
+use quorate_test_tiers::by_tier;
 
 /// Searches from the script's end, or else from the moment at which the nodes have started.
 fn explore(script: &str, limits: Limits) -> (Scenario, Exploration, Status) {

@@ -6,9 +6,9 @@ use quorate_catalog::{PROTOCOLS, find};
 use quorate_model_checker::{
     Counterexample, Exploration, Limits, Move, Search, StateSpace, Status,
 };
-use quorate_sampling::by_tier;
 use quorate_scenario::{Scenario, decode, link};
 use quorate_simulator::{Action, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp};
+use quorate_test_tiers::by_tier;
 
 const STATES_MAX: u64 = 60_000;
 

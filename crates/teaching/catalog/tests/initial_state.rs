@@ -6,7 +6,7 @@ use quorate_catalog::{PROTOCOLS, disk_form, examples};
 use quorate_core::initial::{DiskLocation, ENTRIES_MAX};
 use quorate_core::random::{Purpose, Random, below};
 use quorate_core::{Language, NodeId};
-use quorate_sampling::{by_tier, cases, seeds};
+use quorate_protocol_harness::{any_node_halted, violations};
 use quorate_scenario::initial_state::{
     DiskRow, InitialState, StateCheckResult, replace_initial_disks,
 };
@@ -14,7 +14,7 @@ use quorate_scenario::{Position, Scenario, decode, link};
 use quorate_simulator::{
     Action, FaultIntensity, Record, Run, ScheduledAction, Setup, Timestamp, generate_trial,
 };
-use quorate_testing::{any_node_halted, violations};
+use quorate_test_tiers::{by_tier, cases, seeds};
 
 /// The logs from Figure 7 of the Raft paper. The figure does not show the servers' current terms.
 const FIGURE_7: &str = "1-1-1-4-4-5-5-6-6-6 1-1-1-4-4-5-5-6-6 1-1-1-4 1-1-1-4-4-5-5-6-6-6-6 \

@@ -84,7 +84,7 @@ fn a_violation_takes_precedence() {
 #[test]
 fn a_race_is_contested_and_ends_with_one_value_for_any_seed() {
     for protocol in PROTOCOLS {
-        for seed in quorate_sampling::seeds(8, 200) {
+        for seed in quorate_test_tiers::seeds(8, 200) {
             let scenario = race(&Setup { clients: 0, ..Setup::new(*protocol, seed) });
             assert_eq!(scenario.is_some(), protocol.meta().service == Service::SingleDecision);
             let Some(scenario) = scenario else { continue };
@@ -205,7 +205,7 @@ fn faulty_run(protocol: &'static dyn AnyProtocol, seed: u64) -> Scenario {
 fn an_outcome_agrees_with_the_continuation_for_any_seed() {
     let (mut failures, mut claims) = (Failures::default(), Vec::new());
     for protocol in PROTOCOLS {
-        for seed in quorate_sampling::seeds(12, 300) {
+        for seed in quorate_test_tiers::seeds(12, 300) {
             let scenario = faulty_run(*protocol, seed);
             let mut run = Run::new(&scenario.setup, &scenario.actions);
             run.run_until(scenario.end.expect("an end"), u64::MAX, &mut Record::default());
@@ -239,7 +239,7 @@ fn a_membership_change_is_not_mistaken_for_a_lost_quorum() {
 fn a_healed_run_ends_settled_for_any_seed() {
     let mut failures = Failures::default();
     for protocol in PROTOCOLS {
-        for seed in quorate_sampling::seeds(3, 100) {
+        for seed in quorate_test_tiers::seeds(3, 100) {
             let setup = Setup { workload: 0, ..Setup::new(*protocol, seed) };
             let trial = generate_trial(&setup, FaultIntensity::Light);
             let mut run = Run::new(&trial.setup, &trial.actions);

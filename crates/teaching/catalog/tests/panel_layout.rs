@@ -13,7 +13,7 @@ use quorate_diagram::{
     PanelPlaces, ProtocolDiagram, ProtocolDiagramOptions, Shape, Size,
 };
 use quorate_lesson::{Lesson, Storyboard};
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 
 use crate::diagrams::play;
 

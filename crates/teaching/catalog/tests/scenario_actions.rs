@@ -5,6 +5,7 @@ use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Language, NodeId, Status, Tick};
 use quorate_diagram::{ClusterDiagram, ClusterOptions, Frame, LinkState};
 use quorate_model_checker::StateSpace;
+use quorate_protocol_harness::{A, B, C, parameter_index, play, play_and_record, violations};
 use quorate_random_testing::{Goal, Shrinker, record_violations};
 use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
 use quorate_scenario::{Scenario, decode, link, parse_action};
@@ -12,7 +13,6 @@ use quorate_simulator::{
     Action, Event, EventKind, FaultIntensity, LossReason, Record, Run, Timeline, Timestamp, Trial,
     World, generate_trial,
 };
-use quorate_testing::{A, B, C, parameter_index, play, play_and_record, violations};
 
 /// Three Raft servers in manual delivery mode. Node A has sent RequestVote for terms 1 and 2.
 const TWO_ELECTIONS: &str = "raft nodes=3 manual=1 ~ 10 fire A election ~ 20 fire A election";

@@ -5,10 +5,10 @@ use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Tick, Transport};
 use quorate_diagram::{ClusterDiagram, ClusterOptions, Frame};
 use quorate_model_checker::{Exploration, Limits, StateSpace, Status};
+use quorate_protocol_harness::{A, C, play, play_and_record, violations};
 use quorate_random_testing::Search;
 use quorate_scenario::{Scenario, decode};
 use quorate_simulator::{Action, FaultIntensity};
-use quorate_testing::{A, C, play, play_and_record, violations};
 
 fn scenario(text: &str) -> Scenario {
     decode(text, PROTOCOLS).unwrap_or_else(|error| panic!("{text}: {error:?}")).scenario

@@ -7,11 +7,11 @@ use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{Argument, Language};
 use quorate_lesson::{Lesson, LessonContent, LessonPlayer, Library, Rejection};
 use quorate_random_testing::Search;
-use quorate_sampling::seeds;
 use quorate_scenario::{Annotation, Keyword, Scenario, decode, link, parse_action};
 use quorate_simulator::{
     FaultIntensity, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
 };
+use quorate_test_tiers::seeds;
 
 /// The line that the starter's lesson invites the user to delete.
 const SUGGESTED_DELETION: &str = "    this.role = \"idle\";\n";

@@ -3,10 +3,10 @@
 
 use quorate_core::Language;
 use quorate_custom_protocol::compile;
+use quorate_protocol_harness::{any_node_halted, play, play_and_record, violations};
 use quorate_random_testing::Search;
 use quorate_scenario::{Scenario, decode};
 use quorate_simulator::{FaultIntensity, PropertyStatus, Run, Setup};
-use quorate_testing::{any_node_halted, play, play_and_record, violations};
 
 use crate::topics::for_each_topic;
 

@@ -12,12 +12,12 @@ use quorate_core::time::{MILLISECOND, SECOND};
 use quorate_core::{AnyProtocol, Digest, Language, ScriptedTopic, tr};
 use quorate_custom_protocol::listing::localize_code;
 use quorate_custom_protocol::{compile, warnings};
+use quorate_protocol_harness::{ProtocolHarness, play_checked, random_scenario};
 use quorate_random_testing::Search;
-use quorate_sampling::{by_tier, seeds};
 use quorate_scenario::custom::protocol_names;
 use quorate_scenario::{Scenario, decode, find_protocol, link, script};
 use quorate_simulator::{FaultIntensity, Record, Run, Setup, Timestamp};
-use quorate_testing::{ProtocolHarness, play_checked, random_scenario};
+use quorate_test_tiers::{by_tier, seeds};
 
 use crate::common::run_scenario;
 use crate::panel_layout::check_step;

@@ -2,8 +2,8 @@
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::Language::English;
+use quorate_protocol_harness::play_and_record;
 use quorate_scenario::{Scenario, decode};
-use quorate_testing::play_and_record;
 
 fn scenario(script: &str) -> Scenario {
     decode(script, PROTOCOLS).expect(script).scenario

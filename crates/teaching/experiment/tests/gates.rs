@@ -5,7 +5,7 @@
 //! papers.
 
 use quorate_experiment::{Cell, Row};
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 
 use crate::common::start_experiment;
 

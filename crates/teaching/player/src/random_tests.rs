@@ -4,9 +4,9 @@ use quorate_catalog::{PROTOCOLS, entries, examples};
 use quorate_core::random::{Purpose, Random, below};
 use quorate_core::{Key, NodeId, Operation, Text, Tick};
 use quorate_lesson::RunSide;
-use quorate_sampling::{sample, seeds};
 use quorate_scenario::{find_protocol, link};
 use quorate_simulator::{Action, Event, Group, Record, World};
+use quorate_test_tiers::{sample, seeds};
 
 use crate::testing::{lesson, scenario};
 use crate::*;

@@ -1,9 +1,9 @@
 //! Helpers for running scenarios and collecting failures.
 
 use quorate_core::AnyProtocol;
+use quorate_protocol_harness::{ProtocolHarness, any_node_halted, violations};
 use quorate_scenario::{Scenario, link};
 use quorate_simulator::{Record, Run, Timestamp};
-use quorate_testing::{ProtocolHarness, any_node_halted, violations};
 
 /// An upper bound on the number of events in a run.
 pub(crate) const EVENTS_MAX: u64 = 2_000_000;

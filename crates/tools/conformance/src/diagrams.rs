@@ -8,8 +8,8 @@ use quorate_diagram::{
     Area, LessonPicture, LessonPictureOptions, ProtocolDiagram, ProtocolDiagramOptions, Selection,
     Shape, Size,
 };
-use quorate_sampling::by_tier;
 use quorate_simulator::{FaultIntensity, Setup, Timeline, generate_trial};
+use quorate_test_tiers::by_tier;
 
 use crate::legibility::assert_no_lasting_defect;
 

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use quorate_core::{AnyProtocol, NodeId};
-use quorate_sampling::{sample, seeds};
+use quorate_protocol_harness::{play, play_checked, random_scenario};
 use quorate_scenario::{Scenario, link};
 use quorate_simulator::{
     Action, FaultIntensity, Group, Record, Run, ScheduledAction, Setup, Timestamp,
 };
-use quorate_testing::{play, play_checked, random_scenario};
+use quorate_test_tiers::{sample, seeds};
 
 use crate::common::parse;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_content::{CatalogExample, examples_of};
+use quorate_builtin_lessons::{CatalogExample, examples_of};
 use quorate_core::diagrams::Describe;
 use quorate_core::staging::{Highlight, Staging, matches};
 use quorate_core::{AnyProtocol, Language, NodeId};

@@ -1,7 +1,7 @@
 //! Checks that every example has a lesson and that every step of the lesson is reached, whether or
 //! not the user performs the actions that it asks for.
 
-use quorate_content::{CatalogExample, examples_of};
+use quorate_builtin_lessons::{CatalogExample, examples_of};
 use quorate_core::AnyProtocol;
 use quorate_lesson::{Lesson, LessonPlayer, LessonPrompt};
 use quorate_scenario::Scenario;

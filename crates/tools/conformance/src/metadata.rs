@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use quorate_content::examples_of;
+use quorate_builtin_lessons::examples_of;
 use quorate_core::{
     AnyProtocol, CorrectRules, Language, Meta, Phrase, SearchDefault, Template, Unit,
 };

@@ -3,9 +3,9 @@
 
 use quorate_core::AnyProtocol;
 use quorate_model_checker::{Exploration, Limits, Progress, Search, StateSpace, Status};
-use quorate_sampling::by_tier;
+use quorate_protocol_harness::violations;
 use quorate_simulator::{Record, Run, Setup, Timestamp};
-use quorate_testing::violations;
+use quorate_test_tiers::by_tier;
 
 use crate::common::{Failures, parse};
 

@@ -2,15 +2,15 @@
 //! out, the tests treat each injectable bug as a mutation of its protocol. Every property must
 //! detect at least one bug, either in the bug's reproduction script or under random faults.
 
-use quorate_content::examples_of;
+use quorate_builtin_lessons::examples_of;
 use quorate_core::{AnyProtocol, Bug, NodeId, PropertyKind};
-use quorate_sampling::seeds;
+use quorate_protocol_harness::{play, random_scenario, violations};
 use quorate_scenario::{Scenario, link};
 use quorate_simulator::{
     Action, FaultIntensity, Group, PropertyStatus, Record, Run, ScheduledAction, Setup, Timestamp,
     generate_trial,
 };
-use quorate_testing::{play, random_scenario, violations};
+use quorate_test_tiers::seeds;
 
 use crate::common::{EVENTS_MAX, Failures, end_time, parse};
 

@@ -7,11 +7,11 @@ use quorate_core::{AnyProtocol, Bug, Bugs, NodeId, PropertyKind, SearchLimit, Tr
 use quorate_random_testing::{
     Counterexample, Goal, Phase, PropertyViolation, RandomTest, Search, Shrinker, record_violations,
 };
-use quorate_sampling::{by_tier, sample, seeds};
 use quorate_scenario::{Scenario, decode, link};
 use quorate_simulator::{
     Action, FaultIntensity, Group, Record, Run, ScheduledAction, Setup, Timestamp, Trial,
 };
+use quorate_test_tiers::{by_tier, sample, seeds};
 
 use crate::common::{Failures, parse, run_scenario};
 

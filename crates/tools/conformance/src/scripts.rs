@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use quorate_content::examples_of;
+use quorate_builtin_lessons::examples_of;
 use quorate_core::{AnyProtocol, Bugs, Compartment, Language, NodeId};
 use quorate_diagram::compartments;
+use quorate_protocol_harness::released;
 use quorate_scenario::limits::NODES_MAX;
 use quorate_scenario::{decode, link, script};
 use quorate_simulator::{Action, Detail, Record, Run, ScheduledAction, Timestamp, World};
-use quorate_testing::released;
 
 use crate::common::{EVENTS_MAX, Failures, end_time, parse, run_scenario};
 

@@ -4,12 +4,12 @@
 
 use quorate_core::random::{Purpose, Random, between};
 use quorate_core::{AnyProtocol, NodeId, Parameter, Unit};
-use quorate_sampling::seeds;
+use quorate_protocol_harness::play_checked;
 use quorate_scenario::Scenario;
 use quorate_simulator::{
     Action, FaultIntensity, ScheduledAction, Setup, Timestamp, generate_trial,
 };
-use quorate_testing::play_checked;
+use quorate_test_tiers::seeds;
 
 /// Settings are sampled within this factor of their defaults.
 const SCALE_FACTOR_MAX: u64 = 8;

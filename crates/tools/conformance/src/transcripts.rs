@@ -16,13 +16,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::Path;
 
-use quorate_content::examples_of;
+use quorate_builtin_lessons::examples_of;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{AnyProtocol, Language, Meta, NodeId, Status, Value};
+use quorate_protocol_harness::ProtocolHarness;
 use quorate_scenario::export::packet_text;
 use quorate_scenario::{Scenario, action, script};
 use quorate_simulator::{Detail, Event, EventKind, Lost, Packet, Record, Run, Timestamp, World};
-use quorate_testing::ProtocolHarness;
 
 const ENGLISH: Language = Language::English;
 

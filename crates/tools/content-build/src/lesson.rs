@@ -105,7 +105,7 @@ pub(crate) struct Step {
     choices: Vec<Choice>,
 }
 
-/// The variants have the same names as in `quorate_content`.
+/// The variants have the same names as in `quorate_builtin_lessons`.
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Listing {

@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 use bolero::bolero_engine::{driver, input};
 use bolero::{Engine, Test};
 use quorate_core::random::{Purpose, Random, below};
-use quorate_sampling::seeds;
+use quorate_test_tiers::seeds;
 
 /// libFuzzer's default maximum input length.
 const MAX_INPUT_BYTES: u64 = 4_096;

@@ -7,7 +7,7 @@ use std::path::Path;
 use eyre::{Result, WrapErr};
 use minijinja::{Environment, UndefinedBehavior, Value, context, path_loader};
 use quorate_core::Language;
-use quorate_reference::html::{escape, rewrite_links};
+use quorate_reference_html::html::{escape, rewrite_links};
 
 use crate::links::{self, DIRECTORY};
 use crate::navigation;

@@ -16,7 +16,8 @@ const BUNDLE: &str = "_all.json";
 pub(crate) fn add(site: &mut Site) -> String {
     let lessons = EXAMPLES.iter().map(|example| example.file);
     let code = entries().filter_map(Entry::code);
-    let files: Vec<_> = lessons.chain(code).chain(quorate_reference::manual::files()).collect();
+    let files: Vec<_> =
+        lessons.chain(code).chain(quorate_reference_html::manual::files()).collect();
     let json = |files: &[TextFile]| {
         Value::from_iter(files.iter().map(|it| (it.name, it.get()))).to_string()
     };

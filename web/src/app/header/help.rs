@@ -1,7 +1,7 @@
 //! The help dialog, opened with `?`: the manual, preferences, keyboard shortcuts and a glossary.
 
 use quorate_core::{Language, Phrase, phrase, tr};
-use quorate_reference::manual::{self, ManualPage};
+use quorate_reference_html::manual::{self, ManualPage};
 use yew::{Callback, Html, component, hook, html, use_effect_with};
 
 use super::manual::Manual;
@@ -161,7 +161,7 @@ fn preferences_section(app: &AppContext) -> Html {
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
     use quorate_core::Language;
-    use quorate_testing::manual::{assert_up_to_date, replace_section};
+    use quorate_protocol_harness::manual::{assert_up_to_date, replace_section};
 
     use crate::shortcuts::SCOPES;
 

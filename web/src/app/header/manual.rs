@@ -1,7 +1,7 @@
 //! The viewer for the built-in manual.
 
 use gloo::utils::document;
-use quorate_reference::manual::ManualPage;
+use quorate_reference_html::manual::ManualPage;
 use web_sys::Element;
 use yew::{
     AttrValue, Callback, Html, MouseEvent, Properties, TargetCast, component, html,

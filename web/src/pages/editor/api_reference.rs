@@ -2,8 +2,8 @@
 
 use quorate_catalog::TextFile;
 use quorate_core::{Language, tr};
-use quorate_reference::html::escape;
-use quorate_reference::manual::{ManualPage, ManualSection};
+use quorate_reference_html::html::escape;
+use quorate_reference_html::manual::{ManualPage, ManualSection};
 use web_sys::Element;
 use yew::{AttrValue, Html, MouseEvent, Properties, TargetCast, component, html, use_state_eq};
 

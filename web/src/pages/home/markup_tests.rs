@@ -4,8 +4,8 @@ use quorate_catalog::{
     CatalogExample, example, examples_of, exercises, families, find, incident, incidents,
 };
 use quorate_core::Language;
-use quorate_reference::FAQ;
-use quorate_testing::manual::assert_up_to_date;
+use quorate_protocol_harness::manual::assert_up_to_date;
+use quorate_reference_html::FAQ;
 
 use crate::state::{GalleryPage, Route};
 

@@ -1,7 +1,7 @@
 //! Unit tests that drive a single site.
 
 use quorate_core::{Key, Tick, Unhashed};
-use quorate_testing::{A, B, C, NodeHarness, write};
+use quorate_protocol_harness::{A, B, C, NodeHarness, write};
 
 use super::{AntiEntropy, Content, Item, Message, Timer, Timestamp};
 use crate::cycle::Mode;

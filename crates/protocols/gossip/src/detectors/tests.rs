@@ -2,7 +2,7 @@
 
 use quorate_core::Effect;
 use quorate_core::time::{MILLISECOND, SECOND};
-use quorate_testing::{A, B, C, D, NodeHarness};
+use quorate_protocol_harness::{A, B, C, D, NodeHarness};
 
 use super::{Counter, Heartbeats, Member, Message, Timer};
 

@@ -10,7 +10,7 @@ use quorate_core::{
     Inspect, Key, NodeId, Operation, Parameters, Process, PropertyReport, Protocol, RequestId,
     RuleLogging, Status, Tick, TimerCode, TimerKind, entry,
 };
-use quorate_testing::{NodeHarness, write};
+use quorate_protocol_harness::{NodeHarness, write};
 
 use super::meta::META;
 use super::settings::Settings;

@@ -2,7 +2,7 @@
 
 use quorate_core::time::SECOND;
 use quorate_core::{Key, NodeId, SortedMap};
-use quorate_testing::{B, D, NodeHarness};
+use quorate_protocol_harness::{B, D, NodeHarness};
 
 use super::delta::{DeltaLimits, reconcile};
 use super::message::{ExchangeId, Message};

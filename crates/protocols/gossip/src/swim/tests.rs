@@ -2,7 +2,7 @@
 
 use quorate_core::NodeId;
 use quorate_core::time::{MILLISECOND, SECOND};
-use quorate_testing::{A, B, C, D, E, NodeHarness};
+use quorate_protocol_harness::{A, B, C, D, E, NodeHarness};
 
 use super::{Body, Incarnation, MemberStatus, Message, State, Swim, Timer, Update};
 

@@ -3,9 +3,9 @@
 
 use quorate_core::{Parameters, entry};
 use quorate_gossip::anti_entropy::AntiEntropy;
-use quorate_sampling::seeds;
+use quorate_protocol_harness::{ProtocolHarness, play_checked, random_scenario};
 use quorate_simulator::{FaultIntensity, Run, Setup};
-use quorate_testing::{ProtocolHarness, play_checked, random_scenario};
+use quorate_test_tiers::seeds;
 
 use crate::rule_fire_count;
 
@@ -38,7 +38,7 @@ fn variants() -> impl Iterator<Item = Parameters> {
         let mut parameters = Parameters::defaults(ANTI_ENTROPY.0.meta());
         let values = [index % 3, index / 3 % 3, index / 9 % 5, index / 45];
         for (id, value) in ["way", "mode", "exchange", "timing"].into_iter().zip(values) {
-            quorate_testing::set(&mut parameters, ANTI_ENTROPY.0.meta(), id, value);
+            quorate_protocol_harness::set(&mut parameters, ANTI_ENTROPY.0.meta(), id, value);
         }
         parameters
     });

@@ -2,8 +2,8 @@
 
 use quorate_core::entry;
 use quorate_gossip::detectors::Heartbeats;
-use quorate_sampling::seeds;
-use quorate_testing::{ProtocolHarness, violations};
+use quorate_protocol_harness::{ProtocolHarness, violations};
+use quorate_test_tiers::seeds;
 
 use crate::rule_fire_count;
 

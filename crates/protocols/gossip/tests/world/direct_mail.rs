@@ -2,9 +2,9 @@
 
 use quorate_core::entry;
 use quorate_gossip::direct_mail::DirectMail;
-use quorate_sampling::seeds;
+use quorate_protocol_harness::ProtocolHarness;
 use quorate_simulator::Run;
-use quorate_testing::ProtocolHarness;
+use quorate_test_tiers::seeds;
 
 use crate::rule_fire_count;
 
@@ -25,7 +25,7 @@ fn metrics(run: &Run) -> [f64; 4] {
 
 #[test]
 fn properties_hold_under_random_faults_for_any_seed() {
-    let settings: quorate_testing::Settings =
+    let settings: quorate_protocol_harness::Settings =
         &[("queue", &[4, 1, 2, 64]), ("retry", &[500, 100, 3_000]), ("unlisted", &[0, 1, 3])];
     DIRECT_MAIL.assert_no_violations_under_faults(seeds(12, 300), 1..9, settings);
 }

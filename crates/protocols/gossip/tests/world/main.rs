@@ -8,7 +8,7 @@ mod rumor;
 mod scuttlebutt;
 mod swim;
 
-use quorate_testing::{ProtocolHarness, play_and_record};
+use quorate_protocol_harness::{ProtocolHarness, play_and_record};
 
 quorate_conformance::conformance! {
     direct_mail: quorate_gossip::direct_mail::DirectMail,

@@ -2,10 +2,10 @@
 
 use quorate_core::{Digest, Ratio, entry};
 use quorate_gossip::rumor::RumorMongering;
-use quorate_sampling::seeds;
+use quorate_protocol_harness::{ProtocolHarness, play_checked, random_scenario, violations};
 use quorate_scenario::decode;
 use quorate_simulator::{FaultIntensity, Run, Setup};
-use quorate_testing::{ProtocolHarness, play_checked, random_scenario, violations};
+use quorate_test_tiers::seeds;
 
 use crate::rule_fire_count;
 

@@ -2,8 +2,8 @@
 
 use quorate_core::{Language, entry};
 use quorate_gossip::scuttlebutt::Scuttlebutt;
-use quorate_sampling::seeds;
-use quorate_testing::{A, C, ProtocolHarness, play_and_record, view, violations};
+use quorate_protocol_harness::{A, C, ProtocolHarness, play_and_record, view, violations};
+use quorate_test_tiers::seeds;
 
 use crate::rule_fire_count;
 

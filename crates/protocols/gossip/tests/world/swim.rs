@@ -4,8 +4,8 @@ use quorate_core::time::MILLISECOND;
 use quorate_core::{Parameters, entry};
 use quorate_gossip::swim::settings::Settings;
 use quorate_gossip::swim::{Incarnation, MemberStatus, State, Swim};
-use quorate_sampling::seeds;
-use quorate_testing::{A, ProtocolHarness, view};
+use quorate_protocol_harness::{A, ProtocolHarness, view};
+use quorate_test_tiers::seeds;
 
 use crate::rule_fire_count;
 

@@ -122,7 +122,7 @@ mod tests {
         for (id, value) in
             [("layout", roles as u32), ("proposers", proposers), ("learners", learners)]
         {
-            quorate_testing::set(&mut parameters, &meta::META, id, value);
+            quorate_protocol_harness::set(&mut parameters, &meta::META, id, value);
         }
         RoleLayout::new(&parameters, nodes)
     }

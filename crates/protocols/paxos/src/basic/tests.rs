@@ -8,7 +8,7 @@ use quorate_core::{
     Operation, OperationResult, Outcome, PropertyReport, Protocol, RequestId, Status, TimerCode,
     TimerKind, Value, entry,
 };
-use quorate_testing::NodeHarness;
+use quorate_protocol_harness::NodeHarness;
 
 use super::number::ROUND_MAX;
 use super::settings::Roles;
@@ -154,7 +154,7 @@ fn promise_and_vote_survive_a_crash() {
 #[test]
 fn acceptor_sends_no_nack_when_disabled() {
     let mut harness = cluster(3);
-    quorate_testing::set(&mut harness.parameters, &meta::META, "nack", 0);
+    quorate_protocol_harness::set(&mut harness.parameters, &meta::META, "nack", 0);
     deliver(&mut harness, C, A, Message::Prepare { id: id(5, C) });
     assert_eq!(deliver(&mut harness, B, A, Message::Prepare { id: id(4, B) }), []);
     assert_eq!(deliver(&mut harness, B, A, Message::Accept { proposal: proposal(4, B, 1) }), []);
@@ -341,7 +341,12 @@ fn learner_counts_late_votes_for_older_number() {
 #[test]
 fn non_proposer_redirects_clients() {
     let mut harness = ManualCluster::checked(entry::<BasicPaxos>(), 6);
-    quorate_testing::set(&mut harness.parameters, &meta::META, "layout", Roles::Separate as u32);
+    quorate_protocol_harness::set(
+        &mut harness.parameters,
+        &meta::META,
+        "layout",
+        Roles::Separate as u32,
+    );
     harness.start_all();
     for client in [0, 1, 0, 1, 0] {
         harness.request(A, &command(client, 1));

@@ -107,7 +107,7 @@ pub enum SelectionReason {
 mod tests {
     use quorate_core::random::{Purpose, Random, below};
     use quorate_core::{Key, Operation, Parameters, RequestId};
-    use quorate_sampling::by_tier;
+    use quorate_test_tiers::by_tier;
 
     use super::super::meta;
     use super::*;

@@ -92,7 +92,7 @@ mod tests {
     fn quorums_with(sizes: QuorumSizing, f: u32, e: u32, nodes: usize) -> Quorums {
         let mut parameters = Parameters::defaults(&meta::META);
         for (id, value) in [("quorums", sizes as u32), ("f", f), ("e", e)] {
-            quorate_testing::set(&mut parameters, &meta::META, id, value);
+            quorate_protocol_harness::set(&mut parameters, &meta::META, id, value);
         }
         Quorums::new(&parameters, nodes)
     }

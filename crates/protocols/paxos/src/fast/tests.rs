@@ -5,7 +5,7 @@ use quorate_core::{
     AnyMessage, Command, Finding, Key, Language, NodeId, Operation, Protocol, RequestId, Status,
     TimerKind, Value, entry, phrase,
 };
-use quorate_testing::NodeHarness;
+use quorate_protocol_harness::NodeHarness;
 
 use super::round::ROUNDS_MAX;
 use super::settings::{FirstRound, QuorumSizing, Recovery};
@@ -39,7 +39,7 @@ fn vote(round: Round, value: u16) -> Proposal {
 fn cluster(settings: &[(&str, u32)]) -> ManualCluster {
     let mut harness = ManualCluster::checked(entry::<FastPaxos>(), 5);
     for (parameter, value) in settings {
-        quorate_testing::set(&mut harness.parameters, &meta::META, parameter, *value);
+        quorate_protocol_harness::set(&mut harness.parameters, &meta::META, parameter, *value);
     }
     harness
 }

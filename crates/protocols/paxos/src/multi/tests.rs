@@ -6,7 +6,7 @@ use quorate_core::{
     AdminCommand, AnyMessage, Command, Finding, Key, NodeId, Operation, Outcome, Protocol,
     RequestId, TimerKind, entry, phrase,
 };
-use quorate_testing::{D, E, NodeHarness, write};
+use quorate_protocol_harness::{D, E, NodeHarness, write};
 
 use super::settings::ReadMode;
 use super::state::Role;
@@ -29,7 +29,7 @@ impl TestCluster {
 
     fn start(mut cluster: ManualCluster, disks: &[&str]) -> Self {
         let protocol = entry::<MultiPaxos>();
-        quorate_testing::set(&mut cluster.parameters, protocol.meta(), "window", 200);
+        quorate_protocol_harness::set(&mut cluster.parameters, protocol.meta(), "window", 200);
         for (index, text) in disks.iter().enumerate() {
             let disk = protocol.initial_disk(text).expect("the disk notation should parse");
             cluster.set_initial_disk(NodeId::new(index as u16), disk);
@@ -135,7 +135,7 @@ fn new_leader_fills_gaps_as_in_paper_example() {
 #[test]
 fn leader_stays_within_window() {
     let mut servers = TestCluster::with_property_checks(&["", "", ""]);
-    quorate_testing::set(&mut servers.0.parameters, MultiPaxos::META, "window", 3);
+    quorate_protocol_harness::set(&mut servers.0.parameters, MultiPaxos::META, "window", 3);
     servers.start_scout(A);
     servers.0.deliver_all(MAX_MESSAGES);
     for sequence in 1..=5 {
@@ -264,7 +264,7 @@ fn accept_announces_chosen_prefix() {
 fn heartbeat_aborts_pre_vote() {
     for receives_heartbeat in [false, true] {
         let mut servers = TestCluster::with_property_checks(&["_p3", "_p3", "_p3"]);
-        quorate_testing::set(&mut servers.0.parameters, MultiPaxos::META, "prevote", 1);
+        quorate_protocol_harness::set(&mut servers.0.parameters, MultiPaxos::META, "prevote", 1);
         servers.start_scout(A);
         if receives_heartbeat {
             let ballot = Ballot(3);
@@ -279,7 +279,7 @@ fn heartbeat_aborts_pre_vote() {
 #[test]
 fn lease_blocks_elections() {
     let mut servers = TestCluster::with_property_checks(&["", "", ""]);
-    quorate_testing::set(
+    quorate_protocol_harness::set(
         &mut servers.0.parameters,
         MultiPaxos::META,
         "reads",
@@ -322,7 +322,7 @@ fn removal_of_c() -> ChosenSlots {
 /// Creates a three-server cluster in which only `node` has learned that C was removed.
 fn cluster_after_removal(node: NodeId) -> TestCluster {
     let mut servers = TestCluster::with_property_checks(&["", "", "_p6"]);
-    quorate_testing::set(&mut servers.0.parameters, MultiPaxos::META, "window", 1);
+    quorate_protocol_harness::set(&mut servers.0.parameters, MultiPaxos::META, "window", 1);
     servers.deliver(B, node, Message::Learn(removal_of_c()));
     servers
 }
@@ -366,7 +366,7 @@ fn non_member_broadcasts_log_instead_of_campaigning() {
 #[test]
 fn removed_candidate_abandons_campaign() {
     let mut servers = TestCluster::with_property_checks(&["", "", ""]);
-    quorate_testing::set(&mut servers.0.parameters, MultiPaxos::META, "window", 1);
+    quorate_protocol_harness::set(&mut servers.0.parameters, MultiPaxos::META, "window", 1);
     servers.start_scout(C);
     servers.deliver(B, C, Message::Learn(removal_of_c()));
     for from in [A, B] {
@@ -378,7 +378,7 @@ fn removed_candidate_abandons_campaign() {
 #[test]
 fn removed_leader_steps_down() {
     let mut servers = TestCluster::with_property_checks(&["", "", ""]);
-    quorate_testing::set(&mut servers.0.parameters, MultiPaxos::META, "window", 1);
+    quorate_protocol_harness::set(&mut servers.0.parameters, MultiPaxos::META, "window", 1);
     servers.start_scout(C);
     servers.0.deliver_all(MAX_MESSAGES);
     assert!(servers.is_leader(C));
@@ -401,7 +401,7 @@ fn removed_leader_steps_down() {
 /// accepted in an earlier ballot and may be chosen.
 fn cluster_with_read_mode(mode: u32) -> TestCluster {
     let mut servers = TestCluster::with_property_checks(&["1", "1", "1"]);
-    quorate_testing::set(&mut servers.0.parameters, MultiPaxos::META, "reads", mode);
+    quorate_protocol_harness::set(&mut servers.0.parameters, MultiPaxos::META, "reads", mode);
     servers.start_scout(A);
     servers.deliver(B, A, promise(Ballot(4), Vec::new()));
     assert!(servers.is_leader(A) && servers.server(A).last_executed == 0);
@@ -456,7 +456,12 @@ fn read_waits_for_promises_from_current_members() {
     let mut servers = TestCluster::with_property_checks(&["", "", ""]);
     let parameters = [("window", 1), ("reads", ReadMode::Quorum as u32)];
     for (parameter, value) in parameters {
-        quorate_testing::set(&mut servers.0.parameters, MultiPaxos::META, parameter, value);
+        quorate_protocol_harness::set(
+            &mut servers.0.parameters,
+            MultiPaxos::META,
+            parameter,
+            value,
+        );
     }
     let proposals =
         [B, C].map(|node| Proposal { ballot: Ballot(1), decree: Decree::Member(node, false) });
@@ -569,7 +574,7 @@ fn snapshot_unblocks_later_slots_and_is_written_once() {
 #[test]
 fn commands_are_batched_while_proposal_is_in_flight() {
     let mut servers = TestCluster::with_property_checks(&["", "", ""]);
-    quorate_testing::set(&mut servers.0.parameters, MultiPaxos::META, "batch", 4);
+    quorate_protocol_harness::set(&mut servers.0.parameters, MultiPaxos::META, "batch", 4);
     servers.start_scout(A);
     servers.0.deliver_all(MAX_MESSAGES);
     (1..=7).for_each(|sequence| servers.request(A, sequence));

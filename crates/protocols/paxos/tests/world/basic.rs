@@ -1,19 +1,19 @@
 //! Simulation tests for Basic Paxos: scripted scenarios and agreement under random faults.
 
-use quorate_content::examples_of;
+use quorate_builtin_lessons::examples_of;
 use quorate_core::random::{Purpose, Random, below};
 use quorate_core::time::SECOND;
 use quorate_core::{Bugs, NodeId, Operation, OperationResult, Outcome, Tick, entry};
 use quorate_paxos::basic::message::Message;
 use quorate_paxos::basic::{BasicPaxos, Proposal};
-use quorate_sampling::{by_tier, seeds};
+use quorate_protocol_harness::{
+    ProtocolHarness, holds, play, play_and_record, play_checked, random_scenario, violations,
+};
 use quorate_scenario::Scenario;
 use quorate_simulator::{
     EventKind, FaultIntensity, Packet, PropertyStatus, Record, Run, Setup, Timestamp,
 };
-use quorate_testing::{
-    ProtocolHarness, holds, play, play_and_record, play_checked, random_scenario, violations,
-};
+use quorate_test_tiers::{by_tier, seeds};
 
 quorate_conformance::transcripts! {
     quorate_paxos::basic::BasicPaxos:

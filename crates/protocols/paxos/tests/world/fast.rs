@@ -1,18 +1,18 @@
 //! Simulation tests for Fast Paxos: message delays, scripted scenarios and agreement under random
 //! faults.
 
-use quorate_content::examples_of;
+use quorate_builtin_lessons::examples_of;
 use quorate_core::random::{Purpose, Random, below};
 use quorate_core::{Bugs, NodeId, PropertyKind, Tick, entry};
 use quorate_history_checker::{Bounds, Decision, Verdict, check};
 use quorate_model_checker::{Exploration, Limits, StateSpace, Status};
 use quorate_paxos::fast::FastPaxos;
-use quorate_sampling::by_tier;
-use quorate_simulator::{FaultIntensity, PropertyStatus, Setup};
-use quorate_testing::{
+use quorate_protocol_harness::{
     ProtocolHarness, client_history, holds, play, play_and_record, play_checked, random_scenario,
     view, violations,
 };
+use quorate_simulator::{FaultIntensity, PropertyStatus, Setup};
+use quorate_test_tiers::by_tier;
 
 quorate_conformance::transcripts! {
     quorate_paxos::fast::FastPaxos:
@@ -107,7 +107,7 @@ fn random_setup(seed: u64) -> Setup {
     setup.nodes = 1 + (seed % 9) as u16;
     setup.clients = 1 + (seed % 4) as u16;
     for id in ["quorums", "recovery", "opening", "coordinators"] {
-        let position = quorate_testing::parameter_index(FAST_PAXOS.0.meta(), id);
+        let position = quorate_protocol_harness::parameter_index(FAST_PAXOS.0.meta(), id);
         let parameter = &FAST_PAXOS.0.meta().parameters[position];
         let value_count = parameter.range.end() - parameter.range.start() + 1;
         let draw = Random::new(seed).draw(Purpose::Choice, 0, position as u32, 0);
@@ -118,7 +118,7 @@ fn random_setup(seed: u64) -> Setup {
     // make that number as large as safety allows.
     let failures = (u32::from(setup.nodes) - 1) / 3;
     for id in ["f", "e"] {
-        quorate_testing::set(&mut setup.parameters, FAST_PAXOS.0.meta(), id, failures);
+        quorate_protocol_harness::set(&mut setup.parameters, FAST_PAXOS.0.meta(), id, failures);
     }
     setup
 }

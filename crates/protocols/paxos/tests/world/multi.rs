@@ -4,12 +4,12 @@
 use quorate_core::{Cell, Language, NodeId, entry};
 use quorate_history_checker::{Bounds, Store, Verdict, check};
 use quorate_paxos::multi::MultiPaxos;
-use quorate_sampling::{by_tier, seeds};
-use quorate_simulator::{FaultIntensity, PropertyStatus, Run};
-use quorate_testing::{
+use quorate_protocol_harness::{
     A, B, C, ProtocolHarness, Settings, client_history, play, play_and_record, random_scenario,
     view, violations,
 };
+use quorate_simulator::{FaultIntensity, PropertyStatus, Run};
+use quorate_test_tiers::{by_tier, seeds};
 
 quorate_conformance::transcripts! {
     quorate_paxos::multi::MultiPaxos:

@@ -3,10 +3,10 @@
 use quorate_core::time::MILLISECOND;
 use quorate_core::{NodeId, NodeSet, OperationResult, Outcome, Status};
 use quorate_history_checker::{Bounds, Store, Verdict, check};
+use quorate_protocol_harness::{any_node_halted, client_history, view, violations};
 use quorate_raft::{Disk, Payload};
 use quorate_scenario::parse_action;
 use quorate_simulator::{Detail, Packet, Record, Run, Timestamp};
-use quorate_testing::{any_node_halted, client_history, view, violations};
 
 use crate::{RAFT, role};
 

@@ -1,7 +1,7 @@
 //! Partial connectivity scenarios from Howard and Abraham, "Raft does not Guarantee Liveness in the
 //! face of Network Faults", 2020.
 
-use quorate_testing::{A, violations};
+use quorate_protocol_harness::{A, violations};
 
 use crate::RAFT;
 use crate::cluster::Cluster;

@@ -4,10 +4,12 @@ use quorate_core::random::{Purpose, Random, below};
 use quorate_core::time::MILLISECOND;
 use quorate_core::{AdminCommand, NodeId};
 use quorate_history_checker::Verdict;
-use quorate_sampling::seeds;
+use quorate_protocol_harness::{
+    B, C, E, Settings, any_node_halted, play, random_scenario, set, violations,
+};
 use quorate_scenario::{Scenario, link};
 use quorate_simulator::{Action, FaultIntensity, SAFETY_PHASE, ScheduledAction, Setup, Timestamp};
-use quorate_testing::{B, C, E, Settings, any_node_halted, play, random_scenario, set, violations};
+use quorate_test_tiers::seeds;
 
 use crate::cluster::linearizability;
 use crate::{RAFT, role};

@@ -2,8 +2,8 @@
 //! The tests keep their original names. In etcd, a configuration takes effect when it is applied.
 //! In this implementation, it takes effect when it is appended.
 
-use quorate_content::examples_of;
-use quorate_testing::{A, B, C, D};
+use quorate_builtin_lessons::examples_of;
+use quorate_protocol_harness::{A, B, C, D};
 
 use crate::cluster::Cluster;
 use crate::terms;

@@ -12,10 +12,12 @@ mod reads;
 mod transfers;
 
 use quorate_core::{NodeId, entry};
+use quorate_protocol_harness::{
+    ProtocolHarness, Settings, play, play_and_record, random_scenario, view,
+};
 use quorate_raft::Raft;
-use quorate_sampling::{by_tier, seeds};
 use quorate_simulator::{FaultIntensity, PropertyStatus, Run};
-use quorate_testing::{ProtocolHarness, Settings, play, play_and_record, random_scenario, view};
+use quorate_test_tiers::{by_tier, seeds};
 
 quorate_conformance::conformance! {
     raft: quorate_raft::Raft,

@@ -1,7 +1,7 @@
 //! Membership changes (thesis §4), including the three counterexamples from Ongaro's 2015 post to
 //! the raft-dev mailing list.
 
-use quorate_testing::{A, B, C, D, violations};
+use quorate_protocol_harness::{A, B, C, D, violations};
 
 use crate::cluster::Cluster;
 use crate::{RAFT, terms};

@@ -4,7 +4,7 @@
 use quorate_core::random::{Purpose, Random, below};
 use quorate_core::{NodeId, NodeSet};
 use quorate_history_checker::Verdict;
-use quorate_testing::{A, B, C, D};
+use quorate_protocol_harness::{A, B, C, D};
 
 use crate::cluster::{Cluster, linearizability};
 

@@ -1,8 +1,8 @@
 //! Tests the liveness property `Progress` for false positives and false negatives.
 
 use quorate_core::time::SECOND;
+use quorate_protocol_harness::violations;
 use quorate_simulator::Run;
-use quorate_testing::violations;
 
 use crate::RAFT;
 

@@ -1,7 +1,7 @@
 //! Read-only requests (thesis §6.4).
 
 use quorate_history_checker::Verdict;
-use quorate_testing::{A, B};
+use quorate_protocol_harness::{A, B};
 
 use crate::cluster::{Cluster, linearizability};
 

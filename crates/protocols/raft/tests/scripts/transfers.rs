@@ -1,6 +1,6 @@
 //! Leadership transfer (thesis §3.10) under repeated and conflicting commands.
 
-use quorate_testing::{A, C};
+use quorate_protocol_harness::{A, C};
 
 use crate::cluster::Cluster;
 

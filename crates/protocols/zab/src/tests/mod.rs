@@ -46,7 +46,7 @@ impl TestCluster {
         let mut cluster = ManualCluster::checked(protocol, disks.len() as u16);
         cluster.bugs = bugs;
         for (id, value) in settings {
-            quorate_testing::set(&mut cluster.parameters, Zab::META, id, *value);
+            quorate_protocol_harness::set(&mut cluster.parameters, Zab::META, id, *value);
         }
         for (index, disk) in disks.iter().enumerate() {
             let disk = protocol.initial_disk(disk).expect("disk notation should parse");

@@ -9,7 +9,7 @@ use crate::state::quorum::Quorums;
 fn quorums(nodes: usize, settings: &[(&str, u32)]) -> Quorums {
     let mut parameters = Parameters::defaults(Zab::META);
     for (id, value) in settings {
-        quorate_testing::set(&mut parameters, Zab::META, id, *value);
+        quorate_protocol_harness::set(&mut parameters, Zab::META, id, *value);
     }
     Quorums::new(&parameters, nodes)
 }

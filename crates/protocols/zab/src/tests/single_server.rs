@@ -2,7 +2,7 @@
 
 use quorate_core::time::MILLISECOND;
 use quorate_core::{Command, Effect, Input, Key, NodeId, Operation, Outcome};
-use quorate_testing::{A, B, C, D, NodeHarness, write};
+use quorate_protocol_harness::{A, B, C, D, NodeHarness, write};
 
 use super::ballot;
 use crate::ServerState::{Following, Leading, Looking, Observing};

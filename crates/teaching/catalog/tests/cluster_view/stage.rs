@@ -15,8 +15,8 @@ use quorate_diagram::{
     LessonPictureOptions, Point, ProtocolDiagram, Shape, Size,
 };
 use quorate_lesson::{Lesson, Storyboard};
-use quorate_sampling::by_tier;
 use quorate_simulator::Timeline;
+use quorate_test_tiers::by_tier;
 
 use super::{find_by_class, texts, timeline};
 

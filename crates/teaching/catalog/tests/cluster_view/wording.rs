@@ -85,7 +85,7 @@ fn totem_has_a_ring_and_a_token_on_each_side() {
 fn a_zxid_is_written_with_a_colon() {
     let script = "zab n3 c1 w0~600 X L S8";
     let run = timeline(script, 1500);
-    let view = quorate_testing::view(run.run(), NodeId::new(0));
+    let view = quorate_protocol_harness::view(run.run(), NodeId::new(0));
     let fields: String = view.fields.iter().map(|it| it.value.render(Language::English)).collect();
     for text in [text_of(&draw(script, 1500), "cell"), fields] {
         assert!(text.contains("1:1") && !text.contains("1.1"), "{text}");
@@ -104,7 +104,7 @@ fn phi_shows_the_threshold_when_it_is_reached() {
     let mut run = timeline("detectors n2 w0~5000 crash B", 5000);
     for _ in 0..1_000 {
         run.step();
-        let view = quorate_testing::view(run.run(), NodeId::new(0));
+        let view = quorate_protocol_harness::view(run.run(), NodeId::new(0));
         let table = &view.tables[0];
         let columns = table.columns.iter().zip(&table.rows[0].values);
         let columns = columns.filter(|it| it.0.as_str(Language::English).contains('φ'));

@@ -12,8 +12,8 @@ use quorate_core::diagrams::{
 };
 use quorate_core::{Digest, Language, NodeId, Tone};
 use quorate_diagram::{LessonPicture, LessonPictureOptions, Selection, Shape, Size};
-use quorate_sampling::by_tier;
 use quorate_simulator::Timeline;
+use quorate_test_tiers::by_tier;
 
 use samples::{arrows, cut, interval, key, lane, link, member, panel, plot, span, table, tile};
 

@@ -2,10 +2,10 @@
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::{Language, Mark};
-use quorate_sampling::{by_tier, seeds};
+use quorate_protocol_harness::random_scenario;
 use quorate_scenario::{Scenario, find_protocol, link};
 use quorate_simulator::{FaultIntensity, Record, Run, Setup};
-use quorate_testing::random_scenario;
+use quorate_test_tiers::{by_tier, seeds};
 
 use super::viewer::{FRAME_MS, Viewer, has_leader, reading_ms};
 use crate::common::Failures;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use quorate_core::Language::English;
 use quorate_custom_protocol::{compile, state, warnings};
+use quorate_protocol_harness::random_scenario;
 use quorate_scenario::{Scenario, decode, link, opening, readable_script};
 use quorate_simulator::{Action, FaultIntensity, Setup, Timeline};
-use quorate_testing::random_scenario;
 
 use super::{assert_contains, narration, play, scenario};
 

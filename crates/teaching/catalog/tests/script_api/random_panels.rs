@@ -76,7 +76,7 @@ fn is_finite(shape: &Shape) -> bool {
 fn any_panel_is_drawn_or_rejected() {
     for (kind, keys) in KINDS {
         let mut drawn = 0;
-        for seed in quorate_sampling::seeds(12, 150) {
+        for seed in quorate_test_tiers::seeds(12, 150) {
             let random = &mut RandomStream::new(seed, StreamId::Generation);
             let keys = if seed == 0 { "" } else { keys };
             let keys = expand(&format!("title: T, verdict: (), legend: <()>, {keys}"), random);

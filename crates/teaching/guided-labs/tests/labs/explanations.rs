@@ -3,9 +3,9 @@
 use quorate_core::Language::English;
 use quorate_custom_protocol::check;
 use quorate_guided_labs::{Counterexample, Step};
-use quorate_sampling::sample;
 use quorate_scenario::limits::LINK_CHARACTERS_MAX;
 use quorate_scenario::{decode, link};
+use quorate_test_tiers::sample;
 
 use crate::runner::replay;
 use crate::{all_steps, patched_solution, solution, step, test_run};

@@ -2,7 +2,7 @@
 
 use quorate_core::Language;
 use quorate_guided_labs::{Depth, Step, Test, TestPlan, TestRun, find_lab};
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 
 use crate::{all_steps, failures, patched_solution, solution, step, test_run};
 

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use quorate_guided_labs::{Depth, Step, TestPlan, TestRun, find_lab};
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 use serde::Deserialize;
 
 use crate::{failures, solution, step};

@@ -3,8 +3,8 @@
 use quorate_catalog::{CatalogExample, PROTOCOLS, examples};
 use quorate_core::{NodeId, Tick};
 use quorate_lesson::Storyboard;
-use quorate_sampling::sample;
 use quorate_simulator::{Action, Group, Record};
+use quorate_test_tiers::sample;
 
 use super::*;
 use crate::testing::{default_lesson, lesson, open, scenario};

@@ -7,9 +7,9 @@ use quorate_diagram::{
     DiagramCache, LessonPictureOptions, PanelChoice, PanelPlaces, ProtocolDiagram,
     ProtocolDiagramOptions, Shape, Size,
 };
-use quorate_sampling::sample;
 use quorate_scenario::find_protocol;
 use quorate_simulator::{Action, Group};
+use quorate_test_tiers::sample;
 
 use super::*;
 use crate::testing::crash;

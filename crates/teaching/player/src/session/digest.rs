@@ -82,7 +82,7 @@ mod tests {
     #[test]
     fn recorded_digest_always_matches_replay() {
         let mut digest_count = 0;
-        for example in quorate_sampling::sample(examples(), 3) {
+        for example in quorate_test_tiers::sample(examples(), 3) {
             let mut player = open(&link(&scenario(example.script())));
             if player.first.uses_grid_view() {
                 continue;

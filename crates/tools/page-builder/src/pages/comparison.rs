@@ -3,7 +3,7 @@
 use minijinja::{Value, context};
 use quorate_catalog::{TABLE_COLUMNS, TABLE_ROWS};
 use quorate_core::{Language, phrase, tr};
-use quorate_reference::table::{cells, measurement_conditions};
+use quorate_reference_html::table::{cells, measurement_conditions};
 
 use super::{Page, lesson};
 

@@ -4,8 +4,8 @@ use eyre::Result;
 use minijinja::{Value, context};
 use quorate_catalog::{CatalogExample, example};
 use quorate_core::{Language, phrase, tr};
-use quorate_reference::html::paragraphs;
-use quorate_reference::{CONCEPTS, Concept};
+use quorate_reference_html::html::paragraphs;
+use quorate_reference_html::{CONCEPTS, Concept};
 
 use super::{Page, link};
 use crate::figure::Figures;

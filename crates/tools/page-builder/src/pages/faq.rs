@@ -2,7 +2,7 @@
 
 use minijinja::{Value, context};
 use quorate_core::{Language, phrase};
-use quorate_reference::faq;
+use quorate_reference_html::faq;
 
 use super::Page;
 

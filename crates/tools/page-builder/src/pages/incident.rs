@@ -4,7 +4,7 @@ use eyre::{OptionExt, Result};
 use minijinja::{Value, context};
 use quorate_catalog::{INCIDENT_GROUPS, Incident, example, find, incidents};
 use quorate_core::{Language, phrase, tr};
-use quorate_reference::incident::{IMPLEMENTATION_DISCLAIMER, verification_link};
+use quorate_reference_html::incident::{IMPLEMENTATION_DISCLAIMER, verification_link};
 
 use super::protocol::protocol_card;
 use super::{Page, card, lesson, link};

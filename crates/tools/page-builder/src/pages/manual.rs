@@ -2,8 +2,8 @@
 
 use minijinja::{Value, context};
 use quorate_core::{Language, phrase};
-use quorate_reference::html::paragraphs;
-use quorate_reference::manual::{self, ManualPage};
+use quorate_reference_html::html::paragraphs;
+use quorate_reference_html::manual::{self, ManualPage};
 
 use super::Page;
 use crate::links;

@@ -4,9 +4,9 @@ use eyre::{OptionExt, Result, eyre};
 use minijinja::{Value, context};
 use quorate_catalog::{CatalogExample, Listing, example, examples_of};
 use quorate_core::{AnyProtocol, Language, Meta, phrase, tr};
-use quorate_reference::appendix::{self, INCIDENTS_SECTION, MISCONCEPTIONS_SECTION};
-use quorate_reference::html::paragraphs;
-use quorate_reference::{Recording, Reference, algorithm};
+use quorate_reference_html::appendix::{self, INCIDENTS_SECTION, MISCONCEPTIONS_SECTION};
+use quorate_reference_html::html::paragraphs;
+use quorate_reference_html::{Recording, Reference, algorithm};
 use quorate_scenario::find_protocol;
 
 use super::{Page, card, lesson};

@@ -62,14 +62,14 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
     (I18N_CRATE, AllowedDependencies::Nothing),
     ("quorate-derive", AllowedDependencies::Nothing),
     ("quorate-core", AllowedDependencies::Only(&["quorate-derive"])),
-    ("quorate-registry", AllowedDependencies::Protocols),
-    ("quorate-content", AllowedDependencies::Only(&["quorate-lesson"])),
+    ("quorate-rust-protocols", AllowedDependencies::Protocols),
+    ("quorate-builtin-lessons", AllowedDependencies::Only(&["quorate-lesson"])),
     (
         "quorate-catalog",
         AllowedDependencies::Only(&[
-            "quorate-content",
+            "quorate-builtin-lessons",
             "quorate-custom-protocol",
-            "quorate-registry",
+            "quorate-rust-protocols",
             "quorate-scenario",
         ]),
     ),
@@ -103,13 +103,13 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
         AllowedDependencies::Only(&["quorate-simulator", "quorate-scenario", "quorate-lesson"]),
     ),
     (
-        "quorate-testing",
+        "quorate-protocol-harness",
         AllowedDependencies::Only(&[
-            "quorate-content",
+            "quorate-builtin-lessons",
             "quorate-simulator",
             "quorate-scenario",
             "quorate-history-checker",
-            "quorate-sampling",
+            "quorate-test-tiers",
         ]),
     ),
     (
@@ -121,30 +121,30 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
             "quorate-custom-protocol",
         ]),
     ),
-    ("quorate-reference", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
+    ("quorate-reference-html", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
     ("page-builder", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
     ("quorate-bench", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
     ("quorate-cli", AllowedDependencies::AllExcept(&["quorate-web"])),
     ("quorate-web", AllowedDependencies::AllExcept(&["quorate-cli"])),
     ("quorate-tests", AllowedDependencies::AllExcept(&[])),
-    ("quorate-fuzz", AllowedDependencies::Only(&["quorate-sampling"])),
-    ("quorate-sampling", AllowedDependencies::Nothing),
+    ("quorate-fuzz", AllowedDependencies::Only(&["quorate-test-tiers"])),
+    ("quorate-test-tiers", AllowedDependencies::Nothing),
     (
         "quorate-conformance",
         AllowedDependencies::Only(&[
-            "quorate-content",
+            "quorate-builtin-lessons",
             "quorate-diagram",
             "quorate-lesson",
             "quorate-model-checker",
             "quorate-random-testing",
-            "quorate-sampling",
+            "quorate-test-tiers",
             "quorate-scenario",
             "quorate-simulator",
-            "quorate-testing",
+            "quorate-protocol-harness",
         ]),
     ),
     ("content-build", AllowedDependencies::Nothing),
-    ("site-builder", AllowedDependencies::Only(&["quorate-catalog", "quorate-reference"])),
+    ("site-builder", AllowedDependencies::Only(&["quorate-catalog", "quorate-reference-html"])),
     ("static-server", AllowedDependencies::Nothing),
     ("bindgen-tools", AllowedDependencies::Nothing),
     ("xtask", AllowedDependencies::Nothing),
@@ -158,7 +158,7 @@ const CORE_CRATE: &str = "quorate-core";
 
 /// Packages that cannot be added as dev-dependencies, because that would invert the layering.
 const FORBIDDEN_DEV_DEPENDENCIES: &[&str] =
-    &["quorate-registry", "quorate-catalog", "quorate-cli", "quorate-web"];
+    &["quorate-rust-protocols", "quorate-catalog", "quorate-cli", "quorate-web"];
 
 #[test]
 fn dependencies_follow_layering_rules() {
@@ -199,7 +199,7 @@ fn may_depend(name: &str, dependency_name: &str, kind: &Value) -> bool {
     let is_content_loader = kind == "build"
         && dependency_name == "content-build"
         && !is_protocol(name)
-        && name != "quorate-registry";
+        && name != "quorate-rust-protocols";
     is_allowed
         || dependency_name == I18N_CRATE
         || is_content_loader

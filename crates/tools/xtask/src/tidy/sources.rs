@@ -110,7 +110,7 @@ fn is_protocol_independent(path: &str) -> bool {
     let may_name_protocols = [
         "crates/protocols/",
         "crates/teaching/catalog/",
-        "crates/teaching/registry/",
+        "crates/teaching/rust-protocols/",
         "crates/teaching/experiment/",
         "crates/teaching/guided-labs/",
         "crates/tools/bench/",

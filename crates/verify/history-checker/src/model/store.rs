@@ -92,7 +92,7 @@ impl Model for Store {
 mod tests {
     use proptest::prelude::*;
     use quorate_core::KeyValue;
-    use quorate_sampling::cases;
+    use quorate_test_tiers::cases;
 
     use super::*;
 

@@ -8,7 +8,7 @@ use quorate_core::Language::English;
 use quorate_history_checker::diagnose::{Diagnoser, Diagnosis, Failure, Role};
 use quorate_history_checker::read::{ModelKind, ParsedHistory, read_with_any_model};
 use quorate_history_checker::{Bounds, Verdict};
-use quorate_sampling::cases;
+use quorate_test_tiers::cases;
 
 use crate::formats::verdict;
 

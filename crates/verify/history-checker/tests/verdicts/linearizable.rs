@@ -10,7 +10,7 @@ use quorate_history_checker::{
     Bounds, Call, Check, ConsistencyReport, HistoryOf, LinearizationPoint, Model, OnlineChecker,
     OnlineStatus, Queue, QueueInput, QueueOutput, Register, Set, Store, TextStore, Verdict, check,
 };
-use quorate_sampling::{by_tier, cases};
+use quorate_test_tiers::{by_tier, cases};
 
 /// The maximum history length for brute-force checking.
 const BRUTE_FORCE_MAX: usize = 7;

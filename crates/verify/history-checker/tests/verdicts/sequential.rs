@@ -9,7 +9,7 @@ use quorate_history_checker::{
     Bounds, Call, History, HistoryOf, Register, RegisterInput, RegisterOutput, Store, Verdict,
     check, sequential,
 };
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 
 /// True if the same process made both calls and `first` precedes `second`.
 fn program_order(history: &HistoryOf<Store>, first: usize, second: usize) -> bool {

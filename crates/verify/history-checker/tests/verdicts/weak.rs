@@ -12,7 +12,7 @@ use quorate_history_checker::{
     Bounds, Call, ClientHistory, ConsistencyResult, Store, Verdict, causal, check, sequential,
     session,
 };
-use quorate_sampling::by_tier;
+use quorate_test_tiers::by_tier;
 
 fn y() -> Key {
     Key::new("y").expect("valid key")

@@ -6,7 +6,7 @@ mod recording;
 
 use quorate_catalog::{Incident, Verification, example, find, incident, next_example};
 use quorate_core::{AnyProtocol, Language, text, tr};
-use quorate_reference::incident::{IMPLEMENTATION_DISCLAIMER, verification_link};
+use quorate_reference_html::incident::{IMPLEMENTATION_DISCLAIMER, verification_link};
 use yew::{Html, Properties, component, html, use_effect_with, use_memo};
 
 use super::{HEADING_ID, breadcrumb};

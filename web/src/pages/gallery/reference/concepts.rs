@@ -1,8 +1,8 @@
 //! The list of concepts and the page for each one.
 
 use quorate_core::{Language, tr};
-use quorate_reference::html::paragraphs;
-use quorate_reference::{CONCEPTS, Concept};
+use quorate_reference_html::html::paragraphs;
+use quorate_reference_html::{CONCEPTS, Concept};
 use yew::{Html, html};
 
 use super::markup;

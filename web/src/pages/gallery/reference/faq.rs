@@ -1,7 +1,7 @@
 //! The page of common questions and misconceptions.
 
 use quorate_core::{Language, tr};
-use quorate_reference::faq;
+use quorate_reference_html::faq;
 use yew::{Html, html};
 
 use super::markup;

@@ -1,7 +1,7 @@
 //! A page of the manual. Unlike the help dialog, it has a URL.
 
 use quorate_core::Language;
-use quorate_reference::manual::ManualPage;
+use quorate_reference_html::manual::ManualPage;
 use yew::{Html, html};
 
 use super::markup;

@@ -15,8 +15,8 @@ mod tests;
 
 use quorate_catalog::PROTOCOLS;
 use quorate_core::{Language, Phrase};
-use quorate_reference::manual::ManualPage;
-use quorate_reference::{CONCEPT_TITLES, Recording, Reference};
+use quorate_reference_html::manual::ManualPage;
+use quorate_reference_html::{CONCEPT_TITLES, Recording, Reference};
 use quorate_scenario::find_protocol;
 use yew::{AttrValue, Html, component, html, use_effect_with};
 
@@ -72,7 +72,7 @@ pub(super) fn concept_title(id: &str) -> Option<&'static Phrase<0>> {
     CONCEPT_TITLES.iter().find(|(concept, _)| *concept == id).map(|(_, title)| *title)
 }
 
-/// Displays HTML from [`quorate_reference`], which never contains user input.
+/// Displays HTML from [`quorate_reference_html`], which never contains user input.
 fn markup(html: impl Into<AttrValue>) -> Html {
     Html::from_html_unchecked(html.into())
 }

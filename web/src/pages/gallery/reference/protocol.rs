@@ -2,11 +2,11 @@
 
 use quorate_catalog::{COURSE, CourseLab};
 use quorate_core::{AnyProtocol, Bug, Language, Phrase, Property, phrase, tr};
-use quorate_reference::appendix::{
+use quorate_reference_html::appendix::{
     INCIDENTS_SECTION, MISCONCEPTIONS_SECTION, comparisons, incidents, inputs, misconceptions,
     questions, settings, sources,
 };
-use quorate_reference::{Reference, Section, algorithm};
+use quorate_reference_html::{Reference, Section, algorithm};
 use yew::{Html, MouseEvent, html};
 
 use super::markup;

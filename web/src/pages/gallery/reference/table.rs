@@ -5,7 +5,7 @@ use std::rc::Rc;
 use quorate_catalog::{TABLE_COLUMNS, TABLE_ROWS, TableColumn};
 use quorate_core::{Language, tr};
 use quorate_experiment::tradeoffs::TRADEOFFS;
-use quorate_reference::table::{Cell, cells, measurement_conditions};
+use quorate_reference_html::table::{Cell, cells, measurement_conditions};
 use yew::use_state_eq;
 use yew::{Callback, FocusEvent, Html, MouseEvent, Properties, component, html, use_memo};
 

@@ -10,10 +10,12 @@ use quorate_catalog::{
 use quorate_core::Language::{self, Chinese, English};
 use quorate_experiment::tradeoffs::MEASURED_PROTOCOLS;
 use quorate_lesson::Condition;
-use quorate_reference::appendix::INCIDENTS_SECTION;
-use quorate_reference::html::{paragraphs, unescape};
-use quorate_reference::table::cells;
-use quorate_reference::{CONCEPTS, FAQ, FaqEntry, LocalizedText, REFERENCES, Recording, Reference};
+use quorate_reference_html::appendix::INCIDENTS_SECTION;
+use quorate_reference_html::html::{paragraphs, unescape};
+use quorate_reference_html::table::cells;
+use quorate_reference_html::{
+    CONCEPTS, FAQ, FaqEntry, LocalizedText, REFERENCES, Recording, Reference,
+};
 use quorate_simulator::{Detail, Record, Run};
 
 use super::protocol::CORRECTNESS_SECTION;

@@ -8,7 +8,7 @@ use std::collections::HashMap;
 use std::ops::Range;
 
 use quorate_catalog::CatalogExample;
-use quorate_reference::VOCABULARY;
+use quorate_reference_html::VOCABULARY;
 
 use super::tokens::{Token, name_key, normalize, protocol_names, specific_part, stem, tokens};
 

@@ -9,7 +9,7 @@ mod tokens;
 
 use quorate_catalog::EXAMPLES;
 use quorate_core::{Language, text, tr};
-use quorate_reference::manual;
+use quorate_reference_html::manual;
 use yew::{Html, component, html, use_effect_with, use_memo};
 
 use super::incident::byline;

@@ -7,9 +7,9 @@ use quorate_catalog::{
 use quorate_core::{Language, Phrase, phrase, text, tr};
 use quorate_experiment::EXPERIMENTS;
 use quorate_lesson::LessonStep;
-use quorate_reference::html::paragraphs;
-use quorate_reference::table::row_text;
-use quorate_reference::{CONCEPTS, Concept, FAQ, FaqEntry, Reference};
+use quorate_reference_html::html::paragraphs;
+use quorate_reference_html::table::row_text;
+use quorate_reference_html::{CONCEPTS, Concept, FAQ, FaqEntry, Reference};
 
 use super::index::{Document, Index};
 use crate::navigation::route_to_example;
@@ -164,7 +164,7 @@ fn sections(subject: Entry, language: Language) -> impl Iterator<Item = Document
 }
 
 fn manual(language: Language) -> Vec<Document> {
-    let documents = quorate_reference::manual::pages().into_iter().flat_map(|page| {
+    let documents = quorate_reference_html::manual::pages().into_iter().flat_map(|page| {
         page.sections(language).map(move |section| {
             let (id, parent) = match section.level {
                 1 => ("", tr!(language, "Manual" as share)),

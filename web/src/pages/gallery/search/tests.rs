@@ -96,7 +96,7 @@ fn a_protocol_name_restricts_the_results() {
 
 #[test]
 fn definition_is_ranked_first() {
-    for concept in quorate_reference::CONCEPTS {
+    for concept in quorate_reference_html::CONCEPTS {
         for language in Language::ALL {
             let first = links(concept.title.get(language), language, 1);
             assert_eq!(first, [GalleryPage::Concept(concept.id).fragment()]);

@@ -4,7 +4,7 @@
 //! together. Pairs find Chinese words without a dictionary, and make "commit index" match
 //! `commitIndex`.
 
-use quorate_reference::VOCABULARY;
+use quorate_reference_html::VOCABULARY;
 
 /// A word in lowercase, or a Chinese character.
 pub(super) struct Token<'a> {

@@ -74,7 +74,7 @@ pub(crate) fn shows_safe_at(
 mod tests {
     use quorate_core::random::{Purpose, Random, below};
     use quorate_core::{Key, Operation, RequestId};
-    use quorate_sampling::by_tier;
+    use quorate_test_tiers::by_tier;
 
     use super::*;
 

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use quorate_bench::protocol;
 use quorate_core::manual_cluster::{ManualCluster, QueuedMessage};
 use quorate_core::{Command, Key, NodeId, Operation, RequestId, TimerKind as _};
+use quorate_protocol_harness::ProtocolHarness;
 use quorate_raft::{Message, Raft, Timer};
 use quorate_simulator::{RandomStream, StreamId};
-use quorate_testing::ProtocolHarness;
 
 use super::shadow::{Difference, Observation, Shadow, encode, encode_entry};
 

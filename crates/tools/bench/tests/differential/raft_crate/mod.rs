@@ -19,8 +19,8 @@ mod shadow;
 use std::collections::BTreeMap;
 
 use quorate_bench::protocol;
-use quorate_sampling::by_tier;
-use quorate_testing::ProtocolHarness;
+use quorate_protocol_harness::ProtocolHarness;
+use quorate_test_tiers::by_tier;
 
 use self::lockstep::Lockstep;
 use self::shadow::Difference;

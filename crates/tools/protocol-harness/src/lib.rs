@@ -22,7 +22,7 @@ pub mod released;
 
 use std::ops::Range;
 
-use quorate_content::examples_of;
+use quorate_builtin_lessons::examples_of;
 use quorate_core::time::MILLISECOND;
 use quorate_core::{AnyProtocol, Digest, Meta, NodeId, NodeView, Operation, Parameters, Status};
 use quorate_history_checker::ClientHistory;
