@@ -68,7 +68,9 @@ impl Grid {
         if matrix.has_fixed_widths {
             left = gutter + FIXED_HEADER_WIDTH.min(canvas.width / 3.0);
             let needed = FIXED_COLUMN_WIDTH * matrix.columns.len() as f64 + FIXED_CAPTION_WIDTH;
-            caption_width = if left + needed <= canvas.width { FIXED_CAPTION_WIDTH } else { 0.0 };
+            // The captions get a share of any further width, so that fewer of them are cut.
+            let extra = (canvas.width - left - needed) / (matrix.columns.len() + 1) as f64;
+            caption_width = if extra >= 0.0 { FIXED_CAPTION_WIDTH + extra } else { 0.0 };
         } else if spare < -40.0 && caption_width > 0.24 * canvas.width {
             let is_short = canvas.is_compact && canvas.width > 420.0;
             caption_width = if is_short { 0.22 * canvas.width } else { 0.0 };

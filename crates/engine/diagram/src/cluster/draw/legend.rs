@@ -18,6 +18,8 @@ use crate::graphics::shape::Shape;
 use crate::graphics::text::shortened;
 
 const ENTRY_GAP: f64 = 10.0;
+/// Keeps the first symbol clear of the picture's edge.
+const KEY_MARGIN: f64 = 8.0;
 /// The height of a line without markers.
 pub(super) const LEGEND_LINE_HEIGHT: f64 = 17.0;
 /// The widths to which the names of messages are cut, until all of them fit.
@@ -52,6 +54,7 @@ impl KeyEntry {
 
 /// Names the messages, and explains the other symbols and the cells in the remaining space.
 pub(super) fn key(messages: &[KeyEntry], legend: &[Label], area: Area) -> Shape {
+    let area = Area { left: area.left + KEY_MARGIN, ..area };
     let mut entries = Vec::new();
     for width in NAME_WIDTHS {
         entries = messages.iter().map(|it| it.label(width)).collect();
