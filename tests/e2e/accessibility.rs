@@ -92,7 +92,7 @@ fn menus_and_dialogs_are_accessible() {
         page.assert_accessible();
         page.press("\u{e00c}");
         page.find("button", "Share").click();
-        page.find("dialog", "Share this run");
+        page.find("dialog", "Share");
         page.assert_accessible();
         page.press("\u{e00c}");
         page.find("button", "Menu").click();

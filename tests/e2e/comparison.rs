@@ -71,7 +71,7 @@ fn comparison_can_be_created_and_shared() {
         node_statuses(state, 2) == [&json!("crashed"); 2]
     });
     assert!(page.url().contains("vs.basic-paxos"), "{}", page.url());
-    page.find("button", "Share").click();
+    page.share("Embed");
     let code = page.find("textbox", "Embed").property("value").unwrap_or_default();
     assert!(code.contains("vs.basic-paxos"), "{code}");
 }

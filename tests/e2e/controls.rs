@@ -244,7 +244,7 @@ fn lesson_and_handout_end_with_takeaway() {
     page.key(Key::PageDown);
     page.find("heading", "Takeaway");
     page.key(Key::Escape);
-    page.find("button", "Share").click();
+    page.share("Data");
     page.find("button", "Print answer key").click();
     assert_eq!(page.select(".handout .takeaway p").property("textContent"), Some(text));
 }

@@ -114,6 +114,7 @@ fn a_new_run_starts_and_a_script_opens_without_allow_forms() {
     wait_for_node_count(6);
 
     click(&page, "Share");
+    click(&page, "Data");
     click(&page, "Open a link or script");
     page.select(".open-box textarea").press("raft n3\n300 end");
     click(&page, "Open");
@@ -126,6 +127,7 @@ fn handout_reports_blocked_printing() {
     let print = |sandbox: &str| {
         let page = open_sandboxed("#/lab?preset=raft/three&stop=1", sandbox);
         click(&page, "Share");
+        click(&page, "Data");
         click(&page, "Print answer key");
         page.select(".handout");
         page
@@ -283,14 +285,14 @@ fn scripted_commands_fail_if_the_user_leaves_the_run() {
 #[test]
 fn share_previews_a_figure_that_ends_and_takes_actions() {
     let page = crate::simulator::open(IDLE_CLUSTER);
-    page.find("button", "Share").click();
-    click(&page, "Preview the embed, or make it a figure");
-    page.select_option("Show", "Figure: Cluster view");
+    page.share("Embed");
+    page.select_option("Show", "Cluster view");
+    click(&page, "Options");
     page.find("checkbox", "Crash leader").click();
     page.wait_until(
         "the figure in the preview",
         "const preview = document.querySelector('dialog iframe');
-         preview.scrollIntoView();
+         preview.style.cssText = 'position: fixed; inset: 0; z-index: 9; scale: 1; height: 90%';
          return preview.src.includes('?ui=figure&start=0&end=150&buttons=crash.L#')",
     );
     page.enter_frame(0);
@@ -303,6 +305,14 @@ fn share_previews_a_figure_that_ends_and_takes_actions() {
     assert_eq!(page.node_field("B", "status"), "crashed");
     page.select("[aria-label=Replay]").click();
     page.wait_until("the author's run", "return !quorate.script().includes('crash')");
+}
+
+#[test]
+fn a_space_time_figure_shows_its_whole_range_if_motion_is_reduced() {
+    let url = "?ui=figure&panel=space-time&start=90&end=150#/lab?s=1.raft.n3~100.fire.B.election";
+    let page = PageBuilder::new(url).reduced_motion().open();
+    page.select(".figure-picture svg.diagram .fig-label");
+    assert_eq!(page.state()["time"], 150);
 }
 
 #[test]

@@ -11,6 +11,7 @@ use crate::editor::{EDITOR, wait_for_initial_code};
 use crate::guided_labs::solution;
 use crate::page::{Page, PageBuilder};
 use crate::settle::TRACK_TIMERS;
+use crate::sharing::CAPTURE_DOWNLOADS;
 
 /// Collects the uncaught errors in `errors`, and counts the workers' messages in `replies`.
 const OBSERVE: &str = "
@@ -44,6 +45,7 @@ fn run_in(engine: Engine) {
     page.evaluate(&format!("{TRACK_TIMERS}{OBSERVE}"));
     play_lesson(&page);
     page.screenshot(&format!("lesson-{engine:?}"));
+    export_picture(&page);
     pass_lab_step_in_worker(&page);
     open_shared_link(&page);
     assert_eq!(page.evaluate("return errors"), json!([]), "uncaught errors");
@@ -62,6 +64,32 @@ fn play_lesson(page: &Page) {
     let drawn = "return [...document.querySelectorAll('.node .body')]
         .filter((disc) => disc.getBoundingClientRect().width > 10).length";
     assert_eq!(page.evaluate(drawn), 3, "nodes in the cluster view");
+}
+
+/// A browser may draw an SVG image before its embedded font has loaded. The preview, which is drawn
+/// like a PNG or a GIF's frame, must match an image that had time, and not one without the font.
+fn export_picture(page: &Page) {
+    page.evaluate(CAPTURE_DOWNLOADS);
+    for button in ["[aria-label=Share]", "#share-picture", ".share-actions > :nth-child(3)"] {
+        page.select(button).click();
+    }
+    let matches = page.evaluate(
+        "const preview = document.querySelector('canvas.share-preview');
+         const matches = async (svg) => {
+             const image = new Image();
+             image.src = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+             await new Promise((resolve) => setTimeout(resolve, 3000));
+             const canvas = preview.cloneNode();
+             const context = canvas.getContext('2d', { willReadFrequently: true });
+             context.drawImage(image, 0, 0, canvas.width, canvas.height);
+             return canvas.toDataURL() === preview.toDataURL();
+         };
+         return savedBlob.text().then((svg) =>
+             Promise.all([svg, svg.replace('@font-face', 'none')].map(matches)))",
+    );
+    page.screenshot("picture");
+    assert_eq!(matches, json!([true, false]), "with the font, and without it");
+    page.select(".dialog-head button").click();
 }
 
 fn pass_lab_step_in_worker(page: &Page) {

@@ -79,7 +79,7 @@ fn custom_exercise_is_solved_on_phone_and_graded() {
 fn a_copy_of_a_lesson_gains_a_highlight() {
     let page = PageBuilder::new("#/lab?preset=raft/three&stop=1").open();
     page.select(".story-mark");
-    page.find("button", "Share").click();
+    page.share("Data");
     page.find("button", "Edit a copy").click();
     page.select(".step-picture .mark-badge");
     // The first key removes the highlights, and the field must keep the focus.
@@ -180,7 +180,7 @@ fn comparison_handout_shows_both_runs() {
     let builder = PageBuilder::new("#/lab?preset=vs/raft-rule&stop=1");
     let page =
         builder.with_script("window.print = () => dispatchEvent(new Event('beforeprint'));").open();
-    page.find("button", "Share").click();
+    page.share("Data");
     page.find("button", "Print answer key").click();
     page.select(".handout");
     let step = "return document.querySelector('.handout > ol > :nth-child(2)').textContent";
@@ -244,7 +244,7 @@ fn worksheets_have_no_answers_and_link_to_the_online_version() {
     let print_sheet = |target: &str, button: &str| {
         let print = "window.print = () => dispatchEvent(new Event('beforeprint'));";
         let page = PageBuilder::new(target).with_script(print).open();
-        page.find("button", "Share").click();
+        page.share("Data");
         page.find("button", button).click();
         page.select(".handout > header .qr svg");
         page.select(".handout").property("innerHTML").unwrap_or_default()

@@ -194,7 +194,7 @@ fn escape_closes_menus_and_restores_focus() {
     for (opener, role, name) in [
         ("Raft", "menu", "Protocol"),
         ("Setup", "dialog", "Setup"),
-        ("Share", "dialog", "Share this run"),
+        ("Share", "dialog", "Share"),
         ("More", "menu", "Cluster"),
         ("Request", "dialog", "Send a request"),
     ] {

@@ -154,7 +154,7 @@ fn lesson_step_can_be_embedded() {
     let page = PageBuilder::new("#/gallery").open();
     page.find_by_prefix("link", "Network partition and split brain").click();
     page.start_lesson("raft/partition");
-    page.find("button", "Share").click();
+    page.share("Embed");
     page.find("button", "Copy embed code").click();
     let before = page.state();
     let code = page.find("textbox", "Embed").property("value").unwrap_or_default();

@@ -96,7 +96,7 @@ fn title_is_escaped() {
         "the same text in document.title",
         "return document.title.includes('<img src=x')",
     );
-    page.find("button", "Share").click();
+    page.share("Embed");
     let code = page.find("textbox", "Embed").property("value").unwrap_or_default();
     assert!(!code.contains("<img"), "{code}");
 }

@@ -35,7 +35,6 @@
 mod accessibility;
 mod accuracy;
 mod algorithm;
-mod animation;
 mod assignments;
 mod browser;
 mod builds;
@@ -55,6 +54,7 @@ mod engines;
 mod exercises;
 mod experiments;
 mod faults;
+mod figures;
 mod first_visit;
 mod font;
 mod free_play;

@@ -129,7 +129,7 @@ fn title_is_not_parsed_as_html() {
     let title = "%3Cimg%20src=x%20onerror=document.title='broken'%3E";
     let page = PageBuilder::new(&format!("{PARTITION}&t={title}")).reduced_motion().open();
     page.find("button", "Share").click();
-    page.find("dialog", "Share this run");
+    page.find("dialog", "Share");
     assert_eq!(page.evaluate("return document.querySelectorAll('img').length"), json!(0));
     page.audit_in_full_tier();
 }

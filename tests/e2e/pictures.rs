@@ -4,6 +4,7 @@ use std::fs;
 
 use quorate_tests::repository;
 
+use crate::figures::{open_picture_tab, save_gif};
 use crate::page::PageBuilder;
 use crate::simulator::{FIVE_NODES, PANELS, run_fragment};
 
@@ -16,26 +17,18 @@ const PARTITION: &str = "#/lab?s=1.raft.n5.c2.x1.w0~100.fire.B.election~400.cut.
 const FAILOVER: &str =
     "#/lab?s=1.raft.n5.c1.x1.w0~100.fire.A.election~400.X.A.S5~700.crash.A~690.end";
 
-/// Keeps the bytes of an exported file in `window.exported`, instead of downloading it.
-const CAPTURE_DOWNLOAD: &str = "
-    HTMLAnchorElement.prototype.click = () => {};
-    const createUrl = URL.createObjectURL;
-    URL.createObjectURL = (blob) => {
-        if (blob.type === 'image/gif') {
-            blob.arrayBuffer().then((bytes) => { window.exported = [...new Uint8Array(bytes)]; });
-        }
-        return createUrl(blob);
-    };";
-
 /// Exports the README's animation, as a user would. Run it with `cargo xtask readme-picture`.
 #[test]
 #[ignore = "overwrites a tracked file"]
 fn generator_readme_animation() {
-    let page = PageBuilder::new(FAILOVER).with_script(CAPTURE_DOWNLOAD).open();
-    page.find("button", "Share").click();
-    page.find("button", "From here on (GIF)").click();
-    let exported = || serde_json::from_value(page.evaluate("return window.exported")).ok();
-    let gif: Vec<u8> = page.wait(exported).expect("the export timed out");
+    let page = open_picture_tab(FAILOVER);
+    page.select_option("Show", "Cluster view");
+    page.find("button", "Animated").click();
+    page.set_range([690, 5000]);
+    save_gif(&page);
+    let bytes =
+        page.evaluate("return savedBlob.arrayBuffer().then((it) => [...new Uint8Array(it)])");
+    let gif: Vec<u8> = serde_json::from_value(bytes).expect("an array of bytes");
     fs::write(repository().join(".github/demo.gif"), gif).expect("failed to write the animation");
 }
 
@@ -99,7 +92,7 @@ fn generator_screenshot_panels() {
         page.screenshot(&format!("request-{size}"));
         page.press("\u{e00c}");
         page.find("button", "Share").click();
-        page.find("dialog", "Share this run");
+        page.find("dialog", "Share");
         page.screenshot(&format!("share-{size}"));
     }
 }

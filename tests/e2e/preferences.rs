@@ -126,7 +126,7 @@ fn simulator_page_is_fully_translated() {
     assert_eq!(untranslated_names(&page, ROLES), empty, "in a menu");
     page.press("\u{e00c}");
     page.find("button", "分享").click();
-    page.find("dialog", "分享本次运行");
+    page.find("dialog", "分享");
     assert_eq!(untranslated_names(&page, ROLES), empty, "in the dialog");
 }
 
@@ -214,7 +214,7 @@ fn panels_and_dialog_fit_phone() {
     page.find("button", "Hide details").click();
     page.find("button", "Show details");
     page.find("button", "Share").click();
-    page.find("dialog", "Share this run");
+    page.find("dialog", "Share");
     assert_eq!(page.evaluate(OVERFLOWING_ELEMENTS), json!([]));
     let script = "const body = document.querySelector('dialog').getBoundingClientRect();
         return body.left >= 0 && body.right <= innerWidth && body.bottom <= innerHeight";

@@ -5,6 +5,33 @@ use serde_json::{Value, json};
 use crate::page::{Key, Page, PageBuilder};
 use crate::simulator::{FIVE_NODES, IDLE_CLUSTER, open, run_fragment};
 
+impl Page {
+    /// Opens the Share dialog at a tab.
+    pub(crate) fn share(&self, tab: &str) {
+        self.find("button", "Share").click();
+        self.find("tab", tab).click();
+    }
+
+    /// Enters the range of a figure.
+    pub(crate) fn set_range(&self, range: [u32; 2]) {
+        self.select(".share-row input");
+        self.evaluate(&format!(
+            "document.querySelectorAll('.share-row input').forEach((field, index) => {{
+                 field.value = {range:?}[index];
+                 field.dispatchEvent(new Event('change', {{ bubbles: true }}));
+             }})"
+        ));
+        self.flush_layout();
+    }
+}
+
+/// Clicks a copy button without access to the clipboard, and returns the text that it offers.
+pub(crate) fn copied_text(page: &Page, button: &str) -> String {
+    page.evaluate("navigator.clipboard.writeText = () => Promise.reject()");
+    page.find("button", button).click();
+    field_value(page, button)
+}
+
 /// The value of a read-only field in the Share dialog.
 fn field_value(page: &Page, name: &str) -> String {
     page.find("textbox", name).property("value").unwrap_or_default()
@@ -24,9 +51,9 @@ fn shared_link_restores_state() {
     }
     let original = page.state();
     page.find("button", "Share").click();
-    page.find("dialog", "Share this run");
+    page.find("dialog", "Share");
     let link = field_value(&page, "Link");
-    let without_hash = field_value(&page, WECHAT_FIELD_LABEL);
+    let without_hash = copied_text(&page, "Copy for WeChat");
     drop(page);
 
     assert!(!without_hash.contains('#'), "{without_hash}");
@@ -40,18 +67,18 @@ fn shared_link_restores_state() {
     }
 }
 
-const WECHAT_FIELD_LABEL: &str =
-    "Some chat apps truncate URLs at the # character. This link contains no #.";
-
 /// Returns the text of every sharing format in the open dialog. The QR code is omitted because it
 /// only encodes the link.
-fn shared_texts(page: &Page) -> [String; 4] {
-    [
-        field_value(page, "Link"),
-        field_value(page, WECHAT_FIELD_LABEL),
-        field_value(page, "Embed"),
-        download(page, "Script").1,
-    ]
+fn shared_texts(page: &Page) -> Vec<String> {
+    let mut texts = vec![field_value(page, "Link"), copied_text(page, "Copy for WeChat")];
+    page.find("tab", "Picture").click();
+    texts.push(copied_text(page, "Copy Markdown"));
+    page.find("tab", "Embed").click();
+    texts.push(field_value(page, "Embed"));
+    page.find("tab", "Data").click();
+    texts.push(download(page, "Save script").1);
+    page.find("tab", "Link").click();
+    texts
 }
 
 #[test]
@@ -166,14 +193,15 @@ fn link_preserves_title() {
 fn copy_buttons_report_result() {
     let page = open(IDLE_CLUSTER);
     page.find("button", "Share").click();
+    page.find("button", "QR code").click();
     page.find("image", "QR code for the link");
-    for name in ["Copy link", "Copy for WeChat", "Copy embed code"] {
+    for name in ["Copy link", "Copy for WeChat"] {
         page.find("button", name).click();
     }
     page.wait_until(
         "a status message for each button",
         "const statuses = [...document.querySelectorAll('dialog [role=status]')];
-         return statuses.length > 2
+         return statuses.length === 2
              && statuses.every((it) => /Copied|Ctrl/.test(it.textContent))",
     );
 }
@@ -182,7 +210,7 @@ fn copy_buttons_report_result() {
 fn embed_code_plays_the_run_from_its_start() {
     let page = open(FIVE_NODES);
     let original = page.state();
-    page.find("button", "Share").click();
+    page.share("Embed");
     let code = field_value(&page, "Embed");
     assert!(code.starts_with("<iframe "), "{code}");
     let (_, rest) = code.split_once("src=\"").expect("the embed code should have a src attribute");
@@ -273,17 +301,19 @@ fn host_page_uses_message_api() {
 /// Captures downloaded files.
 pub(crate) const CAPTURE_DOWNLOADS: &str = "
     window.files = [];
-    HTMLAnchorElement.prototype.click = function () {
-        if (this.download) window.files.at(-1).name = this.download;
-        else HTMLElement.prototype.click.call(this);
-    };
+    const [blobs, createUrl] = [new Map(), URL.createObjectURL];
     URL.createObjectURL = (blob) => {
-        const file = { name: '', text: null };
-        window.files.push(file);
-        blob.text().then((text) => { file.text = text });
-        return 'about:blank#file';
+        const url = createUrl(blob);
+        blobs.set(url, blob);
+        return url;
     };
-    URL.revokeObjectURL = () => {};";
+    HTMLAnchorElement.prototype.click = function () {
+        if (!this.download) return HTMLElement.prototype.click.call(this);
+        const file = { name: this.download, text: null };
+        window.files.push(file);
+        window.savedBlob = blobs.get(this.href);
+        window.savedBlob.text().then((text) => { file.text = text });
+    };";
 
 /// Clicks a download button and returns the file's name and contents.
 pub(crate) fn download(page: &Page, button: &str) -> (String, String) {
@@ -301,35 +331,19 @@ fn run_exports_in_each_format() {
     let page = PageBuilder::new(&run_fragment(FIVE_NODES)).with_script(CAPTURE_DOWNLOADS).open();
     let events =
         page.state()["events"].as_u64().or(page.state()["events"].as_f64().map(|it| it as u64));
-    page.find("button", "Share").click();
+    page.share("Data");
 
-    let (name, text) = download(&page, "Script");
+    let (name, text) = download(&page, "Save script");
     assert!(name.ends_with(".txt"), "{name}");
     assert!(text.contains("100 fire B election"), "{text}");
 
-    let (name, text) = download(&page, "Mermaid sequence diagram");
+    let (name, text) = download(&page, "Save Mermaid");
     assert!(name.ends_with(".mmd"), "{name}");
     assert!(text.starts_with("sequenceDiagram"), "{text}");
     assert!(text.contains("participant A") && text.contains("B->>"), "{text}");
+    assert_eq!(copied_text(&page, "Copy Mermaid"), format!("```mermaid\n{text}```\n"));
 
-    for (button, marker) in [
-        ("Cluster view (SVG)", "A"),
-        ("Protocol diagram (SVG)", "A"),
-        ("Space-time diagram (SVG)", "E"),
-    ] {
-        let (name, text) = download(&page, button);
-        assert!(name.ends_with(".svg"), "{name}");
-        let script = "const read = new DOMParser().parseFromString(arguments[0], 'image/svg+xml');
-            const wrong = read.querySelector('parsererror');
-            return wrong?.textContent ?? read.documentElement.localName";
-        // The parser inherits the page's Content Security Policy, which reports a style element.
-        let inert = text.replace("<style", "<desc").replace("</style", "</desc");
-        assert_eq!(page.evaluate_with(script, vec![json!(inert)]), json!("svg"), "{button}");
-        assert!(text.contains(&format!(">{marker}</text>")), "{button}: {text}");
-        assert!(text.contains("data:font/woff2") && !text.contains("var("), "{button}: {text}");
-    }
-
-    let (name, text) = download(&page, "Trace (NDJSON)");
+    let (name, text) = download(&page, "Save trace (NDJSON)");
     assert!(name.ends_with(".ndjson"), "{name}");
     let lines: Vec<Value> = text
         .lines()
@@ -339,37 +353,25 @@ fn run_exports_in_each_format() {
 }
 
 #[test]
-fn png_export_is_not_blank() {
-    let capture_png = "HTMLAnchorElement.prototype.click = function () {
-        const [name, picture] = [this.download, new Image()];
-        picture.onload = () => {
-            const canvas = document.createElement('canvas');
-            [canvas.width, canvas.height] = [picture.width, picture.height];
-            const context = canvas.getContext('2d');
-            context.drawImage(picture, 0, 0);
-            const { data } = context.getImageData(0, 0, picture.width, picture.height);
-            const background = getComputedStyle(document.documentElement).backgroundColor;
-            const has_background =
-                background.match(/\\d+/g).join() === data.slice(0, 3).join();
-            const colors = new Set(new Uint32Array(data.buffer)).size;
-            window.saved = { name, colors, has_background };
-        };
-        picture.src = this.href;
-    };";
-    // The export must use the page theme rather than the system theme.
-    let page = PageBuilder::new(&format!("?theme=light{}", run_fragment(FIVE_NODES)))
-        .dark()
-        .with_script(capture_png)
-        .open();
-    page.find("button", "Share").click();
-    page.find("button", "Cluster view (PNG)").click();
-    let download =
-        page.wait(|| Some(page.evaluate("return window.saved ?? null")).filter(Value::is_object));
-    let download = download.expect("expected a PNG download");
-    assert!(download["name"].as_str().is_some_and(|name| name.ends_with(".png")), "{download}");
-    assert_eq!(download["has_background"], true, "{download}");
-    // The image must contain at least the background, node fill, text and role colors.
-    assert!(download["colors"].as_u64() > Some(4), "{download}");
+fn each_tab_fits_and_has_one_main_button() {
+    let page = PageBuilder::new("#/lab?preset=raft/partition&stop=3").open();
+    page.share("Link");
+    page.wait_for_text("Opens step 3 of “Network partition and split brain”.");
+    let fits = "const dialog = document.querySelector('dialog');
+        const main = [...dialog.querySelectorAll('.is-primary')].filter((it) => it.checkVisibility());
+        return main.length === 1 && dialog.scrollHeight <= dialog.clientHeight
+            && dialog.scrollWidth <= dialog.clientWidth";
+    for (width, height) in [(1280, 650), (360, 660)] {
+        page.resize(width, height);
+        for tab in ["Picture", "Embed", "Data", "Link"] {
+            page.find("tab", tab).click();
+            if tab == "Picture" {
+                page.select_option("Show", "Space-time diagram");
+            }
+            page.flush_layout();
+            page.wait_until(&format!("{tab} to fit {width} px"), fits);
+        }
+    }
 }
 
 #[test]

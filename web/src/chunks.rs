@@ -38,7 +38,6 @@ use crate::simulator::custom_code::CustomCodeLabel;
 use crate::simulator::exercise::{
     EditCopyButton, ExercisePanel, LessonEditor, StepTask, allows_action, open_lesson,
 };
-use crate::simulator::gif_export::AnimationButtons;
 use crate::simulator::grid_view::{GridSummary, GridView, SpreadChart};
 use crate::simulator::handout::HandoutButtons;
 use crate::simulator::lesson::{LessonDiagrams, NextLesson, PresentButton};
@@ -48,7 +47,7 @@ use crate::simulator::panels::{
     NodeSettings, PropertiesPanel, ScriptPanel, SetupDialog, VerifyPanel,
 };
 use crate::simulator::protocol_view::{DiagramPanel, MainDiagram};
-use crate::simulator::sharing::{DiagramButtons, FileDrop, HistoryDialog, OpenForm, ShareButton};
+use crate::simulator::sharing::{FileDrop, HistoryDialog, OpenForm, ShareButton};
 use crate::simulator::timeline::{Clocks, Diagram};
 use crate::simulator::toolbar::{CommandBar, Toolbar};
 
@@ -146,8 +145,6 @@ components! {
         Part::OpenForm => html! { <OpenForm /> },
         Part::NextLesson => html! { <NextLesson /> },
         Part::LessonEditor => html! { <LessonEditor /> },
-        Part::Animation => html! { <AnimationButtons /> },
-        Part::DiagramExport => html! { <DiagramButtons /> },
         Part::Handout => html! { <><HandoutButtons /><EditCopyButton /></> },
     }
     Rest {

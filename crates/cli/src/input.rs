@@ -72,6 +72,13 @@ impl ScenarioSource {
         named_example(&self.scenario)
     }
 
+    /// The value of a parameter, if the argument is a URL that has it.
+    pub(crate) fn parameter(&self, name: &str) -> Option<String> {
+        let mut pairs = self.scenario.split(['?', '&', '#']).skip(1);
+        let value = pairs.find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))?;
+        Some(quorate_scenario::unescape(value))
+    }
+
     /// True for a built-in example or exercise, whose actions the user cannot correct.
     pub(crate) fn is_builtin(&self) -> bool {
         is_builtin(&self.scenario)

@@ -205,6 +205,16 @@ fn protocol_view_is_exported_with_its_text_alternative() {
 }
 
 #[test]
+fn a_figure_shows_the_step_of_an_option_or_a_link() {
+    let svg = text("export raft/partition --format svg --step 3");
+    assert!(svg.contains(">Two leaders at once<") && svg.contains("data-mark=\"4\""), "{svg}");
+    let url = "https://example.org/#/lab?preset=raft/partition&stop=3";
+    assert_eq!(text(&format!("export {url} --format svg --panel screen")), svg);
+    let svg = text("export raft/three --format svg --panel space-time --from 50 --to 300");
+    assert!(svg.contains("Messages from 50 ms to 300 ms"), "{svg}");
+}
+
+#[test]
 fn former_option_names_are_aliases() {
     let export = |option| text(&format!("export raft/three --format svg {option}"));
     assert_eq!(export("--picture stage"), export("--view cluster"));

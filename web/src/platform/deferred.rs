@@ -296,10 +296,6 @@ pub(crate) enum DeferredComponent {
     LessonEditor,
     /// The buttons that print handouts.
     Handout,
-    /// The buttons that export a lesson as a GIF.
-    Animation,
-    /// The buttons that export the protocol's diagram.
-    DiagramExport,
     /// A component from the on-demand chunk for assignments.
     Assignment(AssignmentPart),
     /// The simulator page as a figure for an essay.

@@ -22,15 +22,15 @@ use crate::simulator::context::SimulatorContext;
 use crate::state::{AppAction, MenuTarget, Selection, Side};
 
 /// The ID prefixes of a panel that is the main view. A click there also opens the inspector.
-pub(super) const MAIN_VIEW_IDS: [&str; 2] = ["main-", "second-main-"];
+pub(crate) const MAIN_VIEW_IDS: [&str; 2] = ["main-", "second-main-"];
 
 /// The diagrams at one moment.
-pub(super) struct Drawing {
-    pub(super) shape: Shape,
-    pub(super) targets: Vec<Selection>,
-    pub(super) description: Vec<String>,
+pub(crate) struct Drawing {
+    pub(crate) shape: Shape,
+    pub(crate) targets: Vec<Selection>,
+    pub(crate) description: Vec<String>,
     /// The time at which the drawing changes, unless an event comes first.
-    pub(super) expiry: Tick,
+    pub(crate) expiry: Tick,
 }
 
 impl From<ProtocolDiagram> for Drawing {
@@ -40,7 +40,7 @@ impl From<ProtocolDiagram> for Drawing {
 }
 
 /// Draws a session for an element of the given size.
-pub(super) type Draw = Box<dyn Fn(&Session, Size) -> Drawing>;
+pub(crate) type Draw = Box<dyn Fn(&Session, Size) -> Drawing>;
 
 /// Describes the protocol's panels, once for all of the run's views.
 pub(super) fn describe(session: &Session) -> impl Fn(&DiagramSource<'_>) -> Vec<Panel> {
@@ -89,7 +89,7 @@ impl Surface {
 /// expires. `inputs` must cover everything else that `draw` depends on. `id_prefixes` has an entry
 /// for each side of a comparison, and must differ between surfaces that can be shown together.
 #[hook]
-pub(super) fn use_surface<Inputs: PartialEq + 'static>(
+pub(crate) fn use_surface<Inputs: PartialEq + 'static>(
     sim: &SimulatorContext,
     id_prefixes: [&'static str; 2],
     inputs: Inputs,

@@ -9,7 +9,7 @@
 //! - `lesson` and `exercise` implement lessons and graded tasks, and `bug_demo` demonstrates an
 //!   injectable bug.
 //! - `comparison` shows two protocols side by side, and `sharing` exports and imports runs.
-//! - `handout` prints lessons and exercises, and `gif_export` saves runs and lessons as GIFs.
+//! - `handout` prints lessons and exercises.
 //! - `context` gives the components access to the session, and `use_simulation` drives playback.
 //! - `counterexample` presents a failing run as numbered steps.
 //! - `custom_code` indicates when a run uses a custom protocol, and `choice_prompt` shows the
@@ -27,10 +27,9 @@ pub(crate) mod context;
 pub(crate) mod counterexample;
 pub(crate) mod custom_code;
 pub(crate) mod demo;
-mod diagram_surface;
+pub(crate) mod diagram_surface;
 mod event_text;
 pub(crate) mod exercise;
-pub(crate) mod gif_export;
 pub(crate) mod grid_view;
 pub(crate) mod handout;
 mod last_decision;

@@ -5,18 +5,24 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::platform::spawn_local;
-use yew::{Callback, Html, MouseEvent, NodeRef, Properties, component, html, use_state_eq};
+use yew::{
+    Html, MouseEvent, NodeRef, Properties, classes, component, html, use_effect_with, use_node_ref,
+    use_state_eq,
+};
 
 use super::{Icon, icon};
 use crate::state::use_app;
 
 #[derive(Properties, PartialEq)]
-pub(super) struct CopyButtonProps {
-    pub(super) label: &'static str,
+pub(crate) struct CopyButtonProps {
+    pub(crate) label: &'static str,
     /// The text to copy.
-    pub(super) text: String,
-    /// The field that contains the text. If copying fails, the field's contents are selected.
-    pub(super) field: NodeRef,
+    pub(crate) text: String,
+    /// The field whose text is selected if copying fails. Without one, the button then adds its own.
+    #[prop_or_default]
+    pub(crate) field: Option<NodeRef>,
+    #[prop_or_default]
+    pub(crate) class: &'static str,
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -28,21 +34,24 @@ enum Outcome {
 
 /// Copies text to the clipboard on click.
 #[component]
-pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
+pub(crate) fn CopyButton(props: &CopyButtonProps) -> Html {
     let outcome = use_state_eq(|| Outcome::NotTried);
-    let onclick = {
-        let (text, field, outcome) = (props.text.clone(), props.field.clone(), outcome.setter());
-        Callback::from(move |_: MouseEvent| {
-            let (text, field, outcome) = (text.clone(), field.clone(), outcome.clone());
-            spawn_local(async move {
-                if copy(&text).await {
-                    outcome.set(Outcome::Copied);
-                } else {
-                    select_all(&field);
-                    outcome.set(Outcome::Denied);
-                }
-            });
-        })
+    let own_field = use_node_ref();
+    let field = props.field.clone().unwrap_or_else(|| own_field.clone());
+    use_effect_with((*outcome, field), |(outcome, field)| {
+        if *outcome == Outcome::Denied {
+            select_all(field);
+        }
+    });
+    let setter = outcome.setter();
+    use_effect_with(props.text.clone(), move |_| setter.set(Outcome::NotTried));
+    let (text, setter) = (props.text.clone(), outcome.setter());
+    let onclick = move |_: MouseEvent| {
+        let (text, setter) = (text.clone(), setter.clone());
+        setter.set(Outcome::NotTried);
+        spawn_local(async move {
+            setter.set(if copy(&text).await { Outcome::Copied } else { Outcome::Denied });
+        });
     };
     let (symbol, message) = match *outcome {
         Outcome::NotTried => (Icon::Copy, None),
@@ -57,10 +66,16 @@ pub(super) fn CopyButton(props: &CopyButtonProps) -> Html {
     let language = use_app().language();
     html! {
         <>
-            <button type="button" class="button" {onclick}>{ icon(symbol) }{ props.label }</button>
+            <button type="button" class={classes!("button", props.class)} {onclick}>
+                { icon(symbol) }{ props.label }
+            </button>
             <span class="note" role="status">
                 { message.map(|message| message.as_str(language)) }
             </span>
+            if *outcome == Outcome::Denied && props.field.is_none() {
+                <textarea readonly={true} aria-label={props.label} value={props.text.clone()}
+                    ref={own_field} />
+            }
         </>
     }
 }

@@ -12,6 +12,9 @@ pub(crate) struct CopyFieldProps {
     /// True to use a multiline text area.
     #[prop_or_default]
     pub(crate) multiline: bool,
+    /// Further classes of the button.
+    #[prop_or_default]
+    pub(crate) class: &'static str,
     /// A note below the field.
     #[prop_or_default]
     pub(crate) note: Option<String>,
@@ -36,7 +39,9 @@ pub(crate) fn CopyField(props: &CopyFieldProps) -> Html {
             if let Some(note) = &props.note {
                 <p class="faint">{ note }</p>
             }
-            <div class="buttons"><CopyButton label={props.button} {text} {field} /></div>
+            <div class="buttons">
+                <CopyButton label={props.button} class={props.class} {text} {field} />
+            </div>
         </div>
     }
 }

@@ -24,6 +24,7 @@ mod text_box;
 pub(crate) use bug_text::{bug_sentences, bug_text};
 pub(crate) use buttons::{FileButton, SubmitButton};
 pub(crate) use code_spans::code_spans;
+pub(crate) use copy_button::CopyButton;
 pub(crate) use copy_field::CopyField;
 pub(crate) use dialog::Dialog;
 pub(crate) use embedded_storage_warning::embedded_storage_warning;

@@ -12,6 +12,7 @@ use quorate_scenario::export::{SequenceOptions, mermaid, ndjson_line};
 use quorate_scenario::{Scenario, link};
 use quorate_simulator::{Detail, Event, World};
 
+use super::figure::FigureOptions;
 use super::{GlobalOptions, Out, ScenarioSource};
 use crate::arguments::language;
 use crate::drive::{RunOutcome, drive, end_time};
@@ -28,6 +29,8 @@ pub(super) struct Options {
     format: Format,
     #[command(flatten)]
     svg_options: SvgOptions,
+    #[command(flatten)]
+    figure: FigureOptions,
 }
 
 /// The options of an SVG export.
@@ -121,16 +124,7 @@ impl SvgOptions {
     /// Returns the SVG style. It is built from the web app's style sheets, so that exported images
     /// match the app.
     pub(super) fn style(self) -> Style<'static> {
-        let sheets = [
-            include_str!("../../../../web/styles/tokens.css"),
-            include_str!("../../../../web/styles/picture.css"),
-            include_str!("../../../../web/styles/figures.css"),
-        ];
-        let theme = match self.theme {
-            Theme::Light => "light",
-            Theme::Dark => "dark",
-        };
-        Style::new(&sheets, theme)
+        quorate_figure_export::style(matches!(self.theme, Theme::Dark))
     }
 }
 
@@ -148,6 +142,12 @@ pub(super) fn export(
     if globals.json {
         return Err(CliError::conflict("--json", "--format"));
     }
+    if options.figure != FigureOptions::default() {
+        if !matches!(options.format, Format::Svg) {
+            return Err(CliError::new(tr!(language(), "a figure requires --format svg")));
+        }
+        return options.figure.export(&options.source, &options.svg_options.style(), globals, out);
+    }
     let mut scenario = input::require_single_run(options.source.read(globals)?)?;
     options.format.check_size(&scenario)?;
     if let Some(note) = scenario.warning_for_actions_after_end() {
@@ -158,7 +158,7 @@ pub(super) fn export(
     let outcome = write(&scenario, options.format, options.svg_options, globals.language, out);
     if matches!(options.svg_options.picture, SvgContent::Protocol) {
         out.flush();
-        check_diagrams(&outcome, globals.language)?;
+        check_diagrams(&outcome.world, globals.language)?;
     }
     Ok(match (interrupt::is_requested(), outcome.finished) {
         (true, _) => Status::Interrupted,
@@ -168,8 +168,8 @@ pub(super) fn export(
 }
 
 /// Fails if a script's diagrams were drawn with an error, which the picture shows in their place.
-fn check_diagrams(outcome: &RunOutcome, language: Language) -> Result<(), CliError> {
-    let error = outcome.world.processes().first().and_then(quorate_custom_protocol::diagram_error);
+pub(super) fn check_diagrams(world: &World, language: Language) -> Result<(), CliError> {
+    let error = world.processes().first().and_then(quorate_custom_protocol::diagram_error);
     error.map_or(Ok(()), |error| {
         Err(CliError::new(error.render(language)).at(tr!(language, "Diagram error")))
     })

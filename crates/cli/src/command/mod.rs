@@ -5,6 +5,7 @@ mod completions;
 mod experiment;
 mod explore;
 mod export;
+mod figure;
 mod finding;
 mod grade;
 mod hunt;

@@ -136,6 +136,11 @@ const EXAMPLES: &[(&str, &str, &Phrase<0>)] = &[
     ),
     (
         "export",
+        "export {example} --format svg --step 1 > step.svg",
+        phrase!("Draw a lesson's step with its highlights and text"),
+    ),
+    (
+        "export",
         "export {example} --format ndjson > trace.ndjson",
         phrase!("Save the trace, one event per line"),
     ),

@@ -73,7 +73,7 @@ pub use figures::{
 pub use graphics::class;
 pub use graphics::font::Font;
 pub use graphics::geometry::{Area, Direction, Point, Size};
-pub use graphics::marks::{Element, Outline, marks};
+pub use graphics::marks::{Element, Outline, badge, marks};
 pub use graphics::number::Coordinate;
 pub use graphics::shape::{AttributeValue, Shape};
 pub use graphics::style::{Style, StyleResolver};

@@ -27,19 +27,6 @@ fn staged(panels: &'static [&'static str], width: f64) -> LessonPictureOptions<'
 }
 
 #[test]
-fn staged_diagram_has_only_the_panels_of_the_step() {
-    let timeline = Timeline::new(&Setup::new(find("raft").expect("Raft"), 1), &[]);
-    let ids = |panels| -> Vec<String> {
-        let diagram = draw(&timeline, ProtocolDiagramOptions { panels, ..Default::default() });
-        let panels = find_all(&diagram.shape, "fig-panel").into_iter();
-        panels.map(|it| it.attribute("data-element").expect("an ID").to_string()).collect()
-    };
-    let step = |panels| PanelChoice::Staged(Staging { panels, ..Staging::default() });
-    assert_eq!(ids(step(&["cluster", "logs"])), ["logs"]);
-    assert_eq!(ids(step(&["cluster"])), ids(PanelChoice::All));
-}
-
-#[test]
 fn record_stops_growing() {
     for id in ["raft", "totem", "anti-entropy", "detectors"] {
         let setup =

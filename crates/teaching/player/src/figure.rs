@@ -13,10 +13,12 @@ const HOLD_MS: f64 = 2_000.0;
 pub struct FigureOptions {
     /// By default, a figure starts at the lesson's step, or else at time 0.
     pub start: Option<Tick>,
-    /// By default, it ends with its scenario.
+    /// By default, it ends with its scenario. A figure that ends at its start is a still.
     pub end: Option<Tick>,
     /// True to start over at the end, unless motion is reduced.
     pub loops: bool,
+    /// True to open at the start even if motion is reduced, because the reader is meant to play it.
+    pub waits: bool,
 }
 
 #[derive(Clone, Copy)]
@@ -29,6 +31,13 @@ pub(crate) struct Figure {
 }
 
 impl Player {
+    /// The start and the end of a figure. Without an end, or past it, the range ends at the clock.
+    #[must_use]
+    pub fn figure_range(&self) -> Option<(Tick, Tick)> {
+        let ModeState::Figure(Figure { start, end, .. }) = self.mode else { return None };
+        Some((start, end.unwrap_or(start).max(self.clock())))
+    }
+
     /// The end of the figure's range, once playback has reached it. After an action, the figure has
     /// no end, so that the reader sees the consequences.
     #[must_use]
@@ -37,16 +46,22 @@ impl Player {
         (self.clock() >= end && !self.sessions().any(Session::is_changed)).then_some(end)
     }
 
-    pub(crate) fn become_figure(&mut self, FigureOptions { start, end, loops }: FigureOptions) {
+    pub(crate) fn become_figure(&mut self, options: FigureOptions) {
+        let FigureOptions { start, end, loops, waits } = options;
         let (default_start, default_end) = match self.mode.lesson() {
             Some(lesson) => (self.clock(), Some(lesson.duration)),
             None => (0, self.first.opened_scenario.end.map(|end| end.tick)),
         };
         let start = start.unwrap_or(default_start);
-        let end = end.or(default_end).filter(|end| *end > start);
+        let end = end.or(default_end.filter(|end| *end > start)).filter(|end| *end >= start);
         self.mode = ModeState::Figure(Figure { start, end, loops, held_ms: 0.0 });
         self.history.clear();
-        self.sessions_mut().for_each(|it| it.seek(start));
+        // A reader who has turned motion off gets the result, rather than an empty first frame.
+        let shown = match end {
+            Some(end) if self.settings.reduces_motion && !waits => end,
+            _ => start,
+        };
+        self.sessions_mut().for_each(|it| it.seek(shown));
     }
 
     /// True at the end of a figure that does not start over.
@@ -100,7 +115,7 @@ mod tests {
 
     fn figure(loops: bool) -> Player {
         let mut player = open(&format!("1.{}.n3~300.end", DEFAULT_LESSON.0));
-        let options = FigureOptions { start: Some(100_000), end: None, loops };
+        let options = FigureOptions { start: Some(100_000), loops, ..FigureOptions::default() };
         player.command(Command::BecomeFigure(options));
         player
     }
@@ -118,6 +133,19 @@ mod tests {
         player.command(Command::ReplayFigure);
         assert_eq!((player.clock(), player.first.world().digest()), (100_000, first_digest));
         assert!(player.scenario().actions.is_empty() && !player.can_undo());
+    }
+
+    #[test]
+    fn equal_times_make_a_still_and_reduced_motion_shows_the_end() {
+        for (end, waits, shown) in [(100, false, 100), (200, false, 200), (200, true, 100)] {
+            let mut player = figure(false);
+            player.settings.reduces_motion = true;
+            let options = FigureOptions { start: Some(100), end: Some(end), loops: false, waits };
+            player.command(Command::BecomeFigure(options));
+            assert_eq!(player.clock(), shown);
+            assert_eq!(player.play_until_pause(), Some(PauseReason::FigureEnd));
+            assert_eq!(player.clock(), end);
+        }
     }
 
     #[test]

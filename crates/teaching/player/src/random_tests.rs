@@ -220,7 +220,8 @@ fn free_play_exercises_and_figures_keep_their_invariants() {
         for seed in seeds(1, 4).map(|seed| 100 * seed + index as u64) {
             let new_run = || Player::new(Session::new_run(protocol, seed), None);
             let mut figure = new_run();
-            let options = FigureOptions { start: None, end: Some(60_000), loops: index % 2 == 0 };
+            let options =
+                FigureOptions { end: Some(60_000), loops: index % 2 == 0, ..Default::default() };
             figure.command(Command::BecomeFigure(options));
             for player in [new_run(), new_run().with_exercise(10_000), figure] {
                 User::new(player, seed).play();

@@ -19,7 +19,7 @@ mod ui_chunk;
 use ui_chunk::UiChunk;
 
 /// The features that load on demand, after [`CATALOG`].
-const FEATURE_CHUNKS: [&str; 2] = ["workbook", "animation"];
+const FEATURE_CHUNKS: [&str; 1] = ["workbook"];
 pub(crate) const SIMULATOR: &str = "simulator";
 pub(crate) const DIAGRAMS: &str = "diagrams";
 pub(crate) const VIEWS: &str = "views";

@@ -1,9 +1,10 @@
 //! A figure for an essay: one picture of a run, with playback and the author's action buttons.
 
-use quorate_core::{Language, Phrase, Text, phrase, text, tr};
-use quorate_player::{Command, FigureOptions, Session};
+use quorate_core::{Digest, Language, Phrase, Text, phrase, text, tr};
+use quorate_figure_export::{View, space_time};
+use quorate_player::{Command, FigureOptions, Player, Session};
 use quorate_scenario::{ParseWarning, Position, parse_duration};
-use quorate_simulator::Action;
+use quorate_simulator::{Action, MessageFilter};
 use yew::{Html, component, html, use_effect_with, use_memo, use_node_ref};
 
 use crate::platform::browser;
@@ -12,6 +13,7 @@ use crate::session::SessionHandle;
 use crate::simulator::actions::button_label;
 use crate::simulator::cluster_view::NoticeBar;
 use crate::simulator::context::{SimulatorContext, use_simulator};
+use crate::simulator::diagram_surface::{Draw, Drawing, MAIN_VIEW_IDS, use_surface};
 use crate::simulator::use_simulation::use_simulation;
 use crate::state::{AppAction, Notice, Side, fragment_settings, settings};
 use crate::widgets::{Icon, icon};
@@ -42,6 +44,7 @@ fn set_up<'a>(
     for (name, value) in parameters {
         match name.to_ascii_lowercase().as_str() {
             "loop" => options.figure.loops = value == "1",
+            "play" => options.figure.waits = value == "0",
             bound @ ("start" | "end") => {
                 let time = parse_duration(&value);
                 let FigureOptions { start, end, .. } = &mut options.figure;
@@ -68,7 +71,7 @@ fn set_up<'a>(
         }
     }
     let FigureOptions { start, end, .. } = options.figure;
-    if end.is_some() && end <= start.or(Some(0)) {
+    if end.is_some() && end < start {
         warn(text!("The end must come after the start"), "end".to_owned());
     }
     session.send(Command::BecomeFigure(options.figure));
@@ -93,6 +96,8 @@ pub(crate) fn Figure() -> Html {
         }
     });
 
+    let FigureOptions { start, end, .. } = options.figure;
+    let is_still = end == start.or(Some(0)) && options.buttons.is_empty();
     let (symbol, label) = if sim.is_playing() {
         (Icon::Pause, phrase!("Pause"))
     } else {
@@ -103,22 +108,51 @@ pub(crate) fn Figure() -> Html {
             <div class="figure-middle" ref={middle} />
             <div class="figure-picture" role="img" aria-label={description(&sim)}>
                 <div inert={true}>
-                    if sim.second.is_some() {
+                    if sim.second.is_some() && !shows_space_time(&sim) {
                         <Deferred part={DeferredComponent::Comparison} />
                     } else {
-                        <div class="lab-stage">{ super::picture(&sim) }</div>
+                        <div class="lab-stage">
+                            if shows_space_time(&sim) {
+                                <div class="main-diagram is-fitted"><SpaceTime /></div>
+                            } else {
+                                { super::picture(&sim) }
+                            }
+                        </div>
                     }
                 </div>
             </div>
             <div class="figure-buttons">
-                { key(&sim, symbol, label, Command::Toggle) }
-                { key(&sim, Icon::Replay, phrase!("Replay"), Command::ReplayFigure) }
+                if !is_still {
+                    { key(&sim, symbol, label, Command::Toggle) }
+                    { key(&sim, Icon::Replay, phrase!("Replay"), Command::ReplayFigure) }
+                }
                 { for options.buttons.iter().map(|action| action_button(&sim, action)) }
             </div>
             <NoticeBar />
             <Deferred part={DeferredComponent::RunTitle} />
         </main>
     }
+}
+
+/// A script's own panel with the same ID takes precedence.
+fn shows_space_time(sim: &SimulatorContext) -> bool {
+    let views = || sim.player(|it| View::available(it, sim.language()));
+    sim.app.presentation.panel == Some(Digest::of(View::SpaceTime.id()))
+        && views().iter().any(|it| it.0 == View::SpaceTime)
+}
+
+/// The space-time diagram of the figure's range, which fills as the run plays.
+#[component]
+fn SpaceTime() -> Html {
+    let sim = use_simulator();
+    let (handle, language) = (sim.session.clone(), sim.language());
+    let draw: Draw = Box::new(move |session, size| {
+        let window = handle.player(Player::figure_range).unwrap_or_default();
+        let (now, hidden) = (session.clock(), MessageFilter::default_kinds(session.meta()));
+        let shape = space_time::draw(session, window, now, hidden, size, language);
+        Drawing { shape, targets: Vec::new(), description: Vec::new(), expiry: now + 1 }
+    });
+    use_surface(&sim, MAIN_VIEW_IDS, language, draw)
 }
 
 /// The picture's text alternative. It is not announced, because an essay may have many figures.
@@ -158,8 +192,6 @@ fn action_button(sim: &SimulatorContext, action: &Action) -> Html {
 #[cfg(test)]
 mod tests {
     use quorate_catalog::DEFAULT_PROTOCOL;
-
-    use quorate_player::Player;
 
     use super::*;
 

@@ -6,11 +6,7 @@ use quorate_scenario::limits::SCRIPT_BYTES_MAX;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{
-    Blob, BlobPropertyBag, CanvasRenderingContext2d, File, HtmlAnchorElement, HtmlCanvasElement,
-    HtmlImageElement, Url,
-};
-use yew::platform::spawn_local;
+use web_sys::{Blob, BlobPropertyBag, File, HtmlAnchorElement, Url};
 
 /// Downloads text as a file.
 pub(crate) fn save_file(name: &str, media_type: &str, text: &str) {
@@ -19,76 +15,27 @@ pub(crate) fn save_file(name: &str, media_type: &str, text: &str) {
 
 /// Downloads a binary file.
 pub(crate) fn save_bytes(name: &str, media_type: &str, bytes: &[u8]) {
-    // This fails in an iframe that blocks downloads, and there is no fallback.
-    let _ = try_save(name, media_type, bytes);
+    if let Ok(blob) = blob(media_type, bytes) {
+        // This fails in an iframe that blocks downloads, and there is no fallback.
+        let _ = save_blob(name, &blob);
+    }
 }
 
-fn try_save(name: &str, media_type: &str, bytes: &[u8]) -> Result<(), JsValue> {
-    let url = object_url(media_type, bytes)?;
-    download(name, &url)?;
-    // The download has started, so the object URL is no longer needed.
-    Url::revoke_object_url(&url)
-}
-
-fn object_url(media_type: &str, bytes: &[u8]) -> Result<String, JsValue> {
+pub(super) fn blob(media_type: &str, bytes: &[u8]) -> Result<Blob, JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
-    let parts = Array::of1(&Uint8Array::from(bytes));
-    Url::create_object_url_with_blob(&Blob::new_with_u8_array_sequence_and_options(
-        &parts, &options,
-    )?)
+    Blob::new_with_u8_array_sequence_and_options(&Array::of1(&Uint8Array::from(bytes)), &options)
 }
 
-fn download(name: &str, url: &str) -> Result<(), JsValue> {
+/// Downloads a file that the browser has produced.
+pub(crate) fn save_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
+    let url = Url::create_object_url_with_blob(blob)?;
     let anchor: HtmlAnchorElement = gloo::utils::document().create_element("a")?.unchecked_into();
-    anchor.set_href(url);
+    anchor.set_href(&url);
     anchor.set_download(name);
     anchor.click();
-    Ok(())
-}
-
-/// The scale factor for PNG export, chosen so that images look sharp on slides.
-const PIXELS_PER_UNIT: u32 = 2;
-
-/// Converts an SVG to PNG and downloads it, since presentation software and chat apps support PNG
-/// more widely. Downloads the SVG instead if the browser cannot convert it.
-pub(crate) fn save_png(name: String, svg: String) {
-    spawn_local(async move {
-        if try_save_png(&format!("{name}.png"), &svg).await.is_err() {
-            save_file(&format!("{name}.svg"), "image/svg+xml", &svg);
-        }
-    });
-}
-
-async fn try_save_png(name: &str, svg: &str) -> Result<(), JsValue> {
-    let image = decode_svg(svg).await?;
-    let [width, height] =
-        [image.natural_width(), image.natural_height()].map(|it| it * PIXELS_PER_UNIT);
-    let context = canvas_context(width, height)?;
-    let [width, height] = [width, height].map(f64::from);
-    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
-    download(name, &context.canvas().ok_or(JsValue::NULL)?.to_data_url()?)
-}
-
-/// Converts an SVG document to an image that a canvas can draw.
-pub(crate) async fn decode_svg(svg: &str) -> Result<HtmlImageElement, JsValue> {
-    let image = HtmlImageElement::new()?;
-    let url = object_url("image/svg+xml", svg.as_bytes())?;
-    image.set_src(&url);
-    let decoded = JsFuture::from(image.decode()).await;
-    Url::revoke_object_url(&url)?;
-    decoded.and(Ok(image))
-}
-
-/// Creates a canvas outside the document, whose pixels are meant to be read back.
-pub(crate) fn canvas_context(width: u32, height: u32) -> Result<CanvasRenderingContext2d, JsValue> {
-    let canvas = gloo::utils::document().create_element("canvas")?;
-    let canvas: HtmlCanvasElement = canvas.unchecked_into();
-    canvas.set_width(width);
-    canvas.set_height(height);
-    let options = js_sys::JSON::parse(r#"{"willReadFrequently": true}"#)?;
-    let context = canvas.get_context_with_context_options("2d", &options)?;
-    Ok(context.ok_or(JsValue::NULL)?.unchecked_into())
+    // The download has started, so the object URL is no longer needed.
+    Url::revoke_object_url(&url)
 }
 
 /// Reads a scenario file. Fails if the file is not text or exceeds the script size limit.

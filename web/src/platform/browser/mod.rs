@@ -7,6 +7,7 @@ mod file;
 mod fullscreen;
 mod history;
 mod home_markup;
+pub(crate) mod image;
 mod memory;
 mod pointer_focus;
 mod print;
@@ -26,8 +27,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, KeyboardEvent, MediaQueryList, SvgElement, Window};
 
 pub(crate) use file::{
-    IMPORT_BYTES_MAX, canvas_context, decode_svg, decode_text, read_bytes, read_file, read_prefix,
-    read_text, save_bytes, save_file, save_png,
+    IMPORT_BYTES_MAX, decode_text, read_bytes, read_file, read_prefix, read_text, save_blob,
+    save_bytes, save_file,
 };
 pub(crate) use fullscreen::{enter_fullscreen, exit_fullscreen, use_fullscreen_exit};
 pub(crate) use history::{

@@ -18,11 +18,9 @@ mod swap;
 mod table_place;
 mod view_buttons;
 
-use quorate_core::staging::ClusterDetail;
 use quorate_core::{phrase, tr};
 use quorate_diagram::{EntryText, Highlights};
-use quorate_player::{Mode, Player, Session};
-use quorate_simulator::{Group, PropertyStatus};
+use quorate_player::{Mode, Player};
 use yew::{
     Callback, Html, Properties, component, html, use_effect_with, use_node_ref, use_state_eq,
 };
@@ -178,14 +176,6 @@ pub(crate) fn view_options(
     size: (u32, u32),
 ) -> ViewOptions {
     let scene = session.player(|player| player.scene(session.side()));
-    // Hide violations in a lesson step at time zero. Such a step may ask why the initial state is
-    // unreachable, and highlighting the violations would reveal the answer.
-    let is_initial_step = scene.is_paused && session.now().clock == 0;
-    let violations = if is_initial_step || scene.staging.hides(ClusterDetail::Notes) {
-        Group::default()
-    } else {
-        session.read(nodes_with_violations)
-    };
     ViewOptions {
         size,
 
@@ -203,7 +193,7 @@ pub(crate) fn view_options(
             selection: Selection::Nothing,
             focus: Selection::Nothing,
             partition: app.run.partition.clone(),
-            violations,
+            violations: session.player(|it| it.marked_violations(session.side())),
             is_static: scene.is_paused,
             marks: scene.highlights.clone(),
             is_second: session.side() == Side::Second,
@@ -212,14 +202,4 @@ pub(crate) fn view_options(
         },
         animates: app.animates(),
     }
-}
-
-/// Returns the nodes at which a property was violated.
-fn nodes_with_violations(session: &Session) -> Group {
-    let violated = session.world().verdicts().iter();
-    let violated = violated.filter(|verdict| verdict.status == PropertyStatus::Violated);
-    let sites = violated.filter_map(|verdict| verdict.site);
-    let events = sites.filter(|site| !site.is_missed_deadline).map(|site| site.event);
-    let window = session.timeline().window();
-    Group::new(events.filter_map(|event| window.find(event)?.location))
 }

@@ -25,7 +25,6 @@ use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::lesson::LessonStage;
 use crate::state::{AppAction, Side};
 use answers::DesignComparison;
-pub(crate) use difference::run_name;
 use difference::subtitle;
 pub(crate) use fault_track::FaultTrack;
 

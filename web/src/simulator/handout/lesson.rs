@@ -1,8 +1,12 @@
 //! The printable handout for the lesson, exercise or quiz that is open on the simulator page.
 
 use quorate_core::tr;
-use quorate_diagram::{LessonPictureOptions, Size};
-use quorate_lesson::{Assignment, Lesson, LessonStep, Question, Storyboard, Task, TriggeredStep};
+use quorate_diagram::svg::{self, DocumentOptions};
+use quorate_diagram::{LessonPicture, LessonPictureOptions, Size};
+use quorate_figure_export::run_name;
+use quorate_lesson::{
+    Assignment, Lesson, LessonStep, Question, RunSide, Storyboard, Task, TriggeredStep,
+};
 use quorate_player::{Player, Session};
 use quorate_scenario::limits::TIME_MAX;
 use quorate_scenario::{Scenario, address};
@@ -12,11 +16,9 @@ use yew::{Callback, Html, component, html};
 use super::parts::{answer_lines, choices, exercise, final_state_diagram, header};
 use super::{Audience, PrintButtons};
 use crate::platform::browser;
-use crate::simulator::comparison::run_name;
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::simulator::exercise::{LIBRARY, builtin_key};
 use crate::simulator::lesson::current_example;
-use crate::simulator::rendering::step_pictures;
 use crate::simulator::sharing::anonymize;
 use crate::state::{Route, Source};
 use crate::widgets::marked_text;
@@ -197,19 +199,23 @@ fn figures(
 ) -> Html {
     let text = lesson.step(step.index).filter(|_| visibility == Visibility::Full);
     let options = LessonPictureOptions {
-        size: PICTURE_SIZE,
+        size: Size { width: PICTURE_SIZE.width / sim.sides().count() as f64, ..PICTURE_SIZE },
         language: sim.language(),
         staging: lesson.staging(step.index),
         shows_commands: lesson.shows_commands(),
         highlights: text.map(|it| &it.highlights[..]).unwrap_or_default(),
         ..LessonPictureOptions::default()
     };
-    let pictures = step_pictures(storyboard, step.side, &options, &[], None);
-    let figures = sim.sides().zip(pictures).map(|(sim, svg)| {
+    let figures = sim.sides().zip(storyboard.timelines()).map(|(sim, run)| {
+        let (meta, side) = (run.world().setup().protocol.meta(), sim.session.side());
+        let options = LessonPictureOptions { is_second: side == RunSide::Second, ..options };
+        let picture = LessonPicture::new(quorate_catalog::diagrams(meta.id), run, options);
+        let document = DocumentOptions { title: sim.tr(meta.title), style: None };
+        let svg = svg::document(picture.shape, &picture.description.join("\n"), &document);
         html! {
             <figure>
                 if sim.session.other_session().is_some() {
-                    <b>{ run_name(sim) }</b>
+                    <b>{ sim.player(|it| run_name(it, side, sim.language())) }</b>
                 }
                 { Html::from_html_unchecked(svg.into()) }
             </figure>

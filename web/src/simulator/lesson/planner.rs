@@ -11,7 +11,6 @@ use quorate_scenario::limits::TIME_MAX;
 use quorate_simulator::Timestamp;
 
 use crate::session::SessionHandle;
-use crate::simulator::rendering::step_layout;
 
 /// The inputs of a layout.
 #[derive(PartialEq)]
@@ -64,12 +63,14 @@ impl Planner {
 
     fn plan(&mut self, step: usize, options: LessonPictureOptions<'_>) -> Option<LessonLayout> {
         let lesson = self.session.player(Player::lesson).filter(|it| it.is_staged())?;
-        if let Some(storyboard) = &mut self.storyboard {
-            return step_layout(storyboard, &lesson, step, options);
-        }
-        LessonLayout::for_step(&|it| lesson.scene(it), step, options, &mut |_, options| {
-            self.session
-                .read(|it| PanelDemands::new(diagrams(it.meta().id), it.timeline(), options))
+        let describe = diagrams(self.session.read(Session::meta).id);
+        LessonLayout::for_step(&|it| lesson.scene(it), step, options, &mut |step, options| {
+            let Some(storyboard) = &mut self.storyboard else {
+                return self.session.read(|it| PanelDemands::new(describe, it.timeline(), options));
+            };
+            storyboard.seek_step(step);
+            let run = &storyboard.timelines()[usize::from(options.is_second)];
+            PanelDemands::new(describe, run, options)
         })
     }
 }

@@ -3,7 +3,6 @@
 
 mod renderer;
 mod static_image;
-mod step_pictures;
 
 use quorate_core::{NodeId, Tick};
 use quorate_diagram::{
@@ -17,7 +16,6 @@ use crate::platform::browser::svg::ShapeElement;
 use crate::state::Selection;
 pub(crate) use renderer::{ClusterRenderer, PRESENTATION_SCALES, ViewOptions, id_prefix};
 pub(crate) use static_image::static_svg;
-pub(crate) use step_pictures::{step_layout, step_layouts, step_pictures};
 
 /// The time that a frame may spend on the simulation, in wall-clock milliseconds.
 const BUDGET_MS: f64 = 4.0;

@@ -1,12 +1,15 @@
 //! Shares runs as links, QR codes, embeds and files, and opens shared runs.
 
-mod diagram_buttons;
-mod embed_form;
-mod excerpt;
-mod export;
+mod data_tab;
+mod embed_tab;
+mod figure_fields;
 mod file_drop;
+mod film;
+mod gif_encoder;
 mod history_file;
+mod link_tab;
 mod open_form;
+mod picture_tab;
 mod qr_code;
 mod share_dialog;
 mod shared_run;
@@ -17,11 +20,10 @@ use yew::{Callback, Html, MouseEvent, component, html, use_effect_with, use_stat
 
 use crate::simulator::context::use_simulator;
 use crate::widgets::{HEADER_BUTTONS, Icon, Portal, icon};
-pub(crate) use diagram_buttons::DiagramButtons;
-pub(crate) use export::export_style;
 pub(crate) use file_drop::FileDrop;
 pub(crate) use history_file::HistoryDialog;
 pub(crate) use open_form::OpenForm;
+pub(crate) use picture_tab::export_style;
 pub(crate) use qr_code::printed_qr_code;
 pub(crate) use share_dialog::ShareDialog;
 pub(crate) use shared_run::anonymize;

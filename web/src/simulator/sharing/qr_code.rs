@@ -71,10 +71,10 @@ pub(super) fn QrCodeImage(props: &QrCodeImageProps) -> Html {
             }
             <div class="buttons">
                 <button type="button" class="button" onclick={enlarge}>
-                    { tr!(language, "Full screen") }
+                    { tr!(language, "Enlarge QR code") }
                 </button>
                 <button type="button" class="button" onclick={save}>
-                    { tr!(language, "Save as SVG") }
+                    { tr!(language, "Save QR code") }
                 </button>
             </div>
             if *is_large {

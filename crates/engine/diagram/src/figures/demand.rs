@@ -54,7 +54,7 @@ impl Demand {
         Self { height_min: SQUEEZE_MIN * comfortable.height, comfortable, max, weight: 1.0 }
     }
 
-    pub(super) fn union(self, other: Self) -> Self {
+    fn union(self, other: Self) -> Self {
         let larger = |a: Size, b: Size| Size::new(a.width.max(b.width), a.height.max(b.height));
         Self {
             height_min: self.height_min.max(other.height_min),
@@ -140,6 +140,7 @@ impl Slot {
 }
 
 /// The space that a step's panels need at one moment.
+#[derive(Clone)]
 pub struct PanelDemands {
     pub(super) slots: Vec<Slot>,
     /// The user can switch to the cluster view even if the step does not show it.
@@ -151,6 +152,15 @@ impl PanelDemands {
     #[must_use]
     pub fn new(describe: Describe, timeline: &Timeline, options: LessonPictureOptions<'_>) -> Self {
         read_panels(&describe, timeline, &options, Self::of)
+    }
+
+    /// Enlarges the demands, so that the same panels also fit at another moment.
+    pub fn cover(&mut self, other: &Self) {
+        for other in &other.slots {
+            if let Some(slot) = self.slots.iter_mut().find(|it| it.id == other.id) {
+                slot.demand = slot.demand.union(other.demand);
+            }
+        }
     }
 
     pub(super) fn of(mut scene: Scene<'_>, panels: &[Panel], mut violation: Option<&Tile>) -> Self {
@@ -166,10 +176,7 @@ impl PanelDemands {
 }
 
 /// The existing panels that a step shows. `None` stands for the cluster view.
-pub(super) fn staged<'a>(
-    options: &LessonPictureOptions<'_>,
-    panels: &'a [Panel],
-) -> Vec<Option<&'a Panel>> {
+fn staged<'a>(options: &LessonPictureOptions<'_>, panels: &'a [Panel]) -> Vec<Option<&'a Panel>> {
     let chosen = options.staging.panels.iter().filter_map(|id| match *id {
         CLUSTER_PANEL => Some(None),
         _ => panels.iter().find(|it| it.id == *id).map(Some),

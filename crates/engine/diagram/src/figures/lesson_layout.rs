@@ -41,6 +41,8 @@ const TAB_HEIGHTS: [f64; 7] = [260.0, 300.0, 350.0, 420.0, 510.0, 620.0, 760.0];
 /// hidden tabs.
 const UNMARKED_BAND_HEIGHT: f64 = 384.0;
 const VERDICTS_HEIGHT: f64 = 300.0;
+/// Panels share a row if each keeps this fraction of its comfortable width.
+const SHARED_ROW_WIDTH: f64 = 0.85;
 
 /// The picture in the units of the drawing.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -102,13 +104,33 @@ impl LessonLayout {
             |index| Some((index, steps(index).filter(|(staging, _)| staging.panels == panels)?));
         let earlier = (0..index).rev().map_while(similar);
         for (index, step) in earlier.chain((index + 1..).map_while(similar)) {
-            for other in measure(index, step).slots {
-                if let Some(slot) = demands.slots.iter_mut().find(|it| it.id == other.id) {
-                    slot.demand = slot.demand.union(other.demand);
-                }
-            }
+            demands.cover(&measure(index, step));
         }
         Some(Self::new(demands, &options))
+    }
+
+    /// Lays out every panel in rows, for a picture whose height is free.
+    #[must_use]
+    pub fn in_rows(demands: &PanelDemands, width: f64) -> Self {
+        let mut layout = Self::empty(Viewport::new(Size::new(width, SIZE_MIN.height), 1.0));
+        let Viewport { frame, gap, .. } = layout.viewport;
+        let wanted = |row: &[Slot]| row.iter().map(|it| it.demand.comfortable.width).sum::<f64>();
+        let (mut rest, mut top) = (&demands.slots[..], frame.top);
+        while !rest.is_empty() {
+            let fits = |count: &usize| SHARED_ROW_WIDTH * wanted(&rest[..*count]) <= frame.width();
+            let (row, later) = rest.split_at((1..=rest.len()).rfind(fits).unwrap_or(1));
+            let height = row.iter().map(|it| it.demand.comfortable.height).fold(0.0, f64::max);
+            let stretch = (frame.width() + gap) / wanted(row);
+            let mut left = frame.left;
+            for slot in row {
+                let width = (slot.demand.comfortable.width * stretch).round();
+                layout.places.push((slot.clone(), area(left, top, width - gap, height.ceil())));
+                left += width;
+            }
+            (rest, top) = (later, top + height.ceil() + gap);
+        }
+        layout.viewport.size.height = top;
+        layout
     }
 
     pub(super) fn new(demands: PanelDemands, options: &LessonPictureOptions<'_>) -> Self {

@@ -28,6 +28,10 @@ pub struct LessonPictureOptions<'a> {
     pub staging: Staging,
     /// True if the log cells in the cluster view show commands rather than terms.
     pub shows_commands: bool,
+    /// True if the cluster view shows one fact beside each node, instead of its log.
+    pub shows_facts: bool,
+    /// The nodes at which the cluster view marks a violation.
+    pub violations: &'a [NodeId],
     /// The elements to mark.
     pub highlights: &'a [Highlight],
     /// The nodes to mark if there are no highlights.
@@ -63,6 +67,8 @@ impl Default for LessonPictureOptions<'_> {
             language: Language::English,
             staging: Staging::default(),
             shows_commands: false,
+            shows_facts: false,
+            violations: &[],
             highlights: &[],
             subjects: &[],
             is_second: false,
@@ -310,12 +316,14 @@ fn draw_cluster(
         staging: options.staging,
         entries: if options.shows_commands { EntryText::Command } else { EntryText::Epoch },
         request: options.request,
+        shows_facts: options.shows_facts,
         ..ClusterOptions::default()
     };
     let highlights = Highlights {
         selection: options.selection,
         is_static: options.is_paused,
         subjects: Group::new(options.subjects.iter().copied()),
+        violations: Group::new(options.violations.iter().copied()),
         marks: options.highlights.to_vec(),
         is_second: options.is_second,
         emphasis: options.emphasis.cloned().unwrap_or_default(),

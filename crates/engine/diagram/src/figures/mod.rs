@@ -34,7 +34,6 @@ mod tracks;
 mod tree;
 
 use quorate_core::diagrams::{Describe, DiagramRecord, DiagramSource, Figure, NODES_MAX, Panel};
-use quorate_core::staging::Staging;
 use quorate_core::{Command, Language, Tick};
 use quorate_simulator::World;
 
@@ -80,8 +79,6 @@ pub enum PanelChoice {
     FirstThree,
     /// The first matrix, or every panel if there is none.
     Matrix,
-    /// The panels of a lesson step, or every panel if the step shows only the cluster view.
-    Staged(Staging),
 }
 
 impl Default for ProtocolDiagramOptions {
@@ -140,20 +137,12 @@ impl ProtocolDiagram {
         places: &mut PanelPlaces,
     ) -> Self {
         let ProtocolDiagramOptions { language, selection, animates, request, .. } = options;
-        let mut shared =
+        let shared =
             LessonPictureOptions { language, selection, animates, request, ..Default::default() };
-        if let PanelChoice::Staged(staging) = options.panels {
-            shared.staging = staging;
-        }
         source::read(world, record, now, &shared, |run| {
             let is_large = world.processes().len() > NODES_MAX;
             let mut panels =
                 if is_large { vec![large_cluster::states(run)] } else { describe(run) };
-            if matches!(options.panels, PanelChoice::Staged(_)) {
-                let staged = demand::staged(&shared, &panels).into_iter().flatten();
-                let ids: Vec<_> = staged.map(|it| it.id.clone()).collect();
-                panels.retain(|it| ids.is_empty() || ids.contains(&it.id));
-            }
             let table = options.omits_table.then(|| main_table::position(&panels, run)).flatten();
             let few = 3 - usize::from(table.map(|index| panels.remove(index)).is_some());
             let matrix = panels.iter().find(|it| matches!(it.figure, Figure::Matrix(_)));

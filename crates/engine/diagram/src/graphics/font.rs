@@ -34,7 +34,9 @@ impl Font {
         Self { size, is_bold: false }
     }
 
-    pub(crate) const fn bold(size: f64) -> Self {
+    /// A bold font of this size.
+    #[must_use]
+    pub const fn bold(size: f64) -> Self {
         Self { size, is_bold: true }
     }
 

@@ -246,7 +246,9 @@ fn badge_centers(area: Area, form: Outline, distance: f64) -> Vec<Point> {
     centers
 }
 
-fn badge(number: &str) -> Shape {
+/// The numbered disc of a highlight, centered at the origin.
+#[must_use]
+pub fn badge(number: &str) -> Shape {
     let text = Shape::text("mark-digit", Point::new(0.0, 4.3), Font::bold(12.0), number);
     Shape::group("mark-badge").with(Shape::circle("mark-disc", BADGE_RADIUS)).with(text)
 }

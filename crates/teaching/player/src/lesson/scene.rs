@@ -1,8 +1,8 @@
 //! What the picture of a lesson shows at the playback position.
 
-use quorate_core::staging::{CLUSTER_PANEL, Highlight, Staging};
+use quorate_core::staging::{CLUSTER_PANEL, ClusterDetail, Highlight, Staging};
 use quorate_lesson::RunSide;
-use quorate_simulator::Group;
+use quorate_simulator::{Group, PropertyStatus};
 
 use crate::{Mode, Player};
 
@@ -25,6 +25,21 @@ impl Player {
     /// True if a lesson is active and its scene has more than the cluster view.
     pub fn scene_has_diagrams(&self) -> bool {
         self.mode() == Mode::Lesson && self.scene(RunSide::First).staging.panels != [CLUSTER_PANEL]
+    }
+
+    /// The nodes at which the cluster view marks a violated property.
+    pub fn marked_violations(&self, side: RunSide) -> Group {
+        let (scene, session) = (self.scene(side), self.session(side));
+        // A step at time zero may ask why the initial state is unreachable, and the marks would
+        // reveal the answer.
+        if scene.is_paused && session.clock() == 0 || scene.staging.hides(ClusterDetail::Notes) {
+            return Group::default();
+        }
+        let verdicts = session.world().verdicts().iter();
+        let violated = verdicts.filter(|verdict| verdict.status == PropertyStatus::Violated);
+        let sites = violated.filter_map(|verdict| verdict.site);
+        let events = sites.filter(|site| !site.is_missed_deadline).map(|site| site.event);
+        Group::new(events.filter_map(|event| session.timeline().window().find(event)?.location))
     }
 
     /// The scene of the current step or, during motion, of the next one. A question or task keeps

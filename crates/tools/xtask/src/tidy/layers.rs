@@ -21,7 +21,6 @@ const WEB_LAYERS: &[&str] = &[
     "pages::home",
     "pages::simulator",
     "pages::simulator::preview",
-    "simulator::gif_export",
     "simulator::handout",
     "simulator::custom_code",
     "simulator::choice_prompt",

@@ -122,6 +122,7 @@ const DEPENDENCY_RULES: &[(&str, AllowedDependencies)] = &[
         ]),
     ),
     ("quorate-reference-html", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
+    ("quorate-figure-export", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
     ("page-builder", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
     ("quorate-bench", AllowedDependencies::AllExcept(&["quorate-cli", "quorate-web"])),
     ("quorate-cli", AllowedDependencies::AllExcept(&["quorate-web"])),

@@ -1,0 +1,108 @@
+//! Plays an animated figure on a canvas, as a preview or to record a GIF.
+
+use std::cell::Cell;
+use std::rc::Rc;
+use std::time::Duration;
+
+use quorate_core::{Text, text};
+use quorate_diagram::Style;
+use quorate_figure_export::{Figure, Progress, Sheet, Take};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+use yew::platform::time::sleep;
+
+use super::gif_encoder::GifEncoder;
+use crate::platform::browser::image::{decode_svg, paint};
+use crate::platform::browser::now_ms;
+use crate::session::SessionHandle;
+
+/// The time after which the work yields to the page.
+const SLICE_MS: f64 = 20.0;
+
+pub(super) fn failure() -> Text {
+    text!("This browser could not draw the picture.")
+}
+
+pub(super) struct Film {
+    pub(super) session: SessionHandle,
+    pub(super) figure: Figure,
+    pub(super) style: Style<'static>,
+    pub(super) canvas: HtmlCanvasElement,
+    /// Once this is set, every method fails without touching the canvas.
+    pub(super) is_canceled: Rc<Cell<bool>>,
+    pub(super) slice_end_ms: f64,
+}
+
+impl Film {
+    pub(super) async fn show(&self, svg: &str) -> Result<CanvasRenderingContext2d, Text> {
+        match decode_svg(svg).await {
+            Ok(image) if !self.is_canceled.get() => paint(&self.canvas, &image).or(Err(failure())),
+            _ => Err(failure()),
+        }
+    }
+
+    /// Finds the size and the duration in milliseconds, and shows the last frame.
+    pub(super) async fn rehearse(&mut self) -> Result<(Sheet, u32), Text> {
+        let (mut sheet, mut take) =
+            (self.session.player(|it| Sheet::new(&self.figure, it)), self.take());
+        while let Some((_, is_pause)) = self.next_frame(&mut take).await? {
+            sheet.reserve(&take.player, is_pause);
+        }
+        self.show(&sheet.svg(&take.player, &self.style)).await?;
+        Ok((sheet, take.elapsed_ms))
+    }
+
+    /// Plays once in real time. A slow device skips frames.
+    pub(super) async fn preview(&mut self, sheet: &Sheet) -> Result<(), Text> {
+        let (mut take, start_ms) = (self.take(), now_ms());
+        while let Some((_, is_pause)) = self.next_frame(&mut take).await? {
+            let end_ms = start_ms + f64::from(take.elapsed_ms);
+            if is_pause || now_ms() < end_ms {
+                self.show(&sheet.svg(&take.player, &self.style)).await?;
+                sleep(Duration::from_millis((end_ms - now_ms()) as u64)).await;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns a GIF. `report` receives the recorded duration in milliseconds.
+    pub(super) async fn record(
+        &mut self,
+        sheet: &Sheet,
+        report: impl Fn(u32),
+    ) -> Result<Vec<u8>, Text> {
+        let size = [self.canvas.width(), self.canvas.height()].map(u16::try_from);
+        let [Ok(width), Ok(height)] = size else { return Err(failure()) };
+        let mut encoder = GifEncoder::new(width, height).or(Err(failure()))?;
+        let mut take = self.take();
+        while let Some((duration_ms, _)) = self.next_frame(&mut take).await? {
+            let context = self.show(&sheet.svg(&take.player, &self.style)).await?;
+            let image = context.get_image_data(0.0, 0.0, width.into(), height.into());
+            encoder.add(image.or(Err(failure()))?.data().0, duration_ms).or(Err(failure()))?;
+            report(take.elapsed_ms);
+        }
+        encoder.finish().or(Err(failure()))
+    }
+
+    fn take(&self) -> Take {
+        self.session.player(|player| Take::new(&self.figure, player))
+    }
+
+    /// Returns the frame's duration and whether it is a pause, however many time slices that takes.
+    async fn next_frame(&mut self, take: &mut Take) -> Result<Option<(u16, bool)>, Text> {
+        while !self.is_canceled.get() {
+            if now_ms() >= self.slice_end_ms {
+                sleep(Duration::ZERO).await;
+                self.slice_end_ms = now_ms() + SLICE_MS;
+            }
+            match take.advance(&|| now_ms() < self.slice_end_ms) {
+                Progress::Pending => {}
+                Progress::Frame { duration_ms, is_pause } => {
+                    return Ok(Some((duration_ms, is_pause)));
+                }
+                Progress::Done => return Ok(None),
+                Progress::Failed(reason) => return Err(*reason),
+            }
+        }
+        Err(failure())
+    }
+}
