@@ -1,12 +1,17 @@
 //! Tests that the service worker serves the site from its cache when the server is unavailable.
 
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::{fs, io};
+
 use serde_json::json;
 use static_server::Outage;
 
-use crate::page::{Page, PageBuilder};
+use crate::page::{Page, PageBuilder, dist_dir, target};
 
 const RUN: &str = "#/lab?s=1.zab.n3~500.end";
 const IS_LOADED: &str = "return window.quorate !== undefined";
+const IS_CONTROLLED: &str = "return !!navigator.serviceWorker.controller";
 
 impl Page {
     /// Waits until the service worker has cached the whole site. The HTML page is cached last.
@@ -52,15 +57,64 @@ fn cached_site_opens_during_server_outages() {
     );
 }
 
-#[test]
-fn the_tab_that_filled_the_cache_can_open_a_lesson_and_the_manual_offline() {
-    let page = open_cached_page();
-    page.wait_until("the claim", "return !!navigator.serviceWorker.controller");
+fn assert_opens_new_pages_offline(page: &Page) {
+    page.wait_until("the claim", IS_CONTROLLED);
     page.stop_server();
     page.evaluate("location.hash = '#/lab?preset=vector-clocks/basics&stop=2'");
     page.wait_for_step("vector-clocks/basics", 2);
     page.evaluate("location.hash = '#/gallery/manual/hosting'");
     page.find("heading", "Offline use");
+}
+
+#[test]
+fn the_tab_that_filled_the_cache_can_open_a_lesson_and_the_manual_offline() {
+    assert_opens_new_pages_offline(&open_cached_page());
+}
+
+/// Replaces `directory` with the production build, and appends the hexadecimal digit `build` to the
+/// hashes of its code, its texts and its cache. This makes a new build without compiling one.
+fn deploy(directory: &Path, build: char) -> io::Result<()> {
+    let worker = fs::read_to_string(dist_dir().join("service-worker.js"))?;
+    let prefixes = [r#""web-"#, r#""text-"#, r#""id":""#, r#""scripts":""#];
+    let tails = prefixes.into_iter().flat_map(|prefix| worker.split(prefix).skip(1));
+    let hashes: BTreeSet<&str> = tails.map(|tail| &tail[..16]).collect();
+    let rename = |text: String| {
+        hashes.iter().fold(text, |text, hash| text.replace(hash, &format!("{hash}{build}")))
+    };
+    let _ = fs::remove_dir_all(directory);
+    fs::create_dir_all(directory)?;
+    for file in fs::read_dir(dist_dir())?.flatten().filter(|it| it.path().is_file()) {
+        let name = rename(file.file_name().to_string_lossy().into_owned());
+        let is_loader = name.starts_with("web-") && name.ends_with(".js");
+        if is_loader || name == "index.html" || name == "service-worker.js" {
+            fs::write(directory.join(name), rename(fs::read_to_string(file.path())?))?;
+        } else {
+            fs::copy(file.path(), directory.join(name))?;
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn the_tab_that_fetched_an_update_works_offline() -> io::Result<()> {
+    let directory = target("site/redeployed");
+    deploy(&directory, 'a')?;
+    let page = PageBuilder::new(RUN).with_site(directory.clone()).with_service_worker().open();
+    page.wait_until("the claim", IS_CONTROLLED);
+    let build = || page.evaluate("return document.querySelector('script[src*=boot]').src");
+    let old_build = build();
+
+    deploy(&directory, 'b')?;
+    page.reload();
+    let new_build = build();
+    assert_ne!(new_build, old_build);
+    let is_waiting = "return navigator.serviceWorker.ready.then((it) => !!it.waiting)";
+    page.wait_until("the new worker to fill its cache", is_waiting);
+    assert_opens_new_pages_offline(&page);
+    page.reload();
+    page.find("heading", "Offline use");
+    assert_eq!(build(), new_build);
+    Ok(())
 }
 
 #[test]
@@ -77,7 +131,7 @@ fn deleted_cache_is_repopulated_on_next_visit() {
 }
 
 #[test]
-fn an_update_leaves_the_cache_of_the_previous_build_intact() {
+fn a_failed_update_leaves_the_cache_of_the_previous_build_intact() {
     // Run the service worker script in the page, once per build, against a mock server.
     let script = "const install = (id, served) => new Promise((done) => {
             const listeners = {};
@@ -94,16 +148,15 @@ fn an_update_leaves_the_cache_of_the_previous_build_intact() {
         });
         return (async () => {
             const before = await install('aaaaaaaa', 'aaaaaaaa');
-            const after = await install('bbbbbbbb', 'bbbbbbbb');
             const mixed = await install('cccccccc', 'dddddddd');
-            return [await (await before()).text(), await (await after()).text(), mixed];
+            return [await (await before()).text(), mixed];
         })()";
     let source =
         include_str!("../../web/static/service-worker.js").replace("const BUILD = null;", "");
     let worker =
         format!("const worker = (BUILD, registration, fetch, addEventListener) => {{{source}}};");
     let cached = PageBuilder::new("#/gallery").open().evaluate(&(worker + script));
-    assert_eq!(cached, json!(["web-aaaaaaaa.js", "web-bbbbbbbb.js", null]));
+    assert_eq!(cached, json!(["web-aaaaaaaa.js", null]));
 }
 
 #[test]

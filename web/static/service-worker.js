@@ -2,6 +2,9 @@
 //
 // Files with a hash in their URL are immutable and served cache-first. All others are network-first
 // with a timeout, because a new link may need a newer version of the app.
+//
+// After a redeploy, the new worker fills its cache but waits until every tab has closed. The old
+// worker controls the new build's tabs until then, so it serves files from every build's cache.
 
 // The production build sets this to an object with the following fields:
 // - `id`: a hash of the whole site
@@ -49,10 +52,23 @@ const fillCache = async () => {
   }
 };
 
+// Lists this site's caches, newest first.
+const listCaches = async () =>
+  (await caches.keys()).filter((name) => `${name} `.startsWith(PREFIX)).reverse();
+
 // Runs once no tab is using an earlier build.
 const deleteOtherBuilds = async () => {
-  const own = (await caches.keys()).filter((name) => `${name} `.startsWith(PREFIX));
-  await Promise.all(own.filter((name) => name !== CACHE).map((name) => caches.delete(name)));
+  const others = (await listCaches()).filter((name) => name !== CACHE);
+  await Promise.all(others.map((name) => caches.delete(name)));
+};
+
+// Finds a file in the newest complete build. If `scripts` is set, the build must have that hash.
+const findInNewestBuild = async (name, scripts) => {
+  for (const cacheName of await listCaches()) {
+    const page = await caches.match(PAGE, { cacheName });
+    if (!page) continue;
+    if (!scripts || (await page.text()).includes(scripts)) return caches.match(name, { cacheName });
+  }
 };
 
 // Resolves only after the body has arrived, because a connection can stall after the headers.
@@ -63,13 +79,14 @@ const fetchCompletely = async (request) => {
 };
 
 const respond = async (request, name) => {
-  const cached = await caches.match(name, { cacheName: CACHE });
+  if (name.match(HASHED_NAME)) return (await caches.match(name)) ?? fetch(request);
+  const scripts = name in BUILD.integrity && new URL(request.url).searchParams.get("v");
+  const cached = await findInNewestBuild(name, scripts);
   if (!cached) return fetch(request);
-  if (name.match(HASHED_NAME)) return cached;
   // Copy the response so that it inherits the request's URL. `worker.js` reads that URL's query
   // string.
   const copy = new Response(cached.body, cached);
-  if (new URL(request.url).searchParams.get("v") === BUILD.scripts) return copy;
+  if (scripts) return copy;
   const fromServer = fetchCompletely(request).catch(() => null);
   const response = await Promise.race([fromServer, sleep(NETWORK_TIMEOUT_MS)]);
   return response && response.status < 500 ? response : copy;
@@ -90,5 +107,6 @@ addEventListener("fetch", (event) => {
   const name = ["", "index.html"].includes(file) ? PAGE : file;
   // `boot.js` fetches the page to find out whether the server is reachable.
   const isProbe = name === PAGE && event.request.mode !== "navigate";
-  if (FILES.includes(name) && !isProbe) event.respondWith(respond(event.request, name));
+  const isCacheable = FILES.includes(name) || name.match(HASHED_NAME)?.[0] === name;
+  if (BUILD && isCacheable && !isProbe) event.respondWith(respond(event.request, name));
 });
