@@ -46,6 +46,7 @@ jobs:
       - run: cargo xtask build
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
+          NEW_ISSUE_URL: ${{ github.server_url }}/${{ github.repository }}/issues/new
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

@@ -1,6 +1,6 @@
-//! Tests for the help dialog.
+//! Tests for the help dialog and for problem reports.
 
-use crate::page::Page;
+use crate::page::{Page, PageBuilder};
 use crate::simulator::{IDLE_CLUSTER, open};
 
 fn open_help() -> Page {
@@ -15,6 +15,7 @@ fn open_help() -> Page {
 fn dialog_shows_the_version_and_the_shortcuts() {
     let page = open_help();
     page.wait_for_text(concat!("Quorate ", env!("CARGO_PKG_VERSION")));
+    assert!(!page.has("button", "Report a problem"), "this build names no repository");
     let keys = "return [...document.querySelectorAll('dialog kbd')].map((it) => it.textContent)";
     let keys: Vec<String> = serde_json::from_value(page.evaluate(keys)).expect("a list of keys");
     for key in ["c", "m", "Shift+Space", "1–9", "Ctrl+Y", "Ctrl+Shift+Enter"] {
@@ -30,4 +31,28 @@ fn reference_page_opens_from_the_contents() {
     assert!(page.select("dialog .manual").text().contains("Shift+Space"));
     page.find("button", "Back").click();
     page.find("dialog", "Help");
+}
+
+#[test]
+fn a_problem_report_has_the_version_and_an_anonymous_link_that_fits() {
+    let enable = "window.open = (url) => { window.opened = new URL(url, location) };
+        addEventListener('DOMContentLoaded', () => document.head
+            .insertAdjacentHTML('beforeend', '<meta name=new-issue-url content=/issues/new>'));";
+    let faults = Vec::from_iter((100..300).map(|ms| format!("{ms}.crash.B~{ms}.start.B")));
+    for (fragment, expected) in [
+        ("#/lab?s=1.raft.n3~0.by.Lovelace~100.crash.B~400.end", "~100.crash.B~"),
+        (&format!("#/lab?s=1.raft.n3~{}~400.end", faults.join("~")), "The link is too long"),
+        ("#/gallery/search?q=Lovelace", "/quorate/#/gallery/search"),
+    ] {
+        let page = PageBuilder::new(fragment).phone().with_script(enable).open();
+        if fragment.starts_with("#/lab") {
+            page.state();
+        }
+        page.find("button", "Menu").click();
+        page.find("button", "Report a problem").click();
+        assert_eq!(page.evaluate("return opened.pathname"), "/issues/new");
+        let body = page.evaluate("return opened.searchParams.get('body')").to_string();
+        assert!(body.contains(concat!("Quorate ", env!("CARGO_PKG_VERSION"))), "{body}");
+        assert!(body.contains(expected) && !body.contains("Lovelace"), "{body}");
+    }
 }

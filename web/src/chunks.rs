@@ -48,6 +48,7 @@ use crate::simulator::panels::{
     NodeSettings, PropertiesPanel, ScriptPanel, SetupDialog, VerifyPanel,
 };
 use crate::simulator::protocol_view::{DiagramPanel, MainDiagram};
+use crate::simulator::sharing::report_problem::ReportProblem;
 use crate::simulator::sharing::{DiagramButtons, FileDrop, HistoryDialog, OpenForm, ShareButton};
 use crate::simulator::timeline::{Clocks, Diagram};
 use crate::simulator::toolbar::{CommandBar, Toolbar};
@@ -132,6 +133,7 @@ components! {
         Part::Setup => html! { <SetupDialog /> },
         Part::NodeSettings(node) => html! { <NodeSettings {node} /> },
         Part::Share => html! { <ShareButton /> },
+        Part::ReportProblem => html! { <ReportProblem /> },
     }
     Catalog {
         Part::PageTools => html! { <><PageTitle /><FileDrop /></> },

@@ -226,6 +226,8 @@ pub(crate) enum DeferredComponent {
     PageTools,
     /// The help dialog and the manual.
     Help,
+    /// The menu item that opens a new issue.
+    ReportProblem,
     /// The protocol menu and the header buttons of the simulator page.
     SimulatorTools,
     /// The document title of the simulator page.

@@ -7,6 +7,7 @@
 mod archive;
 mod assemble;
 mod catalogs;
+mod issue_form;
 mod licenses;
 mod minify;
 mod parts;
@@ -46,6 +47,7 @@ fn main() -> Result<()> {
                 ));
             }
             let mut site = Site::read(Path::new(trunk_output))?;
+            issue_form::add(&mut site, &std::env::var("NEW_ISSUE_URL").unwrap_or_default())?;
             let texts = texts::add(&mut site);
             let site = assemble::assemble(site, program, &languages, notices, &texts)?;
             site.write(Path::new(out))

@@ -7,6 +7,7 @@ use yew::{Callback, Html, component, hook, html, use_effect_with};
 use super::manual::Manual;
 use crate::platform::browser::{is_typing, license_url};
 use crate::shortcuts::{self, GeneralKey, SCOPES, Shortcut};
+use crate::simulator::sharing::report_problem::ReportProblem;
 use crate::state::{AppAction, AppContext, HelpPage, Motion, Shortcuts, use_app};
 use crate::widgets::{Dialog, Switch};
 
@@ -92,6 +93,8 @@ fn help_contents(app: &AppContext, open_page: &Callback<Option<&'static ManualPa
                 if let Some(href) = license_url() {
                     { " · " }<a {href} target="_blank">{ tr!(language, "License notices") }</a>
                 }
+                // On a wide screen, only the simulator has a menu.
+                { " " }<ReportProblem class="button" />
             </p>
             <section class="part">
                 <h3>{ tr!(language, "Manual" as share) }</h3>

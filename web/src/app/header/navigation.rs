@@ -11,6 +11,7 @@ use yew::{
 
 use crate::pages::gallery::{HEADER_SEARCH, search_field};
 use crate::platform::browser;
+use crate::platform::deferred::{Deferred, DeferredComponent};
 use crate::simulator::lesson::PresentItem;
 use crate::state::{AppAction, AppContext, GalleryPage, HelpPage, Theme, use_app};
 use crate::widgets::{Icon, icon};
@@ -72,6 +73,7 @@ pub(super) fn Navigation(props: &NavigationProps) -> Html {
                     <button type="button" aria-haspopup="dialog" onclick={onhelp.clone()}>
                         { help }
                     </button>
+                    <Deferred part={DeferredComponent::ReportProblem} />
                     <a class="site-lab" href="#/lab">{ simulator_label }</a>
                 </div>
             </div>

@@ -8,6 +8,7 @@ mod file_drop;
 mod history_file;
 mod open_form;
 mod qr_code;
+pub(crate) mod report_problem;
 mod share_dialog;
 mod shared_run;
 

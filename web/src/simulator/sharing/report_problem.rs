@@ -1,0 +1,62 @@
+//! Opens the form for a new issue in the repository from which the site was built.
+
+use gloo::utils::{document, window};
+use quorate_core::tr;
+use quorate_scenario::address;
+use yew::{Callback, Classes, Html, MouseEvent, Properties, component, html};
+
+use super::shared_run::{anonymize, shared_scenario};
+use crate::navigation::route_to_lesson_with;
+use crate::platform::browser;
+use crate::session::recent;
+use crate::state::{AppContext, Route, use_app};
+
+/// GitHub rejects URLs of over 8,191 bytes. This leaves room for a redirect to its login page.
+const URL_BYTES_MAX: usize = 4_000;
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct ReportProblemProps {
+    #[prop_or_default]
+    pub(crate) class: Classes,
+}
+
+/// A button that appears only if the site was built with `NEW_ISSUE_URL`.
+#[component]
+pub(crate) fn ReportProblem(props: &ReportProblemProps) -> Html {
+    let app = use_app();
+    let tag = document().query_selector("meta[name=new-issue-url]").ok().flatten();
+    let Some(form) = tag.and_then(|tag| tag.get_attribute("content")) else {
+        return Html::default();
+    };
+    let language = app.language();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        let form_with = |link: &str| {
+            let prompt = tr!(language, "What happened, and what did you expect?");
+            let body = format!("{prompt}\n\n\n\nQuorate {}\n{link}", env!("CARGO_PKG_VERSION"));
+            format!("{form}?body={}", String::from(js_sys::encode_uri_component(&body)))
+        };
+        let mut url = form_with(&browser::absolute_url(&public_fragment(&app)));
+        if url.len() > URL_BYTES_MAX {
+            url = form_with(tr!(language, "The link is too long. Add the run from “Share” here."));
+        }
+        // The browser tells the user if it blocks the new tab.
+        let _ = window().open_with_url_and_target_and_features(&url, "_blank", "noreferrer");
+    });
+    html! {
+        <button type="button" class={props.class.clone()} {onclick}>
+            { tr!(language, "Report a problem") }
+        </button>
+    }
+}
+
+/// The URL fragment of the current run or page, without the user's name, answers or solution.
+fn public_fragment(app: &AppContext) -> String {
+    let (Route::Simulator(source), Some(run)) = (&app.route, recent::current()) else {
+        // The parameters of other pages can hold an assignment or a submission.
+        return app.route.fragment().split('?').next().unwrap_or_default().to_owned();
+    };
+    match route_to_lesson_with(&run.session, source, anonymize) {
+        Some(route) => route.fragment(),
+        None => address("", &shared_scenario(&run.session, false)),
+    }
+}
