@@ -1,27 +1,45 @@
 //! Downloads prebuilt tools from their upstream releases, using `curl` and `tar`, which ship with
 //! Linux, macOS and Windows.
+//!
+//! An archive is unpacked only if its SHA-256 hash matches. Tools that come from Cargo, npm or
+//! micromamba are verified by that package manager.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
 use std::path::Path;
 
+use sha2::{Digest, Sha256};
 use xshell::Cmd;
 
 use crate::shell::{Failure, Repository};
 
-/// Returns the URL of the Trunk release for this platform, if one exists.
-pub(crate) fn trunk_url(version: &str) -> Option<String> {
+/// An archive of prebuilt programs.
+pub(crate) struct Release {
+    pub(crate) url: String,
+    checksum: Checksum,
+}
+
+/// The source of an archive's expected SHA-256 hash.
+enum Checksum {
+    Pinned(&'static str),
+    /// The URL of the release's checksum file. It cannot reveal that both files were replaced.
+    Published(String),
+}
+
+/// Returns the Trunk release for this platform, if one exists.
+pub(crate) fn trunk(version: &str) -> Option<Release> {
     let file = match (OS, ARCH) {
         ("linux", "x86_64" | "aarch64") => format!("{ARCH}-unknown-linux-musl.tar.gz"),
         ("macos", "x86_64" | "aarch64") => format!("{ARCH}-apple-darwin.tar.gz"),
         ("windows", "x86_64") => format!("{ARCH}-pc-windows-msvc.zip"),
         _ => return None,
     };
-    Some(release_url("trunk-rs/trunk", &format!("v{version}/trunk-{file}")))
+    let url = release_url("trunk-rs/trunk", &format!("v{version}/trunk-{file}"));
+    Some(Release { checksum: Checksum::Published(format!("{url}.sha256")), url })
 }
 
-/// Returns the URL of the wasm-bindgen release, which includes the test runner.
-pub(crate) fn wasm_bindgen_url(version: &str) -> Option<String> {
+/// Returns the wasm-bindgen release, which includes the test runner.
+pub(crate) fn wasm_bindgen(version: &str) -> Option<Release> {
     let platform = match (OS, ARCH) {
         ("linux", "x86_64") => "unknown-linux-musl",
         ("linux", "aarch64") => "unknown-linux-gnu",
@@ -30,11 +48,12 @@ pub(crate) fn wasm_bindgen_url(version: &str) -> Option<String> {
         _ => return None,
     };
     let file = format!("{version}/wasm-bindgen-{version}-{ARCH}-{platform}.tar.gz");
-    Some(release_url("wasm-bindgen/wasm-bindgen", &file))
+    let url = release_url("wasm-bindgen/wasm-bindgen", &file);
+    Some(Release { checksum: Checksum::Published(format!("{url}.sha256sum")), url })
 }
 
-/// Returns the URL of the actionlint release.
-pub(crate) fn actionlint_url(version: &str) -> Option<String> {
+/// Returns the actionlint release.
+pub(crate) fn actionlint(version: &str) -> Option<Release> {
     let platform = match (OS, ARCH) {
         ("linux", "x86_64") => "linux_amd64.tar.gz",
         ("linux", "aarch64") => "linux_arm64.tar.gz",
@@ -43,21 +62,28 @@ pub(crate) fn actionlint_url(version: &str) -> Option<String> {
         ("windows", "x86_64") => "windows_amd64.zip",
         _ => return None,
     };
-    Some(release_url("rhysd/actionlint", &format!("v{version}/actionlint_{version}_{platform}")))
+    let stem = release_url("rhysd/actionlint", &format!("v{version}/actionlint_{version}"));
+    let checksum = Checksum::Published(format!("{stem}_checksums.txt"));
+    Some(Release { url: format!("{stem}_{platform}"), checksum })
 }
 
-/// Returns the URL of the geckodriver release.
-pub(crate) fn geckodriver_url(version: &str) -> Option<String> {
-    let platform = match (OS, ARCH) {
-        ("linux", "x86_64") => "linux64.tar.gz",
-        ("linux", "aarch64") => "linux-aarch64.tar.gz",
-        ("macos", "x86_64") => "macos.tar.gz",
-        ("macos", "aarch64") => "macos-aarch64.tar.gz",
-        ("windows", "x86_64") => "win64.zip",
+/// Returns the geckodriver release. It has no checksum file, so a new version needs new hashes.
+pub(crate) fn geckodriver(version: &str) -> Option<Release> {
+    const LINUX: &str = "e815130ea95983e162ae91843b48d3a3ce991735635fce83a647afde21e09f7e";
+    const LINUX_ARM: &str = "8fd90b951422fbad5b56539fb344dff66eb3f986d615d8d6fde9f1f62dad610c";
+    const MACOS: &str = "d02b3f7003f999caf90974a2ef5da0286c05d01cee19112c86846d759fdba4f5";
+    const WINDOWS: &str = "dfed9315abe8d2fbc1b6161a2ee8002452e79cf05ee92fdc653a4e26bc35edd8";
+    let (platform, hash) = match (OS, ARCH) {
+        ("linux", "x86_64") => ("linux64.tar.gz", LINUX),
+        ("linux", "aarch64") => ("linux-aarch64.tar.gz", LINUX_ARM),
+        ("macos", "x86_64") => ("macos.tar.gz", MACOS),
+        ("macos", "aarch64") => ("macos-aarch64.tar.gz", MACOS), // the same universal binary
+        ("windows", "x86_64") => ("win64.zip", WINDOWS),
         _ => return None,
     };
     let file = format!("v{version}/geckodriver-v{version}-{platform}");
-    Some(release_url("mozilla/geckodriver", &file))
+    let url = release_url("mozilla/geckodriver", &file);
+    Some(Release { url, checksum: Checksum::Pinned(hash) })
 }
 
 fn release_url(project: &str, file: &str) -> String {
@@ -85,10 +111,10 @@ pub(crate) fn file(repository: &Repository, url: &str, path: &Path) -> Result<()
         .map_err(Failure::from)
 }
 
-/// Downloads an archive and extracts the named executables into `bin`.
+/// Downloads and verifies an archive, and extracts the named executables into `bin`.
 pub(crate) fn install_programs(
     repository: &Repository,
-    url: &str,
+    Release { url, checksum }: &Release,
     names: &[&str],
     bin: &Path,
 ) -> Result<(), Failure> {
@@ -101,6 +127,19 @@ pub(crate) fn install_programs(
     fs::create_dir_all(&work_dir).and_then(|()| fs::create_dir_all(bin)).map_err(io_error)?;
     let archive = work_dir.join("archive");
     file(repository, url, &archive)?;
+    let expected = match checksum {
+        Checksum::Pinned(hash) => (*hash).to_owned(),
+        Checksum::Published(checksum_url) => {
+            let path = work_dir.join("checksums");
+            file(repository, checksum_url, &path)?;
+            fs::read_to_string(path).map_err(io_error)?
+        }
+    };
+    // Each line starts with a hash. Depending on the project, a name, a path or nothing follows.
+    let hash = format!("{:x}", Sha256::digest(fs::read(&archive).map_err(io_error)?));
+    if !expected.lines().any(|line| line.starts_with(&hash)) {
+        return Err(Failure::new(format!("{url} has the checksum {hash}; expected:\n{expected}")));
+    }
     tar(repository).arg("-xf").arg(&archive).arg("-C").arg(&work_dir).run()?;
 
     // Some archives have a top-level directory.
@@ -121,7 +160,7 @@ mod tests {
 
     #[test]
     #[ignore = "needs curl and tar; `cargo xtask test` runs it"]
-    fn programs_are_installed_from_an_archive_or_reported_as_missing() -> Result<(), Failure> {
+    fn programs_are_installed_only_from_a_verified_archive() -> Result<(), Failure> {
         let repository = Repository::find()?;
         let root = repository.target("tmp/download-test");
         let _ = fs::remove_dir_all(&root);
@@ -134,12 +173,26 @@ mod tests {
 
         let url = format!("file://{}", archive.display()).replace(' ', "%20");
         let bin = root.join("tools/bin");
-        install_programs(&repository, &url, &["nested", "top"], &bin)?;
+        let install = |checksum, names: &[&str]| {
+            install_programs(&repository, &Release { url: url.clone(), checksum }, names, &bin)
+        };
+        let publish = |text: &str| {
+            fs::write(root.join("tool.tar.gz.sha256"), text).expect("the file should be written");
+            Checksum::Published(format!("{url}.sha256"))
+        };
+        let hash = format!("{:x}", Sha256::digest(fs::read(&archive).expect("tar wrote it")));
+        let other = "0".repeat(64);
+        let missing = Checksum::Published(format!("{url}.gone"));
+        for checksum in [missing, publish(&format!("{other}\n\n")), Checksum::Pinned("0123")] {
+            assert!(install(checksum, &["top"]).is_err() && !bin.join("top").exists());
+        }
+        install(publish(&format!("{other}  tool.zip\n{hash}  out/tool.tar.gz\n")), &["nested"])?;
+        install(publish(&hash), &["nested", "top"])?;
         let read =
             |name| fs::read_to_string(bin.join(name)).expect("the program should be installed");
         assert_eq!([read("nested"), read("top")], ["one", "two"]);
-        assert!(install_programs(&repository, &url, &["other"], &bin).is_err());
-        assert!(install_programs(&repository, &format!("{url}.gone"), &["top"], &bin).is_err());
+        let failure = install(Checksum::Pinned(hash.leak()), &["other"]).expect_err("it is absent");
+        assert!(failure.to_string().ends_with("does not contain other"));
         Ok(())
     }
 }

@@ -9,7 +9,7 @@ use std::fs;
 use std::path::PathBuf;
 use std::sync::Mutex;
 
-use crate::download;
+use crate::download::{self, Release};
 use crate::shell::{Failure, Repository};
 use crate::steps::step;
 
@@ -56,9 +56,9 @@ fn bindgen(repository: &Repository, program: &str) -> Result<(), Failure> {
     let lock = fs::read_to_string(&lock).map_err(|error| Failure::io(&lock, &error))?;
     let version = locked_version(&lock, "wasm-bindgen")
         .ok_or_else(|| Failure::new("Cargo.lock does not list wasm-bindgen"))?;
-    let url = download::wasm_bindgen_url(version);
+    let release = download::wasm_bindgen(version);
     if has_version(repository, program, version)
-        || install_from_release(repository, url, &[BINDGEN, TEST_RUNNER], version)
+        || install_from_release(repository, release, &[BINDGEN, TEST_RUNNER], version)
     {
         return Ok(());
     }
@@ -83,7 +83,7 @@ fn trunk(repository: &Repository) -> Result<(), Failure> {
         || install_from_conda_forge(repository, "trunk", TRUNK_VERSION)
         || install_from_release(
             repository,
-            download::trunk_url(TRUNK_VERSION),
+            download::trunk(TRUNK_VERSION),
             &["trunk"],
             TRUNK_VERSION,
         )
@@ -117,12 +117,12 @@ const DISABLE_AVX512_FLAGS: &str = "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX5
 
 /// Installs actionlint, which checks the GitHub workflows.
 pub(crate) fn actionlint(repository: &Repository) -> Result<(), Failure> {
-    prebuilt(repository, "actionlint", ACTIONLINT_VERSION, download::actionlint_url)
+    prebuilt(repository, "actionlint", ACTIONLINT_VERSION, download::actionlint)
 }
 
 /// Installs the WebDriver server for Firefox.
 pub(crate) fn geckodriver(repository: &Repository) -> Result<(), Failure> {
-    prebuilt(repository, "geckodriver", GECKODRIVER_VERSION, download::geckodriver_url)
+    prebuilt(repository, "geckodriver", GECKODRIVER_VERSION, download::geckodriver)
 }
 
 /// Installs a program without falling back to a build from source.
@@ -130,11 +130,11 @@ fn prebuilt(
     repository: &Repository,
     program: &str,
     version: &str,
-    release_url: fn(&str) -> Option<String>,
+    release: fn(&str) -> Option<Release>,
 ) -> Result<(), Failure> {
     if has_version(repository, program, version)
         || install_from_conda_forge(repository, program, version)
-        || install_from_release(repository, release_url(version), &[program], version)
+        || install_from_release(repository, release(version), &[program], version)
     {
         return Ok(());
     }
@@ -152,16 +152,16 @@ fn has_version(repository: &Repository, program: &str, version: &str) -> bool {
 /// machine.
 fn install_from_release(
     repository: &Repository,
-    url: Option<String>,
+    release: Option<Release>,
     programs: &[&str],
     version: &str,
 ) -> bool {
-    let Some(url) = url else { return false };
-    println!("── download {url}");
+    let Some(release) = release else { return false };
+    println!("── download {}", release.url);
     let result =
-        download::install_programs(repository, &url, programs, &repository.target("tools/bin"));
-    if result.is_err() {
-        println!("── the download is not available\n");
+        download::install_programs(repository, &release, programs, &repository.target("tools/bin"));
+    if let Err(failure) = &result {
+        println!("── cannot use the download: {failure}\n");
     }
     result.is_ok() && programs.iter().all(|program| has_version(repository, program, version))
 }
