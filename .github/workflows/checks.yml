@@ -12,6 +12,9 @@ concurrency:
   group: checks-${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
+env:
+  CARGO_INCREMENTAL: "0" # a runner has 14 GB of disk, and all caches share 10 GB
+
 jobs:
   checks:
     runs-on: ubuntu-24.04 # a new `ubuntu-latest` must not block deployment
