@@ -11,6 +11,7 @@ mod link_tab;
 mod open_form;
 mod picture_tab;
 mod qr_code;
+pub(crate) mod report_problem;
 mod share_dialog;
 mod shared_run;
 
