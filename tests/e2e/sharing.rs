@@ -357,7 +357,7 @@ fn each_tab_fits_and_has_one_main_button() {
     let page = PageBuilder::new("#/lab?preset=raft/partition&stop=3").open();
     page.share("Link");
     page.wait_for_text("Opens step 3 of “Network partition and split brain”.");
-    let fits = "const dialog = document.querySelector('dialog');
+    let fits = "const dialog = document.querySelector('.dialog-body');
         const main = [...dialog.querySelectorAll('.is-primary')].filter((it) => it.checkVisibility());
         return main.length === 1 && dialog.scrollHeight <= dialog.clientHeight
             && dialog.scrollWidth <= dialog.clientWidth";

@@ -7,7 +7,7 @@ use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
 
 /// This keeps an image sharp on a high-density screen.
-const PIXELS_PER_UNIT: u32 = 2;
+pub(crate) const EXPORT_SCALE: f64 = 2.0;
 
 /// Converts an SVG document to an image that [`paint`] can draw.
 pub(crate) async fn decode_svg(svg: &str) -> Result<HtmlImageElement, JsValue> {
@@ -20,13 +20,21 @@ pub(crate) async fn decode_svg(svg: &str) -> Result<HtmlImageElement, JsValue> {
     decoded.and(Ok(image))
 }
 
+/// The scale at which the image fits the canvas's box. A canvas that the browser shrinks is jagged.
+pub(crate) fn fitting_scale(canvas: &HtmlCanvasElement, image: &HtmlImageElement) -> f64 {
+    let across = f64::from(canvas.client_width()) / f64::from(image.natural_width());
+    let down = f64::from(canvas.client_height()) / f64::from(image.natural_height());
+    across.min(down) * gloo::utils::window().device_pixel_ratio()
+}
+
 /// Resizes the canvas to the image, and draws the image on it.
 pub(crate) fn paint(
     canvas: &HtmlCanvasElement,
     image: &HtmlImageElement,
+    scale: f64,
 ) -> Result<CanvasRenderingContext2d, JsValue> {
-    canvas.set_width(image.natural_width() * PIXELS_PER_UNIT);
-    canvas.set_height(image.natural_height() * PIXELS_PER_UNIT);
+    canvas.set_width((f64::from(image.natural_width()) * scale).ceil() as u32);
+    canvas.set_height((f64::from(image.natural_height()) * scale).ceil() as u32);
     let options = js_sys::JSON::parse(r#"{"willReadFrequently": true}"#)?;
     let context = canvas.get_context_with_context_options("2d", &options)?;
     let context: CanvasRenderingContext2d = context.ok_or(JsValue::NULL)?.unchecked_into();
@@ -39,7 +47,7 @@ pub(crate) fn paint(
 pub(crate) fn png(svg: String) -> Promise {
     future_to_promise(async move {
         let canvas = gloo::utils::document().create_element("canvas")?.unchecked_into();
-        paint(&canvas, &decode_svg(&svg).await?)?;
+        paint(&canvas, &decode_svg(&svg).await?, EXPORT_SCALE)?;
         let mut started = Ok(());
         let blob = Promise::new(&mut |resolve, _| started = canvas.to_blob(&resolve));
         started?;

@@ -67,7 +67,7 @@ pub(super) fn data_tab(sim: &SimulatorContext, shared: &Shared, scenario: Scenar
                 </button>
             </div>
             <details class="fold">
-                <summary>{ tr!(sim, "Range and messages of the Mermaid diagram") }</summary>
+                <summary>{ tr!(sim, "Mermaid options") }</summary>
                 <div class="share-row">{ shared.time_fields(sim, window) }</div>
                 { has_kinds.then(|| shared.kind_fields(sim)) }
             </details>

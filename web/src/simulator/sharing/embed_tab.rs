@@ -13,7 +13,7 @@ use crate::platform::browser;
 use crate::simulator::actions::{button_label, crash_leader_label};
 use crate::simulator::context::{SimulatorContext, use_simulator};
 use crate::state::Theme;
-use crate::widgets::{CopyField, LocalLinkWarning, SelectField, Switch, edit};
+use crate::widgets::{CopyField, SelectField, Switch, edit};
 
 /// The options that a picture does not have.
 #[derive(Clone, PartialEq, Default)]
@@ -80,10 +80,10 @@ pub(super) fn EmbedTab(shared: &Shared) -> Html {
                 <iframe key={source.clone()} src={source.clone()}
                     title={tr!(sim, "Preview of the embed")} />
             </div>
-            <div class="share-row">
-                { shared.view_field(&sim) }
-                { is_figure.then(|| shared.time_fields(&sim, window)) }
-            </div>
+            <div class="share-row">{ shared.view_field(&sim) }</div>
+            if is_figure {
+                <div class="share-row">{ shared.time_fields(&sim, window) }</div>
+            }
             <CopyField label={tr!(sim, "Embed")} button={tr!(sim, "Copy embed code")}
                 text={embed_code(&source, title.map_or("Quorate", String::as_str), height)}
                 class="is-primary" />
@@ -91,7 +91,6 @@ pub(super) fn EmbedTab(shared: &Shared) -> Html {
                 <summary>{ tr!(sim, "Options" as share) }</summary>
                 { fields(&sim, &options, is_figure) }
             </details>
-            <LocalLinkWarning />
         </>
     }
 }

@@ -11,7 +11,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 use yew::platform::time::sleep;
 
 use super::gif_encoder::GifEncoder;
-use crate::platform::browser::image::{decode_svg, paint};
+use crate::platform::browser::image::{EXPORT_SCALE, decode_svg, fitting_scale, paint};
 use crate::platform::browser::now_ms;
 use crate::session::SessionHandle;
 
@@ -27,6 +27,7 @@ pub(super) struct Film {
     pub(super) figure: Figure,
     pub(super) style: Style<'static>,
     pub(super) canvas: HtmlCanvasElement,
+    pub(super) is_recording: bool,
     /// Once this is set, every method fails without touching the canvas.
     pub(super) is_canceled: Rc<Cell<bool>>,
     pub(super) slice_end_ms: f64,
@@ -34,10 +35,12 @@ pub(super) struct Film {
 
 impl Film {
     pub(super) async fn show(&self, svg: &str) -> Result<CanvasRenderingContext2d, Text> {
-        match decode_svg(svg).await {
-            Ok(image) if !self.is_canceled.get() => paint(&self.canvas, &image).or(Err(failure())),
-            _ => Err(failure()),
-        }
+        let (Ok(image), false) = (decode_svg(svg).await, self.is_canceled.get()) else {
+            return Err(failure());
+        };
+        let scale =
+            if self.is_recording { EXPORT_SCALE } else { fitting_scale(&self.canvas, &image) };
+        paint(&self.canvas, &image, scale).or(Err(failure()))
     }
 
     /// Finds the size and the duration in milliseconds, and shows the last frame.

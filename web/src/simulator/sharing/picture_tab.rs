@@ -158,6 +158,7 @@ fn use_preview(
                 figure: figure.clone(),
                 style: export_style(sim.app.preferences.theme),
                 canvas,
+                is_recording: *activity == Activity::Recording,
                 is_canceled: Rc::clone(&is_canceled),
                 slice_end_ms: 0.0,
             };

@@ -106,22 +106,22 @@ pub(crate) fn ShareDialog(props: &ShareDialogProps) -> Html {
             { tab_list("share-panel", tabs.into()) }
             <div id="share-panel" role="tabpanel" aria-labelledby={TABS[*tab as usize].1}>
                 { content }
+                if has_submission(&sim.session) && *tab == Tab::Link {
+                    <p class="note">
+                        { tr!(
+                            sim,
+                            "Your name and answers are not included. To submit them, use “Copy \
+                             submission link”.",
+                        ) }
+                    </p>
+                }
+                if attempt_start(&sim.session).is_some() {
+                    <Switch
+                        label={tr!(sim, "Include my actions (they may reveal the solution)")}
+                        on={*includes_attempt}
+                        onchange={includes_attempt.setter().to_callback()} />
+                }
             </div>
-            if has_submission(&sim.session) && *tab == Tab::Link {
-                <p class="note">
-                    { tr!(
-                        sim,
-                        "Your name and answers are not included. To submit them, use “Copy \
-                         submission link”.",
-                    ) }
-                </p>
-            }
-            if attempt_start(&sim.session).is_some() {
-                <Switch
-                    label={tr!(sim, "Include my actions (they may reveal the solution)")}
-                    on={*includes_attempt}
-                    onchange={includes_attempt.setter().to_callback()} />
-            }
         </Dialog>
     }
 }
