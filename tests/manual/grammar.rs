@@ -295,7 +295,7 @@ fn terminals(grammar: &str, production: &str) -> BTreeSet<String> {
 #[test]
 fn documented_grammar_matches_parser() {
     for language in Language::COMPLETE {
-        let page = read(&format!("{}{PAGE}", manual_dir(language)));
+        let page = read(&format!("{}reference/scenarios.md", manual_dir(language)));
         let grammar = code_blocks(&page, "ebnf").next().expect("the page should contain a grammar");
         let mut symbols = terminals(grammar, "action");
         // `-` is a separator.

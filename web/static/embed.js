@@ -1,5 +1,5 @@
 // The <quorate-playground src="…"> custom element. It wraps the app in an iframe and exposes the
-// app's postMessage API as methods and events. docs/embedding.md lists the attributes.
+// app's postMessage API as methods and events. docs/embedding.md shows how to use it.
 (() => {
   const NAME = "quorate-playground";
   const page = new URL(".", document.currentScript.src);

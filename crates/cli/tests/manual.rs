@@ -21,10 +21,12 @@ use quorate_protocol_harness::manual::{
 use serde_json::Value;
 
 const PAGE: &str = "command.md";
+const REFERENCE: &str = "reference/cli.md";
 
 /// The pages with CLI examples, and the locale in which to run them.
-const PAGES: [(&str, &str); 6] = [
+const PAGES: [(&str, &str); 7] = [
     (PAGE, "C.UTF-8"),
+    (REFERENCE, "C.UTF-8"),
     ("teaching.md", "C.UTF-8"),
     ("assignments.md", "C.UTF-8"),
     ("measurements.md", "C.UTF-8"),
@@ -220,7 +222,7 @@ fn keys(value: &Value, prefix: &str, found: &mut BTreeSet<String>) {
 /// key also covers its nested keys. A row may list several keys, separated by commas.
 #[test]
 fn manual_documents_every_json_key() {
-    let page = read(PAGE);
+    let page = read(REFERENCE);
     let mut tables = 0;
     for section in page.split("\n## ").filter(|section| section.contains("<!-- keys -->")) {
         let mut shown = BTreeSet::new();

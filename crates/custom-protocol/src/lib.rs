@@ -2,8 +2,8 @@
 //!
 //! This crate runs protocols that users write in [Rhai](https://rhai.rs). [`compile`] turns source
 //! code into an [`AnyProtocol`](quorate_core::AnyProtocol), so the simulator, the model checker
-//! and the views treat it like a built-in protocol. `docs/custom-protocols.md` and
-//! `docs/script-diagrams.md` specify the API.
+//! and the views treat it like a built-in protocol. `docs/reference/rhai.md` and
+//! `docs/reference/rhai-diagrams.md` specify the API.
 //!
 //! **State is immutable between handler calls.** A handler modifies ordinary Rhai values. When it
 //! returns, these values are compared with the node's previous [`Value`](value::Value), and only

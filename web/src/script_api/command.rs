@@ -221,7 +221,7 @@ mod tests {
     #[cfg(not(target_arch = "wasm32"))]
     #[test]
     fn manual_documents_every_message() {
-        let page = quorate_protocol_harness::manual::read("embedding.md");
+        let page = quorate_protocol_harness::manual::read("reference/urls-and-messages.md");
         let column = |name| quorate_protocol_harness::manual::first_column(&page, name);
         let error = parsed("dance", None).expect_err("the type is unknown");
         let (_, types) =

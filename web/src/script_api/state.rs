@@ -235,7 +235,7 @@ mod tests {
 
     #[test]
     fn manual_documents_every_state_key() {
-        let page = read("embedding.md");
+        let page = read("reference/urls-and-messages.md");
         let state = serde_json::to_value(state(Some(Box::new(state(None)))))
             .expect("expected a JSON object");
         let mut keys: Vec<String> =

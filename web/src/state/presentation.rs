@@ -146,7 +146,7 @@ mod tests {
         let patterns = patterns.flat_map(|(pattern, _)| pattern.split("(\"").skip(1));
         let names = patterns.filter_map(|pattern| Some(pattern.split_once('"')?.0));
         let supported_options: BTreeSet<&str> = names.chain(["origin"]).collect();
-        let page = quorate_protocol_harness::manual::read("embedding.md");
+        let page = quorate_protocol_harness::manual::read("reference/urls-and-messages.md");
         let documented = quorate_protocol_harness::manual::first_column(&page, "presentation");
         assert_eq!(
             documented.iter().map(String::as_str).collect::<BTreeSet<_>>(),

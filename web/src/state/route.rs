@@ -415,7 +415,7 @@ mod tests {
     #[cfg(not(target_arch = "wasm32"))]
     #[test]
     fn manual_documents_content_parameters() {
-        let page = quorate_protocol_harness::manual::read("embedding.md");
+        let page = quorate_protocol_harness::manual::read("reference/urls-and-messages.md");
         let mut documented = quorate_protocol_harness::manual::first_column(&page, "contents");
         let mut expected = CONTENT_PARAMETERS;
         documented.sort();

@@ -1,4 +1,4 @@
-//! Parses the keys of `PROTOCOL` that `docs/script-diagrams.md` describes.
+//! Parses the keys of `PROTOCOL` that `docs/reference/rhai-diagrams.md` describes.
 
 use std::ops::RangeInclusive;
 

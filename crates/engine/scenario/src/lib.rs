@@ -12,7 +12,7 @@
 //! omits defaults. [`readable_script`] writes the same statements with units and full setting
 //! names.
 //!
-//! `docs/links-and-scripts.md` specifies the grammar and how it may be extended. Old links must
+//! `docs/reference/scenarios.md` specifies the grammar and how it may be extended. Old links must
 //! always replay identically, so a protocol's default settings never change.
 //!
 //! Parsing never panics. Invalid input yields a [`ScenarioError`] with the position, the cause and

@@ -7,7 +7,7 @@
 //! three logs", rather than by the clock. A step therefore stays accurate if the user cuts a link
 //! or crashes a node, although it may trigger later or not at all.
 //!
-//! A trigger is a [`Condition`] written in a small language, which `docs/links-and-scripts.md`
+//! A trigger is a [`Condition`] written in a small language, which `docs/reference/scenarios.md`
 //! documents. Rules, roles and actions have the same names as in traces, links and scripts.
 //! Time triggers are also supported: `A at 400` triggers at 400 ms and highlights node A. If a
 //! condition is invalid or unsatisfiable, the parser returns an error that describes the expected

@@ -105,7 +105,8 @@ impl ManualPage {
             if level > 1 {
                 body += &format!(r#"<h{level} id="{id_prefix}{id}">{}</h{level}>"#, escape(title));
             }
-            body += html;
+            // A span keeps the anchor of a section that has moved to another page.
+            body += &html.replace("<span id=\"", &format!("<span id=\"{id_prefix}"));
         }
         let file = match self.language(language) {
             Language::English => format!("docs/{}.md", self.name),
@@ -200,6 +201,13 @@ mod tests {
                 String::new()
             });
         }
+    }
+
+    #[test]
+    fn a_moved_section_keeps_its_anchor() {
+        let page = ManualPage::find("embedding").expect("the page should exist");
+        let html = page.html(Language::English, "page-", |_| String::new());
+        assert!(html.contains(r#"<span id="page-routes">"#), "{html}");
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The API reference, which is extracted from the manual page on custom protocols.
+//! The API reference, which is extracted from the manual.
 
 use quorate_catalog::TextFile;
 use quorate_core::{Language, tr};
@@ -10,10 +10,12 @@ use yew::{AttrValue, Html, MouseEvent, Properties, TargetCast, component, html, 
 use crate::state::{AppAction, HelpPage, use_app};
 use crate::widgets::{Dialog, Icon, icon};
 
-/// The name of the manual page.
-const PAGE: &str = "custom-protocols";
+/// The manual page that introduces custom protocols.
+const GUIDE_PAGE: &str = "custom-protocols";
+/// The manual page that the dialog shows.
+const PAGE: &str = "reference/rhai";
 /// The manual page for the optional functions.
-const DIAGRAMS_PAGE: &str = "script-diagrams";
+const DIAGRAMS_PAGE: &str = "reference/rhai-diagrams";
 
 /// The files that this module reads. With every language, switching does not interrupt editing.
 pub(super) fn files() -> impl Iterator<Item = TextFile> {
@@ -25,16 +27,16 @@ fn page_sections(name: &str, language: Language) -> impl Iterator<Item = ManualS
     ManualPage::find(name).into_iter().flat_map(move |page| page.sections(language))
 }
 
-/// Returns the manual's API reference section, followed by its subsections.
-fn sections(language: Language) -> Vec<ManualSection> {
-    let title = tr!(language, "API reference");
-    let mut rest = page_sections(PAGE, language).skip_while(|it| it.level > 2 || it.title != title);
-    rest.next().into_iter().chain(rest.take_while(|it| it.level > 2)).collect()
+/// Returns the name of the manual page that a relative link on [`PAGE`] leads to.
+fn linked_page(href: &str) -> &'static str {
+    let Some((path, _)) = href.split_once(".md") else { return PAGE };
+    let name = path.strip_prefix("../").map_or_else(|| format!("reference/{path}"), str::to_owned);
+    ManualPage::find(&name).map_or(PAGE, |page| page.name)
 }
 
 fn reference_html(language: Language) -> String {
-    let parts = sections(language).into_iter().map(|section| match section.level {
-        ..=2 => section.html.to_owned(),
+    let parts = page_sections(PAGE, language).map(|section| match section.level {
+        1 => section.html.to_owned(),
         _ => format!("<h3>{}</h3>{}", escape(section.title), section.html),
     });
     parts.collect()
@@ -43,7 +45,7 @@ fn reference_html(language: Language) -> String {
 /// Returns a function's signature and description as HTML, extracted from the reference table.
 pub(super) fn function_row(name: &str, language: Language) -> Option<(&'static str, &'static str)> {
     let calls = [format!("<code>{name}("), format!(".{name}(")];
-    let sections = sections(language).into_iter().chain(page_sections(DIAGRAMS_PAGE, language));
+    let sections = page_sections(PAGE, language).chain(page_sections(DIAGRAMS_PAGE, language));
     let rows = sections.flat_map(|section| section.html.split("<tr><td").skip(1));
     let mut rows = rows.filter_map(|row| {
         let (signature, description) = row.split_once("</td></tr>")?.0.split_once("</td>")?;
@@ -68,7 +70,7 @@ pub(super) fn ApiReferenceButton(props: &ApiReferenceProps) -> Html {
         app.dispatch(AppAction::SetHelp(Some(HelpPage::Manual(page))));
         false
     });
-    let onmanual = open_manual.reform(|_| PAGE);
+    let onmanual = open_manual.reform(|_| GUIDE_PAGE);
     // Relative links point into the manual. Intercept them so that they do not navigate away from
     // the editor.
     let onclick = move |event: MouseEvent| {
@@ -76,7 +78,7 @@ pub(super) fn ApiReferenceButton(props: &ApiReferenceProps) -> Html {
         if let Some(link) = target.and_then(|it| it.closest("a:not([href^='https:'])").ok()?) {
             event.prevent_default();
             let href = link.get_attribute("href").unwrap_or_default();
-            open_manual.emit(if href.contains(DIAGRAMS_PAGE) { DIAGRAMS_PAGE } else { PAGE });
+            open_manual.emit(linked_page(&href));
         }
     };
     let title = tr!(language, "API reference");
@@ -107,6 +109,13 @@ mod tests {
     use quorate_custom_protocol::API_FUNCTIONS;
 
     use super::*;
+
+    #[test]
+    fn links_open_the_page_that_they_name() {
+        assert_eq!(linked_page("limits.md#custom-protocols"), "reference/limits");
+        assert_eq!(linked_page("../custom-protocols.md"), GUIDE_PAGE);
+        assert_eq!(linked_page("#declarations"), PAGE);
+    }
 
     #[test]
     fn function_row_matches_the_whole_name() {

@@ -1,4 +1,4 @@
-//! Tests for the script API in `docs/script-diagrams.md`.
+//! Tests for the script API in `docs/reference/rhai-diagrams.md`.
 
 mod choices;
 mod declarations;

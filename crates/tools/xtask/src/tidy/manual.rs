@@ -11,8 +11,13 @@ const ENGLISH: &str = "";
 const CHINESE: &str = "zh-CN/";
 
 /// The pages for engineers. All other pages must be translated.
-const ENGLISH_ONLY: [&str; 4] =
-    ["architecture.md", "command.md", "measurements.md", "reference/cli-options.md"];
+const ENGLISH_ONLY: [&str; 5] = [
+    "architecture.md",
+    "command.md",
+    "measurements.md",
+    "reference/cli-options.md",
+    "reference/cli.md",
+];
 
 /// Returns the absolute path and the text of a file in the repository.
 fn load(path: impl AsRef<Path>) -> (PathBuf, String) {

@@ -3,7 +3,7 @@
 //! Three formats are supported. The format is detected from the content, and the caller's choice is
 //! only a fallback. Parse errors include the line number.
 //!
-//! The formats are documented under `check` in `docs/command.md`.
+//! The formats are documented under `check` in `docs/reference/cli.md`.
 
 mod audit;
 mod collections;

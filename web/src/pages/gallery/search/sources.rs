@@ -27,7 +27,7 @@ const ANSWER: f32 = 1.0;
 const REFERENCE: f32 = 0.95;
 /// A document that assumes that the reader already knows the terms.
 const FURTHER: f32 = 0.8;
-/// The manual's generated tables, which mention nearly every term.
+/// The manual's reference pages, which mention nearly every term.
 const APPENDIX: f32 = 0.5;
 
 /// Indexes every document. A query in any language finds it, except in the manual, whose
