@@ -10,6 +10,9 @@
 //! each would share a different part of the `simulator` chunk's code, which would scatter that code
 //! over many modules. Each of those modules would need a stub for every function that it calls in
 //! another module.
+//!
+//! The main module and one protocol's chunk are enough to start the animation. No chunk before
+//! `catalog` may refer to `PROTOCOLS`, which would pull in every Rust protocol.
 
 use quorate_catalog::entries;
 use quorate_core::ProtocolSource;

@@ -28,6 +28,16 @@
 //!
 //! The main chunk contains only `pages::simulator::preview`. All components are lazy-loaded through
 //! `platform::deferred`.
+//!
+//! ## Conventions
+//!
+//! * Check `sim.allows` or `sim.allows_action` before an action, because an exercise can forbid it.
+//! * Use `SubmitButton` in forms, and `use_draft` for input that must survive a switch of tabs.
+//! * Put a component that shows the time between events inside `FollowsClock`.
+//! * Keep a run's interface state in `RunState`. Restart with `start_run`, which can be undone.
+//! * Wait for a link's or text's `Needs` before you read it, because its parts load on demand.
+//! * Keep a `Text` until it is shown. Only the user's language is certain to be loaded, except in
+//!   the interpreter, editor and assignment chunks, or after `languages::load_all`.
 
 mod app;
 mod chunks;

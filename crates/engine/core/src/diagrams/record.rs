@@ -1,4 +1,6 @@
 //! The recent past of a run, for diagrams. Handlers and property checks cannot read it.
+//!
+//! The timeline owns it, not the world, so it rewinds with the run and costs a search nothing.
 
 use std::any::Any;
 use std::collections::VecDeque;
