@@ -7,9 +7,10 @@ use percent_encoding::percent_decode_str;
 use quorate_core::{Phrase, phrase, text};
 
 use crate::custom::{Sections, is_decodable_length};
-use crate::error::{BoxedError, Position, ScenarioError};
+use crate::error::{BoxedError, ParseWarning, Position, ScenarioError};
 use crate::error_detail::ErrorDetail;
 use crate::limits::{LINK_CHARACTERS_MAX, SCRIPT_BYTES_MAX, TITLE_CHARACTERS_MAX};
+use crate::prose::protect;
 use crate::typography::{Line, plain, strip_trailing};
 
 /// The scenario text and title extracted from a URL or from bare text.
@@ -17,8 +18,7 @@ use crate::typography::{Line, plain, strip_trailing};
 pub(crate) struct ExtractedScenario {
     pub(crate) text: String,
     pub(crate) title: Option<String>,
-    /// True if the text appears to have been truncated.
-    pub(crate) is_truncated: bool,
+    pub(crate) warnings: Vec<ParseWarning>,
 }
 
 /// Extracts the scenario text from the input, which may be a URL. Error positions are relative to
@@ -45,11 +45,8 @@ pub(crate) fn extract(text: &str) -> Result<ExtractedScenario, BoxedError> {
             SCRIPT_BYTES_MAX,
             phrase!("a script can have at most {max} bytes", max),
         )?;
-        return Ok(ExtractedScenario {
-            text: plain(text).into_owned(),
-            title: None,
-            is_truncated: false,
-        });
+        let (text, warnings) = protect(text);
+        return Ok(ExtractedScenario { text: plain(&text).into_owned(), title: None, warnings });
     }
     if line.len() > 4 * URL_CHARACTERS_MAX && !is_decodable_length(line) {
         check_length(
@@ -71,7 +68,12 @@ pub(crate) fn extract(text: &str) -> Result<ExtractedScenario, BoxedError> {
                 return Err(ScenarioError::for_entire_input(problem, line));
             }
         },
-        None => parse_scenario_parameter(line.split('&').next().unwrap_or_default())?,
+        None => {
+            let (line, warnings) = protect(line);
+            let mut content = parse_scenario_parameter(line.split('&').next().unwrap_or_default())?;
+            content.warnings.extend(warnings);
+            content
+        }
     };
     if !is_decodable_length(&content.text) {
         check_length(
@@ -148,7 +150,8 @@ fn parse_scenario_parameter(value: &str) -> Result<ExtractedScenario, BoxedError
     }
     let plain = plain(&text);
     let Line { text, is_truncated } = strip_trailing(&plain);
-    Ok(ExtractedScenario { text: text.to_owned(), title: None, is_truncated })
+    let warnings = Vec::from_iter(is_truncated.then(|| ParseWarning::truncated(text)));
+    Ok(ExtractedScenario { text: text.to_owned(), title: None, warnings })
 }
 
 /// Converts a title to a single line and removes control and bidirectional formatting characters.

@@ -23,6 +23,15 @@ pub enum Position {
 }
 
 impl Position {
+    pub(crate) fn new(line_index: usize, column: usize, is_single_line: bool) -> Self {
+        let count = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
+        if is_single_line {
+            Self::Character(count(column))
+        } else {
+            Self::Line { line: count(line_index + 1), column: count(column) }
+        }
+    }
+
     /// Formats the position, or returns `None` for `EntireInput`.
     #[must_use]
     pub fn render(self, language: Language) -> Option<String> {

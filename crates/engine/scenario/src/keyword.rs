@@ -94,6 +94,13 @@ impl Keyword {
         }
     }
 
+    /// False if the text is a condition, a name or a number, which has its own syntax.
+    pub(crate) const fn is_prose(self) -> bool {
+        !matches!(self, Self::When | Self::Goal | Self::Do | Self::Limit | Self::Fewest)
+            && !matches!(self, Self::About | Self::Show | Self::Panels | Self::Messages)
+            && !matches!(self, Self::Focus | Self::Exercise | Self::Answers)
+    }
+
     /// The maximum number of annotations with this keyword.
     pub(crate) const fn count_max(self) -> usize {
         match self {

@@ -31,6 +31,7 @@ pub mod initial_state;
 mod keyword;
 pub mod limits;
 mod opening;
+mod prose;
 mod race;
 mod read;
 mod scenario;
@@ -57,4 +58,4 @@ pub use read::{parse_action, parse_duration, parse_duration_with_unit, parse_tim
 pub use scenario::{Annotation, Decoded, Scenario, decode};
 pub use second_run::{SecondRun, applies_to_both};
 pub use suggest::{did_you_mean, similar, suggest};
-pub use write::{action, address, link, readable_script, script, span, timestamp};
+pub use write::{action, address, link, readable_script, script, span, stable_script, timestamp};

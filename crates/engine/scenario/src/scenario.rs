@@ -199,9 +199,7 @@ pub fn decode(
         if let Some(title) = content.title {
             decoded.scenario.title = Some(title);
         }
-        if content.is_truncated {
-            decoded.warnings.push(ParseWarning::truncated(&content.text));
-        }
+        decoded.warnings.extend(content.warnings);
         Ok(decoded)
     };
     read().map_err(|error: BoxedError| *error)

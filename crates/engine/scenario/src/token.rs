@@ -125,11 +125,6 @@ impl<'a> Splitter<'_, 'a> {
     }
 
     fn position(&self, column: usize) -> Position {
-        let count = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
-        if self.is_single_line {
-            Position::Character(count(column))
-        } else {
-            Position::Line { line: count(self.line + 1), column: count(column) }
-        }
+        Position::new(self.line, column, self.is_single_line)
     }
 }

@@ -49,12 +49,17 @@ fn to_ascii(character: char) -> Option<char> {
 }
 
 fn is_annotation(statement: &str) -> bool {
+    leading_words(statement).and_then(|(time, word)| Keyword::from_statement(time, word)).is_some()
+}
+
+/// The words in the places of a statement's time and its verb or keyword.
+pub(crate) fn leading_words(statement: &str) -> Option<(&str, &str)> {
     let is_separator = |character: char| is_blank(character) || character == '.';
     let mut words = statement.split(is_separator).filter(|word| !word.is_empty());
     let time = words.next();
     // The split above divides a time such as `1.5s` into two words, so skip the fractional part.
     let word = words.find(|word| !word.starts_with(|first: char| first.is_ascii_digit()));
-    time.zip(word).is_some_and(|(time, word)| Keyword::from_statement(time, word).is_some())
+    time.zip(word)
 }
 
 /// Single-line input after any text that follows the scenario has been removed.

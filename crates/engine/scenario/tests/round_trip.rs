@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use quorate_core::{AdminCommand, Bugs, Key, NodeId, Operation, Ratio, Tick, TimerCode, Transport};
 use quorate_scenario::{
     Annotation, Decoded, Keyword, Scenario, SecondRun, address, decode, link, readable_script,
-    script,
+    script, stable_script,
 };
 use quorate_simulator::{
     Action, DiskMode, Group, MessageFault, MessageId, MessagePattern, MessageRule, MessageSelector,
@@ -36,6 +36,21 @@ proptest! {
             prop_assert_eq!(&decoded.scenario, expected, "{}", text);
             prop_assert!(decoded.warnings.is_empty());
         }
+        prop_assert_eq!(reparse(&stable_script(&scenario))?.scenario, scenario);
+    }
+
+    #[test]
+    fn prose_is_kept_or_has_a_warning_for_any_seed(text in "[a4e_#~～，.:%+]{1,4}( [a4_#~]{1,3})?") {
+        for keyword in ["say", "say:"] {
+            let decoded = reparse(&format!("still\n5 {keyword} {text}"));
+            let is_kept = |it: &Decoded| it.scenario.annotations[0].text == text;
+            if keyword == "say:" {
+                let decoded = decoded?;
+                prop_assert!(is_kept(&decoded) && script(&decoded.scenario).contains(&text));
+            } else if let Ok(decoded) = decoded {
+                prop_assert!(is_kept(&decoded) || !decoded.warnings.is_empty());
+            }
+        }
     }
 
     #[test]
@@ -63,6 +78,8 @@ proptest! {
 /// Grammar tokens to combine at random.
 const WORDS: &[&str] = &[
     "nodes",
+    "\n5 say ",
+    "\n5 say:",
     "=",
     "%",
     "ms",
@@ -190,8 +207,11 @@ fn scenarios() -> impl Strategy<Value = Scenario> {
 }
 
 fn annotation_lists() -> impl Strategy<Value = Vec<Annotation>> {
-    let annotation =
-        (prop::sample::select(Keyword::ALL), timestamps(), "[a-z0-9_<&=#%~. 分区]{0,40}[a-z.#~_]");
+    let annotation = (
+        prop::sample::select(Keyword::ALL),
+        timestamps(),
+        "[a-z0-9_<&=#%~.:+ 分区，]{0,40}[a-z.#~_]",
+    );
     let annotation = annotation.prop_filter_map("blank", |(keyword, at, text)| {
         Annotation::with_keyword(keyword, at, &text)
     });

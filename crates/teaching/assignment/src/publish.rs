@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, VecDeque};
 
 use quorate_core::{Language, phrase, tr};
 use quorate_lesson::{Exercise, LessonStep, Task};
-use quorate_scenario::{Scenario, script};
+use quorate_scenario::{Scenario, script, stable_script};
 use quorate_simulator::{Action, ScheduledAction};
 
 use crate::Material;
@@ -256,6 +256,7 @@ impl PublishedItem {
         self.questions = embedded_questions(material, mode);
         let mut lesson = material.lesson.clone();
         if lesson.steps.len() == self.questions.len() {
+            // Submissions hold a hash of this title, so it cannot become the scenario's.
             if self.title.is_empty() {
                 self.title = lesson.steps[0].heading.to_string();
             }
@@ -267,8 +268,10 @@ impl PublishedItem {
                 goal.explanation.clear();
             }
         }
-        let script =
-            script(&Scenario { annotations: lesson.annotations(), ..inline_scenario(material) });
+        let script = stable_script(&Scenario {
+            annotations: lesson.annotations(),
+            ..inline_scenario(material)
+        });
         self.activity = Some(PublishedActivity::Custom { script, variants: Vec::new() });
         Ok(())
     }

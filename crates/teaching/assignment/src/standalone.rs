@@ -20,7 +20,7 @@ impl Assignment {
     pub fn standalone(exercise: &Material) -> Self {
         let source = match &exercise.id {
             Some(id) => format!("{EXERCISE_GROUP}{id}"),
-            None => quorate_scenario::script(&exercise.handout()),
+            None => quorate_scenario::stable_script(&exercise.handout()),
         };
         let mut assignment = Self {
             id: format!("{ID_PREFIX}{:016x}", digest(&source)),

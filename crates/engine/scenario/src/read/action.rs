@@ -96,7 +96,7 @@ fn verb(name: &str) -> Option<Verb> {
 }
 
 /// True if the word is a verb or `end`.
-pub(super) fn is_verb(word: &str) -> bool {
+pub(crate) fn is_verb(word: &str) -> bool {
     word == END || verb(word).is_some()
 }
 

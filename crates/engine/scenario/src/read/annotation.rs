@@ -12,7 +12,6 @@ use crate::error::{BoxedError, ScenarioError};
 use crate::error_detail::ErrorDetail;
 use crate::keyword::Keyword;
 use crate::scenario::{Annotation, Scenario};
-use crate::token::Token;
 
 /// Parses the text after a keyword and adds the annotation to the scenario.
 pub(super) fn read(
@@ -33,7 +32,11 @@ pub(super) fn read(
         );
         return Err(ScenarioError::at(token, problem));
     }
-    let text = unescape(token)?;
+    let text = unescape(token.text).ok_or_else(|| {
+        let help =
+            text!("escapes such as _e9 must form valid UTF-8, and a literal underscore is _5f");
+        ScenarioError::at(token, ErrorDetail::invalid(phrase!("annotation text"), help))
+    })?;
     if text.chars().count() > keyword.characters_max() {
         let help = text!("use at most {max} characters", max = keyword.characters_max());
         return Err(ScenarioError::at(
@@ -62,6 +65,11 @@ pub(crate) fn escape_for_script(text: &str) -> String {
     escaped(text, |at, byte| !b"#~_".contains(&byte) && (at, byte) != (0, b'.'))
 }
 
+/// Like [`escape_for_script`], but also safe from URL decoding and the repair of lookalikes.
+pub(crate) fn escape_literal(text: &str) -> String {
+    escaped(&escape_for_script(text), |_, byte| !b"+&%".contains(&byte)).replace('～', "_ef_bd_9e")
+}
+
 fn escaped(text: &str, is_plain: fn(usize, u8) -> bool) -> String {
     let mut escaped = Vec::with_capacity(text.len());
     for (at, byte) in text.bytes().enumerate() {
@@ -74,24 +82,20 @@ fn escaped(text: &str, is_plain: fn(usize, u8) -> bool) -> String {
     String::from_utf8_lossy(&escaped).into_owned()
 }
 
-fn unescape(token: Token<'_>) -> Result<String, BoxedError> {
-    let mut bytes = Vec::with_capacity(token.text.len());
-    let mut rest = token.text.as_bytes();
+/// Parses two leading hexadecimal digits.
+pub(crate) fn hex_byte(text: &[u8]) -> Option<u8> {
+    let digit = |index: usize| char::from(*text.get(index)?).to_digit(16);
+    u8::try_from(16 * digit(0)? + digit(1)?).ok()
+}
+
+/// Returns `None` if the escapes do not form valid UTF-8.
+pub(crate) fn unescape(text: &str) -> Option<String> {
+    let mut bytes = Vec::with_capacity(text.len());
+    let mut rest = text.as_bytes();
     while let [first, after @ ..] = rest {
-        let digits = after.get(..2).filter(|_| *first == b'_');
-        let digits = digits.filter(|digits| digits.iter().all(u8::is_ascii_hexdigit));
-        let digits = digits.and_then(|digits| std::str::from_utf8(digits).ok());
-        let byte = digits.and_then(|digits| u8::from_str_radix(digits, 16).ok());
+        let byte = hex_byte(after).filter(|_| *first == b'_');
         bytes.push(byte.unwrap_or(*first));
         rest = byte.and_then(|_| after.get(2..)).unwrap_or(after);
     }
-    String::from_utf8(bytes).map_err(|_| {
-        ScenarioError::at(
-            token,
-            ErrorDetail::invalid(
-                phrase!("annotation text"),
-                text!("escapes such as _e9 must form valid UTF-8, and a literal underscore is _5f"),
-            ),
-        )
-    })
+    String::from_utf8(bytes).ok()
 }

@@ -17,13 +17,15 @@ use crate::initial_disks;
 use crate::limits::TITLE_CHARACTERS_MAX;
 use crate::scenario::Decoded;
 use crate::token::{Statement, tokens};
-use action::{StatementParser, is_verb};
+use action::StatementParser;
 use cursor::Cursor;
 use header::Headers;
 
-pub(crate) use action::{DISK_MODES, FIRST, SECOND};
+pub(crate) use action::{DISK_MODES, FIRST, SECOND, is_verb};
 pub use action::{parse_action, verbs};
-pub(crate) use annotation::{escape_for_link, escape_for_script};
+pub(crate) use annotation::{
+    escape_for_link, escape_for_script, escape_literal, hex_byte, unescape,
+};
 pub(crate) use header::{SETTING_NAMES, TRANSPORTS, VERSUS, has_readable_name};
 pub(crate) use messages::ANY;
 pub use value::{parse_duration, parse_duration_with_unit, parse_timestamp};

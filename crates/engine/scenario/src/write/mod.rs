@@ -39,27 +39,35 @@ pub fn link(scenario: &Scenario) -> String {
 /// Serializes a scenario as a script, using the same short syntax as a link.
 #[must_use]
 pub fn script(scenario: &Scenario) -> String {
-    script_with_style(scenario, Style::Short)
+    script_with_style(scenario, Style::Short, legible_text)
+}
+
+/// Like [`script`], but with escapes instead of literal text. Assignments and their submissions are
+/// matched by a hash of this form, so it must never change.
+#[must_use]
+pub fn stable_script(scenario: &Scenario) -> String {
+    script_with_style(scenario, Style::Short, |text| format!(" {}", escape_for_script(text)))
 }
 
 /// Serializes a scenario as a script, using long-form syntax such as `nodes=5` and `400ms`.
 #[must_use]
 pub fn readable_script(scenario: &Scenario) -> String {
-    script_with_style(scenario, Style::Readable)
+    script_with_style(scenario, Style::Readable, legible_text)
 }
 
-fn script_with_style(scenario: &Scenario, style: Style) -> String {
+/// Formats what follows a keyword. A colon marks the text as literal.
+fn legible_text(text: &str) -> String {
+    let has_syntax = text.starts_with('.') || text.contains(['#', '~', '～', '_']);
+    format!("{} {text}", if has_syntax { ":" } else { "" })
+}
+
+fn script_with_style(scenario: &Scenario, style: Style, format_text: fn(&str) -> String) -> String {
     let mut script = format!("{FORMAT_NAME} {VERSION}\n");
     if let Some(title) = scenario.title.as_deref().and_then(sanitize_title) {
         let _ = writeln!(script, "title {title}");
     }
-    let annotation = |annotation: &Annotation| {
-        format!(
-            "{} {} {}",
-            style.timestamp(annotation.at),
-            annotation.keyword.id(),
-            escape_for_script(&annotation.text)
-        )
+    let annotation = |Annotation { at, keyword, text }: &Annotation| {
+        format!("{} {}{}", style.timestamp(*at), keyword.id(), format_text(text))
     };
     let annotations = scenario.annotations.iter().map(annotation).collect();
     for statement in with_annotations(scenario, statements(scenario, style), annotations) {
