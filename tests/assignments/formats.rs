@@ -34,6 +34,17 @@ fn definition_round_trips_even_as_an_incomplete_draft() {
 }
 
 #[test]
+fn lesson_has_its_title_and_warnings_but_the_published_form_is_unchanged() {
+    let source = "title Duel\nraft n3\n200 heading First\n200 say: Entry #1\n300 say Entry #2";
+    let published = publish(&format!("[[item]]\nlesson = '''{source}'''"));
+    assert_eq!(tasks(&published, "")[0].title, "Duel");
+    assert_eq!(Content::Lesson { source: source.into() }.warnings(&CATALOG).len(), 1);
+    // Existing submissions hold hashes of the item's title and script.
+    let content = decompress(&published.student_copy().encode());
+    assert!(content.contains("200 say Entry _231") && !content.contains("\"Duel"), "{content}");
+}
+
+#[test]
 fn graded_student_link_does_not_depend_on_the_answer_key() {
     let mut assignment =
         Assignment { variants: false, ..Assignment::read(HOMEWORK).expect("valid") };

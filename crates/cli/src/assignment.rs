@@ -2,11 +2,12 @@
 
 use quorate_assignment::{Activity, Assignment, Catalog, Error, LabStep, PublishedAssignment};
 use quorate_catalog::{PROTOCOLS, example, exercise_script, exercise_variants};
-use quorate_core::{Language, text};
+use quorate_core::{Language, text, tr};
 use quorate_guided_labs::find_step;
 use quorate_lesson::Library;
 
 use crate::arguments::language;
+use crate::out::warning;
 use crate::{CliError, input};
 
 pub(crate) const LIBRARY: Library = Library { protocols: PROTOCOLS, script: exercise_script };
@@ -24,7 +25,15 @@ pub(crate) const CATALOG: Catalog = Catalog {
 /// Reads and validates an assignment definition, and generates the variants of its exercises.
 pub(crate) fn publish(file: &str) -> Result<PublishedAssignment, CliError> {
     let (name, text) = input::file(file)?;
-    Assignment::read(&text).and_then(|it| it.publish(&CATALOG)).map_err(|it| error(&it, &name))
+    let assignment = Assignment::read(&text).map_err(|it| error(&it, &name))?;
+    let colon = tr!(language(), ": ");
+    for (index, item) in assignment.items.iter().enumerate() {
+        let place = text!("Item {number}: ", number = index + 1).render(language());
+        for note in item.content.warnings(&CATALOG) {
+            warning(&format!("{name}{colon}{place}{}", note.render(language())));
+        }
+    }
+    assignment.publish(&CATALOG).map_err(|it| error(&it, &name))
 }
 
 /// Converts an assignment error into a CLI error that refers to `file`.

@@ -1,5 +1,6 @@
 //! The assignment definition, including its answer key.
 
+use quorate_scenario::{ParseWarning, decode};
 use serde::{Deserialize, Serialize};
 
 use crate::catalog::{Catalog, EXERCISE_GROUP, ResolvedSource, builtin_name};
@@ -134,6 +135,15 @@ impl Content {
                 }
             }
         })
+    }
+
+    /// Returns the warnings about the script of a lesson or an exercise.
+    #[must_use]
+    pub fn warnings(&self, catalog: &Catalog) -> Vec<ParseWarning> {
+        let (Self::Lesson { source } | Self::Exercise { source, .. }) = self else {
+            return Vec::new();
+        };
+        decode(source, catalog.library.protocols).map(|it| it.warnings).unwrap_or_default()
     }
 
     /// True if the content is built into Quorate, which means that its answers are public.

@@ -266,7 +266,8 @@ impl PublishedItem {
             delay_note = variant.and_then(|it| it.delay_note(texts.chain([&*self.text]), language));
             let scenario = variant.map_or(Ok(scenario.clone()), |it| it.apply(&scenario))?;
             let material = catalog.library.resolve_assignment(&scenario, language)?;
-            Ok::<_, Error>((material.title().to_owned(), Some(activity(material, scenario))))
+            let title = scenario.title.clone().unwrap_or_else(|| material.title().to_owned());
+            Ok::<_, Error>((title, Some(activity(material, scenario))))
         };
         let (title, activity) = match &self.activity {
             None => (tr!(language, "Question").to_owned(), None),

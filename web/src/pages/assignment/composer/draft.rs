@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use quorate_assignment::{AnswerKey, Assignment, Content, Item, Question};
+use quorate_scenario::decode;
 use yew::Callback;
 
 use crate::pages::assignment::store::{StorageSlot, fingerprint};
@@ -72,7 +73,17 @@ pub(super) fn save_file() {
 /// Appends an item and returns its ID.
 pub(super) fn add(content: Content) -> String {
     let mut draft = Rc::unwrap_or_clone(get());
+    // A quiz is published under its first heading unless its item has a title.
+    let title = match &content {
+        Content::Exercise { source, .. } => {
+            decode(source, &[]).ok().and_then(|it| it.scenario.title)
+        }
+        _ => None,
+    };
     draft.push(content);
+    if let Some((item, title)) = draft.items.last_mut().zip(title) {
+        item.title = title;
+    }
     let id = draft.items.last().map(|item| item.id.clone()).unwrap_or_default();
     slot().set(draft);
     id

@@ -3,7 +3,7 @@
 use quorate_assignment::limits::{
     DOCUMENT_BYTES_MAX, POINTS_MAX, TEXT_CHARACTERS_MAX, TITLE_CHARACTERS_MAX,
 };
-use quorate_assignment::{Assignment, Content, Error, Item, Mode, Points};
+use quorate_assignment::{Assignment, Content, Error, Item, Mode, Points, Task};
 use quorate_catalog::BuiltinExercise;
 use quorate_core::{Language, Phrase, phrase, text, tr};
 use quorate_scenario::decode;
@@ -13,7 +13,7 @@ use super::draft::edit_item;
 use super::question::question_form;
 use crate::navigation::route_to;
 use crate::pages::assignment::publishing::item_needs;
-use crate::pages::assignment::view::{alert, icon_button, kind_label};
+use crate::pages::assignment::view::{alert, icon_button, kind_label, warning};
 use crate::pages::assignment::{CATALOG, labs};
 use crate::platform::needs::use_needs;
 use crate::state::{EditorPage, use_app};
@@ -68,6 +68,7 @@ pub(super) fn ItemEditor(props: &ItemEditorProps) -> Html {
     let summary = use_memo((item.content.clone(), language, is_ready), |(it, ..)| {
         ItemSummary::new(it, language)
     });
+    let warnings = use_memo((item.content.clone(), is_ready), |(it, _)| it.warnings(&CATALOG));
     let error = (*error).as_ref().filter(|_| props.shows_errors || !is_expanded);
     let id = item.id.clone();
     let act = props.act.reform(move |action| (id.clone(), action));
@@ -102,6 +103,7 @@ pub(super) fn ItemEditor(props: &ItemEditorProps) -> Html {
                 { controls(props, &act, language) }
             </div>
             { alert(error.map(|error| error.message(language))) }
+            { for warnings.iter().map(|it| warning(it.render(language))) }
             if is_expanded {
                 { form(props, &summary, language) }
             }
@@ -142,7 +144,8 @@ impl ItemSummary {
             Content::Exercise { source, .. } => (source, phrase!("Exercise")),
         };
         let builtin = BuiltinExercise::from_name(source);
-        let kind = published_kind(content, language).unwrap_or(declared_kind);
+        let task = published_task(content, language);
+        let kind = task.as_ref().map_or(declared_kind, kind_label);
         if let Some(title) =
             builtin.map(|it| it.title).or_else(|| Some(quorate_catalog::example(source)?.title()))
         {
@@ -150,19 +153,17 @@ impl ItemSummary {
             return Self { title: title.as_str(language).to_owned(), kind, link };
         }
         let scenario = decode(source, CATALOG.library.protocols).ok().map(|it| it.scenario);
-        let material =
-            scenario.as_ref().and_then(|it| CATALOG.library.resolve_assignment(it, language).ok());
-        let title = material.map(|it| it.title().to_owned()).unwrap_or_default();
+        let title = task.map(|task| task.title).unwrap_or_default();
         Self { title, kind, link: scenario.map(|it| route_to(&it).fragment()) }
     }
 }
 
-/// Returns the label that students see, or `None` if the content is invalid.
-fn published_kind(content: &Content, language: Language) -> Option<&'static Phrase<0>> {
+/// Returns the task that students see, or `None` if the content is invalid.
+fn published_task(content: &Content, language: Language) -> Option<Task> {
     let mut draft = Assignment { title: "-".to_owned(), variants: false, ..Assignment::default() };
     draft.push(content.clone());
     let published = draft.publish(&CATALOG).ok()?;
-    published.student_copy().tasks("", &CATALOG, language).ok()?.first().map(kind_label)
+    published.student_copy().tasks("", &CATALOG, language).ok()?.pop()
 }
 
 fn points_field(item: &Item, language: Language) -> Html {
