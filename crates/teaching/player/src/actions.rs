@@ -1,7 +1,8 @@
 //! Applies faults, requests and answers to a script's prompts.
 
-use quorate_core::{Language, NodeId, Prompt, Text, tr};
+use quorate_core::{Language, NodeId, Prompt, Text, text, tr};
 use quorate_lesson::RunSide;
+use quorate_scenario::limits::ACTIONS_MAX;
 use quorate_scenario::{applies_to_both, parse_action};
 use quorate_simulator::{Action, Detail, Record};
 
@@ -32,6 +33,9 @@ impl Player {
     /// Explains why an action would have no effect now, in any run to which it applies.
     #[must_use]
     pub fn no_effect_reason(&self, side: RunSide, action: &Action) -> Option<Text> {
+        if !self.has_room_for(1) {
+            return Some(text!("a scenario can have at most {max} actions", max = ACTIONS_MAX));
+        }
         let reason = |side| {
             let mut record = Record::new(Detail::All);
             self.session(side).timeline.run_from_now().apply_action(action.clone(), &mut record);
@@ -41,6 +45,11 @@ impl Player {
             return None;
         }
         reason(side)
+    }
+
+    /// False if the run's script could not be opened again after `count` more actions.
+    fn has_room_for(&self, count: usize) -> bool {
+        self.sessions().all(|it| it.timeline.branch().actions().len() + count <= ACTIONS_MAX)
     }
 
     /// The prompt at which playback waits. In a comparison, the seed always chooses.
@@ -77,7 +86,9 @@ impl Player {
     }
 
     pub(crate) fn act(&mut self, side: RunSide, actions: Vec<Action>, cause: Cause) {
-        if actions.is_empty() {
+        // A lesson's requested action replaces one that the scenario already has.
+        let is_requested = actions == self.requested_action().as_slice();
+        if actions.is_empty() || !(is_requested || self.has_room_for(actions.len())) {
             return;
         }
         // An action before an exercise's start would count as part of its setup.
@@ -151,7 +162,22 @@ impl Player {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::new_run;
+    use crate::Command;
+    use crate::testing::{crash, new_run, open};
+
+    #[test]
+    fn a_run_cannot_outgrow_a_script() {
+        let id = quorate_catalog::DEFAULT_PROTOCOL.meta().id;
+        let mut player = open(&format!("{id}\n{}2 end", "1 heal\n".repeat(ACTIONS_MAX - 1)));
+        for (node, is_rejected) in [(0, false), (1, true)] {
+            assert_eq!(
+                player.no_effect_reason(RunSide::First, &crash(node)).is_some(),
+                is_rejected
+            );
+            player.command(Command::Act(vec![crash(node)]));
+            assert_eq!(player.scenario().actions.len(), ACTIONS_MAX);
+        }
+    }
 
     #[test]
     fn only_a_single_applicable_action_is_accepted() {
