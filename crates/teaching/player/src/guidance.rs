@@ -77,7 +77,7 @@ impl Player {
         let language = self.settings.language;
         match self.outcome(side) {
             Some(outcome) => Some(outcome.sentence(language)),
-            None => Some(self.session(side).narration(self.is_playing).pop()?.render(language)),
+            None => self.session(side).caption(self.is_playing, language),
         }
     }
 

@@ -52,9 +52,7 @@ impl Line {
 
 /// A node that joined a beat.
 struct Member {
-    event: u64,
-    tick: Tick,
-    node: Option<NodeId>,
+    sentence: Sentence,
     has_same_predicate: bool,
 }
 
@@ -70,9 +68,11 @@ pub(super) struct Beat {
 impl Beat {
     /// The line after `events` events. Badges never anticipate the run.
     pub(super) fn line(&self, events: u64) -> Line {
-        let members = self.members.iter().take_while(|member| member.event <= events);
+        let members = self.members.iter().take_while(|member| member.sentence.event <= events);
         let same = members.clone().filter(|member| member.has_same_predicate);
-        let nodes = &Group::new(same.filter_map(|member| member.node).take(FOLLOWED_NODES_MAX + 1));
+        let nodes = &Group::new(
+            same.filter_map(|member| member.sentence.node).take(FOLLOWED_NODES_MAX + 1),
+        );
         let repeats = self.repeats.partition_point(|(event, _)| *event <= events);
         let count = members.count() - nodes.len() + repeats + self.forgotten_repeats;
         let mut badges = Vec::new();
@@ -87,9 +87,14 @@ impl Beat {
         let line = self.line(events);
         let repeats = &self.repeats[..self.repeats.partition_point(|(event, _)| *event <= events)];
         let Some(&(event, text)) = repeats.last().filter(|_| !line.is_own) else { return line };
-        let members = self.members.iter().filter(|member| member.event <= events).count();
+        let members = self.others().filter(|member| member.event <= events).count();
         let number = members + repeats.len() + self.forgotten_repeats;
         Line { event, text, badges: vec![text!("+{number} similar")], ..line }
+    }
+
+    /// The sentences of the nodes that joined the beat, in order.
+    pub(super) fn others(&self) -> impl Iterator<Item = &Sentence> {
+        self.members.iter().map(|member| &member.sentence)
     }
 
     pub(super) fn reading_ms(&self, language: Language) -> f64 {
@@ -106,12 +111,12 @@ impl Beat {
     fn covers(&self, sentence: &Sentence) -> bool {
         let instant = (sentence.node, sentence.tick);
         let is_present = (self.sentence.node, self.sentence.tick) == instant
-            || self.members.iter().any(|member| (member.node, member.tick) == instant);
+            || self.others().any(|member| (member.node, member.tick) == instant);
         is_present && sentence.rank().is_some() && self.sentence.rank() >= sentence.rank()
     }
 
     fn includes(&self, node: Option<NodeId>) -> bool {
-        self.sentence.node == node || self.members.iter().any(|member| member.node == node)
+        self.sentence.node == node || self.others().any(|member| member.node == node)
     }
 }
 
@@ -189,7 +194,10 @@ impl Beats {
 
     /// The beats with the sentence's rule and owner since the last intervention, latest first.
     fn precedents(&self, sentence: &Sentence) -> impl Iterator<Item = (usize, &Beat)> + Clone {
-        let recent = self.memory().take_while(|(_, beat)| beat.sentence.kind != Kind::Intervention);
+        let recent = self.memory().take_while(|(_, beat)| {
+            beat.sentence.kind != Kind::Intervention
+                && beat.sentence.event > sentence.last_direction
+        });
         recent.filter(|(_, beat)| {
             beat.sentence.owner == sentence.owner && beat.sentence.has_same_rule(sentence)
         })
@@ -198,7 +206,7 @@ impl Beats {
     /// Adds the sentence to a beat in which other nodes are doing the same, if there is one.
     fn join(&mut self, sentence: &Sentence, hop: Tick, log: &mut EventLog) -> bool {
         let Some((index, beat)) = self.precedents(sentence).next() else { return false };
-        let latest = beat.members.last().map_or(beat.sentence.tick, |member| member.tick);
+        let latest = beat.members.last().map_or(beat.sentence.tick, |member| member.sentence.tick);
         // A node that does the same for several peers in a row needs only one sentence.
         let is_another_peer = sentence.tick <= beat.sentence.tick + JOIN_HOPS * hop
             && beat.sentence.differs_only_in_peers(sentence);
@@ -210,14 +218,15 @@ impl Beats {
             return false;
         }
         let has_same_predicate = beat.sentence.has_same_predicate(sentence);
-        if matches!(sentence.kind, Kind::Election { .. } | Kind::Consequence) && !has_same_predicate
+        if matches!(sentence.kind, Kind::Election { .. } | Kind::Consequence | Kind::Loss)
+            && !has_same_predicate
         {
             return false;
         }
-        let Sentence { event, tick, node, .. } = *sentence;
+        let event = sentence.event;
         let is_followed = 1 + beat.members.len() < FOLLOWED_NODES_MAX;
         log.promote(event, if is_followed { Prominence::Featured } else { Prominence::Repeated });
-        self.list[index].members.push(Member { event, tick, node, has_same_predicate });
+        self.list[index].members.push(Member { sentence: *sentence, has_same_predicate });
         true
     }
 
@@ -246,6 +255,9 @@ impl Beats {
             // The workload is the background, which an intervention does not make new.
             Kind::Rule if sentence.owner == Owner::Workload => {
                 self.memory().find(|(_, beat)| beat.sentence.has_same_rule(sentence))
+            }
+            Kind::Loss if sentence.node.is_some() => {
+                precedents.find(|(_, beat)| beat.sentence.has_same_predicate(sentence))
             }
             Kind::Rule | Kind::Loss => precedents.next(),
         };
@@ -287,7 +299,7 @@ impl Beats {
         while self.list.pop_if(|beat| beat.sentence.event > events).is_some() {}
         self.recent_repeats.clear();
         for beat in &mut self.list {
-            while beat.members.pop_if(|member| member.event > events).is_some() {}
+            while beat.members.pop_if(|member| member.sentence.event > events).is_some() {}
             while beat.repeats.pop_if(|(event, _)| *event > events).is_some() {}
         }
     }

@@ -7,7 +7,7 @@ use quorate_core::{
     Argument, Command, NodeId, Outcome, Phrase, RequestId, Text, Tick, TimerCode, Tone,
 };
 use quorate_simulator::{
-    Action, Event, EventKind, LossReason, MessageId, NetworkChange, Packet, World,
+    Action, Event, EventKind, LossReason, MessageFault, MessageId, NetworkChange, Packet, World,
 };
 
 /// An owner is inherited along this many messages. Without a limit, a circulating token would
@@ -98,6 +98,8 @@ pub(super) struct Entry {
     pub(super) tick: Tick,
     /// The typical network delay at this time.
     pub(super) hop: Tick,
+    /// The event of the latest stage direction, or 0.
+    pub(super) last_direction: u64,
     pub(super) trigger: Trigger,
     /// The event that sent the message or started the disk write, or 0.
     pub(super) parent: u64,
@@ -127,6 +129,16 @@ pub(super) fn hop((min, max): (Tick, Tick)) -> Tick {
 pub(super) fn is_command(event: &Event, world: &World) -> bool {
     matches!(event.kind, EventKind::Action(Action::AdminCommand { .. }))
         && world.setup().protocol.source().is_some()
+}
+
+/// True if an action only decides which messages arrive. The narration reports their fate instead.
+pub(super) fn is_stage_direction(action: &Action) -> bool {
+    match action {
+        Action::DeliverNow(_) | Action::DeliverMatching(_) | Action::ClearRules(_) => true,
+        Action::FaultMatching(fault, _) => *fault == MessageFault::Drop,
+        Action::AddRule(rule) => rule.fault == MessageFault::Drop,
+        _ => false,
+    }
 }
 
 impl EventLog {
@@ -244,10 +256,15 @@ impl EventLog {
             (_, Some(previous)) => previous.hop,
             (_, None) => hop(world.setup().network.delay),
         };
+        let last_direction = match &event.kind {
+            EventKind::Action(action) if is_stage_direction(action) => event.number,
+            _ => self.entries.back().map_or(0, |previous| previous.last_direction),
+        };
         self.entries.push_back(Entry {
             number: event.number,
             tick,
             hop,
+            last_direction,
             trigger,
             parent,
             cause: event.cause,

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use quorate_core::Tick;
 use quorate_core::time::SECOND;
+use quorate_core::{Language, Tick};
 use quorate_scenario::Scenario;
 use quorate_simulator::{
     Detail, Event, InFlightMessage, Record, Run, ScheduledAction, Timeline, World,
@@ -57,9 +57,9 @@ pub struct Narrative {
 }
 
 impl Narrative {
-    /// Every sentence of a scenario's first run with its time, until the lookahead from its end and
-    /// its last action finds nothing new, or the work limit is reached.
-    pub(crate) fn transcript(scenario: &Scenario) -> Vec<(Tick, Line)> {
+    /// Every beat of a scenario's first run, until the lookahead from its end and its last action
+    /// finds nothing new, or the work limit is reached.
+    pub(super) fn transcript(scenario: &Scenario) -> Vec<Beat> {
         let end = scenario.actions.last().map(|action| action.at).max(scenario.end);
         let horizon = end.unwrap_or_default().tick + LOOKAHEAD;
         let mut run = Run::new(&scenario.setup, &scenario.actions);
@@ -70,7 +70,7 @@ impl Narrative {
                 narrative.add(&event, run.world());
             }
         }
-        narrative.beats.list.iter().map(|beat| (beat.sentence.tick, beat.line(0))).collect()
+        narrative.beats.list
     }
 
     /// Catches up after the timeline has changed in any way. Call it before the other methods.
@@ -255,6 +255,22 @@ impl Narrative {
             lines.push(line);
         }
         lines
+    }
+
+    /// Renders a line as a caption, which names every node that has joined it.
+    pub(crate) fn caption(&self, line: &Line, timeline: &Timeline, language: Language) -> String {
+        let is_source =
+            |it: &&Beat| (it.sentence.event, it.sentence.text) == (line.event, line.text);
+        if let Some(beat) = self.beats.list.iter().rfind(is_source) {
+            // Simultaneous events may not run until the next sentence appears.
+            let (tick, events) = (beat.sentence.tick, timeline.world().events());
+            let others =
+                Vec::from_iter(beat.others().filter(|it| it.tick == tick || it.event <= events));
+            if others.iter().any(|it| it.node != beat.sentence.node) {
+                return beat.sentence.with_others(&others, language);
+            }
+        }
+        line.render(language)
     }
 
     /// The event whose lost message the current sentence describes, while guided playback shows it.

@@ -2,14 +2,15 @@
 
 use quorate_core::{
     Argument, Command, Language, Mark, NodeId, Operation, OperationResult, Outcome, PooledString,
-    RequestId, RuleFired, Service, Text, Tick, text,
+    RequestId, RuleFired, Service, Text, Tick, text, tr,
 };
 use quorate_scenario::{describe_action, loss_label};
 use quorate_simulator::{
-    Action, ClientOperation, Event, EventKind, Group, Lost, MessageId, Packet, World,
+    Action, ClientOperation, Event, EventKind, Group, LossReason, Lost, MessageFault, MessageId,
+    MessagePattern, Packet, World,
 };
 
-use super::log::{Entry, EventLog, Loss, Owner, is_command};
+use super::log::{Entry, EventLog, Loss, Owner, is_command, is_stage_direction};
 
 /// The rule that a script fires when it opens a prompt.
 pub(crate) const PROMPT_RULE: &str = "ASKS";
@@ -30,7 +31,7 @@ pub(super) enum Kind {
     Consequence,
     /// The gossip round with this number.
     Round(u64),
-    /// The lost message behind a timeout.
+    /// A message that was dropped on purpose, or whose loss is behind a timeout.
     Loss,
     Rule,
 }
@@ -40,6 +41,8 @@ pub(super) enum Kind {
 pub(super) struct Sentence {
     pub(super) event: u64,
     pub(super) tick: Tick,
+    /// The event of the latest stage direction, which makes every rule new again.
+    pub(super) last_direction: u64,
     pub(super) node: Option<NodeId>,
     pub(super) text: Text,
     pub(super) source: &'static str,
@@ -57,6 +60,7 @@ impl Sentence {
         Self {
             event: entry.number,
             tick: entry.tick,
+            last_direction: entry.last_direction,
             node: None,
             text,
             source: "",
@@ -72,6 +76,24 @@ impl Sentence {
         let (from, to, reason) = (message.from, message.to, loss_label(reason));
         let text = text!("{from}'s {label} does not reach {to}: {reason}");
         Some(Self::about(entry, Kind::Loss, Owner::Protocol, text))
+    }
+
+    /// Writes full sentences that also name the other nodes that applied the rule.
+    pub(super) fn with_others(&self, others: &[&Self], language: Language) -> String {
+        let mut texts = vec![self.text];
+        for is_same in [true, false] {
+            let others = others.iter().filter(|it| self.has_same_predicate(it) == is_same);
+            let others = others.filter(|it| it.node != self.node);
+            let nodes = &Group::new(others.filter_map(|it| it.node));
+            match is_same {
+                _ if nodes.is_empty() => {}
+                true => texts.push(text!("The same goes for {nodes}")),
+                false => texts.push(text!("The same rule applies to {nodes}")),
+            }
+        }
+        let stop = tr!(language, ".");
+        let render = |text: &Text| text.render(language).trim_end_matches(stop).to_owned() + stop;
+        Vec::from_iter(texts.iter().map(render)).join(" ")
     }
 
     /// The claim to be a node's one sentence for an instant. `None` if the sentence needs none.
@@ -133,6 +155,7 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     let sentence = |kind, owner, text| Sentence {
         event: event.number,
         tick: event.timestamp.tick,
+        last_direction: log.get(event.number).map_or(0, |entry| entry.last_direction),
         node: event.location,
         text,
         source: "",
@@ -188,6 +211,9 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     if all.is_empty() {
         all.extend(setback(event, world).map(|(owner, text)| sentence(Kind::Rule, owner, text)));
     }
+    if all.is_empty() {
+        all.extend(drop_text(event, log).map(|text| sentence(Kind::Loss, Owner::Protocol, text)));
+    }
     for (_, text) in &event.violations {
         all.push(sentence(Kind::Violation, Owner::Protocol, *text));
     }
@@ -201,6 +227,29 @@ fn receipt_text(message: MessageId, packet: &Packet, world: &World) -> Option<Te
     let (node, sender) = (message.to, message.from);
     let label = PooledString::nested(payload.view().label);
     Some(text!("{node} receives “{label}” from {sender}"))
+}
+
+/// Describes a message that a stage direction has dropped.
+fn drop_text(event: &Event, log: &EventLog) -> Option<Text> {
+    let EventKind::Lost(Lost { message, reason: LossReason::Dropped, .. }) = &event.kind else {
+        return None;
+    };
+    let (from, to) = (message.from, message.to);
+    Some(match log.get(event.number)?.loss {
+        Some(Loss { label, .. }) => text!("{to} does not receive {from}'s {label}, which is lost"),
+        None => text!("The message from {from} to {to} is dropped"),
+    })
+}
+
+/// Describes a delay or a duplication, neither of which has an event of its own.
+fn fault_text(fault: MessageFault, pattern: &MessagePattern) -> Text {
+    let [_, from, to] = pattern.arguments();
+    if let MessageFault::Delay(delay) = fault {
+        let span = Argument::Duration(delay);
+        text!("The network delays some traffic from {from} to {to} by {span}")
+    } else {
+        text!("The network duplicates some traffic from {from} to {to}")
+    }
 }
 
 pub(super) fn opens_prompt(event: &Event) -> bool {
@@ -237,6 +286,9 @@ fn action_text(action: &Action, event: &Event, world: &World) -> Option<Text> {
     let protocol = world.setup().protocol;
     match *action {
         _ if event.rejection.is_some() => event.rejection,
+        _ if is_stage_direction(action) => None,
+        Action::FaultMatching(fault, ref selector) => Some(fault_text(fault, &selector.pattern)),
+        Action::AddRule(ref rule) => Some(fault_text(rule.fault, &rule.pattern)),
         Action::Request { client, operation, .. }
         | Action::RequestVia { client, operation, .. } => request_text(event, world)
             .or(Some(text!("{client} queues {operation} until its previous request completes"))),

@@ -2,7 +2,7 @@
 
 use std::cell::RefMut;
 
-use quorate_core::{Command, Service, Tone};
+use quorate_core::{Command, Language, Service, Tone};
 use quorate_diagram::{ClusterOptions, Emphasis, MessageStyle};
 use quorate_simulator::{Action, InFlightMessage, Packet};
 
@@ -56,6 +56,12 @@ impl Session {
             lines.push(Line::new(event.number, fired.text, fired.rule.source));
         }
         lines
+    }
+
+    /// The latest sentence as plain text.
+    pub(crate) fn caption(&self, is_playing: bool, language: Language) -> Option<String> {
+        let line = self.narration(is_playing).pop()?;
+        Some(self.narrative.borrow().caption(&line, &self.timeline, language))
     }
 
     /// The fallback for a run whose recorded events are all routine.
