@@ -39,6 +39,8 @@ pub struct CellVisual {
     pub position: String,
     /// The term, ballot or version, which determines the cell's color.
     pub epoch: u64,
+    /// A two-part ballot number such as 1.3, of which the epoch is only the first part.
+    pub(crate) ballot: Option<String>,
     /// The short text shown in the cell.
     pub text: String,
     /// The text that the cell shows when commands are not shown.
@@ -193,6 +195,11 @@ fn short_text(cell: &Cell, language: Language, entries: EntryText) -> String {
         (_, Value::Operation(operation)) if shows_command => {
             return truncated(&command(operation), COMMAND_CHARACTERS_MAX);
         }
+        // A small cell has no room for both a ballot and its value.
+        (Some(Argument::Pair(..)), Value::Operation(Operation::Set { value, .. })) => {
+            value.to_string()
+        }
+        (Some(Argument::Pair(..)), value) => value.render(language),
         (Some(label), _) => label.render(language),
         (None, Value::Nothing) => String::new(),
         // An internal entry appended by a leader, such as a no-op.
@@ -226,9 +233,11 @@ impl CellVisual {
     }
 
     pub(crate) fn new(cell: &Cell, language: Language, entries: EntryText) -> Self {
+        let ballot = cell.label.filter(|label| matches!(label, Argument::Pair(..)));
         Self {
             position: cell.position.label(),
             epoch: cell.epoch,
+            ballot: ballot.map(|ballot| ballot.render(language)),
             text: short_text(cell, language, entries),
             label: short_text(cell, language, EntryText::Epoch),
             command: short_text(cell, language, EntryText::Command),

@@ -69,6 +69,7 @@ impl CellStyle {
     fn text(self, cell: &CellVisual, cell_row: &CellRowVisual) -> Label {
         let font = Font { is_bold: cell.is_highlighted(), ..Font::LABEL };
         let heading = |name| match cell_row.position_name {
+            _ if let Some(ballot) = &cell.ballot => ballot.clone(),
             Some(_) => format!("{name} {}", cell.epoch),
             None => cell.label.clone(),
         };

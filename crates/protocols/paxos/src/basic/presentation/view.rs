@@ -135,7 +135,10 @@ fn acceptor_fact(disk: &Disk) -> Fact {
             let (number, value) = (promised.argument(), value(accepted));
             Fact::Promise(text!("promised {number}, has {value}"), promised.node)
         }
-        (_, Some(accepted)) => Fact::Entry(text!("accepted {value}", value = value(accepted))),
+        (_, Some(accepted)) => {
+            let (number, value) = (accepted.id.argument(), value(accepted));
+            Fact::Entry(text!("accepted {value} in {number}"))
+        }
         (Some(promised), None) => Fact::Promise(promise_line(disk), promised.node),
         (None, None) => Fact::Inferred,
     }
@@ -252,9 +255,8 @@ fn proposer_fields(node: &BasicPaxos) -> Vec<Field> {
 fn accepted(disk: &Disk, learned: Option<Proposal>) -> CellRow {
     let cell = |proposal: Proposal, committed, durable| {
         let value = value_of(proposal);
-        let label = Some(short_label(&proposal.value.operation));
         Cell {
-            label,
+            label: Some(proposal.id.argument()),
             request: Some(proposal.value.id),
             committed,
             durable,
