@@ -100,6 +100,8 @@ pub(crate) enum Notice {
     Invalid(ScenarioError),
     /// Part of a scenario was ignored.
     Ignored(ParseWarning),
+    /// The warnings about a script that the user has opened, which are shown one at a time.
+    Warnings(Vec<ParseWarning>),
 }
 
 /// A state transition.

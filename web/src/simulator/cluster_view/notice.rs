@@ -34,7 +34,18 @@ pub(crate) fn NoticeBar() -> Html {
             )
         }
         Notice::Ignored(note) => note.render(language),
+        Notice::Warnings(all) => {
+            let first = all.first().map(|it| it.render(language)).unwrap_or_default();
+            match all.len().saturating_sub(1) {
+                0 => first,
+                count => tr!(language, "{first} ({count} more after you close this)"),
+            }
+        }
     });
+    let next = match &sim.app.notice {
+        Some(Notice::Warnings(all)) if all.len() > 1 => Some(Notice::Warnings(all[1..].to_vec())),
+        _ => None,
+    };
     let seeks = sim.session.sessions().filter_map(|it| it.read(Session::pending_seek));
     let seek = seeks.filter(PendingSeek::is_long).last();
     let reason = sim.session.sessions().find_map(|it| it.read(Session::stall_reason));
@@ -45,7 +56,7 @@ pub(crate) fn NoticeBar() -> Html {
                 { reason.map(|reason| suspension_notice(&sim, reason)).unwrap_or_default() }
                 if let Some(text) = text {
                     { warning_banner(&sim, &text,
-                        sim.dispatch_on_click(AppAction::SetNotice(None))) }
+                        sim.dispatch_on_click(AppAction::SetNotice(next))) }
                 }
                 if sim.player(Player::digest_differs) && !*is_mismatch_dismissed {
                     { warning_banner(&sim, tr!(

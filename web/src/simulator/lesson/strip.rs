@@ -75,12 +75,13 @@ fn opening(sim: &SimulatorContext) -> Html {
 }
 
 /// Keeps the introduction until the user first continues, if it had no screen of its own: the
-/// lesson starts with a prompt, or plays by itself.
+/// lesson starts with a prompt, plays by itself, or is a teacher's and was shared at step 1.
 fn introduction(sim: &SimulatorContext, current: &ShownStep) -> Option<Html> {
-    let is_first_pause = current.triggered_step.index == 0
-        && (current.is_prompting || current.prompt().is_none() && sim.app.autoplays());
-    let opened_at_start = sim.app.source()?.step_number().is_none();
-    let is_shown = is_first_pause && opened_at_start && !sim.app.route.is_course();
+    let had_no_screen = match sim.app.source()?.step_number() {
+        None => current.is_prompting || current.prompt().is_none() && sim.app.autoplays(),
+        Some(number) => number == 1 && current.lesson.content().name.is_none(),
+    };
+    let is_shown = current.triggered_step.index == 0 && had_no_screen && !sim.app.route.is_course();
     let text = current.lesson.content().summary.optional(sim.language()).filter(|_| is_shown)?;
     Some(html! {
         <p class="story-introduction">

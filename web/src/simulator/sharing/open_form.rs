@@ -10,14 +10,14 @@ use yew::{Callback, Html, InputEvent, TargetCast, classes, component, html, use_
 
 use super::history_file::is_history;
 use crate::drafts;
-use crate::navigation::{current_route, navigate, open_assignment_document, route_to};
+use crate::navigation::{current_route, navigate, open_assignment_document, route_to, start_run};
 use crate::platform::browser::read_file;
 use crate::platform::needs::Needs;
 use crate::simulator::lesson::{
     ImportResult, import_progress, import_progress_file, is_progress_file, is_progress_text,
 };
 use crate::simulator::panels::HistoryFile;
-use crate::state::{Dispatcher, EditorPage, Route, use_app};
+use crate::state::{AppAction, Dispatcher, EditorPage, Notice, Route, use_app};
 use crate::widgets::{FileButton, SubmitButton};
 
 /// The number of context characters shown on each side of an error.
@@ -154,6 +154,12 @@ async fn open_text(text: &str, dispatcher: &Dispatcher) -> OpenOutcome {
     }
     Needs::scenario(text).load().await;
     match decode(text, PROTOCOLS) {
+        Ok(decoded) if !decoded.warnings.is_empty() => {
+            // Opening a run clears the notice. Unlike `navigate`, this does so at once.
+            start_run(&decoded.scenario, dispatcher);
+            dispatcher.dispatch(AppAction::SetNotice(Some(Notice::Warnings(decoded.warnings))));
+            OpenOutcome::Opened
+        }
         Ok(decoded) => {
             navigate(route_to(&decoded.scenario), dispatcher);
             OpenOutcome::Opened
