@@ -12,7 +12,7 @@ use crate::state::{
 };
 
 /// Each case is a fragment, a query string and the expected canonical fragment.
-const URLS: [(&str, &str, &str); 40] = [
+const URLS: [(&str, &str, &str); 41] = [
     ("", "", "#/"),
     ("#/", "", "#/"),
     ("#/gallery", "", "#/gallery"),
@@ -53,6 +53,7 @@ const URLS: [(&str, &str, &str); 40] = [
     ("#/gallery/search?q=a%20b", "", "#/gallery/search?q=a%20b"),
     ("#/gallery/manual/a?section=b", "", "#/gallery/manual/a?section=b"),
     ("#/learn/some?week=9&weeks=1-6,9", "", "#/learn/some"),
+    ("#/gallery/faq?section=zxid", "", "#/gallery/faq?section=zxid"),
 ];
 
 #[test]
@@ -101,6 +102,7 @@ fn released_urls_open_same_pages() {
     let route = |fragment| Route::parse(fragment, "");
     for (fragment, page) in [
         ("#/gallery/table", GalleryPage::Table),
+        ("#/gallery/faq", GalleryPage::Faq),
         ("#/gallery/concepts", GalleryPage::Concepts),
         ("#/gallery/concepts/cap", GalleryPage::Concept("cap")),
         ("#/gallery/protocol/a/section/b", GalleryPage::Section { protocol: "a", section: "b" }),
