@@ -7,7 +7,7 @@ static SKETCHES: &[&str] = include!(concat!(env!("OUT_DIR"), "/sketches.rs"));
 pub struct Sketch(pub(crate) usize);
 
 impl Sketch {
-    /// Returns the `<svg>` element, which `web/styles/overview-parts.css` colors.
+    /// Returns the `<svg>` element, which `web/styles/miniatures.css` colors.
     #[must_use]
     pub fn svg(self) -> &'static str {
         SKETCHES[self.0]
