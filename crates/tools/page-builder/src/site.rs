@@ -18,6 +18,7 @@ const TEMPLATES: &str = "crates/tools/page-builder/templates";
 const STYLE_SHEETS: &[&str] = &[
     "tokens",
     "base",
+    "patterns",
     "font",
     "font-fallback",
     "picture",
@@ -28,7 +29,6 @@ const STYLE_SHEETS: &[&str] = &[
     "figures",
     "reference",
     "protocol-table",
-    "manual",
     "section-tabs",
     "miniatures",
     "plain-pages",
