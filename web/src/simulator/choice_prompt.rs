@@ -60,14 +60,14 @@ pub(crate) fn ChoicePrompt() -> Html {
         <div class="choice-prompt" role="group" aria-label={question.clone()} tabindex="-1"
             ref={group}>
             if sim.mode() != Mode::Lesson {
-                <p>
+                <p class="split-row">
                     <b>{ tr!(sim, "You are {node}. {question}") }</b>
                     <button type="button" class="button is-quiet" onclick={skip}>
                         { tr!(sim, "Play without asking") }
                     </button>
                 </p>
             }
-            <ol class="story-answers">{ for options }</ol>
+            <ol class="story-answers stack is-compact">{ for options }</ol>
         </div>
     }
 }

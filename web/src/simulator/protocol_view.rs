@@ -24,7 +24,7 @@ use crate::simulator::diagram_surface::{Draw, MAIN_VIEW_IDS, describe, use_surfa
 pub(crate) fn DiagramPanel() -> Html {
     let sim = use_simulator();
     html! {
-        <div class="diagram-panel">
+        <div class="diagram-panel flex-column">
             if is_swapped(&sim.app, &sim.session) {
                 <div class="side-cluster"><ClusterView /></div>
             } else {

@@ -23,7 +23,7 @@ pub(crate) fn CopyField(props: &CopyFieldProps) -> Html {
     let field = use_node_ref();
     let text = props.text.clone();
     html! {
-        <div class="copy-field">
+        <div class="copy-field flex-column">
             <label class="field">
                 <span>{ props.label }</span>
                 if props.multiline {

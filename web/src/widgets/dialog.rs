@@ -59,14 +59,14 @@ pub(crate) fn Dialog(props: &DialogProps) -> Html {
     let label = tr!(language, "Close");
     html! {
         <dialog {class} ref={dialog} {oncancel} {onclose} aria-label={props.title}>
-            <div class="dialog-head">
+            <div class="dialog-head split-row">
                 <h2>{ props.title }</h2>
                 <button type="button" class="button is-quiet is-icon" onclick={close}
                     aria-label={label} title={label}>
                     { icon(Icon::Close) }
                 </button>
             </div>
-            <div class="dialog-body">{ props.children.clone() }</div>
+            <div class="dialog-body flex-column">{ props.children.clone() }</div>
         </dialog>
     }
 }

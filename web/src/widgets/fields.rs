@@ -134,7 +134,7 @@ pub(crate) fn ValidatedField(props: &ValidatedFieldProps) -> Html {
     html! {
         <label class={classes!("field", props.numeric.then_some("is-number"))} ref={field}>
             <span>{ &props.label }</span>
-            <span class="with-unit">
+            <span class="with-unit flex-row">
                 <input type="text" inputmode={props.numeric.then_some("numeric")} value={text}
                     ref={input} {oninput} {onchange} autocomplete="off" spellcheck="false"
                     maxlength={if props.numeric { "20" } else { "400" }}

@@ -44,7 +44,7 @@ pub(crate) fn Header() -> Html {
             <header class="topbar is-bare">
                 { logo }
                 if let Some(title) = app.route.title() {
-                    <strong class="frame-title">{ title }</strong>
+                    <strong class="frame-title truncate">{ title }</strong>
                 }
                 <a class="button is-quiet" {href} target="_blank" rel="noopener">
                     { tr!(language, "Open in Quorate") }{ icon(Icon::External) }

@@ -55,7 +55,8 @@ fn title(sim: &SimulatorContext) -> Option<Html> {
         // A topic's first lesson can have the name that the picker already shows.
         return (protocol_name(sim) != example.title.as_str(sim.language())).then(|| {
             html! {
-                <span class="picker-title" title={example.summary.as_str(sim.language())}
+                <span class="picker-title faint truncate"
+                    title={example.summary.as_str(sim.language())}
                     data-protocol={protocol_name(sim)}>
                     <b>{ example.title.as_str(sim.language()) }</b>
                 </span>
@@ -63,7 +64,7 @@ fn title(sim: &SimulatorContext) -> Option<Html> {
         });
     }
     let title = sim.session.read(|session| session.opened_scenario().title.clone())?;
-    Some(html! { <span class="picker-title">{ title }</span> })
+    Some(html! { <span class="picker-title faint truncate">{ title }</span> })
 }
 
 /// Names the enabled bugs and leads to their switches. A comparison names them above each view.
@@ -86,7 +87,9 @@ fn bug_chip(sim: &SimulatorContext) -> Option<Html> {
                 { icon(Icon::Fault) }<span>{ label }</span>
             </button>
             if sim.is_free_play() {
-                <span class="bug-summary" title={description.clone()}>{ description }</span>
+                <span class="bug-summary line-clamp" title={description.clone()}>
+                    { description }
+                </span>
             }
         </>
     })

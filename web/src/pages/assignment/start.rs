@@ -46,9 +46,11 @@ pub(super) fn StartPage() -> Html {
     });
     html! {
         <>
-            <header class="assignment-head"><h2>{ tr!(language, "Assignments") }</h2></header>
+            <header class="assignment-head split-row wrap-row">
+                <h2>{ tr!(language, "Assignments") }</h2>
+            </header>
             <div class="assignment-start">
-                <form class="sheet">
+                <form class="sheet surface">
                     <h3>{ tr!(language, "For students") }</h3>
                     <p class="faint">
                         { tr!(
@@ -106,7 +108,7 @@ fn teacher_links(language: Language) -> Html {
         }
     });
     html! {
-        <section class="sheet">
+        <section class="sheet surface">
             <h3>{ tr!(language, "For teachers") }</h3>
             <ul class="link-list">{ for links }</ul>
             <CourseAssignments />
@@ -149,8 +151,8 @@ pub(super) fn SubmissionPage(SubmissionPageProps { query }: &SubmissionPageProps
     html! {
         <>
             { head }
-            <section class="sheet is-narrow">
-                <dl class="summary-list">{ for summary_fields }</dl>
+            <section class="sheet is-narrow surface">
+                <dl class="summary-list wrap-row">{ for summary_fields }</dl>
                 <p>
                     { tr!(
                         language,

@@ -29,11 +29,17 @@ pub(super) fn icon_button(symbol: Icon, label: String, on_click: impl Fn() + 'st
 /// Renders an error message, if there is one.
 pub(super) fn alert(message: Option<impl Into<String>>) -> Html {
     let Some(message) = message else { return Html::default() };
-    html! { <p class="callout is-error" role="alert">{ icon(Icon::Warning) }{ message.into() }</p> }
+    html! {
+        <p class="callout is-error flex-row tinted" role="alert">
+            { icon(Icon::Warning) }{ message.into() }
+        </p>
+    }
 }
 
 pub(super) fn warning(message: impl Into<String>) -> Html {
-    html! { <p class="callout is-warning">{ icon(Icon::Warning) }{ message.into() }</p> }
+    html! {
+        <p class="callout is-warning flex-row tinted">{ icon(Icon::Warning) }{ message.into() }</p>
+    }
 }
 
 /// Renders user-written text, preserving its line breaks.
@@ -44,7 +50,7 @@ pub(super) fn user_text(text: &str) -> Html {
 /// Renders a page header with a link to the landing page, a title and a row of controls.
 pub(super) fn page_head(title: &Phrase<0>, controls: Html, language: Language) -> Html {
     html! {
-        <header class="assignment-head">
+        <header class="assignment-head split-row wrap-row">
             <div>
                 <a href={AssignmentPage::Start.fragment()}>{ tr!(language, "Assignments") }</a>
                 <h2>{ title.as_str(language) }</h2>
@@ -99,7 +105,7 @@ pub(super) fn section_heading(section: &str, previous: Option<&str>) -> Html {
     let section = section.trim();
     html! {
         if !section.is_empty() && previous.map(str::trim) != Some(section) {
-            <h3 class="item-section">{ section }</h3>
+            <h3 class="item-section truncate">{ section }</h3>
         }
     }
 }

@@ -42,7 +42,7 @@ impl Position {
         });
         let text =
             text!("{step} of {total}", step = self.step, total = self.steps).render(language);
-        html! { <small class="course-steps">{ for dashes }<span>{ text }</span></small> }
+        html! { <small class="course-steps flex-row">{ for dashes }<span>{ text }</span></small> }
     }
 }
 
@@ -121,7 +121,8 @@ impl Entry {
 
     /// `progress` is shown below the current entry, and is `None` for the others.
     pub(super) fn render(self, number: usize, progress: Option<Html>, language: Language) -> Html {
-        let class = classes!("course-number", self.is_complete.then_some("is-complete"));
+        let class =
+            classes!("course-number", "round-badge", self.is_complete.then_some("is-complete"));
         html! {
             <li>
                 <a href={self.href} aria-current={progress.is_some().then_some("step")}>
@@ -180,12 +181,12 @@ pub(crate) fn CourseNavigation() -> Html {
         }
     });
     html! {
-        <nav class="course-nav" aria-label={tr!(sim, "Chapters")}>
+        <nav class="course-nav flex-column" aria-label={tr!(sim, "Chapters")}>
             <a class="course-title" {href}>
                 <b>{ title }</b><span>{ tr!(sim, "Course" as site) }</span>
             </a>
             <ol class="course-parts">{ for entries }</ol>
-            <div class="course-note">{ note }</div>
+            <div class="course-note meta">{ note }</div>
         </nav>
     }
 }

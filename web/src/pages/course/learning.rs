@@ -69,7 +69,7 @@ pub(super) fn Learning(&LearningProps { class }: &LearningProps) -> Html {
                 </header>
             }
             { embedded_storage_warning(Some(&app.route), language) }
-            <div class="week-list">
+            <div class="week-list surface">
                 { header }
                 { column_titles(Html::default(), &title, tr!(language, "Progress"), language) }
                 <ol class="plain">{ for rows }</ol>
@@ -98,7 +98,7 @@ fn start_button(href: String, resumed_title: Option<&str>, language: Language) -
 
 fn class_header(start: Option<Html>, language: Language) -> Html {
     html! {
-        <section class="course-start">
+        <section class="course-start wrap-row">
             <div>
                 <h2>{ tr!(language, "Syllabus") }</h2>
                 <p>
@@ -135,7 +135,7 @@ fn introduction(completed: &[&str], start_weeks: Option<Html>, language: Languag
         entry.render(number, is_current.then(Html::default), language)
     });
     html! {
-        <section class="course-start">
+        <section class="course-start wrap-row">
             <div>
                 <h2>{ title.render(language) }</h2>
                 <p>{ introduction.summary.as_str(language) }</p>

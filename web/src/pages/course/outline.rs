@@ -78,7 +78,8 @@ impl WeekRow<'_> {
                     }
                     <button type="button" class="week-title" {onclick}
                         aria-expanded={is_open.to_string()}>
-                        <span>{ self.start.week_label().render(language) }</span><b>{ title }</b>
+                        <span class="meta">{ self.start.week_label().render(language) }</span>
+                        <b>{ title }</b>
                         { icon(if is_open { Icon::ChevronUp } else { Icon::ChevronDown }) }
                     </button>
                     <span>{ week.question().as_str(language) }</span>
@@ -94,7 +95,7 @@ impl WeekRow<'_> {
                     }
                 </div>
                 if is_open {
-                    <div class="week-details">
+                    <div class="week-details wrap-row">
                         { self.cards(&lessons, exercise.as_ref(), lab.as_ref(), language) }
                         { self.see_also(language) }
                         { self.teaching.as_ref().map(|it| it.buttons.clone()) }
@@ -150,7 +151,7 @@ impl WeekRow<'_> {
                 [lab.title.as_str(language), &steps.render(language)].join(tr!(language, ", "));
             card(&it.href, icon(it.symbol), tr!(language, "Lab"), &title)
         });
-        html! { <ol class="week-cards">{ for lessons }{ exercise }{ lab }</ol> }
+        html! { <ol class="week-cards wrap-row">{ for lessons }{ exercise }{ lab }</ol> }
     }
 
     fn see_also(&self, language: Language) -> Html {

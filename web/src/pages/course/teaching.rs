@@ -68,7 +68,7 @@ pub(super) fn Teaching(&TeachingProps { selection }: &TeachingProps) -> Html {
                     { label.render(language) }
                 </button>
             </header>
-            <div class="week-list is-selectable">
+            <div class="week-list is-selectable surface">
                 { column_titles(all_box, &title, tr!(language, "Lessons"), language) }
                 <ol class="plain">{ for rows }</ol>
             </div>
@@ -95,7 +95,7 @@ fn selection_bar(selection: WeekSelection, language: Language) -> Html {
     html! {
         <>
             <LocalLinkWarning />
-            <div class="selection-bar">
+            <div class="selection-bar wrap-row">
                 <p role="status">
                     <b>{ text!("{count} of {all} weeks").render(language) }</b>
                     { totals.map(|it| it.render(language)).join(tr!(language, ", ")) }

@@ -69,7 +69,7 @@ pub(super) fn CodePane() -> Html {
             }
             <CodeArea editor={workspace.editor.clone()} code={workspace.code()} {marks}
                 is_invalid={workspace.error().is_some()} {onedit} />
-            <div class="code-status">
+            <div class="code-status meta">
                 <div role="status">
                     { workspace.error().map(|error| error_message(&sim, &workspace, error, "")) }
                 </div>
@@ -100,7 +100,7 @@ fn toolbar(sim: &SimulatorContext, workspace: &Workspace) -> Html {
         }
     });
     html! {
-        <div class="code-toolbar">
+        <div class="code-toolbar wrap-row">
             <button type="button" class={run_class}
                 title={EditorKey::Run.tooltip(
                     phrase!("Restart with the same seed and faults"),

@@ -66,7 +66,7 @@ pub(super) fn OutputPanel() -> Html {
         node.setter().to_callback().reform(|index: String| index.parse().ok().map(NodeId::new));
     html! {
         <div class={classes!("output", has_tests.then_some("test-results"))}>
-            <div class="output-head">
+            <div class="output-head flex-row">
                 { tab(false, phrase!("Console")) }
                 if has_tests {
                     { tab(true, phrase!("Tests" as code_editor)) }
@@ -170,7 +170,7 @@ fn row(
     };
     html! {
         <li key={format!("{event}.{}", entry.index)} {class}>
-            <button type="button" class="console-line" {onclick}
+            <button type="button" class="console-line flex-row" {onclick}
                 title={tr!(sim, "Go to this event")}>
                 <span>{ Argument::Duration(entry.time).render(sim.language()) }</span>
                 <b>{ node.to_string() }</b>

@@ -61,9 +61,9 @@ pub(super) fn FailureView(FailedRun { step, shown, message, ballots }: &FailedRu
     };
     let (property, number) = (&trace.verdict.property, shown.session.read(|it| trace.position(it)));
     html! {
-        <div class="trace-cards lab-failure">
+        <div class="trace-cards lab-failure flex-column">
             { verdict(trace, message.get(language), language) }
-            <section class="trace-card failure-state">
+            <section class="trace-card failure-state flex-column surface">
                 <header>
                     <h2>{ tr!(language, "After step {number}") }</h2>
                     <div class="segmented" role="group" aria-label={tr!(language, "Views")}>
@@ -80,7 +80,7 @@ pub(super) fn FailureView(FailedRun { step, shown, message, ballots }: &FailedRu
                     <StepInspector />
                 }
             </section>
-            <section class="trace-card failure-steps">
+            <section class="trace-card failure-steps flex-column surface">
                 <header><h2>{ tr!(language, "Steps before the violation") }</h2></header>
                 <StepList shown={shown.clone()} />
             </section>
@@ -99,7 +99,7 @@ fn verdict(trace: &Trace, message: &str, language: Language) -> Html {
         (message.to_owned(), details.concat())
     };
     html! {
-        <div class="trace-verdict">
+        <div class="trace-verdict tinted">
             <h2 id={TITLE_ID} tabindex="-1">
                 { icon(Icon::Warning) }<span>{ code_spans(&title) }</span>
             </h2>
@@ -162,7 +162,7 @@ fn reading(step: Step, property: &str, language: Language) -> Option<Html> {
     let reading = step.reading(property)?;
     let link = |href: String, label: &'static str, title: &str| {
         html! {
-            <a class="trace-card" {href} target="_blank" rel="noopener">
+            <a class="trace-card flex-column surface" {href} target="_blank" rel="noopener">
                 <b>{ label }</b><small>{ title }</small>
             </a>
         }

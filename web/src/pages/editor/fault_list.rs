@@ -24,7 +24,7 @@ pub(super) fn FaultList() -> Html {
         return Html::default();
     }
     html! {
-        <div class="fault-list">
+        <div class="fault-list flex-row">
             <ol aria-label={tr!(sim, "Faults in this run")}>
                 { for faults.iter().map(|fault| item(&sim, fault)) }
             </ol>

@@ -43,7 +43,7 @@ pub(super) fn Guide(&GuideProps { step }: &GuideProps) -> Html {
                 { progress(step, language) }
                 <h2>{ title }</h2>
                 if *is_carried_over {
-                    <p class="guide-note">
+                    <p class="guide-note tinted">
                         { tr!(
                             language,
                             "This step continues with your code from the previous step. To use the \
@@ -82,7 +82,7 @@ fn api_list(step: Step, language: Language) -> Html {
             items.push(item);
         }
     }
-    let list = format!(r#"<ul class="guide-api">{}</ul>"#, items.concat());
+    let list = format!(r#"<ul class="guide-api stack is-compact">{}</ul>"#, items.concat());
     Html::from_html_unchecked(AttrValue::from(list))
 }
 
@@ -90,7 +90,7 @@ fn hints(step: Step, count: usize, language: Language) -> Html {
     let hints = step.hints(language);
     let visible_hints = (1_usize..).zip(hints).take(count).map(|(number, hint)| {
         let title = text!("Hint {number} of {total}", total = hints.len()).render(language);
-        html! { <div class="guide-hint"><b>{ title }</b>{ prose(hint) }</div> }
+        html! { <div class="guide-hint tinted"><b>{ title }</b>{ prose(hint) }</div> }
     });
     html! { <>{ for visible_hints }</> }
 }

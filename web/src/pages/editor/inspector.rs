@@ -64,8 +64,8 @@ pub(super) fn StepInspector() -> Html {
         }
     };
     html! {
-        <div class="workspace-details">
-            <div class="output-head">
+        <div class="workspace-details flex-column">
+            <div class="output-head flex-row">
                 { tab(false, phrase!("State changes")) }{ tab(true, phrase!("Inspector")) }
             </div>
             if *shows_inspector {
@@ -91,7 +91,7 @@ pub(super) fn Inspector() -> Html {
         }
     });
     html! {
-        <div class="editor-inspector">
+        <div class="editor-inspector flex-column">
             if sim.session.read(Session::is_manual) {
                 <MessagesPanel />
             }
@@ -136,7 +136,7 @@ fn NodeInspector() -> Html {
     };
     html! {
         <>
-            <div class="state-table-head">
+            <div class="state-table-head split-row wrap-row">
                 <h2>{ text!("Node {node}").render(sim.language()) }</h2>
                 { node_buttons(&sim, node) }
             </div>

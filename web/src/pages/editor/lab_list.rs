@@ -68,7 +68,7 @@ fn card(lab: &'static Lab, language: Language) -> Html {
         html! {
             <li class={classes!(is_completed.then_some("is-completed"))}>
                 <a href={step_url(step)}>
-                    <span class="step-number" aria-hidden="true">
+                    <span class="step-number round-badge" aria-hidden="true">
                         if is_completed { { icon(Icon::Check) } } else { { step.number() } }
                     </span>
                     { step.title(language) }
@@ -80,11 +80,11 @@ fn card(lab: &'static Lab, language: Language) -> Html {
         }
     });
     html! {
-        <section class="lab-card">
+        <section class="lab-card flex-column surface">
             <h3>{ lab.title(language) }</h3>
             <p>{ lab.summary(language) }</p>
             <ol>{ for steps }</ol>
-            <div class="lab-card-foot">
+            <div class="lab-card-foot split-row">
                 <span>{ progress.render(language) }</span>
                 if let Some(next) = lab.steps().find(|step| !is_completed(*step)) {
                     <a class="button is-primary" href={step_url(next)}>

@@ -49,7 +49,7 @@ pub(super) fn Layout() -> Html {
             if let Some(step) = step {
                 <Guide {step} />
             }
-            <section class="workspace-code" aria-label={tr!(sim, "Code")}>
+            <section class="workspace-code flex-column" aria-label={tr!(sim, "Code")}>
                 if failure.is_some() {
                     <button type="button" class="button failure-return" onclick={close_failure}>
                         { icon(Icon::ChevronLeft) }{ tr!(sim, "Instructions and tests") }
@@ -58,7 +58,7 @@ pub(super) fn Layout() -> Html {
                 <CodePane />
                 <OutputPanel />
             </section>
-            <section class="workspace-view" aria-label={tr!(sim, "Simulation")}>
+            <section class="workspace-view flex-column" aria-label={tr!(sim, "Simulation")}>
                 if let Some(failure) = failure.clone() {
                     <FailureView ..failure />
                 } else {
@@ -100,7 +100,7 @@ fn run_view(sim: &SimulatorContext, is_lab: bool) -> Html {
             if is_lab {
                 <StepInspector />
             } else if has_violation {
-                <div class="workspace-details"><StateTable /></div>
+                <div class="workspace-details flex-column"><StateTable /></div>
             }
         </>
     }

@@ -53,7 +53,7 @@ pub(super) fn Menus() -> Html {
     };
     html! {
         <>
-            <code class="code-file-name">{ document.file_name(&workspace.code()) }</code>
+            <code class="code-file-name truncate">{ document.file_name(&workspace.code()) }</code>
             <Menu id="file-menu" label={tr!(language, "File")} {items} />
             if let Some(step) = document.step() {
                 <button type="button" class="button is-quiet" aria-haspopup="dialog"

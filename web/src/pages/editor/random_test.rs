@@ -40,7 +40,7 @@ pub(super) fn RandomTest() -> Html {
                 </p>
             }
             if is_searching {
-                <label>
+                <label class="flex-row">
                     <progress max={TEST_RUNS.to_string()} value={runs.to_string()} />{ &label }
                 </label>
             }
@@ -50,7 +50,7 @@ pub(super) fn RandomTest() -> Html {
                     <p class="note is-warning">{ &explanation[language] }</p>
                 }
                 if has_passed {
-                    <p class="test-passed">{ icon(Icon::Check) }{ &label }</p>
+                    <p class="test-passed flex-row">{ icon(Icon::Check) }{ &label }</p>
                 }
                 <p class="note">{ state.status_message(language) }</p>
                 if report.is_some() && !workspace.is_test_current() {

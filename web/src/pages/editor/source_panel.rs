@@ -106,9 +106,9 @@ pub(crate) fn SourcePanel() -> Html {
     let [marks, drawing_marks] = sources.place(marks);
     let error = trace.as_ref().and_then(|trace| trace.error.as_ref());
     html! {
-        <div class="source-panel">
+        <div class="source-panel flex-column">
             <h2 class="visually-hidden">{ tr!(sim, "Code") }</h2>
-            <div class="source-panel-head">
+            <div class="source-panel-head split-row">
                 <p class="faint">{ sim.tr(note) }</p>
                 <button type="button" class="button" {onclick}>{ sim.tr(edit) }</button>
             </div>

@@ -67,8 +67,10 @@ pub(super) fn StateTable() -> Html {
     });
     let title = text!("State of node {node}").render(sim.language());
     html! {
-        <div class="state-table">
-            <div class="state-table-head"><h2>{ &title }</h2>{ node_buttons(&sim, node) }</div>
+        <div class="state-table flex-column">
+            <div class="state-table-head split-row wrap-row">
+                <h2>{ &title }</h2>{ node_buttons(&sim, node) }
+            </div>
             <div class="state-table-frame" role="group" tabindex="0" aria-label={title}>
                 if fields.is_empty() {
                     <p class="output-hint">{ tr!(sim, "No recent state changes.") }</p>

@@ -51,8 +51,8 @@ pub(super) fn StepTests(props: &StepTestsProps) -> Html {
         }
     });
     html! {
-        <div class="step-tests test-results">
-            <div class="step-tests-head">
+        <div class="step-tests test-results flex-column">
+            <div class="step-tests-head flex-row">
                 <h3>{ tr!(language, "Tests" as code_editor) }</h3>
                 <span role="status">{ summary(step, report, language) }</span>
                 <button type="button" class="line-button" disabled={props.onhint.is_none()}
@@ -136,8 +136,8 @@ fn test_list(workspace: &Workspace, step: Step, language: Language) -> Html {
             if !earlier_rows.is_empty() {
                 <li class={classes!("step-test", "earlier-tests", class)}>
                     <details>
-                        <summary class="step-test-row">
-                            <span class="step-test-mark">{ symbol.map(icon) }</span>
+                        <summary class="step-test-row flex-row">
+                            <span class="step-test-mark round-badge">{ symbol.map(icon) }</span>
                             <span>{ tr!(language, "Earlier steps") }</span>
                             <small>{ count.render(language) }</small>
                             { icon(Icon::ChevronDown) }
@@ -180,7 +180,7 @@ fn row(
     };
     let heading = html! {
         <>
-            <span class="step-test-mark">{ symbol.map(icon) }</span>
+            <span class="step-test-mark round-badge">{ symbol.map(icon) }</span>
             <span>
                 if let Some(number) = test.inherited_from {
                     { text!("Step {number}: ").render(language) }
@@ -196,11 +196,13 @@ fn row(
             if let Some(failure) = failure {
                 // Later failures often have the same cause, so they start collapsed.
                 <details open={is_first_failure}>
-                    <summary class="step-test-row">{ heading }{ icon(Icon::ChevronDown) }</summary>
+                    <summary class="step-test-row flex-row">
+                        { heading }{ icon(Icon::ChevronDown) }
+                    </summary>
                     { failure_details(workspace, failure, language) }
                 </details>
             } else {
-                <div class="step-test-row">{ heading }</div>
+                <div class="step-test-row flex-row">{ heading }</div>
             }
         </li>
     }
@@ -293,7 +295,7 @@ fn success_message(
         (Depth::Thorough, None) => phrase!("The thorough test passed. This was the last step."),
     };
     html! {
-        <div class="step-passed">
+        <div class="step-passed tinted">
             <p><b>{ text.as_str(language) }</b></p>
             <p>{ report.effort.describe(language) }</p>
             { warning_list(workspace.warnings.iter().take(1), language) }

@@ -75,7 +75,8 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
     html! {
         <figure class="chart">
             <figcaption><h4>{ &plot.title }</h4></figcaption>
-            <div class="chart-host" ref={host} tabindex="0" role="group" {onpointermove} {onkeydown}
+            <div class="chart-host surface" ref={host} tabindex="0" role="group" {onpointermove}
+                {onkeydown}
                 aria-label={format!(
                     "{}. {}",
                     plot.title,
@@ -83,7 +84,7 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
                 )}>
                 <Picture shape={plot.shape(readout.as_ref()).set("aria-hidden", "true")} />
             </div>
-            <p class="chart-value" role="status">
+            <p class="chart-value meta" role="status">
                 { readout.map_or_else(|| tr!(
                     language,
                     "Use the arrow keys to move between data points.",

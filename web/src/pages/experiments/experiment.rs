@@ -71,7 +71,7 @@ pub(super) fn Experiment(props: &ExperimentProps) -> Html {
             }) }
             { start_button(&job, start, language) }
             if let Some(state) = state {
-                <div class="progress-line">
+                <div class="progress-line stack is-compact meta">
                     <progress max={progress.total.to_string()} value={progress.done.to_string()}
                         aria-label={tr!(language, "Trials completed")} />
                     <span role="status">{ status(state, &run, language) }</span>

@@ -24,7 +24,7 @@ pub(crate) fn Experiments() -> Html {
     html! {
         <main class="gallery" aria-label={tr!(language, "Experiments")}>
             <SectionTabs />
-            <header class="gallery-head">
+            <header class="gallery-head flex-column">
                 <h2 class="visually-hidden">{ tr!(language, "Experiments") }</h2>
                 <p>
                     { tr!(

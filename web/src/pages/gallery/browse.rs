@@ -33,7 +33,7 @@ pub(super) fn Browse() -> Html {
                 </section>
             }
             { lessons(subject, &Progress::new(subject.id, &completed), language) }
-            <details class="fold gallery-open">
+            <details class="fold gallery-open surface">
                 <summary>{ tr!(language, "Open a link or script") }</summary>
                 <OpenForm />
             </details>
@@ -59,7 +59,7 @@ fn lessons(subject: Entry, progress: &Progress, language: Language) -> Html {
     let family = families().find(|family| family.protocols.contains(&subject.id));
     let siblings: Vec<Entry> = family.into_iter().flat_map(Family::subjects).collect();
     html! {
-        <section class="path" aria-labelledby={HEADING_ID}>
+        <section class="path surface" aria-labelledby={HEADING_ID}>
             if siblings.len() > 1 {
                 <nav class="section-tabs" aria-label={tr!(language, "Protocols in this family")}>
                     for it in siblings {

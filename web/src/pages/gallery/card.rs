@@ -11,7 +11,7 @@ use crate::navigation::route_to_example;
 pub(super) fn card(example: &CatalogExample, language: Language) -> Html {
     html! {
         <li key={example.id}>
-            <a class="card" href={route_to_example(*example).fragment()}>
+            <a class="card flex-column surface" href={route_to_example(*example).fragment()}>
                 <Thumbnail example={*example} {language} />
                 <strong>{ example.title().as_str(language) }</strong>
                 <span>{ example.summary().as_str(language) }</span>

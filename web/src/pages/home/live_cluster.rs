@@ -59,7 +59,7 @@ pub(super) fn LiveCluster() -> Html {
     // Screen readers announce the narration only after the user has interacted with the cluster.
     let is_announced = sim.session.read(Session::is_changed);
     html! {
-        <section class="live" aria-label={tr!(sim, "Live cluster")} {onkeydown}>
+        <section class="live surface" aria-label={tr!(sim, "Live cluster")} {onkeydown}>
             { status_bar(&sim, open) }
             <div class="live-view">
                 <div class="stage" ref={host}>
@@ -73,7 +73,7 @@ pub(super) fn LiveCluster() -> Html {
                     </button>
                 }
             </div>
-            <div class="live-caption"><Sentences /></div>
+            <div class="live-caption flex-row"><Sentences /></div>
             { buttons }
             if is_announced {
                 <Announcer />

@@ -183,7 +183,7 @@ fn dialog(
     html! {
         <div class="menu action-menu is-form" role="dialog" aria-label={title.clone()}
             ref={menu.clone()} {onkeydown}>
-            <div class="menu-head">
+            <div class="menu-head split-row">
                 <h2>{ title }</h2>
                 <button type="button" class="button is-quiet is-icon"
                     onclick={close.reform(|_: MouseEvent| ())} aria-label={tr!(sim, "Close")}>

@@ -54,7 +54,9 @@ pub(crate) fn Sentences() -> Html {
                 { button }
             }
             if let Some(Lull::FastForward(text)) = lull {
-                <p class="lull">{ icon(Icon::FastForward) }{ text.render(sim.language()) }</p>
+                <p class="lull flex-row">
+                    { icon(Icon::FastForward) }{ text.render(sim.language()) }
+                </p>
             }
         </>
     }

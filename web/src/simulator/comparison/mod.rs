@@ -88,9 +88,9 @@ fn side_view(sim: &SimulatorContext) -> Html {
             <section {class} aria-label={name}
                 onpointerdown={activate.reform(|_: PointerEvent| ())}
                 onfocusin={activate.reform(|_: FocusEvent| ())}>
-                <header class="stage-name" {tabindex}>
+                <header class="stage-name flex-row" {tabindex}>
                     <h2>{ name }</h2>
-                    <p title={subtitle.clone()}>{ subtitle }</p>
+                    <p class="meta line-clamp" title={subtitle.clone()}>{ subtitle }</p>
                     { (sim.mode() == Mode::Exercise).then(|| exercise_requirement(sim)) }
                 </header>
                 if sim.mode() == Mode::Lesson {

@@ -49,8 +49,8 @@ pub(crate) fn CounterexamplePage() -> Html {
     let class = classes!("lab", "is-counterexample", is_at_bug.then_some("is-at-bug"));
     html! {
         <main id="run" {class} ref={main}>
-            <div class="lab-stage trace-cards">
-                <section class="trace-card trace-sequence">
+            <div class="lab-stage trace-cards flex-column">
+                <section class="trace-card trace-sequence flex-column surface">
                     <header>
                         <h2>{ tr!(sim, "Counterexample") }</h2>
                         <p class="is-wide-only">
@@ -63,7 +63,9 @@ pub(crate) fn CounterexamplePage() -> Html {
                     <Sequence shown={shown.clone()} />
                 </section>
                 { evidence(&sim, &shown) }
-                <p class="trace-card trace-narration" role="status">{ narration(&sim, &shown) }</p>
+                <p class="trace-card trace-narration flex-column surface" role="status">
+                    { narration(&sim, &shown) }
+                </p>
                 <NoticeBar />
             </div>
             <SidePanel />
@@ -97,7 +99,7 @@ fn evidence(sim: &SimulatorContext, shown: &Counterexample) -> Html {
     let bug = trace.bug_step().filter(|step| *step <= number).zip(trace.difference.as_ref());
     let violation = trace.site.text.unwrap_or_else(|| trace.verdict.property.statement.text());
     html! {
-        <section class="trace-card trace-evidence">
+        <section class="trace-card trace-evidence flex-column surface">
             <header><h2>{ tr!(sim, "After step {number}") }</h2></header>
             <div>
                 { logs.unwrap_or_else(|| html! { <StateDiagram shown={shown.clone()} /> }) }
@@ -205,13 +207,13 @@ fn StepBar(StepsProps { shown }: &StepsProps) -> Html {
     };
     let (session, dispatcher) = (shown.session.clone(), sim.app.dispatcher());
     html! {
-        <footer class="trace-bar" aria-label={tr!(sim, "Playback controls")}>
-            <div class="transport-buttons">
+        <footer class="trace-bar wrap-row" aria-label={tr!(sim, "Playback controls")}>
+            <div class="transport-buttons flex-row">
                 { key(Icon::StepBack, "key", tr!(sim, "Previous step"), previous) }
                 { key(symbol, "key is-play", label, toggle) }
                 { key(Icon::Step, "key", tr!(sim, "Next step"), next) }
             </div>
-            <label>
+            <label class="flex-row">
                 <span>{ tr!(sim, "Step {number} of {total}") }</span>
                 <input type="range" min="1" max={total.to_string()} value={number.to_string()}
                     {oninput} />

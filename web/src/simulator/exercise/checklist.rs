@@ -82,7 +82,7 @@ pub(super) fn goal_rows(
             }
             <li>
                 <span>{ tr!(sim, "Actions") }</span>
-                <span class="goal-slots" aria-hidden="true">{ for slots }</span>
+                <span class="goal-slots wrap-row" aria-hidden="true">{ for slots }</span>
                 <b>{ max_actions.map_or(student_actions.len().to_string(),
                     |max| format_fraction(sim, student_actions.len(), max)) }</b>
             </li>
@@ -121,7 +121,7 @@ fn clause_row(
                 }
                 { label }
             </span>
-            <span class="goal-slots" aria-hidden="true">{ for slots }</span>
+            <span class="goal-slots wrap-row" aria-hidden="true">{ for slots }</span>
             <b {class}>{ state }</b>
         </li>
     }

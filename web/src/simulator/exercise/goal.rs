@@ -60,7 +60,9 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
     let shows_hint = use_state_eq(|| false);
     let Some(exercise) = &assignment.exercise else { return Html::default() };
     let Some(grade) = grade else {
-        return html! { <div role="status" class="task-status">{ tr!(sim, "Grading…") }</div> };
+        return html! {
+            <div role="status" class="task-status stack is-compact">{ tr!(sim, "Grading…") }</div>
+        };
     };
     let student_actions = exercise.student_actions(&actions);
     let solved_at = grade.solved_at().filter(|tick| *tick <= clock);
@@ -75,7 +77,7 @@ pub(super) fn GoalProgress(props: &GoalProgressProps) -> Html {
     let counted_actions = if solved_at.is_some() { &grade.actions } else { student_actions };
     html! {
         <>
-            <div role="status" class="task-status">
+            <div role="status" class="task-status stack is-compact">
                 if let Some(solution) = &*best_solution {
                     { success_message(&sim, exercise, solution) }
                     { next_exercise(&sim, assignment) }
@@ -219,7 +221,7 @@ fn unsolved_reason(
     let (sim_for_retry, assignment, start) = (sim.clone(), assignment.clone(), exercise.start);
     let retry = move || open_attempt(&sim_for_retry, &assignment, &[], start);
     Some(html! {
-        <div class="attempt-notice">
+        <div class="attempt-notice tinted">
             { icon(Icon::Warning) }
             <p>
                 <b>{ heading.render(sim.language()) }</b>{ " " }

@@ -43,7 +43,7 @@ pub(crate) fn ExercisePanel() -> Html {
             if !sim.app.presentation.is_embedded() {
                 <Portal target_id={HEADER_TITLE}>{ week }</Portal>
             }
-            <div class="task-head">
+            <div class="task-head split-row">
                 <h2>{ assignment.title() }</h2>
                 <button type="button" class="button is-quiet task-fold"
                     aria-expanded={(!is_collapsed).to_string()}
@@ -84,7 +84,7 @@ fn footer(sim: &SimulatorContext, assignment: &Rc<Assignment>) -> Html {
         }
     };
     html! {
-        <footer class="task-foot">
+        <footer class="task-foot split-row">
             if let Some((href, title)) = next {
                 <span>
                     { tr!(sim, "Next: ") }

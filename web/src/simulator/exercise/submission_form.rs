@@ -118,7 +118,9 @@ pub(super) fn QuizResult(attempt: &Attempt) -> Html {
         }
     });
     html! {
-        <div class="quiz-result" ref={result}>{ quiz_result(&sim, attempt, &answer_results) }</div>
+        <div class="quiz-result stack is-compact" ref={result}>
+            { quiz_result(&sim, attempt, &answer_results) }
+        </div>
     }
 }
 

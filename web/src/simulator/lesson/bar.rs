@@ -200,7 +200,7 @@ fn progress(sim: &SimulatorContext, step: Option<&ShownStep>) -> Html {
     let step = text!("Step {step}", step = current).render(sim.language());
     let total = text!(" of {count}").render(sim.language());
     html! {
-        <div class="story-progress">
+        <div class="story-progress flex-row">
             if count > 0 {
                 <span><b>{ step }</b><span class="story-total">{ total }</span></span>
                 <ol aria-hidden="true">{ for dots }</ol>

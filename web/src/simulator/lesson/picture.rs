@@ -113,7 +113,7 @@ fn tab_bar(sim: &SimulatorContext, tabs: &Tabs, choose: &Callback<Option<String>
         html! {
             <button type="button" aria-pressed={is_active.to_string()} {onclick}>
                 { for numbers.map(|number| html! { <i data-number={number.to_string()} /> }) }
-                <span>{ &tab.title }</span>
+                <span class="line-clamp">{ &tab.title }</span>
             </button>
         }
     });

@@ -93,7 +93,8 @@ fn choices(
             </li>
         }
     });
-    let class = classes!("story-answers", (!is_revealed).then_some("is-concealed"));
+    let class =
+        classes!("story-answers", "stack", "is-compact", (!is_revealed).then_some("is-concealed"));
     html! { <ol {class}>{ for buttons }</ol> }
 }
 
@@ -152,7 +153,7 @@ pub(super) fn prediction_feedback(sim: &SimulatorContext, shown: &ShownStep) -> 
     let question = shown.step().prediction().filter(|_| is_due)?;
     Some(html! {
         <p class="story-outcome">
-            <span class="story-question">{ question.text.as_str(sim.language()) }</span>
+            <span class="story-question faint">{ question.text.as_str(sim.language()) }</span>
             { feedback(sim, question, shown.user_answer, false) }
         </p>
     })

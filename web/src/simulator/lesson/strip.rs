@@ -107,7 +107,8 @@ fn watch(sim: &SimulatorContext) -> Option<String> {
 fn skipping_label(sim: &SimulatorContext) -> Html {
     let is_active = sim.is_playing() && sim.player(Player::is_skipping);
     html! {
-        <p class={classes!("story-skipping", is_active.then_some("is-active"))} aria-hidden="true">
+        <p class={classes!("story-skipping", "flex-row", is_active.then_some("is-active"))}
+            aria-hidden="true">
             { icon(Icon::FastForward) }{ tr!(sim, "Fast-forwarding") }
         </p>
     }

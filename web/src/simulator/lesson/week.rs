@@ -39,7 +39,7 @@ pub(crate) fn week_link(name: &str, language: Language) -> Option<Html> {
         (Place::start(week, class.filter(|it| it.contains(week))), text!("See also"))
     };
     Some(html! {
-        <a class="week-link" href={place.outline_fragment()}
+        <a class="week-link flex-row" href={place.outline_fragment()}
             title={tr!(language, "Back to the course")}>
             { icon(Icon::ChevronLeft) }
             <span>

@@ -21,7 +21,7 @@ pub(super) fn CalculatorSection() -> Html {
     let sim = &use_simulator();
     let Some(calculator) = sim.session.read(calculate) else { return Html::default() };
     html! {
-        <section class="part calculator">
+        <section class="part calculator stack">
             <h2>{ calculator.title.render(sim.language()) }</h2>
             if sim.allows(ActionKind::Set) {
                 <LiveParameters only={calculator.inputs} />

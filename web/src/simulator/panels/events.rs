@@ -85,7 +85,7 @@ pub(crate) fn EventsPanel() -> Html {
         Callback::from(move |_| auto_scroll.set(true))
     };
     html! {
-        <div class="panel-body events">
+        <div class="panel-body events flex-column">
             <div class="buttons tight" role="group" aria-label={tr!(sim, "Show")}>
                 { filter(false, phrase!("Important")) }
                 { filter(true, phrase!("All")) }
@@ -191,7 +191,8 @@ fn row(sim: &SimulatorContext, entry: &Entry) -> Html {
     let seek_label = format!("{}: {}", tr!(sim, "Go to event"), entry.number);
     html! {
         <li key={entry.number} class={classes!("event", entry.class, selected, future)}>
-            <button type="button" class="event-name" onclick={sim.inspect_on_click(selection)}>
+            <button type="button" class="event-name flex-column"
+                onclick={sim.inspect_on_click(selection)}>
                 <span class="event-head">
                     <span class="number">
                         { Argument::Duration(entry.tick).render(sim.language()) }
@@ -199,7 +200,7 @@ fn row(sim: &SimulatorContext, entry: &Entry) -> Html {
                     <strong>{ location }</strong>
                     <cite>{ entry.source }</cite>
                 </span>
-                <span class="event-sentence">{ &entry.sentence }</span>
+                <span class="event-sentence line-clamp">{ &entry.sentence }</span>
                 if entry.is_future {
                     <span class="visually-hidden">{ tr!(sim, "upcoming") }</span>
                 }

@@ -102,7 +102,7 @@ pub(crate) fn ScriptPanel() -> Html {
         html! { <ScriptEditor /> }
     };
     html! {
-        <div class="panel-body script">
+        <div class="panel-body script flex-column">
             <h2 class="visually-hidden">{ tr!(sim, "Script") }</h2>
             { content }
         </div>
@@ -268,7 +268,7 @@ impl Editor {
         // A run in the page can always continue, so an unused choice is no mistake yet.
         let choices = sim.session.read(|session| session.world().choice_warnings(false));
         html! {
-            <div class="script-footer">
+            <div class="script-footer stack is-compact">
                 <div id="script-status">
                     { status(draft, run, sim.language()) }
                     for warning in choices {

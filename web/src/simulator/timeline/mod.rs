@@ -40,7 +40,7 @@ pub(crate) fn Timeline() -> Html {
     html! {
         <footer class="transport" aria-label={tr!(sim, "Playback controls")}>
             <div class="transport-row">
-                <div class="transport-buttons">
+                <div class="transport-buttons flex-row">
                     { step_button(&sim, false) }
                     <button type="button" class="key is-play" aria-label={sim.tr(play_label)}
                         title={SimulatorKey::PlayOrPause.tooltip(play_label, sim.language())}

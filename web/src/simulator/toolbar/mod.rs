@@ -42,7 +42,7 @@ pub(crate) fn Toolbar() -> Html {
     let shows_faults = !has_command_toolbar(&sim);
     let has_cuts = sim.session.read(|session| session.world().has_cuts());
     html! {
-        <div class="stage-tools" role="group" aria-label={tr!(sim, "Tools")}>
+        <div class="stage-tools wrap-row" role="group" aria-label={tr!(sim, "Tools")}>
             if is_header && sim.second.is_none() {
                 <strong>{ sim.tr(sim.session.read(Session::meta).title) }</strong>
             }
@@ -81,7 +81,7 @@ pub(crate) fn Toolbar() -> Html {
                 <PartitionTools />
             }
             if is_partitioning {
-                <p class="tool-help">
+                <p class="tool-help wrap-row">
                     <span>
                         { tr!(
                             sim,
@@ -300,7 +300,7 @@ fn PartitionTools() -> Html {
         })
     };
     html! {
-        <span class="marked" role="status">
+        <span class="marked wrap-row" role="status">
             <span class="marked-count">{ count }</span>
             <button type="button" class="button tool is-primary" id="partition-marked"
                 onclick={cut}>

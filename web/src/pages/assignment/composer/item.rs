@@ -83,17 +83,20 @@ pub(super) fn ItemEditor(props: &ItemEditorProps) -> Html {
     let title = [&item.title, &summary.title].into_iter().find(|it| !it.trim().is_empty());
     let origin = if item.content.is_builtin() { phrase!("built-in") } else { phrase!("custom") };
     html! {
-        <li class={classes!("sheet", is_expanded.then_some("is-expanded"))}>
+        <li class={classes!("sheet", "surface", is_expanded.then_some("is-expanded"))}>
             { props.heading.clone() }
-            <div class="item-head" {ondrop} ondragover={|event: DragEvent| event.prevent_default()}>
-                <span class="item-number" draggable="true" {ondragstart}
+            <div class="item-head flex-row" {ondrop}
+                ondragover={|event: DragEvent| event.prevent_default()}>
+                <span class="item-number round-badge" draggable="true" {ondragstart}
                     title={tr!(language, "Drag to reorder")}>
                     { index + 1 }
                 </span>
                 <button type="button" class="item-toggle" aria-expanded={is_expanded.to_string()}
                     onclick={act.reform(move |_: MouseEvent|
                         ItemAction::SetExpanded(!is_expanded))}>
-                    <b>{ title.map_or(tr!(language, "Untitled"), String::as_str) }</b>
+                    <b class="truncate">
+                        { title.map_or(tr!(language, "Untitled"), String::as_str) }
+                    </b>
                     <small>
                         { summary.kind.as_str(language) }{ " · " }{ origin.as_str(language) }
                     </small>

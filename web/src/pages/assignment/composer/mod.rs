@@ -119,7 +119,7 @@ pub(super) fn Composer() -> Html {
 
 fn general_fields(draft: &Assignment, language: Language) -> Html {
     html! {
-        <section class="sheet assignment-title">
+        <section class="sheet assignment-title surface">
             <TextBox id={TITLE_FIELD} label={tr!(language, "Assignment title")}
                 value={draft.title.clone()} limit={TITLE_CHARACTERS_MAX}
                 oninput={draft::edit(|draft, text| draft.title = text)} />
@@ -183,7 +183,7 @@ fn ItemList(props: &ItemListProps) -> Html {
                 <ol class="item-list">{ for editors }</ol>
             }
             if let Some(before) = undoable_deletion.map(|deletion| deletion.before.clone()) {
-                <p class="callout" role="status">
+                <p class="callout flex-row tinted" role="status">
                     <span>{ tr!(language, "The item was deleted.") }</span>
                     <button type="button" class="button" id={UNDO_BUTTON}
                         onclick={move |_| draft::slot().set((*before).clone())}>
@@ -235,7 +235,7 @@ fn add_buttons(
         })
     });
     html! {
-        <section class="sheet add-item">
+        <section class="sheet add-item surface">
             <h3>{ tr!(language, "Add a lesson, exercise or lab") }</h3>
             <div class="buttons">{ for sources }</div>
             <h3>{ tr!(language, "Add a question") }</h3>
@@ -278,7 +278,7 @@ fn settings(draft: &Assignment, language: Language) -> Html {
         }
     });
     html! {
-        <section class="sheet">
+        <section class="sheet surface">
             <h3>{ tr!(language, "Settings") }</h3>
             <fieldset>
                 <legend class="visually-hidden">{ tr!(language, "Mode" as composer) }</legend>
@@ -303,7 +303,7 @@ fn summary(draft: &Assignment, open: &Callback<Modal>, language: Language) -> Ht
     let has_public_answers = draft.items.iter().any(|item| item.content.is_builtin());
     let (preview, hand_out) = (open.clone(), open.clone());
     html! {
-        <section class="sheet">
+        <section class="sheet surface">
             <h3>{ tr!(language, "Total: ") }{ total }</h3>
             if has_public_answers && draft.mode == Mode::Graded {
                 { warning(tr!(

@@ -139,7 +139,7 @@ pub(super) fn Picker(props: &PickerProps) -> Html {
                 }
                 <ul>{ for rows }</ul>
             </div>
-            <div class="picker-foot">
+            <div class="picker-foot split-row">
                 <p class="note">
                     { tr!(language, "Built-in items and their answers are public.") }
                 </p>

@@ -35,7 +35,7 @@ pub(in crate::pages::assignment) fn CourseAssignments() -> Html {
         })
     });
     html! {
-        <div class="course-assignments">
+        <div class="course-assignments stack is-compact">
             <h4>{ tr!(language, "Assignments for the course") }</h4>
             <p class="faint">
                 { tr!(

@@ -29,8 +29,8 @@ pub(super) fn Details(props: &RowProps) -> Html {
             html! { <ScoreField book={book.clone()} row={props.row} item={Some(item)} /> };
         html! {
             <li>
-                <div class="item-head">
-                    <span class="item-number">{ item + 1 }</span>
+                <div class="item-head flex-row">
+                    <span class="item-number round-badge">{ item + 1 }</span>
                     <h4>{ &task.title }</h4>
                     <b class={mark_class(mark.status)}>
                         { mark.status.label().as_str(language) }
@@ -61,7 +61,7 @@ pub(super) fn Details(props: &RowProps) -> Html {
     html! {
         <Dialog title={tr!(language, "Submission")} onclose={props.onclose.clone()}>
             <h3>{ student_name(row, language) }</h3>
-            <dl class="summary-list">{ for summary_fields }</dl>
+            <dl class="summary-list wrap-row">{ for summary_fields }</dl>
             { notes(&gradebook, row, language) }
             <SubmissionControls ..props.clone() />
             if row.is_matched() {

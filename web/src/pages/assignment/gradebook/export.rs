@@ -94,7 +94,7 @@ fn preview_dialog(
     };
     html! {
         <Dialog title={label(format).as_str(language)} {onclose}>
-            <dl class="summary-list">{ for counts }</dl>
+            <dl class="summary-list wrap-row">{ for counts }</dl>
             { for missing }
             { for warnings.into_iter().map(warning) }
             if let Some(caveat) = preview.caveat(language) {

@@ -43,7 +43,7 @@ pub(super) fn group(
         }
     };
     html! {
-        <div class="review-group" role="group" aria-label={text.clone()}>
+        <div class="review-group wrap-row" role="group" aria-label={text.clone()}>
             <div>
                 <p aria-live="polite">{ text }</p>
                 if !group.is_decided {

@@ -218,7 +218,7 @@ pub(super) fn submissions_card(
     });
     let confirm = importer.set_confirming.clone();
     html! {
-        <section class="sheet">
+        <section class="sheet surface">
             <h3>{ tr!(language, "Submissions") }</h3>
             <label class="field">
                 <span>{ tr!(language, "Paste submission links, or rows from a spreadsheet") }</span>
@@ -273,7 +273,11 @@ fn source_list(slot: &StorageSlot<Sources>, sources: &Sources, language: Languag
         let name = if name.is_empty() { tr!(language, "Pasted text") } else { name };
         let (slot, label) = (slot.clone(), format!("{}{name}", tr!(language, "Remove ")));
         let remove = move || slot.update(|all| _ = (index < all.len()).then(|| all.remove(index)));
-        html! { <li><span>{ name }</span>{ icon_button(Icon::Close, label, remove) }</li> }
+        html! {
+            <li class="split-row">
+                <span>{ name }</span>{ icon_button(Icon::Close, label, remove) }
+            </li>
+        }
     });
     html! {
         if !sources.is_empty() {

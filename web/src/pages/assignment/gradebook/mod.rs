@@ -61,7 +61,7 @@ fn assignment_card(current: Option<&Assignment>, importer: &Importer, language: 
     let restored = assignment_slot().restored().get().filter(|it| Some(&**it) != current);
     let draft_differs = draft.as_ref().zip(current).is_some_and(|(draft, it)| draft.id == it.id);
     html! {
-        <section class="sheet">
+        <section class="sheet surface">
             <h3>{ tr!(language, "Assignment") }</h3>
             if let Some(current) = current {
                 <p>

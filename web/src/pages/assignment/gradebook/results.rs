@@ -123,7 +123,7 @@ pub(super) fn Results(ResultsProps { book }: &ResultsProps) -> Html {
     let page_rows = rows.chunks(PAGE_SIZE).nth(page).unwrap_or_default();
     html! {
         <section class="gradebook-results">
-            <header class="assignment-head">
+            <header class="assignment-head split-row wrap-row">
                 <div>{ summary(&gradebook, language) }</div>
                 <ExportButtons book={book.clone()} />
             </header>

@@ -50,7 +50,7 @@ pub(super) fn review_list(
     let count = rows.len() + groups.iter().filter(|group| !group.is_decided).count();
     html! {
         if !rows.is_empty() || !groups.is_empty() {
-            <section class={classes!("sheet", (count > 0).then_some("review-list"))}>
+            <section class={classes!("sheet", "surface", (count > 0).then_some("review-list"))}>
                 if count > 0 {
                     <h3>{ text!("Needs review: {count}").render(language) }</h3>
                 }

@@ -27,7 +27,7 @@ pub(super) fn answers(
     let answers = rows.iter().filter_map(|&index| {
         let row = gradebook.rows().get(index)?;
         Some(html! {
-            <li key={format!("{item}-{index}")} class="sheet written-answer">
+            <li key={format!("{item}-{index}")} class="sheet written-answer surface">
                 <div>
                     <h4>{ student_name(row, language) }</h4>
                     { user_text(row.marks.get(item)?.text.as_ref()?) }
@@ -38,7 +38,7 @@ pub(super) fn answers(
     });
     html! {
         <>
-            <div class="sheet user-text">
+            <div class="sheet user-text surface">
                 { question.map(|it| formatted(&it.question, &it.question.text)) }
                 { labeled_paragraph(phrase!("Model answer: "), model_answer, language) }
             </div>
@@ -79,7 +79,7 @@ pub(super) fn ScoreField(props: &ScoreFieldProps) -> Html {
     let is_invalid = score.is_none() && !value.trim().is_empty();
     let student = gradebook.rows().get(row).map(|row| student_name(row, language).to_owned());
     html! {
-        <div class="score-field" role="group" aria-label={student}>
+        <div class="score-field stack is-compact" role="group" aria-label={student}>
             <TextBox label={format!("{} (0–{max})", label.as_str(language))} {value}
                 {oninput}
                 limit={usize::MAX}

@@ -28,7 +28,7 @@ pub(super) fn table(
         Some(row(gradebook, gradebook.rows().get(index)?, &onclick, language))
     });
     html! {
-        <div class="gradebook-table" role="group" tabindex="0"
+        <div class="gradebook-table surface" role="group" tabindex="0"
             aria-label={tr!(language, "Scores")}>
             <table>
                 <thead>

@@ -51,7 +51,7 @@ pub(super) fn Identity(props: &IdentityProps) -> Html {
         move || set_id.emit((text.clone(), true))
     };
     html! {
-        <section class="sheet">
+        <section class="sheet surface">
             <div class="field-row">
                 <TextBox id={STUDENT_ID_FIELD} label={tr!(language, "Student ID")}
                     value={text.clone()} limit={TITLE_CHARACTERS_MAX}

@@ -76,10 +76,12 @@ pub(super) fn ItemCard(props: &ItemCardProps) -> Html {
     let keep_answer = move || card.work.update_answer(&card.task.id, |_| ());
     let (class, status) = status_style(task.status(Some(answer)));
     html! {
-        <li class="sheet">
+        <li class="sheet surface">
             { props.heading.clone() }
-            <div class="item-head">
-                <span class={classes!("item-number", class)} aria-hidden="true">{ index + 1 }</span>
+            <div class="item-head flex-row">
+                <span class={classes!("item-number", "round-badge", class)} aria-hidden="true">
+                    { index + 1 }
+                </span>
                 <div>
                     <h3 id={id(*index)} tabindex="-1">{ &task.title }</h3>
                     <small>
@@ -90,7 +92,7 @@ pub(super) fn ItemCard(props: &ItemCardProps) -> Html {
                 <span class={classes!("badge", class)}>{ status.as_str(language) }</span>
             </div>
             if props.has_changed {
-                <p class="callout is-warning">
+                <p class="callout is-warning flex-row tinted">
                     <span>
                         { tr!(
                             language,

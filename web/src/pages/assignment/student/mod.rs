@@ -180,7 +180,7 @@ fn heading(work: &SavedWork, copy: &StudentCopy, language: Language) -> Html {
     html! {
         <>
             if work.is_preview() {
-                <p class="callout">
+                <p class="callout flex-row tinted">
                     <span>
                         { tr!(
                             language,
@@ -192,7 +192,7 @@ fn heading(work: &SavedWork, copy: &StudentCopy, language: Language) -> Html {
                     </a>
                 </p>
             }
-            <header class="assignment-head">
+            <header class="assignment-head split-row wrap-row">
                 <div>
                     <h2>{ &copy.title }</h2>
                     <p class="faint">
@@ -218,7 +218,8 @@ fn sidebar(
         let name =
             text!("Item {number}: {status}", number = index + 1, status = label).render(language);
         html! {
-            <button type="button" class={classes!("item-number", class)} aria-label={name}
+            <button type="button" class={classes!("item-number", "round-badge", class)}
+                aria-label={name}
                 onclick={move |_| browser::focus(&item::id(index))}>
                 { index + 1 }
             </button>
@@ -226,7 +227,7 @@ fn sidebar(
     });
     html! {
         <div class="assignment-side">
-            <section class="sheet">
+            <section class="sheet surface">
                 <h3 aria-live="polite">
                     { text!("{done} of {all} done", all = tasks.len()).render(language) }
                 </h3>
@@ -237,7 +238,7 @@ fn sidebar(
                     move || finish.emit(()),
                 ) }
             </section>
-            <section class="sheet">
+            <section class="sheet surface">
                 <h3>{ tr!(language, "Continue later") }</h3>
                 if !props.work.slot().is_saved() {
                     { warning(tr!(

@@ -59,7 +59,7 @@ pub(super) fn QuestionForm(props: &QuestionFormProps) -> Html {
     let can_check = key.as_ref().is_some_and(|key| !is_text || !key.explanation.is_empty());
     let (open, can_open) = (props.open.clone(), props.question.can_open_run());
     html! {
-        <div class="question">
+        <div class="question wrap-row">
             <fieldset>
                 <legend>{ formatted(question, &question.text) }</legend>
                 if question.kind.has_choices() {

@@ -39,7 +39,7 @@ pub(super) fn SubmitDialog(props: &SubmitDialogProps) -> Html {
             if let Err(error) = submission.check() {
                 { alert(Some(error.render(language))) }
             } else {
-                <dl class="summary-list">
+                <dl class="summary-list wrap-row">
                     <div>
                         <dt>{ tr!(language, "Student ID") }</dt>
                         <dd>{ &submission.student_id }</dd>

@@ -16,7 +16,7 @@ pub(in crate::pages::gallery) fn incident_list(language: Language) -> Html {
                     <strong>{ group.title.as_str(language) }</strong>{ " " }
                     <span class="faint">{ systems(group).join(" · ") }</span>
                 </summary>
-                <ul class="plain result-list incidents">
+                <ul class="plain result-list incidents surface">
                     { for group.incidents.iter().map(|incident| row(incident, language)) }
                 </ul>
             </details>
@@ -66,7 +66,7 @@ pub(in crate::pages::gallery) fn byline(incident: &Incident, language: Language)
     let report = &incident.report;
     let status = incident.verification.status;
     html! {
-        <small class="byline">
+        <small class="byline meta">
             { format!("{} · {} · {} · ", report.system, report.number, report.year) }
             if status == VerificationStatus::Confirmed {
                 { status.label().as_str(language) }

@@ -39,7 +39,7 @@ pub(super) fn IncidentPage(props: &IncidentPageProps) -> Html {
     html! {
         <article class="incident-page" key={incident.id}>
             { breadcrumb(GalleryPage::Category(Category::Incidents), language) }
-            <header class="page-head">
+            <header class="page-head wrap-row">
                 <div>
                     <h2 id={HEADING_ID} tabindex="-1">{ incident.title.as_str(language) }</h2>
                     { byline(incident, language) }
@@ -114,7 +114,7 @@ fn verification(verification: &Verification, language: Language) -> Html {
 fn related_links(incident: &Incident, language: Language) -> Html {
     let next = example(&incident.name()).and_then(next_example);
     html! {
-        <footer>
+        <footer class="split-row wrap-row">
             <code>{ "quorate run " }{ incident.name() }</code>
             if let Some(meta) = find(incident.protocol).map(AnyProtocol::meta) {
                 <a href={GalleryPage::Protocol { protocol: meta.id, bug: "" }.fragment()}>

@@ -54,7 +54,7 @@ pub(super) fn concept_page(id: &str, language: Language) -> Option<Html> {
                 <a class="back-link" href={GalleryPage::Concepts.fragment()}>
                     { tr!(language, "Concepts") }
                 </a>
-                <header class="page-head">
+                <header class="page-head wrap-row">
                     <h2 id={HEADING_ID} tabindex="-1">{ concept.title.get(language) }</h2>
                 </header>
                 <div class="markdown definition">{ markup(concept.definition.get(language)) }</div>

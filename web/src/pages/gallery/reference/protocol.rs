@@ -39,7 +39,7 @@ pub(super) fn protocol_page(protocol: &'static dyn AnyProtocol, app: &AppContext
     html! {
         <article class="reference protocol-page" key={meta.id}>
             { breadcrumb(GalleryPage::Lessons(meta.id), language) }
-            <header class="page-head">
+            <header class="page-head wrap-row">
                 <h2 id={HEADING_ID} tabindex="-1">{ meta.title.as_str(language) }</h2>
                 <button type="button" class="button is-quiet"
                     onclick={|_: MouseEvent| _ = gloo::utils::window().print()}>

@@ -94,7 +94,7 @@ pub(super) fn StepCard(props: &StepCardProps) -> Html {
     let snapshot = use_snapshot(link);
     let Some(snapshot) = &*snapshot else { return Html::default() };
     html! {
-        <a class="card" href={link}>
+        <a class="card flex-column surface" href={link}>
             { snapshot.draw_cluster(language) }
             <strong>{ caption }</strong>
             <span>{ snapshot.step_label(language) }</span>

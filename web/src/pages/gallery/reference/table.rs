@@ -44,7 +44,7 @@ pub(super) fn ComparisonTable() -> Html {
     html! {
         <article class="reference comparison-table" key="table">
             <header>
-                <div class="page-head">
+                <div class="page-head wrap-row">
                     <h2 id={HEADING_ID} tabindex="-1" class="visually-hidden">
                         { tr!(language, "Comparison table") }
                     </h2>
@@ -116,7 +116,7 @@ fn Preview(PreviewProps { link, language }: &PreviewProps) -> Html {
     let step = snapshot.example.and_then(|it| it.try_lesson()?.steps.get(snapshot.step.step.index));
     let annotation = snapshot.scenario.annotations.first().map(|it| it.text.as_str());
     html! {
-        <div class="preview">
+        <div class="preview flex-row surface">
             { snapshot.draw_cluster(language) }
             <div>
                 <strong>{ snapshot.step_label(language) }</strong>

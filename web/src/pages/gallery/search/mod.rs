@@ -59,7 +59,7 @@ pub(crate) fn SearchPage() -> Html {
         _ => text!("{count} result" | "{count} results"),
     };
     html! {
-        <div class="search-page">
+        <div class="search-page stack">
             <h2>{ tr!(language, "Search") }</h2>
             { search_field(PAGE_SEARCH, &app) }
             <p class="faint" role="status">{ status.render(language) }</p>
@@ -68,7 +68,7 @@ pub(crate) fn SearchPage() -> Html {
                     { tr!(language, "Browse by lecture topic") }
                 </a>
             } else {
-                <ul class="plain result-list">{ for rows }</ul>
+                <ul class="plain result-list surface">{ for rows }</ul>
             }
         </div>
     }
@@ -108,7 +108,7 @@ fn row(document: &Document, paragraph: usize, shows_steps: bool, language: Langu
                 }
             </a>
             if shows_steps && !steps.is_empty() {
-                <ol class="result-steps">{ for step_links }</ol>
+                <ol class="result-steps wrap-row">{ for step_links }</ol>
             }
         </li>
     }

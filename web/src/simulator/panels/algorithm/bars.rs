@@ -26,7 +26,7 @@ pub(super) fn toolbar(
         }
     };
     html! {
-        <div class="algorithm-bar">
+        <div class="algorithm-bar flex-row">
             { node_selector(sim, node) }
             { status(sim, highlight) }
             <div class="segmented" role="group" aria-label={tr!(sim, "Code view")}>
@@ -100,7 +100,7 @@ pub(super) fn footer(
         if sim.app.shows_rust { phrase!("Whole file") } else { phrase!("Optional features") };
     let (checked, shows_all) = (**shows_all, shows_all.setter());
     html! {
-        <div class="algorithm-foot">
+        <div class="algorithm-foot wrap-row">
             <span>
                 <i class="breakpoint-dot" />
                 if controls.breakpoints.is_empty() {

@@ -75,7 +75,9 @@ pub(crate) fn AlgorithmPanel() -> Html {
     };
     let show_all_state = if sim.app.shows_rust { rust.whole_file.clone() } else { shows_all };
     html! {
-        <div class={classes!("algorithm", "listing", sim.app.shows_rust.then_some("is-rust"))}
+        <div class={classes!(
+            "algorithm", "flex-column", "listing", sim.app.shows_rust.then_some("is-rust"),
+        )}
             ref={root} onkeydown={scroll::on_arrow_key}>
             <h2 class="visually-hidden">{ tr!(sim, "Algorithm") }</h2>
             <div class="algorithm-head">

@@ -134,6 +134,6 @@ impl RustView {
         } else {
             html! { <p aria-busy="true">{ tr!(sim, "Loading the source code…") }</p> }
         };
-        html! { <div class="algorithm-bar is-file">{ content }</div> }
+        html! { <div class="algorithm-bar is-file flex-row">{ content }</div> }
     }
 }

@@ -44,7 +44,7 @@ pub(crate) fn HistoryPanel() -> Html {
     let hidden_count = diagram.omitted_counts.0 + diagram.omitted_counts.1;
     let has_future_operations = diagram.now.is_some();
     html! {
-        <div class="panel-body">
+        <div class="panel-body flex-column">
             <h2 class="visually-hidden">{ tr!(sim, "History") }</h2>
             if is_empty {
                 <p class="note">{ tr!(sim, "No client requests yet.") }</p>

@@ -85,7 +85,7 @@ pub(super) fn InitialStateForm() -> Html {
     let onchange = editor.edit(|draft, (cell, text)| draft.set(cell, text));
     let grid = Grid { rows: &draft.state.rows, check: &check, onchange, onpaste };
     html! {
-        <div class="initial-state">
+        <div class="initial-state stack">
             <p>
                 { tr!(
                     sim,
@@ -155,7 +155,10 @@ fn problems(editor: &Editor, draft: &Draft, check: &StateCheckResult) -> Html {
     html! {
         <div aria-live="polite" class="state-status">
             if !check.problems.is_empty() {
-                <div class={classes!("state-problems", is_blocking.then_some("is-blocking"))}>
+                <div class={classes!(
+                    "state-problems", "tinted", "stack", "is-compact",
+                    is_blocking.then_some("is-blocking"),
+                )}>
                     <h3>{ sim.tr(heading) }</h3>
                     <ul>{ for check.problems.iter().take(PROBLEMS_SHOWN_MAX).map(item) }</ul>
                     if hidden_count > 0 {

@@ -33,8 +33,8 @@ pub(super) fn client(sim: &SimulatorContext, id: NodeId) -> Html {
         },
     );
     html! {
-        <div class="inspector">
-            <header class="inspector-head">
+        <div class="inspector flex-column">
+            <header class="inspector-head wrap-row">
                 <h2>{ id.to_string() }</h2>
                 <span class="headline">
                     { text!("Client {node}", node = id).render(sim.language()) }

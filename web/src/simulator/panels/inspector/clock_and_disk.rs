@@ -31,7 +31,7 @@ pub(super) fn clock(sim: &SimulatorContext, node: NodeId, host: &Host) -> Html {
         })
     };
     html! {
-        <div class="control">
+        <div class="control flex-column">
             <h3>
                 { tr!(sim, "Clock") }
                 <small class="number">
@@ -74,7 +74,7 @@ pub(super) fn disk(sim: &SimulatorContext, node: NodeId, host: &Host) -> Html {
     let latency_range = host.disk_latency().map(|(min, max)| [min, max].map(Argument::Duration));
     let reset = latency_range.map(|_| reset_disk(node));
     html! {
-        <div class="control">
+        <div class="control flex-column">
             <h3>{ tr!(sim, "Disk") }<small>{ pending_writes_text }</small></h3>
             if let Some(range) = latency_range {
                 <p class="note is-warning">

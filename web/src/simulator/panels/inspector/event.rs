@@ -39,7 +39,7 @@ impl Cause {
 /// Renders a button that summarizes the event in `cause` and selects that event when clicked.
 pub(super) fn cause_button(sim: &SimulatorContext, cause: &Cause) -> Html {
     html! {
-        <button type="button" class="cause"
+        <button type="button" class="cause wrap-row"
             onclick={sim.inspect_on_click(Selection::Event(cause.number))}>
             <span class="faint number">
                 { Argument::Duration(cause.tick).render(sim.language()) }
@@ -69,8 +69,8 @@ pub(super) fn event(sim: &SimulatorContext, number: u64) -> Html {
         sent_row(sim, sent, tone)
     });
     html! {
-        <div class="inspector">
-            <header class="inspector-head">
+        <div class="inspector flex-column">
+            <header class="inspector-head wrap-row">
                 <h2 class="number">
                     { Argument::Duration(event.timestamp.tick).render(sim.language()) }
                 </h2>
@@ -160,7 +160,7 @@ fn sent_row(sim: &SimulatorContext, sent: &SentMessage, tone: &'static str) -> H
     let id = sent.message;
     html! {
         <li class="message">
-            <button type="button" class="message-name"
+            <button type="button" class="message-name wrap-row"
                 onclick={sim.inspect_on_click(Selection::Message(id))}>
                 <span class="endpoints">{ format!("{} → {}", id.from, id.to) }</span>
                 <span class={classes!("pill", tone)}>

@@ -19,8 +19,8 @@ pub(super) fn link(sim: &SimulatorContext, endpoint_a: NodeId, endpoint_b: NodeI
         (cut, in_flight.count(), link_actions(endpoint_a, endpoint_b, world))
     });
     html! {
-        <div class="inspector">
-            <header class="inspector-head">
+        <div class="inspector flex-column">
+            <header class="inspector-head wrap-row">
                 <h2>
                     { text!("Link {one}–{other}", one = endpoint_a, other = endpoint_b)
                         .render(sim.language()) }

@@ -47,8 +47,8 @@ pub(super) fn message(sim: &SimulatorContext, id: MessageId) -> Html {
         Packet::Request(..) | Packet::Reply(..) => Vec::new(),
     };
     html! {
-        <div class="inspector">
-            <header class="inspector-head">
+        <div class="inspector flex-column">
+            <header class="inspector-head wrap-row">
                 <h2>{ packet_kind(&details.packet, details.meta, sim.language()) }</h2>
                 <span class={classes!("pill", tone)}>
                     { packet_label(&details.packet, sim.language()) }

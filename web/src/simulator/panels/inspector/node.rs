@@ -56,7 +56,7 @@ pub(super) fn node(sim: &SimulatorContext, id: NodeId) -> Html {
     let (decisions, other_tables): (Vec<_>, Vec<_>) =
         details.view.tables.iter().partition(|table| table.deciding_index.is_some());
     html! {
-        <div class="inspector">
+        <div class="inspector flex-column">
             { header(sim, id, &details) }
             { last_decision(sim, id).unwrap_or_default() }
             { setting_overrides(sim, id) }
@@ -72,7 +72,7 @@ pub(super) fn node(sim: &SimulatorContext, id: NodeId) -> Html {
             { for cell_rows.filter(|_| !is_grid) }
             { for other_tables.into_iter().map(|it| table(sim, it)) }
             { relations(sim, &details.view.relations) }
-            <section class="part host-info">
+            <section class="part host-info flex-column">
                 { clock(sim, id, &details.host) }
                 { disk(sim, id, &details.host) }
             </section>
@@ -90,7 +90,7 @@ fn header(sim: &SimulatorContext, id: NodeId, details: &NodeDetails) -> Html {
         Status::Halted => Some(halt_reason(sim, &details.host)),
     };
     html! {
-        <header class="inspector-head">
+        <header class="inspector-head wrap-row">
             <h2>{ id.to_string() }</h2>
             { role_chip(sim, view, details.status) }
             <span class="headline">{ view.headline.render(sim.language()) }</span>

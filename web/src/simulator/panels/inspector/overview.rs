@@ -26,8 +26,8 @@ pub(crate) fn overview(sim: &SimulatorContext) -> Html {
     if sim.session.read(Session::uses_grid_view) {
         let meta = sim.session.read(Session::meta);
         return html! {
-            <div class="inspector">
-                <header class="inspector-head"><h2>{ sim.tr(meta.title) }</h2></header>
+            <div class="inspector flex-column">
+                <header class="inspector-head wrap-row"><h2>{ sim.tr(meta.title) }</h2></header>
                 <Deferred part={DeferredComponent::GridSummary} />
                 { metrics(sim) }
             </div>
@@ -48,8 +48,8 @@ pub(crate) fn overview(sim: &SimulatorContext) -> Html {
         (session.meta(), node_rows.collect::<Vec<_>>())
     });
     html! {
-        <div class="inspector">
-            <header class="inspector-head"><h2>{ sim.tr(meta.title) }</h2></header>
+        <div class="inspector flex-column">
+            <header class="inspector-head wrap-row"><h2>{ sim.tr(meta.title) }</h2></header>
             <p>{ sim.tr(meta.summary) }</p>
             { metrics(sim) }
             <section class="part">

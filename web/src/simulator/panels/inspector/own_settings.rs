@@ -13,7 +13,7 @@ pub(super) fn setting_overrides(sim: &SimulatorContext, node: NodeId) -> Option<
     let items = differences.iter().map(|it| html! { <li>{ it.render(sim.language()) }</li> });
     (!differences.is_empty()).then(|| {
         html! {
-            <div class="own-settings">
+            <div class="own-settings tinted">
                 <p>{ tr!(sim, "This node's settings differ from the cluster's:") }</p>
                 <ul class="plain">{ for items }</ul>
             </div>

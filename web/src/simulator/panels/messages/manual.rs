@@ -33,7 +33,7 @@ pub(super) fn mode_controls(sim: &SimulatorContext) -> Option<Html> {
     let (session, dispatcher) = (sim.session.clone(), sim.app.dispatcher());
     let restart = move |_| start_run(&session.read(new_manual_run), &dispatcher);
     Some(html! {
-        <div class="delivery-mode">
+        <div class="delivery-mode split-row">
             <Switch label={tr!(sim, "Manual delivery")} on={is_manual} {onchange} />
             if sim.mode() != Mode::Exercise && sim.session.other_session().is_none() {
                 <button type="button" class="small" onclick={restart}
@@ -77,7 +77,7 @@ pub(super) fn suspended_timers(sim: &SimulatorContext) -> Html {
     let advance = move |_| session.seek(session.now().clock + CLOCK_STEP);
     html! {
         <section class="part">
-            <div class="list-head">
+            <div class="list-head split-row">
                 <h3>
                     { tr!(sim, "Suspended timers") }
                     if sim.allows(ActionKind::Fire) {
@@ -158,7 +158,7 @@ pub(super) fn WaitingMessages() -> Html {
         <section class="part waiting" id="message-list" tabindex="-1"
             aria-label={tr!(sim, "Waiting messages")}>
             <h3>{ tr!(sim, "Waiting messages") }</h3>
-            <div class="message-filter">
+            <div class="message-filter wrap-row">
                 { filter(phrase!("From" as scenario), phrase!("any sender"), &from) }
                 <span aria-hidden="true">{ "→" }</span>
                 { filter(phrase!("To" as scenario), phrase!("any receiver"), &to) }

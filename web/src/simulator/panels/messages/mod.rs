@@ -32,7 +32,7 @@ pub(crate) fn MessagesPanel() -> Html {
     let panel = use_node_ref();
     let (onclick, onkeydown) = use_list_focus(&panel);
     html! {
-        <div class="panel-body message-panel" ref={panel} {onclick} {onkeydown}>
+        <div class="panel-body message-panel flex-column" ref={panel} {onclick} {onkeydown}>
             <h2 class="visually-hidden">{ tr!(sim, "Messages in flight") }</h2>
             { mode_controls(sim) }
             if sim.session.read(Session::is_manual) {
@@ -103,7 +103,8 @@ fn row(sim: &SimulatorContext, meta: &'static Meta, flight: &InFlightMessage) ->
     };
     html! {
         <li {key} class={classes!("message", selected)}>
-            <button type="button" class="message-name" onclick={sim.inspect_on_click(selection)}
+            <button type="button" class="message-name wrap-row"
+                onclick={sim.inspect_on_click(selection)}
                 title={kind} data-control="inspect">
                 <span class="endpoints">{ format!("{} → {}", id.from, id.to) }</span>
                 <span class={classes!("pill", tone)}>
@@ -129,7 +130,7 @@ fn field_summary(sim: &SimulatorContext, packet: &Packet) -> Option<Html> {
             <span>{ sim.tr(field.label) }{ " " }<b>{ field.value.render(sim.language()) }</b></span>
         }
     });
-    Some(html! { <p class="message-fields">{ for fields }</p> })
+    Some(html! { <p class="message-fields wrap-row">{ for fields }</p> })
 }
 
 /// Formats the time until a message arrives.

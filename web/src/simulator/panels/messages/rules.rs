@@ -20,7 +20,7 @@ pub(super) fn rules(sim: &SimulatorContext) -> Option<Html> {
         html! {
             <section class="part">
                 if !rules.is_empty() {
-                    <div class="list-head">
+                    <div class="list-head split-row">
                         <h3>{ tr!(sim, "Message rules") }</h3>
                         if sim.allows_action(&clear) {
                             <button type="button" class="small" data-control="clear-rules"
@@ -44,7 +44,7 @@ fn row(sim: &SimulatorContext, rule: &MessageRule) -> Html {
     let description = describe_action(&Action::AddRule(Box::new(rule.clone())), meta);
     let remove = remove_rule(rule);
     html! {
-        <li>
+        <li class="split-row">
             <span>{ description.render(sim.language()) }</span>
             if sim.allows_action(&remove.action) {
                 <button type="button" class="small" data-control="remove-rule"

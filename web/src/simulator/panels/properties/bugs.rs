@@ -72,7 +72,7 @@ fn warning(sim: &SimulatorContext) -> Html {
         })
     };
     html! {
-        <p class="note is-error unsafe">
+        <p class="note is-error unsafe flex-row">
             { icon(Icon::Warning) }
             <span>
                 <strong>{ tr!(sim, "Bug enabled") }</strong>{ " " }

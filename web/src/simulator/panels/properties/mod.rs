@@ -52,9 +52,9 @@ pub(crate) fn PropertiesPanel() -> Html {
         }
     });
     html! {
-        <div class="panel-body" ref={body}>
+        <div class="panel-body flex-column" ref={body}>
             <h2 class="visually-hidden">{ tr!(sim, "Properties") }</h2>
-            <div class="summary-row">
+            <div class="summary-row split-row wrap-row">
                 <p {class} role="status">{ icon(symbol) }{ summary.render(sim.language()) }</p>
                 { jump_to_bugs(&sim) }
             </div>
@@ -92,7 +92,7 @@ fn property(sim: &SimulatorContext, verdict: &Verdict) -> Html {
     };
     html! {
         <li key={property.id} class={classes!("property", class)}>
-            <div class="property-head">
+            <div class="property-head split-row wrap-row">
                 <strong>{ property.id }</strong>
                 <span class="property-status">{ sim.tr(status_label) }</span>
             </div>
@@ -104,7 +104,7 @@ fn property(sim: &SimulatorContext, verdict: &Verdict) -> Html {
                 }
             </p>
             if let Some(detail) = detail {
-                <p class="property-detail">
+                <p class="property-detail split-row">
                     <span>{ code_spans(&detail.render(sim.language())) }</span>
                 </p>
             }
@@ -122,7 +122,7 @@ fn occurrence(sim: &SimulatorContext, status: PropertyStatus, at: &ViolationSite
     let is_violated = status == PropertyStatus::Violated;
     let when = if is_violated { text!("Violated at {time}") } else { text!("first at {time}") };
     html! {
-        <p class={classes!("property-detail", is_violated.then_some("note is-error"))}>
+        <p class={classes!("property-detail", "split-row", is_violated.then_some("note is-error"))}>
             <span>
                 { when.render(sim.language()) }
                 if let Some(text) = at.text {

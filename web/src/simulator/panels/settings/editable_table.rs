@@ -47,7 +47,7 @@ pub(crate) fn EditableTable() -> Html {
         <>
             { table }
             <div>{ for fields }</div>
-            <div class="initial-settings">
+            <div class="initial-settings stack is-compact">
                 { parameters(&sim, &setup, |index, _| is_bound(&setup, index), None, &set_bound) }
                 { for groups.map(|index| value_group(&sim, &setup, index, &set_value)) }
                 <p class="faint">

@@ -30,7 +30,7 @@ pub(super) fn SettingsPanel() -> Html {
     let sim = use_simulator();
     let setup = sim.session.read(|session| *session.world().setup());
     html! {
-        <div class="panel-body settings">
+        <div class="panel-body settings flex-column">
             <h2 class="visually-hidden">{ tr!(sim, "Settings") }</h2>
             if sim.app.limits.is_some() {
                 <p class="note">
@@ -57,7 +57,7 @@ fn nodes_with_overrides(sim: &SimulatorContext) -> Option<Html> {
     });
     (!nodes.is_empty()).then(|| {
         html! {
-            <p class="own-settings row-of-values">
+            <p class="own-settings row-of-values tinted">
                 { tr!(sim, "Nodes with their own settings:") }
                 { for nodes.into_iter().map(|node| node_chip(sim, node)) }
             </p>

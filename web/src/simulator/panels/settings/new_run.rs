@@ -127,7 +127,7 @@ pub(crate) fn NewRunForm() -> Html {
                 { tr!(sim, "New run settings") }
                 <small>{ tr!(sim, "applied when you start a new run") }</small>
             </h3>
-            <form class="new-run">
+            <form class="new-run flex-column">
                 { protocol(&sim, &setup, &handle) }
                 { cluster_size_fields(&sim, &setup, &handle) }
                 { fixed_parameters(&sim, &setup, &handle) }
@@ -141,7 +141,7 @@ pub(crate) fn NewRunForm() -> Html {
                     <Switch label={repeat} on={replays_actions}
                         onchange={handle.edit(|draft, on: bool| draft.discards_actions = !on)} />
                 }
-                <div class="new-run-footer">
+                <div class="new-run-footer wrap-row">
                     if let Some(error) = error {
                         <p class="note is-error" role="alert">
                             { tr!(sim, "Settings not applied. The run requires ") }

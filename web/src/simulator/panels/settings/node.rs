@@ -37,7 +37,7 @@ pub(crate) fn NodeSettings(&NodeSettingsProps { node }: &NodeSettingsProps) -> H
     });
     let (session, is_default) = (sim.session.clone(), reset.is_empty());
     html! {
-        <div class="node-settings">
+        <div class="node-settings stack is-compact">
             <p class="note">
                 { tr!(
                     sim,

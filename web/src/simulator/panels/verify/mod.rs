@@ -39,7 +39,9 @@ fn Search() -> Html {
     let shown = viewer.shown.as_ref().and_then(|(it, _)| Some((it, Finding::of(state?)?)));
     let details = if is_model { model_checking::details } else { randomized_testing::details };
     html! {
-        <div class={classes!("panel-body", "search", shown.is_some().then_some("has-steps"))}>
+        <div class={classes!(
+            "panel-body", "flex-column", "search", shown.is_some().then_some("has-steps"),
+        )}>
             <h2 class="visually-hidden">{ tr!(sim, "Search for a violation") }</h2>
             if let Some((shown, finding)) = &shown {
                 { finding.verdict(&sim) }
@@ -108,7 +110,7 @@ pub(super) fn find_bug_button(sim: &SimulatorContext) -> Option<Html> {
         tr!(sim, "No bug is enabled in your run. This tries a known bug in a separate run.")
     };
     Some(html! {
-        <div class="find-bug">
+        <div class="find-bug stack is-compact">
             <button type="button" class="button" {onclick}>
                 { tr!(sim, "Find a run that shows a bug") }
             </button>

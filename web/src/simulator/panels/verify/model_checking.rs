@@ -311,7 +311,7 @@ fn scope(sim: &SimulatorContext, report: &ModelCheckReport) -> Html {
             count = count
         );
         html! {
-            <p class="property-detail note is-warning">
+            <p class="property-detail note is-warning split-row">
                 { icon(Icon::Warning) }<span>{ sentence }</span>
             </p>
         }
@@ -337,7 +337,7 @@ fn vacuity_warning(sim: &SimulatorContext) -> Html {
     )
     .render(sim.language());
     html! {
-        <p class="property-detail note is-warning">
+        <p class="property-detail note is-warning split-row">
             { icon(Icon::Warning) }<span>{ sentence }</span>
         </p>
     }

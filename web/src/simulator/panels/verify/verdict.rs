@@ -92,7 +92,7 @@ impl Finding {
         let verdicts = sim.session.read(Session::verdicts);
         let statement = verdicts.iter().find(|it| it.property.id == property);
         html! {
-            <div class="trace-verdict">
+            <div class="trace-verdict tinted">
                 <h3>{ icon(Icon::Warning) }{ tr!(sim, "{condition}, {property} is violated") }</h3>
                 <dl>
                     for bug in &self.bugs {

@@ -60,7 +60,7 @@ pub(crate) fn Clocks() -> Html {
     html! {
         <>
             <div class="clock-layer"><Picture {shape} /></div>
-            <div class="clock-bar">
+            <div class="clock-bar flex-row">
                 <div class="clock-steps">
                     { step_button(
                         &view,
@@ -73,7 +73,7 @@ pub(crate) fn Clocks() -> Html {
                         SelectionDirection::Later,
                     ) }
                 </div>
-                <p class="clock-status" role="status">{ status }</p>
+                <p class="clock-status wrap-row" role="status">{ status }</p>
             </div>
         </>
     }
@@ -191,7 +191,7 @@ fn timestamp_details(
     html! {
         <>
             <b>{ title.map(|title| title.render(sim.language())) }{ " " }</b>
-            <span class="clock-entries">{ for entries }</span>
+            <span class="clock-entries wrap-row">{ for entries }</span>
             { hint(view, phrase!("Unshaded events are concurrent with the selected event.")) }
         </>
     }

@@ -36,7 +36,7 @@ pub(super) fn clock_buttons(sim: &SimulatorContext) -> Html {
         }
     });
     html! {
-        <div class="clock-tools">
+        <div class="clock-tools flex-row">
             // An embedded view shows the diagram only while clocks are on. Omit the toggle there,
             // because turning the clocks off would hide the toggle too.
             if !sim.app.presentation.is_embedded() {
@@ -48,7 +48,7 @@ pub(super) fn clock_buttons(sim: &SimulatorContext) -> Html {
             }
             if current.is_some() {
                 <div
-                    class="clock-kinds"
+                    class="clock-kinds segmented"
                     role="group"
                     aria-label={tr!(sim, "Kind of logical clock")}
                 >

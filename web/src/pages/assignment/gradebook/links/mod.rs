@@ -59,7 +59,7 @@ pub(crate) fn LinksPage() -> Html {
     let links = if let FileContent::Text(text) = &**list { text.as_str() } else { "" };
     html! {
         <div class="class-page">
-            <div class="class-input">
+            <div class="class-input stack">
                 <h2>{ tr!(language, "Grade submissions") }</h2>
                 { text_area(tr!(language, "Submission links, one per line"), "12", links,
                     &set_list.reform(FileContent::Text)) }
@@ -150,7 +150,7 @@ fn Grading(props: &GradingProps) -> Html {
         }
     };
     html! {
-        <div class="class-results">
+        <div class="class-results stack">
             <h3 aria-live="polite">{ heading.render(language) }</h3>
             if let Some(report) = report {
                 if let Some(description) = report.describe() {

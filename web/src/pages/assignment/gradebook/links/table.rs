@@ -65,7 +65,7 @@ pub(super) fn Results(props: &ResultsProps) -> Html {
     let save = move || save_file("quorate-class.csv", "text/csv", &report.to_csv());
     html! {
         <>
-            <div class="class-strip" aria-hidden="true">
+            <div class="class-strip wrap-row" aria-hidden="true">
                 { for grades.iter()
                     .map(|grade| html! { <i class={outcome_class(grade.outcome)} /> }) }
             </div>
@@ -161,7 +161,7 @@ fn Row(props: &RowProps) -> Html {
             <td>{ grade.solved_at.map(format_duration) }</td>
             <td>
                 if let Some(scenario) = &grade.scenario {
-                    <a href={route_to(scenario).fragment()} target="_blank">
+                    <a class="flex-row" href={route_to(scenario).fragment()} target="_blank">
                         <span class="poster" aria-hidden="true">{ thumbnail }</span>
                         { tr!(language, "Open") }
                     </a>
