@@ -6,6 +6,7 @@ mod layers;
 mod manual;
 mod packages;
 mod sources;
+mod styles;
 
 use std::fs;
 use std::path::Path;

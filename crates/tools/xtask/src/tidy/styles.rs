@@ -1,0 +1,139 @@
+//! Checks that the style sheets keep to their layers, scales and breakpoints.
+
+use super::{File, assert_none, files};
+
+/// The conditions on the window's width that a media query may use.
+const BREAKPOINTS: [[&str; 2]; 6] = [
+    ["width < 375px", "width >= 375px"],
+    ["width < 560px", "width >= 560px"],
+    ["width < 640px", "width >= 640px"],
+    ["width <= 760px", "width > 760px"],
+    ["width < 1000px", "width >= 1000px"],
+    ["width < 1200px", "width >= 1200px"],
+];
+
+/// The class of each shared component, and the sheet that styles it.
+const COMPONENTS: [(&str, &str); 8] = [
+    ("button", "buttons"),
+    ("dialog", "dialog"),
+    ("lab", "simulator-layout"),
+    ("lab-stage", "stage"),
+    ("menu", "menus"),
+    ("narration", "narration"),
+    ("poster", "gallery"),
+    ("segmented", "forms"),
+];
+
+/// These sheets adapt every component to another medium.
+const OTHER_MEDIA: [&str; 3] = ["handout", "plain-pages", "print"];
+
+/// The largest step of the spacing scale. A larger margin usually reserves an element's place.
+const SPACE_MAX_REM: f64 = 2.0;
+
+#[test]
+fn style_sheets_follow_the_conventions() {
+    let sheets = files().filter(|file| file.path.starts_with("web/styles/"));
+    assert_none(sheets.flat_map(|file| violations(&file)));
+}
+
+fn violations(file: &File) -> Vec<String> {
+    let sheet = file.path.trim_start_matches("web/styles/").trim_end_matches(".css");
+    let (mut found, mut depth) = (Vec::new(), 0);
+    for (number, line) in file.lines() {
+        if line.trim_start().starts_with("/*") || line.trim_start().starts_with("* ") {
+            continue;
+        }
+        let mut report = |reason: &str| found.push(format!("{}:{number}: {reason}", file.path));
+        if is_outside_layers(line) {
+            report("put this rule in one of the layers of base.css");
+        }
+        if has_unknown_breakpoint(line) {
+            report(&format!("use one of the breakpoints {BREAKPOINTS:?}"));
+        }
+        let line = without_arguments(line, &mut depth);
+        if line.split(['{', ';']).any(is_off_scale) {
+            report("use a --text, --space or --radius token from tokens.css");
+        }
+        for (class, owner) in COMPONENTS {
+            if sheet != owner && !OTHER_MEDIA.contains(&sheet) && selects(&line, class) {
+                report(&format!("style .{class} in {owner}.css"));
+            }
+        }
+    }
+    found
+}
+
+fn is_outside_layers(line: &str) -> bool {
+    if let Some(layer) = line.strip_prefix("@layer ").and_then(|it| it.strip_suffix(" {")) {
+        return !["tokens", "base", "layout", "parts", "panels", "picture", "overrides"]
+            .contains(&layer);
+    }
+    // The contents of a layer are indented, and these at-rules select no elements.
+    let allowed = [" ", "@font-face", "@page", "@property"];
+    line.contains('{') && !allowed.iter().any(|start| line.starts_with(start))
+}
+
+fn has_unknown_breakpoint(line: &str) -> bool {
+    let mut widths = line.split(['(', ')']).filter(|condition| condition.contains("width"));
+    line.contains("@media") && widths.any(|it| !BREAKPOINTS.as_flattened().contains(&it))
+}
+
+/// Drops the text in parentheses, which exempts fluid sizes and the arguments of `:has()`. `depth`
+/// counts the parentheses that earlier lines left open.
+fn without_arguments(line: &str, depth: &mut i32) -> String {
+    let mut text = String::new();
+    for character in line.chars() {
+        match character {
+            '(' => *depth += 1,
+            ')' => *depth -= 1,
+            _ if *depth == 0 => text.push(character),
+            _ => {}
+        }
+    }
+    text
+}
+
+fn is_off_scale(declaration: &str) -> bool {
+    let Some((property, value)) = declaration.trim().split_once(": ") else { return false };
+    let is_spacing = ["margin", "padding", "gap", "row-gap", "column-gap"]
+        .iter()
+        .any(|name| property.starts_with(name));
+    // In the `font` shorthand, the line height follows a slash.
+    value.split('/').next().unwrap_or(value).split(' ').any(|word| {
+        let length = |unit: &str| word.strip_suffix(unit)?.parse().ok().map(f64::abs);
+        match (length("rem"), length("px")) {
+            (None, None) => false,
+            (Some(rem), _) if is_spacing => rem <= SPACE_MAX_REM,
+            // One pixel compensates for a border.
+            (_, Some(pixels)) if is_spacing => pixels > 1.0,
+            // Text in SVG is sized in `px`, which are the units of its drawing.
+            (Some(_), _) if property.starts_with("font") => true,
+            _ => property.ends_with("radius"),
+        }
+    })
+}
+
+/// True if the line has a selector whose subject has the class.
+fn selects(line: &str, class: &str) -> bool {
+    let selectors = line.split('{').next().unwrap_or(line).split(',');
+    let mut subjects = selectors.filter_map(|selector| selector.split_whitespace().next_back());
+    subjects.any(|subject| subject.split(['.', ':', '[']).skip(1).any(|name| name == class))
+}
+
+#[test]
+fn each_kind_of_violation_is_detected() {
+    for (text, count) in [
+        (".card {", 1),
+        ("@layer cards {", 1),
+        ("  @media (max-width: 700px) {", 1),
+        ("  .card { font-size: 0.9rem; }", 1),
+        ("    gap: 0 0.4rem;", 1),
+        ("    margin: -6px 0;", 1),
+        ("    border-radius: 7px;", 1),
+        ("  .card .button:hover {", 1),
+        ("  .button > .icon, .card:has(.button) { margin: -1px var(--space-2) 3rem; }", 0),
+    ] {
+        let file = File { path: "web/styles/cards.css".to_owned(), text: text.to_owned() };
+        assert_eq!(violations(&file).len(), count, "{text}");
+    }
+}
