@@ -111,7 +111,9 @@ impl<'a> Prose<'a> {
         };
         let end = typed.char_indices().find(ends_text).map_or(typed.len(), |(at, _)| at);
         let (text, tail) = typed.split_at(end);
-        let is_literal = is_verbatim || text.contains('~') || unescape(text).is_none();
+        // The repair of lookalikes turns every full-width tilde but the first into a separator.
+        let has_stray_tilde = text.contains('~') || !text.split('～').skip(2).all(starts_statement);
+        let is_literal = is_verbatim || has_stray_tilde || unescape(text).is_none();
         Some(Self { time, keyword, head, text, tail, is_literal, is_single_line })
     }
 
