@@ -54,6 +54,15 @@ mod tests {
     use crate::testing::{open, scenario};
 
     #[test]
+    fn a_message_that_a_rule_drops_is_narrated_once() {
+        let id = quorate_catalog::DEFAULT_PROTOCOL.meta().id;
+        let run = scenario(&format!("{id} n5 c0~100 fire B election~500 drop every B-DE"));
+        let steps = draft_steps(&run, Language::English);
+        let text = String::from_iter(steps.iter().map(|step| &*step.text));
+        assert!(text.contains("B's Heartbeat, which is lost") && !text.contains("drop"), "{text}");
+    }
+
+    #[test]
     fn drafts_and_captions_name_every_node_and_no_stage_direction() {
         let header = "basic-paxos n6 c1 M1 layout=separate"; // tidy: a run with manual delivery
         let script = format!(

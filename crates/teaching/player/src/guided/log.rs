@@ -134,9 +134,11 @@ pub(super) fn is_command(event: &Event, world: &World) -> bool {
 /// True if an action only decides which messages arrive. The narration reports their fate instead.
 pub(super) fn is_stage_direction(action: &Action) -> bool {
     match action {
-        Action::DeliverNow(_) | Action::DeliverMatching(_) | Action::ClearRules(_) => true,
+        Action::DeliverNow(_)
+        | Action::DeliverMatching(_)
+        | Action::AddRule(_)
+        | Action::ClearRules(_) => true,
         Action::FaultMatching(fault, _) => *fault == MessageFault::Drop,
-        Action::AddRule(rule) => rule.fault == MessageFault::Drop,
         _ => false,
     }
 }
@@ -181,6 +183,10 @@ impl EventLog {
         let between = self.after(after.max(setter.number));
         between.take_while(|entry| entry.number < timeout.number).find(|entry| {
             let Some(Loss { message, is_reply, .. }) = entry.loss else { return false };
+            // A loss that has been narrated or counted needs no second sentence.
+            if entry.prominence > Prominence::Routine {
+                return false;
+            }
             // The node waits for the peer that last reset the timer, as for a heartbeat…
             let is_awaited = matches!(setter.trigger, Trigger::Message(last)
                 if (last.from, last.to) == (message.from, message.to));

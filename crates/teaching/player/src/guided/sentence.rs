@@ -14,6 +14,8 @@ use super::log::{Entry, EventLog, Loss, Owner, is_command, is_stage_direction};
 
 /// The rule that a script fires when it opens a prompt.
 pub(crate) const PROMPT_RULE: &str = "ASKS";
+/// The simulator's note that a message will be dropped. The loss itself gets the sentence.
+const DROP_RULE: &str = "RULE_DROPS";
 /// The rules that fire whenever a script's node changes its role.
 const ROLE_RULES: [&str; 2] = ["CHANGES_ROLE", "BECOMES_LEADER"];
 
@@ -168,18 +170,13 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
     let is_role = |fired: &RuleFired| ROLE_RULES.contains(&fired.rule.id);
     let omits_roles = has_story && !event.rules.iter().all(is_role);
     let rules = event.rules.iter().filter(|it| !(it.rule.is_minor || omits_roles && is_role(it)));
+    let rules = rules.filter(|it| it.rule.id != DROP_RULE);
     // A script's own rule states its command better than the generic sentence does.
     let states_command =
         is_command(event, world) && event.rejection.is_none() && rules.clone().next().is_some();
     if let (EventKind::Action(action), false) = (&event.kind, states_command) {
         let text = action_text(action, event, world);
-        let owner = match *action {
-            // A queued request has no sequence number yet.
-            Action::Request { client, .. } | Action::RequestVia { client, .. } => {
-                Owner::User(RequestId { client, sequence: 0 })
-            }
-            _ => inherited,
-        };
+        let owner = requester(action).unwrap_or(inherited);
         all.extend(text.map(|text| sentence(Kind::Intervention, owner, text)));
     }
     for fired in rules {
@@ -209,15 +206,23 @@ pub(super) fn sentences(event: &Event, log: &EventLog, world: &World) -> Vec<Sen
         all.extend(request_text(event, world).map(|text| sentence(Kind::Rule, inherited, text)));
     }
     if all.is_empty() {
-        all.extend(setback(event, world).map(|(owner, text)| sentence(Kind::Rule, owner, text)));
-    }
-    if all.is_empty() {
-        all.extend(drop_text(event, log).map(|text| sentence(Kind::Loss, Owner::Protocol, text)));
+        all.extend(match setback(event, world) {
+            Some((owner, text)) => Some(sentence(Kind::Rule, owner, text)),
+            None => drop_text(event, log).map(|text| sentence(Kind::Loss, Owner::Protocol, text)),
+        });
     }
     for (_, text) in &event.violations {
         all.push(sentence(Kind::Violation, Owner::Protocol, *text));
     }
     all
+}
+
+/// The owner of a request action. A queued request has no sequence number yet.
+const fn requester(action: &Action) -> Option<Owner> {
+    let (Action::Request { client, .. } | Action::RequestVia { client, .. }) = *action else {
+        return None;
+    };
+    Some(Owner::User(RequestId { client, sequence: 0 }))
 }
 
 /// Describes the receipt of a script's message.
@@ -288,7 +293,6 @@ fn action_text(action: &Action, event: &Event, world: &World) -> Option<Text> {
         _ if event.rejection.is_some() => event.rejection,
         _ if is_stage_direction(action) => None,
         Action::FaultMatching(fault, ref selector) => Some(fault_text(fault, &selector.pattern)),
-        Action::AddRule(ref rule) => Some(fault_text(rule.fault, &rule.pattern)),
         Action::Request { client, operation, .. }
         | Action::RequestVia { client, operation, .. } => request_text(event, world)
             .or(Some(text!("{client} queues {operation} until its previous request completes"))),
