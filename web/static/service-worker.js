@@ -15,7 +15,8 @@
 // The development server leaves it null, which disables caching.
 const BUILD = null;
 const PAGE = "./";
-const HASHED_NAME = /\w+-[0-9a-f]{8,}\w*\.\w+/g;
+// A translation has two extensions, as in `.zh-CN.wasm`.
+const HASHED_NAME = /\w+-[0-9a-f]{8,}\w*(\.[\w-]+)+/g;
 const NETWORK_TIMEOUT_MS = 3_000;
 const PAUSE_MS = 80;
 
