@@ -221,6 +221,11 @@ mod tests {
         assert!(!options.figure.loops && options.warning.is_none(), "{options:?}");
         session.seek(1_500_000);
         assert_eq!(session.player(Player::reached_figure_end), Some(1_500_000));
+
+        // Since 1.3.0, equal times make a still.
+        let (session, options) = figure("start=200&end=200&play=0");
+        assert!(options.warning.is_none(), "{options:?}");
+        assert_eq!(session.player(Player::reached_figure_end), Some(200_000));
     }
 
     #[test]
