@@ -73,7 +73,7 @@ fn export_picture(page: &Page) {
     for button in ["[aria-label=Share]", "#share-picture", ".share-actions > :nth-child(3)"] {
         page.select(button).click();
     }
-    let matches = page.evaluate(
+    page.evaluate(
         "const preview = document.querySelector('canvas.share-preview');
          const matches = async (svg) => {
              const image = new Image();
@@ -84,9 +84,12 @@ fn export_picture(page: &Page) {
              context.drawImage(image, 0, 0, canvas.width, canvas.height);
              return canvas.toDataURL() === preview.toDataURL();
          };
-         return savedBlob.text().then((svg) =>
-             Promise.all([svg, svg.replace('@font-face', 'none')].map(matches)))",
+         savedBlob.text()
+             .then((svg) => Promise.all([svg, svg.replace('@font-face', 'none')].map(matches)))
+             .catch(String).then((result) => window.fontResult = result)",
     );
+    page.wait_until("the comparison", "return 'fontResult' in window");
+    let matches = page.evaluate("return fontResult");
     page.screenshot("picture");
     assert_eq!(matches, json!([true, false]), "with the font, and without it");
     page.select(".dialog-head button").click();

@@ -245,7 +245,7 @@ mod smoke {
 fn teachers_lesson_shows_its_introduction_at_step_1_and_its_files_warnings() {
     let page = PageBuilder::new("#/lab?s=1.raft.n3~0.intro.Welcome~200.say.Look&stop=1").open();
     page.wait_for_strip("Look");
-    page.wait_for_strip("Welcome");
+    page.wait_for_text("Welcome");
     let file = "raft n3\n200 heading Ballot #2\n200 say Node_42";
     crate::progress::drop_file(&page, "lesson.txt", file);
     page.wait_for_text("line 2, column 20");

@@ -197,6 +197,8 @@ impl PageBuilder {
         let page =
             Page { tab: Tab::open(self.browser), server: RefCell::new(Some(server)), outage };
         if page.has_devtools() {
+            // The browser is reused, and can log messages while it closes the previous test's tab.
+            page.take_console();
             page.emulate(&self);
             let worker_stub = if self.uses_service_worker { "" } else { NO_SERVICE_WORKER };
             let source =
